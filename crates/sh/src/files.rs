@@ -9,74 +9,20 @@
 //! **Left out:** links, owners other than a number, permissions as a barrier (everything runs as
 //! root), devices.
 
+mod errno;
+mod pattern;
+
+pub use errno::Errno;
+pub use pattern::matches;
+
 use crate::content::Content;
 use crate::place::Mount;
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 use share::Rc;
 use std::collections::BTreeMap;
-use std::fmt;
 
-/// Why a file operation did not happen.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Errno {
-    /// Nothing of that name.
-    NoEnt,
-    /// A part of the path is no directory.
-    NotDir,
-    /// The path is a directory.
-    IsDir,
-    /// The path exists already.
-    Exist,
-    /// The directory is not empty.
-    NotEmpty,
-    /// Not allowed.
-    Access,
-    /// The tree or this part of it cannot be written.
-    ReadOnly,
-    /// The disk is full.
-    NoSpace,
-    /// The argument makes no sense here.
-    Inval,
-    /// The path is in use (a mount point).
-    Busy,
-    /// The path or a name in it is longer than the system takes.
-    NameTooLong,
-}
-
-impl Errno {
-    /// The C library's text.
-    #[must_use]
-    pub const fn text(self) -> &'static str {
-        match self {
-            Self::NoEnt => "No such file or directory",
-            Self::NotDir => "Not a directory",
-            Self::IsDir => "Is a directory",
-            Self::Exist => "File exists",
-            Self::NotEmpty => "Directory not empty",
-            Self::Access => "Permission denied",
-            Self::ReadOnly => "Read-only file system",
-            Self::NoSpace => "No space left on device",
-            Self::Inval => "Invalid argument",
-            Self::Busy => "Device or resource busy",
-            Self::NameTooLong => "File name too long",
-        }
-    }
-
-    /// Go's text for the same (`syscall.Errno.Error`): lower case.
-    #[must_use]
-    pub fn go_text(self) -> String {
-        self.text().to_ascii_lowercase()
-    }
-}
-
-impl fmt::Display for Errno {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.text())
-    }
-}
-
-/// A file, directory or link.
+/// A file or a directory.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Node {
     /// Contents.
@@ -120,8 +66,8 @@ pub struct Stat {
 pub struct FileTree {
     root: Entry,
     read_only: bool,
-    /// No block is free, while a program is served: what needs one is refused with
-    /// [`Errno::NoSpace`]. Who removes something may.
+    /// No block is free, while a program is served: a write that needs one is refused with
+    /// [`Errno::NoSpace`]. Removing still works.
     #[serde(skip)]
     pub(crate) full: bool,
     /// What is mounted in it, while a program is served.
@@ -491,44 +437,6 @@ impl FileTree {
         done
     }
 
-    /// Paths that match a pattern (`*`, `?`, `[a-z]`; a leading dot only literally), in order.
-    #[must_use]
-    pub fn glob(&self, cwd: &str, pattern: &str) -> Vec<String> {
-        let mut found = vec![if pattern.starts_with('/') { "/".to_owned() } else { String::new() }];
-        for part in pattern.split('/').filter(|part| !part.is_empty()) {
-            let mut next = Vec::new();
-            for base in &found {
-                let names = if part.contains(['*', '?', '[']) {
-                    let here = absolute(cwd, if base.is_empty() { "." } else { base });
-                    let mut names = self.list(&here).unwrap_or_default();
-                    names.retain(|name| {
-                        (part.starts_with('.') || !name.starts_with('.')) && matches(part, name)
-                    });
-                    names
-                } else {
-                    vec![part.to_owned()]
-                };
-                for name in names {
-                    let path = match base.as_str() {
-                        "" => name,
-                        "/" => format!("/{name}"),
-                        base => format!("{base}/{name}"),
-                    };
-                    if self.exists(&absolute(cwd, &path)) {
-                        next.push(path);
-                    }
-                }
-            }
-            found = next;
-        }
-        found.retain(|path| !path.is_empty());
-        if pattern.ends_with('/') {
-            found.retain(|path| self.is_dir(&absolute(cwd, path)));
-            found.iter_mut().for_each(|path| path.push('/'));
-        }
-        found
-    }
-
     /// Every file and directory below `path`, parents first, with its path from `path` on.
     #[must_use]
     pub fn walk(&self, path: &str) -> Vec<(String, Stat)> {
@@ -550,74 +458,6 @@ impl FileTree {
 /// `/` itself has no entry that could be removed.
 fn root_is_busy(error: Errno) -> Errno {
     if error == Errno::Exist { Errno::Busy } else { error }
-}
-
-/// Whether `name` matches a shell pattern.
-#[must_use]
-pub fn matches(pattern: &str, name: &str) -> bool {
-    let pattern: Vec<char> = pattern.chars().collect();
-    let name: Vec<char> = name.chars().collect();
-    let (mut pattern, mut name) = (pattern.as_slice(), name.as_slice());
-    // behind the last `*`, and where the name went on then: only that one can still give way
-    let mut star = None;
-    loop {
-        if let Some(('*', rest)) = pattern.split_first() {
-            star = Some((rest, name));
-            pattern = rest;
-        } else if let Some(rest) = one(pattern, name.first().copied()) {
-            pattern = rest;
-            name = name.get(1..).unwrap_or_default();
-        } else if pattern.is_empty() && name.is_empty() {
-            return true;
-        } else if let Some((rest, [_, tail @ ..])) = star {
-            star = Some((rest, tail));
-            (pattern, name) = (rest, tail);
-        } else {
-            return false;
-        }
-    }
-}
-
-/// What follows a pattern's first item, if that fits the character.
-fn one(pattern: &[char], c: Option<char>) -> Option<&[char]> {
-    let (c, (first, rest)) = (c?, pattern.split_first()?);
-    match first {
-        '?' => Some(rest),
-        '[' => match class(rest) {
-            Some((set, after)) => set(c).then_some(after),
-            None => (c == '[').then_some(rest),
-        },
-        first => (*first == c).then_some(rest),
-    }
-}
-
-/// A character class behind `[`, and what follows its `]`.
-#[expect(clippy::type_complexity, reason = "a test and a rest, used once")]
-fn class(rest: &[char]) -> Option<(Box<dyn Fn(char) -> bool + '_>, &[char])> {
-    let (negated, body) = match rest.split_first() {
-        Some(('!' | '^', body)) => (true, body),
-        _ => (false, rest),
-    };
-    let end = body.iter().skip(1).position(|c| *c == ']')? + 1;
-    let (set, after) = (body.get(..end)?, body.get(end + 1..)?);
-    let test = move |c: char| {
-        let mut hit = false;
-        let mut at = 0;
-        while let Some(low) = set.get(at) {
-            match (set.get(at + 1), set.get(at + 2)) {
-                (Some('-'), Some(high)) => {
-                    hit |= (*low..=*high).contains(&c);
-                    at += 3;
-                }
-                _ => {
-                    hit |= *low == c;
-                    at += 1;
-                }
-            }
-        }
-        hit != negated
-    };
-    Some((Box::new(test), after))
 }
 
 #[cfg(test)]
@@ -655,22 +495,6 @@ mod tests {
         tree.set_read_only(true);
         assert_eq!(tree.touch("/x", T), Err(Errno::ReadOnly));
         assert_eq!(Errno::NoEnt.to_string(), "No such file or directory");
-    }
-
-    #[test]
-    fn patterns_find_what_a_shell_finds() {
-        let mut tree = FileTree::new();
-        for name in ["/a1.txt", "/a2.txt", "/b.txt", "/.hidden"] {
-            tree.write(name, Vec::new(), T).unwrap();
-        }
-        tree.mkdir("/sub", T).unwrap();
-        tree.write("/sub/a3.txt", Vec::new(), T).unwrap();
-        assert_eq!(tree.glob("/", "a*.txt"), ["a1.txt", "a2.txt"]);
-        assert_eq!(tree.glob("/", "[!a]*.txt"), ["b.txt"]);
-        assert_eq!(tree.glob("/", "a[2-9].txt"), ["a2.txt"]);
-        assert_eq!(tree.glob("/sub", "*"), ["a3.txt"]);
-        assert_eq!(tree.glob("/", "/*/a?.txt"), ["/sub/a3.txt"]);
-        assert!(tree.glob("/", "z*").is_empty());
     }
 
     #[test]

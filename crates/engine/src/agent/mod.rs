@@ -6,6 +6,7 @@
 //! | `worker` | what is assigned, and the state machine of each task |
 //! | `controller` | a task's container: pull, create, start, watch, stop, remove |
 //! | `spec` | the container that a task's spec means |
+//! | `files` | a task's secrets and configs as files |
 //! | `attachments` | places of plain containers on overlay networks |
 //! | `networks` | overlay networks on this machine, endpoint records for gossip |
 //! | `logs` | log subscriptions |
@@ -25,6 +26,7 @@
 
 mod attachments;
 mod controller;
+mod files;
 mod logs;
 mod networks;
 mod session;

@@ -4,10 +4,10 @@ mod columns;
 mod count;
 mod ends;
 mod grep;
+mod settings;
 mod sort;
 
 use super::awk::Awk;
-use super::files::Args;
 use super::misc::envsubst;
 use super::sed::Sed;
 use super::{Ctx, Event, Flow};
@@ -15,17 +15,16 @@ use crate::content::Content;
 use crate::files::Errno;
 use crate::place::{FileAnswer, FileAsk};
 use crate::step::{Answer, Ask};
-use columns::{cut, cut_settings, tr_settings};
+use columns::cut;
 pub(super) use count::encode;
 use count::{base64, count, wc_table};
-use ends::ends;
-use grep::{Grep, grep_settings};
+use grep::Grep;
 use serde::{Deserialize, Serialize};
-use sort::{sort_settings, sorted, uniq_out};
+use sort::{sorted, uniq_out};
 use std::collections::VecDeque;
 
-/// What a filter takes of its input at once, and the pause after that. A real one is faster, but
-/// whoever plays this has to do the work as well, and must be able to press Ctrl+C meanwhile.
+/// What a filter takes of its input at once, and the pause after that. A real one is faster,
+/// but the page does the work here, and must still take Ctrl+C meanwhile.
 const PIECE: usize = 16 * 1024;
 const PIECE_US: u64 = 5_000;
 /// Bytes behind one line of `base64`.
@@ -571,88 +570,6 @@ impl Filter {
         }
         ctx.print(out);
     }
-
-    /// Reads the words. The error is the status it ends with.
-    fn settings(&mut self, ctx: &mut Ctx<'_>) -> Result<(), i32> {
-        let Kind::Named(name) = std::mem::take(&mut self.kind) else { return Ok(()) };
-        let words = ctx.args();
-        let (kind, files) = match name.as_str() {
-            "cat" | "less" | "more" => {
-                let (args, _) = Args::new(&words, "");
-                if let Some(text) = args.unknown("nbuvet", &["number"]) {
-                    return Err(usage(ctx, &text));
-                }
-                let numbered = args.has('n', "number") || args.has('b', "");
-                let kind = Kind::Number { n: 0, blank: !args.has('b', "") };
-                (if numbered { kind } else { Kind::Cat }, args.rest)
-            }
-            "nl" => (Kind::Number { n: 0, blank: false }, Args::new(&words, "bw").0.rest),
-            "head" | "tail" => ends(ctx, &name, &words)?,
-            "grep" | "egrep" | "fgrep" => grep_settings(ctx, &name, &words)?,
-            "wc" => {
-                let (args, _) = Args::new(&words, "");
-                known(ctx, &args, "lwcm", &["lines", "words", "bytes", "chars"])?;
-                let (l, w, c, m) = (
-                    args.has('l', "lines"),
-                    args.has('w', "words"),
-                    args.has('c', "bytes"),
-                    args.has('m', "chars"),
-                );
-                let all = !(l || w || c || m);
-                let (lines, words, bytes) = (l || all, w || all, c || all);
-                let kind =
-                    Kind::Wc { lines, words, bytes, chars: m, now: [0; 4], rows: Vec::new() };
-                (kind, args.rest)
-            }
-            "sort" => sort_settings(ctx, &words)?,
-            "uniq" => {
-                let (args, _) = Args::new(&words, "fs");
-                let long = ["count", "repeated", "unique", "ignore-case"];
-                known(ctx, &args, "cdui", &long)?;
-                let flags = "cdui".chars().zip(long).filter(|(c, long)| args.has(*c, long));
-                let flags = flags.map(|(c, _)| c).collect();
-                (Kind::Uniq { flags, last: None, count: 0 }, args.rest)
-            }
-            "cut" => cut_settings(ctx, &words)?,
-            "tr" => (tr_settings(ctx, &words)?, Vec::new()),
-            "sed" => {
-                let (sed, files) = Sed::new(&words).map_err(|text| {
-                    ctx.complain(text);
-                    1
-                })?;
-                (Kind::Sed(Box::new(sed)), files)
-            }
-            "awk" | "gawk" => {
-                let (awk, files) = Awk::new(&words).map_err(|text| {
-                    ctx.complain(text);
-                    2
-                })?;
-                (Kind::Awk(Box::new(awk)), files)
-            }
-            "tee" => {
-                let (args, _) = Args::new(&words, "");
-                known(ctx, &args, "ai", &["append", "ignore-interrupts"])?;
-                let append = args.has('a', "append");
-                let kind = Kind::Tee { files: args.rest, append, held: Content::default() };
-                (kind, Vec::new())
-            }
-            "rev" => (Kind::Rev, words),
-            "tac" => (Kind::Tac(Content::default()), words),
-            "envsubst" => (Kind::Envsubst(Content::default()), Vec::new()),
-            _ => {
-                let (args, _) = Args::new(&words, "w");
-                let decode = args.has('d', "decode") || args.has('D', "");
-                (Kind::Base64 { decode, held: Content::default() }, args.rest)
-            }
-        };
-        self.kind = kind;
-        self.many = files.len() > 1 || self.recursive();
-        self.files = files.into();
-        if self.files.is_empty() {
-            self.files.push_back("-".into());
-        }
-        Ok(())
-    }
 }
 
 /// Lines that were held back until the last one was there.
@@ -660,16 +577,3 @@ fn lines(held: &Content) -> Vec<String> {
     let text = String::from_utf8_lossy(&held.to_vec()).into_owned();
     text.split_terminator('\n').map(str::to_owned).collect()
 }
-
-fn usage(ctx: &mut Ctx<'_>, text: &str) -> i32 {
-    let name = ctx.name().to_owned();
-    ctx.complain(format!("{name}: {text}\nTry '{name} --help' for more information."));
-    1
-}
-
-/// Refuses an option that the tool does not have.
-fn known(ctx: &mut Ctx<'_>, args: &Args, letters: &str, long: &[&str]) -> Result<(), i32> {
-    args.unknown(letters, long).map_or(Ok(()), |text| Err(usage(ctx, &text)))
-}
-
-type Settings = Result<(Kind, Vec<String>), i32>;

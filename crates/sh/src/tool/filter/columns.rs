@@ -2,7 +2,8 @@
 
 use super::super::Ctx;
 use super::super::files::Args;
-use super::{Kind, Settings, usage};
+use super::Kind;
+use super::settings::{Settings, usage};
 
 pub(super) fn cut_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
     let (args, values) = Args::new(words, "dfcb");

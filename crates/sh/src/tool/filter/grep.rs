@@ -3,7 +3,8 @@
 use super::super::Ctx;
 use super::super::files::Args;
 use super::super::regex::{Regex, after, is_word};
-use super::{Kind, Settings};
+use super::Kind;
+use super::settings::Settings;
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 

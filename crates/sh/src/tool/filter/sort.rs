@@ -2,7 +2,8 @@
 
 use super::super::Ctx;
 use super::super::files::Args;
-use super::{Kind, Settings, known};
+use super::Kind;
+use super::settings::{Settings, known};
 use crate::content::Content;
 
 pub(super) fn sort_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
