@@ -69,9 +69,9 @@ fn tell(job: &mut Job<'_>, line: &str) {
 }
 
 /// Fetches the lists of packages, unless they are in the cache.
-fn fetch(job: &mut Job<'_>, anew: bool) {
+fn fetch(job: &mut Job<'_>, is_update: bool) {
     let no_cache = job.has('\0', "no-cache");
-    if anew || no_cache || job.has('U', "update update-cache") || !job.files.exists(INDEX) {
+    if is_update || no_cache || job.has('U', "update update-cache") || !job.files.exists(INDEX) {
         for line in job.text("/etc/apk/repositories").lines().take(20) {
             if let Some(url) = line.split(' ').find(|word| word.starts_with("http")) {
                 tell(job, &format!("fetch {url}/x86_64/APKINDEX.tar.gz"));
