@@ -162,7 +162,7 @@ fn native_tests(_: &Setting) -> Result<Done> {
 
 /// A program of ours as the native tests compiled it: another build would take minutes.
 fn built(name: &str) -> Result<Command> {
-    run(cargo().args(["build", "--workspace", "--bins", "--tests", "--quiet"]))?;
+    run(cargo().args(["build", "--workspace", "--tests", "--bin", name, "--quiet"]))?;
     let file = format!("{name}{}", std::env::consts::EXE_SUFFIX);
     let mut command = Command::new(target_dir().join("debug").join(file));
     command.current_dir(root());
