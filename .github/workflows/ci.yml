@@ -8,8 +8,8 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    # The first run builds the tools as well: up to 90 minutes, later ones half an hour.
-    timeout-minutes: 180
+    # A run with an empty cache takes under half an hour on two cores.
+    timeout-minutes: 90
     env:
       # The machine's ChromeDriver is made for this browser. Its Chromium may be of another release.
       CHROMIUM: /usr/bin/google-chrome
@@ -32,7 +32,7 @@ jobs:
             ${{ runner.os }}-
       - run: .ci/run
         id: test
-        timeout-minutes: 165
+        timeout-minutes: 75
       # Also after a failure, under a name of its own: the next run goes on from there and keeps
       # the whole under the first name.
       - uses: actions/cache/save@v5

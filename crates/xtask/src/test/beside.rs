@@ -19,7 +19,8 @@ pub(super) struct Building {
 }
 
 impl Building {
-    /// Starts `cargo xtask dist`, which yields to everything else that runs.
+    /// Starts `cargo xtask dist` at a low priority. At the lowest, the build gets too little time:
+    /// its last minutes would come after the tests, with one processor idle.
     pub(super) fn start() -> Result<Self> {
         let log = target_dir().join("page.log");
         let out = File::create(&log)?;
@@ -27,7 +28,7 @@ impl Building {
         let mut command = match find("nice") {
             Some(nice) => {
                 let mut command = Command::new(nice);
-                command.args(["-n", "19"]).arg(program);
+                command.args(["-n", "8"]).arg(program);
                 command
             }
             None => Command::new(program),
