@@ -2,7 +2,7 @@
 
 /// What Chromium needs to run without a screen, also as root and in a container, and without
 /// asking its makers' servers for anything.
-pub const ARGS: [&str; 9] = [
+pub const ARGS: [&str; 10] = [
     "--headless",
     "--no-sandbox",
     "--disable-gpu",
@@ -12,4 +12,6 @@ pub const ARGS: [&str; 9] = [
     "--disable-component-update",
     "--disable-sync",
     "--disable-dev-shm-usage",
+    // Each start would spend two seconds on an address bar and a spare process that no test uses.
+    "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess",
 ];
