@@ -10,14 +10,6 @@ use std::{env, fs, process};
 
 const FIELD: &str = "[data-terminal-input=node1]";
 
-fn block(journey: &Journey, urls: &[&str]) -> Result<()> {
-    journey.devtools("Network.enable", &json!({}))?;
-    // what a first visit kept for the time without a network would come all the same
-    journey.devtools("Network.setBypassServiceWorker", &json!({ "bypass": true }))?;
-    journey.devtools("Network.setCacheDisabled", &json!({ "cacheDisabled": true }))?;
-    journey.devtools("Network.setBlockedURLs", &json!({ "urls": urls })).map(drop)
-}
-
 /// Bytes a second; -1: as fast as it is.
 fn speed(journey: &Journey, bytes: i64) -> Result<()> {
     let line = json!({
@@ -26,7 +18,7 @@ fn speed(journey: &Journey, bytes: i64) -> Result<()> {
     journey.devtools("Network.emulateNetworkConditions", &line).map(drop)
 }
 
-/// Opens the page, which was built in two parts, at the terminal of node1.
+/// Opens the page, which was built in parts, at the terminal of node1.
 fn open_node1(journey: &Journey) -> Result<()> {
     journey.goto("")?;
     journey.wait_until("!!document.querySelector('[data-ready]')")?;
@@ -38,20 +30,37 @@ fn open_node1(journey: &Journey) -> Result<()> {
 #[test]
 fn a_page_whose_scripts_are_refused_says_so() -> Result<()> {
     let journey = Journey::start()?;
-    block(&journey, &["*/boot-*"])?;
+    journey.block(&["*/boot-*"])?;
     journey.goto("")?;
     // what is not shown has no text here
     journey.wait_until("document.querySelector('#late').innerText.includes('Recarregue')")?;
-    block(&journey, &[])?;
+    journey.block(&[])?;
     open_node1(&journey)?;
     ensure!(!journey.has("#late")?, "the sentence stays though the program is there");
     Ok(())
 }
 
 #[test]
+fn each_lesson_opens_by_its_link_before_the_simulator_has_come() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.block(&["*/rest-*"])?;
+    let lessons = Journey::lessons()?;
+    ensure!(lessons.len() > 40, "only these lessons were found: {lessons:?}");
+    for lesson in lessons {
+        journey.goto(&format!("?licao={lesson}"))?;
+        journey.wait_until("document.querySelector('.crash, [data-step-state=current]')")?;
+        ensure!(
+            !journey.has(".crash")?,
+            "{lesson} calls a function of a later part: `cargo xtask everyday` notes it"
+        );
+    }
+    Ok(())
+}
+
+#[test]
 fn a_first_command_is_answered_before_the_last_part_has_come() -> Result<()> {
     let journey = Journey::start()?;
-    block(&journey, &["*/last-*"])?;
+    journey.block(&["*/last-*"])?;
     open_node1(&journey)?;
     let typed = |line: &str| -> Result<()> {
         journey.click(FIELD)?;
@@ -65,7 +74,7 @@ fn a_first_command_is_answered_before_the_last_part_has_come() -> Result<()> {
         .context("no answer without the last part: `cargo xtask everyday` notes its functions")?;
     journey.wait_for_text(".coming", "Alguns comandos esperam")?;
     // The line is better now; a command that needs the last part brings it.
-    block(&journey, &[])?;
+    journey.block(&[])?;
     typed("echo 6 7 | awk '{ print $1 * $2 }'")?;
     journey.wait_for_text("[data-terminal=node1]", "42")?;
     typed("echo '[6,7]' | jq -c 'map(. * 11)'")?;
@@ -76,13 +85,13 @@ fn a_first_command_is_answered_before_the_last_part_has_come() -> Result<()> {
 #[test]
 fn a_service_runs_and_answers_without_the_part_for_the_inside_of_containers() -> Result<()> {
     let journey = Journey::start()?;
-    block(&journey, &["*/inside-*"])?;
+    journey.block(&["*/inside-*"])?;
     journey.goto("?cluster=1 manager, 2 workers")?;
     journey.wait_until("!!document.querySelector('[data-rest=here]')")?;
     let line = "docker service create --name web -p 80:80 nginx && curl -s localhost | grep h1";
     journey.type_into("#prompt", &format!("{line}{ENTER}"))?;
     journey.wait_for_text("[role=log]", "<h1>Welcome to nginx!</h1>")?;
-    block(&journey, &[])?;
+    journey.block(&[])?;
     journey.type_into("#prompt", &format!("printf 'FROM nginx' | docker build -{ENTER}"))?;
     journey.wait_for_text("[role=log]", "Successfully built")
 }
@@ -90,7 +99,7 @@ fn a_service_runs_and_answers_without_the_part_for_the_inside_of_containers() ->
 #[test]
 fn the_command_that_waits_at_the_first_prompt_needs_no_last_part() -> Result<()> {
     let journey = Journey::start()?;
-    block(&journey, &["*/last-*"])?;
+    journey.block(&["*/last-*"])?;
     speed(&journey, 400_000)?;
     journey.goto("")?;
     journey.wait_until("!!document.querySelector('#prompt')?.value")?;
@@ -101,7 +110,7 @@ fn the_command_that_waits_at_the_first_prompt_needs_no_last_part() -> Result<()>
 #[test]
 fn a_function_that_is_missing_too_early_brings_all_parts_once() -> Result<()> {
     let journey = Journey::start()?;
-    block(&journey, &[])?;
+    journey.block(&[])?;
     speed(&journey, 400_000)?;
     journey.goto("")?;
     journey.wait_until("!!document.querySelector('#prompt')")?;
@@ -148,7 +157,7 @@ fn a_newer_page_that_came_during_the_first_visit_opens_by_trying_again() -> Resu
 fn before_the_second_part_one_can_type_and_nothing_is_lost() -> Result<()> {
     let journey = Journey::start()?;
     // From the first visit on: a second part that came once would have kept its new lab.
-    block(&journey, &["*/rest-*"])?;
+    journey.block(&["*/rest-*"])?;
     open_node1(&journey)?;
 
     journey.wait_until("!!document.querySelector('[data-rest-failed] [data-retry]')")?;
@@ -164,7 +173,7 @@ fn before_the_second_part_one_can_type_and_nothing_is_lost() -> Result<()> {
     journey.wait_until(&format!("document.querySelector('{FIELD}').value === 'hostname'"))?;
 
     speed(&journey, 500_000)?;
-    block(&journey, &[])?;
+    journey.block(&[])?;
     journey.click("[data-retry]")?;
     journey.wait_until("!document.querySelector('[data-rest-failed]')")?;
     journey.wait_for_text("[data-rest-status]", "sua ação será executada")?;
@@ -180,13 +189,13 @@ fn before_the_second_part_one_can_type_and_nothing_is_lost() -> Result<()> {
     )?;
 
     // kept work comes with the second part, and is not mistaken for a new lab
-    block(&journey, &["*/rest-*"])?;
+    journey.block(&["*/rest-*"])?;
     open_node1(&journey)?;
     journey.wait_until("!!document.querySelector('[data-retry]')")?;
     ensure!(!journey.has("[data-step-state=current]")?, "a step is shown that may be another");
     ensure!(!journey.has(".block")?, "the terminal shows what may be otherwise");
     journey.type_into(FIELD, &format!("echo segunda{ENTER}"))?;
-    block(&journey, &[])?;
+    journey.block(&[])?;
     journey.click("[data-retry]")?;
     journey.wait_for_text("[role=log] .row:not(.wrap)", "segunda")?;
     journey.wait_for_text("[role=log] .row:not(.wrap)", "um dois")?;

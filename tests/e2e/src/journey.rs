@@ -67,6 +67,18 @@ impl Journey {
         folder::copy(&page()?, copy, &|_| true)
     }
 
+    /// The lessons of the built page, as `?licao=` names them.
+    ///
+    /// # Errors
+    /// When no page is built.
+    pub fn lessons() -> Result<Vec<String>> {
+        let files = fs::read_dir(page()?.join("lessons"))?.flatten();
+        let stem = |name: String| Some(name.strip_suffix(".md")?.to_owned());
+        let stems = files.filter_map(|file| stem(file.file_name().into_string().ok()?));
+        let is_lesson = |stem: &String| stem.starts_with(char::is_numeric) && !stem.contains('.');
+        Ok(stems.filter(is_lesson).collect())
+    }
+
     fn begin(folder: PathBuf) -> Result<Self> {
         let listener = server::bind(8200)?;
         let address = format!("http://127.0.0.1:{}{PREFIX}", listener.local_addr()?.port());
@@ -424,6 +436,18 @@ impl Journey {
     /// When the browser does not know it.
     pub fn devtools(&self, method: &str, params: &Value) -> Result<Value> {
         self.session.devtools(method, params)
+    }
+
+    /// Lets requests for these addresses fail, in place of the ones named before.
+    ///
+    /// # Errors
+    /// When the browser is no Chromium.
+    pub fn block(&self, urls: &[&str]) -> Result<()> {
+        self.devtools("Network.enable", &json!({}))?;
+        // Files that an earlier visit kept would come all the same.
+        self.devtools("Network.setBypassServiceWorker", &json!({ "bypass": true }))?;
+        self.devtools("Network.setCacheDisabled", &json!({ "cacheDisabled": true }))?;
+        self.devtools("Network.setBlockedURLs", &json!({ "urls": urls })).map(drop)
     }
 
     /// The visible part as it is now, as a PNG file.

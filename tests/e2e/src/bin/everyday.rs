@@ -122,14 +122,20 @@ fn front() -> Result<BTreeSet<u64>> {
         // Then with kept work, and without a simulator.
         journey.goto("")?;
         journey.wait_until(IDLE)?;
-        journey.devtools("Network.enable", &json!({}))?;
-        journey.devtools("Network.setBypassServiceWorker", &json!({ "bypass": true }))?;
-        journey.devtools("Network.setCacheDisabled", &json!({ "cacheDisabled": true }))?;
-        journey.devtools("Network.setBlockedURLs", &json!({ "urls": ["*/rest-*"] }))?;
+        journey.block(&["*/rest-*"])?;
         journey.goto("")?;
         journey.wait_until("!!document.querySelector('[data-retry]')")?;
         journey.script(OPEN, &json!([]))?;
         journey.script(PRESS, &json!([]))?;
+        note(&journey, &mut ran)?;
+    }
+    // A teacher's link may be the first visit, and each lesson has blocks and checks of its own.
+    let journey = Journey::start()?;
+    journey.block(&["*/rest-*"])?;
+    for lesson in Journey::lessons()? {
+        journey.goto(&format!("?licao={lesson}"))?;
+        journey.wait_until("document.querySelector('[data-step-state=current]')")?;
+        journey.wait_until("document.querySelector('[data-retry]')")?;
         note(&journey, &mut ran)?;
     }
     Ok(ran)
