@@ -43,6 +43,9 @@ fn after_the_first_visit_no_server_is_needed_and_a_newer_page_is_offered() -> Re
     at_node1(&journey)?;
     journey.wait_for_text("[role=log] .row:not(.wrap)", "com rede")?;
     run(&journey, "echo sem rede", "sem rede")?;
+    // The first visit used neither the last part nor the one for the inside of containers.
+    run(&journey, "echo 6 7 | awk '{ print \"produto\", $1 * $2 }'", "produto 42")?;
+    run(&journey, "printf 'FROM nginx' | docker build -", "Successfully built")?;
     journey.click("nav [aria-expanded]")?;
     journey.click("[data-open-lesson=\"17-overlay-e-dns.md\"]")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Redes overlay e DNS")?;
