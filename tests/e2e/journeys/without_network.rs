@@ -43,7 +43,7 @@ fn after_the_first_visit_no_server_is_needed_and_a_newer_page_is_offered() -> Re
     at_node1(&journey)?;
     journey.wait_for_text("[role=log] .row:not(.wrap)", "com rede")?;
     run(&journey, "echo sem rede", "sem rede")?;
-    // The first visit used neither the last part nor the one for the inside of containers.
+    // The first visit ran neither awk nor the builder, which come in the last two parts.
     run(&journey, "echo 6 7 | awk '{ print \"produto\", $1 * $2 }'", "produto 42")?;
     run(&journey, "printf 'FROM nginx' | docker build -", "Successfully built")?;
     journey.click("nav [aria-expanded]")?;
