@@ -438,7 +438,7 @@ impl Journey {
         self.session.devtools(method, params)
     }
 
-    /// Lets requests for these addresses fail, in place of the ones named before.
+    /// Makes requests for these addresses fail. Each call replaces the list.
     ///
     /// # Errors
     /// When the browser is no Chromium.

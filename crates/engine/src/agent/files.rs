@@ -1,4 +1,4 @@
-//! A task's secrets and configs as files of its container, with their templates expanded.
+//! A task's container with its files: secrets and configs, with their templates expanded.
 
 use super::{Agent, spec};
 use crate::engine::TaskFile;

@@ -6,7 +6,7 @@
 //! | `worker` | what is assigned, and the state machine of each task |
 //! | `controller` | a task's container: pull, create, start, watch, stop, remove |
 //! | `spec` | the container that a task's spec means |
-//! | `files` | a task's secrets and configs as files |
+//! | `files` | a task's container with the files of its secrets and configs |
 //! | `attachments` | places of plain containers on overlay networks |
 //! | `networks` | overlay networks on this machine, endpoint records for gossip |
 //! | `logs` | log subscriptions |
