@@ -29,6 +29,7 @@
 )]
 
 pub(crate) mod everyday;
+mod inside;
 mod links;
 mod plan;
 mod reach;

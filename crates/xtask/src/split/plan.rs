@@ -9,7 +9,7 @@ use rustc_demangle::demangle;
 use super::links::{Links, Part};
 use super::reach::{self, Reach};
 use super::read::Module;
-use super::{everyday, is_gate};
+use super::{everyday, inside, is_gate};
 
 /// A function of so many bytes weighs less than one that stands for it.
 const SMALL: usize = 20;
@@ -21,46 +21,6 @@ pub(super) const LAST: usize = 2;
 
 /// The part of the rare functions that only the inside of containers needs, or a teacher.
 pub(super) const INSIDE: usize = 3;
-
-/// Modules whose rare functions make up the fourth part, with everything that only they reach.
-const INSIDE_MODULES: &[&str] = &[
-    "apps::data::",
-    "apps::distribution::",
-    "apps::lang::",
-    "apps::packages::",
-    "apps::web::haproxy::",
-    "apps::web::traefik::",
-    "docker::compose::pyyaml::",
-    "docker::image::build::",
-    "docker::project::",
-    "engine::dockerfile::",
-    "engine::engine::archive::",
-    "engine::engine::build::",
-    "engine::engine::push::",
-    "engine::engine::talk::",
-    "engine::registry::hub::make::",
-    "engine::registry::hub::row::",
-    "engine::registry::hub::tag::",
-    "engine::registry::pushed::",
-    "enxame_web::components::class::",
-    "enxame_web::components::writer::",
-    "lesson::advice::",
-    "lesson::author::changes::",
-    "lesson::author::class::",
-    "lesson::author::draft::",
-    "lesson::author::foreign::",
-    "lesson::author::import::",
-    "lesson::author::record::",
-    "lesson::author::shape::",
-    "lesson::proof::",
-    "sh::gzip::",
-    "sh::samples::",
-    "sh::tar::",
-    "sh::tool::files::archive::",
-    "sh::tool::files::compare::",
-    "sh::tool::files::git::",
-    "sh::tool::jq::",
-];
 
 /// The parts by number: 0 starts the page, 1 answers first commands, then [`LAST`] and [`INSIDE`].
 pub(super) struct Plan {
@@ -127,18 +87,8 @@ impl Plan {
         rare: &HashSet<u32>,
     ) -> Result<()> {
         self.parts = INSIDE + 1;
-        let mut by_name: HashMap<String, Vec<Part>> = HashMap::new();
-        let mut doors = Vec::new();
-        for (function, name) in &linked.names {
-            let name = plain(name);
-            let is_inside = INSIDE_MODULES.iter().any(|path| name.contains(path));
-            if is_inside && rare.contains(&everyday::mark(&name)) {
-                doors.push(*function);
-            }
-            by_name.entry(name).or_default().push(Part::Function(*function));
-        }
-        let outside = reach::follow(links, reach::roots(linked)?, &doors);
-        let behind = reach::follow(links, doors.into_iter().map(Part::Function).collect(), &[]);
+        let namesakes = namesakes(linked, module);
+        let inside = inside::functions(linked, module, links, &namesakes, rare)?;
         let asked: HashSet<Part> = reach::roots(module)?.into_iter().collect();
         let gated = self.functions.clone();
         let mut referred: [Vec<Part>; INSIDE] = Default::default();
@@ -146,13 +96,11 @@ impl Plan {
             let Some(body) = module.body(*function) else { continue };
             let part = &mut self.functions[*function as usize];
             let name = plain(name);
-            let before = by_name.get(&name).map_or(&[][..], Vec::as_slice);
+            let before = namesakes.get(function).map_or(&[][..], Vec::as_slice);
             let light = body.range().len() <= SMALL && data_bytes(linked, links, before) <= LIGHT;
             let stays = light || asked.contains(&Part::Function(*function));
             if !stays && rare.contains(&everyday::mark(&name)) {
-                let reached = |from: &Reach| before.iter().any(|it| from.has(*it));
-                let inside = reached(&behind) && !reached(&outside);
-                *part = if inside { INSIDE } else { LAST };
+                *part = if inside.contains(function) { INSIDE } else { LAST };
             }
             // wasm-bindgen's own functions read no data.
             if before.is_empty() && !name.ends_with(" shim") && !name.starts_with("__wbindgen") {
@@ -177,6 +125,16 @@ impl Plan {
         }
         Ok(())
     }
+}
+
+/// For each function of the module the linked ones of its name.
+fn namesakes(linked: &Module<'_>, module: &Module<'_>) -> HashMap<u32, Vec<Part>> {
+    let mut by_name: HashMap<String, Vec<Part>> = HashMap::new();
+    for (function, name) in &linked.names {
+        by_name.entry(plain(name)).or_default().push(Part::Function(*function));
+    }
+    let of = |name: &str| by_name.get(&plain(name)).cloned().unwrap_or_default();
+    module.names.iter().map(|(function, name)| (*function, of(name))).collect()
 }
 
 /// Bytes of the data that these functions name, also through other data.

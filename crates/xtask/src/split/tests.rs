@@ -22,19 +22,22 @@ const DIGITS: u32 = 2048;
 const FOLDED: u32 = 200;
 
 const GATE: &str = "_ZN3web6effect12later_runner17h0123456789abcdefE";
+const BUILDER: &str = "engine::dockerfile::read";
 
 /// `run` reads `SMALL` and the digits and calls the gate. That one reads `LEFT` and calls `rare`,
 /// which reads `RIGHT`. `listed`: with the linker's list of references.
 fn program(listed: bool) -> Vec<u8> {
-    program_with(listed, "rare")
+    program_with(listed, &["rare"])
 }
 
-/// The same with another name for `rare`.
-fn program_with(listed: bool, rare: &str) -> Vec<u8> {
+/// The same with other names for `rare`: each is a function, and the gate calls the first.
+fn program_with(listed: bool, rare: &[&str]) -> Vec<u8> {
     let mut types = TypeSection::new();
     types.ty().function([], []);
     let mut functions = FunctionSection::new();
-    functions.function(0).function(0).function(0);
+    for _ in 0..2 + rare.len() {
+        functions.function(0);
+    }
     let mut tables = TableSection::new();
     tables.table(TableType {
         element_type: RefType::FUNCREF,
@@ -69,7 +72,10 @@ fn program_with(listed: bool, rare: &str) -> Vec<u8> {
     let rest = [LEFT, RIGHT];
     let mut code = CodeSection::new();
     code.function(&reads(&first, Some(1)));
-    code.function(&reads(&rest[..1], Some(2))).function(&reads(&[RIGHT; 8], None));
+    code.function(&reads(&rest[..1], Some(2)));
+    for _ in rare {
+        code.function(&reads(&[RIGHT; 8], None));
+    }
     let mut data = DataSection::new();
     for (at, bytes) in [(LEFT, "left"), (SMALL, "smal"), (RIGHT, "righ"), (DIGITS, "0001")] {
         data.active(0, &ConstExpr::i32_const(at.cast_signed()), bytes.bytes());
@@ -86,7 +92,14 @@ fn program_with(listed: bool, rare: &str) -> Vec<u8> {
         let mut list = Vec::new();
         5_u32.encode(&mut list);
         let all: Vec<u32> = first.iter().chain(&rest).copied().collect();
-        list.push(u8::try_from(all.len()).unwrap());
+        list.push(u8::try_from(all.len() + 2).unwrap());
+        for called in [1, 2] {
+            // `drop`, then `call`.
+            let at = contents.windows(3).position(|bytes| bytes == [0x1a, 0x10, called]).unwrap();
+            list.push(0); // R_WASM_FUNCTION_INDEX_LEB
+            u32::try_from(at + 2).unwrap().encode(&mut list);
+            0_u32.encode(&mut list);
+        }
         for address in all {
             let mut written = vec![0x41];
             address.cast_signed().encode(&mut written);
@@ -103,10 +116,20 @@ fn program_with(listed: bool, rare: &str) -> Vec<u8> {
     let mut of_functions = NameMap::new();
     of_functions.append(0, "run");
     of_functions.append(1, GATE);
-    of_functions.append(2, rare);
+    for (function, name) in (2..).zip(rare) {
+        of_functions.append(function, name);
+    }
     names.functions(&of_functions);
     module.section(&names);
     module.finish()
+}
+
+/// The parts of a program that was linked with these rare functions and ships with one.
+fn parts_with(linked: &[&str], shipped: &str) -> Vec<Vec<u8>> {
+    let rare: HashSet<u32> = linked.iter().copied().map(mark).collect();
+    split(&program_with(true, linked), &program_with(false, &[shipped]), Some(&rare), None)
+        .expect("it can be split")
+        .expect("it has gates")
 }
 
 /// The data of a part, by address.
@@ -178,10 +201,7 @@ fn a_gate_leads_through_a_new_place_of_the_table_that_the_rest_fills() {
 
 #[test]
 fn a_rare_function_comes_last_and_its_caller_asks_for_it() {
-    let rare = HashSet::from([mark("rare")]);
-    let parts = split(&program(true), &program(false), Some(&rare), None)
-        .expect("it can be split")
-        .expect("it has gates");
+    let parts = parts_with(&["rare"], "rare");
     assert_eq!(data(&parts[3]), []);
     assert_eq!(data(&parts[1]), [(LEFT, b"left".to_vec())]);
     assert_eq!(data(&parts[2]), [(RIGHT, b"righ".to_vec())]);
@@ -192,14 +212,30 @@ fn a_rare_function_comes_last_and_its_caller_asks_for_it() {
 
 #[test]
 fn a_rare_function_of_the_builder_has_a_part_of_its_own() {
-    let name = "engine::dockerfile::read";
-    let rare = HashSet::from([mark(name)]);
-    let parts = split(&program_with(true, name), &program_with(false, name), Some(&rare), None)
-        .expect("it can be split")
-        .expect("it has gates");
+    let parts = parts_with(&[BUILDER], BUILDER);
     assert_eq!((data(&parts[2]), data(&parts[3])), (vec![], vec![(RIGHT, b"righ".to_vec())]));
     assert_eq!(filled(&parts[3]), [5]);
     assert!(asks(&parts[1], 1) && !asks(&parts[1], 0));
+}
+
+#[test]
+fn copies_drops_and_shared_functions_of_the_builder_stay_out_of_its_part() {
+    for name in [
+        "<engine::engine::build::Stage as core::clone::Clone>::clone",
+        "<engine::engine::build::Stage as core::ops::drop::Drop>::drop",
+        "core::ptr::drop_in_place::<engine::engine::build::Stage>",
+        "<alloc::vec::Vec<engine::engine::build::Stage>>::push",
+        "engine::dockerfile::read::{closure#0}",
+    ] {
+        let parts = parts_with(&[name], name);
+        assert_eq!((filled(&parts[2]), filled(&parts[3])), (vec![5], vec![]), "{name}");
+    }
+}
+
+#[test]
+fn a_function_that_was_merged_under_a_name_of_the_builder_stays_out_of_its_part() {
+    let parts = parts_with(&["shell::read", BUILDER], BUILDER);
+    assert_eq!((filled(&parts[2]), filled(&parts[3])), (vec![5], vec![]));
 }
 
 #[test]

@@ -1,0 +1,111 @@
+//! The functions that only builds, Compose, the programs of images and the teachers' tools reach.
+//!
+//! Rare functions of [`MODULES`] are **doors** ([`is_door`]). A function is inside when every way
+//! to it leads through a door.
+
+use std::collections::{HashMap, HashSet};
+
+use anyhow::Result;
+
+use super::everyday;
+use super::links::{Links, Part};
+use super::plan::plain;
+use super::reach::{self, Reach};
+use super::read::Module;
+
+/// The modules that have doors.
+const MODULES: &[&str] = &[
+    "apps::data::",
+    "apps::distribution::",
+    "apps::lang::",
+    "apps::packages::",
+    "apps::web::haproxy::",
+    "apps::web::traefik::",
+    "docker::compose::pyyaml::",
+    "docker::image::build::",
+    "docker::project::",
+    "engine::dockerfile::",
+    "engine::engine::archive::",
+    "engine::engine::build::",
+    "engine::engine::push::",
+    "engine::engine::talk::",
+    "engine::registry::hub::make::",
+    "engine::registry::hub::row::",
+    "engine::registry::hub::tag::",
+    "engine::registry::pushed::",
+    "enxame_web::components::class::",
+    "enxame_web::components::writer::",
+    "lesson::advice::",
+    "lesson::author::changes::",
+    "lesson::author::class::",
+    "lesson::author::draft::",
+    "lesson::author::foreign::",
+    "lesson::author::import::",
+    "lesson::author::record::",
+    "lesson::author::shape::",
+    "lesson::proof::",
+    "sh::gzip::",
+    "sh::samples::",
+    "sh::tar::",
+    "sh::tool::files::archive::",
+    "sh::tool::files::compare::",
+    "sh::tool::files::git::",
+    "sh::tool::jq::",
+];
+
+/// Functions that copy or drop a value are no doors. The page copies the whole lab to look ahead,
+/// at moments that depend on the device's speed, and every lab has fields of those modules' types.
+const COPY_OR_DROP: [&str; 2] = [" as core::clone::Clone>", " as core::ops::drop::Drop>"];
+
+/// A closure is no door, nor is a library's function for one of those types: the compiler shares
+/// such a function with equal ones from anywhere.
+fn is_door(name: &str, rare: &HashSet<u32>) -> bool {
+    let path = name.trim_start_matches('<');
+    MODULES.iter().any(|module| path.starts_with(module))
+        && !name.contains("{closure")
+        && !COPY_OR_DROP.iter().any(|it| name.contains(it))
+        && rare.contains(&everyday::mark(name))
+}
+
+/// The functions of `module` that are inside. `before` has their namesakes in the `linked` module.
+pub(super) fn functions(
+    linked: &Module<'_>,
+    module: &Module<'_>,
+    links: &Links,
+    before: &HashMap<u32, Vec<Part>>,
+    rare: &HashSet<u32>,
+) -> Result<HashSet<u32>> {
+    let doors = linked.names.iter().filter(|(_, name)| is_door(&plain(name), rare));
+    let doors: Vec<u32> = doors.map(|(function, _)| *function).collect();
+    let outside = reach::follow(links, reach::roots(linked)?, &doors);
+    let behind = reach::follow(links, doors.into_iter().map(Part::Function).collect(), &[]);
+    let namesakes = |function: &u32| before.get(function).map_or(&[][..], Vec::as_slice);
+    let reached = |function: &u32, from: &Reach| namesakes(function).iter().any(|it| from.has(*it));
+    let (outer, others): (Vec<u32>, Vec<u32>) =
+        before.keys().partition(|function| reached(function, &outside));
+    let mut inside: HashSet<u32> = others.into_iter().filter(|f| reached(f, &behind)).collect();
+
+    // wasm-opt keeps one of several equal functions, under any of their names. Such a function is
+    // needed outside when a caller or a place of the table had another one there.
+    let called = |function: u32| module.used(function).into_iter().flat_map(|uses| &uses.functions);
+    let mut merged = Vec::new();
+    for caller in outer {
+        let had = |function: &u32| {
+            let mut referred = namesakes(&caller).iter().flat_map(|it| links.of(*it));
+            referred.any(|it| namesakes(function).contains(it))
+        };
+        merged.extend(called(caller).filter(|it| inside.contains(it) && !had(it)));
+    }
+    let places: HashMap<u32, u32> = linked.places.iter().copied().collect();
+    for (place, function) in &module.places {
+        if places.get(place).is_some_and(|it| outside.has(Part::Function(*it))) {
+            merged.push(*function);
+        }
+    }
+    while let Some(function) = merged.pop() {
+        if inside.remove(&function) {
+            merged.extend(called(function));
+        }
+    }
+    Ok(inside)
+}
