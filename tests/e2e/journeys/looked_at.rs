@@ -98,10 +98,10 @@ fn fifty_machines_fit_on_the_map_and_do_not_disturb_typing() -> Result<()> {
     journey.screenshot("fifty", 1366, 768)?;
 
     // A computer that draws the page again only after several keys: each stands there once.
-    journey.devtools("Emulation.setCPUThrottlingRate", &json!({ "rate": 12 }))?;
+    journey.slow_down(12)?;
     let line = "echo cada letra uma vez, na sua ordem";
     run(&journey, line, "cada letra uma vez, na sua ordem")?;
-    journey.devtools("Emulation.setCPUThrottlingRate", &json!({ "rate": 1 }))?;
+    journey.slow_down(1)?;
     let shown = journey.text("[role=log]")?;
     ensure!(shown.contains(line), "it shows {shown}");
     Ok(())

@@ -261,6 +261,23 @@ impl Journey {
         self.act("actions", &json!({ "actions": [mouse] }))
     }
 
+    /// Moves the mouse over every element, and scrolls each one, without a click.
+    ///
+    /// # Errors
+    /// When the browser is gone.
+    pub fn wander(&self) -> Result<()> {
+        let over = "return (async () => {
+            for (const element of document.querySelectorAll('body *')) {
+                for (const kind of ['mouseover', 'pointermove', 'scroll', 'mouseleave']) {
+                    const bubbles = kind === 'mouseover' || kind === 'pointermove';
+                    element.dispatchEvent(new PointerEvent(kind, { bubbles }));
+                    await null; // The page is drawn again.
+                }
+            }
+        })()";
+        self.script(over, &json!([])).map(drop)
+    }
+
     /// Where an element stands: left, top, right, bottom, in CSS pixels of the visible part.
     ///
     /// # Errors
@@ -436,18 +453,6 @@ impl Journey {
     /// When the browser does not know it.
     pub fn devtools(&self, method: &str, params: &Value) -> Result<Value> {
         self.session.devtools(method, params)
-    }
-
-    /// Makes requests for these addresses fail. Each call replaces the list.
-    ///
-    /// # Errors
-    /// When the browser is no Chromium.
-    pub fn block(&self, urls: &[&str]) -> Result<()> {
-        self.devtools("Network.enable", &json!({}))?;
-        // Files that an earlier visit kept would come all the same.
-        self.devtools("Network.setBypassServiceWorker", &json!({ "bypass": true }))?;
-        self.devtools("Network.setCacheDisabled", &json!({ "cacheDisabled": true }))?;
-        self.devtools("Network.setBlockedURLs", &json!({ "urls": urls })).map(drop)
     }
 
     /// The visible part as it is now, as a PNG file.

@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 use sha2::{Digest, Sha256};
 use wasm_encoder::reencode::{self, Reencode};
 use wasm_encoder::{CodeSection, ExportKind, ExportSection, MemArg, MemorySection, MemoryType};
@@ -28,6 +28,13 @@ const BASIC: [&str; 7] = [
     "alloc::str::",
     "str>",
     "alloc::vec::Vec<char>",
+];
+
+/// The functions that copy and drop a message on its way. The page copies the lab to look ahead,
+/// and any kind of message can be on its way at that moment.
+const MESSAGES: [&str; 2] = [
+    "<lab::event::Event as core::clone::Clone>::clone",
+    "core::ptr::drop_in_place::<lab::event::Event>",
 ];
 
 /// The mark of a function: six digits of a fingerprint of its name.
@@ -51,18 +58,19 @@ pub(crate) fn read(list: &str) -> HashSet<u32> {
 pub(crate) fn list(wasm: &[u8], ran: &HashSet<u32>) -> Result<String> {
     let module = Module::read(wasm)?;
     let names: HashMap<u32, &str> = module.names.iter().copied().collect();
-    let is_basic = |function: &u32| {
-        let name = names.get(function).map(|name| plain(name)).unwrap_or_default();
+    let is_basic = |function: u32| {
+        let name = names.get(&function).map(|name| plain(name)).unwrap_or_default();
         let name = name.trim_start_matches(['<', '[', '&']);
         BASIC.iter().any(|path| name.starts_with(path))
     };
-    // Which of these a function calls depends on what a lesson holds, and on the moment.
-    let mut ran: HashSet<u32> = ran.iter().map(|number| number + module.imported).collect();
-    let mut next: Vec<u32> = ran.iter().copied().collect();
-    while let Some(function) = next.pop() {
-        let called = module.used(function).into_iter().flat_map(|uses| &uses.functions);
-        next.extend(called.copied().filter(|called| is_basic(called) && ran.insert(*called)));
-    }
+    let named = |wanted: &str| {
+        let found = module.names.iter().find(|(_, name)| plain(name) == wanted);
+        found.map(|(function, _)| *function).with_context(|| format!("no function {wanted}"))
+    };
+    let messages = MESSAGES.into_iter().map(named).collect::<Result<_>>()?;
+    let ran = ran.iter().map(|number| number + module.imported).collect();
+    // Which basic functions are called depends on what a lesson holds, and on the moment.
+    let ran = &with_called(&module, ran, is_basic) | &with_called(&module, messages, |_| true);
     let own = module.names.iter().filter(|(function, _)| *function >= module.imported);
     let (used, rare): (Vec<_>, Vec<_>) = own.partition(|(function, _)| ran.contains(function));
     let marks = |of: Vec<&(u32, &str)>| -> BTreeSet<u32> {
@@ -77,6 +85,20 @@ pub(crate) fn list(wasm: &[u8], ran: &HashSet<u32>) -> Result<String> {
         "# Functions of the page that first commands do not run: `cargo xtask everyday`.\n{}\n",
         lines.join("\n")
     ))
+}
+
+/// These functions, and all that they call by way of `wanted` ones.
+fn with_called(
+    module: &Module<'_>,
+    mut functions: HashSet<u32>,
+    wanted: impl Fn(u32) -> bool,
+) -> HashSet<u32> {
+    let mut next: Vec<u32> = functions.iter().copied().collect();
+    while let Some(function) = next.pop() {
+        let called = module.used(function).into_iter().flat_map(|uses| &uses.functions);
+        next.extend(called.copied().filter(|it| wanted(*it) && functions.insert(*it)));
+    }
+    functions
 }
 
 /// The program with a note at the beginning of each function.

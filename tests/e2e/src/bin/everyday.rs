@@ -85,10 +85,10 @@ fn main() -> Result<()> {
     }
     // Somebody else only presses Enter. The page then looks ahead while the command runs, and on a
     // slow device it also asks whether the command hangs.
-    for slowness in [1, 8] {
+    for slowness in [1, 4, 8, 16] {
         let journey = Journey::start()?;
         speed(&journey, 3000)?;
-        journey.devtools("Emulation.setCPUThrottlingRate", &json!({ "rate": slowness }))?;
+        journey.slow_down(slowness)?;
         journey.goto("")?;
         journey.wait_until("!!document.querySelector('#prompt')?.value")?;
         journey.type_into("#prompt", &ENTER.to_string())?;
@@ -126,6 +126,7 @@ fn front() -> Result<BTreeSet<u64>> {
         journey.goto("")?;
         journey.wait_until("!!document.querySelector('[data-retry]')")?;
         journey.script(OPEN, &json!([]))?;
+        journey.wander()?;
         journey.script(PRESS, &json!([]))?;
         note(&journey, &mut ran)?;
     }
@@ -141,11 +142,12 @@ fn front() -> Result<BTreeSet<u64>> {
     Ok(ran)
 }
 
-/// Lets the lab go on for a while, then takes the functions that ran.
+/// Lets the lab go on for a while and moves the mouse, then takes the functions that ran.
 fn watch(journey: &Journey, ran: &mut BTreeSet<u64>) -> Result<()> {
     let later = "return new Promise((done) => setTimeout(done, 3000))";
     journey.script(later, &json!([]))?;
     journey.wait_until(IDLE)?;
+    journey.wander()?;
     note(journey, ran)
 }
 
