@@ -10,6 +10,9 @@ use std::{env, fs, process};
 
 const FIELD: &str = "[data-terminal-input=node1]";
 
+/// On a device this slow the page copies the lab while a command runs.
+const SLOW: u32 = 6;
+
 /// Bytes a second; -1: as fast as it is.
 fn speed(journey: &Journey, bytes: i64) -> Result<()> {
     let line = json!({
@@ -88,9 +91,11 @@ fn a_service_runs_and_answers_without_the_part_for_the_inside_of_containers() ->
     journey.block(&["*/inside-*"])?;
     journey.goto("?cluster=1 manager, 2 workers")?;
     journey.wait_until("!!document.querySelector('[data-rest=here]')")?;
+    journey.slow_down(SLOW)?;
     let line = "docker service create --name web -p 80:80 nginx && curl -s localhost | grep h1";
     journey.type_into("#prompt", &format!("{line}{ENTER}"))?;
     journey.wait_for_text("[role=log]", "<h1>Welcome to nginx!</h1>")?;
+    journey.slow_down(1)?;
     journey.block(&[])?;
     journey.type_into("#prompt", &format!("printf 'FROM nginx' | docker build -{ENTER}"))?;
     journey.wait_for_text("[role=log]", "Successfully built")
@@ -101,10 +106,14 @@ fn the_command_that_waits_at_the_first_prompt_needs_no_last_part() -> Result<()>
     let journey = Journey::start()?;
     journey.block(&["*/last-*"])?;
     speed(&journey, 400_000)?;
+    journey.slow_down(SLOW)?;
     journey.goto("")?;
     journey.wait_until("!!document.querySelector('#prompt')?.value")?;
     journey.type_into("#prompt", &ENTER.to_string())?;
-    journey.wait_for_text("[role=log]", "MANAGER STATUS")
+    journey.wait_for_text("[role=log]", "MANAGER STATUS")?;
+    journey.wander()?;
+    ensure!(!journey.has(".crash")?, "the last part was called: `cargo xtask everyday` notes it");
+    Ok(())
 }
 
 #[test]
