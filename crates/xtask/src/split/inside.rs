@@ -67,7 +67,8 @@ fn is_door(name: &str, rare: &HashSet<u32>) -> bool {
         && rare.contains(&everyday::mark(name))
 }
 
-/// The functions of `module` that are inside. `before` has their namesakes in the `linked` module.
+/// The functions of `module` that are inside. `before` gives, for each function of `module`, the
+/// functions of the same name in `linked`.
 pub(super) fn functions(
     linked: &Module<'_>,
     module: &Module<'_>,
@@ -85,8 +86,8 @@ pub(super) fn functions(
         before.keys().partition(|function| reached(function, &outside));
     let mut inside: HashSet<u32> = others.into_iter().filter(|f| reached(f, &behind)).collect();
 
-    // wasm-opt keeps one of several equal functions, under any of their names. Such a function is
-    // needed outside when a caller or a place of the table had another one there.
+    // wasm-opt merges equal functions and keeps any one of their names. An inside function can thus
+    // have replaced an outside one, in a call or in the table. It is then needed outside too.
     let called = |function: u32| module.used(function).into_iter().flat_map(|uses| &uses.functions);
     let mut merged = Vec::new();
     for caller in outer {

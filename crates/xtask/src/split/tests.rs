@@ -1,4 +1,4 @@
-//! A program of three functions, written by hand as a linker would write it, and its parts.
+//! A small program, written by hand as a linker would write it, and its parts.
 
 use std::collections::HashSet;
 
