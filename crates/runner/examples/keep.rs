@@ -1,4 +1,4 @@
-//! Plays every lesson and two free labs as a person would, and writes what a page keeps of them.
+//! Plays every lesson and some free labs as a person would, and writes what a page keeps of them.
 //!
 //! `cargo run -p enxame-runner --example keep -- tests/kept/NAME` is run once for a release; later
 //! releases must open what it wrote (`crates/runner/tests/kept.rs`).
@@ -10,6 +10,7 @@ use lesson::transcript::{Action, Entry, Transcript, Verb};
 use lesson::work::{Act, Deed, Head, Work, seen};
 use lesson::{Lesson, Next, Player, Script, ready_desk};
 use runner::kept::Outcome;
+use runner::transcript::keys;
 use share::Rc;
 use shell::{Desk, DeskInput, Key};
 use std::collections::BTreeMap;
@@ -87,6 +88,73 @@ const BROKEN: [(&str, &str); 14] = [
     ("worker1", "curl -s -o /dev/null -w '%{http_code}' localhost:8080"),
 ];
 
+/// Files written in nano and vi. A line with a `<Key>` in it is typed key by key.
+const EDITORS: [(&str, &str); 17] = [
+    ("manager1", "nano stack.yml"),
+    ("manager1", "version: \"3.8\"<Enter>services:<Enter>  web:<Enter>    image: nginx<Enter>"),
+    ("manager1", "    deploy: {replicas: 3<Backspace>2}<Ctrl-O><Enter><Ctrl-X>"),
+    ("manager1", "docker stack deploy -c stack.yml loja"),
+    ("manager1", "nano stack.yml"),
+    ("manager1", "<Down><Down><Down><Down><End><Left><Backspace>4<Ctrl-X>y<Enter>"),
+    ("manager1", "docker stack deploy -c stack.yml loja"),
+    ("manager1", "cat stack.yml"),
+    ("manager1", "docker stack services loja"),
+    ("worker1", "vi notas.txt"),
+    ("worker1", "ium<Enter>dois<Enter>três<Escape>kddp:wq<Enter>"),
+    ("worker1", "vi notas.txt"),
+    ("worker1", "Aerrado<Escape>:q!<Enter>"),
+    ("worker1", "cat notas.txt"),
+    ("worker2", "nano aberto.txt"),
+    ("worker2", "ainda aberto<Ctrl-O><Enter> e não salvo"),
+    ("manager2", "ssh worker2 cat aberto.txt"),
+];
+
+/// nano is left without saving, and the work goes on.
+const UNSAVED: [(&str, &str); 5] = [
+    ("manager1", "nano a.yml"),
+    ("manager1", "version<Ctrl-X>n"),
+    ("manager1", "docker service create -d --name web nginx"),
+    ("manager1", "ls a.yml"),
+    ("manager1", "docker service ls"),
+];
+
+/// An image is built twice, pushed to a registry in the swarm, and run as a service.
+const BUILDS: [(&str, &str); 15] = [
+    ("manager1", "docker service create --name registry -p 5000:5000 registry:2"),
+    ("manager1", "mkdir site; cd site; echo '<h1>Padaria</h1>' > index.html"),
+    ("manager1", "echo 'FROM nginx:alpine' > Dockerfile"),
+    ("manager1", "echo 'RUN apk add --no-cache jq' >> Dockerfile"),
+    ("manager1", "echo 'COPY index.html /usr/share/nginx/html/' >> Dockerfile"),
+    ("manager1", "docker build -t 127.0.0.1:5000/site:1 ."),
+    ("manager1", "docker push 127.0.0.1:5000/site:1"),
+    ("manager1", "docker service create --name site -p 80:80 --replicas 3 127.0.0.1:5000/site:1"),
+    ("manager1", "sed -i s/Padaria/Confeitaria/ index.html; docker build -t novo ."),
+    ("manager1", "docker images novo"),
+    ("manager1", "docker tag <1 IMAGE ID> 127.0.0.1:5000/site:2"),
+    ("manager1", "docker push 127.0.0.1:5000/site:2"),
+    ("manager1", "docker service update -q --image 127.0.0.1:5000/site:2 site"),
+    ("worker1", "curl -s 127.0.0.1:5000/v2/site/tags/list"),
+    ("worker2", "curl -s localhost"),
+];
+
+/// Both Composes, with a database whose data outlive their container.
+const COMPOSE: [(&str, &str); 14] = [
+    ("manager1", "mkdir app; cd app; echo SENHA=s3nh4 > .env; echo services: > compose.yml"),
+    ("manager1", "echo '  web: {image: nginx, ports: [8080:80], depends_on: [db]}' >> compose.yml"),
+    ("manager1", "printf '  db:\\n    image: postgres:16\\n' >> compose.yml"),
+    ("manager1", "echo '    environment: [POSTGRES_PASSWORD=$SENHA]' >> compose.yml"),
+    ("manager1", "echo '    volumes: [dados:/var/lib/postgresql/data]' >> compose.yml"),
+    ("manager1", "echo 'volumes: {dados: {}}' >> compose.yml"),
+    ("manager1", "docker compose up -d; sleep 10"),
+    ("manager1", "docker compose exec db psql -U postgres -c 'create table t (a text)'"),
+    ("manager1", "docker compose exec db psql -U postgres -c \"insert into t values ('pão')\""),
+    ("manager1", "docker compose down"),
+    ("manager1", "docker-compose up -d; sleep 10"),
+    ("manager1", "docker-compose exec db psql -U postgres -c 'select * from t'"),
+    ("manager1", "docker-compose ps"),
+    ("worker1", "curl -sI manager1:8080 | head -1"),
+];
+
 fn main() -> Result<()> {
     let folder = std::env::args().nth(1).context("usage: keep FOLDER")?;
     let folder = Path::new(&folder);
@@ -94,7 +162,8 @@ fn main() -> Result<()> {
     let (mut links, mut outcomes) = (String::new(), BTreeMap::new());
     let mut keep = |name: &str, work: &Work, lesson: &Lesson| -> Result<()> {
         fs::write(folder.join("works").join(format!("{name}.json")), work.to_text())?;
-        links.push_str(&format!("{name} {}\n", work.to_link()));
+        // The page leaves the text of its own lessons out of a link.
+        links.push_str(&format!("{name} {}\n", work.clone().without_text().to_link()));
         outcomes.insert(name.to_owned(), Outcome::of(&replay(work, lesson, &mut |_, _| {})?));
         Ok(())
     };
@@ -102,19 +171,36 @@ fn main() -> Result<()> {
     files.sort_by_key(fs::DirEntry::file_name);
     for (seed, file) in (4_000..).zip(files) {
         let name = file.file_name().to_string_lossy().into_owned();
+        if !name.ends_with(".md") || name.starts_with("comum") {
+            continue;
+        }
         let text = fs::read_to_string(file.path())?;
-        if !name.ends_with(".md") || !text.starts_with("---") || name.starts_with("comum") {
+        if !text.starts_with("---") {
             continue;
         }
         let Ok(lesson) = Lesson::parse(&name, &text) else { bail!("{name} does not open") };
-        let work = solved(&name, &lesson, seed)?;
+        let mut work = solved(&name, &lesson, seed)?;
+        work.head.text = Some(text);
         keep(name.trim_end_matches(".md"), &work, &lesson)?;
     }
     let lab = Lesson::free(3, 5);
-    for (name, seed, lines) in [("livre", 71, &FREE[..]), ("livre-quebrado", 72, &BROKEN[..])] {
+    let free: [(&str, &[(&str, &str)]); 6] = [
+        ("livre", &FREE),
+        ("livre-quebrado", &BROKEN),
+        ("livre-editores", &EDITORS),
+        ("livre-sem-salvar", &UNSAVED),
+        ("livre-imagens", &BUILDS),
+        ("livre-compose", &COMPOSE),
+    ];
+    for (seed, (name, lines)) in (71..).zip(free) {
         let mut person = Person::new(&lab, seed);
         for (machine, line) in lines {
-            person.copies(machine, line);
+            let keys = keys(line);
+            if keys.iter().all(|key| matches!(key, Key::Char(_))) {
+                person.copies(machine, line);
+            } else {
+                person.presses(machine, keys);
+            }
         }
         person.pass(20_000_000);
         let head = Head { seed, free: Some((3, 5)), ..Head::default() };
@@ -247,8 +333,8 @@ impl Person {
         if let Some((before, rest)) = line.split_once('<')
             && let Some((place, after)) = rest.split_once('>')
             && let Some((row, column)) = place.split_once(' ')
+            && let Ok(row) = row.parse()
         {
-            let row = row.parse().unwrap_or(1);
             let shown = self.shown.iter().rev().filter(|(on, _)| on == machine);
             let has = |text: &&String| text.lines().next().is_some_and(|l| l.contains(column));
             let table = shown.map(|(_, text)| text).find(has);
@@ -256,6 +342,19 @@ impl Person {
             text = [before, &cell, after].concat();
         }
         self.line(machine, &text);
+    }
+
+    /// Presses keys one by one; a letter comes as text, as it does from the page.
+    fn presses(&mut self, machine: &str, keys: Vec<Key>) {
+        for key in keys {
+            let machine = machine.to_owned();
+            self.act(Deed::Input(if let Key::Char(letter) = key {
+                DeskInput::Text { machine, text: letter.to_string() }
+            } else {
+                DeskInput::Key { machine, key }
+            }));
+            self.pass(KEY_US);
+        }
     }
 
     /// Types a line in one of the ways in which lines come, and waits for its end.

@@ -185,12 +185,7 @@ impl Player {
     }
 
     fn keys(&mut self, machine: &str, typed: &str) -> Result<Vec<String>> {
-        let mut rest = typed;
-        while let Some(first) = rest.chars().next() {
-            let named = rest.strip_prefix('<').and_then(|r| r.split_once('>'));
-            let named = named.and_then(|(name, after)| Some((key_named(name)?, after)));
-            let (key, after) = named.unwrap_or((Key::Char(first), &rest[first.len_utf8()..]));
-            rest = after;
+        for key in keys(typed) {
             self.desk.input(DeskInput::Key { machine: machine.to_owned(), key });
             if key == Key::Enter {
                 // a person looks at what came before going on
@@ -233,6 +228,20 @@ impl Player {
         self.traced = trace.position();
         lines
     }
+}
+
+/// The keys of a text such as `ls -<Tab><Ctrl-C>`.
+#[must_use]
+pub fn keys(typed: &str) -> Vec<Key> {
+    let (mut keys, mut rest) = (Vec::new(), typed);
+    while let Some(first) = rest.chars().next() {
+        let named = rest.strip_prefix('<').and_then(|r| r.split_once('>'));
+        let named = named.and_then(|(name, after)| Some((key_named(name)?, after)));
+        let (key, after) = named.unwrap_or((Key::Char(first), &rest[first.len_utf8()..]));
+        keys.push(key);
+        rest = after;
+    }
+    keys
 }
 
 /// `Tab`, `Ctrl-A`, `Alt-b`.

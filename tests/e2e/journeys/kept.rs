@@ -50,9 +50,11 @@ fn what_an_earlier_release_kept_opens_whole() -> Result<()> {
         // For a file alone the browser asks for an icon that is not there.
         journey.console_errors()?;
         for (lesson, then) in shown {
+            let address =
+                if lesson.is_empty() { String::new() } else { format!("?licao={lesson}") };
             // Once as it was kept, once as this release keeps it.
             for _ in 0..2 {
-                open(&journey, &format!("?licao={lesson}"))?;
+                open(&journey, &address)?;
                 let mut now = json!({});
                 for _ in 0..LOOKS {
                     now = journey.script(SHOWN, &json!([]))?;

@@ -8,7 +8,7 @@ pub const SHOWN: &str = "
     const log = document.querySelector('[role=log]').innerText.split('\\n');
     const own = [...document.querySelectorAll('[data-meaning]')].map((e) => e.innerText);
     return {
-        step: document.querySelector('[data-current-step]').getAttribute('data-current-step'),
+        step: document.querySelector('[data-current-step]')?.dataset.currentStep ?? null,
         failed: failed.map((b) => b.innerText.split('\\n')[1] ?? ''),
         end: log.filter((line) => line.trim() && !own.includes(line)).slice(-16),
     };";

@@ -10,12 +10,11 @@ use std::path::PathBuf;
 use std::time::Duration;
 use std::{env, fs, thread};
 
-/// Lessons that were begun, each with what was typed at its first manager. `<ID>` is copied from
+/// Lessons that were begun, each with what was typed at its first terminal. `<ID>` is copied from
 /// the screen: the last id there.
-const BEGUN: [(&str, &str, &[&str]); 3] = [
+const BEGUN: [(&str, &[&str]); 3] = [
     (
         "06-servico-e-convergencia",
-        "node1",
         &[
             "docker service create -p 5000:5000 --name web sposigor/app-flask-teste:1",
             "docker service ls",
@@ -28,12 +27,10 @@ const BEGUN: [(&str, &str, &[&str]); 3] = [
     ),
     (
         "27-eleicao-do-lider",
-        "manager1",
         &["docker node ls", "docker node inspect <ID> --format '{{.Spec.Role}}'", "docker node ps"],
     ),
     (
         "19-secrets",
-        "manager1",
         &[
             "printf 's3nh4' | docker secret create db_senha -",
             "docker service create --name db --secret db_senha redis:7",
@@ -42,6 +39,19 @@ const BEGUN: [(&str, &str, &[&str]); 3] = [
         ],
     ),
 ];
+
+/// The free lab, with a file from nano, a build, a registry and Compose.
+const FREE: [&str; 8] = [
+    "docker run -d -p 5000:5000 registry:2",
+    "echo 'FROM nginx:alpine' > Dockerfile; echo 'RUN echo pronto > /pronto' >> Dockerfile",
+    "docker build -t localhost:5000/site .",
+    "docker push localhost:5000/site",
+    "docker compose up -d",
+    "docker compose exec site cat /pronto",
+    "docker compose exec site cat /falta",
+    "cat compose.yml",
+];
+const COMPOSE: &str = "services: {site: {image: localhost:5000/site}}";
 
 /// Everything that the browser holds, or puts it there.
 const TAKE: &str = "
@@ -59,17 +69,20 @@ fn main() -> Result<()> {
     let folder = PathBuf::from(env::args_os().nth(1).context("usage: keep FOLDER")?);
     let journey = Journey::start()?;
     let mut shown = serde_json::Map::new();
-    for (lesson, machine, lines) in BEGUN {
+    for (lesson, lines) in BEGUN {
         journey.goto(&format!("?licao={lesson}"))?;
         journey.wait_until("!!document.querySelector('[data-current-step]')")?;
-        let field = format!("[data-terminal-input={machine}]");
+        let field = "#prompt";
         journey.wait_until(&format!("!!document.querySelector('{field}')"))?;
         for line in lines {
-            type_line(&journey, &field, line)?;
+            type_line(&journey, field, line)?;
         }
         thread::sleep(Duration::from_secs(8));
         shown.insert(lesson.to_owned(), journey.script(SHOWN, &json!([]))?);
     }
+    free_lab(&journey)?;
+    // The page's bare address opens what was open last, so that lab has to be looked at first.
+    shown.shift_insert(0, String::new(), journey.script(SHOWN, &json!([]))?);
     let kept = journey.script(&waits(TAKE), &json!([]))?;
     ensure!(kept["pieces"].as_array().is_some_and(|pieces| !pieces.is_empty()), "no long work");
     let text = serde_json::to_string_pretty(&json!({ "kept": kept, "shown": shown }))?;
@@ -77,17 +90,33 @@ fn main() -> Result<()> {
     Ok(())
 }
 
+fn free_lab(journey: &Journey) -> Result<()> {
+    let field = "[data-terminal-input=node1]";
+    journey.click("[data-lesson-menu]")?;
+    journey.click(".menu > .item.narrow + .item")?;
+    journey.wait_until(&format!("!!document.querySelector('{field}')"))?;
+    journey.type_into(field, &format!("nano compose.yml{ENTER}"))?;
+    journey.wait_for_text("[data-terminal]", "GNU nano")?;
+    journey.keys(COMPOSE)?;
+    journey.chord(&[CONTROL, 'x'])?;
+    journey.keys(&format!("y{ENTER}"))?;
+    journey.wait_until("!!document.querySelector('.block[data-exit=\"0\"]')")?;
+    FREE.iter().try_for_each(|line| type_line(journey, field, line))
+}
+
 fn type_line(journey: &Journey, field: &str, line: &str) -> Result<()> {
     let id = "return [...document.querySelector('[role=log]').innerText.matchAll(\
         /^(?:[0-9a-z]{25}|[0-9a-f]{12}|[0-9a-z]{12})(?= )/gm)].pop()?.[0] ?? ''";
     let id = journey.script(id, &json!([]))?;
     let line = line.replace("<ID>", id.as_str().unwrap_or_default());
-    let ended = "document.querySelectorAll('.block[data-exit]:not([data-exit=\"\"])').length";
-    let before = journey.script(&format!("return {ended}"), &json!([]))?;
     journey.click(field)?;
     journey.chord(&[CONTROL, 'u'])?;
     journey.type_into(field, &format!("{line}{ENTER}"))?;
-    journey.wait_until(&format!("{ended} > {before}"))?;
+    journey.wait_until(&format!(
+        "[...document.querySelectorAll('.block')].slice(-1).some((block) => \
+         block.dataset.exit && block.innerText.includes({}))",
+        json!(line)
+    ))?;
     // A person reads, and tasks turn green.
     thread::sleep(Duration::from_secs(3));
     Ok(())
