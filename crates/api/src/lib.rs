@@ -19,6 +19,7 @@ pub mod response;
 pub mod spec;
 pub mod task;
 pub mod time;
+pub mod unmodelled;
 
 pub use container::*;
 pub use error::{ApiError, Code};
@@ -32,3 +33,4 @@ pub use response::*;
 pub use spec::*;
 pub use task::*;
 pub use time::{EPOCH_UNIX_S, Timestamp, date};
+pub use unmodelled::{not_modelled, not_modelled_but, without_effect};
