@@ -27,7 +27,7 @@ pub fn run(out: &mut impl Write, names: &[String]) -> Result<()> {
         let clock = || u64::try_from(start.elapsed().as_nanos()).unwrap_or(u64::MAX);
         let figures = ::bench::run(piece, &clock, &peak);
         if figures.is_empty() {
-            bail!("{}/{}: the lab did not come to run all its tasks", piece.bench, piece.workload);
+            bail!("{}/{}: the lab did not finish its work", piece.bench, piece.workload);
         }
         for figure in figures {
             serde_json::to_writer(&mut *out, &figure)?;

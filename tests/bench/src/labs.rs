@@ -29,7 +29,7 @@ pub(super) fn run(bench: &str, workload: &str, clock: Clock<'_>) -> Vec<Figure> 
 }
 
 /// A lab of so many machines in one swarm; the first ones are managers.
-fn swarm(machines: u32, managers: u32) -> Desk {
+pub(super) fn swarm(machines: u32, managers: u32) -> Desk {
     let machine = |k: u32| MachineConfig {
         name: format!("node{}", k + 1),
         ip: format!("172.20.{}.{}", k / 200, 13 + k % 200),
@@ -58,12 +58,12 @@ fn swarm(machines: u32, managers: u32) -> Desk {
     desk
 }
 
-fn line(desk: &mut Desk, machine: &str, line: &str) {
+pub(super) fn line(desk: &mut Desk, machine: &str, line: &str) {
     desk.input(DeskInput::Line { machine: machine.to_owned(), line: line.to_owned() });
 }
 
 /// Lets so many seconds pass at most, until every prompt is back.
-fn until_quiet(desk: &mut Desk, seconds: u64) {
+pub(super) fn until_quiet(desk: &mut Desk, seconds: u64) {
     for _ in 0..seconds {
         desk.advance(SECOND_US);
         if !desk.any_busy() {

@@ -3,6 +3,7 @@
 //! They must not know where they run: whoever calls gives a clock. `enxame bench` does it
 //! natively, [`wasm`] under node. Nothing here fails for being slow.
 
+mod growth;
 mod labs;
 mod scheduler;
 #[cfg(target_arch = "wasm32")]
@@ -75,18 +76,20 @@ pub fn pieces(name: &str) -> Vec<Piece> {
     let labs = labs::names().map(|(bench, workload)| Piece { bench, workload });
     scheduler
         .chain(labs)
+        .chain(growth::names().map(|workload| Piece { bench: "growth", workload }))
         .filter(|piece| piece.bench == bench)
         .filter(|piece| workload.is_none_or(|workload| piece.workload == workload))
         .collect()
 }
 
 /// Names of the benchmarks.
-pub const BENCHES: [&str; 4] = ["scheduler", "idle", "scale", "save"];
+pub const BENCHES: [&str; 5] = ["scheduler", "idle", "scale", "save", "growth"];
 
 /// Measures one piece; `peak` tells the most memory in use so far, in bytes.
 pub fn run(piece: &Piece, clock: Clock<'_>, peak: &dyn Fn() -> u64) -> Vec<Figure> {
     let mut figures = match piece.bench {
         "scheduler" => scheduler::run(&piece.workload, clock),
+        "growth" => growth::run(&piece.workload, clock),
         _ => labs::run(piece.bench, &piece.workload, clock),
     };
     let peak_bytes = peak();
