@@ -5,6 +5,7 @@ use clap::{CommandFactory, Parser, Subcommand};
 use runner::compare::{Yardstick, score};
 use runner::fuzz::lessons;
 use runner::fuzz::lines::{self, Typed};
+use runner::fuzz::readers::{self, Reader};
 use runner::recording::Recording;
 use runner::report::Format;
 use runner::teach::{self, Teach};
@@ -153,6 +154,20 @@ A transcript has commands as `node1$ docker node ls`, their output below, and ve
         #[arg(long)]
         show: bool,
     },
+    /// Texts for one of the lab's small languages, good, damaged and hostile: none may break it
+    FuzzReader {
+        /// Which one
+        reader: Reader,
+        /// How many texts
+        #[arg(long, default_value_t = 100_000)]
+        seeds: u64,
+        /// The first seed
+        #[arg(long, default_value_t = 1)]
+        from: u64,
+        /// Print the first one instead
+        #[arg(long)]
+        show: bool,
+    },
     /// The docker commands and flags that are modelled, accepted without effect, or not modelled
     Coverage {
         /// One object a row on stdout
@@ -161,7 +176,7 @@ A transcript has commands as `node1$ docker node ls`, their output below, and ve
     },
     /// Measure the simulation; one object a figure on stdout
     Bench {
-        /// `scheduler`, `idle`, `scale`, `save`, or one piece of them as `scheduler/WORKLOAD`
+        /// `scheduler`, `idle`, `scale`, `save`, `growth`, or one piece as `scheduler/WORKLOAD`
         #[arg(required = true)]
         names: Vec<String>,
     },
@@ -251,6 +266,18 @@ fn run(cli: Cli) -> Result<bool> {
             let report = fuzz_lessons(count, from);
             writeln!(out, "{report}")?;
             Ok(report.wrong.is_empty())
+        }
+        Command::FuzzReader { reader, from, show: true, .. } => {
+            out.write_all(&reader.text(from))?;
+            Ok(true)
+        }
+        Command::FuzzReader { reader, seeds, from, .. } => {
+            let play = |desk: &shell::Desk, batch: Range<u64>, at: &Mutex<Typed>| {
+                reader.run(desk, from + batch.start..from + batch.end, at)
+            };
+            let report = batches(seeds, readers::BATCH, || reader.desk(), play, lines::Report::add);
+            writeln!(out, "{report}")?;
+            Ok(report.failures.is_empty())
         }
         Command::Coverage { json } => coverage(&mut out, json),
         Command::Bench { names } => bench::run(&mut out, &names).map(|()| true),

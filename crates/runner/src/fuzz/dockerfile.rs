@@ -97,10 +97,6 @@ const HOSTILE: &[[&str; 3]] = &[
     ["ONBUILD COPY --from=0 / /a\nONBUILD ENV A=$A$A.\n", "FROM base\n", ""],
 ];
 
-fn pick<'l, T>(draws: &mut Draws, list: &'l [T]) -> &'l T {
-    &list[draws.below(list.len() as u64) as usize]
-}
-
 const fn is_sound(seed: u64) -> bool {
     seed.is_multiple_of(3)
 }
@@ -111,25 +107,18 @@ pub fn file(seed: u64) -> Vec<u8> {
     let mut draws = Draws(seed);
     let mut text = "ARG TAG=latest\nFROM alpine:$TAG AS base\n".to_owned();
     if seed % 3 == 2 {
-        let [first, again, last] = pick(&mut draws, HOSTILE);
+        let [first, again, last] = draws.pick(HOSTILE);
         // most are short, as a million of them are tried
         let most = if draws.below(200) == 0 { 200_000 } else { 1 << draws.below(11) };
         return (text + first + &again.repeat(draws.below(most) as usize) + last).into_bytes();
     }
     text += "FROM base\n";
     for _ in 0..draws.below(12) {
-        text += &format!("{}\n", pick(&mut draws, SOUND));
+        text += &format!("{}\n", draws.pick(SOUND));
     }
     let mut bytes = text.into_bytes();
-    for _ in 0..if is_sound(seed) { 0 } else { 1 + draws.below(4) } {
-        let at = draws.below(bytes.len() as u64) as usize;
-        let end = (at + draws.below(3).pow(3) as usize).min(bytes.len());
-        let crumb = match draws.below(8) {
-            0 => vec![draws.below(256) as u8],
-            1 => Vec::new(),
-            _ => pick(&mut draws, CRUMBS).bytes().collect(),
-        };
-        bytes.splice(at..end, crumb);
+    if !is_sound(seed) {
+        draws.damage(&mut bytes, CRUMBS);
     }
     bytes
 }

@@ -8,6 +8,7 @@
 //! | [`compose`] | files for `docker stack deploy`, good, damaged and hostile |
 //! | [`dockerfile`] | files for `docker build`, likewise |
 //! | [`lines`], [`words`] | generated command lines: nothing breaks down, everything ends soon |
+//! | [`readers`] | texts for sed, awk, SQL and the lab's other small languages |
 //! | `value` | what must hold of the lab as a value: saved and loaded, played again |
 //! | `watch` | what must hold at every instant |
 //! | `settled` | what must hold once everything is whole again |
@@ -20,6 +21,7 @@ pub mod compose;
 pub mod dockerfile;
 pub mod lessons;
 pub mod lines;
+pub mod readers;
 mod settled;
 mod value;
 mod watch;
@@ -398,5 +400,23 @@ impl Draws {
         mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
         (mixed ^ (mixed >> 31)) % if below == 0 { 1 } else { below }
+    }
+
+    const fn pick<'l, T>(&mut self, list: &'l [T]) -> &'l T {
+        &list[self.below(list.len() as u64) as usize]
+    }
+
+    /// Replaces up to four places of a text with a crumb, a random byte or nothing.
+    fn damage(&mut self, bytes: &mut Vec<u8>, crumbs: &[&str]) {
+        for _ in 0..=self.below(4) {
+            let at = self.below(bytes.len() as u64) as usize;
+            let end = (at + self.below(3).pow(3) as usize).min(bytes.len());
+            let crumb = match self.below(8) {
+                0 => vec![self.below(256) as u8],
+                1 => Vec::new(),
+                _ => self.pick(crumbs).bytes().collect(),
+            };
+            bytes.splice(at..end, crumb);
+        }
     }
 }
