@@ -1,7 +1,8 @@
-//! `nano` as far as a lesson's file needs it: typing, moving, cutting lines, saving; and `vi`.
+//! `nano` as far as a lesson's file needs it: typing, moving, cutting lines, undo, saving; and `vi`.
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "a key without a meaning here does nothing")]
 
+mod undo;
 mod vi;
 
 use crate::world::sh::Key;
@@ -30,6 +31,7 @@ pub(crate) struct Nano {
     message: String,
     ask: Ask,
     quit_after: bool,
+    changes: undo::Changes,
     /// Present in vi, absent in nano.
     vi: Option<vi::Vi>,
 }
@@ -64,6 +66,7 @@ impl Nano {
             message,
             ask: Ask::Nothing,
             quit_after: false,
+            changes: undo::Changes::default(),
             vi,
         }
     }
@@ -90,6 +93,11 @@ impl Nano {
             text.push('\n');
         }
         text
+    }
+
+    /// Whether a letter is written into the text, and is no answer or command.
+    pub(crate) fn writes(&self) -> bool {
+        self.ask == Ask::Nothing && matches!(self.vi, None | Some(vi::Vi::Insert))
     }
 
     pub(crate) fn key(&mut self, key: Key) -> Asked {
@@ -146,6 +154,16 @@ impl Nano {
             }
             Key::Ctrl('x') => return Asked::Quit,
             Key::Ctrl('o' | 's') => self.ask = Ask::Name(self.name.clone()),
+            Key::Ctrl('z') => self.undo(),
+            Key::Ctrl('Z') => self.redo(),
+            key => self.undoable(key, Self::change),
+        }
+        Asked::Draw
+    }
+
+    /// A key that moves the cursor or changes the text.
+    fn change(&mut self, key: Key) {
+        match key {
             Key::Up | Key::Ctrl('p') => self.row = self.row.saturating_sub(1),
             Key::Down | Key::Ctrl('n') => self.row += 1,
             Key::PageUp => self.row = self.row.saturating_sub(15),
@@ -168,8 +186,6 @@ impl Nano {
                 }
                 self.column = 0;
                 self.changed = true;
-                self.clamp();
-                return Asked::Draw;
             }
             Key::Ctrl('u') => {
                 let at = (self.row as usize).min(self.lines.len());
@@ -194,10 +210,7 @@ impl Nano {
             Key::Char(c) => self.insert(c),
             _ => {}
         }
-        if !matches!(key, Key::Ctrl('k')) {
-            self.clamp();
-        }
-        Asked::Draw
+        self.clamp();
     }
 
     fn count(&self) -> u32 {

@@ -1,6 +1,6 @@
 //! `vi` over the same text: the keys that people remember.
 //!
-//! **Left out:** counts, registers, searches, undo.
+//! **Left out:** counts, registers, searches, and `u`: Ctrl+Z undoes, as in nano.
 
 use super::{Asked, Nano};
 use crate::world::sh::Key;

@@ -1,0 +1,81 @@
+//! The editors' own undo: Ctrl+Z takes a change back, and Ctrl+Shift+Z makes it again.
+
+use super::Nano;
+use crate::world::sh::Key;
+use serde::{Deserialize, Serialize};
+
+/// The most changes that can be taken back.
+const MOST: usize = 1000;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Changes {
+    done: Vec<Change>,
+    undone: Vec<Change>,
+    /// The last key wrote a letter. A run of letters is one change.
+    in_run: bool,
+}
+
+/// Lines that were replaced, and where the cursor stood.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Change {
+    /// The number of lines before them and behind them, which stayed as they were.
+    around: (u32, u32),
+    lines: Vec<String>,
+    cursor: (u32, u32),
+}
+
+impl Nano {
+    /// Carries out a key that may change the text, so that it can be taken back.
+    pub(super) fn undoable(&mut self, key: Key, edit: fn(&mut Self, Key)) {
+        // No key reaches further than the lines next to the cursor's.
+        let around = (self.row.saturating_sub(1), self.count().saturating_sub(self.row + 2));
+        let before = self.between(around);
+        edit(self, key);
+        let is_letter = matches!(key, Key::Char(_));
+        let continues = std::mem::replace(&mut self.changes.in_run, is_letter) && is_letter;
+        if continues || self.between(around).lines == before.lines {
+            return;
+        }
+        let changes = &mut self.changes;
+        changes.undone.clear();
+        if changes.done.len() == MOST {
+            changes.done.remove(0);
+        }
+        changes.done.push(before);
+    }
+
+    pub(super) fn undo(&mut self) {
+        match self.changes.done.pop() {
+            Some(change) => {
+                let back = self.restore(change);
+                self.changes.undone.push(back);
+            }
+            None => self.message = "[ Nothing to undo ]".to_owned(),
+        }
+    }
+
+    pub(super) fn redo(&mut self) {
+        match self.changes.undone.pop() {
+            Some(change) => {
+                let back = self.restore(change);
+                self.changes.done.push(back);
+            }
+            None => self.message = "[ Nothing to redo ]".to_owned(),
+        }
+    }
+
+    fn between(&self, around: (u32, u32)) -> Change {
+        let lines = self.lines[around.0 as usize..(self.count() - around.1) as usize].to_vec();
+        Change { around, lines, cursor: (self.row, self.column) }
+    }
+
+    /// Puts former lines back, and returns the change that reverses this.
+    fn restore(&mut self, Change { around, lines, cursor }: Change) -> Change {
+        let back = self.between(around);
+        let first = around.0 as usize;
+        self.lines.splice(first..first + back.lines.len(), lines);
+        (self.row, self.column) = cursor;
+        (self.changed, self.changes.in_run) = (true, false);
+        back
+    }
+}
