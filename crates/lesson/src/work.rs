@@ -39,14 +39,19 @@ pub struct Act {
     /// The meaning of the act, if it ran something. Acts of form 1 have none.
     #[serde(rename = "s", default, skip_serializing_if = "Option::is_none")]
     pub sense: Option<Sense>,
+    /// Whether it goes on with a text on which nothing has acted yet ([`Desk::continues`]).
+    #[serde(rename = "c", default, skip_serializing_if = "std::ops::Not::not")]
+    pub continues: bool,
 }
 
 impl Act {
-    /// The act for an input that is about to be carried out at a desk.
+    /// The act for an input that is about to be carried out at a desk. Nothing may be due at the
+    /// desk's instant any more, because a replay has the act come after all events of its instant.
     #[must_use]
     pub fn new(desk: &Desk, deed: Deed) -> Self {
         let sense = Sense::of(desk, &deed);
-        Self { at: desk.now().0, deed, sense }
+        let continues = matches!(&deed, Deed::Input(input) if desk.continues(input));
+        Self { at: desk.now().0, deed, sense, continues }
     }
 }
 
@@ -200,10 +205,10 @@ impl Work {
         self
     }
 
-    /// As the end of an address, typing joined to what was typed.
+    /// As the end of an address. Keys are joined to texts wherever the lab cannot notice that.
     #[must_use]
     pub fn to_link(&self) -> String {
-        let short = Self { acts: joined(&self.acts), ..self.clone() };
+        let short = Self { acts: joined(&self.acts, |act| act.continues), ..self.clone() };
         pack(LINK, &short.to_text())
     }
 
@@ -292,12 +297,17 @@ fn unpack(packed: &str) -> Result<String, WorkError> {
     String::from_utf8(text.map_err(|e| damaged(&e))?).map_err(|e| damaged(&e))
 }
 
-/// The same acts with fewer: what was typed key by key becomes one text with its Enter. Nothing
-/// happens at a prompt before that, so the lab does not notice.
-pub(crate) fn joined(acts: &[Act]) -> Vec<Act> {
+/// The acts with every typed line as one text. This is for reading them, not for playing them.
+pub(crate) fn in_lines(acts: &[Act]) -> Vec<Act> {
+    joined(acts, |_| true)
+}
+
+/// Fewer acts: each key that `joins` becomes part of the text before it, up to its Enter.
+fn joined(acts: &[Act], joins: fn(&Act) -> bool) -> Vec<Act> {
     let mut out: Vec<Act> = Vec::new();
     for act in acts {
         let typed = match &act.deed {
+            _ if !joins(act) => None,
             Deed::Input(DeskInput::Text { machine, text }) => Some((machine, text.as_str())),
             Deed::Input(DeskInput::Key { machine, key: Key::Enter }) => Some((machine, "\n")),
             Deed::Input(DeskInput::Key { machine, key: Key::Backspace }) => {
@@ -305,9 +315,6 @@ pub(crate) fn joined(acts: &[Act]) -> Vec<Act> {
                     && line.pop().is_some()
                 {
                     *at = act.at;
-                    if line.is_empty() {
-                        out.pop();
-                    }
                     continue;
                 }
                 None
@@ -320,7 +327,7 @@ pub(crate) fn joined(acts: &[Act]) -> Vec<Act> {
                 sense.clone_from(&act.sense);
                 line.push_str(text);
             }
-            None => out.push(act.clone()),
+            None => out.push(Act { continues: false, ..act.clone() }),
         }
     }
     out
@@ -332,7 +339,7 @@ fn open_line<'a>(
     acts: &'a mut [Act],
     machine: &str,
 ) -> Option<(&'a mut u64, &'a mut Option<Sense>, &'a mut String)> {
-    let Act { at, deed, sense } = acts.last_mut()?;
+    let Act { at, deed, sense, .. } = acts.last_mut()?;
     let Deed::Input(DeskInput::Text { machine: last, text }) = deed else { return None };
     (last == machine && !text.contains('\n')).then_some((at, sense, text))
 }
@@ -439,7 +446,7 @@ mod tests {
     }
 
     fn typed(at: u64, input: DeskInput) -> Act {
-        Act { at: at * 100_000, deed: Deed::Input(input), sense: None }
+        Act { at: at * 100_000, deed: Deed::Input(input), sense: None, continues: false }
     }
 
     fn work() -> Work {
@@ -451,27 +458,46 @@ mod tests {
         Work::new("", Head { seed: 7, ..Head::default() }, acts, 9_000_000, 0)
     }
 
-    fn play(work: &Work) -> Desk {
+    /// The lab that a work leads to, and the work as a page keeps it.
+    fn play(work: &Work) -> (Desk, Work) {
         let mut desk = Desk::new(lab::LabConfig::with_names(work.head.seed, ["node1", "node2"]));
+        let mut acts = Vec::new();
         for act in &work.acts {
             desk.advance(act.at - desk.now().0);
+            acts.push(Act::new(&desk, act.deed.clone()));
             if let Deed::Input(input) = &act.deed {
                 desk.input(input.clone());
             }
         }
         desk.advance(work.now - desk.now().0);
-        desk
+        (desk, Work { acts, ..work.clone() })
     }
 
     #[test]
     fn a_link_brings_the_same_lab_with_fewer_acts() {
-        let work = work();
+        let (one, work) = play(&work());
         let back = Work::from_link(&work.to_link()).unwrap();
         assert_eq!(back.acts.len(), 5, "{:?}", back.acts);
-        let (one, two) = (play(&work), play(&back));
+        let (two, _) = play(&back);
         assert!(one.screen("node1").contains("swarm"), "{}", one.screen("node1"));
         assert_eq!(seen(&one), seen(&two));
-        assert_ne!(seen(&one), seen(&play(&Work { acts: Vec::new(), ..work })));
+        assert_ne!(seen(&one), seen(&play(&Work { acts: Vec::new(), ..work }).0));
+    }
+
+    #[test]
+    fn a_link_joins_what_is_written_in_an_editor_or_a_container_but_no_answer_to_nano() {
+        let mut acts =
+            vec![text(1, "nano a\n"), text(2, "o"), text(3, "i"), key(4, Key::Ctrl('x'))];
+        acts.extend([text(5, "n"), text(6, "docker run -it alpine\n")]);
+        acts.extend([text(300, "l"), text(301, "s"), text(302, " "), key(303, Key::Enter)]);
+        let (_, work) = play(&Work::new("", Head::default(), acts, 40_000_000, 0));
+        let link = Work::from_link(&work.to_link()).unwrap();
+        let texts = link.acts.iter().filter_map(|act| {
+            let Deed::Input(DeskInput::Text { text, .. }) = &act.deed else { return None };
+            Some(text.as_str())
+        });
+        let expected = ["nano a\n", "oi", "n", "docker run -it alpine\n", "ls \n"];
+        assert_eq!(texts.collect::<Vec<_>>(), expected);
     }
 
     #[test]
@@ -517,7 +543,7 @@ mod tests {
     #[test]
     fn an_old_link_still_opens() {
         let link = include_str!("../tests/link-v1.txt").trim();
-        assert_eq!(Work::from_link(link).unwrap().acts, joined(&work().acts));
+        assert_eq!(Work::from_link(link).unwrap().acts, in_lines(&work().acts));
     }
 
     #[test]

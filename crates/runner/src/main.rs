@@ -168,6 +168,15 @@ A transcript has commands as `node1$ docker node ls`, their output below, and ve
         #[arg(long)]
         show: bool,
     },
+    /// Random typing, editors, faults and undo: each lab must come back from its link and its file
+    FuzzWorks {
+        /// How many works
+        #[arg(long, default_value_t = 10_000)]
+        seeds: u64,
+        /// The first seed
+        #[arg(long, default_value_t = 1)]
+        from: u64,
+    },
     /// The docker commands and flags that are modelled, accepted without effect, or not modelled
     Coverage {
         /// One object a row on stdout
@@ -279,6 +288,7 @@ fn run(cli: Cli) -> Result<bool> {
             writeln!(out, "{report}")?;
             Ok(report.failures.is_empty())
         }
+        Command::FuzzWorks { seeds, from } => fuzz_works(&mut out, from..from + seeds),
         Command::Coverage { json } => coverage(&mut out, json),
         Command::Bench { names } => bench::run(&mut out, &names).map(|()| true),
         Command::Man { command } => manual(&mut out, command.as_deref()).map(|()| true),
@@ -361,6 +371,20 @@ fn fuzz_lessons(count: u64, from: u64) -> lessons::Report {
         lessons::run(from + batch.start..from + batch.end, at)
     };
     batches(count, lessons::BATCH, || (), play, lessons::Report::add)
+}
+
+/// Plays works, several at once; failures are told in the order of their seeds.
+fn fuzz_works(out: &mut impl Write, seeds: Range<u64>) -> Result<bool> {
+    let seeds: Vec<u64> = seeds.collect();
+    let results = spread::map(0, &seeds, |seed| fuzz::works::run(*seed));
+    for (seed, result) in seeds.iter().zip(&results) {
+        if let Err(story) = result {
+            writeln!(out, "seed {seed}: {story}")?;
+        }
+    }
+    let whole = results.iter().flatten().count();
+    writeln!(out, "{whole} of {} works came back whole", seeds.len())?;
+    Ok(whole == seeds.len())
 }
 
 /// Types lines at the desk that the generated ones get.

@@ -15,7 +15,7 @@ const CREATE: &str = "docker service create --name site --replicas 3 nginx";
 fn work(file: &str, text: &str, lines: &[&str]) -> Work {
     let typed = |(k, line): (u64, &&str)| {
         let input = DeskInput::Line { machine: "node1".into(), line: (*line).into() };
-        Act { at: k * 10_000_000, deed: Deed::Input(input), sense: None }
+        Act { at: k * 10_000_000, deed: Deed::Input(input), sense: None, continues: false }
     };
     let head = Head { seed: 3, text: Some(text.into()), ..Head::default() };
     Work::new(file, head, (3..).zip(lines).map(typed).collect(), 70_000_000, 0)

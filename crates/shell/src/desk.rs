@@ -8,6 +8,7 @@ use crate::block::TerminalView;
 use crate::drive::{Action, Asker, Timer};
 use crate::finished::{DeskEvent, Finished, FinishedLine};
 use crate::input::{DeskInput, InputLog, Key, Logged};
+use crate::pending::Pending;
 use crate::session::At;
 use crate::terminal::Terminal;
 use crate::terminals::Terminals;
@@ -41,6 +42,7 @@ pub struct Desk {
     pub(crate) lines: Vec<FinishedLine>,
     pub(crate) events: Vec<DeskEvent>,
     pub(crate) replies: Vec<(RequestId, HttpReply)>,
+    pub(crate) pending: Option<Pending>,
     log: InputLog,
     /// See [`Desk::set_client_order`].
     #[serde(skip)]
@@ -65,6 +67,7 @@ impl Desk {
             lines: Vec::new(),
             events: Vec::new(),
             replies: Vec::new(),
+            pending: None,
             log: InputLog { config, inputs: Vec::new() },
             client_order: Vec::new(),
         };
@@ -115,9 +118,11 @@ impl Desk {
     /// Takes one act. What it causes at this instant has happened when this returns.
     pub fn input(&mut self, input: DeskInput) {
         self.log.inputs.push(Logged { at: self.now(), input: input.clone() });
-        self.act(input);
-        self.drive();
-        self.refresh_views();
+        self.noting_pending(input, |desk, input| {
+            desk.act(input);
+            desk.drive();
+            desk.refresh_views();
+        });
     }
 
     fn act(&mut self, input: DeskInput) {

@@ -9,6 +9,7 @@
 //! | [`desk`] | the desk: inputs, time, what is taken out |
 //! | `drive` | the queue of actions that resumes shells and programs |
 //! | `typing`, `history`, `complete` | from keys to lines |
+//! | `pending` | which keys a link may join |
 //! | `host`, `editor_program`, `words` | the host's programs and the lab words |
 //! | `terminals`, `terminal`, `session`, `display` | all of them, and what one holds |
 //! | `save` | the desk as bytes |
@@ -32,6 +33,7 @@ pub mod finished;
 mod history;
 mod host;
 pub mod input;
+mod pending;
 mod save;
 mod session;
 mod steer;

@@ -8,7 +8,7 @@ use crate::finished::Finished;
 use crate::history;
 use crate::input::Key;
 use crate::session::{At, Child, Inside};
-use crate::terminal::Running;
+use crate::terminal::{Running, Terminal};
 use crate::world::{self, Machine, sh};
 use docker::Input as In;
 use sh::Edited;
@@ -64,8 +64,17 @@ impl Desk {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
         let raw = self.terminals.get(&machine).is_some_and(|t| t.raw.is_some() || t.full.is_some());
         if raw {
-            for c in text.chars() {
+            let edits = |desk: &Self| desk.terminals.get(&machine).is_some_and(Terminal::edits);
+            let in_editor = edits(self);
+            for (at, c) in text.char_indices() {
+                if in_editor && !edits(self) {
+                    // A key has ended the editor, and the rest is for whatever comes next.
+                    return self.text(machine, &text[at..]);
+                }
                 self.key(machine, if c == '\n' { Key::Enter } else { Key::Char(c) });
+                if in_editor {
+                    self.drive();
+                }
             }
             return;
         }

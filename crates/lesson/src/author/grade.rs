@@ -4,7 +4,7 @@
 //! It cannot know who typed: equal logs are named, and a person asks.
 
 use super::replay::Played;
-use crate::work::{self, Deed, Work, joined};
+use crate::work::{self, Deed, Work, in_lines};
 use serde::Serialize;
 
 /// The grade of a work.
@@ -106,7 +106,7 @@ pub(super) fn copies(works: &[&Work]) -> Vec<Vec<usize>> {
     let logs: Vec<Vec<String>> = works
         .iter()
         .map(|work| {
-            let acts = joined(&work.acts);
+            let acts = in_lines(&work.acts);
             acts.iter().filter(|act| act.deed.runs()).map(|act| format!("{act:?}")).collect()
         })
         .collect();
@@ -135,10 +135,10 @@ mod tests {
     fn work(lines: &[(u64, &str)]) -> Work {
         let typed = |(at, line): &(u64, &str)| {
             let input = DeskInput::Line { machine: "node1".into(), line: (*line).into() };
-            Act { at: at * 1_000_000, deed: Deed::Input(input), sense: None }
+            Act { at: at * 1_000_000, deed: Deed::Input(input), sense: None, continues: false }
         };
         let mut acts: Vec<Act> = lines.iter().map(typed).collect();
-        acts.insert(1, Act { at: acts[0].at, deed: Deed::Hint, sense: None });
+        acts.insert(1, Act { at: acts[0].at, deed: Deed::Hint, sense: None, continues: false });
         let head = Head { seed: 3, text: Some(skeleton("x", "X")), ..Head::default() };
         Work::new("x.md", head, acts, 90_000_000, 0)
     }

@@ -90,6 +90,10 @@ impl Again {
         if now < due {
             return Turn::Pass(Timestamp(due));
         }
+        if desk.next_event().is_some_and(|next| next.0 <= now) {
+            // An act comes after all events of its instant.
+            return Turn::Pass(Timestamp(now));
+        }
         let is_met = match self.acts.front() {
             Some(act) => is_met(desk, act) && player.is_none_or(|player| is_asked(act, player)),
             None => player.is_none_or(|player| player.current() >= self.passed as usize),
@@ -104,7 +108,7 @@ impl Again {
         let (before, deed) = retold(desk, &act, &mut self.former);
         let told = if let Some(before) = before {
             // The line is as it should be: its own act has nothing left to say.
-            self.acts.push_front(Act { at: act.at, deed, sense: Some(Sense::default()) });
+            self.acts.push_front(Act { at: act.at, deed, sense: Some(Sense::default()), ..act });
             Act::new(desk, before)
         } else {
             Act::new(desk, deed)
@@ -130,7 +134,8 @@ mod tests {
 
     #[test]
     fn a_work_is_as_far_as_its_acts_and_its_time() {
-        let act = |at| Act { at, deed: Deed::Input(DeskInput::Tidy), sense: None };
+        let act =
+            |at| Act { at, deed: Deed::Input(DeskInput::Tidy), sense: None, continues: false };
         let work = |acts, now| Again::new(&Work::new("", Head::default(), acts, now, 0));
         let late = work((950..1000).map(act).collect(), 1000);
         assert_eq!(late.percent(Timestamp(950)), 0);

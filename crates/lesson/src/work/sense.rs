@@ -1,7 +1,7 @@
 //! What a line meant when it was typed. Ids and generated names are drawn at random, and things
 //! take their time: in a later release both may differ, and the same line shall still do the same.
 
-use super::{Act, Deed, joined};
+use super::{Act, Deed, in_lines};
 use lab::Named;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
@@ -186,7 +186,7 @@ impl Former {
     const NEXT: usize = 6;
 
     pub(super) fn of(acts: &[Act]) -> Self {
-        let typed = joined(acts).into_iter().flat_map(|act| {
+        let typed = in_lines(acts).into_iter().flat_map(|act| {
             let (Deed::Input(DeskInput::Text { text, .. })
             | Deed::Input(DeskInput::Insert { text, .. })
             | Deed::Input(DeskInput::Line { line: text, .. })) = act.deed
@@ -208,8 +208,12 @@ impl Former {
 /// The terminal at which a deed runs something, and the whole text that it runs.
 fn typed<'a>(desk: &Desk, deed: &'a Deed) -> Option<(&'a str, String)> {
     let with_line = |terminal, more: &str| {
-        let line = desk.terminal(terminal).map_or("", |view| view.line.as_str());
-        [line, more].concat()
+        let view = desk.terminal(terminal);
+        let (line, cursor) = view.map_or(("", 0), |view| (view.line.as_str(), view.cursor));
+        let cursor = line.char_indices().nth(cursor as usize).map_or(line.len(), |(at, _)| at);
+        let (before, behind) = line.split_at(cursor);
+        let (first, others) = more.split_at(more.find('\n').unwrap_or(more.len()));
+        [before, first, behind, others].concat()
     };
     match deed {
         Deed::Input(DeskInput::Key { machine, key: Key::Enter | Key::Tab }) => {

@@ -9,6 +9,7 @@
 //! | [`dockerfile`] | files for `docker build`, likewise |
 //! | [`lines`], [`words`] | generated command lines: nothing breaks down, everything ends soon |
 //! | [`readers`] | texts for sed, awk, SQL and the lab's other small languages |
+//! | [`works`] | random acts: a lab comes back the same from its link, its file and a reload |
 //! | `value` | what must hold of the lab as a value: saved and loaded, played again |
 //! | `watch` | what must hold at every instant |
 //! | `settled` | what must hold once everything is whole again |
@@ -26,6 +27,7 @@ mod settled;
 mod value;
 mod watch;
 pub mod words;
+pub mod works;
 
 use api::{ClusterSpec, Timestamp};
 use cases::audit::Audit;

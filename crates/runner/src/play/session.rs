@@ -60,6 +60,7 @@ impl Session {
 
     /// Does something, and keeps it.
     pub(super) fn act(&mut self, deed: Deed) {
+        self.pass(0);
         self.work.acts.push(Act::new(&self.desk, deed.clone()));
         match deed {
             Deed::Input(input) => self.desk.input(input),

@@ -1,0 +1,12 @@
+//! A quick share of `enxame fuzz-works`.
+
+const SEEDS: u64 = 150;
+/// Seeds that once failed: keys for a container on a frozen machine.
+const FAILED: [u64; 1] = [545];
+
+#[test]
+fn a_lab_comes_back_from_its_link_its_file_and_a_reload() {
+    for seed in (1..=SEEDS).chain(FAILED) {
+        assert_eq!(runner::fuzz::works::run(seed), Ok(()), "seed {seed}");
+    }
+}
