@@ -109,6 +109,8 @@ pub(crate) struct Press {
     pub(crate) empty: bool,
     /// A program takes the keys as they are: `nano`, a shell in a container.
     pub(crate) raw: bool,
+    /// That program is nano or vi.
+    pub(crate) editor: bool,
 }
 
 /// The meaning of a key press in the field.
@@ -122,7 +124,7 @@ pub(crate) enum Meaning {
     Interrupt,
     /// Ctrl+D.
     Eof,
-    /// Ctrl+Z on an empty line.
+    /// Ctrl+Z on an empty line, outside an editor.
     Undo,
 }
 
@@ -179,6 +181,7 @@ fn with_ctrl(press: &Press) -> Meaning {
 
 fn letter_with_ctrl(press: &Press, letter: char) -> Meaning {
     match letter {
+        'z' if press.editor => Meaning::Key(Key::Ctrl(if press.shift { 'Z' } else { 'z' })),
         _ if press.shift => Meaning::Browser,
         'c' if press.selected => Meaning::Browser,
         'c' => Meaning::Interrupt,

@@ -143,6 +143,7 @@ fn here(props: &Props) -> Callback<Action> {
 
 fn press(props: &Props, seen: &Seen) -> Callback<KeyboardEvent> {
     let (seen, dispatch, raw) = (seen.clone(), here(props), props.view.raw);
+    let editor = raw && props.view.screen.is_some();
     Callback::from(move |event: KeyboardEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let (start, end) = dom::selection(&field);
@@ -160,6 +161,7 @@ fn press(props: &Props, seen: &Seen) -> Callback<KeyboardEvent> {
             selected: start != end || dom::page_selection(),
             empty: seen.borrow().0.is_empty(),
             raw,
+            editor,
         };
         let action = match edit::meaning(&press) {
             Meaning::Browser => return,
