@@ -14,7 +14,8 @@ use crate::edit::Edit;
 use crate::files::{Files, Told};
 use crate::platform::shelf::Pieces;
 use crate::state::{
-    Counted, Cut, Frame, Menu, Mode, Notice, Panes, Picked, Rest, Save, Speed, State, Tab, Wait,
+    Counted, Cut, Frame, FreeLab, Menu, Mode, Notice, Panes, Picked, Rest, Save, Speed, State, Tab,
+    Wait,
 };
 use crate::{cut, pointed};
 use api::Timestamp;
@@ -98,7 +99,14 @@ pub(crate) enum Action {
     Fault(Fault),
     AddMachine,
     Model(Model),
+    /// The free lab that was open last.
+    FreeLab,
+    /// The other free labs that are kept.
+    FreeLabs(Rc<Vec<FreeLab>>),
+    DeleteLab(String),
     OpenLesson(String),
+    /// A lab whose last start never ended is to be opened after all.
+    Reopen(String, Reopen),
     Dropped {
         name: String,
         text: String,
@@ -183,6 +191,13 @@ pub(crate) enum Form {
     Script,
 }
 
+/// How much of a kept lab is played again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Reopen {
+    Whole,
+    WithoutLast,
+}
+
 /// Labs that start without a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Model {
@@ -234,6 +249,8 @@ pub(crate) enum Effect {
     TypeOver(AttrValue),
     /// The editor's cursor goes behind so many UTF-16 units.
     Cursor(u32),
+    /// The desk opens the free lab that was open last.
+    FreeLab,
     /// The desk gets an order.
     Desk(Order),
 }
@@ -264,7 +281,9 @@ pub(crate) enum Order {
     /// The same input so often.
     Repeat(u32, DeskInput),
     Model(Model),
+    DeleteLab(String),
     OpenLesson(String),
+    Reopen(String, Reopen),
     ReadLesson {
         name: String,
         text: String,
@@ -365,6 +384,10 @@ fn follow(state: &mut State, action: Action) -> Vec<Effect> {
         Action::Fault(fault) => and(set(&mut state.menu, None), fault_input(fault)),
         Action::AddMachine => add_machine(state),
         Action::Model(model) => another_lab(state, Effect::Desk(Order::Model(model))),
+        Action::FreeLab => another_lab(state, Effect::FreeLab),
+        Action::FreeLabs(labs) => set(&mut state.free_labs, labs),
+        Action::DeleteLab(slot) => vec![Effect::Desk(Order::DeleteLab(slot))],
+        Action::Reopen(slot, how) => another_lab(state, Effect::Desk(Order::Reopen(slot, how))),
         Action::OpenLesson(file) => another_lab(state, Effect::Desk(Order::OpenLesson(file))),
         Action::Dropped { name, text } => {
             another_lab(state, Effect::Desk(Order::ReadLesson { name, text }))
@@ -571,7 +594,12 @@ pub(crate) fn another_lab(state: &mut State, effect: Effect) -> Vec<Effect> {
     state.paused = false;
     state.dropping = false;
     state.class = false;
-    state.notices.retain(|notice| !matches!(notice, Notice::Files(Told::Put(..))));
+    state.notices.retain(|notice| {
+        !matches!(
+            notice,
+            Notice::Files(Told::Put(..)) | Notice::Former { .. } | Notice::NeverEnded { .. }
+        )
+    });
     was_read(state);
     state.terminal.clear();
     state.told.clear();

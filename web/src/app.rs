@@ -278,7 +278,7 @@ impl App {
                 {seconds} time={state.shows_time()} menu={state.menu} {title}
                 file={lesson.map(|l| l.file.clone()).unwrap_or_default()}
                 progress={state.progress.clone()} undo={state.frame.undo} redo={state.frame.redo}
-                rest={state.rest.clone()} wait={state.wait}
+                rest={state.rest.clone()} wait={state.wait} free_labs={state.free_labs.clone()}
                 playing={state.frame.playing} held={frame::is_held()}
                 machine={state.terminal.clone()}
                 dispatch={self.dispatch.clone()} />

@@ -7,6 +7,7 @@
 //! is the only way in, and [`gate`] stands before it.
 
 mod course;
+mod free_labs;
 mod front;
 pub(crate) mod gate;
 mod handed;
@@ -21,10 +22,11 @@ mod teaching;
 mod works;
 mod writing;
 
-use crate::action::{Action, Form, Model, Order};
+use crate::action::{Action, Form, Model, Order, Reopen};
 use crate::files::Files;
 use crate::lessons;
 use crate::platform::shelf::Pieces;
+use crate::platform::starting::Starting;
 use crate::platform::storage::Journal;
 use crate::platform::{dom, frame};
 use crate::state::{Ended, Frame, Mark, MarkKind, Meaning, Menu, Picked, Save};
@@ -99,6 +101,10 @@ struct Runner {
     /// The order that waits for the acts of a lab, and those acts.
     opening: Option<Order>,
     pieces: Option<Pieces>,
+    /// Marks the lab that is being read or played again.
+    starting: Option<Starting>,
+    /// How that lab is to be opened.
+    reopen: Reopen,
     /// A work that was read and is not open yet, for its slot.
     brought: Option<(String, Work)>,
     /// How the work was kept when the page was told last.
@@ -134,6 +140,8 @@ impl Runs for Runner {
         } else if let Order::Files(files @ (Files::Handed(..) | Files::Count { .. })) = order {
             // These need no lab, so they wait for none.
             self.take_files(files);
+        } else if let Order::Reopen(slot, how) = order {
+            self.reopen(&slot, how);
         } else if self.play.is_none() && self.opening.is_none() {
             self.carry_out(order);
         } else if order.is_time() {
@@ -147,6 +155,9 @@ impl Runs for Runner {
             self.carry_out(order);
         } else {
             self.waiting.push(order);
+        }
+        if self.play.is_none() && self.opening.is_none() {
+            (self.starting, self.reopen) = (None, Reopen::Whole);
         }
         if self.journal.state() != self.told {
             self.told = self.journal.state();
@@ -203,6 +214,7 @@ impl Runner {
             Order::OpenLesson(file) => self.open(&file),
             Order::ReadLesson { name, text } => self.read(&name, text),
             Order::Restart => self.restart(),
+            Order::DeleteLab(slot) => self.delete(&slot),
             Order::StepStart => self.back_to_step(),
             Order::Answer { id, value } => self.act(Deed::Answer { id, value }),
             Order::Hint => self.act(Deed::Hint),
@@ -229,7 +241,7 @@ impl Runner {
                 self.journal.take_back(&self.head, &acts);
             }
             // Taken before, whatever is being played.
-            Order::Pieces(..) => {}
+            Order::Pieces(..) | Order::Reopen(..) => {}
         }
     }
 
@@ -257,6 +269,8 @@ impl Runner {
             waiting: Vec::new(),
             opening: None,
             pieces: None,
+            starting: None,
+            reopen: Reopen::Whole,
             brought: None,
             told: Save::default(),
             why_of: None,
@@ -309,6 +323,14 @@ impl Runner {
         self.worked(dom::milliseconds() - start);
         if !self.replaying {
             self.keep_clock();
+        }
+    }
+
+    /// Lets all happen that is due at the present instant. A replay does that before each act and at
+    /// its end, and must come to the same lab.
+    fn finish_instant(&mut self) {
+        while self.desk.step(self.desk.now()) {
+            self.observe();
         }
     }
 
@@ -437,9 +459,11 @@ impl Runner {
             // There may be room again.
             self.journal.rewrite(&self.acts);
         }
+        self.finish_instant();
         let act = Act::new(&self.desk, deed);
         self.journal.append(act.clone());
         self.perform(act);
+        self.describe();
     }
 
     fn perform(&mut self, act: Act) {

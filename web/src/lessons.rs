@@ -198,7 +198,7 @@ fn came(
         Err(reason) => {
             dispatch.emit(Action::Notice(Notice::LessonFetch { file, reason }));
             if nothing_open {
-                dispatch.emit(Action::OpenLesson(String::new()));
+                dispatch.emit(Action::FreeLab);
             }
         }
     }

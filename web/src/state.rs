@@ -1,5 +1,6 @@
 //! What the page shows, as one value. Only [`crate::action::reduce`] changes it.
 
+use crate::action::Model;
 use crate::draft::Draft;
 use crate::files::Told;
 use crate::picture::{Hues, Picture};
@@ -50,6 +51,7 @@ pub(crate) struct State {
     pub(crate) request: Option<Shown>,
     pub(crate) burst: Option<Burst>,
     pub(crate) notices: Vec<Notice>,
+    pub(crate) free_labs: Rc<Vec<FreeLab>>,
     pub(crate) save: Save,
     pub(crate) rest: Rest,
     pub(crate) wait: Wait,
@@ -358,10 +360,27 @@ pub(crate) enum Notice {
     Missing { slots: Vec<String> },
     /// Another page's work in the same lab was kept in this place.
     Aside { slot: String },
+    /// A work made way for another text or for a part of itself, and is kept in this place.
+    Beside { slot: String },
+    /// A new free lab began, and the one before it is kept in this place.
+    Former { slot: String },
+    /// The last start of the lab in this place never ended. It waits for the learner's choice.
+    NeverEnded { slot: String },
     /// The work as an address.
     Link { address: String },
     /// Something the lab says, as it says it.
     Plain(String),
+}
+
+/// A free lab that is kept and not open.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct FreeLab {
+    pub(crate) slot: String,
+    pub(crate) model: Model,
+    /// Its last command.
+    pub(crate) command: String,
+    /// When that was typed, in milliseconds since 1970.
+    pub(crate) changed_ms: Option<u64>,
 }
 
 /// How the work is kept.

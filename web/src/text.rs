@@ -272,7 +272,8 @@ words! {
     model_1_1: "1 gerente e 1 trabalhador", "1 manager and 1 worker";
     model_1: "Uma máquina só", "A single machine";
     model_5_loose: "5 máquinas soltas", "5 loose machines";
-    model_note: "Começa um laboratório livre novo.", "Starts a new free lab.";
+    model_note: "Começa um laboratório livre novo. O atual continua guardado.",
+        "Starts a new free lab. The present one stays saved.";
     busy: "ocupado", "busy";
     output_of: "Saída do {}", "Output of {}";
     command_on: "Comando no {}: ", "Command on {}: ";
@@ -434,6 +435,20 @@ words! {
     all_download: "Baixar tudo", "Download all";
     aside: "Esta aba voltou a guardar o seu trabalho. O da outra aba ficou à parte:",
         "This tab is saving your work again. The other tab's work was kept separately:";
+    beside: "O trabalho, como estava, ficou guardado à parte:",
+        "The work, as it was, is saved separately:";
+    former_lab: "O laboratório anterior continua guardado, no menu das lições.",
+        "The former lab stays saved, in the menu of lessons.";
+    former_labs: "Laboratórios livres anteriores", "Former free labs";
+    swarm_of: "Gerentes: {}, trabalhadores: {}", "Managers: {}, workers: {}";
+    machines_of: "Máquinas: {}", "Machines: {}";
+    delete: "Apagar", "Delete";
+    delete_for_good: "Apagar de vez", "Delete for good";
+    never_ended: "Da última vez, «{}» não terminou de abrir. O último comando pode ter travado a \
+        página.",
+        "Last time, “{}” never finished opening. Its last command may have frozen the page.";
+    without_last: "Abrir sem o último comando", "Open without the last command";
+    open_whole: "Tentar abrir tudo", "Try to open all of it";
     imported: "{} era uma página de curso, e virou lição: confira antes de publicar.",
         "{} was a page of a course and became a lesson: look through it before you publish it.";
     no_steps: "{} parece uma página de curso, mas nenhum comando dela virou passo.",

@@ -16,6 +16,7 @@ mod kept;
 mod keys;
 mod looked_at;
 mod not_now;
+mod nothing_is_lost;
 mod one_file;
 mod phone;
 mod predict;

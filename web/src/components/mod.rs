@@ -3,6 +3,7 @@
 
 pub(crate) mod class;
 pub(crate) mod coach;
+mod former_labs;
 mod free_lab;
 mod keys;
 mod legend;

@@ -1,7 +1,7 @@
 //! What must be told and stays until it is dismissed: never a window over the page.
 
 use super::{clock, coloured, icon, send};
-use crate::action::{Action, Form};
+use crate::action::{Action, Form, Reopen};
 use crate::draft::{Origin, Write};
 use crate::files::{FOR_MACHINE, Told};
 use crate::state::{Notice, Rest};
@@ -64,6 +64,10 @@ fn button(props: &Props, label: &'static str, action: Action) -> Html {
 fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
     let (w, more) = (props.words, props.words.more());
     let say = |text: String| html! { <span>{ text }</span> };
+    let kept_at = |text: &'static str, slot: &str| {
+        let open = button(props, more.open, Action::OpenLesson(slot.to_owned()));
+        html! { <><span>{ text }</span>{ open }</> }
+    };
     let inside = match notice {
         Notice::Corrupt { text } => html! {
             <>
@@ -127,16 +131,21 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         Notice::Missing { slots } => html! {
             <span data-missing="">{ fill(more.missing, &[&titles(w, slots)]) }</span>
         },
-        Notice::Aside { slot } => html! {
+        Notice::Aside { slot } => kept_at(more.aside, slot),
+        Notice::Beside { slot } => kept_at(more.beside, slot),
+        Notice::Former { slot } => kept_at(more.former_lab, slot),
+        Notice::NeverEnded { slot } => html! {
             <>
-                <span>{ more.aside }</span>
-                { button(props, more.open, Action::OpenLesson(slot.clone())) }
+                <span data-never-ended="">{ fill(more.never_ended, &[&titles(w, &[slot])]) }</span>
+                { button(props, more.without_last,
+                    Action::Reopen(slot.clone(), Reopen::WithoutLast)) }
+                { button(props, more.open_whole, Action::Reopen(slot.clone(), Reopen::Whole)) }
             </>
         },
         Notice::Link { address } => link(props, address),
         Notice::Plain(text) => say(text.clone()),
     };
-    let (class, sign) = if matches!(notice, Notice::Files(Told::Put(..))) {
+    let (class, sign) = if matches!(notice, Notice::Files(Told::Put(..)) | Notice::Former { .. }) {
         ("c-ok", "ok")
     } else {
         ("c-warn", if matches!(notice, Notice::Link { .. }) { "share" } else { "warn" })
@@ -145,9 +154,11 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         <div class="banner" data-notice="">
             { coloured(class, sign, 16) }
             <div class="grow say-what">{ inside }</div>
-            <button type="button" class="btn q s i" aria-label={w.dismiss} title={w.dismiss}
-                onclick={send::<MouseEvent>(&props.dispatch, Action::Dismiss(k))}>{ icon("x", 12)
-                    }</button>
+            if !matches!(notice, Notice::NeverEnded { .. }) {
+                <button type="button" class="btn q s i" aria-label={w.dismiss} title={w.dismiss}
+                    onclick={send::<MouseEvent>(&props.dispatch, Action::Dismiss(k))}>
+                    { icon("x", 12) }</button>
+            }
         </div>
     }
 }

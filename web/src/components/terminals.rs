@@ -66,6 +66,7 @@ pub(crate) fn Terminals(props: &Props) -> Html {
                     onclick={act(Action::AddMachine)}>{ plus() }{ w.add_machine }</button>
                 <div class="hang">
                     <button type="button" class="btn q s" aria-expanded={yes(models_open)}
+                        data-models=""
                         onclick={act(Action::Menu(Some(Menu::Models)))}>
                         { w.models }{ icon("down", 10) }</button>
                     if models_open {

@@ -5,7 +5,7 @@ use crate::action::{Action, Form};
 use crate::files::Aim;
 use crate::lessons::{self, Listed};
 use crate::progress::Progress;
-use crate::state::{Menu, Rest, Speed, Wait};
+use crate::state::{FreeLab, Menu, Rest, Speed, Wait};
 use crate::text::{Words, fill};
 use lesson::Tongue;
 use share::Rc;
@@ -26,6 +26,7 @@ pub(crate) struct Props {
     pub(crate) title: AttrValue,
     pub(crate) file: AttrValue,
     pub(crate) progress: Rc<Progress>,
+    pub(crate) free_labs: Rc<Vec<FreeLab>>,
     pub(crate) undo: bool,
     pub(crate) redo: bool,
     pub(crate) rest: Rest,
@@ -174,9 +175,11 @@ fn lesson_list(props: &Props) -> Html {
             <button type="button" class="item narrow" disabled={!props.undo}
                 onclick={send::<MouseEvent>(&props.dispatch, Action::Undo(1))}>
                 { icon("undo", 14) }{ w.undo }</button>
-            <button type="button" class="item" onclick={send::<MouseEvent>(
-                &props.dispatch, Action::OpenLesson(String::new()))}>{ w.free_lab }</button>
+            <button type="button" class="item" data-free-lab=""
+                onclick={send::<MouseEvent>(&props.dispatch, Action::FreeLab)}>
+                { w.free_lab }</button>
             if props.rest == Rest::Here {
+                { super::former_labs::later_list(w, &props.free_labs, &props.dispatch) }
                 { later_file(props) }
                 { super::writer::later_item(w, &props.dispatch) }
             }

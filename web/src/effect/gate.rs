@@ -105,6 +105,7 @@ impl Gate {
             Effect::Begin => return self.begin(later_runner(self.dispatch.clone())),
             // These happen when the page is drawn.
             Effect::Focus | Effect::Reveal(_) => {}
+            Effect::FreeLab => return self.order(Order::OpenLesson(storage::free_lab())),
             Effect::Desk(order) => return self.order(order),
         }
         Vec::new()
@@ -172,6 +173,8 @@ impl Gate {
             | Order::StopHere
             | Order::TakeBack
             | Order::Pieces(..)
+            | Order::Reopen(..)
+            | Order::DeleteLab(_)
             | Order::Draft(_)
             | Order::Look(..)
             | Order::Prove(..)

@@ -1,11 +1,11 @@
 //! Which lab: opened, read, started and played again from what was kept.
 
 use super::past::Past;
-use super::works::{keep, slot_beside};
-use super::{Model, Order, Runner, gate};
+use super::{Model, Order, Reopen, Runner, free_labs};
 use crate::action::Action;
 use crate::lessons;
 use crate::platform::shelf::Pieces;
+use crate::platform::starting::{self, Starting};
 use crate::platform::storage::{self, Found, Journal, Kept};
 use crate::platform::{self, dom, frame};
 use crate::state::{Frame, Notice};
@@ -23,7 +23,7 @@ pub(super) struct Begin {
     text: Option<String>,
     /// The work in the lab; absent if the lab is new.
     work: Option<Work>,
-    /// Whether the work came from elsewhere and is not kept here yet.
+    /// Whether the work is not yet kept here as it is.
     foreign: bool,
 }
 
@@ -36,7 +36,11 @@ impl Runner {
             Some((_, work)) => (Some(work), true),
             None => match journal.load(self.pieces.take().unwrap_or_default()) {
                 Found::Lab(Kept { head, acts, now, .. }) => {
-                    (Some(Work::new(lessons::file_of(slot), head, acts, now, 0)), false)
+                    let work = Work::new(lessons::file_of(slot), head, acts, now, 0);
+                    match self.reopen {
+                        Reopen::Whole => (Some(work), false),
+                        Reopen::WithoutLast => (Some(self.without_last(work)), true),
+                    }
                 }
                 Found::Nothing => (None, false),
                 Found::Corrupt(text) => {
@@ -48,6 +52,15 @@ impl Runner {
         Begin { slot: slot.to_owned(), journal, text: None, work, foreign }
     }
 
+    /// A work up to its last command, which then stands at its prompt. The whole is kept beside it.
+    fn without_last(&mut self, mut work: Work) -> Work {
+        self.put_beside(&work);
+        let last = work.acts.iter().rposition(|act| act.deed.runs()).unwrap_or(0);
+        work.now = work.acts.get(last).map_or(0, |act| act.at);
+        work.acts.truncate(last);
+        work
+    }
+
     /// Asks once for a lab's kept acts; `then` is done when they are there.
     fn waits_for_pieces(&mut self, slot: &str, then: &Order) -> bool {
         let brought = self.brought.as_ref().is_some_and(|(for_slot, _)| for_slot == slot);
@@ -55,12 +68,23 @@ impl Runner {
             return false;
         }
         self.opening = Some(then.clone());
+        if starting::never_ended(slot) {
+            self.out.push(Action::Notice(Notice::NeverEnded { slot: slot.to_owned() }));
+        } else {
+            self.reopen(slot, Reopen::Whole);
+        }
+        true
+    }
+
+    /// Asks for the acts of the lab that is waited for.
+    pub(super) fn reopen(&mut self, slot: &str, how: Reopen) {
+        self.starting = None;
+        (self.starting, self.reopen) = (Some(Starting::of(slot)), how);
         let (slot, dispatch) = (slot.to_owned(), self.dispatch.clone());
         wasm_bindgen_futures::spawn_local(async move {
             let pieces = storage::pieces(&slot).await;
             dispatch.emit(Action::Pieces(slot, pieces));
         });
-        true
     }
 
     /// Takes a lab's acts and opens the lab, unless another one was wanted meanwhile.
@@ -197,17 +221,22 @@ impl Runner {
         if fresh || foreign {
             self.journal.begin(&self.head);
             self.journal.rewrite(&work.acts);
+            self.starting.get_or_insert_with(|| Starting::of(&slot));
         } else if untold {
             self.journal.keep_head(&self.head);
         }
         if !frame::is_held() {
             storage::set_setting("open", &slot);
+            if free_labs::is_own(&slot) {
+                storage::set_setting("free", &slot);
+            }
             // a work from elsewhere has another place than the lesson's own
             let own = Some(slot.as_str()).filter(|slot| *slot == self.file && lessons::known(slot));
             dom::set_address(own);
         }
         self.slot = slot;
         self.course = None;
+        self.list_free_labs();
         self.replay(&work);
         // Only the first lesson does that: later ones ask for more than Enter.
         let first = first.filter(|_| fresh && lessons::is_entrance(&self.file));
@@ -223,6 +252,7 @@ impl Runner {
     pub(super) fn keep_clock(&mut self) {
         let passed = self.current();
         self.journal.clock(self.desk.now().0, u32::try_from(passed).unwrap_or(0));
+        self.describe();
     }
 
     fn clear(&mut self) {
@@ -238,15 +268,6 @@ impl Runner {
         self.shown = Frame::default();
         self.observe();
         self.out.retain(|a| !matches!(a, Action::Replies(_)));
-    }
-
-    /// A free lab of its own shape.
-    pub(super) fn free(&mut self, model: Model) {
-        let head = Head { seed: seed(), free: Some(model.machines()), ..Head::default() };
-        let mut journal = Journal::of("");
-        journal.forget();
-        let work = Some(Work::new("", head, Vec::new(), 0, 0));
-        self.start(Begin { slot: String::new(), journal, text: None, work, foreign: true });
     }
 
     /// The same lab once more, from its start.
@@ -282,19 +303,13 @@ impl Runner {
 
     /// Begins the lesson as it is today. What was done in its former text is kept beside it.
     pub(super) fn new_edition(&mut self) {
-        let work = self.work();
-        let beside = slot_beside(&work);
-        if !keep(&beside, &work) {
-            // Without room for both, the file is what is left.
-            self.out.extend(gate::download("enxame-trabalho.json", &work.to_text()));
-        }
+        self.put_beside(&self.work());
         self.restart();
-        self.out.push(Action::Notice(Notice::Aside { slot: beside }));
     }
 }
 
 /// A seed for a lab whose lesson has none. The browser's randomness chooses among labs; each lab
 /// itself is repeatable.
-fn seed() -> u64 {
+pub(super) fn seed() -> u64 {
     u64::from(platform::random())
 }

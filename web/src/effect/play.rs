@@ -1,8 +1,7 @@
 //! Playing a lab again from what was kept of it or came from elsewhere, a piece for each picture:
 //! however long that takes, the page answers.
 
-use super::works::{keep, slot_beside};
-use super::{Order, Runner, gate};
+use super::{Order, Runner};
 use crate::action::Action;
 use crate::platform::dom;
 use crate::state::Notice;
@@ -53,7 +52,6 @@ impl Runner {
         if work.acts.is_empty() && work.now <= self.desk.now().0 {
             return;
         }
-        self.journal.replaying(true);
         self.play = Some(Play { again: Again::new(work), seen: work.seen });
         self.play_on(FIRST_MS);
     }
@@ -88,7 +86,6 @@ impl Runner {
     fn played(&mut self) {
         let Some(Play { again, seen }) = self.play.take() else { return };
         self.ended = None;
-        self.journal.replaying(false);
         if again.is_retold() {
             // These acts hold today's names: the next replay starts from them.
             self.journal.rewrite(&self.acts);
@@ -114,15 +111,8 @@ impl Runner {
     /// The lab goes on from here. All of the work is kept beside it.
     pub(super) fn stop_here(&mut self) {
         let Some(Play { again, .. }) = self.play.take() else { return };
-        self.journal.replaying(false);
         let acts = self.acts.iter().cloned().chain(again.rest()).collect();
-        let whole = Work::new(&self.file, self.head.clone(), acts, again.end(), 0);
-        let beside = slot_beside(&whole);
-        if keep(&beside, &whole) {
-            self.out.push(Action::Notice(Notice::Aside { slot: beside }));
-        } else {
-            self.out.extend(gate::download("enxame-trabalho.json", &whole.to_text()));
-        }
+        self.put_beside(&Work::new(&self.file, self.head.clone(), acts, again.end(), 0));
         self.journal.rewrite(&self.acts);
         self.keep_clock();
         let waiting: Vec<Order> = std::mem::take(&mut self.waiting);
@@ -133,6 +123,6 @@ impl Runner {
     pub(super) fn stop_playing(&mut self) {
         self.play = None;
         self.waiting.clear();
-        self.journal.replaying(false);
+        self.starting = None;
     }
 }

@@ -17,6 +17,7 @@ impl Runner {
     }
 
     pub(super) fn share(&mut self, form: Form) {
+        self.finish_instant();
         match form {
             Form::All(name) => self.offer_all(name),
             Form::File => self.offer("enxame-trabalho.json", &self.work().to_text()),
@@ -40,7 +41,8 @@ impl Runner {
     }
 
     /// The same lab in a tab of its own: in a frame there may be no storage.
-    pub(super) fn outside(&self) {
+    pub(super) fn outside(&mut self) {
+        self.finish_instant();
         dom::open_tab(&format!("{}{}", dom::address(), self.link()));
     }
 
@@ -131,7 +133,7 @@ impl Runner {
     /// With nothing open, the free lab.
     pub(super) fn open_something(&mut self) {
         if self.desk.view().machines.is_empty() {
-            self.open("");
+            self.open(&storage::free_lab());
         }
     }
 }

@@ -42,6 +42,17 @@ fn is_own(slot: &str) -> bool {
 }
 
 impl Runner {
+    /// Keeps a work whose own place is about to hold something else, and says where it is.
+    pub(super) fn put_beside(&mut self, work: &Work) {
+        let slot = slot_beside(work);
+        if keep(&slot, work) {
+            self.out.push(Action::Notice(Notice::Beside { slot }));
+        } else {
+            // Without room for both, the file is what is left.
+            self.out.extend(gate::download("enxame-trabalho.json", &work.to_text()));
+        }
+    }
+
     /// The browser does not give out what is kept of a lab that shall be opened. It often does a
     /// moment later; until then nothing of it is touched.
     pub(super) fn ask_again(&mut self, slot: String) {

@@ -7,6 +7,7 @@ pub(crate) mod files;
 pub(crate) mod frame;
 pub(crate) mod rest;
 pub(crate) mod shelf;
+pub(crate) mod starting;
 pub(crate) mod storage;
 
 /// A number that chance alone gives.

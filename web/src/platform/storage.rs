@@ -10,6 +10,7 @@
 use super::shelf::{self, Pieces};
 use crate::state::Save;
 use lesson::work::{Act, Head};
+use serde::{Deserialize, Serialize};
 use web_sys::Storage;
 
 /// Acts in one chunk.
@@ -46,9 +47,16 @@ pub(crate) enum Unread {
     Damaged(String),
 }
 
-/// So many starts in a row may break off while they play a lab again (a hurried reload does
-/// that); then the lab is what breaks them.
-const BROKEN_STARTS: usize = 3;
+/// What the list of free labs says of one, without reading its acts.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct About {
+    /// Something was done in it.
+    pub(crate) used: bool,
+    /// Its last command.
+    pub(crate) command: String,
+    /// When that changed, in milliseconds since 1970.
+    pub(crate) changed_ms: Option<u64>,
+}
 
 /// Where one lab is kept.
 #[derive(Debug, Default)]
@@ -67,11 +75,23 @@ pub(crate) struct Journal {
     lost: bool,
     state: Save,
     clock: u64,
+    /// What [`Journal::describe`] was told last.
+    described: Option<(bool, String)>,
 }
 
 /// The browser's storage, if there is one. It may be full: reading needs no room.
 pub(crate) fn storage() -> Option<Storage> {
     gloo::utils::window().local_storage().ok().flatten()
+}
+
+/// The name under which a part of a lab is stored.
+pub(super) fn key(slot: &str, part: &str) -> String {
+    [PREFIX, slot, "/", part].concat()
+}
+
+/// The slot of the free lab that was open last.
+pub(crate) fn free_lab() -> String {
+    setting("free").unwrap_or_default()
 }
 
 /// A small setting.
@@ -157,7 +177,7 @@ impl Journal {
     }
 
     fn key(&self, part: &str) -> String {
-        [PREFIX, &self.file, "/", part].concat()
+        key(&self.file, part)
     }
 
     fn get(&self, part: &str) -> Option<String> {
@@ -171,9 +191,45 @@ impl Journal {
         }
     }
 
+    /// The beginning of the lab that is kept.
+    pub(crate) fn head(&self) -> Option<Head> {
+        serde_json::from_str(&self.get("head")?).ok()
+    }
+
+    /// A lab of which nothing is noted may hold work.
+    pub(crate) fn about(&self) -> About {
+        let noted = self.get("about").and_then(|text| serde_json::from_str(&text).ok());
+        noted.unwrap_or(About { used: true, command: String::new(), changed_ms: None })
+    }
+
+    /// Notes what the list says of this lab, if that has changed.
+    pub(crate) fn describe(&mut self, used: bool, command: &str) {
+        if self.described.as_ref().is_some_and(|last| (last.0, &*last.1) == (used, command)) {
+            return;
+        }
+        self.described = Some((used, command.to_owned()));
+        let changed_ms = Some(js_sys::Date::now() as u64);
+        let (new, old) = (About { used, command: command.to_owned(), changed_ms }, self.about());
+        if (new != About { changed_ms, ..old })
+            && let Ok(text) = serde_json::to_string(&new)
+        {
+            self.put("about", &text);
+        }
+    }
+
+    /// The number of acts that are kept.
+    pub(crate) const fn count(&self) -> usize {
+        self.count
+    }
+
+    /// Whether no other page has opened this lab since this one did.
+    pub(crate) fn is_writer(&self) -> bool {
+        self.get("page").is_none_or(|page| page == self.page)
+    }
+
     /// Whether it is kept now.
     fn put(&mut self, part: &str, value: &str) -> bool {
-        if self.get("page").is_some_and(|page| page != self.page) {
+        if !self.is_writer() {
             self.state = Save::Elsewhere;
             return false;
         }
@@ -214,14 +270,13 @@ impl Journal {
         self.state
     }
 
-    /// Reads what is kept, of which the acts came as `pieces` ([`pieces`]). A lab whose replay
-    /// never ends counts as unreadable.
+    /// Reads what is kept, of which the acts came as `pieces` ([`pieces`]).
     pub(crate) fn load(&mut self, pieces: Pieces) -> Found {
         let Some(head) = self.get("head") else { return Found::Nothing };
         self.claim();
         let (mut chunks, whole) = self.counting(&pieces);
         match self.parse(&head, &chunks) {
-            Ok(kept) if whole && self.broken_starts() < BROKEN_STARTS => {
+            Ok(kept) if whole => {
                 self.count = kept.acts.len();
                 let tail = kept.acts.get(self.count / CHUNK * CHUNK..);
                 self.tail = tail.unwrap_or_default().to_vec();
@@ -254,20 +309,6 @@ impl Journal {
         }
     }
 
-    fn broken_starts(&self) -> usize {
-        self.get("replaying").map_or(0, |marks| marks.len())
-    }
-
-    /// Marks a replay that begins or has ended: should it bring the page down each time, a later
-    /// start does not try again.
-    pub(crate) fn replaying(&mut self, on: bool) {
-        if on {
-            self.put("replaying", &"1".repeat(self.broken_starts() + 1));
-        } else {
-            self.drop_part("replaying");
-        }
-    }
-
     /// Beside what was set aside before. Only where there is no room for both, what it replaces
     /// goes first.
     fn set_aside(&mut self, text: &str) {
@@ -283,10 +324,10 @@ impl Journal {
     /// Removes this lab from the storage, but for what was set aside.
     pub(crate) fn forget(&mut self) {
         self.drop_chunks(0);
-        for part in ["head", "now", "replaying", "last"] {
+        for part in ["head", "now", "about", "last"] {
             self.drop_part(part);
         }
-        self.count = 0;
+        (self.count, self.described) = (0, None);
         self.tail.clear();
     }
 

@@ -1,0 +1,79 @@
+//! Free labs: each new one has a place of its own, so the former ones stay and can be listed.
+
+use super::labs::seed;
+use super::{Model, Runner};
+use crate::action::Action;
+use crate::lessons;
+use crate::platform::storage::{self, About, Journal};
+use crate::state::{FreeLab, MarkKind, Notice};
+use lesson::Work;
+use lesson::work::{Act, Deed, Head};
+use share::Rc;
+use shell::DeskInput;
+
+/// The places of labs that began with a template begin with this.
+const OWN: &str = "@livre-";
+
+/// Whether the menu's "Laboratório livre" may lead to a place. A lab that came by an address or a
+/// link is only listed.
+pub(super) fn is_own(slot: &str) -> bool {
+    slot.is_empty() || slot.starts_with(OWN)
+}
+
+impl Runner {
+    /// Begins a free lab of its own shape.
+    pub(super) fn free(&mut self, model: Model) {
+        if self.is_free() && self.is_used() {
+            self.out.push(Action::Notice(Notice::Former { slot: self.slot.clone() }));
+        } else if self.is_free() && self.journal.is_writer() {
+            self.journal.forget();
+        }
+        let head = Head { seed: seed(), free: Some(model.machines()), ..Head::default() };
+        let slot = format!("{OWN}{:x}", head.seed);
+        self.brought = Some((slot.clone(), Work::new("", head, Vec::new(), 0, 0)));
+        self.open(&slot);
+    }
+
+    /// Whether a free lab is open.
+    fn is_free(&self) -> bool {
+        self.head.free.is_some() && self.player.is_none()
+    }
+
+    /// Whether something was done in the open lab, also if it is undone or still being played.
+    fn is_used(&self) -> bool {
+        let is_work = |act: &Act| !matches!(act.deed, Deed::Input(DeskInput::Resize { .. }));
+        self.all_acts().iter().any(is_work) || self.journal.count() > self.acts.len()
+    }
+
+    /// Keeps what the list says of the open lab, if that is a free one.
+    pub(super) fn describe(&mut self) {
+        if self.is_free() {
+            let commands = [MarkKind::Command, MarkKind::Failed];
+            let last = self.marks.iter().rfind(|mark| commands.contains(&mark.kind));
+            let line = last.and_then(|mark| mark.label.lines().next()).unwrap_or_default();
+            self.journal.describe(self.is_used(), line);
+        }
+    }
+
+    /// Tells the page of the other free labs in which something was done, the latest first.
+    pub(super) fn list_free_labs(&mut self) {
+        let slots = storage::slots().into_iter();
+        let others = slots.filter(|slot| lessons::file_of(slot).is_empty() && *slot != self.slot);
+        let listed = |slot: String| {
+            let journal = Journal::of(&slot);
+            let About { used, command, changed_ms } = journal.about();
+            let (managers, machines) = journal.head()?.free?;
+            let model = Model::of(managers, machines);
+            used.then_some(FreeLab { slot, model, command, changed_ms })
+        };
+        let mut labs: Vec<FreeLab> = others.filter_map(listed).collect();
+        labs.sort_by_key(|lab| std::cmp::Reverse(lab.changed_ms));
+        self.out.push(Action::FreeLabs(Rc::new(labs)));
+    }
+
+    /// Removes a free lab of the list for good.
+    pub(super) fn delete(&mut self, slot: &str) {
+        Journal::of(slot).forget();
+        self.list_free_labs();
+    }
+}
