@@ -111,6 +111,9 @@ the PATHS, or else the course's.")]
         /// Where your lessons are; those of the course are known
         #[arg(long, default_value = "lessons")]
         lessons: PathBuf,
+        /// Where the result is written; standard output without it
+        #[arg(short, long)]
+        output: Option<PathBuf>,
         /// Work files, your lessons, and folders of them
         #[arg(required = true)]
         paths: Vec<PathBuf>,
@@ -187,14 +190,17 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
             let text = if html { author::html(&lesson) } else { author::markdown(&lesson) };
             deliver(out, output.as_deref(), &text)?;
         }
-        Teach::Grade { json, csv, certificates, lessons, paths } => {
+        Teach::Grade { json, csv, certificates, lessons, output, paths } => {
             let table = match (json, csv) {
                 (true, _) => Table::Json,
                 (_, true) => Table::Csv,
                 _ if certificates => Table::Certificates,
                 _ => Table::Human,
             };
-            return grade::run(out, table, &lessons, &paths);
+            let mut text = Vec::new();
+            let is_well = grade::run(&mut text, table, &lessons, &paths)?;
+            deliver(out, output.as_deref(), &String::from_utf8(text)?)?;
+            return Ok(is_well);
         }
     }
     Ok(true)

@@ -116,6 +116,18 @@ fn a_certificate_names_the_lessons_that_the_file_proves() {
 }
 
 #[test]
+fn a_sheet_is_written_to_a_file_with_its_own_bytes() {
+    let text = skeleton("aula", "Três");
+    let work = work("aula.md", &text, &[CREATE]).signed("João", 1).to_text();
+    let files = [("aula.md", text.into()), ("a.json", work.into())];
+    let (_, printed) = grade("output", &files, &["--csv"]);
+    assert_eq!(grade("output", &files, &["--csv", "-o", "turma.csv"]), (0, String::new()));
+    let written = Path::new(env!("CARGO_TARGET_TMPDIR")).join("grade/output/turma.csv");
+    assert_eq!(fs::read_to_string(written).unwrap().replace('\\', "/"), printed);
+    assert!(printed.starts_with('\u{feff}') && printed.contains("João"), "{printed}");
+}
+
+#[test]
 fn an_endless_work_is_given_up() {
     let work = work("x.md", &skeleton("x", "X"), &["while true; do :; done", "docker ps"]);
     let mut class = Class::default();
