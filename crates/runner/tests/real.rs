@@ -17,7 +17,7 @@ fn room(name: &str, lesson: &str) -> PathBuf {
         fs::create_dir_all(room.join(folder)).unwrap();
     }
     let mock = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/real/at");
-    for program in ["at", "docker", "curl", "hostname", "ip"] {
+    for program in ["at", "docker", "curl", "uname", "ip"] {
         std::os::unix::fs::symlink(mock, room.join("bin").join(program)).unwrap();
     }
     fs::write(room.join("l.md"), lesson).unwrap();
@@ -49,7 +49,7 @@ fn lines_are_translated_and_a_swarm_is_destroyed_only_on_request() {
         fs::read_to_string(room.join("sala-1/typed")).unwrap(),
         "swarm init --advertise-addr 10.9.0.1\nnode update --availability drain sala-1\n"
     );
-    expect(&room, &["check", PLUG, "--reset"], "", 0, &["1 de 1"]);
+    expect(&room, &["check", PLUG, "--reset"], "", 0, &["esvaziando sala-2 (node2)", "1 de 1"]);
 }
 
 #[test]

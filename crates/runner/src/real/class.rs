@@ -1,6 +1,7 @@
 //! A lesson under way on real machines: its preparation, its lines, its waits.
 
 use super::faults::{self, Fault};
+use super::hosts::Host;
 use super::link::{self, Heard, quoted};
 use super::site::{Site, claims};
 use super::survey::objects;
@@ -28,6 +29,9 @@ const VAIN_S: u64 = 5;
 const RESET: &str = "docker swarm leave --force || true
 for c in $(docker ps -aq); do docker rm -f $c || true; done
 docker network prune -f";
+
+/// The first state of a shell. Lessons keep their files in `/root`, wherever a login begins.
+const HOME: &str = "cd /root 2>/dev/null";
 
 /// The machines and the player that judges them.
 pub(crate) struct Class {
@@ -87,7 +91,11 @@ impl Class {
         let mut help =
             "Nada foi alterado. Use máquinas vazias, ou --reset para APAGAR o que há nelas";
         if self.site.options.reset {
-            self.site.hosts.0.iter().rev().try_for_each(|host| host.must(RESET))?;
+            for host in self.site.hosts.0.iter().rev() {
+                let Host { target, name, .. } = host;
+                writeln!(std::io::stderr(), "--reset: esvaziando {target} ({name})")?;
+                host.must(RESET)?;
+            }
             self.look(&[]);
             self.wait(SETTLE_MS, |class| class.in_use().is_empty());
             self.site.mesh.clear();
@@ -295,7 +303,7 @@ impl Class {
         let (at, host) = self.site.hosts.find(machine)?;
         ensure!(self.site.seen.get(at).is_some_and(|seen| !seen.off), "o {machine} está desligado");
         let seconds = if self.is_vain(line) { VAIN_S } else { self.site.options.timeout };
-        let state = self.shells.get(machine).map_or("", String::as_str);
+        let state = self.shells.get(machine).map_or(HOME, String::as_str);
         let programs = typing::programs(claims(self.player.lesson()));
         let script = typing::script(&self.site.hosts.outward(line), state, &programs, seconds);
         host.start(&script, seconds + 30)

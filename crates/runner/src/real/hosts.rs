@@ -7,10 +7,10 @@ use anyhow::{Context, Result, bail, ensure};
 use lab::{LabConfig, MachineConfig};
 
 /// Prints the host name, the first address, the daemon's socket and the missing programs.
-const INTRODUCE: &str = r#"echo "$(hostname)"
+const INTRODUCE: &str = r#"echo "$(uname -n)"
 echo "$(ip -4 -o addr show scope global | awk '$2 !~ /^(docker|br-)/ { print $4; exit }')"
 echo "${DOCKER_HOST:-$(docker context inspect -f '{{.Endpoints.docker.Host}}')}"
-echo $(for p in docker curl timeout base64; do command -v $p >/dev/null || echo $p; done)"#;
+echo $(for p in docker curl timeout base64 ip awk; do command -v $p >/dev/null || echo $p; done)"#;
 
 /// One machine.
 pub(super) struct Host {
