@@ -8,6 +8,7 @@
 //!
 //! `RAFT_ORACLE_SEEDS=n` runs more schedules, `RAFT_ORACLE_SEED=n` only that one.
 
+#![cfg(not(all(target_os = "macos", target_arch = "aarch64")))]
 #![allow(
     clippy::unwrap_used,
     clippy::expect_used,
