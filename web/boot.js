@@ -53,7 +53,25 @@ function woven(bytes) {
   return module;
 }
 const compile = async (id, bytes) => { modules[id] ??= await WebAssembly.compile(woven(bytes)); };
-const bring = async (id) => compile(id, await (await fetch(address("#" + id))).arrayBuffer());
+async function bring(id) {
+  const answer = await fetch(address("#" + id));
+  if (!answer.ok) throw new Error(answer.status + " " + answer.url);
+  await compile(id, await answer.arrayBuffer());
+}
+// A part that does not come is asked for again, after a pause or as soon as the network is back.
+async function insist(id) {
+  for (let pause = 1000; !placed[id]; pause = Math.min(2 * pause, 30000)) {
+    try {
+      await bring(id);
+      await place(id);
+    } catch {
+      await new Promise((wake) => {
+        setTimeout(wake, pause);
+        addEventListener("online", wake, { once: true });
+      });
+    }
+  }
+}
 function stop(id) {
   const ask = new XMLHttpRequest();
   ask.open("GET", address("#" + id), false);
@@ -85,9 +103,10 @@ try {
   new WebAssembly.Module(new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0, ...filler]));
 } catch { quick = false; }
 // The parts that the lab waits for. A new person needs no "inside" yet, and in the first lesson no "last".
+// Under a service worker nobody begins early, because the request of `stop` goes past the worker.
 function waited() {
   try {
-    const fresh = quick && !offline && !location.hash &&
+    const fresh = quick && !offline && !location.hash && !navigator.serviceWorker?.controller &&
       !Object.keys(localStorage).some((key) => key.startsWith("enxame.1/"));
     return PARTS.slice(0, !fresh ? 3 : location.search ? 2 : 1);
   } catch { return PARTS; }
@@ -100,10 +119,7 @@ globalThis.later = {
     await place(id);
     if (id !== this.waited.at(-1)) return;
     if (!placed[PARTS.at(-1)]) coming();
-    // Where that fails, a part is asked for again when it is needed.
-    (async () => {
-      for (const next of PARTS) if (!placed[next]) await bring(next).then(() => place(next));
-    })().catch(() => {});
+    (async () => { for (const next of PARTS) await insist(next); })();
   },
 };
 

@@ -86,6 +86,17 @@ fn a_first_command_is_answered_before_the_last_part_has_come() -> Result<()> {
 }
 
 #[test]
+fn a_part_that_did_not_come_is_asked_for_again() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.block(&["*/last-*"])?;
+    open_node1(&journey)?;
+    journey.wait_for_text(".coming", "Alguns comandos esperam")?;
+    journey.script("return new Promise((done) => setTimeout(done, 500))", &json!([]))?;
+    journey.block(&[])?;
+    journey.wait_until("!document.querySelector('.coming')")
+}
+
+#[test]
 fn a_service_runs_and_answers_without_the_part_for_the_inside_of_containers() -> Result<()> {
     let journey = Journey::start()?;
     journey.block(&["*/inside-*"])?;
