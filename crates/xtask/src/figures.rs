@@ -6,7 +6,7 @@
 use std::fs;
 use std::process::Command;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
 
 use xtask::{folder, server};
 
@@ -39,7 +39,7 @@ pub(crate) fn command(name: &str, args: &[String]) -> Result<()> {
 
 /// A program that drives the built page.
 pub(crate) fn driving(tools: &TestTools, program: &str) -> Result<Command> {
-    let browser = tools.browser.as_ref().context("no browser")?;
+    let browser = tools.browser.get()?;
     let mut command = cargo();
     command.args(["run", "--package", "enxame-e2e", "--features", "journeys", "--bin", program]);
     command.env("ENXAME_PAGE", page::scratch()).env_remove("FIREFOX");

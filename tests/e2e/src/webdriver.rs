@@ -37,11 +37,12 @@ impl Session {
         static COUNT: AtomicU32 = AtomicU32::new(0);
         let name =
             format!("enxame-{}-{}", std::process::id(), COUNT.fetch_add(1, Ordering::SeqCst));
-        let profile = env::temp_dir().join(name);
         Ok(if marionette::is_wanted() {
-            Self(Box::new(Firefox::start(profile)?))
+            // Ubuntu's Firefox is a snap, which cannot see the temporary folder. This program lies
+            // under `target`.
+            Self(Box::new(Firefox::start(env::current_exe()?.with_file_name(name))?))
         } else {
-            Self(Box::new(Chromium::start(profile)?))
+            Self(Box::new(Chromium::start(env::temp_dir().join(name))?))
         })
     }
 

@@ -14,7 +14,7 @@ mod wasm_target;
 
 use std::path::PathBuf;
 
-use anyhow::{Result, bail};
+use anyhow::{Result, anyhow, bail};
 
 pub(crate) use browser::Browser;
 pub(crate) use sysroot::SMALL;
@@ -32,16 +32,37 @@ pub(crate) struct PageTools {
     pub(crate) small_std: Option<PathBuf>,
 }
 
-/// What the tests need beyond that.
+/// What the tests need beyond that. A stage that needs none of what is missing runs all the same.
 pub(crate) struct TestTools {
     /// For the page.
     pub(crate) page: PageTools,
-    /// Chromium and its driver, unless the quick tests asked for none.
-    pub(crate) browser: Option<Browser>,
-    /// The script that judges a page's accessibility, with the browser.
-    pub(crate) axe: Option<PathBuf>,
-    /// The Python that builds a course's site, with the browser.
-    pub(crate) python: Option<PathBuf>,
+    /// The browsers and Chromium's driver.
+    pub(crate) browser: Tool<Browser>,
+    /// The script that judges a page's accessibility.
+    pub(crate) axe: Tool<PathBuf>,
+    /// The Python that builds a course's site.
+    pub(crate) python: Tool<PathBuf>,
+}
+
+/// A tool, or why it is missing.
+pub(crate) struct Tool<T>(Result<T>);
+
+impl<T> Tool<T> {
+    /// The tool.
+    pub(crate) fn get(&self) -> Result<&T> {
+        self.0.as_ref().map_err(|error| anyhow!("{error:#}"))
+    }
+
+    fn unwanted() -> Self {
+        Self(Err(anyhow!("`--fast` installs nothing for the tests in a browser")))
+    }
+}
+
+impl TestTools {
+    /// Fails if something that only the tests in a browser need is missing.
+    pub(crate) fn are_whole(&self) -> Result<()> {
+        self.browser.get().and(self.axe.get()).and(self.python.get()).map(drop)
+    }
 }
 
 /// Everything `serve` and `dist` need.
@@ -64,26 +85,29 @@ pub(crate) fn quick_page() -> Result<PageTools> {
 
 /// Everything `test` needs.
 pub(crate) fn tests() -> Result<TestTools> {
-    let mut tools = tests_without_browser()?;
-    tools.browser = Some(browser::ensure()?);
+    let TestTools { page, .. } = tests_without_browser()?;
     let (package, version, file) = AXE;
-    let modules = npm::ensure(package, version, "it judges the page's accessibility")?;
-    tools.axe = Some(modules.join(file));
-    tools.python = Some(mkdocs::ensure()?);
-    Ok(tools)
+    let modules = npm::ensure(package, version, "it judges the page's accessibility");
+    let axe = Tool(modules.map(|modules| modules.join(file)));
+    Ok(TestTools { page, browser: Tool(browser::ensure()), axe, python: Tool(mkdocs::ensure()) })
 }
 
 /// Everything `test --fast` needs.
 pub(crate) fn tests_without_browser() -> Result<TestTools> {
     wasm_target::ensure()?;
     let page = page()?;
-    Ok(TestTools { page, browser: None, axe: None, python: None })
+    Ok(TestTools {
+        page,
+        browser: Tool::unwanted(),
+        axe: Tool::unwanted(),
+        python: Tool::unwanted(),
+    })
 }
 
 /// `cargo xtask setup [PART…]`: all of it, or only the parts named.
 pub(crate) fn command(parts: &[String]) -> Result<()> {
     if parts.is_empty() {
-        tests()?;
+        tests()?.are_whole()?;
         say("all tools are in place");
         return Ok(());
     }

@@ -3,7 +3,7 @@
 //! Distributions ship one that is too old to read what today's compiler writes, so a found one
 //! is used only from the pinned release on. The npm package runs under node.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result};
@@ -21,13 +21,18 @@ pub(super) fn ensure() -> Result<PathBuf> {
     }
     find("node").context("it runs under node, which is not installed")?;
     let modules = npm::ensure("binaryen", &RELEASE.to_string(), "it shrinks the page")?;
-    Ok(modules.join(".bin").join(if cfg!(windows) { "wasm-opt.cmd" } else { "wasm-opt" }))
+    let program =
+        modules.join(".bin").join(if cfg!(windows) { "wasm-opt.cmd" } else { "wasm-opt" });
+    release(&program).context("it does not start: node may be too old for it")?;
+    Ok(program)
 }
 
 fn on_path() -> Option<PathBuf> {
-    let program = find("wasm-opt")?;
-    let out = Command::new(&program).arg("--version").output().ok()?;
-    let text = String::from_utf8_lossy(&out.stdout).into_owned();
-    let release = text.split_whitespace().find_map(|word| word.parse::<u32>().ok())?;
-    (release >= RELEASE).then_some(program)
+    find("wasm-opt").filter(|program| release(program).is_some_and(|found| found >= RELEASE))
+}
+
+/// The release of a program that starts.
+fn release(program: &Path) -> Option<u32> {
+    let out = Command::new(program).arg("--version").output().ok()?;
+    String::from_utf8_lossy(&out.stdout).split_whitespace().find_map(|word| word.parse().ok())
 }

@@ -58,8 +58,10 @@ const IN_FIREFOX: [&str; 5] =
 
 /// What the stages share.
 struct Setting {
-    /// Missing if something could not be installed: only the stages in need of it fail.
+    /// Missing if nothing can be compiled for wasm: only the stages in need of that fail.
     tools: Result<TestTools>,
+    /// No stage in a browser was asked for.
+    fast: bool,
     /// The page, until its stage comes.
     page: Cell<Option<Building>>,
 }
@@ -88,7 +90,7 @@ pub(crate) fn command(args: &[String]) -> Result<()> {
     let tools = if fast { setup::tests_without_browser() } else { setup::tests() };
     let builds = STAGES.iter().filter(chosen).any(|stage| stage.name == "page") && tools.is_ok();
     let page = Cell::new(if builds { Some(Building::start()?) } else { None });
-    let setting = Setting { tools, page };
+    let setting = Setting { tools, fast, page };
     let mut rows = Vec::new();
     for stage in STAGES.iter().filter(chosen) {
         say(&format!("== {}: {}", stage.name, stage.what));
@@ -125,7 +127,10 @@ fn shorten(text: &str) -> String {
 }
 
 fn tools(setting: &Setting) -> Result<Done> {
-    setting.tools()?;
+    let tools = setting.tools()?;
+    if !setting.fast {
+        tools.are_whole()?;
+    }
     Ok(Done::default())
 }
 
@@ -196,7 +201,7 @@ fn weigh(_: &Setting) -> Result<Done> {
 
 fn journeys(setting: &Setting) -> Result<Done> {
     let tools = setting.tools()?;
-    let browser = tools.browser.as_ref().context("no browser")?;
+    let browser = tools.browser.get()?;
     let one = page::scratch().with_file_name(one_file::NAME);
     std::fs::write(&one, one_file::pack(&page::scratch())?)?;
     let test = || {
@@ -209,8 +214,8 @@ fn journeys(setting: &Setting) -> Result<Done> {
     };
     let mut chromium = test();
     chromium.env("CHROMEDRIVER", &browser.driver).env("CHROMIUM", &browser.chromium);
-    chromium.env("ENXAME_AXE", tools.axe.as_ref().context("no axe")?).env_remove("FIREFOX");
-    chromium.env("ENXAME_PYTHON", tools.python.as_ref().context("no mkdocs")?);
+    chromium.env("ENXAME_AXE", tools.axe.get()?).env_remove("FIREFOX");
+    chromium.env("ENXAME_PYTHON", tools.python.get()?);
     let first = tested(&mut chromium)?;
     say("and in Firefox");
     let second = tested(test().env("FIREFOX", &browser.firefox).args(IN_FIREFOX))?;

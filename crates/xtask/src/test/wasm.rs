@@ -7,7 +7,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
 use serde_json::{Value, json};
 
 use super::Setting;
@@ -42,7 +42,7 @@ pub(super) fn node(setting: &Setting) -> Result<Done> {
 
 /// In Chromium.
 pub(super) fn browser(setting: &Setting) -> Result<Done> {
-    let browser = setting.tools()?.browser.as_ref().context("no browser")?;
+    let browser = setting.tools()?.browser.get()?;
     let mut command = command(setting)?;
     command
         .env("WASM_BINDGEN_USE_BROWSER", "1")
