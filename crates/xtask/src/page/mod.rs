@@ -4,6 +4,7 @@
 //!
 //! **Invariant:** every address in the page is relative: it works under any path of any server.
 
+mod for_trunk;
 mod imports;
 mod marks;
 mod program;
@@ -21,6 +22,7 @@ use sha2::{Digest, Sha256, Sha384};
 use crate::common::{root, say, target_dir};
 use crate::setup::{self, PageTools};
 use crate::{offline, one_file, split};
+pub(crate) use for_trunk::hold_marks;
 use marks::marks;
 use program::Program;
 use split::everyday;
@@ -72,7 +74,6 @@ pub(crate) fn command(args: &[String]) -> Result<()> {
 pub(crate) fn build(tools: &PageTools, out: &Path) -> Result<()> {
     say("building the page; minutes the first time, seconds when little has changed");
     bundle(tools, &root().join("index.html"), out, Edition::Published)?;
-    lessons(out)?;
     // GitHub Pages would make HTML of the lessons otherwise, where it publishes a branch.
     fs::write(out.join(".nojekyll"), "")?;
     offline::write(out)
@@ -81,7 +82,6 @@ pub(crate) fn build(tools: &PageTools, out: &Path) -> Result<()> {
 /// Builds the page for a browser on this machine into `out`.
 pub(crate) fn build_local(tools: &PageTools, out: &Path, edition: Edition) -> Result<()> {
     bundle(tools, &root().join("index.html"), out, edition)?;
-    lessons(out)?;
     offline::forget(out)
 }
 
@@ -106,6 +106,10 @@ fn bundle(tools: &PageTools, index: &Path, out: &Path, edition: Edition) -> Resu
                 files.plain(mark.get("href"), &read(mark.get("href"))?);
                 String::new()
             }
+            "copy-dir" => {
+                lessons(&index.with_file_name(mark.get("href")), &out.join(mark.get("href")))?;
+                String::new()
+            }
             "css" => {
                 let style = read(mark.get("href"))?;
                 let style = if publish { slim(&without_comments(&style)) } else { style };
@@ -117,13 +121,14 @@ fn bundle(tools: &PageTools, index: &Path, out: &Path, edition: Edition) -> Resu
                 let program = program::build(tools, index, &mark, edition)?;
                 files.program(mark.get("data-bin"), program, publish)?
             }
-            _ => {
+            "" => {
                 let script = read(mark.get("src"))?;
                 let script = if publish { slim(&script) } else { script };
                 let name = files.named(mark.get("src"), script.as_bytes());
                 let hash = integrity(&script);
                 format!("<script src=\"./{name}\" integrity=\"{hash}\" type=\"module\"></script>")
             }
+            other => bail!("{}: a mark `{other}` is known to Trunk alone", index.display()),
         };
         page = page.replacen(mark.text, &element, 1);
     }
@@ -251,12 +256,11 @@ pub(crate) fn fingerprint(bytes: &[u8]) -> String {
 }
 
 /// The lessons lie beside the page as they are, so that an instructor can read and link them.
-fn lessons(out: &Path) -> Result<()> {
-    let from = root().join("lessons");
+fn lessons(from: &Path, to: &Path) -> Result<()> {
     // A lesson that was removed from the course is removed from the page too.
-    let _ = fs::remove_dir_all(out.join("lessons"));
-    folder::copy(&from, &out.join("lessons"), &|name| name.ends_with(".md"))
-        .with_context(|| format!("cannot copy {} to {}", from.display(), out.display()))
+    let _ = fs::remove_dir_all(to);
+    folder::copy(from, to, &|name| name.ends_with(".md"))
+        .with_context(|| format!("cannot copy {} to {}", from.display(), to.display()))
 }
 
 /// Where builds that are only looked at or measured go.

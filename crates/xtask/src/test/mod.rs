@@ -43,7 +43,7 @@ const STAGES: [Stage; 14] = [
     Stage { name: "node", fast: true, what: "wasm tests in node", run: wasm::node },
     Stage { name: "browser", fast: false, what: "wasm tests in Chromium", run: wasm::browser },
     Stage { name: "fuzz", fast: false, what: "random faults, then all is healed", run: fuzz },
-    Stage { name: "page", fast: false, what: "the page builds", run: build_page },
+    Stage { name: "page", fast: false, what: "the page builds, as marked", run: build_page },
     Stage { name: "size", fast: false, what: "the download's budget", run: weigh },
     Stage { name: "journeys", fast: false, what: "the page in Chromium", run: journeys },
 ];
@@ -192,6 +192,7 @@ fn fuzz(_: &Setting) -> Result<Done> {
 fn build_page(setting: &Setting) -> Result<Done> {
     setting.tools()?;
     setting.page.take().context("nothing builds the page")?.finish()?;
+    page::hold_marks(&page::scratch())?;
     Ok(Done::default())
 }
 

@@ -1,0 +1,27 @@
+# Trunk builds the page from the same marks as `cargo xtask`. Its page must have the whole course and open a lesson.
+name: trunk
+on:
+  push:
+    branches: [main]
+    paths: [index.html, Trunk.toml, Cargo.lock, web/boot.js, .github/workflows/trunk.yml]
+  schedule:
+    - cron: "17 4 * * 1"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  build:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - run: rustup target add wasm32-unknown-unknown
+      - run: cargo install --locked trunk --version 0.21.14
+      - run: trunk build
+      - run: diff -r lessons dist/lessons
+      - run: >-
+          CHROMEDRIVER=$(command -v chromedriver)
+          cargo test --package enxame-e2e --features journeys --test journeys -- another_lesson::
+        env:
+          CHROMIUM: /usr/bin/google-chrome
+          ENXAME_PAGE: ${{ github.workspace }}/dist
