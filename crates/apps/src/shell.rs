@@ -20,7 +20,7 @@ const OPTIONAL: &[&str] = &[
 /// Words that only a shell knows; no such file is in an image.
 const BUILT_IN: &str = ": . alias bg break builtin cd command continue declare eval exec exit \
                         export fg history jobs let local read readonly return set shift source \
-                        times trap type ulimit umask unalias unset wait";
+                        times trap type ulimit umask unalias unset wait mapfile readarray";
 
 /// Whether every image with a shell has a program of that name.
 pub(super) fn brings(name: &str) -> bool {

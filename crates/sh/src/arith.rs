@@ -1,40 +1,46 @@
 //! `$(( … ))`: whole numbers, C's operators in C's order, assignments.
 
+use super::array::Key;
 use super::env::Env;
 
-/// Binary operators by how strongly they bind, weakest first; one level is left-associative.
-const LEVELS: &[&[&str]] = &[
-    &["||"],
-    &["&&"],
-    &["|"],
-    &["^"],
-    &["&"],
-    &["==", "!="],
-    &["<=", ">=", "<", ">"],
-    &["<<", ">>"],
-    &["+", "-"],
-    &["*", "/", "%"],
+/// Binary operators and how strongly they bind. A longer one stands before its beginning.
+#[rustfmt::skip] // one operator a line would fill half a page
+const OPERATORS: &[(&str, u8)] = &[
+    ("||", 1), ("&&", 2), ("==", 6), ("!=", 6), ("<=", 7), (">=", 7), ("<<", 8), (">>", 8),
+    ("**", 11), ("|", 3), ("^", 4), ("&", 5), ("<", 7), (">", 7), ("+", 9), ("-", 9), ("*", 10),
+    ("/", 10), ("%", 10),
 ];
 
+/// The operators that `=` may follow.
+const ASSIGNING: &[&str] = &["", "+", "-", "*", "/", "%", "<<", ">>", "&", "|", "^"];
+
+/// Brackets, operators and variables inside each other: each takes room on the stack.
+const MOST_DEPTH: u32 = 100;
+/// The bytes of variables that one expression may read: each may name the next one twice.
+const MOST_READ: usize = 100_000;
+
+/// A carriage return is no blank.
+const BLANKS: [char; 3] = [' ', '\t', '\n'];
+
+type Computed = Result<i64, String>;
+
 /// The value of an expression.
-pub(crate) fn evaluate(text: &str, env: &mut Env) -> Result<i64, String> {
-    let mut parser = Parser { text, at: 0, env };
-    parser.blanks();
-    if parser.rest().is_empty() {
-        return Ok(0);
-    }
-    let mut value = parser.assignment()?;
-    while parser.eat(",") {
-        value = parser.assignment()?;
-    }
-    if parser.rest().is_empty() { Ok(value) } else { Err(parser.error()) }
+pub(crate) fn evaluate(text: &str, env: &mut Env) -> Computed {
+    Parser { text, at: 0, env, depth: 0, read: &mut 0, unused: false }.whole()
 }
 
 struct Parser<'a> {
     text: &'a str,
     at: usize,
     env: &'a mut Env,
+    depth: u32,
+    read: &'a mut usize,
+    /// The side of `&&`, `||` or `?:` that is read now does not count, and changes nothing.
+    unused: bool,
 }
+
+/// A variable, or one of its elements.
+type Target<'a> = (&'a str, Option<Key>);
 
 impl<'a> Parser<'a> {
     fn rest(&self) -> &'a str {
@@ -43,7 +49,7 @@ impl<'a> Parser<'a> {
 
     fn blanks(&mut self) {
         let rest = self.rest();
-        self.at += rest.len() - rest.trim_start().len();
+        self.at += rest.len() - rest.trim_start_matches(BLANKS).len();
     }
 
     fn eat(&mut self, what: &str) -> bool {
@@ -68,137 +74,203 @@ impl<'a> Parser<'a> {
             return None;
         }
         self.at += end;
-        self.blanks();
         Some(name)
     }
 
-    fn variable(&self, name: &str) -> i64 {
-        self.env.param(name).and_then(|text| text.trim().parse().ok()).unwrap_or(0)
+    fn whole(&mut self) -> Computed {
+        self.blanks();
+        if self.rest().is_empty() {
+            return Ok(0);
+        }
+        let value = self.list()?;
+        if self.rest().is_empty() { Ok(value) } else { Err(self.error()) }
     }
 
-    fn assignment(&mut self) -> Result<i64, String> {
-        let start = self.at;
-        if let Some(name) = self.name() {
-            if self.rest().starts_with('=') && !self.rest().starts_with("==") {
-                self.eat("=");
-                let value = self.assignment()?;
-                self.env.set(name, value.to_string());
-                return Ok(value);
-            }
-            for operator in ["+", "-", "*", "/", "%"] {
-                if self.eat(&format!("{operator}=")) {
-                    let right = self.assignment()?;
-                    let value = self.apply(operator, self.variable(name), right)?;
-                    self.env.set(name, value.to_string());
-                    return Ok(value);
-                }
-            }
+    fn list(&mut self) -> Computed {
+        let mut value = self.conditional()?;
+        while self.eat(",") {
+            value = self.conditional()?;
         }
-        self.at = start;
+        Ok(value)
+    }
+
+    /// Reads an operand one level further down; `used` says whether its value counts.
+    fn inner(&mut self, used: bool, read: impl FnOnce(&mut Self) -> Computed) -> Computed {
+        if self.depth >= MOST_DEPTH {
+            return Err(api::not_modelled(&crate::parse::deeper_than(MOST_DEPTH)));
+        }
+        let before = (self.depth, self.unused);
+        (self.depth, self.unused) = (self.depth + 1, self.unused || !used);
+        let value = read(self);
+        (self.depth, self.unused) = before;
+        value
+    }
+
+    fn target(&mut self) -> Result<Option<Target<'a>>, String> {
+        let Some(name) = self.name() else { return Ok(None) };
+        let key = if self.env.kind != crate::Kind::Bash || !self.eat("[") {
+            None
+        } else if self.env.array(name).associative {
+            let key = self.rest().split(']').next().unwrap_or_default();
+            self.at += key.len();
+            Some(Key::Name(key.trim_matches('\'').to_owned()))
+        } else {
+            let number = self.inner(true, Self::list)?;
+            Some(self.env.numbered(name, if self.unused { 0 } else { number })?)
+        };
+        if key.is_some() && !self.eat("]") {
+            return Err(self.error());
+        }
+        self.blanks();
+        Ok(Some((name, key)))
+    }
+
+    /// The text of a variable is an expression itself.
+    fn variable(&mut self, (name, key): &Target<'_>) -> Computed {
+        let text = match key {
+            _ if self.unused => None,
+            Some(key) => self.env.element(name, key),
+            None => self.env.param(name),
+        };
+        let text = text.unwrap_or_default();
+        if let (Ok(number), false) = (text.parse(), text.starts_with('0')) {
+            return Ok(number);
+        }
+        *self.read += text.len();
+        if self.depth >= MOST_DEPTH || *self.read > MOST_READ {
+            let why = "expression recursion level exceeded";
+            return Err(format!("{name}: {why} (error token is \"{name}\")"));
+        }
+        let (env, read, depth) = (&mut *self.env, &mut *self.read, self.depth + 1);
+        Parser { text: &text, at: 0, env, depth, read, unused: false }.whole()
+    }
+
+    fn store(&mut self, (name, key): Target<'_>, value: i64) -> Computed {
+        if !self.unused {
+            self.env.store(name, key, value.to_string())?;
+        }
+        Ok(value)
+    }
+
+    fn conditional(&mut self) -> Computed {
         let condition = self.binary(0)?;
         if !self.eat("?") {
             return Ok(condition);
         }
-        let yes = self.assignment()?;
+        let yes = self.inner(condition != 0, Self::list)?;
         if !self.eat(":") {
             return Err(self.error());
         }
-        let no = self.assignment()?;
+        let no = self.inner(condition == 0, Self::conditional)?;
         Ok(if condition != 0 { yes } else { no })
     }
 
-    fn binary(&mut self, level: usize) -> Result<i64, String> {
-        let Some(operators) = LEVELS.get(level) else { return self.power() };
-        let mut left = self.binary(level + 1)?;
-        'next: loop {
-            for operator in *operators {
-                let rest = self.rest();
-                let longer = rest.get(operator.len()..).unwrap_or("");
-                let doubled = matches!(*operator, "|" | "&" | "<" | ">" | "*")
-                    && longer.starts_with(operator);
-                if rest.starts_with(operator) && !doubled {
-                    self.eat(operator);
-                    let right = self.binary(level + 1)?;
-                    left = self.apply(operator, left, right)?;
-                    continue 'next;
-                }
-            }
-            return Ok(left);
+    /// Operands and the operators between them that bind more strongly than `above`.
+    fn binary(&mut self, above: u8) -> Computed {
+        let mut left = self.unary()?;
+        loop {
+            let rest = self.rest();
+            let next = OPERATORS.iter().find(|(operator, _)| rest.starts_with(operator));
+            let Some(&(operator, strength)) = next.filter(|(_, strength)| *strength > above) else {
+                return Ok(left);
+            };
+            self.eat(operator);
+            let decided = operator == "&&" && left == 0 || operator == "||" && left != 0;
+            // only powers bind to the right
+            let above = strength - u8::from(operator == "**");
+            let right = self.inner(!decided, |parser| parser.binary(above))?;
+            left = self.apply(operator, left, right)?;
         }
     }
 
-    fn power(&mut self) -> Result<i64, String> {
-        let base = self.unary()?;
-        if !self.eat("**") {
-            return Ok(base);
-        }
-        let exponent = self.power()?;
-        let exponent =
-            u32::try_from(exponent).map_err(|_| format!("{}: exponent less than 0", self.text))?;
-        Ok(base.wrapping_pow(exponent))
-    }
-
-    fn unary(&mut self) -> Result<i64, String> {
-        for (sign, step) in [("++", 1), ("--", -1)] {
-            if self.eat(sign) {
-                let name = self.name().ok_or_else(|| self.error())?;
-                let value = self.variable(name).wrapping_add(step);
-                self.env.set(name, value.to_string());
-                return Ok(value);
+    fn unary(&mut self) -> Computed {
+        let start = self.at;
+        if let Some(step) = self.step() {
+            if let Some(target) = self.target()? {
+                let value = self.variable(&target)?.wrapping_add(step);
+                return self.store(target, value);
             }
+            self.at = start;
         }
-        if self.eat("-") {
-            return Ok(self.unary()?.wrapping_neg());
-        }
-        if self.eat("+") {
-            return self.unary();
-        }
-        if self.eat("!") {
-            return Ok(i64::from(self.unary()? == 0));
-        }
-        if self.eat("~") {
-            return Ok(!self.unary()?);
+        if let Some(sign) = ["-", "+", "!", "~"].into_iter().find(|sign| self.eat(sign)) {
+            let value = self.inner(true, Self::unary)?;
+            return Ok(match sign {
+                "-" => value.wrapping_neg(),
+                "!" => i64::from(value == 0),
+                "~" => !value,
+                _ => value,
+            });
         }
         if self.eat("(") {
-            let value = self.assignment()?;
+            let value = self.inner(true, Self::list)?;
             return if self.eat(")") { Ok(value) } else { Err(self.error()) };
         }
-        if let Some(name) = self.name() {
-            let value = self.variable(name);
-            for (sign, step) in [("++", 1_i64), ("--", -1)] {
-                if self.eat(sign) {
-                    self.env.set(name, value.wrapping_add(step).to_string());
-                }
-            }
-            return Ok(value);
+        match self.target()? {
+            Some(target) => self.named(target),
+            None => self.number(),
         }
-        self.number()
     }
 
-    fn number(&mut self) -> Result<i64, String> {
+    /// `++` or `--`
+    fn step(&mut self) -> Option<i64> {
+        [("++", 1), ("--", -1)].into_iter().find(|(sign, _)| self.eat(sign)).map(|(_, step)| step)
+    }
+
+    /// A variable with what may follow it: an assignment, `++` or `--`.
+    fn named(&mut self, target: Target<'_>) -> Computed {
         let rest = self.rest();
-        let end = rest.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(rest.len());
-        let digits = rest.get(..end).unwrap_or("");
-        let value = if let Some(hex) = digits.strip_prefix("0x") {
-            i64::from_str_radix(hex, 16)
-        } else if digits.len() > 1 && digits.starts_with('0') {
-            i64::from_str_radix(digits, 8)
-        } else {
-            digits.parse()
+        let assigns = |operator: &&&str| {
+            let behind = rest.strip_prefix(**operator);
+            behind.is_some_and(|it| it.starts_with('=') && !it.starts_with("=="))
         };
-        let value = value.map_err(|_| {
-            if digits.is_empty() {
-                format!("{}: syntax error: operand expected (error token is \"{rest}\")", self.text)
-            } else {
-                format!("{digits}: value too great for base (error token is \"{digits}\")")
+        let Some(operator) = ASSIGNING.iter().find(assigns) else {
+            let value = self.variable(&target)?;
+            if let Some(step) = self.step() {
+                self.store(target, value.wrapping_add(step))?;
             }
-        })?;
+            return Ok(value);
+        };
+        self.at += operator.len();
+        self.eat("=");
+        let left = if operator.is_empty() { None } else { Some(self.variable(&target)?) };
+        let right = self.inner(true, Self::conditional)?;
+        let value = left.map_or(Ok(right), |left| self.apply(operator, left, right))?;
+        self.store(target, value)
+    }
+
+    fn number(&mut self) -> Computed {
+        let rest = self.rest();
+        let end = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '#').unwrap_or(rest.len());
+        let word = rest.get(..end).unwrap_or("");
+        if word.is_empty() {
+            let why = "syntax error: operand expected";
+            return Err(format!("{}: {why} (error token is \"{rest}\")", self.text));
+        }
+        let wrong = |why: &str| format!("{word}: {why} (error token is \"{word}\")");
+        let (base, digits) = match (word.split_once('#'), word.split_at_checked(2)) {
+            (Some((base, digits)), _) => (base.parse().unwrap_or(0), digits),
+            (None, Some(("0x" | "0X", digits))) => (16, digits),
+            (None, _) => (if word.starts_with('0') { 8 } else { 10 }, word),
+        };
+        match base {
+            2..=36 => {}
+            37..=64 => return Err(api::not_modelled(word)),
+            _ => return Err(wrong("invalid arithmetic base")),
+        }
+        let mut value = 0_i64;
+        for c in digits.chars() {
+            let digit = c.to_digit(base).ok_or_else(|| wrong("value too great for base"))?;
+            value = value.wrapping_mul(base.into()).wrapping_add(digit.into());
+        }
         self.at += end;
         self.blanks();
         Ok(value)
     }
 
-    fn apply(&self, operator: &str, left: i64, right: i64) -> Result<i64, String> {
+    fn apply(&self, operator: &str, left: i64, right: i64) -> Computed {
+        if self.unused {
+            return Ok(0);
+        }
         if matches!(operator, "/" | "%") && right == 0 {
             return Err(format!("{}: division by 0 (error token is \"{right}\")", self.text));
         }
@@ -217,6 +289,10 @@ impl<'a> Parser<'a> {
             ">" => i64::from(left > right),
             "<<" => left.wrapping_shl(shift),
             ">>" => left.wrapping_shr(shift),
+            "**" => match u32::try_from(right) {
+                Ok(exponent) => left.wrapping_pow(exponent),
+                Err(_) => return Err(format!("{}: exponent less than 0", self.text)),
+            },
             "+" => left.wrapping_add(right),
             "-" => left.wrapping_sub(right),
             "*" => left.wrapping_mul(right),

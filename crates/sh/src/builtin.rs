@@ -1,5 +1,8 @@
 //! Commands that concern the shell itself: they run in it, at once.
 
+mod declare;
+pub(crate) mod read;
+
 use super::frames::{Leave, leave};
 use super::shell::{MAIN, Shell};
 use super::step::Step;
@@ -8,10 +11,48 @@ use super::tool::Flow;
 
 /// Names of the shell's own commands, for `type` and completion.
 pub(crate) const NAMES: &[&str] = &[
-    ".", ":", "alias", "bg", "break", "builtin", "cd", "command", "continue", "declare", "echo",
-    "eval", "exec", "exit", "export", "false", "fg", "history", "jobs", "kill", "let", "local",
-    "printf", "pwd", "read", "readonly", "return", "set", "shift", "source", "test", "times",
-    "trap", "true", "type", "ulimit", "umask", "unalias", "unset", "wait",
+    ".",
+    ":",
+    "alias",
+    "bg",
+    "break",
+    "builtin",
+    "cd",
+    "command",
+    "continue",
+    "declare",
+    "echo",
+    "eval",
+    "exec",
+    "exit",
+    "export",
+    "false",
+    "fg",
+    "history",
+    "jobs",
+    "kill",
+    "let",
+    "local",
+    "mapfile",
+    "readarray",
+    "printf",
+    "pwd",
+    "read",
+    "readonly",
+    "return",
+    "set",
+    "shift",
+    "source",
+    "test",
+    "times",
+    "trap",
+    "true",
+    "type",
+    "ulimit",
+    "umask",
+    "unalias",
+    "unset",
+    "wait",
 ];
 
 impl Shell {
@@ -67,15 +108,9 @@ impl Shell {
             }
             "timeout" => return self.timeout(id, thread, run),
             "export" | "declare" | "typeset" | "readonly" | "local" => {
-                assign(thread, run, name, &args)
+                declare::declare(thread, run, name, &args)
             }
-            "unset" => {
-                for arg in args.iter().filter(|a| !a.starts_with('-')) {
-                    thread.env.vars.remove(*arg);
-                    thread.env.functions.remove(*arg);
-                }
-                Flow::Exit(0)
-            }
+            "unset" => declare::unset(thread, run, &args),
             "set" => set(thread, run, &args),
             "shift" => {
                 let n = args.first().and_then(|n| n.parse().ok()).unwrap_or(1);
@@ -305,61 +340,11 @@ fn complain(run: &mut Run, name: &str, why: &str) -> Flow {
     Flow::Exit(125)
 }
 
-/// `export A=1 B`, `local x=2`, `readonly C`.
-fn assign(thread: &mut Thread, run: &mut Run, name: &str, args: &[&str]) -> Flow {
-    let names: Vec<&&str> = args.iter().filter(|a| !a.starts_with('-')).collect();
-    if names.is_empty() {
-        let mut text = String::new();
-        let word = if name == "readonly" { "declare -r" } else { "declare -x" };
-        for (key, var) in &thread.env.vars {
-            if (name == "readonly" && var.read_only) || (name != "readonly" && var.exported) {
-                text.push_str(&format!("{word} {key}=\"{}\"\n", var.value));
-            }
-        }
-        run.take(text.into_bytes(), Vec::new());
-        return Flow::Exit(0);
-    }
-    let mut status = 0;
-    for arg in names {
-        let (key, value) = match arg.split_once('=') {
-            Some((key, value)) => (key, Some(value)),
-            None => (*arg, None),
-        };
-        let valid = key.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
-            && key.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
-        if !valid {
-            let text = format!("{}{name}: `{arg}': not a valid identifier\n", thread.env.prefix());
-            run.take(Vec::new(), text.into_bytes());
-            status = 1;
-            continue;
-        }
-        if name == "local" {
-            let old = thread.env.vars.get(key).cloned();
-            let is_call = |frame: &&mut Frame| matches!(frame, Frame::Call { .. });
-            let call = thread.frames.iter_mut().rev().find(is_call);
-            if let Some(Frame::Call { locals, .. }) = call {
-                locals.entry(key.to_owned()).or_insert(old);
-            }
-            thread.env.set(key, value.unwrap_or(""));
-            continue;
-        }
-        if let Some(value) = value {
-            thread.env.set(key, value);
-        }
-        let exports = name == "export" || args.contains(&"-x");
-        if exports || name == "readonly" {
-            let var = thread.env.vars.entry(key.to_owned()).or_default();
-            var.exported |= exports;
-            var.read_only |= name == "readonly";
-        }
-    }
-    Flow::Exit(status)
-}
-
 fn set(thread: &mut Thread, run: &mut Run, args: &[&str]) -> Flow {
     if args.is_empty() {
         let vars = thread.env.vars.iter();
-        let text: String = vars.map(|(name, var)| format!("{name}={}\n", var.value)).collect();
+        let text: String =
+            vars.map(|(name, var)| format!("{name}={}\n", declare::value(var))).collect();
         run.take(text.into_bytes(), Vec::new());
         return Flow::Exit(0);
     }

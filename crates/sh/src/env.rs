@@ -1,5 +1,6 @@
 //! A shell's variables, directory and status.
 
+use super::array::Array;
 use super::syntax::Command;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
@@ -19,9 +20,21 @@ pub enum Kind {
 /// A variable.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Var {
+    /// Empty for an array.
     pub(crate) value: String,
+    pub(crate) array: Option<Box<Array>>,
+    /// `declare -i`
+    pub(crate) integer: bool,
     pub(crate) exported: bool,
     pub(crate) read_only: bool,
+}
+
+/// A script, a sourced file or a function under way.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Call {
+    pub(crate) function: Option<String>,
+    /// The file in which its text stands.
+    pub(crate) file: String,
 }
 
 /// The part of a shell that a subshell copies.
@@ -29,7 +42,10 @@ pub(crate) struct Var {
 pub struct Env {
     pub(crate) kind: Kind,
     pub(crate) vars: LiteMap<String, Var>,
-    pub(crate) functions: BTreeMap<String, Rc<Command>>,
+    /// Each function's body, and the file that defined it.
+    pub(crate) functions: BTreeMap<String, (Rc<Command>, String)>,
+    /// The innermost comes last.
+    pub(crate) calls: Vec<Call>,
     pub(crate) aliases: BTreeMap<String, String>,
     /// `$1 …`
     pub(crate) args: Vec<String>,
@@ -39,6 +55,8 @@ pub struct Env {
     pub(crate) old_cwd: String,
     /// `$?`
     pub(crate) status: i32,
+    /// `PIPESTATUS`
+    pub(crate) pipe_status: Vec<i32>,
     /// `$!`
     pub(crate) last_background: Option<u32>,
     /// `$$`
@@ -73,14 +91,21 @@ impl Env {
     /// The value of a variable.
     #[must_use]
     pub fn get(&self, name: &str) -> Option<&str> {
-        self.vars.get(name).map(|var| var.value.as_str())
+        let var = self.vars.get(name)?;
+        match &var.array {
+            Some(array) => array.items().get(&array.first_key()).map(String::as_str),
+            None => Some(&var.value),
+        }
     }
 
     /// Sets a variable; an exported one stays exported.
     pub fn set(&mut self, name: &str, value: impl Into<String>) {
         let var = self.vars.entry(name.to_owned()).or_default();
         if !var.read_only {
-            var.value = value.into();
+            match &mut var.array {
+                Some(array) => array.put(array.first_key(), value.into()),
+                None => var.value = value.into(),
+            }
             var.exported |= self.allexport;
         }
     }
@@ -96,13 +121,19 @@ impl Env {
     /// Exported variables.
     #[must_use]
     pub fn exported(&self) -> BTreeMap<String, String> {
-        let exported = self.vars.iter().filter(|(_, var)| var.exported);
+        let exported = self.vars.iter().filter(|(_, var)| var.exported && var.array.is_none());
         exported.map(|(name, var)| (name.clone(), var.value.clone())).collect()
     }
 
     /// Sets `$?`.
     pub fn set_status(&mut self, status: i32) {
         self.status = status;
+    }
+
+    /// A pipeline of one command has ended.
+    pub(crate) fn ended(&mut self, status: i32) {
+        self.status = status;
+        self.pipe_status = vec![status];
     }
 
     /// The working directory.
@@ -144,7 +175,10 @@ impl Env {
             "OLDPWD" => self.old_cwd.clone(),
             _ => match name.parse::<usize>() {
                 Ok(n) => self.args.get(n.checked_sub(1)?)?.clone(),
-                Err(_) => self.get(name)?.to_owned(),
+                Err(_) => match self.get(name) {
+                    Some(value) => value.to_owned(),
+                    None => self.own_array(name)?.into_iter().next()?,
+                },
             },
         })
     }

@@ -3,7 +3,11 @@
 //! Command substitutions are found beforehand ([`substitutions`]) and run by the frames; their
 //! outputs come in here in the same order, so that nothing in expansion has to wait.
 
+mod param;
+mod pattern;
+
 use super::arith;
+use super::array::{OVERHEAD, no_memory};
 use super::env::Env;
 use super::syntax::{List, ParamOp, Part, Word};
 use share::Rc;
@@ -34,6 +38,18 @@ impl Field {
         self.is_pattern().then(|| self.pattern())
     }
 
+    /// As a regular expression, in which quoted characters stand for themselves.
+    pub(crate) fn regular_expression(&self) -> String {
+        let mut out = String::new();
+        for (c, quoted) in &self.glyphs {
+            if *quoted && r".[]\()*+?{}|^$".contains(*c) {
+                out.push('\\');
+            }
+            out.push(*c);
+        }
+        out
+    }
+
     /// As a pattern, whether it has pattern characters or not.
     pub(crate) fn pattern(&self) -> String {
         let mut out = String::new();
@@ -62,34 +78,42 @@ fn find(word: &Word, out: &mut Vec<Rc<List>>) {
         match part {
             Part::Command { list, .. } => out.push(Rc::clone(list)),
             Part::Arith { word, .. } => find(word, out),
-            Part::Param { op, .. } => match op {
-                ParamOp::Plain | ParamOp::Length | ParamOp::Case { .. } => {}
-                ParamOp::Default { word, .. }
-                | ParamOp::Assign { word, .. }
-                | ParamOp::Alternative { word, .. }
-                | ParamOp::Error { word, .. }
-                | ParamOp::Prefix { word, .. }
-                | ParamOp::Suffix { word, .. } => find(word, out),
-                ParamOp::Replace { pattern, with, .. } => {
-                    find(pattern, out);
-                    find(with, out);
+            Part::Param { param, .. } => {
+                for word in param.subscript.iter().chain(operands(&param.op).into_iter().flatten())
+                {
+                    find(word, out);
                 }
-                ParamOp::Slice { offset, length } => {
-                    find(offset, out);
-                    if let Some(length) = length {
-                        find(length, out);
-                    }
-                }
-            },
-            Part::Text(_) | Part::Quoted(_) | Part::Home => {}
+            }
+            Part::Text(_) | Part::Quoted(_) | Part::Home | Part::Refused(_) | Part::Remark(_) => {}
         }
     }
 }
+
+const fn operands(op: &ParamOp) -> [Option<&Word>; 2] {
+    match op {
+        ParamOp::Plain | ParamOp::Length | ParamOp::Case { .. } => [None, None],
+        ParamOp::Default { word, .. }
+        | ParamOp::Assign { word, .. }
+        | ParamOp::Alternative { word, .. }
+        | ParamOp::Error { word, .. }
+        | ParamOp::Prefix { word, .. }
+        | ParamOp::Suffix { word, .. } => [Some(word), None],
+        ParamOp::Replace { pattern, with, .. } => [Some(pattern), Some(with)],
+        ParamOp::Slice { offset, length } => [Some(offset), length.as_ref()],
+    }
+}
+
+/// The bytes that the words of one command may come to.
+const MOST_MADE: usize = 8 << 20;
 
 /// Expands words in an environment; errors are bash's texts without `bash: `.
 pub(crate) struct Expander<'a> {
     pub(crate) env: &'a mut Env,
     pub(crate) outputs: VecDeque<String>,
+    /// Notes for standard error.
+    pub(crate) remarks: Vec<String>,
+    /// Bytes that values have come to.
+    pub(crate) made: usize,
 }
 
 type Expanded<T> = Result<T, String>;
@@ -99,13 +123,6 @@ impl Expander<'_> {
     pub(crate) fn fields(&mut self, words: &[Word]) -> Expanded<Vec<Field>> {
         let mut out = Vec::new();
         for word in words {
-            // `"$@"` without arguments is no word at all, not an empty one
-            if self.env.args.is_empty()
-                && let [Part::Quoted(before), Part::Param { name, op, quoted: true }] = &word.0[..]
-                && (before.as_str(), name.as_str(), op) == ("", "@", &ParamOp::Plain)
-            {
-                continue;
-            }
             let mut builder = Builder::default();
             self.word(word, &mut builder)?;
             out.extend(builder.finish());
@@ -137,205 +154,39 @@ impl Expander<'_> {
                 Part::Command { quoted, .. } => {
                     let output = self.outputs.pop_front().unwrap_or_default();
                     let output = output.trim_end_matches('\n').to_owned();
-                    self.value(&output, *quoted, out);
+                    self.value(&output, *quoted, out)?;
                 }
                 Part::Arith { word, quoted } => {
-                    let text = self.text(word)?;
-                    let value = arith::evaluate(&text, self.env)?.to_string();
-                    self.value(&value, *quoted, out);
+                    let value = self.number(word)?.to_string();
+                    self.value(&value, *quoted, out)?;
                 }
-                Part::Param { name, op, quoted } => self.param(name, op, *quoted, out)?,
+                Part::Param { param, quoted } => self.param(param, *quoted, out)?,
+                Part::Refused(why) => return Err(why.clone()),
+                Part::Remark(note) => self.remarks.push(note.clone()),
             }
         }
         Ok(())
     }
 
-    fn value(&self, text: &str, quoted: bool, out: &mut Builder) {
+    fn value(&mut self, text: &str, quoted: bool, out: &mut Builder) -> Expanded<()> {
+        let before = out.done.len();
         if quoted || out.whole {
             out.text(text, quoted);
         } else {
             out.split(text, self.env.get("IFS").unwrap_or(" \t\n"));
         }
+        self.count(text.len() + (out.done.len() - before) * OVERHEAD)
     }
 
-    fn param(&mut self, name: &str, op: &ParamOp, quoted: bool, out: &mut Builder) -> Expanded<()> {
-        if name == "RANDOM" {
-            self.env.random = self.env.random.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        }
-        if name == "@" && quoted && *op == ParamOp::Plain && !out.whole {
-            let args = self.env.args.clone();
-            for (k, arg) in args.iter().enumerate() {
-                if k > 0 {
-                    out.cut();
-                }
-                out.text(arg, true);
-            }
-            return Ok(());
-        }
-        let value = self.env.param(name);
-        let asks = matches!(
-            op,
-            ParamOp::Default { .. }
-                | ParamOp::Assign { .. }
-                | ParamOp::Alternative { .. }
-                | ParamOp::Error { .. }
-        );
-        if self.env.nounset && value.is_none() && !asks && !matches!(name, "@" | "*") {
-            let bash = self.env.kind == super::Kind::Bash;
-            return Err(format!(
-                "{name}: {}",
-                if bash { "unbound variable" } else { "parameter not set" }
-            ));
-        }
-        let missing = |colon: bool| match &value {
-            None => true,
-            Some(text) => colon && text.is_empty(),
-        };
-        let plain = value.clone().unwrap_or_default();
-        match op {
-            ParamOp::Plain => self.value(&plain, quoted, out),
-            ParamOp::Length => {
-                let length = match name {
-                    "@" | "*" => self.env.args.len(),
-                    _ => plain.chars().count(),
-                };
-                self.value(&length.to_string(), quoted, out);
-            }
-            ParamOp::Default { colon, word } => {
-                if missing(*colon) {
-                    self.word(word, out)?;
-                } else {
-                    self.forget(word);
-                    self.value(&plain, quoted, out);
-                }
-            }
-            ParamOp::Assign { colon, word } => {
-                if missing(*colon) {
-                    let text = self.text(word)?;
-                    self.env.set(name, text.as_str());
-                    self.value(&text, quoted, out);
-                } else {
-                    self.forget(word);
-                    self.value(&plain, quoted, out);
-                }
-            }
-            ParamOp::Alternative { colon, word } => {
-                if missing(*colon) {
-                    self.forget(word);
-                } else {
-                    self.word(word, out)?;
-                }
-            }
-            ParamOp::Error { colon, word } => {
-                let text = self.text(word)?;
-                if missing(*colon) {
-                    let text =
-                        if text.is_empty() { "parameter null or not set".into() } else { text };
-                    return Err(format!("{name}: {text}"));
-                }
-                self.value(&plain, quoted, out);
-            }
-            ParamOp::Prefix { longest, word } => {
-                let pattern = self.field(word)?.pattern();
-                let cut = trim(&plain, &pattern, *longest, true);
-                self.value(&cut, quoted, out);
-            }
-            ParamOp::Suffix { longest, word } => {
-                let pattern = self.field(word)?.pattern();
-                let cut = trim(&plain, &pattern, *longest, false);
-                self.value(&cut, quoted, out);
-            }
-            ParamOp::Replace { all, pattern, with } => {
-                let pattern = self.field(pattern)?.pattern();
-                let with = self.text(with)?;
-                self.value(&replace(&plain, &pattern, &with, *all), quoted, out);
-            }
-            ParamOp::Case { upper, all } => {
-                let count = if *all { plain.len() } else { 1 };
-                let change = |(at, c): (usize, char)| match (at < count, upper) {
-                    (false, _) => c.to_string(),
-                    (true, true) => c.to_uppercase().collect(),
-                    (true, false) => c.to_lowercase().collect(),
-                };
-                let text: String = plain.chars().enumerate().map(change).collect();
-                self.value(&text, quoted, out);
-            }
-            ParamOp::Slice { offset, length } => {
-                let text = self.text(offset)?;
-                let from = arith::evaluate(&text, self.env)?;
-                let length = match length {
-                    Some(word) => {
-                        let text = self.text(word)?;
-                        Some(arith::evaluate(&text, self.env)?)
-                    }
-                    None => None,
-                };
-                self.value(&slice(&plain, from, length), quoted, out);
-            }
-        }
-        Ok(())
+    fn count(&mut self, bytes: usize) -> Expanded<()> {
+        self.made += bytes;
+        if self.made > MOST_MADE { Err(no_memory(self.made)) } else { Ok(()) }
     }
 
-    /// Passes by the outputs of a word that is not used.
-    fn forget(&mut self, word: &Word) {
-        for _ in substitutions([word]) {
-            self.outputs.pop_front();
-        }
+    fn number(&mut self, word: &Word) -> Expanded<i64> {
+        let text = self.text(word)?;
+        arith::evaluate(&text, self.env)
     }
-}
-
-fn trim(value: &str, pattern: &str, longest: bool, front: bool) -> String {
-    let chars: Vec<char> = value.chars().collect();
-    let cuts: Vec<usize> = (0..=chars.len()).collect();
-    let shortest_first = if front { cuts } else { cuts.into_iter().rev().collect() };
-    let order: Vec<usize> =
-        if longest { shortest_first.into_iter().rev().collect() } else { shortest_first };
-    for at in order {
-        let (head, tail) = chars.split_at(at);
-        let (gone, kept) = if front { (head, tail) } else { (tail, head) };
-        if crate::files::matches(pattern, &gone.iter().collect::<String>()) {
-            return kept.iter().collect();
-        }
-    }
-    value.to_owned()
-}
-
-fn replace(value: &str, pattern: &str, with: &str, all: bool) -> String {
-    let chars: Vec<char> = value.chars().collect();
-    let mut out = String::new();
-    let mut at = 0;
-    let mut done = pattern.is_empty();
-    while let Some(c) = chars.get(at) {
-        let hit = (at + 1..=chars.len()).rev().find(|end| {
-            let piece: String = chars.get(at..*end).unwrap_or_default().iter().collect();
-            !done && crate::files::matches(pattern, &piece)
-        });
-        match hit {
-            Some(end) => {
-                out.push_str(with);
-                at = end;
-                done = !all;
-            }
-            None => {
-                out.push(*c);
-                at += 1;
-            }
-        }
-    }
-    out
-}
-
-fn slice(value: &str, from: i64, length: Option<i64>) -> String {
-    let chars: Vec<char> = value.chars().collect();
-    let count = i64::try_from(chars.len()).unwrap_or(i64::MAX);
-    let start = if from < 0 { (count + from).max(0) } else { from.min(count) };
-    let end = match length {
-        None => count,
-        Some(n) if n < 0 => (count + n).max(start),
-        Some(n) => (start + n).min(count),
-    };
-    let (start, end) = (usize::try_from(start).unwrap_or(0), usize::try_from(end).unwrap_or(0));
-    chars.get(start..end).unwrap_or_default().iter().collect()
 }
 
 /// Collects the fields of one word.
@@ -347,6 +198,8 @@ struct Builder {
     open: bool,
     /// No splitting: everything is one field.
     whole: bool,
+    /// The word holds a `"$@"` without values: its quotes make no empty field.
+    hollow: bool,
 }
 
 impl Builder {
@@ -365,16 +218,23 @@ impl Builder {
     }
 
     fn split(&mut self, text: &str, separators: &str) {
-        let mut pieces = text.split(|c| separators.contains(c)).peekable();
-        while let Some(piece) = pieces.next() {
-            self.text(piece, false);
-            if pieces.peek().is_some() {
-                self.cut();
+        // blanks before another separator belong to it
+        let mut after_blank = false;
+        for c in text.chars() {
+            if !separators.contains(c) {
+                self.current.glyphs.push((c, false));
+                (self.open, after_blank) = (true, false);
+                continue;
             }
+            let blank = matches!(c, ' ' | '\t' | '\n');
+            self.open |= !blank && !after_blank;
+            after_blank = blank && (self.open || after_blank);
+            self.cut();
         }
     }
 
     fn finish(mut self) -> Vec<Field> {
+        self.open &= !self.hollow || !self.current.glyphs.is_empty();
         self.cut();
         self.done
     }

@@ -5,8 +5,10 @@ mod open;
 mod prepare;
 
 use super::arith;
+use super::array::Element;
 use super::env::{Env, Var};
 use super::expand::{Expander, substitutions};
+use super::parse::parse_as;
 use super::pipe::Pipe;
 use super::place::{FileAnswer, FileAsk};
 use super::shell::Shell;
@@ -14,6 +16,7 @@ use super::step::{Answer, Ask, Step};
 use super::syntax::{Command, Compound, Connector, Item, List, Pipeline, RedirectKind, Word};
 use super::thread::{Expansion, Fd, Fds, Frame, Job, Opening, Prepared, Stage, Thread, Wait};
 use super::tool::test;
+use leave::end_call;
 pub(crate) use leave::{Leave, leave, restore, unwind};
 use prepare::{prepare, words_of};
 use share::Rc;
@@ -28,7 +31,8 @@ impl Shell {
         if !thread.env.caught.is_empty() && matches!(thread.frames.last(), Some(Frame::List { .. }))
         {
             let number = thread.env.caught.remove(0);
-            let action = thread.env.traps.get(&number).and_then(|text| super::parse(text).ok());
+            let action =
+                thread.env.traps.get(&number).and_then(|text| parse_as(text, thread.env.kind).ok());
             if let Some(list) = action {
                 thread.frames.push(Frame::Status(thread.env.status));
                 push_list(thread, Rc::new(list));
@@ -70,9 +74,11 @@ impl Shell {
             }
             Frame::Members(members) => {
                 let mut failed = 0;
+                thread.env.pipe_status.clear();
                 for member in &members {
                     if let Some(status) = self.ended.remove(member) {
                         thread.env.status = status;
+                        thread.env.pipe_status.push(status);
                         failed = if status == 0 { failed } else { status };
                     }
                 }
@@ -101,8 +107,8 @@ impl Shell {
             Frame::While { command, testing, status } => loop_(thread, command, testing, status),
             Frame::If { command, arm } => if_(thread, command, arm),
             Frame::Call { args, locals } => {
-                thread.env.args = args;
-                restore(&mut thread.env, locals);
+                end_call(&mut thread.env, args, locals);
+                thread.env.ended(thread.env.status);
             }
             Frame::Run(run) => self.run(id, thread, run),
             Frame::Reader { text, prompt } => self.reader(thread, text, prompt),
@@ -128,9 +134,8 @@ impl Shell {
             Connector::And => status == 0,
             Connector::Or => status != 0,
         };
-        if let Some((at, (_, pipeline))) =
-            (1..).zip(pipelines).skip(at as usize).find(|(_, (connector, _))| runs(connector))
-        {
+        let rest = pipelines.get(at as usize..).unwrap_or_default();
+        if let Some((at, (_, pipeline))) = (at + 1..).zip(rest).find(|(_, (it, _))| runs(it)) {
             thread.frames.push(Frame::Item { list: Rc::clone(&list), item, at });
             self.pipeline(id, thread, pipeline);
         } else if let [(_, last)] =
@@ -241,7 +246,14 @@ impl Shell {
             return;
         }
         let outputs = std::mem::take(&mut expansion.outputs);
-        match prepare(&mut thread.env, &expansion.command, expansion.stage, outputs) {
+        let mut expander = Expander { env: &mut thread.env, outputs, remarks: Vec::new(), made: 0 };
+        let prepared = prepare(&mut expander, &expansion.command, expansion.stage);
+        let Expander { remarks, made, .. } = expander;
+        self.spend_on_bytes(made);
+        for remark in remarks {
+            self.write_error(thread, format!("{}{remark}\n", thread.env.prefix()));
+        }
+        match prepared {
             Err(text) => {
                 let text = format!("{}{text}\n", thread.env.prefix());
                 self.write_error(thread, text);
@@ -249,8 +261,10 @@ impl Shell {
                 unwind(thread, 1);
             }
             Ok(ready) => {
+                let values = ready.declared.iter().chain(&ready.assigns).flat_map(|it| &it.values);
+                let globs = ready.argv.iter().map(|(_, glob)| glob);
                 let patterns: Vec<String> =
-                    ready.argv.iter().filter_map(|(_, glob)| glob.clone()).collect();
+                    globs.chain(values.map(|value| &value.glob)).flatten().cloned().collect();
                 if patterns.is_empty() {
                     self.prepared(id, thread, &expansion, ready, Vec::new());
                 } else {
@@ -268,17 +282,20 @@ impl Shell {
         id: u32,
         thread: &mut Thread,
         expansion: &Expansion,
-        ready: Prepared,
+        mut ready: Prepared,
         paths: Vec<Vec<String>>,
     ) {
         let mut paths = paths.into_iter();
-        let mut argv = Vec::new();
-        for (text, glob) in ready.argv {
-            let found = if glob.is_some() { paths.next().unwrap_or_default() } else { Vec::new() };
-            if found.is_empty() {
-                argv.push(text);
-            } else {
-                argv.extend(found);
+        let mut matches = |text: String, glob: Option<String>| {
+            glob.and_then(|_| paths.next())
+                .filter(|it| !it.is_empty())
+                .unwrap_or_else(|| vec![text])
+        };
+        let argv = ready.argv.into_iter().flat_map(|(text, glob)| matches(text, glob)).collect();
+        for assignment in ready.declared.iter_mut().chain(&mut ready.assigns) {
+            for Element { subscript, text, glob } in std::mem::take(&mut assignment.values) {
+                let element = |text| Element { subscript: subscript.clone(), text, glob: None };
+                assignment.values.extend(matches(text, glob).into_iter().map(element));
             }
         }
         let command = Rc::clone(&expansion.command);
@@ -287,7 +304,11 @@ impl Shell {
                 self.body(thread, kind, &command, argv)
             }
             (Command::Function { name, body }, _) => {
-                thread.env.functions.insert(name.clone(), Rc::clone(body));
+                let file = thread.env.calls.last().map(|call| call.file.clone());
+                thread
+                    .env
+                    .functions
+                    .insert(name.clone(), (Rc::clone(body), file.unwrap_or_default()));
                 thread.env.status = 0;
             }
             (Command::Compound { .. } | Command::Simple(_), _) => {
@@ -295,6 +316,7 @@ impl Shell {
                     command: Rc::clone(&command),
                     argv,
                     assigns: ready.assigns,
+                    declared: ready.declared,
                     redirects: ready.redirects.into(),
                     fds: thread.fds.clone(),
                     asked: false,
@@ -362,9 +384,9 @@ impl Shell {
             Compound::Arith(_) => {
                 let text = argv.into_iter().next().unwrap_or_default();
                 match arith::evaluate(&text, &mut thread.env) {
-                    Ok(value) => thread.env.status = i32::from(value == 0),
+                    Ok(value) => thread.env.ended(i32::from(value == 0)),
                     Err(error) => {
-                        let text = format!("{}(({text}: {error}\n", thread.env.prefix());
+                        let text = format!("{}((: {error}\n", thread.env.prefix());
                         self.write_error(thread, text);
                         thread.env.status = 1;
                     }
@@ -376,7 +398,7 @@ impl Shell {
                 words.extend(argv);
                 words.push("]]".into());
                 let fds = thread.fds.clone();
-                self.start_run(thread, words, Vec::new(), fds);
+                self.start_run(thread, words, Vec::new(), Vec::new(), fds);
             }
             Compound::Group(_)
             | Compound::Subshell(_)
@@ -442,7 +464,7 @@ impl Shell {
             return;
         };
         text.push_str(&String::from_utf8_lossy(&line));
-        match super::parse::parse(&text) {
+        match parse_as(&text, thread.env.kind) {
             Ok(list) => {
                 thread.frames.push(Frame::Reader { text: String::new(), prompt });
                 if prompt {
@@ -514,14 +536,15 @@ fn push_condition(thread: &mut Thread, list: &Rc<List>) {
 }
 
 fn loop_(thread: &mut Thread, command: Rc<Command>, testing: bool, status: i32) {
-    let Command::Compound { kind: Compound::While { until, again, body, .. }, .. } = &*command
+    let Command::Compound { kind: Compound::While { until, condition, again, body }, .. } =
+        &*command
     else {
         return;
     };
     if !testing {
         let status = thread.env.status;
         thread.frames.push(Frame::While { command: Rc::clone(&command), testing: true, status });
-        push_condition(thread, again);
+        push_condition(thread, again.as_ref().unwrap_or(condition));
     } else if (thread.env.status == 0) == *until {
         thread.env.status = status;
     } else {

@@ -3,7 +3,7 @@
 //! | module | what it is |
 //! |---|---|
 //! | [`syntax`], [`parse`] | the language: words, quotes, pipes, lists, loops, here-documents |
-//! | `expand`, `braces`, `arith` | from words to fields |
+//! | `expand`, `braces`, `arith`, `array` | from words to fields |
 //! | [`step`] | what a shell is given ([`Input`]) and what it asks for ([`Step`]) |
 //! | [`shell`] | threads, pipes, jobs; `frames`, `run` and `builtin` are its parts |
 //! | `tool` | the small tools: `cat`, `grep`, `curl`, `ip` … |
@@ -22,10 +22,11 @@
 //!
 //! **Invariant:** it never sees a machine, a clock or a network: only answers. It knows no Docker.
 //!
-//! **Left out:** process groups and Ctrl+Z, arrays, `select`, `coproc`, process substitution,
+//! **Left out:** process groups and Ctrl+Z, `select`, `coproc`, `;&`, extended patterns, `<>`,
 //! descriptors above 2.
 
 mod arith;
+mod array;
 mod braces;
 mod builtin;
 pub mod content;

@@ -3,16 +3,17 @@
 //! One pass over the characters; here-documents are cut out of the text when their `<<` is met,
 //! so that everything behind can be read as if they were not there.
 
+mod param;
+mod simple;
 mod word;
 
 use super::braces;
+use super::env::Kind;
 use super::syntax::{
-    Command, Compound, Connector, Item, List, ParamOp, Part, Pipeline, Redirect, RedirectKind,
-    Simple, Word,
+    Command, Compound, Connector, Item, List, Part, Pipeline, Redirect, RedirectKind, Simple, Word,
 };
 use share::Rc;
 use std::collections::BTreeMap;
-use word::document;
 
 /// Why a text is no list of commands.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,22 +22,23 @@ pub enum ParseError {
     Incomplete,
     /// A token that cannot stand there; `newline` for a line's end.
     Unexpected(String),
+    /// Sound bash that the lab lacks.
+    NotModelled(String),
 }
 
 type Parsed<T> = Result<T, ParseError>;
 
-/// Reads a whole text.
+/// Reads a whole text as bash does.
 ///
 /// # Errors
 /// When it is incomplete or no shell text.
 pub fn parse(text: &str) -> Parsed<List> {
-    let mut parser =
-        Parser { text: text.chars().collect(), at: 0, skips: BTreeMap::new(), depth: 0 };
-    let list = parser.list(&[])?;
-    match parser.peek() {
-        None => Ok(list),
-        Some(_) => Err(parser.unexpected()),
-    }
+    parse_as(text, Kind::Bash)
+}
+
+/// Reads a whole text as that shell does.
+pub(crate) fn parse_as(text: &str, kind: Kind) -> Parsed<List> {
+    Parser::new(text, kind).whole()
 }
 
 struct Parser {
@@ -46,9 +48,17 @@ struct Parser {
     skips: BTreeMap<usize, usize>,
     /// How many constructs are open.
     depth: u32,
+    /// Only bash has arrays.
+    kind: Kind,
+    /// Characters that brace expansion may still make.
+    room: usize,
 }
 
-const MOST_DEPTH: u32 = 100;
+/// Constructs inside each other. Whatever walks, copies, saves or drops the tree goes as deep.
+const MOST_DEPTH: u32 = 64;
+
+/// What brace expansion may make of one text, in characters.
+const BRACES_ROOM: usize = 1 << 20;
 
 const CLOSING: &[&str] = &["then", "else", "elif", "fi", "do", "done", "esac", "}"];
 
@@ -65,7 +75,39 @@ const fn is_meta(c: char) -> bool {
     matches!(c, ' ' | '\t' | '\n' | '|' | '&' | ';' | '(' | ')' | '<' | '>')
 }
 
+/// The name of the limit of nested constructs, for the error.
+pub(crate) fn deeper_than(most: u32) -> String {
+    format!("mais de {most} níveis, um dentro do outro")
+}
+
+/// A command that fails when its turn comes, because the lab lacks `what`.
+fn lacking(what: &str) -> Command {
+    let words = vec![Word(vec![Part::Refused(api::not_modelled(what))])];
+    Command::Simple(Simple { words, ..Simple::default() })
+}
+
 impl Parser {
+    fn new(text: &str, kind: Kind) -> Self {
+        let text = text.chars().collect();
+        Self { text, at: 0, skips: BTreeMap::new(), depth: 0, kind, room: BRACES_ROOM }
+    }
+
+    fn whole(&mut self) -> Parsed<List> {
+        let list = self.list(&[])?;
+        match self.peek() {
+            None => Ok(list),
+            Some(_) => Err(self.unexpected()),
+        }
+    }
+
+    /// Reads a text that was cut out of this one, within the same limits.
+    fn inner<T>(&mut self, text: &str, read: fn(&mut Self) -> Parsed<T>) -> Parsed<T> {
+        let mut inner = Self { depth: self.depth, room: self.room, ..Self::new(text, self.kind) };
+        let found = read(&mut inner);
+        self.room = inner.room;
+        found
+    }
+
     fn peek(&self) -> Option<char> {
         self.text.get(self.at).copied()
     }
@@ -164,7 +206,10 @@ impl Parser {
     /// One construct inside another; nobody means so many, and each takes room on the stack.
     fn deeper(&mut self) -> Parsed<()> {
         self.depth += 1;
-        if self.depth > MOST_DEPTH { Err(self.unexpected()) } else { Ok(()) }
+        if self.depth > MOST_DEPTH {
+            return Err(ParseError::NotModelled(deeper_than(MOST_DEPTH)));
+        }
+        Ok(())
     }
 
     fn list_here(&mut self, stop: &[&str]) -> Parsed<List> {
@@ -173,7 +218,7 @@ impl Parser {
             self.lines();
             match self.peek() {
                 None | Some(')') => return Ok(out),
-                Some(';') if self.starts(";;") => return Ok(out),
+                Some(';') if self.ends_arm() => return Ok(out),
                 Some(_) => {}
             }
             let word = self.next_word();
@@ -189,14 +234,20 @@ impl Parser {
             out.push(item);
             self.blanks();
             match self.peek() {
-                Some(';') if !self.starts(";;") && !background => self.at += 1,
-                Some(';') if background && !self.starts(";;") => return Err(self.unexpected()),
+                Some(';') if !self.ends_arm() && !background => self.at += 1,
+                Some(';') if background && !self.ends_arm() => return Err(self.unexpected()),
                 Some(';' | '\n' | ')') | None => {}
                 // `&` separates as `;` does
                 Some(_) if background => {}
+                // a closing word may follow a compound command directly: `{ (a) }`
+                Some(_) if CLOSING.contains(&self.next_word().as_str()) => {}
                 Some(_) => return Err(self.unexpected()),
             }
         }
+    }
+
+    fn ends_arm(&self) -> bool {
+        self.starts(";;") || self.starts(";&")
     }
 
     /// A list that must not be empty, up to one of `stop`.
@@ -287,7 +338,7 @@ impl Parser {
 
     fn command(&mut self) -> Parsed<Command> {
         self.blanks();
-        if self.starts("((") {
+        if self.starts_arithmetic() {
             self.at += 2;
             let word = self.arithmetic()?;
             return self.compound(Compound::Arith(word));
@@ -318,9 +369,8 @@ impl Parser {
                 self.at += len;
                 let condition = self.body(&["do"])?;
                 let body = self.do_done()?;
-                let again = Rc::clone(&condition);
                 let until = word == "until";
-                self.compound(Compound::While { until, condition, again, body })
+                self.compound(Compound::While { until, condition, again: None, body })
             }
             "for" => {
                 self.at += len;
@@ -329,9 +379,14 @@ impl Parser {
             }
             "case" => {
                 self.at += len;
-                let kind = self.case()?;
-                self.compound(kind)
+                self.case()
             }
+            "select" if self.kind == Kind::Bash => {
+                self.at += len;
+                let kind = self.for_()?;
+                self.compound(kind).map(|_| lacking("select"))
+            }
+            "coproc" if self.kind == Kind::Bash => Err(ParseError::NotModelled(word)),
             "[[" => {
                 self.at += len;
                 let kind = self.double_bracket()?;
@@ -343,7 +398,7 @@ impl Parser {
                 let name = self.next_word();
                 self.at += name.chars().count();
                 self.blanks();
-                self.eat("()");
+                let _ = self.eat("()") || self.eat("( )");
                 self.function(name)
             }
             closing if CLOSING.contains(&closing) => Err(self.unexpected()),
@@ -353,7 +408,10 @@ impl Parser {
 
     fn function(&mut self, name: String) -> Parsed<Command> {
         self.lines();
-        match self.command()? {
+        self.deeper()?;
+        let body = self.command()?;
+        self.depth -= 1;
+        match body {
             body @ Command::Compound { .. } => Ok(Command::Function { name, body: Rc::new(body) }),
             Command::Simple(_) | Command::Function { .. } => Err(self.unexpected()),
         }
@@ -372,9 +430,11 @@ impl Parser {
     }
 
     fn do_done(&mut self) -> Parsed<Rc<List>> {
-        self.expect_word("do")?;
-        let body = self.body(&["done"])?;
-        self.expect_word("done")?;
+        self.lines();
+        let (open, close) = if self.next_word() == "{" { ("{", "}") } else { ("do", "done") };
+        self.expect_word(open)?;
+        let body = self.body(&[close])?;
+        self.expect_word(close)?;
         Ok(body)
     }
 
@@ -424,20 +484,20 @@ impl Parser {
         let [first, test, next] = pieces.as_slice() else {
             return Err(ParseError::Unexpected("((".into()));
         };
-        let arithmetic = |text: &str| match text.trim() {
-            "" => parse("((1))"),
-            text => parse(&format!("(({text}))")),
+        let mut arithmetic = |text: &str| match text.trim() {
+            "" => self.inner("((1))", Self::whole),
+            text => self.inner(&format!("(({text}))"), Self::whole),
         };
+        let (mut all, condition) = (arithmetic(first)?, arithmetic(test)?);
+        let mut again = arithmetic(next)?;
+        again.extend(condition.iter().cloned());
+        let (condition, again) = (Rc::new(condition), Some(Rc::new(again)));
         self.blanks();
         self.eat(";");
-        let (condition, mut again) = (arithmetic(test)?, arithmetic(next)?);
-        again.extend(condition.iter().cloned());
-        let (condition, again) = (Rc::new(condition), Rc::new(again));
         let kind = Compound::While { until: false, condition, again, body: self.do_done()? };
         let command = Command::Compound { kind, redirects: Vec::new() };
         let pipeline = Pipeline { negate: false, timed: false, commands: vec![Rc::new(command)] };
         let pipelines = vec![(Connector::Always, pipeline)];
-        let mut all = arithmetic(first)?;
         all.push(Item { pipelines, background: false, text: String::new() });
         Ok(Compound::Group(Rc::new(all)))
     }
@@ -460,7 +520,7 @@ impl Parser {
             loop {
                 self.blanks();
                 match self.word()? {
-                    Some(word) => list.extend(braces::expand(word)),
+                    Some(word) => list.extend(braces::expand(word, &mut self.room)),
                     None => break,
                 }
             }
@@ -478,11 +538,11 @@ impl Parser {
         Ok(Compound::For { name, words, body })
     }
 
-    fn case(&mut self) -> Parsed<Compound> {
+    fn case(&mut self) -> Parsed<Command> {
         self.blanks();
         let word = self.word()?.ok_or_else(|| self.unexpected())?;
         self.expect_word("in")?;
-        let mut arms = Vec::new();
+        let (mut arms, mut goes_on) = (Vec::new(), None);
         loop {
             self.lines();
             if self.peek().is_none() {
@@ -490,7 +550,8 @@ impl Parser {
             }
             if self.next_word() == "esac" {
                 self.at += 4;
-                return Ok(Compound::Case { word, arms });
+                let command = self.compound(Compound::Case { word, arms })?;
+                return Ok(goes_on.map_or(command, lacking));
             }
             self.eat("(");
             let mut patterns = Vec::new();
@@ -506,6 +567,7 @@ impl Parser {
                 return Err(self.unexpected());
             }
             let list = self.list(&["esac"])?;
+            goes_on = [";;&", ";&"].into_iter().find(|end| self.eat(end)).or(goes_on);
             self.eat(";;");
             arms.push((patterns, Rc::new(list)));
         }
@@ -527,158 +589,12 @@ impl Parser {
             if word.plain() == Some("]]") {
                 return Ok(Compound::Test(words));
             }
+            let is_match = word.plain() == Some("=~");
             words.push(word);
-        }
-    }
-
-    fn simple(&mut self) -> Parsed<Command> {
-        let mut simple = Simple::default();
-        loop {
-            self.blanks();
-            if let Some(redirect) = self.redirect()? {
-                simple.redirects.push(redirect);
-                continue;
-            }
-            if simple.words.is_empty()
-                && let Some(assign) = self.assignment()?
-            {
-                simple.assigns.push(assign);
-                continue;
-            }
-            let Some(word) = self.word()? else { break };
-            if self.peek() == Some('(') && simple.words.is_empty() && simple.assigns.is_empty() {
-                let name = word.plain().map(str::to_owned);
-                self.at += 1;
+            if is_match {
                 self.blanks();
-                return match name {
-                    Some(name) if self.eat(")") => self.function(name),
-                    _ => Err(self.unexpected()),
-                };
+                words.push(self.regular_expression()?);
             }
-            simple.words.extend(braces::expand(word));
         }
-        if simple == Simple::default() || self.peek() == Some('(') {
-            return Err(self.unexpected());
-        }
-        Ok(Command::Simple(simple))
-    }
-
-    /// `NAME=` and its value.
-    fn assignment(&mut self) -> Parsed<Option<(String, Word)>> {
-        let name: String = self.text.iter().skip(self.at).take_while(|c| is_name(**c)).collect();
-        let len = name.chars().count();
-        let more = self.peek_at(len) == Some('+');
-        if !name.starts_with(is_name_start) || self.peek_at(len + usize::from(more)) != Some('=') {
-            return Ok(None);
-        }
-        self.at += len + usize::from(more) + 1;
-        let mut value = self.word()?.unwrap_or_default();
-        if more {
-            // `NAME+=x` is `NAME="$NAME"x`
-            let old = Part::Param { name: name.clone(), op: ParamOp::Plain, quoted: true };
-            value.0.insert(0, old);
-        }
-        Ok(Some((name, value)))
-    }
-
-    fn redirect(&mut self) -> Parsed<Option<Redirect>> {
-        let digit = self.peek().and_then(|c| c.to_digit(10));
-        let skip = usize::from(digit.is_some());
-        let both = self.starts("&>");
-        if !both && !matches!(self.peek_at(skip), Some('<' | '>')) {
-            return Ok(None);
-        }
-        self.at += skip;
-        let (kind, standard) = if self.eat("&>>") {
-            (RedirectKind::Append, None)
-        } else if self.eat("&>") {
-            (RedirectKind::Write, None)
-        } else if self.starts("<<<") {
-            self.at += 3;
-            self.blanks();
-            let mut target = self.word()?.ok_or_else(|| self.unexpected())?;
-            target.0.push(Part::Quoted("\n".into()));
-            return Ok(Some(Redirect { fd: Some(0), kind: RedirectKind::Text, target }));
-        } else if self.eat("<<") {
-            return self.here_document().map(Some);
-        } else if self.eat(">>") {
-            (RedirectKind::Append, Some(1))
-        } else if self.eat(">&") {
-            (RedirectKind::Duplicate, Some(1))
-        } else if self.eat("<&") {
-            (RedirectKind::Duplicate, Some(0))
-        } else if self.eat("<") {
-            (RedirectKind::Read, Some(0))
-        } else {
-            self.at += 1;
-            self.eat("|");
-            (RedirectKind::Write, Some(1))
-        };
-        let fd = digit.and_then(|d| u8::try_from(d).ok()).or(standard);
-        let fd = if standard.is_none() { None } else { fd };
-        self.blanks();
-        if self.peek().is_none() {
-            return Err(ParseError::Unexpected("newline".into()));
-        }
-        let target = self.word()?.ok_or_else(|| self.unexpected())?;
-        // `>& file` is bash's older spelling of `&> file`
-        let number =
-            target.plain().is_some_and(|t| t == "-" || t.chars().all(|c| c.is_ascii_digit()));
-        if kind == RedirectKind::Duplicate && standard == Some(1) && !number {
-            return Ok(Some(Redirect { fd: None, kind: RedirectKind::Write, target }));
-        }
-        Ok(Some(Redirect { fd, kind, target }))
-    }
-
-    fn here_document(&mut self) -> Parsed<Redirect> {
-        let strip = self.eat("-");
-        self.blanks();
-        let word = self.word()?.ok_or_else(|| self.unexpected())?;
-        let literal = word.0.iter().any(|part| matches!(part, Part::Quoted(_)));
-        let delimiter: String = word
-            .0
-            .iter()
-            .map(|part| match part {
-                Part::Text(t) | Part::Quoted(t) => t.as_str(),
-                Part::Home => "~",
-                Part::Param { .. } | Part::Command { .. } | Part::Arith { .. } => "",
-            })
-            .collect();
-        let start = self.line_end().ok_or(ParseError::Incomplete)?;
-        let mut at = self.skips.get(&start).copied().unwrap_or(start);
-        let mut body = String::new();
-        loop {
-            if at >= self.text.len() {
-                return Err(ParseError::Incomplete);
-            }
-            let line: String = self.text.iter().skip(at).take_while(|c| **c != '\n').collect();
-            at += line.chars().count() + 1;
-            let line = if strip { line.trim_start_matches('\t') } else { &line };
-            if line == delimiter {
-                break;
-            }
-            body.push_str(line);
-            body.push('\n');
-        }
-        self.skips.insert(start, at.min(self.text.len()));
-        let target = if literal { Word::quoted(body) } else { document(&body)? };
-        Ok(Redirect { fd: Some(0), kind: RedirectKind::Text, target })
-    }
-
-    /// Behind the end of this line, quotes respected.
-    fn line_end(&self) -> Option<usize> {
-        let mut quote = None;
-        let mut at = self.at;
-        while let Some(c) = self.text.get(at) {
-            match (quote, c) {
-                (None, '\n') => return Some(at + 1),
-                (None, '\'' | '"') => quote = Some(*c),
-                (None | Some('"'), '\\') => at += 1,
-                (Some(open), c) if open == *c => quote = None,
-                _ => {}
-            }
-            at += 1;
-        }
-        None
     }
 }

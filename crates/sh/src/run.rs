@@ -1,6 +1,7 @@
 //! Programs: how one is started, fed, listened to and ended.
 
-use super::env::{Env, Kind};
+use super::array::Assignment;
+use super::env::{Call, Env, Kind, Var};
 use super::frames::{restore, unwind};
 use super::pipe::Pipe;
 use super::place::FileAnswer;
@@ -48,19 +49,33 @@ pub(crate) fn alias(env: &Env, mut argv: Vec<String>) -> Vec<String> {
     argv
 }
 
+/// Exports the assignments before a command, and gives what is to be restored behind it.
+pub(crate) fn export_for_now(
+    env: &mut Env,
+    assigns: Vec<Assignment>,
+) -> Vec<(String, Option<Var>)> {
+    let mut kept = Vec::new();
+    for assignment in assigns {
+        let name = assignment.name.clone();
+        kept.push((name.clone(), env.vars.get(&name).cloned()));
+        if env.assign(assignment).is_ok() {
+            env.vars.entry(name).or_default().exported = true;
+        }
+    }
+    kept.reverse();
+    kept
+}
+
 impl Shell {
     pub(crate) fn start_run(
         &mut self,
         thread: &mut Thread,
         argv: Vec<String>,
-        assigns: Vec<(String, String)>,
+        assigns: Vec<Assignment>,
+        declared: Vec<Assignment>,
         fds: Fds,
     ) {
-        let mut kept = Vec::new();
-        for (name, value) in assigns {
-            kept.insert(0, (name.clone(), thread.env.vars.get(&name).cloned()));
-            thread.env.export(&name, value);
-        }
+        let kept = export_for_now(&mut thread.env, assigns);
         if thread.env.xtrace {
             let text = format!("+ {}\n", argv.join(" "));
             self.write_error(thread, text);
@@ -69,6 +84,7 @@ impl Shell {
         let start_us = if docker && self.now != self.entered { CLIENT_START_US } else { START_US };
         thread.frames.push(Frame::Run(Box::new(Run {
             words: argv,
+            declared,
             prog: Prog::Starting,
             fds,
             started: self.now,
@@ -150,8 +166,10 @@ impl Shell {
                 Flow::Eval(text) => {
                     let fds = run.fds.clone();
                     let own = run.words.first().is_some_and(|name| name == "eval");
+                    let words = run.words.clone();
                     self.finish(thread, *run, 0);
                     if !self.too_deep(thread, if own { "eval" } else { "source" }) {
+                        enter_source(thread, &words);
                         self.eval(thread, &text, fds);
                     }
                     return;
@@ -162,7 +180,7 @@ impl Shell {
 
     /// Runs a text in place, with the streams of the command that asked for it.
     fn eval(&mut self, thread: &mut Thread, text: &str, fds: Fds) {
-        match super::parse::parse(text) {
+        match super::parse::parse_as(text, thread.env.kind) {
             Ok(list) => {
                 let saved = std::mem::replace(&mut thread.fds, fds);
                 thread.frames.push(Frame::Restore(saved));
@@ -425,7 +443,7 @@ impl Shell {
             }
             None => status,
         };
-        thread.env.status = status;
+        thread.env.ended(status);
         restore(&mut thread.env, run.restore);
         if !matches!(run.prog, Prog::Child { .. }) {
             self.steps.push(Step::Ran(Box::new(Ran {
@@ -459,6 +477,17 @@ impl Shell {
     #[must_use]
     pub fn is_program(&self) -> bool {
         matches!(self.options.mode, Mode::Program(_))
+    }
+}
+
+/// If the words are `source FILE ARGS…`, that file begins as a call, which `return` may end.
+fn enter_source(thread: &mut Thread, words: &[String]) {
+    if let [command, file, args @ ..] = words
+        && matches!(command.as_str(), "source" | ".")
+    {
+        thread.env.calls.push(Call { function: None, file: file.clone() });
+        let args = (!args.is_empty()).then(|| std::mem::replace(&mut thread.env.args, args.into()));
+        thread.frames.push(Frame::Call { args, locals: Default::default() });
     }
 }
 

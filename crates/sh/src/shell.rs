@@ -6,8 +6,8 @@ mod ready;
 
 pub use options::{Mode, Options, invoked};
 
-use super::env::{Env, Kind};
-use super::parse::{ParseError, parse};
+use super::env::{Call, Env, Kind};
+use super::parse::{ParseError, parse_as};
 use super::pipe::Pipe;
 use super::step::{Answer, Ask, Child, Input, Step, Ticket};
 use super::syntax::List;
@@ -66,6 +66,8 @@ const STEPS_US: u64 = 8_000;
 const FORK_STEPS: u32 = 100;
 /// So is a question about a file (`while > f; do …`).
 const FILE_STEPS: u32 = 10;
+/// Words of so many bytes take as long to make as a step does.
+const STEP_BYTES: usize = 4_096;
 /// More processes than this a user may not have.
 const THREADS: usize = 200;
 /// Status of a command that could not begin because of that.
@@ -237,8 +239,11 @@ impl Shell {
     fn start(&mut self) {
         match self.options.mode.clone() {
             Mode::Lines => {}
-            Mode::Script { text, name, args } => {
+            Mode::Script { text, name, args, is_file } => {
                 if let Some(main) = self.threads.get_mut(&MAIN) {
+                    main.env
+                        .calls
+                        .extend(is_file.then(|| Call { function: None, file: name.clone() }));
                     main.env.name = name;
                     main.env.args = args;
                 }
@@ -289,7 +294,7 @@ impl Shell {
     }
 
     fn run_text(&mut self, text: &str) {
-        match parse(text) {
+        match parse_as(text, self.options.kind) {
             Ok(list) => self.push_list(MAIN, Rc::new(list)),
             Err(error) => {
                 if let Some(main) = self.threads.get_mut(&MAIN) {
@@ -358,6 +363,10 @@ impl Shell {
         if let (Wait::Answer(first), Wait::Answer(limit)) = (first, &thread.wait) {
             thread.wait = Wait::Either(first, *limit);
         }
+    }
+
+    pub(crate) fn spend_on_bytes(&mut self, bytes: usize) {
+        self.spent.1 += u32::try_from(bytes / STEP_BYTES).unwrap_or(STEPS);
     }
 
     /// Wakes a thread after so many microseconds, whatever it waits for.
@@ -513,6 +522,9 @@ impl Shell {
 pub(crate) fn syntax_error(env: &Env, error: &ParseError, text: &str) -> String {
     let first = text.lines().next().unwrap_or("");
     match (env.kind, error, env.interactive) {
+        (_, ParseError::NotModelled(what), _) => {
+            format!("{}{}\n", env.prefix(), api::not_modelled(what))
+        }
         (Kind::Ash, ParseError::Incomplete, _) => {
             format!("{}syntax error: unexpected end of file\n", env.prefix())
         }

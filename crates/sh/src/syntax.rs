@@ -64,11 +64,35 @@ pub enum Command {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Simple {
     /// `NAME=value` before the first word.
-    pub assigns: Vec<(String, Word)>,
+    pub assigns: Vec<Assign>,
     /// The command and its arguments.
     pub words: Vec<Word>,
+    /// The lists of `local a=(…)` and its kin; their names are among the words.
+    pub declared: Vec<Assign>,
     /// In the order written.
     pub redirects: Vec<Redirect>,
+}
+
+/// `a=x`, `a+=x`, `a[i]=x` or `a=(x y)`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Assign {
+    /// The variable.
+    pub name: String,
+    /// Written with `+=`.
+    pub append: bool,
+    /// The value stands in parentheses.
+    pub list: bool,
+    /// Each value with its subscript, if it has one. Without parentheses there is one.
+    pub values: Vec<(Option<Word>, Word)>,
+}
+
+impl Simple {
+    /// Whether arguments of the form `NAME=value` are assignments, which are not split.
+    #[must_use]
+    pub fn declares(&self) -> bool {
+        let name = self.words.first().and_then(Word::plain);
+        matches!(name, Some("declare" | "export" | "local" | "readonly" | "typeset"))
+    }
 }
 
 /// Commands made of commands.
@@ -85,8 +109,8 @@ pub enum Compound {
     While {
         until: bool,
         condition: Rc<List>,
-        /// The condition from the second time on: `for ((…))` counts in it.
-        again: Rc<List>,
+        /// Another condition from the second time on: `for ((…))` counts in it.
+        again: Option<Rc<List>>,
         body: Rc<List>,
     },
     If {
@@ -144,10 +168,8 @@ pub enum Part {
     Home,
     /// `$NAME`, `${NAME…}`.
     Param {
-        /// Name, number or one of `? $ ! # @ * -`.
-        name: String,
-        /// The operation on the value.
-        op: ParamOp,
+        /// What is asked for.
+        param: Box<Param>,
         /// Within double quotes.
         quoted: bool,
     },
@@ -165,6 +187,36 @@ pub enum Part {
         /// Within double quotes.
         quoted: bool,
     },
+    /// An error that comes when the word is used, so that the rest of its script runs.
+    Refused(String),
+    /// A note that is printed when the word is used.
+    Remark(String),
+}
+
+/// What stands behind `$`, or between `${` and `}`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Param {
+    /// Name, number or one of `? $ ! # @ * -`.
+    pub name: String,
+    /// Between `[` and `]`.
+    pub subscript: Option<Word>,
+    /// `${!NAME}` is the variable that this one names, and `${!NAME[@]}` are an array's keys.
+    pub indirect: bool,
+    /// The operation on the value.
+    pub op: ParamOp,
+}
+
+/// Which matches `${NAME/pattern/text}` replaces.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Matches {
+    /// `/`
+    First,
+    /// `//`
+    All,
+    /// `/#`
+    AtStart,
+    /// `/%`
+    AtEnd,
 }
 
 /// The operations of `${…}`.
@@ -187,8 +239,8 @@ pub enum ParamOp {
     Prefix { longest: bool, word: Word },
     /// `${NAME%pattern}`, `%%` when longest.
     Suffix { longest: bool, word: Word },
-    /// `${NAME/pattern/text}`, `//` for all.
-    Replace { all: bool, pattern: Word, with: Word },
+    /// `${NAME/pattern/text}`
+    Replace { which: Matches, pattern: Word, with: Word },
     /// `${NAME:offset:length}`
     Slice { offset: Word, length: Option<Word> },
     /// `${NAME^}`, `${NAME,}`; doubled for all letters.

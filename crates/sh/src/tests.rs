@@ -516,7 +516,8 @@ fn programs_read_what_is_typed() {
 #[test]
 fn a_script_ends_with_its_status() {
     let script = |text: &str, kind| {
-        let mode = Mode::Script { text: text.into(), name: "sh".into(), args: Vec::new() };
+        let mode =
+            Mode::Script { text: text.into(), name: "sh".into(), args: Vec::new(), is_file: false };
         let mut host = Host::new(Options { kind, mode, ..Options::default() });
         let until = host.now + 60_000_000;
         host.wait(until);

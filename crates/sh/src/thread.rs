@@ -1,6 +1,7 @@
 //! What runs: threads of a shell (the main one, pipeline members, subshells, background jobs),
 //! each a stack of frames.
 
+use super::array::Assignment;
 use super::env::{Env, Var};
 use super::pipe::Pipe;
 use super::step::{Answer, Child, Ticket};
@@ -118,8 +119,10 @@ pub(crate) enum Frame {
         /// The arm whose condition ran.
         arm: u32,
     },
+    /// A function or a sourced file.
     Call {
-        args: Vec<String>,
+        /// The caller's, if it has others.
+        args: Option<Vec<String>>,
         locals: BTreeMap<String, Option<Var>>,
     },
     Run(Box<Run>),
@@ -152,7 +155,8 @@ pub(crate) struct Expansion {
 pub(crate) struct Prepared {
     /// Fields and, where they are patterns, what to look up.
     pub(crate) argv: Vec<(String, Option<String>)>,
-    pub(crate) assigns: Vec<(String, String)>,
+    pub(crate) assigns: Vec<Assignment>,
+    pub(crate) declared: Vec<Assignment>,
     pub(crate) redirects: Vec<(Option<u8>, RedirectKind, String)>,
 }
 
@@ -161,7 +165,8 @@ pub(crate) struct Prepared {
 pub(crate) struct Opening {
     pub(crate) command: Rc<Command>,
     pub(crate) argv: Vec<String>,
-    pub(crate) assigns: Vec<(String, String)>,
+    pub(crate) assigns: Vec<Assignment>,
+    pub(crate) declared: Vec<Assignment>,
     pub(crate) redirects: VecDeque<(Option<u8>, RedirectKind, String)>,
     pub(crate) fds: Fds,
     /// Waiting for the file of the first one.
@@ -174,6 +179,8 @@ pub(crate) struct Opening {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Run {
     pub(crate) words: Vec<String>,
+    /// The lists of `declare a=(…)`.
+    pub(crate) declared: Vec<Assignment>,
     pub(crate) prog: Prog,
     pub(crate) fds: Fds,
     pub(crate) started: Timestamp,

@@ -1,6 +1,6 @@
 //! Leaving frames before their time: Ctrl+C, `break`, `continue`, `return`.
 
-use super::{Env, Frame, Thread, Var};
+use super::{BTreeMap, Env, Frame, Thread, Var};
 
 pub(crate) fn restore(env: &mut Env, saved: impl IntoIterator<Item = (String, Option<Var>)>) {
     for (name, var) in saved {
@@ -9,6 +9,19 @@ pub(crate) fn restore(env: &mut Env, saved: impl IntoIterator<Item = (String, Op
             None => env.vars.remove(&name),
         };
     }
+}
+
+/// Gives the caller of a function or of a sourced file its arguments and variables again.
+pub(super) fn end_call(
+    env: &mut Env,
+    args: Option<Vec<String>>,
+    locals: BTreeMap<String, Option<Var>>,
+) {
+    if let Some(args) = args {
+        env.args = args;
+    }
+    env.calls.pop();
+    restore(env, locals);
 }
 
 /// Ends everything a thread has under way, giving back what was set aside; a reading shell stays.
@@ -27,10 +40,7 @@ pub(crate) fn unwind(thread: &mut Thread, status: i32) {
 fn give_back(thread: &mut Thread, frame: Frame) -> bool {
     match frame {
         Frame::Restore(fds) => thread.fds = fds,
-        Frame::Call { args, locals } => {
-            thread.env.args = args;
-            restore(&mut thread.env, locals);
-        }
+        Frame::Call { args, locals } => end_call(&mut thread.env, args, locals),
         Frame::Run(run) => restore(&mut thread.env, run.restore),
         frame @ (Frame::Reader { .. } | Frame::Foreground(0)) => {
             thread.frames.push(frame);

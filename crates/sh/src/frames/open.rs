@@ -1,10 +1,10 @@
 //! Redirections, and what happens once a command's streams are there.
 
-use crate::Kind;
+use crate::env::{Call, Kind};
 
 use super::{
-    Answer, Ask, BTreeMap, Command, Fd, Fds, FileAnswer, FileAsk, Frame, Opening, Pipe,
-    RedirectKind, Shell, Stage, Thread,
+    Answer, Ask, Command, Fd, Fds, FileAnswer, FileAsk, Frame, Opening, Pipe, RedirectKind, Shell,
+    Stage, Thread,
 };
 
 impl Shell {
@@ -45,6 +45,9 @@ impl Shell {
                     }
                     if let Some(place) = opening.fds.get_mut(slot) {
                         *place = opened;
+                    } else if target != "-" {
+                        let note = api::without_effect(&format!("o descritor {slot}"));
+                        self.write_error(thread, format!("{}{note}\n", thread.env.prefix()));
                     }
                 }
                 Err(text) => {
@@ -136,7 +139,7 @@ impl Shell {
 
     /// Streams are open: what now?
     fn launch(&mut self, thread: &mut Thread, opening: Opening) {
-        let Opening { command, argv, assigns, fds, status, .. } = opening;
+        let Opening { command, argv, assigns, declared, fds, status, .. } = opening;
         if let Command::Compound { kind, .. } = &*command {
             let saved = std::mem::replace(&mut thread.fds, fds);
             if saved != thread.fds {
@@ -146,22 +149,17 @@ impl Shell {
             return;
         }
         if argv.is_empty() {
-            for (name, value) in assigns {
-                let read_only = thread.env.vars.get(&name).is_some_and(|var| var.read_only);
-                if read_only {
-                    let text = format!("{}{name}: readonly variable\n", thread.env.prefix());
-                    self.write_error(thread, text);
-                    thread.env.status = 1;
-                    return;
-                }
-                thread.env.set(&name, value);
+            let mut status = status.unwrap_or(0);
+            if let Err(why) = assigns.into_iter().try_for_each(|it| thread.env.assign(it)) {
+                self.write_error(thread, format!("{}{why}\n", thread.env.prefix()));
+                status = 1;
             }
-            thread.env.status = status.unwrap_or(0);
+            thread.env.ended(status);
             return;
         }
         let argv = crate::run::alias(&thread.env, argv);
         let function = argv.first().and_then(|name| thread.env.functions.get(name)).cloned();
-        if let Some(body) = function {
+        if let Some((body, file)) = function {
             if self.too_deep(thread, "function") {
                 return;
             }
@@ -169,12 +167,14 @@ impl Shell {
             if saved != thread.fds {
                 thread.frames.push(Frame::Restore(saved));
             }
-            let args = argv.into_iter().skip(1).collect();
-            let args = std::mem::replace(&mut thread.env.args, args);
-            thread.frames.push(Frame::Call { args, locals: BTreeMap::new() });
+            let mut words = argv.into_iter();
+            thread.env.calls.push(Call { function: words.next(), file });
+            let args = Some(std::mem::replace(&mut thread.env.args, words.collect()));
+            let locals = crate::run::export_for_now(&mut thread.env, assigns).into_iter().collect();
+            thread.frames.push(Frame::Call { args, locals });
             thread.frames.push(Frame::Start { command: body, stage: Stage::First });
             return;
         }
-        self.start_run(thread, argv, assigns, fds);
+        self.start_run(thread, argv, assigns, declared, fds);
     }
 }

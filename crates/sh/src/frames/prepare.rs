@@ -1,15 +1,15 @@
 //! Which words a stage of a command expands, and what becomes of them.
 
-use super::{Command, Compound, Env, Expander, Prepared, Stage, VecDeque, Word, test};
-
-/// The longest value: a loop that doubles one comes to an end.
-const MEMORY: usize = 1 << 20;
+use super::{Command, Compound, Env, Expander, Prepared, Stage, Word, test};
+use crate::array::{Assignment, Element};
+use crate::syntax::{Assign, Part, Simple};
 
 /// Words that a stage expands, in the order of [`prepare`].
 pub(super) fn words_of(command: &Command, stage: Stage) -> Vec<&Word> {
     match (command, stage) {
         (Command::Simple(simple), _) => {
-            let assigns = simple.assigns.iter().map(|(_, word)| word);
+            let values = simple.declared.iter().chain(&simple.assigns).flat_map(|it| &it.values);
+            let assigns = values.flat_map(|(subscript, word)| subscript.iter().chain([word]));
             let redirects = simple.redirects.iter().map(|r| &r.target);
             simple.words.iter().chain(assigns).chain(redirects).collect()
         }
@@ -35,29 +35,14 @@ pub(super) fn words_of(command: &Command, stage: Stage) -> Vec<&Word> {
 
 /// Expands the words of a stage.
 pub(super) fn prepare(
-    env: &mut Env,
+    expander: &mut Expander<'_>,
     command: &Command,
     stage: Stage,
-    outputs: VecDeque<String>,
 ) -> Result<Prepared, String> {
-    let mut expander = Expander { env, outputs };
     let mut out = Prepared::default();
     let redirects = match (command, stage) {
         (Command::Simple(simple), _) => {
-            for field in expander.fields(&simple.words)? {
-                out.argv.push((field.text(), field.glob()));
-            }
-            for (name, word) in &simple.assigns {
-                let value = expander.text(word)?;
-                if value.len() > MEMORY {
-                    return Err(format!("xrealloc: cannot allocate {} bytes", value.len()));
-                }
-                // later assignments of the same command see earlier ones
-                if simple.words.is_empty() {
-                    expander.env.set(name, value.as_str());
-                }
-                out.assigns.push((name.clone(), value));
-            }
+            out = simple_command(expander, simple)?;
             &simple.redirects
         }
         (Command::Compound { redirects, .. }, Stage::First) => redirects,
@@ -76,13 +61,7 @@ pub(super) fn prepare(
                 }
                 Compound::Arith(word) => out.argv.push((expander.text(word)?, None)),
                 Compound::Test(words) => {
-                    let mut pattern = false;
-                    for word in words {
-                        let field = expander.field(word)?;
-                        let text = if pattern { field.pattern() } else { field.text() };
-                        pattern = test::takes_pattern(&text);
-                        out.argv.push((text, None));
-                    }
+                    out.argv.extend(condition(expander, words)?.into_iter().map(|it| (it, None)));
                 }
                 Compound::Group(_)
                 | Compound::Subshell(_)
@@ -98,4 +77,96 @@ pub(super) fn prepare(
         out.redirects.push((redirect.fd, redirect.kind, target));
     }
     Ok(out)
+}
+
+fn simple_command(expander: &mut Expander<'_>, simple: &Simple) -> Result<Prepared, String> {
+    let mut out = Prepared::default();
+    for word in &simple.words {
+        if simple.declares() && matches!(word.0.first(), Some(Part::Text(it)) if it.contains('=')) {
+            out.argv.push((expander.text(word)?, None));
+        } else {
+            let fields = expander.fields(std::slice::from_ref(word))?;
+            out.argv.extend(fields.iter().map(|field| (field.text(), field.glob())));
+        }
+    }
+    for assign in &simple.declared {
+        out.declared.push(assignment(expander, assign)?);
+    }
+    for assign in &simple.assigns {
+        let made = assignment(expander, assign)?;
+        let waits = made.values.iter().any(|value| value.glob.is_some())
+            || expander.env.vars.get(&made.name).is_some_and(|var| var.read_only);
+        if simple.words.is_empty() && !waits {
+            // later assignments of the same command see earlier ones
+            expander.env.assign(made)?;
+        } else {
+            out.assigns.push(made);
+        }
+    }
+    Ok(out)
+}
+
+fn assignment(expander: &mut Expander<'_>, assign: &Assign) -> Result<Assignment, String> {
+    let mut values = Vec::new();
+    for (subscript, word) in &assign.values {
+        let subscript = subscript.as_ref().map(|word| expander.text(word)).transpose()?;
+        if assign.list && subscript.is_none() {
+            for field in expander.fields(std::slice::from_ref(word))? {
+                values.push(Element { subscript: None, text: field.text(), glob: field.glob() });
+            }
+        } else {
+            values.push(Element { subscript, text: expander.text(word)?, glob: None });
+        }
+    }
+    Ok(Assignment { name: assign.name.clone(), append: assign.append, list: assign.list, values })
+}
+
+/// The words of `[[ … ]]` for `test`, which knows no variables: what concerns those is done here.
+fn condition(expander: &mut Expander<'_>, words: &[Word]) -> Result<Vec<String>, String> {
+    let (mut out, mut groups) = (Vec::<String>::new(), None);
+    let mut operator = "";
+    for word in words {
+        let field = expander.field(word)?;
+        let text = match operator {
+            "=~" => {
+                let expression = field.regular_expression();
+                let found =
+                    captures(&expression, out.iter().nth_back(1).map_or("", String::as_str));
+                groups = groups.filter(|_| found.is_empty()).or(Some(found));
+                expression
+            }
+            "-v" if is_operand(out.iter().nth_back(1)) => {
+                out.pop();
+                out.push("-n".into());
+                expander.env.named(&field.text())?.map_or("", |_| "set").to_owned()
+            }
+            operator if test::takes_pattern(operator) => field.pattern(),
+            _ => field.text(),
+        };
+        out.push(text);
+        operator = word.plain().unwrap_or_default();
+    }
+    if let Some(groups) = groups {
+        remember_match(expander.env, groups);
+    }
+    Ok(out)
+}
+
+/// Whether a test begins behind this word.
+fn is_operand(before: Option<&String>) -> bool {
+    before.is_none_or(|word| matches!(word.as_str(), "!" | "(" | "&&" | "||"))
+}
+
+/// The match of a regular expression and its groups; nothing if there is none.
+fn captures(expression: &str, text: &str) -> Vec<String> {
+    let spans = crate::Regex::new(expression, true, false).ok().and_then(|it| it.find(text));
+    let piece = |span: Option<(usize, usize)>| span.and_then(|(from, to)| text.get(from..to));
+    spans.into_iter().flatten().map(|span| piece(span).unwrap_or_default().to_owned()).collect()
+}
+
+fn remember_match(env: &mut Env, groups: Vec<String>) {
+    if env.kind == crate::Kind::Bash {
+        let var = env.vars.entry("BASH_REMATCH".to_owned()).or_default();
+        *var.elements(false) = crate::array::Array::of(groups);
+    }
 }

@@ -1,11 +1,9 @@
 //! Words: quotes, parameters, substitutions.
 
-use super::{
-    ParamOp, ParseError, Parsed, Parser, Part, Word, is_meta, is_name, is_name_start, parse,
-};
-use crate::syntax::{Command, List, RedirectKind};
+use super::{Kind, ParseError, Parsed, Parser, is_meta, is_name, is_name_start};
+use crate::syntax::{Command, List, Param, ParamOp, Part, RedirectKind, Word};
+use crate::tool::misc::unescape;
 use share::Rc;
-use std::collections::BTreeMap;
 
 impl Parser {
     /// One word, or `None` where no word starts.
@@ -19,13 +17,22 @@ impl Parser {
             if is_meta(c) {
                 break;
             }
+            if self.kind == Kind::Bash
+                && "?*+@!".contains(c)
+                && self.peek_at(1) == Some('(')
+                && self.peek_at(2) != Some(')')
+            {
+                self.at = self.closing(self.at + 1).ok_or(ParseError::Incomplete)? + 1;
+                parts.push(Part::Refused(api::not_modelled(&format!("{c}(…)"))));
+                continue;
+            }
             self.part(c, &mut parts)?;
         }
         Ok((!parts.is_empty()).then_some(Word(parts)))
     }
 
     /// One unquoted character or construct.
-    fn part(&mut self, c: char, parts: &mut Vec<Part>) -> Parsed<()> {
+    pub(super) fn part(&mut self, c: char, parts: &mut Vec<Part>) -> Parsed<()> {
         match c {
             '\\' => {
                 let next = self.peek_at(1);
@@ -51,6 +58,8 @@ impl Parser {
                 let text = self.ansi_quoted()?;
                 parts.push(Part::Quoted(text));
             }
+            // `$"…"` is a text to translate, and no translation is there
+            '$' if self.kind == Kind::Bash && self.peek_at(1) == Some('"') => self.at += 1,
             '$' => self.dollar(false, parts)?,
             '`' => self.backticks(false, parts)?,
             c => {
@@ -74,17 +83,14 @@ impl Parser {
             let c = self.peek().ok_or(ParseError::Incomplete)?;
             self.at += 1;
             match c {
-                '\'' => return Ok(out),
+                '\'' => return Ok(unescape(&out).0),
                 '\\' => {
                     let c = self.peek().ok_or(ParseError::Incomplete)?;
                     self.at += 1;
-                    out.push(match c {
-                        'n' => '\n',
-                        't' => '\t',
-                        'r' => '\r',
-                        'e' => '\x1b',
-                        other => other,
-                    });
+                    if c != '\'' {
+                        out.push('\\');
+                    }
+                    out.push(if c == 'E' { 'e' } else { c });
                 }
                 c => out.push(c),
             }
@@ -127,10 +133,10 @@ impl Parser {
         }
     }
 
-    fn dollar(&mut self, quoted: bool, parts: &mut Vec<Part>) -> Parsed<()> {
+    pub(super) fn dollar(&mut self, quoted: bool, parts: &mut Vec<Part>) -> Parsed<()> {
         self.at += 1;
         match self.peek() {
-            Some('(') if self.peek_at(1) == Some('(') => {
+            Some('(') if self.starts_arithmetic() => {
                 self.at += 2;
                 let word = self.arithmetic()?;
                 parts.push(Part::Arith { word, quoted });
@@ -150,14 +156,11 @@ impl Parser {
                 parts.push(part);
             }
             Some(c) if is_name_start(c) => {
-                let name: String =
-                    self.text.iter().skip(self.at).take_while(|c| is_name(**c)).collect();
-                self.at += name.chars().count();
-                parts.push(Part::Param { name, op: ParamOp::Plain, quoted });
+                parts.push(plain(self.name(), quoted));
             }
             Some(c @ ('?' | '$' | '!' | '#' | '@' | '*' | '-' | '0'..='9')) => {
                 self.at += 1;
-                parts.push(Part::Param { name: c.to_string(), op: ParamOp::Plain, quoted });
+                parts.push(plain(c.to_string(), quoted));
             }
             Some(_) | None => push_text(parts, '$', quoted),
         }
@@ -179,12 +182,13 @@ impl Parser {
                 c => inner.push(c),
             }
         }
-        parts.push(Part::Command { list: Rc::new(parse(&inner)?), quoted });
+        parts.push(Part::Command { list: Rc::new(self.inner(&inner, Self::whole)?), quoted });
         Ok(())
     }
 
     /// Behind `((`, up to and with `))`.
     pub(super) fn arithmetic(&mut self) -> Parsed<Word> {
+        self.deeper()?;
         let mut depth = 0_u32;
         let mut parts = vec![Part::Quoted(String::new())];
         loop {
@@ -192,9 +196,11 @@ impl Parser {
             match c {
                 ')' if depth == 0 && self.peek_at(1) == Some(')') => {
                     self.at += 2;
+                    self.depth -= 1;
                     return Ok(Word(parts));
                 }
                 ')' if depth == 0 => return Err(self.unexpected()),
+                '"' => self.at += 1,
                 '$' => self.dollar(true, &mut parts)?,
                 '`' => self.backticks(true, &mut parts)?,
                 c => {
@@ -210,104 +216,61 @@ impl Parser {
         }
     }
 
-    /// Behind `${`.
-    fn braced(&mut self, quoted: bool) -> Parsed<Part> {
-        self.deeper()?;
-        let part = self.braced_here(quoted);
-        self.depth -= 1;
-        part
+    /// A here-document's body in which `$` and backticks still work.
+    pub(super) fn document(&mut self) -> Parsed<Word> {
+        let mut parts = vec![Part::Quoted(String::new())];
+        self.double_quoted(None, &mut parts)?;
+        Ok(Word(parts))
     }
 
-    fn braced_here(&mut self, quoted: bool) -> Parsed<Part> {
-        let length = self.peek() == Some('#') && self.peek_at(1).is_some_and(|c| c != '}');
-        if length {
-            self.at += 1;
-        }
-        let mut name: String =
-            self.text.iter().skip(self.at).take_while(|c| is_name(**c)).collect();
-        if name.is_empty() {
-            name = self.peek().ok_or(ParseError::Incomplete)?.to_string();
-        }
-        self.at += name.chars().count();
-        if length {
-            self.closing_brace()?;
-            return Ok(Part::Param { name, op: ParamOp::Length, quoted });
-        }
-        let colon =
-            self.peek() == Some(':') && matches!(self.peek_at(1), Some('-' | '=' | '+' | '?'));
-        if colon {
-            self.at += 1;
-        }
-        let sign = self.peek().ok_or(ParseError::Incomplete)?;
-        self.at += 1;
-        let op = match sign {
-            '}' => return Ok(Part::Param { name, op: ParamOp::Plain, quoted }),
-            '-' => ParamOp::Default { colon, word: self.brace_word(quoted, &['}'])? },
-            '=' => ParamOp::Assign { colon, word: self.brace_word(quoted, &['}'])? },
-            '+' => ParamOp::Alternative { colon, word: self.brace_word(quoted, &['}'])? },
-            '?' => ParamOp::Error { colon, word: self.brace_word(quoted, &['}'])? },
-            '#' => {
-                let longest = self.eat("#");
-                ParamOp::Prefix { longest, word: self.brace_word(false, &['}'])? }
-            }
-            '%' => {
-                let longest = self.eat("%");
-                ParamOp::Suffix { longest, word: self.brace_word(false, &['}'])? }
-            }
-            '/' => {
-                let all = self.eat("/");
-                let pattern = self.brace_word(false, &['/', '}'])?;
-                let with =
-                    if self.eat("/") { self.brace_word(false, &['}'])? } else { Word::default() };
-                ParamOp::Replace { all, pattern, with }
-            }
-            '^' => ParamOp::Case { upper: true, all: self.eat("^") },
-            ',' => ParamOp::Case { upper: false, all: self.eat(",") },
-            ':' => {
-                let offset = self.brace_word(quoted, &[':', '}'])?;
-                let length =
-                    if self.eat(":") { Some(self.brace_word(quoted, &['}'])?) } else { None };
-                ParamOp::Slice { offset, length }
-            }
-            _ => return Err(ParseError::Unexpected(format!("${{{name}{sign}"))),
-        };
-        self.closing_brace()?;
-        Ok(Part::Param { name, op, quoted })
-    }
-
-    fn closing_brace(&mut self) -> Parsed<()> {
-        if self.eat("}") { Ok(()) } else { Err(ParseError::Incomplete) }
-    }
-
-    fn brace_word(&mut self, quoted: bool, ends: &[char]) -> Parsed<Word> {
-        let mut parts = Vec::new();
+    /// The word behind `=~`, in which parentheses and `|` are plain characters.
+    pub(super) fn regular_expression(&mut self) -> Parsed<Word> {
+        let (mut parts, mut open) = (Vec::new(), 0_u32);
         loop {
             let c = self.peek().ok_or(ParseError::Incomplete)?;
-            if ends.contains(&c) {
-                return Ok(Word(parts));
-            }
             match c {
-                '\'' | '"' | '\\' | '$' | '`' if !quoted => self.part(c, &mut parts)?,
-                '$' => self.dollar(true, &mut parts)?,
-                c => {
-                    self.at += 1;
-                    push_text(&mut parts, c, quoted);
-                }
+                '(' => open += 1,
+                ')' if open > 0 => open -= 1,
+                c if is_meta(c) && c != '|' && open == 0 => return Ok(Word(parts)),
+                _ => {}
+            }
+            self.part(c, &mut parts)?;
+        }
+    }
+
+    pub(super) fn name(&mut self) -> String {
+        let name: String = self.text.iter().skip(self.at).take_while(|c| is_name(**c)).collect();
+        self.at += name.len();
+        name
+    }
+
+    /// Whether `((` comes next and begins arithmetic, not two subshells as in `((a) | b)`.
+    pub(super) fn starts_arithmetic(&self) -> bool {
+        self.starts("((")
+            && self.closing(self.at + 1).is_none_or(|at| self.text.get(at + 1) == Some(&')'))
+    }
+
+    /// Where the parenthesis that stands at `open` is closed.
+    fn closing(&self, open: usize) -> Option<usize> {
+        let mut depth = 0_u32;
+        for (at, c) in self.text.iter().enumerate().skip(open) {
+            match c {
+                '(' => depth += 1,
+                ')' if depth <= 1 => return Some(at),
+                ')' => depth -= 1,
+                _ => {}
             }
         }
+        None
     }
 }
 
-/// A here-document's body in which `$` and backticks still work.
-pub(super) fn document(body: &str) -> Parsed<Word> {
-    let text = body.chars().collect();
-    let mut parser = Parser { text, at: 0, skips: BTreeMap::new(), depth: 0 };
-    let mut parts = vec![Part::Quoted(String::new())];
-    parser.double_quoted(None, &mut parts)?;
-    Ok(Word(parts))
+fn plain(name: String, quoted: bool) -> Part {
+    let param = Param { name, subscript: None, indirect: false, op: ParamOp::Plain };
+    Part::Param { param: Box::new(param), quoted }
 }
 
-fn push_text(parts: &mut Vec<Part>, c: char, quoted: bool) {
+pub(super) fn push_text(parts: &mut Vec<Part>, c: char, quoted: bool) {
     match (parts.last_mut(), quoted) {
         (Some(Part::Text(text)), false) | (Some(Part::Quoted(text)), true) => text.push(c),
         (_, false) => parts.push(Part::Text(c.to_string())),

@@ -17,6 +17,8 @@ pub enum Mode {
         name: String,
         /// `$1 …`
         args: Vec<String>,
+        /// The text is that of the file `name`.
+        is_file: bool,
     },
     /// `sh`: commands from standard input, with a prompt if that is a terminal.
     Stdin {
@@ -100,12 +102,13 @@ pub fn invoked(argv: &[String], tty: bool) -> (Mode, Option<String>) {
     if command {
         text += first.as_deref().unwrap_or("echo \"$0: -c requires an argument\" >&2; exit 2");
         let name = rest.next().map_or(own, String::as_str).to_owned();
-        return (Mode::Script { text, name, args: rest.cloned().collect() }, None);
+        return (Mode::Script { text, name, args: rest.cloned().collect(), is_file: false }, None);
     }
     match first {
-        Some(name) => {
-            (Mode::Script { text, name: name.clone(), args: rest.cloned().collect() }, Some(name))
-        }
+        Some(name) => (
+            Mode::Script { text, name: name.clone(), args: rest.cloned().collect(), is_file: true },
+            Some(name),
+        ),
         None => (Mode::Stdin { prompt: tty }, None),
     }
 }

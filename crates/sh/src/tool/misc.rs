@@ -35,6 +35,7 @@ pub(crate) enum Misc {
     Facts,
     Cd,
     Read,
+    Mapfile,
     Source,
     Which,
     Yes,
@@ -52,6 +53,7 @@ impl Misc {
             "hostname" | "nproc" | "free" | "ps" | "uptime" => Self::Facts,
             "cd" => Self::Cd,
             "read" => Self::Read,
+            "mapfile" | "readarray" => Self::Mapfile,
             "source" | "." => Self::Source,
             "yes" => Self::Yes,
             _ => return None,
@@ -75,7 +77,8 @@ impl Misc {
             },
             Self::Which => which::which(ctx, event),
             Self::Cd => cd(ctx, event),
-            Self::Read => read(ctx, event),
+            Self::Read => crate::builtin::read::read(ctx, event),
+            Self::Mapfile => crate::builtin::read::mapfile(ctx, event),
             Self::Source => source(ctx, event),
             Self::Yes => {
                 let args = ctx.args();
@@ -494,50 +497,6 @@ fn cd(ctx: &mut Ctx<'_>, event: Event) -> Flow {
         }
         _ => Flow::Ask(Ask::File(FileAsk::Stat(ctx.path(&target)))),
     }
-}
-
-fn read(ctx: &mut Ctx<'_>, event: Event) -> Flow {
-    let (args, values) = Args::new(&ctx.args(), "pnt");
-    let line = match event {
-        Event::Start => {
-            if let Some((_, prompt)) = values.iter().find(|(c, _)| *c == 'p')
-                && ctx.stdin_tty
-            {
-                ctx.err.extend(prompt.as_bytes());
-            }
-            return Flow::Line;
-        }
-        Event::Stdin(bytes) => bytes,
-        _ => {
-            for name in &args.rest {
-                ctx.env.set(name, "");
-            }
-            return Flow::Exit(1);
-        }
-    };
-    let complete = line.ends_with(b"\n");
-    let text = String::from_utf8_lossy(&line);
-    let text = text.trim_end_matches('\n');
-    let text = if args.has('r', "") { text.to_owned() } else { text.replace('\\', "") };
-    let separators = ctx.env.get("IFS").unwrap_or(" \t\n").to_owned();
-    let names = if args.rest.is_empty() { vec!["REPLY".to_owned()] } else { args.rest.clone() };
-    let blank = |c: char| separators.contains(c) && c.is_whitespace();
-    let mut rest = text.trim_matches(blank);
-    for (k, name) in names.iter().enumerate() {
-        let cut = if k + 1 == names.len() { None } else { rest.find(|c| separators.contains(c)) };
-        let (field, after) = match cut {
-            Some(at) => {
-                let (field, after) = rest.split_at(at);
-                let mut after = after.chars();
-                after.next();
-                (field, after.as_str().trim_start_matches(blank))
-            }
-            None => (rest, ""),
-        };
-        ctx.env.set(name, field);
-        rest = after;
-    }
-    Flow::Exit(i32::from(!complete))
 }
 
 fn source(ctx: &mut Ctx<'_>, event: Event) -> Flow {

@@ -19,7 +19,9 @@ impl Desk {
         let name = self.name(machine);
         let mode = match command {
             None => sh::Mode::Lines,
-            Some(text) => sh::Mode::Script { text, name: "bash".into(), args: Vec::new() },
+            Some(text) => {
+                sh::Mode::Script { text, name: "bash".into(), args: Vec::new(), is_file: false }
+            }
         };
         let vars = [
             ("HOME", "/root"),
