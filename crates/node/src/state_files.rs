@@ -39,6 +39,7 @@ fn concerns(ask: &FileAsk) -> bool {
         | FileAsk::Entry(path)
         | FileAsk::Write { path, .. }
         | FileAsk::Stat(path) => named(path),
+        FileAsk::Lend(_) | FileAsk::TakeBack(_) => false,
         FileAsk::Glob { cwd, patterns: words } | FileAsk::Tool { argv: words, cwd, .. } => {
             named(cwd) || words.iter().any(|word| named(word))
         }

@@ -10,6 +10,7 @@ use super::arith;
 use super::array::{OVERHEAD, no_memory};
 use super::env::Env;
 use super::syntax::{List, ParamOp, Part, Word};
+use serde::{Deserialize, Serialize};
 use share::Rc;
 use std::collections::VecDeque;
 
@@ -64,8 +65,16 @@ impl Field {
     }
 }
 
-/// The lists of all `$( )` in these words, in the order in which expansion needs their output.
-pub(crate) fn substitutions<'a>(words: impl IntoIterator<Item = &'a Word>) -> Vec<Rc<List>> {
+/// Commands that run before a word is expanded.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Substitution {
+    pub(crate) list: Rc<List>,
+    /// `<( )`: the word gets the name of a file that holds their output.
+    pub(crate) as_file: bool,
+}
+
+/// All `$( )` and `<( )` in these words, in the order in which expansion needs their output.
+pub(crate) fn substitutions<'a>(words: impl IntoIterator<Item = &'a Word>) -> Vec<Substitution> {
     let mut out = Vec::new();
     for word in words {
         find(word, &mut out);
@@ -73,10 +82,13 @@ pub(crate) fn substitutions<'a>(words: impl IntoIterator<Item = &'a Word>) -> Ve
     out
 }
 
-fn find(word: &Word, out: &mut Vec<Rc<List>>) {
+fn find(word: &Word, out: &mut Vec<Substitution>) {
     for part in &word.0 {
         match part {
-            Part::Command { list, .. } => out.push(Rc::clone(list)),
+            Part::Command { list, .. } | Part::Process { list, reads: false } => {
+                let as_file = matches!(part, Part::Process { .. });
+                out.push(Substitution { list: Rc::clone(list), as_file });
+            }
             Part::Arith { word, .. } => find(word, out),
             Part::Param { param, .. } => {
                 for word in param.subscript.iter().chain(operands(&param.op).into_iter().flatten())
@@ -84,7 +96,12 @@ fn find(word: &Word, out: &mut Vec<Rc<List>>) {
                     find(word, out);
                 }
             }
-            Part::Text(_) | Part::Quoted(_) | Part::Home | Part::Refused(_) | Part::Remark(_) => {}
+            Part::Text(_)
+            | Part::Quoted(_)
+            | Part::Home
+            | Part::Process { reads: true, .. }
+            | Part::Refused(_)
+            | Part::Remark(_) => {}
         }
     }
 }
@@ -161,6 +178,13 @@ impl Expander<'_> {
                     self.value(&value, *quoted, out)?;
                 }
                 Part::Param { param, quoted } => self.param(param, *quoted, out)?,
+                Part::Process { reads: false, .. } => {
+                    out.text(&self.outputs.pop_front().unwrap_or_default(), true);
+                }
+                Part::Process { reads: true, .. } => {
+                    let instead = "use um redirecionamento, `> >(…)`, ou um pipe";
+                    return Err(api::not_modelled_but(">(…) como argumento", instead));
+                }
                 Part::Refused(why) => return Err(why.clone()),
                 Part::Remark(note) => self.remarks.push(note.clone()),
             }

@@ -3,11 +3,12 @@
 mod leave;
 mod open;
 mod prepare;
+mod substitute;
 
 use super::arith;
 use super::array::Element;
 use super::env::{Env, Var};
-use super::expand::{Expander, substitutions};
+use super::expand::Expander;
 use super::parse::parse_as;
 use super::pipe::Pipe;
 use super::place::{FileAnswer, FileAsk};
@@ -18,9 +19,9 @@ use super::thread::{Expansion, Fd, Fds, Frame, Job, Opening, Prepared, Stage, Th
 use super::tool::test;
 use leave::end_call;
 pub(crate) use leave::{Leave, leave, restore, unwind};
-use prepare::{prepare, words_of};
+use prepare::prepare;
 use share::Rc;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 
 /// Frames that one thread may have.
 const DEEPEST: usize = 2_000;
@@ -45,7 +46,11 @@ impl Shell {
                     if list.get(*item as usize).is_none_or(|i| i.pipelines.len() <= *at as usize))
                 || matches!(
                     frame,
-                    Frame::Negate | Frame::Timed(_) | Frame::Restore(_) | Frame::Call { .. }
+                    Frame::Negate
+                        | Frame::Timed(_)
+                        | Frame::Lent(_)
+                        | Frame::Restore(_)
+                        | Frame::Call { .. }
                 );
             if !last {
                 thread.frames.push(frame);
@@ -97,6 +102,7 @@ impl Shell {
             Frame::Expand(expansion) => self.expand(id, thread, expansion),
             Frame::Open(opening) => self.open(id, thread, opening),
             Frame::Restore(fds) => thread.fds = fds,
+            Frame::Lent(path) => self.take_back(path),
             Frame::For { name, mut words, body } => {
                 if let Some(word) = words.pop_front() {
                     thread.env.set(&name, word);
@@ -205,38 +211,8 @@ impl Shell {
         thread.env.status = 0;
     }
 
-    /// A command's first act: its command substitutions.
-    fn begin(&mut self, thread: &mut Thread, command: Rc<Command>, stage: Stage) {
-        let lists = substitutions(words_of(&command, stage)).into();
-        thread.frames.push(Frame::Expand(Box::new(Expansion {
-            command,
-            stage,
-            lists,
-            outputs: VecDeque::new(),
-            running: None,
-            status: None,
-            ready: None,
-        })));
-    }
-
-    fn expand(&mut self, id: u32, thread: &mut Thread, mut expansion: Box<Expansion>) {
-        if let Some((child, pipe)) = expansion.running.take() {
-            expansion.status = self.ended.remove(&child);
-            thread.env.status = expansion.status.unwrap_or(0);
-            let bytes = self.pipes.remove(&pipe).map(|mut p| p.read()).unwrap_or_default();
-            expansion.outputs.push_back(String::from_utf8_lossy(&bytes).replace('\0', ""));
-        }
-        if let Some(list) = expansion.lists.pop_front() {
-            let pipe = self.new_id();
-            self.pipes.insert(pipe, Pipe::unbounded());
-            let [input, _, errors] = thread.fds.clone();
-            let frame = Frame::List { list, at: 0, condition: false };
-            let child = self.fork(thread, [input, Fd::PipeOut(pipe), errors], frame, None);
-            expansion.running = Some((child, pipe));
-            thread.wait = Wait::Threads(vec![child]);
-            thread.frames.push(Frame::Expand(expansion));
-            return;
-        }
+    fn expand(&mut self, id: u32, thread: &mut Thread, expansion: Box<Expansion>) {
+        let Some(mut expansion) = self.substitute(id, thread, expansion) else { return };
         if let Some(ready) = expansion.ready.take() {
             let paths = match thread.answer.take() {
                 Some(Answer::File(FileAnswer::Paths(paths))) => paths,

@@ -34,6 +34,10 @@ pub enum FileAsk {
     Stat(String),
     /// Answered by [`FileAnswer::Paths`], one list a pattern.
     Glob { cwd: String, patterns: Vec<String> },
+    /// Makes a file in [`LENT`] for the output of a `<( )`; answered by [`FileAnswer::Lent`].
+    Lend(Vec<u8>),
+    /// Removes such a file; answered by [`FileAnswer::Done`].
+    TakeBack(String),
     /// A whole tool, answered by [`FileAnswer::Tool`].
     Tool {
         argv: Vec<String>,
@@ -43,6 +47,9 @@ pub enum FileAsk {
         caller: Option<Box<Caller>>,
     },
 }
+
+/// The folder of the files that stand for pipes.
+pub const LENT: &str = "/dev/fd";
 
 impl FileAsk {
     /// Whether the question may be about a folder, about something in it, or about a folder around
@@ -58,6 +65,7 @@ impl FileAsk {
             Self::Read(path) | Self::Entry(path) | Self::Write { path, .. } | Self::Stat(path) => {
                 reaches(path)
             }
+            Self::Lend(_) | Self::TakeBack(_) => reaches(LENT),
             Self::Glob { cwd, patterns: words } | Self::Tool { argv: words, cwd, .. } => {
                 // `of=PATH`, `--directory=PATH`
                 let mut paths = words.iter().filter_map(|word| word.rsplit('=').next());
@@ -83,6 +91,7 @@ pub enum FileAnswer {
     Bytes(Content),
     Entry(Entry),
     Done,
+    Lent(String),
     Stat(Stat),
     Paths(Vec<Vec<String>>),
     Tool {
@@ -97,7 +106,8 @@ pub enum FileAnswer {
 
 /// Answers a question with a tree, on a disk that may be full.
 pub fn serve(tree: &mut FileTree, ask: &FileAsk, full: bool, now: Timestamp) -> FileAnswer {
-    tree.full = full;
+    // a pipe needs no room on the disk
+    tree.full = full && !matches!(ask, FileAsk::Lend(_));
     let answer = answer(tree, ask, now);
     tree.full = false;
     answer
@@ -115,6 +125,19 @@ fn answer(tree: &mut FileTree, ask: &FileAsk, now: Timestamp) -> FileAnswer {
                 tree.write(path, bytes.clone(), now)
             };
             done.map_or_else(FileAnswer::Failed, |()| FileAnswer::Done)
+        }
+        FileAsk::Lend(bytes) => {
+            // bash counts down from 63
+            let mut paths = (10..64).rev().chain(64_u32..u32::MAX).map(|n| format!("{LENT}/{n}"));
+            let path = paths.find(|path| !tree.exists(path)).unwrap_or_default();
+            let done =
+                tree.mkdir_all(LENT, now).and_then(|()| tree.write(&path, bytes.clone(), now));
+            done.map_or_else(FileAnswer::Failed, |()| FileAnswer::Lent(path))
+        }
+        FileAsk::TakeBack(path) => {
+            // the folder stays while another file is in it
+            let _gone = tree.remove_file(path, now).and_then(|()| tree.remove_dir(LENT, now));
+            FileAnswer::Done
         }
         FileAsk::Entry(path) => tree.get(path).map_or_else(FileAnswer::Failed, FileAnswer::Entry),
         FileAsk::Stat(path) => tree.stat(path).map_or_else(FileAnswer::Failed, FileAnswer::Stat),

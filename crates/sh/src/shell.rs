@@ -26,6 +26,10 @@ pub struct Shell {
     /// Statuses of threads that ended and were not yet asked for.
     pub(crate) ended: LiteMap<u32, i32>,
     pub(crate) pipes: LiteMap<u32, Pipe>,
+    /// The files of `<( )` that are there now.
+    pub(crate) lent: Vec<String>,
+    /// The threads of `>( )`, each with its pipe.
+    pub(crate) readers: Vec<(u32, u32)>,
     pub(crate) stdin: Pipe,
     pub(crate) stdin_open: bool,
     /// That input is a pipe, which the shell hands on to the programs of its host.
@@ -115,6 +119,8 @@ impl Shell {
             threads: LiteMap::from_iter([(MAIN, main)]),
             ended: LiteMap::new(),
             pipes: LiteMap::new(),
+            lent: Vec::new(),
+            readers: Vec::new(),
             stdin: Pipe::default(),
             stdin_open: true,
             piped: false,
@@ -436,6 +442,7 @@ impl Shell {
                 self.turn(id);
             }
         }
+        self.take_back_unused();
         self.settle();
     }
 
@@ -474,10 +481,20 @@ impl Shell {
             return;
         }
         let status = main.env.status;
+        if self.is_draining() {
+            return;
+        }
         if self.options.mode != Mode::Lines || self.exiting {
             let last = self.threads.get_mut(&MAIN).and_then(|main| main.env.traps.remove(&0));
             if let Some(action) = last.filter(|action| !action.is_empty()) {
                 self.run_text(&format!("{action}\nexit {status}"));
+                return self.go_on();
+            }
+            // behind `exec > >(tee log)` the reader ends only when the shell's streams are closed
+            if let Some(main) = self.threads.get_mut(&MAIN) {
+                main.fds = [Fd::Null, Fd::Null, Fd::Null];
+            }
+            if self.is_draining() {
                 return self.go_on();
             }
             self.done = true;
@@ -511,7 +528,8 @@ impl Shell {
 
     pub(crate) fn exit(&mut self, id: u32, thread: &mut Thread, status: i32) {
         thread.env.status = status;
-        thread.frames.clear();
+        // the program behind `exec` may still read the file of a `<( )`
+        thread.frames.retain(|frame| matches!(frame, Frame::Lent(_)));
         if id == MAIN {
             self.exiting = true;
         }

@@ -138,6 +138,20 @@ pub struct Redirect {
     pub target: Word,
 }
 
+impl Redirect {
+    /// The commands of `< <( … )` and `> >( … )`, which a pipe joins with the stream.
+    #[must_use]
+    pub fn process(&self) -> Option<&Rc<List>> {
+        let [Part::Process { list, reads }] = self.target.0.as_slice() else { return None };
+        let joins = match self.kind {
+            RedirectKind::Read => !reads,
+            RedirectKind::Write | RedirectKind::Append => *reads,
+            RedirectKind::Duplicate | RedirectKind::Text => false,
+        };
+        joins.then_some(list)
+    }
+}
+
 /// Kinds of redirection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RedirectKind {
@@ -179,6 +193,13 @@ pub enum Part {
         list: Rc<List>,
         /// Within double quotes.
         quoted: bool,
+    },
+    /// `<( … )` and `>( … )`
+    Process {
+        /// The commands to run.
+        list: Rc<List>,
+        /// They read what is written to this name: `>( … )`.
+        reads: bool,
     },
     /// `$(( … ))`
     Arith {

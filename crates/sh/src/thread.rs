@@ -3,6 +3,7 @@
 
 use super::array::Assignment;
 use super::env::{Env, Var};
+use super::expand::Substitution;
 use super::pipe::Pipe;
 use super::step::{Answer, Child, Ticket};
 use super::syntax::{Command, List, RedirectKind};
@@ -131,6 +132,8 @@ pub(crate) enum Frame {
         text: String,
         prompt: bool,
     },
+    /// The file of a `<( )` is needed for as long as this is there.
+    Lent(String),
     /// The end of `fg`.
     Foreground(u32),
 }
@@ -140,10 +143,13 @@ pub(crate) enum Frame {
 pub(crate) struct Expansion {
     pub(crate) command: Rc<Command>,
     pub(crate) stage: Stage,
-    pub(crate) lists: VecDeque<Rc<List>>,
+    /// The first one may be running.
+    pub(crate) lists: VecDeque<Substitution>,
     pub(crate) outputs: VecDeque<String>,
     /// The thread that runs one, and the pipe it writes to.
     pub(crate) running: Option<(u32, u32)>,
+    /// The host is making a file of the last output.
+    pub(crate) lending: bool,
     /// Status of the last one.
     pub(crate) status: Option<i32>,
     /// The expanded command, with patterns still to be looked up.
@@ -263,6 +269,7 @@ impl Frame {
             | Self::While { .. }
             | Self::If { .. }
             | Self::Call { .. }
+            | Self::Lent(_)
             | Self::Reader { .. }
             | Self::Foreground(_) => None,
         }

@@ -134,6 +134,8 @@ impl Engine {
                 | FileAsk::Entry(_)
                 | FileAsk::Write { .. }
                 | FileAsk::Stat(_)
+                | FileAsk::Lend(_)
+                | FileAsk::TakeBack(_)
                 | FileAsk::Glob { .. } => FileAnswer::Failed(error),
             },
         }

@@ -58,6 +58,7 @@ fn give_back(thread: &mut Thread, frame: Frame) -> bool {
         | Frame::For { .. }
         | Frame::While { .. }
         | Frame::If { .. }
+        | Frame::Lent(_)
         | Frame::Foreground(_) => {}
     }
     false

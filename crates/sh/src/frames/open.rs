@@ -15,6 +15,8 @@ impl Shell {
             let opened = if opening.asked {
                 opening.asked = false;
                 self.opened(thread, kind, &target)
+            } else if let Some(end) = self.open_process(thread, &opening) {
+                Ok(end)
             } else {
                 match self.open_now(&opening.fds, kind, &target) {
                     Err(text) => Err(text),

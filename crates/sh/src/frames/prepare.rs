@@ -2,7 +2,7 @@
 
 use super::{Command, Compound, Env, Expander, Prepared, Stage, Word, test};
 use crate::array::{Assignment, Element};
-use crate::syntax::{Assign, Part, Simple};
+use crate::syntax::{Assign, Part, Redirect, Simple};
 
 /// Words that a stage expands, in the order of [`prepare`].
 pub(super) fn words_of(command: &Command, stage: Stage) -> Vec<&Word> {
@@ -10,12 +10,10 @@ pub(super) fn words_of(command: &Command, stage: Stage) -> Vec<&Word> {
         (Command::Simple(simple), _) => {
             let values = simple.declared.iter().chain(&simple.assigns).flat_map(|it| &it.values);
             let assigns = values.flat_map(|(subscript, word)| subscript.iter().chain([word]));
-            let redirects = simple.redirects.iter().map(|r| &r.target);
+            let redirects = targets(&simple.redirects);
             simple.words.iter().chain(assigns).chain(redirects).collect()
         }
-        (Command::Compound { redirects, .. }, Stage::First) => {
-            redirects.iter().map(|r| &r.target).collect()
-        }
+        (Command::Compound { redirects, .. }, Stage::First) => targets(redirects).collect(),
         (Command::Compound { kind, .. }, Stage::Body) => match kind {
             Compound::For { words, .. } => words.iter().flatten().collect(),
             Compound::Case { word, arms } => {
@@ -31,6 +29,10 @@ pub(super) fn words_of(command: &Command, stage: Stage) -> Vec<&Word> {
         },
         (Command::Function { .. }, _) => Vec::new(),
     }
+}
+
+fn targets(redirects: &[Redirect]) -> impl Iterator<Item = &Word> {
+    redirects.iter().filter(|it| it.process().is_none()).map(|it| &it.target)
 }
 
 /// Expands the words of a stage.
@@ -73,7 +75,8 @@ pub(super) fn prepare(
         (Command::Function { .. }, _) => return Ok(out),
     };
     for redirect in redirects {
-        let target = expander.text(&redirect.target)?;
+        let is_piped = redirect.process().is_some();
+        let target = if is_piped { String::new() } else { expander.text(&redirect.target)? };
         out.redirects.push((redirect.fd, redirect.kind, target));
     }
     Ok(out)

@@ -117,7 +117,7 @@ impl Parser {
         let digits: String = digits.collect();
         let skip = digits.len();
         let both = self.starts("&>");
-        if !both && !matches!(self.peek_at(skip), Some('<' | '>')) {
+        if !both && !matches!(self.peek_at(skip), Some('<' | '>')) || self.starts_process() {
             return Ok(None);
         }
         self.at += skip;
@@ -180,6 +180,7 @@ impl Parser {
                 Part::Home => "~",
                 Part::Param { .. }
                 | Part::Command { .. }
+                | Part::Process { .. }
                 | Part::Arith { .. }
                 | Part::Refused(_)
                 | Part::Remark(_) => "",

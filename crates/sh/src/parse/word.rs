@@ -14,6 +14,11 @@ impl Parser {
             parts.push(Part::Home);
         }
         while let Some(c) = self.peek() {
+            if self.starts_process() {
+                self.at += 2;
+                parts.push(Part::Process { list: Rc::new(self.enclosed()?), reads: c == '>' });
+                continue;
+            }
             if is_meta(c) {
                 break;
             }
@@ -29,6 +34,16 @@ impl Parser {
             self.part(c, &mut parts)?;
         }
         Ok((!parts.is_empty()).then_some(Word(parts)))
+    }
+
+    pub(super) fn starts_process(&self) -> bool {
+        self.starts("<(") || self.starts(">(")
+    }
+
+    /// Commands up to and with `)`.
+    fn enclosed(&mut self) -> Parsed<List> {
+        let list = self.list(&[])?;
+        if self.eat(")") { Ok(list) } else { Err(self.unexpected()) }
     }
 
     /// One unquoted character or construct.
@@ -143,11 +158,7 @@ impl Parser {
             }
             Some('(') => {
                 self.at += 1;
-                let list = self.list(&[])?;
-                if self.peek() != Some(')') {
-                    return Err(self.unexpected());
-                }
-                self.at += 1;
+                let list = self.enclosed()?;
                 parts.push(Part::Command { list: Rc::new(read_file(list)), quoted });
             }
             Some('{') => {
