@@ -3,6 +3,7 @@
 mod declare;
 pub(crate) mod read;
 
+use super::env::Kind;
 use super::frames::{Leave, leave};
 use super::shell::{MAIN, Shell};
 use super::step::Step;
@@ -348,6 +349,10 @@ fn set(thread: &mut Thread, run: &mut Run, args: &[&str]) -> Flow {
         run.take(text.into_bytes(), Vec::new());
         return Flow::Exit(0);
     }
+    // an option that is refused leaves the others as they were
+    if args.first().is_some_and(|flags| flags.starts_with('-') && flags.ends_with('\r')) {
+        return refuse_option(thread, run, '\r', "\r");
+    }
     let mut rest = args.iter();
     while let Some(arg) = rest.next() {
         match *arg {
@@ -367,6 +372,7 @@ fn set(thread: &mut Thread, run: &mut Run, args: &[&str]) -> Flow {
                         "u" | "nounset" => thread.env.nounset = on,
                         "x" | "xtrace" => thread.env.xtrace = on,
                         "pipefail" => thread.env.pipefail = on,
+                        _ if name.ends_with('\r') => return refuse_option(thread, run, c, name),
                         _ => {}
                     }
                 }
@@ -379,6 +385,21 @@ fn set(thread: &mut Thread, run: &mut Run, args: &[&str]) -> Flow {
         }
     }
     Flow::Exit(0)
+}
+
+/// The words of `set` for a letter that it does not know, or for such a name behind `-o`.
+fn refuse_option(thread: &Thread, run: &mut Run, letter: char, name: &str) -> Flow {
+    let why = match (thread.env.kind, letter) {
+        (Kind::Bash, 'o') => format!("{name}: invalid option name"),
+        (Kind::Bash, _) => format!(
+            "-{name}: invalid option\n\
+             set: usage: set [-abefhkmnptuvxBCEHPT] [-o option-name] [--] [-] [arg ...]"
+        ),
+        (Kind::Ash, 'o') => format!("illegal option -o {name}"),
+        (Kind::Ash, _) => format!("illegal option -{name}"),
+    };
+    run.take(Vec::new(), format!("{}set: {why}\n", thread.env.prefix()).into_bytes());
+    Flow::Exit(2)
 }
 
 /// `trap ACTION SIGNAL…`: `-` takes it back, `EXIT` is the shell's end.

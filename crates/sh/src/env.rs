@@ -55,6 +55,8 @@ pub struct Env {
     pub(crate) old_cwd: String,
     /// `$?`
     pub(crate) status: i32,
+    /// `$LINENO`
+    pub(crate) line: u32,
     /// `PIPESTATUS`
     pub(crate) pipe_status: Vec<i32>,
     /// `$!`
@@ -170,6 +172,7 @@ impl Env {
                 z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
                 ((z ^ (z >> 31)) & 0x7fff).to_string()
             }
+            "LINENO" => self.line.to_string(),
             "SECONDS" => self.seconds.to_string(),
             "PWD" => self.cwd.clone(),
             "OLDPWD" => self.old_cwd.clone(),
@@ -183,12 +186,24 @@ impl Env {
         })
     }
 
-    /// `bash: ` or `sh: `, before an error's text.
+    /// The file in which the running text stands.
+    pub(crate) fn file(&self) -> Option<&str> {
+        self.calls.last().map(|call| call.file.as_str()).filter(|file| !file.is_empty())
+    }
+
+    /// `bash: `, `deploy.sh: line 3: ` or `sh: `, before an error's text.
     pub(crate) fn prefix(&self) -> String {
         match (self.kind, self.interactive) {
             (Kind::Bash, true) => "bash: ".into(),
-            (Kind::Bash, false) => "bash: line 1: ".into(),
+            (Kind::Bash, false) => {
+                format!("{}: line {}: ", self.file().unwrap_or(&self.name), self.line)
+            }
             (Kind::Ash, _) => format!("{}: ", self.name),
         }
     }
+}
+
+/// A word as bash shows it in an error: `$'ls\r'` if it holds the carriage return of a Windows file.
+pub(crate) fn shown(word: &str) -> String {
+    if word.contains('\r') { format!("$'{}'", word.replace('\r', "\\r")) } else { word.to_owned() }
 }

@@ -3,6 +3,7 @@
 mod leave;
 mod open;
 mod prepare;
+mod script;
 mod substitute;
 
 use super::arith;
@@ -20,6 +21,8 @@ use super::tool::test;
 use leave::end_call;
 pub(crate) use leave::{Leave, leave, restore, unwind};
 use prepare::prepare;
+pub(crate) use script::push_script;
+use script::syntax_error;
 use share::Rc;
 use std::collections::BTreeMap;
 
@@ -102,6 +105,10 @@ impl Shell {
             Frame::Expand(expansion) => self.expand(id, thread, expansion),
             Frame::Open(opening) => self.open(id, thread, opening),
             Frame::Restore(fds) => thread.fds = fds,
+            Frame::Mistake(text) => {
+                self.write_error(thread, text);
+                thread.env.status = 2;
+            }
             Frame::Lent(path) => self.take_back(path),
             Frame::For { name, mut words, body } => {
                 if let Some(word) = words.pop_front() {
@@ -125,6 +132,7 @@ impl Shell {
     fn list(&mut self, id: u32, thread: &mut Thread, list: Rc<List>, at: u32, condition: bool) {
         let Some(item) = list.get(at as usize) else { return };
         thread.frames.push(Frame::List { list: Rc::clone(&list), at: at + 1, condition });
+        thread.env.line = item.line;
         if item.background {
             self.background(id, thread, item);
         } else {
@@ -429,11 +437,8 @@ impl Shell {
                 thread.wait = Wait::Line;
                 thread.frames.push(Frame::Reader { text, prompt });
             } else if !text.trim().is_empty() {
-                let error = super::shell::syntax_error(
-                    &thread.env,
-                    &super::parse::ParseError::Incomplete,
-                    &text,
-                );
+                let error =
+                    syntax_error(&thread.env, &super::parse::ParseError::Incomplete, &text, 1);
                 self.write_error(thread, error);
                 thread.env.status = 2;
             }
@@ -455,7 +460,7 @@ impl Shell {
                 thread.frames.push(Frame::Reader { text, prompt });
             }
             Err(error) => {
-                let message = super::shell::syntax_error(&thread.env, &error, &text);
+                let message = syntax_error(&thread.env, &error, &text, 1);
                 self.write_error(thread, message);
                 thread.env.status = 2;
                 thread.frames.push(Frame::Reader { text: String::new(), prompt });

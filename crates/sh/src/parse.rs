@@ -41,6 +41,20 @@ pub(crate) fn parse_as(text: &str, kind: Kind) -> Parsed<List> {
     Parser::new(text, kind).whole()
 }
 
+/// Reads a script. A shell runs the lines before a mistake, so those come with the mistake and
+/// the number of its line.
+pub(crate) fn parse_script(text: &str, kind: Kind) -> (List, Option<(ParseError, u32)>) {
+    let mut parser = Parser::new(text, kind);
+    let (mut list, mut complete) = (Vec::new(), 0);
+    let error = match parser.items(&[], &mut list, &mut complete) {
+        Ok(()) if parser.peek().is_none() => return (list, None),
+        Ok(()) => parser.unexpected(),
+        Err(error) => error,
+    };
+    list.truncate(complete);
+    (list, Some((error, parser.line())))
+}
+
 struct Parser {
     text: Vec<char>,
     at: usize,
@@ -52,6 +66,9 @@ struct Parser {
     kind: Kind,
     /// Characters that brace expansion may still make.
     room: usize,
+    /// The number of the line in which the place `counted` stands.
+    line: u32,
+    counted: usize,
 }
 
 /// Constructs inside each other. Whatever walks, copies, saves or drops the tree goes as deep.
@@ -89,7 +106,24 @@ fn lacking(what: &str) -> Command {
 impl Parser {
     fn new(text: &str, kind: Kind) -> Self {
         let text = text.chars().collect();
-        Self { text, at: 0, skips: BTreeMap::new(), depth: 0, kind, room: BRACES_ROOM }
+        Self {
+            text,
+            at: 0,
+            skips: BTreeMap::new(),
+            depth: 0,
+            kind,
+            room: BRACES_ROOM,
+            line: 1,
+            counted: 0,
+        }
+    }
+
+    /// The number of the present line.
+    fn line(&mut self) -> u32 {
+        let new = self.text.get(self.counted..self.at.min(self.text.len())).unwrap_or_default();
+        self.line += new.iter().map(|c| u32::from(*c == '\n')).sum::<u32>();
+        self.counted += new.len();
+        self.line
     }
 
     fn whole(&mut self) -> Parsed<List> {
@@ -102,7 +136,12 @@ impl Parser {
 
     /// Reads a text that was cut out of this one, within the same limits.
     fn inner<T>(&mut self, text: &str, read: fn(&mut Self) -> Parsed<T>) -> Parsed<T> {
-        let mut inner = Self { depth: self.depth, room: self.room, ..Self::new(text, self.kind) };
+        let mut inner = Self {
+            line: self.line(),
+            depth: self.depth,
+            room: self.room,
+            ..Self::new(text, self.kind)
+        };
         let found = read(&mut inner);
         self.room = inner.room;
         found
@@ -198,9 +237,10 @@ impl Parser {
     /// Commands up to a closing parenthesis, `;;`, the end, or one of `stop` in command position.
     fn list(&mut self, stop: &[&str]) -> Parsed<List> {
         self.deeper()?;
-        let list = self.list_here(stop);
+        let mut list = Vec::new();
+        self.items(stop, &mut list, &mut 0)?;
         self.depth -= 1;
-        list
+        Ok(list)
     }
 
     /// One construct inside another; nobody means so many, and each takes room on the stack.
@@ -212,22 +252,22 @@ impl Parser {
         Ok(())
     }
 
-    fn list_here(&mut self, stop: &[&str]) -> Parsed<List> {
-        let mut out = Vec::new();
+    /// Adds items to `out`. The lines of the first `complete` ones have ended.
+    fn items(&mut self, stop: &[&str], out: &mut List, complete: &mut usize) -> Parsed<()> {
         loop {
+            self.blanks();
+            if self.newline() {
+                *complete = out.len();
+            }
             self.lines();
             match self.peek() {
-                None | Some(')') => return Ok(out),
-                Some(';') if self.ends_arm() => return Ok(out),
+                None | Some(')') => return Ok(()),
+                Some(';') if self.ends_arm() => return Ok(()),
                 Some(_) => {}
             }
             let word = self.next_word();
             if CLOSING.contains(&word.as_str()) {
-                return if stop.contains(&word.as_str()) {
-                    Ok(out)
-                } else {
-                    Err(self.unexpected())
-                };
+                return if stop.contains(&word.as_str()) { Ok(()) } else { Err(self.unexpected()) };
             }
             let item = self.item()?;
             let background = item.background;
@@ -263,7 +303,7 @@ impl Parser {
     }
 
     fn item(&mut self) -> Parsed<Item> {
-        let start = self.at;
+        let (start, line) = (self.at, self.line());
         let mut pipelines = vec![(Connector::Always, self.pipeline()?)];
         loop {
             self.blanks();
@@ -282,7 +322,7 @@ impl Parser {
         if background {
             self.at += 1;
         }
-        Ok(Item { pipelines, background, text: text.trim().to_owned() })
+        Ok(Item { pipelines, background, line, text: text.trim().to_owned() })
     }
 
     fn pipeline(&mut self) -> Parsed<Pipeline> {
@@ -498,7 +538,7 @@ impl Parser {
         let command = Command::Compound { kind, redirects: Vec::new() };
         let pipeline = Pipeline { negate: false, timed: false, commands: vec![Rc::new(command)] };
         let pipelines = vec![(Connector::Always, pipeline)];
-        all.push(Item { pipelines, background: false, text: String::new() });
+        all.push(Item { pipelines, background: false, line: self.line, text: String::new() });
         Ok(Compound::Group(Rc::new(all)))
     }
 

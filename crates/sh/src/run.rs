@@ -1,8 +1,8 @@
 //! Programs: how one is started, fed, listened to and ended.
 
 use super::array::Assignment;
-use super::env::{Call, Env, Kind, Var};
-use super::frames::{restore, unwind};
+use super::env::{Call, Env, Kind, Var, shown};
+use super::frames::{push_script, restore, unwind};
 use super::pipe::Pipe;
 use super::place::FileAnswer;
 use super::shell::{Mode, NO_FORK, Shell, no_fork};
@@ -170,26 +170,12 @@ impl Shell {
                     self.finish(thread, *run, 0);
                     if !self.too_deep(thread, if own { "eval" } else { "source" }) {
                         enter_source(thread, &words);
-                        self.eval(thread, &text, fds);
+                        let saved = std::mem::replace(&mut thread.fds, fds);
+                        thread.frames.push(Frame::Restore(saved));
+                        push_script(thread, &text);
                     }
                     return;
                 }
-            }
-        }
-    }
-
-    /// Runs a text in place, with the streams of the command that asked for it.
-    fn eval(&mut self, thread: &mut Thread, text: &str, fds: Fds) {
-        match super::parse::parse_as(text, thread.env.kind) {
-            Ok(list) => {
-                let saved = std::mem::replace(&mut thread.fds, fds);
-                thread.frames.push(Frame::Restore(saved));
-                thread.frames.push(Frame::List { list: Rc::new(list), at: 0, condition: false });
-            }
-            Err(error) => {
-                let message = super::shell::syntax_error(&thread.env, &error, text);
-                self.write_error(thread, message);
-                thread.env.status = 2;
             }
         }
     }
@@ -503,7 +489,7 @@ fn not_found(env: &Env, name: &str) -> String {
         Kind::Bash if name.contains('/') => {
             format!("{}{name}: No such file or directory\n", env.prefix())
         }
-        Kind::Bash => format!("{}{name}: command not found\n", env.prefix()),
+        Kind::Bash => format!("{}{}: command not found\n", env.prefix(), shown(name)),
         Kind::Ash => format!("{}{name}: not found\n", env.prefix()),
     }
 }

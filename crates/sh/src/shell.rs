@@ -7,10 +7,8 @@ mod ready;
 pub use options::{Mode, Options, invoked};
 
 use super::env::{Call, Env, Kind};
-use super::parse::{ParseError, parse_as};
 use super::pipe::Pipe;
 use super::step::{Answer, Ask, Child, Input, Step, Ticket};
-use super::syntax::List;
 use super::thread::{Fd, Fds, Frame, Job, Next, Prog, Thread, Wait};
 use super::tool::{Event, Flow};
 use api::Timestamp;
@@ -300,22 +298,9 @@ impl Shell {
     }
 
     fn run_text(&mut self, text: &str) {
-        match parse_as(text, self.options.kind) {
-            Ok(list) => self.push_list(MAIN, Rc::new(list)),
-            Err(error) => {
-                if let Some(main) = self.threads.get_mut(&MAIN) {
-                    let text = syntax_error(&main.env, &error, text);
-                    main.env.status = 2;
-                    self.steps.push(Step::Err(text.into_bytes()));
-                }
-            }
-        }
-    }
-
-    fn push_list(&mut self, id: u32, list: Rc<List>) {
-        if let Some(thread) = self.threads.get_mut(&id) {
-            thread.frames.push(Frame::List { list, at: 0, condition: false });
-            thread.wait = Wait::Ready;
+        if let Some(main) = self.threads.get_mut(&MAIN) {
+            super::frames::push_script(main, text);
+            main.wait = Wait::Ready;
         }
     }
 
@@ -533,35 +518,6 @@ impl Shell {
         if id == MAIN {
             self.exiting = true;
         }
-    }
-}
-
-/// The shell's words for a text it cannot read.
-pub(crate) fn syntax_error(env: &Env, error: &ParseError, text: &str) -> String {
-    let first = text.lines().next().unwrap_or("");
-    match (env.kind, error, env.interactive) {
-        (_, ParseError::NotModelled(what), _) => {
-            format!("{}{}\n", env.prefix(), api::not_modelled(what))
-        }
-        (Kind::Ash, ParseError::Incomplete, _) => {
-            format!("{}syntax error: unexpected end of file\n", env.prefix())
-        }
-        (Kind::Ash, ParseError::Unexpected(token), _) => {
-            format!("{}syntax error: unexpected \"{token}\"\n", env.prefix())
-        }
-        (Kind::Bash, ParseError::Incomplete, true) => {
-            "bash: syntax error: unexpected end of file\n".into()
-        }
-        (Kind::Bash, ParseError::Unexpected(token), true) => {
-            format!("bash: syntax error near unexpected token `{token}'\n")
-        }
-        (Kind::Bash, ParseError::Incomplete, false) => {
-            "bash: -c: line 1: syntax error: unexpected end of file\n".into()
-        }
-        (Kind::Bash, ParseError::Unexpected(token), false) => format!(
-            "bash: -c: line 1: syntax error near unexpected token `{token}'\n\
-             bash: -c: line 1: `{first}'\n"
-        ),
     }
 }
 

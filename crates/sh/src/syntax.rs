@@ -13,6 +13,8 @@ pub struct Item {
     pub pipelines: Vec<(Connector, Pipeline)>,
     /// Ended by `&`.
     pub background: bool,
+    /// The line of its text in which it begins, from 1.
+    pub line: u32,
     /// As written, for `jobs`.
     pub text: String,
 }

@@ -528,7 +528,7 @@ fn a_script_ends_with_its_status() {
     assert_eq!(script("set -e; false; echo no", Kind::Bash), (String::new(), Some(1)));
     assert_eq!(
         script("nosuch", Kind::Bash),
-        ("bash: line 1: nosuch: command not found\n".into(), Some(127))
+        ("sh: line 1: nosuch: command not found\n".into(), Some(127))
     );
 }
 

@@ -134,6 +134,8 @@ pub(crate) enum Frame {
     },
     /// The file of a `<( )` is needed for as long as this is there.
     Lent(String),
+    /// The words for a mistake in a script, whose earlier lines run first.
+    Mistake(String),
     /// The end of `fg`.
     Foreground(u32),
 }
@@ -270,6 +272,7 @@ impl Frame {
             | Self::If { .. }
             | Self::Call { .. }
             | Self::Lent(_)
+            | Self::Mistake(_)
             | Self::Reader { .. }
             | Self::Foreground(_) => None,
         }

@@ -3,6 +3,7 @@
 use crate::desk::Desk;
 use crate::editor_program::Nano;
 use crate::finished::DeskEvent;
+use crate::interpreter::interpreter;
 use crate::session::{At, Program, Watch};
 use crate::words::{self, Word};
 use crate::world::{self, Fault, FaultError, Machine, sh};
@@ -204,7 +205,14 @@ impl Desk {
         if stat.mode & 0o111 == 0 {
             return failed(format!("bash: {name}: Permission denied\n"), 126);
         }
-        let argv = std::iter::once("bash".to_owned()).chain(exec.argv.iter().cloned()).collect();
+        let path = sh::absolute(&exec.cwd, name);
+        let content = self.lab().files(on).and_then(|tree| tree.content(&path).ok());
+        let head = content.map(|content| content.part(0, 256)).unwrap_or_default();
+        let mut argv = match interpreter(name, &String::from_utf8_lossy(&head)) {
+            Ok(words) => words,
+            Err((text, status)) => return failed(text + "\n", status),
+        };
+        argv.extend(exec.argv.iter().cloned());
         self.shell(at, on, &sh::Exec { argv, ..exec.clone() })
     }
 

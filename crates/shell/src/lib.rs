@@ -34,6 +34,7 @@ mod history;
 mod host;
 pub mod input;
 mod pending;
+mod interpreter;
 mod save;
 mod session;
 mod steer;

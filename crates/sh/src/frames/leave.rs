@@ -59,6 +59,7 @@ fn give_back(thread: &mut Thread, frame: Frame) -> bool {
         | Frame::While { .. }
         | Frame::If { .. }
         | Frame::Lent(_)
+        | Frame::Mistake(_)
         | Frame::Foreground(_) => {}
     }
     false

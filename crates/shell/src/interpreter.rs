@@ -1,0 +1,37 @@
+//! The `#!` line of a script on a machine: which shell runs it, or why none does.
+
+use crate::world::sh;
+
+/// The words that run the script `name`, which begins with `head`; or an error and its status.
+pub(crate) fn interpreter(name: &str, head: &str) -> Result<Vec<String>, (String, i32)> {
+    let line = head.strip_prefix("#!").and_then(|rest| rest.split('\n').next());
+    // the carriage return of a Windows file belongs to the last word, as for the kernel
+    let mut words = line.unwrap_or_default().split([' ', '\t']).filter(|word| !word.is_empty());
+    let path = words.next().unwrap_or("/bin/bash");
+    let installed = ["/bin/", "/usr/bin/"].iter().find_map(|folder| path.strip_prefix(folder));
+    let program = match installed {
+        Some("env") => words.find(|word| *word != "-S").unwrap_or_default(),
+        installed => installed.unwrap_or_default(),
+    };
+    let options: Vec<String> = words.map(str::to_owned).collect();
+    match (program, options.last()) {
+        ("sh" | "bash" | "dash", Some(last)) if last == "\r" => {
+            Err((format!("{path}: \r: No such file or directory"), 127))
+        }
+        ("sh" | "bash" | "dash", Some(last)) if last.ends_with('\r') => {
+            Err((format!("{path}: -\r: invalid option"), 2))
+        }
+        ("sh" | "bash" | "dash", _) => Ok([vec!["bash".to_owned()], options].concat()),
+        (tool, _) if sh::names().contains(&tool) => {
+            Err((format!("bash: {name}: {}", api::not_modelled(&format!("#!{tool}"))), 126))
+        }
+        _ if installed == Some("env") => {
+            let program = program.replace('\r', "\\r");
+            Err((format!("{path}: ‘{program}’: No such file or directory"), 127))
+        }
+        _ => {
+            let path = path.replace('\r', "^M");
+            Err((format!("bash: {name}: {path}: bad interpreter: No such file or directory"), 126))
+        }
+    }
+}
