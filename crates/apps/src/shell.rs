@@ -280,8 +280,12 @@ impl Run {
     }
 
     fn start_child(&mut self, cx: &mut Cx<'_>, ticket: Ticket, exec: sh::Exec) {
-        let mut place =
-            Place { env: exec.vars.into_iter().collect(), cwd: exec.cwd, ..cx.place.clone() };
+        let mut place = Place {
+            env: exec.vars.into_iter().collect(),
+            cwd: exec.cwd,
+            user: exec.user,
+            ..cx.place.clone()
+        };
         let plain = exec.inherits_stdin && exec.inherits_stdout && exec.inherits_stderr;
         let found = || launch(cx.files, &exec.argv, place.clone(), Starter::Shell).is_ok();
         if exec.replaces && plain && self.children.is_empty() && found() {

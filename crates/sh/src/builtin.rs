@@ -2,6 +2,7 @@
 
 mod declare;
 pub(crate) mod read;
+mod sudo;
 
 use super::env::Kind;
 use super::frames::{Leave, leave};
@@ -56,9 +57,18 @@ pub(crate) const NAMES: &[&str] = &[
     "wait",
 ];
 
+/// Commands that stand before another one (`sudo nohup timeout 5 …`) each take room on the stack.
+const MOST_PREFIXES: u32 = 16;
+
 impl Shell {
     /// Runs a built-in command that needs the shell; `None` for all others.
     pub(crate) fn builtin(&mut self, id: u32, thread: &mut Thread, run: &mut Run) -> Option<Flow> {
+        run.prefixes += 1;
+        if run.prefixes > MOST_PREFIXES {
+            let why = api::not_modelled(&crate::parse::deeper_than(MOST_PREFIXES));
+            run.take(Vec::new(), format!("{}{why}\n", thread.env.prefix()).into_bytes());
+            return Some(Flow::Exit(2));
+        }
         let words = run.words.clone();
         let name = words.first().map_or("", String::as_str);
         let args: Vec<&str> = words.iter().skip(1).map(String::as_str).collect();
@@ -91,7 +101,7 @@ impl Shell {
                 thread.fds = run.fds.clone();
                 Flow::Exit(0)
             }
-            "exec" | "command" | "builtin" | "nohup" | "sudo"
+            "exec" | "command" | "builtin" | "nohup"
                 if args.first().is_some_and(|a| !a.starts_with('-')) =>
             {
                 return self.prefix_command(id, thread, run);
@@ -107,6 +117,9 @@ impl Shell {
                 };
                 complain(run, "nohup", &why)
             }
+            "sudo" => return self.sudo(id, thread, run),
+            // every image lacks some tool, and has a `su` of its own
+            "su" if self.options.without.is_empty() => return self.sudo(id, thread, run),
             "timeout" => return self.timeout(id, thread, run),
             "export" | "declare" | "typeset" | "readonly" | "local" => {
                 declare::declare(thread, run, name, &args)
@@ -203,7 +216,7 @@ impl Shell {
         Flow::Exit(status)
     }
 
-    /// `command x`, `exec x`, `sudo x`: the rest is the command.
+    /// `command x`, `exec x`: the rest is the command.
     fn prefix_command(&mut self, id: u32, thread: &mut Thread, run: &mut Run) -> Option<Flow> {
         let name = run.words.remove(0);
         if name == "exec" {

@@ -52,6 +52,7 @@ impl Shell {
                     Frame::Negate
                         | Frame::Timed(_)
                         | Frame::Lent(_)
+                        | Frame::Sudo(_)
                         | Frame::Restore(_)
                         | Frame::Call { .. }
                 );
@@ -109,6 +110,7 @@ impl Shell {
                 self.write_error(thread, text);
                 thread.env.status = 2;
             }
+            Frame::Sudo(caller) => caller.give_back(&mut thread.env),
             Frame::Lent(path) => self.take_back(path),
             Frame::For { name, mut words, body } => {
                 if let Some(word) = words.pop_front() {

@@ -96,6 +96,7 @@ impl Shell {
             restore: kept,
             writing: false,
             process: false,
+            prefixes: 0,
             limit: None,
         })));
     }
@@ -321,10 +322,14 @@ impl Shell {
             Some(Child::Err(bytes)) => run.take(Vec::new(), bytes),
             Some(Child::Exit(status)) => run.next = Next::Flow(Flow::Exit(status)),
             Some(Child::NotFound) => {
-                let text = not_found(&thread.env, run.words.first().map_or("", String::as_str));
+                let name = run.words.first().map_or("", String::as_str);
+                let (text, status) = match thread.frames.last() {
+                    Some(Frame::Sudo(_)) => (format!("sudo: {name}: command not found\n"), 1),
+                    _ => (not_found(&thread.env, name), 127),
+                };
                 run.take(Vec::new(), text.into_bytes());
                 run.prog = Prog::Starting;
-                run.next = Next::Flow(Flow::Exit(127));
+                run.next = Next::Flow(Flow::Exit(status));
             }
             Some(Child::NoRoom) => {
                 run.take(Vec::new(), no_fork(&thread.env).into_bytes());
@@ -350,6 +355,8 @@ impl Shell {
 
     fn answered(&mut self, id: u32, thread: &mut Thread, run: &mut Run, answer: Answer) {
         if matches!(run.prog, Prog::Starting) {
+            // `sudo` asks for the list of users before its program is known
+            thread.answer = matches!(answer, Answer::File(_)).then_some(answer);
             self.find_program(id, thread, run);
         } else {
             self.resume_tool(run, &mut thread.env, Event::Answer(answer));
@@ -388,6 +395,7 @@ impl Shell {
                 argv: run.words.clone(),
                 vars: thread.env.exported(),
                 cwd: thread.env.cwd.clone(),
+                user: thread.env.user.clone(),
                 inherits_stdin,
                 inherits_stdout: run.fds[1] == Fd::Stdout,
                 inherits_stderr: run.fds[2] == Fd::Stderr || run.fds[2] == Fd::Stdout,

@@ -126,6 +126,8 @@ pub struct Exec {
     pub vars: BTreeMap<String, String>,
     /// Working directory.
     pub cwd: String,
+    /// Whose program it is.
+    pub user: String,
     /// Standard input is the shell's own; otherwise it is fed by [`Step::Feed`].
     pub inherits_stdin: bool,
     /// Standard output is the shell's own.

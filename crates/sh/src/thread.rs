@@ -9,6 +9,7 @@ use super::step::{Answer, Child, Ticket};
 use super::syntax::{Command, List, RedirectKind};
 use super::tool::{Flow, Tool};
 use api::Timestamp;
+use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
 use share::Rc;
 use std::collections::{BTreeMap, VecDeque};
@@ -136,8 +137,24 @@ pub(crate) enum Frame {
     Lent(String),
     /// The words for a mistake in a script, whose earlier lines run first.
     Mistake(String),
+    /// The command above runs behind `sudo` or `su`.
+    Sudo(Box<Caller>),
     /// The end of `fg`.
     Foreground(u32),
+}
+
+/// What a shell had before `sudo`.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Caller {
+    pub(crate) vars: LiteMap<String, Var>,
+    pub(crate) user: String,
+    pub(crate) cwd: String,
+}
+
+impl Caller {
+    pub(crate) fn give_back(self, env: &mut Env) {
+        (env.vars, env.user, env.cwd) = (self.vars, self.user, self.cwd);
+    }
 }
 
 /// Command substitutions under way, then patterns.
@@ -205,6 +222,8 @@ pub(crate) struct Run {
     pub(crate) writing: bool,
     /// Called by its path: a program, though the shell has a command of that name.
     pub(crate) process: bool,
+    /// How many of its words were taken for its name: `sudo nohup x` has three.
+    pub(crate) prefixes: u32,
     /// Behind `timeout`: what wakes the shell when its time is over, none once it was.
     pub(crate) limit: Option<Limit>,
 }
@@ -272,6 +291,7 @@ impl Frame {
             | Self::If { .. }
             | Self::Call { .. }
             | Self::Lent(_)
+            | Self::Sudo(_)
             | Self::Mistake(_)
             | Self::Reader { .. }
             | Self::Foreground(_) => None,

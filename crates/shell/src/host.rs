@@ -50,6 +50,7 @@ pub(crate) const NAMES: &[&str] = &[
     "man",
     "bash",
     "sh",
+    "su",
     "sudo",
 ];
 
@@ -190,7 +191,13 @@ impl Desk {
             }
         }
         let parent = Some((at.session, at.ticket));
-        self.open_shell(at.terminal, on, parent, mode, (exec.vars.clone(), exec.cwd.clone()));
+        self.open_shell(
+            at.terminal,
+            on,
+            parent,
+            mode,
+            (exec.vars.clone(), exec.cwd.clone(), exec.user.clone()),
+        );
         Start::Runs(Program::Shell { host: String::new() })
     }
 

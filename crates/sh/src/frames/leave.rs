@@ -41,6 +41,7 @@ fn give_back(thread: &mut Thread, frame: Frame) -> bool {
     match frame {
         Frame::Restore(fds) => thread.fds = fds,
         Frame::Call { args, locals } => end_call(&mut thread.env, args, locals),
+        Frame::Sudo(caller) => caller.give_back(&mut thread.env),
         Frame::Run(run) => restore(&mut thread.env, run.restore),
         frame @ (Frame::Reader { .. } | Frame::Foreground(0)) => {
             thread.frames.push(frame);

@@ -34,17 +34,17 @@ impl Desk {
             ("USER", "root"),
         ];
         let vars = vars.iter().map(|(k, v)| ((*k).to_owned(), (*v).to_owned())).collect();
-        self.open_shell(terminal, machine, parent, mode, (vars, "/root".into()))
+        self.open_shell(terminal, machine, parent, mode, (vars, "/root".into(), "root".into()))
     }
 
-    /// Opens a session with these variables in this directory.
+    /// Opens a session with these variables in this directory, for this user.
     pub(crate) fn open_shell(
         &mut self,
         terminal: Machine,
         machine: Machine,
         parent: Option<(u32, sh::Ticket)>,
         mode: sh::Mode,
-        (vars, cwd): (BTreeMap<String, String>, String),
+        (vars, cwd, user): (BTreeMap<String, String>, String, String),
     ) -> u32 {
         let Some(open) = self.terminals.get_mut(&terminal) else { return 0 };
         open.next_session += 1;
@@ -60,7 +60,7 @@ impl Desk {
             stdout_tty: interactive,
             without: Default::default(),
             pid: 400 + 37 * id,
-            user: "root".into(),
+            user,
             ..sh::Options::default()
         };
         let session = Session {

@@ -7,7 +7,8 @@ use crate::step::{Answer, Ask};
 use crate::tool::{Ctx, Event, Flow};
 
 /// Programs that only a machine has.
-const HOSTS: &[&str] = &["docker", "ssh", "systemctl", "watch", "reboot", "nano", "vi"];
+const HOSTS: &[&str] =
+    &["docker", "ssh", "systemctl", "watch", "reboot", "nano", "vi", "sudo", "su"];
 /// Where an image's programs are found even if `PATH` does not name it.
 const FOLDERS: &str = "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
