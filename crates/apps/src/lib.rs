@@ -218,8 +218,13 @@ impl App {
 
     /// Goes on, in the container's files.
     pub fn resume(&mut self, now: Timestamp, input: Input, files: &mut FileTree) -> Vec<Step> {
-        let mut room = PROCESSES.saturating_sub(self.processes());
-        self.resume_in(now, input, files, &mut room)
+        let is_crowded = matches!(&self.kind, Kind::Shell(run) if now < run.crowded_until);
+        let mut room = if is_crowded { 0 } else { PROCESSES.saturating_sub(self.processes()) };
+        let steps = self.resume_in(now, input, files, &mut room);
+        if let (Kind::Shell(run), 0, false) = (&mut self.kind, room, is_crowded) {
+            run.crowded_until = Timestamp(now.0 + sh::CROWDED_US);
+        }
+        steps
     }
 
     /// Processes that run, this one among them.

@@ -34,6 +34,8 @@ pub(super) struct Run {
     shell: sh::Shell,
     /// The file of `sh FILE`, if it cannot be read.
     missing: Option<String>,
+    /// As a container's first shell: no process starts before this instant.
+    pub(super) crowded_until: Timestamp,
     tty: Option<sh::Tty>,
     children: LiteMap<Ticket, App>,
     /// Children that went on in the background when the shell saw them end.
@@ -145,7 +147,16 @@ impl Run {
             user: place.user.clone(),
         });
         let (children, timers, asks) = Default::default();
-        Self { shell, missing, tty, children, detached: Vec::new(), timers, asks }
+        Self {
+            shell,
+            missing,
+            crowded_until: Timestamp(0),
+            tty,
+            children,
+            detached: Vec::new(),
+            timers,
+            asks,
+        }
     }
 
     pub(super) fn prompt_again(&self) -> Option<Vec<u8>> {
@@ -321,7 +332,10 @@ impl Run {
 
     fn end_child(&mut self, cx: &mut Cx<'_>, ticket: Ticket, code: i32) {
         let Some(child) = self.children.remove(&ticket) else { return };
-        *cx.room += child.processes();
+        // a limit that was reached stays so for a while
+        if *cx.room > 0 {
+            *cx.room += child.processes();
+        }
         self.forget(Who::Child(ticket));
         if self.detached.contains(&ticket) {
             self.detached.retain(|other| *other != ticket);

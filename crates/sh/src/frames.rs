@@ -13,7 +13,7 @@ use super::expand::Expander;
 use super::parse::parse_as;
 use super::pipe::Pipe;
 use super::place::{FileAnswer, FileAsk};
-use super::shell::Shell;
+use super::shell::{MAIN, Shell};
 use super::step::{Answer, Ask, Step};
 use super::syntax::{Command, Compound, Connector, Item, List, Pipeline, RedirectKind, Word};
 use super::thread::{Expansion, Fd, Fds, Frame, Job, Opening, Prepared, Stage, Thread, Wait};
@@ -203,6 +203,9 @@ impl Shell {
         let mut fds = thread.fds.clone();
         fds[0] = Fd::Null;
         let child = self.fork(thread, fds, frame, Some(number));
+        if !self.threads.contains_key(&child) {
+            return;
+        }
         let pid = self.new_pid();
         let text = item.text.clone();
         self.jobs.push(Job {
@@ -214,7 +217,7 @@ impl Shell {
             status: None,
             killed: false,
         });
-        if thread.env.interactive {
+        if thread.env.interactive && id == MAIN {
             self.steps.push(Step::Err(format!("[{number}] {pid}\n").into_bytes()));
         }
         thread.env.last_background = Some(pid);

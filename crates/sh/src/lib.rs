@@ -63,7 +63,7 @@ pub use files::{Errno, FileTree, Stat, absolute};
 pub use net::{HttpOutcome, HttpRequest, HttpResponse, NetAnswer, NetRequest};
 pub use parse::{ParseError, parse};
 pub use place::{FileAnswer, FileAsk, Mount, serve};
-pub use shell::{Mode, Options, Shell, invoked};
+pub use shell::{CROWDED_US, Mode, Options, Shell, invoked};
 pub use step::{
     Answer, Ask, Child, Exec, FOREVER, Facts, Input, Interface, Listener, Ran, Step, Ticket,
 };

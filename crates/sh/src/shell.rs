@@ -1,15 +1,18 @@
 //! The shell itself: threads, pipes and jobs, and the loop that lets each go on in turn.
 
+mod fork;
 mod interrupt;
 mod options;
 mod ready;
 
+pub use fork::CROWDED_US;
+pub(crate) use fork::{NO_FORK, no_fork};
 pub use options::{Mode, Options, invoked};
 
 use super::env::{Call, Env, Kind};
 use super::pipe::Pipe;
 use super::step::{Answer, Ask, Child, Input, Step, Ticket};
-use super::thread::{Fd, Fds, Frame, Job, Next, Prog, Thread, Wait};
+use super::thread::{Fd, Frame, Job, Next, Prog, Thread, Wait};
 use super::tool::{Event, Flow};
 use api::Timestamp;
 use litemap::LiteMap;
@@ -48,6 +51,10 @@ pub struct Shell {
     pub(crate) entered: Timestamp,
     /// Steps made at this instant.
     spent: (Timestamp, u32),
+    /// Jobs in the background start no process before this instant.
+    crowded_until: Timestamp,
+    /// The thread whose turn it is could not start a process.
+    refused: bool,
     /// The pause after too many of them.
     resting: Option<Ticket>,
     /// Bytes that the screen was given and nobody has had the time to read, at this instant.
@@ -70,10 +77,6 @@ const FORK_STEPS: u32 = 100;
 const FILE_STEPS: u32 = 10;
 /// Words of so many bytes take as long to make as a step does.
 const STEP_BYTES: usize = 4_096;
-/// More processes than this a user may not have.
-const THREADS: usize = 200;
-/// Status of a command that could not begin because of that.
-pub(super) const NO_FORK: i32 = 254;
 
 impl Shell {
     /// A shell that has done nothing yet: resume it with [`Input::Start`].
@@ -132,6 +135,8 @@ impl Shell {
             busy: false,
             entered: Timestamp(0),
             spent: (Timestamp(0), 0),
+            crowded_until: Timestamp(0),
+            refused: false,
             resting: None,
             shown: (Timestamp(0), 0),
             exiting: false,
@@ -218,6 +223,9 @@ impl Shell {
                     self.threads.insert(id, thread);
                 }
             }
+            Input::Child(_, Child::NoRoom) if matches!(self.options.mode, Mode::Script { .. }) => {
+                self.end_for_lack_of_room();
+            }
             Input::Child(ticket, event) => {
                 let owner = self.owners.get(&ticket).copied();
                 if matches!(event, Child::Exit(_) | Child::NotFound | Child::NoRoom) {
@@ -236,7 +244,9 @@ impl Shell {
                 self.steps.push(Step::Exit(if input == Input::Kill { 137 } else { 141 }));
             }
         }
-        self.go_on();
+        if !self.done {
+            self.go_on();
+        }
         std::mem::take(&mut self.steps)
     }
 
@@ -378,33 +388,6 @@ impl Shell {
         self.owners.insert(ticket, id);
     }
 
-    /// A copy of a thread that runs something of its own.
-    pub(crate) fn fork(&mut self, from: &Thread, fds: Fds, frame: Frame, job: Option<u32>) -> u32 {
-        let id = self.new_id();
-        if self.threads.len() > THREADS {
-            self.write_error(from, no_fork(&from.env));
-            self.ended.insert(id, NO_FORK);
-            return id;
-        }
-        self.spent.1 += FORK_STEPS;
-        let mut env = from.env.clone();
-        env.errexit = env.errexit && !super::frames::is_tested(from);
-        env.traps.clear();
-        env.caught.clear();
-        let thread = Thread {
-            env,
-            fds,
-            frames: vec![frame],
-            wait: Wait::Ready,
-            answer: None,
-            events: Default::default(),
-            job: job.or(from.job),
-            interrupted: false,
-        };
-        self.threads.insert(id, thread);
-        id
-    }
-
     /// Lets every thread that can go on do so, in turn, until none can.
     fn go_on(&mut self) {
         while self.resting.is_none() {
@@ -428,6 +411,7 @@ impl Shell {
             }
         }
         self.take_back_unused();
+        self.forget_closed_pipes();
         self.settle();
     }
 
@@ -436,7 +420,11 @@ impl Shell {
         let Some(mut thread) = self.threads.remove(&id) else { return };
         if self.is_ready(&thread) {
             thread.wait = Wait::Ready;
+            self.refused = false;
             self.step_thread(id, &mut thread);
+            if self.refused {
+                self.give_up(&mut thread);
+            }
         }
         let over = thread.frames.is_empty() && thread.wait == Wait::Ready;
         if over && id != MAIN {
@@ -447,15 +435,6 @@ impl Shell {
                 thread.interrupted = false;
             }
             self.threads.insert(id, thread);
-        }
-    }
-
-    fn end_thread(&mut self, id: u32, thread: &Thread) {
-        self.ended.insert(id, thread.env.status);
-        for job in &mut self.jobs {
-            if job.thread == id {
-                job.status = Some(thread.env.status);
-            }
         }
     }
 
@@ -519,9 +498,4 @@ impl Shell {
             self.exiting = true;
         }
     }
-}
-
-/// The error of a shell that may start no further process. Its command ends with [`NO_FORK`].
-pub(super) fn no_fork(env: &Env) -> String {
-    format!("{}fork: Resource temporarily unavailable\n", env.prefix())
 }

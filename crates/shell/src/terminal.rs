@@ -21,6 +21,8 @@ pub(crate) struct Terminal {
     /// Sessions that have the terminal, the innermost last.
     pub(crate) stack: Vec<u32>,
     pub(crate) next_session: u32,
+    /// Scripts start no program before this instant, because there were too many.
+    pub(crate) crowded_until: Timestamp,
     pub(crate) editor: sh::Editor,
     /// Editors of the other machines reached from here, with their histories.
     pub(crate) editors: LiteMap<Machine, sh::Editor>,
@@ -61,6 +63,7 @@ impl Terminal {
             sessions: LiteMap::new(),
             stack: Vec::new(),
             next_session: 0,
+            crowded_until: Timestamp(0),
             editor: sh::Editor::default(),
             editors: LiteMap::new(),
             ahead: VecDeque::new(),

@@ -19,7 +19,7 @@ const SESSIONS: usize = 200;
 impl Desk {
     /// Starts a program that the shell does not have.
     pub(super) fn exec(&mut self, at: At, exec: &sh::Exec) {
-        if self.terminals.get(&at.terminal).is_some_and(|open| open.sessions.len() > SESSIONS) {
+        if !self.has_room(at) {
             return self.does_not_begin(at, sh::Child::NoRoom);
         }
         let Some(session) = self.session(at.terminal, at.session) else { return };
@@ -106,6 +106,16 @@ impl Desk {
                 self.set_timer(us, Timer::Program(at));
             }
         }
+    }
+
+    fn has_room(&mut self, at: At) -> bool {
+        let now = self.now();
+        let Some(open) = self.terminals.get_mut(&at.terminal) else { return true };
+        if open.sessions.len() > SESSIONS {
+            open.crowded_until = api::Timestamp(now.0 + sh::CROWDED_US);
+            return false;
+        }
+        now >= open.crowded_until || open.sessions.get(&at.session).is_some_and(|it| it.interactive)
     }
 
     pub(super) fn reads_input(&mut self, at: At) {
