@@ -80,6 +80,8 @@ pub struct Place {
     pub pid_one: bool,
     /// Present if the image is a stand-in of the recordings.
     pub stand_in: Option<Rc<StandIn>>,
+    /// What the chance of a shell follows from ([`sh::Options::seed`]).
+    pub seed: Option<u64>,
 }
 
 impl Place {

@@ -144,6 +144,7 @@ impl Run {
             stdout_tty: place.tty,
             without: OPTIONAL.iter().filter(lacks).map(|tool| (*tool).to_owned()).collect(),
             pid: if place.pid_one { 1 } else { 30 },
+            seed: place.seed,
             user: place.user.clone(),
         });
         let (children, timers, asks) = Default::default();
@@ -306,6 +307,7 @@ impl Run {
         place.tty &= exec.inherits_stdin && exec.inherits_stdout && !exec.background;
         place.stdin |= !exec.inherits_stdin;
         place.pid_one = false;
+        place.seed = exec.seed;
         if *cx.room == 0 {
             return self.tell(cx, ticket, sh::Child::NoRoom);
         }

@@ -19,6 +19,9 @@ pub struct LabConfig {
     /// Machines know each other by address alone, as those of the recordings did.
     #[serde(default)]
     pub nameless: bool,
+    /// `$RANDOM` and `/dev/urandom` ignore the seed, as they did when older work was done.
+    #[serde(default)]
+    pub same_random: bool,
 }
 
 impl LabConfig {
@@ -26,6 +29,12 @@ impl LabConfig {
     #[must_use]
     pub fn with_names<'a>(seed: u64, names: impl IntoIterator<Item = &'a str>) -> Self {
         let machines = (0..).zip(names).map(|(k, n)| MachineConfig::numbered(n, k)).collect();
-        Self { seed, machines, former: false, nameless: false }
+        Self { seed, machines, former: false, nameless: false, same_random: false }
+    }
+
+    /// The seed of a terminal's shell by its number, from 1. That of 0 is for containers.
+    #[must_use]
+    pub fn shell_seed(&self, machine: crate::Machine, shell: u32) -> Option<u64> {
+        (!self.same_random).then(|| sim::digest(&("shell", self.seed, machine.0, shell)))
     }
 }

@@ -104,7 +104,14 @@ impl Lab {
     #[must_use]
     pub fn new(config: LabConfig) -> Self {
         let make = |(k, machine): (u32, &MachineConfig)| {
-            Some(Rc::new(Node::new(machine.clone(), Machine(k), config.seed, config.former)))
+            let shells = config.shell_seed(Machine(k), 0);
+            Some(Rc::new(Node::new(
+                machine.clone(),
+                Machine(k),
+                config.seed,
+                config.former,
+                shells,
+            )))
         };
         let nodes = (0..).zip(&config.machines).map(make).collect();
         let mut lab = Self {
@@ -214,7 +221,8 @@ impl Lab {
         let config = MachineConfig::numbered(name, k);
         self.config.machines.push(config.clone());
         let machine = Machine(k);
-        let node = Node::new(config, machine, self.config.seed, self.config.former);
+        let shells = self.config.shell_seed(machine, 0);
+        let node = Node::new(config, machine, self.config.seed, self.config.former, shells);
         self.nodes.push(Some(Rc::new(node)));
         self.index_addresses();
         self.looked.touch_all();

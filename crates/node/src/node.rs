@@ -64,17 +64,24 @@ pub struct News {
 
 impl Node {
     /// A machine that is on, in no swarm. `seed` is the world's; `former` makes it remember names
-    /// as the first release drew them.
+    /// as the first release drew them. `shells` is the seed of the shells in its containers.
     #[must_use]
-    pub fn new(config: MachineConfig, machine: Machine, seed: u64, former: bool) -> Self {
+    pub fn new(
+        config: MachineConfig,
+        machine: Machine,
+        seed: u64,
+        former: bool,
+        shells: Option<u64>,
+    ) -> Self {
         let mut addresses = vec![("eth0".to_owned(), config.ip.clone())];
         addresses.extend(config.extra_ips.iter().cloned());
-        let engine = Engine::new(MachineFacts {
+        let mut engine = Engine::new(MachineFacts {
             hostname: config.name.clone(),
             addresses,
             cpus: CPUS,
             memory_bytes: MEMORY_BYTES,
         });
+        engine.seed_shells(shells);
         let mut rng = Streams::new(sim::digest(&("machine", seed, machine.0)));
         if former {
             rng.note_former();

@@ -127,6 +127,9 @@ impl<'a> Parser<'a> {
 
     /// The text of a variable is an expression itself.
     fn variable(&mut self, (name, key): &Target<'_>) -> Computed {
+        if *name == "RANDOM" && self.env.seeded && !self.unused {
+            self.env.draw();
+        }
         let text = match key {
             _ if self.unused => None,
             Some(key) => self.env.element(name, key),

@@ -2,6 +2,7 @@
 
 use super::array::Array;
 use super::syntax::Command;
+use api::Timestamp;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -83,6 +84,8 @@ pub struct Env {
     pub(crate) xtrace: bool,
     /// Draws for `$RANDOM`: a counter, so that replays agree.
     pub(crate) random: u64,
+    /// That counter began with a seed, and each subshell gets one of its own.
+    pub(crate) seeded: bool,
     /// Seconds since the lab's start, for `$SECONDS`.
     pub(crate) seconds: u64,
     /// An interactive shell's texts have no line number.
@@ -102,6 +105,10 @@ impl Env {
 
     /// Sets a variable; an exported one stays exported.
     pub fn set(&mut self, name: &str, value: impl Into<String>) {
+        if name == "RANDOM" && self.seeded {
+            self.random = value.into().parse().unwrap_or(0);
+            return;
+        }
         let var = self.vars.entry(name.to_owned()).or_default();
         if !var.read_only {
             match &mut var.array {
@@ -136,6 +143,16 @@ impl Env {
     pub(crate) fn ended(&mut self, status: i32) {
         self.status = status;
         self.pipe_status = vec![status];
+    }
+
+    /// Lets `$RANDOM` go on to its next number.
+    pub(crate) const fn draw(&mut self) {
+        self.random = self.random.wrapping_add(0x9e37_79b9_7f4a_7c15);
+    }
+
+    /// What the bytes of `/dev/urandom` follow from at this instant.
+    pub(crate) const fn chance(&self, now: Timestamp) -> Timestamp {
+        if self.seeded { Timestamp(now.0 ^ self.random) } else { now }
     }
 
     /// The working directory.

@@ -396,6 +396,7 @@ impl Shell {
                 vars: thread.env.exported(),
                 cwd: thread.env.cwd.clone(),
                 user: thread.env.user.clone(),
+                seed: self.options.seed.map(|seed| sim::digest(&(seed, ticket))),
                 inherits_stdin,
                 inherits_stdout: run.fds[1] == Fd::Stdout,
                 inherits_stderr: run.fds[2] == Fd::Stderr || run.fds[2] == Fd::Stdout,

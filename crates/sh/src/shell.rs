@@ -90,7 +90,8 @@ impl Shell {
             user: options.user.clone(),
             // an image made for looking at networks has their real tools
             busybox: options.kind == Kind::Ash && options.without.contains("dig"),
-            random: u64::from(options.pid),
+            random: options.seed.unwrap_or(u64::from(options.pid)),
+            seeded: options.seed.is_some(),
             interactive: options.mode == Mode::Lines
                 || options.kind == Kind::Bash && options.mode == Mode::Stdin { prompt: true },
             name: if options.kind == Kind::Bash { "bash" } else { "sh" }.into(),

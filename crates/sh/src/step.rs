@@ -126,6 +126,8 @@ pub struct Exec {
     pub vars: BTreeMap<String, String>,
     /// Working directory.
     pub cwd: String,
+    /// The seed of a shell that it starts, if this one has a seed.
+    pub seed: Option<u64>,
     /// Whose program it is.
     pub user: String,
     /// Standard input is the shell's own; otherwise it is fed by [`Step::Feed`].

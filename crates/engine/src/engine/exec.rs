@@ -134,10 +134,11 @@ impl Engine {
             return;
         };
         let (id, config) = (exec.container, exec.config.clone());
+        let seed = self.next_shell_seed();
         let Some(container) = self.containers.get(&id).filter(|c| c.process.is_some()) else {
             return self.exec_ended(name, 137, now);
         };
-        let mut place = run::place_of(container, false);
+        let mut place = run::place_of(container, false, seed);
         place.env = run::environment(&container.config, config.tty, &config.env);
         if !config.working_dir.is_empty() {
             place.cwd.clone_from(&config.working_dir);

@@ -243,6 +243,8 @@ pub struct Engine {
     /// Numbers jobs, tickets and programs.
     next: u64,
     next_pid: u32,
+    /// The seed of the shell in the last process that was started, if shells have seeds.
+    shell_seed: Option<u64>,
     /// The next port given out where none is named.
     next_port: BTreeMap<Protocol, u16>,
     /// The program behind each ticket, and the program's own number for the question.
@@ -270,6 +272,7 @@ impl Engine {
             files: system::machine_files(&facts.hostname),
             facts,
             pace: timing::Pace::default(),
+            shell_seed: None,
             map_order: Vec::new(),
             containers: BTreeMap::new(),
             order: Vec::new(),
@@ -302,6 +305,16 @@ impl Engine {
         };
         engine.make_default_networks();
         engine
+    }
+
+    /// Lets the chance of the shells in containers follow from a seed.
+    pub const fn seed_shells(&mut self, seed: Option<u64>) {
+        self.shell_seed = seed;
+    }
+
+    fn next_shell_seed(&mut self) -> Option<u64> {
+        self.shell_seed = self.shell_seed.map(|seed| sim::digest(&seed));
+        self.shell_seed
     }
 
     /// Takes a request. One about the swarm is not for the engine and is refused.

@@ -110,12 +110,13 @@ impl Engine {
         if let Err(why) = told.unwrap_or(Ok(())).and_then(|()| self.check_user(id, &user)) {
             return self.start_failed(id, 128, ApiError::new(500, why), calls, now);
         }
+        let seed = self.next_shell_seed();
         let Some(container) = self.containers.get_mut(&id) else {
             return;
         };
         let argv: Vec<String> =
             std::iter::once(&container.path).chain(&container.args).cloned().collect();
-        let place = place_of(container, true);
+        let place = place_of(container, true, seed);
         let host = &container.config.host;
         let allowed = super::kernel::check_sysctls(&host.sysctls)
             .and_then(|()| super::kernel::check_open_files(host));
@@ -433,7 +434,7 @@ pub(super) fn environment(
 }
 
 /// Surroundings of a container's own program.
-pub(super) fn place_of(container: &super::Container, pid_one: bool) -> Place {
+pub(super) fn place_of(container: &super::Container, pid_one: bool, seed: Option<u64>) -> Place {
     let config = &container.config;
     Place {
         env: environment(config, config.tty, &[]),
@@ -444,5 +445,6 @@ pub(super) fn place_of(container: &super::Container, pid_one: bool) -> Place {
         stdin: config.open_stdin,
         pid_one: pid_one && config.host.init != Some(true),
         stand_in: container.image.stand_in.clone(),
+        seed,
     }
 }

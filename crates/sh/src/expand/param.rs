@@ -42,7 +42,7 @@ impl Expander<'_> {
             }
             (None, None) => {
                 if name == "RANDOM" {
-                    self.env.random = self.env.random.wrapping_add(0x9e37_79b9_7f4a_7c15);
+                    self.env.draw();
                 }
                 (Which::One(None), Vec::from_iter(self.env.param(name)))
             }

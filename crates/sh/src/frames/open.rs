@@ -1,6 +1,6 @@
 //! Redirections, and what happens once a command's streams are there.
 
-use crate::env::{Call, Kind};
+use crate::env::{Call, Env, Kind};
 
 use super::{
     Answer, Ask, Command, Fd, Fds, FileAnswer, FileAsk, Frame, Opening, Pipe, RedirectKind, Shell,
@@ -18,7 +18,7 @@ impl Shell {
             } else if let Some(end) = self.open_process(thread, &opening) {
                 Ok(end)
             } else {
-                match self.open_now(&opening.fds, kind, &target) {
+                match self.open_now(&thread.env, &opening.fds, kind, &target) {
                     Err(text) => Err(text),
                     Ok(Some(fd)) => Ok(fd),
                     Ok(None) => {
@@ -79,6 +79,7 @@ impl Shell {
     /// Targets that need no file; `None` for those that do.
     fn open_now(
         &mut self,
+        env: &Env,
         fds: &Fds,
         kind: RedirectKind,
         target: &str,
@@ -103,10 +104,10 @@ impl Shell {
         Ok(match (target, reads) {
             ("/dev/null", _) => Some(Fd::Null),
             ("/dev/zero" | "/dev/urandom" | "/dev/random", true) => {
-                // as much as a reader can want here: the end of it is not modelled
+                // these never end, and this is as much as a reader can want here
                 let bytes = match target {
                     "/dev/zero" => vec![0; 1 << 21],
-                    _ => crate::tool::noise(self.now, 1 << 16),
+                    _ => crate::tool::noise(env.chance(self.now), 1 << 16),
                 };
                 let pipe = self.new_id();
                 self.pipes.insert(pipe, Pipe::filled(bytes));

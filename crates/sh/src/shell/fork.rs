@@ -37,6 +37,9 @@ impl Shell {
         self.spent.1 += FORK_STEPS;
         let mut env = from.env.clone();
         env.errexit = env.errexit && !is_tested(from);
+        if env.seeded {
+            env.random = sim::digest(&(env.random, id));
+        }
         env.traps.clear();
         env.caught.clear();
         let thread = Thread {

@@ -50,6 +50,9 @@ pub struct Options {
     pub without: BTreeSet<String>,
     /// Its process id, `$$`.
     pub pid: u32,
+    /// What its chance follows from. Without one, `$RANDOM` gives the numbers of the releases that
+    /// knew no seed, on which stored work may rest.
+    pub seed: Option<u64>,
     /// The user of the shell.
     pub user: String,
     /// The first text at a terminal.
@@ -70,6 +73,7 @@ impl Default for Options {
             stdout_tty: true,
             without: BTreeSet::new(),
             pid: 1000,
+            seed: None,
             user: "root".into(),
             greeting: String::new(),
             prompt: "\\w # ".into(),

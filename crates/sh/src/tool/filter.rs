@@ -269,7 +269,7 @@ impl Filter {
         let piece: Vec<u8> = if self.current == "/dev/zero" {
             vec![0; 65_536]
         } else {
-            super::noise(ctx.now, 1_024)
+            super::noise(ctx.env.chance(ctx.now), 1_024)
         };
         self.bytes(ctx, &piece).or(Some(Flow::Ask(Ask::Sleep(20_000))))
     }

@@ -60,6 +60,7 @@ impl Desk {
             stdout_tty: interactive,
             without: Default::default(),
             pid: 400 + 37 * id,
+            seed: self.lab.config().shell_seed(terminal, id),
             user,
             ..sh::Options::default()
         };
