@@ -220,7 +220,7 @@ impl Env {
     }
 }
 
-/// A word as bash shows it in an error: `$'ls\r'` if it holds the carriage return of a Windows file.
+/// A word as bash shows it in an error: `$'ls\r'` if a Windows line end is in it.
 pub(crate) fn shown(word: &str) -> String {
     if word.contains('\r') { format!("$'{}'", word.replace('\r', "\\r")) } else { word.to_owned() }
 }

@@ -21,8 +21,7 @@ use super::tool::test;
 use leave::end_call;
 pub(crate) use leave::{Leave, leave, restore, unwind};
 use prepare::prepare;
-pub(crate) use script::push_script;
-use script::syntax_error;
+pub(crate) use script::{enter_source, push_script};
 use share::Rc;
 use std::collections::BTreeMap;
 
@@ -431,48 +430,6 @@ impl Shell {
                 self.steps.push(Step::Ask(ticket, Ask::File(ask)));
             }
             Fd::Stdin | Fd::PipeIn(_) | Fd::Null => {}
-        }
-    }
-
-    /// `sh` reading its commands.
-    fn reader(&mut self, thread: &mut Thread, mut text: String, prompt: bool) {
-        let (line, open) = (self.stdin.read_line(!self.stdin_open), self.stdin_open);
-        let Some(line) = line else {
-            if open {
-                thread.wait = Wait::Line;
-                thread.frames.push(Frame::Reader { text, prompt });
-            } else if !text.trim().is_empty() {
-                let error =
-                    syntax_error(&thread.env, &super::parse::ParseError::Incomplete, &text, 1);
-                self.write_error(thread, error);
-                thread.env.status = 2;
-            }
-            return;
-        };
-        text.push_str(&String::from_utf8_lossy(&line));
-        match parse_as(&text, thread.env.kind) {
-            Ok(list) => {
-                thread.frames.push(Frame::Reader { text: String::new(), prompt });
-                if prompt {
-                    thread.frames.push(Frame::Foreground(0));
-                }
-                push_list(thread, Rc::new(list));
-            }
-            Err(super::parse::ParseError::Incomplete) if open => {
-                if prompt {
-                    self.steps.push(Step::Err(b"> ".to_vec()));
-                }
-                thread.frames.push(Frame::Reader { text, prompt });
-            }
-            Err(error) => {
-                let message = syntax_error(&thread.env, &error, &text, 1);
-                self.write_error(thread, message);
-                thread.env.status = 2;
-                thread.frames.push(Frame::Reader { text: String::new(), prompt });
-                if prompt {
-                    self.prompt(Some(&thread.env));
-                }
-            }
         }
     }
 

@@ -1,8 +1,8 @@
 //! Programs: how one is started, fed, listened to and ended.
 
 use super::array::Assignment;
-use super::env::{Call, Env, Kind, Var, shown};
-use super::frames::{push_script, restore, unwind};
+use super::env::{Env, Kind, Var, shown};
+use super::frames::{enter_source, push_script, restore, unwind};
 use super::pipe::Pipe;
 use super::place::FileAnswer;
 use super::shell::{Mode, NO_FORK, Shell, no_fork};
@@ -472,17 +472,6 @@ impl Shell {
     #[must_use]
     pub fn is_program(&self) -> bool {
         matches!(self.options.mode, Mode::Program(_))
-    }
-}
-
-/// If the words are `source FILE ARGS…`, that file begins as a call, which `return` may end.
-fn enter_source(thread: &mut Thread, words: &[String]) {
-    if let [command, file, args @ ..] = words
-        && matches!(command.as_str(), "source" | ".")
-    {
-        thread.env.calls.push(Call { function: None, file: file.clone() });
-        let args = (!args.is_empty()).then(|| std::mem::replace(&mut thread.env.args, args.into()));
-        thread.frames.push(Frame::Call { args, locals: Default::default() });
     }
 }
 

@@ -1,8 +1,8 @@
 //! A text becomes frames: its lines up to the first mistake, then the shell's words for that.
 
-use super::{Env, Frame, Rc, Thread, push_list};
-use crate::env::{Kind, shown};
-use crate::parse::{ParseError, parse_script};
+use super::{Env, Frame, Rc, Shell, Step, Thread, Wait, push_list};
+use crate::env::{Call, Kind, shown};
+use crate::parse::{ParseError, parse_as, parse_script};
 
 /// Has a thread run a text next.
 pub(crate) fn push_script(thread: &mut Thread, text: &str) {
@@ -13,8 +13,62 @@ pub(crate) fn push_script(thread: &mut Thread, text: &str) {
     push_list(thread, Rc::new(list));
 }
 
+/// If the words are `source FILE ARGS…`, that file begins as a call, which `return` may end.
+pub(crate) fn enter_source(thread: &mut Thread, words: &[String]) {
+    if let [command, file, args @ ..] = words
+        && matches!(command.as_str(), "source" | ".")
+    {
+        thread.env.calls.push(Call { function: None, file: file.clone() });
+        let args = (!args.is_empty()).then(|| std::mem::replace(&mut thread.env.args, args.into()));
+        thread.frames.push(Frame::Call { args, locals: Default::default() });
+    }
+}
+
+impl Shell {
+    /// `sh` reading its commands.
+    pub(super) fn reader(&mut self, thread: &mut Thread, mut text: String, prompt: bool) {
+        let (line, open) = (self.stdin.read_line(!self.stdin_open), self.stdin_open);
+        let Some(line) = line else {
+            if open {
+                thread.wait = Wait::Line;
+                thread.frames.push(Frame::Reader { text, prompt });
+            } else if !text.trim().is_empty() {
+                let error = syntax_error(&thread.env, &ParseError::Incomplete, &text, 1);
+                self.write_error(thread, error);
+                thread.env.status = 2;
+            }
+            return;
+        };
+        text.push_str(&String::from_utf8_lossy(&line));
+        match parse_as(&text, thread.env.kind) {
+            Ok(list) => {
+                thread.frames.push(Frame::Reader { text: String::new(), prompt });
+                if prompt {
+                    thread.frames.push(Frame::Foreground(0));
+                }
+                push_list(thread, Rc::new(list));
+            }
+            Err(ParseError::Incomplete) if open => {
+                if prompt {
+                    self.steps.push(Step::Err(b"> ".to_vec()));
+                }
+                thread.frames.push(Frame::Reader { text, prompt });
+            }
+            Err(error) => {
+                let message = syntax_error(&thread.env, &error, &text, 1);
+                self.write_error(thread, message);
+                thread.env.status = 2;
+                thread.frames.push(Frame::Reader { text: String::new(), prompt });
+                if prompt {
+                    self.prompt(Some(&thread.env));
+                }
+            }
+        }
+    }
+}
+
 /// The shell's words for a text that it cannot read at that line.
-pub(super) fn syntax_error(env: &Env, error: &ParseError, text: &str, line: u32) -> String {
+fn syntax_error(env: &Env, error: &ParseError, text: &str, line: u32) -> String {
     let in_script = env.kind == Kind::Bash && !env.interactive;
     let place = match env.file() {
         _ if !in_script => env.prefix(),
