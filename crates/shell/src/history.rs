@@ -24,7 +24,14 @@ pub(crate) fn expand(line: &str, history: &[String]) -> Result<Option<String>, S
         if c == '\'' {
             single = !single;
         }
-        if c != '!' || single || tail.starts_with([' ', '\t', '=', '(', '"']) || tail.is_empty() {
+        // `$!`, `${!name}` and `[!a]` belong to the language
+        let is_syntax = out.ends_with(['$', '[']) || out.ends_with("${");
+        if c != '!'
+            || single
+            || is_syntax
+            || tail.starts_with([' ', '\t', '=', '(', '"'])
+            || tail.is_empty()
+        {
             out.push(c);
             rest = tail;
             continue;
@@ -103,6 +110,7 @@ mod tests {
         assert_eq!(ok("!echo"), Some("echo a b".into()));
         assert_eq!(ok("cat !$"), Some("cat ls".into()));
         assert_eq!(ok("echo '!!' \\! a!= ! x!"), None);
+        assert_eq!(ok("echo ${!a[@]} $!; ls [!a]*"), None);
         assert_eq!(ok("#!/bin/bash"), None);
         assert_eq!(ok("cat <<EOF\n<!DOCTYPE html>\nEOF"), None);
         assert_eq!(expand("a#!nope", &history), Err("!nope".into()));
