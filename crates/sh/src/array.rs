@@ -11,10 +11,14 @@ use std::borrow::Cow;
 use std::fmt;
 
 /// The longest value, and the most that an array holds: a loop that doubles one comes to an end.
-const LONGEST: usize = 1 << 20;
+pub(crate) const LONGEST: usize = 1 << 20;
 const LARGEST: u64 = 4 << 20;
 /// The bytes that an element or a field costs beside its text.
 pub(crate) const OVERHEAD: usize = 32;
+
+pub(crate) fn bytes_of(words: &[String]) -> usize {
+    words.iter().map(|word| OVERHEAD + word.len()).sum()
+}
 
 /// bash's words for a memory that has run out.
 pub(crate) fn no_memory(bytes: impl fmt::Display) -> String {
@@ -58,6 +62,10 @@ impl Array {
             array.put(Key::Number(number), value);
         }
         array
+    }
+
+    pub(crate) fn bytes(&self) -> usize {
+        usize::try_from(self.bytes).unwrap_or(usize::MAX)
     }
 
     pub(crate) const fn items(&self) -> &LiteMap<Key, String> {

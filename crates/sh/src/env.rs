@@ -1,6 +1,6 @@
 //! A shell's variables, directory and status.
 
-use super::array::Array;
+use super::array::{Array, OVERHEAD, bytes_of};
 use super::syntax::Command;
 use api::Timestamp;
 use litemap::LiteMap;
@@ -153,6 +153,14 @@ impl Env {
     /// What the bytes of `/dev/urandom` follow from at this instant.
     pub(crate) const fn chance(&self, now: Timestamp) -> Timestamp {
         if self.seeded { Timestamp(now.0 ^ self.random) } else { now }
+    }
+
+    /// The memory that variables and arguments take.
+    pub(crate) fn bytes(&self) -> usize {
+        let var = |(name, var): (&String, &Var)| {
+            OVERHEAD + name.len() + var.array.as_ref().map_or(var.value.len(), |it| it.bytes())
+        };
+        self.vars.iter().map(var).sum::<usize>() + bytes_of(&self.args)
     }
 
     /// The working directory.

@@ -20,7 +20,7 @@ use super::thread::{Expansion, Fd, Fds, Frame, Job, Opening, Prepared, Stage, Th
 use super::tool::test;
 use leave::end_call;
 pub(crate) use leave::{Leave, leave, restore, unwind};
-use prepare::prepare;
+use prepare::{check_memory, prepare};
 pub(crate) use script::{enter_source, push_script};
 use share::Rc;
 use std::collections::BTreeMap;
@@ -241,7 +241,7 @@ impl Shell {
         for remark in remarks {
             self.write_error(thread, format!("{}{remark}\n", thread.env.prefix()));
         }
-        match prepared {
+        match check_memory(thread, made).and(prepared) {
             Err(text) => {
                 let text = format!("{}{text}\n", thread.env.prefix());
                 self.write_error(thread, text);

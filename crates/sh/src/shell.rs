@@ -51,12 +51,14 @@ pub struct Shell {
     pub(crate) entered: Timestamp,
     /// Steps made at this instant.
     spent: (Timestamp, u32),
-    /// Jobs in the background start no process before this instant.
+    /// The pause after too many of them.
+    resting: Option<Ticket>,
+    /// The time that long words have taken, for the next pause.
+    owed_us: u64,
+    /// Jobs and the line that reached the limit start no process before this instant.
     crowded_until: Timestamp,
     /// The thread whose turn it is could not start a process.
     refused: bool,
-    /// The pause after too many of them.
-    resting: Option<Ticket>,
     /// Bytes that the screen was given and nobody has had the time to read, at this instant.
     pub(crate) shown: (Timestamp, u64),
     /// `exit` was called.
@@ -75,8 +77,8 @@ const STEPS_US: u64 = 8_000;
 const FORK_STEPS: u32 = 100;
 /// So is a question about a file (`while > f; do …`).
 const FILE_STEPS: u32 = 10;
-/// Words of so many bytes take as long to make as a step does.
-const STEP_BYTES: usize = 4_096;
+/// Words of so many bytes or more take a microsecond for each: whoever plays them does real work.
+const LONG_WORDS: usize = 32 * 1024;
 
 impl Shell {
     /// A shell that has done nothing yet: resume it with [`Input::Start`].
@@ -139,6 +141,7 @@ impl Shell {
             crowded_until: Timestamp(0),
             refused: false,
             resting: None,
+            owed_us: 0,
             shown: (Timestamp(0), 0),
             exiting: false,
             done: false,
@@ -367,8 +370,11 @@ impl Shell {
         }
     }
 
+    /// Notes that words of so many bytes were made.
     pub(crate) fn spend_on_bytes(&mut self, bytes: usize) {
-        self.spent.1 += u32::try_from(bytes / STEP_BYTES).unwrap_or(STEPS);
+        if bytes >= LONG_WORDS {
+            self.owed_us += bytes as u64;
+        }
     }
 
     /// Wakes a thread after so many microseconds, whatever it waits for.
@@ -401,10 +407,11 @@ impl Shell {
                 self.spent = (self.now, 0);
             }
             self.spent.1 += u32::try_from(ready.len()).unwrap_or(u32::MAX);
-            if self.spent.1 > STEPS {
+            if self.spent.1 > STEPS || self.owed_us > 0 {
                 let ticket = Ticket(self.new_id());
                 self.resting = Some(ticket);
-                self.steps.push(Step::Ask(ticket, Ask::Sleep(STEPS_US)));
+                let us = STEPS_US.max(std::mem::take(&mut self.owed_us));
+                self.steps.push(Step::Ask(ticket, Ask::Sleep(us)));
                 break;
             }
             for id in ready {
@@ -480,7 +487,7 @@ impl Shell {
 
     /// Background jobs that ended, told before the next prompt as bash does.
     pub(crate) fn report_jobs(&mut self) {
-        let is_over = |job: &Job| job.status.is_some() && !job.killed;
+        let is_over = |job: &Job| job.status.is_some() && !job.killed && job.parent == MAIN;
         let mut text = String::new();
         for job in self.jobs.iter().filter(|job| is_over(job)) {
             text += &super::jobs::line(job, super::jobs::mark(&self.jobs, job.number));

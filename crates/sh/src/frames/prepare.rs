@@ -1,8 +1,28 @@
 //! Which words a stage of a command expands, and what becomes of them.
 
-use super::{Command, Compound, Env, Expander, Prepared, Stage, Word, test};
-use crate::array::{Assignment, Element};
+use super::{Command, Compound, Env, Expander, Frame, Prepared, Stage, Thread, Word, test};
+use crate::array::{Assignment, Element, LONGEST, bytes_of, no_memory};
 use crate::syntax::{Assign, Part, Redirect, Simple};
+
+/// The bytes that the variables of a thread and the arguments of its calls may hold together.
+const MEMORY: usize = 16 << 20;
+/// A command whose words came to fewer bytes than this is not worth counting them for.
+const SMALL: usize = 256;
+
+/// Refuses a command that has `made` so many bytes when the thread's memory is full.
+pub(super) fn check_memory(thread: &Thread, made: usize) -> Result<(), String> {
+    if made < SMALL {
+        return Ok(());
+    }
+    let mut bytes = thread.env.bytes();
+    for frame in &thread.frames {
+        if let Frame::Call { args, locals } = frame {
+            bytes += args.as_deref().map_or(0, bytes_of);
+            bytes += locals.values().flatten().map(|var| var.value.len()).sum::<usize>();
+        }
+    }
+    if bytes > MEMORY { Err(no_memory(made)) } else { Ok(()) }
+}
 
 /// Words that a stage expands, in the order of [`prepare`].
 pub(super) fn words_of(command: &Command, stage: Stage) -> Vec<&Word> {
@@ -86,7 +106,11 @@ fn simple_command(expander: &mut Expander<'_>, simple: &Simple) -> Result<Prepar
     let mut out = Prepared::default();
     for word in &simple.words {
         if simple.declares() && matches!(word.0.first(), Some(Part::Text(it)) if it.contains('=')) {
-            out.argv.push((expander.text(word)?, None));
+            let text = expander.text(word)?;
+            if text.len() > LONGEST {
+                return Err(no_memory(text.len()));
+            }
+            out.argv.push((text, None));
         } else {
             let fields = expander.fields(std::slice::from_ref(word))?;
             out.argv.extend(fields.iter().map(|field| (field.text(), field.glob())));

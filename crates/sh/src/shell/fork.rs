@@ -8,6 +8,8 @@ use std::collections::BTreeSet;
 
 /// More processes than this a user may not have.
 const THREADS: usize = 200;
+/// Nor may their copies of the variables hold more bytes than this.
+const COPIES: usize = 64 << 20;
 /// Status of a command that could not begin because of that.
 pub(crate) const NO_FORK: i32 = 254;
 /// For so long a limit of processes that was reached stays so. A real bash holds its place while
@@ -26,11 +28,14 @@ impl Shell {
     /// that of no thread, and `from` gives up at the end of its turn.
     pub(crate) fn fork(&mut self, from: &Thread, fds: Fds, frame: Frame, job: Option<u32>) -> u32 {
         let id = self.new_id();
-        let is_full = self.threads.len() > THREADS;
+        let is_full =
+            self.threads.len() > THREADS || self.threads.len() * from.env.bytes() > COPIES;
         if is_full {
             self.crowded_until = Timestamp(self.now.0 + CROWDED_US);
         }
-        if is_full || from.job.is_some() && self.now < self.crowded_until {
+        // a line that was typed after the limit was reached is no part of the bomb
+        let is_suspect = from.job.is_some() || self.entered.0 + CROWDED_US <= self.crowded_until.0;
+        if is_suspect && self.now < self.crowded_until {
             self.refused = true;
             return id;
         }
