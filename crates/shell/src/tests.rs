@@ -487,3 +487,31 @@ fn background_docker_runs_on() {
     seat.key("node1", Key::Ctrl('c'));
     seat.settle("node1");
 }
+
+#[test]
+fn chance_follows_the_seed_unless_the_lab_is_one_of_old_work() {
+    let drawn = |seed, same_random| {
+        let config = LabConfig { same_random, ..LabConfig::with_names(seed, ["node1"]) };
+        let mut desk = Desk::new(config);
+        let line = "echo $RANDOM $((RANDOM)) $(echo $RANDOM) $(echo $RANDOM) \
+                    $(bash -c 'echo $RANDOM') $(openssl rand -hex 2) \
+                    $(docker run --rm alpine sh -c 'echo $RANDOM' 2>/dev/null)";
+        desk.input(DeskInput::Line { machine: "node1".into(), line: line.into() });
+        desk.advance(60_000_000);
+        desk.take_lines().pop().unwrap().screen.trim().to_owned()
+    };
+    let (one, other) = (drawn(1, false), drawn(2, false));
+    assert!(one.split(' ').zip(other.split(' ')).all(|(a, b)| a != b), "{one}, {other}");
+    assert_eq!(one.split(' ').collect::<std::collections::BTreeSet<_>>().len(), 7, "{one}");
+    assert_eq!([drawn(1, true), drawn(2, true)], ["8978 8978 8978 8978 4405 58dc 27751"; 2]);
+}
+
+#[test]
+fn the_deepest_and_the_longest_lines_can_be_saved() {
+    let mut seat = Seat::new(&["node1"]);
+    let deep = format!("f() {{ echo {}a{}; }}; f", "\"$(echo ".repeat(62), ")\"".repeat(62));
+    assert_eq!(seat.line("node1", &deep).trim(), "a");
+    seat.line("node1", "eval \"g() { $(printf 'true && %.0s' {1..9999}) true; }\"");
+    assert_eq!(seat.last().exit, 0);
+    assert!(Desk::load(&seat.desk.save().unwrap()).unwrap() == seat.desk.clone());
+}
