@@ -112,6 +112,14 @@ pub struct Head {
     /// A free lab: managers, and machines in all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub free: Option<(u32, u32)>,
+    /// `$RANDOM` ignores the seed ([`LabConfig::same_random`]). A work that does not say was done
+    /// in such a lab, and what its person typed may depend on those numbers.
+    #[serde(default = "when_unsaid")]
+    pub same_random: bool,
+}
+
+const fn when_unsaid() -> bool {
+    true
 }
 
 /// Everything that leads to a lab as it is.
@@ -170,7 +178,8 @@ impl Work {
     #[must_use]
     pub fn prepare(&self, lesson: &Lesson) -> (Desk, Option<Place>) {
         let config = lab_config(lesson, self.head.seed);
-        prepare_for(lesson, LabConfig { former: self.is_former(), ..config })
+        let (former, same_random) = (self.is_former(), self.head.same_random);
+        prepare_for(lesson, LabConfig { former, same_random, ..config })
     }
 
     /// The same, to be handed in: under a name, with the number of steps passed.
@@ -538,6 +547,20 @@ mod tests {
         let work = work().signed("Ana\u{1b}[31m", 1);
         let text = ["\u{feff}", &work.to_text()].concat();
         assert_eq!(Work::from_text(&text).unwrap().name.as_deref(), Some("Ana[31m"));
+    }
+
+    #[test]
+    fn only_older_work_has_the_same_random_numbers_for_every_seed() {
+        let drawn = |head: &str| {
+            let text = format!(r#"{{"enxame":2,"lesson":"","head":{head},"acts":[]}}"#);
+            let work = Work::from_link(&Work::from_text(&text).unwrap().to_link()).unwrap();
+            let (mut desk, _) = work.prepare(&Lesson::free(0, 1));
+            desk.input(DeskInput::Line { machine: "node1".into(), line: "echo $RANDOM".into() });
+            desk.screen("node1").parse::<u32>().unwrap()
+        };
+        assert_eq!(drawn(r#"{"seed":1}"#), drawn(r#"{"seed":2}"#));
+        let new = |seed| drawn(&serde_json::to_string(&Head { seed, ..Head::default() }).unwrap());
+        assert_ne!(new(1), new(2));
     }
 
     #[test]
