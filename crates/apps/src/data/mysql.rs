@@ -68,7 +68,7 @@ pub(super) fn set_up(run: &mut Run<'_, '_>, args: &[String]) -> Result<Option<Fr
     }
     run.say("initializing", &[]);
     if is_hashed {
-        run.warn("not-here", &["password hashes: root gets a random password"]);
+        run.lacks("MARIADB_ROOT_PASSWORD_HASH", "root recebe uma senha aleatória");
     }
     if is_random || is_hashed {
         let drawn = Sha256::digest(run.fill("{host} {%s} {us}", &[]));
@@ -165,7 +165,7 @@ pub(super) fn open(
         (_, [verb, name]) if among("create drop", verb) => format!("{verb} DATABASE `{name}`"),
         (_, [verb, ..]) if among("ping status version shutdown", verb) => ["\\", verb].concat(),
         (_, [verb, ..]) => {
-            return Err(run.fail("not-here", &[&["its command ", verb].concat()], 1));
+            return Err(run.fail("not-here", &[verb], 1));
         }
     };
     Ok(Some(script))

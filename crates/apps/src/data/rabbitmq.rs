@@ -51,7 +51,7 @@ pub(super) fn open(run: &mut Run<'_, '_>, options: &Headers) -> Result<Option<St
         }
         None => Err(run.fail("help", &[], 64)),
         Some(word) if run.raw(&["do-", word].concat()).is_empty() => {
-            Err(run.fail("not-here", &[&["its command ", word].concat()], 64))
+            Err(run.fail("not-here", &[word], 64))
         }
         Some(word) => Ok(Some(word.clone())),
     }

@@ -3,7 +3,8 @@
 //! In a text file `@key` begins a text, which runs to the next key. `@key.psql` is for one program
 //! and `@key.mariadb` for one edition; `texts.txt` has what all programs share. In a text `{0}` is
 //! an argument, `{%F}` the date and `{key}` another text. `{v}`, `{name}`, `{host}`, `{ms}` and
-//! `{us}` come from the program. `{space}` ends a line with one.
+//! `{us}` come from the program. `{space}` ends a line with one. `{unmodelled}` says that the lab
+//! lacks the first argument.
 
 use super::Kind;
 use crate::program::Cx;
@@ -113,6 +114,7 @@ impl<'a, 'b> Run<'a, 'b> {
             "v" => self.version,
             "name" => self.cx.argv.first()?.rsplit('/').next()?,
             "space" => " ",
+            "unmodelled" => return Some(api::not_modelled(args.first()?)),
             "host" => &self.cx.place.hostname,
             "ms" => return Some(format!("{:03}", micros / 1000)),
             "us" => return Some(format!("{micros:06}")),
@@ -134,6 +136,16 @@ impl<'a, 'b> Run<'a, 'b> {
     /// Prints a text as a line of standard error.
     pub(super) fn warn(&mut self, key: &str, args: &[&str]) {
         self.print(&self.text(key, args), true);
+    }
+
+    /// Says that the lab lacks something that was asked for, and what happens instead.
+    pub(super) fn lacks(&mut self, what: &str, instead: &str) {
+        self.print(&api::not_modelled_but(what, instead), true);
+    }
+
+    /// The end of a client whose input is more than the lab takes.
+    pub(super) fn too_long(&self) -> End {
+        self.fail("not-here", &["entrada de mais de 4 MB ou de mais de 200 arquivos"], 1)
     }
 
     /// Prints a text where this server logs.
@@ -165,8 +177,9 @@ impl<'a, 'b> Run<'a, 'b> {
     /// Ends a program that is only asked for its version or its help.
     pub(super) fn version_or_help(&self, args: &[String]) -> Result<(), End> {
         for (flags, key) in [("version-flags", "version"), ("help-flags", "help")] {
-            if args.iter().any(|arg| self.raw(flags).split(' ').any(|flag| flag == arg)) {
-                return Err(self.fail(key, &[], 0));
+            let is_flag = |arg: &&String| self.raw(flags).split(' ').any(|flag| flag == *arg);
+            if let Some(flag) = args.iter().find(is_flag) {
+                return Err(self.fail(key, &[flag], 0));
             }
         }
         Ok(())

@@ -150,7 +150,7 @@ impl Session {
                 self.script +=
                     &String::from_utf8_lossy(&std::mem::replace(&mut self.partial, rest));
                 if self.script.len() > INPUT_LIMIT {
-                    return run.end(&run.fail("too-long", &[], 1));
+                    return run.end(&run.too_long());
                 }
             }
             TtyEvent::Eof if self.wants_password => return run.cx.exit(1),
@@ -267,7 +267,7 @@ impl Session {
                 }
                 self.included += 1;
                 if self.script.len() > INPUT_LIMIT || self.included > INCLUDE_LIMIT {
-                    run.end(&run.fail("too-long", &[], 1));
+                    run.end(&run.too_long());
                     return None;
                 }
             } else if !statement.trim_end_matches(';').is_empty() {

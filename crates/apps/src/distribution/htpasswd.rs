@@ -37,7 +37,7 @@ struct Order {
 }
 
 pub(super) fn too_costly() -> String {
-    format!("this lab computes bcrypt up to a cost of {}", bcrypt::HIGHEST_COST)
+    api::not_modelled(&format!("bcrypt com custo acima de {}", bcrypt::HIGHEST_COST))
 }
 
 impl Order {

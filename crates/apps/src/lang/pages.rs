@@ -129,7 +129,10 @@ pub(super) fn of_reply(
 ) -> HttpResponse {
     if reply.is_unknown {
         let asked = escaped(&path_of(request));
-        let page = text("page", &[&escaped(path), &cx.place.hostname, &request.method, &asked]);
+        let why =
+            api::not_modelled_but("Esta rota", "só aparecem respostas que são um texto simples");
+        let page =
+            text("page", &[&escaped(path), &cx.place.hostname, &request.method, &asked, &why]);
         return response(200, HTML, &page.unwrap_or_default());
     }
     let status = reply.status.unwrap_or(200);

@@ -1,7 +1,8 @@
 //! The words that programs are given, and the texts that they print (`texts.txt`).
 //!
 //! `@@ NAME, OTHER NAME [= STATUS]` begins a text. A line that begins with `!` goes to standard
-//! error. `{0}` to `{9}` are filled in.
+//! error. So does `?WHAT` or `?WHAT | INSTEAD`, which says what the lab lacks.
+//! `{0}` to `{9}` are filled in.
 
 use super::Started;
 use super::read::has;
@@ -42,9 +43,16 @@ pub(super) fn text(name: &str, values: &[&str]) -> Option<String> {
 /// Prints the text of that name, if there is one.
 pub(super) fn say(cx: &mut Cx<'_>, name: &str, values: &[&str]) {
     for line in table(name).split_inclusive('\n') {
-        match line.strip_prefix('!') {
-            Some(line) => cx.err(fill(line, values)),
-            None => cx.out(fill(line, values)),
+        match line.split_at_checked(1) {
+            Some(("!", line)) => cx.err(fill(line, values)),
+            Some(("?", line)) => {
+                let note = match line.trim_end().split_once(" | ") {
+                    Some((what, instead)) => api::not_modelled_but(&fill(what, values), instead),
+                    None => api::not_modelled(&fill(line.trim_end(), values)),
+                };
+                cx.err(note + "\n");
+            }
+            _ => cx.out(fill(line, values)),
         }
     }
 }

@@ -88,9 +88,7 @@ impl<'a> Job<'a> {
     }
 
     pub(super) fn not_modelled(&mut self, what: &str) -> Done {
-        let program = self.program;
-        let text = "este laboratório não modela este comando (not modelled in this lab)";
-        self.fail(1, format!("{program} {what}: {text}"))
+        self.fail(1, api::not_modelled(&format!("{} {what}", self.program)))
     }
 
     /// Asks whether to go on. The second run drops what the first has printed.
@@ -214,11 +212,8 @@ impl<'a> Job<'a> {
         for mut it in plan {
             let mut after = self.files.clone();
             if self.find(&it.name).is_some_and(|package| !package.unpack(&mut after)) {
-                let name = &it.name;
-                self.warn(format!(
-                    "{name}: este laboratório não tem este programa; o pacote consta como \
-                     instalado, mas não roda (not available in this lab)"
-                ));
+                let instead = "o pacote consta como instalado, mas não roda";
+                self.warn(api::not_modelled_but(&it.name, instead));
             }
             if let Ok(root) = after.get("/") {
                 self.merge("", &root, &mut it.files);

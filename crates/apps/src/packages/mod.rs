@@ -83,9 +83,7 @@ impl Packages {
             }
             ("missing" | "check", _) => {
                 let name = cx.argv.first().map_or("", String::as_str);
-                cx.err(format!(
-                    "{name}: este laboratório não tem este programa (not available in this lab)\n"
-                ));
+                cx.err(api::not_modelled(name) + "\n");
                 Stop::Status(1)
             }
             ("as", _) => return run_as(cx),
@@ -149,8 +147,10 @@ fn manage<'a>(job: &mut Job<'a>, args: &'a [String]) -> Stop {
         _ => (dnf::VALUED, dnf::run),
     };
     let done = if args.len() > MOST_WORDS {
-        let most = format!("{MOST_WORDS} palavras (at most {MOST_WORDS} words in this lab)");
-        job.fail(1, format!("{}: este laboratório lê no máximo {most}", job.program))
+        job.fail(
+            1,
+            api::not_modelled(&format!("{} com mais de {MOST_WORDS} palavras", job.program)),
+        )
     } else {
         job.read(args, valued);
         run(job)
@@ -209,10 +209,8 @@ pub fn on_machine(argv: &[String], has: &dyn Fn(&str) -> bool) -> (String, Strin
         if has(name) || brings.first().is_none_or(is_there) {
             list += &format!("{name}\n");
         } else if args.iter().any(|word| word == "install") {
-            let text = format!(
-                "E: {name}: este laboratório não instala programas nas máquinas, só em contêineres \
-                 (not available on the machines of this lab)\n"
-            );
+            let why = api::not_modelled_but(name, "instale o programa em um contêiner");
+            let text = format!("E: {why}\n");
             return (String::new(), text, 100);
         }
     }

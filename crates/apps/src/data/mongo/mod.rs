@@ -63,7 +63,7 @@ pub(super) fn start(
         config.set(name, or(config.get(name), usual).to_owned().as_str());
     }
     if !config.get("replSet").is_empty() {
-        run.warn("not-here", &["replica sets: this server runs alone"]);
+        run.lacks("--replSet", "este servidor roda sozinho");
     }
     let port = server.listen(run)?;
     run.log("ready", &[&port]);

@@ -64,7 +64,7 @@ pub(super) fn check(name: &str, words: &[String]) -> Result<bool, String> {
         ));
     };
     match words.len().checked_sub(usize::from(rule.as_bytes()[0] - b'0')) {
-        Some(1000..) => Err("ERR the lab takes at most 1000 arguments".to_owned()),
+        Some(1000..) => Err(["ERR ", &api::not_modelled("mais de 1000 argumentos")].concat()),
         Some(more) if more == 0 || rule.contains('+') || rule.contains('*') && more % 2 == 0 => {
             Ok(rule.ends_with('!'))
         }
@@ -198,7 +198,7 @@ impl Keys {
             self.used = sizes.sum();
         }
         if self.used + size(args) > ROOM {
-            return Err("OOM the lab gives a redis server one megabyte.".to_owned());
+            return Err(["OOM ", &api::not_modelled("mais de 1 MB de chaves")].concat());
         }
         self.used += size(args);
         Ok(())
@@ -221,7 +221,7 @@ impl Keys {
         }
         let longest = || self.entries.values().flat_map(|it| &it.items).map(String::len).max();
         if name.ends_with("mget") && (longest().unwrap_or(0) * args.len()) as u64 > 16 * ROOM {
-            return Err("ERR the lab gives a reply at most 16 megabytes".to_owned());
+            return Err(["ERR ", &api::not_modelled("resposta de mais de 16 MB")].concat());
         }
         let key = full_name(database, args.first().map_or("", String::as_str));
         let value = self.on_any(now, database, name, &key, args)?;

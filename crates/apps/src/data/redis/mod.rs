@@ -44,12 +44,13 @@ pub(super) fn start(
     }
     server.config.set("dir", &run.path("."));
     for (index, line) in configuration(run, args)?.lines().map(str::trim).enumerate() {
-        let words = words::split(line).ok_or("Unbalanced quotes in configuration line");
+        let words =
+            words::split(line).ok_or_else(|| "Unbalanced quotes in configuration line".to_owned());
         if !line.is_empty()
             && !line.starts_with('#')
             && let Err(why) = words.and_then(|words| configure(&mut server.config, run, &words))
         {
-            return Err(run.fail("bad-config", &[&(index + 1).to_string(), line, why], 1));
+            return Err(run.fail("bad-config", &[&(index + 1).to_string(), line, &why], 1));
         }
     }
     if server.config.get("daemonize") == "yes" {
@@ -75,7 +76,7 @@ pub(super) fn start(
     server.keys.mark_saved(run.cx.now.0);
     run.log("ready", &[]);
     if server.config.get("cluster-enabled") == "yes" {
-        run.warn("not-here", &["redis clusters: this server runs alone"]);
+        run.lacks("cluster-enabled", "este servidor roda sozinho");
     }
     follow(server, run);
     Ok(())
@@ -84,7 +85,7 @@ pub(super) fn start(
 /// The config file with the options behind it, as redis reads them.
 fn configuration(run: &Run<'_, '_>, args: &[String]) -> Result<String, End> {
     if args.iter().any(|arg| arg == "--sentinel") {
-        return Err(run.fail("not-here", &["redis sentinel"], 1));
+        return Err(run.fail("not-here", &["--sentinel"], 1));
     }
     let (mut text, options) = match args.split_first() {
         Some((file, options)) if !file.starts_with('-') => {
@@ -108,11 +109,7 @@ fn configuration(run: &Run<'_, '_>, args: &[String]) -> Result<String, End> {
 }
 
 /// Takes one directive. Its default shows which kind of value it wants.
-fn configure(
-    config: &mut Headers,
-    run: &Run<'_, '_>,
-    words: &[String],
-) -> Result<(), &'static str> {
+fn configure(config: &mut Headers, run: &Run<'_, '_>, words: &[String]) -> Result<(), String> {
     let name = words.first().map(|name| name.to_lowercase()).unwrap_or_default();
     let name = if name == "slaveof" { "replicaof" } else { &name };
     let (values, value) =
@@ -148,11 +145,11 @@ fn configure(
         ("port", _) if value.parse::<u16>().is_err() => {
             "argument must be between 0 and 65535 inclusive"
         }
-        _ if config.0.len() > 500 => "the lab takes at most 500 directives",
+        _ if config.0.len() > 500 => return Err(api::not_modelled("mais de 500 diretivas")),
         _ => "",
     };
     if !why.is_empty() {
-        return Err(why);
+        return Err(why.to_owned());
     }
     config.set(name, if name == "replicaof" && among("no", &words[1]) { "" } else { &value });
     Ok(())
@@ -329,11 +326,7 @@ fn command(
     let first = args.first().map(|word| word.to_lowercase()).unwrap_or_default();
     let writes = keys::check(name, words).map_err(|why| {
         let is_real = why.starts_with("ERR unknown") && among(run.raw("other-commands"), name);
-        if is_real {
-            ["ERR ", &run.text("unmodelled", &[&name.to_uppercase()])].concat()
-        } else {
-            why
-        }
+        if is_real { ["ERR ", &api::not_modelled(&name.to_uppercase())].concat() } else { why }
     })?;
     match (name, first.as_str()) {
         ("ping", "") => return status("PONG"),
@@ -366,7 +359,7 @@ fn command(
             return Ok(Value::Plain([state, dump].join("\n")));
         }
         ("replicaof" | "slaveof", _) => {
-            configure(&mut server.config, run, words).map_err(|why| ["ERR ", why].concat())?;
+            configure(&mut server.config, run, words).map_err(|why| ["ERR ", &why].concat())?;
             follow(server, run);
             return status("OK");
         }
@@ -384,7 +377,7 @@ fn command(
         ("config", "set") if args.len() == 3 => {
             configure(&mut server.config, run, &args[1..]).map_err(|why| {
                 let key = if run.knows_setting(&args[1]) { "bad-value" } else { "no-setting" };
-                run.text(key, &[&args[1], why])
+                run.text(key, &[&args[1], &why])
             })?;
             if is_logged(server) {
                 save(server, run, true).map_err(|why| ["ERR ", why.text()].concat())?;
@@ -392,7 +385,7 @@ fn command(
             return status("OK");
         }
         ("config", _) => {
-            return Err(["ERR ", &run.text("unmodelled", &["this use of CONFIG"])].concat());
+            return Err(["ERR ", &api::not_modelled(&words.join(" "))].concat());
         }
         _ if writes && !server.config.get("replicaof").is_empty() => {
             return Err("READONLY You can't write against a read only replica.".to_owned());
@@ -460,7 +453,7 @@ pub(super) fn open(
     if let Some((name, _)) =
         options.0.iter().find(|(name, _)| among(run.raw("other-options"), name))
     {
-        return Err(run.fail("not-here", &[&["its option ", name].concat()], 1));
+        return Err(run.fail("not-here", &[&["opção ", name].concat()], 1));
     }
     let words = all(options, "");
     if session.has("scan") {
@@ -469,7 +462,7 @@ pub(super) fn open(
     let command = line(&words) + "\n";
     let times: usize = options.get("repeat").parse().unwrap_or(1);
     if times.saturating_mul(command.len()) > INPUT_LIMIT {
-        return Err(run.fail("too-long", &[], 1));
+        return Err(run.too_long());
     }
     Ok((!words.is_empty()).then(|| command.repeat(times)))
 }

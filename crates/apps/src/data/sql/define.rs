@@ -95,7 +95,7 @@ impl Sql<'_, '_, '_> {
             }
         } else if !is_index && !self.is_among("foreign check") {
             if table.columns.len() >= COLUMN_LIMIT {
-                return Err(self.unmodelled("tables of more than 100 columns"));
+                return Err(self.unmodelled("tabela de mais de 100 colunas"));
             }
             let column = self.column()?;
             let value = if table.rows.is_empty() { None } else { self.default(&column)? };

@@ -59,7 +59,7 @@ impl Sql<'_, '_, '_> {
     /// Counts work against the statement's fuel.
     pub(super) fn burn(&mut self, steps: usize) -> Result<(), String> {
         self.fuel = self.fuel.saturating_sub(steps);
-        if self.fuel == 0 { Err(self.unmodelled("statements that take so long")) } else { Ok(()) }
+        if self.fuel == 0 { Err(self.unmodelled("comando tão demorado")) } else { Ok(()) }
     }
 
     pub(super) fn expr(&mut self, scope: Scope<'_>) -> Result<Cell, String> {
@@ -90,7 +90,7 @@ impl Sql<'_, '_, '_> {
     fn operation(&mut self, scope: Scope<'_>, least: usize) -> Result<Cell, String> {
         self.depth += 1;
         if self.depth > DEPTH_LIMIT {
-            return Err(self.unmodelled("expressions that are nested so deeply"));
+            return Err(self.unmodelled("tantas expressões aninhadas"));
         }
         let mut left = self.operand(scope)?;
         loop {
@@ -168,7 +168,7 @@ impl Sql<'_, '_, '_> {
     fn calculate(&mut self, left: &Cell, operator: &str, right: &Cell) -> Result<Cell, String> {
         let (Some(left), Some(right)) = (left, right) else { return Ok(None) };
         let Some((one, other)) = number(left).zip(number(right)) else {
-            return Err(self.unmodelled("arithmetic on texts and dates"));
+            return Err(self.unmodelled("conta com textos ou datas"));
         };
         let most = decimals(left).max(decimals(right));
         let (value, places) = match operator {
@@ -278,7 +278,7 @@ impl Sql<'_, '_, '_> {
                 let places = args.get(1).and_then(|it| it.as_ref()?.parse().ok()).unwrap_or(0);
                 first.and_then(number).map(|number| with_decimals(number, places))
             }
-            _ => return Err(self.unmodelled(&["the function ", name, "()"].concat())),
+            _ => return Err(self.unmodelled(&[name, "()"].concat())),
         })
     }
 }

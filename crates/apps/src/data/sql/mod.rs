@@ -230,7 +230,8 @@ impl<'r> Sql<'r, '_, '_> {
             Ok(done) => self.reply.body = self.show(done, is_vertical).into_bytes(),
             Err(why) if self.is_unmodelled && self.is_set_up() => {
                 let why = why.split_once(": ").map_or("", |(_, why)| why.trim_start());
-                let notice = self.run.text("skipped", &[self.setting("line"), why]);
+                let skipped = format!("{why}; a linha {} foi pulada", self.setting("line"));
+                let notice = self.run.text("remark", &[&skipped]);
                 self.reply.headers.set("error", &notice);
             }
             Err(why) => {
@@ -252,7 +253,7 @@ impl<'r> Sql<'r, '_, '_> {
 
     fn carry_out(&mut self) -> Result<Done, String> {
         if self.source.len() > SIZE_LIMIT {
-            return Err(self.unmodelled("statements of more than 256 kB"));
+            return Err(self.unmodelled("comando de mais de 256 kB"));
         } else if let Some(command) = self.source.strip_prefix('\\') {
             return self.client_command(command);
         }
@@ -390,7 +391,7 @@ impl<'r> Sql<'r, '_, '_> {
 
     fn stuck_at(&mut self, at: usize) -> String {
         match self.tokens.get(at) {
-            Some(token) => self.unmodelled(&format!("this SQL (near \"{}\")", token.text)),
+            Some(token) => self.unmodelled(&format!("SQL perto de \"{}\"", token.text)),
             None if self.source.ends_with(';') && !self.is_mysql => {
                 self.fail_at(at, "syntax", &[";"])
             }

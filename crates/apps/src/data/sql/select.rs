@@ -138,7 +138,7 @@ impl Sql<'_, '_, '_> {
         let mut result = Rows { rows: vec![Vec::new(); groups.len()], ..Rows::default() };
         while result.heads.is_empty() || self.eat(",") {
             if result.heads.len() > COLUMN_LIMIT {
-                return Err(self.unmodelled("results of more than 100 columns"));
+                return Err(self.unmodelled("resultado de mais de 100 colunas"));
             }
             if !table.columns.is_empty() && self.eat("*") {
                 result

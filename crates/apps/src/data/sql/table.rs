@@ -140,7 +140,7 @@ impl Sql<'_, '_, '_> {
     fn store(&mut self, path: &str, rows: &[Row]) -> Result<(), String> {
         let text = encode(rows);
         if text.len() > SIZE_LIMIT || rows.len() > ROW_LIMIT {
-            return Err(self.unmodelled("tables of more than 2000 rows or 256 kB"));
+            return Err(self.unmodelled("tabela de mais de 2000 linhas ou 256 kB"));
         }
         let written = self.run.write(path, &text);
         self.on_disk(written)

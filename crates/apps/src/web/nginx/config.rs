@@ -144,7 +144,7 @@ impl<'a> Reader<'a> {
         })?;
         self.bytes += bytes.len() + path.len();
         if self.bytes > MOST_BYTES {
-            return Err(format!("the lab reads at most {MOST_BYTES} bytes of configuration"));
+            return Err(api::not_modelled("configuração de mais de 256 kB"));
         }
         let text = String::from_utf8_lossy(&bytes);
         self.block(&mut Text { rest: text.chars().peekable(), path, line: 1 }, within, None, depth)
@@ -170,7 +170,11 @@ impl<'a> Reader<'a> {
                 (true, Some(sign)) | (false, Some(sign @ '}')) => {
                     return fail(&format!("unexpected \"{sign}\""));
                 }
-                _ if depth > DEEPEST => return fail("blocks and files are nested too deeply"),
+                _ if depth > DEEPEST => {
+                    return Err(api::not_modelled(&format!(
+                        "tantos blocos e arquivos aninhados em {at}"
+                    )));
+                }
                 _ => {}
             }
             let name = args.remove(0);
@@ -188,7 +192,7 @@ impl<'a> Reader<'a> {
                 checked.map_err(|why| format!("{why} in {at}"))?;
             }
             if IGNORED.split(' ').any(|word| word == name) {
-                self.warnings.push(format!("the lab does not model \"{name}\", ignored in {at}"));
+                self.warnings.push(api::without_effect(&format!("\"{name}\" em {at}")));
             }
             let block = match sign {
                 Some('{') => self.block(text, &name, Some('}'), depth + 1)?,

@@ -70,11 +70,8 @@ pub(super) fn run(
         Ok(last) if has("prints") || !has("script") => script.print(&last),
         Ok(_) => {}
         // the server of an init file starts in spite of what is not modelled
-        Err(why) if server.ports.is_empty() && why.contains("the lab") => {
-            script
-                .reply
-                .headers
-                .set("error", &[&why, "; the rest of the file is skipped"].concat());
+        Err(why) if server.ports.is_empty() && why.ends_with(&api::not_modelled("")) => {
+            script.reply.headers.set("error", &[&why, "; o resto do arquivo foi pulado"].concat());
         }
         Err(why) => {
             script.reply.status = wire::FAILED;
@@ -89,6 +86,10 @@ fn object(fields: &[(&str, Value)]) -> Value {
     Value::Object(fields.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect())
 }
 
+fn unmodelled(what: &str) -> String {
+    ["Error: ", &api::not_modelled(what)].concat()
+}
+
 fn is_true(value: &Value) -> bool {
     !(value.is_null() || *value == false || *value == 0 || *value == "")
 }
@@ -100,13 +101,9 @@ impl Script<'_, '_, '_> {
         fits
     }
 
-    fn unmodelled(&self, what: &str) -> String {
-        ["Error: ", &self.run.text("unmodelled", &[what])].concat()
-    }
-
     fn stuck(&self) -> String {
         match self.tokens.get(self.at) {
-            Some(token) => self.unmodelled(&format!("this JavaScript (near \"{}\")", token.text)),
+            Some(token) => unmodelled(&format!("JavaScript perto de \"{}\"", token.text)),
             None => "SyntaxError: Unexpected end of input".to_owned(),
         }
     }
@@ -121,7 +118,7 @@ impl Script<'_, '_, '_> {
 
     fn statements(&mut self, source: &str) -> Result<Thing, String> {
         if source.len() > SIZE_LIMIT {
-            return Err(self.unmodelled("scripts of more than 256 kB"));
+            return Err(unmodelled("script de mais de 256 kB"));
         }
         self.tokens = lex::tokens(source, Kind::Mongo).collect();
         let mut last = Thing::Nothing;
@@ -146,7 +143,7 @@ impl Script<'_, '_, '_> {
             if among("collections tables", &what) {
                 return text(self.list(&self.database.clone(), "listCollections")?.join("\n"));
             } else if !among("dbs databases", &what) {
-                return Err(self.unmodelled(&["show ", &what].concat()));
+                return Err(unmodelled(&["show ", &what].concat()));
             }
             let mut names = ["admin", "config", "local"].map(str::to_owned).to_vec();
             for name in self.list("", "listDatabases")? {
@@ -185,7 +182,7 @@ impl Script<'_, '_, '_> {
     fn expression(&mut self) -> Result<Thing, String> {
         self.depth += 1;
         if self.depth > DEPTH_LIMIT {
-            return Err(self.unmodelled("values that are nested so deeply"));
+            return Err(unmodelled("tantos valores aninhados"));
         }
         let mut thing = self.operand()?;
         if let Thing::Data(value) = &mut thing {
@@ -227,7 +224,7 @@ impl Script<'_, '_, '_> {
                 (Thing::Data(value), false) => {
                     value.get(&name).cloned().map_or(Thing::Nothing, Thing::Data)
                 }
-                _ => return Err(self.unmodelled(&name)),
+                _ => return Err(unmodelled(&name)),
             };
         }
         Ok(thing)
@@ -302,7 +299,7 @@ impl Script<'_, '_, '_> {
             (Thing::Data(Value::Array(items)), "limit") => {
                 items.into_iter().take(first.as_u64().unwrap_or(0) as usize).collect()
             }
-            _ => return Err(self.unmodelled(&[name, "()"].concat())),
+            _ => return Err(unmodelled(&[name, "()"].concat())),
         };
         Ok(Thing::Data(value))
     }

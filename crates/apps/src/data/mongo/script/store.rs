@@ -5,7 +5,7 @@
 //! **Left out:** all operators but `$eq`, `$ne`, `$gt`, `$gte`, `$lt`, `$lte` and `$set`,
 //! projections, sorting, indexes.
 
-use super::{SIZE_LIMIT, Script, USERS, object, typed};
+use super::{SIZE_LIMIT, Script, USERS, object, typed, unmodelled};
 use serde_json::{Map, Value};
 
 /// Whether a name can be that of a file.
@@ -31,7 +31,7 @@ impl Script<'_, '_, '_> {
 
     fn write(&mut self, path: &str, text: &str) -> Result<(), String> {
         if text.len() > SIZE_LIMIT {
-            return Err(self.unmodelled("collections of more than 256 kB"));
+            return Err(unmodelled("coleção de mais de 256 kB"));
         }
         self.run.write(path, text).map_err(|why| ["MongoServerError: ", why.text()].concat())
     }
@@ -76,7 +76,7 @@ impl Script<'_, '_, '_> {
                 self.write(&path, &format!("{known}{database} {user} {password}\n"))?;
                 vec![ok]
             }
-            _ => return Err(self.unmodelled(&[name, "()"].concat())),
+            _ => return Err(unmodelled(&[name, "()"].concat())),
         };
         Ok(object(&fields))
     }
@@ -93,10 +93,7 @@ impl Script<'_, '_, '_> {
         let text = self.run.read(&path).unwrap_or_default();
         let cost = (text.len() + 1000)
             .saturating_mul(1 + args.first().map_or(0, |it| it.to_string().len() / 1000));
-        self.fuel = self
-            .fuel
-            .checked_sub(cost)
-            .ok_or_else(|| self.unmodelled("scripts that take so long"))?;
+        self.fuel = self.fuel.checked_sub(cost).ok_or_else(|| unmodelled("script tão demorado"))?;
         let mut documents: Vec<Value> = text.lines().flat_map(serde_json::from_str).collect();
         let first = args.first().unwrap_or(&Value::Null);
         let mut chosen = Vec::new();
@@ -149,11 +146,11 @@ impl Script<'_, '_, '_> {
             }
             "update" => {
                 let set = args.get(1).and_then(|change| change.get("$set")?.as_object());
-                let set = set.ok_or_else(|| self.unmodelled("updates without $set"))?;
+                let set = set.ok_or_else(|| unmodelled("update sem $set"))?;
                 if Value::from(set.clone()).to_string().len().saturating_mul(chosen.len())
                     > SIZE_LIMIT
                 {
-                    return Err(self.unmodelled("collections of more than 256 kB"));
+                    return Err(unmodelled("coleção de mais de 256 kB"));
                 }
                 for index in chosen {
                     documents[index]
@@ -163,7 +160,7 @@ impl Script<'_, '_, '_> {
                 }
                 object(&[done, ("matchedCount", count.clone()), ("modifiedCount", count)])
             }
-            _ => return Err(self.unmodelled(&["this use of ", name, "()"].concat())),
+            _ => return Err(unmodelled(&["este uso de ", name, "()"].concat())),
         };
         let lines: String = documents.iter().map(|document| document.to_string() + "\n").collect();
         self.write(&path, &lines).map(|()| result)
@@ -176,7 +173,7 @@ impl Script<'_, '_, '_> {
             let is_operator = |name: &str| name.starts_with('$') && typed(wanted).is_none();
             let operators = wanted.as_object().filter(|it| it.keys().any(|name| is_operator(name)));
             if name.starts_with('$') {
-                return Err(self.unmodelled(name));
+                return Err(unmodelled(name));
             } else if operators.is_none() {
                 fits &= own == wanted || own.as_array().is_some_and(|items| items.contains(wanted));
             }
@@ -191,7 +188,7 @@ impl Script<'_, '_, '_> {
                     "$gte" => order.is_some_and(|order| order.is_ge()),
                     "$lt" => order.is_some_and(|order| order.is_lt()),
                     "$lte" => order.is_some_and(|order| order.is_le()),
-                    _ => return Err(self.unmodelled(operator)),
+                    _ => return Err(unmodelled(operator)),
                 };
             }
         }
