@@ -132,7 +132,7 @@ impl Recipe<'_> {
                 install(software, version, &mut files);
             }
         }
-        for name in self.field("has").split_whitespace() {
+        for name in self.field("has").split_whitespace().filter(|name| *name != "-") {
             packages::provide(name, &mut files);
         }
         let check = self.field("check");
