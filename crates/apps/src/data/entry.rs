@@ -79,10 +79,12 @@ fn script(run: &Run<'_, '_>, fresh: &Fresh) -> Option<String> {
         let path = [INIT_FILES, name].join("/");
         let runs = run.cx.files.stat(&path).is_ok_and(|stat| stat.mode & 0o111 != 0);
         let (verb, key) = match name.trim_end_matches(".gz") {
+            _ if name.ends_with(".sh") && run.kind == Kind::Mongo => ("running", "source"),
             _ if name.ends_with(".sh") && runs => ("running", "run"),
             _ if name.ends_with(".sh") => ("sourcing", "source"),
             plain if !plain.ends_with(run.raw("ending")) => ("ignoring", ""),
             plain if plain == name => ("running", "load"),
+            _ if run.kind == Kind::Mongo => ("ignoring", ""),
             _ => ("running", "load-packed"),
         };
         let note = ["/usr/local/bin/docker-entrypoint.sh:", verb, &path].join(" ");

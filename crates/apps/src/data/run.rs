@@ -201,6 +201,10 @@ impl<'a, 'b> Run<'a, 'b> {
                 found.push((String::new(), word.clone()));
                 continue;
             };
+            if rest == "-" {
+                ended = true;
+                continue;
+            }
             let is_long = rest.starts_with('-');
             while let Some(first) = rest.chars().next() {
                 let (name, attached) = if is_long {

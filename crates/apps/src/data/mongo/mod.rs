@@ -111,7 +111,7 @@ pub(super) fn open(
         }
     }
     // mongosh logs in at `admin` unless a database is named
-    let source = or(session.settings.get("database"), run.raw("source")).to_owned();
+    let source = or(session.settings.get("database"), run.raw("login-database")).to_owned();
     let asks = session.has("user") && !session.has("password");
     let mark = |is_so| if is_so { "1" } else { "" };
     for (name, value) in [
