@@ -140,6 +140,8 @@ pub struct HttpRequest {
     pub headers: Headers,
     /// Body, mostly empty.
     pub body: Vec<u8>,
+    /// The work that servers have done so far for the client's request that led to this one.
+    pub effort: u32,
 }
 
 impl HttpRequest {
@@ -155,6 +157,8 @@ impl HttpRequest {
 /// An application's response.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HttpResponse {
+    /// The [`HttpRequest::effort`] when the response was made.
+    pub effort: u32,
     /// HTTP status.
     pub status: u16,
     /// `Content-Type`.

@@ -8,10 +8,11 @@ use super::read::{Address, Journal, Language, Listens, Question, Reader, Script,
 use super::words::{end, say, table};
 use super::{own_address, pages};
 use crate::program::Cx;
+use crate::web::effort;
 use crate::{Input, Reaction};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
-use sh::net::{HttpOutcome, HttpRequest, HttpResponse};
+use sh::net::{HttpOutcome, HttpRequest, HttpResponse, NetRequest};
 
 /// Requests that wait at once.
 const JOBS: usize = 64;
@@ -167,6 +168,9 @@ impl Running {
                 if let Some(at) = self.jobs.iter().position(|job| job.asked == Some(number)) {
                     let mut job = self.jobs.remove(at);
                     job.journal.entries.push(read::entry(&answer));
+                    if let Cause::Request(_, request) = &mut job.cause {
+                        request.effort = effort::after(request.effort, &answer);
+                    }
                     self.work(cx, job);
                 }
             }
@@ -281,12 +285,24 @@ impl Running {
         &mut self,
         reader: &mut Reader<'_, '_>,
         mut job: Job,
-        result: Result<(), Stop>,
+        mut result: Result<(), Stop>,
         timers: Vec<(u64, bool)>,
     ) {
         let least_us = reader.spent() * STEP_US;
         let (file, line) = reader.place();
         let has_source = !self.script.path.is_empty();
+        if let Cause::Request(number, request) = &mut job.cause {
+            let spent = u32::try_from(reader.spent()).unwrap_or(u32::MAX);
+            request.effort = request.effort.saturating_add(spent.max(effort::LEAST));
+            if let Err(Stop::Asks(Question::Net(question))) = &mut result
+                && let NetRequest::Http { request: onward, .. } = &mut **question
+            {
+                onward.effort = request.effort;
+                if let Some(refusal) = effort::refusal(request) {
+                    return self.respond(reader.cx, (*number, request), refusal);
+                }
+            }
+        }
         match (result, &job.cause) {
             (Err(Stop::Asks(question)), _) => {
                 (job.journal, job.asked, job.wakes) =
@@ -453,6 +469,7 @@ impl Running {
         (number, request): (u64, &HttpRequest),
         response: HttpResponse,
     ) {
+        let response = HttpResponse { effort: request.effort, ..response };
         let outcome = pages::finished(cx, self, request, response);
         cx.reply(number, outcome);
     }

@@ -1,5 +1,6 @@
 //! What all servers with rules share: requests are routed, passed on, answered and logged.
 
+use super::effort;
 use super::page::{PAGE_US, answer};
 use super::{haproxy::Haproxy, httpd::Httpd, nginx::Nginx, traefik::Traefik, whoami::Whoami};
 use crate::program::{Cx, Program, ends_in_order};
@@ -131,7 +132,17 @@ impl Front {
         }
     }
 
-    fn pass(&mut self, cx: &mut Cx<'_>, open: Open, upstreams: Vec<Upstream>, sent: HttpRequest) {
+    fn pass(
+        &mut self,
+        cx: &mut Cx<'_>,
+        open: Open,
+        upstreams: Vec<Upstream>,
+        mut sent: HttpRequest,
+    ) {
+        if let Some(refusal) = effort::refusal(&open.request) {
+            return self.send(cx, &open, refusal);
+        }
+        sent.effort = open.request.effort;
         let Some((host, port)) = upstreams.first().cloned() else {
             let response = self.rules().failed(cx, 503, &Upstream::default());
             return self.send(cx, &open, response);
@@ -147,6 +158,7 @@ impl Front {
         let mut open = self.open.remove(at);
         let Some(Passed { mut upstreams, request, .. }) = open.passed.take() else { return };
         let upstream = upstreams.remove(0);
+        open.request.effort = effort::after(open.request.effort, &answer);
         let status = if matches!(answer, NetAnswer::NoAnswer { .. }) { 504 } else { 502 };
         if let NetAnswer::Http { response, .. } = answer {
             return self.send(cx, &open, response);
@@ -161,6 +173,7 @@ impl Front {
     }
 
     fn send(&self, cx: &mut Cx<'_>, open: &Open, mut response: HttpResponse) {
+        response.effort = open.request.effort;
         self.rules().sent(cx, open.port, &open.request, &mut response);
         let us = super::page::slow_us(&open.request.path).filter(|_| cx.stand_in);
         cx.reply(open.number, answer(&open.request, response, us.unwrap_or(PAGE_US)));
@@ -174,7 +187,8 @@ impl Front {
 impl Program for Front {
     fn resume(&mut self, cx: &mut Cx<'_>, input: Input) {
         let now = cx.now;
-        if let Input::Request(number, port, request) = input {
+        if let Input::Request(number, port, mut request) = input {
+            request.effort = request.effort.saturating_add(effort::LEAST);
             self.route(cx, Open { number, port, request, passed: None });
         } else if let Input::Net(number, answer) = &input
             && let Some(at) = self.find(&|passed| passed.question == *number)

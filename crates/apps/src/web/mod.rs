@@ -9,6 +9,7 @@
 //!
 //! PORTS are apart by blanks. `{host}`, `{from}` and `{to}` of a PAGE are filled in.
 
+pub(super) mod effort;
 pub(super) mod front;
 mod haproxy;
 mod httpd;
