@@ -137,10 +137,17 @@ pub(super) fn of_reply(
     }
     let status = reply.status.unwrap_or(200);
     match (reply.file, reply.body) {
-        (Some(path), _) => file(cx.files, &path).unwrap_or_else(|| of_status(server, request, 404)),
+        (Some(path), _) => match file(cx.files, &path) {
+            Some(found) => HttpResponse { status, ..found },
+            None => of_status(server, request, 404),
+        },
         (None, None) if status >= 400 => of_status(server, request, status),
         (None, body) => {
-            let usual = if server.framework == "go" { "text/plain; charset=utf-8" } else { HTML };
+            let usual = match server.framework.as_str() {
+                "go" => "text/plain; charset=utf-8",
+                "uvicorn" => "",
+                _ => HTML,
+            };
             let kind = reply.headers.get("Content-Type").to_owned();
             reply.headers.set("Content-Type", "");
             let kind = if kind.is_empty() { usual } else { &kind };

@@ -35,6 +35,9 @@ impl Reader<'_, '_> {
             "http.StatusOK" => Value::Number(200),
             "http.StatusNotFound" => Value::Number(404),
             "http.StatusInternalServerError" => Value::Number(500),
+            _ if let Some((_, name)) = path.split_once(".status.HTTP_") => {
+                Value::Number(name.get(..3)?.parse().ok()?)
+            }
             "time.Second" => Value::Number(1_000_000_000),
             "time.Millisecond" => Value::Number(1_000_000),
             _ => return self.of_request(path),

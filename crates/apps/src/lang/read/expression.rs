@@ -1,6 +1,7 @@
 //! What an expression comes to, as far as literals, variables and the source's own functions tell.
 
 use super::Language::{C, Go, Java, Node, Php, Python, Ruby, Sharp};
+use super::response::RESPONSE;
 use super::scan::Kind;
 use super::value::{Entries, Value, named, nth};
 use super::{Read, Reader, Stop, has};
@@ -360,6 +361,9 @@ impl Reader<'_, '_> {
             }
             (Value::Text(text), "length" | "Length") => size(text.chars().count()),
             (Value::List(list), "length" | "Length") => size(list.len()),
+            (Value::Thing(path, held), _) if path == RESPONSE => {
+                named(held, name).cloned().unwrap_or(Value::Unknown)
+            }
             (Value::Thing(path, held), _) => {
                 let path = format!("{path}.{name}");
                 self.fact(&path).unwrap_or_else(|| Value::Thing(path, held.clone()))

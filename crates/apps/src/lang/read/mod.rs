@@ -21,6 +21,7 @@ mod expression;
 mod imports;
 mod methods;
 mod reply;
+mod response;
 mod routes;
 mod scan;
 mod statement;

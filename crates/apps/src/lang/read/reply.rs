@@ -1,14 +1,14 @@
 //! What a route reads of its request, and how it makes its answer.
 
 use super::super::pages::{decoded, escaped};
-use super::Language::{Go, Java, Node, Php, Python, Sharp};
+use super::Language::{Go, Node, Php, Python};
 use super::calls::Area;
 use super::value::{Entries, Value, named, nth, placed, text, texts, thing};
-use super::{LARGEST, Read, Reader, Stop, has};
+use super::{LARGEST, Read, Reader, Stop, has, response};
 use sh::absolute;
 use sh::net::Headers;
 
-const JSON: &str = "application/json";
+pub(super) const JSON: &str = "application/json";
 
 /// What a route has answered so far.
 #[derive(Default)]
@@ -31,12 +31,12 @@ impl Reply {
         }
     }
 
-    fn set_status(&mut self, status: Option<&Value>) {
+    pub(super) fn set_status(&mut self, status: Option<&Value>) {
         let status = status.and_then(Value::number).filter(|status| (100..600).contains(status));
         self.status = status.and_then(|status| u16::try_from(status).ok()).or(self.status);
     }
 
-    fn usually(&mut self, kind: &str) {
+    pub(super) fn usually(&mut self, kind: &str) {
         if self.headers.get("Content-Type").is_empty() {
             self.headers.set("Content-Type", kind);
         }
@@ -51,40 +51,8 @@ pub(super) fn fields(text: &str) -> Vec<(String, String)> {
 }
 
 impl Reader<'_, '_> {
-    /// Makes the reply of the value that a route returns.
-    pub(super) fn returned(&mut self, value: Value, framework: &str) {
-        match value {
-            Value::List(pair)
-                if self.language == Python
-                    && matches!(pair.get(1), Some(Value::Number(100..600)))
-                    && framework != "uvicorn" =>
-            {
-                self.reply.set_status(pair.get(1));
-                if let Some(body) = pair.into_iter().next() {
-                    self.returned(body, framework);
-                }
-            }
-            Value::Thing(path, held) if path == "reply" => {
-                self.reply.add(nth(&held, 0).and_then(|body| body.show(Python)));
-            }
-            Value::Text(text) if framework != "uvicorn" => {
-                if matches!(self.language, Java | Sharp) {
-                    self.reply.usually("text/plain; charset=utf-8");
-                }
-                self.reply.add(Some(text));
-            }
-            Value::Nothing if self.reply.status.is_some() => self.reply.add(Some(String::new())),
-            Value::Nothing => self.reply.add(None),
-            other => {
-                let line =
-                    self.json_line(&other, self.language == Python && framework != "uvicorn");
-                self.reply.add(line);
-            }
-        }
-    }
-
     /// JSON as an answer. Flask and Go's encoder sort the keys and end the line.
-    fn json_line(&mut self, value: &Value, is_line: bool) -> Option<String> {
+    pub(super) fn json_line(&mut self, value: &Value, is_line: bool) -> Option<String> {
         self.reply.usually(JSON);
         Some(value.json("", is_line || self.language == Go)? + if is_line { "\n" } else { "" })
     }
@@ -139,6 +107,7 @@ impl Reader<'_, '_> {
         match name {
             "status"
             | "statusCode"
+            | "status_code"
             | "code"
             | "WriteHeader"
             | "writeHead"
@@ -193,19 +162,32 @@ impl Reader<'_, '_> {
             "redirect" => {
                 self.set_headers(&Value::Map(vec![("Location".to_owned(), last.clone())]));
                 self.reply.status = Some(302);
+                self.reply.set_status(Some(first));
                 self.reply.add(Some(String::new()));
             }
             "get" | "header" => {
                 let headers = self.of_request("exchange.headers").unwrap_or(Value::Unknown);
                 return self.method(headers, "get", given.clone(), None);
             }
-            "Header" | "type" | "getResponseBody" | "close" | "end_headers" => {}
+            // `response.headers[name] = value` hands over the request's headers with that one.
+            "headers" if let (Value::Map(all), Some(request)) = (first, &self.request) => {
+                let is_new = |it: &&(String, Value)| it.1 != text(request.headers.get(&it.0));
+                self.set_headers(&Value::Map(all.iter().filter(is_new).cloned().collect()));
+            }
+            "type" | "contentType" => match first.as_text().unwrap_or("") {
+                "html" | "text/html" => self.reply.usually("text/html; charset=utf-8"),
+                "text" | "txt" | "text/plain" => self.reply.usually("text/plain; charset=utf-8"),
+                "json" => self.reply.usually(JSON),
+                kind if kind.contains('/') => self.reply.usually(kind),
+                _ => self.reply.is_unknown = true,
+            },
+            "Header" | "getResponseBody" | "close" | "end_headers" => {}
             _ => return Ok(self.of_request(&format!("exchange.{name}")).unwrap_or(Value::Unknown)),
         }
         Ok(thing("exchange"))
     }
 
-    fn set_headers(&mut self, headers: &Value) {
+    pub(super) fn set_headers(&mut self, headers: &Value) {
         let Value::Map(headers) = headers else { return };
         for (name, value) in
             headers.iter().filter(|it| !it.0.eq_ignore_ascii_case("Content-Length"))
@@ -241,13 +223,15 @@ impl Reader<'_, '_> {
 
     /// Functions with which a route makes its answer.
     pub(super) fn replying(&mut self, name: &str, given: &Entries) -> Area {
-        let first = nth(given, 0).or_else(|| named(given, "content")).unwrap_or(&Value::Nothing);
+        let first = nth(given, 0).unwrap_or(&Value::Nothing);
         let word = first.as_text().unwrap_or("");
-        let body = match name {
-            "jsonify" | "JSONResponse" => {
+        Ok(Some(match name {
+            "jsonify" => {
                 let whole =
                     if *first == Value::Nothing { &Value::Map(given.clone()) } else { first };
-                self.json_line(whole, name == "jsonify").map_or(Value::Unknown, Value::Text)
+                response::of_json(
+                    whole.json("", true).map_or(Value::Unknown, |it| text(&(it + "\n"))),
+                )
             }
             "render_template" => {
                 let folder =
@@ -260,9 +244,7 @@ impl Reader<'_, '_> {
                 let file = named(given, "filename").and_then(Value::as_text);
                 return Ok(file.map(|file| text(&format!("/static/{file}"))));
             }
-            "make_response" if matches!(first, Value::Thing(..)) => return Ok(Some(first.clone())),
-            "make_response" | "Response" | "HTMLResponse" | "PlainTextResponse" => first.clone(),
-            "redirect" => return self.exchange(name, given).map(Some),
+            "redirect" if self.language != Python => self.exchange(name, given)?,
             "abort" | "http_response_code" => {
                 self.reply.set_status(Some(first));
                 return if name == "abort" { Err(Stop::Stays) } else { Ok(Some(Value::Nothing)) };
@@ -271,12 +253,8 @@ impl Reader<'_, '_> {
                 let (name, value) = word.split_once(": ").unwrap_or_default();
                 return self.exchange("set", &placed(&[text(name), text(value)])).map(Some);
             }
-            "NewEncoder" => return Ok(Some(first.clone())),
-            _ => return Ok(None),
-        };
-        let status = named(given, "status_code").or_else(|| nth(given, 1));
-        self.reply
-            .set_status(status.or_else(|| named(given, "status").filter(|_| name == "Response")));
-        Ok(Some(Value::Thing("reply".to_owned(), placed(&[body]))))
+            "NewEncoder" => first.clone(),
+            _ => return Ok(response::made(name, given)),
+        }))
     }
 }

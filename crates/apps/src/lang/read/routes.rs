@@ -20,6 +20,8 @@ pub(super) struct Route {
     /// The router or blueprint that it belongs to.
     owner: Option<Value>,
     function: Value,
+    /// The arguments of its decorator, behind those of its app.
+    options: Entries,
 }
 
 /// A server that the source starts.
@@ -78,7 +80,7 @@ impl Reader<'_, '_> {
             self.reply.status = Some(status).filter(|_| !self.reply.is_unknown);
             return Ok(());
         };
-        let function = route.function.clone();
+        let (function, options) = (route.function.clone(), route.options.clone());
         let mut given = Entries::new();
         if has("python.http node express go gin java", framework) || self.language == Node {
             given = placed(&[thing("exchange"), thing("exchange"), thing("next")]);
@@ -91,12 +93,14 @@ impl Reader<'_, '_> {
                     .filter(|_| route.pattern.contains("<int:") || framework == "uvicorn");
                 given.push((name, number.map_or(Value::Text(value), Value::Number)));
             }
-            given.push(("request".to_owned(), thing("exchange")));
+            given.extend(["request", "response"].map(|name| (name.to_owned(), thing("exchange"))));
         }
         self.captured = captured;
         let value = self.call(&function, given)?;
-        if self.reply.body.is_none() && self.reply.file.is_none() {
-            self.returned(value, framework);
+        match (&self.reply.body, &self.reply.file) {
+            (None, None) if framework == "uvicorn" => self.returned_to_fastapi(value, &options),
+            (None, None) => self.returned(value),
+            _ => {}
         }
         Ok(())
     }
@@ -121,7 +125,11 @@ impl Reader<'_, '_> {
         if let Some(methods) = methods {
             let held = if let Value::Thing(_, held) = &owner { held.as_slice() } else { &[] };
             let route = self.route(methods, pattern.and_then(Value::as_text).unwrap_or(""), held);
-            self.decorated.push(route);
+            let is_option =
+                |name: &str| has("status_code response_class default_response_class", name);
+            let options =
+                held.iter().chain(&given).filter(|it| is_option(&it.0)).cloned().collect();
+            self.decorated.push(Route { options, ..route });
         }
         Ok(())
     }
@@ -131,7 +139,8 @@ impl Reader<'_, '_> {
         let prefix = named(held, "url_prefix").or_else(|| named(held, "prefix")).or(of_class);
         let prefix = prefix.and_then(Value::as_text).unwrap_or("").trim_end_matches('/');
         let pattern = format!("{prefix}/{}", pattern.trim_start_matches('/'));
-        Route { methods, pattern, owner: named(held, "#").cloned(), function: Value::Unknown }
+        let owner = named(held, "#").cloned();
+        Route { methods, pattern, owner, function: Value::Unknown, options: Entries::new() }
     }
 
     /// A mapping above a class is the beginning of the paths of its methods.

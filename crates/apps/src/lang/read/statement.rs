@@ -1,6 +1,7 @@
 //! Statements with a keyword: definitions, conditions, loops, and what is passed over.
 
 use super::Language::{C, Go, Java, Node, Php, Python, Ruby, Sharp};
+use super::response::RESPONSE;
 use super::value::{Entries, Value, named, nth, text};
 use super::{Read, Reader, Stop, has};
 
@@ -64,6 +65,11 @@ impl Reader<'_, '_> {
             "throw" => {
                 *at += 1;
                 return Err(Stop::Raise(match self.expression(at)? {
+                    // FastAPI's `HTTPException` is the answer.
+                    Value::Thing(kind, held) if kind == RESPONSE => {
+                        self.returned(Value::Thing(kind, held));
+                        return Err(Stop::Stays);
+                    }
                     Value::Thing(kind, held) => {
                         format!("{kind}: {}", nth(&held, 0).and_then(Value::as_text).unwrap_or(""))
                     }
