@@ -11,6 +11,7 @@ use crate::program::Cx;
 use sh::date::Civil;
 use sh::files::{Errno, absolute};
 use sh::net::Headers;
+use std::string::FromUtf8Error;
 
 /// A program's last words and its exit code. The words of a failure go to standard error.
 pub(super) struct End(pub(super) String, pub(super) i32);
@@ -67,7 +68,8 @@ impl<'a, 'b> Run<'a, 'b> {
 
     pub(super) fn read(&self, path: &str) -> Result<String, Errno> {
         let bytes = self.cx.files.read(&self.path(path))?;
-        Ok(String::from_utf8_lossy(&bytes).into_owned())
+        let mended = |why: FromUtf8Error| String::from_utf8_lossy(why.as_bytes()).into_owned();
+        Ok(String::from_utf8(bytes).unwrap_or_else(mended))
     }
 
     /// Writes a file, and the directories above it.

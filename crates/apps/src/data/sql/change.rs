@@ -4,16 +4,35 @@ use super::Sql;
 use super::expr::{Scope, is_true, number, with_decimals};
 use super::show::Done;
 use super::table::{Cell, Column, Row, Table, decode};
+use std::collections::BTreeSet;
+
+/// A primary or unique key.
+struct Key {
+    columns: Vec<usize>,
+    /// Its values in the rows that were checked.
+    taken: BTreeSet<Row>,
+}
+
+fn keys(table: &Table) -> Vec<Key> {
+    let with = |key| (0..table.columns.len()).filter(move |at| table.columns[*at].key == key);
+    let all = [with("PRI").collect()].into_iter().chain(with("UNI").map(|at| vec![at]));
+    let all = all.filter(|columns: &Vec<usize>| !columns.is_empty());
+    all.map(|columns| Key { columns, taken: BTreeSet::new() }).collect()
+}
+
+fn shown(cells: &[Cell]) -> String {
+    cells.iter().map(|cell| cell.as_deref().unwrap_or("null")).collect::<Vec<_>>().join(", ")
+}
 
 impl Sql<'_, '_, '_> {
     pub(super) fn insert(&mut self) -> Result<Done, String> {
         let ignores = self.eat("ignore")
             || self.tokens.windows(2).any(|it| it[0].is("do") && it[1].is("nothing"));
         self.expect("into")?;
-        let mut table = self.table()?;
+        let mut table = self.table_to_add_to()?;
         let (is_listed, targets) = (self.is("("), self.targets(&table)?);
         self.expect("values")?;
-        let (before, mut count) = (table.rows.len(), 0);
+        let (mut keys, mut count) = (keys(&table), 0);
         while count == 0 || self.eat(",") {
             count += 1;
             self.expect("(")?;
@@ -30,13 +49,13 @@ impl Sql<'_, '_, '_> {
                 return Err(self.fail("too-few-values", &[&count.to_string()]));
             }
             self.expect(")")?;
-            self.add(&mut table, given, ignores)?;
+            self.add(&mut table, &mut keys, given, ignores)?;
         }
         if self.eat("on conflict") {
             while !self.is("do") && self.skip() {}
             self.expect("do nothing")?;
         }
-        let added: Vec<_> = table.rows[before..].iter().map(|row| vec![row]).collect();
+        let added: Vec<_> = table.rows.iter().map(|row| vec![row]).collect();
         let tag = format!("INSERT 0 {}", added.len());
         let done = match self.eat("returning") {
             true => Done::Returned(self.project(&table, &added)?, tag),
@@ -47,8 +66,8 @@ impl Sql<'_, '_, '_> {
 
     /// `COPY … FROM stdin`, whose rows stand behind the statement.
     pub(super) fn copy(&mut self) -> Result<Done, String> {
-        let mut table = self.table()?;
-        let (before, targets) = (table.rows.len(), self.targets(&table)?);
+        let mut table = self.table_to_add_to()?;
+        let (mut keys, targets) = (keys(&table), self.targets(&table)?);
         self.expect("from stdin")?;
         let rows = self.source.split_once(";\n").map_or("", |(_, rows)| rows);
         for line in rows.lines().take_while(|line| *line != "\\.") {
@@ -56,9 +75,9 @@ impl Sql<'_, '_, '_> {
             for (at, cell) in targets.iter().zip(decode(line)) {
                 given[*at] = Some(self.fitted(cell, &table.columns[*at], self.at)?);
             }
-            self.add(&mut table, given, false)?;
+            self.add(&mut table, &mut keys, given, false)?;
         }
-        let count = table.rows.len() - before;
+        let count = table.rows.len();
         self.save(table).map(|()| Done::Tag(format!("COPY {count}"), count))
     }
 
@@ -123,6 +142,7 @@ impl Sql<'_, '_, '_> {
     fn add(
         &mut self,
         table: &mut Table,
+        keys: &mut [Key],
         given: Vec<Option<Cell>>,
         ignores: bool,
     ) -> Result<(), String> {
@@ -147,43 +167,46 @@ impl Sql<'_, '_, '_> {
             row.push(cell);
         }
         self.burn(1 + row.len() + table.rows.len() / 16)?;
-        table.rows.push(row);
-        match self.check(table, table.rows.len() - 1) {
-            Err(_) if ignores => drop(table.rows.pop()),
-            checked => checked?,
+        match self.check_nulls(table, &row).and_then(|()| self.check_keys(table, keys, &row)) {
+            Ok(()) => table.rows.push(row),
+            Err(_) if ignores => {}
+            Err(why) => return Err(why),
         }
         Ok(())
     }
 
-    /// Checks one row against NOT NULL and the unique keys.
-    fn check(&self, table: &Table, index: usize) -> Result<(), String> {
-        let (row, columns) = (&table.rows[index], &table.columns);
-        let shown = |places: &[usize]| -> Vec<&str> {
-            places.iter().map(|at| row[*at].as_deref().unwrap_or("null")).collect()
-        };
-        let all: Vec<usize> = (0..columns.len()).collect();
-        if let Some(at) = all.iter().find(|at| row[**at].is_none() && columns[**at].null == "NO") {
-            return Err(
-                self.fail("null", &[&columns[*at].name, &table.name, &shown(&all).join(", ")])
-            );
+    fn check_nulls(&self, table: &Table, row: &Row) -> Result<(), String> {
+        match table.columns.iter().zip(row).find(|(it, cell)| cell.is_none() && it.null == "NO") {
+            Some((column, _)) => Err(self.fail("null", &[&column.name, &table.name, &shown(row)])),
+            None => Ok(()),
         }
-        let with_key = |key| all.iter().copied().filter(move |at| columns[*at].key == key);
-        let primary: Vec<usize> = with_key("PRI").collect();
-        for key in [primary].into_iter().chain(with_key("UNI").map(|at| vec![at])) {
-            let is_same =
-                |other: &&Row| key.iter().all(|at| row[*at].is_some() && other[*at] == row[*at]);
-            if !key.is_empty() && table.rows.iter().filter(is_same).count() > 1 {
-                let names: Vec<&str> = key.iter().map(|at| columns[*at].name.as_str()).collect();
-                let is_primary = columns[key[0]].key == "PRI";
-                let name = self
-                    .run
-                    .text(if is_primary { "primary" } else { "unique" }, &[&table.name, names[0]]);
-                return Err(
-                    self.fail("duplicate", &[&name, &names.join(", "), &shown(&key).join(", ")])
-                );
+    }
+
+    /// Checks a row against the earlier ones, and then notes its keys.
+    fn check_keys(&self, table: &Table, keys: &mut [Key], row: &Row) -> Result<(), String> {
+        let values = |key: &Key| -> Row { key.columns.iter().map(|at| row[*at].clone()).collect() };
+        for key in keys.iter() {
+            let own = values(key);
+            if !own.contains(&None)
+                && (key.taken.contains(&own) || table.earlier.has_like(row, &key.columns))
+            {
+                let names: Vec<&str> =
+                    key.columns.iter().map(|at| &*table.columns[*at].name).collect();
+                let is_primary = table.columns[key.columns[0]].key == "PRI";
+                let kind = if is_primary { "primary" } else { "unique" };
+                let name = self.run.text(kind, &[&table.name, names[0]]);
+                return Err(self.fail("duplicate", &[&name, &names.join(", "), &shown(&own)]));
             }
         }
+        for key in keys {
+            key.taken.insert(values(key));
+        }
         Ok(())
+    }
+
+    pub(super) fn check_all_keys(&self, table: &Table) -> Result<(), String> {
+        let mut keys = keys(table);
+        table.rows.iter().try_for_each(|row| self.check_keys(table, &mut keys, row))
     }
 
     pub(super) fn update(&mut self) -> Result<Done, String> {
@@ -200,7 +223,8 @@ impl Sql<'_, '_, '_> {
             }
         }
         self.at = end;
-        chosen.iter().try_for_each(|index| self.check(&table, *index))?;
+        chosen.iter().try_for_each(|index| self.check_nulls(&table, &table.rows[*index]))?;
+        self.check_all_keys(&table)?;
         self.save(table).map(|()| Done::Tag(format!("UPDATE {}", chosen.len()), chosen.len()))
     }
 

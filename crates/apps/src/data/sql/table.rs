@@ -1,9 +1,9 @@
 //! Tables and users as files of the data directory.
 //!
 //! A file has a row on each line, in the text form of postgres's `COPY`. A table's file begins with
-//! its next serial number and its number of columns, and then a row for each column.
+//! its next serial number and its numbers of columns and of rows, and then a row for each column.
 
-use super::{GRANTS, SIZE_LIMIT, Sql};
+use super::{COLUMN_LIMIT, GRANTS, SIZE_LIMIT, Sql};
 use crate::data::lex::unescaped;
 use sh::Errno;
 
@@ -37,6 +37,36 @@ pub(super) struct Table {
     pub(super) serial: u64,
     pub(super) columns: Vec<Column>,
     pub(super) rows: Vec<Row>,
+    /// Rows before those, which stay as they are in the file. A statement that only adds rows
+    /// would spend most of its time on decoding and encoding them.
+    pub(super) earlier: Lines,
+}
+
+/// Encoded rows.
+#[derive(Default)]
+pub(super) struct Lines {
+    /// Empty, or the lines with one more line end before the first.
+    text: String,
+    count: usize,
+}
+
+impl Lines {
+    /// Whether a row has the same values as this one in these columns.
+    pub(super) fn has_like(&self, row: &Row, key: &[usize]) -> bool {
+        let Some(&first) = key.first() else { return false };
+        let end = first + key.iter().zip(first..).take_while(|(at, next)| *at == next).count();
+        let cells = encode(&[row[first..end].to_vec()]);
+        let edge = |is_outer| if is_outer { "\n" } else { "\t" };
+        let wanted =
+            [edge(first == 0), cells.trim_end_matches('\n'), edge(end == row.len())].concat();
+        // The plain search is much faster than the one that tells places, and mostly finds nothing.
+        self.text.contains(&wanted)
+            && self.text.match_indices(&wanted).any(|(at, _)| {
+                let start = self.text[..=at].rfind('\n').map_or(0, |end| end + 1);
+                let other = decode(self.text[start..].lines().next().unwrap_or_default());
+                key.iter().all(|at| other.get(*at) == row.get(*at))
+            })
+    }
 }
 
 impl Column {
@@ -58,6 +88,13 @@ impl Column {
 impl Table {
     pub(super) fn column(&self, name: &str) -> Option<usize> {
         self.columns.iter().position(|column| column.name.eq_ignore_ascii_case(name))
+    }
+
+    fn with_all_rows(mut self) -> Self {
+        let Lines { text, .. } = std::mem::take(&mut self.earlier);
+        let rows = text.lines().skip(1).take(ROW_LIMIT).map(decode);
+        self.rows = rows.filter(|row| row.len() == self.columns.len()).collect();
+        self
     }
 }
 
@@ -134,15 +171,14 @@ impl Sql<'_, '_, '_> {
 
     pub(super) fn save_users(&mut self, users: Vec<[String; GRANTS + 1]>) -> Result<(), String> {
         let rows: Vec<Row> = users.into_iter().map(|user| user.map(Some).to_vec()).collect();
-        self.store(&self.file(USERS), &rows)
+        self.store(&self.file(USERS), &encode(&rows), rows.len())
     }
 
-    fn store(&mut self, path: &str, rows: &[Row]) -> Result<(), String> {
-        let text = encode(rows);
-        if text.len() > SIZE_LIMIT || rows.len() > ROW_LIMIT {
+    pub(super) fn store(&mut self, path: &str, text: &str, rows: usize) -> Result<(), String> {
+        if text.len() > SIZE_LIMIT || rows > ROW_LIMIT {
             return Err(self.unmodelled("tabela de mais de 2000 linhas ou 256 kB"));
         }
-        let written = self.run.write(path, &text);
+        let written = self.run.write(path, text);
         self.on_disk(written)
     }
 
@@ -172,15 +208,26 @@ impl Sql<'_, '_, '_> {
 
     /// Reads the name of a table and loads it.
     pub(super) fn table(&mut self) -> Result<Table, String> {
+        self.table_to_add_to().map(Table::with_all_rows)
+    }
+
+    /// The same, but its rows stay in [`Table::earlier`].
+    pub(super) fn table_to_add_to(&mut self) -> Result<Table, String> {
         let (at, table) = (self.at, self.table_name()?);
-        let loaded = self.load(&table.database, &table.name);
+        let loaded = self.open(&table.database, &table.name);
         loaded.ok_or_else(|| self.fail_at(at, "no-table", &[&table.name, &table.database]))
     }
 
     pub(super) fn load(&self, database: &str, name: &str) -> Option<Table> {
-        let text = self.run.read(&self.table_path(database, name)).ok()?;
-        let mut rows = text.lines().map(decode).take(ROW_LIMIT);
-        let [serial, width] = texts(rows.next()?);
+        self.open(database, name).map(Table::with_all_rows)
+    }
+
+    fn open(&self, database: &str, name: &str) -> Option<Table> {
+        let mut text = self.run.read(&self.table_path(database, name)).ok()?;
+        let [serial, width, count] = texts(decode(text.lines().next()?));
+        let width: usize = width.parse().ok().filter(|width| *width <= COLUMN_LIMIT)?;
+        let (end, _) = text.match_indices('\n').nth(width)?;
+        let earlier = Lines { text: text.split_off(end), count: count.parse::<u16>().ok()?.into() };
         let column = |[name, kind, null, key, default, extra]: [String; 6]| Column {
             name,
             kind,
@@ -189,19 +236,28 @@ impl Sql<'_, '_, '_> {
             default,
             extra,
         };
-        let columns: Vec<_> =
-            rows.by_ref().take(width.parse().ok()?).map(texts).map(column).collect();
-        let rows = rows.filter(|row| row.len() == columns.len()).collect();
+        let columns = text.lines().skip(1).map(decode).map(texts).map(column).collect();
         let (name, database) = (name.to_owned(), database.to_owned());
-        Some(Table { name, database, serial: serial.parse().ok()?, columns, rows })
+        Some(Table {
+            name,
+            database,
+            serial: serial.parse().ok()?,
+            columns,
+            rows: Vec::new(),
+            earlier,
+        })
     }
 
     pub(super) fn save(&mut self, table: Table) -> Result<(), String> {
         if self.at < self.tokens.len() {
             return Err(self.stuck());
         }
-        let mut rows = vec![row(&[&table.serial.to_string(), &table.columns.len().to_string()])];
-        rows.extend(table.columns.iter().map(Column::row).chain(table.rows));
-        self.store(&self.table_path(&table.database, &table.name), &rows)
+        let count = table.earlier.count + table.rows.len();
+        let numbers = [table.serial, table.columns.len() as u64, count as u64];
+        let mut head = vec![numbers.map(|number| Some(number.to_string())).to_vec()];
+        head.extend(table.columns.iter().map(Column::row));
+        let earlier = table.earlier.text.get(1..).unwrap_or_default();
+        let text = [&encode(&head), earlier, &encode(&table.rows)].concat();
+        self.store(&self.table_path(&table.database, &table.name), &text, count)
     }
 }

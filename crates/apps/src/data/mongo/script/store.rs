@@ -90,14 +90,17 @@ impl Script<'_, '_, '_> {
     ) -> Result<Value, String> {
         let verb = name.trim_end_matches("One").trim_end_matches("Many");
         let path = self.path(&[database, own], verb)?;
+        let first = args.first().unwrap_or(&Value::Null);
+        if verb == "insert" {
+            return self.insert(&path, &[database, own].join("."), name, first);
+        }
         let text = self.run.read(&path).unwrap_or_default();
         let cost = (text.len() + 1000)
             .saturating_mul(1 + args.first().map_or(0, |it| it.to_string().len() / 1000));
         self.fuel = self.fuel.checked_sub(cost).ok_or_else(|| unmodelled("script tão demorado"))?;
         let mut documents: Vec<Value> = text.lines().flat_map(serde_json::from_str).collect();
-        let first = args.first().unwrap_or(&Value::Null);
         let mut chosen = Vec::new();
-        for (index, document) in documents.iter().enumerate().filter(|_| verb != "insert") {
+        for (index, document) in documents.iter().enumerate() {
             if self.fits(document, first)? && (chosen.is_empty() || !name.ends_with("One")) {
                 chosen.push(index);
             }
@@ -115,30 +118,6 @@ impl Script<'_, '_, '_> {
             "count" | "countDocuments" => return Ok(count),
             "drop" => {
                 return Ok(self.run.cx.files.remove_file(&path, self.run.cx.now).is_ok().into());
-            }
-            "insert" => {
-                let mut ids = Map::new();
-                for given in first.as_array().map_or(std::slice::from_ref(first), Vec::as_slice) {
-                    let given = given
-                        .as_object()
-                        .ok_or("MongoshInvalidInputError: a document is missing")?;
-                    self.inserted += 1;
-                    let seconds = sh::date::Civil::at(self.run.cx.now).unix;
-                    let id = format!(
-                        "{seconds:08x}{:010x}{:06x}",
-                        self.run.cx.now.0 % (1 << 40),
-                        self.inserted
-                    );
-                    let mut document =
-                        Map::from_iter([("_id".to_owned(), object(&[("$ObjectId", id.into())]))]);
-                    document.extend(given.clone());
-                    ids.insert(ids.len().to_string(), document["_id"].clone());
-                    documents.push(document.into());
-                }
-                match (name, ids.get("0")) {
-                    ("insertOne", Some(id)) => object(&[done, ("insertedId", id.clone())]),
-                    _ => object(&[done, ("insertedIds", ids.into())]),
-                }
             }
             "delete" => {
                 chosen.iter().rev().for_each(|index| drop(documents.remove(*index)));
@@ -164,6 +143,50 @@ impl Script<'_, '_, '_> {
         };
         let lines: String = documents.iter().map(|document| document.to_string() + "\n").collect();
         self.write(&path, &lines).map(|()| result)
+    }
+
+    /// Adds documents to the end of a collection's file, without decoding the others.
+    fn insert(
+        &mut self,
+        path: &str,
+        space: &str,
+        name: &str,
+        all: &Value,
+    ) -> Result<Value, String> {
+        let (mut text, mut ids) = (self.run.read(path).unwrap_or_default(), Map::new());
+        let mut twice = None;
+        for given in all.as_array().map_or(std::slice::from_ref(all), Vec::as_slice) {
+            let given =
+                given.as_object().ok_or("MongoshInvalidInputError: a document is missing")?;
+            self.inserted += 1;
+            let now = self.run.cx.now;
+            let seconds = sh::date::Civil::at(now).unix;
+            let id = format!("{seconds:08x}{:010x}{:06x}", now.0 % (1 << 40), self.inserted);
+            let mut document =
+                Map::from_iter([("_id".to_owned(), object(&[("$ObjectId", id.into())]))]);
+            document.extend(given.clone());
+            let id = document["_id"].clone();
+            let start = format!("{{\"_id\":{id}");
+            let is_same =
+                |line: &str| line.strip_prefix(&start).is_some_and(|it| it.starts_with([',', '}']));
+            if given.contains_key("_id") && text.contains(&start) && text.lines().any(is_same) {
+                twice = Some(self.shown(&id, 0).replace('\'', "\""));
+                break;
+            }
+            ids.insert(ids.len().to_string(), id);
+            let line = Value::from(document).to_string();
+            self.fuel = self.fuel.saturating_sub(line.len());
+            text.extend([&line, "\n"]);
+        }
+        self.write(path, &text)?;
+        let done = ("acknowledged", Value::from(true));
+        match (twice, ids.get("0")) {
+            (Some(id), _) => Err(self.run.text("duplicate", &[space, &id])),
+            (None, Some(id)) if name == "insertOne" => {
+                Ok(object(&[done, ("insertedId", id.clone())]))
+            }
+            (None, _) => Ok(object(&[done, ("insertedIds", ids.into())])),
+        }
     }
 
     fn fits(&self, document: &Value, filter: &Value) -> Result<bool, String> {
