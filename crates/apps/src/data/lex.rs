@@ -46,7 +46,13 @@ fn token(source: &str, at: usize, kind: Kind) -> Option<Token> {
     let mut rest = source[at..].trim_start();
     let line_comment = if kind == Kind::Mongo { "//" } else { "--" };
     loop {
-        let end = if rest.starts_with(line_comment) || kind == Kind::Mysql && rest.starts_with('#')
+        // For mysql `1--1` is a difference.
+        let is_difference = kind == Kind::Mysql
+            && rest.len() == source.len() - at
+            && at > 0
+            && rest.get(2..).is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()));
+        let end = if rest.starts_with(line_comment) && !is_difference
+            || kind == Kind::Mysql && rest.starts_with('#')
         {
             rest.find('\n')?
         } else if let Some(end) = rest.strip_prefix("/*").and_then(|rest| rest.find("*/")) {
@@ -64,7 +70,12 @@ fn token(source: &str, at: usize, kind: Kind) -> Option<Token> {
         '/' if rest.starts_with("/*") => None,
         '\'' | '"' | '`' => quoted(rest, first, kind),
         '$' if kind == Kind::Postgres => dollars(rest),
-        '0'..='9' => plain(Class::Number, span(&|c| c.is_ascii_digit() || c == '.')),
+        '0'..='9' => plain(Class::Number, number_length(rest)),
+        '.' if rest[1..].starts_with(|c: char| c.is_ascii_digit())
+            && !source[..source.len() - rest.len()].ends_with(|c: char| c.is_alphabetic()) =>
+        {
+            plain(Class::Number, number_length(rest))
+        }
         _ if is_letter(first) => plain(Class::Word, span(&is_letter)),
         _ if ["<=", ">=", "<>", "!=", "||", "::", "@@", "=="]
             .iter()
@@ -77,6 +88,16 @@ fn token(source: &str, at: usize, kind: Kind) -> Option<Token> {
     let (class, text, length) = found.unwrap_or_else(|| (Class::Open, String::new(), rest.len()));
     let from = source.len() - rest.len();
     Some(Token { class, text, from, to: from + length })
+}
+
+/// Letters behind digits belong to the number, so that no form of one is taken for two tokens.
+fn number_length(rest: &str) -> usize {
+    let is_decimal = !rest.starts_with("0x");
+    let end = rest.char_indices().find(|(at, c)| match c {
+        '+' | '-' => !(is_decimal && rest[..*at].ends_with(['e', 'E'])),
+        _ => !c.is_ascii_alphanumeric() && !matches!(c, '.' | '_'),
+    });
+    end.map_or(rest.len(), |(at, _)| at)
 }
 
 fn quoted(rest: &str, quote: char, kind: Kind) -> Option<(Class, String, usize)> {

@@ -14,7 +14,7 @@ fn directory(run: &Run<'_, '_>) -> String {
 }
 
 /// The part of the version that a data directory must share: `16`, or `9.6`.
-fn major<'a>(run: &Run<'a, '_>) -> &'a str {
+pub(super) fn major<'a>(run: &Run<'a, '_>) -> &'a str {
     let parts = if run.since(10, 0) { 0 } else { 1 };
     run.version.match_indices('.').nth(parts).map_or(run.version, |(at, _)| &run.version[..at])
 }

@@ -213,7 +213,7 @@ impl Session {
             server.config.set("dir", &directory);
             let response = match run.kind == Kind::Mongo {
                 true => mongo::serve(&server, run, &request, statement),
-                false => sql::serve(&server, run, &request, statement),
+                false => sql::serve(&mut server, run, &request, statement),
             };
             if !self.take(run, response) {
                 return;

@@ -1,9 +1,10 @@
-//! `INSERT`, `COPY`, `UPDATE` and `DELETE`, with the checks of types, NULL and unique keys.
+//! `INSERT`, `COPY`, `UPDATE` and `DELETE`, with the checks of NULL and unique keys.
 
 use super::Sql;
-use super::expr::{Scope, is_true, number, with_decimals};
+use super::expr::Scope;
 use super::show::Done;
 use super::table::{Cell, Column, Row, Table, decode};
+use super::value::Type;
 use std::collections::BTreeSet;
 
 /// A primary or unique key.
@@ -73,7 +74,8 @@ impl Sql<'_, '_, '_> {
         for line in rows.lines().take_while(|line| *line != "\\.") {
             let mut given = vec![None; table.columns.len()];
             for (at, cell) in targets.iter().zip(decode(line)) {
-                given[*at] = Some(self.fitted(cell, &table.columns[*at], self.at)?);
+                given[*at] =
+                    Some(self.fitted(Type::Text.of(cell), &table.columns[*at], self.at)?);
             }
             self.add(&mut table, &mut keys, given, false)?;
         }
@@ -105,37 +107,12 @@ impl Sql<'_, '_, '_> {
         self.fitted(value, column, at)
     }
 
-    /// A value as a column of that type holds it.
-    fn fitted(&self, value: Cell, column: &Column, at: usize) -> Result<Cell, String> {
-        let Some(text) = &value else { return Ok(None) };
-        let kind = column.kind.as_str();
-        let sizes = kind.split(['(', ')']).nth(1).unwrap_or_default();
-        let sizes: Vec<usize> = sizes.split(',').flat_map(|size| size.trim().parse()).collect();
-        if column.is_number() {
-            let word = if column.is_integer() { "integer" } else { "numeric" };
-            let wrong = || self.fail_at(at, "no-number", &[text, word, &column.name]);
-            let number = number(text).ok_or_else(wrong)?;
-            return Ok(match sizes.get(1) {
-                Some(places) => Some(with_decimals(number, *places)),
-                None if column.is_integer() && text.contains('.') => Some(with_decimals(number, 0)),
-                None => value,
-            });
-        } else if kind.contains("char")
-            && sizes.first().is_some_and(|most| text.chars().count() > *most)
-        {
-            return Err(self.fail("too-long-value", &[kind, &column.name]));
-        }
-        Ok(match kind {
-            "boolean" => self.truth(is_true(&value) && !text.eq_ignore_ascii_case("false")),
-            "date" => text.split(' ').next().map(str::to_owned),
-            "timestamp without time zone" => Some(text.trim_end_matches("+00").to_owned()),
-            _ => value,
-        })
-    }
-
     /// The value of a column for which a statement has none.
     pub(super) fn default(&mut self, column: &Column) -> Result<Cell, String> {
-        let value = if column.default.is_empty() { None } else { self.stored(&column.default)? };
+        if column.default.is_empty() {
+            return Ok(None);
+        }
+        let value = self.stored(&column.default)?;
         self.fitted(value, column, self.at)
     }
 
@@ -250,6 +227,9 @@ impl Sql<'_, '_, '_> {
         let mut table = self.table()?;
         let (before, mut chosen) = (table.rows.len(), self.chosen(&table)?.into_iter());
         table.rows.retain(|_| chosen.next() == Some(false));
+        if truncates && (self.is_mysql || self.eat("restart identity")) {
+            table.serial = 1;
+        }
         let count = before - table.rows.len();
         let done = match truncates {
             true => Done::Tag("TRUNCATE TABLE".to_owned(), 0),

@@ -4,11 +4,14 @@ use super::expr::Scope;
 use super::show::Done;
 use super::table::{Column, Table, is_name};
 use super::{COLUMN_LIMIT, GRANTS, HOST, NAME, PASSWORD, Sql};
-use crate::data::run::or;
+use crate::data::run::{among, or};
 
 /// Words that end the type of a column.
 const AFTER_TYPE: &str = ", ) not null primary unique default auto_increment references check \
 constraint generated collate comment on";
+
+/// Parts of a column that are taken without their effect.
+const LACKING: [&str; 4] = ["references", "check", "on update current_timestamp", "stored"];
 
 fn tag(text: &str) -> Done {
     Done::Tag(text.to_owned(), 0)
@@ -16,11 +19,16 @@ fn tag(text: &str) -> Done {
 
 impl Sql<'_, '_, '_> {
     /// An error, or only a notice for a statement with `IF EXISTS` or `IF NOT EXISTS`.
-    fn refuse(&mut self, is_lenient: bool, key: &str, args: &[&str]) -> Result<(), String> {
+    pub(super) fn refuse(
+        &mut self,
+        is_lenient: bool,
+        key: &str,
+        args: &[&str],
+    ) -> Result<(), String> {
         if !is_lenient {
             return Err(self.fail(key, args));
         }
-        self.notice(key, args);
+        self.notice("skipping", &[&self.run.text(key, args)]);
         Ok(())
     }
 
@@ -42,7 +50,18 @@ impl Sql<'_, '_, '_> {
             }
             let made = self.run.cx.files.mkdir_all(&self.database_path(&name), self.run.cx.now);
             self.on_disk(made)?;
-            self.at = self.tokens.len();
+            while self.at < self.tokens.len() {
+                if self.eat("owner") {
+                    self.owner()?;
+                } else if self.eat("template") {
+                    self.eat("=");
+                    if !self.name()?.starts_with("template") {
+                        self.no_effect("TEMPLATE");
+                    }
+                } else {
+                    self.skip();
+                }
+            }
             Ok(Done::Tag("CREATE DATABASE".to_owned(), 1))
         } else if self.eat("table") {
             self.create_table().map(|()| tag("CREATE TABLE"))
@@ -56,9 +75,51 @@ impl Sql<'_, '_, '_> {
             }
             self.save_users(users).map(|()| tag("CREATE ROLE"))
         } else if self.eat("index") {
+            while !self.eat("on") && self.skip() {}
+            self.eat("only");
+            self.named_table()?;
+            self.no_effect("CREATE INDEX");
             Ok(self.skip_rest("CREATE INDEX"))
+        } else if !self.is_mysql && self.eat("extension") {
+            self.create_extension()
         } else {
             Err(self.stuck())
+        }
+    }
+
+    /// Reads the name of a table that must exist, for an error that points nowhere.
+    pub(super) fn named_table(&mut self) -> Result<(), String> {
+        let Table { name, database, .. } = self.table_name()?;
+        let exists = self.tables(&database).contains(&name);
+        if exists { Ok(()) } else { Err(self.fail("no-table", &[&name, &database])) }
+    }
+
+    /// Reads the name of a role of postgres that must exist.
+    fn role(&mut self) -> Result<String, String> {
+        let name = self.name()?;
+        let is_known = self.users().iter().any(|user| user[NAME] == name);
+        if is_known || name.starts_with("pg_") || among("public current_user", &name) {
+            return Ok(name);
+        }
+        Err(self.fail("no-user", &[&name]))
+    }
+
+    /// Reads an owner. In the lab the first user owns everything.
+    fn owner(&mut self) -> Result<(), String> {
+        let _is_written = self.eat("to") || self.eat("=");
+        let role = self.role()?;
+        if self.users().first().is_some_and(|first| first[NAME] != role) {
+            self.no_effect("OWNER");
+        }
+        Ok(())
+    }
+
+    fn known_database(&mut self) -> Result<String, String> {
+        let name = self.database_name()?;
+        if self.databases().contains(&name) {
+            Ok(name)
+        } else {
+            Err(self.fail("drop-no-database", &[&name]))
         }
     }
 
@@ -70,8 +131,13 @@ impl Sql<'_, '_, '_> {
             self.element(&mut table)?;
         }
         self.expect(")")?;
-        // mysql's engine and character set
-        self.at = self.tokens.len();
+        // Of mysql's options only the first serial number shows.
+        while self.is_mysql && self.at < self.tokens.len() && !self.is("select") {
+            match self.count("auto_increment =")? {
+                Some(first) => table.serial = first as u64,
+                None => _ = self.skip(),
+            }
+        }
         self.check_database(&table.database)?;
         if self.tables(&table.database).contains(&table.name) {
             self.refuse(is_lenient, "table-exists", &[&table.name])
@@ -90,10 +156,15 @@ impl Sql<'_, '_, '_> {
         if is_primary || self.eat("unique") {
             while !self.is("(") && self.skip() {}
             let targets = self.targets(table)?;
+            if !is_primary && targets.len() > 1 {
+                self.no_effect("UNIQUE de várias colunas");
+            }
             for at in targets.iter().filter(|_| is_primary || targets.len() == 1) {
                 set_key(&mut table.columns[*at], is_primary);
             }
-        } else if !is_index && !self.is_among("foreign check") {
+        } else if self.is_among("foreign check") {
+            self.no_effect(if self.is("check") { "CHECK" } else { "FOREIGN KEY" });
+        } else if !is_index {
             if table.columns.len() >= COLUMN_LIMIT {
                 return Err(self.unmodelled("tabela de mais de 100 colunas"));
             }
@@ -107,18 +178,27 @@ impl Sql<'_, '_, '_> {
         Ok(())
     }
 
+    /// A type as the server names it.
+    pub(super) fn type_name(&self, written: &str) -> String {
+        let mut kind = written.to_lowercase();
+        for (loose, tight) in [(" (", "("), ("( ", "("), (" ,", ","), (", ", ","), (" )", ")")] {
+            kind = kind.replace(loose, tight);
+        }
+        let (word, size) = kind.split_at(kind.find('(').unwrap_or(kind.len()));
+        let mut names = self.run.raw("types").lines();
+        let name = names.find_map(|it| it.strip_prefix(word)?.strip_prefix('='));
+        [name.filter(|it| size.is_empty() || !it.contains('(')).unwrap_or(word), size].concat()
+    }
+
     fn column(&mut self) -> Result<Column, String> {
         let mut column = Column { name: self.name()?, null: "YES".to_owned(), ..Column::default() };
         let start = self.at;
         self.name()?;
         while !self.is_among(AFTER_TYPE) && self.skip() {}
-        let kind = self.source_from(start).to_lowercase().replace(", ", ",").replace(" (", "(");
-        let (word, size) = kind.split_at(kind.find('(').unwrap_or(kind.len()));
-        let names = self.run.raw("types").lines();
-        let name = names.filter_map(|it| it.strip_prefix(word)?.strip_prefix('=')).next();
-        column.kind =
-            [name.filter(|it| size.is_empty() || !it.contains('(')).unwrap_or(word), size].concat();
-        let mut is_serial = word.ends_with("serial");
+        let kind = self.source_from(start);
+        column.kind = self.type_name(kind);
+        self.check_type(&column.kind, start)?;
+        let mut is_serial = kind.to_lowercase().ends_with("serial");
         while !self.is_among(", )") && self.at < self.tokens.len() {
             if self.eat("not null") {
                 column.null = "NO".to_owned();
@@ -139,7 +219,11 @@ impl Sql<'_, '_, '_> {
                     column.default = read.map(|_| self.source_from(start).to_owned())?;
                 }
             } else {
-                self.skip();
+                let lacking = LACKING.iter().find(|words| self.eat(words));
+                match lacking {
+                    Some(words) => self.no_effect(&words.to_uppercase()),
+                    None => _ = self.skip(),
+                }
             }
         }
         if is_serial {
@@ -152,14 +236,25 @@ impl Sql<'_, '_, '_> {
         if self.eat("user") || self.eat("role") {
             let mut users = self.users();
             let at = self.known_account(&users, "ALTER")?;
+            if !self.is_mysql && self.is_among("in set reset") {
+                let database =
+                    if self.eat("in database") { self.known_database()? } else { String::new() };
+                return self.set_for(&database, &users[at][NAME]).map(|()| tag("ALTER ROLE"));
+            }
             self.user_options(&mut users[at])?;
             return self.save_users(users).map(|()| tag("ALTER ROLE"));
+        } else if self.is_mysql && self.eat_database() {
+            return Ok(self.skip_with_notice("ALTER DATABASE"));
+        } else if self.eat_database() {
+            let name = self.known_database()?;
+            let done = if self.eat("owner") { self.owner() } else { self.set_for(&name, "") };
+            return done.map(|()| tag("ALTER DATABASE"));
         }
         self.expect("table")?;
         self.eat("only");
         let mut table = self.table()?;
-        if self.is("owner") {
-            return Ok(self.skip_rest("ALTER TABLE"));
+        if self.eat("owner") {
+            return self.owner().map(|()| tag("ALTER TABLE"));
         }
         if self.eat("alter") {
             self.name()?;
@@ -168,6 +263,7 @@ impl Sql<'_, '_, '_> {
             self.expect("add")?;
             self.eat("column");
             self.element(&mut table)?;
+            self.check_all_keys(&table)?;
         }
         self.save(table).map(|()| tag("ALTER TABLE"))
     }
@@ -176,12 +272,17 @@ impl Sql<'_, '_, '_> {
         if self.eat("user") || self.eat("role") {
             let (is_lenient, mut users) = (self.eat("if exists"), self.users());
             match self.account(&users)? {
-                (_, Some(at)) => drop(users.remove(at)),
+                (user, Some(at)) => {
+                    users.remove(at);
+                    self.forget_settings(&|_, role| role == user[NAME])?;
+                }
                 (user, None) => {
                     self.refuse(is_lenient, "no-user", &[&user[NAME], &user[HOST], "DROP"])?
                 }
             }
             return self.save_users(users).map(|()| tag("DROP ROLE"));
+        } else if !self.is_mysql && self.eat("extension") {
+            return self.drop_extension();
         }
         let is_database = self.eat_database();
         if !is_database {
@@ -194,6 +295,7 @@ impl Sql<'_, '_, '_> {
                 if name == self.database && !self.is_mysql {
                     return Err(self.fail("database-open", &[]));
                 }
+                self.forget_settings(&|database, _| database == name)?;
                 (self.database_path(&name), "drop-no-database", [name, String::new()])
             } else {
                 let Table { name, database, .. } = self.table_name()?;
@@ -236,7 +338,14 @@ impl Sql<'_, '_, '_> {
                 user[PASSWORD] = self.name()?;
             } else if self.eat("superuser") {
                 user[GRANTS] = "*".to_owned();
+            } else if self.eat("nosuperuser") {
+                user[GRANTS].clear();
+            } else if self.is("rename") {
+                return Err(self.stuck());
             } else {
+                if self.is_among("nologin valid lock expire require") {
+                    self.no_effect(&self.tokens[self.at].text.to_uppercase());
+                }
                 self.skip();
             }
         }
@@ -245,10 +354,24 @@ impl Sql<'_, '_, '_> {
 
     pub(super) fn grant(&mut self) -> Result<Done, String> {
         if !self.is_mysql {
-            return Ok(self.skip_rest("GRANT"));
+            // Every role of the lab's postgres has all privileges already.
+            while self.at < self.tokens.len() && !self.eat("to") {
+                if self.eat("on database") {
+                    self.known_database()?;
+                } else {
+                    self.skip();
+                }
+            }
+            self.eat("group");
+            return self.role().map(|_| self.skip_rest("GRANT"));
         }
+        let gives_all = self.is("all");
         while !self.eat("on") && self.skip() {}
         let database = if self.eat("*") { "*".to_owned() } else { self.name()? };
+        if !(gives_all && self.eat(". *")) {
+            let instead = "o usuário recebe todos os privilégios do banco";
+            self.remark(&api::not_modelled_but("GRANT de só alguns privilégios", instead));
+        }
         while !self.eat("to") && self.skip() {}
         let mut users = self.users();
         let (user, known) = self.account(&users)?;

@@ -10,31 +10,14 @@ use crate::data::run::{among, or};
 const SYSTEM: &str = "information_schema mysql performance_schema sys template0 template1";
 
 impl Sql<'_, '_, '_> {
-    /// The settings that can be shown, with their values.
-    fn variables(&self) -> Vec<[String; 2]> {
-        let config = &self.server.config;
-        let defaults = self.run.text("variables", &[config.get("dir")]);
-        let pairs = defaults.lines().filter_map(|line| line.split_once(' '));
-        pairs.map(|(name, value)| [name, or(config.get(name), value)].map(str::to_owned)).collect()
-    }
-
-    pub(super) fn variable(&mut self, name: &str) -> Result<String, String> {
-        let known = self.variables().into_iter().find(|[own, _]| own.eq_ignore_ascii_case(name));
-        match (known, self.server.config.get(name)) {
-            (Some([_, value]), _) => Ok(value),
-            (None, "") if self.run.knows_setting(name) => Err(self.unmodelled(name)),
-            (None, "") => Err(self.fail("no-variable", &[name])),
-            (None, value) => Ok(value.to_owned()),
-        }
-    }
-
     pub(super) fn show_command(&mut self) -> Result<Rows, String> {
         let names = |names: Vec<String>| names.into_iter().map(|name| vec![Some(name)]).collect();
         if !self.is_mysql {
-            let name = self.name()?;
-            return Ok(Rows::new("", &name, names(vec![self.variable(&name)?])));
+            let name = self.setting_name()?;
+            let head = self.session_setting(&name).map_or(name.as_str(), |it| it.name);
+            return Ok(Rows::new("", head, names(vec![self.variable(&name)?])));
         }
-        self.eat("global");
+        let is_global = !self.eat("session") && self.eat("global");
         let mut rows = if self.eat("databases") || self.eat("schemas") {
             Rows::new("", "Database", names(self.databases()))
         } else if self.eat("tables") {
@@ -45,7 +28,10 @@ impl Sql<'_, '_, '_> {
             self.check_database(&database)?;
             Rows::new("", &["Tables_in_", &database].concat(), names(self.tables(&database)))
         } else if self.eat("variables") {
-            let rows = self.variables().into_iter().map(|pair| pair.map(Some).to_vec());
+            let rows = self
+                .all_variables(is_global)
+                .into_iter()
+                .map(|(name, value)| row(&[&name, &value]));
             Rows::new("", "Variable_name,Value", rows.collect())
         } else {
             self.expect("columns from")?;
@@ -110,6 +96,11 @@ impl Sql<'_, '_, '_> {
                 Some(table) => Ok(Done::Rows(relation(&table))),
                 None => Err(format!("Did not find any relation named \"{name}\".")),
             },
+            ("dx", "") => {
+                let mut rows = self.extensions();
+                rows.sort();
+                Ok(Done::Rows(Rows::new("List of installed extensions", "Name,Version", rows)))
+            }
             ("du", _) => {
                 let powers = "Superuser, Create role, Create DB, Replication, Bypass RLS";
                 let described = |user: &[String; 4]| {
@@ -125,6 +116,7 @@ impl Sql<'_, '_, '_> {
             ("c" | "connect", _) => {
                 let database = or(word, &self.database).to_owned();
                 self.enter(&database).map_err(|why| ["\\connect: ", &why].concat())?;
+                self.variables = self.first_variables();
                 Ok(Done::Lines(self.run.text("connected", &[&database, &self.user[NAME]])))
             }
             ("conninfo", _) => {
@@ -158,6 +150,10 @@ impl Sql<'_, '_, '_> {
             if database == "*" || self.has("databases") {
                 out += &format!("\n\nCREATE DATABASE IF NOT EXISTS `{name}`;\nUSE `{name}`;");
             }
+            let extensions = self.extensions().into_iter().filter_map(|row| row[0].clone());
+            for extension in extensions.filter(|name| name != "plpgsql") {
+                out += &format!("\n\nCREATE EXTENSION IF NOT EXISTS \"{extension}\";");
+            }
             let mut tables = self.tables(name);
             tables.retain(|table| only.is_empty() || only.contains(&table.as_str()));
             for table in tables.iter().filter_map(|table| self.load(name, table)) {
@@ -165,6 +161,18 @@ impl Sql<'_, '_, '_> {
             }
         }
         Ok(Done::Lines(out))
+    }
+
+    /// A value as a statement writes it.
+    pub(super) fn literal(&self, cell: &Cell, is_number: bool) -> String {
+        match cell {
+            None => "NULL".to_owned(),
+            Some(number) if is_number => number.clone(),
+            Some(text) if self.is_mysql => {
+                format!("'{}'", text.replace('\\', "\\\\").replace('\'', "\\'"))
+            }
+            Some(text) => format!("'{}'", text.replace('\'', "''")),
+        }
     }
 
     fn dump_table(&self, table: &Table) -> String {
@@ -191,14 +199,7 @@ impl Sql<'_, '_, '_> {
             .extend((!primary.is_empty()).then(|| format!("PRIMARY KEY ({})", primary.join(", "))));
         let name = quoted(&table.name);
         let mut out = self.run.text("dump-table", &[&name, &elements.join(",\n  ")]);
-        let literal = |(cell, column): (&Cell, &Column)| match cell {
-            None => "NULL".to_owned(),
-            Some(number) if column.is_number() => number.clone(),
-            Some(text) if self.is_mysql => {
-                format!("'{}'", text.replace('\\', "\\\\").replace('\'', "\\'"))
-            }
-            Some(text) => format!("'{}'", text.replace('\'', "''")),
-        };
+        let literal = |(cell, column): (&Cell, &Column)| self.literal(cell, column.is_number());
         for row in &table.rows {
             let values: Vec<String> = row.iter().zip(&table.columns).map(literal).collect();
             out += &format!("\nINSERT INTO {name} VALUES ({});", values.join(","));

@@ -1,8 +1,7 @@
 //! Expressions, evaluated while they are read.
-//!
-//! A value has no type: texts that look like numbers are compared as numbers.
 
-use super::table::{Cell, Row, Table};
+use super::table::{Column, Row, Table};
+use super::value::{Type, Value};
 use super::{HOST, NAME, SIZE_LIMIT, Sql};
 use crate::data::lex::{self, Class};
 use std::cmp::Ordering;
@@ -13,61 +12,25 @@ pub(super) const AGGREGATES: &str = "count sum avg min max";
 
 /// Operators by how tightly they bind.
 const OPERATORS: [&str; 5] =
-    ["or", "and", "= <> != < > <= >= is not like ilike in between", "+ - ||", "* / % ::"];
+    ["or", "and", "= <> != < > <= >= is not like ilike in between", "+ - ||", "* / %"];
 
 /// The rows that an expression sees: one, or a group. Without any, all columns are NULL.
 #[derive(Clone, Copy)]
 pub(super) struct Scope<'s>(pub(super) &'s Table, pub(super) &'s [&'s Row]);
 
-pub(super) fn number(text: &str) -> Option<f64> {
-    text.trim().parse().ok().filter(|number: &f64| number.is_finite())
-}
-
-pub(super) fn with_decimals(number: f64, decimals: usize) -> String {
-    let scale = 10f64.powi(decimals.min(16) as i32);
-    // a half such as that of 1.005 lies just below itself as a binary number
-    let rounded = (number * scale * (1.0 + f64::EPSILON)).round() / scale;
-    format!("{:.*}", decimals.min(16), rounded + 0.0)
-}
-
-fn decimals(text: &str) -> usize {
-    text.split_once('.').map_or(0, |(_, digits)| digits.len())
-}
-
-pub(super) fn is_true(cell: &Cell) -> bool {
-    cell.as_deref().is_some_and(|text| !matches!(text, "" | "f" | "0"))
-}
-
 impl Sql<'_, '_, '_> {
-    /// Orders two values. NULL is the greatest in postgres and the least in mysql.
-    pub(super) fn compare(&self, one: &Cell, other: &Cell) -> Ordering {
-        let (Some(one), Some(other)) = (one, other) else {
-            let order = one.is_some().cmp(&other.is_some());
-            return if self.is_mysql { order } else { order.reverse() };
-        };
-        match number(one).zip(number(other)) {
-            Some((one, other)) => one.total_cmp(&other),
-            None if self.is_mysql => one.to_lowercase().cmp(&other.to_lowercase()),
-            None => one.to_lowercase().cmp(&other.to_lowercase()).then(other.cmp(one)),
-        }
-    }
-
-    pub(super) fn truth(&self, is_true: bool) -> Cell {
-        Some(if self.is_mysql { ["0", "1"] } else { ["f", "t"] }[usize::from(is_true)].to_owned())
-    }
-
     /// Counts work against the statement's fuel.
     pub(super) fn burn(&mut self, steps: usize) -> Result<(), String> {
         self.fuel = self.fuel.saturating_sub(steps);
         if self.fuel == 0 { Err(self.unmodelled("comando tão demorado")) } else { Ok(()) }
     }
 
-    pub(super) fn expr(&mut self, scope: Scope<'_>) -> Result<Cell, String> {
+    pub(super) fn expr(&mut self, scope: Scope<'_>) -> Result<Value, String> {
         self.operation(scope, 0)
     }
 
     /// The value of an expression that a table keeps as text.
-    pub(super) fn stored(&mut self, source: &str) -> Result<Cell, String> {
+    pub(super) fn stored(&mut self, source: &str) -> Result<Value, String> {
         let tokens = lex::tokens(source, self.run.kind).collect();
         let outer = (std::mem::replace(&mut self.tokens, tokens), std::mem::take(&mut self.at));
         let value = self.expr(Scope(&Table::default(), &[]));
@@ -76,7 +39,7 @@ impl Sql<'_, '_, '_> {
     }
 
     /// Reads expressions up to a closing bracket.
-    fn list(&mut self, scope: Scope<'_>) -> Result<Vec<Cell>, String> {
+    fn list(&mut self, scope: Scope<'_>) -> Result<Vec<Value>, String> {
         let mut values = Vec::new();
         while !self.eat(")") {
             if !values.is_empty() {
@@ -87,14 +50,18 @@ impl Sql<'_, '_, '_> {
         Ok(values)
     }
 
-    fn operation(&mut self, scope: Scope<'_>, least: usize) -> Result<Cell, String> {
+    fn operation(&mut self, scope: Scope<'_>, least: usize) -> Result<Value, String> {
         self.depth += 1;
         if self.depth > DEPTH_LIMIT {
             return Err(self.unmodelled("tantas expressões aninhadas"));
         }
-        let mut left = self.operand(scope)?;
+        let (start, mut left) = (self.at, self.operand(scope)?);
+        while !self.is_mysql && self.eat("::") {
+            self.burn(left.cell.as_ref().map_or(1, |text| 1 + text.len() / 16))?;
+            left = self.cast(left, start)?;
+        }
         loop {
-            let length = left.as_ref().map_or(0, String::len);
+            let length = left.cell.as_ref().map_or(0, String::len);
             self.burn(if length > SIZE_LIMIT { self.fuel } else { 1 + length / 16 })?;
             let level = OPERATORS.iter().position(|operators| self.is_among(operators));
             let Some(level) = level.filter(|level| *level >= least) else { break };
@@ -102,7 +69,7 @@ impl Sql<'_, '_, '_> {
             let operator =
                 self.tokens.get(self.at).map(|it| it.text.to_lowercase()).unwrap_or_default();
             self.at += 1;
-            left = self.apply(scope, left, &operator, level)?;
+            left = self.apply(scope, &left, &operator, level)?;
             if is_negated {
                 left = self.negated(&left);
             }
@@ -111,41 +78,49 @@ impl Sql<'_, '_, '_> {
         Ok(left)
     }
 
-    fn negated(&self, value: &Cell) -> Cell {
-        value.as_ref().and(self.truth(!is_true(value)))
+    fn negated(&self, value: &Value) -> Value {
+        self.truth(known(value).map(|it| !it))
     }
 
     fn apply(
         &mut self,
         scope: Scope<'_>,
-        left: Cell,
+        left: &Value,
         operator: &str,
         level: usize,
-    ) -> Result<Cell, String> {
+    ) -> Result<Value, String> {
         match operator {
-            "::" => return self.name().map(|_| left),
             "is" => {
                 let is_negated = self.eat("not");
                 self.expect("null")?;
-                return Ok(self.truth(left.is_none() != is_negated));
+                return Ok(self.truth(Some(left.cell.is_none() != is_negated)));
             }
             "in" => {
                 self.expect("(")?;
-                let is_in =
-                    self.list(scope)?.iter().any(|value| self.compare(&left, value).is_eq());
-                return Ok(left.and(self.truth(is_in)));
+                let list = self.list(scope)?;
+                let is_in = list.iter().any(|value| self.compare(left, value).is_eq());
+                let is_sure = is_in || list.iter().all(|value| value.cell.is_some());
+                return Ok(self.truth((is_sure && left.cell.is_some()).then_some(is_in)));
             }
+            // For mysql this is an `OR`.
+            "||" if self.is_mysql => return Err(self.stuck_at(self.at - 1)),
             _ => {}
         }
         let right = self.operation(scope, level + 1)?;
-        let order = self.compare(&left, &right);
+        let (order, texts) =
+            (self.compare(left, &right), left.cell.as_deref().zip(right.cell.as_deref()));
         let is_so = match operator {
-            "or" => return Ok(self.truth(is_true(&left) || is_true(&right))),
-            "and" => return Ok(self.truth(is_true(&left) && is_true(&right))),
+            "or" | "and" => {
+                let decides = Some(operator == "or");
+                if known(left) == decides || known(&right) == decides {
+                    return Ok(self.truth(decides));
+                }
+                operator == "and"
+            }
             "between" => {
                 self.expect("and")?;
                 let most = self.operation(scope, level + 1)?;
-                order.is_ge() && self.compare(&left, &most).is_le()
+                order.is_ge() && self.compare(left, &most).is_le()
             }
             "=" => order.is_eq(),
             "<>" | "!=" => order.is_ne(),
@@ -154,45 +129,50 @@ impl Sql<'_, '_, '_> {
             "<=" => order.is_le(),
             ">=" => order.is_ge(),
             "like" | "ilike" => {
-                let (text, pattern) = left.as_deref().zip(right.as_deref()).unwrap_or_default();
+                let (text, pattern) = texts.unwrap_or_default();
                 self.burn(text.len().saturating_mul(pattern.len()) / 64)?;
                 is_like(text, pattern, self.is_mysql || operator == "ilike")
             }
-            "||" => return Ok(left.zip(right).map(|(left, right)| left + &right)),
-            "+" | "-" | "*" | "/" | "%" => return self.calculate(&left, operator, &right),
+            "||" => return Ok(Type::Text.of(texts.map(|(left, right)| [left, right].concat()))),
+            "+" | "-" | "*" | "/" | "%" => return self.calculate(left, operator, &right),
             _ => return Err(self.stuck()),
         };
-        Ok(left.and(right).and(self.truth(is_so)))
+        Ok(self.truth(texts.map(|_| is_so)))
     }
 
-    fn calculate(&mut self, left: &Cell, operator: &str, right: &Cell) -> Result<Cell, String> {
-        let (Some(left), Some(right)) = (left, right) else { return Ok(None) };
-        let Some((one, other)) = number(left).zip(number(right)) else {
-            return Err(self.unmodelled("conta com textos ou datas"));
+    /// Reads the type behind `::`, and gives it to the value that began at the token `at`.
+    fn cast(&mut self, mut value: Value, at: usize) -> Result<Value, String> {
+        let start = self.at;
+        if self.is_among("time interval") {
+            return Err(self.stuck());
+        }
+        self.name()?;
+        while self.is_among("precision varying with without time zone (") && self.skip() {}
+        let words = self.tokens[start..self.at].iter().map(|token| token.text.as_str());
+        let column = Column {
+            kind: self.type_name(&words.collect::<Vec<_>>().join(" ")),
+            ..Column::default()
         };
-        let most = decimals(left).max(decimals(right));
-        let (value, places) = match operator {
-            "+" => (one + other, most),
-            "-" => (one - other, most),
-            "*" => (one * other, decimals(left) + decimals(right)),
-            _ if other == 0.0 && self.is_mysql => return Ok(None),
-            _ if other == 0.0 => return Err(self.fail("zero", &[])),
-            "%" => (one % other, most),
-            _ if self.is_mysql => (one / other, decimals(left) + 4),
-            _ if most == 0 => ((one / other).trunc(), 0),
-            _ => (one / other, 16),
-        };
-        Ok(Some(with_decimals(value, places)))
+        if let (true, Some(most)) = (column.kind.contains("char"), column.sizes().first()) {
+            value.cell = value.cell.map(|text| text.chars().take((*most).into()).collect());
+        }
+        Ok(self.type_of(&column).of(self.fitted(value, &column, at)?))
     }
 
-    fn operand(&mut self, scope: Scope<'_>) -> Result<Cell, String> {
+    fn operand(&mut self, scope: Scope<'_>) -> Result<Value, String> {
         let at = self.at;
+        let is_before_text = self.tokens.get(at + 1).is_some_and(|it| it.class == Class::Text);
         if let Some(token) =
             self.tokens.get(at).filter(|it| matches!(it.class, Class::Text | Class::Number))
         {
             self.at += 1;
-            return Ok(Some(token.text.clone()));
-        } else if self.is_among("select case exists interval cast distinct") {
+            return match token.class == Class::Text {
+                true => Ok(Type::Text.of(Some(token.text.clone()))),
+                false => self.number(&token.text).ok_or_else(|| self.stuck_at(at)),
+            };
+        } else if self.is_among("select case exists interval cast distinct")
+            || is_before_text && self.is_among("x b e n date time timestamp")
+        {
             return Err(self.stuck());
         } else if self.eat("(") {
             let value = self.expr(scope)?;
@@ -200,13 +180,13 @@ impl Sql<'_, '_, '_> {
         } else if self.eat("not") {
             let value = self.operation(scope, 2)?;
             return Ok(self.negated(&value));
+        } else if self.eat("+") {
+            return self.operation(scope, OPERATORS.len());
         } else if self.eat("-") {
             let value = self.operation(scope, OPERATORS.len())?;
-            return self.calculate(&Some("0".to_owned()), "-", &value);
-        } else if self.eat("@@") {
-            self.eat("global .");
-            let name = self.name()?;
-            return self.variable(&name).map(Some);
+            return self.calculate(&value.kind.of(Some("-1".to_owned())), "*", &value);
+        } else if self.is_mysql && self.is_among("@ @@") {
+            return self.read_variable();
         }
         let mut name = self.name()?;
         if self.eat(".") {
@@ -215,72 +195,112 @@ impl Sql<'_, '_, '_> {
         if self.eat("(") {
             return self.call(scope, &name.to_lowercase());
         } else if let Some(index) = scope.0.column(&name) {
-            return Ok(scope.1.first().and_then(|row| row.get(index)?.clone()));
+            let cell = scope.1.first().and_then(|row| row.get(index)?.clone());
+            return Ok(self.type_of(&scope.0.columns[index]).of(cell));
         }
         match name.to_lowercase().as_str() {
-            "null" => Ok(None),
-            word @ ("true" | "false") => Ok(self.truth(word == "true")),
+            "null" => Ok(Type::Text.of(None)),
+            word @ ("true" | "false") => Ok(self.truth(Some(word == "true"))),
             word if word.starts_with("current_") || word == "user" => self.function(word, &[]),
             _ => Err(self.fail_at(at, "no-column", &[&name])),
         }
     }
 
     /// Reads the arguments of a function and calls it.
-    fn call(&mut self, scope: Scope<'_>, name: &str) -> Result<Cell, String> {
+    fn call(&mut self, scope: Scope<'_>, name: &str) -> Result<Value, String> {
+        let counted = |count: usize| Type::BigInt.of(Some(count.to_string()));
         if !AGGREGATES.split(' ').any(|own| own == name) {
             let args = self.list(scope)?;
             return self.function(name, &args);
         } else if name == "count" && self.eat("* )") {
-            return Ok(Some(scope.1.len().to_string()));
+            return Ok(counted(scope.1.len()));
         }
-        let (start, mut count, mut result) = (self.at, 0, None);
+        let (start, mut count) = (self.at, 0);
+        let mut result = self.expr(Scope(scope.0, &[]))?.kind.of(None);
         for row in scope.1 {
             self.at = start;
-            let value = self.expr(Scope(scope.0, &[row]))?;
-            count += u32::from(value.is_some());
+            let mut value = self.expr(Scope(scope.0, &[row]))?;
+            // A sum has room for more than its column.
+            value.kind = match (name, value.kind) {
+                ("sum", Type::Integer) => Type::BigInt,
+                ("sum" | "avg", Type::Integer | Type::BigInt) => Type::Decimal,
+                (_, kind) => kind,
+            };
+            count += usize::from(value.cell.is_some());
             result = match (name, self.compare(&value, &result)) {
-                _ if value.is_none() => result,
-                _ if result.is_none() => value,
+                _ if value.cell.is_none() => result,
+                _ if result.cell.is_none() => value,
                 ("sum" | "avg", _) => self.calculate(&result, "+", &value)?,
                 ("min", Ordering::Less) | ("max", Ordering::Greater) => value,
                 _ => result,
             };
         }
-        self.at = start;
-        self.expr(Scope(scope.0, &[]))?;
         self.expect(")")?;
         match name {
-            "count" => Ok(Some(count.to_string())),
-            "avg" => self.calculate(&result, "/", &Some(format!("{count}.0"))),
+            "count" => Ok(counted(count)),
+            "avg" => self.calculate(&result, "/", &counted(count)),
             _ => Ok(result),
         }
     }
 
-    fn function(&mut self, name: &str, args: &[Cell]) -> Result<Cell, String> {
-        let first = args.first().and_then(Option::as_deref);
-        Ok(match name {
+    fn function(&mut self, name: &str, args: &[Value]) -> Result<Value, String> {
+        let text = |at: usize| args.get(at).and_then(|it| it.cell.as_deref());
+        let first = text(0);
+        Ok(Type::Text.of(match name {
             "version" => Some(self.run.text("sql-version", &[])),
-            "now" | "current_timestamp" => Some(self.run.text("now", &[])),
-            "current_date" | "curdate" => Some(self.run.fill("{%F}", &[])),
+            "now" | "current_timestamp" => Some(self.now()),
+            "current_date" | "curdate" => self.now().split(' ').next().map(str::to_owned),
             "user" | "current_user" if self.is_mysql => Some(self.user[NAME..=HOST].join("@")),
             "user" | "current_user" => Some(self.user[NAME].clone()),
             "database" | "current_database" => {
                 Some(self.database.clone()).filter(|it| !it.is_empty())
             }
             "inet_server_addr" => Some(self.request.to.clone()).filter(|_| self.has("host")),
-            "pg_is_in_recovery" => self.truth(false),
+            "pg_is_in_recovery" => return Ok(self.truth(Some(false))),
+            "current_setting" if let (Some(name), 1) = (first, args.len()) => {
+                Some(self.variable(name)?)
+            }
+            "set_config"
+                if let (Some(name), Some(value), Some("f")) = (first, text(1), text(2)) =>
+            {
+                self.set_variable(&name.to_lowercase(), Some(value))?;
+                Some(self.variable(name)?)
+            }
             "upper" => first.map(str::to_uppercase),
             "lower" => first.map(str::to_lowercase),
-            "length" | "char_length" => first.map(|text| text.chars().count().to_string()),
-            "concat" => Some(args.iter().flatten().map(String::as_str).collect()),
-            "coalesce" | "ifnull" => args.iter().flatten().next().cloned(),
-            "round" => {
-                let places = args.get(1).and_then(|it| it.as_ref()?.parse().ok()).unwrap_or(0);
-                first.and_then(number).map(|number| with_decimals(number, places))
+            "length" | "char_length" => {
+                let counts_bytes = self.is_mysql && name == "length";
+                let length =
+                    first.map(|it| if counts_bytes { it.len() } else { it.chars().count() });
+                return Ok(length
+                    .and_then(|it| self.number(&it.to_string()))
+                    .unwrap_or(Type::Integer.of(None)));
+            }
+            "concat" if self.is_mysql => args.iter().map(|it| it.cell.as_deref()).collect(),
+            "concat" => Some(args.iter().filter_map(|it| it.cell.as_deref()).collect()),
+            "coalesce" | "ifnull" => {
+                let found = args.iter().find(|it| it.cell.is_some());
+                let kind = args
+                    .iter()
+                    .map(|it| it.kind)
+                    .max()
+                    .filter(|_| found.is_none_or(|it| it.kind != Type::Text));
+                return Ok(kind.unwrap_or(Type::Text).of(found.and_then(|it| it.cell.clone())));
+            }
+            "round"
+                if let (Some(value), Ok(places)) =
+                    (args.first(), text(1).unwrap_or("0").parse()) =>
+            {
+                return self.round(value, places);
             }
             _ => return Err(self.unmodelled(&[name, "()"].concat())),
-        })
+        }))
     }
+}
+
+/// Whether a value is true, unless it is NULL.
+fn known(value: &Value) -> Option<bool> {
+    value.cell.as_ref().map(|_| value.is_true())
 }
 
 pub(super) fn is_like(text: &str, pattern: &str, any_case: bool) -> bool {

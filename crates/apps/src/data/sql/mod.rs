@@ -3,18 +3,24 @@
 //! There is no syntax tree. A statement is carried out while its tokens are read, and an expression
 //! is read again for each row. A database is a directory and a table a file ([`table`]).
 //!
-//! **Left out:** joins, subqueries, views, functions and triggers, rollback, foreign keys and
+//! **Left out:** joins, subqueries, views, functions and triggers, transactions, foreign keys and
 //! checks, psql's variables, owners, and privileges other than mysql's for whole databases. A
 //! statement that is not modelled says so. In an init file it is skipped with that notice, so that
-//! the server starts.
+//! the server starts. A part that is taken without its effect gets a notice.
 
 mod change;
+mod decimal;
 mod define;
 mod describe;
 mod expr;
+mod extensions;
 mod select;
+mod settings;
 mod show;
 mod table;
+mod value;
+mod variables;
+mod zones;
 
 use super::lex::{self, Class, Token};
 use super::run::{Run, among, or};
@@ -24,6 +30,7 @@ use sh::Errno;
 use sh::net::{HttpRequest, HttpResponse};
 use show::Done;
 use table::{Row, USERS};
+use variables::Variables;
 
 /// Bytes of a statement, a value or a table.
 const SIZE_LIMIT: usize = 256 << 10;
@@ -43,7 +50,7 @@ const GRANTS: usize = 3;
 /// One statement on its way. An error is the text that the server sends.
 struct Sql<'r, 'a, 'b> {
     run: &'r mut Run<'a, 'b>,
-    server: &'r Server,
+    server: &'r mut Server,
     request: &'r HttpRequest,
     is_mysql: bool,
     user: [String; 4],
@@ -54,6 +61,7 @@ struct Sql<'r, 'a, 'b> {
     fuel: usize,
     depth: u32,
     is_unmodelled: bool,
+    variables: Variables,
     reply: HttpResponse,
 }
 
@@ -97,7 +105,7 @@ pub(super) fn set_up(
 }
 
 pub(super) fn serve(
-    server: &Server,
+    server: &mut Server,
     run: &mut Run<'_, '_>,
     request: &HttpRequest,
     source: &str,
@@ -115,6 +123,7 @@ pub(super) fn serve(
         fuel: FUEL,
         depth: 0,
         is_unmodelled: false,
+        variables: Variables::default(),
         reply: wire::done(String::new()),
     };
     let login = sql.log_in();
@@ -226,6 +235,8 @@ impl<'r> Sql<'r, '_, '_> {
         for end in ["\\G", "\\g", "\n;"] {
             self.source = self.source.trim_end_matches(end);
         }
+        self.variables =
+            Variables::read(&self.request.headers).unwrap_or_else(|| self.first_variables());
         match self.carry_out() {
             Ok(done) => self.reply.body = self.show(done, is_vertical).into_bytes(),
             Err(why) if self.is_unmodelled && self.is_set_up() => {
@@ -248,6 +259,7 @@ impl<'r> Sql<'r, '_, '_> {
                 self.reply.headers.set("error", &why);
             }
         }
+        self.variables.write(&mut self.reply.headers);
         self.reply
     }
 
@@ -289,17 +301,48 @@ impl<'r> Sql<'r, '_, '_> {
                     if self.has("interactive") { "Database changed" } else { "" }.to_owned(),
                 )
             }
-            _ if among(
-                "set begin start commit flush lock unlock analyze vacuum comment",
-                &verb,
-            ) =>
-            {
+            "set" => self.set()?,
+            "reset" if !self.is_mysql => self.reset()?,
+            "begin" | "start" if verb == "begin" || self.is("transaction") => {
+                let tag = if verb == "begin" { "BEGIN" } else { "START TRANSACTION" };
+                self.remark(&api::not_modelled_but(
+                    tag,
+                    "cada comando vale na hora, e nada é desfeito",
+                ));
+                self.skip_rest(tag)
+            }
+            "commit" => self.skip_rest("COMMIT"),
+            "flush" | "unlock" if self.is_mysql && !self.tokens.iter().any(|it| it.is("lock")) => {
+                self.skip_rest("")
+            }
+            // Dumps lock each table that they fill, and nobody else could see that.
+            "lock" if self.is_mysql && self.tokens.last().is_some_and(|it| it.is("write")) => {
+                self.skip_rest("")
+            }
+            "lock" => self.skip_with_notice("LOCK TABLE"),
+            "flush" | "comment" => self.skip_with_notice(&verb.to_uppercase()),
+            "analyze" | "vacuum" if !self.is_mysql => {
+                while self.is_among("( full freeze verbose analyze") && self.skip() {}
+                if self.at < self.tokens.len() {
+                    self.named_table()?;
+                }
                 self.skip_rest(&verb.to_uppercase())
             }
             _ if among(self.run.raw("other-verbs"), &verb) => return Err(self.stuck_at(0)),
             _ => return Err(self.fail_at(0, "syntax", &[self.near(0)])),
         };
-        if self.at < self.tokens.len() { Err(self.stuck()) } else { Ok(done) }
+        self.expect_end().map(|()| done)
+    }
+
+    fn expect_end(&mut self) -> Result<(), String> {
+        if self.at < self.tokens.len() { Err(self.stuck()) } else { Ok(()) }
+    }
+
+    /// Takes a statement whose effect the lab lacks, and says so.
+    fn skip_with_notice(&mut self, tag: &str) -> Done {
+        self.at = self.tokens.len().min(3);
+        self.no_effect(self.source_from(0));
+        self.skip_rest(tag)
     }
 
     /// Takes a statement whose effect nobody can see in the lab.
@@ -404,9 +447,25 @@ impl<'r> Sql<'r, '_, '_> {
         self.fail("not-supported", &[what])
     }
 
+    /// A notice of postgres, unless the session wants none.
     fn notice(&mut self, key: &str, args: &[&str]) {
-        if !self.is_mysql {
-            self.reply.headers.set("error", &self.run.text("notice", &[&self.run.text(key, args)]));
+        if !self.is_mysql
+            && self.variable("client_min_messages").is_ok_and(|it| !among("warning error", &it))
+        {
+            self.remark(&self.run.text(key, args));
+        }
+    }
+
+    fn no_effect(&mut self, what: &str) {
+        self.remark(&api::without_effect(what));
+    }
+
+    /// Adds a line, once, to what the client prints before the result.
+    fn remark(&mut self, text: &str) {
+        let (line, before) = (self.run.text("remark", &[text]), self.reply.headers.get("error"));
+        if !before.contains(&line) && before.len() < SIZE_LIMIT {
+            let all = [before, &line].join("\n");
+            self.reply.headers.set("error", all.trim_start());
         }
     }
 }

@@ -1,8 +1,9 @@
 //! `SELECT` from one table, with `WHERE`, `GROUP BY`, `ORDER BY` and `LIMIT`.
 
-use super::expr::{AGGREGATES, Scope, is_true, number};
+use super::expr::{AGGREGATES, Scope};
 use super::show::Rows;
 use super::table::{Column, Row, Table, row};
+use super::value::{Type, Value};
 use super::{COLUMN_LIMIT, HOST, NAME, Sql};
 use crate::data::lex::Class;
 use std::cmp::Ordering;
@@ -61,7 +62,11 @@ impl Sql<'_, '_, '_> {
             return Ok(None);
         }
         let value = self.expr(Scope(&Table::default(), &[]))?;
-        value.and_then(|it| it.parse().ok()).map(Some).ok_or_else(|| self.stuck_at(self.at - 1))
+        value
+            .cell
+            .and_then(|it| it.parse().ok())
+            .map(Some)
+            .ok_or_else(|| self.stuck_at(self.at - 1))
     }
 
     /// A table with its alias, or one of the catalogues that scripts ask.
@@ -73,6 +78,10 @@ impl Sql<'_, '_, '_> {
         };
         let table = if self.eat("pg_database") {
             catalogue(&["datname"], self.databases().iter().map(|name| row(&[name])).collect())
+        } else if self.eat("pg_extension") {
+            catalogue(&["extname", "extversion"], self.extensions())
+        } else if self.eat("pg_available_extensions") {
+            catalogue(&["name", "default_version"], self.available_extensions())
         } else if self.eat("pg_tables") {
             let rows = self.tables(&self.database).into_iter().map(|name| row(&["public", &name]));
             catalogue(&["schemaname", "tablename"], rows.collect())
@@ -88,8 +97,22 @@ impl Sql<'_, '_, '_> {
         } else {
             self.table()?
         };
+        self.check_zones(&table);
         self.alias();
         Ok(table)
+    }
+
+    /// Gives a notice if a table has times that postgres would show in the session's zone.
+    fn check_zones(&mut self, table: &Table) {
+        for (at, column) in table.columns.iter().enumerate() {
+            if column.kind == "timestamp with time zone" {
+                let offset = format!("{:+03}", self.zone_hours());
+                if table.rows.iter().flat_map(|row| &row[at]).any(|it| !it.ends_with(&offset)) {
+                    let instead = "as horas aparecem como foram gravadas";
+                    self.remark(&api::not_modelled_but("conversão de fuso", instead));
+                }
+            }
+        }
     }
 
     fn alias(&mut self) -> Option<String> {
@@ -106,7 +129,7 @@ impl Sql<'_, '_, '_> {
         self.expr(Scope(table, &[]))?;
         for row in &table.rows {
             self.at = start;
-            chosen.push(is_true(&self.expr(Scope(table, &[row]))?));
+            chosen.push(self.expr(Scope(table, &[row]))?.is_true());
         }
         Ok(chosen)
     }
@@ -152,13 +175,13 @@ impl Sql<'_, '_, '_> {
                 }
                 continue;
             }
-            let (start, mut is_number) = (self.at, true);
-            self.expr(Scope(table, &[]))?;
+            let start = self.at;
+            let mut is_number = self.expr(Scope(table, &[]))?.kind != Type::Text;
             for (row, group) in result.rows.iter_mut().zip(groups) {
                 self.at = start;
                 let value = self.expr(Scope(table, group))?;
-                is_number &= value.as_deref().is_none_or(|text| number(text).is_some());
-                row.push(value);
+                is_number |= value.kind != Type::Text;
+                row.push(value.cell);
             }
             let (name, is_number) = self.head(table, start, is_number);
             result.heads.push((self.alias().unwrap_or(name), is_number));
@@ -193,7 +216,7 @@ impl Sql<'_, '_, '_> {
         groups: &[Vec<&Row>],
         result: &mut Rows,
     ) -> Result<(), String> {
-        let mut keys: Vec<(Row, bool)> = Vec::new();
+        let mut keys: Vec<(Vec<Value>, bool)> = Vec::new();
         while keys.is_empty() || self.eat(",") {
             let word = self.tokens.get(self.at).map_or("", |token| &token.text);
             let by_number = word.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
@@ -204,7 +227,10 @@ impl Sql<'_, '_, '_> {
             match shown
                 .filter(|_| self.is_among(", asc desc limit") || self.at == self.tokens.len())
             {
-                Some(at) => values.extend(result.rows.iter().map(|row| row[at].clone())),
+                Some(at) => {
+                    let kind = if result.heads[at].1 { Type::Decimal } else { Type::Text };
+                    values.extend(result.rows.iter().map(|row| kind.of(row[at].clone())));
+                }
                 None => {
                     for group in groups.iter().map(Vec::as_slice).chain([[].as_slice()]) {
                         self.at = start;
@@ -212,7 +238,7 @@ impl Sql<'_, '_, '_> {
                     }
                 }
             }
-            self.burn(values.iter().flatten().map(|value| 8 + value.len()).sum())?;
+            self.burn(values.iter().flat_map(|it| &it.cell).map(|value| 8 + value.len()).sum())?;
             keys.push((values, !self.eat("asc") && self.eat("desc")));
         }
         let compare = |one: usize, other: usize| {

@@ -79,6 +79,20 @@ impl Column {
             || self.kind == "integer"
     }
 
+    /// The numbers in the brackets of its type.
+    pub(super) fn sizes(&self) -> Vec<u16> {
+        let sizes = self.kind.split(['(', ')']).nth(1).unwrap_or_default();
+        sizes.split(',').flat_map(|size| size.trim().parse()).collect()
+    }
+
+    /// The values of a column of integers.
+    pub(super) fn range(&self) -> std::ops::Range<i128> {
+        let widths = [("tiny", 8), ("small", 16), ("medium", 24), ("big", 64)];
+        let bits = widths.iter().find(|it| self.kind.starts_with(it.0)).map_or(32, |it| it.1);
+        let half = 1_i128 << (bits - 1);
+        if self.kind.contains("unsigned") { 0..2 * half } else { -half..half }
+    }
+
     pub(super) fn is_number(&self) -> bool {
         let kinds = ["numeric", "decimal", "real", "double", "float"];
         self.is_integer() || kinds.iter().any(|kind| self.kind.starts_with(kind))
@@ -103,7 +117,7 @@ pub(super) fn row(texts: &[&str]) -> Row {
 }
 
 /// The first cells of a row as texts.
-fn texts<const N: usize>(row: Row) -> [String; N] {
+pub(super) fn texts<const N: usize>(row: Row) -> [String; N] {
     let mut cells = row.into_iter();
     std::array::from_fn(|_| cells.next().flatten().unwrap_or_default())
 }
@@ -249,9 +263,7 @@ impl Sql<'_, '_, '_> {
     }
 
     pub(super) fn save(&mut self, table: Table) -> Result<(), String> {
-        if self.at < self.tokens.len() {
-            return Err(self.stuck());
-        }
+        self.expect_end()?;
         let count = table.earlier.count + table.rows.len();
         let numbers = [table.serial, table.columns.len() as u64, count as u64];
         let mut head = vec![numbers.map(|number| Some(number.to_string())).to_vec()];

@@ -247,8 +247,13 @@ impl Script<'_, '_, '_> {
         let word = self.word()?;
         if self.tokens[self.at - 1].class == Class::Text {
             return Ok(Thing::Data(word.into()));
-        } else if let Ok(value) = serde_json::from_str(&[sign, &word].concat()) {
-            return Ok(Thing::Data(value));
+        } else if let Ok(value) = serde_json::from_str::<Value>(&[sign, &word].concat()) {
+            // JavaScript has one kind of number: `1e3` and `1000.0` are 1000.
+            return Ok(Thing::Data(match value.as_f64() {
+                Some(number) if number.abs() >= 9e15 => return Err(unmodelled(&word)),
+                Some(number) if number.fract() == 0.0 => (number as i64).into(),
+                _ => value,
+            }));
         } else if word == "db" {
             return Ok(Thing::Database(self.database.clone()));
         } else if !among("print printjson quit exit use ObjectId Date ISODate", &word)
