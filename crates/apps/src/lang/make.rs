@@ -41,7 +41,8 @@ pub(super) fn make(cx: &mut Cx<'_>, args: &[String]) -> Started {
     };
     let text = text.unwrap_or_default().replace("\\\n", " ");
     let mut file = Makefile::default();
-    file.variables.extend([("CC", "cc"), ("CXX", "g++")].map(|(a, b)| (a.into(), b.into())));
+    let usual = [("CC", "cc"), ("CXX", "g++"), ("MAKE", "make"), ("RM", "rm -f")];
+    file.variables.extend(usual.map(|(a, b)| (a.into(), b.into())));
     file.variables.extend(cx.place.env.iter().cloned());
     if !args.iter().all(is_known) || file.read(&text).is_none() {
         return not_modelled(cx);
