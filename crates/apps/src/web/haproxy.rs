@@ -9,6 +9,10 @@ use crate::Input;
 use crate::program::Cx;
 use serde::{Deserialize, Serialize};
 use sh::net::{HttpRequest, HttpResponse};
+use std::collections::BTreeSet;
+
+/// Bytes of a configuration.
+const MOST_BYTES: usize = 256 << 10;
 
 const SECTIONS: [&str; 6] = ["global", "defaults", "frontend", "backend", "listen", "resolvers"];
 
@@ -59,6 +63,9 @@ impl Haproxy {
         let text = cx.read(path).ok_or_else(|| {
             format!("Cannot open configuration file/directory {path} : No such file or directory")
         })?;
+        if text.len() > MOST_BYTES {
+            return Err(api::not_modelled("configuração de mais de 256 kB"));
+        }
         let mut sections: Vec<Section> = Vec::new();
         for (number, line) in (1..).zip(text.lines()) {
             let line = line.split('#').next().unwrap_or_default();
@@ -103,11 +110,12 @@ impl Rules for Haproxy {
     fn route(&mut self, _: &mut Cx<'_>, port: u16, request: &HttpRequest) -> Route {
         let none = Section::new();
         let front = self.sections.iter().find(|it| bound(it).contains(&port)).unwrap_or(&none);
+        let acls = lines(front, "acl").filter_map(<[String]>::split_first);
+        let met: BTreeSet<_> =
+            acls.filter(|(_, test)| holds(test, request)).map(|it| it.0).collect();
         let applies = |rule: &&[String]| match rule {
             [_, _, brace, test @ ..] if brace == "{" => holds(test, request),
-            [_, _, name, ..] => lines(front, "acl")
-                .filter_map(<[String]>::split_first)
-                .any(|(own, test)| own == name && holds(test, request)),
+            [_, _, name, ..] => met.contains(name),
             _ => true,
         };
         let rule = lines(front, "use_backend").find(applies);

@@ -194,6 +194,12 @@ impl<'a> Reader<'a> {
             if IGNORED.split(' ').any(|word| word == name) {
                 self.warnings.push(api::without_effect(&format!("\"{name}\" em {at}")));
             }
+            if let ("location", [kind, pattern]) = (name.as_str(), args.as_slice())
+                && kind.starts_with('~')
+                && sh::Regex::new(pattern, true, false).is_err()
+            {
+                self.warnings.push(api::without_effect(&format!("a expressão regular em {at}")));
+            }
             let block = match sign {
                 Some('{') => self.block(text, &name, Some('}'), depth + 1)?,
                 _ => Vec::new(),

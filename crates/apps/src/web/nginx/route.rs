@@ -4,15 +4,18 @@ use super::config::Directive;
 use super::{Loaded, PAGES};
 use crate::program::Cx;
 use crate::web::front::{
-    HTML, Route, Turns, file, host_of, in_turn, path_of, port_of, response, upstream,
+    HTML, Route, TEXT, Turns, file, host_of, in_turn, path_of, port_of, response, upstream,
 };
 use crate::web::page::{fill, has_page};
 use sh::net::{HttpRequest, HttpResponse, reason};
+use std::cell::Cell;
 
 /// Internal redirections of one request, as in nginx.
 const REDIRECTIONS: u32 = 10;
 /// Bytes of a text with its variables filled in.
 const LONGEST: usize = 256 * 1024;
+/// Bytes that the variables of one request may come to, with one for each directive looked at.
+const FUEL: usize = 1 << 20;
 
 pub(super) fn ports(server: &Directive) -> Vec<u16> {
     let ports: Vec<u16> = server.all("listen").filter_map(|it| port_of(it.arg(0))).collect();
@@ -71,6 +74,8 @@ struct At<'a> {
     request: &'a HttpRequest,
     path: String,
     hostname: &'a str,
+    /// What filling in variables has taken of [`FUEL`].
+    spent: Cell<usize>,
 }
 
 fn server<'a>(http: &'a Directive, port: u16, host: &str) -> Option<&'a Directive> {
@@ -101,7 +106,7 @@ fn location<'a>(block: &'a Directive, path: &str) -> Option<&'a Directive> {
 impl<'a> At<'a> {
     fn new(http: &'a Directive, port: u16, request: &'a HttpRequest, hostname: &'a str) -> Self {
         let blocks = [http].into_iter().chain(server(http, port, &host_of(request))).collect();
-        let mut at = Self { blocks, request, path: String::new(), hostname };
+        let mut at = Self { blocks, request, path: String::new(), hostname, spent: Cell::new(0) };
         at.go_to(path_of(request));
         at
     }
@@ -151,13 +156,30 @@ impl<'a> At<'a> {
     }
 
     fn expand(&self, text: &str) -> String {
+        let directives = self.blocks.iter().map(|block| block.block.len()).sum();
         expand(text, &|name| {
+            self.spend(directives)?;
+            let plain = |name: &str| {
+                self.spend(1 + self.request.headers.0.len())?;
+                self.variable(name).filter(|value| self.spend(value.len()).is_some())
+            };
             let mut set = self.blocks.iter().rev().flat_map(|block| block.all("set"));
             match set.find(|it| it.arg(0).get(1..) == Some(name)) {
-                Some(set) => Some(expand(set.arg(1), &|name| self.variable(name))),
-                None => self.variable(name).or(Some(String::new())),
+                Some(set) => self.spend(set.arg(1).len()).map(|()| expand(set.arg(1), &plain)),
+                None => plain(name).or(Some(String::new())),
             }
         })
+    }
+
+    fn spend(&self, amount: usize) -> Option<()> {
+        self.spent.set(self.spent.get().saturating_add(amount));
+        (self.spent.get() <= FUEL).then_some(())
+    }
+
+    /// The answer to a request whose variables were too much to fill in.
+    fn refusal(&self) -> Option<HttpResponse> {
+        let why = || api::not_modelled("mais de 1 MB de variáveis em uma requisição") + "\n";
+        (self.spent.get() > FUEL).then(|| response(500, TEXT, &why()))
     }
 
     /// The file that a path names.
@@ -242,9 +264,20 @@ pub(super) fn route(
     request: &HttpRequest,
 ) -> Route {
     let mut at = At::new(&loaded.http, port, request, &cx.place.hostname);
+    let route = follow(cx, &mut at, loaded, turns, version);
+    at.refusal().map_or(route, Route::Answer)
+}
+
+fn follow(
+    cx: &Cx<'_>,
+    at: &mut At<'_>,
+    loaded: &Loaded,
+    turns: &mut Turns,
+    version: &str,
+) -> Route {
     if let Some(stand_in) = cx.place.stand_in.as_ref().filter(|_| has_page(&at.path)) {
         let own = file(cx.files, &format!("{PAGES}/index.html"));
-        let filled = || response(200, HTML, &fill(&stand_in.page, cx, request));
+        let filled = || response(200, HTML, &fill(&stand_in.page, cx, at.request));
         return Route::Answer(own.unwrap_or_else(filled));
     }
     for _ in 0..REDIRECTIONS {
@@ -291,5 +324,8 @@ pub(super) fn add_headers(
         } else if sent.status < 400 || header.arg(2) == "always" {
             sent.headers.set(header.arg(0), &value);
         }
+    }
+    if let Some(refusal) = at.refusal() {
+        *sent = HttpResponse { effort: sent.effort, ..refusal };
     }
 }

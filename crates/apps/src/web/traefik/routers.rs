@@ -55,23 +55,24 @@ impl Target {
 
 /// One test of a rule: ``Host(`a`, `b`)``, or `Host:a,b` in version 1.
 fn holds(test: &str, request: &HttpRequest) -> bool {
-    let test = test.trim_matches([' ', '(', ')']);
-    if let Some(test) = test.strip_prefix('!') {
-        return !holds(test.trim_start_matches('!'), request);
-    }
-    let (kind, values) = test.split_once(['(', ':']).unwrap_or_default();
+    let bare = test.trim_start_matches([' ', '(', ')', '!']);
+    let is_negated = test[..test.len() - bare.len()].matches('!').count() % 2 == 1;
+    let (kind, values) =
+        bare.trim_end_matches([' ', '(', ')']).split_once(['(', ':']).unwrap_or_default();
     let (host, path) = (host_of(request), request.path.split('?').next().unwrap_or_default());
-    values.split(',').map(|value| value.trim_matches([' ', '`', '"'])).any(|value| match kind {
-        "Host" => host.eq_ignore_ascii_case(value),
-        "HostRegexp" => {
-            value.starts_with('{')
-                || sh::Regex::new(value, true, true).is_ok_and(|it| it.is_match(&host))
-        }
-        "Path" => path == value,
-        "PathPrefix" | "PathPrefixStrip" => path.starts_with(value),
-        "Method" => request.method == value,
-        _ => false,
-    })
+    let mut values = values.split(',').map(|value| value.trim_matches([' ', '`', '"']));
+    is_negated
+        != values.any(|value| match kind {
+            "Host" => host.eq_ignore_ascii_case(value),
+            "HostRegexp" => {
+                value.starts_with('{')
+                    || sh::Regex::new(value, true, true).is_ok_and(|it| it.is_match(&host))
+            }
+            "Path" => path == value,
+            "PathPrefix" | "PathPrefixStrip" => path.starts_with(value),
+            "Method" => request.method == value,
+            _ => false,
+        })
 }
 
 impl Router<'_> {
