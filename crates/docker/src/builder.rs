@@ -9,7 +9,7 @@ static FLAGS: &[Flag] = &[
     short('a', "all", Kind::Bool, "Remove all unused build cache, not just dangling ones"),
     flag("filter", Kind::Filter, "Provide filter values (e.g. 'until=24h')"),
     short('f', "force", Kind::Bool, "Do not prompt for confirmation"),
-    flag("keep-storage", Kind::Bytes, "Amount of disk space to keep for cache").accepted(),
+    flag("keep-storage", Kind::Bytes, "Amount of disk space to keep for cache").unseen(),
 ];
 
 pub(crate) const PRUNE: Command = Command {

@@ -50,6 +50,7 @@ pub(crate) struct Command {
 impl Command {
     /// Carries the command out, once its words are read.
     pub(crate) fn carry_out(&self, cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+        cx.no_effect(|| crate::effect::of_flags(self.flags, parsed));
         #[cfg(feature = "asked")]
         crate::asked::running(self.path);
         let flow = (self.start)(cx, parsed);

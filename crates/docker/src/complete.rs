@@ -2,6 +2,7 @@
 
 use crate::canonical::of_compose;
 use crate::command::{self, Command, GLOBAL_FLAGS, State};
+use crate::effect::Effect;
 use crate::flags::{Flag, Kind};
 use crate::project::words as compose;
 
@@ -45,7 +46,8 @@ pub struct Coverage {
     pub short: Option<char>,
     /// The flag's kind of value (`duration`), as help texts name it; empty for a switch.
     pub value: &'static str,
-    /// `modelled`, `accepted` (read, without effect) or `not-modelled`.
+    /// `modelled`, `accepted` (without an effect that could be seen), `noted` (without effect, and
+    /// a note says so) or `not-modelled`.
     pub state: &'static str,
 }
 
@@ -230,10 +232,11 @@ pub fn commands() -> Vec<Coverage> {
             flag: flag.map_or_else(String::new, |flag| format!("--{}", flag.long)),
             short: flag.and_then(|flag| flag.short),
             value: flag.map_or("", |flag| flag.kind.word()),
-            state: match flag {
+            state: match flag.map(|flag| flag.effect) {
                 _ if unknown => "not-modelled",
-                Some(flag) if flag.accepted => "accepted",
-                Some(_) | None => "modelled",
+                Some(Effect::Unseen) => "accepted",
+                Some(Effect::Noted(_)) => "noted",
+                Some(Effect::Modelled) | None => "modelled",
             },
         };
         rows.push(row(None));

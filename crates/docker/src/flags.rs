@@ -3,6 +3,7 @@
 //! This module finds which value belongs to which flag; whether the value is a good one, its
 //! [`Kind`] decides (`values`).
 
+use crate::effect::{Effect, Rule};
 use crate::values;
 
 /// The kind of a flag's value: its word in `--help` and its check.
@@ -109,13 +110,13 @@ pub(crate) struct Flag {
     pub(crate) hidden: bool,
     /// Another spelling of the flag that `help` names.
     spelling: bool,
-    /// Taken, without an effect in this lab.
-    pub(crate) accepted: bool,
+    /// What the lab does with it.
+    pub(crate) effect: Effect,
 }
 
 /// A flag without a short name.
 pub(crate) const fn flag(long: &'static str, kind: Kind, help: &'static str) -> Flag {
-    Flag { long, short: None, kind, help, hidden: false, spelling: false, accepted: false }
+    Flag { long, short: None, kind, help, hidden: false, spelling: false, effect: Effect::Modelled }
 }
 
 /// A flag with a short name.
@@ -173,9 +174,14 @@ const fn comes_first(a: &str, b: &str) -> bool {
 }
 
 impl Flag {
-    /// The flag is taken and has no effect.
-    pub(crate) const fn accepted(self) -> Self {
-        Self { accepted: true, ..self }
+    /// The flag has no effect, and a real Docker would show none either.
+    pub(crate) const fn unseen(self) -> Self {
+        Self { effect: Effect::Unseen, ..self }
+    }
+
+    /// The flag has no effect, and a note says so for the values that the rule names.
+    pub(crate) const fn noted(self, rule: &'static Rule) -> Self {
+        Self { effect: Effect::Noted(rule), ..self }
     }
 
     /// `-f, --filter` or `--filter`; a deprecated short name is not told.

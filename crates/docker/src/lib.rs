@@ -9,6 +9,7 @@
 //! | `process` | what a command is given and what it asks for (fixed) |
 //! | `script` | how straight-line code becomes data that waits |
 //! | `command`, `flags`, `values`, `help` | declarations, pflag's grammar, value checks, help |
+//! | `effect` | what is accepted and has no effect, for the note under an answer |
 //! | `endpoint` | which daemon is asked |
 //! | `format` | tables, units, templates, JSON as docker prints it |
 //! | `attach`, `logs`, `pull`, `service::progress` | streams and displays |
@@ -33,6 +34,7 @@ pub mod compose;
 mod config;
 mod container;
 mod context;
+mod effect;
 mod endpoint;
 mod flags;
 mod format;

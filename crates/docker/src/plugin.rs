@@ -5,9 +5,9 @@
 use crate::prelude::*;
 
 static FLAGS: &[Flag] = &[
-    short('f', "filter", Kind::Filter, "Provide filter values (e.g. 'enabled=true')").accepted(),
+    short('f', "filter", Kind::Filter, "Provide filter values (e.g. 'enabled=true')").unseen(),
     flag("format", Kind::Str, "Pretty-print plugins using a Go template"),
-    flag("no-trunc", Kind::Bool, "Don't truncate output").accepted(),
+    flag("no-trunc", Kind::Bool, "Don't truncate output").unseen(),
     short('q', "quiet", Kind::Bool, "Only display plugin IDs"),
 ];
 pub(crate) const LS: Command = Command {

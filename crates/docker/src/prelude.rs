@@ -1,6 +1,7 @@
 //! Names that every command's module uses.
 
 pub(crate) use crate::command::{Args, COMMAND as COMMAND_DEFAULTS, Command};
+pub(crate) use crate::effect;
 pub(crate) use crate::flags::{Flag, Kind, Parsed, flag, short};
 pub(crate) use crate::format::listing::{Listing, Row};
 pub(crate) use crate::format::units;

@@ -108,6 +108,9 @@ pub enum Step {
     },
     /// Terminal only: keys go to the command as bytes (`run -it`, `exec -it`, `attach`).
     Raw(bool),
+    /// Flags and keys that were accepted and have no effect, named as they were typed. They are
+    /// for a note beside the output, and go to neither stream.
+    NoEffect(Vec<String>),
     /// The end.
     Exit(i32),
 }

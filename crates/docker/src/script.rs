@@ -39,6 +39,9 @@ pub struct Process {
     /// What the waiting part writes to standard output is dropped.
     #[serde(default)]
     muted: bool,
+    /// What has no effect, until it is known that the command is not refused.
+    #[serde(default)]
+    ignored: Vec<String>,
 }
 
 /// The results of [`Cx::once`] by the number of its call, each with the questions and the calls
@@ -133,6 +136,7 @@ pub(crate) struct Cx<'a> {
     onces: usize,
     /// While it is set, standard output is dropped.
     pub(crate) muted: bool,
+    ignored: &'a mut Vec<String>,
 }
 
 /// A command whose words have been read.
@@ -262,6 +266,21 @@ impl Cx<'_> {
         self.err_line(format!("time=\"{time}\" level=warning msg={text}"));
     }
 
+    /// Remembers flags or keys that have no effect. They are told if the command ends well or by a
+    /// signal, or at [`Self::taken`].
+    pub(crate) fn no_effect(&mut self, things: impl FnOnce() -> Vec<String>) {
+        if self.is_live() {
+            self.ignored.extend(things());
+        }
+    }
+
+    /// The daemon has done what was asked, so whatever status follows is no refusal.
+    pub(crate) fn taken(&mut self) {
+        if self.is_live() {
+            tell(self.ignored, self.steps);
+        }
+    }
+
     /// Where a name stands in the order of the client's maps; names not listed come last.
     pub(crate) fn rank(&self, name: &str) -> usize {
         self.env.order.iter().position(|other| other == name).unwrap_or(usize::MAX)
@@ -381,6 +400,12 @@ impl Cx<'_> {
     }
 }
 
+fn tell(ignored: &mut Vec<String>, steps: &mut Vec<Step>) {
+    if !ignored.is_empty() {
+        steps.push(Step::NoEffect(std::mem::take(ignored)));
+    }
+}
+
 const fn is_output(step: &Step) -> bool {
     matches!(step, Step::Out(_) | Step::Redraw(_))
 }
@@ -407,6 +432,7 @@ pub fn start(argv: &[String], env: Env) -> Process {
         begun: Derived(None),
         kept: Derived::default(),
         muted: false,
+        ignored: Vec::new(),
     }
 }
 
@@ -445,6 +471,7 @@ impl Process {
             Input::Eof => self.eof = true,
             Input::Resize(columns) => self.env.columns = *columns,
             Input::BrokenPipe => {
+                tell(&mut self.ignored, &mut steps);
                 self.quit(141, &mut steps);
                 return steps;
             }
@@ -480,6 +507,7 @@ impl Process {
                     let aborted =
                         (old && name == "SIGINT").then(|| crate::project::aborted(&self.env));
                     let (status, text) = aborted.unwrap_or((status, String::new()));
+                    tell(&mut self.ignored, &mut steps);
                     self.end(status, &text, &mut steps);
                     return steps;
                 }
@@ -514,6 +542,7 @@ impl Process {
                 kept: &mut self.kept.0,
                 onces: 0,
                 muted: false,
+                ignored: &mut self.ignored,
             };
             let result = match &self.begun.0 {
                 Some(begun) => {
@@ -561,6 +590,9 @@ impl Process {
     fn end(&mut self, code: i32, text: &str, steps: &mut Vec<Step>) {
         if !text.is_empty() {
             steps.push(Step::Err(format!("{text}\n").into_bytes()));
+        }
+        if code == 0 {
+            tell(&mut self.ignored, steps);
         }
         self.quit(code, steps);
     }

@@ -64,4 +64,17 @@ impl Lab {
     pub fn start_refusal(&self, machine: Machine) -> Option<String> {
         self.at(machine)?.engine().start_refusal()
     }
+
+    /// The keys of a machine's `daemon.json` that have no effect in the lab.
+    #[must_use]
+    pub fn ignored_settings(&self, machine: Machine) -> Vec<String> {
+        self.at(machine).map(|node| node.engine().ignored_settings()).unwrap_or_default()
+    }
+
+    /// A machine's dockerd reads its `daemon.json` again. Gives [`Self::ignored_settings`].
+    pub fn reload_settings(&mut self, machine: Machine) -> Vec<String> {
+        self.act(machine, |node, _| node.reload_settings());
+        self.refresh_view();
+        self.ignored_settings(machine)
+    }
 }

@@ -593,6 +593,7 @@ mod tests {
             line: line.into(),
             exit: 0,
             screen: screen.into(),
+            note: None,
             started: api::Timestamp(0),
             ended: api::Timestamp(0),
         };

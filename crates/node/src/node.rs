@@ -363,6 +363,11 @@ impl Node {
         self.engine.set_disk_full(full) != full
     }
 
+    /// dockerd reads its configuration again, and its containers run on.
+    pub fn reload_settings(&mut self) {
+        self.engine.reload_settings();
+    }
+
     /// dockerd is started; it answers a little later.
     pub fn start_daemon(&mut self, cx: &mut dyn World) {
         self.boot += 1;

@@ -177,7 +177,7 @@ A transcript has commands as `node1$ docker node ls`, their output below, and ve
         #[arg(long, default_value_t = 1)]
         from: u64,
     },
-    /// The docker commands and flags that are modelled, accepted without effect, or not modelled
+    /// The docker commands and flags: modelled, without effect (accepted, noted), or not modelled
     Coverage {
         /// One object a row on stdout
         #[arg(long)]

@@ -4,6 +4,7 @@
 //! with `machines=3`: machines in no swarm; `names=ana,rui` names them); `@wait 5s`, `@settle`,
 //! `@trace SOURCE` and the lesson's fault verbs drive it; `node1$ …` runs a command, which `> …`
 //! continues on the next lines; the other lines are what it shows, `[exit 1]` how it ended.
+//! `[note] …` is the lab's note under the output.
 //! `@keys node1 ls -<Tab>` types keys: it shows what ended, what still runs, and the line that
 //! stands at the prompt with its cursor (`│`). A command that has not ended after 90 s gets Ctrl+C.
 
@@ -13,7 +14,7 @@ use std::path::PathBuf;
 
 use anyhow::{Context, Result, bail};
 use lab::{Fault, LabConfig};
-use shell::{Desk, DeskInput, Key};
+use shell::{Desk, DeskInput, FinishedLine, Key};
 
 const SECOND: u64 = 1_000_000;
 
@@ -116,7 +117,7 @@ impl Player {
         let mut interrupted = false;
         loop {
             if let Some(done) = self.desk.take_lines().into_iter().find(|l| l.terminal == machine) {
-                return (done.screen, done.exit);
+                return (shown(&done), done.exit);
             }
             let block = self.last_block(machine);
             if !self.desk.busy(machine) && block != before && block.is_some_and(|(_, over)| over) {
@@ -199,7 +200,7 @@ impl Player {
         }
         let mut out = Vec::new();
         for done in self.desk.take_lines() {
-            out.extend(done.screen.lines().map(str::to_owned));
+            out.extend(shown(&done).lines().map(str::to_owned));
             if done.exit != 0 {
                 out.push(format!("[exit {}]", done.exit));
             }
@@ -242,6 +243,15 @@ pub fn keys(typed: &str) -> Vec<Key> {
         rest = after;
     }
     keys
+}
+
+/// A line's output, with the lab's note below it.
+fn shown(done: &FinishedLine) -> String {
+    match &done.note {
+        None => done.screen.clone(),
+        Some(note) if done.screen.is_empty() => format!("[note] {note}"),
+        Some(note) => format!("{}\n[note] {note}", done.screen),
+    }
 }
 
 /// `Tab`, `Ctrl-A`, `Alt-b`.

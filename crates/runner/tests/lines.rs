@@ -35,7 +35,8 @@ fn lines_that_found_something_are_well_now() {
     }
 }
 
-/// What a command never looks at cannot be called modelled.
+/// What a command never looks at cannot be called modelled. Its declaration must decide whether a
+/// learner could see the difference: `unseen`, or `noted`.
 #[test]
 fn the_table_of_what_is_modelled_is_true() {
     let start = lines::desk();
@@ -52,5 +53,5 @@ fn the_table_of_what_is_modelled_is_true() {
         .filter(|row| row.state == "modelled" && !asked.contains(&(row.command, row.flag.clone())))
         .map(|row| format!("{} {}", row.command, row.flag))
         .collect();
-    assert!(never.is_empty(), "modelled, but never looked at: {never:#?}");
+    assert!(never.is_empty(), "never looked at, and neither `unseen` nor `noted`: {never:#?}");
 }

@@ -29,12 +29,24 @@ pub struct Block {
     pub lines: Vec<Line>,
     /// Lines dropped at the front because the block grew too long.
     pub dropped: u64,
+    /// Flags and keys of the line that were accepted and have no effect, each once.
+    #[serde(default)]
+    pub without_effect: Vec<String>,
     /// Exit status, once it ended. Absent for an empty line too.
     pub status: Option<i32>,
     /// When Enter was pressed.
     pub started: Timestamp,
     /// When it ended.
     pub ended: Option<Timestamp>,
+}
+
+impl Block {
+    /// The lab's note under the answer. It is no part of what the command printed.
+    #[must_use]
+    pub fn note(&self) -> Option<String> {
+        let things = &self.without_effect;
+        (!things.is_empty()).then(|| api::without_effect(&things.join(", ")))
+    }
 }
 
 /// All that is needed to draw one terminal.

@@ -192,6 +192,15 @@ impl Desk {
         }
     }
 
+    /// Notes things that were accepted and have no effect. The note goes past every shell to the
+    /// terminal, so no pipe and no redirection sees it.
+    pub(crate) fn note(&mut self, terminal: Machine, things: Vec<String>) {
+        let now = self.now();
+        if let Some(terminal) = self.terminals.get_mut(&terminal).filter(|_| !things.is_empty()) {
+            terminal.note(things, now);
+        }
+    }
+
     fn shell_asks(&mut self, at: At, ask: sh::Ask) {
         let Some(on) = self.session(at.terminal, at.session).map(|s| s.machine) else { return };
         let answer = match ask {
@@ -339,7 +348,7 @@ impl Desk {
         let Some(at) = open.running.iter().rposition(|r| r.session == session) else { return };
         let running = open.running.remove(at);
         open.close_block(Some(status), now);
-        let screen = open.display.text();
+        let (screen, note) = (open.display.text(), open.last_note());
         let machine = self.name(running.machine);
         let line = FinishedLine {
             terminal: name,
@@ -347,6 +356,7 @@ impl Desk {
             line: running.line,
             exit: status,
             screen,
+            note,
             started: running.started,
             ended: now,
         };

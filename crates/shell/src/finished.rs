@@ -71,6 +71,9 @@ pub struct FinishedLine {
     pub exit: i32,
     /// The line's output on the terminal, after all redraws, unwrapped.
     pub screen: String,
+    /// The lab's note under that output ([`crate::Block::note`]).
+    #[serde(default)]
+    pub note: Option<String>,
     /// When Enter was pressed.
     pub started: Timestamp,
     /// When the prompt came back.

@@ -66,13 +66,13 @@ impl Desk {
             "ssh" => self.ssh(at, on, &args),
             "watch" => watch(&args, exec),
             "systemctl" => match args.as_slice() {
-                [verb, unit, ..] => self.service(on, verb, unit),
+                [verb, unit, ..] => self.service(at, on, verb, unit),
                 [verb] if *verb == "reboot" => self.reboot(on),
                 [verb] if *verb == "poweroff" => self.power_off(on),
                 _ => failed("Too few arguments.\n", 1),
             },
             "service" => match args.as_slice() {
-                [unit, verb, ..] => self.service(on, verb, unit),
+                [unit, verb, ..] => self.service(at, on, verb, unit),
                 _ => failed("Usage: service < option > | --status-all\n", 1),
             },
             "dockerd" => self.dockerd(on, &args),
@@ -223,7 +223,7 @@ impl Desk {
         self.shell(at, on, &sh::Exec { argv, ..exec.clone() })
     }
 
-    fn service(&mut self, on: Machine, verb: &str, unit: &str) -> Start {
+    fn service(&mut self, at: At, on: Machine, verb: &str, unit: &str) -> Start {
         let name = unit.trim_end_matches(".service");
         let runs = world::daemon_runs(self.lab(), on);
         if !matches!(name, "docker" | "docker.socket") {
@@ -254,10 +254,16 @@ impl Desk {
             }
             "restart" => {
                 if self.fault(&Fault::DaemonStop(machine)).is_err() {
-                    return self.service(on, "start", unit);
+                    return self.service(at, on, "start", unit);
                 }
                 Start::Sleeps(daemon(false, true), 100_000)
             }
+            "reload" if runs => {
+                let ignored = self.lab.reload_settings(on);
+                self.note(at.terminal, ignored);
+                done("")
+            }
+            "reload" => failed("docker.service is not active, cannot reload.\n", 1),
             "is-active" if runs => done("active\n"),
             "is-active" => Start::Done { out: "inactive\n".into(), err: String::new(), status: 3 },
             "status" => {

@@ -13,6 +13,9 @@ use std::collections::VecDeque;
 /// Most blocks kept.
 const MOST_BLOCKS: usize = 500;
 
+/// Most things that one note names.
+const MOST_NOTED: usize = 64;
+
 /// A terminal on a machine.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Terminal {
@@ -175,6 +178,32 @@ impl Terminal {
         if bytes.is_empty() {
             return;
         }
+        self.reach_block(now);
+        self.display.feed(bytes, stderr);
+        self.sync_block();
+    }
+
+    /// Adds things that have no effect to the note of the block in which output would appear.
+    pub(crate) fn note(&mut self, things: Vec<String>, now: Timestamp) {
+        self.reach_block(now);
+        let Some(block) = self.view.blocks.last_mut() else { return };
+        let block = Rc::make_mut(block);
+        for thing in things {
+            if block.without_effect.len() < MOST_NOTED && !block.without_effect.contains(&thing) {
+                block.without_effect.push(thing);
+            }
+        }
+        block.revision += 1;
+        self.touch();
+    }
+
+    /// The note of the last block.
+    pub(crate) fn last_note(&self) -> Option<String> {
+        self.view.blocks.last()?.note()
+    }
+
+    /// Makes the last block the one that takes what a program has to say now.
+    fn reach_block(&mut self, now: Timestamp) {
         let finished = self.view.blocks.last().is_none_or(|block| block.ended.is_some());
         if self.busy() {
             // The running command has emptied the screen, its own block too.
@@ -192,7 +221,5 @@ impl Terminal {
                 self.close_block(None, now);
             }
         }
-        self.display.feed(bytes, stderr);
-        self.sync_block();
     }
 }

@@ -64,7 +64,8 @@ fn follow_step(state: &mut State, frame: &Frame) -> Vec<Effect> {
 /// An answer of at most so many lines and bytes is read aloud.
 const SHORT: (usize, usize) = (3, 300);
 
-/// The words of a screen reader after a command: its end, its answer if short, its explanation.
+/// The words of a screen reader after a command: its end, its answer if short, the lab's note,
+/// and its explanation.
 fn heard(words: &Words, Ended { line, meaning }: &Ended) -> String {
     let typed = line.line.lines().next().unwrap_or_default();
     let end = match line.exit {
@@ -77,6 +78,10 @@ fn heard(words: &Words, Ended { line, meaning }: &Ended) -> String {
         false => fill(words.long_answer, &[&lines.to_string()]),
     };
     let meaning = meaning.as_ref().map_or("", |meaning| meaning.text(words));
+    let answer = match &line.note {
+        Some(note) => [answer.as_str(), note].join(" "),
+        None => answer,
+    };
     [end, answer, meaning.replace('`', "").replace("**", "")].join(" ")
 }
 

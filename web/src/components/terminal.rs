@@ -163,6 +163,9 @@ fn Output(props: &OutputProps) -> Html {
             if !(block.lines.is_empty() && block.dropped == 0) {
                 { later_lines(props.words, block, props.sign.as_deref(), props.columns) }
             }
+            if let Some(note) = block.note() {
+                <div class="row wrap means" data-note="">{ note }</div>
+            }
             if let Some(text) = &props.meaning {
                 <div class="row wrap means" data-meaning="">
                     { super::prose::sentence(text) }</div>

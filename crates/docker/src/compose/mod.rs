@@ -11,6 +11,7 @@
 //! | `loader`, `short` | the short ways to write things made long | `cli/compose/loader` |
 //! | `merge` | several files as one | `cli/compose/loader/merge.go` |
 //! | `convert` | the stack as the engine wants it | `cli/compose/convert` |
+//! | `keys` | keys that have no effect here | – |
 //!
 //! A file stays a plain value all the way; each module changes it in place. Where Docker goes
 //! through its maps in an order of chance, here it is the file's; [`crate::Env::order`] can say
@@ -20,6 +21,7 @@
 //! 100,000 lines or 4 MB.
 
 pub(crate) mod convert;
+pub(crate) mod keys;
 mod loader;
 mod merge;
 mod pyyaml;

@@ -10,7 +10,7 @@ use api::ContainerStatusWord as Word;
 
 static FLAGS: &[Flag] = &[
     flag("detach-keys", Kind::Str, "Override the key sequence for detaching a container")
-        .accepted(),
+        .noted(effect::DETACH_KEYS),
     flag("no-stdin", Kind::Bool, "Do not attach STDIN"),
     flag("sig-proxy", Kind::Bool, "Proxy all received signals to the process (default true)"),
 ];
@@ -51,5 +51,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         let attach = Attach::new(name, open).waiting("not-running").with(tty, stdin, proxy);
         Sub::Attach(Box::new(attach))
     })?;
+    if text.is_empty() {
+        cx.taken();
+    }
     if code == 0 { Ok(()) } else { exit(code, text) }
 }

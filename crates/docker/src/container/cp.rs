@@ -9,8 +9,9 @@ use crate::compose;
 use crate::prelude::*;
 
 static FLAGS: &[Flag] = &[
-    short('a', "archive", Kind::Bool, "Archive mode (copy all uid/gid information)").accepted(),
-    short('L', "follow-link", Kind::Bool, "Always follow symbol link in SRC_PATH").accepted(),
+    short('a', "archive", Kind::Bool, "Archive mode (copy all uid/gid information)")
+        .noted(effect::ANY),
+    short('L', "follow-link", Kind::Bool, "Always follow symbol link in SRC_PATH").unseen(),
 ];
 
 pub(crate) const COMMAND: Command = Command {

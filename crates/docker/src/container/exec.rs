@@ -11,13 +11,14 @@ use api::ExecConfig;
 static FLAGS: &[Flag] = &[
     short('d', "detach", Kind::Bool, "Detached mode: run command in the background"),
     flag("detach-keys", Kind::Str, "Override the key sequence for detaching a container")
-        .accepted(),
+        .noted(effect::DETACH_KEYS),
     short('e', "env", Kind::Env, "Set environment variables"),
     flag("env-file", Kind::List, "Read in a file of environment variables"),
     short('i', "interactive", Kind::Bool, "Keep STDIN open even if not attached"),
-    flag("privileged", Kind::Bool, "Give extended privileges to the command"),
+    flag("privileged", Kind::Bool, "Give extended privileges to the command").noted(effect::ANY),
     short('t', "tty", Kind::Bool, "Allocate a pseudo-TTY"),
-    short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])"),
+    short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])")
+        .noted(effect::USER),
     short('w', "workdir", Kind::Str, "Working directory inside the container"),
 ];
 
@@ -65,6 +66,10 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     }
     let (code, text) =
         cx.end_of(|| Sub::Attach(Box::new(Attach::new(name, open).with(tty, stdin, false))))?;
+    // With these two statuses the runtime refuses a user or a program in the stream itself.
+    if text.is_empty() && !matches!(code, 126 | 127) {
+        cx.taken();
+    }
     match (code, text.as_str()) {
         (0, "") => Ok(()),
         (125, text) if text.starts_with("Error response") => fail(text),

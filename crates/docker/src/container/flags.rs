@@ -1,5 +1,6 @@
 //! Flags of `docker container run` and `docker container create`, in the order of their help texts.
 
+use crate::effect;
 use crate::flags::{Flag, Kind, flag, merged, short, spelling};
 
 /// Those of both commands (docker/cli: `addFlags`).
@@ -11,16 +12,16 @@ const SHARED: &[Flag] = &[
         Kind::Uint16,
         "Block IO (relative weight), between 10 and 1000, or 0 to disable (default 0)",
     )
-    .accepted(),
+    .unseen(),
     flag(
         "blkio-weight-device",
         Kind::List,
         "Block IO weight (relative device weight) (default [])",
     )
-    .accepted(),
-    flag("cap-add", Kind::List, "Add Linux capabilities"),
-    flag("cap-drop", Kind::List, "Drop Linux capabilities"),
-    flag("cgroup-parent", Kind::Str, "Optional parent cgroup for the container").accepted(),
+    .noted(effect::ANY),
+    flag("cap-add", Kind::List, "Add Linux capabilities").noted(effect::ANY),
+    flag("cap-drop", Kind::List, "Drop Linux capabilities").noted(effect::ANY),
+    flag("cgroup-parent", Kind::Str, "Optional parent cgroup for the container").noted(effect::ANY),
     flag(
         "cgroupns",
         Kind::Str,
@@ -29,55 +30,62 @@ const SHARED: &[Flag] = &[
          namespace\n'':        Use the cgroup namespace as configured by the\n           \
          default-cgroupns-mode option on the daemon (default)",
     )
-    .accepted(),
+    .noted(effect::ANY),
     flag("cidfile", Kind::Str, "Write the container ID to the file"),
-    flag("cpu-period", Kind::Int, "Limit CPU CFS (Completely Fair Scheduler) period").accepted(),
-    flag("cpu-quota", Kind::Int, "Limit CPU CFS (Completely Fair Scheduler) quota").accepted(),
-    flag("cpu-rt-period", Kind::Int, "Limit CPU real-time period in microseconds").accepted(),
-    flag("cpu-rt-runtime", Kind::Int, "Limit CPU real-time runtime in microseconds").accepted(),
-    short('c', "cpu-shares", Kind::Int, "CPU shares (relative weight)"),
-    flag("cpus", Kind::Decimal, "Number of CPUs"),
-    flag("cpuset-cpus", Kind::Str, "CPUs in which to allow execution (0-3, 0,1)").accepted(),
-    flag("cpuset-mems", Kind::Str, "MEMs in which to allow execution (0-3, 0,1)").accepted(),
-    flag("device", Kind::List, "Add a host device to the container"),
+    flag("cpu-period", Kind::Int, "Limit CPU CFS (Completely Fair Scheduler) period")
+        .noted(effect::LIMIT),
+    flag("cpu-quota", Kind::Int, "Limit CPU CFS (Completely Fair Scheduler) quota")
+        .noted(effect::LIMIT),
+    flag("cpu-rt-period", Kind::Int, "Limit CPU real-time period in microseconds")
+        .noted(effect::LIMIT),
+    flag("cpu-rt-runtime", Kind::Int, "Limit CPU real-time runtime in microseconds")
+        .noted(effect::LIMIT),
+    short('c', "cpu-shares", Kind::Int, "CPU shares (relative weight)").noted(effect::LIMIT),
+    flag("cpus", Kind::Decimal, "Number of CPUs").noted(effect::LIMIT),
+    flag("cpuset-cpus", Kind::Str, "CPUs in which to allow execution (0-3, 0,1)")
+        .noted(effect::ANY),
+    flag("cpuset-mems", Kind::Str, "MEMs in which to allow execution (0-3, 0,1)")
+        .noted(effect::ANY),
+    flag("device", Kind::List, "Add a host device to the container").noted(effect::ANY),
     flag("device-cgroup-rule", Kind::List, "Add a rule to the cgroup allowed devices list")
-        .accepted(),
+        .noted(effect::ANY),
     flag(
         "device-read-bps",
         Kind::List,
         "Limit read rate (bytes per second) from a device (default [])",
     )
-    .accepted(),
+    .noted(effect::ANY),
     flag(
         "device-read-iops",
         Kind::List,
         "Limit read rate (IO per second) from a device (default [])",
     )
-    .accepted(),
+    .noted(effect::ANY),
     flag(
         "device-write-bps",
         Kind::List,
         "Limit write rate (bytes per second) to a device (default [])",
     )
-    .accepted(),
+    .noted(effect::ANY),
     flag(
         "device-write-iops",
         Kind::List,
         "Limit write rate (IO per second) to a device (default [])",
     )
-    .accepted(),
-    flag("disable-content-trust", Kind::Bool, "Skip image verification (default true)").accepted(),
-    flag("dns", Kind::IpAddr, "Set custom DNS servers"),
+    .noted(effect::ANY),
+    flag("disable-content-trust", Kind::Bool, "Skip image verification (default true)")
+        .noted(effect::TRUST),
+    flag("dns", Kind::IpAddr, "Set custom DNS servers").noted(effect::DNS),
     spelling("dns-opt", "dns-option", Kind::List),
     flag("dns-option", Kind::List, "Set DNS options"),
-    flag("dns-search", Kind::List, "Set custom DNS search domains"),
-    flag("domainname", Kind::Str, "Container NIS domain name"),
+    flag("dns-search", Kind::List, "Set custom DNS search domains").noted(effect::DNS_SEARCH),
+    flag("domainname", Kind::Str, "Container NIS domain name").noted(effect::DOMAIN),
     flag("entrypoint", Kind::Str, "Overwrite the default ENTRYPOINT of the image"),
     short('e', "env", Kind::Env, "Set environment variables"),
     flag("env-file", Kind::List, "Read in a file of environment variables"),
     flag("expose", Kind::List, "Expose a port or a range of ports"),
     flag("gpus", Kind::GpuRequest, "GPU devices to add to the container ('all' to pass all GPUs)"),
-    flag("group-add", Kind::List, "Add additional groups to join").accepted(),
+    flag("group-add", Kind::List, "Add additional groups to join").noted(effect::ANY),
     flag("health-cmd", Kind::Str, "Command to run to check health"),
     flag(
         "health-interval",
@@ -105,63 +113,69 @@ const SHARED: &[Flag] = &[
     ),
     short('i', "interactive", Kind::Bool, "Keep STDIN open even if not attached"),
     flag("ip", Kind::Str, "IPv4 address (e.g., 172.30.100.104)"),
-    flag("ip6", Kind::Str, "IPv6 address (e.g., 2001:db8::33)").accepted(),
-    flag("ipc", Kind::Str, "IPC mode to use").accepted(),
-    flag("isolation", Kind::Str, "Container isolation technology").accepted(),
-    flag("kernel-memory", Kind::Bytes, "Kernel memory limit").accepted(),
+    flag("ip6", Kind::Str, "IPv6 address (e.g., 2001:db8::33)").noted(effect::ANY),
+    flag("ipc", Kind::Str, "IPC mode to use").noted(effect::NOT_PRIVATE),
+    flag("isolation", Kind::Str, "Container isolation technology").noted(effect::NOT_DEFAULT),
+    flag("kernel-memory", Kind::Bytes, "Kernel memory limit").noted(effect::LIMIT),
     short('l', "label", Kind::Label, "Set meta data on a container"),
     flag("label-file", Kind::List, "Read in a line delimited file of labels"),
     flag("link", Kind::List, "Add link to another container"),
-    flag("link-local-ip", Kind::List, "Container IPv4/IPv6 link-local addresses").accepted(),
-    flag("log-driver", Kind::Str, "Logging driver for the container"),
+    flag("link-local-ip", Kind::List, "Container IPv4/IPv6 link-local addresses")
+        .noted(effect::ANY),
+    flag("log-driver", Kind::Str, "Logging driver for the container").noted(effect::LOG_DRIVER),
     flag("log-opt", Kind::List, "Log driver options"),
     flag("mac-address", Kind::Str, "Container MAC address (e.g., 92:d0:c6:0a:29:33)"),
-    short('m', "memory", Kind::Bytes, "Memory limit"),
-    flag("memory-reservation", Kind::Bytes, "Memory soft limit"),
+    short('m', "memory", Kind::Bytes, "Memory limit").noted(effect::MEMORY),
+    flag("memory-reservation", Kind::Bytes, "Memory soft limit").unseen(),
     flag(
         "memory-swap",
         Kind::Swap,
         "Swap limit equal to memory plus swap: '-1' to enable unlimited swap",
-    ),
+    )
+    .noted(effect::MEMORY),
     flag(
         "memory-swappiness",
         Kind::Int,
         "Tune container memory swappiness (0 to 100) (default -1)",
     )
-    .accepted(),
+    .noted(effect::ANY),
     flag("mount", Kind::Mount, "Attach a filesystem mount to the container"),
     flag("name", Kind::Str, "Assign a name to the container"),
     spelling("net", "network", Kind::Network),
     spelling("net-alias", "network-alias", Kind::List),
-    flag("network", Kind::Network, "Connect a container to a network"),
+    flag("network", Kind::Network, "Connect a container to a network").noted(effect::ENDPOINT),
     flag("network-alias", Kind::List, "Add network-scoped alias for the container"),
     flag("no-healthcheck", Kind::Bool, "Disable any container-specified HEALTHCHECK"),
-    flag("oom-kill-disable", Kind::Bool, "Disable OOM Killer").accepted(),
-    flag("oom-score-adj", Kind::Int, "Tune host's OOM preferences (-1000 to 1000)").accepted(),
-    flag("pid", Kind::Str, "PID namespace to use").accepted(),
-    flag("pids-limit", Kind::Int, "Tune container pids limit (set -1 for unlimited)"),
-    flag("platform", Kind::Str, "Set platform if server is multi-platform capable").accepted(),
-    flag("privileged", Kind::Bool, "Give extended privileges to this container"),
+    flag("oom-kill-disable", Kind::Bool, "Disable OOM Killer").noted(effect::ANY),
+    flag("oom-score-adj", Kind::Int, "Tune host's OOM preferences (-1000 to 1000)")
+        .noted(effect::LIMIT),
+    flag("pid", Kind::Str, "PID namespace to use").noted(effect::ANY),
+    flag("pids-limit", Kind::Int, "Tune container pids limit (set -1 for unlimited)")
+        .noted(effect::LIMIT),
+    flag("platform", Kind::Str, "Set platform if server is multi-platform capable")
+        .noted(effect::PLATFORM),
+    flag("privileged", Kind::Bool, "Give extended privileges to this container").noted(effect::ANY),
     short('p', "publish", Kind::List, "Publish a container's port(s) to the host"),
     short('P', "publish-all", Kind::Bool, "Publish all exposed ports to random ports"),
     flag("read-only", Kind::Bool, "Mount the container's root filesystem as read only"),
     flag("restart", Kind::Str, "Restart policy to apply when a container exits (default \"no\")"),
     flag("rm", Kind::Bool, "Automatically remove the container when it exits"),
     flag("runtime", Kind::Str, "Runtime to use for this container"),
-    flag("security-opt", Kind::List, "Security Options"),
-    flag("shm-size", Kind::Bytes, "Size of /dev/shm").accepted(),
+    flag("security-opt", Kind::List, "Security Options").noted(effect::ANY),
+    flag("shm-size", Kind::Bytes, "Size of /dev/shm"),
     flag("stop-signal", Kind::Str, "Signal to stop a container (default \"SIGTERM\")"),
     flag("stop-timeout", Kind::Int, "Timeout (in seconds) to stop a container"),
-    flag("storage-opt", Kind::List, "Storage driver options for the container").accepted(),
-    flag("sysctl", Kind::Sysctl, "Sysctl options (default map[])"),
+    flag("storage-opt", Kind::List, "Storage driver options for the container").noted(effect::ANY),
+    flag("sysctl", Kind::Sysctl, "Sysctl options (default map[])").noted(effect::ANY),
     flag("tmpfs", Kind::List, "Mount a tmpfs directory"),
     short('t', "tty", Kind::Bool, "Allocate a pseudo-TTY"),
-    flag("ulimit", Kind::Ulimit, "Ulimit options (default [])").accepted(),
-    short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])"),
-    flag("userns", Kind::Str, "User namespace to use").accepted(),
-    flag("uts", Kind::Str, "UTS namespace to use").accepted(),
+    flag("ulimit", Kind::Ulimit, "Ulimit options (default [])").noted(effect::ANY),
+    short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])")
+        .noted(effect::USER),
+    flag("userns", Kind::Str, "User namespace to use").unseen(),
+    flag("uts", Kind::Str, "UTS namespace to use"),
     short('v', "volume", Kind::List, "Bind mount a volume"),
-    flag("volume-driver", Kind::Str, "Optional volume driver for the container").accepted(),
+    flag("volume-driver", Kind::Str, "Optional volume driver for the container"),
     flag("volumes-from", Kind::List, "Mount volumes from the specified container(s)"),
     short('w', "workdir", Kind::Str, "Working directory inside the container"),
 ];
@@ -177,7 +191,7 @@ const OF_CREATE: &[Flag] = &[flag(
 const OF_RUN: &[Flag] = &[
     short('d', "detach", Kind::Bool, "Run container in background and print container ID"),
     flag("detach-keys", Kind::Str, "Override the key sequence for detaching a container")
-        .accepted(),
+        .noted(effect::DETACH_KEYS),
     flag(
         "pull",
         Kind::Str,

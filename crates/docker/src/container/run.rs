@@ -55,6 +55,9 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         );
         Sub::Attach(Box::new(attach))
     })?;
+    if text.is_empty() {
+        cx.taken();
+    }
     match (code, text.as_str()) {
         (0, "") => Ok(()),
         (code, "") => exit(code, ""),

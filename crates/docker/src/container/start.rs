@@ -9,7 +9,7 @@ use crate::sub::Sub;
 static FLAGS: &[Flag] = &[
     short('a', "attach", Kind::Bool, "Attach STDOUT/STDERR and forward signals"),
     flag("detach-keys", Kind::Str, "Override the key sequence for detaching a container")
-        .accepted(),
+        .noted(effect::DETACH_KEYS),
     short('i', "interactive", Kind::Bool, "Attach container's STDIN"),
 ];
 
@@ -59,6 +59,9 @@ fn attached(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             Attach::new(name, open).starting(auto_remove).waiting(condition).with(tty, stdin, true);
         Sub::Attach(Box::new(attach))
     })?;
+    if text.is_empty() {
+        cx.taken();
+    }
     match (code, text.as_str()) {
         (0, "") => Ok(()),
         (code, "") => exit(code, ""),

@@ -14,24 +14,32 @@ static FLAGS: &[Flag] = &[
         Kind::Uint16,
         "Block IO (relative weight), between 10 and 1000, or 0 to disable (default 0)",
     )
-    .accepted(),
-    flag("cpu-period", Kind::Int, "Limit CPU CFS (Completely Fair Scheduler) period").accepted(),
-    flag("cpu-quota", Kind::Int, "Limit CPU CFS (Completely Fair Scheduler) quota").accepted(),
-    flag("cpu-rt-period", Kind::Int, "Limit the CPU real-time period in microseconds").accepted(),
-    flag("cpu-rt-runtime", Kind::Int, "Limit the CPU real-time runtime in microseconds").accepted(),
-    short('c', "cpu-shares", Kind::Int, "CPU shares (relative weight)"),
-    flag("cpus", Kind::Decimal, "Number of CPUs"),
-    flag("cpuset-cpus", Kind::Str, "CPUs in which to allow execution (0-3, 0,1)").accepted(),
-    flag("cpuset-mems", Kind::Str, "MEMs in which to allow execution (0-3, 0,1)").accepted(),
-    flag("kernel-memory", Kind::Bytes, "Kernel memory limit").accepted(),
-    short('m', "memory", Kind::Bytes, "Memory limit"),
-    flag("memory-reservation", Kind::Bytes, "Memory soft limit"),
+    .unseen(),
+    flag("cpu-period", Kind::Int, "Limit CPU CFS (Completely Fair Scheduler) period")
+        .noted(effect::LIMIT),
+    flag("cpu-quota", Kind::Int, "Limit CPU CFS (Completely Fair Scheduler) quota")
+        .noted(effect::LIMIT),
+    flag("cpu-rt-period", Kind::Int, "Limit the CPU real-time period in microseconds")
+        .noted(effect::LIMIT),
+    flag("cpu-rt-runtime", Kind::Int, "Limit the CPU real-time runtime in microseconds")
+        .noted(effect::LIMIT),
+    short('c', "cpu-shares", Kind::Int, "CPU shares (relative weight)").noted(effect::LIMIT),
+    flag("cpus", Kind::Decimal, "Number of CPUs").noted(effect::LIMIT),
+    flag("cpuset-cpus", Kind::Str, "CPUs in which to allow execution (0-3, 0,1)")
+        .noted(effect::ANY),
+    flag("cpuset-mems", Kind::Str, "MEMs in which to allow execution (0-3, 0,1)")
+        .noted(effect::ANY),
+    flag("kernel-memory", Kind::Bytes, "Kernel memory limit").noted(effect::LIMIT),
+    short('m', "memory", Kind::Bytes, "Memory limit").noted(effect::MEMORY),
+    flag("memory-reservation", Kind::Bytes, "Memory soft limit").unseen(),
     flag(
         "memory-swap",
         Kind::Swap,
         "Swap limit equal to memory plus swap: '-1' to enable unlimited swap",
-    ),
-    flag("pids-limit", Kind::Int, "Tune container pids limit (set -1 for unlimited)"),
+    )
+    .noted(effect::MEMORY),
+    flag("pids-limit", Kind::Int, "Tune container pids limit (set -1 for unlimited)")
+        .noted(effect::LIMIT),
     flag("restart", Kind::Str, "Restart policy to apply when a container exits"),
 ];
 

@@ -16,26 +16,32 @@ use api::{BuildOptions, HostConfig, ImageWork};
 static FLAGS: &[Flag] = &[
     flag("add-host", Kind::Host, "Add a custom host-to-IP mapping (host:ip)"),
     flag("build-arg", Kind::Env, "Set build-time variables"),
-    flag("cache-from", Kind::Strings, "Images to consider as cache sources").accepted(),
-    flag("cgroup-parent", Kind::Str, "Optional parent cgroup for the container").accepted(),
+    flag("cache-from", Kind::Strings, "Images to consider as cache sources").noted(effect::ANY),
+    flag("cgroup-parent", Kind::Str, "Optional parent cgroup for the container").noted(effect::ANY),
     flag("compress", Kind::Bool, "Compress the build context using gzip"),
-    flag("cpu-period", Kind::Int, "Limit the CPU CFS (Completely Fair Scheduler) period"),
-    flag("cpu-quota", Kind::Int, "Limit the CPU CFS (Completely Fair Scheduler) quota"),
-    short('c', "cpu-shares", Kind::Int, "CPU shares (relative weight)"),
-    flag("cpuset-cpus", Kind::Str, "CPUs in which to allow execution (0-3, 0,1)"),
-    flag("cpuset-mems", Kind::Str, "MEMs in which to allow execution (0-3, 0,1)"),
-    flag("disable-content-trust", Kind::Bool, "Skip image verification (default true)").accepted(),
+    flag("cpu-period", Kind::Int, "Limit the CPU CFS (Completely Fair Scheduler) period")
+        .noted(effect::LIMIT),
+    flag("cpu-quota", Kind::Int, "Limit the CPU CFS (Completely Fair Scheduler) quota")
+        .noted(effect::LIMIT),
+    short('c', "cpu-shares", Kind::Int, "CPU shares (relative weight)").noted(effect::LIMIT),
+    flag("cpuset-cpus", Kind::Str, "CPUs in which to allow execution (0-3, 0,1)")
+        .noted(effect::ANY),
+    flag("cpuset-mems", Kind::Str, "MEMs in which to allow execution (0-3, 0,1)")
+        .noted(effect::ANY),
+    flag("disable-content-trust", Kind::Bool, "Skip image verification (default true)")
+        .noted(effect::TRUST),
     short('f', "file", Kind::Str, "Name of the Dockerfile (Default is 'PATH/Dockerfile')"),
     flag("force-rm", Kind::Bool, "Always remove intermediate containers"),
     flag("iidfile", Kind::Str, "Write the image ID to the file"),
-    flag("isolation", Kind::Str, "Container isolation technology").accepted(),
+    flag("isolation", Kind::Str, "Container isolation technology").noted(effect::NOT_DEFAULT),
     flag("label", Kind::Label, "Set metadata for an image"),
-    short('m', "memory", Kind::Bytes, "Memory limit"),
+    short('m', "memory", Kind::Bytes, "Memory limit").noted(effect::MEMORY),
     flag(
         "memory-swap",
         Kind::Swap,
         "Swap limit equal to memory plus swap: '-1' to enable unlimited swap",
-    ),
+    )
+    .noted(effect::MEMORY),
     flag(
         "network",
         Kind::Str,
@@ -43,7 +49,7 @@ static FLAGS: &[Flag] = &[
     ),
     flag("no-cache", Kind::Bool, "Do not use cache when building the image"),
     hidden("platform", Kind::Str, "Set platform if server is multi-platform capable"),
-    hidden("progress", Kind::Str, "Set type of progress output").accepted(),
+    hidden("progress", Kind::Str, "Set type of progress output").unseen(),
     flag("pull", Kind::Bool, "Always attempt to pull a newer version of the image"),
     short('q', "quiet", Kind::Bool, "Suppress the build output and print image ID on success"),
     flag(
@@ -51,14 +57,14 @@ static FLAGS: &[Flag] = &[
         Kind::Bool,
         "Remove intermediate containers after a successful build (default true)",
     ),
-    hidden("secret", Kind::List, "Secret file to expose to the build").accepted(),
-    flag("security-opt", Kind::Strings, "Security options").accepted(),
-    flag("shm-size", Kind::Bytes, "Size of /dev/shm").accepted(),
+    hidden("secret", Kind::List, "Secret file to expose to the build").unseen(),
+    flag("security-opt", Kind::Strings, "Security options").noted(effect::ANY),
+    flag("shm-size", Kind::Bytes, "Size of /dev/shm").noted(effect::LIMIT),
     hidden("squash", Kind::Bool, "Squash newly built layers into a single new layer"),
-    hidden("ssh", Kind::List, "SSH agent socket or keys to expose to the build").accepted(),
+    hidden("ssh", Kind::List, "SSH agent socket or keys to expose to the build").unseen(),
     short('t', "tag", Kind::Tag, "Name and optionally a tag in the 'name:tag' format"),
     flag("target", Kind::Str, "Set the target build stage to build."),
-    flag("ulimit", Kind::Ulimit, "Ulimit options (default [])"),
+    flag("ulimit", Kind::Ulimit, "Ulimit options (default [])").noted(effect::ANY),
 ];
 pub(crate) const COMMAND: Command = Command {
     path: "image build",

@@ -8,7 +8,8 @@ use api::{ImageWork, Reference};
 static FLAGS: &[Flag] = &[
     short('c', "change", Kind::List, "Apply Dockerfile instruction to the created image"),
     short('m', "message", Kind::Str, "Set commit message for imported image"),
-    flag("platform", Kind::Str, "Set platform if server is multi-platform capable").accepted(),
+    flag("platform", Kind::Str, "Set platform if server is multi-platform capable")
+        .noted(effect::PLATFORM),
 ];
 pub(crate) const COMMAND: Command = Command {
     path: "image import",

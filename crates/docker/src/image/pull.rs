@@ -9,8 +9,10 @@ use api::Reference;
 
 static FLAGS: &[Flag] = &[
     short('a', "all-tags", Kind::Bool, "Download all tagged images in the repository"),
-    flag("disable-content-trust", Kind::Bool, "Skip image verification (default true)").accepted(),
-    flag("platform", Kind::Str, "Set platform if server is multi-platform capable").accepted(),
+    flag("disable-content-trust", Kind::Bool, "Skip image verification (default true)")
+        .noted(effect::TRUST),
+    flag("platform", Kind::Str, "Set platform if server is multi-platform capable")
+        .noted(effect::PLATFORM),
     short('q', "quiet", Kind::Bool, "Suppress verbose output"),
 ];
 

@@ -9,7 +9,8 @@ use api::{Reference, RegistryCall};
 
 static FLAGS: &[Flag] = &[
     short('a', "all-tags", Kind::Bool, "Push all tagged images in the repository"),
-    flag("disable-content-trust", Kind::Bool, "Skip image signing (default true)").accepted(),
+    flag("disable-content-trust", Kind::Bool, "Skip image signing (default true)")
+        .noted(effect::TRUST),
     short('q', "quiet", Kind::Bool, "Suppress verbose output"),
 ];
 pub(crate) const COMMAND: Command = Command {

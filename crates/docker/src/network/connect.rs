@@ -7,11 +7,12 @@ use api::EndpointSettings;
 
 static FLAGS: &[Flag] = &[
     flag("alias", Kind::Strings, "Add network-scoped alias for the container"),
-    flag("driver-opt", Kind::Strings, "driver options for the network").accepted(),
+    flag("driver-opt", Kind::Strings, "driver options for the network").noted(effect::ANY),
     flag("ip", Kind::Str, "IPv4 address (e.g., 172.30.100.104)"),
-    flag("ip6", Kind::Str, "IPv6 address (e.g., 2001:db8::33)").accepted(),
+    flag("ip6", Kind::Str, "IPv6 address (e.g., 2001:db8::33)").noted(effect::ANY),
     flag("link", Kind::List, "Add link to another container"),
-    flag("link-local-ip", Kind::Strings, "Add a link-local address for the container").accepted(),
+    flag("link-local-ip", Kind::Strings, "Add a link-local address for the container")
+        .noted(effect::ANY),
 ];
 
 pub(crate) const COMMAND: Command = Command {

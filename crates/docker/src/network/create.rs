@@ -14,19 +14,24 @@ static FLAGS: &[Flag] = &[
         Kind::Map,
         "Auxiliary IPv4 or IPv6 addresses used by Network driver (default map[])",
     )
-    .accepted(),
-    flag("config-from", Kind::Str, "The network from which to copy the configuration").accepted(),
-    flag("config-only", Kind::Bool, "Create a configuration only network").accepted(),
-    short('d', "driver", Kind::Str, "Driver to manage the Network (default \"bridge\")"),
+    .noted(effect::ANY),
+    flag("config-from", Kind::Str, "The network from which to copy the configuration")
+        .noted(effect::ANY),
+    flag("config-only", Kind::Bool, "Create a configuration only network").noted(effect::ANY),
+    short('d', "driver", Kind::Str, "Driver to manage the Network (default \"bridge\")")
+        .noted(effect::NETWORK_DRIVER),
     flag("gateway", Kind::Strings, "IPv4 or IPv6 Gateway for the master subnet"),
     flag("ingress", Kind::Bool, "Create swarm routing-mesh network"),
-    flag("internal", Kind::Bool, "Restrict external access to the network"),
+    flag("internal", Kind::Bool, "Restrict external access to the network").noted(effect::INTERNAL),
     flag("ip-range", Kind::Strings, "Allocate container ip from a sub-range"),
-    flag("ipam-driver", Kind::Str, "IP Address Management Driver (default \"default\")"),
-    flag("ipam-opt", Kind::Map, "Set IPAM driver specific options (default map[])").accepted(),
-    flag("ipv6", Kind::Bool, "Enable IPv6 networking"),
+    flag("ipam-driver", Kind::Str, "IP Address Management Driver (default \"default\")")
+        .noted(effect::NOT_DEFAULT),
+    flag("ipam-opt", Kind::Map, "Set IPAM driver specific options (default map[])")
+        .noted(effect::ANY),
+    flag("ipv6", Kind::Bool, "Enable IPv6 networking").noted(effect::ANY),
     flag("label", Kind::Label, "Set metadata on a network"),
-    short('o', "opt", Kind::Map, "Set driver specific options (default map[])"),
+    short('o', "opt", Kind::Map, "Set driver specific options (default map[])")
+        .noted(effect::OPTION),
     flag("scope", Kind::Str, "Control the network's scope"),
     flag("subnet", Kind::Strings, "Subnet in CIDR format that represents a network segment"),
 ];

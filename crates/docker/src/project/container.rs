@@ -2,18 +2,17 @@
 //!
 //! Most keys are flags of `docker create` under another name, and go through its own reading.
 //!
-//! **Left out:** `blkio_config`, `storage_opt`, devices under `deploy`, `link_local_ips`, and the
-//! `priority` of networks. They are taken and have no effect.
+//! **Left out:** the keys that `compose::keys` lists. They are taken, and a note says so.
 
 use super::form::{Volume, port_word, word};
 use super::model::Service;
 use super::{LABEL, Member, Run};
-use crate::compose::Dict;
 use crate::compose::convert::{flag, items, maps, sub, text, words};
+use crate::compose::{Dict, keys};
 use crate::flags::{self, Parsed};
 use crate::script::{Cx, Flow, fail};
 use crate::service::parse::shell_words;
-use crate::values::parse_duration;
+use crate::values::{parse_bytes, parse_duration};
 use api::{ContainerConfig, EndpointSettings, HealthConfig, Mount, MountKind, Request};
 use serde_json::Value;
 
@@ -159,6 +158,9 @@ impl Run<'_> {
     /// What all containers of a service have in common.
     pub(super) fn configure(&self, cx: &mut Cx<'_>, service: &Service) -> Flow<ContainerConfig> {
         let (spec, project) = (&service.spec, self.project);
+        for table in [keys::SERVICE, keys::CONTAINER] {
+            cx.no_effect(|| keys::without_effect(table, spec));
+        }
         let parsed = self.create_words(spec).or_else(fail)?;
         let mut config = crate::container::config::config(cx, &parsed, true)?;
         config.image = self.image(service);
@@ -179,7 +181,12 @@ impl Run<'_> {
             if item.is_string() && !volume.source.is_empty() {
                 config.host.binds.push(volume.word());
             } else {
-                config.host.mounts.push(mount(volume)?);
+                config.host.mounts.push(Mount {
+                    volume_no_copy: item["volume"]["nocopy"] == true,
+                    tmpfs_size_bytes: parse_bytes(&word(&item["tmpfs"]["size"])).unwrap_or(0),
+                    tmpfs_mode: word(&item["tmpfs"]["mode"]).parse().unwrap_or(0),
+                    ..mount(volume)?
+                });
             }
         }
         for (kind, folder) in [("secret", "/run/secrets/"), ("config", "/")] {

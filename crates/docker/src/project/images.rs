@@ -7,8 +7,8 @@ use super::form::{is_address, word};
 use super::model::Service;
 use super::work::Job;
 use super::{Run, bare, docker, owned};
-use crate::compose::absolute;
 use crate::compose::convert::{flag, sub, text, words};
+use crate::compose::{absolute, keys};
 use crate::pull::Pull;
 use crate::script::{Cx, Flow, Stop, exit, fail};
 use crate::sub::Sub;
@@ -207,6 +207,7 @@ impl Run<'_> {
 
     fn build_one(&self, cx: &mut Cx<'_>, service: &Service) -> Flow {
         let Some(build) = sub(&service.spec, "build") else { return Ok(()) };
+        cx.no_effect(|| keys::without_effect(keys::BUILD, &service.spec));
         let (flags, context) = (self.flags, text(build, "context"));
         let mut line = owned(&["build", "--tag", &self.image(service)]);
         let mut add = |flag: &str, value: &str| line.push(format!("--{flag}={value}"));

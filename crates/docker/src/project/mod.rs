@@ -13,8 +13,8 @@
 //! | `work`, `board`, `watch` | requests side by side, their progress, the containers' logs |
 //!
 //! **Left out:** colours; tables folded to a narrow terminal; Python's tracebacks, of which the
-//! last line is shown; `--verbose`, `--resolve-image-digests`. Of the plugin: `--dry-run`, what
-//! `--watch` copies, the layers of a pull, and BuildKit, so that it builds as `docker build` does
+//! last line is shown; `--resolve-image-digests`; the flags that `words` notes. Of the plugin:
+//! `--dry-run`, the layers of a pull, and BuildKit, so that it builds as `docker build` does
 //! here. More than 200 services or containers in a project, more than 100 files, and a file of more
 //! than 100,000 lines or 4 MB are refused.
 
@@ -143,6 +143,7 @@ fn carry_out(cx: &mut Cx<'_>, voice: Voice, line: &words::Line) -> Flow {
             return crate::command::not_modelled(&format!("compose --{flag}"));
         }
     }
+    cx.no_effect(|| line.without_effect());
     match line.command {
         "version" => return show::version(cx, voice, flags),
         "help" => return words::help(flags.arg(0), true).map(|text| cx.out(text)).or_else(fail),

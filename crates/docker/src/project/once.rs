@@ -116,6 +116,7 @@ impl Run<'_> {
         self.needed(&mut work, &service, &plans, true);
         work.stage(&service.name, (0..work.count()).collect(), vec![job]);
         self.bring_up(cx, work)?;
+        cx.taken();
 
         if detach {
             cx.ask(starting(name))?;

@@ -8,8 +8,8 @@ use super::form::word;
 use super::model::entries;
 use super::work::{Job, Work};
 use super::{Run, of_project};
-use crate::compose::Dict;
 use crate::compose::convert::{flag, maps, sub, text};
+use crate::compose::{Dict, keys};
 use crate::script::{Cx, Flow, confused, error_text, fail};
 use api::{Annotations, IpamConfig, Labels, NetworkSpec, Request, Response};
 
@@ -67,6 +67,9 @@ impl Run<'_> {
             let Resource { kind, name, object, .. } = resource;
             let (driver, small) = (text(object, "driver"), kind.to_lowercase());
             let external = flag(object, "external");
+            if resource.is_network() && !external {
+                cx.no_effect(|| keys::without_effect(keys::NETWORK, object));
+            }
             match answer {
                 Ok(Response::Network(network))
                     if self.voice.old

@@ -34,9 +34,6 @@ const DETACHED: &str =
 const ATTACHED: &str = "--detach cannot be combined with --abort-on-container-exit, --attach or \
                         --attach-dependencies";
 
-const NOT_WATCHED: &str = "--watch: este laboratório não vigia arquivos; depois de uma mudança, \
-    use `docker compose up --build` (not modelled in this lab)";
-
 const SWARM: &str = "The Docker Engine you're using is running in swarm mode.\n\nCompose does not \
     use swarm mode to deploy services to multiple nodes in a swarm. All containers will be \
     scheduled on the current node.\n\nTo deploy your application across the swarm, use `docker \
@@ -117,9 +114,6 @@ impl Run<'_> {
             self.service(name)?;
         }
         self.no_conflict()?;
-        if flags.bool("watch") {
-            self.voice.warn(cx, NOT_WATCHED);
-        }
         let scales = self.scales(&flags.list("scale"))?;
         if old && crate::objects::info(cx)?.swarm.local_node_state == LocalNodeState::Active {
             self.voice.warn(cx, SWARM);
@@ -191,6 +185,7 @@ impl Run<'_> {
         }
         (work.watch, work.catches) = (Some(watch), true);
         let mut code = self.bring_up(cx, work)?;
+        cx.taken();
         if code == INTERRUPTED {
             return self.interrupted(cx);
         }
@@ -208,6 +203,7 @@ impl Run<'_> {
 
     /// Ctrl+C stops the containers, and a second one kills them.
     fn interrupted(&self, cx: &mut Cx<'_>) -> Flow {
+        cx.taken();
         cx.line("Gracefully stopping... (press Ctrl+C again to force)");
         let mut work = self.stops(&self.members(cx, &self.flags.args, false)?, false);
         work.catches = true;

@@ -5,6 +5,7 @@
 
 use crate::canonical::CanonicalLine;
 use crate::complete::{Completion, Names};
+use crate::effect;
 use crate::flags::Parsed;
 
 /// A command line taken apart.
@@ -23,6 +24,27 @@ pub(super) enum Instead {
 
 /// The plugin's status for a wrong command line.
 const SYNTAX: i32 = 16;
+
+/// Flags of either program that have no effect here, where the real one would show a difference.
+const NOTED: [&str; 17] = [
+    "archive",
+    "builder",
+    "compatibility",
+    "log-level",
+    "memory",
+    "no-consistency",
+    "no-normalize",
+    "no-path-resolution",
+    "no-rm",
+    "ssh",
+    "tls",
+    "tlscacert",
+    "tlscert",
+    "tlskey",
+    "tlsverify",
+    "verbose",
+    "watch",
+];
 
 /// The commands with their texts; the program's own has no name.
 fn texts(old: bool) -> impl Iterator<Item = (&'static str, &'static str)> {
@@ -204,6 +226,13 @@ impl Line {
         CanonicalLine { words }
     }
 
+    /// The flags that have no effect, as a note names them.
+    pub(super) fn without_effect(&self) -> Vec<String> {
+        let given = self.global.values.iter().chain(&self.flags.values);
+        let noted = given.filter(|(name, _)| NOTED.contains(name));
+        noted.filter_map(|(name, value)| effect::ANY.thing(&format!("--{name}"), value)).collect()
+    }
+
     pub(crate) fn changes_state(&self) -> bool {
         let readers = "config events help images logs ls port ps top version wait";
         !readers.split(' ').any(|reader| reader == self.command)
@@ -254,6 +283,31 @@ mod tests {
             assert_eq!(line, "docker compose --file=a.yml up --build --detach web");
         }
         assert_eq!(crate::canonical(&words("docker compose up --nada")), None);
+    }
+
+    /// Flags that a command of Compose, or the command of `docker` that it runs, obeys.
+    const MODELLED: &str = "abort-on-container-exit all always-recreate-deps ansi attach \
+        attach-dependencies build build-arg cap-add cap-drop context detach down-project dry-run \
+        entrypoint env env-file exit-code-from file filter follow force force-recreate force-rm \
+        format hash help host ignore-buildable ignore-pull-failures ignore-push-failures images \
+        include-deps index json label name no-TTY no-ansi no-attach no-build no-cache no-deps \
+        no-interpolate no-log-prefix no-parallel no-recreate no-start output privileged profile \
+        profiles progress project-directory project-name protocol publish pull push quiet \
+        quiet-pull remove-orphans renew-anon-volumes resolve-image-digests rm rmi scale \
+        service-ports services short signal since status stop tail timeout timestamps until \
+        use-aliases user version volume volumes wait wait-timeout workdir";
+
+    /// Flags that ask for what the lab does anyway, or for a difference in speed or colour.
+    const UNSEEN: &str = "compress follow-link interactive no-color parallel skip-hostname-check \
+        tty";
+
+    #[test]
+    fn each_flag_has_a_decision() {
+        let texts = super::texts(true).chain(super::texts(false));
+        for name in texts.flat_map(|(_, text)| super::declared(text)).map(super::Flag::name) {
+            let silent = MODELLED.split(' ').chain(UNSEEN.split(' ')).any(|other| other == name);
+            assert!(silent != super::NOTED.contains(&name), "{name}");
+        }
     }
 
     #[test]

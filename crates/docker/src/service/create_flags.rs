@@ -1,11 +1,12 @@
 //! Flags of `docker service create`, in the order of its help text.
 
+use crate::effect;
 use crate::flags::{Flag, Kind, flag, short};
 
 /// All of them.
 pub(crate) static FLAGS: &[Flag] = &[
-    flag("cap-add", Kind::List, "Add Linux capabilities"),
-    flag("cap-drop", Kind::List, "Drop Linux capabilities"),
+    flag("cap-add", Kind::List, "Add Linux capabilities").noted(effect::ANY),
+    flag("cap-drop", Kind::List, "Drop Linux capabilities").noted(effect::ANY),
     flag("config", Kind::ConfigRef, "Specify configurations to expose to the service"),
     flag("constraint", Kind::List, "Placement constraints"),
     flag("container-label", Kind::Label, "Container labels"),
@@ -14,22 +15,23 @@ pub(crate) static FLAGS: &[Flag] = &[
         Kind::CredentialSpec,
         "Credential spec for managed service account (Windows only)",
     )
-    .accepted(),
+    .noted(effect::ANY),
     short(
         'd',
         "detach",
         Kind::Bool,
         "Exit immediately instead of waiting for the service to converge",
     ),
-    flag("dns", Kind::IpAddr, "Set custom DNS servers"),
+    flag("dns", Kind::IpAddr, "Set custom DNS servers").noted(effect::DNS),
     flag("dns-option", Kind::List, "Set DNS options"),
-    flag("dns-search", Kind::Domain, "Set custom DNS search domains"),
+    flag("dns-search", Kind::Domain, "Set custom DNS search domains").noted(effect::DNS_SEARCH),
     flag("endpoint-mode", Kind::Str, "Endpoint mode (vip or dnsrr) (default \"vip\")"),
     flag("entrypoint", Kind::Command, "Overwrite the default ENTRYPOINT of the image"),
     short('e', "env", Kind::Env, "Set environment variables"),
     flag("env-file", Kind::List, "Read in a file of environment variables"),
     flag("generic-resource", Kind::Generic, "User defined resources"),
-    flag("group", Kind::List, "Set one or more supplementary user groups for the container"),
+    flag("group", Kind::List, "Set one or more supplementary user groups for the container")
+        .noted(effect::ANY),
     flag("health-cmd", Kind::Str, "Command to run to check health"),
     flag("health-interval", Kind::Positive, "Time between running the check (ms|s|m|h)"),
     flag("health-retries", Kind::Int, "Consecutive failures needed to report unhealthy"),
@@ -49,10 +51,11 @@ pub(crate) static FLAGS: &[Flag] = &[
     ),
     flag("isolation", Kind::Str, "Service container isolation mode"),
     short('l', "label", Kind::Label, "Service labels"),
-    flag("limit-cpu", Kind::Decimal, "Limit CPUs"),
-    flag("limit-memory", Kind::Bytes, "Limit Memory"),
-    flag("limit-pids", Kind::Int, "Limit maximum number of processes (default 0 = unlimited)"),
-    flag("log-driver", Kind::Str, "Logging driver for service"),
+    flag("limit-cpu", Kind::Decimal, "Limit CPUs").noted(effect::LIMIT),
+    flag("limit-memory", Kind::Bytes, "Limit Memory").noted(effect::MEMORY),
+    flag("limit-pids", Kind::Int, "Limit maximum number of processes (default 0 = unlimited)")
+        .noted(effect::LIMIT),
+    flag("log-driver", Kind::Str, "Logging driver for service").noted(effect::LOG_DRIVER),
     flag("log-opt", Kind::List, "Logging driver options"),
     flag(
         "max-concurrent",
@@ -140,9 +143,9 @@ pub(crate) static FLAGS: &[Flag] = &[
         "Time to wait before force killing a container (ns|us|ms|s|m|h) (default 10s)",
     ),
     flag("stop-signal", Kind::Str, "Signal to stop the container"),
-    flag("sysctl", Kind::List, "Sysctl options"),
+    flag("sysctl", Kind::List, "Sysctl options").noted(effect::ANY),
     short('t', "tty", Kind::Bool, "Allocate a pseudo-TTY"),
-    flag("ulimit", Kind::Ulimit, "Ulimit options (default [])"),
+    flag("ulimit", Kind::Ulimit, "Ulimit options (default [])").noted(effect::ANY),
     flag("update-delay", Kind::Duration, "Delay between updates (ns|us|ms|s|m|h) (default 0s)"),
     flag(
         "update-failure-action",
@@ -169,7 +172,8 @@ pub(crate) static FLAGS: &[Flag] = &[
         Kind::Uint,
         "Maximum number of tasks updated simultaneously (0 to update all at once) (default 1)",
     ),
-    short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])"),
+    short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])")
+        .noted(effect::USER),
     flag("with-registry-auth", Kind::Bool, "Send registry authentication details to swarm agents"),
     short('w', "workdir", Kind::Str, "Working directory inside the container"),
 ];

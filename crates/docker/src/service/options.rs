@@ -533,6 +533,7 @@ pub(crate) fn warn(cx: &mut Cx<'_>, response: &Response) {
 
 /// Waits for convergence unless `--detach`; a failure ends the command.
 pub(crate) fn wait(cx: &mut Cx<'_>, parsed: &Parsed, service: &str) -> Flow {
+    cx.taken();
     if parsed.bool("detach") {
         return Ok(());
     }

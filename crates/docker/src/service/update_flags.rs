@@ -1,12 +1,13 @@
 //! Flags of `docker service update`, in the order of its help text.
 
+use crate::effect;
 use crate::flags::{Flag, Kind, flag, short};
 
 /// All of them.
 pub(crate) static FLAGS: &[Flag] = &[
     flag("args", Kind::Command, "Service command args"),
-    flag("cap-add", Kind::List, "Add Linux capabilities"),
-    flag("cap-drop", Kind::List, "Drop Linux capabilities"),
+    flag("cap-add", Kind::List, "Add Linux capabilities").noted(effect::ANY),
+    flag("cap-drop", Kind::List, "Drop Linux capabilities").noted(effect::ANY),
     flag("config-add", Kind::ConfigRef, "Add or update a config file on a service"),
     flag("config-rm", Kind::List, "Remove a configuration file"),
     flag("constraint-add", Kind::List, "Add or update a placement constraint"),
@@ -18,18 +19,19 @@ pub(crate) static FLAGS: &[Flag] = &[
         Kind::CredentialSpec,
         "Credential spec for managed service account (Windows only)",
     )
-    .accepted(),
+    .noted(effect::ANY),
     short(
         'd',
         "detach",
         Kind::Bool,
         "Exit immediately instead of waiting for the service to converge",
     ),
-    flag("dns-add", Kind::IpAddr, "Add or update a custom DNS server"),
+    flag("dns-add", Kind::IpAddr, "Add or update a custom DNS server").noted(effect::DNS),
     flag("dns-option-add", Kind::List, "Add or update a DNS option"),
     flag("dns-option-rm", Kind::List, "Remove a DNS option"),
     flag("dns-rm", Kind::List, "Remove a custom DNS server"),
-    flag("dns-search-add", Kind::Domain, "Add or update a custom DNS search domain"),
+    flag("dns-search-add", Kind::Domain, "Add or update a custom DNS search domain")
+        .noted(effect::DNS_SEARCH),
     flag("dns-search-rm", Kind::List, "Remove a DNS search domain"),
     flag("endpoint-mode", Kind::Str, "Endpoint mode (vip or dnsrr)"),
     flag("entrypoint", Kind::Command, "Overwrite the default ENTRYPOINT of the image"),
@@ -38,7 +40,8 @@ pub(crate) static FLAGS: &[Flag] = &[
     flag("force", Kind::Bool, "Force update even if no changes require it"),
     flag("generic-resource-add", Kind::Generic, "Add a Generic resource"),
     flag("generic-resource-rm", Kind::List, "Remove a Generic resource"),
-    flag("group-add", Kind::List, "Add an additional supplementary user group to the container"),
+    flag("group-add", Kind::List, "Add an additional supplementary user group to the container")
+        .noted(effect::ANY),
     flag(
         "group-rm",
         Kind::List,
@@ -66,17 +69,18 @@ pub(crate) static FLAGS: &[Flag] = &[
     flag("isolation", Kind::Str, "Service container isolation mode"),
     flag("label-add", Kind::Label, "Add or update a service label"),
     flag("label-rm", Kind::List, "Remove a label by its key"),
-    flag("limit-cpu", Kind::Decimal, "Limit CPUs"),
-    flag("limit-memory", Kind::Bytes, "Limit Memory"),
-    flag("limit-pids", Kind::Int, "Limit maximum number of processes (default 0 = unlimited)"),
-    flag("log-driver", Kind::Str, "Logging driver for service"),
+    flag("limit-cpu", Kind::Decimal, "Limit CPUs").noted(effect::LIMIT),
+    flag("limit-memory", Kind::Bytes, "Limit Memory").noted(effect::MEMORY),
+    flag("limit-pids", Kind::Int, "Limit maximum number of processes (default 0 = unlimited)")
+        .noted(effect::LIMIT),
+    flag("log-driver", Kind::Str, "Logging driver for service").noted(effect::LOG_DRIVER),
     flag("log-opt", Kind::List, "Logging driver options"),
     flag(
         "max-concurrent",
         Kind::Uint,
         "Number of job tasks to run concurrently (default equal to --replicas)",
     )
-    .accepted(),
+    .unseen(),
     flag("mount-add", Kind::Mount, "Add or update a mount on a service"),
     flag("mount-rm", Kind::List, "Remove a mount by its target path"),
     flag("network-add", Kind::Network, "Add a network"),
@@ -140,10 +144,11 @@ pub(crate) static FLAGS: &[Flag] = &[
         "Time to wait before force killing a container (ns|us|ms|s|m|h)",
     ),
     flag("stop-signal", Kind::Str, "Signal to stop the container"),
-    flag("sysctl-add", Kind::List, "Add or update a Sysctl option"),
+    flag("sysctl-add", Kind::List, "Add or update a Sysctl option").noted(effect::ANY),
     flag("sysctl-rm", Kind::List, "Remove a Sysctl option"),
     short('t', "tty", Kind::Bool, "Allocate a pseudo-TTY"),
-    flag("ulimit-add", Kind::Ulimit, "Add or update a ulimit option (default [])"),
+    flag("ulimit-add", Kind::Ulimit, "Add or update a ulimit option (default [])")
+        .noted(effect::ANY),
     flag("ulimit-rm", Kind::List, "Remove a ulimit option"),
     flag("update-delay", Kind::Duration, "Delay between updates (ns|us|ms|s|m|h)"),
     flag(
@@ -163,7 +168,8 @@ pub(crate) static FLAGS: &[Flag] = &[
         Kind::Uint,
         "Maximum number of tasks updated simultaneously (0 to update all at once)",
     ),
-    short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])"),
+    short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])")
+        .noted(effect::USER),
     flag("with-registry-auth", Kind::Bool, "Send registry authentication details to swarm agents"),
     short('w', "workdir", Kind::Str, "Working directory inside the container"),
 ];

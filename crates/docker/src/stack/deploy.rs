@@ -110,6 +110,7 @@ fn load(cx: &mut Cx<'_>, files: &[String]) -> Flow<Project> {
     let vars = &cx.env.vars;
     let project = compose::load(&dicts, &Place { dir, vars }, &mut Machine(cx))?;
     cx.err(compose::ignored(&dicts));
+    cx.no_effect(|| compose::keys::of_stack(&project));
     Ok(project)
 }
 

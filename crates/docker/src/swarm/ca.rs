@@ -18,9 +18,9 @@ static FLAGS: &[Flag] = &[
         Kind::Pem,
         "Path to the PEM-formatted root CA certificate to use for the new cluster",
     )
-    .accepted(),
+    .noted(effect::ANY),
     flag("ca-key", Kind::Pem, "Path to the PEM-formatted root CA key to use for the new cluster")
-        .accepted(),
+        .noted(effect::ANY),
     flag(
         "cert-expiry",
         Kind::Duration,
@@ -37,7 +37,7 @@ static FLAGS: &[Flag] = &[
         Kind::ExternalCa,
         "Specifications of one or more certificate signing endpoints",
     )
-    .accepted(),
+    .noted(effect::ANY),
     short('q', "quiet", Kind::Bool, "Suppress progress output"),
     flag(
         "rotate",

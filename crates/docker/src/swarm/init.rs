@@ -50,7 +50,7 @@ static FLAGS: &[Flag] = &[
         Kind::ExternalCa,
         "Specifications of one or more certificate signing endpoints",
     )
-    .accepted(),
+    .noted(effect::ANY),
     flag("force-new-cluster", Kind::Bool, "Force create a new cluster from current state"),
     flag(
         "listen-addr",

@@ -22,7 +22,7 @@ static FLAGS: &[Flag] = &[
         Kind::ExternalCa,
         "Specifications of one or more certificate signing endpoints",
     )
-    .accepted(),
+    .noted(effect::ANY),
     flag("max-snapshots", Kind::Uint, "Number of additional Raft snapshots to retain"),
     flag(
         "snapshot-interval",

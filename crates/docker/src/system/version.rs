@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 static FLAGS: &[Flag] = &[
     short('f', "format", Kind::Str, "Format the output using the given Go template"),
-    flag("kubeconfig", Kind::Str, "Kubernetes config file").accepted(),
+    flag("kubeconfig", Kind::Str, "Kubernetes config file").unseen(),
 ];
 
 pub(crate) const COMMAND: Command = Command {

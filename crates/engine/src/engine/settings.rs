@@ -1,7 +1,7 @@
 //! `/etc/docker/daemon.json`, as the daemon reads it at its start (moby `daemon/config`).
 //!
 //! **Left out:** all keys but `insecure-registries`, `registry-mirrors` and `labels`: the others
-//! are taken without a look. Mirrors are shown and never asked.
+//! are taken without a look, and a note names them. Mirrors are shown and never asked.
 
 use super::networks::{cidr, ip_number, mask};
 use serde::{Deserialize, Serialize};
@@ -11,6 +11,51 @@ use sh::FileTree;
 const FILE: &str = "/etc/docker/daemon.json";
 /// Registries on the machine itself need no TLS.
 const LOOPBACK: &str = "127.0.0.0/8";
+
+/// The keys that the lab obeys.
+const OBEYED: [&str; 3] = ["insecure-registries", "labels", "node-generic-resources"];
+
+/// Keys with the value, as JSON, that asks for what a machine of the lab does anyway. For all
+/// other keys that value is `false` or an empty one.
+const USUAL: [(&str, &str); 10] = [
+    ("data-root", "\"/var/lib/docker\""),
+    ("default-runtime", "\"runc\""),
+    ("icc", "true"),
+    ("ip-forward", "true"),
+    ("ip-masq", "true"),
+    ("iptables", "true"),
+    ("log-driver", "\"json-file\""),
+    ("log-level", "\"info\""),
+    ("storage-driver", "\"overlay2\""),
+    ("userland-proxy", "true"),
+];
+
+impl super::Engine {
+    /// The keys of the file that have no effect, as a note names them. A file that dockerd refuses
+    /// has none.
+    #[must_use]
+    pub fn ignored_settings(&self) -> Vec<String> {
+        let bytes = self.files.read(FILE).ok().filter(|_| self.start_refusal().is_none());
+        let all = bytes.and_then(|bytes| serde_json::from_slice::<Value>(&bytes).ok());
+        let asks = |key: &str, value: &str| match USUAL.iter().find(|(own, _)| *own == key) {
+            Some((_, usual)) => value != *usual,
+            None => !matches!(value, "false" | "null" | "\"\"" | "[]" | "{}"),
+        };
+        let entries = all.iter().filter_map(Value::as_object).flatten();
+        entries
+            .filter(|(key, value)| !OBEYED.contains(&key.as_str()) && asks(key, &value.to_string()))
+            .map(|(key, _)| format!("{key} (daemon.json)"))
+            .collect()
+    }
+
+    /// Reads the file again, as on SIGHUP. A file with a mistake leaves all as it was.
+    pub fn reload_settings(&mut self) {
+        if let Ok(read) = Settings::read(&self.files) {
+            let own = &mut self.settings;
+            (own.insecure, own.mirrors, own.labels) = (read.insecure, read.mirrors, read.labels);
+        }
+    }
+}
 
 /// The daemon's configuration.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

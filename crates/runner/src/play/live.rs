@@ -317,6 +317,7 @@ fn block_rows(block: &Block, printed: u64) -> Vec<Row> {
         all.extend(lines.lines().map(|line| Row::new(line, Style::Plain)));
     }
     all.extend(block.lines.iter().map(|line| Row::new(line.text.clone(), Style::Plain)));
+    all.extend(block.note().map(|note| Row::new(note, Style::Note)));
     // lines that the terminal has forgotten were printed long ago
     let printed = usize::try_from(printed.saturating_sub(block.dropped)).unwrap_or(usize::MAX);
     all.split_off(printed.min(all.len()))

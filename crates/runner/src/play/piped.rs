@@ -72,6 +72,10 @@ fn typed(out: &mut impl Write, session: &mut Session, line: &str) -> Result<()> 
     if !screen.is_empty() && !line.trim().is_empty() {
         writeln!(out, "{screen}")?;
     }
+    let block = session.desk.terminal(&machine).and_then(|view| view.blocks.last());
+    if let Some(note) = block.and_then(|block| block.note()) {
+        writeln!(out, "{note}")?;
+    }
     if !ends {
         writeln!(out, "a linha «{line}» não termina e foi interrompida")?;
     }

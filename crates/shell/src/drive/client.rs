@@ -131,6 +131,7 @@ impl Desk {
                     terminal.raw = on.then_some((at.session, at.ticket));
                 }
             }
+            Do::NoEffect(things) => self.note(at.terminal, things),
             Do::Exit(status) => self.actions.push_back(Action::End(at, status)),
         }
     }

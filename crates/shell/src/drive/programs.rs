@@ -247,6 +247,9 @@ impl Desk {
             self.set_timer(100_000, Timer::Program(at));
             return;
         }
+        if running && runs {
+            self.note(at.terminal, self.lab.ignored_settings(on));
+        }
         self.actions.push_back(Action::End(at, i32::from(tired)));
     }
 

@@ -226,7 +226,7 @@ impl Desk {
         terminal.ahead.clear();
         terminal.editor.set("");
         terminal.switch_editor(from);
-        let screen = terminal.display.text();
+        let (screen, note) = (terminal.display.text(), terminal.last_note());
         if terminal.view.blocks.last().is_some_and(|b| b.ended.is_none()) {
             terminal.close_block(None, now);
         }
@@ -249,6 +249,7 @@ impl Desk {
                 line: running.line,
                 exit: 137,
                 screen: screen.clone(),
+                note: note.clone(),
                 started: running.started,
                 ended: now,
             });
