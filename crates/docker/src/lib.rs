@@ -36,6 +36,7 @@ mod container;
 mod context;
 mod effect;
 mod endpoint;
+mod env_file;
 mod flags;
 mod format;
 mod groups;

@@ -225,11 +225,14 @@ fn environment(service: &mut Dict, place: &Place<'_>, host: &mut dyn Host) -> Fl
         let mut lines = Vec::new();
         for file in files.iter().filter_map(Value::as_str) {
             let path = absolute(place.dir, file);
-            let text = match host.read(&path)? {
-                Ok(bytes) => String::from_utf8_lossy(&bytes).into_owned(),
-                Err(why) => return fail(format!("open {path}: {why}")),
-            };
-            lines.extend(env_lines(&text, place)?.into_iter().map(Value::String));
+            let bytes = host.read(&path)?.or_else(|why| fail(format!("open {path}: {why}")))?;
+            for line in crate::env_file::lines(&bytes, &path).or_else(fail)? {
+                if line.contains('=') {
+                    lines.push(line.into());
+                } else if let Some(value) = place.vars.get(&line) {
+                    lines.push(format!("{line}={value}").into());
+                }
+            }
         }
         add(short::mapping(Value::Array(lines), ""));
     }
@@ -237,33 +240,6 @@ fn environment(service: &mut Dict, place: &Place<'_>, host: &mut dyn Host) -> Fl
     add(short::environment(vars));
     service.insert("environment".to_owned(), Value::Object(all));
     Ok(())
-}
-
-/// The lines of an `env_file` that say something.
-fn env_lines(text: &str, place: &Place<'_>) -> Flow<Vec<String>> {
-    let mut lines = Vec::new();
-    for line in text.trim_start_matches('\u{feff}').lines().map(str::trim_start) {
-        if line.is_empty() || line.starts_with('#') {
-            continue;
-        }
-        let name = line.split('=').next().unwrap_or("");
-        if name.contains([' ', '\t']) {
-            return fail(format!(
-                "poorly formatted environment: variable '{name}' contains whitespaces"
-            ));
-        }
-        if name.is_empty() {
-            return fail(format!(
-                "poorly formatted environment: no variable name on line '{line}'"
-            ));
-        }
-        if line.contains('=') {
-            lines.push(line.to_owned());
-        } else if let Some(value) = place.vars.get(name) {
-            lines.push(format!("{name}={value}"));
-        }
-    }
-    Ok(lines)
 }
 
 /// Networks, volumes, secrets and configs: labels, options, and what is `external`.

@@ -158,7 +158,7 @@ fn environment(cx: &mut Cx<'_>, voice: Voice, files: Vec<String>, dir: &str) -> 
         for file in files.iter().rev().chain(&usual) {
             let path = absolute(&cx.env.cwd, file);
             match cx.read_file(&path)? {
-                Ok(bytes) => drop(expander.dotenv(&bytes, true).or_else(fail)?),
+                Ok(bytes) => drop(expander.dotenv(&bytes, &path, true).or_else(fail)?),
                 Err(_) if usual.is_some() => {}
                 Err(_) => return fail(format!("Couldn't find env file: {path}")),
             }

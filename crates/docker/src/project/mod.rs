@@ -124,6 +124,10 @@ pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], plugin: bool) -> Flow {
             "docker.errors.DockerException: Error while fetching server API version: ('Connection \
              aborted.', FileNotFoundError(2, 'No such file or directory'))",
         ),
+        // Python's own errors do not pass through the log.
+        Err(Stop::Fail { code, text }) if text.starts_with(variables::UNDECODABLE) => {
+            exit(code, text)
+        }
         Err(Stop::Fail { code, text }) if voice.old && !text.is_empty() => {
             exit(code, voice.logged("ERROR", bare(&text)))
         }

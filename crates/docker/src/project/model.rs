@@ -215,7 +215,7 @@ impl Project {
                         format!("Failed to load {path}: open {path}: no such file or directory"),
                     );
                     let bytes = sources.bytes(&path).ok_or(missing)?;
-                    files.insert(path.clone(), expander.dotenv(bytes, false)?);
+                    files.insert(path.clone(), expander.dotenv(bytes, &path, false)?);
                 }
                 if let Value::Object(vars) = weigh(files.get(&path).cloned().unwrap_or_default())? {
                     all.extend(vars);

@@ -6,6 +6,7 @@
 use super::Voice;
 use crate::compose::template::{cast, each_scalar, not_cast};
 use crate::compose::{Dict, MOST_BYTES, Vars, go_float, too_many};
+use crate::values::quote;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
@@ -127,13 +128,19 @@ impl Expander {
 
     /// The entries of an `.env` file; a name alone has no value. A line that makes no sense is
     /// skipped. `adopt`: they become variables, unless the environment has them.
-    pub(super) fn dotenv(&mut self, bytes: &[u8], adopt: bool) -> Result<Dict, String> {
+    pub(super) fn dotenv(&mut self, bytes: &[u8], path: &str, adopt: bool) -> Result<Dict, String> {
         crate::compose::short_enough(bytes)?;
+        let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
+        if self.voice.old {
+            decodable(bytes)?;
+        } else {
+            legible_names(bytes).map_err(|why| format!("failed to read {path}: {why}"))?;
+        }
         let text = String::from_utf8_lossy(bytes);
         let mut entries = Dict::new();
         let mut own = Self::new(Voice::default(), self.vars.clone());
         own.added = self.added;
-        for line in text.trim_start_matches('\u{feff}').lines().map(str::trim) {
+        for line in text.lines().map(str::trim) {
             let line = line.strip_prefix("export ").unwrap_or(line);
             let (name, raw) = line.split_once('=').map_or((line, None), |(n, v)| (n, Some(v)));
             let name = name.trim();
@@ -172,6 +179,49 @@ impl Expander {
             expanded => Ok(expanded.unwrap_or(text)),
         }
     }
+}
+
+/// How the last line of Python's traceback begins for a file that is not UTF-8.
+pub(super) const UNDECODABLE: &str = "UnicodeDecodeError";
+
+/// `docker-compose` takes only UTF-8, also in comments.
+fn decodable(bytes: &[u8]) -> Result<(), String> {
+    let Err(error) = std::str::from_utf8(bytes) else { return Ok(()) };
+    let at = error.valid_up_to();
+    let first = bytes.get(at).copied().unwrap_or_default();
+    let why = match error.error_len() {
+        None => "unexpected end of data",
+        Some(_) if matches!(first, 0xc2..=0xf4) => "invalid continuation byte",
+        Some(_) => "invalid start byte",
+    };
+    let place = match error.error_len().unwrap_or(bytes.len() - at) {
+        1 => format!("byte {first:#04x} in position {at}"),
+        length => format!("bytes in position {at}-{}", at + length - 1),
+    };
+    Err(format!("{UNDECODABLE}: 'utf-8' codec can't decode {place}: {why}"))
+}
+
+/// The plugin takes any bytes in values and comments, but no other encoding in a name.
+fn legible_names(bytes: &[u8]) -> Result<(), String> {
+    for (line, number) in bytes.split(|byte| *byte == b'\n').zip(1_u32..) {
+        let line = line.trim_ascii_start();
+        let text = String::from_utf8_lossy(line);
+        let odd = |c: &char| matches!(*c, '\0' | '\u{feff}' | char::REPLACEMENT_CHARACTER);
+        let Some(odd) = text.chars().take_while(|c| !"=:#".contains(*c)).find(odd) else {
+            continue;
+        };
+        let mut quoted = String::new();
+        for chunk in line.utf8_chunks() {
+            let valid = quote(chunk.valid());
+            quoted.push_str(valid.get(1..valid.len() - 1).unwrap_or(""));
+            quoted.extend(chunk.invalid().iter().map(|byte| format!("\\x{byte:02x}")));
+        }
+        let odd = quote(&odd.to_string());
+        return Err(format!(
+            "line {number}: unexpected character {odd} in variable name \"{quoted}\""
+        ));
+    }
+    Ok(())
 }
 
 fn too_large() -> String {

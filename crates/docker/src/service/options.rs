@@ -44,23 +44,7 @@ pub(crate) fn given_environment(cx: &mut Cx<'_>, parsed: &Parsed, flag: &str) ->
 /// Lines of `--env-file` and `--label-file`, comments and blank lines left out (`opts/file.go`).
 pub(crate) fn env_file(cx: &mut Cx<'_>, file: &str) -> Flow<Vec<String>> {
     let bytes = crate::objects::read_file(cx, file)?;
-    let text = String::from_utf8_lossy(&bytes);
-    let lines = text.lines().map(str::trim_start);
-    let mut words = Vec::new();
-    for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
-        let why = match line.split('=').next().unwrap_or("") {
-            "" => format!("no variable name on line '{line}'"),
-            name if name.contains([' ', '\t']) => {
-                format!("variable '{name}' contains whitespaces")
-            }
-            _ => {
-                words.push(line.to_owned());
-                continue;
-            }
-        };
-        return fail(format!("poorly formatted environment: {why}"));
-    }
-    Ok(words)
+    ok(crate::env_file::lines(&bytes, file))
 }
 
 /// Adds a variable in place of what it was before; the same word may stand there twice
