@@ -234,14 +234,13 @@ impl Sub {
 }
 
 fn answers(asked: &[Asked]) -> Option<Got> {
-    let mut done = Vec::new();
-    for slot in asked {
-        match slot {
-            Asked::Done(answer) => done.push(answer.clone()),
-            Asked::Request(_) | Asked::Open(_) => return None,
-        }
-    }
-    Some(Got::Answers(done))
+    // Nothing is copied before the last answer has come.
+    let done = asked.iter().map(|slot| match slot {
+        Asked::Done(answer) => Some(answer),
+        Asked::Request(_) | Asked::Open(_) => None,
+    });
+    let done: Vec<_> = done.collect::<Option<_>>()?;
+    Some(Got::Answers(done.into_iter().cloned().collect()))
 }
 
 fn stdin_all(io: &mut Io<'_>) -> Option<Got> {

@@ -8,6 +8,7 @@ use crate::process::Step;
 use crate::sub::Io;
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 struct Row {
@@ -31,6 +32,10 @@ pub(super) struct Board {
     /// The plugin's heading.
     pub(super) title: String,
     rows: Vec<Row>,
+    /// The first row of each label.
+    places: BTreeMap<String, u32>,
+    /// The length of the longest label.
+    width: u32,
     /// The plugin's block on the terminal is out of date.
     stale: bool,
 }
@@ -40,8 +45,12 @@ impl Board {
     pub(super) fn add(&mut self, labels: Vec<String>, io: &mut Io<'_>) {
         let known = self.rows.len();
         for label in labels {
-            let mut earlier = self.rows.iter().take(known);
-            if !label.is_empty() && earlier.all(|row| row.label != label) {
+            if label.is_empty() {
+                continue;
+            }
+            let next = u32::try_from(self.rows.len()).unwrap_or(u32::MAX);
+            if *self.places.entry(label.clone()).or_insert(next) as usize >= known {
+                self.width = self.width.max(u32::try_from(label.len()).unwrap_or(0));
                 let (since, until) = (io.now, io.now);
                 self.rows.push(Row { label, status: String::new(), sign: BUSY, since, until });
             }
@@ -51,13 +60,14 @@ impl Board {
         }
     }
 
-    fn width(&self) -> usize {
-        self.rows.iter().map(|row| row.label.len()).max().unwrap_or(0)
+    const fn width(&self) -> usize {
+        self.width as usize
     }
 
     pub(super) fn set(&mut self, label: &str, sign: char, status: &str, io: &mut Io<'_>) {
         let (width, count) = (self.width(), self.rows.len());
-        let found = self.rows.iter_mut().enumerate().find(|(_, row)| row.label == label);
+        let at = self.places.get(label).map(|at| *at as usize);
+        let found = at.and_then(|at| Some((at, self.rows.get_mut(at)?)));
         let Some((at, row)) = found.filter(|_| !status.is_empty()) else { return };
         (row.sign, row.status, row.until) = (sign, status.to_owned(), io.now);
         let up = count - at;

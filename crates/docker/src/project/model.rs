@@ -7,6 +7,7 @@ use super::{Member, Voice};
 use crate::compose::convert::{items, scoped, sub, text, words};
 use crate::compose::{Dict, MOST_BYTES, Vars, too_many};
 use serde_json::{Value, json};
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -299,40 +300,53 @@ impl Project {
         if !voice.old {
             self.services.sort_by(|a, b| a.name.cmp(&b.name));
         }
-        let mut sorted = Vec::new();
-        for service in self.services.iter().rev() {
-            self.visit(voice, &service.name, &mut Vec::new(), &mut sorted)?;
+        let mut walk =
+            Walk { voice, needed_by: BTreeMap::new(), trail: Vec::new(), left: BTreeMap::new() };
+        for service in &self.services {
+            for name in service.needs.keys() {
+                walk.needed_by.entry(name).or_default().push(&service.name);
+            }
         }
-        let place = |service: &Service| sorted.iter().rev().position(|name| *name == service.name);
-        self.services.sort_by_cached_key(place);
+        for service in self.services.iter().rev() {
+            walk.visit(&service.name)?;
+        }
+        let left = walk.left;
+        self.services.sort_by_cached_key(|service| Reverse(left.get(&service.name).copied()));
         Ok(())
     }
+}
 
-    fn visit<'a>(
-        &'a self,
-        voice: Voice,
-        name: &'a str,
-        trail: &mut Vec<&'a str>,
-        sorted: &mut Vec<String>,
-    ) -> Result<(), String> {
+/// A walk from services to those that need them.
+struct Walk<'a> {
+    voice: Voice,
+    needed_by: BTreeMap<&'a str, Vec<&'a str>>,
+    /// The services that led here.
+    trail: Vec<&'a str>,
+    /// The services that the walk has left, each with how many it had left before.
+    left: BTreeMap<String, usize>,
+}
+
+impl<'a> Walk<'a> {
+    fn visit(&mut self, name: &'a str) -> Result<(), String> {
+        if self.left.contains_key(name) {
+            return Ok(());
+        }
+        let trail = &self.trail;
         if trail.contains(&name) {
             return Err(match trail.last() {
-                _ if !voice.old => format!("cycle found: {} -> {name}", trail.join(" -> ")),
+                _ if !self.voice.old => format!("cycle found: {} -> {name}", trail.join(" -> ")),
                 Some(last) if *last == name => {
                     format!("A service can not depend on itself: {name}")
                 }
                 _ => format!("Circular dependency between {}", trail.join(" and ")),
             });
         }
-        if sorted.iter().any(|done| done == name) {
-            return Ok(());
+        self.trail.push(name);
+        for other in self.needed_by.remove(name).unwrap_or_default() {
+            self.visit(other)?;
         }
-        trail.push(name);
-        for other in self.services.iter().filter(|other| other.needs.contains_key(name)) {
-            self.visit(voice, &other.name, trail, sorted)?;
-        }
-        trail.pop();
-        sorted.push(name.to_owned());
+        self.trail.pop();
+        self.left.insert(name.to_owned(), self.left.len());
         Ok(())
     }
 }

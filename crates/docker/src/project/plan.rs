@@ -145,8 +145,9 @@ impl Run<'_> {
                 plan.containers.push((name, false));
             }
             if !jobs.is_empty() {
-                // Compose asks for the containers once more, so what is up to date is told first
-                let asks = vec![Member::list(&self.project.name)];
+                // Compose asks for the containers once more, so what is up to date is told first.
+                // Nobody reads the answer, so the question here is one whose cost does not grow.
+                let asks = vec![Request::Version];
                 stage = work.stage(name, vec![stage], vec![Job::silent(asks)]);
                 stage = work.stage(name, vec![stage], jobs);
             }

@@ -11,6 +11,7 @@ use crate::script::{Cx, Flow, Got, error_text, fail};
 use crate::sub::{Io, Sub, answer_of};
 use api::{ContainerStatusWord as Status, ContainerSummary, Request, Response};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// How often a container is looked at while something waits for it.
 const POLL_MS: u64 = 500;
@@ -64,8 +65,12 @@ enum State {
 struct Stage {
     /// Whom an error is told of.
     owner: String,
-    /// The stages that must be done before it.
-    after: Vec<u32>,
+    /// How many of the stages before it are not done yet.
+    awaited: u32,
+    /// One of the stages before it has failed.
+    doomed: bool,
+    /// The stages that wait for it.
+    followers: Vec<u32>,
     /// Said when it begins.
     says: String,
     jobs: Vec<Job>,
@@ -77,6 +82,8 @@ struct Stage {
 pub(crate) struct Work {
     board: Board,
     stages: Vec<Stage>,
+    /// The stages that run, or whose waiting is over. An answer is of no concern to the others.
+    active: BTreeSet<u32>,
     pub(super) watch: Option<Watch>,
     /// All lines are shown from the beginning, and no error before the end.
     pub(super) upfront: bool,
@@ -144,8 +151,18 @@ impl Run<'_> {
 impl Work {
     /// Adds a stage, and gives its number.
     pub(super) fn stage(&mut self, owner: &str, after: Vec<u32>, jobs: Vec<Job>) -> u32 {
-        self.stages.push(Stage { owner: owner.to_owned(), after, jobs, ..Stage::default() });
-        self.count() - 1
+        let (number, mut awaited) = (self.count(), 0);
+        for before in after {
+            if let Some(before) = self.stages.get_mut(before as usize) {
+                before.followers.push(number);
+                awaited += 1;
+            }
+        }
+        if awaited == 0 {
+            self.active.insert(number);
+        }
+        self.stages.push(Stage { owner: owner.to_owned(), awaited, jobs, ..Stage::default() });
+        number
     }
 
     pub(super) fn count(&self) -> u32 {
@@ -211,7 +228,8 @@ impl Work {
             return self.end(code, io);
         }
         let (answer, voice) = (answer_of(input), self.board.voice);
-        for stage in self.stages.iter_mut().filter(|stage| stage.state == State::Runs) {
+        for at in &self.active {
+            let Some(stage) = self.stages.get_mut(*at as usize) else { continue };
             for job in stage.jobs.iter_mut().filter(|job| !job.is_over()) {
                 let outcome = match (&mut job.pull, &answer) {
                     (Some(pull), _) => match pull.resume(input, io) {
@@ -263,46 +281,69 @@ impl Work {
 
     /// Ends the stages whose jobs are over and begins those that may, until nothing changes.
     fn advance(&mut self, io: &mut Io<'_>) -> Option<Got> {
-        let (mut changed, old) = (true, self.board.voice.old);
-        while std::mem::take(&mut changed) {
-            let states: Vec<State> = self.stages.iter().map(|stage| stage.state).collect();
-            for stage in &mut self.stages {
-                let before = stage.state;
-                let mut after = stage.after.iter().filter_map(|at| states.get(*at as usize));
-                if before == State::Waits && after.clone().any(|state| *state == State::Failed) {
-                    stage.state = State::Failed;
-                } else if before == State::Waits && after.all(|state| *state == State::Done) {
-                    stage.state = State::Runs;
-                    io.err(&stage.says);
-                    self.board.add(stage.jobs.iter().map(|job| job.label.clone()).collect(), io);
-                    for job in &mut stage.jobs {
-                        self.board.set(&job.label, BUSY, &job.busy, io);
-                        go_on(job, &mut self.board, io);
-                    }
-                }
-                if stage.state == State::Runs && stage.jobs.iter().all(Job::is_over) {
-                    stage.state = State::Done;
-                    for (job, why) in stage.jobs.iter().filter_map(|j| Some((j, j.error.as_ref()?)))
-                    {
-                        stage.state = State::Failed;
-                        if old && !self.upfront && !job.label.is_empty() {
-                            io.err(format!("\nERROR: for {}  {why}\n", job.name));
-                        }
-                    }
-                }
-                changed |= stage.state != before;
+        loop {
+            let mut ended = Vec::from_iter(self.active.iter().copied());
+            ended.retain(|at| self.ends(*at, io));
+            if ended.is_empty() {
+                break;
             }
+            ended.into_iter().for_each(|at| self.release(at));
         }
         self.board.draw(io);
-        let running = || self.stages.iter().filter(|stage| stage.state == State::Runs);
+        let running = self.active.iter().filter_map(|at| self.stages.get(*at as usize));
         let resting = |job: &Job| !job.asks.is_empty() && job.call.is_none();
-        if running().flat_map(|stage| &stage.jobs).any(resting) && !self.sleeping {
+        if !self.sleeping && running.flat_map(|stage| &stage.jobs).any(resting) {
             self.sleeping = true;
             io.steps.push(Step::Sleep(POLL_MS));
         }
-        let failed = self.jobs().any(|job| job.error.is_some());
-        let watched = failed || self.watch.as_ref().is_none_or(Watch::is_over);
-        if running().next().is_none() && watched { self.end(0, io) } else { None }
+        let over = self.active.is_empty()
+            && (self.watch.as_ref().is_none_or(Watch::is_over)
+                || self.jobs().any(|job| job.error.is_some()));
+        if over { self.end(0, io) } else { None }
+    }
+
+    /// Begins an active stage if it still waits, and gives whether it has come to its end.
+    fn ends(&mut self, at: u32, io: &mut Io<'_>) -> bool {
+        let Some(stage) = self.stages.get_mut(at as usize) else { return true };
+        if stage.doomed {
+            stage.state = State::Failed;
+            return true;
+        }
+        if stage.state == State::Waits {
+            stage.state = State::Runs;
+            io.err(&stage.says);
+            self.board.add(stage.jobs.iter().map(|job| job.label.clone()).collect(), io);
+            for job in &mut stage.jobs {
+                self.board.set(&job.label, BUSY, &job.busy, io);
+                go_on(job, &mut self.board, io);
+            }
+        }
+        if !stage.jobs.iter().all(Job::is_over) {
+            return false;
+        }
+        stage.state = State::Done;
+        for (job, why) in stage.jobs.iter().filter_map(|job| Some((job, job.error.as_ref()?))) {
+            stage.state = State::Failed;
+            if self.board.voice.old && !self.upfront && !job.label.is_empty() {
+                io.err(format!("\nERROR: for {}  {why}\n", job.name));
+            }
+        }
+        true
+    }
+
+    /// Tells the followers of a stage how it has ended.
+    fn release(&mut self, at: u32) {
+        self.active.remove(&at);
+        let Some(stage) = self.stages.get_mut(at as usize) else { return };
+        let failed = stage.state == State::Failed;
+        for next in std::mem::take(&mut stage.followers) {
+            let Some(follower) = self.stages.get_mut(next as usize) else { continue };
+            follower.awaited -= 1;
+            follower.doomed |= failed;
+            if follower.state == State::Waits && (failed || follower.awaited == 0) {
+                self.active.insert(next);
+            }
+        }
     }
 
     fn end(&self, code: i32, io: &mut Io<'_>) -> Option<Got> {
