@@ -67,7 +67,7 @@ pub fn no_download(url: &str) -> String {
     let host = url.split(['/', ':']).nth(3).unwrap_or_default();
     let why = match host.contains('.') && host.contains(char::is_alphabetic) {
         true => format!("dial tcp: lookup {host} on 192.168.0.1:53: no such host"),
-        false => "downloads by docker itself are not modelled in this lab: use curl".to_owned(),
+        false => crate::not_modelled_but("um download feito pelo próprio docker", "use curl"),
     };
     format!("Get \"{url}\": {why}")
 }

@@ -338,7 +338,5 @@ fn arity(args: Args, given: usize) -> Option<String> {
 }
 
 pub(crate) fn not_modelled(path: &str) -> Flow {
-    fail(format!(
-        "docker {path}: este laboratório não modela este comando (not modelled in this lab)"
-    ))
+    fail(api::not_modelled(&format!("docker {path}")))
 }

@@ -74,7 +74,7 @@ pub(crate) const MOST_BYTES: usize = 4_000_000;
 
 /// The lab's words for more of something than it takes; `what` is Portuguese.
 pub(crate) fn too_many(most: usize, what: &str) -> String {
-    format!("este laboratório não modela mais de {most} {what} (not modelled in this lab)")
+    api::not_modelled(&format!("mais de {most} {what}"))
 }
 
 /// Refuses a file that is too long to be read.

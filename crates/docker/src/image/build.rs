@@ -102,7 +102,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         );
     }
     if cx.env.vars.get("DOCKER_BUILDKIT").is_some_and(|on| values::parse_bool(on) == Ok(true)) {
-        cx.err_line("BuildKit is not modelled in this lab: the classic builder builds instead");
+        cx.err_line(api::not_modelled_but("BuildKit", "o construtor clássico constrói a imagem"));
     }
     let mut options = context::prepare(cx, parsed.arg(0), parsed.str("file"))?;
     if parsed.bool("compress") && !sh::gzip::is_gzip(&options.context) {

@@ -101,10 +101,7 @@ pub(crate) fn few_ports(count: usize) -> Result<(), String> {
     if count <= MOST_PORTS {
         return Ok(());
     }
-    Err(format!(
-        "este laboratório não modela mais de {MOST_PORTS} portas num contêiner ou serviço (not \
-         modelled)"
-    ))
+    Err(crate::compose::too_many(MOST_PORTS, "portas num contêiner ou serviço"))
 }
 
 /// `--publish` of services, short or long.

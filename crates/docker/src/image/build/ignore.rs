@@ -94,7 +94,7 @@ impl<'t> Ignore<'t> {
             false
         });
         match work > MOST_WORK {
-            true => Err("too many patterns in .dockerignore for so many files in this lab".into()),
+            true => Err(api::not_modelled("tantos padrões no .dockerignore para tantos arquivos")),
             false => Ok(()),
         }
     }
