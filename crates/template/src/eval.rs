@@ -26,6 +26,15 @@ const OWN: &[(&str, usize, bool)] = &[
     ("truncate", 2, false),
 ];
 
+/// The most bytes that one execution may make or write. Loops within loops and values that double
+/// would otherwise fill the page's memory, or never end.
+const MOST_BYTES: usize = 16_000_000;
+
+/// What a command or a round of a loop counts for, beside its text.
+const STEP_BYTES: usize = 64;
+
+const TOO_LARGE: &str = "result is too large";
+
 /// A value with its type in Go.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Val {
@@ -65,6 +74,8 @@ struct Eval<'a> {
     out: String,
     /// A loop is being left: for good, or for its next round.
     leaving: Option<bool>,
+    /// Counts towards [`MOST_BYTES`], as the output does.
+    spent: usize,
 }
 
 /// Executes a template on its data.
@@ -73,7 +84,7 @@ pub(crate) fn execute(template: &Template, data: &Data<'_>) -> Result<String, St
         Kind::Row(of) | Kind::Struct(of) | Kind::Strict(of) => of,
         Kind::Headers | Kind::Raw => "",
     };
-    let mut eval = Eval { data, vars: Vec::new(), out: String::new(), leaving: None };
+    let mut eval = Eval { data, vars: Vec::new(), out: String::new(), leaving: None, spent: 0 };
     eval.nodes(&template.nodes, Dot { json: data.root, of })?;
     Ok(eval.out)
 }
@@ -179,11 +190,20 @@ impl Eval<'_> {
                 }
                 _ => {}
             }
+            self.spend(0)?;
             self.nodes(body, item.dot())?;
             self.vars.truncate(mark);
             if self.leaving.take() == Some(true) {
                 break;
             }
+        }
+        Ok(())
+    }
+
+    fn spend(&mut self, bytes: usize) -> Result<(), String> {
+        self.spent += STEP_BYTES + bytes;
+        if self.spent + self.out.len() > MOST_BYTES {
+            return Err(self.error(None, TOO_LARGE));
         }
         Ok(())
     }
@@ -199,7 +219,10 @@ impl Eval<'_> {
     fn pipe(&mut self, pipe: &Pipe, dot: Dot<'_>) -> Result<Val, String> {
         let mut value: Option<Val> = None;
         for command in &pipe.commands {
-            value = Some(self.command(command, value, dot)?);
+            let made = self.command(command, value, dot)?;
+            let items = made.json.as_array().map_or(0, Vec::len);
+            self.spend(made.json.as_str().map_or(items * STEP_BYTES, str::len))?;
+            value = Some(made);
         }
         let value = value.unwrap_or_default();
         if let Some(name) = pipe.vars.first() {
@@ -227,6 +250,7 @@ impl Eval<'_> {
             if ends == Some(truth(&value)) {
                 return Ok(value);
             }
+            self.spend(value.json.as_str().map_or(0, str::len))?;
             args.push(value);
         }
         args.extend(piped);
@@ -390,11 +414,15 @@ impl Eval<'_> {
                 let items = first.json.as_array().map(Vec::as_slice).unwrap_or_default();
                 let parts: Vec<String> =
                     items.iter().map(|item| types::show(item, "s", false)).collect();
+                if parts.len().saturating_mul(text(1).len()) > MOST_BYTES {
+                    return Err(TOO_LARGE.to_owned());
+                }
                 Value::from(parts.join(&text(1)))
             }
             "title" => Value::from(title(&text(0))),
             "lower" => Value::from(text(0).to_lowercase()),
             "upper" => Value::from(text(0).to_uppercase()),
+            "pad" if size(1).max(size(2)) > MOST_BYTES => return Err(TOO_LARGE.to_owned()),
             "pad" => {
                 let (left, right) = (" ".repeat(size(1)), " ".repeat(size(2)));
                 let body = text(0);
@@ -620,7 +648,8 @@ fn printf(format: &str, args: &[Val]) -> String {
         };
         let left = width.starts_with('-');
         let zero = width.starts_with('0');
-        let width: usize = width.trim_start_matches('-').parse().unwrap_or(0);
+        // Rust's formatter takes no greater width.
+        let width = usize::from(width.trim_start_matches('-').parse::<u16>().unwrap_or(0));
         out += &match (left, zero) {
             (true, _) => format!("{body:<width$}"),
             (false, true) => format!("{body:0>width$}"),

@@ -2,7 +2,8 @@
 //! of services and the contents of configs. Here: parsing.
 //!
 //! Fields, variables, literals, pipelines, `if`, `range`, `with`, `else`, comments and trimming.
-//! **Left out:** `define`, `template`, `block`, complex numbers.
+//! **Left out:** `define`, `template`, `block`, complex numbers; more than 100 levels of blocks,
+//! parentheses or fields.
 
 mod eval;
 mod text;
@@ -10,6 +11,17 @@ mod types;
 
 use serde_json::Value;
 pub use text::{go_duration, parse_duration, quote, quote_char, scaled};
+
+/// The most blocks or parentheses within each other, and the most fields behind each other.
+const DEEPEST: usize = 100;
+
+/// Go's words for an expression that is too deep, which it says at a far greater depth.
+fn shallow(depth: usize, line: usize) -> Result<(), String> {
+    if depth > DEEPEST {
+        return Err(format!("template: :{line}: max expression depth exceeded"));
+    }
+    Ok(())
+}
 
 /// What a template is executed on.
 pub struct Data<'a> {
@@ -91,7 +103,7 @@ impl Template {
     }
 
     fn parse_with(source: &str, own: &'static [&'static str]) -> Result<Self, String> {
-        let mut parser = Parser { pieces: lex(source)?, at: 0, ranges: 0, own };
+        let mut parser = Parser { pieces: lex(source)?, at: 0, ranges: 0, depth: 0, own };
         let (nodes, end) = parser.list()?;
         match end {
             End::Eof => Ok(Self { nodes }),
@@ -310,6 +322,8 @@ struct Parser {
     at: usize,
     /// How many `range` are open.
     ranges: u32,
+    /// How many blocks of any kind are open.
+    depth: usize,
     /// Functions beside Go's.
     own: &'static [&'static str],
 }
@@ -356,6 +370,8 @@ impl Parser {
     fn control(&mut self, word: &str, line: usize, tokens: &[Token]) -> Result<Node, String> {
         let unexpected = || format!("template: :{line}: unexpected EOF");
         let pipe = self.pipe(tokens, line, word)?;
+        self.depth += 1;
+        shallow(self.depth, line)?;
         let inside = u32::from(word == "range");
         self.ranges += inside;
         let (body, end) = self.list()?;
@@ -378,6 +394,7 @@ impl Parser {
             },
             End::Eof => return Err(unexpected()),
         }
+        self.depth -= 1;
         Ok(match word {
             "if" => Node::If(pipe, body, other),
             "with" => Node::With(pipe, body, other),
@@ -386,7 +403,7 @@ impl Parser {
     }
 
     fn pipe(&self, tokens: &[Token], line: usize, context: &str) -> Result<Pipe, String> {
-        let mut cursor = Cursor { tokens, at: 0, line, own: self.own };
+        let mut cursor = Cursor { tokens, at: 0, line, depth: 0, own: self.own };
         let pipe = cursor.pipe(context)?;
         match cursor.peek() {
             None => Ok(pipe),
@@ -403,6 +420,8 @@ struct Cursor<'a> {
     tokens: &'a [Token],
     at: usize,
     line: usize,
+    /// How many parentheses are open.
+    depth: usize,
     own: &'static [&'static str],
 }
 
@@ -478,7 +497,10 @@ impl Cursor<'_> {
                 operand.term = Term::Str(token.text.trim_matches('`').to_owned());
             }
             Some('(') => {
+                self.depth += 1;
+                shallow(self.depth, line)?;
                 let inner = self.pipe("parenthesized pipeline")?;
+                self.depth -= 1;
                 match self.peek() {
                     Some(close) if close.text == ")" => self.at += 1,
                     Some(_) | None => {
@@ -521,6 +543,7 @@ impl Cursor<'_> {
                 first = false;
             }
             operand.fields.push(field.to_owned());
+            shallow(operand.fields.len(), line)?;
             operand.text += &next.text.clone();
             self.at += 1;
         }

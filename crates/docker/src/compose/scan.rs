@@ -52,7 +52,12 @@ struct SimpleKey {
 }
 
 /// How deep collections may be nested; Docker stops at 10000.
-const MAX_DEPTH: usize = 200;
+pub(super) const MAX_DEPTH: usize = 200;
+
+/// The lab's words for collections that are nested deeper.
+pub(super) fn too_deep() -> String {
+    super::too_many(MAX_DEPTH, "níveis num arquivo YAML")
+}
 
 /// The scanner of one text.
 #[derive(Debug)]
@@ -227,7 +232,7 @@ impl Scanner {
         self.indents.push(self.indent);
         self.indent = column;
         if self.indents.len() > MAX_DEPTH {
-            return self.error(&format!("exceeded max depth of {MAX_DEPTH}"));
+            return Err(too_deep());
         }
         match number {
             Some(number) => {
@@ -355,7 +360,7 @@ impl Scanner {
         self.save_key()?;
         self.keys.push(SimpleKey::default());
         if self.keys.len() > MAX_DEPTH {
-            return self.error(&format!("exceeded max depth of {MAX_DEPTH}"));
+            return Err(too_deep());
         }
         self.key_allowed = true;
         self.push(self.mark, token);

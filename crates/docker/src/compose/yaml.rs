@@ -121,6 +121,15 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> (String, Option<&'static str
     (text, odd.first().map(|_| "incomplete UTF-16 character"))
 }
 
+/// How many collections lie within each other.
+fn depth(value: &Value) -> usize {
+    match value {
+        Value::Array(items) => 1 + items.iter().map(depth).max().unwrap_or(0),
+        Value::Object(entries) => 1 + entries.values().map(depth).max().unwrap_or(0),
+        _ => 0,
+    }
+}
+
 /// The value behind an anchor.
 enum Anchor {
     /// Still being read: a value cannot hold itself.
@@ -266,6 +275,10 @@ impl Reader {
         self.within = outer;
         self.weigh(value.as_str().map_or(0, str::len) + NODE_WEIGHT)?;
         if let Some(name) = anchor {
+            // Aliases within anchors add up depths that the scanner sees only one by one.
+            if depth(&value) > super::scan::MAX_DEPTH {
+                return Err(super::scan::too_deep());
+            }
             let (nodes, weight) = (self.counted - before + 1, self.weight - light);
             self.anchors.insert(name, Anchor::Closed(value.clone(), nodes, weight));
             self.weigh(weight)?;

@@ -11,7 +11,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 
 /// The deepest nesting of `${A:-${B:-…}}`.
-const DEEPEST: u32 = 8;
+const DEEPEST: usize = 8;
 
 /// The most variables of one file.
 const MOST_ENTRIES: usize = 5000;
@@ -32,6 +32,7 @@ enum Trouble {
     /// The name, and the message behind `?`.
     Required(String, String),
     Size,
+    Depth,
 }
 
 impl Expander {
@@ -39,7 +40,7 @@ impl Expander {
         Self { voice, vars, unset: Vec::new(), seen: BTreeSet::new(), added: 0 }
     }
 
-    fn expand(&mut self, text: &str, depth: u32) -> Result<String, Trouble> {
+    fn expand(&mut self, text: &str, depth: usize) -> Result<String, Trouble> {
         let mut out = String::new();
         let mut rest = text;
         while let Some((before, after)) = rest.split_once('$') {
@@ -83,7 +84,7 @@ impl Expander {
     }
 
     /// The value of a variable under a rule such as `:-default`.
-    fn value(&mut self, name: &str, rule: &str, depth: u32) -> Result<String, Trouble> {
+    fn value(&mut self, name: &str, rule: &str, depth: usize) -> Result<String, Trouble> {
         let value = self.vars.get(name).filter(|value| !value.is_empty() || !rule.starts_with(':'));
         if rule.is_empty() {
             if value.is_none() && self.seen.insert(name.to_owned()) {
@@ -96,7 +97,8 @@ impl Expander {
             (("-" | "?", _), Some(value)) => Ok(value.clone()),
             (("?", why), None) => Err(Trouble::Required(name.to_owned(), why.to_owned())),
             (("-", other), None) if self.voice.old => Ok(other.to_owned()),
-            _ if self.voice.old || depth >= DEEPEST => Err(Trouble::Format),
+            _ if self.voice.old => Err(Trouble::Format),
+            _ if depth >= DEEPEST => Err(Trouble::Depth),
             (("-", other), None) | (("+", other), Some(_)) => self.expand(other, depth + 1),
             (("+", _), None) => Ok(String::new()),
             _ => Err(Trouble::Format),
@@ -176,6 +178,7 @@ impl Expander {
         let source = if old { text.replace('$', "$$").replace("$${", "${") } else { text.clone() };
         match self.expand(&source, 0) {
             Err(Trouble::Size) => Err(too_large()),
+            Err(Trouble::Depth) => Err(too_deep()),
             expanded => Ok(expanded.unwrap_or(text)),
         }
     }
@@ -224,6 +227,10 @@ fn legible_names(bytes: &[u8]) -> Result<(), String> {
     Ok(())
 }
 
+fn too_deep() -> String {
+    too_many(DEEPEST, "variáveis umas dentro das outras")
+}
+
 fn too_large() -> String {
     too_many(MOST_BYTES, "bytes de variáveis num projeto")
 }
@@ -233,6 +240,7 @@ fn told(old: bool, path: &[String], text: &str, trouble: Trouble) -> String {
     let (key, place) = (part(2), format!("in {} \"{}\"", part(0).trim_end_matches('s'), part(1)));
     match trouble {
         Trouble::Size => too_large(),
+        Trouble::Depth => too_deep(),
         Trouble::Format if old => {
             format!("Invalid interpolation format for \"{key}\" option {place}: \"{text}\"")
         }
