@@ -78,22 +78,42 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         parts.sort_by(|a, b| a.name.cmp(&b.name));
         rm::remove(cx, parts)?;
     }
-    networks(cx, &stack, &project)?;
-    secrets(cx, &stack, &project.secrets)?;
-    configs(cx, &stack, &project.configs)?;
-    let mut specs = Vec::new();
+    let prepared = cx.once(|cx| prepare(cx, parsed, &stack, &project))?;
+    let Prepared { names, specs, old } = &*prepared;
+    cx.each(names, |cx, name| {
+        let found = names.iter().zip(specs).find(|(own, _)| *own == name);
+        let Some((_, service)) = found else { return confused() };
+        deploy(cx, old, service, resolve).map(|()| Ok(None))
+    })?;
+    Ok(())
+}
+
+/// The services of a deployment.
+struct Prepared {
+    /// Their keys in the file, in the order in which they are deployed.
+    names: Vec<String>,
+    /// One for each name.
+    specs: Vec<convert::Service>,
+    /// Those that the stack has already.
+    old: Vec<share::Rc<api::Service>>,
+}
+
+/// Makes the networks, secrets and configs, and the specs of the services that use them.
+fn prepare(cx: &mut Cx<'_>, parsed: &Parsed, stack: &str, project: &Project) -> Flow<Prepared> {
+    networks(cx, stack, project)?;
+    secrets(cx, stack, &project.secrets)?;
+    configs(cx, stack, &project.configs)?;
+    let mut all = Vec::new();
     for (name, service) in &project.services {
         if let Value::Object(service) = service {
-            specs.push(spec(cx, &stack, name, service, &project)?);
+            let mut service = spec(cx, stack, name, service, project)?;
+            crate::logins::attach(cx, parsed, &mut service.spec);
+            all.push((name.clone(), service));
         }
     }
-    specs.sort_by_key(|service| cx.rank(&service.spec.annotations.name));
-    let old = services(cx, &stack)?;
-    for mut service in specs {
-        crate::logins::attach(cx, parsed, &mut service.spec);
-        deploy(cx, &old, service, resolve)?;
-    }
-    Ok(())
+    all.sort_by_key(|(_, service)| cx.rank(&service.spec.annotations.name));
+    let (names, specs) = all.into_iter().unzip();
+    Ok(Prepared { names, specs, old: services(cx, stack)? })
 }
 
 /// Reads the files and says which of their options do nothing.
@@ -310,10 +330,10 @@ fn of_service<T>(name: &str, result: Result<T, String>) -> Flow<T> {
 fn deploy(
     cx: &mut Cx<'_>,
     old: &[share::Rc<api::Service>],
-    service: convert::Service,
+    service: &convert::Service,
     resolve: &str,
 ) -> Flow {
-    let convert::Service { mut spec, refused } = service;
+    let (mut spec, refused) = (service.spec.clone(), &service.refused);
     let name = spec.annotations.name.clone();
     let old = old.iter().find(|old| old.spec.annotations.name == name);
     let (verb, request) = match old {
