@@ -89,6 +89,13 @@ impl Store<'_> {
         tags
     }
 
+    /// Whether a name is one of [`Self::repositories`].
+    pub(super) fn has_repository(&self, name: &str) -> bool {
+        let plain = |part: &str| !matches!(part, "" | "." | "..") && !part.starts_with('_');
+        name.split('/').all(plain)
+            && self.files.exists(&format!("{}/_manifests", repository(self.root, name)))
+    }
+
     /// The names of all repositories, in order.
     pub fn repositories(&self) -> BTreeSet<String> {
         let (mut found, mut open) = (BTreeSet::new(), vec![String::new()]);

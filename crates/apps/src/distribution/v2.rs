@@ -312,7 +312,7 @@ impl Api<'_> {
     ) -> Result<HttpResponse, Errno> {
         let name = route.name;
         let from = route.parameter("from");
-        if self.store.repositories().contains(&from)
+        if self.store.has_repository(&from)
             && let Some((blob, _)) = self.blob(&from, &route.parameter("mount"))
         {
             self.store.link(&self.store.layer(name, blob), blob)?;
