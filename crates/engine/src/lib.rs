@@ -23,7 +23,7 @@ mod testing;
 pub use agent::{Agent, EndpointRecord};
 pub use apps;
 pub use engine::{
-    Chore, ChoreKind, ENGINE_VERSION, Engine, EngineAnswer, EngineEffect, MachineFacts,
+    Bookmark, Chore, ChoreKind, ENGINE_VERSION, Engine, EngineAnswer, EngineEffect, MachineFacts,
     PROGRAM_CALLS, Pace, first_pace, subnet,
 };
 pub use registry::{Catalog, FetchReply};

@@ -1,16 +1,17 @@
 //! Builds the [`View`] of the world. An event touches few machines: only those are compared
 //! with their last view, and the parts that differ are built again.
 
+use crate::container_view;
 use crate::lab::Lab;
-use crate::{
-    ContainerView, LinkView, Machine, MachineView, PortView, RaftRole, RaftView, RingView,
-    ServiceView, SwarmView,
-};
-use api::{LocalNodeState, ManagerStatus, Node, Reachability, TaskId, Timestamp, Version};
+use crate::{LinkView, Machine, MachineView, RaftRole, RaftView, RingView, ServiceView, SwarmView};
+use api::{LocalNodeState, ManagerStatus, Node, Reachability, Timestamp, Version};
+use engine::Bookmark;
 use node::Manager;
 use node::wire::Raft;
 use share::Rc;
 use sim::Host;
+use std::collections::BTreeMap;
+use std::mem::take;
 
 /// The part of a machine that the view of the swarm is built from.
 #[derive(Clone, Debug, PartialEq)]
@@ -51,6 +52,8 @@ pub(crate) struct Looked {
     touched: Vec<Machine>,
     /// Of these only raft has to be looked at.
     heard: Vec<Machine>,
+    /// How far each machine's changes to its containers are in the view.
+    read: BTreeMap<Machine, Bookmark>,
     /// Grows whenever a machine looks different, and not only its raft.
     pub(crate) changes: u64,
 }
@@ -73,6 +76,7 @@ impl Looked {
     /// Something of any machine may have changed, or between them.
     pub(crate) fn touch_all(&mut self) {
         self.shares.clear();
+        self.read.clear();
     }
 }
 
@@ -82,13 +86,13 @@ impl Lab {
         self.view.now = self.now;
         let (mut changed, mut shares) = (false, false);
         if self.looked.shares.len() == self.nodes.len() {
-            let mut touched = std::mem::take(&mut self.looked.touched);
+            let mut touched = take(&mut self.looked.touched);
             for machine in touched.drain(..) {
                 changed |= self.refresh_machine(machine);
                 shares |= self.refresh_share(machine);
             }
             self.looked.touched = touched;
-            let mut heard = std::mem::take(&mut self.looked.heard);
+            let mut heard = take(&mut self.looked.heard);
             for machine in heard.drain(..) {
                 changed |= self.refresh_raft(machine);
                 shares |= self.refresh_share(machine);
@@ -134,14 +138,35 @@ impl Lab {
             // of a machine at rest raft's clock is all that moves
             return self.refresh_raft(machine);
         }
-        let Some(fresh) = self.machine_view(machine) else { return false };
-        match self.view.machines.get_mut(machine.0 as usize) {
-            Some(old) if **old == fresh => return false,
-            Some(slot) => *slot = Rc::new(fresh),
+        let index = machine.0 as usize;
+        let Some(mut fresh) = self.machine_view(machine) else { return false };
+        let Some(Some(m)) = self.nodes.get(index) else { return false };
+        let mut old = self.view.machines.get_mut(index).map(Rc::make_mut);
+        // The lists move over, and are not compared: they change only with the engine's revision.
+        let (mut containers, mut volumes) = match &mut old {
+            Some(old) => (take(&mut old.containers), take(&mut old.volumes)),
+            None => (Vec::new(), Vec::new()),
+        };
+        if old.as_ref().is_none_or(|old| old.engine_revision != fresh.engine_revision) {
+            let read = self.looked.read.insert(machine, m.engine().bookmark());
+            container_view::renew(&mut containers, read, m.engine());
+            volumes = container_view::volumes(m.engine());
+        }
+        let same_mesh =
+            self.looked.shares.get(index).is_some_and(|it| it.mesh == *m.mesh().changes);
+        let of_mesh = match old.as_ref().filter(|_| same_mesh) {
+            Some(old) => old.ports.iter().filter(|port| port.service.is_some()).cloned().collect(),
+            None => container_view::mesh_ports(m.mesh()),
+        };
+        fresh.ports = container_view::ports(of_mesh, &containers);
+        let changed = old.as_deref() != Some(&fresh);
+        let fresh = MachineView { containers, volumes, ..fresh };
+        match old {
+            Some(old) => *old = fresh,
             None => self.view.machines.push(Rc::new(fresh)),
         }
-        self.looked.changes += 1;
-        true
+        self.looked.changes += u64::from(changed);
+        changed
     }
 
     fn refresh_raft(&mut self, machine: Machine) -> bool {
@@ -216,20 +241,13 @@ impl Lab {
         })
     }
 
+    /// A machine's view without its containers, volumes and ports.
     fn machine_view(&self, machine: Machine) -> Option<MachineView> {
         let m = self.at(machine)?;
-        let old = self.view.machines.get(machine.0 as usize);
-        let key = m.engine().revision();
-        let (containers, volumes) = match old {
-            Some(old) if old.engine_revision == key => {
-                (old.containers.clone(), old.volumes.clone())
-            }
-            Some(_) | None => containers(m),
-        };
         let node = m.swarm();
         let manager = m.manager();
         Some(MachineView {
-            engine_revision: key,
+            engine_revision: m.engine().revision(),
             machine,
             name: m.config().name.clone(),
             ip: m.config().ip.clone(),
@@ -242,9 +260,9 @@ impl Lab {
             node_id: m.node_id(),
             role: node.and_then(|n| n.certificate.as_ref()).map(|c| c.role),
             leads: manager.is_some_and(Manager::leads),
-            ports: ports(m, &containers),
-            containers,
-            volumes,
+            ports: Vec::new(),
+            containers: Vec::new(),
+            volumes: Vec::new(),
             raft: manager.and_then(|manager| manager.raft.as_ref()).map(raft_view),
             disk_full: m.engine().is_disk_full(),
             closed: self.closed_ports(machine),
@@ -327,7 +345,7 @@ impl Lab {
                 let mut services: Vec<ServiceView> = store
                     .services()
                     .map(|s| {
-                        let counts = node::daemon::service_status(s, &tasks);
+                        let counts = node::daemon::service_status(s, store.tasks_of_service(s.id));
                         ServiceView {
                             service: Rc::clone(s),
                             running: counts.running_tasks,
@@ -477,60 +495,4 @@ fn raft_view(raft: &Raft) -> RaftView {
         timeout_ticks: raft.election_timeout(),
         members: raft.membership().members.keys().copied().collect(),
     }
-}
-
-fn containers(m: &node::Node) -> (Vec<ContainerView>, Vec<String>) {
-    let containers = m
-        .engine()
-        .summaries()
-        .into_iter()
-        .map(|c| ContainerView {
-            id: c.id,
-            name: c.names.first().cloned().unwrap_or_default(),
-            image: c.image,
-            command: c.command,
-            status: c.state.status,
-            exit_code: c.state.exit_code,
-            health: c.state.health.map(|h| h.status).unwrap_or_default(),
-            created: c.created,
-            started: c.state.started_at,
-            finished: c.state.finished_at,
-            task: c.labels.get("com.docker.swarm.task.id").and_then(|id| TaskId::parse(id)),
-            ports: c.ports,
-            networks: c.networks,
-        })
-        .collect();
-    let drawn = |name: &String| name.len() == 64 && name.bytes().all(|b| b.is_ascii_hexdigit());
-    let volumes = m.engine().volumes().map(|volume| volume.name.clone());
-    (containers, volumes.filter(|name| !drawn(name)).collect())
-}
-
-fn ports(m: &node::Node, containers: &[ContainerView]) -> Vec<PortView> {
-    let mut out: Vec<PortView> = m
-        .mesh()
-        .ports()
-        .into_iter()
-        .map(|((port, protocol), (_, service))| PortView {
-            port,
-            protocol,
-            service: Some(service),
-            container: None,
-        })
-        .collect();
-    for container in containers {
-        for port in &container.ports {
-            for (_, number) in &port.bindings {
-                out.push(PortView {
-                    port: *number,
-                    protocol: port.protocol,
-                    service: None,
-                    container: Some(container.id),
-                });
-            }
-        }
-    }
-    out.sort();
-    // of an IPv4 and an IPv6 binding
-    out.dedup();
-    out
 }

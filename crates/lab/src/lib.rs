@@ -15,6 +15,7 @@ mod around;
 mod build_view;
 pub mod call;
 pub mod config;
+mod container_view;
 mod event;
 pub mod fault;
 mod faults;

@@ -391,9 +391,8 @@ impl Lab {
         if let HttpOutcome::Ok { container, machine, .. } = &outcome {
             let running = api::ContainerStatusWord::Running;
             let lives = self.at(*machine).is_some_and(|m| {
-                let all = m.engine().summaries();
-                m.is_powered()
-                    && all.iter().any(|c| c.id == *container && c.state.status == running)
+                let found = m.engine().summary(*container);
+                m.is_powered() && found.is_some_and(|c| c.state.status == running)
             });
             if !lives {
                 outcome = HttpOutcome::Empty;
@@ -429,7 +428,7 @@ impl Lab {
 }
 
 fn task_of(node: &Node, container: ContainerId) -> Option<TaskId> {
-    let found = node.engine().summaries().into_iter().find(|c| c.id == container)?;
+    let found = node.engine().summary(container)?;
     TaskId::parse(found.labels.get("com.docker.swarm.task.id")?)
 }
 

@@ -35,7 +35,7 @@ mod spec;
 mod tests;
 mod worker;
 
-use crate::engine::{AGENT_CALLS, Engine, EngineAnswer};
+use crate::engine::{AGENT_CALLS, Bookmark, Engine, EngineAnswer};
 use api::dispatch::{Assignments, ToAgent, ToDispatcher};
 use api::{
     Config, ConfigId, ContainerId, Network, NetworkId, Node, NodeDescription, NodeId, PortConfig,
@@ -43,7 +43,7 @@ use api::{
 };
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
-use share::Rc;
+use share::{Derived, Rc};
 use sim::Streams;
 use std::collections::BTreeMap;
 
@@ -98,6 +98,9 @@ pub struct Agent {
     unsent: LiteMap<TaskId, TaskStatus>,
     /// The engine's revision that was looked at last with everything done that it asked for.
     looked: Option<u64>,
+    /// The engine's changes to its containers up to that look.
+    #[serde(skip)]
+    read: Derived<Option<Bookmark>>,
     calls: LiteMap<u64, Purpose>,
     next_call: u64,
     subscriptions: LiteMap<u64, logs::Subscription>,
@@ -140,6 +143,7 @@ impl Agent {
             informed: false,
             unsent: LiteMap::new(),
             looked: None,
+            read: Derived(None),
             calls: LiteMap::new(),
             next_call: 0,
             subscriptions: LiteMap::new(),
@@ -225,6 +229,9 @@ impl Agent {
             return;
         }
         let before = engine.revision();
+        let changed = self.changed_containers(engine);
+        let awake = self.awake(changed.as_deref());
+        let workers = self.workers.len();
         engine.joins_swarm();
         if engine.is_up() {
             self.serve_attachments(engine, now, rng);
@@ -237,20 +244,30 @@ impl Agent {
                 self.answered(call, answer, engine, now);
             }
             let moved = engine.is_up()
-                && (self.create_after_pull(engine, now, rng) | self.drive(engine, now, rng));
+                && (self.create_after_pull(engine, now, rng)
+                    | self.drive(&awake, engine, now, rng));
             if quiet && !moved {
                 break;
             }
         }
         if engine.is_up() {
             self.keep_networks(engine, now, rng);
-            self.sweep(engine, now, rng);
+            // A worker that has gone may have left its container behind.
+            let suspects = changed.as_deref().filter(|_| self.workers.len() == workers);
+            self.sweep(suspects, engine, now, rng);
             self.serve_subscriptions(engine, now, rng);
         }
-        self.tell_endpoints(engine);
+        self.tell_endpoints(&awake, changed.is_none(), engine);
         self.report();
         // whatever was done just now moves the revision on, and is looked at once more
         self.looked = engine.is_up().then_some(before);
+    }
+
+    /// The containers that changed since the last look. Without an answer everything is looked at:
+    /// after news from the dispatcher, and while containers without a task are being removed.
+    fn changed_containers(&mut self, engine: &Engine) -> Option<Vec<ContainerId>> {
+        let read = self.read.replace(engine.bookmark());
+        engine.changed_since(read.filter(|_| self.looked.is_some() && !self.sweeps())?)
     }
 
     /// Nothing happened to the engine or to the assignments since the last poll, and no task is
@@ -314,6 +331,7 @@ impl Agent {
     /// before the daemon does as need not wait for gossip. To be called before
     /// [`Engine::daemon_stop`].
     pub fn close(&mut self, engine: &mut Engine, now: Timestamp, rng: &mut Streams) {
+        *self.read = None;
         for (_, worker) in std::mem::take(&mut self.workers) {
             if !controller::has_service_binding(&worker.task, &self.networks)
                 && let Ok(container) = engine.find(&worker.task.name())
@@ -326,7 +344,7 @@ impl Agent {
 
     /// The node leaves the swarm: the containers of its tasks are removed at once.
     pub fn leave(&mut self, engine: &mut Engine, now: Timestamp, rng: &mut Streams) {
-        for (container, _) in engine.task_containers() {
+        for (container, _) in engine.task_containers(None) {
             let request = api::Request::ContainerRemove {
                 container: container.to_string(),
                 force: true,

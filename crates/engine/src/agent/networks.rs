@@ -48,8 +48,7 @@ impl Agent {
             .collect();
         for id in &attached {
             let ingress = self.networks.get(id).is_some_and(|network| network.spec.ingress);
-            let used = engine.is_network_used(id.as_str());
-            if ingress || used {
+            if ingress || engine.is_network_used(id.as_str()) {
                 self.bring_network(*id, engine, now, rng);
             }
         }
@@ -57,22 +56,20 @@ impl Agent {
             let Some(network) = NetworkId::parse(&id) else {
                 continue;
             };
-            let wanted = self
-                .workers
-                .values()
-                .any(|worker| worker.task.networks.iter().any(|a| a.network == network));
+            let mut wanted = self.workers.values().flat_map(|worker| &worker.task.networks);
             let ingress = self.networks.get(&network).is_some_and(|n| n.spec.ingress)
                 && attached.contains(&network);
-            if !wanted && !ingress {
+            if !ingress && !wanted.any(|on| on.network == network) {
                 engine.drop_network(&id, now);
             }
         }
     }
 
     /// Compares who takes connections now with what was told, and tells the difference.
-    pub(super) fn tell_endpoints(&mut self, engine: &Engine) {
+    /// Only the `awake` tasks are compared, unless `all` that was told is in doubt.
+    pub(super) fn tell_endpoints(&mut self, awake: &[TaskId], all: bool, engine: &Engine) {
         let mut now: LiteMap<(TaskId, NetworkId), EndpointRecord> = LiteMap::new();
-        for (id, worker) in &self.workers {
+        for (id, worker) in awake.iter().filter_map(|id| Some((id, self.workers.get(id)?))) {
             let plain = worker.task.spec.attachment;
             let running = worker
                 .container
@@ -122,16 +119,18 @@ impl Agent {
                 now.insert((*id, network.id), record);
             }
         }
-        for (key, record) in &self.told {
-            if !now.contains_key(key) {
+        self.told.retain(|key, record| {
+            let gone = (all || awake.binary_search(&key.0).is_ok()) && !now.contains_key(key);
+            if gone {
                 self.records.push(EndpointRecord { removed: true, ..record.clone() });
             }
-        }
-        for (key, record) in &now {
-            if self.told.get(key) != Some(record) {
+            !gone
+        });
+        for (key, record) in now {
+            if self.told.get(&key) != Some(&record) {
                 self.records.push(record.clone());
+                self.told.insert(key, record);
             }
         }
-        self.told = now;
     }
 }

@@ -420,8 +420,8 @@ fn restart(table: &mut Table) {
 fn a_daemon_that_is_asked_to_end_gives_up_its_tasks() {
     let (mut table, mut tasks) = two_tasks();
     restart(&mut table);
-    let left = table.bench.engine.task_containers();
-    let kept = tasks[0].id.to_string();
+    let left = table.bench.engine.task_containers(None);
+    let kept = Some(tasks[0].id);
     assert!(left.len() == 1 && left[0].1 == kept, "only what waits for gossip outlives the daemon");
     // the manager has given the node up meanwhile
     for one in &mut tasks {

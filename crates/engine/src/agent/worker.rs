@@ -106,6 +106,13 @@ impl Worker {
         self.removed || self.task.desired_state >= TaskState::Shutdown
     }
 
+    /// Whether the task only watches its container, which is not among the changed ones.
+    fn rests(&self, changed: &[ContainerId]) -> bool {
+        matches!(self.doing, Doing::Probing | Doing::Watching)
+            && self.container.is_some_and(|container| !changed.contains(&container))
+            && !self.is_to_end()
+    }
+
     pub(super) const fn call(&self) -> Option<u64> {
         match self.doing {
             Doing::Pulling { call }
@@ -162,14 +169,25 @@ impl Agent {
         self.observed(task, state, "", err, now);
     }
 
-    /// Moves every task by what can be done now; true if something moved.
-    pub(super) fn drive(&mut self, engine: &mut Engine, now: Timestamp, rng: &mut Streams) -> bool {
-        let ids: Vec<TaskId> = self.workers.keys().copied().collect();
+    /// The tasks that may have something to do or to tell, in the order of their ids.
+    pub(super) fn awake(&self, changed: Option<&[ContainerId]>) -> Vec<TaskId> {
+        let rests = |worker: &Worker| changed.is_some_and(|changed| worker.rests(changed));
+        self.workers.iter().filter(|(_, worker)| !rests(worker)).map(|(id, _)| *id).collect()
+    }
+
+    /// Moves these tasks by what can be done now; true if something moved.
+    pub(super) fn drive(
+        &mut self,
+        ids: &[TaskId],
+        engine: &mut Engine,
+        now: Timestamp,
+        rng: &mut Streams,
+    ) -> bool {
         let mut moved = false;
         for id in ids {
             // a task passes through several states at the same instant
             for _ in 0..12 {
-                if !self.step(id, engine, now, rng) {
+                if !self.step(*id, engine, now, rng) {
                     break;
                 }
                 moved = true;
@@ -250,15 +268,26 @@ impl Agent {
         }
     }
 
+    /// Whether the removal of a container without a worker is under way.
+    pub(super) fn sweeps(&self) -> bool {
+        self.calls.values().any(|purpose| *purpose == Purpose::Nothing)
+    }
+
     /// Containers of tasks that nobody assigned to this machine go, as do workers without one.
-    pub(super) fn sweep(&mut self, engine: &mut Engine, now: Timestamp, rng: &mut Streams) {
+    /// Without `suspects` all containers are looked at.
+    pub(super) fn sweep(
+        &mut self,
+        suspects: Option<&[ContainerId]>,
+        engine: &mut Engine,
+        now: Timestamp,
+        rng: &mut Streams,
+    ) {
         if !self.informed {
             return;
         }
-        for (container, task) in engine.task_containers() {
-            let known = TaskId::parse(&task).is_some_and(|task| self.workers.contains_key(&task));
-            let under_way = self.calls.values().any(|purpose| *purpose == Purpose::Nothing);
-            if !known && !under_way {
+        for (container, task) in engine.task_containers(suspects) {
+            let known = task.is_some_and(|task| self.workers.contains_key(&task));
+            if !known && !self.sweeps() {
                 let request = api::Request::ContainerRemove {
                     container: container.to_string(),
                     force: true,

@@ -170,7 +170,7 @@ impl Engine {
                 secrets: create.secrets,
                 requests_served: 0,
             };
-            self.containers.insert(id, container);
+            self.containers.insert(container);
             self.order.push(id);
             self.container_event(now, id, "create", &[]);
             Ok(Response::Created { id: id.to_string(), warnings })

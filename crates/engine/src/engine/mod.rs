@@ -3,7 +3,7 @@
 //! | module | what it does |
 //! |---|---|
 //! | `requests`, `events` | which module answers a request; what the daemon tells of its work |
-//! | `container` | a container as data, and as `docker ps` and `docker inspect` show it |
+//! | `container`, `containers` | a container as data and as the API shows it; which ones changed |
 //! | `create`, `run`, `lifecycle` | made; started, ended, put away; stop, kill, rm, … |
 //! | `exec`, `programs`, `serve`, `top` | programs in containers: what they ask, write and answer |
 //! | `images`, `removal`, `pull` | the image store; rmi and prune; from a registry |
@@ -32,6 +32,8 @@ mod build;
 mod changes;
 mod commit;
 mod container;
+mod containers;
+pub use containers::Bookmark;
 mod create;
 mod daemon;
 mod endpoints;
@@ -224,7 +226,7 @@ pub struct Engine {
     /// See [`Engine::rank`].
     #[serde(skip)]
     map_order: Vec<String>,
-    containers: BTreeMap<ContainerId, Container>,
+    containers: containers::Containers,
     /// Containers in the order they were made, oldest first.
     order: Vec<ContainerId>,
     images: LiteMap<Digest, images::Image>,
@@ -274,7 +276,7 @@ impl Engine {
             pace: timing::Pace::default(),
             shell_seed: None,
             map_order: Vec::new(),
-            containers: BTreeMap::new(),
+            containers: containers::Containers::default(),
             order: Vec::new(),
             images: LiteMap::new(),
             networks: LiteMap::new(),
@@ -366,6 +368,17 @@ impl Engine {
     #[must_use]
     pub fn summaries(&self) -> Vec<ContainerSummary> {
         self.newest_first().map(Container::unsized_summary).collect()
+    }
+
+    /// The ids of all containers, newest first.
+    pub fn container_ids(&self) -> impl Iterator<Item = ContainerId> {
+        self.order.iter().rev().copied()
+    }
+
+    /// One container as a `docker ps -a` row; its size is not counted.
+    #[must_use]
+    pub fn summary(&self, id: ContainerId) -> Option<ContainerSummary> {
+        self.container(id).map(Container::unsized_summary)
     }
 
     /// Grows with every change a view could show.

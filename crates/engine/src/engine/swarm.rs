@@ -7,7 +7,7 @@ use super::networks::{Network, cidr, ip_text, labels, mac_of};
 use super::{Busy, Container, Engine, Job, TaskFile, timing};
 use api::{
     ContainerConfig, ContainerId, ContainerState, EndpointSettings, IpamConfig, NetworkResource,
-    Timestamp,
+    TaskId, Timestamp,
 };
 use sim::Streams;
 
@@ -39,16 +39,19 @@ impl Engine {
         self.containers.get(&id).map(|c| c.ports.clone()).unwrap_or_default()
     }
 
-    /// Containers that some task of a swarm made, with the task's id.
-    pub(crate) fn task_containers(&self) -> Vec<(ContainerId, String)> {
-        self.containers
-            .values()
-            .filter(|c| c.busy != Busy::Removing)
-            .filter_map(|c| {
-                let task = c.config.labels.get("com.docker.swarm.task.id")?;
-                Some((c.id, task.clone()))
-            })
-            .collect()
+    /// Containers that some task of a swarm made, with the task's id: all, or those among some.
+    pub(crate) fn task_containers(
+        &self,
+        among: Option<&[ContainerId]>,
+    ) -> Vec<(ContainerId, Option<TaskId>)> {
+        let of_task = |c: &Container| {
+            let task = c.config.labels.get("com.docker.swarm.task.id")?;
+            (c.busy != Busy::Removing).then(|| (c.id, TaskId::parse(task)))
+        };
+        match among {
+            Some(ids) => ids.iter().filter_map(|id| of_task(self.container(*id)?)).collect(),
+            None => self.containers.values().filter_map(of_task).collect(),
+        }
     }
 
     /// The lines a container has logged.

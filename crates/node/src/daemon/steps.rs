@@ -239,7 +239,7 @@ fn service(request: &Request, learned: &Learned) -> Step {
                 return answer(Response::Services(list));
             }
             let tasks = list!(learned, tasks, ListTasks);
-            let with = |s: &Rc<Service>| (Rc::clone(s), Some(service_status(s, tasks)));
+            let with = |s: &Rc<Service>| (Rc::clone(s), Some(service_status(s, tasks.iter())));
             answer(Response::Services(found.into_iter().map(with).collect()))
         }
         Request::ServiceInspect { service, insert_defaults } => {
@@ -284,7 +284,10 @@ fn service(request: &Request, learned: &Learned) -> Step {
 
 /// Counts for `docker service ls` (SwarmKit `controlapi.ListServiceStatuses`).
 #[must_use]
-pub fn service_status(service: &Service, tasks: &[Rc<Task>]) -> ServiceStatus {
+pub fn service_status<'t>(
+    service: &Service,
+    tasks: impl Iterator<Item = &'t Rc<Task>>,
+) -> ServiceStatus {
     let mut status = ServiceStatus::default();
     let iteration = service.job_status.as_ref().map(|j| j.job_iteration);
     let (mut counted, mut job) = (false, false);
@@ -297,7 +300,7 @@ pub fn service_status(service: &Service, tasks: &[Rc<Task>]) -> ServiceStatus {
         }
         ServiceMode::GlobalJob => (counted, job) = (true, true),
     }
-    for task in tasks.iter().filter(|t| t.service_id == Some(service.id)) {
+    for task in tasks.filter(|t| t.service_id == Some(service.id)) {
         if job && task.job_iteration != iteration {
             continue;
         }
