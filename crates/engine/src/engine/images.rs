@@ -1,4 +1,4 @@
-//! The engine's image store: names, list, inspect, history, tag (moby `daemon/images`).
+//! The API of images: names, list, inspect, history, tag (moby `daemon/images`).
 
 use super::Engine;
 use crate::registry::{ImageData, Reference};
@@ -28,10 +28,6 @@ pub(crate) struct Image {
 }
 
 impl Image {
-    fn new(data: Rc<ImageData>, parent: Option<Digest>) -> Self {
-        Self { data, tags: BTreeSet::new(), digests: BTreeSet::new(), tagged: None, parent }
-    }
-
     /// It has a tag or a digest.
     pub(super) fn is_named(&self) -> bool {
         !self.tags.is_empty() || !self.digests.is_empty()
@@ -72,20 +68,17 @@ impl Engine {
                 Some(digest) => {
                     self.images.values().find(|i| i.digests.contains(&(name.clone(), digest)))
                 }
-                None => self.images.values().find(|i| i.tags.contains(&tagged)),
+                None => self.images.with_tag(&tagged),
             };
             if let Some(image) = found {
                 return Ok((image, Some(reference)));
             }
         }
         let hex = text.strip_prefix("sha256:").unwrap_or(text);
-        let is_hex = !hex.is_empty() && hex.bytes().all(|b| b.is_ascii_hexdigit());
-        let mut found =
-            self.images.values().filter(|i| is_hex && i.data.id.to_string().starts_with(hex));
-        match (found.next(), found.next(), parsed) {
-            (Some(image), None, _) => Ok((image, None)),
-            (_, _, Ok(reference)) => Err(no_such_image(&reference.with_default_tag().familiar())),
-            (_, _, Err(text)) => Err(ApiError::new(400, text)),
+        match (self.images.with_prefix(hex), parsed) {
+            (Some(image), _) => Ok((image, None)),
+            (None, Ok(reference)) => Err(no_such_image(&reference.with_default_tag().familiar())),
+            (None, Err(text)) => Err(ApiError::new(400, text)),
         }
     }
 
@@ -206,18 +199,6 @@ impl Engine {
         Ok(Response::History(rows.collect()))
     }
 
-    /// The image may be asked for by that name from now on; another that had it loses it.
-    pub(super) fn tag(&mut self, id: Digest, name: &str) {
-        for (other, image) in &mut self.images {
-            if *other != id {
-                image.tags.remove(name);
-            }
-        }
-        if let Some(image) = self.images.get_mut(&id) {
-            image.tags.insert(name.to_owned());
-        }
-    }
-
     #[inline(never)]
     pub(super) fn image_tag(
         &mut self,
@@ -239,17 +220,15 @@ impl Engine {
     /// Gives an image a name because somebody said so; tells which.
     pub(super) fn name_image(&mut self, id: Digest, name: &Reference, now: Timestamp) -> String {
         let name = name.clone().with_default_tag().familiar_tagged();
-        self.tag(id, &name);
-        if let Some(image) = self.images.get_mut(&id) {
-            image.tagged = Some(now);
-        }
+        self.images.tag(id, &name);
+        self.images.set_tagged(id, now);
         self.image_event(now, "tag", &format!("sha256:{id}"), &name);
         name
     }
 
     /// An image without a name, unless it is here already.
     pub(super) fn add_image(&mut self, data: ImageData, parent: Option<Digest>) {
-        self.images.entry(data.id).or_insert_with(|| Image::new(Rc::new(data), parent));
+        self.images.add(Rc::new(data), parent);
         self.changed();
     }
 
@@ -287,10 +266,10 @@ impl Engine {
         if !self.images.contains_key(&id) {
             self.visit(reference.familiar_name());
         }
-        let image = self.images.entry(id).or_insert_with(|| Image::new(data, None));
-        image.digests.insert((reference.familiar_name(), manifest));
+        self.images.add(data, None);
+        self.images.add_digest(id, reference.familiar_name(), manifest);
         if reference.digest.is_none() {
-            self.tag(id, &reference.clone().with_default_tag().familiar_tagged());
+            self.images.tag(id, &reference.clone().with_default_tag().familiar_tagged());
         }
         self.changed();
     }

@@ -6,7 +6,7 @@
 //! | `container`, `containers` | a container as data and as the API shows it; which ones changed |
 //! | `create`, `run`, `lifecycle` | made; started, ended, put away; stop, kill, rm, … |
 //! | `exec`, `programs`, `serve`, `top` | programs in containers: what they ask, write and answer |
-//! | `images`, `removal`, `pull` | the image store; rmi and prune; from a registry |
+//! | `image_store`, `images`, `removal`, `pull` | images: kept; shown; removed; pulled |
 //! | `build`, `commit`, `changes`, `layers` | images made here |
 //! | `archive` | save, load, export, import |
 //! | `talk`, `push`, `settings` | conversations with registries; `daemon.json` |
@@ -40,6 +40,7 @@ mod endpoints;
 mod events;
 mod exec;
 mod health;
+mod image_store;
 mod images;
 mod kernel;
 mod layers;
@@ -82,8 +83,8 @@ pub(crate) use container::{Busy, Container, TaskFile};
 
 use crate::registry::Question;
 use api::{
-    ApiError, ContainerId, ContainerSummary, Digest, Event, Item, Protocol, Request, Response,
-    Timestamp, VolumeResource,
+    ApiError, ContainerId, ContainerSummary, Event, Item, Protocol, Request, Response, Timestamp,
+    VolumeResource,
 };
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
@@ -229,7 +230,7 @@ pub struct Engine {
     containers: containers::Containers,
     /// Containers in the order they were made, oldest first.
     order: Vec<ContainerId>,
-    images: LiteMap<Digest, images::Image>,
+    images: image_store::Images,
     networks: LiteMap<String, networks::Network>,
     volumes: LiteMap<String, volumes::Volume>,
     execs: LiteMap<String, exec::Exec>,
@@ -278,7 +279,7 @@ impl Engine {
             map_order: Vec::new(),
             containers: containers::Containers::default(),
             order: Vec::new(),
-            images: LiteMap::new(),
+            images: image_store::Images::default(),
             networks: LiteMap::new(),
             volumes: LiteMap::new(),
             execs: LiteMap::new(),

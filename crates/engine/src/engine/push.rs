@@ -4,6 +4,7 @@
 //! **Left out:** five layers at a time (here one follows the other), bars of progress.
 
 use super::Engine;
+use super::images::Image;
 use super::talk::{self, Next, Said, Talk, failure};
 use crate::registry::{ImageData, Layer, Reference};
 use api::{ApiError, Digest, Response, Timestamp};
@@ -11,6 +12,7 @@ use apps::distribution::{MANIFEST, digest, indented};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use sh::{HttpResponse, NetAnswer};
+use std::collections::BTreeSet;
 
 /// A layer is sent so often before the push is given up (`maxUploadAttempts`).
 const ATTEMPTS: u32 = 5;
@@ -96,7 +98,7 @@ impl Engine {
         let name = reference.familiar_name();
         let named = self.images.values().flat_map(|image| &image.tags);
         let own = named.filter_map(|tag| tag.rsplit_once(':')).filter(|(own, _)| *own == name);
-        let tags: std::collections::BTreeSet<&str> = own.map(|(_, tag)| tag).collect();
+        let tags: BTreeSet<&str> = own.map(|(_, tag)| tag).collect();
         if tags.is_empty() {
             return Err(failure(format!("An image does not exist locally with the tag: {name}")));
         }
@@ -125,14 +127,11 @@ impl Engine {
     /// one whose name begins most like this one's, then the latest.
     fn source(&self, talk: &Talk) -> Option<String> {
         let (blob, Reference { host, path, .. }) = (talk.layer()?.blob, &talk.reference);
-        let has = |name: &&String| {
-            let mut images = self.images.values();
-            images.any(|image| {
-                image.digests.iter().any(|(own, _)| own == *name)
-                    && image.data.layers.iter().any(|layer| layer.blob == blob)
-            })
-        };
-        let sources = self.visited.iter().filter(has).filter_map(|it| Reference::parse(it).ok());
+        let has = |image: &&Image| image.data.layers.iter().any(|layer| layer.blob == blob);
+        let holders = self.images.values().filter(has).flat_map(|image| &image.digests);
+        let holders: BTreeSet<&str> = holders.map(|(name, _)| name.as_str()).collect();
+        let sources = self.visited.iter().filter(|name| holders.contains(name.as_str()));
+        let sources = sources.filter_map(|name| Reference::parse(name).ok());
         let sources = sources.filter(|source| source.host == *host && source.path != *path);
         let alike = |other: &String| {
             other.split('/').zip(path.split('/')).take_while(|(one, two)| one == two).count()
@@ -225,9 +224,7 @@ impl Engine {
         let (Some(image), Some(tag)) = (&talk.image, &talk.reference.tag) else { return };
         let (name, size) = (talk.reference.familiar_name(), manifest(image).len());
         self.line(talk.call, format!("{tag}: digest: sha256:{digest} size: {size}"));
-        if let Some(here) = self.images.get_mut(&image.id) {
-            here.digests.insert((name.clone(), digest));
-        }
+        self.images.add_digest(image.id, name.clone(), digest);
         self.visit(name);
         self.tag_done(talk, "push", now);
     }

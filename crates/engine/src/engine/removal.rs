@@ -128,9 +128,8 @@ impl Engine {
     }
 
     fn untag(&mut self, id: Digest, name: &str, gone: &mut Gone) {
-        if let Some(image) = self.images.get_mut(&id) {
-            image.tags.remove(name);
-            image.digests.retain(|(own, digest)| format!("{own}@sha256:{digest}") != name);
+        if self.images.contains_key(&id) {
+            self.images.untag(id, name);
             gone.lines.push(ImageDeletion::Untagged(name.to_owned()));
         }
     }

@@ -144,7 +144,7 @@ impl Engine {
                         old.id
                     ));
                 }
-                self.tag(id, &name);
+                self.images.tag(id, &name);
                 lines.push(format!("Loaded image: {name}"));
             }
             let id = format!("sha256:{id}");

@@ -251,7 +251,7 @@ impl Engine {
     /// copies mostly the same files.
     fn last_named(&self, tags: &[String]) -> FileTree {
         let same = tags.iter().find_map(|tag| self.find_image(tag).ok());
-        let last = || self.images.values().max_by_key(|i| i.tagged).map(|i| Rc::clone(&i.data));
+        let last = || self.images.last_tagged().map(|i| Rc::clone(&i.data));
         same.or_else(last).map(|image| image.files.clone()).unwrap_or_default()
     }
 
@@ -259,11 +259,8 @@ impl Engine {
     fn cached(&mut self, build: &mut Build, command: Vec<String>) -> Option<Next> {
         build.current.command = command;
         let (base, missed) = (build.base(), build.stage().missed);
-        let parent = api::image_id(&base);
-        let made = self.images.values().filter(|image| !missed && image.parent == parent);
-        let made = made.filter_map(|image| Some((image.data.committed.as_ref()?, &image.data)));
-        let same = made.filter(|(how, _)| how.base == base && how.command == build.current.command);
-        let Some((_, image)) = same.max_by_key(|(how, _)| how.at) else {
+        let made = self.images.made_by(&base, &build.current.command);
+        let Some(image) = made.filter(|_| !missed) else {
             build.stage().missed = true;
             return None;
         };
