@@ -1,7 +1,6 @@
 //! One instruction: its flags and arguments, and what is wrong with them (BuildKit
 //! `parser/line_parsers.go`, `instructions/parse.go`).
 
-use super::limit;
 use api::HealthConfig;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -125,7 +124,7 @@ impl Instruction {
             (None, _) => vec![rest.to_owned()],
         });
         if args.len() + flags.len() > MOST_ARGUMENTS {
-            return Err(limit("an instruction has at most 1,000 arguments"));
+            return Err(api::not_modelled("uma instrução com mais de 1.000 argumentos"));
         }
         if name == "EXPOSE" {
             args.sort();

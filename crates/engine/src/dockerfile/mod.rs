@@ -39,11 +39,6 @@ pub(crate) struct Dockerfile {
     pub(crate) warnings: String,
 }
 
-/// The words of a refusal that Docker does not know.
-pub(crate) fn limit(what: &str) -> String {
-    format!("{what} in this lab")
-}
-
 /// `# escape=\`` as (`escape`, `` ` ``), if it is a directive that exists.
 fn directive(line: &str) -> Option<(&'static str, &str)> {
     let (key, value) = line.strip_prefix('#')?.split_once('=')?;
@@ -81,7 +76,7 @@ impl Dockerfile {
         let text = String::from_utf8_lossy(bytes.get(..MOST_BYTES).unwrap_or(bytes));
         let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
         if bytes.len() > MOST_BYTES || text.lines().count() > MOST_LINES {
-            return Err(limit("a Dockerfile has at most 100,000 lines and 4 MiB"));
+            return Err(api::not_modelled("um Dockerfile com mais de 100.000 linhas ou 4 MiB"));
         }
         if text.lines().any(|line| line.len() > LONGEST_LINE) {
             return Err(format!("dockerfile line greater than max allowed size of {LONGEST_LINE}"));
@@ -102,10 +97,10 @@ impl Dockerfile {
             }
             whole += last;
             if whole.len() > LONGEST_INSTRUCTION {
-                return Err(limit("an instruction has at most 128 KiB"));
+                return Err(api::not_modelled("uma instrução com mais de 128 KiB"));
             }
             if file.instructions.len() == MOST_INSTRUCTIONS {
-                return Err(limit("a Dockerfile has at most 500 instructions"));
+                return Err(api::not_modelled("um Dockerfile com mais de 500 instruções"));
             }
             if gap {
                 file.warnings +=

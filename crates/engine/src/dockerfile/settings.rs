@@ -1,7 +1,7 @@
 //! What instructions change in an image's configuration, and how `docker history` tells of them
 //! (moby `builder/dockerfile/dispatchers.go`).
 
-use super::{Instruction, limit};
+use super::Instruction;
 use crate::registry::ImageConfig;
 use api::{HealthConfig, Protocol};
 use std::collections::BTreeSet;
@@ -64,7 +64,7 @@ fn expose(words: &str, config: &mut ImageConfig) -> Result<(), String> {
         for port in ports(word)? {
             named += 1;
             if named > MOST_CONFIG / 4 {
-                return Err(limit("an image exposes at most 16,384 ports"));
+                return Err(api::not_modelled("uma imagem com mais de 16.384 portas"));
             }
             all.insert(port);
         }
@@ -88,7 +88,7 @@ fn check_weight(config: &ImageConfig) -> Result<(), String> {
         .chain([&config.working_dir, &config.user])
         .chain(config.healthcheck.iter().flat_map(|check| &check.test));
     match weight(&mut words) > MOST_CONFIG {
-        true => Err(limit("an image's configuration has at most 64 KiB")),
+        true => Err(api::not_modelled("uma imagem com mais de 64 KiB de configuração")),
         false => Ok(()),
     }
 }

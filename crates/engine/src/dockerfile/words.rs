@@ -1,6 +1,6 @@
 //! Quotes and variables in an instruction's words (BuildKit `shell/lex.go`).
 
-use super::{Instruction, MOST_CONFIG, limit};
+use super::{Instruction, MOST_CONFIG};
 use std::collections::BTreeMap;
 use std::iter::Peekable;
 use std::str::Chars;
@@ -88,7 +88,7 @@ impl<'v> Expander<'v> {
         let name = name(text);
         let found = self.variables.get(name.as_str()).copied();
         let value = found.unwrap_or_default();
-        let too_long = || limit("variables bring at most 64 KiB into an instruction");
+        let too_long = || api::not_modelled("mais de 64 KiB de variáveis numa instrução");
         self.room = self.room.checked_sub(value.len()).ok_or_else(too_long)?;
         if !braces {
             return Ok(if name.is_empty() { "$" } else { value }.to_owned());
@@ -100,7 +100,7 @@ impl<'v> Expander<'v> {
             _ => return Err("missing ':' in substitution".to_owned()),
         };
         if self.depth == DEEPEST {
-            return Err(limit("variables stand at most 32 deep in each other"));
+            return Err(api::not_modelled("mais de 32 variáveis uma dentro da outra"));
         }
         self.depth += 1;
         let word = self.until(text, Some('}'))?;

@@ -4,7 +4,6 @@
 //! An image keeps its whole tree, and shares with its parent whatever the step left alone.
 
 use super::Engine;
-use crate::dockerfile::limit;
 use crate::registry::{Committed, ImageConfig, ImageData, Layer, Step, made_up};
 use api::{ContainerId, Digest, Timestamp};
 use sh::files::{Entry, FileTree, Node};
@@ -63,7 +62,7 @@ pub(super) fn changes(path: &str, old: Option<&Entry>, new: &Entry) -> Result<Me
             differs = true;
         }
         if weight > MOST_WEIGHT {
-            return Err(limit("a layer has at most 30,000 files"));
+            return Err(api::not_modelled("uma camada com mais de 30.000 arquivos"));
         }
         if !path.is_empty() {
             all.push((path, member));

@@ -140,7 +140,8 @@ impl Engine {
                 talk.image = None;
             }
             Step::Blob => {
-                let unknown = || failure("this lab pulls only images that `docker push` has sent");
+                let unknown =
+                    || failure(api::not_modelled("uma imagem que não veio de `docker push`"));
                 let image = talk.image.take().or(image).ok_or_else(unknown)?;
                 talk.blobs.pop();
                 let here = |blob: Digest| {

@@ -14,9 +14,6 @@ use sh::{FileAnswer, FileAsk};
 const VOLUMES: &str = "/var/lib/docker/volumes";
 const LAYERS: &str = "/var/lib/docker/overlay2";
 
-const NO_FILES: &str =
-    "este laboratório não guarda os arquivos de cada camada (not modelled in this lab)\n";
-
 impl Engine {
     /// Answers a question about the machine's files by a program outside of all containers.
     pub fn serve_own_files(&mut self, ask: &FileAsk, now: Timestamp) -> FileAnswer {
@@ -65,8 +62,13 @@ impl Engine {
             let _made = view.mkdir_all(&format!("{LAYERS}/{folder}"), now);
             let _put = view.put(&format!("{LAYERS}/{folder}/{path}"), entry, now);
         };
+        let no_files = api::not_modelled("os arquivos de cada camada") + "\n";
         for layer in self.images.values().flat_map(|image| &image.data.layers) {
-            put(&format!("{}/diff", layer.diff), "LEIA-ME", Entry::file(NO_FILES.into(), now));
+            put(
+                &format!("{}/diff", layer.diff),
+                "LEIA-ME",
+                Entry::file(no_files.clone().into(), now),
+            );
         }
         for (id, container) in self.containers.iter() {
             let own = id.to_string();

@@ -140,10 +140,7 @@ fn validate(store: &Store, spec: &ServiceSpec) -> Result<(), ApiError> {
     if at_once > MOST_TASKS.saturating_mul(nodes) {
         return refuse(
             Code::Unimplemented,
-            format!(
-                "este laboratório não modela mais de {MOST_TASKS} tarefas de um serviço por nó \
-                 (not modelled)"
-            ),
+            api::not_modelled(&format!("mais de {MOST_TASKS} tarefas de um serviço por nó")),
         );
     }
     for config in &spec.task.networks {

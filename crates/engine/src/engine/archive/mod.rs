@@ -15,7 +15,6 @@ pub(super) use json::{configs, describe};
 
 use super::Engine;
 use super::layers::{self, Making, Members};
-use crate::dockerfile::limit;
 use crate::registry::{Committed, ImageConfig, ImageData, Reference, made_up};
 use api::{ApiError, ImageWork, Response, Timestamp};
 use json::object;
@@ -74,7 +73,7 @@ impl Archive {
     fn count(&mut self, bytes: u64) -> Result<(), String> {
         self.work += bytes + 4096;
         match self.work > MOST_WORK {
-            true => Err(limit("the images of an archive have at most 64 MiB together")),
+            true => Err(api::not_modelled("um arquivo com mais de 64 MiB de imagens")),
             false => Ok(()),
         }
     }

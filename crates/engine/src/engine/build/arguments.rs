@@ -1,6 +1,6 @@
 //! The variables of a build: `ARG` and `--build-arg` (moby `builder/dockerfile/buildargs.go`).
 
-use crate::dockerfile::{MOST_CONFIG, limit, weight};
+use crate::dockerfile::{MOST_CONFIG, weight};
 use api::Labels;
 use serde::{Deserialize, Serialize};
 
@@ -55,7 +55,7 @@ impl Arguments {
                 None => declared.remove(name),
             };
             if weight(&mut declared.keys().chain(declared.values())) > MOST_CONFIG {
-                return Err(limit("the arguments of a build have at most 64 KiB"));
+                return Err(api::not_modelled("um build com mais de 64 KiB de argumentos"));
             }
         }
         Ok(())

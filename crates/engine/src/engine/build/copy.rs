@@ -1,7 +1,7 @@
 //! `COPY` and `ADD`: which files are meant, their checksum, and where they go (moby
 //! `builder/dockerfile/copy.go`, `pkg/tarsum`).
 
-use crate::dockerfile::{Instruction, limit};
+use crate::dockerfile::Instruction;
 use crate::engine::layers::{self, HEADER, Members};
 use api::{Digest, Timestamp};
 use sh::files::{Entry, Errno, FileTree, Node, absolute, matches};
@@ -15,7 +15,7 @@ const NO_URL: &str = "source can't be a URL for COPY";
 fn charge(copied: &mut u64, bytes: u64) -> Result<(), String> {
     *copied += bytes;
     match *copied > MOST_COPIED {
-        true => Err(limit("a build copies at most 64 MiB and 60,000 files")),
+        true => Err(api::not_modelled("um build que copia mais de 64 MiB ou 60.000 arquivos")),
         false => Ok(()),
     }
 }

@@ -36,7 +36,7 @@ fn needs_buildkit(flag: &str) -> String {
 fn check_platform(platform: &str) -> Result<(), String> {
     match platform {
         "" | "linux" | "amd64" | "x86_64" | "linux/amd64" | "linux/x86_64" => Ok(()),
-        other => Err(dockerfile::limit(&format!("{other}: images are for linux/amd64 only"))),
+        other => Err(api::not_modelled_but(other, "as imagens daqui são para linux/amd64")),
     }
 }
 
@@ -180,7 +180,7 @@ impl Engine {
         for text in triggers.iter().rev() {
             build.triggers += 1;
             if build.triggers as usize > MOST_INSTRUCTIONS {
-                return Err(dockerfile::limit("a build has at most 500 triggers"));
+                return Err(api::not_modelled("um build com mais de 500 ONBUILD"));
             }
             let trigger = Dockerfile::read(text.as_bytes())?.instructions.pop().unwrap_or_default();
             trigger.check()?;
