@@ -38,6 +38,7 @@ fn concerns(ask: &FileAsk) -> bool {
         FileAsk::Read(path)
         | FileAsk::Entry(path)
         | FileAsk::Write { path, .. }
+        | FileAsk::Unpack { path, .. }
         | FileAsk::Stat(path) => named(path),
         FileAsk::Lend(_) | FileAsk::TakeBack(_) => false,
         FileAsk::Glob { cwd, patterns: words } | FileAsk::Tool { argv: words, cwd, .. } => {

@@ -6,21 +6,24 @@
 //! Paths are absolute or taken from `/`; `.` and `..` are resolved by text, as a shell's `cd`
 //! does it. Errors carry the operating system's words ([`Errno`]).
 //!
+//! A tree holds at most [`MOST`]. A change that needs more is refused with [`Errno::NoSpace`].
+//!
 //! **Left out:** links, owners other than a number, permissions as a barrier (everything runs as
 //! root), devices.
 
 mod errno;
 mod pattern;
+mod room;
 
 pub use errno::Errno;
 pub use pattern::matches;
+pub use room::{Dir, MOST, Weight};
 
 use crate::content::Content;
 use crate::place::Mount;
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 use share::Rc;
-use std::collections::BTreeMap;
 
 /// A file or a directory.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -28,7 +31,7 @@ pub enum Node {
     /// Contents.
     File(Rc<Content>),
     /// Entries by name.
-    Dir(Rc<BTreeMap<String, Entry>>),
+    Dir(Rc<Dir>),
 }
 
 /// A file or directory with its attributes.
@@ -70,6 +73,9 @@ pub struct FileTree {
     /// [`Errno::NoSpace`]. Removing still works.
     #[serde(skip)]
     pub(crate) full: bool,
+    /// What it cannot use of [`MOST`] for a while, because it shares a disk.
+    #[serde(skip)]
+    reserved: Weight,
     /// What is mounted in it, while a program is served.
     #[serde(skip)]
     pub mounts: Vec<Mount>,
@@ -93,6 +99,13 @@ impl Entry {
     #[must_use]
     pub fn file(bytes: Vec<u8>, at: Timestamp) -> Self {
         Self { node: Node::File(Rc::new(bytes.into())), mode: 0o644, owner: (0, 0), modified: at }
+    }
+
+    fn below(&self, names: &[&str]) -> Result<&Self, Errno> {
+        names.iter().try_fold(self, |at, name| match &at.node {
+            Node::Dir(entries) => entries.get(*name).ok_or(Errno::NoEnt),
+            Node::File(_) => Err(Errno::NotDir),
+        })
     }
 
     pub(crate) fn stat(&self) -> Stat {
@@ -127,8 +140,7 @@ pub fn absolute(cwd: &str, path: &str) -> String {
     format!("/{}", parts(&whole).join("/"))
 }
 
-/// Bytes of a path with its end, and of a name in it (Linux, `PATH_MAX` and `NAME_MAX`). They also
-/// bound how deep a tree is.
+/// Bytes of a path with its end, and of a name in it (Linux, `PATH_MAX` and `NAME_MAX`).
 const LONGEST: (usize, usize) = (4096, 255);
 
 /// The parts of a path that is not too long.
@@ -141,11 +153,29 @@ fn sound(path: &str) -> Result<Vec<&str>, Errno> {
 /// A file that grows beyond this finds the disk full.
 const MOST_BYTES: usize = 32 << 20;
 
+/// Mounts can show the same files many times. A walk ends after this many trees of full size.
+const MOST_WALKED: u64 = 4;
+
 impl FileTree {
     /// Nothing but `/`.
     #[must_use]
     pub fn new() -> Self {
-        Self { root: Entry::dir(Timestamp(0)), read_only: false, full: false, mounts: Vec::new() }
+        let (root, reserved) = (Entry::dir(Timestamp(0)), Weight::default());
+        Self { root, read_only: false, full: false, reserved, mounts: Vec::new() }
+    }
+
+    /// What it holds.
+    #[must_use]
+    pub fn weight(&self) -> Weight {
+        self.root.weight()
+    }
+
+    /// Lets it change, and grow by no more than what another tree has room for as well.
+    pub fn on_disk_of<R>(&mut self, disk: Option<&Self>, change: impl FnOnce(&mut Self) -> R) -> R {
+        self.reserved = disk.map_or(Weight::default(), |disk| disk.weight().minus(self.weight()));
+        let result = change(self);
+        self.reserved = Weight::default();
+        result
     }
 
     /// Whether writes are refused with [`Errno::ReadOnly`].
@@ -170,42 +200,30 @@ impl FileTree {
     }
 
     fn find(&self, path: &str) -> Result<&Entry, Errno> {
-        let mut at = &self.root;
-        for part in sound(path)? {
-            at = match &at.node {
-                Node::Dir(entries) => entries.get(part).ok_or(Errno::NoEnt)?,
-                Node::File(_) => return Err(Errno::NotDir),
-            };
-        }
+        let at = self.root.below(&sound(path)?)?;
         if path.len() > 1 && path.ends_with('/') && matches!(at.node, Node::File(_)) {
             return Err(Errno::NotDir);
         }
         Ok(at)
     }
 
-    /// The directory that holds the last part of `path`, made its own before it is changed.
-    fn parent_mut<'p>(
-        &mut self,
-        path: &'p str,
-        at: Timestamp,
-    ) -> Result<(&mut BTreeMap<String, Entry>, &'p str), Errno> {
+    /// The parts of a path that may be changed, and what is there now. Its directory exists.
+    fn place<'p>(&self, path: &'p str) -> Result<(Vec<&'p str>, Option<&Entry>), Errno> {
         if self.is_locked(path) {
             return Err(Errno::ReadOnly);
         }
-        let mut names = sound(path)?;
-        let last = names.pop().ok_or(Errno::Exist)?;
-        let mut entry = &mut self.root;
-        for name in names {
-            entry = match &mut entry.node {
-                Node::Dir(entries) => Rc::make_mut(entries).get_mut(name).ok_or(Errno::NoEnt)?,
-                Node::File(_) => return Err(Errno::NotDir),
-            };
-        }
-        entry.modified = at;
-        match &mut entry.node {
-            Node::Dir(entries) => Ok((Rc::make_mut(entries), last)),
-            Node::File(_) => Err(Errno::NotDir),
-        }
+        let names = sound(path)?;
+        let (last, above) = names.split_last().ok_or(Errno::Exist)?;
+        let Node::Dir(entries) = &self.root.below(above)?.node else { return Err(Errno::NotDir) };
+        let there = entries.get(*last);
+        Ok((names, there))
+    }
+
+    /// The one place where the limits hold: whether `new` may come if `old` goes.
+    fn afford(&self, old: Weight, new: Weight) -> Result<(), Errno> {
+        let after = Weight { depth: 0, ..self.weight() }.minus(old).plus(new);
+        let has_room = !self.full && after.fits(MOST.minus(self.reserved));
+        if has_room || new.fits(old) { Ok(()) } else { Err(Errno::NoSpace) }
     }
 
     /// Contents of a file, in a piece of their own.
@@ -229,63 +247,57 @@ impl FileTree {
         if parts(path).is_empty() {
             return Err(Errno::IsDir);
         }
-        let full = self.full;
-        let (entries, name) = self.parent_mut(path, at)?;
-        if full && !bytes.is_empty() {
-            return Err(Errno::NoSpace);
-        }
-        match entries.get_mut(name) {
-            Some(entry) => match &mut entry.node {
-                Node::File(old) => {
-                    *old = Rc::new(bytes.into());
-                    entry.modified = at;
-                }
-                Node::Dir(_) => return Err(Errno::IsDir),
-            },
-            None => {
-                entries.insert(name.to_owned(), Entry::file(bytes, at));
-            }
-        }
-        Ok(())
+        let (names, old) = self.place(path)?;
+        let too_much = bytes.len() > MOST_BYTES || self.full && !bytes.is_empty();
+        let new = Entry::file(bytes, at);
+        let new = match old {
+            Some(Entry { node: Node::Dir(_), .. }) => return Err(Errno::IsDir),
+            _ if too_much => return Err(Errno::NoSpace),
+            Some(old) => Entry { mode: old.mode, owner: old.owner, ..new },
+            None => new,
+        };
+        // an empty file needs no block
+        self.without_blocks(|tree| tree.put_at(&names, new, at))
+    }
+
+    /// Does something for which a full disk has room.
+    fn without_blocks<R>(&mut self, change: impl FnOnce(&mut Self) -> R) -> R {
+        let full = std::mem::take(&mut self.full);
+        let result = change(self);
+        self.full = full;
+        result
     }
 
     /// Adds to the end of a file, which is made if need be.
     pub fn append(&mut self, path: &str, bytes: &[u8], at: Timestamp) -> Result<(), Errno> {
-        let full = self.full;
-        let known = self.content(path).map(Content::len);
-        match known {
-            Ok(size) if (full && !bytes.is_empty()) || size + bytes.len() > MOST_BYTES => {
-                Err(Errno::NoSpace)
-            }
-            Ok(_) => {
-                let (entries, name) = self.parent_mut(path, at)?;
-                // `>> file` alone opens it again and again: nothing is added, nothing is copied
-                if let Some(entry) = entries.get_mut(name)
-                    && let Node::File(content) = &mut entry.node
-                    && !bytes.is_empty()
-                {
-                    Rc::make_mut(content).extend(bytes);
-                    entry.modified = at;
-                }
-                Ok(())
-            }
-            Err(Errno::NoEnt) => self.write(path, bytes.to_vec(), at),
-            Err(other) => Err(other),
+        let size = match self.content(path) {
+            Err(Errno::NoEnt) => return self.write(path, bytes.to_vec(), at),
+            known => known?.len(),
+        };
+        let (names, _) = self.place(path)?;
+        if size + bytes.len() > MOST_BYTES {
+            return Err(Errno::NoSpace);
         }
+        self.afford(Weight::default(), Weight { bytes: bytes.len() as u64, ..Weight::default() })?;
+        self.root.exchange(&names, at, &mut |mut entry| {
+            // `>> file` alone opens it again and again: nothing is added, nothing is copied
+            if let Some(Entry { node: Node::File(content), modified, .. }) = &mut entry
+                && !bytes.is_empty()
+            {
+                Rc::make_mut(content).extend(bytes);
+                *modified = at;
+            }
+            entry
+        });
+        Ok(())
     }
 
     /// A new directory; its parent exists.
     pub fn mkdir(&mut self, path: &str, at: Timestamp) -> Result<(), Errno> {
-        let full = self.full;
-        let (entries, name) = self.parent_mut(path, at)?;
-        if entries.contains_key(name) {
-            return Err(Errno::Exist);
+        match self.place(path)? {
+            (_, Some(_)) => Err(Errno::Exist),
+            (names, None) => self.put_at(&names, Entry::dir(at), at),
         }
-        if full {
-            return Err(Errno::NoSpace);
-        }
-        entries.insert(name.to_owned(), Entry::dir(at));
-        Ok(())
     }
 
     /// A directory with all its parents; not an error if it exists.
@@ -293,23 +305,16 @@ impl FileTree {
         if self.is_dir(path) {
             return Ok(());
         }
-        let (read_only, full) = (self.is_locked(path), self.full);
-        let mut entry = &mut self.root;
-        for part in sound(path)? {
-            let Node::Dir(entries) = &mut entry.node else { return Err(Errno::NotDir) };
-            if !entries.contains_key(part) {
-                if read_only {
-                    return Err(Errno::ReadOnly);
-                }
-                if full {
-                    return Err(Errno::NoSpace);
-                }
-                entry.modified = at;
+        let names = sound(path)?;
+        for way in (1..=names.len()).filter_map(|end| names.get(..end)) {
+            match self.root.below(way) {
+                Ok(Entry { node: Node::Dir(_), .. }) => {}
+                Ok(_) => return Err(Errno::NotDir),
+                Err(_) if self.is_locked(path) => return Err(Errno::ReadOnly),
+                Err(_) => self.put_at(way, Entry::dir(at), at)?,
             }
-            let new = || Entry::dir(at);
-            entry = Rc::make_mut(entries).entry(part.to_owned()).or_insert_with(new);
         }
-        if matches!(entry.node, Node::Dir(_)) { Ok(()) } else { Err(Errno::NotDir) }
+        Ok(())
     }
 
     /// Removes a file.
@@ -317,8 +322,7 @@ impl FileTree {
         if matches!(self.find(path)?.node, Node::Dir(_)) {
             return Err(Errno::IsDir);
         }
-        let (entries, name) = self.parent_mut(path, at)?;
-        entries.remove(name).map(|_| ()).ok_or(Errno::NoEnt)
+        self.remove_all(path, at)
     }
 
     /// Removes an empty directory.
@@ -328,15 +332,15 @@ impl FileTree {
             Node::Dir(_) => {}
             Node::File(_) => return Err(Errno::NotDir),
         }
-        let (entries, name) = self.parent_mut(path, at).map_err(root_is_busy)?;
-        entries.remove(name).map(|_| ()).ok_or(Errno::NoEnt)
+        self.remove_all(path, at)
     }
 
     /// Removes a file or a whole directory.
     pub fn remove_all(&mut self, path: &str, at: Timestamp) -> Result<(), Errno> {
         self.find(path)?;
-        let (entries, name) = self.parent_mut(path, at).map_err(root_is_busy)?;
-        entries.remove(name).map(|_| ()).ok_or(Errno::NoEnt)
+        let (names, _) = self.place(path).map_err(root_is_busy)?;
+        self.root.exchange(&names, at, &mut |_| None);
+        Ok(())
     }
 
     /// Names of a directory in order.
@@ -399,15 +403,38 @@ impl FileTree {
     /// Puts a whole file or directory there; the parent exists.
     pub fn put(&mut self, path: &str, entry: Entry, at: Timestamp) -> Result<(), Errno> {
         if parts(path).is_empty() {
+            self.afford(self.weight(), entry.weight())?;
             self.root = entry;
             return Ok(());
         }
-        let full = self.full;
-        let (entries, name) = self.parent_mut(path, at)?;
-        if full && !entries.contains_key(name) {
+        self.put_at(&self.place(path)?.0, entry, at)
+    }
+
+    fn put_at(&mut self, names: &[&str], entry: Entry, at: Timestamp) -> Result<(), Errno> {
+        let old = self.root.below(names).map_or(Weight::default(), |old| old.weight().at(names));
+        self.afford(old, entry.weight().at(names))?;
+        self.root.exchange(names, at, &mut |_| Some(entry.clone()));
+        Ok(())
+    }
+
+    /// Shows there what another tree holds, with the directories above it. It needs no room, as it
+    /// counts in that other tree.
+    pub fn show(&mut self, path: &str, entry: &Entry, at: Timestamp) -> Result<(), Errno> {
+        let names = sound(path)?;
+        if names.len() as u64 > MOST.depth {
             return Err(Errno::NoSpace);
         }
-        entries.insert(name.to_owned(), entry);
+        for way in (1..names.len()).filter_map(|end| names.get(..end)) {
+            match self.root.below(way) {
+                Ok(Entry { node: Node::Dir(_), .. }) => {}
+                Ok(_) => return Err(Errno::NotDir),
+                Err(_) => self.root.exchange(way, at, &mut |_| Some(Entry::dir(at))),
+            }
+        }
+        if names.is_empty() {
+            self.root = entry.clone();
+        }
+        self.root.exchange(&names, at, &mut |_| Some(entry.clone()));
         Ok(())
     }
 
@@ -431,25 +458,52 @@ impl FileTree {
                 (Node::Dir(_), Node::Dir(_)) | (Node::File(_), Node::File(_)) => {}
             }
         }
-        let full = std::mem::take(&mut self.full); // what moves needs no new block
-        let done = self.put(to, entry, at).and_then(|()| self.remove_all(from, at));
-        self.full = full;
-        done
+        let (names, _) = self.place(to)?;
+        self.place(from).map_err(root_is_busy)?;
+        if self.mount_of(&source) != self.mount_of(&target) {
+            // between two file systems it is copied before it is removed
+            self.put_at(&names, entry, at)?;
+        } else {
+            let (old, new) = (entry.weight().at(&parts(from)), entry.weight().at(&names));
+            self.without_blocks(|tree| tree.afford(old, new))?;
+            self.root.exchange(&names, at, &mut |_| Some(entry.clone()));
+        }
+        self.remove_all(from, at)
+    }
+
+    /// The place of the innermost mount above an absolute path.
+    fn mount_of(&self, path: &str) -> Option<&str> {
+        let is_above =
+            |place: &&str| path.strip_prefix(place).is_some_and(|it| it.starts_with('/'));
+        self.mounts.iter().map(|mount| mount.place.as_str()).filter(is_above).max()
+    }
+
+    /// Whether [`Self::walk`] comes to the end of what is there. The error is the lab's word.
+    pub fn can_walk(&self, path: &str) -> Result<(), String> {
+        let room = (0..MOST_WALKED).fold(Weight::default(), |room, _| room.plus(MOST));
+        match self.find(path).map(|entry| Weight { depth: 0, ..entry.weight() }) {
+            Ok(weight) if !weight.fits(room) => {
+                let (files, mib) = (room.files, room.bytes >> 20);
+                Err(api::not_modelled(&format!(
+                    "{path}: mounts of over {files} files or {mib} MiB"
+                )))
+            }
+            Ok(_) | Err(_) => Ok(()),
+        }
     }
 
     /// Every file and directory below `path`, parents first, with its path from `path` on.
     #[must_use]
     pub fn walk(&self, path: &str) -> Vec<(String, Stat)> {
         let mut out = Vec::new();
-        let mut open = vec![String::new()];
-        while let Some(below) = open.pop() {
-            let here = format!("{path}{below}");
-            if let Ok(stat) = self.stat(&here) {
-                out.push((below.clone(), stat));
+        let mut open = Vec::from_iter(self.find(path).map(|entry| (String::new(), entry)));
+        while let Some((below, entry)) = open.pop()
+            && out.len() as u64 <= MOST_WALKED * MOST.files
+        {
+            if let Node::Dir(entries) = &entry.node {
+                open.extend(entries.iter().rev().map(|(name, it)| (format!("{below}/{name}"), it)));
             }
-            for name in self.list(&here).unwrap_or_default().into_iter().rev() {
-                open.push(format!("{below}/{name}"));
-            }
+            out.push((below, entry.stat()));
         }
         out
     }
@@ -461,59 +515,4 @@ fn root_is_busy(error: Errno) -> Errno {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    const T: Timestamp = Timestamp(5);
-
-    #[test]
-    fn files_are_shared_until_one_side_writes() {
-        let mut one = FileTree::new();
-        one.mkdir_all("/etc/conf.d", T).unwrap();
-        one.write("/etc/hosts", b"a".to_vec(), T).unwrap();
-        let mut two = one.clone();
-        two.append("/etc/hosts", b"b", T).unwrap();
-        assert_eq!(one.read("/etc/hosts").unwrap().as_slice(), b"a");
-        assert_eq!(two.read("/etc/../etc/./hosts").unwrap().as_slice(), b"ab");
-        assert_eq!(one.list("/etc").unwrap(), ["conf.d", "hosts"]);
-    }
-
-    #[test]
-    fn errors_have_the_systems_words() {
-        let mut tree = FileTree::new();
-        tree.write("/f", Vec::new(), T).unwrap();
-        tree.mkdir("/d", T).unwrap();
-        tree.write("/d/x", Vec::new(), T).unwrap();
-        assert_eq!(tree.read("/nope"), Err(Errno::NoEnt));
-        assert_eq!(tree.read("/d"), Err(Errno::IsDir));
-        assert_eq!(tree.read("/f/x"), Err(Errno::NotDir));
-        assert_eq!(tree.write("/nope/x", Vec::new(), T), Err(Errno::NoEnt));
-        assert_eq!(tree.mkdir("/d", T), Err(Errno::Exist));
-        assert_eq!(tree.remove_dir("/d", T), Err(Errno::NotEmpty));
-        assert_eq!(tree.remove_file("/d", T), Err(Errno::IsDir));
-        assert_eq!(tree.rename("/d", "/d/e", T), Err(Errno::Inval));
-        tree.set_read_only(true);
-        assert_eq!(tree.touch("/x", T), Err(Errno::ReadOnly));
-        assert_eq!(Errno::NoEnt.to_string(), "No such file or directory");
-    }
-
-    #[test]
-    fn names_end_where_the_system_ends_them() {
-        let mut tree = FileTree::new();
-        let (name, deep) = ("n".repeat(256), "/d".repeat(2048));
-        assert_eq!(tree.mkdir(&format!("/{name}"), T), Err(Errno::NameTooLong));
-        assert_eq!(tree.mkdir_all(&deep, T), Err(Errno::NameTooLong));
-        assert_eq!(tree.mkdir_all(&deep[2..], T), Ok(()));
-        assert!(tree.is_dir(&deep[2..]) && tree.read(&deep) == Err(Errno::NameTooLong));
-    }
-
-    #[test]
-    fn moving_replaces_a_file() {
-        let mut tree = FileTree::new();
-        tree.write("/a", b"1".to_vec(), T).unwrap();
-        tree.write("/b", b"2".to_vec(), T).unwrap();
-        tree.rename("/a", "/b", T).unwrap();
-        assert!(!tree.exists("/a"));
-        assert_eq!(tree.read("/b").unwrap().as_slice(), b"1");
-    }
-}
+mod tests;

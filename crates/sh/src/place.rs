@@ -5,7 +5,7 @@
 
 use super::tool::{files, test};
 use crate::content::Content;
-use crate::files::{Entry, Errno, FileTree, Stat, absolute, matches, parts};
+use crate::files::{Entry, Errno, FileTree, Node, Stat, absolute, matches, parts};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -30,6 +30,8 @@ pub enum FileAsk {
     Entry(String),
     /// Answered by [`FileAnswer::Done`].
     Write { path: String, bytes: Vec<u8>, append: bool },
+    /// Makes a directory, and writes into it what a tar archive holds. Answered likewise.
+    Unpack { path: String, archive: Vec<u8> },
     /// Answered by [`FileAnswer::Stat`].
     Stat(String),
     /// Answered by [`FileAnswer::Paths`], one list a pattern.
@@ -62,9 +64,11 @@ impl FileAsk {
             !named.is_empty() && pairs.all(|(pattern, name)| matches(pattern, name))
         };
         match self {
-            Self::Read(path) | Self::Entry(path) | Self::Write { path, .. } | Self::Stat(path) => {
-                reaches(path)
-            }
+            Self::Read(path)
+            | Self::Entry(path)
+            | Self::Write { path, .. }
+            | Self::Unpack { path, .. }
+            | Self::Stat(path) => reaches(path),
             Self::Lend(_) | Self::TakeBack(_) => reaches(LENT),
             Self::Glob { cwd, patterns: words } | Self::Tool { argv: words, cwd, .. } => {
                 // `of=PATH`, `--directory=PATH`
@@ -139,6 +143,9 @@ fn answer(tree: &mut FileTree, ask: &FileAsk, now: Timestamp) -> FileAnswer {
             let _gone = tree.remove_file(path, now).and_then(|()| tree.remove_dir(LENT, now));
             FileAnswer::Done
         }
+        FileAsk::Unpack { path, archive } => {
+            unpack(tree, path, archive, now).map_or_else(FileAnswer::Failed, |()| FileAnswer::Done)
+        }
         FileAsk::Entry(path) => tree.get(path).map_or_else(FileAnswer::Failed, FileAnswer::Entry),
         FileAsk::Stat(path) => tree.stat(path).map_or_else(FileAnswer::Failed, FileAnswer::Stat),
         FileAsk::Glob { cwd, patterns } => {
@@ -152,4 +159,19 @@ fn answer(tree: &mut FileTree, ask: &FileAsk, now: Timestamp) -> FileAnswer {
             files::run(tree, argv, cwd, *columns, caller.as_deref(), now)
         }
     }
+}
+
+fn unpack(tree: &mut FileTree, dir: &str, archive: &[u8], now: Timestamp) -> Result<(), Errno> {
+    tree.mkdir_all(dir, now)?;
+    for (path, entry) in crate::tar::unpack(archive).map_err(|_| Errno::Inval)? {
+        let to = format!("{dir}{}", absolute("/", &path));
+        match &entry.node {
+            Node::Dir(_) => tree.mkdir_all(&to, now)?,
+            Node::File(content) => {
+                tree.mkdir_all(&absolute(&to, ".."), now)?;
+                tree.write(&to, content.to_vec(), now)?;
+            }
+        }
+    }
+    Ok(())
 }

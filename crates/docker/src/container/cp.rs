@@ -7,6 +7,8 @@
 
 use crate::compose;
 use crate::prelude::*;
+use sh::files::{Entry, Node};
+use sh::tar;
 
 static FLAGS: &[Flag] = &[
     short('a', "archive", Kind::Bool, "Archive mode (copy all uid/gid information)")
@@ -48,9 +50,7 @@ fn base(path: &str) -> &str {
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let (from, to) = (split(parsed.arg(0)), split(parsed.arg(1)));
     if parsed.args.iter().any(|arg| arg == "-") {
-        return fail(
-            "docker cp: este laboratório não modela arquivos tar (tar streams are not modelled)",
-        );
+        return fail(api::not_modelled("docker cp -"));
     }
     match (from, to) {
         ((Some(_), _), (Some(_), _)) => fail("copying between containers is not supported"),
@@ -102,40 +102,34 @@ fn copy_out(cx: &mut Cx<'_>, container: &str, path: &str, target: &str) -> Flow 
         Ok(_) | Err(_) => trimmed.to_owned(),
     };
     let into = into.trim_end_matches('/');
-    if directory {
-        cx.write_file(&format!("{into}/"), Vec::new())?;
+    if !directory {
+        return files.into_iter().try_for_each(|(_, content)| cx.write_file(into, content));
     }
-    for (name, content) in files {
+    // a command is played again at each answer, so all files go in one question
+    let member = |(name, content): (String, Vec<u8>)| {
         let below = name.strip_prefix(path).unwrap_or("").trim_start_matches('/');
-        if let Some((parent, _)) = below.rsplit_once('/') {
-            cx.write_file(&format!("{into}/{parent}/"), Vec::new())?;
-        }
-        let file = if directory { format!("{into}/{below}") } else { into.to_owned() };
-        cx.write_file(&file, content)?;
-    }
-    Ok(())
+        (below.to_owned(), Entry::file(content, api::Timestamp(0)))
+    };
+    let members: Vec<_> = files.into_iter().map(member).collect();
+    cx.write_file(&format!("{into}/"), tar::pack(&members))
 }
 
 fn copy_in(cx: &mut Cx<'_>, path: &str, container: &str, target: &str) -> Flow {
     let source = compose::absolute(&cx.env.cwd, path);
-    let mut files: Vec<(String, Option<Vec<u8>>)> = Vec::new();
-    let mut left = vec![String::new()];
-    while let Some(below) = left.pop() {
-        let file = format!("{source}{below}");
-        let content = match cx.read_file(&file)? {
-            Ok(_) if below.is_empty() && path.ends_with('/') => return fail("not a directory"),
-            Ok(content) => Some(content),
-            Err(why) if why == "is a directory" => {
-                // its entries, a line each
-                let names = cx.read_file(&format!("{file}/"))?.unwrap_or_default();
-                let names = String::from_utf8_lossy(&names).into_owned();
-                left.extend(names.lines().map(|name| format!("{below}/{name}")));
-                None
-            }
-            Err(why) => return fail(format!("lstat {file}: {why}")),
-        };
-        files.push((below, content));
-    }
+    let files = match cx.read_file(&source)? {
+        Ok(_) if path.ends_with('/') => return fail("not a directory"),
+        Ok(content) => vec![(String::new(), Some(content))],
+        Err(why) if why == "is a directory" => {
+            let archive = cx.read_tree(&source)?.or_else(fail)?;
+            let members = tar::unpack(&archive).or_else(|why| fail(why.go_text()))?;
+            let file = |(below, entry): (String, Entry)| match entry.node {
+                Node::File(content) => (format!("/{below}"), Some(content.to_vec())),
+                Node::Dir(_) => (format!("/{below}"), None),
+            };
+            [(String::new(), None)].into_iter().chain(members.into_iter().map(file)).collect()
+        }
+        Err(why) => return fail(format!("lstat {source}: {why}")),
+    };
     let request = Request::ContainerWriteFiles {
         container: container.to_owned(),
         path: target.to_owned(),

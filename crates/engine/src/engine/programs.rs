@@ -133,6 +133,7 @@ impl Engine {
                 FileAsk::Read(_)
                 | FileAsk::Entry(_)
                 | FileAsk::Write { .. }
+                | FileAsk::Unpack { .. }
                 | FileAsk::Stat(_)
                 | FileAsk::Lend(_)
                 | FileAsk::TakeBack(_)
@@ -341,6 +342,7 @@ impl Engine {
         if !files.is_dir(&inner) {
             return Err(missing());
         }
+        files.can_walk(&inner).map_err(|why| ApiError::new(500, why))?;
         let found = files.walk(&inner).into_iter().filter(|(_, stat)| !stat.dir);
         let read = found.filter_map(|(below, _)| {
             let bytes = files.read(&format!("{inner}{below}")).ok()?;

@@ -29,8 +29,7 @@ impl Engine {
         let shows_volumes = view.is_dir(VOLUMES);
         for volume in self.volumes.values().filter(|_| shows_volumes) {
             let place = &volume.resource.mountpoint;
-            let _made = view.mkdir_all(place, volume.resource.created);
-            let _put = volume.files.get("/").and_then(|root| view.put(place, root, now));
+            let _shown = volume.files.get("/").and_then(|root| view.show(place, &root, now));
         }
         let own_layers = view.get(LAYERS).ok().filter(|_| ask.may_reach(LAYERS));
         if own_layers.is_some() {
@@ -41,26 +40,31 @@ impl Engine {
         if view == before {
             return answer;
         }
-        for (name, volume) in self.volumes.iter_mut() {
+        let (mut volumes, mut files) = (self.volumes.clone(), self.files.clone());
+        let mut kept = Ok(());
+        for (name, volume) in volumes.iter_mut() {
             // a folder that is gone leaves its volume empty
             let gone = || shows_volumes.then(|| Entry::dir(now));
             if let Some(root) = view.get(&volume.resource.mountpoint).ok().or_else(gone) {
-                let _put = volume.files.put("/", root, now);
+                kept = kept.and(volume.files.put("/", root, now));
             }
             let _removed = view.remove_all(&format!("{VOLUMES}/{name}"), now);
         }
         if let Some(own) = own_layers.filter(|_| view.is_dir(LAYERS)) {
-            let _put = view.put(LAYERS, own, now);
+            let _shown = view.show(LAYERS, &own, now);
         }
-        self.files = view;
+        // a move among these folders can bring one of them more than it has room for
+        if let Err(why) = kept.and(view.get("/")).and_then(|root| files.put("/", root, now)) {
+            return FileAnswer::Failed(why);
+        }
+        (self.volumes, self.files) = (volumes, files);
         answer
     }
 
     /// A folder for each layer and each container, named as `docker inspect` names it.
     fn show_layers(&self, view: &mut FileTree, now: Timestamp) {
         let mut put = |folder: &str, path: &str, entry: Entry| {
-            let _made = view.mkdir_all(&format!("{LAYERS}/{folder}"), now);
-            let _put = view.put(&format!("{LAYERS}/{folder}/{path}"), entry, now);
+            let _shown = view.show(&format!("{LAYERS}/{folder}/{path}"), &entry, now);
         };
         let no_files = api::not_modelled("os arquivos de cada camada") + "\n";
         for layer in self.images.values().flat_map(|image| &image.data.layers) {

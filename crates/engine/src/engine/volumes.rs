@@ -275,19 +275,13 @@ impl Engine {
         for (place, writable, in_memory) in tmpfs.chain(others) {
             view.mounts.push(sh::Mount { place: absolute("/", place), writable, in_memory });
         }
-        let (read_only, at) = (view.is_read_only(), Timestamp(0));
-        view.set_read_only(false);
+        let at = Timestamp(0);
         for mount in mounts {
             let Some(entry) = self.mounted(mount) else {
                 continue;
             };
-            let target = absolute("/", &mount.destination);
-            if let Some((parent, _)) = target.rsplit_once('/') {
-                let _made = view.mkdir_all(parent, at);
-            }
-            let _put = view.put(&target, entry, at);
+            let _shown = view.show(&absolute("/", &mount.destination), &entry, at);
         }
-        view.set_read_only(read_only);
         Some(view)
     }
 
@@ -300,7 +294,10 @@ impl Engine {
     ) -> Result<R, Errno> {
         let mut view = self.view_of(id).ok_or(Errno::NoEnt)?;
         let before = view.clone();
-        let result = change(&mut view);
+        // what is written below a bind mount must fit on the machine too
+        let mut mounts = self.containers.get(&id).into_iter().flat_map(|it| &it.mounts);
+        let binds = mounts.any(|mount| mount.kind == "bind" && mount.rw);
+        let result = view.on_disk_of(binds.then_some(&self.files), change);
         if view == before {
             return Ok(result);
         }
@@ -319,21 +316,21 @@ impl Engine {
         let own = container.own_files();
         let read_only = view.is_read_only();
         view.set_read_only(false);
-        let at = Timestamp(0);
+        let (at, kept) = (Timestamp(0), (self.files.clone(), self.volumes.clone()));
         for mount in &mounts {
             let target = absolute("/", &mount.destination);
             let (Ok(old), Ok(new)) = (before.get(&target), view.get(&target)) else {
                 continue;
             };
             if old != new {
-                if !mount.rw {
-                    return Err(Errno::ReadOnly);
-                }
-                self.write_back(mount, new)?;
+                let written =
+                    if mount.rw { self.write_back(mount, new) } else { Err(Errno::ReadOnly) };
+                // half of a move between two mounts would lose the file
+                written.inspect_err(|_| (self.files, self.volumes) = kept.clone())?;
             }
             let below = own.get(&target).unwrap_or_else(|_| Entry::dir(at));
             if mount.kind != "tmpfs" {
-                view.put(&target, below, at)?;
+                view.show(&target, &below, at)?;
             }
         }
         view.set_read_only(read_only);

@@ -1,11 +1,18 @@
 //! Shell patterns: `*`, `?` and `[a-z]`, for one name or for the paths of a tree.
 
-use super::{FileTree, absolute};
+use super::{FileTree, MOST, absolute};
+
+/// Characters between `[` and `]`.
+const LONGEST_CLASS: usize = 1_000;
 
 impl FileTree {
     /// Paths that match a pattern (`*`, `?`, `[a-z]`; a leading dot only literally), in order.
+    ///
+    /// `*/../*/../*` names the same files ever more often. A pattern that looks at more names than
+    /// three trees hold matches nothing, so the program that gets it complains of it.
     #[must_use]
     pub fn glob(&self, cwd: &str, pattern: &str) -> Vec<String> {
+        let mut seen = 0;
         let mut found = vec![if pattern.starts_with('/') { "/".to_owned() } else { String::new() }];
         for part in pattern.split('/').filter(|part| !part.is_empty()) {
             let mut next = Vec::new();
@@ -13,6 +20,7 @@ impl FileTree {
                 let names = if part.contains(['*', '?', '[']) {
                     let here = absolute(cwd, if base.is_empty() { "." } else { base });
                     let mut names = self.list(&here).unwrap_or_default();
+                    seen += names.len() as u64;
                     names.retain(|name| {
                         (part.starts_with('.') || !name.starts_with('.')) && matches(part, name)
                     });
@@ -20,6 +28,10 @@ impl FileTree {
                 } else {
                     vec![part.to_owned()]
                 };
+                seen += 1;
+                if seen > 3 * MOST.files {
+                    return Vec::new();
+                }
                 for name in names {
                     let path = match base.as_str() {
                         "" => name,
@@ -88,7 +100,8 @@ fn class(rest: &[char]) -> Option<(Box<dyn Fn(char) -> bool + '_>, &[char])> {
         Some(('!' | '^', body)) => (true, body),
         _ => (false, rest),
     };
-    let end = body.iter().skip(1).position(|c| *c == ']')? + 1;
+    // each `[` of a long pattern must not search all the rest of it
+    let end = body.iter().skip(1).take(LONGEST_CLASS).position(|c| *c == ']')? + 1;
     let (set, after) = (body.get(..end)?, body.get(end + 1..)?);
     let test = move |c: char| {
         let mut hit = false;

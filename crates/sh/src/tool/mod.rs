@@ -236,6 +236,7 @@ fn files_tool(ctx: &mut Ctx<'_>, input: &mut Content, event: Event) -> Flow {
             }
             Flow::Exit(status)
         }
+        Event::Answer(Answer::File(FileAnswer::Failed(error))) => ctx.fail(error.text()),
         Event::Answer(_) => Flow::Exit(1),
         Event::Interrupt => Flow::Exit(130),
     }

@@ -170,22 +170,12 @@ impl Desk {
         }
     }
 
-    /// Writes a file likewise.
+    /// Writes a file likewise. A name that ends in a slash is a directory, given as a tar archive.
     pub(super) fn write_file(&mut self, at: At, path: &str, bytes: Vec<u8>) -> sh::FileAnswer {
         if !path.ends_with('/') {
             return self.file(at, path, |path| sh::FileAsk::Write { path, bytes, append: false });
         }
-        let made = self.file(at, path, |path| sh::FileAsk::Tool {
-            argv: ["mkdir", "-p", &path].map(str::to_owned).to_vec(),
-            cwd: "/".to_owned(),
-            columns: None,
-            caller: None,
-        });
-        if matches!(made, sh::FileAnswer::Tool { status: 0, .. }) {
-            sh::FileAnswer::Done
-        } else {
-            made
-        }
+        self.file(at, path, |path| sh::FileAsk::Unpack { path, archive: bytes })
     }
 
     fn file(
