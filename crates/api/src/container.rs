@@ -70,6 +70,8 @@ pub struct HostConfig {
     pub log_driver: String,
     pub log_options: Labels,
     pub tmpfs: BTreeMap<String, String>,
+    /// The size of `/dev/shm`; 0 is the default.
+    pub shm_bytes: i64,
     pub volumes_from: Vec<String>,
     /// Host's path, container's path, permissions.
     pub devices: Vec<[String; 3]>,

@@ -20,7 +20,7 @@ pub use pattern::matches;
 pub use room::{Dir, MOST, Weight};
 
 use crate::content::Content;
-use crate::place::Mount;
+use crate::mount::Mount;
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -191,12 +191,7 @@ impl FileTree {
 
     /// Whether writes to that place are refused.
     fn is_locked(&self, path: &str) -> bool {
-        let below = |mount: &Mount| {
-            let rest = absolute("/", path);
-            mount.writable
-                && rest.strip_prefix(&mount.place).is_some_and(|rest| rest.starts_with('/'))
-        };
-        self.read_only && !self.mounts.iter().any(below)
+        self.read_only && !self.mount_of(&absolute("/", path)).is_some_and(|mount| mount.writable)
     }
 
     fn find(&self, path: &str) -> Result<&Entry, Errno> {
@@ -469,13 +464,6 @@ impl FileTree {
             self.root.exchange(&names, at, &mut |_| Some(entry.clone()));
         }
         self.remove_all(from, at)
-    }
-
-    /// The place of the innermost mount above an absolute path.
-    fn mount_of(&self, path: &str) -> Option<&str> {
-        let is_above =
-            |place: &&str| path.strip_prefix(place).is_some_and(|it| it.starts_with('/'));
-        self.mounts.iter().map(|mount| mount.place.as_str()).filter(is_above).max()
     }
 
     /// Whether [`Self::walk`] comes to the end of what is there. The error is the lab's word.

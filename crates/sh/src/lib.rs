@@ -38,6 +38,7 @@ pub mod files;
 mod frames;
 pub mod gzip;
 mod jobs;
+mod mount;
 pub mod net;
 pub mod parse;
 mod pipe;
@@ -60,9 +61,10 @@ pub use content::Content;
 pub use edit::{Edited, Editor, Key};
 pub use env::{Env, Kind};
 pub use files::{Errno, FileTree, Stat, absolute};
+pub use mount::{Medium, Mount};
 pub use net::{HttpOutcome, HttpRequest, HttpResponse, NetAnswer, NetRequest};
 pub use parse::{ParseError, parse};
-pub use place::{FileAnswer, FileAsk, Mount, serve};
+pub use place::{FileAnswer, FileAsk, serve};
 pub use shell::{CROWDED_US, Mode, Options, Shell, invoked};
 pub use step::{
     Answer, Ask, Child, Exec, FOREVER, Facts, Input, Interface, Listener, Ran, Step, Ticket,

@@ -9,17 +9,6 @@ use crate::files::{Entry, Errno, FileTree, Node, Stat, absolute, matches, parts}
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 
-/// A place of a container's files that comes from elsewhere.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mount {
-    /// Its absolute path.
-    pub place: String,
-    /// It is written also when the rest is read-only.
-    pub writable: bool,
-    /// A `tmpfs`.
-    pub in_memory: bool,
-}
-
 /// A question about files. Paths are absolute except where a `cwd` stands beside them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "the words say it")]

@@ -260,6 +260,7 @@ fn host(parsed: &Parsed, port_bindings: Bindings, network_mode: String) -> Flow<
         log_driver: parsed.str("log-driver").to_owned(),
         log_options: labels_from(&parsed.list("log-opt")),
         tmpfs,
+        shm_bytes: parsed.bytes("shm-size").unwrap_or(0),
         volumes_from: parsed.list("volumes-from"),
         devices: parsed.list("device").iter().map(|word| device(word)).collect(),
         gpus: parsed.changed("gpus"),

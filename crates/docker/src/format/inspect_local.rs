@@ -205,6 +205,9 @@ fn host_config(container: &ContainerInspect) -> Value {
     } else {
         constant(obj, GUARDED)
     };
+    if host.shm_bytes > 0 {
+        obj = obj.put("ShmSize", host.shm_bytes);
+    }
     if let Some(init) = host.init {
         obj = obj.put("Init", init);
     }

@@ -9,7 +9,7 @@ use api::{
 use apps::App;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
-use sh::files::FileTree;
+use sh::files::{Entry, FileTree};
 use share::Rc;
 use std::collections::BTreeSet;
 
@@ -19,7 +19,8 @@ const LOG_LINES: usize = 5_000;
 const LOG_LINE_BYTES: usize = 64 * 1024;
 
 /// Not part of a container's own layer (bind mounts of the engine).
-const MADE_BY_THE_ENGINE: [&str; 3] = ["/etc/hosts", "/etc/hostname", "/etc/resolv.conf"];
+pub(super) const MADE_BY_THE_ENGINE: [&str; 3] =
+    ["/etc/hosts", "/etc/hostname", "/etc/resolv.conf"];
 
 /// Networks whose containers have the machine's own resolver.
 pub(crate) fn is_predefined(network: &str) -> bool {
@@ -109,6 +110,8 @@ pub(crate) struct Container {
     pub(crate) partial: [Vec<u8>; 2],
     /// Its own files; absent while nobody has written: then they are the image's.
     pub(crate) files: Option<FileTree>,
+    /// The files of each tmpfs that was written in this run, by its place.
+    pub(crate) in_memory: LiteMap<String, Entry>,
     pub(crate) process: Option<Process>,
     /// Counts starts; jobs of an earlier run are void.
     pub(crate) run: u32,
@@ -381,12 +384,6 @@ impl Container {
             return files.clone();
         }
         let mut files = self.fresh_files();
-        let own = self.config.host.tmpfs.keys();
-        let mounts = self.mounts.iter().filter(|mount| mount.kind == "tmpfs");
-        for place in own.chain(mounts.map(|mount| &mount.destination)) {
-            // a file in the way stays
-            let _ = files.mkdir_all(place, self.created);
-        }
         files.set_read_only(self.config.host.read_only);
         files
     }

@@ -162,6 +162,7 @@ impl Engine {
                 log_files: Vec::new(),
                 partial: [Vec::new(), Vec::new()],
                 files: None,
+                in_memory: LiteMap::new(),
                 process: None,
                 run: 0,
                 stop_asked: false,

@@ -133,7 +133,8 @@ pub(super) fn check_places(host: &HostConfig) -> Result<(), String> {
             None => FLAGS.contains(&format!(" {word} ")),
         };
         if let Some(odd) = options.split(',').find(|word| !known(word)) {
-            return Err(format!("invalid tmpfs option [{odd:?}]"));
+            let parts: Vec<String> = odd.splitn(2, '=').map(|part| format!("{part:?}")).collect();
+            return Err(format!("invalid tmpfs option [{}]", parts.join(" ")));
         }
     }
     match host.limits.get("ipc").map(String::as_str) {

@@ -11,6 +11,7 @@
 //! | `archive` | save, load, export, import |
 //! | `talk`, `push`, `settings` | conversations with registries; `daemon.json` |
 //! | `ports`, `networks`, `endpoints`, `mounts`, `volumes` | what containers stand on |
+//! | `view`, `mount_options`, `volume_devices` | mounts laid over a container's files |
 //! | `root_dir` | volumes and layers among the machine's files |
 //! | `attach` | places of plain containers on networks of the swarm |
 //! | `lists`, `streams` | filters of lists; logs, attach, events, stats |
@@ -49,6 +50,7 @@ mod limits;
 mod lists;
 mod log;
 pub use log::LOG_DRIVERS;
+mod mount_options;
 mod mounts;
 mod networks;
 pub use networks::subnet;
@@ -76,6 +78,8 @@ mod tests;
 mod timing;
 pub use timing::{Pace, first_pace};
 mod top;
+mod view;
+mod volume_devices;
 mod volumes;
 
 pub(crate) use attach::Attachment;

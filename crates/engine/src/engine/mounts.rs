@@ -190,7 +190,7 @@ impl Engine {
         }
         let own = mounts.iter().skip(inherited).zip(filled);
         for (mount, _) in own.filter(|(mount, fill)| *fill && mount.kind == "volume") {
-            self.fill_volume(mount, &image.files);
+            self.fill_volume(mount, &image.files).map_err(|why| ApiError::new(500, why))?;
         }
         Ok(mounts)
     }

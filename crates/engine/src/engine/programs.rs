@@ -443,6 +443,10 @@ fn not_done(argv: &[String], error: Errno) -> String {
     let path = argv.last().map_or("", String::as_str);
     match name {
         "rm" => format!("rm: cannot remove '{path}': {error}\n"),
+        "dd" => {
+            let path = argv.iter().find_map(|word| word.strip_prefix("of=")).unwrap_or(path);
+            format!("dd: error writing '{path}': {error}\n")
+        }
         "mkdir" => format!("mkdir: cannot create directory '{path}': {error}\n"),
         _ => format!("{name}: {path}: {error}\n"),
     }

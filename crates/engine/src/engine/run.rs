@@ -9,6 +9,8 @@ use sim::Streams;
 
 /// The shim and runc take numbers too.
 const PID_STEP: u32 = 27;
+const WRONG_KIND: &str = "Are you trying to mount a directory onto a file (or vice-versa)? Check \
+                          if the specified host path exists and is the expected type";
 
 impl Engine {
     /// The container is on its way to run; `calls` are answered when it does or cannot.
@@ -26,6 +28,7 @@ impl Engine {
         container.busy = Busy::Starting;
         container.stop_asked = false;
         container.unreleased = false;
+        container.in_memory.clear();
         if !calls.is_empty() {
             // Somebody asked for this start: the restart policy has all its attempts again.
             container.restart_count = 0;
@@ -107,7 +110,8 @@ impl Engine {
                 .and_then(|()| super::kernel::check_places(host))
                 .and_then(|()| super::log::start(host))
         });
-        if let Err(why) = told.unwrap_or(Ok(())).and_then(|()| self.check_user(id, &user)) {
+        let told = told.unwrap_or(Ok(())).and_then(|()| self.mount_devices(id, now));
+        if let Err(why) = told.and_then(|()| self.check_user(id, &user)) {
             return self.start_failed(id, 128, ApiError::new(500, why), calls, now);
         }
         let seed = self.next_shell_seed();
@@ -120,19 +124,23 @@ impl Engine {
         let host = &container.config.host;
         let allowed = super::kernel::check_sysctls(&host.sysctls)
             .and_then(|()| super::kernel::check_open_files(host));
-        let launched = match allowed {
+        let launched = match allowed.and_then(|()| self.make_mount_points(id, now)) {
             Ok(()) => self.launch(id, &argv, place).map_err(|error| {
                 let code = if matches!(error, LaunchError::Denied(_)) { 126 } else { 127 };
-                (code, format!("unable to start container process: {}", error.text()))
+                (code, format!("unable to start container process: {}: unknown", error.text()))
             }),
-            Err(why) => Err((128, why)),
+            // moby `daemon/errors.go`, `translateContainerdStartErr`
+            Err(why) if why.ends_with("not a directory") => {
+                Err((127, format!("{why}: unknown: {WRONG_KIND}")))
+            }
+            Err(why) => Err((128, format!("{why}: unknown"))),
         };
         let app = match launched {
             Ok(app) => app,
             Err((code, why)) => {
                 let text = format!(
                     "failed to create shim task: OCI runtime create failed: runc create failed: \
-                     {why}: unknown"
+                     {why}"
                 );
                 return self.start_failed(id, code, ApiError::new(400, text), calls, now);
             }

@@ -1,11 +1,12 @@
-//! Volumes of the `local` driver, and the files that a container sees.
+//! Volumes of the `local` driver.
 
-use super::{Container, Engine, TaskFile};
+use super::view::Source;
+use super::{Container, Engine};
 use api::{
     ApiError, ContainerId, Filters, Labels, MountPoint, Response, Timestamp, VolumeResource,
 };
 use serde::{Deserialize, Serialize};
-use sh::files::{Entry, Errno, FileTree, Node, absolute};
+use sh::files::{FileTree, Node};
 use sim::Streams;
 
 /// A volume with its files.
@@ -99,16 +100,31 @@ impl Engine {
         Ok(resource)
     }
 
-    /// An empty volume gets what the image has at its place (moby `create_unix.go`,
-    /// `populateVolumes`).
-    pub(super) fn fill_volume(&mut self, mount: &MountPoint, image: &FileTree) {
-        let Ok(found) = image.get(&mount.destination) else { return };
-        let Some(volume) = self.volumes.get_mut(&mount.name) else { return };
-        if matches!(found.node, Node::Dir(_))
-            && volume.files.list("/").is_ok_and(|names| names.is_empty())
-        {
-            let _put = volume.files.put("/", found, Timestamp(0));
+    /// An empty volume gets what the image has at its place, and is mounted for that (moby
+    /// `create_unix.go`, `populateVolumes`).
+    pub(super) fn fill_volume(
+        &mut self,
+        mount: &MountPoint,
+        image: &FileTree,
+    ) -> Result<(), String> {
+        let (Ok(found), Some(volume)) =
+            (image.get(&mount.destination), self.volumes.get(&mount.name))
+        else {
+            return Ok(());
+        };
+        self.check_device(volume)?;
+        let (source, _, writable) = self.volume_source(&mount.name);
+        let (files, place) = match (&source, self.volumes.get_mut(&mount.name)) {
+            (Source::Machine(path), _) => (&mut self.files, path.as_str()),
+            (_, Some(volume)) => (&mut volume.files, "/"),
+            (_, None) => return Ok(()),
+        };
+        let is_empty = files.list(place).is_ok_and(|names| names.is_empty());
+        if matches!(found.node, Node::Dir(_)) && is_empty && writable {
+            let at = found.modified;
+            let _put = files.put(place, found, at);
         }
+        Ok(())
     }
 
     /// A container's volumes are mounted or let go.
@@ -155,7 +171,7 @@ impl Engine {
         Ok(Response::Volume(Box::new(made)))
     }
 
-    fn users(&self, volume: &str) -> Vec<ContainerId> {
+    pub(super) fn users(&self, volume: &str) -> Vec<ContainerId> {
         let uses = |c: &&Container| c.mounts.iter().any(|mount| mount.name == volume);
         self.containers.values().filter(uses).map(|c| c.id).collect()
     }
@@ -255,104 +271,6 @@ impl Engine {
         };
         self.volumes.values().map(row).collect()
     }
-
-    /// The file or directory that is mounted at a place of the container, if it is there.
-    fn mounted(&self, mount: &MountPoint) -> Option<Entry> {
-        match mount.kind.as_str() {
-            "bind" => self.files.get(&mount.source).ok(),
-            "volume" => self.volumes.get(&mount.name)?.files.get("/").ok(),
-            _ => None,
-        }
-    }
-
-    /// The files as the container's programs see them: its own with what is mounted in them.
-    pub(super) fn view_of(&self, id: ContainerId) -> Option<FileTree> {
-        let container = self.containers.get(&id)?;
-        let mut view = container.own_files();
-        let mounts = &container.mounts;
-        let tmpfs = container.config.host.tmpfs.keys().map(|place| (place, true, true));
-        let others = mounts.iter().map(|it| (&it.destination, it.rw, it.kind == "tmpfs"));
-        for (place, writable, in_memory) in tmpfs.chain(others) {
-            view.mounts.push(sh::Mount { place: absolute("/", place), writable, in_memory });
-        }
-        let at = Timestamp(0);
-        for mount in mounts {
-            let Some(entry) = self.mounted(mount) else {
-                continue;
-            };
-            let _shown = view.show(&absolute("/", &mount.destination), &entry, at);
-        }
-        Some(view)
-    }
-
-    /// Lets something change the container's files. What changed below a mount goes to where it
-    /// comes from; below one that is read-only the whole change is dropped and told as an error.
-    pub(super) fn change_view<R>(
-        &mut self,
-        id: ContainerId,
-        change: impl FnOnce(&mut FileTree) -> R,
-    ) -> Result<R, Errno> {
-        let mut view = self.view_of(id).ok_or(Errno::NoEnt)?;
-        let before = view.clone();
-        // what is written below a bind mount must fit on the machine too
-        let mut mounts = self.containers.get(&id).into_iter().flat_map(|it| &it.mounts);
-        let binds = mounts.any(|mount| mount.kind == "bind" && mount.rw);
-        let result = view.on_disk_of(binds.then_some(&self.files), change);
-        if view == before {
-            return Ok(result);
-        }
-        let container = self.containers.get_mut(&id).ok_or(Errno::NoEnt)?;
-        // a task's secrets and configs are mounts of one file each
-        for TaskFile { path, .. } in &container.secrets {
-            match view.get(path) {
-                Ok(new) if before.get(path).is_ok_and(|old| old != new) => {
-                    return Err(Errno::ReadOnly);
-                }
-                Err(_) if before.exists(path) => return Err(Errno::Busy),
-                Ok(_) | Err(_) => {}
-            }
-        }
-        let mounts = container.mounts.clone();
-        let own = container.own_files();
-        let read_only = view.is_read_only();
-        view.set_read_only(false);
-        let (at, kept) = (Timestamp(0), (self.files.clone(), self.volumes.clone()));
-        for mount in &mounts {
-            let target = absolute("/", &mount.destination);
-            let (Ok(old), Ok(new)) = (before.get(&target), view.get(&target)) else {
-                continue;
-            };
-            if old != new {
-                let written =
-                    if mount.rw { self.write_back(mount, new) } else { Err(Errno::ReadOnly) };
-                // half of a move between two mounts would lose the file
-                written.inspect_err(|_| (self.files, self.volumes) = kept.clone())?;
-            }
-            let below = own.get(&target).unwrap_or_else(|_| Entry::dir(at));
-            if mount.kind != "tmpfs" {
-                view.show(&target, &below, at)?;
-            }
-        }
-        view.set_read_only(read_only);
-        view.mounts.clear();
-        if let Some(container) = self.containers.get_mut(&id) {
-            container.files = Some(view);
-        }
-        self.changed();
-        Ok(result)
-    }
-
-    fn write_back(&mut self, mount: &MountPoint, entry: Entry) -> Result<(), Errno> {
-        let at = entry.modified;
-        match mount.kind.as_str() {
-            "bind" => self.files.put(&mount.source, entry, at),
-            "volume" => {
-                let volume = self.volumes.get_mut(&mount.name).ok_or(Errno::NoEnt)?;
-                volume.files.put("/", entry, at)
-            }
-            _ => Ok(()),
-        }
-    }
 }
 
 fn size(files: &FileTree) -> u64 {
@@ -361,11 +279,14 @@ fn size(files: &FileTree) -> u64 {
 
 /// Checks the options of the `local` driver (`volume/local`).
 fn check_options(options: &Labels) -> Result<(), String> {
-    for option in options.keys() {
+    for (option, value) in options {
         let wants: &[&str] = match option.as_str() {
             "device" => &["type"],
             "type" => &["device"],
             "o" => &["device", "type"],
+            "size" if !value.starts_with(|c: char| c.is_ascii_digit()) => {
+                return Err(format!("invalid size: '{value}'"));
+            }
             "size" => return Err("quota size requested but no quota support".to_owned()),
             _ => return Err(format!("invalid option: {option:?}")),
         };

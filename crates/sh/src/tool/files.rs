@@ -5,6 +5,7 @@ mod args;
 mod attributes;
 mod compare;
 mod dd;
+mod df;
 mod git;
 mod look;
 mod ls;

@@ -1,4 +1,4 @@
-//! Tools that look at a tree: `find`, `du`, `df`, `stat`, `tree` and small ones.
+//! Tools that look at a tree: `find`, `du`, `stat`, `tree` and small ones.
 
 use super::ls::{human, permissions};
 use super::{Args, Job};
@@ -82,34 +82,6 @@ impl Job<'_> {
                         .push_str(&format!("{shown}\t{}{below}\n", start.trim_end_matches('/')));
                 }
             }
-        }
-    }
-
-    pub(super) fn df(&mut self, words: &[String]) {
-        let (args, _) = Args::new(words, "");
-        let used: u64 = self.tree.walk("/").iter().map(|(_, s)| s.size.div_ceil(4096) * 4).sum();
-        let all = 10_u64 << 20;
-        let used = used + (2_u64 << 20);
-        let mut rows = vec![("overlay", used, "/")];
-        for mount in &self.tree.mounts {
-            let (device, used) = if mount.in_memory { ("tmpfs", 0) } else { ("/dev/sda1", used) };
-            rows.push((device, used, &mount.place));
-        }
-        let short = args.has('h', "human-readable");
-        self.out.push_str(if short {
-            "Filesystem      Size  Used Avail Use% Mounted on\n"
-        } else {
-            "Filesystem     1K-blocks    Used Available Use% Mounted on\n"
-        });
-        for (device, used, place) in rows {
-            let (free, percent) = (all.saturating_sub(used), (used * 100).div_ceil(all));
-            let sizes = if short {
-                let [all, used, free] = [all, used, free].map(|blocks| human(blocks * 1024));
-                format!("{all:>5} {used:>5} {free:>5}")
-            } else {
-                format!("{all:>9} {used:>7} {free:>9}")
-            };
-            self.out.push_str(&format!("{device:<14} {sizes} {percent:>3}% {place}\n"));
         }
     }
 

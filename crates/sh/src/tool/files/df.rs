@@ -1,0 +1,126 @@
+//! `df`, in the layout of coreutils or, on Alpine, in that of busybox.
+//!
+//! **Left out:** the rows of `/dev`, `/proc`, `/sys` and of the engine's files in `/etc`; inodes.
+
+use super::ls::human;
+use super::{Args, Job};
+use crate::{Medium, Mount};
+use std::slice::from_ref;
+
+const DISK_BYTES: u64 = 10 << 30;
+/// The part of the disk that holds what no tree of the lab has.
+const SYSTEM_BYTES: u64 = 2 << 30;
+
+/// One file system.
+struct Row<'a> {
+    device: &'a str,
+    kind: &'a str,
+    /// Never zero.
+    size: u64,
+    used: u64,
+    place: &'a str,
+}
+
+/// `256.0M`: busybox always writes one decimal, and rounds to the nearest.
+fn busybox_human(bytes: u64) -> String {
+    let units = [("T", 40), ("G", 30), ("M", 20), ("K", 10)];
+    let Some((letter, shift)) = units.into_iter().find(|(_, shift)| bytes >> shift > 0) else {
+        return bytes.to_string();
+    };
+    let tenths = (bytes.saturating_mul(20) >> shift).div_ceil(2);
+    format!("{}.{}{letter}", tenths / 10, tenths % 10)
+}
+
+/// Each column is as wide as its widest cell, and at least as wide as coreutils wants it.
+fn coreutils_table(lines: &[[String; 7]], typed: bool) -> String {
+    let mut widths = [14, 4, 5, 5, 5, 4, 0];
+    for line in lines {
+        for (width, cell) in widths.iter_mut().zip(line) {
+            *width = cell.len().max(*width);
+        }
+    }
+    let [a, b, c, d, e, f, _] = widths;
+    let line = |[device, kind, size, used, free, percent, place]: &[String; 7]| {
+        let kind = if typed { format!("{kind:<b$} ") } else { String::new() };
+        format!("{device:<a$} {kind}{size:>c$} {used:>d$} {free:>e$} {percent:>f$} {place}\n")
+    };
+    lines.iter().map(line).collect()
+}
+
+fn busybox_table(lines: &[[String; 7]], typed: bool) -> String {
+    let line = |[device, kind, size, used, free, percent, place]: &[String; 7]| {
+        let kind = if typed { format!("{kind:<10} ") } else { String::new() };
+        format!("{device:<20} {kind}{size:>9} {used:>9} {free:>9} {percent:>4} {place}\n")
+    };
+    lines.iter().map(line).collect()
+}
+
+impl Job<'_> {
+    pub(super) fn df(&mut self, words: &[String]) {
+        let (args, _) = Args::new(words, "");
+        let long = ["all", "human-readable", "local", "portability", "print-type"];
+        let odd =
+            |word: &&String| Args::new(from_ref(word), "").0.unknown("ahklmPT", &long).is_some();
+        if let Some(option) = words.iter().find(odd) {
+            return self.error(api::not_modelled(option));
+        }
+        let busybox = self.tree.exists("/etc/alpine-release");
+        let mut mounts: Vec<Option<Mount>> = Vec::new();
+        for path in &args.rest {
+            match self.tree.stat(&self.path(path)) {
+                Ok(_) => mounts.push(self.tree.mount_of(&self.path(path)).cloned()),
+                Err(_) if busybox => self.error(format!("{path}: can't find mount point")),
+                Err(why) => self.error(format!("{path}: {why}")),
+            }
+        }
+        if args.rest.is_empty() {
+            mounts.push(None);
+            mounts.extend(self.tree.mounts.iter().cloned().map(Some));
+        } else if mounts.is_empty() && !busybox {
+            return;
+        }
+        let short = args.has('h', "human-readable");
+        let (unit, blocks) =
+            if args.has('m', "") { (1 << 20, "1M-blocks") } else { (1 << 10, "1K-blocks") };
+        let amount = |bytes: u64| match (short, busybox) {
+            (true, true) => busybox_human(bytes),
+            (true, false) => human(bytes),
+            (false, true) => (bytes.saturating_add(unit / 2) / unit).to_string(),
+            (false, false) => bytes.div_ceil(unit).to_string(),
+        };
+        let (size, free) = match short {
+            true => ("Size", if busybox { "Available" } else { "Avail" }),
+            false => (blocks, "Available"),
+        };
+        let header = ["Filesystem", "Type", size, "Used", free, "Use%", "Mounted on"];
+        let mut lines = vec![header.map(str::to_owned)];
+        for Row { device, kind, size, used, place } in self.file_systems(&mounts) {
+            let [all, taken, free] = [size, used, size.saturating_sub(used)].map(amount);
+            // busybox rounds to the nearest, and coreutils upwards.
+            let rounding = if busybox { size / 2 } else { size - 1 };
+            let percent = format!("{}%", (used * 100).saturating_add(rounding) / size);
+            lines.push([device.into(), kind.into(), all, taken, free, percent, place.into()]);
+        }
+        let table = if busybox { busybox_table } else { coreutils_table };
+        self.out += &table(&lines, args.has('T', "print-type"));
+    }
+
+    /// The file systems of these mounts; `None` is the root.
+    fn file_systems<'m>(&self, mounts: &'m [Option<Mount>]) -> Vec<Row<'m>> {
+        let on_disk =
+            |path: &str| self.tree.mount_of(path).is_none_or(|it| it.medium == Medium::Disk);
+        let files = self.tree.walk("").into_iter().filter(|(path, _)| on_disk(path));
+        let used = SYSTEM_BYTES + files.map(|(_, it)| it.size.next_multiple_of(4096)).sum::<u64>();
+        let disk = |device, kind, place| Row { device, kind, size: DISK_BYTES, used, place };
+        let row = |mount: &'m Option<Mount>| {
+            let Some(mount) = mount else { return disk("overlay", "overlay", "/") };
+            let (device, size) = match mount.medium {
+                Medium::Disk => return disk("/dev/sda1", "ext4", &mount.place),
+                Medium::Tmpfs(size) => ("tmpfs", size),
+                Medium::Shm(size) => ("shm", size),
+            };
+            Row { device, kind: "tmpfs", size, used: mount.used(self.tree), place: &mount.place }
+        };
+        mounts.iter().map(row).collect()
+    }
+}
