@@ -114,6 +114,9 @@ fn networks(parsed: &Parsed) -> Result<(String, BTreeMap<String, EndpointSetting
             let why = "network-scoped aliases are only supported for user-defined networks";
             return Err(why.to_owned());
         }
+        if network.target.starts_with("container:") && parsed.changed("link") {
+            return Err("links are only supported for user-defined networks".to_owned());
+        }
         if k == 0 {
             mode.clone_from(&network.target);
         }
@@ -137,7 +140,7 @@ fn networks(parsed: &Parsed) -> Result<(String, BTreeMap<String, EndpointSetting
 }
 
 fn is_predefined(network: &str) -> bool {
-    matches!(network, "default" | "bridge" | "host" | "none")
+    matches!(network, "default" | "bridge" | "host" | "none") || network.starts_with("container:")
 }
 
 /// Flags whose values only the daemon looks at.

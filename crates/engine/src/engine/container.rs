@@ -97,6 +97,8 @@ pub(crate) struct Container {
     /// Places that a swarm gave it on its networks, by the network's id or name as asked for.
     pub(crate) attachments: LiteMap<String, super::attach::Attachment>,
     pub(crate) sandbox_id: String,
+    /// The network namespace of another container, which its last start entered.
+    pub(crate) joined: Option<super::shared_network::Namespace>,
     /// Lines of its `/etc/hosts` about containers that it is linked to on the default bridge.
     pub(crate) linked: Vec<String>,
     pub(crate) mounts: Vec<MountPoint>,

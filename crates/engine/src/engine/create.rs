@@ -121,6 +121,7 @@ impl Engine {
                 name => name.to_owned(),
             };
             let mut config = complete(*create.config, &image, id);
+            self.pin_network_owner(&mut config);
             let host = &config.host;
             let mut warnings = super::limits::warnings(&host.limits, host.memory_bytes);
             if config.host.limits.get("uts").is_some_and(|mode| mode == "host") {
@@ -154,6 +155,7 @@ impl Engine {
                 endpoints: LiteMap::new(),
                 attachments: LiteMap::new(),
                 sandbox_id: String::new(),
+                joined: None,
                 linked: Vec::new(),
                 mounts,
                 ports: Vec::new(),
@@ -236,6 +238,8 @@ fn check_shared_network(config: &ContainerConfig) -> Result<(), String> {
         "dns and the network mode"
     } else if !host.extra_hosts.is_empty() {
         "custom host-to-IP mapping and the network mode"
+    } else if host.limits.contains_key("mac-address") {
+        "mac-address and the network mode"
     } else if !host.port_bindings.is_empty() || host.publish_all_ports {
         "port publishing and the container type network mode"
     } else if !config.exposed_ports.is_empty() {

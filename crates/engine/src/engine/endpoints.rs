@@ -23,13 +23,7 @@ impl Engine {
         let config = share::Rc::clone(&container.config);
         let mode = config.host.network_mode.as_str();
         if let Some(other) = mode.strip_prefix("container:") {
-            let target = self.find(other)?;
-            let running = self.container(target).is_some_and(|c| c.process.is_some());
-            if !running {
-                let text = format!("cannot join network of a non running container: {target}");
-                return Err(ApiError::new(409, text));
-            }
-            return Ok(());
+            return self.join_container(id, other);
         }
         for (name, settings) in wanted_networks(&config) {
             self.join(id, &name, &settings, now, rng)?;
@@ -248,13 +242,13 @@ impl Engine {
     /// Whether a container uses the machine's own network.
     #[must_use]
     pub fn shares_host(&self, container: ContainerId) -> bool {
-        self.containers.get(&container).is_some_and(|c| c.endpoints.contains_key("host"))
+        self.network_owner(container).is_some_and(|c| c.endpoints.contains_key("host"))
     }
 
     /// (Network name, address) of a container.
     #[must_use]
     pub fn addresses_of(&self, container: ContainerId) -> Vec<(String, String)> {
-        let endpoints = self.containers.get(&container).map(|c| &c.endpoints);
+        let endpoints = self.network_owner(container).map(|c| &c.endpoints);
         endpoints
             .into_iter()
             .flatten()
@@ -307,7 +301,7 @@ impl Engine {
     #[must_use]
     pub fn resolve_local(&self, asker: ContainerId, name: &str) -> Vec<String> {
         let name = name.to_lowercase();
-        let Some(own) = self.containers.get(&asker) else {
+        let Some(own) = self.network_owner(asker) else {
             return Vec::new();
         };
         let mut found = Vec::new();
@@ -352,7 +346,7 @@ fn link(wish: &str) -> (&str, &str) {
 /// One network is asked for at first, and an address that is one (moby
 /// `daemon/container_operations.go`, `verifyNetworkingConfig`).
 pub(super) fn check_wishes(config: &ContainerConfig) -> Result<(), String> {
-    if config.host.network_mode == "container:" {
+    if matches!(config.host.network_mode.as_str(), "container" | "container:") {
         let why = "invalid container format container:<name|id>";
         return Err(format!("Invalid network mode: {why}"));
     }

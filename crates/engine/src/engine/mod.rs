@@ -13,6 +13,7 @@
 //! | `ports`, `networks`, `endpoints`, `mounts`, `volumes` | what containers stand on |
 //! | `view`, `mount_options`, `volume_devices` | mounts laid over a container's files |
 //! | `root_dir` | volumes and layers among the machine's files |
+//! | `shared_network` | containers in the network namespace of another one |
 //! | `attach` | places of plain containers on networks of the swarm |
 //! | `lists`, `streams` | filters of lists; logs, attach, events, stats |
 //! | `kernel`, `limits` | capabilities, kernel parameters and resources that may be asked for |
@@ -66,6 +67,7 @@ mod root_dir;
 mod run;
 mod serve;
 mod settings;
+mod shared_network;
 mod steer;
 pub use steer::{Chore, ChoreKind};
 mod streams;

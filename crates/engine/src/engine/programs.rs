@@ -158,14 +158,16 @@ impl Engine {
         for (pid, exec) in (30..).zip(self.execs.values().filter(|e| e.container == container.id)) {
             processes.push((pid, "root".to_owned(), exec.config.cmd.join(" ")));
         }
-        let interfaces = self.interfaces_of(container);
+        let networked = self.network_owner(container.id).unwrap_or(container);
+        let interfaces = self.interfaces_of(networked);
         // the bridge of those on overlay networks comes last
         let last = interfaces.last().map(|i| i.name.clone()).unwrap_or_default();
-        let leads_out = container.endpoints.values().find(|e| !e.gateway.is_empty());
+        let leads_out = networked.endpoints.values().find(|e| !e.gateway.is_empty());
         let gateway = match leads_out {
             Some(own) => Some((own.gateway.clone(), "eth0".to_owned())),
-            None => self.gateway_of(container.id).map(|(_, gateway)| (gateway, last)),
+            None => self.gateway_of(networked.id).map(|(_, gateway)| (gateway, last)),
         };
+        let servers = self.sharing_ports(container.id).filter_map(|c| c.process.as_ref());
         sh::Facts {
             hostname: container.config.hostname.clone(),
             interfaces,
@@ -174,7 +176,7 @@ impl Engine {
             processes,
             memory: (self.facts.memory_bytes, self.facts.memory_bytes / 8),
             cpus: self.facts.cpus,
-            listening: container.process.iter().flat_map(|p| listeners(&p.app)).collect(),
+            listening: servers.flat_map(|p| listeners(&p.app)).collect(),
         }
     }
 

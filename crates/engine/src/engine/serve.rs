@@ -55,7 +55,7 @@ impl Engine {
 
     /// The address, if a host is the container itself. One on the machine's network has none.
     fn own_address(&self, id: ContainerId, host: &str) -> Option<String> {
-        let container = self.containers.get(&id).filter(|_| !self.shares_host(id))?;
+        let container = self.network_owner(id).filter(|_| !self.shares_host(id))?;
         if matches!(host, "localhost" | "0.0.0.0") {
             return Some(LOOPBACK.to_owned());
         }
@@ -106,9 +106,9 @@ impl Engine {
         now: Timestamp,
         rng: &mut Streams,
     ) {
-        let Some((key, found)) =
-            self.listener(container, port).zip(self.containers.get_mut(&container))
-        else {
+        let key = self.listener(container, port);
+        let server = key.as_ref().and_then(|key| self.container_of(key));
+        let Some((key, found)) = key.zip(server.and_then(|id| self.containers.get_mut(&id))) else {
             return self.reply(&Key::Main(container), ticket, HttpOutcome::Refused, now);
         };
         if found.state.status != ContainerStatusWord::Paused {
@@ -148,8 +148,12 @@ impl Engine {
         self.handle_net(ticket & !PROGRAM_CALLS, answer, now, rng);
     }
 
-    /// The program of a container that listens on a port.
+    /// The program that listens on a port of a container, which others may share.
     fn listener(&self, id: ContainerId, port: u16) -> Option<Key> {
+        self.sharing_ports(id).find_map(|container| self.own_listener(container.id, port))
+    }
+
+    fn own_listener(&self, id: ContainerId, port: u16) -> Option<Key> {
         let listens = |process: &super::container::Process| process.app.ports().contains(&port);
         if listens(self.containers.get(&id)?.process.as_ref()?) {
             return Some(Key::Main(id));
