@@ -183,6 +183,7 @@ pub struct SystemInfo {
     pub kernel_version: String,
     pub operating_system: String,
     pub labels: Vec<String>,
+    pub generic_resources: Vec<crate::GenericResource>,
     /// Hosts, then subnets.
     pub insecure_registries: Vec<String>,
     pub mirrors: Vec<String>,

@@ -91,23 +91,24 @@ pub(crate) const fn reachability(value: Reachability) -> &'static str {
     }
 }
 
+/// Absent if there are none.
+pub(crate) fn generic_resources(all: &[GenericResource]) -> Option<Vec<Value>> {
+    let one = |resource: &GenericResource| match resource {
+        GenericResource::Discrete { kind, value } => {
+            json!({ "DiscreteResourceSpec": { "Kind": kind, "Value": value } })
+        }
+        GenericResource::Named { kind, value } => {
+            json!({ "NamedResourceSpec": { "Kind": kind, "Value": value } })
+        }
+    };
+    (!all.is_empty()).then(|| all.iter().map(one).collect())
+}
+
 fn resources(value: &Resources) -> Value {
-    let generic: Vec<Value> = value
-        .generic
-        .iter()
-        .map(|resource| match resource {
-            GenericResource::Discrete { kind, value } => {
-                json!({ "DiscreteResourceSpec": { "Kind": kind, "Value": value } })
-            }
-            GenericResource::Named { kind, value } => {
-                json!({ "NamedResourceSpec": { "Kind": kind, "Value": value } })
-            }
-        })
-        .collect();
     Obj::new()
         .opt("NanoCPUs", value.nano_cpus)
         .opt("MemoryBytes", value.memory_bytes)
-        .opt("GenericResources", generic)
+        .opt("GenericResources", generic_resources(&value.generic).unwrap_or_default())
         .done()
 }
 
@@ -524,7 +525,11 @@ pub(crate) fn task(task: &Task, all: &[Rc<Network>]) -> Value {
     obj = obj
         .put("Status", status.put("PortStatus", ports.done()).done())
         .put("DesiredState", task.desired_state.as_str())
-        .opt("NetworksAttachments", networks);
+        .opt("NetworksAttachments", networks)
+        .opt(
+            "GenericResources",
+            generic_resources(&task.assigned_generic_resources).unwrap_or_default(),
+        );
     if let Some(iteration) = task.job_iteration {
         obj = obj.put("JobIteration", json!({ "Index": iteration }));
     }

@@ -251,6 +251,7 @@ fn data(info: &SystemInfo) -> Value {
         "RegistryConfig": registries(info),
         "NCPU": info.cpus,
         "MemTotal": info.memory_bytes,
+        "GenericResources": crate::format::inspect::generic_resources(&info.generic_resources),
         "DockerRootDir": "/var/lib/docker",
         "Name": info.name,
         "Labels": info.labels,

@@ -222,6 +222,7 @@ impl Agent {
     pub fn poll(&mut self, engine: &mut Engine, now: Timestamp, rng: &mut Streams) {
         if !self.is_registered() {
             self.description.engine_labels = engine.labels();
+            self.description.resources.generic = engine.generic_resources();
         }
         self.poll_session(now, rng);
         if self.has_seen(engine, now) {

@@ -9,7 +9,8 @@
 //! | `image_store`, `images`, `removal`, `pull` | images: kept; shown; removed; pulled |
 //! | `build`, `commit`, `changes`, `layers` | images made here |
 //! | `archive` | save, load, export, import |
-//! | `talk`, `push`, `settings` | conversations with registries; `daemon.json` |
+//! | `talk`, `push` | conversations with registries |
+//! | `settings`, `generic_resources` | `daemon.json` |
 //! | `ports`, `networks`, `endpoints`, `mounts`, `volumes` | what containers stand on |
 //! | `view`, `mount_options`, `volume_devices` | mounts laid over a container's files |
 //! | `root_dir` | volumes and layers among the machine's files |
@@ -41,6 +42,7 @@ mod daemon;
 mod endpoints;
 mod events;
 mod exec;
+mod generic_resources;
 mod health;
 mod image_store;
 mod images;

@@ -1,7 +1,8 @@
 //! `/etc/docker/daemon.json`, as the daemon reads it at its start (moby `daemon/config`).
 //!
-//! **Left out:** all keys but `insecure-registries`, `registry-mirrors` and `labels`: the others
-//! are taken without a look, and a note names them. Mirrors are shown and never asked.
+//! **Left out:** all keys but `insecure-registries`, `registry-mirrors`, `labels` and
+//! `node-generic-resources`: the others are taken without a look, and a note names them. Mirrors
+//! are shown and never asked.
 
 use super::networks::{cidr, ip_number, mask};
 use serde::{Deserialize, Serialize};
@@ -65,6 +66,7 @@ pub(crate) struct Settings {
     pub(super) mirrors: Vec<String>,
     /// `KEY=VALUE`.
     pub(super) labels: Vec<String>,
+    pub(super) generic_resources: Vec<api::GenericResource>,
 }
 
 impl Settings {
@@ -97,7 +99,8 @@ impl Settings {
         for mirror in mirrors.iter_mut().filter(|mirror| !mirror.ends_with('/')) {
             mirror.push('/');
         }
-        Ok(Self { insecure, mirrors, labels: list("labels")? })
+        let generic_resources = super::generic_resources::parse(&list("node-generic-resources")?)?;
+        Ok(Self { insecure, mirrors, labels: list("labels")?, generic_resources })
     }
 
     /// The registries that need no TLS, as `docker info` lists them: hosts first.

@@ -106,6 +106,7 @@ impl Engine {
             kernel_version: KERNEL_VERSION.to_owned(),
             operating_system: "Debian GNU/Linux 12 (bookworm)".to_owned(),
             labels: self.settings.labels.clone(),
+            generic_resources: self.generic_resources(),
             insecure_registries: self.settings.insecure(),
             mirrors: self.settings.mirrors.clone(),
             swarm: api::SwarmInfo::default(),
@@ -116,6 +117,11 @@ impl Engine {
     pub(crate) fn labels(&self) -> api::Labels {
         let pairs = self.settings.labels.iter().filter_map(|label| label.split_once('='));
         pairs.map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
+    }
+
+    /// The generic resources of `daemon.json`, for the node's description.
+    pub(crate) fn generic_resources(&self) -> Vec<api::GenericResource> {
+        self.settings.generic_resources.clone()
     }
 
     /// The address that the machine's `/etc/hosts` has for a name; else the name.
