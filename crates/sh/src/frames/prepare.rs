@@ -186,7 +186,8 @@ fn is_operand(before: Option<&String>) -> bool {
 
 /// The match of a regular expression and its groups; nothing if there is none.
 fn captures(expression: &str, text: &str) -> Vec<String> {
-    let spans = crate::Regex::new(expression, true, false).ok().and_then(|it| it.find(text));
+    let regex = crate::Regex::new(expression, true, false).ok();
+    let spans = regex.and_then(|it| it.find_at(text, 0, &Default::default()));
     let piece = |span: Option<(usize, usize)>| span.and_then(|(from, to)| text.get(from..to));
     spans.into_iter().flatten().map(|span| piece(span).unwrap_or_default().to_owned()).collect()
 }

@@ -2,18 +2,22 @@
 //!
 //! Numbers are decimal with six places after the point, kept as whole numbers.
 //!
-//! **Left out:** user functions, `getline`, output redirection, `split`'s third form, `RS`.
+//! **Left out:** user functions, `getline`, output redirection, `RS`, `do`, and the functions of
+//! mathematics, time and the system. Each says so.
 
+mod functions;
 mod parse;
 mod value;
 
 use super::Ctx;
+use super::escape::Escapes;
+use super::fuel::Fuel;
 use super::regex::Regex;
 use parse::Parser;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
-use value::{Number, ONE, Value, arithmetic, boolean, decimal, show, split_regex};
+use value::{Number, ONE, Value, arithmetic, boolean};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 enum Expr {
@@ -75,8 +79,26 @@ pub(crate) struct Awk {
     fields: Vec<String>,
     record: String,
     status: i32,
-    /// Steps left before a loop counts as endless.
-    fuel: u32,
+    pub(super) fuel: Fuel,
+    /// Bytes that its arrays hold, roughly.
+    stored: u64,
+    /// Why it cannot go on, unless that is the lack of fuel.
+    fatal: Option<String>,
+}
+
+/// Bytes that all arrays hold.
+const MOST_STORED: u64 = 64 << 20;
+/// Fields of a record that a program makes longer.
+const MOST_FIELDS: usize = 100_000;
+
+/// What an element of an array counts towards [`MOST_STORED`].
+fn stored(key: &str, value: &Value) -> u64 {
+    (key.len() + value.size() + 100) as u64
+}
+
+/// The text of a string or of an assignment on the command line.
+fn unescaped(text: &str) -> String {
+    Escapes::Awk.resolve(text, &['\\', '"', '/'])
 }
 
 /// The value of a variable that no program has set.
@@ -99,7 +121,11 @@ enum Ended {
 }
 
 impl Awk {
-    pub(crate) fn new(words: &[String]) -> Result<(Self, Vec<String>), String> {
+    /// `file` is the text that `-f` named.
+    pub(crate) fn new(
+        words: &[String],
+        file: Option<String>,
+    ) -> Result<(Self, Vec<String>), String> {
         let mut vars = BTreeMap::new();
         let mut words = words.iter().peekable();
         while let Some(word) = words.next_if(|w| w.starts_with('-') && w.len() > 1) {
@@ -108,26 +134,29 @@ impl Awk {
                 || if glued.is_empty() { words.next().cloned() } else { Some(glued.to_owned()) };
             match option {
                 "-F" => {
-                    let separator = value().unwrap_or_default().replace("\\t", "\t");
+                    let separator = unescaped(&value().unwrap_or_default());
                     vars.insert("FS".to_owned(), Value::Text(separator));
                 }
                 "-v" => {
                     let text = value().unwrap_or_default();
                     let (name, value) = text.split_once('=').unwrap_or((&text, ""));
-                    vars.insert(name.to_owned(), Value::Input(value.to_owned()));
+                    vars.insert(name.to_owned(), Value::Input(unescaped(value)));
                 }
                 "--" => break,
-                _ => return Err(format!("awk: unknown option {word} ignored")),
+                "-f" => drop(value()),
+                _ => return Err(format!("awk: {}", api::not_modelled(word))),
             }
         }
-        let Some(program) = words.next() else {
+        if vars.contains_key("RS") {
+            return Err(format!("awk: {}", api::not_modelled("RS")));
+        }
+        let Some(program) = file.as_ref().or_else(|| words.next()) else {
             return Err("Usage: awk [-F fs][-v var=value][prog | -f progfile][file ...]".into());
         };
-        let mut parser =
-            Parser { chars: program.chars().collect(), at: 0, no_in: false, no_greater: false };
-        let rules = parser
-            .program()
-            .map_err(|text| format!("awk: cmd. line:1: {program}\nawk: cmd. line:1: {text}"))?;
+        let rules = Parser::new(program).program().map_err(|text| {
+            let shown: String = program.chars().take(500).collect();
+            format!("awk: cmd. line:1: {shown}\nawk: cmd. line:1: {text}")
+        })?;
         let awk = Self {
             rules,
             vars,
@@ -135,7 +164,9 @@ impl Awk {
             fields: Vec::new(),
             record: String::new(),
             status: 0,
-            fuel: 0,
+            fuel: Fuel::default(),
+            stored: 0,
+            fatal: None,
         };
         Ok((awk, words.cloned().collect()))
     }
@@ -144,7 +175,22 @@ impl Awk {
     pub(crate) fn begin(&mut self, ctx: &mut Ctx<'_>) -> Option<i32> {
         let ended = self.all(ctx, |pattern| *pattern == Pattern::Begin);
         let more = self.rules.iter().any(|(pattern, _)| *pattern != Pattern::Begin);
-        (ended || !more).then_some(self.status)
+        (ended || !more).then(|| self.end(ctx))
+    }
+
+    /// Carries out a word among the files, if it is `NAME=VALUE`.
+    pub(crate) fn assigns(&mut self, word: &str) -> bool {
+        let is_name = |name: &str| name.chars().all(super::regex::is_word) && !name.is_empty();
+        let found = word.split_once('=').filter(|(name, _)| is_name(name));
+        found.inspect(|(name, value)| self.set(name, Value::Input(unescaped(value)))).is_some()
+    }
+
+    /// Ends the program with an error.
+    fn fail(&mut self, why: String) {
+        if !self.fuel.is_spent() {
+            self.fatal = Some(why);
+        }
+        self.fuel.spend(usize::MAX);
     }
 
     pub(crate) fn file_begins(&mut self, name: &str) {
@@ -155,10 +201,11 @@ impl Awk {
 
     /// True when `exit` was met.
     pub(crate) fn line(&mut self, ctx: &mut Ctx<'_>, line: &str) -> bool {
+        self.fuel.add_line(line);
         for name in ["NR", "FNR"] {
             match self.vars.get_mut(name) {
-                Some(Value::Number(n)) => *n += ONE,
-                _ => self.set(name, Value::Number(self.get(name).number() + ONE)),
+                Some(Value::Number(n)) => *n = n.saturating_add(ONE),
+                _ => self.set(name, Value::Number(self.get(name).number().saturating_add(ONE))),
             }
         }
         self.set_record(line.to_owned());
@@ -176,7 +223,6 @@ impl Awk {
                 }
             };
             if hit {
-                self.fuel = 100_000;
                 match self.block(ctx, body) {
                     Ended::Next => break,
                     Ended::Exit => {
@@ -188,19 +234,22 @@ impl Awk {
             }
         }
         self.rules = rules;
-        over
+        over || self.fuel.is_spent()
     }
 
     /// The `END` rules; the exit status.
     pub(crate) fn end(&mut self, ctx: &mut Ctx<'_>) -> i32 {
         self.all(ctx, |pattern| *pattern == Pattern::End);
+        if self.fuel.is_spent() {
+            ctx.complain(format!("awk: {}", self.fatal.take().unwrap_or_else(Fuel::complaint)));
+            return 2;
+        }
         self.status
     }
 
     fn all(&mut self, ctx: &mut Ctx<'_>, which: impl Fn(&Pattern) -> bool) -> bool {
         let rules = self.rules.clone();
         for (_, body) in rules.iter().filter(|(pattern, _)| which(pattern)) {
-            self.fuel = 100_000;
             if matches!(self.block(ctx, body), Ended::Exit) {
                 return true;
             }
@@ -237,21 +286,15 @@ impl Awk {
     }
 
     fn set_record(&mut self, line: String) {
-        let separator = self.separator("FS");
-        self.fields = if separator == " " {
-            line.split_whitespace().map(str::to_owned).collect()
-        } else if line.is_empty() {
-            Vec::new()
-        } else if separator.chars().count() == 1 {
-            line.split(&*separator).map(str::to_owned).collect()
-        } else {
-            split_regex(&line, &separator)
-        };
+        self.fields = self.pieces(&line, &self.separator("FS"));
         self.record = line;
     }
 
     fn block(&mut self, ctx: &mut Ctx<'_>, body: &[Statement]) -> Ended {
         for statement in body {
+            if !self.fuel.spend(1) {
+                return Ended::Exit;
+            }
             match self.statement(ctx, statement) {
                 Ended::Normally => {}
                 other => return other,
@@ -263,21 +306,20 @@ impl Awk {
     fn statement(&mut self, ctx: &mut Ctx<'_>, statement: &Statement) -> Ended {
         match statement {
             Statement::Print(list) => {
-                if list.is_empty() {
-                    ctx.print(&self.record);
+                let line =
+                    if list.is_empty() { self.record.clone() } else { self.join(list, "OFS") };
+                let end = self.separator("ORS");
+                if self.fuel.copy(line.len() + end.len()) {
+                    ctx.print(line);
+                    ctx.print(end);
                 }
-                for (k, expr) in list.iter().enumerate() {
-                    let value = self.eval(expr);
-                    if k > 0 {
-                        ctx.print(self.separator("OFS"));
-                    }
-                    ctx.print(value.as_text());
-                }
-                ctx.print(self.separator("ORS"));
             }
             Statement::Printf(list) => {
                 let values: Vec<Value> = list.iter().map(|e| self.eval(e)).collect();
-                ctx.print(self.sprintf(&values));
+                let text = self.sprintf(&values);
+                if self.fuel.copy(text.len()) {
+                    ctx.print(text);
+                }
             }
             Statement::Expr(expr) => {
                 self.eval(expr);
@@ -287,7 +329,7 @@ impl Awk {
                 return self.block(ctx, body);
             }
             Statement::While(condition, body) => {
-                while self.eval(condition).truth() && self.burn() {
+                while self.eval(condition).truth() {
                     match self.block(ctx, body) {
                         Ended::Break => break,
                         Ended::Normally | Ended::Continue => {}
@@ -297,7 +339,7 @@ impl Awk {
             }
             Statement::For(first, condition, step, body) => {
                 self.statement(ctx, first);
-                while self.eval(condition).truth() && self.burn() {
+                while self.eval(condition).truth() {
                     match self.block(ctx, body) {
                         Ended::Break => break,
                         Ended::Normally | Ended::Continue => {}
@@ -309,6 +351,7 @@ impl Awk {
             Statement::ForIn(name, array, body) => {
                 let keys: Vec<String> =
                     self.arrays.get(array).map(|a| a.keys().cloned().collect()).unwrap_or_default();
+                self.fuel.copy(keys.iter().map(|key| key.len() + 16).sum());
                 for key in keys {
                     self.set(name, Value::Input(key));
                     match self.block(ctx, body) {
@@ -321,9 +364,10 @@ impl Awk {
             Statement::Delete(array, keys) => {
                 let key = self.key(keys);
                 if keys.is_empty() {
-                    self.arrays.remove(array);
-                } else if let Some(array) = self.arrays.get_mut(array) {
-                    array.remove(&key);
+                    self.clear(array);
+                } else if let Some(old) = self.arrays.get_mut(array).and_then(|it| it.remove(&key))
+                {
+                    self.stored -= stored(&key, &old);
                 }
             }
             Statement::Next => return Ended::Next,
@@ -340,22 +384,58 @@ impl Awk {
         Ended::Normally
     }
 
-    /// An endless loop inside one line of input ends after 100 000 turns.
-    fn burn(&mut self) -> bool {
-        self.fuel = self.fuel.saturating_sub(1);
-        self.fuel > 0
-    }
-
     fn key(&mut self, keys: &[Expr]) -> String {
-        let keys: Vec<String> = keys.iter().map(|k| self.eval(k).text()).collect();
-        keys.join(&*self.separator("SUBSEP"))
+        self.join(keys, "SUBSEP")
     }
 
+    /// The values with that variable between them.
+    fn join(&mut self, list: &[Expr], separator: &str) -> String {
+        let texts: Vec<String> = list.iter().map(|expr| self.eval(expr).text()).collect();
+        self.joined(&texts, separator)
+    }
+
+    fn joined(&self, texts: &[String], separator: &str) -> String {
+        let separator = self.separator(separator);
+        let size = texts.iter().map(|text| text.len() + separator.len() + 4);
+        let affordable = self.fuel.copy(size.fold(0, usize::saturating_add));
+        if affordable { texts.join(&*separator) } else { String::new() }
+    }
+
+    fn store(&mut self, array: &str, key: String, value: Value) {
+        self.fuel.spend(8);
+        self.stored += stored(&key, &value);
+        let old = self.arrays.entry(array.to_owned()).or_default().insert(key.clone(), value);
+        self.stored -= old.map_or(0, |old| stored(&key, &old));
+        if self.stored > MOST_STORED {
+            self.fail(api::not_modelled("arrays of over 64 MiB"));
+        }
+    }
+
+    fn clear(&mut self, array: &str) {
+        let gone = self.arrays.remove(array).unwrap_or_default();
+        self.stored -= gone.iter().map(|(key, value)| stored(key, value)).sum::<u64>();
+    }
+
+    /// Without fuel every value is false, so every loop ends.
     fn eval(&mut self, expr: &Expr) -> Value {
+        if self.fuel.is_spent() {
+            return boolean(false);
+        }
+        let value = self.value(expr);
+        if self.fuel.copy(value.size()) { value } else { boolean(false) }
+    }
+
+    fn calculate(&mut self, operator: &str, left: Number, right: Number) -> Value {
+        let result = arithmetic(operator, left, right);
+        self.fuel.spend(if operator == "^" { 32 } else { 0 });
+        Value::Number(result.map_err(|why| self.fail(why)).unwrap_or(0))
+    }
+
+    fn value(&mut self, expr: &Expr) -> Value {
         match expr {
             Expr::Number(n) => Value::Number(*n),
             Expr::Text(text) => Value::Text(text.clone()),
-            Expr::Regex(regex) => boolean(regex.is_match(&self.record)),
+            Expr::Regex(regex) => boolean(regex.find_at(&self.record, 0, &self.fuel).is_some()),
             Expr::Var(name) => self.get(name),
             Expr::Field(n) => {
                 let n = self.eval(n).number() / ONE;
@@ -367,33 +447,26 @@ impl Awk {
             }
             Expr::Index(array, keys) => {
                 let key = self.key(keys);
-                let array = self.arrays.entry(array.clone()).or_default();
-                array.entry(key).or_insert_with(|| Value::Input(String::new())).clone()
+                let known = self.arrays.get(array).and_then(|array| array.get(&key)).cloned();
+                known.unwrap_or_else(|| {
+                    self.store(array, key, Value::Input(String::new()));
+                    Value::Input(String::new())
+                })
             }
             Expr::In(keys, array) => {
                 let key = self.key(keys);
                 boolean(self.arrays.get(array).is_some_and(|a| a.contains_key(&key)))
             }
             Expr::Not(inner) => boolean(!self.eval(inner).truth()),
-            Expr::Negative(inner) => Value::Number(-self.eval(inner).number()),
+            Expr::Negative(inner) => Value::Number(self.eval(inner).number().saturating_neg()),
             Expr::Binary(operator, left, right) => self.binary(operator, left, right),
             Expr::Match { text, pattern, negated } => {
                 let text = self.eval(text).text();
-                let hit = match &**pattern {
-                    Expr::Regex(regex) => regex.is_match(&text),
-                    other => {
-                        let pattern = self.eval(other).text();
-                        Regex::new(&pattern, true, false).is_ok_and(|r| r.is_match(&text))
-                    }
-                };
-                boolean(hit != *negated)
+                let found = self.regex(pattern).and_then(|it| it.find_at(&text, 0, &self.fuel));
+                boolean(found.is_some() != *negated)
             }
             Expr::Concat(left, right) => {
-                let text = self.eval(left).text() + &self.eval(right).text();
-                // a long text costs more than a step
-                let cost = u32::try_from(text.len() / 100).unwrap_or(u32::MAX);
-                self.fuel = self.fuel.saturating_sub(cost);
-                Value::Text(text)
+                Value::Text(self.eval(left).text() + &self.eval(right).text())
             }
             Expr::Conditional(condition, yes, no) => {
                 if self.eval(condition).truth() {
@@ -408,15 +481,16 @@ impl Awk {
                     right
                 } else {
                     let left = self.eval(target).number();
-                    Value::Number(arithmetic(operator.trim_end_matches('='), left, right.number()))
+                    self.calculate(operator.trim_end_matches('='), left, right.number())
                 };
                 self.assign(target, value.clone());
                 value
             }
             Expr::Step(target, step, old) => {
                 let before = self.eval(target).number();
-                self.assign(target, Value::Number(before + step));
-                Value::Number(if *old { before } else { before + step })
+                let after = before.saturating_add(*step);
+                self.assign(target, Value::Number(after));
+                Value::Number(if *old { before } else { after })
             }
             Expr::Call(name, args) => self.call(name, args),
         }
@@ -425,33 +499,34 @@ impl Awk {
     fn assign(&mut self, target: &Expr, value: Value) {
         match target {
             Expr::Var(name) if name == "NF" => {
-                let n = usize::try_from(value.number() / ONE).unwrap_or(0).min(10_000);
-                self.fields.resize(n, String::new());
-                self.record = self.fields.join(&*self.separator("OFS"));
+                self.resize(usize::try_from(value.number() / ONE).unwrap_or(usize::MAX));
+                self.record = self.joined(&self.fields, "OFS");
             }
-            Expr::Var(name) => {
-                self.set(name, value);
-            }
+            Expr::Var(name) => self.set(name, value),
             Expr::Index(array, keys) => {
                 let key = self.key(keys);
-                self.arrays.entry(array.clone()).or_default().insert(key, value);
+                self.store(array, key, value);
             }
             Expr::Field(n) => {
-                let n = usize::try_from(self.eval(n).number() / ONE).unwrap_or(0).min(10_000);
+                let n = usize::try_from(self.eval(n).number() / ONE).unwrap_or(usize::MAX);
                 if n == 0 {
-                    self.set_record(value.text());
-                    return;
+                    return self.set_record(value.text());
                 }
-                if self.fields.len() < n {
-                    self.fields.resize(n, String::new());
-                }
+                self.resize(n.max(self.fields.len()));
                 if let Some(field) = self.fields.get_mut(n - 1) {
                     *field = value.text();
                 }
-                self.record = self.fields.join(&*self.separator("OFS"));
+                self.record = self.joined(&self.fields, "OFS");
             }
             _ => {}
         }
+    }
+
+    fn resize(&mut self, fields: usize) {
+        if fields > MOST_FIELDS.max(self.fields.len()) {
+            return self.fail(api::not_modelled(&format!("a field outside of 0 to {MOST_FIELDS}")));
+        }
+        self.fields.resize(fields, String::new());
     }
 
     fn binary(&mut self, operator: &str, left: &Expr, right: &Expr) -> Value {
@@ -463,7 +538,7 @@ impl Awk {
         let (left, right) = (self.eval(left), self.eval(right));
         let order = match (left.numeric(), right.numeric()) {
             (Some(a), Some(b)) => a.cmp(&b),
-            _ => left.text().cmp(&right.text()),
+            _ => left.as_text().cmp(&right.as_text()),
         };
         match operator {
             "==" => boolean(order.is_eq()),
@@ -472,118 +547,7 @@ impl Awk {
             "<=" => boolean(order.is_le()),
             ">" => boolean(order.is_gt()),
             ">=" => boolean(order.is_ge()),
-            _ => Value::Number(arithmetic(operator, left.number(), right.number())),
+            _ => self.calculate(operator, left.number(), right.number()),
         }
-    }
-
-    fn call(&mut self, name: &str, args: &[Expr]) -> Value {
-        if matches!(name, "sub" | "gsub") {
-            return self.substitute(name == "gsub", args);
-        }
-        if name == "split" {
-            return self.split(args);
-        }
-        let values: Vec<Value> = args.iter().map(|a| self.eval(a)).collect();
-        let text = |k: usize| values.get(k).map(Value::text).unwrap_or_default();
-        let number = |k: usize| values.get(k).map(Value::number);
-        match name {
-            "length" => {
-                let text = if values.is_empty() { self.record.clone() } else { text(0) };
-                Value::Number(text.chars().count() as Number * ONE)
-            }
-            "substr" => {
-                let chars: Vec<char> = text(0).chars().collect();
-                let from = number(1).unwrap_or(ONE) / ONE;
-                let count = chars.len() as Number;
-                let end = number(2).map_or(count + 1, |n| from + n / ONE);
-                let (a, b) = (from.clamp(1, count + 1) - 1, end.clamp(1, count + 1) - 1);
-                let (a, b) = (usize::try_from(a).unwrap_or(0), usize::try_from(b).unwrap_or(0));
-                Value::Text(chars.get(a..b.max(a)).unwrap_or_default().iter().collect())
-            }
-            "index" => {
-                let (whole, part) = (text(0), text(1));
-                let at = whole
-                    .find(&part)
-                    .map(|k| whole.get(..k).map_or(0, |head| head.chars().count()) + 1);
-                Value::Number(at.unwrap_or(0) as Number * ONE)
-            }
-            "match" => {
-                let whole = text(0);
-                let found = Regex::new(&text(1), true, false).ok().and_then(|r| r.find(&whole));
-                let chars = |end| whole.get(..end).map_or(0, |head| head.chars().count()) as Number;
-                let (start, length) = match found.and_then(|s| s.first().copied().flatten()) {
-                    Some((a, b)) => (chars(a) + 1, chars(b) - chars(a)),
-                    None => (0, -1),
-                };
-                self.set("RSTART", Value::Number(start * ONE));
-                self.set("RLENGTH", Value::Number(length * ONE));
-                Value::Number(start * ONE)
-            }
-            "toupper" => Value::Text(text(0).to_uppercase()),
-            "tolower" => Value::Text(text(0).to_lowercase()),
-            "int" => Value::Number(number(0).unwrap_or(0) / ONE * ONE),
-            _ => Value::Text(self.sprintf(&values)),
-        }
-    }
-
-    fn substitute(&mut self, all: bool, args: &[Expr]) -> Value {
-        let [pattern, with, rest @ ..] = args else { return boolean(false) };
-        let regex = match pattern {
-            Expr::Regex(regex) => regex.clone(),
-            other => match Regex::new(&self.eval(other).text(), true, false) {
-                Ok(regex) => regex,
-                Err(_) => return boolean(false),
-            },
-        };
-        let record = Expr::Field(Box::new(Expr::Number(0)));
-        let target = rest.first().unwrap_or(&record);
-        let with = self.eval(with).text();
-        let text = self.eval(target).text();
-        let (text, done) = regex.replace(&text, &with, 1, all);
-        if done > 0 {
-            self.assign(target, Value::Text(text));
-        }
-        Value::Number(done as Number * ONE)
-    }
-
-    fn split(&mut self, args: &[Expr]) -> Value {
-        let [text, Expr::Var(array), rest @ ..] = args else { return boolean(false) };
-        let text = self.eval(text).text();
-        let separator = match rest.first() {
-            Some(expr) => self.eval(expr).text(),
-            None => self.separator("FS").into_owned(),
-        };
-        let pieces: Vec<String> = if separator == " " {
-            text.split_whitespace().map(str::to_owned).collect()
-        } else if text.is_empty() {
-            Vec::new()
-        } else {
-            text.split(separator.as_str()).map(str::to_owned).collect()
-        };
-        let n = pieces.len();
-        let map =
-            pieces.into_iter().enumerate().map(|(k, p)| ((k + 1).to_string(), Value::Input(p)));
-        self.arrays.insert(array.clone(), map.collect());
-        Value::Number(n as Number * ONE)
-    }
-
-    fn sprintf(&self, values: &[Value]) -> String {
-        let format = values.first().map(Value::text).unwrap_or_default();
-        let mut values = values.iter().skip(1);
-        super::misc::printf(&format, &mut |kind, places| {
-            let value = values.next();
-            match kind {
-                'd' | 'i' | 'x' | 'o' => Some((value.map_or(0, Value::number) / ONE).to_string()),
-                'f' | 'g' | 'e' => {
-                    let number = value.map_or(0, Value::number);
-                    Some(if kind == 'f' {
-                        decimal(number, places.unwrap_or(6))
-                    } else {
-                        show(number)
-                    })
-                }
-                _ => value.map(Value::text),
-            }
-        })
     }
 }

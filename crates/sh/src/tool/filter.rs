@@ -1,5 +1,6 @@
 //! Tools that read files or standard input and write what they make of it.
 
+mod cat;
 mod columns;
 mod count;
 mod ends;
@@ -8,13 +9,16 @@ mod settings;
 mod sort;
 
 use super::awk::Awk;
+use super::files::MOST_INPUT;
+use super::fuel::Fuel;
 use super::misc::envsubst;
 use super::sed::Sed;
-use super::{Ctx, Event, Flow};
+use super::{Ctx, Event, Flow, escape};
 use crate::content::Content;
 use crate::files::Errno;
 use crate::place::{FileAnswer, FileAsk};
 use crate::step::{Answer, Ask};
+use cat::Shown;
 use columns::cut;
 pub(super) use count::encode;
 use count::{base64, count, wc_table};
@@ -56,6 +60,8 @@ pub(crate) struct Filter {
 enum State {
     #[default]
     Fresh,
+    /// The file that `-f` names is asked for.
+    Script,
     Reading,
     Writing,
 }
@@ -67,10 +73,8 @@ enum Kind {
     Cat,
     /// Not yet looked at its words.
     Named(String),
-    Number {
-        n: u64,
-        blank: bool,
-    },
+    /// `cat` with options, and `nl`.
+    Shown(Shown),
     Head {
         lines: Option<u64>,
         bytes: u64,
@@ -140,6 +144,21 @@ enum Kind {
     Envsubst(Content),
 }
 
+impl Kind {
+    /// Bytes that it keeps until its input ends.
+    fn held(&self) -> usize {
+        match self {
+            Self::Tail { held, .. }
+            | Self::Sort { held, .. }
+            | Self::Tee { held, .. }
+            | Self::Base64 { held, .. }
+            | Self::Tac(held)
+            | Self::Envsubst(held) => held.len(),
+            _ => 0,
+        }
+    }
+}
+
 #[rustfmt::skip] // one name a line would fill a page
 const NAMES: &[&str] = &[
     "cat", "head", "tail", "grep", "egrep", "fgrep", "wc", "sort", "uniq", "cut", "tr", "sed",
@@ -155,9 +174,20 @@ impl Filter {
 
     pub(crate) fn resume(&mut self, ctx: &mut Ctx<'_>, event: Event) -> Flow {
         let flow = match event {
-            Event::Start => match self.settings(ctx) {
-                Ok(()) => self.begin(ctx),
-                Err(status) => return Flow::Exit(status),
+            Event::Start => match settings::script_file(ctx) {
+                Some(file) => {
+                    (self.state, self.current) = (State::Script, file);
+                    Some(Flow::Ask(Ask::File(FileAsk::Read(ctx.path(&self.current)))))
+                }
+                None => self.begin(ctx, None),
+            },
+            Event::Answer(Answer::File(answer)) if self.state == State::Script => match answer {
+                FileAnswer::Bytes(script) => self.begin(ctx, Some(escape::text(&script.to_vec()))),
+                FileAnswer::Failed(error) => {
+                    self.complain(ctx, error);
+                    Some(Flow::Exit(self.status))
+                }
+                _ => Some(Flow::Exit(1)),
             },
             Event::Stdin(bytes) => {
                 self.contents = (bytes.into(), 0);
@@ -169,10 +199,20 @@ impl Filter {
                     let text = format!("{}: {}: {error}", ctx.name(), self.current);
                     ctx.complain(text);
                     self.status = 1;
+                    if matches!(self.kind, Kind::Sed(_)) {
+                        // the file stays as it is if its copy could not be made
+                        self.writes.clear();
+                    }
                 }
                 self.next(ctx)
             }
             Event::Answer(Answer::File(FileAnswer::Bytes(content))) => {
+                if let Kind::Sed(sed) = &self.kind
+                    && !sed.backup.is_empty()
+                {
+                    let copy = [&*self.current, &sed.backup].concat();
+                    self.writes.push_back((copy, content.to_vec(), false));
+                }
                 self.contents = (content, 0);
                 self.piece(ctx)
             }
@@ -182,11 +222,14 @@ impl Filter {
                 let cwd = ctx.env.cwd.clone();
                 Some(Flow::Ask(Ask::File(FileAsk::Tool { argv, cwd, columns: None, caller: None })))
             }
-            Event::Answer(Answer::File(FileAnswer::Tool { out, .. })) => {
+            Event::Answer(Answer::File(FileAnswer::Tool { out, err, status, .. })) => {
+                ctx.err.extend(err);
+                self.status = self.status.max(2 * status);
                 let found = String::from_utf8_lossy(&out).into_owned();
                 // without a directory's name, files of this one have none either
                 let strip = if self.current.is_empty() { "./" } else { "" };
-                for file in found.lines().rev() {
+                let wanted = |file: &&str| matches!(&self.kind, Kind::Grep(it) if it.takes(file));
+                for file in found.lines().rev().filter(wanted) {
                     self.files.push_front(file.strip_prefix(strip).unwrap_or(file).to_owned());
                 }
                 self.next(ctx)
@@ -208,7 +251,10 @@ impl Filter {
         matches!(&self.kind, Kind::Grep(grep) if grep.recursive)
     }
 
-    fn begin(&mut self, ctx: &mut Ctx<'_>) -> Option<Flow> {
+    fn begin(&mut self, ctx: &mut Ctx<'_>, script: Option<String>) -> Option<Flow> {
+        if let Err(status) = self.settings(ctx, script) {
+            return Some(Flow::Exit(status));
+        }
         if let Kind::Awk(awk) = &mut self.kind
             && let Some(status) = awk.begin(ctx)
         {
@@ -228,6 +274,11 @@ impl Filter {
         }
         if self.ending {
             return Some(Flow::Exit(self.status));
+        }
+        while let (Kind::Awk(awk), Some(word)) = (&mut self.kind, self.files.front())
+            && awk.assigns(word)
+        {
+            self.files.pop_front();
         }
         let Some(file) = self.files.pop_front() else { return Some(self.finish(ctx)) };
         self.current = file.clone();
@@ -290,15 +341,27 @@ impl Filter {
             ("awk", _) => format!("cannot open \"{file}\" ({error})"),
             _ => format!("{file}: {error}"),
         };
-        ctx.complain(format!("{name}: {text}"));
+        if !matches!(&self.kind, Kind::Grep(grep) if grep.no_messages) {
+            ctx.complain(format!("{name}: {text}"));
+        }
         let grave = matches!(name.as_str(), "grep" | "egrep" | "fgrep" | "sort" | "sed" | "awk");
         self.status = if grave { 2 } else { 1 };
     }
 
     /// Bytes of the current file. `Some` when the filter wants no more.
     fn bytes(&mut self, ctx: &mut Ctx<'_>, bytes: &[u8]) -> Option<Flow> {
+        if self.kind.held().max(self.partial.len()) > MOST_INPUT {
+            return Some(ctx.fail(api::not_modelled("over 32 MiB in one line or in memory")));
+        }
+        match &mut self.kind {
+            Kind::Sed(sed) => sed.fuel = Fuel::default(),
+            Kind::Awk(awk) => awk.fuel = Fuel::default(),
+            Kind::Grep(grep) => grep.fuel = Fuel::default(),
+            _ => {}
+        }
         match &mut self.kind {
             Kind::Cat => ctx.out.extend(bytes),
+            Kind::Shown(shown) => shown.write(&mut ctx.out, bytes),
             Kind::Head { lines: None, left, .. } => {
                 let take = usize::try_from(*left).unwrap_or(usize::MAX).min(bytes.len());
                 ctx.out.extend(bytes.get(..take).unwrap_or_default());
@@ -330,7 +393,7 @@ impl Filter {
                     rest = tail.get(1..).unwrap_or_default();
                     let mut whole = std::mem::take(&mut self.partial).to_vec();
                     whole.extend(line);
-                    if let Some(flow) = self.line(ctx, &String::from_utf8_lossy(&whole)) {
+                    if let Some(flow) = self.line(ctx, &escape::text(&whole), true) {
                         return Some(flow);
                     }
                 }
@@ -352,8 +415,7 @@ impl Filter {
     fn file_ends(&mut self, ctx: &mut Ctx<'_>) -> Option<Flow> {
         if !matches!(self.kind, Kind::Wc { .. } | Kind::Tr { .. }) && !self.partial.is_empty() {
             let line = std::mem::take(&mut self.partial).to_vec();
-            let text = String::from_utf8_lossy(&line).into_owned();
-            if let Some(flow) = self.line(ctx, &text) {
+            if let Some(flow) = self.line(ctx, &escape::text(&line), false) {
                 return Some(flow);
             }
         }
@@ -368,6 +430,9 @@ impl Filter {
             Kind::Sed(sed) => {
                 if let Some(text) = sed.file_ends(ctx) {
                     self.writes.push_back((name, text, false));
+                }
+                if sed.is_over() {
+                    self.files.clear();
                 }
             }
             _ => {}
@@ -393,10 +458,6 @@ impl Filter {
             Kind::Tail { quiet, headed, .. } => header(headed, *quiet),
             Kind::Grep(grep) => grep.n = 0,
             Kind::Awk(awk) => awk.file_begins(&self.current),
-            Kind::Sed(sed) => {
-                let last = self.files.is_empty();
-                sed.file_begins(last);
-            }
             _ => {}
         }
     }
@@ -450,21 +511,13 @@ impl Filter {
         self.next(ctx).unwrap_or(Flow::Exit(status))
     }
 
-    /// One whole line. `Some` when nothing more is wanted.
-    fn line(&mut self, ctx: &mut Ctx<'_>, line: &str) -> Option<Flow> {
+    /// One line; the last of a file may not have `ended`. `Some` when nothing more is wanted.
+    fn line(&mut self, ctx: &mut Ctx<'_>, line: &str, ended: bool) -> Option<Flow> {
         match &mut self.kind {
-            Kind::Number { n, blank } => {
-                if line.is_empty() && !*blank {
-                    ctx.print(if ctx.name() == "nl" { "       \n" } else { "\n" });
-                } else {
-                    *n += 1;
-                    ctx.print(format!("{n:>6}\t{line}\n"));
-                }
-            }
             Kind::Head { left, .. } => {
                 if *left > 0 {
                     *left -= 1;
-                    ctx.line(line);
+                    if ended { ctx.line(line) } else { ctx.print(line) }
                 }
                 if *left == 0 {
                     return self.enough(ctx);
@@ -472,11 +525,18 @@ impl Filter {
             }
             Kind::Grep(grep) => {
                 let enough = grep.line(ctx, line, &self.current, self.many);
+                if grep.fuel.is_spent() {
+                    ctx.fail(Fuel::complaint());
+                    return Some(Flow::Exit(2));
+                }
                 let quiet = grep.quiet;
                 return match (enough, quiet) {
                     (false, _) => None,
                     (true, true) => Some(Flow::Exit(0)),
-                    (true, false) => self.enough(ctx),
+                    (true, false) => {
+                        grep.file_ends(ctx, &self.current, self.many);
+                        self.enough(ctx)
+                    }
                 };
             }
             Kind::Sort { held, .. } | Kind::Tac(held) => {
@@ -506,74 +566,18 @@ impl Filter {
                 let text: String = line.chars().rev().collect();
                 ctx.line(&text);
             }
-            Kind::Sed(sed) => return sed.line(ctx, line).then(|| self.finish(ctx)),
+            Kind::Sed(sed) => {
+                sed.line(ctx, line, ended);
+                return sed.is_over().then(|| self.file_ends(ctx)).flatten();
+            }
             Kind::Awk(awk) => return awk.line(ctx, line).then(|| self.finish(ctx)),
             _ => {}
         }
         None
     }
-
-    fn tail(&mut self, ctx: &mut Ctx<'_>) {
-        let Kind::Tail { lines, bytes, from, others, held, .. } = &mut self.kind else { return };
-        let all = std::mem::take(held).to_vec();
-        let start = match (lines, *from) {
-            (None, true) => usize::try_from(bytes.saturating_sub(1)).unwrap_or(usize::MAX),
-            (None, false) => {
-                all.len().saturating_sub(usize::try_from(*bytes).unwrap_or(usize::MAX))
-            }
-            (Some(n), true) => {
-                let skip = usize::try_from(n.saturating_sub(1)).unwrap_or(usize::MAX);
-                all.split_inclusive(|b| *b == b'\n').take(skip).map(<[u8]>::len).sum()
-            }
-            (Some(n), false) => {
-                let count = all.split_inclusive(|b| *b == b'\n').count();
-                let skip = count.saturating_sub(usize::try_from(*n).unwrap_or(usize::MAX));
-                all.split_inclusive(|b| *b == b'\n').take(skip).map(<[u8]>::len).sum()
-            }
-        };
-        let (before, after) = all.split_at(start.min(all.len()));
-        ctx.out.extend(if *others { before } else { after });
-    }
-
-    fn translate(&mut self, ctx: &mut Ctx<'_>, bytes: &[u8]) {
-        let Kind::Tr { from, to, delete, squeeze, complement, last } = &mut self.kind else {
-            return;
-        };
-        // a character may be cut in two by the pieces in which bytes come
-        let mut whole = std::mem::take(&mut self.partial).to_vec();
-        whole.extend(bytes);
-        let valid = match std::str::from_utf8(&whole) {
-            Ok(_) => whole.len(),
-            Err(error) if error.error_len().is_none() => error.valid_up_to(),
-            Err(_) => whole.len(),
-        };
-        self.partial = whole.split_off(valid).into();
-        let mut out = String::new();
-        for c in String::from_utf8_lossy(&whole).chars() {
-            let at = from.iter().position(|f| *f == c);
-            let hit = at.is_some() != *complement;
-            if hit && *delete {
-                continue;
-            }
-            let new = if hit && !to.is_empty() {
-                let k = at.unwrap_or(usize::MAX).min(to.len() - 1);
-                to.get(k).copied().unwrap_or(c)
-            } else {
-                c
-            };
-            let squeezed = if to.is_empty() || *delete { hit } else { to.contains(&new) };
-            if *squeeze && squeezed && *last == Some(new) {
-                continue;
-            }
-            *last = Some(new);
-            out.push(new);
-        }
-        ctx.print(out);
-    }
 }
 
 /// Lines that were held back until the last one was there.
 fn lines(held: &Content) -> Vec<String> {
-    let text = String::from_utf8_lossy(&held.to_vec()).into_owned();
-    text.split_terminator('\n').map(str::to_owned).collect()
+    escape::text(&held.to_vec()).split_terminator('\n').map(str::to_owned).collect()
 }

@@ -172,7 +172,7 @@ fn echo(ctx: &mut Ctx<'_>, words: &[String]) {
         text = done;
         newline &= !ends;
     }
-    ctx.out.extend(printf::bytes(&text));
+    ctx.print(text);
     if newline {
         ctx.print("\n");
     }

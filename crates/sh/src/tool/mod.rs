@@ -7,8 +7,10 @@
 )]
 
 pub(crate) mod awk;
+mod escape;
 pub(crate) mod files;
 pub(crate) mod filter;
+mod fuel;
 mod jq;
 pub(crate) mod misc;
 pub(crate) mod net;
@@ -80,12 +82,12 @@ pub(crate) struct Ctx<'a> {
 
 impl Ctx<'_> {
     pub(crate) fn print(&mut self, text: impl AsRef<str>) {
-        self.out.extend_from_slice(text.as_ref().as_bytes());
+        escape::write(&mut self.out, text.as_ref());
     }
 
     /// A whole line. Filters print millions of them: nothing is put together first.
     pub(crate) fn line(&mut self, text: &str) {
-        self.out.extend_from_slice(text.as_bytes());
+        escape::write(&mut self.out, text);
         self.out.push(b'\n');
     }
 

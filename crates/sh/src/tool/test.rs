@@ -1,7 +1,12 @@
 //! `test`, `[` and the inside of `[[`.
 
+use super::fuel::Fuel;
+use super::regex::Regex;
 use crate::files::{FileTree, absolute, matches};
 use crate::place::FileAnswer;
+
+/// Brackets and negations within each other.
+const MOST_DEPTH: u32 = 100;
 
 /// Whether the word behind this one is a pattern within `[[ ]]`.
 pub(crate) fn takes_pattern(operator: &str) -> bool {
@@ -24,7 +29,8 @@ pub(crate) fn run(tree: &FileTree, argv: &[String], cwd: &str) -> FileAnswer {
     } else if words.is_empty() {
         Ok(false)
     } else {
-        let mut parser = Parser { words, at: 0, tree, cwd, double: name == "[[" };
+        let (double, fuel) = (name == "[[", Fuel::default());
+        let mut parser = Parser { words, at: 0, tree, cwd, double, depth: 0, fuel };
         parser.or().and_then(|value| match parser.peek() {
             None => Ok(value),
             Some(_) => Err("too many arguments".to_owned()),
@@ -43,6 +49,8 @@ struct Parser<'a> {
     tree: &'a FileTree,
     cwd: &'a str,
     double: bool,
+    depth: u32,
+    fuel: Fuel,
 }
 
 type Tested = Result<bool, String>;
@@ -79,6 +87,16 @@ impl<'a> Parser<'a> {
     }
 
     fn not(&mut self) -> Tested {
+        if self.depth == MOST_DEPTH {
+            return Err(api::not_modelled(&format!("a test over {MOST_DEPTH} levels deep")));
+        }
+        self.depth += 1;
+        let value = self.term();
+        self.depth -= 1;
+        value
+    }
+
+    fn term(&mut self) -> Tested {
         if self.peek() == Some("!") && self.words.len() > self.at + 1 {
             self.at += 1;
             return Ok(!self.not()?);
@@ -132,7 +150,13 @@ impl<'a> Parser<'a> {
         Ok(match operator {
             "=" | "==" if self.double => matches(right, left),
             "!=" if self.double => !matches(right, left),
-            "=~" => super::regex::Regex::new(right, true, false)?.find(left).is_some(),
+            "=~" => {
+                let found = Regex::new(right, true, false)?.find_at(left, 0, &self.fuel);
+                if self.fuel.is_spent() {
+                    return Err(Fuel::complaint());
+                }
+                found.is_some()
+            }
             "=" | "==" => left == right,
             "!=" => left != right,
             "<" => left < right,

@@ -1,21 +1,62 @@
 //! `awk`'s language, read from text.
 
-use super::super::regex::Regex;
+use super::super::regex::{Regex, Syntax};
 use super::value::parse_number;
-use super::{Expr, ONE, Pattern, Statement};
+use super::{Expr, ONE, Pattern, Statement, unescaped};
 
+/// Statements and brackets within each other.
+const MOST_DEPTH: u32 = 64;
+/// Operators of one statement. `a + b + c` is read in a loop, but is as deep as it is long.
+const MOST_OPERATORS: u32 = 200;
+
+/// Names that awk has and the lab lacks.
+#[rustfmt::skip] // one name a line would fill a page
+const LACKING: &[&str] = &[
+    "function", "func", "getline", "nextfile", "do", "RS", "ENVIRON", "ARGV", "ARGC", "OFMT",
+    "CONVFMT", "IGNORECASE", "system", "close", "rand", "srand", "sqrt", "exp", "log", "sin", "cos",
+    "atan2", "strftime", "systime", "gensub", "asort", "asorti", "fflush",
+];
+
+#[derive(Default)]
 pub(super) struct Parser {
-    pub(super) chars: Vec<char>,
-    pub(super) at: usize,
+    chars: Vec<char>,
+    at: usize,
     /// Within `for (x in a)` heads, `in` is not an operator.
-    pub(super) no_in: bool,
+    no_in: bool,
     /// Within `print`, `>` would be a redirection.
-    pub(super) no_greater: bool,
+    no_greater: bool,
+    depth: u32,
+    operators: u32,
 }
 
 type Read<T> = Result<T, String>;
 
 impl Parser {
+    pub(super) fn new(text: &str) -> Self {
+        Self { chars: text.chars().collect(), ..Self::default() }
+    }
+
+    /// Reads something that may hold more of its kind.
+    fn nested<T>(&mut self, read: fn(&mut Self) -> Read<T>) -> Read<T> {
+        if self.depth == MOST_DEPTH {
+            return Err(api::not_modelled(&format!("a program over {MOST_DEPTH} levels deep")));
+        }
+        self.depth += 1;
+        let result = read(self);
+        self.depth -= 1;
+        result
+    }
+
+    fn count_operator(&mut self) -> Read<()> {
+        self.operators += 1;
+        if self.operators > MOST_OPERATORS {
+            return Err(api::not_modelled(&format!(
+                "over {MOST_OPERATORS} operators in a statement"
+            )));
+        }
+        Ok(())
+    }
+
     fn peek(&self, ahead: usize) -> Option<char> {
         self.chars.get(self.at + ahead).copied()
     }
@@ -69,6 +110,7 @@ impl Parser {
             if self.peek(0).is_none() {
                 return Ok(out);
             }
+            self.operators = 0;
             let pattern = if self.word("BEGIN") {
                 Pattern::Begin
             } else if self.word("END") {
@@ -97,7 +139,7 @@ impl Parser {
     fn body(&mut self) -> Read<Vec<Statement>> {
         self.blanks(true);
         if !self.eat("{") {
-            return Ok(vec![self.statement()?]);
+            return Ok(vec![self.nested(Self::statement)?]);
         }
         let mut out = Vec::new();
         loop {
@@ -111,11 +153,18 @@ impl Parser {
             if self.peek(0).is_none() {
                 return Err("unexpected newline or end of string".into());
             }
-            out.push(self.statement()?);
+            out.push(self.nested(Self::statement)?);
         }
     }
 
     fn statement(&mut self) -> Read<Statement> {
+        self.operators = 0;
+        if self.starts("{") {
+            return Ok(Statement::If(Expr::Number(ONE), self.body()?, Vec::new()));
+        }
+        if self.eat(";") {
+            return Ok(Statement::Expr(Expr::Number(0)));
+        }
         if self.word("print") {
             return Ok(Statement::Print(self.print_list()?));
         }
@@ -169,16 +218,27 @@ impl Parser {
     }
 
     fn print_list(&mut self) -> Read<Vec<Expr>> {
-        self.blanks(false);
-        if matches!(self.peek(0), None | Some(';' | '}' | '\n')) {
-            return Ok(Vec::new());
+        let is_over = |parser: &mut Self| {
+            parser.blanks(false);
+            matches!(parser.peek(0), None | Some(';' | '}' | '\n' | '>' | '|'))
+        };
+        // brackets may stand around the whole list, or only around its first value
+        let (kept, mut out) = ((self.at, self.operators), Vec::new());
+        if self.eat("(") {
+            out = self.list(")")?;
         }
-        self.no_greater = true;
-        let mut out = vec![self.expr()?];
-        while self.eat(",") {
-            out.push(self.expr()?);
+        if !is_over(self) {
+            ((self.at, self.operators), self.no_greater) = (kept, true);
+            out = vec![self.expr()?];
+            while self.eat(",") {
+                self.blanks(true);
+                out.push(self.expr()?);
+            }
+            self.no_greater = false;
         }
-        self.no_greater = false;
+        if self.eat(">") || self.eat("|") {
+            return Err(api::not_modelled("`>` and `|` behind print"));
+        }
         Ok(out)
     }
 
@@ -245,6 +305,10 @@ impl Parser {
     }
 
     fn expr(&mut self) -> Read<Expr> {
+        self.nested(Self::assignment)
+    }
+
+    fn assignment(&mut self) -> Read<Expr> {
         let left = self.conditional()?;
         if !matches!(left, Expr::Var(_) | Expr::Field(_) | Expr::Index(..)) {
             return Ok(left);
@@ -291,6 +355,7 @@ impl Parser {
             self.blanks(false);
             if level == 2 && !self.no_in && self.word("in") {
                 let array = self.name().ok_or("syntax error")?;
+                self.count_operator()?;
                 left = Expr::In(vec![left], array);
                 continue;
             }
@@ -301,6 +366,7 @@ impl Parser {
                 let assigns = level >= 5 && self.peek(1) == Some('=');
                 let steps = level == 5 && (self.starts("++") || self.starts("--"));
                 if !assigns && !steps && self.eat(operator) {
+                    self.count_operator()?;
                     self.blanks(true);
                     let right = self.level(level + 1)?;
                     left = match *operator {
@@ -332,6 +398,7 @@ impl Parser {
             if !starts {
                 return Ok(left);
             }
+            self.count_operator()?;
             let right = self.level(5)?;
             left = Expr::Concat(Box::new(left), Box::new(right));
         }
@@ -341,19 +408,19 @@ impl Parser {
         self.blanks(false);
         for (sign, step) in [("++", ONE), ("--", -ONE)] {
             if self.eat(sign) {
-                let target = self.unary()?;
+                let target = self.nested(Self::unary)?;
                 return Ok(Expr::Step(Box::new(target), step, false));
             }
         }
         if self.starts("!") && !self.starts("!~") && !self.starts("!=") {
             self.at += 1;
-            return Ok(Expr::Not(Box::new(self.unary()?)));
+            return Ok(Expr::Not(Box::new(self.nested(Self::unary)?)));
         }
         if self.eat("-") {
-            return Ok(Expr::Negative(Box::new(self.unary()?)));
+            return Ok(Expr::Negative(Box::new(self.nested(Self::unary)?)));
         }
         if self.eat("+") {
-            return self.unary();
+            return self.nested(Self::unary);
         }
         let mut base = self.primary()?;
         for (sign, step) in [("++", ONE), ("--", -ONE)] {
@@ -364,7 +431,7 @@ impl Parser {
             }
         }
         if self.eat("^") || self.eat("**") {
-            let exponent = self.unary()?;
+            let exponent = self.nested(Self::unary)?;
             return Ok(Expr::Binary("^".into(), Box::new(base), Box::new(exponent)));
         }
         Ok(base)
@@ -375,7 +442,11 @@ impl Parser {
         match self.peek(0) {
             Some('$') => {
                 self.at += 1;
-                let n = if self.peek(0) == Some('+') { self.unary()? } else { self.primary()? };
+                let n = if self.peek(0) == Some('+') {
+                    self.nested(Self::unary)?
+                } else {
+                    self.nested(Self::primary)?
+                };
                 Ok(Expr::Field(Box::new(n)))
             }
             Some('"') => {
@@ -394,10 +465,14 @@ impl Parser {
                             text.push('/');
                             self.at += 1;
                         }
+                        '\\' if self.peek(0) == Some('\\') => {
+                            text.push_str("\\\\");
+                            self.at += 1;
+                        }
                         c => text.push(c),
                     }
                 }
-                Ok(Expr::Regex(Regex::new(&text, true, false)?))
+                Ok(Expr::Regex(Regex::of(Syntax::Awk, &text, false)?))
             }
             Some('(') => {
                 self.at += 1;
@@ -410,7 +485,7 @@ impl Parser {
                 list.pop().filter(|_| list.is_empty()).ok_or_else(|| "syntax error".into())
             }
             Some(c) if c.is_ascii_digit() || c == '.' => {
-                let rest: String = self.chars.iter().skip(self.at).collect();
+                let rest: String = self.chars.iter().skip(self.at).take(60).collect();
                 let (value, used) = parse_number(&rest).ok_or("syntax error")?;
                 self.at += used;
                 Ok(Expr::Number(value))
@@ -421,6 +496,9 @@ impl Parser {
                     "length", "substr", "index", "match", "toupper", "tolower", "int", "sprintf",
                     "sub", "gsub", "split",
                 ];
+                if LACKING.contains(&name.as_str()) {
+                    return Err(api::not_modelled(&name));
+                }
                 if FUNCTIONS.contains(&name.as_str()) {
                     let args = if self.peek(0) == Some('(') {
                         self.at += 1;
@@ -448,20 +526,10 @@ impl Parser {
             let c = self.peek(0).ok_or("unterminated string")?;
             self.at += 1;
             match c {
-                '"' => return Ok(out),
+                '"' => return Ok(unescaped(&out)),
                 '\\' => {
-                    let c = self.peek(0).ok_or("unterminated string")?;
+                    out.extend([c, self.peek(0).ok_or("unterminated string")?]);
                     self.at += 1;
-                    let c = match c {
-                        'n' => '\n',
-                        't' => '\t',
-                        '\\' | '"' | '/' => c,
-                        other => {
-                            out.push('\\');
-                            other
-                        }
-                    };
-                    out.push(c);
                 }
                 c => out.push(c),
             }

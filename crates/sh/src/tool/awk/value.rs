@@ -1,6 +1,5 @@
 //! `awk`'s values: numbers in millionths, texts, and what came from input.
 
-use super::super::regex::{Regex, after};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 
@@ -31,22 +30,32 @@ pub(super) fn parse_number(text: &str) -> Option<(Number, usize)> {
         return None;
     }
     let micros: String = fraction.chars().chain("000000".chars()).take(6).collect();
-    let value = whole.parse::<Number>().unwrap_or(0) * ONE + micros.parse::<Number>().unwrap_or(0);
+    let mut value = (whole.clone() + &micros).parse().unwrap_or(Number::MAX);
     let point = usize::from(after.starts_with('.'));
-    let used = start + sign_len + whole.len() + point + fraction.len();
+    let mut used = start + sign_len + whole.len() + point + fraction.len();
+    if let Some(rest) = text.get(used..).and_then(|rest| rest.strip_prefix(['e', 'E'])) {
+        let sign = usize::from(rest.starts_with(['-', '+']));
+        let length = sign + rest.bytes().skip(sign).take_while(u8::is_ascii_digit).count();
+        if let Some(Ok(exponent)) = rest.get(..length).map(str::parse::<i8>) {
+            let factor = 10_i128.saturating_pow(exponent.unsigned_abs().into());
+            value = if exponent < 0 { value / factor } else { value.saturating_mul(factor) };
+            used += 1 + length;
+        }
+    }
     Some((if rest.starts_with('-') { -value } else { value }, used))
 }
 
 pub(super) fn show(value: Number) -> String {
     let sign = if value < 0 { "-" } else { "" };
-    let (whole, micros) = (value.abs() / ONE, value.abs() % ONE);
+    let (whole, micros) = (value.saturating_abs() / ONE, value.saturating_abs() % ONE);
     if micros == 0 {
         return format!("{sign}{whole}");
     }
     // %.6g: six digits that count
     let places = 6_usize.saturating_sub(if whole == 0 { 0 } else { whole.to_string().len() });
-    let text = decimal(value.abs(), places);
-    format!("{sign}{}", text.trim_end_matches('0').trim_end_matches('.'))
+    let text = decimal(value.saturating_abs(), places);
+    let text = if places == 0 { &text } else { text.trim_end_matches('0').trim_end_matches('.') };
+    format!("{sign}{text}")
 }
 
 /// With so many places after the point, rounded.
@@ -54,7 +63,7 @@ pub(super) fn decimal(value: Number, places: usize) -> String {
     let places = places.min(6);
     let factor = 10_i128.pow(u32::try_from(6 - places).unwrap_or(0));
     let sign = if value < 0 { "-" } else { "" };
-    let units = (value.abs() + factor / 2) / factor;
+    let units = value.saturating_abs().saturating_add(factor / 2) / factor;
     if places == 0 {
         return format!("{sign}{units}");
     }
@@ -67,6 +76,14 @@ impl Value {
         match self {
             Self::Number(n) => *n,
             Self::Text(text) | Self::Input(text) => parse_number(text).map_or(0, |(n, _)| n),
+        }
+    }
+
+    /// Bytes of its text, if it is one.
+    pub(super) const fn size(&self) -> usize {
+        match self {
+            Self::Number(_) => 0,
+            Self::Text(text) | Self::Input(text) => text.len(),
         }
     }
 
@@ -104,37 +121,24 @@ pub(super) fn boolean(value: bool) -> Value {
     Value::Number(if value { ONE } else { 0 })
 }
 
-pub(super) fn split_regex(line: &str, separator: &str) -> Vec<String> {
-    let Ok(regex) = Regex::new(separator, true, false) else { return vec![line.to_owned()] };
-    let (mut out, mut from, mut at) = (Vec::new(), 0, 0);
-    let mut piece = |a: usize, b: usize| out.push(line.get(a..b).unwrap_or_default().to_owned());
-    while let Some(Some((start, end))) = regex.find_at(line, at).and_then(|s| s.first().copied()) {
-        if start == end {
-            at = after(line, end);
-            continue;
+/// The error is the reason why the program ends.
+pub(super) fn arithmetic(operator: &str, left: Number, right: Number) -> Result<Number, String> {
+    let times = |a: Number, b: Number| Some(a.checked_mul(b)? / ONE);
+    let over = |a: Number, b: Number| a.checked_mul(ONE)?.checked_div(b);
+    let result = match operator {
+        "/" | "%" if right == 0 => return Err("fatal: division by zero attempted".into()),
+        "+" => left.checked_add(right),
+        "-" => left.checked_sub(right),
+        "*" => times(left, right),
+        "/" => over(left, right),
+        "%" => left.checked_rem(right),
+        _ if right % ONE != 0 || right.unsigned_abs() > 1_000 * ONE.unsigned_abs() => {
+            return Err(api::not_modelled(&format!("^{}", show(right))));
         }
-        piece(from, start);
-        from = end;
-        at = end;
-    }
-    piece(from, line.len());
-    out
-}
-
-pub(super) fn arithmetic(operator: &str, left: Number, right: Number) -> Number {
-    match operator {
-        "+" => left.saturating_add(right),
-        "-" => left.saturating_sub(right),
-        "*" => left.saturating_mul(right) / ONE,
-        "/" if right != 0 => left.saturating_mul(ONE) / right,
-        "%" if right != 0 => left % right,
-        "^" => {
-            let mut out = ONE;
-            for _ in 0..(right / ONE).clamp(0, 127) {
-                out = out.saturating_mul(left) / ONE;
-            }
-            out
+        _ => {
+            let power = (0..right.abs() / ONE).try_fold(ONE, |power, _| times(power, left));
+            if right < 0 { power.and_then(|power| over(ONE, power)) } else { power }
         }
-        _ => 0,
-    }
+    };
+    result.ok_or_else(|| api::not_modelled("a number of over 26 digits"))
 }

@@ -1,9 +1,14 @@
-//! `cut` and `tr`: their words, and what `cut` leaves of a line.
+//! `cut` and `tr`: their words, and what they make of their input.
 
 use super::super::Ctx;
 use super::super::files::Args;
-use super::Kind;
 use super::settings::{Settings, usage};
+use super::{Filter, Kind};
+use crate::tool::escape::{self, Escapes};
+use crate::tool::regex::named;
+
+/// Characters of a set of `tr`. The real one knows 256.
+const MOST_MEMBERS: usize = 1_024;
 
 pub(super) fn cut_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
     let (args, values) = Args::new(words, "dfcb");
@@ -86,45 +91,68 @@ pub(super) fn tr_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Result<Kind, i
 
 /// A set of `tr`: escapes, ranges, classes.
 fn set(text: &str) -> Vec<char> {
-    let mut chars: Vec<char> = Vec::new();
-    let mut rest = text;
-    for (name, members) in [
-        ("[:upper:]", ('A'..='Z').collect::<String>()),
-        ("[:lower:]", ('a'..='z').collect()),
-        ("[:digit:]", ('0'..='9').collect()),
-        ("[:alpha:]", ('A'..='Z').chain('a'..='z').collect()),
-        ("[:alnum:]", ('0'..='9').chain('A'..='Z').chain('a'..='z').collect()),
-        ("[:space:]", " \t\n\r\x0b\x0c".to_owned()),
-        ("[:blank:]", " \t".to_owned()),
-        ("[:punct:]", ('!'..='/').chain(':'..='@').chain('['..='`').chain('{'..='~').collect()),
-    ] {
-        if rest == name {
-            return members.chars().collect();
-        }
-    }
-    while let Some(c) = rest.chars().next() {
-        rest = rest.get(c.len_utf8()..).unwrap_or("");
-        let c = if c == '\\' {
-            let next = rest.chars().next().unwrap_or('\\');
-            rest = rest.get(next.len_utf8()..).unwrap_or("");
-            match next {
-                'n' => '\n',
-                't' => '\t',
-                'r' => '\r',
-                '0' => '\0',
-                other => other,
-            }
-        } else {
-            c
+    let chars: Vec<char> = text.chars().collect();
+    let one = |at: usize| match chars.get(at..)? {
+        rest @ ['\\', c, ..] => Escapes::Tr.read(rest).or(Some((*c, 2))),
+        rest => Some((*rest.first()?, 1)),
+    };
+    let (mut all, mut at) = (Vec::new(), 0);
+    while let Some((low, used)) = one(at).filter(|_| all.len() < MOST_MEMBERS) {
+        let ahead: String = chars.iter().skip(at).take(10).collect();
+        let name = ahead.strip_prefix("[:").and_then(|it| Some(it.split_once(":]")?.0));
+        let high = one(at + used + 1).filter(|_| chars.get(at + used) == Some(&'-'));
+        let (mut ranges, used) = match (name.and_then(|it| Some((named(it)?, it.len()))), high) {
+            (Some((ranges, length)), _) => (ranges, length + 4),
+            (None, Some((high, more))) if high >= low => (vec![(low, high)], used + 1 + more),
+            (None, _) => (vec![(low, low)], used),
         };
-        let mut ahead = rest.chars();
-        match (ahead.next(), ahead.next()) {
-            (Some('-'), Some(high)) if high >= c => {
-                chars.extend(c..=high);
-                rest = rest.get(1 + high.len_utf8()..).unwrap_or("");
+        ranges.sort_unstable();
+        for (low, high) in ranges {
+            // a range that ends in a byte, such as `\0-\377`, holds bytes
+            match (&escape::bytes(&format!("{low}{high}"))[..], high.is_ascii()) {
+                ([low, high], false) => all.extend((*low..=*high).map(escape::of_byte)),
+                _ => all.extend((low..=high).take(MOST_MEMBERS)),
             }
-            _ => chars.push(c),
         }
+        at += used;
     }
-    chars
+    all
+}
+
+impl Filter {
+    pub(super) fn translate(&mut self, ctx: &mut Ctx<'_>, bytes: &[u8]) {
+        let Kind::Tr { from, to, delete, squeeze, complement, last } = &mut self.kind else {
+            return;
+        };
+        // a character may be cut in two by the pieces in which bytes come
+        let mut whole = std::mem::take(&mut self.partial).to_vec();
+        whole.extend(bytes);
+        let valid = match std::str::from_utf8(&whole) {
+            Ok(_) => whole.len(),
+            Err(error) if error.error_len().is_none() => error.valid_up_to(),
+            Err(_) => whole.len(),
+        };
+        self.partial = whole.split_off(valid).into();
+        let mut out = String::new();
+        for c in escape::text(&whole).chars() {
+            let at = from.iter().position(|f| *f == c);
+            let hit = at.is_some() != *complement;
+            if hit && *delete {
+                continue;
+            }
+            let new = if hit && !to.is_empty() {
+                let k = at.unwrap_or(usize::MAX).min(to.len() - 1);
+                to.get(k).copied().unwrap_or(c)
+            } else {
+                c
+            };
+            let squeezed = if to.is_empty() || *delete { hit } else { to.contains(&new) };
+            if *squeeze && squeezed && *last == Some(new) {
+                continue;
+            }
+            *last = Some(new);
+            out.push(new);
+        }
+        ctx.print(out);
+    }
 }

@@ -2,8 +2,8 @@
 
 use super::super::Ctx;
 use super::super::files::Args;
-use super::Kind;
 use super::settings::{Settings, known};
+use super::{Filter, Kind};
 use crate::content::Content;
 
 /// `head` and `tail`.
@@ -34,7 +34,10 @@ pub(super) fn ends(ctx: &mut Ctx<'_>, name: &str, words: &[String]) -> Settings 
             Some('M') => 1024 * 1024,
             _ => 1,
         };
-        let number = digits.trim_end_matches(['k', 'K', 'M']).parse::<u64>().map(|n| n * factor);
+        let number = digits
+            .trim_end_matches(['k', 'K', 'M'])
+            .parse::<u64>()
+            .map(|n| n.saturating_mul(factor));
         match (number, letter) {
             (Ok(n), 'n') => lines = Some(n),
             (Ok(n), _) => {
@@ -54,4 +57,28 @@ pub(super) fn ends(ctx: &mut Ctx<'_>, name: &str, words: &[String]) -> Settings 
         Kind::Tail { lines, bytes, from, others, held: Content::default(), quiet, headed: false }
     };
     Ok((kind, args.rest))
+}
+
+impl Filter {
+    pub(super) fn tail(&mut self, ctx: &mut Ctx<'_>) {
+        let Kind::Tail { lines, bytes, from, others, held, .. } = &mut self.kind else { return };
+        let all = std::mem::take(held).to_vec();
+        let start = match (lines, *from) {
+            (None, true) => usize::try_from(bytes.saturating_sub(1)).unwrap_or(usize::MAX),
+            (None, false) => {
+                all.len().saturating_sub(usize::try_from(*bytes).unwrap_or(usize::MAX))
+            }
+            (Some(n), true) => {
+                let skip = usize::try_from(n.saturating_sub(1)).unwrap_or(usize::MAX);
+                all.split_inclusive(|b| *b == b'\n').take(skip).map(<[u8]>::len).sum()
+            }
+            (Some(n), false) => {
+                let count = all.split_inclusive(|b| *b == b'\n').count();
+                let skip = count.saturating_sub(usize::try_from(*n).unwrap_or(usize::MAX));
+                all.split_inclusive(|b| *b == b'\n').take(skip).map(<[u8]>::len).sum()
+            }
+        };
+        let (before, after) = all.split_at(start.min(all.len()));
+        ctx.out.extend(if *others { before } else { after });
+    }
 }

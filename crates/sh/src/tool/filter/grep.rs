@@ -1,10 +1,11 @@
 //! `grep` and its twins.
 
 use super::super::Ctx;
-use super::super::files::Args;
-use super::super::regex::{Regex, after, is_word};
+use super::super::files::{Args, shortened};
+use super::super::fuel::Fuel;
+use super::super::regex::{Regex, Syntax, after, is_word};
 use super::Kind;
-use super::settings::Settings;
+use super::settings::{Settings, known};
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
@@ -32,14 +33,49 @@ pub(super) struct Grep {
     last_shown: u64,
     /// Files below directories too.
     pub(super) recursive: bool,
+    /// `-L`
+    list_others: bool,
+    pub(super) no_messages: bool,
+    /// Patterns for the files below directories.
+    include: Vec<String>,
+    exclude: Vec<String>,
+    exclude_dirs: Vec<String>,
+    pub(super) fuel: Fuel,
 }
 
-pub(super) fn grep_settings(ctx: &mut Ctx<'_>, name: &str, words: &[String]) -> Settings {
-    let (mut args, values) = Args::new(words, "emABC");
+/// Signs stand for the options that have no letter.
+const LONG: &str = "e regexp,f file,m max-count,A after-context,B before-context,C context,\
+    q silent,s no-messages,L files-without-match,a text,U binary,a line-buffered,\
+    + include,! exclude,/ exclude-dir";
+#[rustfmt::skip] // one name a line would fill a page
+const OTHER_LONG: &[&str] = &[
+    "ignore-case", "fixed-strings", "extended-regexp", "perl-regexp", "no-filename",
+    "with-filename", "invert-match", "count", "line-number", "quiet", "only-matching",
+    "files-with-matches", "word-regexp", "line-regexp", "recursive", "color", "colour",
+];
+
+pub(super) fn grep_settings(
+    ctx: &mut Ctx<'_>,
+    name: &str,
+    words: &[String],
+    script: Option<String>,
+) -> Settings {
+    let mut words = shortened(words, LONG);
+    // `-3` is `-C 3`
+    for word in &mut words {
+        if word.strip_prefix('-').is_some_and(|digits| digits.parse::<u8>().is_ok())
+            && !ctx.words.iter().any(|it| it == "-e" || it == "--")
+        {
+            word.insert(1, 'C');
+        }
+    }
+    let (mut args, values) = Args::new(&words, "efmABC+!/");
+    known(ctx, &args, "iyFEGPhHvcnqolLwxrRsaUI", OTHER_LONG).map_err(|_| 2)?;
+    let all = |letter: char| values.iter().filter(move |it| it.0 == letter).map(|it| it.1.clone());
     let value = |letter: char| values.iter().find(|(c, _)| *c == letter).map(|(_, v)| v.as_str());
-    let mut patterns: Vec<String> =
-        values.iter().filter(|(c, _)| *c == 'e').map(|(_, v)| v.clone()).collect();
-    if patterns.is_empty() {
+    let mut patterns: Vec<String> = all('e').collect();
+    patterns.extend(script.iter().flat_map(|text| text.split_terminator('\n')).map(str::to_owned));
+    if patterns.is_empty() && script.is_none() {
         if args.rest.is_empty() {
             ctx.complain(
                 "Usage: grep [OPTION]... PATTERNS [FILE]...\n\
@@ -60,7 +96,7 @@ pub(super) fn grep_settings(ctx: &mut Ctx<'_>, name: &str, words: &[String]) -> 
             continue;
         }
         let regex = if perl {
-            Regex::perl(&pattern, ignore)
+            Regex::of(Syntax::Perl, &pattern, ignore)
         } else {
             Regex::new(&pattern, extended, ignore)
         };
@@ -100,6 +136,12 @@ pub(super) fn grep_settings(ctx: &mut Ctx<'_>, name: &str, words: &[String]) -> 
         held: VecDeque::new(),
         last_shown: 0,
         recursive: args.has('r', "recursive") || args.has('R', ""),
+        list_others: args.has('L', ""),
+        no_messages: args.has('s', ""),
+        include: all('+').collect(),
+        exclude: all('!').collect(),
+        exclude_dirs: all('/').collect(),
+        fuel: Fuel::default(),
     };
     if grep.recursive && args.rest.is_empty() {
         args.rest.push(String::new());
@@ -108,11 +150,21 @@ pub(super) fn grep_settings(ctx: &mut Ctx<'_>, name: &str, words: &[String]) -> 
 }
 
 impl Grep {
+    /// Whether a file below a directory is searched.
+    pub(super) fn takes(&self, path: &str) -> bool {
+        let (dirs, name) = path.rsplit_once('/').unwrap_or(("", path));
+        let among =
+            |patterns: &[String], name| patterns.iter().any(|it| crate::files::matches(it, name));
+        (self.include.is_empty() || among(&self.include, name))
+            && !among(&self.exclude, name)
+            && !dirs.split('/').any(|dir| among(&self.exclude_dirs, dir))
+    }
+
     /// The matching parts of a line; only the first one, unless all are shown.
     fn spans(&self, line: &str) -> Vec<(usize, usize)> {
         let mut out = Vec::new();
         let mut at = 0;
-        while let Some(spans) = self.regex.find_at(line, at) {
+        while let Some(spans) = self.regex.find_at(line, at, &self.fuel) {
             let Some(Some((start, end))) = spans.first().copied() else { break };
             let alone = |line: &str| {
                 let before = line.get(..start).and_then(|head| head.chars().next_back());
@@ -138,7 +190,11 @@ impl Grep {
     /// True when enough was found.
     pub(super) fn line(&mut self, ctx: &mut Ctx<'_>, line: &str, name: &str, many: bool) -> bool {
         self.n += 1;
+        self.fuel.add_line(line);
         let spans = self.spans(line);
+        if self.fuel.is_spent() {
+            return true;
+        }
         if spans.is_empty() != self.invert {
             if self.trailing > 0 {
                 self.trailing -= 1;
@@ -153,7 +209,7 @@ impl Grep {
         }
         self.found += 1;
         self.any = true;
-        if self.quiet {
+        if self.quiet || self.list_others {
             return true;
         }
         if self.list {
@@ -194,7 +250,10 @@ impl Grep {
     }
 
     pub(super) fn file_ends(&mut self, ctx: &mut Ctx<'_>, name: &str, many: bool) {
-        if self.count && !self.quiet {
+        if self.list_others && self.found == 0 {
+            ctx.line(if name == "-" { "(standard input)" } else { name });
+        }
+        if self.count && !self.quiet && !self.list {
             if self.names.unwrap_or(many) {
                 ctx.print(format!("{name}:"));
             }

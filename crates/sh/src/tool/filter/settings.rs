@@ -1,5 +1,6 @@
 //! A filter's command line: which filter it names, with which options and files.
 
+use super::cat::{cat_settings, nl_settings};
 use super::columns::{cut_settings, tr_settings};
 use super::ends::ends;
 use super::grep::grep_settings;
@@ -8,27 +9,23 @@ use super::{Filter, Kind};
 use crate::content::Content;
 use crate::tool::Ctx;
 use crate::tool::awk::Awk;
-use crate::tool::files::Args;
+use crate::tool::files::{Args, shortened};
 use crate::tool::sed::Sed;
 
 impl Filter {
-    /// Reads the command line. The error is the exit status.
-    pub(super) fn settings(&mut self, ctx: &mut Ctx<'_>) -> Result<(), i32> {
+    /// Reads the command line, with the text of [`script_file`]. The error is the exit status.
+    pub(super) fn settings(
+        &mut self,
+        ctx: &mut Ctx<'_>,
+        script: Option<String>,
+    ) -> Result<(), i32> {
         let Kind::Named(name) = std::mem::take(&mut self.kind) else { return Ok(()) };
         let words = ctx.args();
         let (kind, files) = match name.as_str() {
-            "cat" | "less" | "more" => {
-                let (args, _) = Args::new(&words, "");
-                if let Some(text) = args.unknown("nbuvet", &["number"]) {
-                    return Err(usage(ctx, &text));
-                }
-                let numbered = args.has('n', "number") || args.has('b', "");
-                let kind = Kind::Number { n: 0, blank: !args.has('b', "") };
-                (if numbered { kind } else { Kind::Cat }, args.rest)
-            }
-            "nl" => (Kind::Number { n: 0, blank: false }, Args::new(&words, "bw").0.rest),
+            "cat" | "less" | "more" => cat_settings(ctx, &words)?,
+            "nl" => nl_settings(&words),
             "head" | "tail" => ends(ctx, &name, &words)?,
-            "grep" | "egrep" | "fgrep" => grep_settings(ctx, &name, &words)?,
+            "grep" | "egrep" | "fgrep" => grep_settings(ctx, &name, &words, script)?,
             "wc" => {
                 let (args, _) = Args::new(&words, "");
                 known(ctx, &args, "lwcm", &["lines", "words", "bytes", "chars"])?;
@@ -56,14 +53,14 @@ impl Filter {
             "cut" => cut_settings(ctx, &words)?,
             "tr" => (tr_settings(ctx, &words)?, Vec::new()),
             "sed" => {
-                let (sed, files) = Sed::new(&words).map_err(|text| {
+                let (sed, files) = Sed::new(&words, script).map_err(|text| {
                     ctx.complain(text);
                     1
                 })?;
                 (Kind::Sed(Box::new(sed)), files)
             }
             "awk" | "gawk" => {
-                let (awk, files) = Awk::new(&words).map_err(|text| {
+                let (awk, files) = Awk::new(&words, script).map_err(|text| {
                     ctx.complain(text);
                     2
                 })?;
@@ -88,11 +85,32 @@ impl Filter {
         self.kind = kind;
         self.many = files.len() > 1 || self.recursive();
         self.files = files.into();
-        if self.files.is_empty() {
+        // awk reads its standard input also behind words that only set variables
+        let only_sets =
+            matches!(self.kind, Kind::Awk(_)) && self.files.iter().all(|it| it.contains('='));
+        if self.files.is_empty() || only_sets {
             self.files.push_back("-".into());
         }
         Ok(())
     }
+}
+
+/// The file from which `sed`, `awk` or `grep` is to read its program.
+pub(super) fn script_file(ctx: &Ctx<'_>) -> Option<String> {
+    let valued = match ctx.name() {
+        "sed" => "efi",
+        "awk" | "gawk" => "fFv",
+        "grep" | "egrep" | "fgrep" => "efmABC",
+        _ => return None,
+    };
+    // sed's `-i` has a value only within its own word
+    let words: Vec<String> = ctx
+        .args()
+        .into_iter()
+        .filter(|word| !word.ends_with('i') || !word.starts_with('-'))
+        .collect();
+    let (_, values) = Args::new(&shortened(&words, "f file"), valued);
+    values.into_iter().find(|(letter, _)| *letter == 'f').map(|(_, file)| file)
 }
 
 /// Complains about the command line, and gives the exit status.

@@ -211,7 +211,12 @@ fn of_whole(machine: &Machine, name: &str, input: &Value, args: &[&Value]) -> Do
         ("@uri", _, []) => super::super::net::percent_encoded(&json::text(input)).into(),
         ("_pieces", Value::String(text), [Value::String(pattern), flags]) => {
             let ignore_case = flags.as_str().is_some_and(|flags| flags.contains('i'));
-            pieces(machine, text, &Regex::perl(pattern, ignore_case)?)?.into()
+            pieces(
+                machine,
+                text,
+                &Regex::of(crate::tool::regex::Syntax::Perl, pattern, ignore_case)?,
+            )?
+            .into()
         }
         ("_pieces", _, [_, _]) => return wrong("cannot be matched, as it is not a string"),
         _ if name.starts_with('$') => return Err(Stop::Undefined(name.to_owned())),
@@ -299,8 +304,9 @@ fn pieces(machine: &Machine, text: &str, regex: &Regex) -> Done<Vec<Value>> {
     let piece = |from, to| Value::from(text.get(from..to).unwrap_or_default());
     let (mut all, mut done, mut from) = (Vec::new(), 0, 0);
     while from == 0 || from < text.len() {
-        let (spans, steps) = regex.find_counted(text, from);
-        machine.spend(8 + steps as usize + (text.len() - from) / 64)?;
+        let fuel = crate::tool::fuel::Fuel::default();
+        let spans = regex.find_at(text, from, &fuel);
+        machine.spend(8 + fuel.used() + (text.len() - from) / 64)?;
         let Some((start, end)) = spans.and_then(|spans| *spans.first()?) else { break };
         all.extend([piece(done, start), piece(start, end)]);
         (done, from) = (end, if start == end { after(text, end) } else { end });

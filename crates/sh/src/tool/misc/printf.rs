@@ -1,21 +1,9 @@
 //! `printf`, and the escapes and conversions that others share with it.
 
-use super::super::{Ctx, Flow};
+use super::super::{Ctx, Flow, escape};
 
-/// `\xef` is one byte, which no text holds. It travels as this private character plus its number.
-const BYTE: u32 = 0x10_ff00;
-
-/// The bytes of a text that went through [`unescape`].
-pub(super) fn bytes(text: &str) -> Vec<u8> {
-    let mut all = Vec::new();
-    for c in text.chars() {
-        match u32::from(c).checked_sub(BYTE) {
-            Some(byte) => all.push(byte as u8),
-            None => all.extend(c.encode_utf8(&mut [0; 4]).bytes()),
-        }
-    }
-    all
-}
+/// Bytes that one `printf` writes.
+const MOST_BYTES: usize = 16 << 20;
 
 /// Backslash sequences; true when `\c` ended the text.
 pub(crate) fn unescape(text: &str) -> (String, bool) {
@@ -32,6 +20,8 @@ pub(crate) fn unescape(text: &str) -> (String, bool) {
             Some('r') => out.push('\r'),
             Some('a') => out.push('\x07'),
             Some('b') => out.push('\x08'),
+            Some('f') => out.push('\x0c'),
+            Some('v') => out.push('\x0b'),
             Some('e') => out.push('\x1b'),
             Some('\\') => out.push('\\'),
             Some('"') => out.push('"'),
@@ -48,7 +38,7 @@ pub(crate) fn unescape(text: &str) -> (String, bool) {
                     digits.push(d);
                 }
                 let code = u32::from_str_radix(&digits, radix).unwrap_or(0);
-                out.extend(char::from_u32(if code < 0x80 { code } else { BYTE + code % 256 }));
+                out.push(escape::of_byte(code as u8));
             }
             Some(other) => out.extend(['\\', other]),
             None => out.push('\\'),
@@ -58,11 +48,11 @@ pub(crate) fn unescape(text: &str) -> (String, bool) {
 }
 
 /// Fills in a format once; `value(kind, places)` gives what the next conversion shows.
+/// Nothing, if the result is too long.
 pub(crate) fn printf(
     format: &str,
     value: &mut dyn FnMut(char, Option<usize>) -> Option<String>,
-) -> String {
-    let (format, _) = unescape(format);
+) -> Option<String> {
     let mut out = String::new();
     let mut chars = format.chars().peekable();
     while let Some(c) = chars.next() {
@@ -79,7 +69,7 @@ pub(crate) fn printf(
             while let Some(c) = chars.next_if(char::is_ascii_digit) {
                 digits.push(c);
             }
-            digits.parse::<usize>().ok()
+            (!digits.is_empty()).then(|| digits.parse().unwrap_or(usize::MAX))
         };
         let width = number();
         let dot = chars.next_if_eq(&'.').is_some();
@@ -98,7 +88,10 @@ pub(crate) fn printf(
         }
         let text = value(kind, places).unwrap_or_default();
         let text = convert(kind, &flags, places, text);
-        let width = width.unwrap_or(0).min(10_000);
+        let width = width.unwrap_or(0);
+        if out.len().saturating_add(width.max(text.len())) > MOST_BYTES {
+            return None;
+        }
         let pad = width.saturating_sub(text.chars().count());
         if flags.contains('-') {
             out.push_str(&text);
@@ -114,7 +107,7 @@ pub(crate) fn printf(
             out.push_str(&text);
         }
     }
-    out
+    Some(out)
 }
 
 fn convert(kind: char, flags: &str, places: Option<usize>, text: String) -> String {
@@ -153,9 +146,10 @@ pub(super) fn printf_tool(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
     };
     let mut args = args.iter().peekable();
     let mut bad = None;
-    for _ in 0..10_000 {
+    let (format, _) = unescape(format);
+    loop {
         let before = args.len();
-        let text = printf(format, &mut |kind, places| {
+        let text = printf(&format, &mut |kind, places| {
             let arg = args.next()?;
             if "diuxXo".contains(kind) && arg.trim().parse::<i64>().is_err() && !arg.is_empty() {
                 bad = Some(arg.clone());
@@ -173,7 +167,11 @@ pub(super) fn printf_tool(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
             }
             Some(arg.clone())
         });
-        ctx.out.extend(bytes(&text));
+        let Some(text) = text.filter(|_| ctx.out.len() <= MOST_BYTES) else {
+            ctx.out.clear();
+            return ctx.fail(api::not_modelled("over 16 MiB of output"));
+        };
+        ctx.print(text);
         if args.peek().is_none() || args.len() == before {
             break;
         }
