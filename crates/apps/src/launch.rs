@@ -82,7 +82,7 @@ fn head(files: &FileTree, name: &str, place: &Place) -> Result<String, LaunchErr
     match which(files, last, place) {
         Some(path) => Ok(read(&path)),
         // an image with a shell has the shell's small tools, without a file for each
-        None if shell::brings(last) && files.exists("/bin/sh") => {
+        None if shell::brings(files, last) && files.exists("/bin/sh") => {
             Ok(format!("\x7fELF tool {last}"))
         }
         None => Err(missing(name.to_owned())),

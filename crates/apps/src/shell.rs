@@ -14,7 +14,7 @@ use sh::{FileTree, Ticket};
 /// Tools that an image has only with a file of their name.
 const OPTIONAL: &[&str] = &[
     "curl", "dig", "envsubst", "gawk", "getent", "git", "host", "jq", "openssl", "source", "ss",
-    "tree",
+    "tree", "dos2unix", "file", "hexdump", "unix2dos", "xxd",
 ];
 
 /// Words that only a shell knows; no such file is in an image.
@@ -22,8 +22,14 @@ const BUILT_IN: &str = ": . alias bg break builtin cd command continue declare e
                         export fg history jobs let local read readonly return set shift source \
                         times trap type ulimit umask unalias unset wait mapfile readarray";
 
-/// Whether every image with a shell has a program of that name.
-pub(super) fn brings(name: &str) -> bool {
+/// Those of the optional tools that busybox has, and so Alpine.
+const OF_BUSYBOX: [&str; 4] = ["dos2unix", "hexdump", "unix2dos", "xxd"];
+
+/// Whether an image with a shell has a program of that name, without a file for it.
+pub(super) fn brings(files: &FileTree, name: &str) -> bool {
+    if OF_BUSYBOX.contains(&name) {
+        return files.exists("/etc/alpine-release") || !files.exists("/bin/bash");
+    }
     let apart = OPTIONAL.contains(&name) || BUILT_IN.split(' ').any(|word| word == name);
     matches!(name, "ash" | "busybox" | "su") || !apart && sh::names().contains(&name)
 }
@@ -131,7 +137,9 @@ impl Run {
             (_, true) => format!("{sign} "),
             (_, false) => format!("\\w {sign} "),
         };
-        let lacks = |tool: &&&str| **tool != name && which(files, tool, place).is_none();
+        let lacks = |tool: &&&str| {
+            **tool != name && !brings(files, tool) && which(files, tool, place).is_none()
+        };
         let shell = sh::Shell::new(sh::Options {
             kind: if name == "bash" { sh::Kind::Bash } else { sh::Kind::Ash },
             greeting: place.stand_in.as_ref().map(|it| it.greeting.clone()).unwrap_or_default(),

@@ -6,7 +6,9 @@ mod attributes;
 mod compare;
 mod dd;
 mod df;
+mod dump;
 mod git;
+mod line_ends;
 mod look;
 mod ls;
 mod users;
@@ -28,7 +30,8 @@ pub(crate) const NAMES: &[&str] = &[
     "ls", "ll", "cp", "mv", "rm", "rmdir", "mkdir", "touch", "chmod", "chown", "find", "du", "df",
     "stat", "tree", "readlink", "realpath", "mktemp", "ln", "chgrp", "install", "tar", "gzip",
     "gunzip", "zcat", "diff", "cmp", "md5sum", "sha256sum", "git", "id", "whoami", "groups",
-    "adduser", "addgroup", "useradd", "groupadd", "usermod", "dd",
+    "adduser", "addgroup", "useradd", "groupadd", "usermod", "dd", "od", "hexdump", "xxd", "file",
+    "dos2unix", "unix2dos",
 ];
 
 /// One run of a tool.
@@ -95,6 +98,9 @@ pub(crate) fn run(
         "diff" | "cmp" => job.diff(words),
         "md5sum" | "sha256sum" => job.sums(words),
         "dd" => job.dd(words),
+        "od" | "hexdump" | "xxd" => job.dump(words),
+        "file" => job.file(words),
+        "dos2unix" | "unix2dos" => job.dos2unix(words),
         "git" => job.git(words),
         "id" | "whoami" | "groups" => job.id(words),
         "adduser" | "addgroup" | "useradd" | "groupadd" | "usermod" => job.accounts(words),

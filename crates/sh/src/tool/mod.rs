@@ -148,7 +148,7 @@ pub(crate) const NAMES: &[&str] = &[
     "top", "touch", "tr", "tree", "true", "type", "uname", "uniq", "uptime", "wc", "wget",
     "which", "whoami", "xargs", "yes", ".", "[[", "addgroup", "adduser", "chgrp", "cmp", "diff",
     "envsubst", "git", "groupadd", "gunzip", "gzip", "install", "jq", "md5sum", "tar", "useradd",
-    "usermod", "zcat", "dd",
+    "usermod", "zcat", "dd", "od", "hexdump", "xxd", "file", "dos2unix", "unix2dos",
 ];
 
 impl Tool {

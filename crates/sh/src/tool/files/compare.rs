@@ -151,7 +151,7 @@ pub(super) fn hex_sum(tool: &str, bytes: &[u8]) -> String {
 
 impl Job<'_> {
     /// The contents of a file. One that cannot be read is complained of.
-    fn readable(&mut self, file: &str) -> Option<Vec<u8>> {
+    pub(super) fn readable(&mut self, file: &str) -> Option<Vec<u8>> {
         self.input(file).map_err(|error| self.error(format!("{file}: {error}"))).ok()
     }
 
