@@ -409,6 +409,9 @@ fn watch(args: &[&str], exec: &sh::Exec) -> Start {
                 title = false;
                 continue;
             }
+            "-e" | "--errexit" | "-g" | "--chgexit" => {
+                return failed(format!("watch: {}\n", api::not_modelled(flag)), 1);
+            }
             other => other.strip_prefix("-n").or_else(|| other.strip_prefix("--interval=")),
         };
         // tenths at least, as watch has it

@@ -7,6 +7,7 @@ mod compare;
 mod dd;
 mod df;
 mod dump;
+mod find;
 mod git;
 mod line_ends;
 mod look;
@@ -23,6 +24,10 @@ pub(super) use git::sample;
 pub(crate) const WANTS_INPUT: i32 = -1;
 /// Bytes of that input.
 pub(crate) const MOST_INPUT: usize = 32 << 20;
+
+/// Bytes that one run of a tool reads, and what a visit to a file counts towards them.
+const MOST_READ: u64 = 128 << 20;
+const ENTRY_BYTES: u64 = 512;
 
 /// The tools of this module.
 #[rustfmt::skip] // one name a line would fill a page
@@ -49,6 +54,7 @@ struct Job<'a> {
     err: String,
     status: i32,
     changed: bool,
+    read: u64,
 }
 
 /// Runs one of [`NAMES`].
@@ -75,6 +81,7 @@ pub(crate) fn run(
         err: String::new(),
         status: 0,
         changed: false,
+        read: 0,
     };
     match name {
         "ls" | "ll" => job.ls(words),
@@ -133,7 +140,10 @@ impl Job<'_> {
                 self.wants_input |= input.is_none();
                 input.map(crate::Content::to_vec).ok_or(Errno::NoEnt)
             }
-            _ => self.tree.read(&self.path(file)),
+            _ => {
+                let size = self.tree.content(&self.path(file))?.len() as u64;
+                if self.spend(size) { self.tree.read(&self.path(file)) } else { Err(Errno::Inval) }
+            }
         }
     }
 
@@ -184,6 +194,34 @@ impl Job<'_> {
         }
     }
 
+    /// A destination as the user would write it.
+    fn shown(&self, target: &str, to: &str) -> String {
+        let below = to.strip_prefix(self.path(target).trim_end_matches('/')).unwrap_or_default();
+        [target.trim_end_matches('/'), below].concat()
+    }
+
+    /// Whether a tool can visit all that is there, after what it has visited. If not, it complains.
+    fn can_walk(&mut self, path: &str) -> bool {
+        let files = self.tree.get(path).map_or(0, |entry| entry.weight().files);
+        self.tree.can_walk(path).map_err(|why| self.error(why)).is_ok()
+            && self.spend(files * ENTRY_BYTES)
+    }
+
+    /// Counts bytes that are read. The same large file or folder can be named a thousand times.
+    fn spend(&mut self, bytes: u64) -> bool {
+        let had_room = self.read <= MOST_READ;
+        self.read += bytes;
+        if had_room && self.read > MOST_READ {
+            self.error(api::not_modelled("so many or so large files in one command"));
+        }
+        self.read <= MOST_READ
+    }
+
+    /// All that is there, or nothing and a complaint.
+    fn walk(&mut self, path: &str) -> Vec<(String, Stat)> {
+        if self.can_walk(path) { self.tree.walk(path) } else { Vec::new() }
+    }
+
     fn sources_and_target(&mut self, args: &Args) -> Option<(Vec<String>, String)> {
         match args.rest.as_slice() {
             [] => self.missing("missing file operand"),
@@ -203,7 +241,11 @@ impl Job<'_> {
 
     fn cp(&mut self, words: &[String]) {
         let (args, _) = Args::new(words, "");
-        if self.refuse(&args, "rRapfvnid", &["recursive", "archive", "force", "verbose"]) {
+        if self.refuse(
+            &args,
+            "rRapfvnid",
+            &["recursive", "archive", "force", "verbose", "no-clobber"],
+        ) {
             return;
         }
         let recursive = args.has('r', "recursive") || args.has('R', "") || args.has('a', "archive");
@@ -232,11 +274,15 @@ impl Job<'_> {
                 ));
                 continue;
             }
+            if !self.can_walk(&from) {
+                continue;
+            }
             if from == to {
                 self.error(format!("'{source}' and '{target}' are the same file"));
                 continue;
             }
-            if let Err(error) = merge(self.tree, entry, &to, self.now) {
+            let keeps = args.has('n', "no-clobber");
+            if let Err(error) = merge(self.tree, entry, &to, keeps, self.now) {
                 let shown = if target.ends_with('/') { to } else { target.clone() };
                 self.error(format!(
                     "cannot create {} '{shown}': {error}",
@@ -246,7 +292,7 @@ impl Job<'_> {
             }
             self.changed = true;
             if args.has('v', "verbose") {
-                self.out.push_str(&format!("'{source}' -> '{to}'\n"));
+                self.out.push_str(&format!("'{source}' -> '{}'\n", self.shown(&target, &to)));
             }
         }
     }
@@ -264,7 +310,14 @@ impl Job<'_> {
                 continue;
             }
             let to = self.destination(&source, &target);
+            if args.has('n', "") && self.tree.exists(&to) {
+                continue;
+            }
             match self.tree.rename(&from, &to, self.now) {
+                Ok(()) if args.has('v', "verbose") => {
+                    self.changed = true;
+                    self.out += &format!("renamed '{source}' -> '{}'\n", self.shown(&target, &to));
+                }
                 Ok(()) => self.changed = true,
                 Err(Errno::Inval) => self.error(format!(
                     "cannot move '{source}' to a subdirectory of itself, '{target}'"
@@ -276,7 +329,7 @@ impl Job<'_> {
 
     fn rm(&mut self, words: &[String]) {
         let (args, _) = Args::new(words, "");
-        if self.refuse(&args, "rRfvid", &["recursive", "force", "verbose", "dir"]) {
+        if self.refuse(&args, "rRfviId", &["recursive", "force", "verbose", "dir"]) {
             return;
         }
         let recursive = args.has('r', "recursive") || args.has('R', "");
@@ -284,7 +337,7 @@ impl Job<'_> {
         if args.rest.is_empty() && !force {
             self.missing("missing operand");
         }
-        for path in args.rest {
+        for path in &args.rest {
             let whole = self.path(&path);
             if path.trim_end_matches('/').ends_with("..")
                 || matches!(path.trim_end_matches('/'), ".")
@@ -297,13 +350,22 @@ impl Job<'_> {
                 self.error("use --no-preserve-root to override this failsafe");
                 continue;
             }
+            let told = if args.has('v', "verbose") { self.tree.walk(&whole) } else { Vec::new() };
             let done = if recursive {
                 self.tree.remove_all(&whole, self.now)
+            } else if args.has('d', "dir") && self.tree.is_dir(&whole) {
+                self.tree.remove_dir(&whole, self.now)
             } else {
                 self.tree.remove_file(&whole, self.now)
             };
             match done {
-                Ok(()) => self.changed = true,
+                Ok(()) => {
+                    self.changed = true;
+                    for (below, stat) in told.iter().rev() {
+                        let kind = if stat.dir { "directory " } else { "" };
+                        self.out += &format!("removed {kind}'{path}{below}'\n");
+                    }
+                }
                 Err(Errno::NoEnt | Errno::NotDir) if force => {}
                 Err(error) => self.error(format!("cannot remove '{path}': {error}")),
             }
@@ -315,16 +377,29 @@ impl Job<'_> {
         if args.rest.is_empty() {
             self.missing("missing operand");
         }
-        for path in args.rest {
-            match self.tree.remove_dir(&self.path(&path), self.now) {
-                Ok(()) => self.changed = true,
-                Err(error) => self.error(format!("failed to remove '{path}': {error}")),
+        for path in &args.rest {
+            let mut next =
+                Some(path.trim_end_matches('/')).filter(|it| !it.is_empty()).or(Some(path));
+            while let Some(path) = next {
+                if let Err(error) = self.tree.remove_dir(&self.path(path), self.now) {
+                    if error != Errno::NotEmpty || !args.has(' ', "ignore-fail-on-non-empty") {
+                        self.error(format!("failed to remove '{path}': {error}"));
+                    }
+                    break;
+                }
+                self.changed = true;
+                next = path.rsplit_once('/').map(|it| it.0).filter(|_| args.has('p', "parents"));
             }
         }
     }
 
     fn mkdir(&mut self, words: &[String]) {
-        let (args, _) = Args::new(words, "m");
+        let (args, values) = Args::new(&shortened(words, "m mode"), "m");
+        let wish = values.last().map(|(_, mode)| mode.as_str());
+        let mode = wish.and_then(|wish| new_mode(0o777, wish));
+        if let (Some(wish), None) = (wish, mode) {
+            return self.error(format!("invalid mode '{wish}'"));
+        }
         if self.refuse(&args, "pv", &["parents", "verbose", "mode"]) {
             return;
         }
@@ -334,11 +409,25 @@ impl Job<'_> {
         for path in &args.rest {
             let whole = self.path(path);
             let parents = args.has('p', "parents");
+            let ends = path.match_indices('/').map(|(at, _)| at).chain([path.len()]);
+            let ways = ends
+                .filter_map(|end| path.get(..end))
+                .filter(|it| !it.is_empty() && !it.ends_with('/'));
+            let is_new =
+                |way: &&str| args.has('v', "verbose") && !self.tree.exists(&self.path(way));
+            let told: Vec<&str> =
+                ways.take(crate::files::MOST.depth as usize).filter(is_new).collect();
+            let mode = mode.filter(|_| !self.tree.exists(&whole));
             let done = if parents {
                 self.tree.mkdir_all(&whole, self.now)
             } else {
                 self.tree.mkdir(&whole, self.now)
             };
+            let done = done
+                .and_then(|()| mode.map_or(Ok(()), |it| self.tree.set_mode(&whole, it, self.now)));
+            for way in told.iter().filter(|_| done.is_ok()) {
+                self.out += &format!("mkdir: created directory '{way}'\n");
+            }
             match done {
                 Ok(()) => self.changed = true,
                 Err(error) => self.error(format!("cannot create directory '{path}': {error}")),
@@ -367,21 +456,23 @@ impl Job<'_> {
     }
 }
 
-/// Puts a copy at `to`; directories are merged into existing ones.
+/// Puts a copy at `to`; directories are merged into existing ones. `keeps` spares files.
 fn merge(
     tree: &mut FileTree,
     mut entry: crate::files::Entry,
     to: &str,
+    keeps: bool,
     now: Timestamp,
 ) -> Result<(), Errno> {
     entry.modified = now;
     match &entry.node {
         Node::Dir(children) if tree.is_dir(to) => {
             for (name, child) in children.iter() {
-                merge(tree, child.clone(), &absolute(to, name), now)?;
+                merge(tree, child.clone(), &absolute(to, name), keeps, now)?;
             }
             Ok(())
         }
+        Node::File(_) if keeps && tree.exists(to) => Ok(()),
         Node::Dir(_) if tree.exists(to) => Err(Errno::Exist),
         Node::File(_) if tree.is_dir(to) => Err(Errno::IsDir),
         Node::Dir(_) | Node::File(_) => tree.put(to, entry, now),

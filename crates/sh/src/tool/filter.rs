@@ -54,6 +54,8 @@ pub(crate) struct Filter {
     ending: bool,
     /// Written when the current file is done (`sed -i`, `tee`).
     writes: VecDeque<(String, Vec<u8>, bool)>,
+    /// The files of `tail -f`, each with the bytes that have been seen of it.
+    followed: Vec<(String, u64)>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -64,6 +66,8 @@ enum State {
     Script,
     Reading,
     Writing,
+    /// `tail -f` looks at that one of its files.
+    Following(u32),
 }
 
 /// Which filter, with its settings and memory.
@@ -189,6 +193,9 @@ impl Filter {
                 }
                 _ => Some(Flow::Exit(1)),
             },
+            Event::Answer(answer) if matches!(self.state, State::Following(_)) => {
+                Some(self.follow(ctx, answer))
+            }
             Event::Stdin(bytes) => {
                 self.contents = (bytes.into(), 0);
                 self.piece(ctx)
@@ -207,6 +214,9 @@ impl Filter {
                 self.next(ctx)
             }
             Event::Answer(Answer::File(FileAnswer::Bytes(content))) => {
+                for (_, seen) in self.followed.iter_mut().filter(|it| it.0 == self.current) {
+                    *seen = content.len() as u64;
+                }
                 if let Kind::Sed(sed) = &self.kind
                     && !sed.backup.is_empty()
                 {
@@ -341,6 +351,10 @@ impl Filter {
             ("awk", _) => format!("cannot open \"{file}\" ({error})"),
             _ => format!("{file}: {error}"),
         };
+        // `tail -F` waits for a file that is missing
+        if !ctx.words.iter().any(|word| word == "-F") {
+            self.followed.retain(|(own, _)| *own != file);
+        }
         if !matches!(&self.kind, Kind::Grep(grep) if grep.no_messages) {
             ctx.complain(format!("{name}: {text}"));
         }
@@ -464,6 +478,9 @@ impl Filter {
 
     /// All files are read.
     fn finish(&mut self, ctx: &mut Ctx<'_>) -> Flow {
+        if let Some(flow) = self.begin_to_follow() {
+            return flow;
+        }
         let mut status = self.status;
         match std::mem::take(&mut self.kind) {
             Kind::Grep(grep) => {

@@ -23,6 +23,9 @@ const FLOOD_US: u64 = 20_000;
 /// Of `yes` fewer lines will do: they go on for ever, often into a file that others then read.
 const YES_LINES: usize = 64;
 
+/// Words of `expr`, which also bound the depth of its brackets.
+const MOST_EXPR_WORDS: usize = 200;
+
 /// One of these tools under way.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Misc {
@@ -191,6 +194,16 @@ fn expr(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
                 w.parse::<i64>().is_ok()
                     || "+ - * / % ( ) < <= > >= | &".split(' ').any(|operator| operator == w)
             };
+            let is_text =
+                |w: &&String| matches!(w.as_str(), ":" | "length" | "substr" | "index" | "match");
+            if let Some(operator) = words.iter().find(is_text) {
+                ctx.fail(api::not_modelled(operator));
+                return Flow::Exit(2);
+            }
+            if words.len() > MOST_EXPR_WORDS {
+                ctx.fail(api::not_modelled(&format!("over {MOST_EXPR_WORDS} words")));
+                return Flow::Exit(2);
+            }
             if !words.iter().all(known) {
                 ctx.complain("expr: non-integer argument");
                 return Flow::Exit(2);
@@ -226,6 +239,9 @@ fn seq(ctx: &mut Ctx<'_>, next: &mut Option<i64>) -> Flow {
                 "-w" => values.push(('w', String::new())),
                 other => match other.strip_prefix("-s") {
                     Some(text) => values.push(('s', text.to_owned())),
+                    None if other.starts_with("-f") || other.starts_with("--") => {
+                        return ctx.fail(api::not_modelled(other));
+                    }
                     None => rest.push(other.to_owned()),
                 },
             }
@@ -234,9 +250,16 @@ fn seq(ctx: &mut Ctx<'_>, next: &mut Option<i64>) -> Flow {
     };
     let mut numbers = Vec::new();
     for arg in &args {
-        match arg.parse::<i64>() {
-            Ok(n) => numbers.push(n),
-            Err(_) => {
+        let (digits, exponent) = arg.split_once(['e', 'E']).unwrap_or((arg, "0"));
+        let factor = exponent.parse().ok().and_then(|exponent| 10_i64.checked_pow(exponent));
+        match digits.parse::<i64>().ok().zip(factor).and_then(|(n, factor)| n.checked_mul(factor)) {
+            Some(n) => numbers.push(n),
+            None if arg.contains(|c: char| c.is_ascii_digit())
+                && digits.chars().all(|c| "0123456789.-".contains(c)) =>
+            {
+                return ctx.fail(api::not_modelled(arg));
+            }
+            None => {
                 let text = format!("invalid floating point argument: '{arg}'");
                 return ctx.fail(text);
             }
@@ -308,6 +331,9 @@ fn date(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
 }
 
 fn env(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
+    if let Some(option) = words.first().filter(|word| word.starts_with('-')) {
+        return ctx.fail(api::not_modelled(option));
+    }
     if !words.is_empty() {
         let text: Vec<String> = words
             .iter()

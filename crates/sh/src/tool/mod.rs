@@ -12,6 +12,7 @@ pub(crate) mod files;
 pub(crate) mod filter;
 mod fuel;
 mod jq;
+mod lacking;
 pub(crate) mod misc;
 pub(crate) mod net;
 mod openssl;
@@ -167,6 +168,11 @@ impl Tool {
     }
 
     pub(crate) fn resume(&mut self, ctx: &mut Ctx<'_>, event: Event) -> Flow {
+        if event == Event::Start
+            && let Some(refusal) = lacking::check(ctx)
+        {
+            return refusal;
+        }
         match self {
             Self::Files(input) => files_tool(ctx, input, event),
             Self::Jq(jq) => jq.resume(ctx, event),

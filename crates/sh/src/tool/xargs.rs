@@ -35,36 +35,44 @@ impl Xargs {
         let (words, mut separator, mut lines_each) = (ctx.args(), None, None);
         let mut words = words.iter().peekable();
         while let Some(word) = words.next_if(|w| w.starts_with('-') && w.len() > 1) {
-            match word.as_str() {
-                "-r" | "--no-run-if-empty" => no_empty = true,
-                "-t" => show = true,
-                "-0" | "--null" => separator = Some('\0'),
-                "-d" => separator = words.next().and_then(|it| unescape(it).0.chars().next()),
-                "-I" => replace = words.next().cloned(),
-                "-n" | "-L" | "-P" => {
-                    let n = words.next().and_then(|n| n.parse().ok()).unwrap_or(usize::MAX);
-                    if word == "-L" {
-                        lines_each = Some(n);
-                    } else if word != "-P" {
-                        per_line = n;
+            let (option, glued) = word.split_at_checked(2).unwrap_or((word, ""));
+            let mut value = || {
+                Some(glued).filter(|it| !it.is_empty()).or_else(|| words.next().map(String::as_str))
+            };
+            match (word.as_str(), option) {
+                ("-r" | "--no-run-if-empty", _) => no_empty = true,
+                ("-t", _) => show = true,
+                ("-0" | "--null", _) => separator = Some('\0'),
+                (_, "-d") => separator = value().and_then(|it| unescape(it).0.chars().next()),
+                (_, "-I") => replace = value().map(str::to_owned),
+                (_, "-n") => per_line = value().and_then(|n| n.parse().ok()).unwrap_or(usize::MAX),
+                (_, "-L") => lines_each = value().and_then(|n| n.parse().ok()),
+                (_, "-P") => {
+                    if value() != Some("1") {
+                        ctx.complain(api::not_modelled_but(
+                            "xargs -P",
+                            "os comandos rodam um de cada vez",
+                        ));
                     }
                 }
-                other => match other.strip_prefix("-n").and_then(|n| n.parse().ok()) {
-                    Some(n) => per_line = n,
-                    None => match other.strip_prefix("-I") {
-                        Some(mark) => replace = Some(mark.to_owned()),
-                        None => {
-                            let text = format!("invalid option -- '{}'", other.trim_matches('-'));
-                            return ctx.fail(text);
-                        }
-                    },
-                },
+                _ => return ctx.fail(api::not_modelled(word)),
             }
         }
         let command: Vec<String> = words.cloned().collect();
         let command = if command.is_empty() { vec!["echo".to_owned()] } else { command };
         let text = String::from_utf8_lossy(&self.read);
         let mut lines: Vec<String> = Vec::new();
+        // each item may bring a copy of the command, and each mark a copy of the item
+        let marks = replace.as_ref().map_or(0, |mark| command.concat().matches(mark).count());
+        let copies = if per_line == usize::MAX && lines_each.is_none() && marks == 0 {
+            1
+        } else {
+            text.split_whitespace().count()
+        };
+        let size = copies.saturating_mul(command.concat().len());
+        if size.max(marks.saturating_mul(text.len())) > MOST_BYTES {
+            return ctx.fail(api::not_modelled("over 4 MiB of commands"));
+        }
         if let Some(mark) = replace {
             for item in text.split(separator.unwrap_or('\n')).filter(|l| !l.trim().is_empty()) {
                 let words = command.iter().map(|w| quote(&w.replace(&mark, item.trim_start())));

@@ -189,6 +189,9 @@ impl Job<'_> {
                 }
                 continue;
             }
+            if args.has('m', "") {
+                entry.modified = self.now;
+            }
             if args.has('o', "") {
                 entry.owner = (0, 0);
             }

@@ -57,13 +57,17 @@ impl Args {
         letter.map(|c| format!("-{c}")).or_else(|| Some(format!("--{}", self.long.first()?)))
     }
 
+    /// The first long option that is not among these, as it is typed.
+    pub(crate) fn other_long(&self, long: &[&str]) -> Option<String> {
+        let mut names = self.long.iter().filter_map(|it| it.split('=').next());
+        names.find(|name| !long.contains(name)).map(|name| format!("--{name}"))
+    }
+
     /// The first option that is not among these.
     pub(crate) fn unknown(&self, letters: &str, long: &[&str]) -> Option<String> {
         let bad = self.letters.iter().find(|c| !letters.contains(**c));
-        let long_bad =
-            self.long.iter().find(|l| !long.contains(&l.split('=').next().unwrap_or("")));
         bad.map(|c| format!("invalid option -- '{c}'"))
-            .or_else(|| long_bad.map(|l| format!("unrecognized option '--{l}'")))
+            .or_else(|| self.other_long(long).map(|it| format!("unrecognized option '{it}'")))
     }
 }
 

@@ -36,7 +36,7 @@ impl Job<'_> {
             } else if to.starts_with(&format!("{}/", from.trim_end_matches('/'))) {
                 Err(Errno::Inval)
             } else {
-                merge(self.tree, entry, &to, self.now)
+                merge(self.tree, entry, &to, false, self.now)
             };
             if let Err(error) = done {
                 let kind = if symbolic { "symbolic" } else { "hard" };
@@ -135,7 +135,7 @@ impl Job<'_> {
         for path in paths {
             let whole = self.path(path);
             let all = match self.tree.stat(&whole) {
-                Ok(_) if deep => self.tree.walk(&whole),
+                Ok(_) if deep => self.walk(&whole),
                 Ok(stat) => vec![(String::new(), stat)],
                 Err(error) => {
                     self.error(format!("cannot access '{path}': {error}"));
@@ -152,6 +152,10 @@ impl Job<'_> {
                     }
                 };
                 self.changed |= done.is_ok();
+                if let Err(error) = done {
+                    let what = if self.name == "chmod" { "permissions" } else { "ownership" };
+                    self.error(format!("changing {what} of '{path}{below}': {error}"));
+                }
             }
         }
     }

@@ -98,7 +98,7 @@ impl Job<'_> {
         let config = format!("[remote \"origin\"]\n\turl = {url}\n");
         self.tree.mkdir_all(&format!("{root}/.git"), self.now).map_err(fatal)?;
         self.output(&format!("{root}/.git/config"), config.into()).map_err(fatal)?;
-        merge(self.tree, sample.get("/").map_err(fatal)?, &root, self.now).map_err(fatal)?;
+        merge(self.tree, sample.get("/").map_err(fatal)?, &root, false, self.now).map_err(fatal)?;
         let count = sample.walk("/").len();
         if self.columns.is_some() {
             told += &format!("Receiving objects: 100% ({count}/{count}), done.\n");
@@ -200,7 +200,7 @@ impl Job<'_> {
                                 "error: pathspec '{name}' did not match any file(s) known to git"
                             )
                         })?;
-                        merge(self.tree, entry, &path, self.now).map_err(fatal)?;
+                        merge(self.tree, entry, &path, false, self.now).map_err(fatal)?;
                     }
                     self.changed = true;
                     return Ok(());

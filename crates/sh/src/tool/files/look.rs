@@ -1,92 +1,51 @@
-//! Tools that look at a tree: `find`, `du`, `stat`, `tree` and small ones.
+//! Tools that look at a tree: `du`, `stat`, `tree` and small ones.
 
 use super::ls::{human, permissions};
-use super::{Args, Job};
+use super::{Args, Job, shortened};
 use crate::date::Civil;
 use crate::files::absolute;
 
 impl Job<'_> {
-    pub(super) fn find(&mut self, words: &[String]) {
-        let mut starts: Vec<String> = Vec::new();
-        let mut words = words.iter().peekable();
-        while let Some(word) = words.next_if(|w| !w.starts_with('-')) {
-            starts.push(word.clone());
-        }
-        if starts.is_empty() {
-            starts.push(".".into());
-        }
-        let (mut name, mut kind, mut depth, mut delete) = (None, None, usize::MAX, false);
-        while let Some(word) = words.next() {
-            match word.as_str() {
-                "-name" | "-iname" => name = words.next().cloned(),
-                "-type" => kind = words.next().cloned(),
-                "-maxdepth" => {
-                    depth = words.next().and_then(|n| n.parse().ok()).unwrap_or(usize::MAX);
-                }
-                "-delete" => delete = true,
-                "-print" => {}
-                other => {
-                    self.error(format!("unknown predicate `{other}'"));
-                    return;
-                }
-            }
-        }
-        for start in starts {
-            let whole = self.path(&start);
-            if let Err(error) = self.tree.stat(&whole) {
-                self.err.push_str(&format!("find: ‘{start}’: {error}\n"));
-                self.status = 1;
-                continue;
-            }
-            for (below, stat) in self.tree.walk(&whole) {
-                let path = format!("{}{below}", start.trim_end_matches('/'));
-                let last = path.rsplit('/').next().unwrap_or("");
-                let fits = name.as_ref().is_none_or(|n| crate::files::matches(n, last))
-                    && kind.as_ref().is_none_or(|k| (k == "d") == stat.dir)
-                    && below.matches('/').count() <= depth;
-                if fits && delete {
-                    self.changed |= self.tree.remove_all(&self.path(&path), self.now).is_ok();
-                } else if fits {
-                    let shown = if path.is_empty() { "/" } else { &path };
-                    self.out.push_str(&format!("{shown}\n"));
-                }
-            }
-        }
-    }
-
     pub(super) fn du(&mut self, words: &[String]) {
-        let (args, _) = Args::new(words, "d");
-        let starts = if args.rest.is_empty() { vec![".".into()] } else { args.rest.clone() };
-        for start in starts {
+        let (args, values) = Args::new(&shortened(words, "d max-depth"), "d");
+        let deepest = values.last().and_then(|(_, depth)| depth.parse().ok()).unwrap_or(usize::MAX);
+        let deepest = if args.has('s', "summarize") { 0 } else { deepest };
+        let line = |bytes: u64, path: &str| match bytes {
+            _ if args.has('h', "human-readable") => format!("{}\t{path}\n", human(bytes)),
+            _ if args.has('b', "") => format!("{bytes}\t{path}\n"),
+            _ if args.has('m', "") => format!("{}\t{path}\n", bytes.div_ceil(1 << 20)),
+            _ => format!("{}\t{path}\n", bytes / 1024),
+        };
+        let mut total = 0;
+        for start in if args.rest.is_empty() { vec![".".into()] } else { args.rest.clone() } {
             let whole = self.path(&start);
             if let Err(error) = self.tree.stat(&whole) {
                 self.error(format!("cannot access '{start}': {error}"));
                 continue;
             }
-            let all = self.tree.walk(&whole);
-            let size = |prefix: &str| -> u64 {
-                let inside = all.iter().filter(|(p, _)| {
-                    p == prefix || p.starts_with(&format!("{prefix}/")) || prefix.is_empty()
-                });
-                inside.map(|(_, s)| s.size.div_ceil(4096) * 4).sum()
-            };
-            for (below, stat) in all.iter().rev() {
-                if below.is_empty() || (stat.dir && !args.has('s', "summarize")) {
-                    let kib = size(below);
-                    let shown = if args.has('h', "human-readable") {
-                        human(kib * 1024)
-                    } else {
-                        kib.to_string()
-                    };
-                    self.out
-                        .push_str(&format!("{shown}\t{}{below}\n", start.trim_end_matches('/')));
+            // backwards, all that is in a directory comes right before it: one sum a level will do
+            let mut sums: Vec<u64> = Vec::new();
+            for (below, stat) in self.walk(&whole).iter().rev() {
+                let depth = below.matches('/').count();
+                let own = stat.size.next_multiple_of(if args.has('b', "") { 1 } else { 4096 });
+                sums.resize(depth + 2, 0);
+                let bytes = own + sums.pop().unwrap_or(0);
+                sums.last_mut().into_iter().for_each(|sum| *sum += bytes);
+                if depth == 0 {
+                    total += bytes;
+                    self.out += &line(bytes, &start);
+                } else if depth <= deepest && (stat.dir || args.has('a', "all")) {
+                    self.out += &line(bytes, &format!("{}{below}", start.trim_end_matches('/')));
                 }
             }
+        }
+        if args.has('c', "total") {
+            self.out += &line(total, "total");
         }
     }
 
     pub(super) fn stat(&mut self, words: &[String]) {
-        let (args, values) = Args::new(words, "c");
+        let (args, values) = Args::new(&shortened(words, "c format"), "c");
         for path in &args.rest {
             let stat = match self.stat_of(path) {
                 Ok(stat) => stat,
@@ -112,7 +71,13 @@ impl Job<'_> {
                     .replace("%U", &self.name_of("passwd", stat.owner.0))
                     .replace("%G", &self.name_of("group", stat.owner.1))
                     .replace("%Y", &Civil::at(stat.modified).unix.to_string())
-                    .replace(['%'], "%");
+                    .replace("%y", &Civil::at(stat.modified).format("%F %T.%N %z"));
+                let mut signs = format.split("%%").flat_map(|part| part.split('%').skip(1));
+                if let Some(other) = signs.find(|it| !it.starts_with(|c| "nsaAFugUGYy".contains(c)))
+                {
+                    return self.error(api::not_modelled(&format!("%{other}")));
+                }
+                let text = text.replace("%%", "%");
                 self.out.push_str(&format!("{text}\n"));
                 continue;
             }
@@ -132,11 +97,16 @@ impl Job<'_> {
     }
 
     pub(super) fn tree_(&mut self, words: &[String]) {
-        let (args, _) = Args::new(words, "L");
+        let (args, values) = Args::new(words, "L");
+        let levels =
+            values.last().and_then(|(_, levels)| levels.parse().ok()).unwrap_or(usize::MAX);
         let start = args.rest.first().cloned().unwrap_or_else(|| ".".into());
         let whole = self.path(&start);
         if !self.tree.is_dir(&whole) {
             self.out.push_str(&format!("{start}  [error opening dir]\n\n0 directories, 0 files\n"));
+            return;
+        }
+        if !self.can_walk(&whole) {
             return;
         }
         self.out.push_str(&format!("{start}\n"));
@@ -144,9 +114,12 @@ impl Job<'_> {
         let mut open = vec![(whole, String::new(), String::new())];
         while let Some((path, line, indent)) = open.pop() {
             self.out.push_str(&line);
-            let names: Vec<String> = self.tree.list(&path).unwrap_or_default();
-            let names: Vec<String> =
-                names.into_iter().filter(|n| args.has('a', "") || !n.starts_with('.')).collect();
+            let mut names = self.tree.list(&path).unwrap_or_default();
+            names.retain(|name| {
+                (args.has('a', "") || !name.starts_with('.'))
+                    && (!args.has('d', "") || self.tree.is_dir(&absolute(&path, name)))
+                    && indent.chars().count() / 4 < levels
+            });
             let last = names.len();
             for (k, name) in names.into_iter().enumerate().rev() {
                 let below = absolute(&path, &name);
@@ -163,34 +136,48 @@ impl Job<'_> {
         }
         let plural =
             |n: u32, one: &str, many: &str| format!("{n} {}", if n == 1 { one } else { many });
-        self.out.push_str(&format!(
-            "\n{}, {}\n",
-            plural(dirs, "directory", "directories"),
-            plural(files, "file", "files")
-        ));
+        let files = format!(", {}", plural(files, "file", "files"));
+        let files = if args.has('d', "") { "" } else { &files };
+        self.out += &format!("\n{}{files}\n", plural(dirs, "directory", "directories"));
     }
 
     pub(super) fn mktemp(&mut self, words: &[String]) {
-        let (args, _) = Args::new(words, "p");
-        let mut n = self.now.0;
-        let path = loop {
-            let path = format!("/tmp/tmp.{:010}", n % 10_000_000_000);
-            if !self.tree.exists(&path) {
-                break path;
-            }
-            n += 1;
+        let (args, values) = Args::new(words, "p");
+        let template = args.rest.first().map_or("tmp.XXXXXXXXXX", String::as_str);
+        let Some((head, tail)) = template.rsplit_once("XXX") else {
+            return self.error(format!("too few X's in template ‘{template}’"));
         };
-        let made = self.tree.mkdir_all("/tmp", self.now).and_then(|()| {
-            if args.has('d', "directory") {
-                self.tree.mkdir(&path, self.now)
-            } else {
-                self.tree.write(&path, Vec::new(), self.now)
-            }
-        });
+        let stem = head.trim_end_matches('X');
+        let places = head.len() - stem.len() + 3;
+        let dir = match values.last() {
+            Some((_, dir)) => format!("{}/", dir.trim_end_matches('/')),
+            None if args.rest.is_empty() || args.has('t', "") => "/tmp/".to_owned(),
+            None => String::new(),
+        };
+        let all = 10_u64.pow(places.min(10) as u32);
+        let name =
+            |k: u64| format!("{dir}{stem}{:0>1$}{tail}", (self.now.0 + k) % all, places.min(255));
+        let mut names = (0..all).map(name);
+        let Some(shown) = names.find(|name| !self.tree.exists(&self.path(name))) else {
+            return self.error("failed to create file via template: File exists");
+        };
+        let path = self.path(&shown);
+        let made = self
+            .tree
+            .mkdir_all(if dir == "/tmp/" { "/tmp" } else { "/" }, self.now)
+            .and_then(|()| {
+                if args.has('u', "dry-run") {
+                    Ok(())
+                } else if args.has('d', "directory") {
+                    self.tree.mkdir(&path, self.now)
+                } else {
+                    self.tree.write(&path, Vec::new(), self.now)
+                }
+            });
         match made {
             Ok(()) => {
                 self.changed = true;
-                self.out.push_str(&format!("{path}\n"));
+                self.out.push_str(&format!("{shown}\n"));
             }
             Err(error) => self.error(format!("failed to create file via template: {error}")),
         }
@@ -200,7 +187,10 @@ impl Job<'_> {
         let (args, _) = Args::new(words, "");
         for path in &args.rest {
             let whole = self.path(path);
-            if self.tree.exists(&whole) && (self.name == "realpath" || args.has('f', "")) {
+            let needed = if args.has('e', "") { whole.clone() } else { absolute(&whole, "..") };
+            let resolves =
+                self.name == "realpath" || "fem".chars().any(|it| args.has(it, "canonicalize"));
+            if resolves && (args.has('m', "") || self.tree.exists(&needed)) {
                 self.out.push_str(&format!("{whole}\n"));
             } else if self.name == "realpath" {
                 self.error(format!("{path}: No such file or directory"));

@@ -22,6 +22,7 @@ impl Job<'_> {
         let (mut files, mut dirs) = (Vec::new(), Vec::new());
         for target in targets {
             match self.stat_of(&target) {
+                Ok(_) if args.has('R', "recursive") && !self.can_walk(&self.path(&target)) => {}
                 Ok(stat) if stat.dir && !args.has('d', "directory") => dirs.push(target),
                 Ok(stat) => files.push((target, stat)),
                 Err(error) => {
@@ -84,7 +85,19 @@ impl Job<'_> {
     }
 
     fn ls_entries(&mut self, entries: Vec<(String, Stat)>, args: &Args, total: bool) {
-        let names: Vec<String> = entries
+        let blocks = |bytes: u64| match args.has('h', "human-readable") {
+            true => human(bytes),
+            false => (bytes / 1024).to_string(),
+        };
+        let taken = |(_, stat): &(String, Stat)| stat.size.next_multiple_of(4096);
+        if total && (args.has('l', "") || args.has('s', "")) {
+            self.out += &format!("total {}\n", blocks(entries.iter().map(taken).sum()));
+        }
+        let sizes = entries.iter().filter(|_| args.has('s', "")).map(|entry| blocks(taken(entry)));
+        let sizes: Vec<String> = sizes.collect();
+        let width = sizes.iter().map(String::len).max().unwrap_or(0);
+        let heads: Vec<String> = sizes.iter().map(|size| format!("{size:>width$} ")).collect();
+        let mut names: Vec<String> = entries
             .iter()
             .map(|(name, stat)| {
                 let mark = if args.has('F', "classify") && stat.dir { "/" } else { "" };
@@ -92,17 +105,10 @@ impl Job<'_> {
             })
             .collect();
         if args.has('l', "") {
-            if total {
-                let blocks: u64 = entries.iter().map(|(_, s)| s.size.div_ceil(4096) * 4).sum();
-                let blocks = if args.has('h', "human-readable") {
-                    human(blocks * 1024)
-                } else {
-                    blocks.to_string()
-                };
-                self.out.push_str(&format!("total {blocks}\n"));
-            }
-            self.ls_long(&entries, &names, args.has('h', "human-readable"));
-        } else if let (Some(columns), false) = (self.columns, args.has('1', "")) {
+            return self.ls_long(&entries, &heads, &names, args.has('h', "human-readable"));
+        }
+        names.iter_mut().zip(&heads).for_each(|(name, head)| name.insert_str(0, head));
+        if let (Some(columns), false) = (self.columns, args.has('1', "")) {
             // busybox's columns are all as wide as the widest
             let even = self.tree.exists("/bin/ash");
             self.out.push_str(&grid(&names, columns as usize, even));
@@ -113,7 +119,13 @@ impl Job<'_> {
         }
     }
 
-    fn ls_long(&mut self, entries: &[(String, Stat)], names: &[String], in_units: bool) {
+    fn ls_long(
+        &mut self,
+        entries: &[(String, Stat)],
+        heads: &[String],
+        names: &[String],
+        in_units: bool,
+    ) {
         let rows: Vec<[String; 6]> = entries
             .iter()
             .map(|(_, stat)| {
@@ -136,7 +148,9 @@ impl Job<'_> {
         let [links, user, group, size] =
             [(1, least[0]), (2, least[1]), (3, least[2]), (4, least[3])]
                 .map(|(k, least)| width(k).max(least));
+        let mut heads = heads.iter();
         for ([mode, n, u, g, s, date], name) in rows.iter().zip(names) {
+            self.out.extend(heads.next().map(String::as_str));
             self.out.push_str(&format!(
                 "{mode} {n:>links$} {u:<user$} {g:<group$} {s:>size$} {date} {name}\n"
             ));
@@ -190,7 +204,13 @@ pub(crate) fn grid(names: &[String], width: usize, even: bool) -> String {
         let widest = lengths.iter().copied().max().unwrap_or(0);
         lengths.fill(widest);
     }
-    for rows in 1..=names.len() {
+    // a column takes three places at least
+    for rows in names.len().div_ceil(width / 3 + 1).max(1)..=names.len() {
+        // the first names alone show that most widths are too small
+        let firsts = lengths.iter().step_by(rows).map(|length| length + 2);
+        if firsts.sum::<usize>() > width + 2 && rows < names.len() {
+            continue;
+        }
         let columns: Vec<usize> =
             lengths.chunks(rows).map(|chunk| chunk.iter().copied().max().unwrap_or(0)).collect();
         let total = columns.iter().sum::<usize>() + 2 * (columns.len() - 1);

@@ -49,8 +49,11 @@ pub(super) fn cat_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
     Ok((if shown == Shown::default() { Kind::Cat } else { Kind::Shown(shown) }, args.rest))
 }
 
-pub(super) fn nl_settings(words: &[String]) -> (Kind, Vec<String>) {
+pub(super) fn nl_settings(ctx: &mut Ctx<'_>, words: &[String]) -> (Kind, Vec<String>) {
     let (args, values) = Args::new(words, "b");
+    for (_, style) in values.iter().filter(|(_, style)| style != "a" && style != "t") {
+        ctx.complain(api::without_effect(&format!("nl -b {style}")));
+    }
     let all = values.iter().any(|(_, style)| style == "a");
     let numbers = if all { Numbers::All } else { Numbers::NotBlankIndented };
     (Kind::Shown(Shown { numbers, ..Shown::default() }), args.rest)

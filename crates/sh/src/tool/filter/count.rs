@@ -2,6 +2,7 @@
 
 use super::super::Ctx;
 use crate::content::Content;
+use crate::tool::files::{Args, shortened};
 
 pub(super) fn count(now: &mut [u64; 4], bytes: &[u8], partial: &mut Content) {
     let [lines, words, chars, size] = now;
@@ -65,10 +66,15 @@ pub(in crate::tool) fn encode(bytes: &[u8]) -> String {
     text
 }
 
+/// The value of `-w`.
+pub(super) fn wrap(ctx: &Ctx<'_>) -> Option<String> {
+    Args::new(&shortened(&ctx.args(), "w wrap"), "w").1.pop().map(|(_, width)| width)
+}
+
 pub(super) fn base64(ctx: &mut Ctx<'_>, decode: bool, bytes: &[u8]) -> i32 {
     if !decode {
         let text = encode(bytes);
-        let plain = ctx.words.iter().any(|w| w == "-w0");
+        let plain = wrap(ctx).is_some_and(|width| width == "0");
         for line in text.as_bytes().chunks(if plain { usize::MAX } else { 76 }) {
             ctx.out.extend(line);
             if !plain {

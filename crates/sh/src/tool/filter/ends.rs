@@ -1,10 +1,15 @@
-//! `head` and `tail`: how many lines or bytes their words ask for.
+//! `head` and `tail`: how many lines or bytes their words ask for, and how `tail` follows files.
 
-use super::super::Ctx;
 use super::super::files::Args;
+use super::super::{Ctx, Flow};
 use super::settings::{Settings, known};
-use super::{Filter, Kind};
+use super::{Filter, Kind, State};
 use crate::content::Content;
+use crate::place::{FileAnswer, FileAsk};
+use crate::step::{Answer, Ask, FOREVER};
+
+/// The pause between two looks of `tail -f`.
+const FOLLOW_US: u64 = 1_000_000;
 
 /// `head` and `tail`.
 pub(super) fn ends(ctx: &mut Ctx<'_>, name: &str, words: &[String]) -> Settings {
@@ -60,6 +65,40 @@ pub(super) fn ends(ctx: &mut Ctx<'_>, name: &str, words: &[String]) -> Settings 
 }
 
 impl Filter {
+    /// What `tail -f` does when it has read its files. Nothing for any other filter.
+    pub(super) fn begin_to_follow(&mut self) -> Option<Flow> {
+        self.followed.first()?;
+        self.state = State::Following(0);
+        // `tail -f /dev/null` keeps a container alive, and must cost nothing
+        self.followed.retain(|(file, _)| !file.starts_with("/dev/"));
+        Some(Flow::Ask(Ask::Sleep(if self.followed.is_empty() { FOREVER } else { FOLLOW_US })))
+    }
+
+    /// Prints what is new in one file, and asks for the next.
+    pub(super) fn follow(&mut self, ctx: &mut Ctx<'_>, answer: Answer) -> Flow {
+        let State::Following(mut at) = self.state else { return Flow::Exit(1) };
+        let is_read = matches!(answer, Answer::File(_));
+        if let Answer::File(FileAnswer::Bytes(content)) = answer
+            && let Some((file, seen)) = self.followed.get_mut(at as usize)
+        {
+            let mut from = std::mem::replace(seen, content.len() as u64) as usize;
+            if from > content.len() {
+                ctx.complain(format!("tail: {file}: file truncated"));
+                from = 0;
+            }
+            if from < content.len() && *file != self.current {
+                self.current = file.clone();
+                self.file_begins(ctx);
+            }
+            ctx.out.extend(content.part(from, usize::MAX));
+        }
+        at += u32::from(is_read);
+        let next = self.followed.get(at as usize);
+        self.state = State::Following(next.map_or(0, |_| at));
+        let read = |(file, _): &(String, u64)| Ask::File(FileAsk::Read(ctx.path(file)));
+        Flow::Ask(next.map_or(Ask::Sleep(FOLLOW_US), read))
+    }
+
     pub(super) fn tail(&mut self, ctx: &mut Ctx<'_>) {
         let Kind::Tail { lines, bytes, from, others, held, .. } = &mut self.kind else { return };
         let all = std::mem::take(held).to_vec();

@@ -23,7 +23,7 @@ impl Filter {
         let words = ctx.args();
         let (kind, files) = match name.as_str() {
             "cat" | "less" | "more" => cat_settings(ctx, &words)?,
-            "nl" => nl_settings(&words),
+            "nl" => nl_settings(ctx, &words),
             "head" | "tail" => ends(ctx, &name, &words)?,
             "grep" | "egrep" | "fgrep" => grep_settings(ctx, &name, &words, script)?,
             "wc" => {
@@ -73,17 +73,28 @@ impl Filter {
                 let kind = Kind::Tee { files: args.rest, append, held: Content::default() };
                 (kind, Vec::new())
             }
-            "rev" => (Kind::Rev, words),
-            "tac" => (Kind::Tac(Content::default()), words),
+            "rev" => (Kind::Rev, words.clone()),
+            "tac" => (Kind::Tac(Content::default()), words.clone()),
             "envsubst" => (Kind::Envsubst(Content::default()), Vec::new()),
             _ => {
-                let (args, _) = Args::new(&words, "w");
+                let (args, _) = Args::new(&shortened(&words, "w wrap"), "w");
+                if let Some(width) = super::count::wrap(ctx).filter(|it| it != "0" && it != "76") {
+                    ctx.complain(api::without_effect(&format!("base64 -w {width}")));
+                }
                 let decode = args.has('d', "decode") || args.has('D', "");
                 (Kind::Base64 { decode, held: Content::default() }, args.rest)
             }
         };
         self.kind = kind;
         self.many = files.len() > 1 || self.recursive();
+        if matches!(name.as_str(), "head" | "tail") {
+            let (args, _) = Args::new(&words, "nc");
+            self.many |= args.has('v', "verbose");
+            // a pipe is not followed
+            let follows =
+                |file: &&String| *file != "-" && (args.has('f', "follow") || args.has('F', ""));
+            self.followed = files.iter().filter(follows).map(|file| (file.clone(), 0)).collect();
+        }
         self.files = files.into();
         // awk reads its standard input also behind words that only set variables
         let only_sets =

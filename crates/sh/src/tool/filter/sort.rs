@@ -9,8 +9,10 @@ use crate::content::Content;
 pub(super) fn sort_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
     let (args, values) = Args::new(words, "kt");
     known(ctx, &args, "nrufhVbdsR", &["reverse", "numeric-sort", "unique", "human-numeric-sort"])?;
-    let mut flags: String =
-        ['n', 'r', 'u', 'f', 'h', 'V', 'R'].into_iter().filter(|c| args.has(*c, "")).collect();
+    let mut flags: String = ['n', 'r', 'u', 'f', 'h', 'V', 'R', 's', 'b']
+        .into_iter()
+        .filter(|c| args.has(*c, ""))
+        .collect();
     for (long, c) in
         [("reverse", 'r'), ("numeric-sort", 'n'), ("unique", 'u'), ("human-numeric-sort", 'h')]
     {
@@ -24,6 +26,12 @@ pub(super) fn sort_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
         if letter == 't' {
             separator = value.chars().next();
             continue;
+        }
+        if key.is_some() || value.contains('.') {
+            ctx.complain(api::without_effect(&format!("sort -k {value}")));
+            if key.is_some() {
+                continue;
+            }
         }
         let number = |text: &str| -> Option<u32> {
             let digits: String = text.chars().take_while(char::is_ascii_digit).collect();
@@ -47,9 +55,11 @@ pub(super) fn sorted(
 ) -> Vec<String> {
     let numeric = flags.contains('n') || flags.contains('h');
     // without a key of their own, lines are compared as they are, and none is copied
-    let whole = key.is_none() && !numeric && !flags.contains(['f', 'R']);
+    let whole = key.is_none() && !numeric && !flags.contains(['f', 'R', 'b']);
     let part = |line: &String| -> String {
-        let Some((from, to)) = key else { return line.clone() };
+        let Some((from, to)) = key else {
+            return if flags.contains('b') { line.trim_start() } else { line }.to_owned();
+        };
         let pieces: Vec<&str> = match separator {
             Some(c) => line.split(c).collect(),
             None => line.split_whitespace().collect(),
@@ -68,8 +78,7 @@ pub(super) fn sorted(
         let fraction: String =
             rest.strip_prefix('.').unwrap_or("").chars().take_while(char::is_ascii_digit).collect();
         let micros: String = fraction.chars().chain("000000".chars()).take(6).collect();
-        let value =
-            whole.parse::<i128>().unwrap_or(0) * 1_000_000 + micros.parse::<i128>().unwrap_or(0);
+        let value = (whole.clone() + &micros).parse().unwrap_or(i128::MAX);
         let unit = if flags.contains('h') {
             match rest.trim_start_matches(|c: char| c == '.' || c.is_ascii_digit()).chars().next() {
                 Some('K' | 'k') => 1024,
@@ -80,7 +89,7 @@ pub(super) fn sorted(
         } else {
             1
         };
-        sign * value * unit
+        value.saturating_mul(sign * unit)
     };
     let fold = |text: String| if flags.contains('f') { text.to_lowercase() } else { text };
     // each line's key is made once: what is sorted may be long
@@ -106,7 +115,7 @@ pub(super) fn sorted(
         let (ta, tb) = if whole { (a, b) } else { (ta, tb) };
         let order = na.cmp(nb).then_with(|| natural(flags, ta, tb));
         let order = if flags.contains('r') { order.reverse() } else { order };
-        if unique { order } else { order.then_with(|| a.cmp(b)) }
+        if unique || flags.contains('s') { order } else { order.then_with(|| a.cmp(b)) }
     };
     keyed.sort_by(order);
     if unique {

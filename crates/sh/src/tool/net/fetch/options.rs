@@ -31,6 +31,9 @@ impl Fetch {
             ctx.complain(format!("curl: option {option}: {why}\n{TRY}"));
             return Some(2);
         }
+        if ctx.stdout_tty && ctx.words.iter().any(|word| word == "--retry") {
+            ctx.complain(api::without_effect("curl --retry"));
+        }
         let has = |letter| args.has(letter, "");
         if has('V') {
             ctx.print("curl 7.88.1 (x86_64-pc-linux-gnu) libcurl/7.88.1\n");
