@@ -211,6 +211,26 @@ pub struct Listener {
 }
 
 impl Facts {
+    /// Where a machine's kernel shows its host name, and takes a new one.
+    pub const HOSTNAME_FILE: &str = "/proc/sys/kernel/hostname";
+
+    /// Whether a machine may have this name.
+    #[must_use]
+    pub fn is_hostname(name: &str) -> bool {
+        let is_label = |label: &str| {
+            let inner = !label.is_empty() && label.trim_matches('-') == label;
+            inner && label.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
+        };
+        name.len() <= 64 && name.split('.').all(is_label)
+    }
+
+    /// What is said to somebody who has changed the host name.
+    #[must_use]
+    pub fn old_name_stays() -> String {
+        let instead = "o Docker, o mapa e as outras máquinas continuam com o nome antigo";
+        api::not_modelled_but("docker: a new host name", instead)
+    }
+
     /// The first address that is not the loopback's, without its mask.
     #[must_use]
     pub fn address(&self) -> Option<&str> {

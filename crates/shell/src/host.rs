@@ -1,5 +1,7 @@
 //! Programs that only a terminal has, beside docker: how each one starts.
 
+mod systemd;
+
 use crate::desk::Desk;
 use crate::editor_program::Nano;
 use crate::finished::DeskEvent;
@@ -65,19 +67,15 @@ impl Desk {
         match argv.first().map_or("", String::as_str) {
             "ssh" => self.ssh(at, on, &args),
             "watch" => watch(&args, exec),
-            "systemctl" => match args.as_slice() {
-                [verb, unit, ..] => self.service(at, on, verb, unit),
-                [verb] if *verb == "reboot" => self.reboot(on),
-                [verb] if *verb == "poweroff" => self.power_off(on),
-                _ => failed("Too few arguments.\n", 1),
-            },
+            "systemctl" => self.systemctl(at, on, &args),
+            "hostnamectl" => self.hostnamectl(on, &args),
             "service" => match args.as_slice() {
                 [unit, verb, ..] => self.service(at, on, verb, unit),
                 _ => failed("Usage: service < option > | --status-all\n", 1),
             },
             "dockerd" => self.dockerd(on, &args),
-            "reboot" => self.reboot(on),
-            "poweroff" | "shutdown" | "halt" => self.power_off(on),
+            verb @ ("reboot" | "poweroff" | "halt") => self.power(on, verb, &args),
+            "shutdown" => self.shutdown(on, &args),
             "pidof" | "pgrep" => {
                 let wanted = args.contains(&"dockerd");
                 if wanted && world::view_of(self.lab(), on).is_some_and(|m| m.daemon) {
@@ -223,79 +221,13 @@ impl Desk {
         self.shell(at, on, &sh::Exec { argv, ..exec.clone() })
     }
 
-    fn service(&mut self, at: At, on: Machine, verb: &str, unit: &str) -> Start {
-        let name = unit.trim_end_matches(".service");
-        let runs = world::daemon_runs(self.lab(), on);
-        if !matches!(name, "docker" | "docker.socket") {
-            return match verb {
-                "status" => failed(format!("Unit {name}.service could not be found.\n"), 4),
-                "is-active" => {
-                    Start::Done { out: "inactive\n".into(), err: String::new(), status: 3 }
-                }
-                _ => {
-                    let why = format!("Unit {name}.service not found.");
-                    failed(format!("Failed to {verb} {name}.service: {why}\n"), 5)
-                }
-            };
-        }
-        let machine = world::name_of(self.lab(), on);
-        match verb {
-            "stop" => {
-                if self.fault(&Fault::DaemonStop(machine)).is_err() {
-                    return done("");
-                }
-                Start::Sleeps(daemon(false, false), 100_000)
-            }
-            "start" => {
-                if self.fault(&Fault::DaemonStart(machine)).is_err() {
-                    return done("");
-                }
-                Start::Sleeps(daemon(true, false), 100_000)
-            }
-            "restart" => {
-                if self.fault(&Fault::DaemonStop(machine)).is_err() {
-                    return self.service(at, on, "start", unit);
-                }
-                Start::Sleeps(daemon(false, true), 100_000)
-            }
-            "reload" if runs => {
-                let ignored = self.lab.reload_settings(on);
-                self.note(at.terminal, ignored);
-                done("")
-            }
-            "reload" => failed("docker.service is not active, cannot reload.\n", 1),
-            "is-active" if runs => done("active\n"),
-            "is-active" => Start::Done { out: "inactive\n".into(), err: String::new(), status: 3 },
-            "status" => {
-                let refusal = self.lab().start_refusal(on);
-                let state = match (runs, &refusal) {
-                    (true, _) => "active (running)",
-                    (false, Some(_)) => "failed (Result: exit-code)",
-                    (false, None) => "inactive (dead)",
-                };
-                let mark = if runs { "●" } else { "○" };
-                let mut out = format!(
-                    "{mark} docker.service - Docker Application Container Engine\n     \
-                     Loaded: loaded (/lib/systemd/system/docker.service; enabled; \
-                     vendor preset: enabled)\n     \
-                     Active: {state}\n       Docs: https://docs.docker.com\n"
-                );
-                if runs {
-                    out.push_str(&format!("   Main PID: {} (dockerd)\n", world::DOCKERD_PID));
-                } else if let Some(why) = refusal {
-                    out.push_str(&format!("\n{machine} dockerd[{}]: {why}\n", world::DOCKERD_PID));
-                }
-                Start::Done { out, err: String::new(), status: if runs { 0 } else { 3 } }
-            }
-            "enable" | "disable" | "daemon-reload" => done(""),
-            other => failed(format!("Unknown operation {other}.\n"), 1),
-        }
-    }
-
     /// Play with Docker's way to start the daemon again. Here the command ends when it runs.
     fn dockerd(&mut self, on: Machine, args: &[&str]) -> Start {
         if !args.is_empty() {
-            let text = "dockerd: options are not modelled in this lab: use /etc/docker/daemon.json";
+            let text = api::not_modelled_but(
+                &format!("dockerd {}", args.join(" ")),
+                "use /etc/docker/daemon.json",
+            );
             return failed(format!("{text}\n"), 1);
         }
         if self.fault(&Fault::DaemonStart(world::name_of(self.lab(), on))).is_err() {
@@ -303,18 +235,6 @@ impl Desk {
             return failed(format!("failed to start daemon: {why}\n"), 1);
         }
         Start::Sleeps(daemon(true, false), 100_000)
-    }
-
-    /// The power goes; after a moment it comes again.
-    fn reboot(&mut self, on: Machine) -> Start {
-        self.wake_machine_after(on, 8_000_000);
-        self.power_off(on)
-    }
-
-    fn power_off(&mut self, on: Machine) -> Start {
-        let machine = world::name_of(self.lab(), on);
-        let _ = self.fault(&Fault::PowerOff(machine));
-        Start::Runs(Program::Over)
     }
 
     fn kill(&mut self, on: Machine, argv: &[String]) -> Start {

@@ -189,8 +189,10 @@ pub(crate) fn facts(lab: &Lab, machine: Machine) -> Facts {
         processes.push((DOCKERD_PID, "root".into(), "dockerd".into()));
         processes.push((DOCKERD_PID + 9, "root".into(), "containerd".into()));
     }
+    let hostname = lab.files(machine).and_then(|files| files.read(Facts::HOSTNAME_FILE).ok());
     Facts {
-        hostname: view.name.clone(),
+        hostname: hostname
+            .map_or_else(|| view.name.clone(), |it| String::from_utf8_lossy(&it).trim().into()),
         interfaces,
         default_route: Some(("192.168.0.1".into(), "eth0".into())),
         uptime_us: lab.now().0,

@@ -59,6 +59,7 @@ impl Engine {
 
     /// The power goes: programs die, calls are lost, the disk stays.
     pub fn power_off(&mut self) {
+        super::system::load_hostname(&mut self.files);
         self.forget();
         self.jobs.clear();
         self.execs.clear();

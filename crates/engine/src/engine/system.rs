@@ -9,8 +9,23 @@ use std::collections::BTreeMap;
 pub const ENGINE_VERSION: &str = "20.10.24";
 const KERNEL_VERSION: &str = "6.18.44";
 
-const RELEASE: &str = "PRETTY_NAME=\"Debian GNU/Linux 12 (bookworm)\"\nNAME=\"Debian GNU/Linux\"\n\
-                       VERSION_ID=\"12\"\nVERSION=\"12 (bookworm)\"\nID=debian\n";
+const RELEASE: &str = r#"PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
+NAME="Debian GNU/Linux"
+VERSION_ID="12"
+VERSION="12 (bookworm)"
+VERSION_CODENAME=bookworm
+ID=debian
+HOME_URL="https://www.debian.org/"
+SUPPORT_URL="https://www.debian.org/support"
+BUG_REPORT_URL="https://bugs.debian.org/"
+"#;
+
+/// Gives the kernel the name of `/etc/hostname`, as the start of a machine does.
+pub(super) fn load_hostname(files: &mut FileTree) {
+    if let Ok(name) = files.get("/etc/hostname") {
+        let _shown = files.show(sh::Facts::HOSTNAME_FILE, &name, Timestamp(0));
+    }
+}
 
 /// A Debian machine's files, as far as a terminal looks at them.
 pub(super) fn machine_files(hostname: &str) -> FileTree {
@@ -55,6 +70,7 @@ pub(super) fn machine_files(hostname: &str) -> FileTree {
     let _made = tree.mkdir_all("/var/run", at);
     let _written = tree.write("/var/run/docker.sock", Vec::new(), at);
     let _written = tree.write("/etc/resolv.conf", b"nameserver 192.168.0.1\n".to_vec(), at);
+    load_hostname(&mut tree);
     tree
 }
 

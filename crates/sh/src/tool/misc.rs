@@ -1,6 +1,7 @@
 //! Tools without files or network: `echo`, `date`, `seq`, `sleep`, `cd`, `hostname` …
 
 mod envsubst;
+mod machine;
 mod printf;
 mod which;
 
@@ -9,7 +10,7 @@ use super::{Ctx, Event, Flow};
 use crate::date::Civil;
 use crate::env::Kind;
 use crate::place::{FileAnswer, FileAsk};
-use crate::step::{Answer, Ask, FOREVER, Facts};
+use crate::step::{Answer, Ask, FOREVER};
 pub(super) use envsubst::envsubst;
 use printf::printf_tool;
 pub(crate) use printf::{printf, quote, unescape};
@@ -48,12 +49,12 @@ impl Misc {
     pub(crate) fn find(name: &str) -> Option<Self> {
         Some(match name {
             "echo" | "printf" | "expr" | "true" | "false" | "date" | "env" | "printenv" | "pwd"
-            | "uname" | "history" | "clear" | "reset" | "basename" | "dirname" | "sync" | "tty"
-            | "arch" | "openssl" => Self::Plain,
+            | "history" | "clear" | "reset" | "basename" | "dirname" | "sync" | "tty" | "arch"
+            | "openssl" => Self::Plain,
             "which" | "type" | "command" => Self::Which,
             "sleep" => Self::Sleep,
             "seq" => Self::Seq(None),
-            "hostname" | "nproc" | "free" | "ps" | "uptime" => Self::Facts,
+            "hostname" | "uname" | "nproc" | "free" | "ps" | "uptime" => Self::Facts,
             "cd" => Self::Cd,
             "read" => Self::Read,
             "mapfile" | "readarray" => Self::Mapfile,
@@ -75,7 +76,8 @@ impl Misc {
             },
             Self::Seq(next) => seq(ctx, next),
             Self::Facts => match event {
-                Event::Answer(Answer::Facts(facts)) => tell(ctx, &facts),
+                Event::Answer(Answer::Facts(facts)) => machine::tell(ctx, &facts),
+                Event::Answer(Answer::File(answer)) => machine::renamed(ctx, &answer),
                 _ => Flow::Ask(Ask::Facts),
             },
             Self::Which => which::which(ctx, event),
@@ -122,7 +124,6 @@ fn plain(ctx: &mut Ctx<'_>) -> Flow {
             let cwd = ctx.env.cwd.clone();
             ctx.line(&cwd);
         }
-        "uname" => return uname(ctx, &words),
         "arch" => ctx.print("x86_64\n"),
         "tty" => ctx.print("/dev/pts/0\n"),
         "history" => history(ctx, &words),
@@ -350,27 +351,6 @@ fn env(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
     Flow::Exit(0)
 }
 
-fn uname(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
-    let host = ctx.env.get("HOSTNAME").unwrap_or("localhost").to_owned();
-    let parts = [
-        ('s', "Linux"),
-        ('n', host.as_str()),
-        ('r', "6.18.44"),
-        ('v', "#1 SMP PREEMPT_DYNAMIC"),
-        ('m', "x86_64"),
-        ('o', "GNU/Linux"),
-    ];
-    let (args, _) = Args::new(words, "");
-    let all = args.has('a', "all");
-    let mut shown: Vec<&str> =
-        parts.iter().filter(|(c, _)| all || args.has(*c, "")).map(|(_, text)| *text).collect();
-    if shown.is_empty() {
-        shown.push("Linux");
-    }
-    ctx.print(format!("{}\n", shown.join(" ")));
-    Flow::Exit(0)
-}
-
 fn history(ctx: &mut Ctx<'_>, words: &[String]) {
     let count = words.first().and_then(|n| n.parse::<usize>().ok()).unwrap_or(usize::MAX);
     let skip = ctx.history.len().saturating_sub(count);
@@ -432,60 +412,6 @@ fn sleep(ctx: &mut Ctx<'_>) -> Flow {
         }
     }
     Flow::Ask(Ask::Sleep(total))
-}
-
-fn tell(ctx: &mut Ctx<'_>, facts: &Facts) -> Flow {
-    let words = ctx.args();
-    match ctx.name() {
-        "hostname" => match words.first().map(String::as_str) {
-            None | Some("-s" | "-f" | "--fqdn") => ctx.print(format!("{}\n", facts.hostname)),
-            Some("-i") => ctx.print(format!("{}\n", facts.address().unwrap_or("127.0.0.1"))),
-            Some("-I") => {
-                let all = facts.interfaces.iter().filter(|i| i.name != "lo");
-                let all: Vec<&str> = all.filter_map(|i| i.cidr.split('/').next()).collect();
-                ctx.print(format!("{} \n", all.join(" ")));
-            }
-            Some("-d") => ctx.print("\n"),
-            Some(_) => {
-                ctx.complain("hostname: you must be root to change the host name");
-                return Flow::Exit(1);
-            }
-        },
-        "nproc" => ctx.print(format!("{}\n", facts.cpus.max(1))),
-        "free" => free(ctx, facts, &words),
-        "ps" => {
-            ctx.print("PID   USER     TIME  COMMAND\n");
-            for (pid, user, command) in &facts.processes {
-                ctx.print(format!("{pid:>5} {user:<8}  0:00 {command}\n"));
-            }
-        }
-        _ => {
-            let minutes = facts.uptime_us / 60_000_000;
-            let clock = Civil::at(ctx.now).format("%H:%M:%S");
-            let up = if minutes >= 60 {
-                format!("{:>2}:{:02}", minutes / 60, minutes % 60)
-            } else {
-                format!("{minutes} min")
-            };
-            ctx.print(format!(" {clock} up {up},  1 user,  load average: 0.00, 0.00, 0.00\n"));
-        }
-    }
-    Flow::Exit(0)
-}
-
-fn free(ctx: &mut Ctx<'_>, facts: &Facts, words: &[String]) {
-    let shift = match words.first().map(String::as_str) {
-        Some("-b") => 0,
-        Some("-m") => 20,
-        Some("-g") => 30,
-        _ => 10,
-    };
-    let (all, used) = facts.memory;
-    let cell = |bytes: u64| bytes >> shift;
-    let (total, used, rest) = (cell(all), cell(used), cell(all.saturating_sub(used)));
-    ctx.print("               total        used        free      shared  buff/cache   available\n");
-    ctx.print(format!("Mem:    {total:>12}{used:>12}{rest:>12}{:>12}{:>12}{rest:>12}\n", 0, 0));
-    ctx.print(format!("Swap:   {:>12}{:>12}{:>12}\n", 0, 0, 0));
 }
 
 fn cd(ctx: &mut Ctx<'_>, event: Event) -> Flow {

@@ -1,9 +1,11 @@
 //! Tools that use the network: `curl`, `wget`, `ping`, `nslookup`, `nc`, `ip` …
 
 mod fetch;
+mod ip;
 mod names;
 mod ping;
 
+use super::files::shortened;
 use super::{Ctx, Event, Flow};
 use crate::step::{Answer, Ask, Facts, Interface, Listener};
 use fetch::Fetch;
@@ -60,11 +62,14 @@ pub(super) fn percent_encoded(text: &str) -> String {
 
 fn tell(ctx: &mut Ctx<'_>, facts: &Facts) -> Flow {
     match ctx.name() {
-        "ip" => ip(ctx, facts),
+        "ip" => ip::ip(ctx, facts),
         "ifconfig" => {
             let words = ctx.args();
-            for i in facts.interfaces.iter().filter(|i| words.first().is_none_or(|w| *w == i.name))
-            {
+            if let Some(change) = words.get(1) {
+                return ctx.fail(api::not_modelled(change));
+            }
+            let named = words.first().filter(|word| *word != "-a");
+            for i in facts.interfaces.iter().filter(|i| named.is_none_or(|w| *w == i.name)) {
                 ctx.print(ifconfig(i));
             }
             Flow::Exit(0)
@@ -79,7 +84,7 @@ fn tell(ctx: &mut Ctx<'_>, facts: &Facts) -> Flow {
 /// `ss` and `netstat`: only what listens; connections are over before anybody could look.
 fn listeners(ctx: &mut Ctx<'_>, facts: &Facts) {
     let words = ctx.args();
-    let letters: String = words.iter().filter(|w| !w.starts_with("--")).cloned().collect();
+    let letters: String = shortened(&words, "t tcp,u udp,l listening,n numeric").concat();
     let has = |letter| letters.contains(letter);
     let both = has('t') == has('u');
     let wanted = facts.listening.iter().filter(|l| both || l.udp == has('u'));
@@ -125,125 +130,4 @@ fn ifconfig(i: &Interface) -> String {
         mac.to_uppercase(),
         if i.up { "UP " } else { "" }
     )
-}
-
-fn ip(ctx: &mut Ctx<'_>, facts: &Facts) -> Flow {
-    let words = ctx.args();
-    let flags: Vec<&str> =
-        words.iter().filter(|w| w.starts_with('-')).map(String::as_str).collect();
-    let rest: Vec<&str> =
-        words.iter().filter(|w| !w.starts_with('-')).map(String::as_str).collect();
-    let one_line = flags.iter().any(|f| matches!(*f, "-o" | "-oneline"));
-    let brief = flags.iter().any(|f| matches!(*f, "-br" | "-brief"));
-    let object = rest.first().copied().unwrap_or("");
-    if !object.is_empty() && "address".starts_with(object) {
-        let device = rest
-            .iter()
-            .skip(1)
-            .find(|w| !matches!(**w, "show" | "s" | "sh" | "list" | "ls" | "dev"));
-        if let Some(device) = device
-            && !facts.interfaces.iter().any(|i| i.name == **device)
-        {
-            ctx.complain(format!("Device \"{device}\" does not exist."));
-            return Flow::Exit(1);
-        }
-        for i in facts.interfaces.iter().filter(|i| device.is_none_or(|d| i.name == *d)) {
-            let scope = if i.name == "lo" { "host" } else { "global" };
-            let broadcast = if i.broadcast.is_empty() {
-                String::new()
-            } else {
-                format!(" brd {}", i.broadcast)
-            };
-            let line = format!("inet {}{broadcast} scope {scope} {}", i.cidr, i.name);
-            if brief {
-                let state = if i.name == "lo" {
-                    "UNKNOWN"
-                } else if i.up {
-                    "UP"
-                } else {
-                    "DOWN"
-                };
-                ctx.print(format!("{:<16} {state:<14} {} \n", i.name, i.cidr));
-            } else if one_line {
-                ctx.print(format!(
-                    "{}: {}    {line}\\       valid_lft forever preferred_lft forever\n",
-                    i.index, i.name
-                ));
-            } else {
-                let link = link(i, ctx.env.busybox);
-                // with `-4` nothing is said of the card's own address
-                let lines = if flags.contains(&"-4") { 1 } else { 2 };
-                ctx.print(link.split_inclusive('\n').take(lines).collect::<String>());
-                ctx.print(format!("    {line}\n       valid_lft forever preferred_lft forever\n"));
-            }
-        }
-        return Flow::Exit(0);
-    }
-    if !object.is_empty() && "link".starts_with(object) {
-        for i in &facts.interfaces {
-            let link = link(i, ctx.env.busybox);
-            ctx.print(link);
-        }
-        return Flow::Exit(0);
-    }
-    if !object.is_empty() && "route".starts_with(object) {
-        if let Some((via, device)) = &facts.default_route {
-            ctx.print(format!("default via {via} dev {device} \n"));
-        }
-        for i in facts.interfaces.iter().filter(|i| i.name != "lo") {
-            let addr = i.cidr.split('/').next().unwrap_or("");
-            let (net, device) = (network(&i.cidr), &i.name);
-            ctx.print(if ctx.env.busybox {
-                format!("{net} dev {device} scope link  src {addr} \n")
-            } else {
-                format!("{net} dev {device} proto kernel scope link src {addr} \n")
-            });
-        }
-        return Flow::Exit(0);
-    }
-    if object.is_empty() {
-        ctx.complain("Usage: ip [ OPTIONS ] OBJECT { COMMAND | help }");
-        return Flow::Exit(255);
-    }
-    ctx.complain(format!("Object \"{object}\" is unknown, try \"ip help\"."));
-    Flow::Exit(1)
-}
-
-fn link(i: &Interface, busybox: bool) -> String {
-    let (flags, state) = match (i.name.as_str(), i.up) {
-        ("lo", _) => ("LOOPBACK,UP,LOWER_UP", "UNKNOWN"),
-        (_, true) => ("BROADCAST,MULTICAST,UP,LOWER_UP", "UP"),
-        (_, false) => ("NO-CARRIER,BROADCAST,MULTICAST,UP", "DOWN"),
-    };
-    // a container's interface is one end of a pair whose other end is the machine's
-    let (name, flags) = match busybox && i.name != "lo" {
-        true => (format!("{}@if{}", i.name, i.index + 1), format!("{flags},M-DOWN")),
-        false => (i.name.clone(), flags.to_owned()),
-    };
-    let mtu = i.mtu;
-    let (kind, mac, broadcast) = if i.name == "lo" {
-        ("loopback", "00:00:00:00:00:00", "00:00:00:00:00:00")
-    } else {
-        ("ether", i.mac.as_str(), "ff:ff:ff:ff:ff:ff")
-    };
-    let rest = match busybox {
-        true if i.name == "lo" => "qlen 1000".to_owned(),
-        true => String::new(),
-        false => format!("state {state} group default qlen 1000"),
-    };
-    format!(
-        "{}: {}: <{flags}> mtu {mtu} qdisc noqueue {rest}\n    link/{kind} {mac} brd {broadcast}\n",
-        i.index, name
-    )
-}
-
-/// `192.168.0.0/24` of `192.168.0.13/24`.
-fn network(cidr: &str) -> String {
-    let (addr, length) = cidr.split_once('/').unwrap_or((cidr, "32"));
-    let number =
-        addr.split('.').fold(0_u32, |n, part| n << 8 | u32::from(part.parse::<u8>().unwrap_or(0)));
-    let bits = length.parse::<u32>().unwrap_or(32).min(32);
-    let mask = if bits == 0 { 0 } else { u32::MAX << (32 - bits) };
-    let [a, b, c, d] = (number & mask).to_be_bytes();
-    format!("{a}.{b}.{c}.{d}/{bits}")
 }

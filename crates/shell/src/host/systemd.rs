@@ -1,0 +1,219 @@
+//! What systemd's commands do to a machine: its one unit `docker`, its power and its name.
+//!
+//! **Left out:** other units, and whether a unit is enabled: Docker always starts with its machine.
+
+use super::{Start, daemon, done, failed};
+use crate::desk::Desk;
+use crate::session::{At, Program};
+use crate::world::{self, Fault, Machine, sh};
+
+/// Verbs that need a unit.
+#[rustfmt::skip] // one name a line would fill a page
+const OF_A_UNIT: &[&str] = &[
+    "start", "stop", "restart", "try-restart", "reload-or-restart", "reload", "status", "is-active",
+    "is-enabled", "is-failed", "enable", "disable",
+];
+/// Verbs of the real command that the lab lacks.
+#[rustfmt::skip] // likewise
+const LACKING: &[&str] = &[
+    "list-units", "list-unit-files", "list-dependencies", "list-timers", "list-sockets", "cat",
+    "show", "edit", "mask", "unmask", "kill", "revert", "set-property", "get-default", "suspend",
+];
+/// Options that change nothing in what the lab prints or does.
+const HARMLESS: [&str; 6] = ["--no-pager", "-l", "--full", "--system", "-f", "--force"];
+
+fn operands<'a>(args: &[&'a str]) -> Vec<&'a str> {
+    args.iter().copied().filter(|word| !word.starts_with('-')).collect()
+}
+
+fn lacking(what: &str) -> Start {
+    failed(api::not_modelled(what) + "\n", 1)
+}
+
+fn noted(note: String) -> Start {
+    Start::Done { out: String::new(), err: note + "\n", status: 0 }
+}
+
+impl Desk {
+    pub(super) fn systemctl(&mut self, at: At, on: Machine, args: &[&str]) -> Start {
+        let (now, quiet) =
+            (args.contains(&"--now"), args.contains(&"-q") || args.contains(&"--quiet"));
+        let is_known =
+            |it: &str| HARMLESS.contains(&it) || matches!(it, "--now" | "-q" | "--quiet");
+        if let Some(option) = args.iter().find(|word| word.starts_with('-') && !is_known(word)) {
+            return lacking(&format!("systemctl {option}"));
+        }
+        let words = operands(args);
+        let (verb, units) = words.split_first().unwrap_or((&"list-units", &[]));
+        // containerd comes and goes with the daemon
+        let is_docker =
+            |unit: &&str| matches!(unit.split('.').next(), Some("docker" | "containerd"));
+        let other = units.iter().copied().find(|unit| !is_docker(unit));
+        let unit = other.or(units.iter().copied().min_by_key(|unit| !unit.starts_with("docker")));
+        let start = match (*verb, unit) {
+            ("reboot" | "poweroff" | "halt", _) => self.power(on, verb, units),
+            ("daemon-reload" | "daemon-reexec", Some(_)) => failed("Too many arguments.\n", 1),
+            ("daemon-reload" | "daemon-reexec" | "reset-failed", _) => done(""),
+            ("is-system-running", None) => done("running\n"),
+            ("status", None) => lacking("systemctl status"),
+            _ if LACKING.contains(verb) => lacking(&format!("systemctl {verb}")),
+            _ if !OF_A_UNIT.contains(verb) => failed(format!("Unknown command verb {verb}.\n"), 1),
+            (_, None) => failed("Too few arguments.\n", 1),
+            ("enable", Some(unit)) if now => self.service(at, on, "start", unit),
+            ("disable", Some(unit)) if now => self.service(at, on, "stop", unit),
+            (_, Some(unit)) => self.service(at, on, verb, unit),
+        };
+        match start {
+            Start::Done { err, status, .. } if quiet => {
+                Start::Done { out: String::new(), err, status }
+            }
+            Start::Done { .. } | Start::NotFound | Start::Runs(_) | Start::Sleeps(..) => start,
+        }
+    }
+
+    pub(super) fn service(&mut self, at: At, on: Machine, verb: &str, unit: &str) -> Start {
+        let name = unit.trim_end_matches(".service");
+        let runs = world::daemon_runs(self.lab(), on);
+        if name == "containerd" && !matches!(verb, "enable" | "is-active" | "is-enabled") {
+            return lacking(&format!("{verb} containerd"));
+        }
+        if !matches!(name, "docker" | "docker.socket" | "containerd") {
+            return match verb {
+                "status" => failed(format!("Unit {name}.service could not be found.\n"), 4),
+                "is-active" => {
+                    Start::Done { out: "inactive\n".into(), err: String::new(), status: 3 }
+                }
+                _ => {
+                    let why = format!("Unit {name}.service not found.");
+                    failed(format!("Failed to {verb} {name}.service: {why}\n"), 5)
+                }
+            };
+        }
+        let machine = world::name_of(self.lab(), on);
+        match verb {
+            "stop" => {
+                if self.fault(&Fault::DaemonStop(machine)).is_err() {
+                    return done("");
+                }
+                Start::Sleeps(daemon(false, false), 100_000)
+            }
+            "start" => {
+                if self.fault(&Fault::DaemonStart(machine)).is_err() {
+                    return done("");
+                }
+                Start::Sleeps(daemon(true, false), 100_000)
+            }
+            "try-restart" if !runs => done(""),
+            "restart" | "try-restart" => {
+                if self.fault(&Fault::DaemonStop(machine)).is_err() {
+                    return self.service(at, on, "start", unit);
+                }
+                Start::Sleeps(daemon(false, true), 100_000)
+            }
+            "is-active" if runs => done("active\n"),
+            "is-active" => Start::Done { out: "inactive\n".into(), err: String::new(), status: 3 },
+            "status" => {
+                let refusal = self.lab().start_refusal(on);
+                let state = match (runs, &refusal) {
+                    (true, _) => "active (running)",
+                    (false, Some(_)) => "failed (Result: exit-code)",
+                    (false, None) => "inactive (dead)",
+                };
+                let mark = if runs { "●" } else { "○" };
+                let mut out = format!(
+                    "{mark} docker.service - Docker Application Container Engine\n     \
+                     Loaded: loaded (/lib/systemd/system/docker.service; enabled; \
+                     vendor preset: enabled)\n     \
+                     Active: {state}\n       Docs: https://docs.docker.com\n"
+                );
+                if runs {
+                    out.push_str(&format!("   Main PID: {} (dockerd)\n", world::DOCKERD_PID));
+                } else if let Some(why) = refusal {
+                    out.push_str(&format!("\n{machine} dockerd[{}]: {why}\n", world::DOCKERD_PID));
+                }
+                Start::Done { out, err: String::new(), status: if runs { 0 } else { 3 } }
+            }
+            "enable" => done(""),
+            "is-enabled" => done("enabled\n"),
+            "is-failed" if !runs && self.lab().start_refusal(on).is_some() => done("failed\n"),
+            "is-failed" => {
+                let out = if runs { "active\n" } else { "inactive\n" }.to_owned();
+                Start::Done { out, err: String::new(), status: 1 }
+            }
+            "reload-or-restart" if !runs => self.service(at, on, "start", unit),
+            "reload" if !runs => failed("docker.service is not active, cannot reload.\n", 1),
+            "reload" | "reload-or-restart" => {
+                let ignored = self.lab.reload_settings(on);
+                self.note(at.terminal, ignored);
+                done("")
+            }
+            "disable" => noted(api::without_effect("disable docker")),
+            other => failed(format!("Unknown operation {other}.\n"), 1),
+        }
+    }
+
+    /// `reboot`, `poweroff` and `halt`. None takes the name of a machine.
+    pub(super) fn power(&mut self, on: Machine, verb: &str, args: &[&str]) -> Start {
+        let is_plain = |word: &&&str| matches!(**word, "-f" | "--force" | "-p" | "-h" | "-n");
+        match (operands(args).as_slice(), args.iter().find(|word| !is_plain(word))) {
+            // the real `reboot` hands one word to the firmware, and restarts the own machine
+            ([], None) | (["now"], Some(&"now")) if verb == "reboot" => self.reboot(on),
+            ([], None) => self.power_off(on),
+            ([], Some(option)) => lacking(&format!("{verb} {option}")),
+            ([word], _) if verb == "reboot" => {
+                let instead = "`reboot` reinicia a máquina em que é digitado, e nada foi feito";
+                failed(api::not_modelled_but(&format!("reboot {word}"), instead) + "\n", 1)
+            }
+            _ => failed("Too many arguments.\n", 1),
+        }
+    }
+
+    pub(super) fn shutdown(&mut self, on: Machine, args: &[&str]) -> Start {
+        let is_known =
+            |word: &str| matches!(word, "-h" | "-P" | "-H" | "-r" | "--reboot" | "--poweroff");
+        if let Some(option) = args.iter().find(|word| word.starts_with('-') && !is_known(word)) {
+            return lacking(&format!("shutdown {option}"));
+        }
+        match operands(args).first().copied() {
+            None | Some("now" | "0" | "+0")
+                if args.contains(&"-r") || args.contains(&"--reboot") =>
+            {
+                self.reboot(on)
+            }
+            None | Some("now" | "0" | "+0") => self.power_off(on),
+            Some(time) if time.chars().all(|c| c.is_ascii_digit() || "+:".contains(c)) => {
+                failed(api::not_modelled_but(&format!("shutdown {time}"), "use `now`") + "\n", 1)
+            }
+            Some(other) => failed(format!("Failed to parse time specification: {other}\n"), 1),
+        }
+    }
+
+    /// The power goes; after a moment it comes again.
+    fn reboot(&mut self, on: Machine) -> Start {
+        self.wake_machine_after(on, 8_000_000);
+        self.power_off(on)
+    }
+
+    fn power_off(&mut self, on: Machine) -> Start {
+        let machine = world::name_of(self.lab(), on);
+        let _ = self.fault(&Fault::PowerOff(machine));
+        Start::Runs(Program::Over)
+    }
+
+    pub(super) fn hostnamectl(&mut self, on: Machine, args: &[&str]) -> Start {
+        match args {
+            ["hostname"] => done(world::facts(self.lab(), on).hostname + "\n"),
+            ["hostname" | "set-hostname", name] if sh::Facts::is_hostname(name) => {
+                for path in ["/etc/hostname", sh::Facts::HOSTNAME_FILE].map(str::to_owned) {
+                    let bytes = format!("{name}\n").into_bytes();
+                    let ask = sh::FileAsk::Write { path, bytes, append: false };
+                    if let Some(sh::FileAnswer::Failed(why)) = self.lab.serve_files(on, &ask) {
+                        return failed(format!("Could not set static hostname: {why}\n"), 1);
+                    }
+                }
+                noted(sh::Facts::old_name_stays())
+            }
+            _ => lacking(["hostnamectl", &args.join(" ")].join(" ").trim_end()),
+        }
+    }
+}
