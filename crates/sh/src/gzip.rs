@@ -21,11 +21,11 @@ pub enum Damage {
 impl Damage {
     /// What Go says of such a tar archive, and so Docker.
     #[must_use]
-    pub const fn go_text(self) -> &'static str {
+    pub fn go_text(self) -> String {
         match self {
-            Self::Format => "archive/tar: invalid tar header",
-            Self::Short => "unexpected EOF",
-            Self::Large => "an archive holds at most 16 MiB in this lab",
+            Self::Format => "archive/tar: invalid tar header".into(),
+            Self::Short => "unexpected EOF".into(),
+            Self::Large => api::not_modelled("an archive of over 16 MiB"),
         }
     }
 }

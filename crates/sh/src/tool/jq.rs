@@ -29,7 +29,7 @@ const FREE_STEPS: u64 = 5_000;
 const HELP: &str = "Use jq --help for help with command-line options,\n\
     or see the jq manpage, or online docs  at https://stedolan.github.io/jq";
 const USAGE: &str = "Usage:\tjq [options] <jq filter> [file...]\n\
-    Options in this lab: -c -e -j -n -r -R -s -S --tab --indent --arg --argjson";
+    Options: -c -e -j -n -r -R -s -S --tab --indent --arg --argjson";
 
 /// A `jq` under way. Its words are read anew at each event: their values may be floats, which no
 /// state holds.
@@ -151,7 +151,7 @@ impl Jq {
             Event::Interrupt => return Flow::Exit(130),
         };
         if self.held.len() > MOST_BYTES {
-            ctx.complain("jq: error: a value holds at most 4 MiB in this lab");
+            ctx.complain(api::not_modelled("jq: error: a value of over 4 MiB"));
             return Flow::Exit(2);
         }
         let is_last = options.has('n') || at_end && self.done as usize + 1 >= options.files.len();
@@ -235,7 +235,7 @@ impl Jq {
                     return machine.spent();
                 }
                 Err(Stop::TooMuch) => {
-                    self.fail(ctx, "jq: error: too much work or nesting for this lab's jq", 5);
+                    self.fail(ctx, &api::not_modelled("jq: error: so much work or nesting"), 5);
                     return machine.spent();
                 }
             }

@@ -317,8 +317,7 @@ fn date(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
             other => match other.strip_prefix('+') {
                 Some(text) => format = text.to_owned(),
                 None if other.starts_with('-') => {
-                    let text = format!("option {other} is not modelled in this lab");
-                    return ctx.fail(text);
+                    return ctx.fail(api::not_modelled(other));
                 }
                 None => {
                     let text = format!("invalid date '{other}'");

@@ -228,7 +228,7 @@ fn files_tool(ctx: &mut Ctx<'_>, input: &mut Content, event: Event) -> Flow {
             Flow::Read
         }
         Event::Stdin(_) if input.len() > files::MOST_INPUT => {
-            ctx.fail("standard input holds at most 32 MiB in this lab")
+            ctx.fail(api::not_modelled("over 32 MiB of standard input"))
         }
         Event::Stdin(bytes) => {
             input.extend(&bytes);

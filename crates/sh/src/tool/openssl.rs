@@ -23,10 +23,10 @@ pub(super) fn openssl(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
         Some((first, rest)) if first == "req" && rest.iter().any(|word| word == "-x509") => {
             certificate(ctx, rest)
         }
-        _ => ctx.fail(
-            "este laboratório só modela `openssl rand` e `openssl req -x509` (nothing else is \
-             modelled in this lab)",
-        ),
+        _ => {
+            let instead = "há `openssl rand` e `openssl req -x509`";
+            ctx.fail(api::not_modelled_but(words.first().map_or("help", String::as_str), instead))
+        }
     }
 }
 

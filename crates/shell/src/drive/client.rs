@@ -164,7 +164,7 @@ impl Desk {
         match self.file(at, path, sh::FileAsk::Entry) {
             sh::FileAnswer::Entry(entry) => match sh::tar::members("", &entry) {
                 Ok(members) => Ok(sh::tar::pack(&members)),
-                Err(damage) => Err(damage.go_text().to_owned()),
+                Err(damage) => Err(damage.go_text()),
             },
             other => Err(failed(&other).go_text()),
         }

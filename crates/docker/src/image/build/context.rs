@@ -48,7 +48,7 @@ fn repository(source: &str) -> Flow<Members> {
     };
     let root =
         files.get(folder).or_else(|why| unprepared(&format!("{folder}: {}", why.go_text())))?;
-    tar::members("", &root).or_else(|why| unprepared(why.go_text()))
+    tar::members("", &root).or_else(|why| unprepared(&why.go_text()))
 }
 
 /// The files of a folder of the machine.
@@ -59,7 +59,7 @@ fn folder(cx: &mut Cx<'_>, source: &str, place: &str) -> Flow<Members> {
         Ok(_) => return unprepared(&format!("context must be a directory: {place}")),
     }
     let packed = cx.read_tree(place)?.or_else(|why| unprepared(&why))?;
-    tar::unpack(&packed).or_else(|why| unprepared(why.go_text()))
+    tar::unpack(&packed).or_else(|why| unprepared(&why.go_text()))
 }
 
 /// The Dockerfile that `--file` names; nothing if that is a folder.

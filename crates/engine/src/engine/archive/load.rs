@@ -31,7 +31,7 @@ impl Archive {
     /// Lays a layer over an image's files. Gives the bytes of its contents and of its file.
     fn lay(&mut self, path: &str, files: &mut FileTree) -> Result<(u64, u64), String> {
         let bytes = self.file(path)?;
-        let members = sh::tar::unpack(&bytes).map_err(|why| damaged(why.go_text()))?;
+        let members = sh::tar::unpack(&bytes).map_err(|why| damaged(&why.go_text()))?;
         let size = layers::size(&members);
         self.count(size + (members.len() * layers::HEADER) as u64)?;
         for member in members {

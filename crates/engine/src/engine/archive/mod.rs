@@ -44,7 +44,7 @@ fn damaged(why: &str) -> String {
 /// The files of an archive.
 pub(super) fn unpack(bytes: &[u8], now: Timestamp) -> Result<FileTree, String> {
     let mut files = FileTree::new();
-    for member in tar::unpack(bytes).map_err(|why| damaged(why.go_text()))? {
+    for member in tar::unpack(bytes).map_err(|why| damaged(&why.go_text()))? {
         tar::extract(&mut files, "/", &member, now).map_err(|why| damaged(&why.go_text()))?;
     }
     Ok(files)
@@ -54,7 +54,7 @@ pub(super) fn unpack(bytes: &[u8], now: Timestamp) -> Result<FileTree, String> {
 fn pack(members: &Members) -> Result<Vec<u8>, String> {
     let headers = 3 * layers::HEADER * members.len();
     match layers::size(members) + headers as u64 > tar::MOST_BYTES as u64 {
-        true => Err(Damage::Large.go_text().to_owned()),
+        true => Err(Damage::Large.go_text()),
         false => Ok(tar::pack(members)),
     }
 }

@@ -65,8 +65,8 @@ fn listed(path: &str, entry: &Entry) -> String {
 
 fn gzip_damage(name: &str, damage: Damage) -> String {
     let why = match damage {
-        Damage::Format => "not in gzip format",
-        Damage::Short => "unexpected end of file",
+        Damage::Format => "not in gzip format".into(),
+        Damage::Short => "unexpected end of file".into(),
         Damage::Large => damage.go_text(),
     };
     format!("\ngzip: {}: {why}\n", if name == "-" { "stdin" } else { name })
@@ -81,7 +81,7 @@ impl Job<'_> {
             self.out += "tar (GNU tar) 1.34\n";
             Ok(())
         } else if let Some(option) = args.stranger("cxtzvOapomh") {
-            Err(format!("option {option} is not modelled in this lab"))
+            Err(api::not_modelled(&option))
         } else if "cxt".chars().filter(|letter| args.has(*letter, "")).count() != 1 {
             Err(format!(
                 "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options{TRY}"
@@ -126,7 +126,7 @@ impl Job<'_> {
                 }
                 size += 512 + stored(&entry);
                 if size > tar::MOST_BYTES as u64 {
-                    return Err(Damage::Large.go_text().into());
+                    return Err(Damage::Large.go_text());
                 }
                 if args.has('v', "") {
                     *if file == "-" { &mut self.err } else { &mut self.out } +=
@@ -157,7 +157,7 @@ impl Job<'_> {
             Damage::Short if bytes.len() >= 512 || gzip::is_gzip(&bytes) => {
                 format!("Unexpected EOF in archive{FATAL}")
             }
-            Damage::Large => damage.go_text().to_owned(),
+            Damage::Large => damage.go_text(),
             _ => format!("This does not look like a tar archive\ntar: {FAILED}"),
         })?;
         let strip = last(values, '/').and_then(|count| count.parse().ok()).unwrap_or(0);

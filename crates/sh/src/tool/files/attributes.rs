@@ -45,7 +45,7 @@ impl Job<'_> {
             self.changed = true;
         }
         if self.columns.is_some() {
-            self.err += "ln: links are not modelled in this lab: this is a copy\n";
+            self.err += &(api::not_modelled_but("ln", "foi feita uma cópia") + "\n");
         }
     }
 

@@ -162,7 +162,7 @@ impl Job<'_> {
         let name = self.name;
         self.status = 2;
         if let Some(option) = args.stranger(if name == "cmp" { "s" } else { "uq" }) {
-            return self.error(format!("option {option} is not modelled in this lab"));
+            return self.error(api::not_modelled(&option));
         }
         let [a, b] = args.rest.as_slice() else {
             let last = args.rest.last().map_or(name, String::as_str);
@@ -224,7 +224,7 @@ impl Job<'_> {
             let Some(bytes) = self.readable(name) else { continue };
             size += bytes.len();
             if size > super::MOST_INPUT {
-                return self.error("at most 32 MiB are checked at once in this lab");
+                return self.error(api::not_modelled("over 32 MiB in one check"));
             }
             let fits = hex_sum(self.name, &bytes).eq_ignore_ascii_case(sum);
             wrong += u32::from(!fits);

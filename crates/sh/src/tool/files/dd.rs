@@ -26,13 +26,13 @@ impl Job<'_> {
                 ("status", _) => quiet = value == "none",
                 ("bs", Some(number @ 1..)) => block = number,
                 ("count", Some(number)) => count = number,
-                _ => return self.error(format!("operand '{word}' is not modelled in this lab")),
+                _ => return self.error(api::not_modelled(word)),
             }
         }
         let most = block.saturating_mul(count);
         let mut bytes = match from {
             "/dev/zero" | "/dev/urandom" | "/dev/random" if most > MOST_INPUT => {
-                return self.error("a file holds at most 32 MiB in this lab");
+                return self.error(api::not_modelled("a file of over 32 MiB"));
             }
             "/dev/zero" => vec![0; most],
             "/dev/urandom" | "/dev/random" => crate::tool::noise(self.now, most),

@@ -63,8 +63,7 @@ impl Job<'_> {
             }
             _ => {
                 let verbs = VERBS.replace(' ', ", ");
-                return self
-                    .error(format!("'{verb}' is not modelled in this lab. It has: {verbs}"));
+                return self.error(api::not_modelled_but(verb, &format!("há {verbs}")));
             }
         };
         if let Err(text) = done {
@@ -210,7 +209,7 @@ impl Job<'_> {
                 self.err += &format!("{how} '{name}'\n");
                 return Ok(());
             }
-            _ => return Err(format!("git: this use of '{verb}' is not modelled in this lab")),
+            _ => return Err(api::not_modelled(&format!("git: this use of '{verb}'"))),
         };
         self.out += &text;
         Ok(())

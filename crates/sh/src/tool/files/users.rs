@@ -97,7 +97,7 @@ impl Job<'_> {
     fn account(&mut self, words: &[String]) -> Done {
         let (args, values) = Args::new(&shortened(words, LONG), "u#+dscpgGhkK");
         if let Some(option) = args.stranger("rSmMHUNaofDlq_") {
-            return Err((format!("option {option} is not modelled in this lab"), 2));
+            return Err((api::not_modelled(&option), 2));
         }
         let value = |letters: &str| {
             values.iter().find(|(letter, _)| letters.contains(*letter)).map(|(_, it)| it.as_str())

@@ -71,7 +71,7 @@ pub(super) fn slot<'a>(
             &mut items[at]
         }
         (_, Value::Object(_)) => {
-            return Err(String::from("changing a slice is not modelled in this lab").into());
+            return Err(api::not_modelled("changing a slice").into());
         }
         (of, _) => return Err(no_index(of, key)),
     };

@@ -35,7 +35,7 @@ fn string(text: &str) -> Expr {
 
 pub(super) fn parse(text: &str) -> Parsed {
     if text.len() > MOST_BYTES {
-        return Err(format!("a filter has at most {MOST_BYTES} bytes in this lab"));
+        return Err(api::not_modelled(&format!("a filter of over {MOST_BYTES} bytes")));
     }
     let mut parser = Parser { rest: text, depth: 0 };
     let filter = if parser.peek().is_empty() { named(".") } else { parser.level(0)? };
@@ -116,7 +116,7 @@ impl<'a> Parser<'a> {
     fn level(&mut self, least: usize) -> Parsed {
         self.depth += 1;
         if self.depth > MOST_DEPTH {
-            return Err("the filter is nested too deeply for this lab".into());
+            return Err(api::not_modelled(&format!("a filter over {MOST_DEPTH} levels deep")));
         }
         let mut left = self.operand()?;
         loop {

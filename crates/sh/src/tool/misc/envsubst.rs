@@ -32,7 +32,7 @@ pub(in crate::tool) fn envsubst(ctx: &mut Ctx<'_>, text: &str) -> i32 {
         ctx.print([value, rest].concat());
         if ctx.out.len() > MOST_BYTES {
             ctx.out.clear();
-            ctx.complain("envsubst: a text holds at most 16 MiB in this lab");
+            ctx.complain(api::not_modelled("envsubst: a text of over 16 MiB"));
             return 1;
         }
     }

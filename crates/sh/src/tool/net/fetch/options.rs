@@ -27,8 +27,9 @@ impl Fetch {
         if let Some(option) = args.stranger("sSfiIvLkOGV~_g4N#") {
             let real =
                 matches!(&option[..], "-F" | "-T" | "-x" | "-c" | "--unix-socket" | "--resolve");
-            let why = if real { "is not modelled in this lab" } else { "is unknown" };
-            ctx.complain(format!("curl: option {option}: {why}\n{TRY}"));
+            let why =
+                if real { api::not_modelled(&option) } else { format!("{option}: is unknown") };
+            ctx.complain(format!("curl: option {why}\n{TRY}"));
             return Some(2);
         }
         if ctx.stdout_tty && ctx.words.iter().any(|word| word == "--retry") {
