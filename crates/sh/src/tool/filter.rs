@@ -5,6 +5,7 @@ mod columns;
 mod count;
 mod ends;
 mod grep;
+mod kind;
 mod settings;
 mod sort;
 
@@ -23,6 +24,7 @@ use columns::cut;
 pub(super) use count::encode;
 use count::{base64, count, wc_table};
 use grep::Grep;
+use kind::Kind;
 use serde::{Deserialize, Serialize};
 use sort::{sorted, uniq_out};
 use std::collections::VecDeque;
@@ -68,99 +70,6 @@ enum State {
     Writing,
     /// `tail -f` looks at that one of its files.
     Following(u32),
-}
-
-/// Which filter, with its settings and memory.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-enum Kind {
-    #[default]
-    Cat,
-    /// Not yet looked at its words.
-    Named(String),
-    /// `cat` with options, and `nl`.
-    Shown(Shown),
-    Head {
-        lines: Option<u64>,
-        bytes: u64,
-        left: u64,
-        quiet: bool,
-        headed: bool,
-    },
-    Tail {
-        lines: Option<u64>,
-        bytes: u64,
-        from: bool,
-        /// `head -n -5`: all but those.
-        others: bool,
-        held: Content,
-        quiet: bool,
-        headed: bool,
-    },
-    Grep(Box<Grep>),
-    Wc {
-        lines: bool,
-        words: bool,
-        bytes: bool,
-        chars: bool,
-        now: [u64; 4],
-        /// Files that were counted.
-        rows: Vec<(String, [u64; 4])>,
-    },
-    Sort {
-        flags: String,
-        key: Option<(u32, u32)>,
-        separator: Option<char>,
-        held: Content,
-    },
-    Uniq {
-        flags: String,
-        last: Option<String>,
-        count: u64,
-    },
-    Cut {
-        fields: Vec<(u32, u32)>,
-        chars: bool,
-        delimiter: char,
-        only: bool,
-        out: Option<String>,
-    },
-    Tr {
-        from: Vec<char>,
-        to: Vec<char>,
-        delete: bool,
-        squeeze: bool,
-        complement: bool,
-        last: Option<char>,
-    },
-    Sed(Box<Sed>),
-    Awk(Box<Awk>),
-    Tee {
-        files: Vec<String>,
-        append: bool,
-        held: Content,
-    },
-    Rev,
-    Tac(Content),
-    Base64 {
-        decode: bool,
-        held: Content,
-    },
-    Envsubst(Content),
-}
-
-impl Kind {
-    /// Bytes that it keeps until its input ends.
-    fn held(&self) -> usize {
-        match self {
-            Self::Tail { held, .. }
-            | Self::Sort { held, .. }
-            | Self::Tee { held, .. }
-            | Self::Base64 { held, .. }
-            | Self::Tac(held)
-            | Self::Envsubst(held) => held.len(),
-            _ => 0,
-        }
-    }
 }
 
 #[rustfmt::skip] // one name a line would fill a page
