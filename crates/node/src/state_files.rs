@@ -95,12 +95,9 @@ impl Node {
         let _made = files.mkdir_all(FOLDER, now);
         let Some((number, state)) = self.swarm_files.zip(state) else { return };
         for (name, text) in texts(&state, number) {
-            let path = format!("{FOLDER}/{name}");
-            if let Some((folder, _)) = path.rsplit_once('/') {
-                let _made = files.mkdir_all(folder, now);
-            }
             // the daemon's own files are written also when the disk is full
-            let _written = files.write(&path, text.into_bytes(), now);
+            let file = sh::files::Entry::file(text.into_bytes(), now);
+            let _written = files.show(&format!("{FOLDER}/{name}"), &file, now);
         }
     }
 }

@@ -412,8 +412,8 @@ impl FileTree {
         Ok(())
     }
 
-    /// Shows there what another tree holds, with the directories above it. It needs no room, as it
-    /// counts in that other tree.
+    /// Puts an entry there, with the directories above it, whether there is room or not: for what
+    /// counts in another tree, and for the few files of the system itself.
     pub fn show(&mut self, path: &str, entry: &Entry, at: Timestamp) -> Result<(), Errno> {
         let names = sound(path)?;
         if names.len() as u64 > MOST.depth {
