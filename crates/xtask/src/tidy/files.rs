@@ -46,6 +46,12 @@ const UNFINISHED: [(&str, &str); 3] = [
     (concat!("#[", "ignore"), "a test that is not run proves nothing"),
 ];
 
+/// The one file that words "not modelled", and pieces by which another wording shows.
+const WORDING: (&str, [&str; 2]) = (
+    "crates/api/src/unmodelled.rs",
+    [concat!("não ", "modela"), concat!("modelled in", " this lab")],
+);
+
 /// All rules.
 pub(super) fn check() -> Result<Vec<Finding>> {
     let root = root();
@@ -66,6 +72,9 @@ pub(super) fn check() -> Result<Vec<Finding>> {
         if name.ends_with(".rs") {
             rust(name, &text, &mut findings);
             includes(name, &text, &names, &mut findings);
+        }
+        if name.contains("/src/") && name != WORDING.0 {
+            wording(name, &text, &mut findings);
         }
         if name == ".cargo/config.toml" {
             cargo_config(name, &text, &mut findings);
@@ -154,6 +163,16 @@ fn rust(name: &str, text: &str, findings: &mut Vec<Finding>) {
     }
 }
 
+fn wording(name: &str, text: &str, findings: &mut Vec<Finding>) {
+    for (number, line) in text.lines().enumerate() {
+        if WORDING.1.iter().any(|piece| line.contains(piece)) {
+            let at = format!("{name}:{}", number + 1);
+            findings
+                .push(Finding::error(at, "says \"not modelled\" itself: call api::not_modelled"));
+        }
+    }
+}
+
 /// `cargo package` takes files of the package's own folder only.
 fn includes(name: &str, text: &str, names: &[String], findings: &mut Vec<Finding>) {
     let folders = names.iter().filter_map(|other| other.strip_suffix("Cargo.toml"));
@@ -206,6 +225,13 @@ mod tests {
         assert_eq!(places, ["a.rs:2", "a.rs:3", "a.rs:4", "a.rs:5"]);
         assert_eq!(said("a.rs", "fn a() {}\n").len(), 1);
         assert_eq!(said("a.rs", &format!("//! Doc.\n{}", "\n".repeat(LINES_REFUSED))).len(), 1);
+    }
+
+    #[test]
+    fn only_one_file_words_what_is_not_modelled() {
+        let mut findings = Vec::new();
+        wording("a.rs", &format!("api::not_modelled(what)\n\"{}\"", WORDING.1[0]), &mut findings);
+        assert_eq!(findings.iter().map(|f| f.place.as_str()).collect::<Vec<_>>(), ["a.rs:2"]);
     }
 
     #[test]
