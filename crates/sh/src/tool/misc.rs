@@ -5,7 +5,6 @@ mod machine;
 mod printf;
 mod which;
 
-use super::files::Args;
 use super::{Ctx, Event, Flow};
 use crate::date::Civil;
 use crate::env::Kind;
