@@ -326,8 +326,8 @@ impl Runner {
         }
     }
 
-    /// Lets all happen that is due at the present instant. A replay does that before each act and at
-    /// its end, and must come to the same lab.
+    /// Lets all happen that is due at the present instant. A replay does that before each act and
+    /// at its end, and must come to the same lab.
     fn finish_instant(&mut self) {
         while self.desk.step(self.desk.now()) {
             self.observe();

@@ -1,4 +1,4 @@
-//! `nano` as far as a lesson's file needs it: typing, moving, cutting lines, undo, saving; and `vi`.
+//! `nano` and `vi` as far as a lesson's file needs them: typing, moving, cutting, undo, saving.
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "a key without a meaning here does nothing")]
 

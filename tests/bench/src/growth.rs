@@ -38,7 +38,8 @@ const JOBS: [Job; 7] = [
         size: 100,
         machines: 1,
         setup: r#"{ printf 'from flask import Flask\napp = Flask(__name__)\n'
-            for i in $(seq $N); do printf '@app.route("/%s")\ndef f%s():\n    return "%s"\n' $i $i $i
+            for i in $(seq $N)
+            do printf '@app.route("/%s")\ndef f%s():\n    return "%s"\n' $i $i $i
             done; echo 'app.run(host="0.0.0.0")'; } > app.py
             printf 'FROM python:3.12\nRUN pip install flask\nCOPY app.py .\n' > Dockerfile
             docker build -q -t app ."#,
