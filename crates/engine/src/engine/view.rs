@@ -76,6 +76,9 @@ fn forget_shm(view: &mut FileTree, container: &Container) {
     }
 }
 
+/// A mount, and the entry that it hides.
+type Covering = (Laid, Option<Entry>);
+
 impl Engine {
     /// A container's mounts, each behind those that it lies in.
     fn mounts_of(&self, container: &Container) -> Vec<Laid> {
@@ -166,8 +169,8 @@ impl Engine {
         }
     }
 
-    /// A container's view, and each of its mounts with the entry that the mount hides.
-    fn lay_out(&self, id: ContainerId) -> Option<(FileTree, Vec<(Laid, Option<Entry>)>)> {
+    /// A container's view, and its mounts.
+    fn lay_out(&self, id: ContainerId) -> Option<(FileTree, Vec<Covering>)> {
         let container = self.container(id)?;
         let mut view = container.own_files();
         let mut all = Vec::new();

@@ -151,6 +151,7 @@ fn net(request: NetRequest) -> Option<NetAnswer> {
         NetRequest::Http { host, port: 8080, request } if host == "node2" => NetAnswer::Http {
             addr: "192.168.0.14".into(),
             response: HttpResponse {
+                effort: 0,
                 headers: crate::net::Headers::default(),
                 status: if request.path == "/" { 200 } else { 404 },
                 content_type: "text/html".into(),

@@ -220,7 +220,7 @@ impl Job<'_> {
             self.missing("missing operand");
         }
         for path in &args.rest {
-            let whole = self.path(&path);
+            let whole = self.path(path);
             if path.trim_end_matches('/').ends_with("..")
                 || matches!(path.trim_end_matches('/'), ".")
             {

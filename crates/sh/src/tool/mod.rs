@@ -129,7 +129,7 @@ pub(crate) enum Tool {
     /// Works on files alone: one question. With its standard input so far, if it wants that.
     Files(Content),
     Jq(Box<jq::Jq>),
-    Filter(filter::Filter),
+    Filter(Box<filter::Filter>),
     Misc(misc::Misc),
     Net(net::Net),
     Top(top::Top),
@@ -159,7 +159,7 @@ impl Tool {
             return Some(Self::Files(Content::default()));
         }
         filter::Filter::find(name)
-            .map(Self::Filter)
+            .map(|filter| Self::Filter(Box::new(filter)))
             .or_else(|| misc::Misc::find(name).map(Self::Misc))
             .or_else(|| net::Net::find(name).map(Self::Net))
             .or_else(|| (name == "jq").then(|| Self::Jq(Box::default())))

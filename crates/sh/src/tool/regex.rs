@@ -63,6 +63,9 @@ enum Node {
 /// Where the whole and each group matched, in bytes.
 pub(crate) type Spans = Vec<Option<(usize, usize)>>;
 
+/// The text of each group of a match, by its number.
+type Groups<'g, 't> = dyn Fn(usize) -> &'t str + 'g;
+
 impl Regex {
     /// Compiles a basic or an extended expression.
     ///
@@ -143,7 +146,7 @@ impl Regex {
         text: &'t str,
         (nth, all): (u64, bool),
         fuel: &Fuel,
-        with: &dyn Fn(&mut String, &dyn Fn(usize) -> &'t str),
+        with: &dyn Fn(&mut String, &Groups<'_, 't>),
     ) -> (String, u64) {
         let piece = |(from, to): (usize, usize)| text.get(from..to).unwrap_or_default();
         let (mut out, mut copied, mut at) = (String::new(), 0, 0);
