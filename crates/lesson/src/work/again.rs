@@ -3,11 +3,12 @@
 //!
 //! With the release in which the work was done, everything comes at its instant. In a lab that is
 //! slower or calls things otherwise, an act waits until the lab has come as far as it was, and says
-//! what it meant ([`super::Sense`]).
+//! what it meant ([`super::Sense`]). A command that ended then and goes on now, as `tail -f` has
+//! learnt to, gets Ctrl+C, or all that follows would be lost behind it.
 //!
 //! **Invariant:** what comes out are acts of the present form; playing those again changes nothing.
 
-use super::sense::{Former, is_met, retold};
+use super::sense::{Former, is_met, retold, way_back_to_prompt};
 use super::{Act, Deed, Sense, Work};
 use crate::Player;
 use api::Timestamp;
@@ -41,6 +42,8 @@ pub struct Again {
     /// An act waits until then at most.
     until: Option<u64>,
     retold: bool,
+    /// The number of acts that were left when Ctrl+C was added last: one act gets it once.
+    interrupted: Option<usize>,
     former: Former,
 }
 
@@ -52,7 +55,17 @@ impl Again {
         let former = if work.is_former() { Former::of(&work.acts) } else { Former::default() };
         let (acts, passed) = (work.acts.clone().into(), work.passed.unwrap_or(0));
         let all = work.acts.len();
-        Self { acts, all, end, passed, later: 0, until: None, retold: false, former }
+        Self {
+            acts,
+            all,
+            end,
+            passed,
+            later: 0,
+            until: None,
+            retold: false,
+            interrupted: None,
+            former,
+        }
     }
 
     /// How far it is, in percent of its acts or of its simulated time: whichever is less.
@@ -103,8 +116,18 @@ impl Again {
             return Turn::Pass(Timestamp(until));
         }
         self.until = None;
+        let left = Some(self.acts.len());
         let Some(act) = self.acts.pop_front() else { return Turn::Done };
         self.later = now - act.at;
+        if self.interrupted != left
+            && let Some([interrupt, line]) = way_back_to_prompt(desk, &act)
+        {
+            (self.interrupted, self.retold) = (left, true);
+            let line = Act { at: act.at, ..Act::new(desk, line) };
+            self.acts.push_front(act);
+            self.acts.push_front(line);
+            return Turn::Do(Act::new(desk, interrupt));
+        }
         let (before, deed) = retold(desk, &act, &mut self.former);
         let told = if let Some(before) = before {
             // The line is as it should be: its own act has nothing left to say.
@@ -131,6 +154,24 @@ mod tests {
     use super::*;
     use crate::work::Head;
     use shell::DeskInput;
+
+    #[test]
+    fn a_command_that_had_ended_and_now_goes_on_does_not_swallow_the_rest() {
+        let typed = |(seconds, text): (u64, &str)| Act {
+            at: seconds * 1_000_000,
+            sense: text.ends_with('\n').then(|| Sense { quiet: true, ..Sense::default() }),
+            deed: Deed::Input(DeskInput::Text { machine: "node1".into(), text: text.into() }),
+            continues: false,
+        };
+        let acts = [(5, "tail -f /etc/hostname\n"), (6, "echo de"), (7, "pois\n")].map(typed);
+        let work = Work::new("", Head::default(), acts.into(), 9_000_000, 0);
+        let lesson = crate::Lesson::free(0, 1);
+        let play = |work: &Work| crate::author::replay(work, &lesson, &mut |_, _| {}).unwrap();
+        let played = play(&work);
+        assert_eq!(played.desk.screen("node1"), "depois");
+        let kept = Work::new("", Head::default(), played.acts, played.desk.now().0, 0);
+        assert_eq!(play(&kept).acts, kept.acts);
+    }
 
     #[test]
     fn a_work_is_as_far_as_its_acts_and_its_time() {

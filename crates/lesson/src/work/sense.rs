@@ -57,8 +57,22 @@ pub(super) fn is_met(desk: &Desk, act: &Act) -> bool {
 
 /// Whether nothing is under way that a person at this terminal would wait for.
 fn is_quiet(desk: &Desk, terminal: &str) -> bool {
-    let runs = |view: &TerminalView| view.busy && !view.raw && view.prompt.is_empty();
-    desk.lab().quiet() && !desk.terminal(terminal).is_some_and(runs)
+    desk.lab().quiet() && !desk.terminal(terminal).is_some_and(is_running)
+}
+
+fn is_running(view: &TerminalView) -> bool {
+    view.busy && !view.raw && view.prompt.is_empty()
+}
+
+/// If a command runs that had ended when this was done: Ctrl+C, and the input that puts back the
+/// line which that key erases.
+pub(super) fn way_back_to_prompt(desk: &Desk, act: &Act) -> Option<[Deed; 2]> {
+    let (terminal, _) =
+        typed(desk, &act.deed).filter(|_| act.sense.as_ref().is_some_and(|s| s.quiet))?;
+    let view = desk.terminal(terminal).filter(|view| is_running(view))?;
+    let (machine, text) = (terminal.to_owned(), view.line.clone());
+    let interrupt = DeskInput::Interrupt { machine: machine.clone() };
+    Some([interrupt, DeskInput::Insert { machine, text }].map(Deed::Input))
 }
 
 /// The same act in the lab as it is: names that were typed are those of the things that were meant.
