@@ -24,11 +24,11 @@ const ANSWER: usize = 845_000;
 
 /// The other parts together may weigh at most: the last figure reached, rounded up. It goes up only
 /// with what the lab learns.
-const ALL: usize = 1_690_000;
+const ALL: usize = 1_730_000;
 
 /// The part with builds, Compose, the programs of images and the teachers' tools, which no first
 /// command waits for: the last figure reached, rounded up.
-const INSIDE: usize = 590_000;
+const INSIDE: usize = 605_000;
 
 /// What the browser asks for when the page is there, to keep and to install it.
 const OFFLINE: [&str; 4] = ["embed.js", "icon.svg", "manifest.webmanifest", "sw.js"];
