@@ -556,6 +556,7 @@ mod tests {
             let work = Work::from_link(&Work::from_text(&text).unwrap().to_link()).unwrap();
             let (mut desk, _) = work.prepare(&Lesson::free(0, 1));
             desk.input(DeskInput::Line { machine: "node1".into(), line: "echo $RANDOM".into() });
+            desk.advance(1_000_000);
             desk.screen("node1").parse::<u32>().unwrap()
         };
         assert_eq!(drawn(r#"{"seed":1}"#), drawn(r#"{"seed":2}"#));

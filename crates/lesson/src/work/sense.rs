@@ -51,8 +51,32 @@ pub(super) fn is_met(desk: &Desk, act: &Act) -> bool {
         return lab::first_pace() || !act.deed.runs() || is_quiet(desk, terminal);
     };
     let names = if sense.meant.is_empty() { Vec::new() } else { names(desk, terminal) };
-    let is_there = |what: &String| names.iter().any(|named| named.what == *what);
+    let is_there = |what: &String| meant_by(what, &names).is_some();
     (!sense.quiet || is_quiet(desk, terminal)) && sense.meant.values().all(is_there)
+}
+
+/// The thing that a kept meaning stands for. A service without a name of its own is called
+/// otherwise in another lab, so any such service will do where that one is missing.
+fn meant_by<'n>(what: &str, names: &'n [Named]) -> Option<&'n Named> {
+    let unnamed = |what: &str| generated(what).map(|name| what.replace(name, ""));
+    let alike = || {
+        let wanted = unnamed(what)?;
+        names.iter().find(|named| unnamed(&named.what).as_ref() == Some(&wanted))
+    };
+    names.iter().find(|named| named.what == what).or_else(alike)
+}
+
+/// The generated name of a service within a meaning, such as `task happy_bell.1`.
+fn generated(what: &str) -> Option<&str> {
+    pieces(what).find(|piece| lab::is_generated(piece))
+}
+
+/// For `container web 2`, the oldest container of `web`: another lab may have put fewer of its
+/// replicas on this machine.
+fn last_replica<'n>(what: &str, names: &'n [Named]) -> Option<&'n Named> {
+    let service = |what: &str| Some(what.strip_prefix("container ")?.split(' ').next()?.to_owned());
+    let wanted = service(what).filter(|name| name.parse::<u32>().is_err())?;
+    names.iter().rfind(|named| service(&named.what).as_ref() == Some(&wanted))
 }
 
 /// Whether nothing is under way that a person at this terminal would wait for.
@@ -84,13 +108,20 @@ pub(super) fn retold(desk: &Desk, act: &Act, former: &mut Former) -> (Option<Dee
     let words: Vec<&str> = words(&text).into_iter().filter(|word| !is_given(desk, word)).collect();
     let mut new: LiteMap<&str, String> = LiteMap::new();
     match &act.sense {
-        Some(sense) if sense.meant.is_empty() => return same,
         Some(sense) => {
-            let names = names(desk, terminal);
-            new.extend(words.iter().filter_map(|word| {
-                let what = sense.meant.get(*word)?;
-                Some((*word, names.iter().find(|named| named.what == *what)?.name.clone()))
-            }));
+            let names = if sense.meant.is_empty() { Vec::new() } else { names(desk, terminal) };
+            for word in words {
+                let Some(what) = sense.meant.get(word) else {
+                    new.extend(former.services.get(word).map(|name| (word, name.clone())));
+                    continue;
+                };
+                let named = meant_by(what, &names).or_else(|| last_replica(what, &names));
+                let Some(named) = named else { continue };
+                new.insert(word, named.name.clone());
+                if let Some((then, now)) = generated(what).zip(generated(&named.what)) {
+                    former.services.insert(then.to_owned(), now.to_owned());
+                }
+            }
         }
         None => {
             let machine = machine(desk, terminal);
@@ -186,10 +217,12 @@ fn is_meant(command: &str, named: &Named) -> bool {
     }
 }
 
-/// The names of a work of form 1.
+/// The names of a work that does not say what they meant.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Former {
-    /// As they were typed, and what stands for them.
+    /// Generated names of services that other meanings have given away, and today's for them.
+    services: BTreeMap<String, String>,
+    /// Those of form 1 as they were typed, and what stands for them.
     told: BTreeMap<String, String>,
     /// All of them, with their instants.
     typed: Vec<(u64, String)>,
@@ -210,7 +243,7 @@ impl Former {
             let ids = pieces(&text).filter(|piece| piece.len() >= SHOWN);
             ids.map(|id| (act.at, id.to_owned())).collect()
         });
-        Self { told: BTreeMap::new(), typed: typed.collect() }
+        Self { typed: typed.collect(), ..Self::default() }
     }
 
     fn next(&self, at: u64) -> Vec<String> {
@@ -256,8 +289,8 @@ fn names(desk: &Desk, terminal: &str) -> Vec<Named> {
 /// Whether somebody chose this name: docker looks for those first.
 fn is_given(desk: &Desk, word: &str) -> bool {
     let view = desk.view();
-    view.swarm.as_ref().is_some_and(|swarm| swarm.service(word).is_some())
-        || view.machine(word).is_some()
+    let is_service = view.swarm.as_ref().is_some_and(|swarm| swarm.service(word).is_some());
+    is_service && !lab::is_generated(word) || view.machine(word).is_some()
 }
 
 const fn is_of_name(letter: char) -> bool {
@@ -278,7 +311,8 @@ fn words(text: &str) -> BTreeSet<&str> {
     let references: Vec<String> = references.collect();
     // `web=3`, `ID:/etc/hosts`
     let named = references.iter().filter_map(|word| word.split(['=', ':']).next());
-    let short: BTreeSet<&str> = named.flat_map(pieces).collect();
+    // A piece of `127.0.0.1:5000/app` is no id.
+    let short: BTreeSet<&str> = named.collect();
     pieces(text).filter(|word| word.len() >= LETTERS || short.contains(word)).collect()
 }
 
@@ -306,6 +340,7 @@ mod tests {
     fn a_short_word_is_a_name_only_where_docker_expects_one() {
         assert_eq!(words("docker run --name 5 nginx sleep 300"), BTreeSet::from(["docker"]));
         assert!(!words("docker service scale 3f=5").contains("5"));
+        assert!(!words("docker push 127.0.0.1:5000/app").contains("1"));
         assert!(words("docker logs -n 5 3f").contains("3f"));
         assert!(!words("docker logs -n 5 3f").contains("5"));
         assert!(words("docker exec 3f cat add").contains("3f"));
