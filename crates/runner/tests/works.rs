@@ -1,8 +1,8 @@
 //! A quick share of `enxame fuzz-works`.
 
 const SEEDS: u64 = 150;
-/// Seeds that once failed: keys for a container on a frozen machine.
-const FAILED: [u64; 1] = [545];
+/// Seeds that once failed: keys for a container on a frozen machine, and for one that has ended.
+const FAILED: [u64; 2] = [545, 9177];
 
 #[test]
 fn a_lab_comes_back_from_its_link_its_file_and_a_reload() {

@@ -80,6 +80,18 @@ impl Desk {
         };
         machine.and_then(|name| self.seat(name)) == Some(*terminal)
             && seat.look().as_ref() == Some(look)
+            && (!matches!(look, Look::Echo(..)) || self.still_echoes(*terminal, seat))
+    }
+
+    /// Whether a letter would still be echoed. A container ends a little before its client does.
+    fn still_echoes(&self, terminal: Machine, seat: &Terminal) -> bool {
+        let mut trial = self.lab.clone();
+        for (call, (at, _)) in self.calls.iter() {
+            if at.terminal == terminal && seat.raw == Some((at.session, at.ticket)) {
+                trial.send(*call, b"x".to_vec());
+            }
+        }
+        trial.has_news()
     }
 
     /// Carries an input out through `act`, and notes whether it leaves text pending.
