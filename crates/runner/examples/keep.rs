@@ -276,6 +276,7 @@ impl Person {
     }
 
     fn act(&mut self, deed: Deed) {
+        self.pass(0);
         self.acts.push(Act::new(&self.desk, deed.clone()));
         match deed {
             Deed::Input(input) => self.desk.input(input),
