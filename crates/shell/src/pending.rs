@@ -115,7 +115,7 @@ impl Desk {
         });
         act(self, input);
         self.pending = before.and_then(|Pending { terminal, look }| match look {
-            // The echo comes later.
+            // A program that does anything but echo will not look like this.
             Look::Echo(..) => Some(Pending { terminal, look }),
             Look::Line(_) | Look::Editor(_) => {
                 Some(Pending { terminal, look: self.terminals.get(&terminal)?.look()? })

@@ -3,8 +3,8 @@
 //!
 //! With the release in which the work was done, everything comes at its instant. In a lab that is
 //! slower or calls things otherwise, an act waits until the lab has come as far as it was, and says
-//! what it meant ([`super::Sense`]). A command that ended then and goes on now, as `tail -f` has
-//! learnt to, gets Ctrl+C, or all that follows would be lost behind it.
+//! what it meant ([`super::Sense`]). A command that ended then and goes on now, such as `tail -f`,
+//! gets Ctrl+C, or all that follows would be lost behind it.
 //!
 //! **Invariant:** what comes out are acts of the present form; playing those again changes nothing.
 
