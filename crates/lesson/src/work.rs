@@ -39,7 +39,7 @@ pub struct Act {
     /// The meaning of the act, if it ran something. Acts of form 1 have none.
     #[serde(rename = "s", default, skip_serializing_if = "Option::is_none")]
     pub sense: Option<Sense>,
-    /// Whether it goes on with a text on which nothing has acted yet ([`Desk::continues`]).
+    /// Whether a link may join this key to the text before it ([`Desk::continues`]).
     #[serde(rename = "c", default, skip_serializing_if = "std::ops::Not::not")]
     pub continues: bool,
 }

@@ -77,7 +77,8 @@ const STEPS_US: u64 = 8_000;
 const FORK_STEPS: u32 = 100;
 /// So is a question about a file (`while > f; do …`).
 const FILE_STEPS: u32 = 10;
-/// Words of so many bytes or more take a microsecond for each: whoever plays them does real work.
+/// An expansion of at least so many bytes takes a simulated microsecond for each byte. A loop of
+/// such expansions then lets time pass, and the page can draw and take Ctrl+C.
 const LONG_WORDS: usize = 32 * 1024;
 
 impl Shell {

@@ -224,7 +224,7 @@ impl Facts {
         name.len() <= 64 && name.split('.').all(is_label)
     }
 
-    /// What is said to somebody who has changed the host name.
+    /// The note behind a change of the host name: Docker and the map keep the old name.
     #[must_use]
     pub fn old_name_stays() -> String {
         let instead = "o Docker, o mapa e as outras máquinas continuam com o nome antigo";

@@ -67,8 +67,8 @@ impl Desk {
         let Some(Pending { terminal, look }) = &self.pending else { return false };
         let Some(seat) = self.terminals.get(terminal) else { return false };
         let machine = if let DeskInput::Key { machine, key: Key::Backspace } = input {
-            // Only the prompt is left as it was by a letter and its removal, and even there a key
-            // makes it forget a Tab.
+            // A letter and its Backspace cancel out only at the prompt. After a Tab they do not,
+            // because the Backspace makes the next Tab a first one again.
             (matches!(look, Look::Line(_)) && !seat.tabbed).then_some(machine)
         } else if let DeskInput::Key { machine, key: Key::Enter } = input {
             Some(machine)

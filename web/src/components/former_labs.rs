@@ -8,7 +8,8 @@ use js_sys::Date;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-/// Rows for the menu of lessons. It is a gate, as the page's first part lists no labs.
+/// Rows for the menu of lessons. The splitter cuts the program at each `later_` function, so this
+/// one must not be inlined: the list would become part of the first load.
 #[inline(never)]
 pub(super) fn later_list(words: &Words, labs: &[FreeLab], dispatch: &Callback<Action>) -> Html {
     let w = words.more();

@@ -11,7 +11,7 @@ use lesson::work::{Act, Deed, Head};
 use share::Rc;
 use shell::DeskInput;
 
-/// The places of labs that began with a template begin with this.
+/// The prefix of the slot of a lab that a template or a restart began.
 const OWN: &str = "@livre-";
 
 /// Whether the menu's "Laboratório livre" may lead to a place. A lab that came by an address or a

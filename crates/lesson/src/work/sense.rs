@@ -88,8 +88,8 @@ fn is_running(view: &TerminalView) -> bool {
     view.busy && !view.raw && view.prompt.is_empty()
 }
 
-/// If a command runs that had ended when this was done: Ctrl+C, and the input that puts back the
-/// line which that key erases.
+/// For an act that was typed at a free prompt and now finds a command running: Ctrl+C, and the
+/// input that puts back the line which that key erases.
 pub(super) fn way_back_to_prompt(desk: &Desk, act: &Act) -> Option<[Deed; 2]> {
     let (terminal, _) =
         typed(desk, &act.deed).filter(|_| act.sense.as_ref().is_some_and(|s| s.quiet))?;
@@ -220,9 +220,9 @@ fn is_meant(command: &str, named: &Named) -> bool {
 /// The names of a work that does not say what they meant.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Former {
-    /// Generated names of services that other meanings have given away, and today's for them.
+    /// Today's names of unnamed services, by their former names, which their tasks' meanings hold.
     services: BTreeMap<String, String>,
-    /// Those of form 1 as they were typed, and what stands for them.
+    /// Today's names, by the names that were typed in a work of form 1.
     told: BTreeMap<String, String>,
     /// All of them, with their instants.
     typed: Vec<(u64, String)>,

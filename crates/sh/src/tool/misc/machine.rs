@@ -74,7 +74,7 @@ fn uname(ctx: &mut Ctx<'_>, facts: &Facts, words: &[String]) -> Flow {
 }
 
 fn set_hostname(ctx: &mut Ctx<'_>, name: &str) -> Flow {
-    // every image lacks some tool, and a machine none
+    // only a container lacks tools, so that tells it from a machine
     if !ctx.lacks.is_empty() {
         return ctx.fail(if ctx.env.busybox {
             "sethostname: Operation not permitted"
