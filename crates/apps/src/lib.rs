@@ -44,7 +44,6 @@ const PROCESSES: usize = 100;
 const EXECS: u32 = 16;
 
 /// Writes the programs and files of some software into a tree; false if the lab does not have it.
-#[inline(never)]
 pub fn install(software: &str, version: &str, tree: &mut FileTree) -> bool {
     let families = [web::install, data::install, lang::install, distribution::install];
     families.iter().any(|install| install(software, version, tree))
@@ -207,7 +206,6 @@ impl Kind {
 }
 
 /// A shared program, to change.
-#[inline(never)]
 fn own<T: Program + Clone>(shared: &mut Rc<T>) -> &mut dyn Program {
     Rc::<T>::make_mut(shared)
 }
@@ -264,7 +262,6 @@ impl App {
     }
 
     /// The end of a script whose `exec` fails, in the words of dash or of busybox.
-    #[inline(never)]
     fn exec_failed(&self, error: &LaunchError, files: &FileTree) -> [Step; 2] {
         let (name, why, code) = match error {
             LaunchError::NotFound(name) | LaunchError::NoFile(name) => (name, "not found", 127),

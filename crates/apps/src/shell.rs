@@ -114,7 +114,6 @@ impl Program for Run {
 
 impl Run {
     /// The shell or tool `name`, started with `argv`.
-    #[inline(never)]
     pub(super) fn new(name: &str, files: &FileTree, argv: &[String], place: &Place) -> Self {
         let (mut mode, file) = if matches!(name, "sh" | "ash" | "bash" | "busybox") {
             sh::invoked(argv, place.tty)

@@ -58,7 +58,6 @@ fn enter(cx: &mut Cx<'_>, server: &str) {
 }
 
 /// `su [-] [USER] [-c COMMAND]`
-#[inline(never)]
 fn su(cx: &mut Cx<'_>) {
     let shell = if cx.files.exists("/bin/bash") { "bash" } else { "sh" };
     let (mut argv, mut user) = (vec![shell.to_owned()], "root".to_owned());

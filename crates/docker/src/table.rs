@@ -19,7 +19,6 @@ macro_rules! table {
         pub(crate) fn below(word: &str) -> Vec<&'static Command> {
             match word {
                 $($word => {
-                    #[inline(never)]
                     fn $list() -> Vec<&'static Command> {
                         vec![$(&$command),*]
                     }

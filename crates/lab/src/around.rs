@@ -60,7 +60,6 @@ impl Lab {
 
     /// Takes a machine out of the world, for this lab alone. These two are functions of their own
     /// because every place that lets a machine act has a copy of the caller.
-    #[inline(never)]
     fn take(&mut self, machine: Machine) -> Option<Rc<Node>> {
         let slot = self.nodes.get_mut(machine.0 as usize)?.take();
         assert!(slot.is_some(), "a machine acts while it acts");
@@ -69,7 +68,6 @@ impl Lab {
         Some(node)
     }
 
-    #[inline(never)]
     fn put(&mut self, machine: Machine, node: Rc<Node>) {
         if let Some(slot) = self.nodes.get_mut(machine.0 as usize) {
             *slot = Some(node);

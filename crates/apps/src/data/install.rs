@@ -37,7 +37,6 @@ memcached;1.6.33;;memcache;/usr/local/bin;memcached entry=memcached-entry;";
 ///
 /// `redis-server`, `redis-cli`, `psql` and `mysql-client` are packages, without an entry point. A
 /// version may be short or empty. That of rabbitmq may end in `-management`.
-#[inline(never)]
 pub(crate) fn install(software: &str, version: &str, tree: &mut FileTree) -> bool {
     let mut rows = SOFTWARE.lines().map(|line| line.split(';').collect::<Vec<_>>());
     let row = rows.find(|row| row[0].split(' ').any(|name| name == software));

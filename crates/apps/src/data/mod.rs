@@ -116,14 +116,12 @@ struct Server {
 
 impl Data {
     /// The program that a mark names.
-    #[inline(never)]
     pub(super) fn new(name: &str, about: &str) -> Option<Self> {
         Some(Self { name: name.to_owned(), about: about.to_owned(), role: Role::New })
     }
 }
 
 impl Program for Data {
-    #[inline(never)]
     fn resume(&mut self, cx: &mut Cx<'_>, input: Input) {
         let run = &mut Run::new(cx, &self.name, &self.about);
         match (&mut self.role, input) {

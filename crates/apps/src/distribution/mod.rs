@@ -81,7 +81,6 @@ pub(super) fn install(software: &str, version: &str, tree: &mut FileTree) -> boo
 }
 
 impl Distribution {
-    #[inline(never)]
     pub(super) fn new(name: &str, about: &str) -> Option<Self> {
         match name {
             "registry" => Some(Self::Registry(Box::new(server::Server::new(about)))),
@@ -92,7 +91,6 @@ impl Distribution {
 }
 
 impl Program for Distribution {
-    #[inline(never)]
     fn resume(&mut self, cx: &mut Cx<'_>, input: Input) {
         match (self, input) {
             (Self::Htpasswd(htpasswd), input) => htpasswd.resume(cx, &input),

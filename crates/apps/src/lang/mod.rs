@@ -79,7 +79,6 @@ pub(super) fn install(software: &str, version: &str, tree: &mut FileTree) -> boo
 }
 
 impl Lang {
-    #[inline(never)]
     pub(super) fn new(name: &str, about: &str) -> Option<Self> {
         (!name.is_empty()).then(|| Self { name: name.into(), about: about.into(), running: None })
     }
@@ -121,7 +120,6 @@ impl Lang {
 }
 
 impl Program for Lang {
-    #[inline(never)]
     fn resume(&mut self, cx: &mut Cx<'_>, input: Input) {
         if input == Input::Start {
             self.running = self.start(cx);

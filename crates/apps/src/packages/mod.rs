@@ -37,7 +37,6 @@ const PIPE_US: u64 = 100_000;
 const MOST_READ: usize = 4096;
 
 /// Writes a package or a program into an image, whatever its distribution.
-#[inline(never)]
 pub fn provide(name: &str, tree: &mut FileTree) {
     match Package::find(name, None).filter(|package| !package.brings().is_empty()) {
         Some(package) => package.unpack(tree),
@@ -64,7 +63,6 @@ pub(super) struct Packages {
 }
 
 impl Packages {
-    #[inline(never)]
     pub(super) fn new(name: &str, about: &str) -> Option<Self> {
         Some(Self { name: name.to_owned(), about: about.to_owned(), read: None })
     }
@@ -194,7 +192,6 @@ fn run_as(cx: &mut Cx<'_>) {
 
 /// `apt` or `apt-get` on a machine: its output, its errors and its status. A machine has the
 /// packages whose programs it `has`, and all libraries. It gets no others.
-#[inline(never)]
 pub fn on_machine(argv: &[String], has: &dyn Fn(&str) -> bool) -> (String, String, i32) {
     let mut files = FileTree::new();
     write(&mut files, "/etc/os-release", "ID=debian\nVERSION_CODENAME=bookworm\n");

@@ -87,7 +87,6 @@ pub(crate) struct Front {
 }
 
 impl Front {
-    #[inline(never)]
     pub(super) fn new(name: &str, version: &str) -> Option<Rc<Self>> {
         let version = version.to_owned();
         let server = match name {

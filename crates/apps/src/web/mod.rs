@@ -75,7 +75,6 @@ impl Program for Web {
 /// - `haproxy`: `docker-entrypoint.sh`, `haproxy -f /usr/local/etc/haproxy/haproxy.cfg`
 /// - `traefik`: `/entrypoint.sh`, `traefik`
 /// - `whoami`: `/whoami`, none
-#[inline(never)]
 pub(super) fn install(software: &str, version: &str, tree: &mut FileTree) -> bool {
     let (program, entry, server) = match software {
         "nginx" => {

@@ -17,7 +17,6 @@ fn told(file: &str, context: &str, problem: &str, [from, at]: [Mark; 2]) -> Stri
 }
 
 /// The marks: the last key's beginning, the token's beginning, and the character `next`.
-#[inline(never)]
 pub(super) fn of_scanner(file: &str, problem: &str, marks: [Mark; 3], next: char) -> String {
     let [key, token, at] = marks;
     let text = match problem {
@@ -36,7 +35,6 @@ pub(super) fn of_scanner(file: &str, problem: &str, marks: [Mark; 3], next: char
 }
 
 /// The marks: the collection's beginning, and the token `found`.
-#[inline(never)]
 pub(super) fn of_parser(file: &str, problem: &str, marks: [Mark; 2], found: &Token) -> String {
     let found = match found {
         Token::BlockMapping => "<block mapping start>",

@@ -94,7 +94,6 @@ fn host(parsed: &Parsed) -> HostConfig {
     }
 }
 
-#[inline(never)]
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if parsed.bool("squash") {
         return fail(

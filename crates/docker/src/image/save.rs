@@ -22,7 +22,6 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
 }
 
 /// Asks for an archive, and writes it where `--output` says. `what` is for errors.
-#[inline(never)]
 pub(crate) fn write(cx: &mut Cx<'_>, parsed: &Parsed, what: &str, work: ImageWork) -> Flow {
     let file = parsed.str("output");
     if file.is_empty() && cx.env.stdout_tty {

@@ -383,7 +383,6 @@ fn alone(text: &[u8], old: bool) -> Result<Project, String> {
 
 /// The services of a file, for completion.
 #[must_use]
-#[inline(never)]
 pub fn service_names(text: &[u8]) -> Vec<String> {
     let top = yaml::read(text, Dialect::Plugin, "").unwrap_or_default();
     sub(&top, "services").into_iter().flat_map(Dict::keys).cloned().collect()

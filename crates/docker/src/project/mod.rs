@@ -99,7 +99,6 @@ struct Run<'a> {
 }
 
 /// Runs the words behind `compose`, or behind the program `docker-compose`.
-#[inline(never)]
 pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], plugin: bool) -> Flow {
     let line = match words::read(words, !plugin) {
         Ok(line) => line,

@@ -205,7 +205,6 @@ pub(super) fn read(words: &[String], old: bool) -> Result<Line, Instead> {
 
 impl Line {
     /// A line that Compose takes, from what [`crate::canonical::of_compose`] gives.
-    #[inline(never)]
     pub(crate) fn taken((words, old): (&[String], bool)) -> Option<Self> {
         read(words, old).ok()
     }
@@ -245,7 +244,6 @@ impl Line {
 }
 
 /// Completes the last of the words that [`crate::canonical::of_compose`] gives.
-#[inline(never)]
 pub(crate) fn complete((words, old): (&[String], bool)) -> Completion {
     let Some((last, before)) = words.split_last() else { return Completion::default() };
     let own = texts(old).next().map_or("", |(_, text)| text);

@@ -196,14 +196,12 @@ impl Work {
         self.catches
     }
 
-    #[inline(never)]
     pub(crate) fn open_calls(&self) -> Vec<Call> {
         let pulls = self.jobs().flat_map(|job| &job.pull).flat_map(Pull::open_calls);
         let watched = self.watch.iter().flat_map(Watch::open_calls);
         self.jobs().filter_map(|job| job.call).chain(pulls).chain(watched).collect()
     }
 
-    #[inline(never)]
     pub(crate) fn start(&mut self, io: &mut Io<'_>) -> Option<Got> {
         if self.upfront {
             self.board.add(self.jobs().map(|job| job.label.clone()).collect(), io);
@@ -214,7 +212,6 @@ impl Work {
         self.advance(io)
     }
 
-    #[inline(never)]
     pub(crate) fn resume(&mut self, input: &Input, io: &mut Io<'_>) -> Option<Got> {
         match input {
             Input::Interrupt | Input::Terminate => return self.end(INTERRUPTED, io),

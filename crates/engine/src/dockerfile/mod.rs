@@ -71,7 +71,6 @@ fn continued(line: &str, escape: char) -> Option<&str> {
 
 impl Dockerfile {
     /// Finds the instructions and their arguments.
-    #[inline(never)]
     pub(crate) fn read(bytes: &[u8]) -> Result<Self, String> {
         let text = String::from_utf8_lossy(bytes.get(..MOST_BYTES).unwrap_or(bytes));
         let text = text.strip_prefix('\u{feff}').unwrap_or(&text);

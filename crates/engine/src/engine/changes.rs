@@ -19,7 +19,6 @@ const ALLOWED: [&str; 10] = [
 ];
 
 /// Carries the instructions out, in their order.
-#[inline(never)]
 pub(super) fn apply(changes: &[String], config: &mut ImageConfig) -> Result<(), ApiError> {
     if changes.is_empty() {
         return Ok(());

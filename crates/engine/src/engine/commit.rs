@@ -9,7 +9,6 @@ use api::{ApiError, ContainerStatusWord, Response, Timestamp};
 use share::Rc;
 
 impl Engine {
-    #[inline(never)]
     pub(super) fn commit(
         &mut self,
         container: &str,

@@ -116,7 +116,6 @@ impl Engine {
     }
 
     /// Newest first.
-    #[inline(never)]
     pub(super) fn image_list(
         &self,
         steps: bool,
@@ -162,7 +161,6 @@ impl Engine {
         Ok(all)
     }
 
-    #[inline(never)]
     pub(super) fn image_inspect(&self, text: &str) -> Result<Response, ApiError> {
         let (image, _) = self.lookup(text).map_err(|error| match error.is_not_found() {
             true => error,
@@ -189,7 +187,6 @@ impl Engine {
     }
 
     /// Newest first. A row has an id as long as the images on the way are here.
-    #[inline(never)]
     pub(super) fn image_history(&self, text: &str) -> Result<Response, ApiError> {
         let (image, _) = self.lookup(text)?;
         let mut ids = std::iter::successors(Some(image), |image| self.images.get(&image.parent?));
@@ -199,7 +196,6 @@ impl Engine {
         Ok(Response::History(rows.collect()))
     }
 
-    #[inline(never)]
     pub(super) fn image_tag(
         &mut self,
         source: &str,

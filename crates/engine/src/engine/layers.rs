@@ -115,7 +115,6 @@ impl Engine {
     }
 
     /// Stores the image that one step makes of `parent`.
-    #[inline(never)]
     pub(super) fn derive(
         &mut self,
         parent: &ImageData,

@@ -564,7 +564,6 @@ impl Engine {
         Ok(None)
     }
 
-    #[inline(never)]
     pub(super) fn container_prune(
         &mut self,
         filters: &Filters,

@@ -198,7 +198,6 @@ impl Engine {
         Ok(all)
     }
 
-    #[inline(never)]
     pub(super) fn network_inspect(&self, reference: &str) -> Result<Response, ApiError> {
         match self.find_network(reference) {
             Some(network) => Ok(Response::Network(Box::new(self.shown(network)))),

@@ -330,7 +330,6 @@ impl Engine {
     }
 
     /// Contents of a file of a container or all files of a directory of it.
-    #[inline(never)]
     pub(super) fn read_out(&mut self, reference: &str, path: &str) -> Result<Response, ApiError> {
         let id = self.find(reference)?;
         let missing = || {
@@ -353,7 +352,6 @@ impl Engine {
         Ok(Response::Files(read.collect()))
     }
 
-    #[inline(never)]
     pub(super) fn write_in(
         &mut self,
         reference: &str,

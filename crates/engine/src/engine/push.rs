@@ -91,7 +91,6 @@ impl Talk {
 
 impl Engine {
     /// The tags that a push is to send.
-    #[inline(never)]
     pub(super) fn find_tags(&mut self, talk: &mut Talk) -> Result<(), ApiError> {
         let reference = &talk.reference;
         self.line(talk.call, format!("The push refers to repository [{}]", reference.name_only()));
@@ -201,7 +200,6 @@ impl Engine {
     }
 
     /// A second of a pause is over, or the time that a blob takes.
-    #[inline(never)]
     pub(super) fn push_waited(&mut self, talk: &mut Talk) -> Next {
         if let talk::Step::Push(Step::Pause(left)) = talk.step {
             let Some(later) = left.checked_sub(1) else { return talk.offer() };

@@ -34,7 +34,6 @@ fn repository(name: &str) -> &str {
 
 impl Engine {
     /// A name goes; with the last one the image, and then those parents that only it has kept.
-    #[inline(never)]
     pub(super) fn image_remove(
         &mut self,
         text: &str,
@@ -155,7 +154,6 @@ impl Engine {
     }
 
     /// Dangling images, or with `dangling=false` all that no container uses.
-    #[inline(never)]
     pub(super) fn image_prune(
         &mut self,
         filters: &Filters,

@@ -23,7 +23,6 @@ impl Engine {
         sh::serve(&mut self.files, ask, self.disk_full, now)
     }
 
-    #[inline(never)]
     fn serve_root_dir(&mut self, ask: &FileAsk, now: Timestamp) -> FileAnswer {
         let mut view = self.files.clone();
         let shows_volumes = view.is_dir(VOLUMES);

@@ -82,7 +82,6 @@ impl Engine {
     }
 
     /// The daemon's answer to a [`EngineEffect::Docker`].
-    #[inline(never)]
     pub fn handle_docker(
         &mut self,
         call: u64,
@@ -128,7 +127,6 @@ impl Engine {
     }
 
     /// A program hears the answer of its own container.
-    #[inline(never)]
     pub(super) fn served_itself(
         &mut self,
         ticket: u64,

@@ -77,7 +77,6 @@ impl Settings {
             .map_err(|why| format!("unable to configure the Docker daemon with file {FILE}: {why}"))
     }
 
-    #[inline(never)]
     fn parse(bytes: &[u8]) -> Result<Self, String> {
         let all: Value = serde_json::from_slice(bytes).map_err(|why| why.to_string())?;
         let all = all.as_object().ok_or("the file holds no JSON object")?;

@@ -167,7 +167,6 @@ impl Engine {
         text
     }
 
-    #[inline(never)]
     pub(super) fn disk_usage(&self) -> DiskUsage {
         let mut layers: BTreeMap<Digest, u64> = BTreeMap::new();
         for image in self.images.values() {

@@ -352,7 +352,6 @@ impl Engine {
         self.talk_on(talk, said, now, rng);
     }
 
-    #[inline(never)]
     fn hear_web(
         &mut self,
         talk: &mut Talk,

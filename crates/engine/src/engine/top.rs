@@ -6,7 +6,6 @@ use api::{ApiError, Response};
 impl Engine {
     /// `docker top`: what `ps` prints on the machine for that container's programs, with `-ef` or
     /// the columns of `-o`.
-    #[inline(never)]
     pub(super) fn top(&self, reference: &str, options: &[String]) -> Result<Response, ApiError> {
         let id = self.find(reference)?;
         let container = self.container(id).ok_or_else(|| super::no_such(reference))?;

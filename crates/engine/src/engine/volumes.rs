@@ -244,7 +244,6 @@ impl Engine {
         Ok(found.cloned().collect())
     }
 
-    #[inline(never)]
     pub(super) fn volume_inspect(&self, name: &str) -> Result<Response, ApiError> {
         match self.volumes.get(name) {
             Some(volume) => Ok(Response::Volume(Box::new(volume.resource.clone()))),

@@ -47,7 +47,6 @@ impl Catalog {
     }
 
     /// A public registry's answer to a daemon's web request.
-    #[inline(never)]
     pub fn serve(&mut self, host: &str, request: &HttpRequest, now: Timestamp) -> FetchReply {
         let response = self.allowed(host, request, now);
         let response = response.unwrap_or_else(|| refusal("DENIED", Some(host.into())));

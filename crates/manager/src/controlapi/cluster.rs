@@ -38,7 +38,6 @@ pub(super) fn unlock_key(store: &Store) -> Answer {
     Ok(ControlResponse::UnlockKey(key.unwrap_or_default()))
 }
 
-#[inline(never)]
 pub(super) fn update(
     draft: &mut Draft<'_>,
     version: Version,

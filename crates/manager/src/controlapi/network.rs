@@ -96,7 +96,6 @@ fn validate_ipam(config: &IpamConfig) -> Result<(), ApiError> {
     Ok(())
 }
 
-#[inline(never)]
 pub(super) fn remove(draft: &mut Draft<'_>, id: NetworkId) -> Answer {
     let Some(network) = draft.network(id).cloned() else { return not_found("network", id) };
     let refused = if network.predefined {

@@ -25,7 +25,6 @@ pub(crate) fn with_manager_status(node: &Rc<Node>, members: &Members) -> Rc<Node
     Rc::new(Node { manager_status: Some(status), ..Node::clone(node) })
 }
 
-#[inline(never)]
 pub(super) fn update(
     draft: &mut Draft<'_>,
     members: &Members,
@@ -66,7 +65,6 @@ pub(super) fn update(
     }
 }
 
-#[inline(never)]
 pub(super) fn remove(draft: &mut Draft<'_>, members: &Members, id: NodeId, force: bool) -> Answer {
     let Some(node) = draft.node(id).cloned() else { return not_found("node", id) };
     let manager = node.spec.desired_role == NodeRole::Manager;

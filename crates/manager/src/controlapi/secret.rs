@@ -50,7 +50,6 @@ fn check_unused(
     refuse(Code::InvalidArgument, text)
 }
 
-#[inline(never)]
 pub(super) fn create_secret(draft: &mut Draft<'_>, spec: SecretSpec) -> Answer {
     common::secret_annotations(&spec.annotations)?;
     if !spec.driver.is_empty() {
@@ -74,7 +73,6 @@ fn answer_secret(draft: &Draft<'_>, id: SecretId) -> Answer {
     }
 }
 
-#[inline(never)]
 pub(super) fn update_secret(
     draft: &mut Draft<'_>,
     id: SecretId,
@@ -93,7 +91,6 @@ pub(super) fn update_secret(
     answer_secret(draft, id)
 }
 
-#[inline(never)]
 pub(super) fn remove_secret(draft: &mut Draft<'_>, id: SecretId) -> Answer {
     let Some(found) = draft.secret(id).cloned() else {
         return refuse(Code::NotFound, format!("could not find secret {id}"));
@@ -104,7 +101,6 @@ pub(super) fn remove_secret(draft: &mut Draft<'_>, id: SecretId) -> Answer {
     Ok(ControlResponse::Done)
 }
 
-#[inline(never)]
 pub(super) fn create_config(draft: &mut Draft<'_>, spec: ConfigSpec) -> Answer {
     common::secret_annotations(&spec.annotations)?;
     check_size("config", spec.data.len(), 1_024_000)?;
@@ -124,7 +120,6 @@ fn answer_config(draft: &Draft<'_>, id: ConfigId) -> Answer {
     }
 }
 
-#[inline(never)]
 pub(super) fn update_config(
     draft: &mut Draft<'_>,
     id: ConfigId,
@@ -143,7 +138,6 @@ pub(super) fn update_config(
     answer_config(draft, id)
 }
 
-#[inline(never)]
 pub(super) fn remove_config(draft: &mut Draft<'_>, id: ConfigId) -> Answer {
     let Some(found) = draft.config(id).cloned() else {
         return refuse(Code::NotFound, format!("could not find config {id}"));

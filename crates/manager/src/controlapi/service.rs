@@ -53,7 +53,6 @@ fn answer(draft: &Draft<'_>, id: ServiceId) -> Answer {
     }
 }
 
-#[inline(never)]
 pub(super) fn update(
     draft: &mut Draft<'_>,
     id: ServiceId,
@@ -113,7 +112,6 @@ pub(super) fn update(
     answer(draft, id)
 }
 
-#[inline(never)]
 pub(super) fn remove(draft: &mut Draft<'_>, id: ServiceId) -> Answer {
     if draft.service(id).is_none() {
         return not_found("service", id);

@@ -34,7 +34,6 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 
 /// The files of `https://github.com/OWNER/NAME`, in lower case, if the lab has a sample for it.
 #[must_use]
-#[inline(never)]
 pub fn repository(url: &str) -> Option<FileTree> {
     let name = url.strip_prefix("https://github.com/")?;
     let name = name.replace("docker/example-voting-app", "dockersamples/example-voting-app");

@@ -112,7 +112,6 @@ impl Options {
 }
 
 impl Jq {
-    #[inline(never)]
     pub(crate) fn resume(&mut self, ctx: &mut Ctx<'_>, event: Event) -> Flow {
         let options = match Options::read(ctx.words) {
             Ok(options) => options,

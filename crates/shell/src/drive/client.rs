@@ -159,7 +159,6 @@ impl Desk {
     }
 
     /// Packs a directory that a program names.
-    #[inline(never)]
     fn read_tree(&mut self, at: At, path: &str) -> Result<Vec<u8>, String> {
         match self.file(at, path, sh::FileAsk::Entry) {
             sh::FileAnswer::Entry(entry) => match sh::tar::members("", &entry) {

@@ -86,7 +86,6 @@ fn config(config: &ImageConfig, hostname: &str, base: &str) -> Value {
 }
 
 /// An image's `Config`, and its `ContainerConfig`: that of the step which made it.
-#[inline(never)]
 pub(crate) fn configs(image: &ImageData) -> [Value; 2] {
     let nothing = config(&ImageConfig::default(), "", "");
     let Some(how) = &image.committed else {

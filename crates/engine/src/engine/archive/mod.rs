@@ -120,7 +120,6 @@ fn pack_tree(files: &FileTree) -> Result<Response, String> {
 
 impl Engine {
     /// `None`: answered later.
-    #[inline(never)]
     pub(super) fn image_work(
         &mut self,
         call: u64,

@@ -167,7 +167,6 @@ fn plan(mut all: Vec<Instruction>, options: &BuildOptions) -> Result<Vec<Instruc
 
 impl Engine {
     /// Begins a build, or refuses it before its first step.
-    #[inline(never)]
     pub(super) fn build(
         &mut self,
         call: u64,
@@ -221,7 +220,6 @@ impl Engine {
     }
 
     /// A piece of a stream that a build has asked for goes on to its client.
-    #[inline(never)]
     pub(super) fn build_item(&mut self, number: u64, item: Item) {
         let Some(mut build) = self.builds.remove(&number) else {
             return;
@@ -264,7 +262,6 @@ impl Engine {
     }
 
     /// Lets a build go on until it waits again.
-    #[inline(never)]
     pub(super) fn build_turn(
         &mut self,
         number: u64,

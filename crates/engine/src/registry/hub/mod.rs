@@ -42,14 +42,12 @@ fn host(name: &str) -> Option<&str> {
 }
 
 /// Whether a public registry answers under that name.
-#[inline(never)]
 #[must_use]
 pub fn has_host(wanted: &str) -> bool {
     wanted == "docker.io" || rows().any(|row| row.names().any(|name| host(name) == Some(wanted)))
 }
 
 /// The repositories of Docker Hub with `term` in their names or descriptions, most stars first.
-#[inline(never)]
 pub(crate) fn search(term: &str) -> Vec<Hit> {
     let term = term.to_ascii_lowercase();
     let mut hits: Vec<Hit> = Vec::new();
@@ -68,7 +66,6 @@ pub(crate) fn search(term: &str) -> Vec<Hit> {
 }
 
 /// The image that `reference` names; `None` inside: the repository is there, no such image.
-#[inline(never)]
 pub(crate) fn find(reference: &Reference) -> Option<Option<ImageData>> {
     let Reference { host, path, .. } = reference;
     let full = if host == "docker.io" { path.clone() } else { format!("{host}/{path}") };

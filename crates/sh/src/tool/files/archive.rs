@@ -73,7 +73,6 @@ fn gzip_damage(name: &str, damage: Damage) -> String {
 }
 
 impl Job<'_> {
-    #[inline(never)]
     pub(super) fn tar(&mut self, words: &[String]) {
         let (args, values) = Args::new(&shortened(&with_dashes(words), TAR_LONG), TAR_VALUED);
         let dir = last(&values, 'C').unwrap_or(".");
@@ -207,7 +206,6 @@ impl Job<'_> {
     }
 
     /// Also `gunzip` and `zcat`.
-    #[inline(never)]
     pub(super) fn gzip(&mut self, words: &[String]) {
         let long = "c stdout,d decompress,k keep,f force,t test,9 best,1 fast,q quiet,n no-name";
         let (args, _) = Args::new(&shortened(words, long), "");

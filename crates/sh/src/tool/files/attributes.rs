@@ -7,7 +7,6 @@ use super::{Args, Job, merge, new_mode, shortened};
 use crate::files::{Entry, Errno, absolute};
 
 impl Job<'_> {
-    #[inline(never)]
     pub(super) fn ln(&mut self, words: &[String]) {
         let long = "s symbolic,f force,n no-dereference,T no-target-directory,r relative,v verbose";
         let (mut args, _) = Args::new(&shortened(words, long), "");
@@ -49,7 +48,6 @@ impl Job<'_> {
         }
     }
 
-    #[inline(never)]
     pub(super) fn install(&mut self, words: &[String]) {
         let long = "m mode,o owner,g group,d directory,t target-directory,v verbose";
         let (mut args, values) = Args::new(&shortened(words, long), "mogt");
@@ -108,7 +106,6 @@ impl Job<'_> {
     }
 
     /// `chmod`, `chown` and `chgrp`.
-    #[inline(never)]
     pub(super) fn change_attributes(&mut self, words: &[String]) {
         // `-x` is a mode here, not an option
         let is_option = |word: &&String| {

@@ -156,7 +156,6 @@ impl Job<'_> {
     }
 
     /// Also `cmp`.
-    #[inline(never)]
     pub(super) fn diff(&mut self, words: &[String]) {
         let (args, _) = Args::new(&shortened(words, "u unified,q brief,s silent,s quiet"), "");
         let name = self.name;
@@ -196,7 +195,6 @@ impl Job<'_> {
     }
 
     /// `md5sum` and `sha256sum`.
-    #[inline(never)]
     pub(super) fn sums(&mut self, words: &[String]) {
         let long = "c check,b binary,t text,t strict,s status,s quiet";
         let (args, _) = Args::new(&shortened(words, long), "");

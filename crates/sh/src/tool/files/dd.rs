@@ -14,7 +14,6 @@ fn size(text: &str) -> Option<usize> {
 }
 
 impl Job<'_> {
-    #[inline(never)]
     pub(super) fn dd(&mut self, words: &[String]) {
         let (mut from, mut to, mut block, mut count, mut quiet) =
             ("-", "-", 512, usize::MAX, false);

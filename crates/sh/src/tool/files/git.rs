@@ -40,7 +40,6 @@ fn fatal(error: Errno) -> String {
 }
 
 impl Job<'_> {
-    #[inline(never)]
     pub(super) fn git(&mut self, words: &[String]) {
         let (dir, words) = match words {
             [option, dir, rest @ ..] if option == "-C" => (self.path(dir), rest),

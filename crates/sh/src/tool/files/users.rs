@@ -46,7 +46,6 @@ impl Job<'_> {
     }
 
     /// `id`, `whoami` and `groups`.
-    #[inline(never)]
     pub(super) fn id(&mut self, words: &[String]) {
         let (args, _) = Args::new(&shortened(words, "u user,g group,G groups,n name"), "");
         let own = self.caller.map_or("", |caller| &caller.user);
@@ -86,7 +85,6 @@ impl Job<'_> {
     }
 
     /// `adduser`, `addgroup`, `useradd`, `groupadd` and `usermod`.
-    #[inline(never)]
     pub(super) fn accounts(&mut self, words: &[String]) {
         if let Err((why, status)) = self.account(words) {
             self.error(why);

@@ -192,7 +192,6 @@ impl Machine {
     }
 
     /// The forms that stop a filter or catch its error. An error of the taker is not the filter's.
-    #[inline(never)]
     fn guarded(
         &self,
         name: &str,
@@ -224,7 +223,6 @@ impl Machine {
     }
 
     /// A name: the filter's own, the library's, or one of the program.
-    #[inline(never)]
     fn call(
         &self,
         name: &str,
@@ -256,7 +254,6 @@ impl Machine {
     }
 
     /// Parameters and body of a function of the library.
-    #[inline(never)]
     fn library(&self, name: &str, count: usize) -> Option<(&[Expr], &Expr)> {
         self.library.iter().find_map(|(line, read)| {
             line.get(4..)?.strip_prefix(name).filter(|rest| rest.starts_with([':', '(']))?;
@@ -295,7 +292,6 @@ impl Machine {
     }
 
     /// The forms and functions that make new values.
-    #[inline(never)]
     fn build(
         &self,
         name: &str,
@@ -373,7 +369,6 @@ impl Machine {
     }
 
     /// `place |= new`. A place for which `new` gives nothing is deleted.
-    #[inline(never)]
     fn update(&self, place: &Expr, new: &Expr, input: &Value, names: Names<'_>) -> Done<Value> {
         let (mut whole, mut gone) = (self.copy(input)?, Vec::new());
         for path in self.paths(place, input, names)? {

@@ -110,7 +110,6 @@ pub(super) fn groups(keys: &[Value]) -> Vec<Vec<usize>> {
 }
 
 /// An operator, or a function with the values of its arguments.
-#[inline(never)]
 pub(super) fn apply(machine: &Machine, name: &str, input: &Value, args: &[&Value]) -> Done<Value> {
     for arg in args {
         machine.weigh(arg, 0)?;

@@ -15,7 +15,6 @@ fn name(text: &str) -> Option<(&str, &str)> {
 }
 
 /// The first word, if there is one, names the only variables that are replaced. The exit status.
-#[inline(never)]
 pub(in crate::tool) fn envsubst(ctx: &mut Ctx<'_>, text: &str) -> i32 {
     let (variables, words) = (ctx.env.exported(), ctx.words);
     let is_wanted = |own: &str| {

@@ -12,7 +12,6 @@ const HOSTS: &[&str] =
 /// Where an image's programs are found even if `PATH` does not name it.
 const FOLDERS: &str = "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-#[inline(never)]
 pub(super) fn which(ctx: &mut Ctx<'_>, event: Event) -> Flow {
     let names: Vec<&String> = ctx.words.iter().skip(1).filter(|w| !w.starts_with('-')).collect();
     let path = format!("{}:{FOLDERS}", ctx.env.get("PATH").unwrap_or_default());

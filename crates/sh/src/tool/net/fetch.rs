@@ -201,7 +201,6 @@ impl Fetch {
     }
 
     /// The answer for `/OWNER/NAME/BRANCH/FILE`, if that is of a sample repository.
-    #[inline(never)]
     fn sample(&self) -> Option<HttpResponse> {
         if self.host != "raw.githubusercontent.com" {
             return None;
