@@ -17,7 +17,7 @@ use crate::setup::Browser;
 use xtask::chromium;
 
 /// What is compiled into the page besides the page's own package.
-pub(super) const LIBRARIES: [&str; 12] = [
+pub(super) const LIBRARIES: &[&str] = &[
     "enxame-sim",
     "enxame-raft",
     "enxame-api",

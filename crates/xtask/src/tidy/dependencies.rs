@@ -9,8 +9,9 @@ use super::Finding;
 use crate::common::{WASM, cargo, output};
 
 /// Every package of ours, and all of ours it may name. A package missing here is an error.
-const OURS: [(&str, &[&str]); 24] = [
+const OURS: &[(&str, &[&str])] = &[
     ("enxame-share", &[]),
+    ("enxame-locale", &[]),
     ("enxame-template", &[]),
     ("enxame-sim", &[]),
     ("enxame-raft", &[]),
@@ -83,7 +84,7 @@ const OURS: [(&str, &[&str]); 24] = [
 const COMMON: &str = "enxame-share";
 
 /// What is simulated: its outcome depends on inputs and seeds alone.
-const SIMULATION: [&str; 14] = [
+const SIMULATION: &[&str] = &[
     "enxame-share",
     "enxame-template",
     "enxame-sim",

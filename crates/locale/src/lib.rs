@@ -1,0 +1,111 @@
+//! What the page, the coach and `enxame` say to a person: one catalogue for each language, in
+//! `texts/`. A text that a language lacks is said in Portuguese.
+//!
+//! Code names a text by its key, through [`say!`] or [`text!`] and always as a literal, so that
+//! `tests/catalogues.rs` can hold keys and placeholders against the catalogues. What the simulated
+//! programs print is not here: it is the same in every language.
+
+pub mod format;
+mod tongue;
+
+use std::collections::BTreeMap;
+use std::fmt::Display;
+use std::sync::OnceLock;
+
+pub use tongue::Tongue;
+
+/// A text with its placeholders filled, as a `String`: `say!("key", name, count = list.len())` in
+/// the reader's language, and `say!(tongue => "key", name)` in another one. When `count` is 1 and
+/// the catalogue has `key.one`, that text is taken.
+#[macro_export]
+macro_rules! say {
+    ($key:literal $($values:tt)*) => {
+        $crate::say!($crate::Tongue::reader() => $key $($values)*)
+    };
+    ($tongue:expr => $key:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {
+        $crate::Text($key).fill($tongue, &[$((stringify!($name), &$crate::say!(@ $name $($value)?))),*])
+    };
+    (@ $name:ident) => { $name };
+    (@ $name:ident $value:expr) => { $value };
+}
+
+/// The [`Text`] of a key, for tables and constants. It can be said later, in any language.
+#[macro_export]
+macro_rules! text {
+    ($key:literal) => {
+        $crate::Text($key)
+    };
+}
+
+/// A file of a language: fetched from `path` beside the page in a browser, and `built_in`
+/// elsewhere.
+#[macro_export]
+macro_rules! file {
+    ($path:expr, $built_in:expr) => {
+        if $crate::FETCHED { $crate::fetch($path) } else { $built_in }
+    };
+}
+
+/// Whether the files of languages are fetched.
+#[doc(hidden)]
+pub const FETCHED: bool = cfg!(all(feature = "fetched", target_arch = "wasm32"));
+
+type Fetch = fn(&str) -> Option<&'static str>;
+
+static FETCH: OnceLock<Fetch> = OnceLock::new();
+
+/// Tells how a program in a browser gets a file beside the page.
+pub fn fetch_with(fetch: Fetch) {
+    FETCH.get_or_init(|| fetch);
+}
+
+#[doc(hidden)]
+#[must_use]
+pub fn fetch(path: &str) -> Option<&'static str> {
+    FETCH.get()?(path)
+}
+
+/// A text of the catalogues, by its key. Make one with [`text!`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Text(#[doc(hidden)] pub &'static str);
+
+impl Text {
+    /// The text in a language. A key that no catalogue has stands for itself.
+    #[must_use]
+    pub fn of(self, tongue: Tongue) -> &'static str {
+        find(tongue, self.0).or_else(|| find(Tongue::default(), self.0)).unwrap_or(self.0)
+    }
+
+    /// The text in the reader's language.
+    #[must_use]
+    pub fn read(self) -> &'static str {
+        self.of(Tongue::reader())
+    }
+
+    /// The text in a language, with its placeholders filled. [`say!`] is the short way to it.
+    #[must_use]
+    pub fn fill(self, tongue: Tongue, values: &[(&str, &dyn Display)]) -> String {
+        let tongue = if find(tongue, self.0).is_some() { tongue } else { Tongue::default() };
+        let one = values.iter().any(|(name, value)| *name == "count" && value.to_string() == "1");
+        let singular = one.then(|| find(tongue, &format!("{}.one", self.0))).flatten();
+        format::fill(singular.unwrap_or_else(|| self.of(tongue)), values)
+    }
+}
+
+impl Display for Text {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.pad(self.read())
+    }
+}
+
+fn find(tongue: Tongue, key: &str) -> Option<&'static str> {
+    static READ: [OnceLock<BTreeMap<&str, String>>; Tongue::ALL.len()] =
+        [const { OnceLock::new() }; Tongue::ALL.len()];
+    let read = &READ[tongue as usize];
+    if read.get().is_none() {
+        let mut texts = BTreeMap::new();
+        texts.extend(format::read(tongue.catalogue()?).ok()?);
+        read.get_or_init(|| texts);
+    }
+    read.get()?.get(key).map(String::as_str)
+}
