@@ -2,10 +2,10 @@
 //! finding with its place.
 
 use crate::report::{Format, Report};
-use crate::spread;
 use crate::teach::read;
 use anyhow::{Context, Result, ensure};
 use lesson::{Diagnostic, Place, Severity, advice, common, proof, saved, translation};
+use rig::spread;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};

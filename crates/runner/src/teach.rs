@@ -1,6 +1,7 @@
 //! The commands for teachers: they read files, call [`lesson::author`], and print.
 
-use crate::{grade, play};
+use crate::report::Format;
+use crate::{check, grade, play, real};
 use anyhow::{Context, Result, bail};
 use clap::{Subcommand, ValueEnum};
 use lesson::author;
@@ -24,6 +25,21 @@ pub enum Teach {
         #[arg(short, long)]
         output: Option<PathBuf>,
     },
+    /// Read, lint and prove lesson files
+    Check {
+        /// The same as `--format json`
+        #[arg(long, conflicts_with = "format")]
+        json: bool,
+        /// How findings are printed
+        #[arg(long, value_enum, default_value_t)]
+        format: Format,
+        /// Files, and folders to search
+        #[arg(required = true)]
+        paths: Vec<PathBuf>,
+        /// Real machines in place of the simulator.
+        #[command(flatten)]
+        real: real::Options,
+    },
     /// Play a lesson in this terminal, with its checks and hints
     #[command(after_help = "\
 Beside commands of the machines: `node 2` or Alt+2 goes to another machine, `dica` gives a hint,
@@ -42,7 +58,7 @@ lesson's transcript: root@node2 $ docker ps, @wait 20s, answer ID = VALUE.")]
         speed: u32,
         /// Real machines in place of the simulator.
         #[command(flatten)]
-        real: crate::real::Options,
+        real: real::Options,
     },
     /// Make a lesson's skeleton of what was done in a lab
     #[command(after_help = "\
@@ -147,6 +163,13 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
             }
             let to = (file != Path::new("-")).then_some(file);
             deliver(out, to.as_deref(), &text)?;
+        }
+        Teach::Check { json, format, paths, real } => {
+            let format = if json { Format::Json } else { format };
+            return match real.on {
+                Some(_) => real::check(out, format, &paths, &real),
+                None => check::run(out, format, &paths),
+            };
         }
         Teach::Play { lesson, real, .. } if real.on.is_some() => {
             play::on_machines(out, &lesson, &real)?;

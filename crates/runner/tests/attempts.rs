@@ -1,6 +1,7 @@
 //! What learners do wrong, as `tests/attempts` holds it, is answered with its cause.
 
-use runner::{attempts, spread};
+use rig::spread;
+use runner::attempts;
 use std::path::Path;
 
 #[test]

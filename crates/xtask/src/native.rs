@@ -19,6 +19,6 @@ pub(crate) fn enxame(args: &[&str]) -> Command {
 /// The difference is then read like any other change: `git diff tests/transcripts`.
 pub(crate) fn bless(args: &[String]) -> Result<()> {
     let mut test = cargo();
-    test.args(["test", "--package", "enxame-runner", "--test", "transcripts", "--"]);
+    test.args(["test", "--package", "enxame-rig", "--test", "transcripts", "--"]);
     run(test.args(args).env("ENXAME_BLESS", "1"))
 }

@@ -55,7 +55,7 @@ const OURS: &[(&str, &[&str])] = &[
         &["enxame-course", "enxame-shell", "enxame-docker", "enxame-lab", "enxame-api"],
     ),
     (
-        "enxame-runner",
+        "enxame-rig",
         &[
             "enxame-course",
             "enxame-lesson",
@@ -66,6 +66,20 @@ const OURS: &[(&str, &[&str])] = &[
             "enxame-api",
             "enxame-sim",
             "enxame-bench",
+        ],
+    ),
+    (
+        "enxame-runner",
+        &[
+            "enxame-rig",
+            "enxame-locale",
+            "enxame-course",
+            "enxame-lesson",
+            "enxame-shell",
+            "enxame-docker",
+            "enxame-lab",
+            "enxame-api",
+            "enxame-sim",
         ],
     ),
     ("enxame-web", &["enxame-course", "enxame-lesson", "enxame-shell", "enxame-lab", "enxame-api"]),
@@ -112,10 +126,14 @@ const RESERVED: [(&[&str], &[&str], &str); 6] = [
     (&["pulldown-cmark"], &["enxame-lesson"], "only lessons are Markdown"),
     (
         &["anyhow"],
-        &["enxame-runner", "enxame-xtask", "enxame-e2e", "enxame-wasm-runner"],
+        &["enxame-runner", "enxame-rig", "enxame-xtask", "enxame-e2e", "enxame-wasm-runner"],
         "a library's errors are types",
     ),
-    (&["clap", "libtest-mimic"], &["enxame-runner"], "only the native program has flags"),
+    (
+        &["clap", "libtest-mimic"],
+        &["enxame-runner", "enxame-rig"],
+        "only the native program has flags",
+    ),
     (&["raft"], &[], "raft-rs is an oracle for tests, too heavy to ship"),
 ];
 

@@ -1,0 +1,25 @@
+//! RIG: what tests and measures the simulator from outside. `enxame` mounts its [`Command`]s.
+//!
+//! | module | what it is |
+//! |---|---|
+//! | [`replay`] | recordings of a real Docker, played on a desk and compared |
+//! | [`transcript`] | terminal sessions, played again with the lab's answers |
+//! | [`fuzz`] | random faults, lines, files and works, then invariants |
+//! | [`kept`] | what kept works come to |
+//! | `cases` | facts about a swarm, played |
+//! | `bench` | benchmarks, run here |
+//! | [`spread`] | work spread over the machine's processors |
+//!
+//! It may touch files and the real clock, and must not know any rule of Swarm. It speaks to
+//! developers, in English.
+
+mod bench;
+mod cases;
+mod command;
+pub mod fuzz;
+pub mod kept;
+pub mod replay;
+pub mod spread;
+pub mod transcript;
+
+pub use command::{Command, run};

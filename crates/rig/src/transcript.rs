@@ -1,0 +1,331 @@
+//! `enxame transcript`: plays transcripts and prints them with the lab's answers.
+//!
+//! `# …` says what is proven; `@lab managers=1 workers=2 seed=7` sets a lab up (without it, or
+//! with `machines=3`: machines in no swarm; `names=ana,rui` names them); `@wait 5s`, `@settle`,
+//! `@trace SOURCE` and the lesson's fault verbs drive it; `node1$ …` runs a command, which `> …`
+//! continues on the next lines; the other lines are what it shows, `[exit 1]` how it ended.
+//! `[note] …` is the lab's note under the output.
+//! `@keys node1 ls -<Tab>` types keys: it shows what ended, what still runs, and the line that
+//! stands at the prompt with its cursor (`│`). A command that has not ended after 90 s gets Ctrl+C.
+
+use std::fs;
+use std::io::Write;
+use std::path::PathBuf;
+
+use anyhow::{Context, Result, bail};
+use lab::{Fault, LabConfig};
+use shell::{Desk, DeskInput, FinishedLine, Key};
+
+const SECOND: u64 = 1_000_000;
+
+/// How long a command may take before it gets Ctrl+C.
+const PATIENCE: u64 = 90 * SECOND;
+
+/// Prints these transcripts with the lab's answers, or writes the answers into the files.
+///
+/// # Errors
+/// When a file cannot be read, played or written.
+pub(crate) fn run(out: &mut impl Write, write: bool, files: &[PathBuf]) -> Result<bool> {
+    for path in files {
+        let name = || path.display().to_string();
+        let text = fs::read_to_string(path).with_context(name)?;
+        let played = play(&text).with_context(name)?;
+        if write {
+            fs::write(path, played).with_context(name)?;
+        } else {
+            out.write_all(played.as_bytes())?;
+        }
+    }
+    Ok(true)
+}
+
+struct Player {
+    desk: Desk,
+    names: Vec<String>,
+    /// Where the trace was read last.
+    traced: u64,
+}
+
+/// `key=NUMBER` of a verb's words.
+fn number(words: &[&str], key: &str) -> Option<u64> {
+    words.iter().find_map(|w| w.strip_prefix(key)?.strip_prefix('=')?.parse().ok())
+}
+
+fn duration_us(text: &str) -> Option<u64> {
+    let (number, unit) = match text.strip_suffix("ms") {
+        Some(n) => (n, 1_000),
+        None => match text.split_at_checked(text.len().checked_sub(1)?)? {
+            (n, "s") => (n, SECOND),
+            (n, "m") => (n, 60 * SECOND),
+            (n, "h") => (n, 3600 * SECOND),
+            _ => return None,
+        },
+    };
+    Some(number.parse::<u64>().ok()? * unit)
+}
+
+impl Player {
+    fn new(words: &[&str]) -> Self {
+        let managers = number(words, "managers").unwrap_or(0);
+        let workers = number(words, "workers").unwrap_or(0);
+        let machines = number(words, "machines").unwrap_or(3).max(managers + workers);
+        let count = if managers > 0 { managers + workers } else { machines };
+        let names: Vec<String> = match words.iter().find_map(|word| word.strip_prefix("names=")) {
+            Some(names) => names.split(',').map(str::to_owned).collect(),
+            None => (1..=count).map(|k| format!("node{k}")).collect(),
+        };
+        let seed = number(words, "seed").unwrap_or(1);
+        let config = LabConfig::with_names(seed, names.iter().map(String::as_str));
+        let mut player = Self { desk: Desk::new(config), names, traced: 0 };
+        if managers > 0 {
+            player.swarm(managers);
+        }
+        player.traced = player.desk.lab().trace().position();
+        player
+    }
+
+    fn swarm(&mut self, managers: u64) {
+        let names = self.names.clone();
+        let Some((first, others)) = names.split_first() else { return };
+        self.run(first, "docker swarm init --advertise-addr 192.168.0.13");
+        let swarm = self.desk.view().swarm.clone();
+        let Some(cluster) = swarm.and_then(|s| s.cluster.clone()) else { return };
+        for (name, k) in others.iter().zip(2..) {
+            let token = if k <= managers { &cluster.manager_token } else { &cluster.worker_token };
+            let line = format!("docker swarm join --token {token} 192.168.0.13:2377");
+            self.run(name, &line);
+        }
+        self.pass(3 * SECOND);
+    }
+
+    fn pass(&mut self, us: u64) {
+        let until = api::Timestamp(self.desk.now().0 + us);
+        while self.desk.step(until) {}
+    }
+
+    /// The number of the block drawn last, and whether its command has ended.
+    fn last_block(&self, machine: &str) -> Option<(u64, bool)> {
+        let block = self.desk.terminal(machine)?.blocks.last()?;
+        Some((block.id, block.ended.is_some()))
+    }
+
+    fn run(&mut self, machine: &str, line: &str) -> (String, i32) {
+        let before = self.last_block(machine);
+        let input = DeskInput::Line { machine: machine.to_owned(), line: line.to_owned() };
+        self.desk.input(input);
+        let mut until = api::Timestamp(self.desk.now().0 + PATIENCE);
+        let mut interrupted = false;
+        loop {
+            if let Some(done) = self.desk.take_lines().into_iter().find(|l| l.terminal == machine) {
+                return (shown(&done), done.exit);
+            }
+            let block = self.last_block(machine);
+            if !self.desk.busy(machine) && block != before && block.is_some_and(|(_, over)| over) {
+                // the prompt itself answered
+                return (self.desk.screen(machine), 0);
+            }
+            if !self.desk.step(until) {
+                if interrupted {
+                    return ("(it did not end)".into(), -1);
+                }
+                interrupted = true;
+                until.0 += PATIENCE;
+                self.desk
+                    .input(DeskInput::Key { machine: machine.to_owned(), key: Key::Ctrl('c') });
+            }
+        }
+    }
+
+    fn verb(&mut self, line: &str) -> Result<Vec<String>> {
+        let words: Vec<&str> = line.split_whitespace().collect();
+        let name = |k: usize| words.get(k).map(|w| (*w).to_owned()).unwrap_or_default();
+        let fault = match words.first().copied().unwrap_or_default() {
+            "@wait" | "@advance" => {
+                let us = duration_us(&name(1)).context("no duration")?;
+                self.pass(us);
+                return Ok(Vec::new());
+            }
+            "@settle" => {
+                for _ in 0..600 {
+                    self.pass(SECOND);
+                    if self.desk.lab().quiet() {
+                        break;
+                    }
+                }
+                return Ok(Vec::new());
+            }
+            "@trace" => return Ok(self.trace(&name(1))),
+            "@keys" => {
+                let typed = line.splitn(3, ' ').nth(2).context("no keys")?;
+                return self.keys(&name(1), typed);
+            }
+            "@poweroff" => Fault::PowerOff(name(1)),
+            "@poweron" => Fault::PowerOn(name(1)),
+            "@freeze" => Fault::Freeze(name(1)),
+            "@thaw" => Fault::Thaw(name(1)),
+            "@cut" => Fault::Cut(name(1)),
+            "@heal" => Fault::Heal(name(1)),
+            "@slow" => Fault::Slow(name(1), duration_us(&name(2)).unwrap_or(0) / 1000),
+            "@kill" => {
+                let task = name(1);
+                let (service, slot) = task.rsplit_once('.').context("no SERVICE.SLOT")?;
+                Fault::KillContainer { service: service.into(), slot: slot.parse()? }
+            }
+            "@pullfail" => Fault::PullFail(name(1)),
+            "@close" => Fault::Close(name(1), shell::port_number(&name(2)).context("no port")?),
+            "@open" => Fault::Open(name(1), shell::port_number(&name(2)).context("no port")?),
+            "@fill" => Fault::Fill(name(1)),
+            "@empty" => Fault::Empty(name(1)),
+            "@split" => Fault::Split(
+                name(1).split('|').map(|g| g.split(',').map(str::to_owned).collect()).collect(),
+            ),
+            other => bail!("no verb {other}"),
+        };
+        self.desk.input(DeskInput::Fault(fault));
+        Ok(Vec::new())
+    }
+
+    fn keys(&mut self, machine: &str, typed: &str) -> Result<Vec<String>> {
+        for key in keys(typed) {
+            self.desk.input(DeskInput::Key { machine: machine.to_owned(), key });
+            if key == Key::Enter {
+                // a person looks at what came before going on
+                self.pass(SECOND / 2);
+            }
+        }
+        for _ in 0..20 {
+            if self.desk.busy(machine) {
+                self.pass(SECOND / 4);
+            }
+        }
+        let mut out = Vec::new();
+        for done in self.desk.take_lines() {
+            out.extend(shown(&done).lines().map(str::to_owned));
+            if done.exit != 0 {
+                out.push(format!("[exit {}]", done.exit));
+            }
+        }
+        let view = self.desk.terminal(machine).context("no such machine")?;
+        if let Some(screen) = &view.screen {
+            out.extend(screen.iter().filter(|l| !l.trim().is_empty()).cloned());
+        } else if view.busy {
+            out.extend(self.desk.screen(machine).lines().map(str::to_owned));
+        } else if !view.line.is_empty() {
+            let at = view.line.char_indices().nth(view.cursor as usize);
+            let (head, tail) = view.line.split_at(at.map_or(view.line.len(), |(at, _)| at));
+            out.push(format!("{}{head}│{tail}", view.prompt.last().map_or("", String::as_str)));
+            out.extend((!view.choices.is_empty()).then(|| view.choices.join("  ")));
+        }
+        Ok(out.iter().map(|l| l.trim_end().to_owned()).collect())
+    }
+
+    fn trace(&mut self, source: &str) -> Vec<String> {
+        let trace = self.desk.lab().trace();
+        let lines = trace
+            .since(self.traced)
+            .filter(|(_, line)| line.what.source() == source)
+            .map(|(at, line)| format!("{at} {}", line.what))
+            .collect();
+        self.traced = trace.position();
+        lines
+    }
+}
+
+/// The keys of a text such as `ls -<Tab><Ctrl-C>`.
+#[must_use]
+pub fn keys(typed: &str) -> Vec<Key> {
+    let (mut keys, mut rest) = (Vec::new(), typed);
+    while let Some(first) = rest.chars().next() {
+        let named = rest.strip_prefix('<').and_then(|r| r.split_once('>'));
+        let named = named.and_then(|(name, after)| Some((key_named(name)?, after)));
+        let (key, after) = named.unwrap_or((Key::Char(first), &rest[first.len_utf8()..]));
+        keys.push(key);
+        rest = after;
+    }
+    keys
+}
+
+/// A line's output, with the lab's note below it.
+fn shown(done: &FinishedLine) -> String {
+    match &done.note {
+        None => done.screen.clone(),
+        Some(note) if done.screen.is_empty() => format!("[note] {note}"),
+        Some(note) => format!("{}\n[note] {note}", done.screen),
+    }
+}
+
+/// `Tab`, `Ctrl-A`, `Alt-b`.
+fn key_named(name: &str) -> Option<Key> {
+    if let Some((with, letter)) = name.split_once('-') {
+        let letter = letter.chars().next()?.to_ascii_lowercase();
+        return match with {
+            "Ctrl" => Some(Key::Ctrl(letter)),
+            "Alt" => Some(Key::Alt(letter)),
+            _ => None,
+        };
+    }
+    let keys = [
+        ("Enter", Key::Enter),
+        ("Tab", Key::Tab),
+        ("Up", Key::Up),
+        ("Down", Key::Down),
+        ("Left", Key::Left),
+        ("Right", Key::Right),
+        ("Home", Key::Home),
+        ("End", Key::End),
+        ("Delete", Key::Delete),
+        ("Backspace", Key::Backspace),
+        ("Escape", Key::Escape),
+    ];
+    keys.into_iter().find(|(known, _)| *known == name).map(|(_, key)| key)
+}
+
+/// The transcript with the lab's answers in place of its own.
+///
+/// # Errors
+/// When a verb is not known or lacks its words.
+pub fn play(text: &str) -> Result<String> {
+    let mut player: Option<Player> = None;
+    let mut out: Vec<String> = Vec::new();
+    let mut lines = text.lines().peekable();
+    while let Some(line) = lines.next() {
+        if line.is_empty() {
+            // one between two blocks is for the reader, any other is output
+            let begins = |l: &&str| l.starts_with(['#', '@']) || prompt(l, &player).is_some();
+            if lines.peek().is_none_or(begins) {
+                out.push(String::new());
+            }
+        } else if line.starts_with('#') {
+            out.push(line.to_owned());
+        } else if let Some(words) = line.strip_prefix("@lab") {
+            out.push(line.to_owned());
+            player = Some(Player::new(&words.split_whitespace().collect::<Vec<_>>()));
+        } else if line.starts_with('@') {
+            out.push(line.to_owned());
+            let player = player.get_or_insert_with(|| Player::new(&[]));
+            out.extend(player.verb(line)?);
+        } else if let Some((machine, command)) = prompt(line, &player) {
+            out.push(line.to_owned());
+            let mut command = command.to_owned();
+            while let Some(more) = lines.next_if(|l| l.starts_with("> ") || *l == ">") {
+                out.push(more.to_owned());
+                command += &format!("\n{}", more.get(2..).unwrap_or(""));
+            }
+            let player = player.get_or_insert_with(|| Player::new(&[]));
+            let (screen, exit) = player.run(machine, &command);
+            out.extend(screen.lines().map(|l| l.trim_end().to_owned()));
+            if exit != 0 {
+                out.push(format!("[exit {exit}]"));
+            }
+        }
+    }
+    Ok(out.join("\n") + "\n")
+}
+
+/// A machine and what is typed there; other lines with a `$` are output.
+fn prompt<'l>(line: &'l str, player: &Option<Player>) -> Option<(&'l str, &'l str)> {
+    let (machine, command) = line.split_once("$ ")?;
+    let numbered = |name: &str| name.strip_prefix("node").is_some_and(|n| n.parse::<u8>().is_ok());
+    let known = player.as_ref().is_some_and(|player| player.names.iter().any(|n| n == machine));
+    (known || numbered(machine)).then_some((machine, command))
+}

@@ -1,0 +1,57 @@
+//! Generated command lines, and those that once found something (`lines.txt`).
+
+#![allow(clippy::panic, reason = "a failed line is a failed test")]
+
+use rig::fuzz::{lines, words::Writer};
+use std::collections::BTreeSet;
+
+/// Batches that are played each time.
+const SEEDS: std::ops::Range<u64> = 1..81;
+/// Batches that found a `watch` which outlived Ctrl+C, and a retry that stopped the clock.
+const FAILED: [u64; 2] = [3_140, 3_884];
+/// Far above what any command takes in a release build, also on a busy machine.
+const SLOW_MS: u128 = 500;
+
+#[test]
+fn random_lines_end_with_a_status() {
+    let start = lines::desk();
+    let mut sum = lines::Report::default();
+    for seed in SEEDS.chain(FAILED) {
+        sum.add(lines::batch(&start, seed, lines::BATCH, &Default::default()));
+    }
+    println!("{sum}");
+    assert!(sum.failures.is_empty() && sum.slowest.as_millis() < SLOW_MS, "{sum}");
+}
+
+#[test]
+fn lines_that_found_something_are_well_now() {
+    let text = include_str!("lines.txt");
+    let start = lines::desk();
+    for line in text.lines().filter(|line| !line.starts_with("# ")) {
+        let mut desk = start.clone();
+        // `␤` stands for a line end within
+        let line = line.replace('␤', "\n");
+        assert!(lines::type_line(&mut desk, &line).status.is_some(), "no end: {line}");
+    }
+}
+
+/// What a command never looks at cannot be called modelled. Its declaration must decide whether a
+/// learner could see the difference: `unseen`, or `noted`.
+#[test]
+fn the_table_of_what_is_modelled_is_true() {
+    let start = lines::desk();
+    let mut writer = Writer::new(7);
+    let _from_before = docker::asked::take();
+    for line in writer.each_flag(4) {
+        let mut desk = start.clone();
+        lines::type_line(&mut desk, &line);
+    }
+    let asked = docker::asked::take();
+    // the parser itself answers `--help`
+    let rows = docker::commands().into_iter().filter(|row| !matches!(&*row.flag, "" | "--help"));
+    let never: BTreeSet<String> = rows
+        .filter(|row| row.state == "modelled" && !asked.contains(&(row.command, row.flag.clone())))
+        .map(|row| format!("{} {}", row.command, row.flag))
+        .collect();
+    assert!(never.is_empty(), "never looked at, and neither `unseen` nor `noted`: {never:#?}");
+}

@@ -1,0 +1,54 @@
+//! Transcripts (`tests/transcripts/**.txt`) play as they are written; `rig::transcript` says
+//! their form. `ENXAME_BLESS=1` writes what is shown into the file.
+
+use libtest_mimic::{Arguments, Failed, Trial};
+use rig::transcript::play;
+use std::path::{Path, PathBuf};
+
+fn folder() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/transcripts")
+}
+
+fn check(path: &Path) -> Result<(), Failed> {
+    let text = std::fs::read_to_string(path)?;
+    let played = play(&text).map_err(|error| format!("{error:#}"))?;
+    // a blank line between blocks is for the reader
+    let lines = |t: &str| -> Vec<String> {
+        t.lines().filter(|l| !l.trim().is_empty()).map(str::to_owned).collect()
+    };
+    let (want, got) = (lines(&text), lines(&played));
+    if want == got {
+        return Ok(());
+    }
+    if std::env::var_os("ENXAME_BLESS").is_some() {
+        return Ok(std::fs::write(path, played)?);
+    }
+    let at = want.iter().zip(&got).take_while(|(a, b)| a == b).count();
+    let show = |list: &[String]| list.get(at).cloned().unwrap_or_default();
+    Err(format!("line {at} (blank ones aside):\n- {}\n+ {}", show(&want), show(&got)).into())
+}
+
+fn files(dir: &Path, out: &mut Vec<PathBuf>) {
+    for entry in std::fs::read_dir(dir).into_iter().flatten().filter_map(Result::ok) {
+        let path = entry.path();
+        if path.is_dir() {
+            files(&path, out);
+        } else if path.extension().is_some_and(|e| e == "txt") {
+            out.push(path);
+        }
+    }
+}
+
+fn main() {
+    let mut all = Vec::new();
+    files(&folder(), &mut all);
+    all.sort();
+    let trials = all
+        .into_iter()
+        .map(|path| {
+            let name = path.strip_prefix(folder()).unwrap_or(&path).display().to_string();
+            Trial::test(name, move || check(&path))
+        })
+        .collect();
+    libtest_mimic::run(&Arguments::from_args(), trials).exit();
+}

@@ -1,0 +1,12 @@
+//! A quick share of `enxame fuzz-works`.
+
+const SEEDS: u64 = 150;
+/// Seeds that once failed: keys for a container on a frozen machine, and for one that has ended.
+const FAILED: [u64; 2] = [545, 9177];
+
+#[test]
+fn a_lab_comes_back_from_its_link_its_file_and_a_reload() {
+    for seed in (1..=SEEDS).chain(FAILED) {
+        assert_eq!(rig::fuzz::works::run(seed), Ok(()), "seed {seed}");
+    }
+}
