@@ -2,7 +2,7 @@
 //!
 //! | module | what it plays |
 //! |---|---|
-//! | this one | facts about a swarm that are written down as data (`tests/scheduler-cases.json`) |
+//! | this one | facts about a swarm, written down as data (`tests/docker/scheduler-cases.json`) |
 //! | `loops` | those that a leader's loops show alone |
 //! | `whole` | those that need machines, raft and daemons: elections, the daemon's words |
 //! | [`workload`] | the scheduler on a made-up swarm, for benchmarks |

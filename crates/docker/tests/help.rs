@@ -79,7 +79,7 @@ fn screen(text: &str) -> String {
 
 #[test]
 fn recorded_help_and_usage_errors() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/recorded/h_help.jsonl");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/docker/recorded/h_help.jsonl");
     let text = std::fs::read_to_string(path).expect("recording");
     let (mut all, mut wrong) = (0, Vec::new());
     let mut daemon = true;

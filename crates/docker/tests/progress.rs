@@ -1,5 +1,6 @@
 //! The display of `service create`, `update` and `scale` against the real client's final screens
-//! (`tests/cli-golden/progress-*.ansi`), with a service that goes through its states in steps.
+//! (`tests/docker/cli-golden/progress-*.ansi`), with a service that goes through its states in
+//! steps.
 #![allow(
     clippy::expect_used,
     clippy::panic,
@@ -16,8 +17,10 @@ use share::Rc;
 
 /// The last screen of a raw terminal recording, without the registry's warning.
 fn final_screen(name: &str) -> String {
-    let path =
-        format!("{}/../../tests/cli-golden/progress-{name}.ansi", env!("CARGO_MANIFEST_DIR"));
+    let path = format!(
+        "{}/../../tests/docker/cli-golden/progress-{name}.ansi",
+        env!("CARGO_MANIFEST_DIR")
+    );
     let raw = String::from_utf8(std::fs::read(path).expect("golden")).expect("utf-8");
     let mut lines: Vec<String> = vec![String::new()];
     let (mut row, mut column) = (0_usize, 0_usize);

@@ -1,4 +1,4 @@
-//! What a real client renders of the same objects (`tests/cli-golden/tables.txt`).
+//! What a real client renders of the same objects (`tests/docker/cli-golden/tables.txt`).
 #![allow(
     clippy::expect_used,
     clippy::panic,
@@ -42,7 +42,7 @@ fn undated(text: &str) -> String {
 
 #[test]
 fn tables_of_a_real_client() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cli-golden/tables.txt");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/docker/cli-golden/tables.txt");
     let golden = std::fs::read_to_string(path).expect("golden");
     let daemon = Daemon::golden();
     let (mut all, mut wrong) = (0, Vec::new());

@@ -1,7 +1,7 @@
 //! Plays every lesson and some free labs as a person would, and writes what a page keeps of them.
 //!
-//! `cargo run -p enxame-rig --example keep -- tests/kept/NAME` is run once for a release; later
-//! releases must open what it wrote (`crates/rig/tests/kept.rs`).
+//! `cargo run -p enxame-rig --example keep -- tests/lessons/kept/NAME` is run once for a release;
+//! later releases must open what it wrote (`crates/rig/tests/kept.rs`).
 
 use anyhow::{Context, Result, bail};
 use lesson::author::replay;

@@ -1,5 +1,5 @@
-//! `enxame cases`: plays facts about a swarm (files of the form of `tests/scheduler-cases.json`)
-//! and prints which do not come true, and how.
+//! `enxame cases`: plays facts about a swarm (files of the form of
+//! `tests/docker/scheduler-cases.json`) and prints which do not come true, and how.
 
 use anyhow::{Context, Result, ensure};
 use std::fs;

@@ -32,7 +32,7 @@ A transcript has commands as `node1$ docker node ls`, their output below, and ve
         /// Write the answers into the files instead
         #[arg(long)]
         write: bool,
-        /// Files of the form of `tests/transcripts`
+        /// Files of the form of `tests/docker/transcripts`
         #[arg(required = true)]
         files: Vec<PathBuf>,
     },
@@ -41,7 +41,7 @@ A transcript has commands as `node1$ docker node ls`, their output below, and ve
         /// One object a case on stdout
         #[arg(long)]
         json: bool,
-        /// Files of the form of `tests/scheduler-cases.json`
+        /// Files of the form of `tests/docker/scheduler-cases.json`
         #[arg(required = true)]
         files: Vec<PathBuf>,
     },

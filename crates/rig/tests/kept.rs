@@ -1,5 +1,5 @@
-//! Works kept with earlier releases (`tests/kept/RELEASE`) open whole: the same steps passed, the
-//! same commands failed, the same last lines. Ids, ages and times do not count.
+//! Works kept with earlier releases (`tests/lessons/kept/RELEASE`) open whole: the same steps
+//! passed, the same commands failed, the same last lines. Ids, ages and times do not count.
 //!
 //! Then they open once more in labs that draw more names and take other times, as a later release's
 //! may.
@@ -34,7 +34,7 @@ fn main() {
 
 fn trials() -> Vec<Trial> {
     let mut trials = Vec::new();
-    for release in fs::read_dir(root().join("tests/kept")).unwrap() {
+    for release in fs::read_dir(root().join("tests/lessons/kept")).unwrap() {
         let release = release.unwrap();
         let name = release.file_name().to_string_lossy().into_owned();
         trials.extend(of_release(&name, &release.path()));

@@ -1,11 +1,11 @@
 //! Every recording is played; none may agree less than its floor, and the yardstick in Rust
 //! must agree with the recordings' own.
 //!
-//! `tests/recorded/mesh` holds recordings of the routing mesh and of names. A slow machine made
-//! them, and some of their commands only read its kernel: what they agree in is less.
+//! `tests/docker/recorded/mesh` holds recordings of the routing mesh and of names. A slow machine
+//! made them, and some of their commands only read its kernel: what they agree in is less.
 //!
-//! `tests/recorded/floors.txt`: file name and hundredths of a percent; `ENXAME_BLESS=1` raises
-//! floors to what is reached (it never lowers one).
+//! `tests/docker/recorded/floors.txt`: file name and hundredths of a percent; `ENXAME_BLESS=1`
+//! raises floors to what is reached (it never lowers one).
 
 use libtest_mimic::{Arguments, Failed, Trial};
 use rig::replay;
@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/recorded")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/docker/recorded")
 }
 
 fn floors() -> BTreeMap<String, u64> {

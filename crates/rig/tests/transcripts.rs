@@ -1,4 +1,4 @@
-//! Transcripts (`tests/transcripts/**.txt`) play as they are written; `rig::transcript` says
+//! Transcripts (`tests/docker/transcripts/**.txt`) play as they are written; `rig::transcript` says
 //! their form. `ENXAME_BLESS=1` writes what is shown into the file.
 
 use libtest_mimic::{Arguments, Failed, Trial};
@@ -6,7 +6,7 @@ use rig::transcript::play;
 use std::path::{Path, PathBuf};
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/transcripts")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/docker/transcripts")
 }
 
 fn check(path: &Path) -> Result<(), Failed> {

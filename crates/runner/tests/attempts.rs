@@ -1,4 +1,4 @@
-//! What learners do wrong, as `tests/attempts` holds it, is answered with its cause.
+//! What learners do wrong, as `tests/lessons/attempts` holds it, is answered with its cause.
 
 use rig::spread;
 use runner::attempts;
@@ -7,7 +7,7 @@ use std::path::Path;
 #[test]
 fn every_attempt_is_told_its_cause() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let mut files: Vec<_> = std::fs::read_dir(root.join("tests/attempts"))
+    let mut files: Vec<_> = std::fs::read_dir(root.join("tests/lessons/attempts"))
         .expect("the folder of attempts")
         .map(|entry| entry.expect("a readable folder").path())
         .collect();

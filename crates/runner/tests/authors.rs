@@ -1,7 +1,7 @@
 //! Mistakes of authors are reported at their line with a cure, and files are read as meant.
 //!
-//! The inputs are in `tests/authors`. `casos.tsv` gives each command and its right result in words,
-//! and `results.tsv` the exit status and the texts that show this result.
+//! The inputs are in `tests/lessons/authors`. `casos.tsv` gives each command and its right result
+//! in words, and `results.tsv` the exit status and the texts that show this result.
 
 #![allow(clippy::unwrap_used, reason = "a missing input is a failed test")]
 
@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 fn input(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/authors").join(name)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/lessons/authors").join(name)
 }
 
 fn text(name: &str) -> String {

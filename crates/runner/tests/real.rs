@@ -1,4 +1,4 @@
-//! `check --on` and `play --on`, on the mock machines of `tests/real/at`.
+//! `check --on` and `play --on`, on the mock machines of `tests/lessons/real/at`.
 #![cfg(target_os = "linux")]
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on should stop")]
 
@@ -16,7 +16,7 @@ fn room(name: &str, lesson: &str) -> PathBuf {
     for folder in ["bin", "sala-1", "sala-2"] {
         fs::create_dir_all(room.join(folder)).unwrap();
     }
-    let mock = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/real/at");
+    let mock = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/lessons/real/at");
     for program in ["at", "docker", "curl", "uname", "ip"] {
         std::os::unix::fs::symlink(mock, room.join("bin").join(program)).unwrap();
     }

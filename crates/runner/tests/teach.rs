@@ -117,7 +117,7 @@ fn what_was_typed_becomes_a_lesson_that_is_proven() {
 #[test]
 fn pages_become_lessons() {
     let folder = folder("import");
-    let pages = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/import");
+    let pages = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/lessons/import");
     for page in ["servico.md", "rede.md"] {
         let from = pages.join(page).display().to_string();
         let ran = enxame(&folder, &["import", &from, "-o", page], "");
@@ -154,7 +154,7 @@ fn has_all(text: &str, parts: &[&str]) {
 
 #[test]
 fn every_form_of_a_page_gives_steps() {
-    let (text, said) = imported("forms", &input("import/formas.md"));
+    let (text, said) = imported("forms", &input("lessons/import/formas.md"));
     has_all(
         &text,
         &[
@@ -176,7 +176,7 @@ fn every_form_of_a_page_gives_steps() {
 
 #[test]
 fn the_authors_ids_become_the_learners() {
-    let (text, said) = imported("ids", &input("embed/docs/autor.md"));
+    let (text, said) = imported("ids", &input("page/embed/docs/autor.md"));
     assert!(!said.contains("I304") && !said.contains("I305"), "{said}");
     has_all(&text, &["scale {svc.name}=2", "drain node2", "curl -s 192.168.0.13:8080"]);
 }
@@ -218,7 +218,7 @@ fn a_lesson_goes_on_paper_and_its_errors_to_a_scanner() {
 
 #[test]
 fn checks_read_the_columns_of_dockers_tables() {
-    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/columns/colunas.md");
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/lessons/columns/colunas.md");
     let text = fs::read_to_string(file).expect("the lesson");
     let typed: Vec<&str> = text.lines().filter(|line| line.starts_with("root@")).collect();
     let ran = enxame(&folder("columns"), &["play", file], &typed.join("\n"));

@@ -41,7 +41,7 @@ usage: cargo xtask CHORE
   film                                   makes the moving picture of the README
   walk [--quick] [LESSON...]             every lesson played in a browser, with pictures to look at
   tidy                                   dependencies and files against the project's rules
-  bless                                  rewrites the expected output of tests/transcripts
+  bless                                  rewrites the expected output of tests/docker/transcripts
   bench [--wasm] NAME...                 measures the simulation; --write puts the figures into
                                          docs/figures.md
   setup [PART...]                        installs the tools; serve and test do it by themselves

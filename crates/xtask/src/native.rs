@@ -16,7 +16,7 @@ pub(crate) fn enxame(args: &[&str]) -> Command {
 
 /// `cargo xtask bless`: the transcripts get the output the simulator prints now.
 ///
-/// The difference is then read like any other change: `git diff tests/transcripts`.
+/// The difference is then read like any other change: `git diff tests/docker/transcripts`.
 pub(crate) fn bless(args: &[String]) -> Result<()> {
     let mut test = cargo();
     test.args(["test", "--package", "enxame-rig", "--test", "transcripts", "--"]);

@@ -1,5 +1,5 @@
-//! A made-up daemon that answers from `tests/cli-golden/objects.json`, and a driver that runs a
-//! command against it.
+//! A made-up daemon that answers from `tests/docker/cli-golden/objects.json`, and a driver that
+//! runs a command against it.
 #![allow(dead_code, missing_docs, reason = "each test file uses its part")]
 #![allow(unreachable_pub, reason = "shared by the test files")]
 
@@ -268,7 +268,8 @@ fn task(value: &Value) -> Task {
 
 impl Daemon {
     pub fn golden() -> Self {
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cli-golden/objects.json");
+        let path =
+            concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/docker/cli-golden/objects.json");
         let all: Value =
             serde_json::from_str(&std::fs::read_to_string(path).expect("file")).expect("json");
         let list = |key: &str| all[key].as_array().expect("list").clone();

@@ -1,5 +1,5 @@
 //! How long a Docker engine takes for things, in microseconds: (shortest, longest). Drawn evenly
-//! between the two. Taken from `tests/recorded/g_local.jsonl` and `f_service_create.jsonl`,
+//! between the two. Taken from `tests/docker/recorded/g_local.jsonl` and `f_service_create.jsonl`,
 //! towards the quicker end, as the recording host was busy.
 
 use serde::{Deserialize, Serialize};

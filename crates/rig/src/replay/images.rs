@@ -1,4 +1,4 @@
-//! The registry of the recordings (`tests/recorded`): a few images, all made of one busybox.
+//! The registry of the recordings (`tests/docker/recorded`): a few images, all made of one busybox.
 
 use api::Timestamp;
 use lab::program::put;

@@ -87,7 +87,7 @@ pub(crate) fn build_local(tools: &PageTools, out: &Path, edition: Edition) -> Re
 
 /// Builds the page that does nothing, by the same means.
 pub(crate) fn build_floor(tools: &PageTools, out: &Path) -> Result<()> {
-    bundle(tools, &root().join("tests/floor/index.html"), out, Edition::Published)
+    bundle(tools, &root().join("tests/page/floor/index.html"), out, Edition::Published)
 }
 
 /// Writes a document and the files that its marks name.

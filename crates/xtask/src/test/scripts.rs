@@ -1,5 +1,5 @@
 //! The tests of the scripts that run without the program: `web/embed.js` in a course's page and the
-//! service worker. They are `tests/*/*.test.js`, and node needs nothing else for them.
+//! service worker. They are `tests/page/*/*.test.js`, and node needs nothing else for them.
 
 use std::fs;
 use std::path::PathBuf;
@@ -21,7 +21,7 @@ pub(super) fn test(_: &Setting) -> Result<Done> {
 
 fn files() -> Result<Vec<PathBuf>> {
     let mut files = Vec::new();
-    for folder in fs::read_dir(root().join("tests"))? {
+    for folder in fs::read_dir(root().join("tests/page"))? {
         for file in fs::read_dir(folder?.path()).into_iter().flatten() {
             let path = file?.path();
             if path.to_string_lossy().ends_with(".test.js") {

@@ -1,6 +1,6 @@
 //! The images of the course. Recorded images have their recorded digests, sizes and layers
-//! (`tests/recorded/g_local.jsonl`, `i_slow.jsonl`, `f_service_*.jsonl`); the others get digests
-//! made from their names.
+//! (`tests/docker/recorded/g_local.jsonl`, `i_slow.jsonl`, `f_service_*.jsonl`); the others get
+//! digests made from their names.
 
 use super::files::{add_user, base};
 use super::make::blank;

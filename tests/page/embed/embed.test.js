@@ -1,4 +1,4 @@
-// What the buttons of web/embed.js send, for small pages: `node --test tests/embed/embed.test.js`.
+// What the buttons of web/embed.js send, for small pages: `node --test tests/page/embed/embed.test.js`.
 // The script runs as it is, with as much of a page around it as it touches.
 const assert = require("node:assert/strict");
 const { readFileSync } = require("node:fs");
@@ -6,7 +6,7 @@ const { join } = require("node:path");
 const test = require("node:test");
 const vm = require("node:vm");
 
-const script = readFileSync(join(__dirname, "../../web/embed.js"), "utf8");
+const script = readFileSync(join(__dirname, "../../../web/embed.js"), "utf8");
 const LAB = "https://lab.example";
 
 // A page with these code blocks: a text, or one with its language, or with notes inside.

@@ -45,7 +45,7 @@ const PRESS: &str = "document.querySelector(arguments[0])?.click()";
 fn main() -> Result<()> {
     let (quick, wanted): (Vec<_>, Vec<_>) =
         std::env::args().skip(1).partition(|word| word == "--quick");
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../target/walk");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../target/walk");
     fs::create_dir_all(folder.join("slides"))?;
     let journey = Journey::start()?;
     // Else a theme that is being changed has the colours of both.

@@ -1,12 +1,12 @@
 // What web/sw.js keeps and answers, with a browser's caches played: `node --test
-// tests/offline/worker.test.js`. The journey `without_network` does the same in a real one.
+// tests/page/offline/worker.test.js`. The journey `without_network` does the same in a real one.
 const assert = require("node:assert/strict");
 const { readFileSync } = require("node:fs");
 const { join } = require("node:path");
 const test = require("node:test");
 const vm = require("node:vm");
 
-const script = readFileSync(join(__dirname, "../../web/sw.js"), "utf8");
+const script = readFileSync(join(__dirname, "../../../web/sw.js"), "utf8");
 const SCOPE = "https://lab.example/x/";
 const PART = "./rest-00000000000000aa.wasm";
 const FILES = ["./", PART, "./lessons/a.md"];

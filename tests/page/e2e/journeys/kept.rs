@@ -1,4 +1,5 @@
-//! What a browser kept with an earlier release (`tests/kept/RELEASE/storage.json`) opens whole.
+//! What a browser kept with an earlier release (`tests/lessons/kept/RELEASE/storage.json`) opens
+//! whole.
 
 use crate::open;
 use anyhow::{Result, ensure};
@@ -30,7 +31,7 @@ const GIVE: &str = "
     return kept.pieces.length;";
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../kept")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/kept")
 }
 
 #[test]

@@ -59,7 +59,7 @@ fn a_work_of_any_size_leaves_the_page_usable() -> Result<()> {
 }
 
 fn strings_are_typed(journey: &Journey) -> Result<()> {
-    let rig = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../crates/rig");
+    let rig = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../crates/rig");
     let strings = fs::read_to_string(rig.join("src/fuzz/lessons/strings.jsonl"))?;
     // As names, as labels and as output. A string is parsed in the page: lone surrogates are none
     // in Rust.
@@ -87,7 +87,7 @@ fn strings_are_typed(journey: &Journey) -> Result<()> {
 }
 
 fn lessons_are_dropped(journey: &Journey) -> Result<()> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../hostile/lessons");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../hostile/lessons");
     let mut files: Vec<_> = fs::read_dir(folder)?.collect::<Result<_, _>>()?;
     files.sort_by_key(fs::DirEntry::file_name);
     ensure!(files.len() >= 20, "only {} lessons", files.len());

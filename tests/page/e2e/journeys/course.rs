@@ -6,7 +6,7 @@ use std::env;
 use std::path::Path;
 use std::process::Command;
 
-/// Builds the course of `tests/embed` into a folder of this name, and opens it.
+/// Builds the course of `tests/page/embed` into a folder of this name, and opens it.
 fn course(folder: &str) -> Result<Journey> {
     let journey = Journey::start()?;
     journey.visit(|lab| {

@@ -84,7 +84,7 @@ fn a_dropped_file_is_mended_or_made_a_lesson() -> Result<()> {
     journey.wait_for_text("[data-pane=lesson] h1", "Quebrada")?;
 
     // a page of a course, which is no lesson, becomes one
-    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("../import/servico.md");
+    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/import/servico.md");
     journey.drop_file("servico.md", &fs::read(page)?)?;
     journey.wait_until("!!document.querySelector('[data-imported]')")?;
     journey.wait_until("document.querySelectorAll('[data-step]').length > 3")?;

@@ -464,7 +464,7 @@ impl Journey {
         base64::decode(picture.as_str().unwrap_or(""))
     }
 
-    /// Writes a picture of the page at this size to `tests/e2e/shots/NAME.png`.
+    /// Writes a picture of the page at this size to `tests/page/e2e/shots/NAME.png`.
     ///
     /// # Errors
     /// When the file cannot be written.
@@ -504,7 +504,7 @@ fn up(key: char) -> Value {
 /// The built page: a journey without one fails, it does not pass.
 fn page() -> Result<PathBuf> {
     let folder = env::var_os("ENXAME_PAGE")
-        .map_or_else(|| Path::new(env!("CARGO_MANIFEST_DIR")).join("../../dist"), PathBuf::from);
+        .map_or_else(|| Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../dist"), PathBuf::from);
     if !folder.join("index.html").is_file() {
         bail!("no page is built in {}: run `cargo xtask dist` first", folder.display());
     }
