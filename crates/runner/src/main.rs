@@ -1,7 +1,7 @@
 //! `enxame`: the native program.
 
 use anyhow::{Context, Result};
-use clap::{CommandFactory, Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use runner::attempts;
 use runner::teach::{self, Teach};
 use std::io::Write;
@@ -40,8 +40,26 @@ enum Command {
     },
 }
 
+/// The program's flags and help. Clap lists all subcommands under one heading, so each of the two
+/// lists is rendered by itself and put into the template.
+fn described() -> clap::Command {
+    let cli = Cli::command();
+    let list = |for_teachers: bool| {
+        let all = cli.get_subcommands();
+        let chosen = all.filter(|it| Teach::has_subcommand(it.get_name()) == for_teachers);
+        let list = clap::Command::new("list").disable_help_subcommand(for_teachers);
+        list.subcommands(chosen.cloned()).help_template("{subcommands}").render_help().to_string()
+    };
+    let (teachers, others) = (list(true), list(false));
+    cli.help_template(format!(
+        "{{about}}\n\n{{usage-heading}} {{usage}}\n\nCommands for teachers:\n{teachers}\n\
+         Other commands, mostly for developers:\n{others}\nOptions:\n{{options}}"
+    ))
+}
+
 fn main() -> ExitCode {
-    match run(Cli::parse()) {
+    let cli = Cli::from_arg_matches(&described().get_matches());
+    match run(cli.unwrap_or_else(|error| error.exit())) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::from(1),
         Err(error) => {

@@ -226,6 +226,21 @@ fn checks_read_the_columns_of_dockers_tables() {
     assert!(ran.out.contains("node2 não responde 200"), "{}", ran.out);
 }
 
+#[test]
+fn the_help_shows_a_teachers_commands_first() {
+    let ran = enxame(&folder("help"), &["--help"], "");
+    let listed = |heading: &str| -> Vec<&str> {
+        let lines = ran.out.lines().skip_while(|line| *line != heading).skip(1);
+        lines.map_while(|line| line.split_whitespace().next()).collect()
+    };
+    let (teachers, others) = ("Commands for teachers:", "Other commands, mostly for developers:");
+    assert_eq!(listed(teachers), ["new", "check", "play", "record", "import", "export", "grade"]);
+    let expected = "attempts replay transcript cases fuzz fuzz-compose fuzz-dockerfile fuzz-lines \
+                    fuzz-lessons fuzz-reader fuzz-works coverage bench digest man help";
+    assert_eq!(listed(others).join(" "), expected);
+    assert!(ran.out.find(teachers) < ran.out.find(others));
+}
+
 /// A file of the folder `tests`.
 fn input(name: &str) -> String {
     fs::read_to_string(format!("{}/../../tests/{name}", env!("CARGO_MANIFEST_DIR")))
