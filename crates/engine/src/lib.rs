@@ -1,8 +1,15 @@
 //! MACHINE: one machine's Docker engine and its swarm agent.
 //!
-//! | module | what it is |
+//! | folder | what it is |
 //! |---|---|
-//! | [`engine`] | containers, images, networks, volumes, logs: the local half of the Engine API |
+//! | [`engine`] | the local half of the Engine API: requests, jobs and their durations |
+//! | `engine/container` | a container as data; how it is made, run, probed, stopped and listed |
+//! | `engine/program` | programs in containers: `exec`, and what they ask, write and answer |
+//! | `engine/image` | images: kept, pulled, pushed, committed, saved, loaded and removed |
+//! | `engine/build` | the classic builder |
+//! | `engine/network` | networks, endpoints and published ports |
+//! | `engine/volume` | volumes, mounts, and the files that a container sees through them |
+//! | `engine/daemon` | start and end of dockerd, `daemon.json`, events, `info` and `df` |
 //! | [`agent`] | SwarmKit's agent: session, worker, one controller per task, driving the engine |
 //! | [`dockerfile`] | the reader of Dockerfiles |
 //! | [`registry`] | the images of the course and what a registry answers |

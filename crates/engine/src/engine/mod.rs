@@ -1,24 +1,13 @@
 //! One machine's Docker engine: the local half of the Engine API.
 //!
+//! The crate's first page has a table of the folders. Beside them stand:
+//!
 //! | module | what it does |
 //! |---|---|
-//! | `requests`, `events` | which module answers a request; what the daemon tells of its work |
-//! | `container`, `containers` | a container as data and as the API shows it; which ones changed |
-//! | `create`, `run`, `lifecycle` | made; started, ended, put away; stop, kill, rm, … |
-//! | `exec`, `programs`, `serve`, `top` | programs in containers: what they ask, write and answer |
-//! | `image_store`, `images`, `removal`, `pull` | images: kept; shown; removed; pulled |
-//! | `build`, `commit`, `changes`, `layers` | images made here |
-//! | `archive` | save, load, export, import |
-//! | `talk`, `push` | conversations with registries |
-//! | `settings`, `generic_resources` | `daemon.json` |
-//! | `ports`, `networks`, `endpoints`, `mounts`, `volumes` | what containers stand on |
-//! | `view`, `mount_options`, `volume_devices` | mounts laid over a container's files |
-//! | `root_dir` | volumes and layers among the machine's files |
-//! | `shared_network` | containers in the network namespace of another one |
-//! | `attach` | places of plain containers on networks of the swarm |
-//! | `lists`, `streams` | filters of lists; logs, attach, events, stats |
-//! | `kernel`, `limits` | capabilities, kernel parameters and resources that may be asked for |
-//! | `health`, `daemon`, `system` | probes; start and end of dockerd; info, df |
+//! | `requests` | which module answers a request |
+//! | `streams` | calls that stay open: logs, attach, events, stats |
+//! | `filters` | what `--filter` means for all kinds of objects |
+//! | `swarm` | what the agent needs beyond the API |
 //! | `timing`, `steer` | how long things take; what a replay supplies |
 //!
 //! Requests come in with a number, answers go out with the same number; what takes time is a
@@ -29,65 +18,31 @@
 //!
 //! **Left out:** plugins, checkpoints, log drivers other than json-file.
 
-mod archive;
-mod attach;
 mod build;
-mod changes;
-mod commit;
 mod container;
-mod containers;
-pub use containers::Bookmark;
-mod create;
 mod daemon;
-mod endpoints;
-mod events;
-mod exec;
-mod generic_resources;
-mod health;
-mod image_store;
-mod images;
-mod kernel;
-mod layers;
-mod lifecycle;
-mod limits;
-mod lists;
-mod log;
-pub use log::LOG_DRIVERS;
-mod mount_options;
-mod mounts;
-mod networks;
-pub use networks::subnet;
-mod ports;
-#[cfg(test)]
-mod program_tests;
-mod programs;
-mod pull;
-mod push;
-mod removal;
+mod filters;
+mod image;
+mod network;
+mod program;
 mod requests;
-mod root_dir;
-mod run;
-mod serve;
-mod settings;
-mod shared_network;
 mod steer;
-pub use steer::{Chore, ChoreKind};
 mod streams;
 mod swarm;
-mod system;
-pub use system::ENGINE_VERSION;
-mod talk;
 #[cfg(test)]
 mod tests;
 mod timing;
-pub use timing::{Pace, first_pace};
-mod top;
-mod view;
-mod volume_devices;
-mod volumes;
+mod volume;
 
-pub(crate) use attach::Attachment;
+pub use container::log::LOG_DRIVERS;
+pub use container::store::Bookmark;
+pub use daemon::system::ENGINE_VERSION;
+pub use network::subnet;
+pub use steer::{Chore, ChoreKind};
+pub use timing::{Pace, first_pace};
+
 pub(crate) use container::{Busy, Container, TaskFile};
+pub(crate) use network::attach::Attachment;
 
 use crate::registry::Question;
 use api::{
@@ -183,7 +138,7 @@ pub(crate) enum Key {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Job {
     /// The container exists from now on.
-    Create(create::Create),
+    Create(container::create::Create),
     /// Network and ports of a starting container.
     Connect { id: ContainerId, run: u32, calls: Vec<u64> },
     /// Its program.
@@ -235,14 +190,14 @@ pub struct Engine {
     /// See [`Engine::rank`].
     #[serde(skip)]
     map_order: Vec<String>,
-    containers: containers::Containers,
+    containers: container::store::Containers,
     /// Containers in the order they were made, oldest first.
     order: Vec<ContainerId>,
-    images: image_store::Images,
-    networks: LiteMap<String, networks::Network>,
-    volumes: LiteMap<String, volumes::Volume>,
-    execs: LiteMap<String, exec::Exec>,
-    pulls: LiteMap<u64, pull::Pull>,
+    images: image::store::Images,
+    networks: LiteMap<String, network::Network>,
+    volumes: LiteMap<String, volume::Volume>,
+    execs: LiteMap<String, program::exec::Exec>,
+    pulls: LiteMap<u64, image::pull::Pull>,
     builds: LiteMap<u64, build::Build>,
     streams: LiteMap<u64, streams::Stream>,
     /// Input that came before the program it is for: the call and the bytes.
@@ -260,15 +215,15 @@ pub struct Engine {
     next_port: BTreeMap<Protocol, u16>,
     /// The program behind each ticket, and the program's own number for the question.
     net_tickets: LiteMap<u64, (Key, u64)>,
-    registry_tickets: LiteMap<u64, talk::Talk>,
+    registry_tickets: LiteMap<u64, image::talk::Talk>,
     /// Repositories that images came from or went to, the latest last.
     visited: Vec<String>,
-    settings: settings::Settings,
+    settings: daemon::settings::Settings,
     daemon: daemon::Daemon,
     disk_full: bool,
     /// Somebody here can ask a swarm for places on its networks.
     in_swarm: bool,
-    attaching: Vec<attach::Attaching>,
+    attaching: Vec<network::attach::Attaching>,
     revision: u64,
     answers: Vec<(u64, EngineAnswer)>,
     agent_answers: Vec<(u64, EngineAnswer)>,
@@ -280,14 +235,14 @@ impl Engine {
     #[must_use]
     pub fn new(facts: MachineFacts) -> Self {
         let mut engine = Self {
-            files: system::machine_files(&facts.hostname),
+            files: daemon::system::machine_files(&facts.hostname),
             facts,
             pace: timing::Pace::default(),
             shell_seed: None,
             map_order: Vec::new(),
-            containers: containers::Containers::default(),
+            containers: container::store::Containers::default(),
             order: Vec::new(),
-            images: image_store::Images::default(),
+            images: image::store::Images::default(),
             networks: LiteMap::new(),
             volumes: LiteMap::new(),
             execs: LiteMap::new(),
@@ -304,7 +259,7 @@ impl Engine {
             net_tickets: LiteMap::new(),
             registry_tickets: LiteMap::new(),
             visited: Vec::new(),
-            settings: settings::Settings::default(),
+            settings: daemon::settings::Settings::default(),
             daemon: daemon::Daemon::Up,
             disk_full: false,
             in_swarm: false,

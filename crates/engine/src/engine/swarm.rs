@@ -1,9 +1,9 @@
 //! What a swarm's agent needs of the engine beyond the API: containers with addresses that the
 //! swarm gave, and this machine's part of overlay networks.
 
-use super::create::Create;
-use super::endpoints::GATEWAYS;
-use super::networks::{Network, cidr, ip_text, labels, mac_of};
+use super::container::create::Create;
+use super::network::endpoints::GATEWAYS;
+use super::network::{Network, cidr, ip_text, labels, mac_of};
 use super::{Busy, Container, Engine, Job, TaskFile, timing};
 use api::{
     ContainerConfig, ContainerId, ContainerState, EndpointSettings, IpamConfig, NetworkResource,

@@ -2,7 +2,8 @@
 //! `builder/dockerfile/copy.go`, `pkg/tarsum`).
 
 use crate::dockerfile::Instruction;
-use crate::engine::layers::{self, HEADER, Members};
+use crate::engine::image::layers;
+use crate::engine::image::layers::{HEADER, Members};
 use api::{Digest, Timestamp};
 use sh::files::{Entry, Errno, FileTree, Node, absolute, matches};
 use sha2::{Digest as _, Sha256};

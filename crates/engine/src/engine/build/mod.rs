@@ -124,7 +124,7 @@ const fn call_of(build: u64) -> u64 {
 
 /// The context's files, and the Dockerfile among them.
 fn unpack(options: &mut BuildOptions, now: Timestamp) -> Result<(FileTree, Dockerfile), String> {
-    let mut context = super::archive::unpack(&std::mem::take(&mut options.context), now)?;
+    let mut context = super::image::archive::unpack(&std::mem::take(&mut options.context), now)?;
     let name = &options.dockerfile;
     let small = name == "Dockerfile" && !context.exists(name);
     let text = match context.read(if small { "dockerfile" } else { name }) {

@@ -3,10 +3,11 @@
 
 use super::copy::Sources;
 use super::{Build, Next, STEP_US, Stage, Wait, removal};
-use crate::dockerfile::{self, Dockerfile, Expander, Instruction, MOST_INSTRUCTIONS};
+use crate::dockerfile;
+use crate::dockerfile::{Dockerfile, Expander, Instruction, MOST_INSTRUCTIONS};
 use crate::engine::Engine;
-use crate::engine::images::SCRATCH;
-use crate::engine::layers::Making;
+use crate::engine::image::SCRATCH;
+use crate::engine::image::layers::Making;
 use crate::registry::{Committed, ImageData, Reference};
 use api::{ContainerConfig, HealthConfig, Request, Timestamp};
 use sh::files::FileTree;

@@ -1,0 +1,173 @@
+//! Health probes (moby `daemon/health.go`).
+
+use crate::engine::{Engine, Job};
+use api::{ContainerId, ContainerStatusWord, ExecConfig, Health, HealthConfig, Timestamp};
+use sim::Streams;
+
+/// Defaults where the configuration says 0, microseconds.
+const INTERVAL_US: u64 = 30_000_000;
+const TIMEOUT_US: u64 = 30_000_000;
+const RETRIES: i64 = 3;
+/// Results kept.
+const LOG: usize = 5;
+
+fn us(ns: i64, default: u64) -> u64 {
+    match u64::try_from(ns / 1_000) {
+        Ok(0) | Err(_) => default,
+        Ok(us) => us,
+    }
+}
+
+/// The command of a probe, if there is one.
+fn command(config: &HealthConfig) -> Option<Vec<String>> {
+    let (kind, rest) = config.test.split_first()?;
+    match kind.as_str() {
+        "CMD" => Some(rest.to_vec()),
+        "CMD-SHELL" => {
+            let line = rest.first().cloned().unwrap_or_default();
+            Some(vec!["/bin/sh".to_owned(), "-c".to_owned(), line])
+        }
+        _ => None,
+    }
+}
+
+impl Engine {
+    /// The container runs: the first probe comes after one interval.
+    pub(super) fn start_health(&mut self, id: ContainerId, now: Timestamp) {
+        let Some(container) = self.containers.get_mut(&id) else {
+            return;
+        };
+        let config = container.config.healthcheck.clone();
+        let Some(config) = config.filter(|config| command(config).is_some()) else {
+            container.state.health = None;
+            return;
+        };
+        container.state.health =
+            Some(Health { status: "starting".to_owned(), ..Health::default() });
+        let run = container.run;
+        self.after(now, us(config.interval_ns, INTERVAL_US), Job::Probe { id, run });
+    }
+
+    /// The monitor of a container that is paused or has ended stops, and its last word is that
+    /// nobody looks (moby `container/health.go`, `CloseMonitorChannel`): no event tells of it.
+    pub(super) fn stop_health(&mut self, id: ContainerId) {
+        if let Some(health) = self.containers.get_mut(&id).and_then(|c| c.state.health.as_mut()) {
+            "unhealthy".clone_into(&mut health.status);
+        }
+    }
+
+    /// Starts the health monitor of an unpaused container again.
+    pub(super) fn resume_health(&mut self, id: ContainerId, now: Timestamp) {
+        let Some(container) = self.containers.get(&id).filter(|c| c.state.health.is_some()) else {
+            return;
+        };
+        let interval = container.config.healthcheck.as_ref().map_or(0, |check| check.interval_ns);
+        let run = container.run;
+        self.after(now, us(interval, INTERVAL_US), Job::Probe { id, run });
+    }
+
+    pub(in crate::engine) fn probe(
+        &mut self,
+        id: ContainerId,
+        run: u32,
+        now: Timestamp,
+        rng: &mut Streams,
+    ) {
+        let Some(container) = self.containers.get(&id) else {
+            return;
+        };
+        let paused = container.state.status == ContainerStatusWord::Paused;
+        if container.run != run || container.process.is_none() || paused {
+            return;
+        }
+        let Some(config) = container.config.healthcheck.clone() else {
+            return;
+        };
+        let Some(cmd) = command(&config) else {
+            return;
+        };
+        let probe = ExecConfig { cmd, ..ExecConfig::default() };
+        let name = self.new_exec(id, probe.clone(), now, rng);
+        self.exec_event(now, id, "exec_start", &probe, &name);
+        if let Some(exec) = self.execs.get_mut(&name) {
+            exec.started = true;
+            exec.probe = Some((now, Vec::new()));
+        }
+        let timeout = us(config.timeout_ns, TIMEOUT_US);
+        self.after(now, timeout, Job::ProbeTimeout { exec: name.clone() });
+        self.drawn(now, crate::engine::timing::EXEC, Job::Exec { exec: name }, rng);
+    }
+
+    pub(in crate::engine) fn probe_timeout(
+        &mut self,
+        exec: &str,
+        now: Timestamp,
+        _rng: &mut Streams,
+    ) {
+        let Some((timeout, began)) = self.execs.get(exec).and_then(|exec| {
+            let config = self.containers.get(&exec.container)?.config.healthcheck.as_ref()?;
+            let (began, _) = exec.probe.as_ref()?;
+            Some((us(config.timeout_ns, TIMEOUT_US), *began))
+        }) else {
+            return;
+        };
+        let id = self.execs.get_mut(exec).map(|exec| {
+            exec.probe = None;
+            exec.container
+        });
+        self.exec_ended(exec, 137, now);
+        if let Some(id) = id {
+            let timeout = template::go_duration(i64::try_from(timeout * 1_000).unwrap_or(i64::MAX));
+            let text = format!("Health check exceeded timeout ({timeout})");
+            self.probe_done(id, began, -1, text.as_bytes(), now);
+        }
+    }
+
+    /// One result: counts, turns the status, and the next probe is planned.
+    pub(in crate::engine) fn probe_done(
+        &mut self,
+        id: ContainerId,
+        began: Timestamp,
+        code: i32,
+        output: &[u8],
+        now: Timestamp,
+    ) {
+        let Some(container) = self.containers.get_mut(&id) else {
+            return;
+        };
+        let Some(config) = container.config.healthcheck.clone() else {
+            return;
+        };
+        let started = container.state.started_at.unwrap_or_default();
+        let run = container.run;
+        let Some(health) = container.state.health.as_mut() else {
+            return;
+        };
+        let text = String::from_utf8_lossy(output).into_owned();
+        health.log.push((began, now, code, text));
+        if health.log.len() > LOG {
+            health.log.remove(0);
+        }
+        let before = health.status.clone();
+        if code == 0 {
+            health.failing_streak = 0;
+            "healthy".clone_into(&mut health.status);
+        } else {
+            let in_start_period = health.status == "starting"
+                && began.since_us(started)
+                    < u64::try_from(config.start_period_ns / 1_000).unwrap_or(0);
+            let retries = if config.retries > 0 { config.retries } else { RETRIES };
+            if !in_start_period {
+                health.failing_streak += 1;
+                if i64::from(health.failing_streak) >= retries {
+                    "unhealthy".clone_into(&mut health.status);
+                }
+            }
+        }
+        let after = health.status.clone();
+        if before != after {
+            self.container_event(now, id, &format!("health_status: {after}"), &[]);
+        }
+        self.after(now, us(config.interval_ns, INTERVAL_US), Job::Probe { id, run });
+    }
+}

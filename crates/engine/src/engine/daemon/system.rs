@@ -1,0 +1,186 @@
+//! `docker version`, `docker info`, `docker system df`, and the machine's own files.
+
+use crate::engine::{Container, Engine};
+use api::{ContainerStatusWord, Digest, DiskUsage, SystemInfo, Timestamp, VersionInfo};
+use sh::files::FileTree;
+use std::collections::BTreeMap;
+
+/// The engine that is modelled.
+pub const ENGINE_VERSION: &str = "20.10.24";
+const KERNEL_VERSION: &str = "6.18.44";
+
+const RELEASE: &str = r#"PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
+NAME="Debian GNU/Linux"
+VERSION_ID="12"
+VERSION="12 (bookworm)"
+VERSION_CODENAME=bookworm
+ID=debian
+HOME_URL="https://www.debian.org/"
+SUPPORT_URL="https://www.debian.org/support"
+BUG_REPORT_URL="https://bugs.debian.org/"
+"#;
+
+/// Gives the kernel the name of `/etc/hostname`, as the start of a machine does.
+pub(super) fn load_hostname(files: &mut FileTree) {
+    if let Ok(name) = files.get("/etc/hostname") {
+        let _shown = files.show(sh::Facts::HOSTNAME_FILE, &name, Timestamp(0));
+    }
+}
+
+/// A Debian machine's files, as far as a terminal looks at them.
+pub(in crate::engine) fn machine_files(hostname: &str) -> FileTree {
+    let at = Timestamp(0);
+    let mut tree = FileTree::new();
+    for dir in [
+        "/bin",
+        "/boot",
+        "/dev",
+        "/etc/docker",
+        "/home",
+        "/lib",
+        "/media",
+        "/mnt",
+        "/opt",
+        "/proc",
+        "/root",
+        "/run",
+        "/sbin",
+        "/srv",
+        "/sys",
+        "/tmp",
+        "/usr/bin",
+        "/usr/local/bin",
+        "/var/lib/docker/containers",
+        "/var/lib/docker/image",
+        "/var/lib/docker/network",
+        "/var/lib/docker/overlay2",
+        "/var/lib/docker/volumes",
+        "/var/log",
+    ] {
+        let _made = tree.mkdir_all(dir, at);
+    }
+    let _written = tree.write("/etc/passwd", b"root:x:0:0:root:/root:/bin/bash\n".to_vec(), at);
+    let _written = tree.write("/etc/group", b"root:x:0:\ndocker:x:999:\n".to_vec(), at);
+    let hosts = b"127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n".to_vec();
+    let _written = tree.write("/etc/hosts", hosts, at);
+    let _written = tree.write("/etc/hostname", format!("{hostname}\n").into_bytes(), at);
+    let _written = tree.write("/etc/os-release", RELEASE.into(), at);
+    let _written = tree.write("/etc/issue", b"Debian GNU/Linux 12 \\n \\l\n\n".to_vec(), at);
+    // the daemon's socket, for mounts like the visualizer's
+    let _made = tree.mkdir_all("/var/run", at);
+    let _written = tree.write("/var/run/docker.sock", Vec::new(), at);
+    let _written = tree.write("/etc/resolv.conf", b"nameserver 192.168.0.1\n".to_vec(), at);
+    load_hostname(&mut tree);
+    tree
+}
+
+impl Engine {
+    pub(in crate::engine) fn version() -> VersionInfo {
+        let component = |name: &str, version: &str, commit: &str| {
+            (name.to_owned(), version.to_owned(), commit.to_owned())
+        };
+        VersionInfo {
+            version: ENGINE_VERSION.to_owned(),
+            api_version: "1.41".to_owned(),
+            min_api_version: "1.12".to_owned(),
+            go_version: "go1.19.8".to_owned(),
+            git_commit: "5d6db84".to_owned(),
+            build_time: "Thu May  7 21:09:36 2026".to_owned(),
+            built_at: "2026-05-07T21:09:36.000000000+00:00".to_owned(),
+            kernel_version: KERNEL_VERSION.to_owned(),
+            os: "linux".to_owned(),
+            arch: "amd64".to_owned(),
+            experimental: false,
+            components: vec![
+                component("containerd", "1.6.20~ds1", "1.6.20~ds1-1+deb12u3"),
+                component("runc", "1.1.5+ds1", "1.1.5+ds1-1+deb12u1"),
+                component("docker-init", "0.19.0", ""),
+            ],
+        }
+    }
+
+    /// The engine's part of `docker info`; the swarm's part is the daemon's.
+    #[must_use]
+    pub fn info(&self) -> SystemInfo {
+        let count = |test: &dyn Fn(&Container) -> bool| {
+            u32::try_from(self.containers.values().filter(|c| test(c)).count()).unwrap_or(u32::MAX)
+        };
+        let running = count(&|c| c.state.status == ContainerStatusWord::Running);
+        let paused = count(&|c| c.state.status == ContainerStatusWord::Paused);
+        let all = count(&|_| true);
+        SystemInfo {
+            id: self.engine_id(),
+            containers: all,
+            containers_running: running,
+            containers_paused: paused,
+            containers_stopped: all - running - paused,
+            images: u32::try_from(self.images.len()).unwrap_or(u32::MAX),
+            server_version: ENGINE_VERSION.to_owned(),
+            name: self.facts.hostname.clone(),
+            cpus: self.facts.cpus,
+            memory_bytes: self.facts.memory_bytes,
+            kernel_version: KERNEL_VERSION.to_owned(),
+            operating_system: "Debian GNU/Linux 12 (bookworm)".to_owned(),
+            labels: self.settings.labels.clone(),
+            generic_resources: self.generic_resources(),
+            insecure_registries: self.settings.insecure(),
+            mirrors: self.settings.mirrors.clone(),
+            swarm: api::SwarmInfo::default(),
+        }
+    }
+
+    /// The labels of `daemon.json`, for the node's description.
+    pub(crate) fn labels(&self) -> api::Labels {
+        let pairs = self.settings.labels.iter().filter_map(|label| label.split_once('='));
+        pairs.map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
+    }
+
+    /// The generic resources of `daemon.json`, for the node's description.
+    pub(crate) fn generic_resources(&self) -> Vec<api::GenericResource> {
+        self.settings.generic_resources.clone()
+    }
+
+    /// The address that the machine's `/etc/hosts` has for a name; else the name.
+    #[must_use]
+    pub fn by_hosts_file(&self, name: &str) -> String {
+        let hosts = self.files.read("/etc/hosts").unwrap_or_default();
+        let found = str::from_utf8(&hosts).unwrap_or_default().lines().find_map(|line| {
+            let mut words = line.split('#').next()?.split_whitespace();
+            words.next().filter(|first| first.contains('.') && words.any(|word| word == name))
+        });
+        found.unwrap_or(name).to_owned()
+    }
+
+    /// Twelve groups of four letters of base 32, one for each machine.
+    fn engine_id(&self) -> String {
+        const LETTERS: &[u8] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+        let mut text = String::new();
+        let Digest(one) = crate::registry::made_up(&format!("{} engine", self.facts.hostname));
+        let Digest(two) = crate::registry::made_up(&format!("{} engine id", self.facts.hostname));
+        for (k, byte) in one.iter().chain(&two).take(48).enumerate() {
+            if k > 0 && k % 4 == 0 {
+                text.push(':');
+            }
+            let letter = LETTERS.get(usize::from(byte & 31)).copied().unwrap_or(b'A');
+            text.push(char::from(letter));
+        }
+        text
+    }
+
+    pub(in crate::engine) fn disk_usage(&self) -> DiskUsage {
+        let mut layers: BTreeMap<Digest, u64> = BTreeMap::new();
+        for image in self.images.values() {
+            layers.extend(image.data.layers.iter().map(|layer| (layer.chain, layer.size)));
+        }
+        let mut images = self.image_summaries();
+        for image in &mut images {
+            image.shared_size = self.shared_size(image.id);
+        }
+        DiskUsage {
+            images,
+            containers: self.newest_first().map(Container::summary).collect(),
+            volumes: self.volume_usage(),
+            layers_size: layers.values().sum(),
+        }
+    }
+}

@@ -1,0 +1,241 @@
+//! Images and containers as tar archives: `save`, `load`, `export`, `import` (moby
+//! `image/tarexport`, `daemon/export.go`, `daemon/images/image_import.go`).
+//!
+//! A saved image has Docker's files: `manifest.json`, its configuration, and a `layer.tar` for each
+//! layer. An image of a registry has one tree for all its layers, which its top layer holds. The
+//! file `json` beside a layer has the size and the digests by which the lab knows it.
+//!
+//! **Left out:** archives of more than 16 MiB, of Docker before 1.10, of the OCI layout, and packed
+//! with bzip2 or xz. Programs from a real Docker's archive do not run.
+
+mod json;
+mod load;
+
+pub(in crate::engine) use json::{configs, describe};
+
+use super::layers;
+use super::layers::{Making, Members};
+use crate::engine::Engine;
+use crate::registry::{Committed, ImageConfig, ImageData, Reference, made_up};
+use api::{ApiError, ImageWork, Response, Timestamp};
+use json::object;
+use serde_json::{Map, Value};
+use sh::files::{Entry, FileTree};
+use sh::tar::{self, Damage};
+use share::Rc;
+
+/// Bytes that are read or written for one archive. Images may name one layer again and again.
+const MOST_WORK: u64 = 64 << 20;
+
+/// An image, and its names in an archive.
+type Saved = (Rc<ImageData>, Vec<String>);
+
+/// The files of an archive of images.
+struct Archive {
+    files: FileTree,
+    /// Counts up to [`MOST_WORK`].
+    work: u64,
+    now: Timestamp,
+}
+
+fn damaged(why: &str) -> String {
+    format!("Error processing tar file(exit status 1): {why}")
+}
+
+/// The files of an archive.
+pub(in crate::engine) fn unpack(bytes: &[u8], now: Timestamp) -> Result<FileTree, String> {
+    let mut files = FileTree::new();
+    for member in tar::unpack(bytes).map_err(|why| damaged(&why.go_text()))? {
+        tar::extract(&mut files, "/", &member, now).map_err(|why| damaged(&why.go_text()))?;
+    }
+    Ok(files)
+}
+
+/// An archive that can be read again.
+fn pack(members: &Members) -> Result<Vec<u8>, String> {
+    let headers = 3 * layers::HEADER * members.len();
+    match layers::size(members) + headers as u64 > tar::MOST_BYTES as u64 {
+        true => Err(Damage::Large.go_text()),
+        false => Ok(tar::pack(members)),
+    }
+}
+
+/// The tree that an image has up to each of its layers.
+fn trees(image: &ImageData) -> Vec<FileTree> {
+    let mut all: Vec<_> = image.steps().iter().filter_map(|step| step.below.clone()).collect();
+    all.push(image.files.clone());
+    let mut trees = vec![FileTree::new(); image.layers.len().saturating_sub(all.len())];
+    let surplus = all.len().saturating_sub(image.layers.len());
+    trees.extend(all.into_iter().skip(surplus));
+    trees
+}
+
+impl Archive {
+    fn count(&mut self, bytes: u64) -> Result<(), String> {
+        self.work += bytes + 4096;
+        match self.work > MOST_WORK {
+            true => Err(api::not_modelled("um arquivo com mais de 64 MiB de imagens")),
+            false => Ok(()),
+        }
+    }
+
+    fn put(&mut self, path: &str, bytes: Vec<u8>) -> Result<(), String> {
+        self.count(bytes.len() as u64)?;
+        let member = (path.to_owned(), Entry::file(bytes, self.now));
+        tar::extract(&mut self.files, "/", &member, self.now).map_err(|why| why.go_text())
+    }
+
+    /// Writes an image's layers. Gives their folders.
+    fn put_layers(&mut self, image: &ImageData) -> Result<Vec<String>, String> {
+        let (mut folders, mut below) = (Vec::<String>::new(), FileTree::new());
+        for (layer, tree) in image.layers.iter().zip(trees(image)) {
+            let bytes = pack(&layers::between(&below, &tree)?)?;
+            let parent = folders.last().cloned().unwrap_or_default();
+            let id =
+                made_up(&format!("{parent} {} {}", layer.chain, String::from_utf8_lossy(&bytes)));
+            let about = object(vec![
+                ("id", id.to_string().into()),
+                ("parent", parent.into()),
+                ("Size", layer.size.into()),
+                ("blob", layer.blob.to_string().into()),
+                ("chain", layer.chain.to_string().into()),
+                ("os", "linux".into()),
+            ]);
+            let about = about.to_string().into_bytes();
+            for (name, bytes) in
+                [("VERSION", b"1.0".to_vec()), ("json", about), ("layer.tar", bytes)]
+            {
+                self.put(&format!("{id}/{name}"), bytes)?;
+            }
+            folders.push(id.to_string());
+            below = tree;
+        }
+        Ok(folders)
+    }
+}
+
+/// The archive of a whole tree.
+fn pack_tree(files: &FileTree) -> Result<Response, String> {
+    pack(&layers::between(&FileTree::new(), files)?).map(Response::Bytes)
+}
+
+impl Engine {
+    /// `None`: answered later.
+    pub(in crate::engine) fn image_work(
+        &mut self,
+        call: u64,
+        work: ImageWork,
+        now: Timestamp,
+    ) -> Option<Result<Response, ApiError>> {
+        let refused = |why| ApiError::new(500, why);
+        Some(match work {
+            ImageWork::Build(options) => Err(refused(self.build(call, *options, now).err()?)),
+            ImageWork::Save { images } => self.save(&images, now).map_err(refused),
+            ImageWork::Load { archive, quiet } => Ok(match self.load(call, &archive, quiet, now) {
+                Ok(()) => Response::Done,
+                Err(error) => Response::Exit { code: 1, error },
+            }),
+            ImageWork::Export { container } => self.find(&container).and_then(|id| {
+                let archive = pack_tree(&self.files_to_keep(id)).map_err(refused)?;
+                self.container_event(now, id, "export", &[]);
+                Ok(archive)
+            }),
+            ImageWork::Import { source, archive, reference, message, changes } => {
+                let mut making = Making {
+                    config: ImageConfig::default(),
+                    files: FileTree::new(),
+                    comment: if message.is_empty() {
+                        "Imported from -".to_owned()
+                    } else {
+                        message
+                    },
+                    how: Committed::default(),
+                };
+                super::changes::apply(&changes, &mut making.config).and_then(|()| {
+                    if api::is_url(&source) {
+                        return Err(refused(api::no_download(&source)));
+                    }
+                    making.files = unpack(&archive, now).map_err(refused)?;
+                    self.import(making, &reference, now).map_err(refused)
+                })
+            }
+        })
+    }
+
+    fn import(&mut self, making: Making, name: &str, now: Timestamp) -> Result<Response, String> {
+        let name = (!name.is_empty()).then(|| Reference::parse(name)).transpose()?;
+        if name.as_ref().is_some_and(|name| name.digest.is_some()) {
+            return Err("cannot import digest reference".to_owned());
+        }
+        let digest = self.derive(&ImageData::default(), making, now)?;
+        if let Some(name) = name {
+            self.name_image(digest, &name, now);
+        }
+        let id = format!("sha256:{digest}");
+        self.image_event(now, "import", &id, &id);
+        Ok(Response::Created { id, warnings: Vec::new() })
+    }
+
+    /// The images that words mean, each with the names that go into the archive. A repository
+    /// without a tag means all its tags.
+    fn to_save(&self, words: &[String]) -> Result<Vec<Saved>, String> {
+        let mut all: Vec<Saved> = Vec::new();
+        for word in words {
+            let mut found = Vec::new();
+            let name = Reference::parse(word).ok().filter(|name| name.digest.is_none());
+            for image in self.images.values() {
+                let meant = |tag: &&String| match &name {
+                    Some(name) if name.is_name_only() => {
+                        tag.rsplit_once(':').is_some_and(|(own, _)| own == name.familiar_name())
+                    }
+                    Some(name) => **tag == name.familiar_tagged(),
+                    None => false,
+                };
+                let tags = image.tags.iter().filter(meant);
+                found.extend(tags.map(|tag| (Rc::clone(&image.data), Some(tag.clone()))));
+            }
+            if found.is_empty() {
+                let image = self.find_image(word).map_err(|why| match &name {
+                    Some(name) if name.is_name_only() => format!("No such image: {word}"),
+                    Some(_) => "reference does not exist".to_owned(),
+                    None => why.message,
+                })?;
+                found.push((image, None));
+            }
+            for (image, tag) in found {
+                match all.iter_mut().find(|(known, _)| known.id == image.id) {
+                    Some((_, tags)) => tags.extend(tag.filter(|tag| !tags.contains(tag))),
+                    None => all.push((image, tag.into_iter().collect())),
+                }
+            }
+        }
+        Ok(all)
+    }
+
+    fn save(&mut self, words: &[String], now: Timestamp) -> Result<Response, String> {
+        let mut archive = Archive { files: FileTree::new(), work: 0, now };
+        let (mut manifest, mut repositories) = (Vec::new(), Map::new());
+        for (image, tags) in self.to_save(words)? {
+            let folders = archive.put_layers(&image)?;
+            let name = format!("{}.json", image.id);
+            let described = json::describe(&image, &super::history(&image));
+            archive.put(&name, described.to_string().into_bytes())?;
+            for (repository, tag) in tags.iter().filter_map(|tag| tag.rsplit_once(':')) {
+                let known = repositories.entry(repository).or_insert(Value::Null);
+                known[tag] = folders.last().cloned().into();
+            }
+            let layers: Vec<String> = folders.iter().map(|id| format!("{id}/layer.tar")).collect();
+            let mut entry = object(vec![("Config", name.into())]);
+            entry["RepoTags"] = if tags.is_empty() { Value::Null } else { tags.into() };
+            entry["Layers"] = layers.into();
+            manifest.push(entry);
+            let id = format!("sha256:{}", image.id);
+            self.image_event(now, "save", &id, &id);
+        }
+        archive.put("manifest.json", format!("{}\n", Value::Array(manifest)).into())?;
+        if !repositories.is_empty() {
+            archive.put("repositories", format!("{}\n", Value::from(repositories)).into())?;
+        }
+        pack_tree(&archive.files)
+    }
+}

@@ -1,0 +1,439 @@
+//! The daemon's side of a conversation with a registry: the first contact, TLS or not, and the
+//! words for what goes wrong (moby `registry/auth.go`, `registry/endpoint_v2.go`,
+//! `distribution/errors.go`). Logging in and searching need nothing more; `pull` and `push` go on.
+//!
+//! Each request is a connection of its own, as dockerd's are: a service of two registries answers
+//! in turns.
+//!
+//! **Left out:** tokens (a password goes with each request), names and dates in certificates,
+//! mirrors.
+
+use crate::engine::{Engine, EngineEffect, Job, filters};
+use crate::registry::{FetchReply, ImageData, Question, Reference, is_public, search};
+use api::{ApiError, Digest, Filters, RegistryCall, Request, Response, Timestamp};
+use apps::distribution::{CERTIFICATE, MANIFEST, SCHEME, fingerprint};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use sh::net::reason;
+use sh::{HttpRequest, HttpResponse, NetAnswer};
+use share::Rc;
+use sim::Streams;
+
+const USER_AGENT: &str = "docker/20.10.24 go/go1.19.8 git-commit/5d6db84 os/linux arch/amd64";
+/// The most results of a search.
+const MOST_HITS: u32 = 100;
+
+/// Why the daemon talks to a registry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::engine) enum Purpose {
+    Pull,
+    /// The digest alone.
+    Digest,
+    Push,
+    Login,
+    /// The term is the reference's path.
+    Search {
+        limit: u32,
+        stars: u32,
+        official: Option<bool>,
+    },
+}
+
+/// What a conversation waits for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::engine) enum Step {
+    Ping,
+    Pull(super::pull::Step),
+    Push(super::push::Step),
+}
+
+/// A conversation with a registry.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Talk {
+    pub(in crate::engine) call: u64,
+    pub(super) purpose: Purpose,
+    /// With the tag whose turn it is.
+    pub(in crate::engine) reference: Reference,
+    auth: String,
+    pub(in crate::engine) step: Step,
+    tls: bool,
+    /// The address of the last request, or of the upload that comes next.
+    pub(super) url: String,
+    /// All tags of the repository are meant.
+    pub(in crate::engine) all: bool,
+    /// The tags that wait for their turn, the next one last.
+    pub(in crate::engine) tags: Vec<String>,
+    /// A pull has brought something new.
+    pub(in crate::engine) newer: bool,
+    pub(in crate::engine) image: Option<Rc<ImageData>>,
+    /// The digest of the image's manifest at this registry.
+    pub(in crate::engine) manifest: Digest,
+    /// The blobs that are still to travel, the next one last.
+    pub(super) blobs: Vec<Digest>,
+    /// Failed attempts to send the next blob.
+    pub(super) failures: u32,
+}
+
+/// The next need of a conversation.
+pub(in crate::engine) enum Next {
+    Ask(Question),
+    /// So many microseconds.
+    Wait(u64),
+    /// The layers of this image come, at so many microseconds each.
+    Layers(Rc<ImageData>, u64),
+    Done(Response),
+}
+
+/// A step's outcome; an error ends the conversation.
+pub(in crate::engine) type Said = Result<Next, ApiError>;
+
+pub(in crate::engine) fn failure(text: impl Into<String>) -> ApiError {
+    ApiError::new(500, text)
+}
+
+impl Talk {
+    fn new(call: u64, purpose: Purpose, reference: Reference, auth: String, all: bool) -> Self {
+        Self {
+            call,
+            purpose,
+            reference,
+            auth,
+            step: Step::Ping,
+            tls: true,
+            url: String::new(),
+            all,
+            tags: Vec::new(),
+            newer: false,
+            image: None,
+            manifest: Digest::default(),
+            blobs: Vec::new(),
+            failures: 0,
+        }
+    }
+
+    /// The name that the client asked for.
+    pub(super) fn asked_name(&self) -> String {
+        if self.all { self.reference.familiar_name() } else { self.reference.familiar() }
+    }
+
+    /// The host and, if it is named, the port to which requests go.
+    fn endpoint(&self) -> &str {
+        match self.reference.host.as_str() {
+            "docker.io" => "registry-1.docker.io",
+            other => other,
+        }
+    }
+
+    /// A request about the repository.
+    pub(in crate::engine) fn ask(&mut self, step: Step, method: &str, below: &str) -> Next {
+        let path = format!("/v2/{}/{below}", self.reference.path);
+        self.send(step, method, path, Vec::new())
+    }
+
+    pub(in crate::engine) fn send(
+        &mut self,
+        step: Step,
+        method: &str,
+        path: String,
+        body: Vec<u8>,
+    ) -> Next {
+        let (scheme, usual) = if self.tls { ("https", 443) } else { ("http", 80) };
+        self.url = format!("{scheme}://{}{path}", self.endpoint());
+        self.step = step;
+        let method = method.to_owned();
+        let mut request = HttpRequest { method, path, body, ..HttpRequest::default() };
+        request.headers.set("Host", self.endpoint());
+        request.headers.set("User-Agent", USER_AGENT);
+        request.headers.set("Accept", MANIFEST);
+        if self.tls {
+            request.headers.set(SCHEME, scheme);
+        }
+        // a password does not go to a server that has not been seen yet
+        if !self.auth.is_empty() && (step != Step::Ping || self.purpose == Purpose::Login) {
+            request.headers.set("Authorization", &format!("Basic {}", self.auth));
+        }
+        let named = &self.reference.host;
+        let (host, port) = match named.split_once(':') {
+            Some((host, port)) => (host, port.parse().unwrap_or(0)),
+            None => (named.as_str(), usual),
+        };
+        let image = self.image.clone().filter(|_| step == Step::Push(super::push::Step::Manifest));
+        Next::Ask(Question::Web { host: host.to_owned(), port, request, image })
+    }
+
+    fn ping(&mut self) -> Next {
+        self.send(Step::Ping, "GET", "/v2/".to_owned(), Vec::new())
+    }
+
+    /// The answer, or Go's words for the lack of one.
+    pub(in crate::engine) fn response(
+        &self,
+        verb: &str,
+        answer: NetAnswer,
+    ) -> Result<HttpResponse, String> {
+        let usual = if self.tls { "443" } else { "80" };
+        let (host, port) = self.endpoint().split_once(':').unwrap_or((self.endpoint(), usual));
+        let why = match answer {
+            NetAnswer::Http { response, .. } => return Ok(response),
+            NetAnswer::UnknownName { server } => {
+                format!("dial tcp: lookup {host} on {server}:53: no such host")
+            }
+            NetAnswer::Refused { .. } if port.parse::<u16>().is_err() => {
+                format!("dial tcp: address {port}: invalid port")
+            }
+            NetAnswer::Refused { addr } => {
+                format!("dial tcp {addr}:{port}: connect: connection refused")
+            }
+            NetAnswer::NoAnswer { .. } | NetAnswer::Unreachable { .. } => {
+                "context deadline exceeded".to_owned()
+            }
+            NetAnswer::EmptyReply { .. }
+            | NetAnswer::Addresses { .. }
+            | NetAnswer::Name { .. }
+            | NetAnswer::Reached { .. } => "EOF".to_owned(),
+        };
+        Err(format!("{verb} \"{}\": {why}", self.url))
+    }
+
+    /// The code of a registry's refusal, if it has one, and the daemon's words for it.
+    pub(super) fn refusal(&self, response: &HttpResponse) -> (String, String) {
+        let status = response.status;
+        if status >= 500 {
+            let text = format!("received unexpected HTTP status: {status} {}", reason(status));
+            return (String::new(), text);
+        }
+        if status == 401 && self.auth.is_empty() {
+            let mut text = "no basic auth credentials".to_owned();
+            if self.purpose != Purpose::Push {
+                text = format!("Head \"{}\": {text}", self.url);
+            }
+            return ("UNAUTHORIZED".to_owned(), text);
+        }
+        let body: Value = serde_json::from_slice(&response.body).unwrap_or_default();
+        let error = &body["errors"][0];
+        let Some(code) = error["code"].as_str() else {
+            let page: String = String::from_utf8_lossy(&response.body).chars().take(999).collect();
+            let why = match page.trim_start().chars().next() {
+                Some(first) => {
+                    format!("invalid character '{first}' looking for beginning of value")
+                }
+                None => "unexpected end of JSON input".to_owned(),
+            };
+            let text = format!("error parsing HTTP {status} response body: {why}: {page:?}");
+            return ("UNSUPPORTED".to_owned(), text);
+        };
+        let mut text = code.to_lowercase().replace('_', " ");
+        if let (Some(message), Some(_)) = (error["message"].as_str(), error.get("detail")) {
+            text += &format!(": {message}");
+        }
+        (code.to_owned(), text)
+    }
+}
+
+/// The purpose of a search with these filters (moby `daemon/images/image_search.go`).
+fn search_for(limit: i64, filters: &Filters) -> Result<Purpose, ApiError> {
+    filters::check_keys(filters, &["is-automated", "is-official", "stars"])?;
+    let truth = |key: &str| {
+        filters::check_truth(filters, key, &["true", "false"])?;
+        Ok(filters.get(key).map(|values| values.contains("true")))
+    };
+    let (automated, official) = (truth("is-automated")?, truth("is-official")?);
+    // no image of the lab is built automatically
+    let mut stars = if automated == Some(true) { u32::MAX } else { 0 };
+    for text in filters.get("stars").into_iter().flatten() {
+        let invalid = |_| ApiError::new(400, format!("Invalid filter 'stars={text}'"));
+        stars = stars.max(text.parse().map_err(invalid)?);
+    }
+    match u32::try_from(limit) {
+        Ok(limit @ 1..=MOST_HITS) => Ok(Purpose::Search { limit, stars, official }),
+        _ => Err(failure(format!("Limit {limit} is outside the range of [1, {MOST_HITS}]"))),
+    }
+}
+
+/// The conversation that a request asks for.
+#[expect(clippy::wildcard_enum_match_arm, reason = "only requests for a registry come here")]
+fn talk_for(call: u64, request: Request) -> Result<Talk, ApiError> {
+    let at = |host: &str, path: &str| Reference {
+        host: host.to_owned(),
+        path: path.to_owned(),
+        tag: None,
+        digest: None,
+    };
+    let (purpose, image, auth, all) = match request {
+        Request::ImagePull { image, all_tags, auth } => (Purpose::Pull, image, auth, all_tags),
+        Request::DistributionInspect { image, auth } => (Purpose::Digest, image, auth, false),
+        Request::Registry(asked) => match *asked {
+            RegistryCall::Push { image, all_tags, auth } => (Purpose::Push, image, auth, all_tags),
+            RegistryCall::Login { host, auth } => {
+                return Ok(Talk::new(call, Purpose::Login, at(&host, ""), auth, false));
+            }
+            RegistryCall::Search { term, limit, filters } => {
+                if term.contains("://") {
+                    let text = "Invalid repository name (ex: \"registry.domain.tld/myrepos\")";
+                    return Err(ApiError::new(400, text));
+                }
+                let (host, term) = api::split_host(&term);
+                let purpose = search_for(limit, &filters)?;
+                return Ok(Talk::new(call, purpose, at(host, term), String::new(), false));
+            }
+        },
+        _ => return Err(ApiError::new(501, "not a request for a registry")),
+    };
+    let reference = Reference::parse(&image).map_err(|text| ApiError::new(400, text))?;
+    let reference = if all { reference } else { reference.with_default_tag() };
+    Ok(Talk::new(call, purpose, reference, auth, all))
+}
+
+impl Engine {
+    /// Begins the conversation that a request asks for.
+    pub(in crate::engine) fn pull_call(
+        &mut self,
+        call: u64,
+        request: Request,
+    ) -> Option<Result<Response, ApiError>> {
+        let begun = talk_for(call, request).and_then(|mut talk| {
+            if talk.purpose == Purpose::Push {
+                self.find_tags(&mut talk)?;
+            }
+            let reads = matches!(talk.purpose, Purpose::Pull | Purpose::Digest);
+            let known = reads && !talk.all && is_public(&talk.reference.host);
+            let next = if known { talk.ask_image() } else { talk.ping() };
+            if let Next::Ask(question) = next {
+                self.ask_registry(talk, question);
+            }
+            Ok(())
+        });
+        begun.err().map(Err)
+    }
+
+    fn ask_registry(&mut self, talk: Talk, question: Question) {
+        let ticket = self.ticket();
+        self.registry_tickets.insert(ticket, talk);
+        self.effects.push(EngineEffect::Fetch { ticket, question });
+    }
+
+    /// An image came from that repository, or went to it.
+    pub(super) fn visit(&mut self, repository: String) {
+        self.visited.retain(|other| *other != repository);
+        self.visited.push(repository);
+    }
+
+    /// A pull or push leaves one event, behind its last tag.
+    pub(super) fn tag_done(&mut self, talk: &Talk, action: &str, now: Timestamp) {
+        if talk.tags.is_empty() {
+            self.image_event(now, action, &talk.asked_name(), &talk.reference.familiar_name());
+        }
+    }
+
+    /// Does what a conversation needs next.
+    pub(super) fn talk_on(&mut self, talk: Talk, said: Said, now: Timestamp, rng: &mut Streams) {
+        match said {
+            Ok(Next::Ask(question)) => self.ask_registry(talk, question),
+            Ok(Next::Wait(us)) => {
+                let ticket = self.ticket();
+                self.registry_tickets.insert(ticket, talk);
+                self.after(now, us, Job::Pull { pull: ticket });
+            }
+            Ok(Next::Layers(image, layer_us)) => self.begin_pull(talk, image, layer_us, now, rng),
+            Ok(Next::Done(response)) => self.done(talk.call, Ok(response)),
+            Err(error) => self.done(talk.call, Err(error)),
+        }
+    }
+
+    /// The registry's answer to a [`EngineEffect::Fetch`].
+    pub fn handle_registry(
+        &mut self,
+        ticket: u64,
+        reply: FetchReply,
+        now: Timestamp,
+        rng: &mut Streams,
+    ) {
+        let Some(mut talk) = self.registry_tickets.remove(&ticket) else { return };
+        let said = match reply {
+            FetchReply::Found { image, layer_us } => Ok(talk.found(image, layer_us)),
+            FetchReply::Pushed => Ok(talk.ask_manifest()),
+            FetchReply::Denied => Err(talk.denied()),
+            FetchReply::NoManifest => Err(talk.no_manifest()),
+            FetchReply::Unreachable { reason } => {
+                Err(failure(format!("Get \"https://{}/v2/\": {reason}", talk.endpoint())))
+            }
+            FetchReply::Web { answer, image } => self.hear_web(&mut talk, answer, image, now),
+        };
+        self.talk_on(talk, said, now, rng);
+    }
+
+    fn hear_web(
+        &mut self,
+        talk: &mut Talk,
+        answer: NetAnswer,
+        image: Option<Rc<ImageData>>,
+        now: Timestamp,
+    ) -> Said {
+        match talk.step {
+            Step::Ping => self.pinged(talk, answer),
+            Step::Pull(step) => self.pull_hears(talk, step, answer, image),
+            Step::Push(step) => self.push_hears(talk, step, answer, now),
+        }
+    }
+
+    /// Whether `/etc/docker/certs.d` has that certificate for a registry.
+    fn trusts(&self, host: &str, certificate: &str) -> bool {
+        let folder = format!("/etc/docker/certs.d/{host}");
+        let names = self.files.list(&folder).unwrap_or_default();
+        let mut names = names.iter().filter(|name| name.ends_with(".crt"));
+        names.any(|name| {
+            let bytes = self.files.read(&format!("{folder}/{name}"));
+            bytes.is_ok_and(|bytes| fingerprint(&bytes) == certificate)
+        })
+    }
+
+    /// TLS is tried first. Only an insecure registry may do without, or with any certificate.
+    fn pinged(&mut self, talk: &mut Talk, answer: NetAnswer) -> Said {
+        let host = talk.reference.host.clone();
+        let (addr, certificate) = match &answer {
+            NetAnswer::Http { addr, response, .. } => (&**addr, response.headers.get(CERTIFICATE)),
+            NetAnswer::Refused { addr }
+            | NetAnswer::NoAnswer { addr }
+            | NetAnswer::Unreachable { addr }
+            | NetAnswer::EmptyReply { addr }
+            | NetAnswer::Reached { addr, .. } => (&**addr, ""),
+            NetAnswer::UnknownName { .. }
+            | NetAnswer::Addresses { .. }
+            | NetAnswer::Name { .. } => ("", ""),
+        };
+        let (public, insecure) = (is_public(&host), self.settings.is_insecure(&host, addr));
+        let unsafe_because = match certificate {
+            _ if public || !talk.tls => None,
+            "" if insecure => {
+                talk.tls = false;
+                return Ok(talk.ping());
+            }
+            "" => Some("http: server gave HTTP response to HTTPS client"),
+            _ if insecure || self.trusts(&host, certificate) => None,
+            _ => Some("x509: certificate signed by unknown authority"),
+        };
+        let status = talk.response("Get", answer).map_err(failure)?.status;
+        if let Some(why) = unsafe_because {
+            return Err(failure(format!("Get \"{}\": {why}", talk.url)));
+        }
+        match talk.purpose {
+            Purpose::Pull if talk.all => Ok(talk.ask_tags()),
+            Purpose::Pull | Purpose::Digest => Ok(talk.ask_manifest()),
+            Purpose::Push => self.push_next_tag(talk),
+            Purpose::Login if status == 200 => Ok(Next::Done(Response::Done)),
+            Purpose::Login => {
+                let (url, why) = (&talk.url, reason(status));
+                let text = format!("login attempt to {url} failed with status: {status} {why}");
+                Err(ApiError::new(status, text))
+            }
+            Purpose::Search { limit, stars, official } if host == "docker.io" => {
+                let hits = search(&talk.reference.path).into_iter().take(limit as usize);
+                let hits = hits.filter(|hit| hit.stars >= stars);
+                let hits = hits.filter(|hit| official.is_none_or(|wanted| wanted == hit.official));
+                let rows = hits.map(|hit| (hit.name, hit.description, hit.stars, hit.official));
+                Ok(Next::Done(Response::Search(rows.collect())))
+            }
+            Purpose::Search { .. } => Err(failure("Unexpected status code 404")),
+        }
+    }
+}

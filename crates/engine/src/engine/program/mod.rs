@@ -1,0 +1,459 @@
+//! Programs in containers: resumed, and their steps carried out.
+
+pub(super) mod exec;
+mod serve;
+#[cfg(test)]
+mod tests;
+mod top;
+
+use super::{Engine, Job, Key};
+use api::{ApiError, ContainerId, ContainerStatusWord, Item, Response, Timestamp};
+use apps::{Input, Step};
+use sh::{Errno, FileAnswer, FileAsk};
+use sim::Streams;
+use std::collections::VecDeque;
+
+/// The ports that a program listens on.
+fn listeners(app: &apps::App) -> impl Iterator<Item = sh::Listener> {
+    let name = app.command_lines().into_iter().next().unwrap_or_default();
+    let name = name.split([' ', ':']).next().unwrap_or_default().to_owned();
+    let listener = move |port| sh::Listener { port, udp: false, program: (1, name.clone()) };
+    app.ports().into_iter().map(listener)
+}
+
+impl Engine {
+    pub(super) fn process_mut(&mut self, key: &Key) -> Option<&mut super::container::Process> {
+        self.slot_of(key)?.as_mut()
+    }
+
+    fn slot_of(&mut self, key: &Key) -> Option<&mut Option<super::container::Process>> {
+        Some(match key {
+            Key::Main(id) => &mut self.containers.get_mut(id)?.process,
+            Key::Exec(exec) => &mut self.execs.get_mut(exec)?.process,
+        })
+    }
+
+    pub(super) fn container_of(&self, key: &Key) -> Option<ContainerId> {
+        match key {
+            Key::Main(id) => Some(*id),
+            Key::Exec(exec) => self.execs.get(exec).map(|exec| exec.container),
+        }
+    }
+
+    /// Resumes a program and does what it wants.
+    pub(super) fn resume(&mut self, key: &Key, input: Input, now: Timestamp, rng: &mut Streams) {
+        let steps = self.steps_of(key, input, now);
+        self.carry_out(key, steps, now, rng);
+    }
+
+    /// Resumes a program in its container's files.
+    fn steps_of(&mut self, key: &Key, input: Input, now: Timestamp) -> Vec<Step> {
+        let Some(id) = self.container_of(key) else { return Vec::new() };
+        let Some(mut process) = self.slot_of(key).and_then(Option::take) else { return Vec::new() };
+        let mut steps = Vec::new();
+        let _refused = self.change_view(id, |files| steps = process.app.resume(now, input, files));
+        if let Some(slot) = self.slot_of(key) {
+            *slot = Some(process);
+        }
+        steps
+    }
+
+    /// Does what a program wants, in its order. What is answered at once resumes it in turn.
+    pub(super) fn carry_out(
+        &mut self,
+        key: &Key,
+        steps: Vec<Step>,
+        now: Timestamp,
+        rng: &mut Streams,
+    ) {
+        let mut queue = VecDeque::from(steps);
+        while let Some(step) = queue.pop_front() {
+            let answer = match step {
+                Step::Out(bytes) => {
+                    self.output(key, false, &bytes, now);
+                    None
+                }
+                Step::Err(bytes) => {
+                    self.output(key, true, &bytes, now);
+                    None
+                }
+                Step::Sleep(us) => {
+                    self.next += 1;
+                    let wake = self.next;
+                    if let Some(process) = self.process_mut(key) {
+                        process.wake = wake;
+                        self.after(now, us, Job::Wake { key: key.clone(), wake });
+                    }
+                    None
+                }
+                Step::Net(number, request) => self
+                    .ask_net(key, number, request, now, rng)
+                    .map(|answer| Input::Net(number, answer)),
+                Step::File(number, ask) => {
+                    Some(Input::File(number, self.serve_files(key, &ask, now)))
+                }
+                Step::Facts(number) => {
+                    Some(Input::Facts(number, Box::new(self.facts_of(key, now))))
+                }
+                Step::Signal(number) => {
+                    // whoever sends it has a moment to go on
+                    if let Some(id) = self.container_of(key)
+                        && let Some(run) = self.containers.get(&id).map(|c| c.run)
+                    {
+                        self.after(now, 20_000, Job::Signal { id, run, number });
+                    }
+                    None
+                }
+                Step::Docker(number, request) => {
+                    self.ask_docker(key, number, request);
+                    None
+                }
+                Step::Reply(ticket, outcome) => {
+                    self.reply(key, ticket, outcome, now);
+                    None
+                }
+                Step::Detach => return self.program_ended(key, 0, now, rng),
+                Step::Exit(code) => return self.program_ended(key, code, now, rng),
+            };
+            if let Some(input) = answer {
+                queue.extend(self.steps_of(key, input, now));
+            }
+        }
+    }
+
+    /// A question about the files that a program sees.
+    fn serve_files(&mut self, key: &Key, ask: &FileAsk, now: Timestamp) -> FileAnswer {
+        let Some(id) = self.container_of(key) else {
+            return FileAnswer::Failed(Errno::NoEnt);
+        };
+        let full = self.disk_full;
+        match self.change_view(id, |tree| sh::serve(tree, ask, full, now)) {
+            Ok(answer) => answer,
+            Err(error) => match ask {
+                FileAsk::Tool { argv, .. } => FileAnswer::Tool {
+                    out: Vec::new(),
+                    err: not_done(argv, error).into_bytes(),
+                    status: 1,
+                    changed: false,
+                },
+                FileAsk::Read(_)
+                | FileAsk::Entry(_)
+                | FileAsk::Write { .. }
+                | FileAsk::Unpack { .. }
+                | FileAsk::Stat(_)
+                | FileAsk::Lend(_)
+                | FileAsk::TakeBack(_)
+                | FileAsk::Glob { .. } => FileAnswer::Failed(error),
+            },
+        }
+    }
+
+    /// The container as its own program sees it.
+    fn facts_of(&self, key: &Key, now: Timestamp) -> sh::Facts {
+        let container = self.container_of(key).and_then(|id| self.containers.get(&id));
+        let Some(container) = container else {
+            return sh::Facts::default();
+        };
+        let mut processes = Vec::new();
+        if let Some(process) = &container.process {
+            for (pid, line) in (1..).zip(process.app.command_lines()) {
+                let user = process.app.place().user.split(':').next().unwrap_or_default();
+                processes.push((pid, user.to_owned(), line));
+            }
+        }
+        for (pid, exec) in (30..).zip(self.execs.values().filter(|e| e.container == container.id)) {
+            processes.push((pid, "root".to_owned(), exec.config.cmd.join(" ")));
+        }
+        let networked = self.network_owner(container.id).unwrap_or(container);
+        let interfaces = self.interfaces_of(networked);
+        // the bridge of those on overlay networks comes last
+        let last = interfaces.last().map(|i| i.name.clone()).unwrap_or_default();
+        let leads_out = networked.endpoints.values().find(|e| !e.gateway.is_empty());
+        let gateway = match leads_out {
+            Some(own) => Some((own.gateway.clone(), "eth0".to_owned())),
+            None => self.gateway_of(networked.id).map(|(_, gateway)| (gateway, last)),
+        };
+        let servers = self.sharing_ports(container.id).filter_map(|c| c.process.as_ref());
+        sh::Facts {
+            hostname: container.config.hostname.clone(),
+            interfaces,
+            default_route: gateway,
+            uptime_us: now.0,
+            processes,
+            memory: (self.facts.memory_bytes, self.facts.memory_bytes / 8),
+            cpus: self.facts.cpus,
+            listening: servers.flat_map(|p| listeners(&p.app)).collect(),
+        }
+    }
+
+    /// `lo`, then one for each network, in order of their names, then `docker_gwbridge`'s.
+    fn interfaces_of(&self, container: &super::Container) -> Vec<sh::Interface> {
+        let mut all = vec![sh::Interface {
+            name: "lo".to_owned(),
+            index: 1,
+            cidr: "127.0.0.1/8".to_owned(),
+            broadcast: String::new(),
+            mac: "00:00:00:00:00:00".to_owned(),
+            up: true,
+            mtu: 65_536,
+        }];
+        let own = container.endpoints.values().map(|endpoint| &**endpoint);
+        let endpoints = own
+            .filter(|e| !e.ip_address.is_empty())
+            .chain(self.gateway_of(container.id).map(|(endpoint, _)| endpoint));
+        for (k, endpoint) in (0_u32..).zip(endpoints) {
+            let (ip, bits) = (&endpoint.ip_address, endpoint.ip_prefix_len);
+            let network = self.networks.get(&endpoint.network_id);
+            let broadcast = super::network::cidr(&format!("{ip}/{bits}"))
+                .map(|(first, bits)| {
+                    let rest = u32::MAX.checked_shr(u32::from(bits)).unwrap_or(0);
+                    super::network::ip_text(first | rest)
+                })
+                .unwrap_or_default();
+            all.push(sh::Interface {
+                name: format!("eth{k}"),
+                index: 10 + 2 * k,
+                cidr: format!("{ip}/{bits}"),
+                broadcast,
+                mac: endpoint.mac_address.clone(),
+                up: true,
+                // VXLAN's own header takes the rest
+                mtu: if network.is_some_and(|n| n.resource.scope == "swarm") {
+                    1_450
+                } else {
+                    1_500
+                },
+            });
+        }
+        all
+    }
+
+    fn program_ended(&mut self, key: &Key, code: i32, now: Timestamp, rng: &mut Streams) {
+        match key {
+            Key::Main(id) => self.main_ended(*id, code, now, rng),
+            Key::Exec(exec) => self.exec_ended(exec, code, now),
+        }
+    }
+
+    pub(super) fn output(&mut self, key: &Key, stderr: bool, bytes: &[u8], now: Timestamp) {
+        match key {
+            Key::Main(id) => {
+                let Some(container) = self.containers.get_mut(id) else {
+                    return;
+                };
+                let stderr = stderr && !container.config.tty;
+                let lines = container.write_log(stderr, bytes, now);
+                let tty = container.config.tty;
+                self.tell_lines(*id, &lines);
+                self.tell_attached(*id, stderr, &on_terminal(tty, bytes));
+            }
+            Key::Exec(exec) => {
+                let tty = self.execs.get(exec).is_some_and(|exec| exec.config.tty);
+                self.exec_output(exec, stderr, &on_terminal(tty, bytes));
+            }
+        }
+    }
+
+    /// A program's timer, unless it has set another or its container is paused.
+    pub(super) fn wake(&mut self, key: &Key, wake: u64, now: Timestamp, rng: &mut Streams) {
+        let paused = self
+            .container_of(key)
+            .and_then(|id| self.containers.get(&id))
+            .is_some_and(|c| c.state.status == ContainerStatusWord::Paused);
+        let Some(process) = self.process_mut(key) else {
+            return;
+        };
+        if process.wake != wake {
+            return;
+        }
+        if paused {
+            process.missed_wake = true;
+        } else {
+            self.resume(key, Input::Timer, now, rng);
+        }
+    }
+
+    /// Timers that ran out while the container was paused ring when it goes on.
+    pub(super) fn make_up_wakes(&mut self, id: ContainerId, at: Timestamp) {
+        let execs = self.execs.iter().filter(|(_, exec)| exec.container == id);
+        let keys: Vec<Key> = std::iter::once(Key::Main(id))
+            .chain(execs.map(|(name, _)| Key::Exec(name.clone())))
+            .collect();
+        for key in keys {
+            if let Some(process) = self.process_mut(&key)
+                && std::mem::take(&mut process.missed_wake)
+            {
+                let wake = process.wake;
+                self.schedule(at, Job::Wake { key, wake });
+            }
+        }
+    }
+
+    /// Bytes for an attached program.
+    pub fn send_input(&mut self, call: u64, bytes: Vec<u8>, now: Timestamp, rng: &mut Streams) {
+        let Some((key, tty)) = self.input_goes_to(call) else {
+            return;
+        };
+        if self.process_mut(&key).is_none() {
+            self.early_input.push((call, bytes));
+            return;
+        }
+        // a program without a line editor of its own: its terminal turns Ctrl+C into a signal
+        let shell = self.process_mut(&key).is_some_and(|p| p.app.edits_lines());
+        if tty && !shell {
+            self.output(&key, false, &echo(&bytes), now);
+        }
+        match bytes.as_slice() {
+            [3] if tty && !shell => self.interrupt(&key, now, rng),
+            [4] if tty && !shell => self.resume(&key, Input::Eof, now, rng),
+            [] => self.resume(&key, Input::Eof, now, rng),
+            _ => self.resume(&key, Input::Stdin(bytes), now, rng),
+        }
+    }
+
+    /// A program has started: it gets what was sent to it before.
+    pub(super) fn send_early(&mut self, key: &Key, now: Timestamp, rng: &mut Streams) {
+        for (call, bytes) in std::mem::take(&mut self.early_input) {
+            match self.input_goes_to(call) {
+                Some((other, _)) if other != *key => self.early_input.push((call, bytes)),
+                Some(_) => self.send_input(call, bytes, now, rng),
+                None => {}
+            }
+        }
+    }
+
+    fn interrupt(&mut self, key: &Key, now: Timestamp, rng: &mut Streams) {
+        let reaction = match self.process_mut(key) {
+            Some(process) => process.app.signal("SIGINT"),
+            None => return,
+        };
+        match reaction {
+            apps::Reaction::Ignores => {}
+            apps::Reaction::Ends(code) => self.program_ended(key, code, now, rng),
+            apps::Reaction::Catches => self.resume(key, Input::Signal(2), now, rng),
+            apps::Reaction::Interrupted => self.resume(key, Input::Interrupt, now, rng),
+        }
+    }
+
+    /// Contents of a file of a container or all files of a directory of it.
+    pub(super) fn read_out(&mut self, reference: &str, path: &str) -> Result<Response, ApiError> {
+        let id = self.find(reference)?;
+        let missing = || {
+            ApiError::new(404, format!("Could not find the file {path} in container {reference}"))
+        };
+        let files = self.view_of(id).ok_or_else(missing)?;
+        let inner = sh::files::absolute("/", path);
+        if let Ok(bytes) = files.read(&inner) {
+            return Ok(Response::Files(vec![(path.to_owned(), bytes)]));
+        }
+        if !files.is_dir(&inner) {
+            return Err(missing());
+        }
+        files.can_walk(&inner).map_err(|why| ApiError::new(500, why))?;
+        let found = files.walk(&inner).into_iter().filter(|(_, stat)| !stat.dir);
+        let read = found.filter_map(|(below, _)| {
+            let bytes = files.read(&format!("{inner}{below}")).ok()?;
+            Some((format!("{path}{below}"), bytes))
+        });
+        Ok(Response::Files(read.collect()))
+    }
+
+    pub(super) fn write_in(
+        &mut self,
+        reference: &str,
+        path: &str,
+        name: &str,
+        files: Vec<(String, Option<Vec<u8>>)>,
+        now: Timestamp,
+    ) -> Result<Response, ApiError> {
+        let id = self.find(reference)?;
+        let error = |text: String| ApiError::new(500, text);
+        if self.disk_full {
+            return Err(error("no space left on device".to_owned()));
+        }
+        let mut top = sh::files::absolute("/", path);
+        // moby `pkg/archive/copy.go`, `PrepareArchiveCopy`: the client looks before it copies
+        let directory = files.first().is_some_and(|(_, content)| content.is_none());
+        let there = self.view_of(id).map_or(Err(Errno::NoEnt), |tree| tree.stat(path));
+        let wants_directory = path.is_empty() || path.ends_with(['/', '.']);
+        match there {
+            Ok(stat) if !stat.dir && directory => {
+                return Err(ApiError::new(400, "cannot copy directory"));
+            }
+            Err(_) if !directory && wants_directory => {
+                return Err(ApiError::new(400, "no such directory"));
+            }
+            Ok(_) | Err(_) => {}
+        }
+        let done = self.change_view(id, |tree| {
+            if tree.is_dir(&top) && !name.is_empty() {
+                top = format!("{}/{name}", top.trim_end_matches('/'));
+            }
+            files.into_iter().try_for_each(|(below, content)| {
+                let place = format!("{top}{below}");
+                match content {
+                    Some(content) => tree.write(&place, content, now),
+                    None if tree.is_dir(&place) => Ok(()),
+                    None => tree.mkdir(&place, now),
+                }
+            })
+        });
+        match done.and_then(|done| done) {
+            Ok(()) => Ok(Response::Done),
+            Err(Errno::NoEnt) => Err(ApiError::new(
+                404,
+                format!("Could not find the file {path} in container {reference}"),
+            )),
+            Err(other) => Err(error(other.go_text())),
+        }
+    }
+
+    /// Items to everybody who follows one exec's output.
+    pub(super) fn exec_item(&mut self, call: u64, stderr: bool, bytes: &[u8]) {
+        self.item(call, Item::Output { stderr, bytes: bytes.to_vec() });
+    }
+}
+
+/// Typed text as a terminal shows it: control characters as `^C`.
+fn echo(bytes: &[u8]) -> Vec<u8> {
+    let mut out = Vec::new();
+    for byte in bytes {
+        match byte {
+            b'\r' | b'\n' => out.push(b'\n'),
+            4 | b'\t' => {}
+            0..=31 => out.extend([b'^', byte + 64]),
+            other => out.push(*other),
+        }
+    }
+    out
+}
+
+/// A terminal makes a carriage return of each line's end that has none.
+fn on_terminal(tty: bool, bytes: &[u8]) -> Vec<u8> {
+    if !tty {
+        return bytes.to_vec();
+    }
+    let mut out = Vec::with_capacity(bytes.len());
+    for byte in bytes {
+        if *byte == b'\n' && out.last() != Some(&b'\r') {
+            out.push(b'\r');
+        }
+        out.push(*byte);
+    }
+    out
+}
+
+/// What a tool says when a mount refuses its change.
+fn not_done(argv: &[String], error: Errno) -> String {
+    let name = argv.first().map_or("", String::as_str);
+    let path = argv.last().map_or("", String::as_str);
+    match name {
+        "rm" => format!("rm: cannot remove '{path}': {error}\n"),
+        "dd" => {
+            let path = argv.iter().find_map(|word| word.strip_prefix("of=")).unwrap_or(path);
+            format!("dd: error writing '{path}': {error}\n")
+        }
+        "mkdir" => format!("mkdir: cannot create directory '{path}': {error}\n"),
+        _ => format!("{name}: {path}: {error}\n"),
+    }
+}

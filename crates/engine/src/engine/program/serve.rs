@@ -1,0 +1,176 @@
+//! Programs and the network: their questions go out, requests come in and are answered.
+
+use crate::engine::{Engine, EngineEffect, Job, Key, PROGRAM_CALLS};
+use api::{ApiError, ContainerId, ContainerStatusWord, Request, Response, Timestamp};
+use apps::Input;
+use sh::net::{HttpOutcome, HttpRequest, NetAnswer, NetRequest};
+use sim::Streams;
+
+const LOOPBACK: &str = "127.0.0.1";
+
+impl Engine {
+    /// Keeps a program's question under a number of the engine.
+    fn note_question(&mut self, key: &Key, number: u64) -> u64 {
+        let ticket = self.ticket();
+        self.net_tickets.insert(ticket, (key.clone(), number));
+        ticket
+    }
+
+    /// Answers questions about the container itself and passes the others on.
+    pub(super) fn ask_net(
+        &mut self,
+        key: &Key,
+        number: u64,
+        request: NetRequest,
+        now: Timestamp,
+        rng: &mut Streams,
+    ) -> Option<NetAnswer> {
+        let container = self.container_of(key)?;
+        let own = match &request {
+            NetRequest::Ping { host }
+            | NetRequest::Connect { host, .. }
+            | NetRequest::Http { host, .. } => self.own_address(container, host),
+            NetRequest::Dns { .. } | NetRequest::Reverse { .. } => None,
+        };
+        match (own, request) {
+            (Some(addr), NetRequest::Connect { port, .. } | NetRequest::Http { port, .. })
+                if !self.listens(container, port) =>
+            {
+                Some(NetAnswer::Refused { addr })
+            }
+            (Some(addr), NetRequest::Http { port, request, .. }) => {
+                let ticket = self.note_question(key, number) | PROGRAM_CALLS;
+                let request = HttpRequest { from: addr.clone(), to: addr, ..request };
+                self.serve_http(ticket, container, port, request, now, rng);
+                None
+            }
+            (Some(addr), _) => Some(NetAnswer::Reached { addr, name: None, took_us: 60 }),
+            (None, request) => {
+                let ticket = self.note_question(key, number);
+                self.effects.push(EngineEffect::Net { ticket, container, request });
+                None
+            }
+        }
+    }
+
+    /// The address, if a host is the container itself. One on the machine's network has none.
+    fn own_address(&self, id: ContainerId, host: &str) -> Option<String> {
+        let container = self.network_owner(id).filter(|_| !self.shares_host(id))?;
+        if matches!(host, "localhost" | "0.0.0.0") {
+            return Some(LOOPBACK.to_owned());
+        }
+        let own = container.endpoints.values().any(|endpoint| endpoint.ip_address == host);
+        (own || host.starts_with("127.")).then(|| host.to_owned())
+    }
+
+    /// The network's answer to a [`EngineEffect::Net`].
+    pub fn handle_net(
+        &mut self,
+        ticket: u64,
+        answer: NetAnswer,
+        now: Timestamp,
+        rng: &mut Streams,
+    ) {
+        if let Some((key, number)) = self.net_tickets.remove(&ticket) {
+            self.resume(&key, Input::Net(number, answer), now, rng);
+        }
+    }
+
+    pub(super) fn ask_docker(&mut self, key: &Key, number: u64, request: Box<Request>) {
+        let call = self.note_question(key, number) | PROGRAM_CALLS;
+        self.effects.push(EngineEffect::Docker { call, request });
+    }
+
+    /// The daemon's answer to a [`EngineEffect::Docker`].
+    pub fn handle_docker(
+        &mut self,
+        call: u64,
+        answer: Result<Response, ApiError>,
+        now: Timestamp,
+        rng: &mut Streams,
+    ) {
+        if let Some((key, number)) = self.net_tickets.remove(&(call & !PROGRAM_CALLS)) {
+            self.resume(&key, Input::Docker(number, Box::new(answer)), now, rng);
+        }
+    }
+
+    /// A request reaches a container's own port. [`EngineEffect::Served`] brings the answer, if
+    /// there ever is one.
+    pub fn serve_http(
+        &mut self,
+        ticket: u64,
+        container: ContainerId,
+        port: u16,
+        request: HttpRequest,
+        now: Timestamp,
+        rng: &mut Streams,
+    ) {
+        let key = self.listener(container, port);
+        let server = key.as_ref().and_then(|key| self.container_of(key));
+        let Some((key, found)) = key.zip(server.and_then(|id| self.containers.get_mut(&id))) else {
+            return self.reply(&Key::Main(container), ticket, HttpOutcome::Refused, now);
+        };
+        if found.state.status != ContainerStatusWord::Paused {
+            found.requests_served += 1;
+            self.resume(&key, Input::Request(ticket, port, request), now, rng);
+        }
+    }
+
+    /// A program's answer to a request.
+    pub(in crate::engine) fn reply(
+        &mut self,
+        key: &Key,
+        ticket: u64,
+        outcome: HttpOutcome,
+        now: Timestamp,
+    ) {
+        if ticket & PROGRAM_CALLS != 0 {
+            let us = if let HttpOutcome::Answer { after_us, .. } = outcome { after_us } else { 1 };
+            self.after(now, us, Job::Served { ticket, outcome: Box::new(outcome) });
+        } else if let Some(container) = self.container_of(key) {
+            self.effects.push(EngineEffect::Served { ticket, container, outcome });
+        }
+    }
+
+    /// A program hears the answer of its own container.
+    pub(in crate::engine) fn served_itself(
+        &mut self,
+        ticket: u64,
+        outcome: HttpOutcome,
+        now: Timestamp,
+        rng: &mut Streams,
+    ) {
+        let addr = LOOPBACK.to_owned();
+        let answer = match outcome {
+            HttpOutcome::Answer { response, after_us } => {
+                NetAnswer::Http { addr, response, took_us: after_us }
+            }
+            HttpOutcome::Refused => NetAnswer::Refused { addr },
+            HttpOutcome::NoAnswer => NetAnswer::NoAnswer { addr },
+            HttpOutcome::EmptyReply => NetAnswer::EmptyReply { addr },
+        };
+        self.handle_net(ticket & !PROGRAM_CALLS, answer, now, rng);
+    }
+
+    /// The program that listens on a port of a container, which others may share.
+    fn listener(&self, id: ContainerId, port: u16) -> Option<Key> {
+        self.sharing_ports(id).find_map(|container| self.own_listener(container.id, port))
+    }
+
+    fn own_listener(&self, id: ContainerId, port: u16) -> Option<Key> {
+        let listens =
+            |process: &crate::engine::container::Process| process.app.ports().contains(&port);
+        if listens(self.containers.get(&id)?.process.as_ref()?) {
+            return Some(Key::Main(id));
+        }
+        let mut execs = self.execs.iter().filter(|(_, exec)| exec.container == id);
+        let found = execs.find(|(_, exec)| exec.process.as_ref().is_some_and(listens));
+        found.map(|(name, _)| Key::Exec(name.clone()))
+    }
+
+    /// Whether a program of the container listens on that port of the container.
+    #[must_use]
+    pub fn listens(&self, container: ContainerId, port: u16) -> bool {
+        self.listener(container, port).is_some()
+    }
+}

@@ -1,0 +1,135 @@
+//! Volumes with the options `type`, `device` and `o`, which the `local` driver mounts when a
+//! container uses them (moby `volume/local/local_unix.go`).
+//!
+//! No machine of a lab serves NFS or CIFS and none has a second disk, so only a folder of the
+//! machine and a tmpfs can be mounted.
+//!
+//! **Left out:** a folder that is mounted does not show below `/var/lib/docker/volumes`; an address
+//! that no machine has refuses at once, where a real mount waits.
+
+use super::Volume;
+use super::mount_options::{MountOptions, Tmpfs};
+use super::view::Source;
+use crate::engine::Engine;
+use crate::engine::network::ip_number;
+use api::{ContainerId, Timestamp};
+use sh::Medium;
+use sh::files::{Errno, absolute};
+
+/// File systems that lie on a disk.
+const OF_DISKS: [&str; 7] = ["btrfs", "ext2", "ext3", "ext4", "ntfs", "vfat", "xfs"];
+
+/// What a volume's options ask for.
+enum Device {
+    /// Nothing: the volume is a folder of the daemon.
+    Plain,
+    /// A path of the machine.
+    Folder(String),
+    Memory(Tmpfs),
+    /// A share of a server.
+    Remote,
+    /// A disk's path.
+    Disk(String),
+    /// The kernel refuses it with these words.
+    Refused(&'static str),
+}
+
+impl Volume {
+    fn option(&self, name: &str) -> &str {
+        self.resource.options.get(name).map_or("", String::as_str)
+    }
+
+    fn device(&self) -> (Device, MountOptions) {
+        let options = MountOptions::parse(self.option("o"));
+        // dockerd's working directory is the root.
+        let path = || absolute("/", self.option("device"));
+        let device = match self.option("type") {
+            _ if self.resource.options.is_empty() => Device::Plain,
+            _ if options.is_bind() => Device::Folder(path()),
+            "tmpfs" => options.tmpfs().map_or(Device::Refused("invalid argument"), Device::Memory),
+            "nfs" | "nfs4" | "cifs" | "smb3" => Device::Remote,
+            kind if OF_DISKS.contains(&kind) => Device::Disk(path()),
+            _ => Device::Refused("no such device"),
+        };
+        (device, options)
+    }
+}
+
+impl Engine {
+    /// Where a volume's files are, on what they lie, and whether they may be written.
+    pub(super) fn volume_source(&self, name: &str) -> (Source, Medium, bool) {
+        let own = Source::Volume(name.to_owned());
+        let Some((device, options)) = self.volumes.get(name).map(Volume::device) else {
+            return (own, Medium::Disk, true);
+        };
+        let (source, medium) = match device {
+            Device::Folder(path) => (Source::Machine(path), Medium::Disk),
+            Device::Memory(tmpfs) => (own, Medium::Tmpfs(tmpfs.bytes(self.facts.memory_bytes))),
+            Device::Plain | Device::Remote | Device::Disk(_) | Device::Refused(_) => {
+                (own, Medium::Disk)
+            }
+        };
+        (source, medium, !options.is_read_only())
+    }
+
+    /// The driver's reason, if a volume cannot be mounted now.
+    pub(super) fn check_device(&self, volume: &Volume) -> Result<(), String> {
+        let (device, mut options) = volume.device();
+        let why = match device {
+            Device::Plain | Device::Memory(_) => return Ok(()),
+            Device::Folder(path) => match self.files.stat(&path) {
+                Ok(stat) if stat.dir => return Ok(()),
+                Ok(_) => Errno::NotDir.go_text(),
+                Err(why) => why.go_text(),
+            },
+            Device::Disk(path) => match self.files.stat(&path) {
+                Ok(_) => "block device required".to_owned(),
+                Err(why) => why.go_text(),
+            },
+            Device::Remote => self.reach_server(volume, &mut options)?.to_owned(),
+            Device::Refused(why) => why.to_owned(),
+        };
+        let (device, place) = (volume.option("device"), &volume.resource.mountpoint);
+        Err(format!("failed to mount local volume: mount {device}:{place}{options}: {why}"))
+    }
+
+    /// The kernel's words for a share without a server. The daemon looks the name in `addr` up
+    /// before; a name without a dot may be that of another machine, and stays.
+    fn reach_server(&self, volume: &Volume, options: &mut MountOptions) -> Result<&str, String> {
+        let Some(word) = options.data.iter_mut().find(|word| word.starts_with("addr=")) else {
+            let is_nfs = volume.option("type").starts_with("nfs");
+            return Ok(if is_nfs { "invalid argument" } else { "connection refused" });
+        };
+        let host = self.by_hosts_file(word.trim_start_matches("addr="));
+        if host.contains('.') && ip_number(&host).is_none() {
+            return Err(format!(
+                "error resolving passed in network volume address: lookup {host}: no such host"
+            ));
+        }
+        *word = format!("addr={host}");
+        Ok("connection refused")
+    }
+
+    /// Mounts the volumes of a starting container. A tmpfs that no running container has is new.
+    pub(in crate::engine) fn mount_devices(
+        &mut self,
+        id: ContainerId,
+        now: Timestamp,
+    ) -> Result<(), String> {
+        let mounts = self.container(id).into_iter().flat_map(|container| &container.mounts);
+        for name in mounts.map(|mount| mount.name.clone()).collect::<Vec<_>>() {
+            let Some(volume) = self.volumes.get(&name) else { continue };
+            self.check_device(volume).map_err(|why| {
+                format!("error while mounting volume '{}': {why}", volume.resource.mountpoint)
+            })?;
+            let runs = |id: &ContainerId| self.container(*id).is_some_and(|c| c.process.is_some());
+            if let (Device::Memory(tmpfs), _) = volume.device()
+                && !self.users(&name).iter().any(runs)
+                && let Some(volume) = self.volumes.get_mut(&name)
+            {
+                let _emptied = volume.files.put("/", tmpfs.root(now), now);
+            }
+        }
+        Ok(())
+    }
+}

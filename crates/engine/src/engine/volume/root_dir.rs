@@ -1,0 +1,93 @@
+//! `/var/lib/docker` as a machine's own programs see it: the volumes, and what containers wrote.
+//!
+//! The engine keeps both elsewhere. They stand among the machine's files while one question is
+//! answered, and what the question changed in a volume goes back to the volume.
+//!
+//! **Left out:** the files of an image's layers; changes below `overlay2`, which are dropped; these
+//! folders as sources of bind mounts, and in a search that begins at `/`.
+
+use crate::engine::Engine;
+use crate::engine::image::layers;
+use api::Timestamp;
+use sh::files::{Entry, FileTree};
+use sh::{FileAnswer, FileAsk};
+
+const VOLUMES: &str = "/var/lib/docker/volumes";
+const LAYERS: &str = "/var/lib/docker/overlay2";
+
+impl Engine {
+    /// Answers a question about the machine's files by a program outside of all containers.
+    pub fn serve_own_files(&mut self, ask: &FileAsk, now: Timestamp) -> FileAnswer {
+        if ask.may_reach(VOLUMES) || ask.may_reach(LAYERS) {
+            return self.serve_root_dir(ask, now);
+        }
+        sh::serve(&mut self.files, ask, self.disk_full, now)
+    }
+
+    fn serve_root_dir(&mut self, ask: &FileAsk, now: Timestamp) -> FileAnswer {
+        let mut view = self.files.clone();
+        let shows_volumes = view.is_dir(VOLUMES);
+        for volume in self.volumes.values().filter(|_| shows_volumes) {
+            let place = &volume.resource.mountpoint;
+            let _shown = volume.files.get("/").and_then(|root| view.show(place, &root, now));
+        }
+        let own_layers = view.get(LAYERS).ok().filter(|_| ask.may_reach(LAYERS));
+        if own_layers.is_some() {
+            self.show_layers(&mut view, now);
+        }
+        let before = view.clone();
+        let answer = sh::serve(&mut view, ask, self.disk_full, now);
+        if view == before {
+            return answer;
+        }
+        let (mut volumes, mut files) = (self.volumes.clone(), self.files.clone());
+        let mut kept = Ok(());
+        for (name, volume) in volumes.iter_mut() {
+            // a folder that is gone leaves its volume empty
+            let gone = || shows_volumes.then(|| Entry::dir(now));
+            if let Some(root) = view.get(&volume.resource.mountpoint).ok().or_else(gone) {
+                kept = kept.and(volume.files.put("/", root, now));
+            }
+            let _removed = view.remove_all(&format!("{VOLUMES}/{name}"), now);
+        }
+        if let Some(own) = own_layers.filter(|_| view.is_dir(LAYERS)) {
+            let _shown = view.show(LAYERS, &own, now);
+        }
+        // a move among these folders can bring one of them more than it has room for
+        if let Err(why) = kept.and(view.get("/")).and_then(|root| files.put("/", root, now)) {
+            return FileAnswer::Failed(why);
+        }
+        (self.volumes, self.files) = (volumes, files);
+        answer
+    }
+
+    /// A folder for each layer and each container, named as `docker inspect` names it.
+    fn show_layers(&self, view: &mut FileTree, now: Timestamp) {
+        let mut put = |folder: &str, path: &str, entry: Entry| {
+            let _shown = view.show(&format!("{LAYERS}/{folder}/{path}"), &entry, now);
+        };
+        let no_files = api::not_modelled("os arquivos de cada camada") + "\n";
+        for layer in self.images.values().flat_map(|image| &image.data.layers) {
+            put(
+                &format!("{}/diff", layer.diff),
+                "LEIA-ME",
+                Entry::file(no_files.clone().into(), now),
+            );
+        }
+        for (id, container) in self.containers.iter() {
+            let own = id.to_string();
+            put(&format!("{own}-init"), "diff", Entry::dir(now));
+            put(&own, "diff", Entry::dir(now));
+            put(&own, "work", Entry::dir(now));
+            let written = layers::between(&container.image.files, &self.files_to_keep(*id));
+            for (path, entry) in written.unwrap_or_default() {
+                put(&own, &format!("diff/{path}"), entry);
+            }
+            if let Some(all) =
+                container.own_files().get("/").ok().filter(|_| container.is_running())
+            {
+                put(&own, "merged", all);
+            }
+        }
+    }
+}
