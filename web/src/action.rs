@@ -20,7 +20,7 @@ use crate::state::{
 use crate::{cut, pointed};
 use api::Timestamp;
 use lab::{Fault, HttpReply};
-use lesson::Tongue;
+use locale::Tongue;
 use news::{take_frame, take_passed, take_replies};
 use requests::{burst, request};
 use share::Rc;

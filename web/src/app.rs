@@ -20,7 +20,7 @@ use crate::platform::{dom, drop, frame, storage};
 use crate::progress::Progress;
 use crate::state::{Panes, Rest, State, Tab};
 use gloo::render::{AnimationFrame, request_animation_frame};
-use lesson::Tongue;
+use locale::Tongue;
 use share::Rc;
 use std::collections::VecDeque;
 use wasm_bindgen::JsCast;

@@ -2,7 +2,7 @@
 //!
 //! A header and the first one of its table are all there is to go by: no row, no lesson.
 
-use lesson::Tongue;
+use locale::Tongue;
 
 /// (header, the table's first header if the meaning depends on it or "", Portuguese, English)
 const COLUMNS: &[(&str, &str, &str, &str)] = &[
@@ -581,7 +581,7 @@ const COLUMNS: &[(&str, &str, &str, &str)] = &[
 pub(crate) fn meaning(header: &str, first: &str, tongue: Tongue) -> Option<&'static str> {
     let of = |first| COLUMNS.iter().find(|column| (column.0, column.1) == (header, first));
     let &(_, _, portuguese, in_english) = of(first).or_else(|| of(""))?;
-    Some(tongue.pick(&[portuguese, in_english]))
+    Some(crate::text::pick(tongue, &[portuguese, in_english]))
 }
 
 /// The headers of a line, with their places in bytes, if the line is nothing but docker's

@@ -222,7 +222,7 @@ mod tests {
     #[test]
     fn a_draft_is_saved_under_its_id_and_tried_at_its_own_machine() {
         let mut state = State { terminal: "node2".into(), ..State::default() };
-        let text = lesson::author::skeleton("redes", "Redes");
+        let text = author::skeleton("redes", "Redes");
         later_write(&mut state, Write::Text("minha-licao.md".into(), text.clone().into()));
         let saved = later_write(&mut state, Write::Download);
         assert_eq!(saved, [Effect::Download { name: "redes.md".into(), text }]);

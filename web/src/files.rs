@@ -5,9 +5,9 @@
 
 use crate::action::Action;
 use crate::state::Notice;
-use lesson::author::class::{belongs, has_ending};
-use lesson::encoding::{decode, document};
-use lesson::saved::is_lesson;
+use author::class::{belongs, has_ending};
+use lesson::format::encoding::{decode, document};
+use lesson::format::saved::is_lesson;
 use wasm_bindgen::JsValue;
 
 /// Bytes that go to a machine at once. They become part of the work, which the browser keeps.

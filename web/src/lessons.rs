@@ -5,8 +5,8 @@ use crate::action::Action;
 use crate::components::prose;
 use crate::platform::storage;
 use crate::state::{Notice, Todo};
-use lesson::markdown::Block;
-use lesson::transcript::{self, Entry, Verb};
+use lesson::format::markdown::Block;
+use lesson::format::transcript::{self, Entry, Verb};
 use lesson::work::{self, Head};
 use lesson::{Cluster, Lesson, StepView};
 use std::collections::BTreeMap;
@@ -254,7 +254,7 @@ pub(crate) fn bring_from(address: &str, dispatch: &Callback<Action>) {
         init.set_referrer_policy(web_sys::ReferrerPolicy::NoReferrer);
         let answer = gloo::utils::window().fetch_with_str_and_init(&address, &init);
         let action = match bytes_of(answer, &address).await {
-            Ok(bytes) if bytes.len() <= MOST => match lesson::encoding::decode(&bytes) {
+            Ok(bytes) if bytes.len() <= MOST => match lesson::format::encoding::decode(&bytes) {
                 Ok(text) => Action::Dropped { name, text },
                 Err(why) => crate::files::refused(&address, &why),
             },

@@ -1,7 +1,7 @@
 //! The page's own words: Portuguese, English, then other languages in the order of `Tongue::ALL`.
 //! What the docker client prints is not here: it stays English, as everywhere.
 
-use lesson::Tongue;
+use locale::Tongue;
 
 /// Puts `values` in the place of each `{}`, in order.
 pub(crate) fn fill(pattern: &str, values: &[&str]) -> String {
@@ -17,6 +17,14 @@ pub(crate) fn fill(pattern: &str, values: &[&str]) -> String {
     out
 }
 
+/// A language's text among texts in the order of [`Tongue::ALL`].
+pub(crate) const fn pick<'t>(tongue: Tongue, texts: &[&'t str]) -> &'t str {
+    match (texts.split_at_checked(tongue as usize), texts) {
+        (Some((_, [text, ..])), _) | (_, [_, text, ..] | [text]) => text,
+        (_, []) => "",
+    }
+}
+
 macro_rules! words {
     ($what:literal $words:ident $($name:ident: $pt:literal $(, $other:literal)+;)*) => {
         #[doc = $what]
@@ -26,10 +34,10 @@ macro_rules! words {
 
         impl $words {
             /// The texts in a language.
-            pub(crate) fn of(tongue: lesson::Tongue) -> &'static Self {
-                use lesson::Tongue;
+            pub(crate) fn of(tongue: locale::Tongue) -> &'static Self {
+                use locale::Tongue;
                 const fn texts(tongue: Tongue) -> $words {
-                    $words { $($name: tongue.pick(&[$pt $(, $other)+]),)* }
+                    $words { $($name: $crate::text::pick(tongue, &[$pt $(, $other)+]),)* }
                 }
                 static ALL: [$words; Tongue::ALL.len()] = {
                     let mut all = [const { texts(Tongue::Portuguese) }; Tongue::ALL.len()];

@@ -1,63 +1,36 @@
 //! TEACHING: lesson file → steps → checks → feedback → progress.
 //!
 //! Reads lesson files, judges their claims on what a [`shell::Desk`] shows and on finished
-//! commands, and says in Portuguese what is still missing. It must not know how to change the
-//! world: it can only propose an input.
+//! commands, and says in the lesson's language what is still missing.
 //!
-//! **Invariant:** nothing here holds a mutable desk while a learner plays.
+//! | folder | job |
+//! |---|---|
+//! | [`format`](mod@format) | reads a lesson's file into a [`Lesson`], or says what is wrong with it |
+//! | [`checks`] | what a check can claim, and whether that is true of a world |
+//! | [`player`] | plays a lesson beside a desk: which step, what is met, when to speak |
+//! | [`coaching`] | what to say about a slip, an error, a wait or a line that is not met |
+//! | [`work`] | what a learner did, as a file or a link, and how it is played again |
+//!
+//! **Invariant:** nothing here holds a mutable desk while a learner plays. The player can only
+//! propose an input.
 
-pub mod advice;
-mod ask;
-pub mod author;
-mod capture;
-pub mod check;
-mod cluster;
-mod columns;
-pub mod common;
-mod contrast;
-pub mod diagnostic;
-pub mod encoding;
-mod eval;
-pub mod explain;
-mod facts;
-mod forecast;
-mod grammar;
-mod header;
-pub mod lesson;
-mod letters;
-mod lines;
-pub mod markdown;
-mod misread;
-mod names;
-mod outline;
+pub mod checks;
+pub mod coaching;
+pub mod format;
 pub mod player;
-pub mod proof;
-pub mod reference;
-pub mod saved;
-pub mod script;
-mod show;
-mod slip;
-mod token;
 mod tongue;
-pub mod transcript;
-pub mod translation;
-pub mod view;
-pub mod waiting;
-mod why;
 pub mod work;
-pub mod world;
 
-pub use ask::Ask;
-pub use cluster::Cluster;
-pub use columns::closed_ports;
-pub use common::meaning;
-pub use diagnostic::{Diagnostic, Place, Severity};
-pub use forecast::Forecast;
-pub use lesson::{Lesson, Step};
+pub use checks::columns::closed_ports;
+pub use coaching::common::meaning;
+pub use coaching::why::{no_node, why};
+pub use format::ask::Ask;
+pub use format::cluster::Cluster;
+pub use format::diagnostic::{Diagnostic, Place, Severity};
+pub use format::lesson::{Lesson, Step};
+pub use format::show::Show;
+pub use player::forecast::Forecast;
+pub use player::script::{Next, Script, lab_config, ready_desk};
+pub use player::view::{CheckView, Comparison, LessonView, StepView};
 pub use player::{Message, MessageFrom, Player, State};
-pub use script::{Next, Script, lab_config, ready_desk};
-pub use show::Show;
-pub use tongue::Tongue;
-pub use view::{CheckView, Comparison, LessonView, StepView};
-pub use why::{no_node, why};
 pub use work::Work;

@@ -4,8 +4,9 @@
 #![allow(clippy::disallowed_types, reason = "what is measured is real time")]
 
 use api::Timestamp;
-use lesson::transcript::{Action, Entry, Transcript, parse_verb};
-use lesson::{Forecast, Lesson, MessageFrom, Place, Player, State, proof, ready_desk};
+use lesson::format::transcript::{Action, Entry, Transcript, parse_verb};
+use lesson::player::script;
+use lesson::{Forecast, Lesson, MessageFrom, Next, Place, Player, Script, State, ready_desk};
 use share::Rc;
 use shell::{Desk, DeskInput};
 use std::time::Instant;
@@ -38,10 +39,31 @@ fn act(lab: &mut (Desk, Player), place: &str, text: &str) -> (MessageFrom, Strin
     };
     let (place, expected, hint) = (Place::default(), Vec::new(), String::new());
     let entries = vec![Entry { place, action, expected, hint }];
-    let run = proof::play(&lab.0, &lab.1, &Transcript { entries }, 1_000);
-    *lab = (run.desk, run.player);
-    let last = run.messages.last();
+    let said = lab.1.last_said();
+    play(lab, &Transcript { entries });
+    let last = lab.1.said_after(said).last();
     last.map_or((MessageFrom::Done, String::new()), |message| (message.from, message.text.clone()))
+}
+
+/// Plays a transcript, and then waits up to a second for the step to pass.
+fn play((desk, player): &mut (Desk, Player), transcript: &Transcript) {
+    let (mut script, before, mut until) = (Script::new(transcript), player.current(), None);
+    loop {
+        match script.next(desk, Some(player)) {
+            Next::Input(input) => desk.input(input),
+            Next::Answer { id, value } => _ = player.answer(&id, &value, desk),
+            Next::Event => _ = script::step(desk),
+            Next::Done => {
+                let until = *until.get_or_insert(Timestamp(desk.now().0 + 1_000_000));
+                if player.current() != before || desk.now() >= until {
+                    return;
+                }
+                script::step(desk);
+            }
+        }
+        let finished = desk.take_finished();
+        player.observe(desk, &finished);
+    }
 }
 
 #[test]
@@ -204,18 +226,6 @@ fn a_guess_is_compared_with_the_cluster() {
         let compared = &lab.1.view(&lab.0).steps[0].comparisons[0];
         assert_eq!((&*compared.said, &*compared.happened), (said, happened));
     }
-}
-
-#[test]
-fn an_author_hears_of_choices_that_cannot_happen() {
-    let text = format!("{HEAD}---\n{}{GUESS}", step("web", ""))
-        .replace("$ ls", "$ docker service create --name web -p 8080:80 --replicas 3 nginx");
-    let found = proof::prove("x.md", &Lesson::parse("x.md", &text).unwrap());
-    assert!(found.iter().any(|finding| finding.code == "P210"), "{found:?}");
-    let misspelt = Lesson::parse("x.md", &text.replacen("when service", "when servise", 1));
-    let place = misspelt.unwrap_err()[0].place;
-    assert!(text.lines().nth(place.line as usize - 1).unwrap().ends_with("/1\""));
-    assert_eq!(place.column, 8);
 }
 
 #[test]

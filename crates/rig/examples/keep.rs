@@ -4,9 +4,9 @@
 //! later releases must open what it wrote (`crates/rig/tests/kept.rs`).
 
 use anyhow::{Context, Result, bail};
-use lesson::author::replay;
-use lesson::script::step;
-use lesson::transcript::{Action, Entry, Transcript, Verb};
+use lesson::format::transcript::{Action, Entry, Transcript, Verb};
+use lesson::player::script::step;
+use lesson::work::replay;
 use lesson::work::{Act, Deed, Head, Work, seen};
 use lesson::{Lesson, Next, Player, Script, ready_desk};
 use rig::kept::Outcome;

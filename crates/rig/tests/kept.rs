@@ -6,8 +6,8 @@
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a test says what went wrong by failing")]
 
-use lesson::author::{Played, lesson_of, replay};
 use lesson::work::seen;
+use lesson::work::{Played, lesson_of, replay};
 use lesson::{Lesson, Work};
 use libtest_mimic::{Arguments, Trial};
 use rig::kept::Outcome;

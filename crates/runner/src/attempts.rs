@@ -6,9 +6,10 @@
 use crate::teach::read;
 use anyhow::{Context, Result, bail};
 use api::Timestamp;
-use lesson::proof::play;
-use lesson::transcript::{Action, Entry, Transcript, parse_verb};
-use lesson::{Lesson, Place, Player, Severity, ready_desk, translation};
+use author::proof::play;
+use author::translation;
+use lesson::format::transcript::{Action, Entry, Transcript, parse_verb};
+use lesson::{Lesson, Place, Player, Severity, ready_desk};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use share::Rc;

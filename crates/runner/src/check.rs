@@ -4,7 +4,10 @@
 use crate::report::{Format, Report};
 use crate::teach::read;
 use anyhow::{Context, Result, ensure};
-use lesson::{Diagnostic, Place, Severity, advice, common, proof, saved, translation};
+use author::{advice, proof, translation};
+use lesson::coaching::common;
+use lesson::format::saved;
+use lesson::{Diagnostic, Place, Severity};
 use rig::spread;
 use std::fs;
 use std::io::Write;

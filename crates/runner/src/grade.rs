@@ -1,11 +1,11 @@
-//! `enxame grade`: reads a class's files, has [`lesson::author::class`] count them, and prints.
+//! `enxame grade`: reads a class's files, has [`author::class`] count them, and prints.
 
 #![allow(clippy::disallowed_types, reason = "a teacher waits for a class in real time")]
 
 use crate::teach::{Table, lesson_text};
 use anyhow::{Context, Result, ensure};
-use lesson::author::Graded;
-use lesson::author::class::{Class, Report, Row, belongs, has_ending};
+use author::Graded;
+use author::class::{Class, Report, Row, belongs, has_ending};
 use serde_json::{Value, json};
 use std::fs;
 use std::io::Write;

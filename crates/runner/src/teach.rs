@@ -1,10 +1,9 @@
-//! The commands for teachers: they read files, call [`lesson::author`], and print.
+//! The commands for teachers: they read files, call [`author`], and print.
 
 use crate::report::Format;
 use crate::{check, grade, play, real};
 use anyhow::{Context, Result, bail};
 use clap::{Subcommand, ValueEnum};
-use lesson::author;
 use lesson::{Cluster, Lesson, Severity, Work};
 use std::fs;
 use std::io::Write;
@@ -239,7 +238,7 @@ pub(crate) fn parse_cluster(text: &str) -> Result<Cluster> {
 pub(crate) fn read(file: &Path) -> Result<String> {
     let name = || file.display().to_string();
     let bytes = fs::read(file).with_context(name)?;
-    lesson::encoding::decode(&bytes).map_err(anyhow::Error::msg).with_context(name)
+    lesson::format::encoding::decode(&bytes).map_err(anyhow::Error::msg).with_context(name)
 }
 
 /// The name and the text of a lesson's file; of one of the course where there is no such file.
@@ -270,7 +269,7 @@ pub(crate) fn read_work(file: &Path) -> Result<Work> {
 
 /// The lesson that a work was done in: from its own text, a folder or the course.
 pub(crate) fn lesson_of(work: &Work, lessons: &Path) -> Result<Lesson> {
-    Ok(author::lesson_of(work, &|file| lesson_text(file, lessons))?)
+    Ok(lesson::work::lesson_of(work, &|file| lesson_text(file, lessons))?)
 }
 
 /// A file that a work names, from a folder or the course.

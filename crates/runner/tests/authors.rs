@@ -5,7 +5,9 @@
 
 #![allow(clippy::unwrap_used, reason = "a missing input is a failed test")]
 
-use lesson::{Lesson, advice, encoding, proof};
+use author::{advice, proof};
+use lesson::Lesson;
+use lesson::format::encoding;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Command;

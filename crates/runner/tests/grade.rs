@@ -1,8 +1,8 @@
 //! `enxame grade` on a folder as a class hands it in.
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on should stop")]
 
-use lesson::author::class::Class;
-use lesson::author::skeleton;
+use author::class::Class;
+use author::skeleton;
 use lesson::work::{Act, Deed, Head, Work};
 use serde_json::Value;
 use shell::DeskInput;

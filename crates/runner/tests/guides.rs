@@ -1,6 +1,7 @@
 //! The lessons that the guides show are lessons: they can be read and every step is proven.
 
-use lesson::{Severity, advice, proof, reference};
+use author::{advice, proof, reference};
+use lesson::Severity;
 use std::path::Path;
 
 #[test]

@@ -8,7 +8,7 @@ use crate::files::{Aim, Files};
 use crate::state::Counted;
 use crate::text::files::FileWords;
 use crate::text::{Words, fill};
-use lesson::author::class::{Report, Row, Sheet};
+use author::class::{Report, Row, Sheet};
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 

@@ -58,7 +58,7 @@ pub(super) fn later_screen(screen: &[String]) -> Html {
     html! { <>{ for screen.iter().map(|line| text_row("row whole", line)) }</> }
 }
 
-fn header_row(line: &str, headers: &[(usize, usize)], tongue: lesson::Tongue) -> Html {
+fn header_row(line: &str, headers: &[(usize, usize)], tongue: locale::Tongue) -> Html {
     let word = |(start, end): &(usize, usize)| line.get(*start..*end).unwrap_or_default();
     let first = headers.first().map(word).unwrap_or_default();
     let parts = pieces(line, headers, |header| {

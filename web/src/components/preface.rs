@@ -6,7 +6,7 @@ use crate::action::Action;
 use crate::lessons;
 use crate::progress::Progress;
 use crate::text::Words;
-use lesson::Tongue;
+use locale::Tongue;
 use yew::prelude::*;
 
 fn open(context: &Context, file: String, title: &'static str) -> Html {

@@ -3,8 +3,8 @@
 use super::{icon, machine_icon, send};
 use crate::action::Action;
 use crate::text::{Words, fill};
-use lesson::explain::UNKNOWN;
-use lesson::markdown::{Block, Inline};
+use lesson::coaching::explain::UNKNOWN;
+use lesson::format::markdown::{Block, Inline};
 use yew::prelude::*;
 
 /// The context that makes prose clickable.

@@ -7,7 +7,7 @@ use crate::lessons::{self, Listed};
 use crate::progress::Progress;
 use crate::state::{FreeLab, Menu, Rest, Speed, Wait};
 use crate::text::{Words, fill};
-use lesson::Tongue;
+use locale::Tongue;
 use share::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};

@@ -3,7 +3,7 @@
 
 use super::Runner;
 use crate::action::Action;
-use lesson::author::{Quoted, Translator, Typed, opens_shell};
+use author::{Quoted, Translator, Typed, opens_shell};
 use lesson::work::Deed;
 use shell::DeskInput;
 use std::collections::VecDeque;
@@ -68,7 +68,7 @@ impl Runner {
         if opens_shell(line) {
             return us > WATCH_US;
         }
-        if us > WATCH_US && lesson::waiting::is_watched(line) {
+        if us > WATCH_US && lesson::coaching::waiting::is_watched(line) {
             self.act(Deed::Input(DeskInput::Interrupt { machine: course.terminal.clone() }));
             return false;
         }

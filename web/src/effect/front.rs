@@ -11,7 +11,7 @@ use crate::state::{Frame, LessonShown, Todo};
 use api::NodeRole;
 use lab::View;
 use lab::sh::{Edited, Editor};
-use lesson::markdown;
+use lesson::format::markdown;
 use lesson::{Lesson, LessonView, StepView};
 use share::Rc;
 use shell::{Block, DeskInput, Key, TerminalView};

@@ -140,7 +140,7 @@ impl Runner {
             self.open_something();
             return;
         }
-        if !lessons::known(name) && !lesson::saved::is_lesson(&text) {
+        if !lessons::known(name) && !lesson::format::saved::is_lesson(&text) {
             self.import(name, &text);
             return;
         }
@@ -206,7 +206,7 @@ impl Runner {
         let (desk, endless) = work.prepare(&lesson);
         self.desk = desk;
         if let Some(place) = endless {
-            let findings = vec![lesson::proof::endless_setup(&file, place)];
+            let findings = vec![author::proof::endless_setup(&file, place)];
             let (file, text) = (file.clone(), text.clone().unwrap_or_default().into());
             self.out.push(Action::Notice(Notice::LessonErrors { file, text, findings }));
         }

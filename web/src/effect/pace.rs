@@ -3,7 +3,7 @@
 use super::Runner;
 use crate::picture::{Shape, shape};
 use api::TaskState;
-use lesson::waiting::is_followed;
+use lesson::coaching::waiting::is_followed;
 use shell::Desk;
 
 /// Real milliseconds for which the clock stands when tasks reach an early state.

@@ -4,7 +4,7 @@
 use super::{Order, Runner};
 use crate::action::Action;
 use api::Timestamp;
-use lesson::script::{Next, Script};
+use lesson::player::script::{Next, Script};
 use lesson::work::Deed;
 use shell::{DeskInput, Key};
 

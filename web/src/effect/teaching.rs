@@ -6,8 +6,8 @@ use crate::action::Action;
 use crate::lessons;
 use crate::platform::dom;
 use crate::state::{LessonShown, Meaning, Texts};
-use lesson::markdown::blocks;
-use lesson::waiting::hang;
+use lesson::coaching::waiting::hang;
+use lesson::format::markdown::blocks;
 use lesson::{Forecast, Message, MessageFrom, Player};
 use share::Rc;
 use shell::{Finished, FinishedLine};
@@ -63,7 +63,8 @@ impl Runner {
             Rc::make_mut(&mut self.meanings).retain(other);
         }
         let last = ended.iter().rfind(|command| command.terminal == line.terminal);
-        let text = Texts::of(&|tongue| lesson::common::of_line(&self.desk, line, last, tongue))?;
+        let text =
+            Texts::of(&|tongue| lesson::coaching::common::of_line(&self.desk, line, last, tongue))?;
         let (terminal, line) = (line.terminal.clone(), line.line.clone());
         Rc::make_mut(&mut self.meanings).push(Meaning {
             terminal,

@@ -4,7 +4,7 @@ use super::{Card, Picture, Standing, lives};
 use api::{FileReference, NodeState, Task, TaskState};
 use lab::{SwarmView, View};
 use lesson::Show;
-use lesson::waiting::lacks_address;
+use lesson::coaching::waiting::lacks_address;
 
 /// One thing and the services, containers or machines that have it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! Reads the files and folders that a person handed to the page.
 
 use crate::files::{FOR_MACHINE, Read};
+use author::class::belongs;
 use js_sys::{Array, Function, Promise, Uint8Array};
-use lesson::author::class::belongs;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;

@@ -1,11 +1,11 @@
 //! The variables of a lesson: which object each stands for, and whether that object is gone.
 
 use super::Player;
-use crate::check::{Claim, Kind};
-use crate::columns;
-use crate::eval::Binding;
-use crate::facts::facts;
-use crate::world::World;
+use crate::checks::claim::{Claim, Kind};
+use crate::checks::columns;
+use crate::checks::eval::Binding;
+use crate::checks::facts::facts;
+use crate::checks::world::World;
 use share::Rc;
 use std::collections::BTreeMap;
 

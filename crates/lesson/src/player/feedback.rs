@@ -3,18 +3,19 @@
 //! It judges no line anew and passes no step.
 
 use super::{Answered, FORGOTTEN_MS, Ground, MessageFrom, Player, RECENT, State, Whole, after};
-use crate::capture::{Words, fits, opened};
-use crate::check::{Claim, Cmp, Kind, Line, Loss, Rule, Value, Wanted};
-use crate::common;
-use crate::contrast::{Contrast, Weight};
-use crate::eval::{Done, Scene, glob};
-use crate::explain::{self, Reason};
-use crate::lesson::{Step, fill};
-use crate::misread::misread;
-use crate::slip::{missing, slip};
-use crate::tongue::{Tongue, say};
-use crate::waiting::{INTERRUPTED, unanswered};
-use crate::world::World;
+use crate::checks::capture::{Words, fits, opened};
+use crate::checks::claim::{Claim, Cmp, Kind, Line, Loss, Rule, Value, Wanted};
+use crate::checks::eval::{Done, Scene, glob};
+use crate::checks::world::World;
+use crate::coaching::common;
+use crate::coaching::contrast::{Contrast, Weight};
+use crate::coaching::explain::{self, Reason};
+use crate::coaching::misread::misread;
+use crate::coaching::slip::{missing, slip};
+use crate::coaching::waiting::{INTERRUPTED, unanswered};
+use crate::format::lesson::{Step, fill};
+use crate::tongue::say;
+use locale::Tongue;
 use shell::Finished;
 use std::cell::Cell;
 
@@ -506,7 +507,7 @@ fn failure(last: &Finished, tongue: Tongue) -> Option<String> {
     let why = refusal(last)?;
     // The lab's own words fail in both languages at once.
     let both = why.split_once(" / ").filter(|_| last.canonical.is_none());
-    let why = both.map_or(&*why, |(a, b)| tongue.pick(&[a, b]));
+    let why = both.map_or(&*why, |(a, b)| if tongue == Tongue::Portuguese { a } else { b });
     Some(say!(tongue, "O comando falhou: `{why}`. ", "The command failed: `{why}`. "))
 }
 

@@ -1,11 +1,11 @@
 //! The reason for the newest message. A page shows the message until that reason is gone.
 
 use super::{Message, Player, State};
-use crate::capture::Words;
-use crate::check::{Claim, Kind, Loss, Rule};
-use crate::eval::Scene;
-use crate::facts::facts;
-use crate::world::World;
+use crate::checks::capture::Words;
+use crate::checks::claim::{Claim, Kind, Loss, Rule};
+use crate::checks::eval::Scene;
+use crate::checks::facts::facts;
+use crate::checks::world::World;
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 use shell::Finished;

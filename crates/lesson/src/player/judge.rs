@@ -1,9 +1,9 @@
 //! Judges the check lines of the current step.
 
 use super::{Player, State};
-use crate::check::{Claim, Line};
-use crate::eval::Scene;
-use crate::world::{Source, World};
+use crate::checks::claim::{Claim, Line};
+use crate::checks::eval::Scene;
+use crate::checks::world::{Source, World};
 use api::Timestamp;
 use share::{Derived, Rc};
 

@@ -2,9 +2,9 @@
 //! comes that feedback could answer.
 
 use super::{Ground, MessageFrom, Player};
-use crate::misread::misread;
+use crate::coaching::misread::misread;
+use crate::coaching::waiting::{hang, with_way_out};
 use crate::tongue::say;
-use crate::waiting::{hang, with_way_out};
 use api::Timestamp;
 use lab::MachineView;
 use shell::{Desk, DeskInput};

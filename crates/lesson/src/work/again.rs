@@ -166,7 +166,7 @@ mod tests {
         let acts = [(5, "tail -f /etc/hostname\n"), (6, "echo de"), (7, "pois\n")].map(typed);
         let work = Work::new("", Head::default(), acts.into(), 9_000_000, 0);
         let lesson = crate::Lesson::free(0, 1);
-        let play = |work: &Work| crate::author::replay(work, &lesson, &mut |_, _| {}).unwrap();
+        let play = |work: &Work| crate::work::replay(work, &lesson, &mut |_, _| {}).unwrap();
         let played = play(&work);
         assert_eq!(played.desk.screen("node1"), "depois");
         let kept = Work::new("", Head::default(), played.acts, played.desk.now().0, 0);

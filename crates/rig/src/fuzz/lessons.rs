@@ -7,8 +7,9 @@ pub use text::lesson;
 
 use super::clock::Clock;
 use super::lines::Typed;
-use lesson::script::prepare;
-use lesson::{Diagnostic, Lesson, Player, Severity, advice, proof, translation};
+use author::{advice, proof, translation};
+use lesson::player::script::prepare;
+use lesson::{Diagnostic, Lesson, Player, Severity};
 use share::Rc;
 use std::fmt;
 use std::panic::catch_unwind;

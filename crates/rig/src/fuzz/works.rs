@@ -5,7 +5,7 @@ use super::{Draws, SECOND};
 use crate::transcript::keys;
 use api::Timestamp;
 use lab::Fault;
-use lesson::author::replay;
+use lesson::work::replay;
 use lesson::work::{Act, Deed, Head, seen};
 use lesson::{Lesson, Work};
 use shell::{Desk, DeskInput, Key};

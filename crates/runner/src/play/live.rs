@@ -11,7 +11,7 @@ use super::session::Session;
 use anyhow::{Result, bail};
 use crossterm::event::{self, Event, KeyCode, KeyEvent, KeyEventKind, KeyModifiers};
 use crossterm::terminal;
-use lesson::transcript::{Action, Verb};
+use lesson::format::transcript::{Action, Verb};
 use lesson::work::Deed;
 use shell::{Block, DeskInput, Key};
 use std::collections::BTreeMap;

@@ -2,8 +2,8 @@
 
 use super::prose::{Row, Style, rows, said};
 use super::session::Session;
-use lesson::markdown::Block;
-use lesson::world::World;
+use lesson::checks::world::World;
+use lesson::format::markdown::Block;
 use lesson::{MessageFrom, Player, State, StepView};
 
 /// What was told so far.

@@ -2,7 +2,7 @@
 //! them. Everything else belongs to the machine.
 
 use super::session::find_machine;
-use lesson::transcript::{Verb, parse_verb};
+use lesson::format::transcript::{Verb, parse_verb};
 
 /// What a line asks of the program.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,7 +5,7 @@ use super::own::{self, Own};
 use super::prose::{Row, rows};
 use super::session::Session;
 use anyhow::Result;
-use lesson::transcript::{Action, Verb};
+use lesson::format::transcript::{Action, Verb};
 use lesson::work::Deed;
 use std::io::{BufRead, Write};
 

@@ -1,6 +1,6 @@
 //! A lesson's text as lines of a terminal.
 
-use lesson::markdown::{Block, Inline};
+use lesson::format::markdown::{Block, Inline};
 
 /// How a line looks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -120,7 +120,7 @@ fn wrapped(text: &str, width: usize) -> impl Iterator<Item = String> {
 
 /// A sentence of Markdown as lines behind a sign.
 pub(super) fn said(sign: &str, text: &str, width: usize, style: Style) -> Vec<Row> {
-    let mut rows = rows(&lesson::markdown::blocks(text), width.saturating_sub(4));
+    let mut rows = rows(&lesson::format::markdown::blocks(text), width.saturating_sub(4));
     while rows.last().is_some_and(|row| row.text.is_empty()) {
         rows.pop();
     }
@@ -139,7 +139,7 @@ mod tests {
 
     #[test]
     fn text_is_wrapped_and_lists_hang() {
-        let blocks = lesson::markdown::blocks(
+        let blocks = lesson::format::markdown::blocks(
             "# T\n\num dois **três** quatro cinco seis sete oito\n\n1. `a`\n2. b\n",
         );
         let text: Vec<String> = rows(&blocks, 30).into_iter().map(|row| row.text).collect();

@@ -2,11 +2,11 @@
 
 use anyhow::Result;
 use api::Timestamp;
-use lesson::author::replay;
-use lesson::script::step;
-use lesson::transcript::{Action, Entry, Transcript};
+use lesson::checks::world::World;
+use lesson::format::transcript::{Action, Entry, Transcript};
+use lesson::player::script::step;
+use lesson::work::replay;
 use lesson::work::{Act, Deed, seen};
-use lesson::world::World;
 use lesson::{Lesson, Next, Player, Script, StepView, Work, ready_desk};
 use share::Rc;
 use shell::{Desk, DeskEvent, DeskInput};

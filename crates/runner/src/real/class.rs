@@ -7,8 +7,8 @@ use super::site::{Site, claims};
 use super::survey::objects;
 use super::{Options, skips, typing};
 use anyhow::{Context, Result, ensure};
-use lesson::transcript::{Action, Verb};
-use lesson::world::World;
+use lesson::checks::world::World;
+use lesson::format::transcript::{Action, Verb};
 use lesson::{Lesson, Player};
 use shell::Finished;
 use std::collections::BTreeMap;
@@ -62,7 +62,9 @@ impl Class {
         };
         class.clear()?;
         class.put_files(lesson)?;
-        for entry in lesson::script::swarm(&lesson.cluster).iter().chain(&lesson.setup.entries) {
+        for entry in
+            lesson::player::script::swarm(&lesson.cluster).iter().chain(&lesson.setup.entries)
+        {
             let Some(line) = class.carry_out(&entry.action, log)? else { continue };
             // A failure that the lesson shows below its command is meant.
             ensure!(

@@ -4,7 +4,7 @@ use super::Options;
 use super::survey::{Answers, objects, text};
 use super::tables::ingress_ports;
 use super::typing::pattern;
-use lesson::check::{Claim, Line};
+use lesson::checks::claim::{Claim, Line};
 
 /// Why a line is skipped while the mesh has these ports.
 pub(super) fn reason(line: &Line, mesh: &[String], options: &Options) -> Option<&'static str> {

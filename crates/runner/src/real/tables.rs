@@ -2,8 +2,8 @@
 
 use super::survey::{Answers, Seen, list, objects, text};
 use api::Timestamp;
-use lesson::check::Kind;
-use lesson::world::Row;
+use lesson::checks::claim::Kind;
+use lesson::checks::world::Row;
 use serde_json::Value;
 use std::collections::BTreeMap;
 

@@ -7,7 +7,7 @@ use super::hosts::Hosts;
 use super::link::quoted;
 use api::Timestamp;
 use base64::Engine;
-use lesson::check::{Claim, Value};
+use lesson::checks::claim::{Claim, Value};
 use shell::Finished;
 use std::collections::BTreeSet;
 

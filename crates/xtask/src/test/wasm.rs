@@ -30,6 +30,7 @@ pub(super) const LIBRARIES: &[&str] = &[
     "enxame-docker",
     "enxame-shell",
     "enxame-lesson",
+    "enxame-author",
 ];
 
 /// Under node.

@@ -52,12 +52,32 @@ const OURS: &[(&str, &[&str])] = &[
     ("enxame-course", &[]),
     (
         "enxame-lesson",
-        &["enxame-course", "enxame-shell", "enxame-docker", "enxame-lab", "enxame-api"],
+        &[
+            "enxame-course",
+            "enxame-shell",
+            "enxame-docker",
+            "enxame-lab",
+            "enxame-api",
+            "enxame-locale",
+        ],
+    ),
+    (
+        "enxame-author",
+        &[
+            "enxame-course",
+            "enxame-lesson",
+            "enxame-shell",
+            "enxame-docker",
+            "enxame-lab",
+            "enxame-api",
+            "enxame-locale",
+        ],
     ),
     (
         "enxame-rig",
         &[
             "enxame-course",
+            "enxame-author",
             "enxame-lesson",
             "enxame-shell",
             "enxame-docker",
@@ -72,6 +92,7 @@ const OURS: &[(&str, &[&str])] = &[
         "enxame-runner",
         &[
             "enxame-rig",
+            "enxame-author",
             "enxame-locale",
             "enxame-course",
             "enxame-lesson",
@@ -82,7 +103,18 @@ const OURS: &[(&str, &[&str])] = &[
             "enxame-sim",
         ],
     ),
-    ("enxame-web", &["enxame-course", "enxame-lesson", "enxame-shell", "enxame-lab", "enxame-api"]),
+    (
+        "enxame-web",
+        &[
+            "enxame-course",
+            "enxame-author",
+            "enxame-locale",
+            "enxame-lesson",
+            "enxame-shell",
+            "enxame-lab",
+            "enxame-api",
+        ],
+    ),
     ("enxame-xtask", &[]),
     ("enxame-e2e", &["enxame-xtask"]),
     ("enxame-same", &["enxame-shell", "enxame-cases", "enxame-lab", "enxame-sim"]),
@@ -113,6 +145,7 @@ const SIMULATION: &[&str] = &[
     "enxame-docker",
     "enxame-shell",
     "enxame-lesson",
+    "enxame-author",
 ];
 
 /// Packages of others that only some of ours may name outside of tests, and why.

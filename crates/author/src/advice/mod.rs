@@ -1,0 +1,135 @@
+//! Findings for the author of a lesson, beside those that keep it from being read. The page opens
+//! a lesson in spite of them: its reader wants to begin.
+
+mod agreement;
+mod quoted;
+mod spelling;
+pub(crate) mod steps;
+mod text;
+
+use lesson::Lesson;
+use lesson::format::ask::is_outcome;
+use lesson::format::diagnostic::{Diagnostic, Findings, Place, Severity};
+use lesson::format::lines::{At, lines};
+use lesson::format::markdown::{Block, Inline, blocks, links};
+
+/// Reads a lesson for its author, with every finding that needs no lab. `exists` knows the files
+/// beside this one, and lessons by their id.
+#[must_use]
+pub fn review(file: &str, text: &str, exists: &dyn Fn(&str) -> bool) -> (Lesson, Vec<Diagnostic>) {
+    let (lesson, mut all) = Lesson::read(file, text);
+    if all.iter().all(|found| found.severity == Severity::Warning) {
+        let (text, mut found) = (&lesson::format::saved::as_meant(text), Findings::new(file));
+        lesson::format::outline::look(text, &mut found);
+        if found.has_errors() {
+            return (lesson, found.finish());
+        }
+        text::look(text, &lesson, &mut found);
+        spelling::look(text, &lesson, &mut found);
+        if !found.has_errors() {
+            steps::look(text, &lesson, &mut found);
+            agreement::look(text, &lesson, &mut found);
+            quoted::look(text, &lesson, &mut found);
+        }
+        all.extend(found.finish().into_iter().chain(advise(file, text, &lesson, exists)));
+    }
+    (lesson, all)
+}
+
+/// Whether a proof can add to these findings. A machine that does not exist spoils only its line.
+#[must_use]
+pub fn is_playable(found: &[Diagnostic]) -> bool {
+    found.iter().all(|found| found.severity == Severity::Warning || found.code == "E119")
+}
+
+/// The findings of a review and of a proof. After an error of the review, only the failing commands
+/// of the proof are news.
+#[must_use]
+pub fn with_proof(reviewed: &[Diagnostic], proven: &[Diagnostic]) -> Vec<Diagnostic> {
+    let sound = reviewed.iter().all(|found| found.severity == Severity::Warning);
+    let news = proven.iter().filter(|found| sound || ["P211", "P212"].contains(&found.code));
+    reviewed.iter().chain(news).cloned().collect()
+}
+
+/// Marks that a question shows as they are written, and ways to lessons that are not there.
+fn advise(
+    file: &str,
+    text: &str,
+    lesson: &Lesson,
+    exists: &dyn Fn(&str) -> bool,
+) -> Vec<Diagnostic> {
+    let mut found = Findings::new(file);
+    for (number, at, line) in lines(text) {
+        let shown = match at {
+            At::Block("ask") if line.starts_with("id ") || is_outcome(line) => continue,
+            // what a choice shows stands behind its value
+            At::Block("ask") if line.trim_start().starts_with("- ") => {
+                line.split_once(':').map_or("", |(_, text)| text)
+            }
+            At::Block("ask") => line,
+            At::Front if line.starts_with("requires:") => {
+                for id in lesson.requires.iter().filter(|id| !exists(id)) {
+                    let help = "o nome é o «id» da outra lição";
+                    let message = format!("nenhuma lição ao lado desta se chama «{id}»");
+                    found.warn(Place::of(number), "W403", message, help);
+                }
+                continue;
+            }
+            At::Front | At::Text | At::Fence(_) | At::Block(_) => continue,
+        };
+        if marked(shown.trim()) {
+            let message =
+                "numa pergunta só `código` e **negrito** têm forma; outras marcas aparecem";
+            let help = "escreva sem itálico, sublinhados e links";
+            found.warn(Place::of(number), "W404", message, help);
+        }
+    }
+    for (at, to) in links(text) {
+        let to = to.split('#').next().unwrap_or_default();
+        let name = to.strip_prefix("?licao=").unwrap_or(to);
+        // what lies elsewhere is not ours to know
+        if !name.is_empty() && !name.contains(':') && !exists(name) {
+            let line = text.get(..at).unwrap_or(text).matches('\n').count() + 1;
+            let line = u32::try_from(line).unwrap_or(u32::MAX);
+            let message = format!("o link leva a «{to}», que não está ao lado desta lição");
+            found.warn(Place { line, column: 1 }, "W405", message, "confira o nome do arquivo");
+        }
+    }
+    found.finish()
+}
+
+/// Whether Markdown would draw a line otherwise than as text, code and what is stressed.
+fn marked(line: &str) -> bool {
+    let simple = |inline: &Inline| matches!(inline, Inline::Text(_) | Inline::Code(_));
+    let plain = |inline: &Inline| {
+        let Inline::Strong(inside) = inline else { return simple(inline) };
+        !line.contains("__") && inside.iter().all(simple)
+    };
+    blocks(line).iter().any(|block| match block {
+        Block::Paragraph(inlines) => !inlines.iter().all(plain),
+        Block::Heading(..)
+        | Block::List(..)
+        | Block::Quote(_)
+        | Block::Fence { .. }
+        | Block::Table(..)
+        | Block::Rule
+        | Block::Details { .. } => true,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn slips_that_open_nothing_are_named() {
+        let text = "---\nid: x\nrequires: [ha, nao-ha]\n---\n\n[a](ha.md) [b](nao.md#x) \
+            [c](?licao=nao) [d](https://a.b/c)\n\
+            \n```ask\nid q\nO **que** _não_ vale `a*b*c`?\n- a: 2 * 3 * 4\n- b: *isto*\n```\n";
+        let (lesson, _) = Lesson::read("x.md", text);
+        let exists = |name: &str| ["ha", "ha.md"].contains(&name);
+        let found = advise("x.md", text, &lesson, &exists);
+        let said: Vec<(u32, &str)> = found.iter().map(|d| (d.place.line, d.code)).collect();
+        assert_eq!(said, [(3, "W403"), (6, "W405"), (6, "W405"), (10, "W404"), (12, "W404")]);
+    }
+}

@@ -1,0 +1,173 @@
+//! A class's files become a [`Report`]. The caller reads the files and holds the clock, so the page
+//! can answer between two pieces of the count.
+
+mod certificate;
+mod edition;
+pub(crate) mod grade;
+mod report;
+
+pub use edition::Edition;
+pub use report::{Report, Row, Sheet, Total};
+
+use crate::class::grade::{Graded, Remark, copies};
+use edition::{Own, Plan};
+use lesson::format::encoding::decode;
+use lesson::work::{self, Work, WorkError};
+use lesson::work::{Replay, ReplayError};
+
+/// Real milliseconds that one replay may take; the rest of the class does not wait for it.
+const LIMIT_MS: u64 = 20_000;
+
+/// Gives a file of the course's folder, former editions too.
+pub type Course<'c> = &'c dyn Fn(&str) -> Option<String>;
+
+/// Whether a file that lies in a class's folder is a work or a lesson, by its name.
+#[must_use]
+pub fn belongs(file: &str) -> bool {
+    // macOS leaves a hidden twin beside each file of an archive.
+    !base(file).starts_with('.') && (has_ending(file, "json") || has_ending(file, "md"))
+}
+
+/// Whether a file's name ends so behind its last dot, in capitals or not.
+#[must_use]
+pub fn has_ending(file: &str, ending: &str) -> bool {
+    file.rsplit_once('.').is_some_and(|(_, own)| own.eq_ignore_ascii_case(ending))
+}
+
+fn base(file: &str) -> &str {
+    file.rsplit(['/', '\\']).next().unwrap_or(file)
+}
+
+/// A class that is being counted.
+#[derive(Debug, Default)]
+pub struct Class {
+    own: Vec<Own>,
+    /// Each work with its file, or why the file has none.
+    works: Vec<(String, Result<Work, String>)>,
+    /// A row for each of the first works.
+    rows: Vec<Row>,
+    count: Option<Count>,
+}
+
+impl Class {
+    /// Takes a file of works, or a lesson of the teacher. Of two texts of a lesson the first
+    /// counts.
+    pub fn add(&mut self, file: &str, bytes: Result<&[u8], &str>) {
+        let text = bytes.map_err(str::to_owned).and_then(decode);
+        match text {
+            Ok(text) if has_ending(file, "md") => self.own.extend(Own::read(file, text)),
+            text => match text.and_then(|text| works_in(&text)) {
+                Ok(works) => self.works.extend(works.into_iter().map(|w| (file.into(), Ok(w)))),
+                Err(why) => self.works.push((file.into(), Err(why))),
+            },
+        }
+    }
+
+    /// The lessons' files that the works name.
+    pub fn lessons(&self) -> impl Iterator<Item = &str> {
+        self.works.iter().filter_map(|(_, work)| Some(work.as_ref().ok()?.lesson.as_str()))
+    }
+
+    /// Works that are counted, and all.
+    #[must_use]
+    pub const fn progress(&self) -> (usize, usize) {
+        (self.rows.len(), self.works.len())
+    }
+
+    /// Counts for one event of a lab; `ms` is the real time spent on the class so far. Whether
+    /// there is more to count.
+    pub fn step(&mut self, course: Course<'_>, ms: u64) -> bool {
+        let Some((file, work)) = self.works.get(self.rows.len()) else { return false };
+        let counted = match (work, &mut self.count) {
+            (Err(why), _) => Err(why.clone()),
+            (Ok(work), Some(count)) => match count.step(work, ms) {
+                Some(counted) => counted.map_err(|error| error.to_string()),
+                None => return true,
+            },
+            (Ok(work), None) => match Plan::of(work, &self.own, course) {
+                Ok(plan) => {
+                    self.count = Some(Count { plan, replay: None, first: None });
+                    return true;
+                }
+                Err(why) => Err(why),
+            },
+        };
+        let plan = self.count.take().map(|count| count.plan);
+        self.rows.push(Row::new(file, work.as_ref().ok(), plan, counted));
+        true
+    }
+
+    /// The result of the count.
+    #[must_use]
+    pub fn report(mut self) -> Report {
+        let none = Work::default();
+        let works: Vec<&Work> = self.works.iter().map(|w| w.1.as_ref().unwrap_or(&none)).collect();
+        for group in copies(&works) {
+            let files = group.iter().filter_map(|k| Some(&self.works.get(*k)?.0));
+            for k in &group {
+                if let Some(row) = self.rows.get_mut(*k) {
+                    row.like = files.clone().filter(|file| **file != row.file).cloned().collect();
+                }
+            }
+        }
+        Report::new(self.rows)
+    }
+}
+
+fn works_in(text: &str) -> Result<Vec<Work>, String> {
+    let why = match work::all_from_text(text) {
+        Ok(works) if works.is_empty() => "o arquivo não tem nenhuma lição começada",
+        Ok(works) => return Ok(works),
+        Err(newer @ WorkError::Newer(_)) => return Err(newer.to_string()),
+        Err(_) if text.trim().is_empty() => "arquivo vazio: peça-o de novo",
+        Err(WorkError::Damaged(why)) if why.starts_with("EOF") => "arquivo cortado: peça-o de novo",
+        Err(_) if text.contains("\"enxame\"") => "arquivo danificado: peça-o de novo",
+        Err(_) => "não é um trabalho do Enxame: peça o arquivo do botão «Baixar tudo»",
+    };
+    Err(why.to_owned())
+}
+
+/// One work on its way: played in the text that counts, then in its own if that was changed.
+#[derive(Debug)]
+struct Count {
+    plan: Plan,
+    /// With the real time of its start.
+    replay: Option<(Replay, u64)>,
+    first: Option<Graded>,
+}
+
+impl Count {
+    fn step(&mut self, work: &Work, ms: u64) -> Option<Result<Graded, ReplayError>> {
+        let played = self.play(work, ms).transpose()?;
+        self.replay = None;
+        let (mut graded, own) = match (self.first.take(), played) {
+            (Some(first), own) => (first, own.ok()),
+            (None, Ok(first)) if self.plan.changed.is_some() => {
+                self.first = Some(first);
+                return None;
+            }
+            (None, Ok(first)) => (first, None),
+            (None, Err(error)) => return Some(Err(error)),
+        };
+        if self.plan.edition == Edition::Changed {
+            // The file's total and its last screen speak of its own text.
+            let count = own.as_ref().map(|own| (own.passed(), own.steps.len()));
+            graded.remarks = vec![Remark::OtherText(count)];
+            graded.remarks.extend(own.into_iter().flat_map(|own| own.remarks));
+        }
+        Some(Ok(graded))
+    }
+
+    fn play(&mut self, work: &Work, ms: u64) -> Result<Option<Graded>, ReplayError> {
+        let Some((replay, start)) = &mut self.replay else {
+            let changed = self.plan.changed.as_ref().filter(|_| self.first.is_some());
+            self.replay = Some((Replay::new(work, changed.unwrap_or(&self.plan.lesson))?, ms));
+            return Ok(None);
+        };
+        if ms > *start + LIMIT_MS {
+            return Err(ReplayError::TooLong);
+        }
+        let more = replay.step(&mut |_, _| {})?;
+        Ok((!more).then(|| Graded::of(work, &replay.played)))
+    }
+}

@@ -1,0 +1,224 @@
+//! A lesson that is being written: its parts, its text, and check lines that its own solution
+//! proves.
+
+pub(crate) mod changes;
+pub(crate) mod names;
+pub(crate) mod record;
+pub(crate) mod shape;
+pub(crate) mod stage;
+pub(crate) mod write;
+
+use crate::proof;
+use lesson::Lesson;
+use lesson::format::diagnostic::{Diagnostic, Severity};
+use lesson::format::transcript::{Entry, Transcript};
+use lesson::player::{Player, State};
+use share::Rc;
+use shell::Desk;
+use stage::Stage;
+use std::collections::BTreeSet;
+use write::fence;
+
+/// How long a step may take to pass after its solution.
+const PATIENCE_MS: u64 = 60_000;
+/// A claim that no command makes true: the step stays open.
+const NEVER: &str = "ran \"(nunca)\"";
+
+/// A lesson in parts.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Draft {
+    pub(crate) id: String,
+    pub(crate) title: String,
+    /// As `cluster:` has it.
+    pub(crate) cluster: String,
+    pub(crate) seed: u64,
+    pub(crate) minutes: u32,
+    /// Markdown before the first step.
+    pub(crate) intro: String,
+    /// Machine, path, content.
+    pub(crate) files: Vec<(String, String, String)>,
+    pub(crate) setup: Vec<Entry>,
+    pub(crate) steps: Vec<Step>,
+    /// Markdown after the last step.
+    pub(crate) closing: String,
+}
+
+/// A step in parts.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Step {
+    pub(crate) heading: String,
+    pub(crate) id: String,
+    /// Markdown, with the blocks a reader sees.
+    pub(crate) text: String,
+    pub(crate) checks: Vec<String>,
+    pub(crate) done: String,
+    /// Markdown of each hint.
+    pub(crate) hints: Vec<String>,
+    pub(crate) solution: Vec<Entry>,
+    /// Markdown that is read when it is done.
+    pub(crate) after: String,
+}
+
+impl Draft {
+    /// The lesson, and the errors of its first step that has any. A warning is no failure.
+    pub(crate) fn errors(&self) -> (Lesson, Vec<Diagnostic>) {
+        let errors = |found: &[Diagnostic]| -> Vec<Diagnostic> {
+            found.iter().filter(|one| one.severity == Severity::Error).cloned().collect()
+        };
+        let file = format!("{}.md", self.id);
+        let (lesson, found) = Lesson::read(&file, &self.text());
+        let mut found = errors(&found);
+        if found.is_empty() {
+            let mut prover = proof::Prover::new(&file, &lesson);
+            while errors(prover.found()).is_empty() && prover.step() {}
+            found = errors(prover.found());
+        }
+        (lesson, found)
+    }
+
+    /// The lesson's file.
+    pub(crate) fn text(&self) -> String {
+        let Self { id, title, cluster, seed, minutes, .. } = self;
+        let title = title.replace('\n', " ");
+        let mut out = format!(
+            "---\nid: {id}\ntitle: {title}\nlang: pt-BR\ncluster: {cluster}\nseed: {seed}\n\
+             minutes: {minutes}\n---\n\n# {title}\n\n"
+        );
+        let mut part = |text: &str| {
+            if !text.trim().is_empty() {
+                out.push_str(text.trim_matches('\n'));
+                out.push_str("\n\n");
+            }
+        };
+        part(&self.intro);
+        for (machine, path, content) in &self.files {
+            part(&fence("file", &format!("{machine}:{path}\n{content}")));
+        }
+        if !self.setup.is_empty() {
+            part(&fence("setup", &write::transcript(&self.setup)));
+        }
+        let mut bound = BTreeSet::new();
+        for (number, step) in (1..).zip(&self.steps) {
+            part(&format!("## {number}. {}", step.heading));
+            part(&step.text);
+            part(&step.check(&mut bound));
+            for (number, hint) in (1..).zip(&step.hints) {
+                part(&details(&format!("Dica {number}"), hint));
+            }
+            if !step.solution.is_empty() {
+                let solution = fence("solution", &write::transcript(&step.solution));
+                part(&details("Solução", &solution));
+            }
+            part(&step.after);
+        }
+        part(&self.closing);
+        out.truncate(out.trim_end().len());
+        out.push('\n');
+        out
+    }
+}
+
+fn details(summary: &str, text: &str) -> String {
+    let text = text.trim_matches('\n');
+    format!("<details markdown><summary>{summary}</summary>\n\n{text}\n\n</details>\n")
+}
+
+impl Step {
+    /// The first line that binds a service says that there is one; later ones only bind it.
+    fn check(&self, bound: &mut BTreeSet<String>) -> String {
+        let mut lines = vec![format!("step {}", self.id)];
+        lines.extend(self.checks.iter().map(|line| {
+            let service = line.starts_with("let ") && line.contains(" = service[");
+            match line.strip_suffix("as \"\"").filter(|_| service && bound.insert(line.clone())) {
+                Some(line) => format!("{line}as \"O serviço existe\""),
+                None => line.clone(),
+            }
+        }));
+        if !self.done.is_empty() {
+            lines.push(format!("done {}", self.done));
+        }
+        fence("check", &lines.join("\n"))
+    }
+}
+
+/// A lesson of one step with these lines, to be played on a desk that is there already.
+fn one_step(checks: &[String]) -> Lesson {
+    let step = Step { id: "x".into(), checks: checks.to_vec(), ..Step::default() };
+    // without a solution it would be no lesson to publish; it is none
+    Lesson::read("", &format!("---\n---\n\n## x\n\n{}", step.check(&mut BTreeSet::new()))).0
+}
+
+impl Stage {
+    /// Begins a step that stays open, with these `let` lines: commands may name their variables.
+    pub(crate) fn begin(&mut self, lets: &[String]) {
+        let lines: Vec<String> = lets.iter().cloned().chain([NEVER.to_owned()]).collect();
+        self.player = Player::new(Rc::new(one_step(&lines)));
+        self.player.observe(&self.desk, &[]);
+    }
+}
+
+/// Of the `lines` proposed for a step, those that its solution makes true, so that it passes with
+/// the last command and not before; and the desk when it passed. `ran` are lines that this command
+/// itself makes true.
+pub(crate) fn proven(
+    start: &Desk,
+    solution: &[Entry],
+    lets: &[String],
+    lines: Vec<String>,
+    ran: &[String],
+) -> (Vec<String>, Desk) {
+    let transcript = Transcript { entries: solution.to_vec() };
+    let mut lines = lines;
+    let typed = |lines: &[String]| ran.iter().any(|line| lines.contains(line));
+    // each round leaves a line out or adds the last ones there are
+    for _ in 0..=lines.len() + 1 {
+        let all: Vec<String> = lets.iter().chain(&lines).cloned().collect();
+        let mut player = Player::new(Rc::new(one_step(&all)));
+        player.observe(start, &[]);
+        let early = lines.is_empty() || player.finished();
+        let run = (!early).then(|| proof::play(start, &player, &transcript, PATIENCE_MS));
+        match run {
+            Some(run) if run.passed.is_some() && !run.is_early() => return (all, run.desk),
+            Some(run) if run.passed.is_none() => {
+                let open: Vec<String> = (lets.len()..all.len())
+                    .filter(|k| run.player.line(*k, &run.desk).0 != State::Met)
+                    .filter_map(|k| all.get(k).cloned())
+                    .collect();
+                lines.retain(|line| !open.contains(line));
+                if open.is_empty() {
+                    break;
+                }
+            }
+            Some(_) | None if typed(&lines) => break,
+            Some(_) | None => lines.extend(ran.iter().cloned()),
+        }
+    }
+    let all: Vec<String> = lets.iter().chain(ran).cloned().collect();
+    let player = Player::new(Rc::new(one_step(&all)));
+    let run = proof::play(start, &player, &transcript, PATIENCE_MS);
+    (all, run.desk)
+}
+
+/// A first lesson that passes its proof, with notes on what to change.
+#[must_use]
+pub fn skeleton(id: &str, title: &str) -> String {
+    let id = write::id(id);
+    let title = if title.trim().is_empty() { "Minha lição" } else { title.trim() };
+    include_str!("skeleton.md")
+        .replace("MINHA-LICAO", if id.is_empty() { "minha-licao" } else { &id })
+        .replace("TITULO", &title.replace('\n', " "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_skeleton_is_proven() {
+        let text = skeleton("Minha Lição!", "Três réplicas");
+        let lesson = Lesson::parse("x.md", &text).unwrap();
+        assert_eq!((lesson.id.as_str(), lesson.title.as_str()), ("minha-licao", "Três réplicas"));
+        let found = proof::prove("x.md", &lesson);
+        assert!(found.is_empty(), "{found:?}");
+    }
+}

@@ -1,0 +1,170 @@
+//! Lessons and transcripts as text: what [`Lesson::parse`](lesson::Lesson::parse) reads again.
+
+use lesson::Cluster;
+use lesson::format::transcript::{Action, Entry, Verb};
+
+/// Beginnings of a line that a transcript does not take for output.
+const SIGNS: [&str; 6] = ["root@", "@", "answer ", "> ", "# ", "```"];
+
+/// A transcript's lines.
+pub(crate) fn transcript(entries: &[Entry]) -> String {
+    let mut out = String::new();
+    for entry in entries {
+        if !entry.hint.is_empty() {
+            out.push_str(&format!("# {}\n", entry.hint));
+        }
+        out.push_str(&match &entry.action {
+            Action::Command { machine, text } => command(machine, text),
+            Action::Answer { id, value } => format!("answer {id} = {value}"),
+            Action::Verb(verb) => format!("@{}", verb_text(verb)),
+        });
+        out.push('\n');
+        for line in &entry.expected {
+            out.push_str(&expected(line));
+            out.push('\n');
+        }
+    }
+    out
+}
+
+/// A command as it stands in a transcript.
+pub(crate) fn command(machine: &str, text: &str) -> String {
+    format!("root@{machine} $ {}", text.replace('\n', "\n> "))
+}
+
+/// A line of output; one that would be read as something else begins with "whatever".
+fn expected(line: &str) -> String {
+    let sign = SIGNS.iter().find(|sign| line.starts_with(**sign));
+    sign.map_or_else(|| line.to_owned(), |sign| line.replacen(sign, "[..]", 1))
+}
+
+fn verb_text(verb: &Verb) -> String {
+    match verb {
+        Verb::Wait { ms } => format!("wait {}", duration(*ms)),
+        Verb::Settle => "settle".into(),
+        Verb::PowerOff(machine) => format!("poweroff {machine}"),
+        Verb::PowerOn(machine) => format!("poweron {machine}"),
+        Verb::Freeze(machine) => format!("freeze {machine}"),
+        Verb::Thaw(machine) => format!("thaw {machine}"),
+        Verb::Cut(machine) => format!("cut {machine}"),
+        Verb::Heal(machine) => format!("heal {machine}"),
+        Verb::Slow { machine, ms } => format!("slow {machine} {}", duration(*ms)),
+        Verb::Split(groups) => {
+            let groups: Vec<String> = groups.iter().map(|group| group.join(",")).collect();
+            format!("split {}", groups.join("|"))
+        }
+        Verb::Kill { service, slot } => format!("kill {service}.{slot}"),
+        Verb::PullFail(image) => format!("pullfail {image}"),
+        Verb::Add(machine) => format!("add {machine}"),
+        Verb::Close(machine, port) => format!("close {machine} {port}"),
+        Verb::Open(machine, port) => format!("open {machine} {port}"),
+        Verb::Fill(machine) => format!("fill {machine}"),
+        Verb::CtrlC => "ctrl-c".into(),
+        Verb::CtrlD => "ctrl-d".into(),
+    }
+}
+
+fn duration(ms: u64) -> String {
+    if ms.is_multiple_of(1000) { format!("{}s", ms / 1000) } else { format!("{ms}ms") }
+}
+
+/// A fenced block that its own text cannot end.
+pub(crate) fn fence(info: &str, text: &str) -> String {
+    let ticks = |line: &str| line.trim_start().chars().take_while(|c| *c == '`').count();
+    let most = text.lines().map(ticks).max().unwrap_or(0);
+    let marks = "`".repeat(3.max(most + 1));
+    format!("{marks}{info}\n{}\n{marks}\n", text.trim_end_matches('\n'))
+}
+
+/// The words of `cluster:` that give these machines, if any do.
+pub(crate) fn cluster(cluster: &Cluster) -> Option<String> {
+    let all = cluster.machines.len();
+    let managers = cluster.managers as usize;
+    let workers = all.checked_sub(managers)?;
+    let plural = |n: usize, word: &str| format!("{n} {word}{}", if n == 1 { "" } else { "s" });
+    let roles = match workers {
+        0 => plural(managers, "manager"),
+        _ => format!("{}, {}", plural(managers, "manager"), plural(workers, "worker")),
+    };
+    let ways = match managers {
+        0 => vec![plural(all, "machine")],
+        _ => vec![roles.clone(), format!("{roles} as node")],
+    };
+    ways.into_iter().find(|way| Cluster::parse(way).as_ref() == Some(cluster))
+}
+
+/// A value of a check line: bare when it is a word.
+pub(crate) fn value(text: &str) -> String {
+    let word = !text.is_empty()
+        && !matches!(text, "exists" | "count")
+        && text.chars().all(|c| c.is_alphanumeric() || "._-:/+@".contains(c));
+    if word {
+        return text.to_owned();
+    }
+    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
+}
+
+/// A word for a lesson's or a step's id: small letters, figures and `-`.
+pub(crate) fn id(text: &str) -> String {
+    let mut out = String::new();
+    for c in lesson::checks::eval::bare(text).to_lowercase().chars() {
+        if c.is_ascii_alphanumeric() {
+            out.push(c);
+        } else if !out.is_empty() && !out.ends_with('-') {
+            out.push('-');
+        }
+    }
+    out.chars().take(40).collect::<String>().trim_matches('-').to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use lesson::format::diagnostic::Findings;
+    use lesson::format::grammar::Lines;
+    use lesson::format::transcript;
+
+    fn read(text: &str) -> Vec<Entry> {
+        let mut found = Findings::new("");
+        let read = transcript::transcript(&Lines { first_line: 1, column: 0, text }, &mut found);
+        assert!(found.finish().is_empty(), "{text}");
+        read.entries
+    }
+
+    #[test]
+    fn transcripts_come_back_as_they_were() {
+        let text = "root@node1 $ cat > f <<E\n> oi\n> E\nroot@node2 $ ls\nf\n@wait \
+            1500ms\n@settle\n\
+                    # olhe\nanswer no = {t.node}\n@kill web.2\n@split a,b|c\n@slow a 2s\n@ctrl-c\n";
+        assert_eq!(transcript(&read(text)), text);
+    }
+
+    #[test]
+    fn output_is_never_read_as_a_command() {
+        let mut entries = read("root@node1 $ cat f\n");
+        let shown = ["root@node1 $ x", "@wait 2s", "> a", "# b", "```"].map(String::from);
+        entries[0].expected = shown.to_vec();
+        let again = read(&transcript(&entries));
+        assert_eq!((again.len(), again[0].expected.len()), (1, 5));
+        assert!(transcript::matches(&again[0].expected, &shown.join("\n")));
+        assert!(fence("text", "```\nx\n```").starts_with("````text\n"));
+    }
+
+    #[test]
+    fn clusters_are_named_when_they_can_be() {
+        for text in ["1 manager", "1 manager, 4 workers", "3 managers, 2 workers", "5 machines"] {
+            assert_eq!(cluster(&Cluster::parse(text).unwrap()).unwrap(), text);
+        }
+        let nodes = Cluster::parse("3 managers, 2 workers as node").unwrap();
+        assert_eq!(cluster(&nodes).unwrap(), "3 managers, 2 workers as node");
+        let odd = Cluster { machines: vec!["ana".into()], managers: 0 };
+        assert_eq!(cluster(&odd), None);
+    }
+
+    #[test]
+    fn ids_are_plain_words() {
+        assert_eq!(id("3. Réplicas, `scale` e global!"), "3-replicas-scale-e-global");
+        assert_eq!(value("*:80->80/tcp"), "\"*:80->80/tcp\"");
+        assert_eq!(value("nginx:1.25"), "nginx:1.25");
+    }
+}

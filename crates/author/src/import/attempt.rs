@@ -1,0 +1,175 @@
+//! Tries a command of the page in the lab: on which machine, and after which wait, it does what the
+//! page shows.
+
+use super::Maker;
+use crate::draft::shape;
+use crate::draft::stage::{INTERRUPTED, Shown, Stage, command, wait};
+use crate::foreign::words::{self, among, docker};
+use crate::foreign::{Quoted, Translator};
+use lesson::format::transcript::Entry;
+
+/// A way to type a command, with its result.
+pub(super) struct Attempt {
+    pub(super) entries: Vec<Entry>,
+    pub(super) shown: Shown,
+    pub(super) stage: Stage,
+    pub(super) translator: Translator,
+    /// How much of the page's output it printed, in percent.
+    pub(super) like: usize,
+    /// The command, or a line that prepares it, changed the lab.
+    pub(super) changes: bool,
+    /// It ended as in the page: well, or with the error shown.
+    works: bool,
+}
+
+impl Maker {
+    /// The way to type a command that comes nearest to the page, or why there is none.
+    pub(super) fn best(&mut self, quoted: &Quoted) -> Result<Attempt, String> {
+        self.names.typed(&quoted.run);
+        let first = quoted.run.lines().next().unwrap_or_default();
+        let mut best: Option<Attempt> = None;
+        let places = self.places(quoted);
+        let now = places.iter().map(|machine| (machine, 0));
+        let later = places.iter().take(1).flat_map(|machine| [(machine, 15), (machine, 45)]);
+        for (machine, pause) in now.chain(later) {
+            let tried = self.attempt(quoted, machine, pause);
+            // only a command that reads can do better on another machine or after a wait
+            let done = tried.shown.changes() && !quoted.fails();
+            let enough = tried.works && (tried.like == 100 || done)
+                || matches!(tried.shown.exit, INTERRUPTED | 127);
+            if best.as_ref().is_none_or(|b| (b.works, b.like) < (tried.works, tried.like)) {
+                best = Some(tried);
+            }
+            if enough {
+                break;
+            }
+        }
+        let best = best.ok_or("a lição não tem máquinas")?;
+        let service =
+            docker(&quoted.run).filter(|(noun, verb)| *noun == "service" && *verb != "logs");
+        if let Some((_, verb)) = service.filter(|_| best.shown.exit == INTERRUPTED)
+            && !quoted.run.contains("--detach")
+            && among("create update scale", verb)
+        {
+            // before 17.10 Docker did not wait for a service that never converges
+            let run = quoted.run.replacen(verb, &format!("{verb} --detach"), 1);
+            return self.best(&Quoted { run, ..quoted.clone() });
+        }
+        if !best.stage.has_prompts() {
+            return Err(format!("`{first}` não devolve o prompt da máquina"));
+        }
+        if best.works { Ok(best) } else { Err(refusal(first, &best.shown)) }
+    }
+
+    fn attempt(&mut self, quoted: &Quoted, open: &str, pause: u64) -> Attempt {
+        let (mut stage, mut translator) = (self.stage.clone(), self.translator.clone());
+        let mut entries = Vec::new();
+        if pause > 0 {
+            entries.push(wait(pause * 1_000_000));
+            stage.play(&wait(pause * 1_000_000));
+        }
+        self.names.learn(&stage.desk);
+        let (mut shown, mut changes) = (Shown::default(), false);
+        for (machine, text) in translator.translate(quoted, open, &stage.desk) {
+            let (machine, text) = self.names.plain(&machine, &text);
+            stage.begin(&self.names.lets(&format!("{machine} {text}")));
+            let entry = command(&machine, &text);
+            shown = stage.play(&entry);
+            changes |= shown.changes();
+            entries.push(entry);
+        }
+        translator.ended(quoted, &shown.screen);
+        let told = !quoted.shows.trim().is_empty();
+        let like = if told { shape::likeness(&quoted.shows, &shown.screen) } else { 100 };
+        let ends = matches!(shown.exit, 0 | INTERRUPTED) || quoted.fails() && like >= 50;
+        let works = ends && unknown(&shown).is_none();
+        Attempt { entries, shown, stage, translator, like, changes, works }
+    }
+
+    /// Machines on which a command may be meant, the likeliest first.
+    fn places(&self, quoted: &Quoted) -> Vec<String> {
+        let named = self.machines.iter().filter_map(|m| Some((self.context.rfind(m.as_str())?, m)));
+        let named = named.max().map(|(_, machine)| machine);
+        let worker = self.context.rfind("trabalhador") > self.context.rfind("gerente");
+        let (first, other) = (self.machines.first(), self.machines.get(self.managers.max(1)));
+        let usual = match docker(&quoted.run) {
+            _ if !quoted.machine.is_empty() => [first, None, None],
+            Some(("swarm", "init")) => [first, None, None],
+            // files and variables stay where the page's other commands find them
+            None => [first, named, None],
+            Some(_) if worker => [named, other, first],
+            Some(_) => [named, first, other],
+        };
+        let mut out: Vec<String> = usual.into_iter().flatten().cloned().collect();
+        out.dedup();
+        out
+    }
+
+    /// Follows the page into a container's shell or onto another machine, and out again. A step
+    /// ends at a machine's prompt, so what is typed inside becomes a `docker exec`. `None`: the
+    /// command only opens or closes such a shell.
+    pub(super) fn unnested(&mut self, quoted: &Quoted) -> Option<Quoted> {
+        let mut quoted = quoted.clone();
+        let all = words::split(&quoted.run);
+        match all.as_slice() {
+            ["exit" | "logout"] => {
+                if self.inside.take().is_none() {
+                    self.host.clear();
+                }
+                return None;
+            }
+            ["ssh", host] | ["docker-machine" | "vagrant", "ssh", host] => {
+                self.host = host.rsplit('@').next()?.to_owned();
+                return None;
+            }
+            _ => {}
+        }
+        if self.inside.is_none() && words::is_id(&quoted.machine) {
+            let run = format!("docker exec {}", quoted.machine);
+            self.inside = Some(Quoted { run, ..Quoted::default() });
+        }
+        if words::opens_shell(&quoted.run) {
+            let kept = all.iter().filter(|word| !among("-it -ti -i -t --interactive --tty", word));
+            let kept = kept.copied().collect::<Vec<_>>().join(" ");
+            if matches!(docker(&kept), Some((_, "exec"))) {
+                let run = kept.rsplit_once(' ')?.0.to_owned();
+                self.inside = Some(Quoted { run, ..quoted });
+                return None;
+            }
+            let run = format!("docker exec <{}>", self.draft.steps.len());
+            self.inside = Some(Quoted { run, ..quoted.clone() });
+            (quoted.run, quoted.shows) = (kept.replacen(" run", " run -dit", 1), String::new());
+        } else if let Some(shell) = self.inside.take().filter(|shell| {
+            !quoted.needs_host()
+                || shell.machine == quoted.machine && !quoted.run.contains("docker")
+        }) {
+            quoted.run = match quoted.run.contains(['|', '&', ';', '>', '*', '$']) {
+                true => format!("{} sh -c '{}'", shell.run, quoted.run.replace('\'', "'\\''")),
+                false => format!("{} {}", shell.run, quoted.run),
+            };
+            quoted.machine.clone_from(&shell.machine);
+            self.inside = Some(shell);
+        }
+        if quoted.machine.is_empty() && matches!(docker(&quoted.run), Some(("swarm" | "", _))) {
+            quoted.machine.clone_from(&self.host);
+        }
+        Some(quoted)
+    }
+}
+
+/// The program that the shell did not find, wherever it stands in the line.
+fn unknown(shown: &Shown) -> Option<&str> {
+    let line = shown.screen.lines().find_map(|line| line.strip_suffix(": command not found"))?;
+    line.rsplit(": ").next()
+}
+
+fn refusal(command: &str, shown: &Shown) -> String {
+    if let Some(program) = unknown(shown) {
+        return format!("o laboratório não conhece o comando `{program}`");
+    }
+    let error = shown.finished.iter().find_map(|finished| finished.stderr.lines().next());
+    match error.or_else(|| shown.screen.lines().next()) {
+        Some(says) => format!("`{command}` dá erro no laboratório: «{says}»"),
+        None => format!("`{command}` não mostra nada e termina com o código {}", shown.exit),
+    }
+}

@@ -1,0 +1,485 @@
+//! From a page of a course to a lesson: each command with its output becomes a step that the
+//! lab has played. What the lab does not do as the page says stays to be read, and is named.
+
+mod attempt;
+mod page;
+mod script;
+mod terminal;
+
+use crate::draft::changes;
+use crate::draft::names::Names;
+use crate::draft::shape;
+use crate::draft::stage::Stage;
+use crate::draft::write::{self, fence};
+use crate::draft::{Draft, Step, proven};
+use crate::foreign::{Quoted, Translator, words};
+use lesson::format::diagnostic::{Diagnostic, Place, Severity};
+use lesson::format::transcript::{Action, Entry, matches};
+use lesson::{Cluster, Lesson};
+use script::Item;
+use shell::{Desk, DeskInput};
+
+/// A lesson, and what of its page is not in it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Imported {
+    /// The lesson's file.
+    pub text: String,
+    /// The parts that could not be converted, with their places in the page.
+    pub left: Vec<Diagnostic>,
+    /// The number of steps. Without any the text is no lesson, and `left` says so.
+    pub steps: usize,
+}
+
+/// Makes a lesson of a page. `file` names it in what is left; without a `cluster` the page's own
+/// words decide which machines there are.
+#[must_use]
+pub fn import(file: &str, text: &str, cluster: Option<&Cluster>) -> Imported {
+    let mut importer = Importer::new(file, text, cluster);
+    while importer.step() {}
+    importer.finish()
+}
+
+/// The same in pieces, so that a page can do other things in between.
+pub struct Importer {
+    maker: Maker,
+    items: std::vec::IntoIter<Item>,
+}
+
+impl Importer {
+    /// Reads the page.
+    #[must_use]
+    pub fn new(file: &str, text: &str, cluster: Option<&Cluster>) -> Self {
+        let (maker, items) = begin(file, text, cluster);
+        Self { maker, items: items.into_iter() }
+    }
+
+    /// Takes the page's next part; `false` when there is none.
+    pub fn step(&mut self) -> bool {
+        let Some(item) = self.items.next() else { return false };
+        self.maker.take(item);
+        true
+    }
+
+    /// The lesson made of the parts taken.
+    #[must_use]
+    pub fn finish(self) -> Imported {
+        self.maker.end()
+    }
+}
+
+fn begin(file: &str, text: &str, cluster: Option<&Cluster>) -> (Maker, Vec<Item>) {
+    let (title, items) = script::items(&page::read(text));
+    let cluster =
+        cluster.and_then(write::cluster).unwrap_or_else(|| guess(text, &items).to_owned());
+    let stem = file.rsplit(['/', '\\']).next().unwrap_or_default();
+    let stem = stem.split('.').next().unwrap_or_default();
+    let title = if title.is_empty() { stem.to_owned() } else { title };
+    let id = if stem.is_empty() || stem == "index" { write::id(&title) } else { write::id(stem) };
+    let draft = Draft {
+        id: if id.is_empty() { "licao".into() } else { id },
+        title,
+        cluster,
+        seed: 2026,
+        minutes: 10,
+        ..Draft::default()
+    };
+    let base = Lesson::read("", &draft.text()).0;
+    let mut maker = Maker {
+        file: file.to_owned(),
+        stage: Stage::new(&base, draft.seed),
+        machines: base.cluster.machines,
+        managers: base.cluster.managers as usize,
+        draft,
+        names: Names::default(),
+        text: String::new(),
+        heading: None,
+        context: String::new(),
+        left: Vec::new(),
+        origins: Vec::new(),
+        translator: Translator::default(),
+        inside: None,
+        open: None,
+        host: String::new(),
+        moved: false,
+    };
+    maker.names.learn(&maker.stage.desk);
+    (maker, items)
+}
+
+/// The machines that a page speaks of.
+fn guess(text: &str, items: &[Item]) -> &'static str {
+    let blocks = items
+        .iter()
+        .filter_map(|item| if let Item::Commands(commands) = item { Some(commands) } else { None });
+    // a page that uses a swarm before it makes one begins with one
+    let first = blocks.flatten().map(|(_, quoted)| quoted).find(|quoted| {
+        let nouns = ["swarm", "service", "node", "stack", "secret", "config"];
+        !quoted.fails() && nouns.iter().any(|noun| quoted.run.contains(&format!("docker {noun} ")))
+    });
+    let begins = first.is_some_and(|quoted| {
+        quoted.run.contains("swarm init") && !quoted.run.contains("--force-new-cluster")
+    });
+    if begins {
+        "5 machines"
+    } else if text.contains("manager1") && !text.contains("node1") {
+        "3 managers, 2 workers"
+    } else {
+        "1 manager, 4 workers"
+    }
+}
+
+struct Maker {
+    file: String,
+    draft: Draft,
+    stage: Stage,
+    machines: Vec<String>,
+    managers: usize,
+    names: Names,
+    /// Markdown since the last step.
+    text: String,
+    /// The heading under which the next step stands.
+    heading: Option<String>,
+    /// Prose since the last command: it may say where the next one is typed.
+    context: String,
+    left: Vec<Diagnostic>,
+    /// For each step its line in the page, and check lines that only ask for its commands.
+    origins: Vec<(u32, Vec<String>)>,
+    translator: Translator,
+    open: Option<Open>,
+    /// The `docker exec` of the container whose shell the page has opened.
+    inside: Option<Quoted>,
+    /// The host that the page has entered with `ssh`.
+    host: String,
+    /// The page has left the home folder.
+    moved: bool,
+}
+
+/// The commands of a step that is being made.
+struct Open {
+    line: u32,
+    start: Desk,
+    solution: Vec<Entry>,
+    /// A check line for each command.
+    ran: Vec<String>,
+}
+
+impl Maker {
+    fn take(&mut self, item: Item) {
+        match item {
+            Item::Prose(line, text) => {
+                self.pictures(line, &text);
+                self.context.push_str(&text);
+                let text = self.names.prose(&text);
+                self.add(&text);
+            }
+            Item::Aside(line, text) => {
+                self.pictures(line, &text);
+                let text = self.names.prose(&text);
+                match self.draft.steps.last_mut().filter(|_| self.text.is_empty()) {
+                    Some(step) => step.text.push_str(&format!("\n{}\n", text.trim_matches('\n'))),
+                    None => self.add(&text),
+                }
+            }
+            Item::Heading(text) => {
+                self.part();
+                self.context.clear();
+                self.inside = None;
+                self.heading = Some(text);
+            }
+            Item::Shown { line, language, title, text } => {
+                self.add(&fence(&language, &text));
+                self.file(line, &language, &title, &text);
+            }
+            Item::Commands(commands) => self.commands(&commands),
+        }
+    }
+
+    fn add(&mut self, text: &str) {
+        self.text.push_str(text.trim_matches('\n'));
+        self.text.push_str("\n\n");
+    }
+
+    /// A new part of the page begins: what has no step of its own is read after the one before.
+    fn part(&mut self) {
+        let mut text = std::mem::take(&mut self.text);
+        if let Some(heading) = self.heading.take() {
+            text = format!("### {heading}\n\n{text}");
+        }
+        let end = match self.draft.steps.last_mut() {
+            Some(step) => &mut step.after,
+            None => &mut self.draft.intro,
+        };
+        end.push_str(&text);
+    }
+
+    fn leave(&mut self, line: u32, code: &'static str, message: String, help: &str) {
+        self.left.push(Diagnostic {
+            file: self.file.clone(),
+            place: Place { line, column: 1 },
+            severity: Severity::Warning,
+            code,
+            message,
+            help: help.to_owned(),
+        });
+    }
+
+    /// Pictures from elsewhere are links in a lesson.
+    fn pictures(&mut self, line: u32, text: &str) {
+        let mut line = line;
+        for (k, picture) in text.split("![").enumerate() {
+            let lines = picture.matches('\n').count();
+            line += u32::try_from(lines).unwrap_or(0);
+            if k == 0 {
+                continue;
+            }
+            let address = picture.split_once("](").map(|(_, rest)| rest);
+            let address =
+                address.and_then(|rest| rest.split([')', ' ']).next()).unwrap_or_default();
+            if address.starts_with("http") {
+                let message = format!("a imagem {address} vem de outro site e vira um link");
+                let at = line - u32::try_from(lines).unwrap_or(0);
+                self.leave(at, "I301", message, "o mapa do laboratório talvez já mostre isso");
+            }
+        }
+    }
+
+    /// A block is a file if its title, its first comment or the prose before it names one.
+    fn file(&mut self, line: u32, language: &str, title: &str, text: &str) {
+        let sign = |c: char| !(c.is_alphanumeric() || matches!(c, '.' | '-' | '_' | '/'));
+        let comment = text.lines().next().and_then(|line| line.strip_prefix('#'));
+        let prose = self.context.trim_end().rsplit("\n\n").next().unwrap_or_default();
+        let name = [title, comment.unwrap_or_default(), prose].into_iter().find_map(|text| {
+            let words = text.rsplit(sign).map(|word| word.trim_end_matches('.'));
+            words.filter(|word| !word.starts_with("//")).find(|word| script::is_file(word))
+        });
+        if let Some(name) = name.map(str::to_owned) {
+            self.context.clear();
+            self.lay(line, &name, text);
+        } else if language != "text" && !text.contains("services:") {
+            let message = format!("não sei em que arquivo fica este texto ({language})");
+            let help = "se um comando precisa dele, escreva title=\"nome\" depois da linguagem";
+            self.leave(line, "I302", message, help);
+        }
+    }
+
+    /// A file lies on the first machine from the start; a later edition of it is a step.
+    fn lay(&mut self, line: u32, name: &str, text: &str) {
+        let name = name.trim_start_matches("./");
+        let path = if name.starts_with('/') { name.to_owned() } else { format!("/root/{name}") };
+        self.names.typed(text);
+        if self.moved || self.draft.files.iter().any(|(_, other, _)| *other == path) {
+            self.commands(&[(
+                line,
+                Quoted { run: words::writing(name, text), ..Quoted::default() },
+            )]);
+        } else if let Some(machine) = self.machines.first().cloned() {
+            let content = format!("{}\n", text.trim_end_matches('\n'));
+            self.stage.desk.input(DeskInput::PutFile {
+                machine: machine.clone(),
+                path: path.clone(),
+                content: content.clone().into_bytes(),
+            });
+            self.draft.files.push((machine, path, content));
+        }
+    }
+
+    /// The commands of one block. A step ends with each command that changes something, so that no
+    /// command undoes what its own step checks. A command that the lab refuses stays as text.
+    fn commands(&mut self, commands: &[(u32, Quoted)]) {
+        for (line, quoted) in commands {
+            let Some(meant) = self.unnested(quoted) else {
+                // The prose speaks of the line that opens a container's shell.
+                if quoted.run.starts_with("docker ") {
+                    self.add(&fence("text", &quoted.run));
+                }
+                continue;
+            };
+            let tried = match script::edited(&meant.run) {
+                Some(path) => Err(format!("a página abre {path} no editor e não mostra o texto")),
+                None => self.best(&meant),
+            };
+            match tried {
+                Ok(best) => {
+                    let changes = best.changes;
+                    self.keep(*line, &meant, best);
+                    if changes {
+                        self.step(true);
+                    }
+                }
+                Err(why) => {
+                    self.step(false);
+                    self.add(&fence("text", &format!("{}\n{}", quoted.run, quoted.shows)));
+                    match meant.run.strip_prefix("cat ").filter(|name| script::is_file(name)) {
+                        Some(name) if !meant.shows.is_empty() => {
+                            self.lay(*line, name, &meant.shows)
+                        }
+                        Some(_) | None => self.leave(*line, "I304", why, "ficou como texto"),
+                    }
+                }
+            }
+        }
+        self.step(false);
+        self.context.clear();
+    }
+
+    /// Adds a command that works to the open step.
+    fn keep(&mut self, line: u32, quoted: &Quoted, best: attempt::Attempt) {
+        let start = std::mem::replace(&mut self.stage, best.stage).desk;
+        let open =
+            self.open.get_or_insert(Open { line, start, solution: Vec::new(), ran: Vec::new() });
+        self.translator = best.translator;
+        self.moved |= best.shown.finished.iter().any(|f| f.text().starts_with("cd "));
+        self.names.learn(&self.stage.desk);
+        let screen = &best.shown.screen;
+        for (theirs, ours) in shape::counterparts(&quoted.shows, screen) {
+            if words::is_id(&theirs) || words::is_drawn(&theirs) && words::is_drawn(&ours) {
+                self.names.alias(&theirs, &ours);
+            }
+        }
+        open.solution.extend(best.entries);
+        let Some(entry) = open.solution.last_mut() else { return };
+        let ran = changes::ran(entry, &best.shown, &self.stage.desk);
+        if let Some(line) = ran.filter(|_| !quoted.run.starts_with("export ")) {
+            open.ran.retain(|other| *other != line);
+            open.ran.push(line);
+        }
+        let shared = shape::common(&quoted.shows, screen);
+        let says = shared.iter().any(|line| !matches!(line.as_str(), "..." | "[..]"));
+        if best.like >= 50 && says && matches(&shared, screen) {
+            entry.expected = shared;
+        } else if best.like < 50 && !begin_alike(&quoted.shows, screen) {
+            let [typed, says] = [&quoted.run, screen].map(|text| text.lines().next().unwrap_or(""));
+            let message = format!("`{typed}` mostra outra coisa no laboratório: «{says}»");
+            self.leave(line, "I303", message, "confira o passo e o texto em volta dele");
+        }
+    }
+
+    /// Ends the open step. One that only sets variables has nothing to check, and stays open.
+    fn step(&mut self, changes: bool) {
+        let open = self.open.take_if(|open| !open.ran.is_empty());
+        let Some(Open { line, start, solution, ran }) = open else { return };
+        let mut lines = Vec::new();
+        if changes {
+            let settled = Stage::settled(&self.stage.desk);
+            self.names.learn(&settled);
+            // what earlier commands still bring about is not this step's work
+            lines = changes::lines(&Stage::settled(&start), &settled, &mut self.names);
+        }
+        if lines.is_empty() {
+            lines.clone_from(&ran);
+        }
+        let mut text = std::mem::take(&mut self.text);
+        if self.draft.steps.is_empty() && self.heading.is_none() {
+            // the page's own beginning, but for the paragraph that leads to the command
+            let last = text.trim_end().rfind("\n\n").map_or(0, |at| at + 2);
+            let lead = text.split_off(last);
+            self.draft.intro.push_str(&std::mem::replace(&mut text, lead));
+        }
+        let used = [write::transcript(&solution).as_str(), &lines.join("\n"), &text].concat();
+        let lets = self.names.lets(&used);
+        let (checks, desk) = proven(&start, &solution, &lets, lines, &ran);
+        self.stage.desk = desk;
+        self.names.learn(&self.stage.desk);
+        self.names.end_step();
+        let commands: Vec<Entry> = solution
+            .iter()
+            .filter(|entry| matches!(entry.action, Action::Command { .. }))
+            .map(|entry| Entry { expected: Vec::new(), ..entry.clone() })
+            .collect();
+        let console = fence("console", &write::transcript(&commands));
+        let name = name_of(&commands);
+        let same = |step: &&Step| {
+            step.id == write::id(&name) || step.id.starts_with(&format!("{}-", write::id(&name)))
+        };
+        let count = self.draft.steps.iter().filter(same).count();
+        let id = match count {
+            0 => write::id(&name),
+            n => format!("{}-{}", write::id(&name), n + 1),
+        };
+        let heading = self.heading.take().unwrap_or_else(|| format!("`{name}`"));
+        let text = format!("{text}{console}");
+        self.draft.steps.push(Step { heading, id, text, checks, solution, ..Step::default() });
+        self.origins.push((line, [lets, ran].concat()));
+    }
+
+    /// The lesson, without the steps that its proof refuses.
+    fn end(mut self) -> Imported {
+        if let Some(open) = self.open.take() {
+            self.add(&fence("text", &write::transcript(&open.solution)));
+        }
+        self.part();
+        if let Some(last) = self.draft.steps.last_mut() {
+            self.draft.closing = std::mem::take(&mut last.after);
+        }
+        // each round mends or removes a step
+        for _ in 0..4 * self.draft.steps.len() {
+            let (lesson, found) = self.draft.errors();
+            let Some(first) = found.first() else { break };
+            let at = lesson.steps.iter().rposition(|step| step.place.line <= first.place.line);
+            let Some(at) = at.filter(|at| *at < self.draft.steps.len()) else { break };
+            self.mend(at, first);
+        }
+        self.left.sort_by_key(|finding| (finding.place, finding.code));
+        let steps = self.draft.steps.len();
+        if steps == 0 {
+            let help = match self.left.iter().any(|finding| finding.code >= "I304") {
+                true => "nenhum comando dela roda no laboratório; os motivos estão acima",
+                false => "não achei comandos nela; escreva-os em blocos ```bash",
+            };
+            self.leave(1, "I306", "a página não deu nenhum passo".into(), help);
+            if let Some(last) = self.left.last_mut() {
+                last.severity = Severity::Error;
+            }
+        }
+        Imported { text: self.draft.text(), left: self.left, steps }
+    }
+
+    /// First a step asks only that its command was typed; then it is no step any more.
+    fn mend(&mut self, at: usize, why: &Diagnostic) {
+        // the step before passed while its command still ran, so that command counted for this one
+        if let Some(before) = at.checked_sub(1).filter(|_| why.code == "P201")
+            && let Some(ran) = self.origins.get(before).and_then(|(_, typed)| typed.last())
+            && let Some(step) = self.draft.steps.get_mut(before).filter(|s| !s.checks.contains(ran))
+        {
+            step.checks.push(ran.clone());
+            return;
+        }
+        let Some(step) = self.draft.steps.get_mut(at) else { return };
+        let shown = step.solution.iter().any(|entry| !entry.expected.is_empty());
+        if why.code == "P206" && shown {
+            step.solution.iter_mut().for_each(|entry| entry.expected.clear());
+            return;
+        }
+        if let Some((_, typed)) = self.origins.get(at).filter(|(_, typed)| *typed != step.checks) {
+            step.checks.clone_from(typed);
+            return;
+        }
+        let step = self.draft.steps.remove(at);
+        let line = if at < self.origins.len() { self.origins.remove(at).0 } else { 0 };
+        let text = step.text.replace("```console\n", "```text\n");
+        let text = format!("### {}\n\n{text}\n\n{}", step.heading, step.after);
+        let before = match at.checked_sub(1).and_then(|at| self.draft.steps.get_mut(at)) {
+            Some(step) => &mut step.after,
+            None => &mut self.draft.intro,
+        };
+        before.push_str(&format!("\n\n{text}"));
+        let message = format!("este passo não se prova: {}", why.message);
+        self.leave(line, "I305", message, "ficou como texto");
+    }
+}
+
+/// Whether two outputs are the same table or message, whatever their rows.
+fn begin_alike(a: &str, b: &str) -> bool {
+    let [a, b] = [a, b].map(|text| text.split_whitespace().next().unwrap_or_default());
+    a == b || words::is_id(a) && words::is_id(b)
+}
+
+/// A name for a step's commands: the first words of the last one.
+fn name_of(commands: &[Entry]) -> String {
+    let last = commands.last().map(|entry| &entry.action);
+    let Some(Action::Command { text, .. }) = last else { return "passo".into() };
+    let plain = |word: &&str| word.chars().all(|c| c.is_ascii_lowercase() || c == '-');
+    let words = text.split_whitespace().take(3).take_while(plain);
+    let words: Vec<&str> = words.take_while(|word| !word.starts_with('-')).collect();
+    if words.is_empty() { "passo".into() } else { words.join(" ") }
+}

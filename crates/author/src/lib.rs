@@ -1,0 +1,34 @@
+//! AUTHORING: what a teacher needs to make a lesson and to look through a class's work.
+//!
+//! | folder | from | to |
+//! |---|---|---|
+//! | [`advice`] | a lesson's text | the slips that show without playing it |
+//! | [`proof`] | a lesson | what fails when it is played, at the line to change |
+//! | [`translation`] | two texts of a lesson | where they would play differently |
+//! | `draft` | what was done in a lab, or an id | a lesson to change: [`record`], [`skeleton`] |
+//! | `import` | a page of a course | a lesson, and what could not become one: [`Importer`] |
+//! | `foreign` | a command of a course's page | the same for this lab's names: [`Translator`] |
+//! | `paper` | a lesson | the same to read on paper: [`markdown`], [`html`] |
+//! | [`class`] | a class's works | the steps that each work passes when replayed |
+//! | [`reference`](mod@reference) | the parser's lists | the reference of the lesson format |
+//!
+//! All of them are functions from text and values to text and values: the page and the native
+//! program call the same ones.
+
+pub mod advice;
+pub mod class;
+mod draft;
+mod foreign;
+mod import;
+mod paper;
+pub mod proof;
+pub mod reference;
+pub mod translation;
+
+pub use class::grade::{Graded, Remark, StepGrade};
+pub use draft::record::{Recorded, record};
+pub use draft::skeleton;
+pub use foreign::words::opens_shell;
+pub use foreign::{Quoted, Translator, Typed};
+pub use import::{Imported, Importer, import};
+pub use paper::{book, html, markdown};

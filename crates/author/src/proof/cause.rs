@@ -1,0 +1,486 @@
+//! Why a way does not pass, said at the line that the author has to change.
+
+use super::origin::Origins;
+use super::{Run, play};
+use lesson::Step;
+use lesson::checks::claim::{Claim, Cmp, Kind, Line, Object, Rule, Select, Value, Where};
+use lesson::checks::eval::{Scene, typed};
+use lesson::coaching::common;
+use lesson::coaching::waiting::INTERRUPTED;
+use lesson::format::diagnostic::{Place, meant_or_all, nearest};
+use lesson::format::names::image_help;
+use lesson::format::transcript::{Action, Entry, FORMS, Transcript, VERBS, Verb, matches};
+use lesson::player::Player;
+use locale::Tongue;
+use shell::{Desk, Finished, FinishedLine};
+
+/// A place, the mistake there, and its cure.
+pub(super) type Cause = (Place, String, String);
+
+/// Words that begin a command rather than a line of output.
+const TYPED: &str = "docker curl echo printf cat ls cd cp mkdir sed sleep export sudo systemctl \
+ for \
+    answer resposta desligar ligar cortar religar";
+
+/// How much longer a solution is given, to see whether it only lacks time.
+const LONGER_MS: u64 = 120_000;
+
+/// A command of a transcript that has ended.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Ended {
+    pub(super) entry: Entry,
+    pub(super) line: FinishedLine,
+    pub(super) last: Option<Finished>,
+}
+
+impl Ended {
+    /// The command ended in an error that neither its transcript nor the step's check expects.
+    pub(super) fn failed(&self, step: &Step) -> bool {
+        let expects = |claim: &Claim| {
+            let (Claim::Ran { glob: Value::Text(glob), failing: true, .. }
+            | Claim::Output { glob: Value::Text(glob), .. }) = claim
+            else {
+                return false;
+            };
+            let start = glob.split('{').next().unwrap_or(glob);
+            self.last.as_ref().is_some_and(|last| typed(last, &format!("{start}*")))
+        };
+        let shown = &self.entry.expected;
+        ![0, INTERRUPTED].contains(&self.line.exit)
+            && (shown.is_empty() || !matches(shown, &self.line.screen))
+            && !step.check.lines.iter().flat_map(|line| &line.claims).any(expects)
+    }
+
+    /// The command waited for a service until the proof gave it up.
+    pub(super) fn hung(&self) -> bool {
+        let screen = &self.line.screen;
+        self.entry.expected.is_empty() && screen.contains("Operation continuing in background")
+    }
+
+    /// Docker's own words, and the explanation that a learner would get.
+    pub(super) fn cause(&self, desk: &Desk) -> Cause {
+        let FinishedLine { line, screen, machine, .. } = &self.line;
+        let lines = || screen.lines().map(str::trim).filter(|line| !line.is_empty());
+        let telling = ["Error", "unknown ", "No such", "no suitable", "non-zero"];
+        let said = lines().find(|line| telling.iter().any(|word| line.contains(word)));
+        let said = said
+            .or_else(|| {
+                lines().find(|line| {
+                    !["Creating ", "Updating ", "Ignoring "].iter().any(|w| line.starts_with(w))
+                })
+            })
+            .unwrap_or("");
+        let image = screen.split_once(" could not be accessed").map(|(start, _)| start);
+        let here = desk.view().machines.iter().find(|own| own.name == *machine);
+        let is_worker = here.is_some_and(|here| here.role == Some(api::NodeRole::Worker));
+        let help = if let Some(sign) = odd_sign(line) {
+            sign.to_owned()
+        } else if self.entry.expected.first().is_some_and(|next| next.starts_with("  ")) {
+            "para o comando continuar na linha de baixo, termine a linha com espaço e «\\»".into()
+        } else if is_worker
+            && ["docker service ", "docker stack "].iter().any(|s| line.starts_with(s))
+        {
+            format!("o {machine} é trabalhador: rode este comando em um gerente")
+        } else if let Some(image) = image.and_then(|start| start.rsplit(' ').next()) {
+            image_help(image)
+        } else {
+            common::of_line(desk, &self.line, self.last.as_ref(), Tongue::Portuguese)
+                .unwrap_or_else(|| {
+                    "corrija o comando; se o erro é de propósito, escreva a saída abaixo dele"
+                        .into()
+                })
+        };
+        let how = if self.hung() { "não termina" } else { "dá erro" };
+        let first = line.lines().next().unwrap_or("");
+        (self.entry.place, format!("`{first}` {how} no {machine}: «{said}»"), help)
+    }
+}
+
+fn odd_sign(line: &str) -> Option<&'static str> {
+    if line.contains(['–', '—']) {
+        return Some("há um travessão (–) no lugar de «--» ou de «-»");
+    }
+    line.contains(['“', '”', '‘', '’']).then_some("há aspas curvas (“ ”) no lugar de aspas retas")
+}
+
+/// The first line of an expected output that the lab does not print.
+pub(super) fn difference(ended: &Ended) -> Option<Cause> {
+    let (Entry { expected, place, .. }, got) = (&ended.entry, &ended.line.screen);
+    if expected.is_empty() || matches(expected, got) {
+        return None;
+    }
+    let is_action = |line: &String| {
+        let word = line.split_whitespace().next().unwrap_or("");
+        let named = TYPED.split(' ').any(|typed| typed == word) || VERBS.contains(&word);
+        let marked = word.contains(['@', '$'])
+            || word.starts_with("--")
+            || line.contains("$ docker")
+            || line.contains("| docker");
+        (named || marked) && !got.contains(word)
+    };
+    let action = expected.iter().position(is_action);
+    let counts: Vec<usize> = (1..expected.len()).collect();
+    let right = counts.partition_point(|count| {
+        let start: Vec<String> =
+            expected.iter().take(*count).cloned().chain(["...".into()]).collect();
+        matches(&start, got)
+    });
+    let below = ended.line.line.lines().count() + action.unwrap_or(right);
+    let place = Place { line: place.line + u32::try_from(below).unwrap_or(0), ..*place };
+    Some(if action.is_some() {
+        let help = format!("{FORMS}; um comando continua depois de «\\»");
+        (place, "esta linha foi lida como saída do comando de cima".into(), help)
+    } else {
+        let message = format!(
+            "a saída mostrada não é a do laboratório\n{}\n--- sai:\n{got}",
+            expected.join("\n")
+        );
+        (place, message, "copie a saída; use [..] para um trecho que muda e ... para linhas".into())
+    })
+}
+
+/// The first command that went wrong, or else the first line of the check that does not hold.
+pub(super) fn of(step: &Step, way: &Transcript, start: (&Desk, &Player), run: &Run) -> Cause {
+    let open = run.player.open_lines();
+    let mut lines = open.iter().filter_map(|k| Some((*k, step.check.lines.get(*k)?)));
+    let judged = lines.clone().find(|(k, line)| !run.player.waits_for_others(*k, line));
+    let Some((index, line)) = judged.or_else(|| lines.next()) else {
+        return (step.check.place, "o passo não confere nada".into(), String::new());
+    };
+    let origins = Origins::new(run.player.lesson(), run.player.current(), way);
+    let wrong = |ended: &&Ended| {
+        let lacks_image = ended.line.screen.contains(" could not be accessed");
+        ended.failed(step) || ended.hung() || lacks_image || odd_sign(&ended.line.line).is_some()
+    };
+    let command = run.ended.iter().find(wrong).map(|ended| origins.of_command(ended, &run.desk));
+    let of_swarm = |claim: &Claim| matches!(claim, Claim::Http { .. }) || claim.kind().is_some();
+    let task = || origins.of_task(&run.desk).filter(|_| line.claims.iter().any(of_swarm));
+    if let Some((place, message, help)) = command.or_else(task) {
+        return (place, format!("{message}; por isso a linha {} não vale", line.place.line), help);
+    }
+    if let Some(cause) = unfinished(way, run).or_else(|| run.ended.iter().find_map(difference)) {
+        return cause;
+    }
+    if let Some(cause) = moved(step, line, start, run) {
+        return cause;
+    }
+    let later = play(&run.desk, &run.player, &Transcript::default(), LONGER_MS).passed;
+    let help = if let Some((passed, begun)) = later.zip(run.begun.last()) {
+        let seconds = (passed.since_us(*begun) / 10_000_000 + 2) * 10;
+        format!("falta tempo: escreva «within {seconds}s» no início da linha")
+    } else if line.mode.never {
+        "«never» proíbe isto, mas isto acontece; se deve valer sempre, escreva «keep»".into()
+    } else {
+        let fact = run.player.line(index, &run.desk).1.unwrap_or_default().fact;
+        line.claims
+            .first()
+            .and_then(|claim| instead(claim, line.then, &origins, run))
+            .unwrap_or(fact)
+    };
+    let from = way.entries.first().map_or(0, |entry| entry.place.line);
+    let claim = run.player.fill(line.source.split(" as \"").next().unwrap_or(""), &run.desk);
+    let faults = run.player.lesson().setup.entries.iter().chain(&way.entries).filter_map(|entry| {
+        let Action::Verb(
+            Verb::PowerOff(m)
+            | Verb::PowerOn(m)
+            | Verb::Cut(m)
+            | Verb::Heal(m)
+            | Verb::Freeze(m)
+            | Verb::Close(m, _)
+            | Verb::Open(m, _),
+        ) = &entry.action
+        else {
+            return None;
+        };
+        Some(format!(
+            ". Confira também a linha {}, que mexe no {}",
+            entry.place.line,
+            run.player.fill(m, &run.desk)
+        ))
+    });
+    let by_fault = !line.mode.never && line.claims.iter().any(of_swarm);
+    let help = help + &faults.take(if by_fault { 3 } else { 0 }).collect::<String>();
+    let help = help + &origins.of_cluster(line.claims.first(), &run.desk).unwrap_or_default();
+    (line.place, format!("`{claim}` não vale depois do bloco da linha {from}"), help)
+}
+
+/// A `let` whose variable went on to a newer task or container during the step.
+fn moved(step: &Step, open: &Line, (desk, player): (&Desk, &Player), run: &Run) -> Option<Cause> {
+    step.check.lines.iter().find_map(|line| {
+        let Claim::Let { var, at_start: false, .. } = line.claims.first()? else { return None };
+        let id = format!("{{{var}.id}}");
+        let before = player.fill(&id, desk);
+        let uses = open.source.contains(&format!("{{{var}"));
+        (uses && before != id && before != run.player.fill(&id, &run.desk)).then(|| {
+            let message = format!(
+                "«{var}» muda de objeto durante o passo, e a linha {} não vale",
+                open.place.line
+            );
+            (
+                line.place,
+                message,
+                "para guardar o objeto do início, escreva «at start» depois dele".into(),
+            )
+        })
+    })
+}
+
+/// The lines of a check that accept more than their author may think, each with its stricter form.
+pub(super) fn lax(step: &Step) -> String {
+    let lines = step.check.lines.iter().enumerate().filter_map(|(k, line)| {
+        let cure = match line.claims.first()? {
+            _ if line.mode.never || line.mode.keep => "confira o objeto que a linha vigia",
+            _ if line.claims.len() > 1 => "basta um dos lados de «or»",
+            Claim::Ran { .. } | Claim::Output { .. } if k > 0 && !line.then => {
+                "o comando vale a qualquer hora: para exigir a ordem, escreva «then»"
+            }
+            Claim::Field { every: false, object, .. }
+                if matches!(object.select, Select::Where(_)) =>
+            {
+                "basta um objeto: para todos, escreva «every»"
+            }
+            Claim::Field { cmp, .. }
+            | Claim::Count(_, cmp, _)
+            | Claim::Answer { cmp, .. }
+            | Claim::Output { cmp, .. }
+            | Claim::Http { cmp, .. }
+                if *cmp != Cmp::Eq =>
+            {
+                "vários valores servem: para um só, escreva «==» ou um padrão mais estreito"
+            }
+            Claim::Http { at: Where::Any, .. } => "basta um nó: para todos, escreva «every»",
+            Claim::Ran { .. } => "confira o «*» e o «on»",
+            Claim::Exists(_) => "basta existir: confira um campo",
+            Claim::Let { .. }
+            | Claim::Count(..)
+            | Claim::Field { .. }
+            | Claim::Output { .. }
+            | Claim::Http { .. }
+            | Claim::Answer { .. }
+            | Claim::Commands(_)
+            | Claim::Error(..)
+            | Claim::After(_)
+            | Claim::Lost(_)
+            | Claim::Asked(_) => return None,
+        };
+        Some(format!(". Na linha {}, {cure}", line.place.line))
+    });
+    lines.collect()
+}
+
+/// Why these rules do not hold after a way.
+pub(super) fn silent(rules: &[Rule], way: &Transcript, run: &Run) -> String {
+    let scene = run.player.scene(&run.desk, 0);
+    let origins = Origins::new(run.player.lesson(), run.player.current(), way);
+    let silent = rules.iter().take(4).filter_map(|rule| {
+        let claim = rule.when.iter().find(|claim| scene.judge(claim) == Some(false))?;
+        Some(format!(
+            "A linha {} não vale: {}. ",
+            rule.place.line,
+            instead(claim, false, &origins, run)?
+        ))
+    });
+    silent.collect()
+}
+
+/// A command whose shell still waits for more lines.
+pub(super) fn unfinished(way: &Transcript, run: &Run) -> Option<Cause> {
+    let entry = way.entries.iter().find(|entry| {
+        let Action::Command { machine, text } = &entry.action else { return false };
+        run.desk.unfinished(machine).is_some_and(|open| open.starts_with(text))
+    })?;
+    let help = "feche as aspas, o laço ou o EOF; uma continuação começa com «> »";
+    Some((entry.place, "o terminal ainda espera o resto deste comando".into(), help.into()))
+}
+
+/// The state that the solution left in place of the one that a claim wants.
+fn instead(claim: &Claim, then: bool, origins: &Origins<'_>, run: &Run) -> Option<String> {
+    let scene = run.player.scene(&run.desk, 0);
+    if claim.kind().is_some() && scene.judge(claim).is_none() {
+        return Some(
+            "não há gerente ligado que responda por este objeto; confira com «machine»".into(),
+        );
+    }
+    Some(match claim {
+        Claim::Let { object, .. } | Claim::Exists(object) => absent(object, origins, &scene)?,
+        Claim::Count(object, ..) => match scene.select(object)?.len() {
+            0 => absent(object, origins, &scene)?,
+            count if has_old_tasks(object, &scene) => {
+                format!("há {count}; as tarefas antigas contam, a não ser com «desired == running»")
+            }
+            count => format!("há {count}: mude o número ou a solução"),
+        },
+        Claim::Field { every: true, object, .. } if has_old_tasks(object, &scene) => {
+            "as tarefas antigas também contam: acrescente «desired == running» entre os \
+             colchetes"
+                .into()
+        }
+        Claim::Field { object, field, .. } => {
+            absent(object, origins, &scene).or_else(|| values(object, field, origins, &scene))?
+        }
+        Claim::Ran { .. } | Claim::Output { .. } if then && scene.judge(claim)? => {
+            "o comando rodou antes de as linhas de cima valerem: ponha um @wait antes dele, ou \
+             aumente o que há (@wait 40s), ou tire «then»"
+                .into()
+        }
+        Claim::Ran { glob, .. } | Claim::Output { glob, .. } => commands(glob, claim, run),
+        Claim::Answer { id, .. } => match run.player.answers().get(id) {
+            Some(given) => format!("o bloco responde «{given}»: mude um dos dois valores"),
+            None => format!("acrescente à solução a linha «answer {id} = …»"),
+        },
+        Claim::Http { port, .. } => ports(*port, origins, &scene)?,
+        Claim::Error(..) => {
+            format!("o último erro é «{}»", run.ended.last()?.last.as_ref()?.stderr.trim())
+        }
+        Claim::Commands(_) | Claim::After(_) | Claim::Lost(_) | Claim::Asked(_) => return None,
+    })
+}
+
+fn has_old_tasks(object: &Object, scene: &Scene<'_>) -> bool {
+    let all = scene.select(object).unwrap_or_default();
+    all.iter().any(|task| task.field("desired").is_some_and(|desired| desired == "shutdown"))
+}
+
+/// Why a port does not answer as a claim wants.
+fn ports(asked: u16, origins: &Origins<'_>, scene: &Scene<'_>) -> Option<String> {
+    let answers = |port| {
+        let (method, status) = ("GET".into(), Some(200));
+        scene.judge(&Claim::Http { method, at: Where::Any, port, cmp: Cmp::Eq, status })
+            == Some(true)
+    };
+    if answers(asked) {
+        return Some(format!(
+            "a porta {asked} responde 200 nos nós ligados: confira a máquina e o resultado"
+        ));
+    }
+    let all = Object { kind: Kind::Service, select: Select::All };
+    let shown: String = scene.select(&all)?.iter().filter_map(|fact| fact.field("ports")).collect();
+    let mut published = shown.split("*:").filter_map(|rest| rest.split("->").next()?.parse().ok());
+    let cure = match published.find(|port| answers(*port)) {
+        Some(port) => format!("a porta que responde é a {port}, e não a {asked}"),
+        None => format!(
+            "nenhuma porta responde: publique {asked}:PORTA, com a porta da aplicação depois dos \
+             dois-pontos (80 no nginx)"
+        ),
+    };
+    Some(format!("{cure}. {}", values(&all, "ports", origins, scene)?))
+}
+
+fn commands(glob: &Value, claim: &Claim, run: &Run) -> String {
+    let (Value::Text(glob) | Value::Word(glob)) = glob else { return String::new() };
+    let glob = run.player.fill(glob, &run.desk);
+    let mut ended = run.ended.iter().filter_map(|ended| ended.last.as_ref());
+    match ended.clone().find(|last| typed(last, &glob)) {
+        Some(last) if matches!(claim, Claim::Output { .. }) => {
+            let cure = "copie um trecho da saída, letra por letra, em ~ \"*trecho*\"";
+            format!("{cure}; o comando imprime:\n{}", last.screen)
+        }
+        Some(last) => {
+            let how = if last.failed() { "com erro" } else { "sem erro" };
+            format!("o comando rodou no {}, {how}: confira «on» e «failing»", last.machine)
+        }
+        None if ended.clone().any(|last| typed(last, &format!("{glob}*"))) => {
+            format!("o texto vale pelo comando inteiro: escreva \"{glob}*\"")
+        }
+        None if ended.any(|last| typed(last, &format!("*{glob}*"))) => {
+            format!("o texto vale pelo comando inteiro: escreva \"*{glob}*\"")
+        }
+        None => {
+            let all: Vec<&str> = run.ended.iter().map(|ended| &*ended.line.line).collect();
+            format!(
+                "corrija o texto entre aspas, ou acrescente o comando ao bloco, que roda: {}",
+                all.join("; ")
+            )
+        }
+    }
+}
+
+/// Why a selector finds nothing.
+fn absent(object: &Object, origins: &Origins<'_>, scene: &Scene<'_>) -> Option<String> {
+    if !scene.select(object)?.is_empty() {
+        return None;
+    }
+    let (kind, word) = (object.kind, object.kind.word());
+    if let Select::Name(Value::Word(name) | Value::Text(name)) = &object.select
+        && let Some(removal) = origins.of_removal(word, name)
+    {
+        return Some(removal);
+    }
+    let all = scene.select(&Object { kind, select: Select::All })?;
+    match &object.select {
+        _ if all.is_empty() => Some(format!("não há nenhum «{word}»: falta um comando na solução")),
+        Select::Name(Value::Word(name) | Value::Text(name)) => {
+            let names: Vec<&str> = all.iter().take(12).map(|fact| &*fact.name).collect();
+            let origin = origins.of_value(
+                word,
+                "name",
+                nearest(name, names.iter().copied()).or(names.first().copied())?,
+            );
+            Some(format!(
+                "nenhum «{word}» se chama {name} ({}): {}",
+                meant_or_all(name, &names),
+                origin.unwrap_or_else(|| "corrija o nome".into())
+            ))
+        }
+        Select::Where(conditions) => {
+            let first = |count| Object {
+                kind,
+                select: Select::Where(conditions.iter().take(count).cloned().collect()),
+            };
+            let empties = |k: &usize| scene.select(&first(k + 1)).is_some_and(|all| all.is_empty());
+            let culprit = (0..conditions.len()).find(empties)?;
+            values(&first(culprit), &conditions.get(culprit)?.0, origins, scene)
+        }
+        Select::All | Select::Name(Value::Ref(_)) => None,
+    }
+}
+
+/// The values that a field has.
+fn values(
+    object: &Object,
+    field: &str,
+    origins: &Origins<'_>,
+    scene: &Scene<'_>,
+) -> Option<String> {
+    let facts = scene.select(object)?;
+    let mut values: Vec<String> = facts.iter().filter_map(|fact| fact.field(field)).collect();
+    values.sort();
+    values.dedup();
+    if values.is_empty() && field.starts_with('.') {
+        return Some(path(field, &|path| facts.first()?.field(path)));
+    }
+    values.truncate(8);
+    let made = if object.kind == Kind::Task { Kind::Service } else { object.kind };
+    let origin = origins.of_value(made.word(), field, values.first().map_or("", String::as_str));
+    // Faults, and no command, set the state of a machine.
+    let origin = origin.filter(|_| object.kind != Kind::Machine && field != "status");
+    let cure = origin.unwrap_or_else(|| {
+        match field {
+            "power" => {
+                "na solução, use @poweroff ou @poweron com esta máquina, ou corrija esta linha"
+            }
+            "cable" => "na solução, use @cut ou @heal com esta máquina, ou corrija esta linha",
+            _ => "corrija esta linha ou os comandos",
+        }
+        .into()
+    });
+    Some(format!("«{field}» vale \"{}\": {cure}", values.join("\", \"")))
+}
+
+/// The cure for a path of `docker inspect` that leads nowhere.
+fn path(field: &str, read: &dyn Fn(&str) -> Option<String>) -> String {
+    let mut path = String::new();
+    for part in field.split('.').skip(1) {
+        let json = read(if path.is_empty() { "." } else { &path }).unwrap_or_default();
+        let mut keys: Vec<&str> = json.split("\":").filter_map(|s| s.rsplit('"').next()).collect();
+        keys.extend(["ID", "Spec", "Status", "Endpoint", "Description"]);
+        keys.retain(|key| read(&format!("{path}.{key}")).is_some());
+        keys.sort_unstable();
+        keys.dedup();
+        match nearest(part, keys.iter().copied()) {
+            Some(key) => path = format!("{path}.{key}"),
+            None => return format!("em «{path}.» não há «{part}»; há {}", keys.join(", ")),
+        }
+    }
+    format!("você quis dizer «{path}»?")
+}

@@ -1,0 +1,505 @@
+//! Proves a lesson by playing it: every step false at its start, every solution passes, not without
+//! its last changes, and with harmless commands among its own; every wrong way does not pass and is
+//! answered; every transcript shown is what the lab prints; every line of a check is needed.
+
+mod cause;
+mod luck;
+mod mishaps;
+mod needed;
+mod origin;
+mod shown;
+
+use api::Timestamp;
+use cause::Ended;
+use lesson::checks::claim::Claim;
+use lesson::format::ask::Ask;
+use lesson::format::diagnostic::{Diagnostic, Findings, Place, Severity};
+use lesson::format::transcript::{Action, Entry, Transcript};
+use lesson::player::script::{Next, Script, step};
+use lesson::player::{Message, MessageFrom, Player, State};
+use lesson::{Lesson, Step};
+use luck::Luck;
+use needed::{Alone, Needed};
+use share::Rc;
+use shell::{Desk, DeskInput, Finished, is_fault};
+use std::collections::BTreeSet;
+
+/// How long a proof waits for a step after the last entry of its solution, when no line says.
+const PATIENCE_MS: u64 = 60_000;
+/// And after a wrong way.
+const WRONG_MS: u64 = 15_000;
+
+const ENDLESS_SETUP: &str = "a preparação (`setup`) não termina a partir daqui";
+
+/// The result of a transcript that was played at a desk.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Run {
+    /// The desk afterwards.
+    pub desk: Desk,
+    /// The player afterwards.
+    pub player: Player,
+    /// The commands that ended, with the references of their expected output filled in.
+    ended: Vec<Ended>,
+    /// The player's messages meanwhile.
+    pub messages: Vec<Message>,
+    /// When the step was passed.
+    pub passed: Option<Timestamp>,
+    /// The line that does not end.
+    pub endless: Option<Place>,
+    /// When each entry was begun.
+    begun: Vec<Timestamp>,
+    /// The entries that changed something, by their number.
+    changes: BTreeSet<usize>,
+    /// Lines that were all that kept the step from passing.
+    alone: Alone,
+}
+
+impl Run {
+    /// The step was passed, and only then came an entry that changed something.
+    pub(crate) fn is_early(&self) -> bool {
+        let begun = |entry: &usize| self.begun.get(*entry);
+        self.passed.is_some_and(|passed| self.changes.iter().filter_map(begun).any(|b| *b > passed))
+    }
+}
+
+/// Plays `transcript`; with `patience_ms`, waits so long after it for the step to pass.
+#[must_use]
+pub fn play(desk: &Desk, player: &Player, transcript: &Transcript, patience_ms: u64) -> Run {
+    let mut run = Run {
+        desk: desk.clone(),
+        player: player.clone(),
+        ended: Vec::new(),
+        messages: Vec::new(),
+        passed: None,
+        endless: None,
+        begun: Vec::new(),
+        changes: BTreeSet::new(),
+        alone: Alone::default(),
+    };
+    let said = player.last_said();
+    let before = player.current();
+    let mut script = Script::new(transcript);
+    loop {
+        let next = script.next(&run.desk, Some(&run.player));
+        run.begun.resize(script.position(), run.desk.now());
+        match next {
+            Next::Input(input) => {
+                if matches!(input, DeskInput::Fault(_)) {
+                    run.changes.extend(script.position().checked_sub(1));
+                }
+                run.desk.input(input);
+                observe(&mut run, &script, before);
+            }
+            Next::Answer { id, value } => {
+                run.player.answer(&id, &value, &run.desk);
+                judge(&mut run, before);
+            }
+            Next::Event => {
+                step(&mut run.desk);
+                observe(&mut run, &script, before);
+            }
+            Next::Done => break,
+        }
+    }
+    run.endless = script.endless();
+    let until = Timestamp(run.desk.now().0 + patience_ms * 1000);
+    while run.player.current() == before && run.desk.now() < until {
+        step(&mut run.desk);
+        observe(&mut run, &script, before);
+    }
+    run.messages = run.player.said_after(said).to_vec();
+    run
+}
+
+fn observe(run: &mut Run, script: &Script, before: usize) {
+    let finished = run.desk.take_finished();
+    for line in run.desk.take_lines() {
+        let Some(entry) = script.command_of(&line.line) else { continue };
+        let expected = entry.expected.iter().map(|text| run.player.fill(text, &run.desk)).collect();
+        let entry = Entry { expected, ..entry.clone() };
+        run.ended.push(Ended { entry, line, last: finished.last().cloned() });
+    }
+    let changing = |f: &&Finished| f.changes_state || f.changed_files || is_fault(&f.words);
+    for command in finished.iter().filter(changing) {
+        // it may end long after the next entry was begun
+        run.changes.extend(run.begun.iter().rposition(|begun| *begun <= command.started));
+    }
+    if run.player.observe(&run.desk, &finished) {
+        judge(run, before);
+    }
+    let _ = (run.desk.take_events(), run.desk.take_replies());
+}
+
+/// Whether the step is passed now, and what alone keeps it from that.
+fn judge(run: &mut Run, before: usize) {
+    if run.player.current() == before {
+        run.alone.note(&run.player);
+    } else {
+        run.passed.get_or_insert(run.desk.now());
+    }
+}
+
+/// Plays the whole lesson. Findings carry the lesson's own places.
+#[must_use]
+pub fn prove(file: &str, lesson: &Lesson) -> Vec<Diagnostic> {
+    let mut prover = Prover::new(file, lesson);
+    while prover.step() {}
+    prover.found().to_vec()
+}
+
+/// Proves a lesson step by step, so that a page can do other things in between.
+#[derive(Clone, Debug)]
+pub struct Prover {
+    lesson: Rc<Lesson>,
+    /// Where the next step begins; `None` when nothing can be proven any more.
+    at: Option<(Desk, Player)>,
+    index: usize,
+    /// The draws of a lesson without a seed, until they are done.
+    luck: Option<Luck>,
+    found: Findings,
+}
+
+impl Prover {
+    /// Prepares the lesson's cluster.
+    #[must_use]
+    pub fn new(file: &str, lesson: &Lesson) -> Self {
+        let lesson = Rc::new(lesson.clone());
+        let mut found = Findings::new(file);
+        let (desk, endless) = shown::setup(&lesson, &mut found);
+        if let Some(place) = endless {
+            found.error(place, "P208", ENDLESS_SETUP, "");
+        }
+        let mut player = Player::new(Rc::clone(&lesson));
+        player.observe(&desk, &[]);
+        let at = (!found.has_errors()).then_some((desk, player));
+        let luck = (lesson.seed.is_none() && at.is_some()).then(Luck::default);
+        Self { lesson, at, index: 0, luck, found }
+    }
+
+    /// The findings so far.
+    #[must_use]
+    pub fn found(&self) -> &[Diagnostic] {
+        self.found.list()
+    }
+
+    /// Proves the next step, or plays the next draw; `false` when nothing is left.
+    pub fn step(&mut self) -> bool {
+        if let Some((step, (desk, player))) = self.lesson.steps.get(self.index).zip(self.at.take())
+        {
+            self.at = prove_step(step, self.index, desk, player, &mut self.found);
+            self.index += 1;
+            return true;
+        }
+        let ends = self.found().iter().all(|found| found.code != "P209");
+        let Some(luck) = self.luck.as_mut().filter(|_| ends) else { return false };
+        if !luck.draw(&self.lesson) {
+            luck.report(&mut self.found);
+            self.luck = None;
+        }
+        true
+    }
+}
+
+/// Proves a step, and answers where the next one begins.
+fn prove_step(
+    step: &Step,
+    index: usize,
+    desk: Desk,
+    player: Player,
+    found: &mut Findings,
+) -> Option<(Desk, Player)> {
+    if player.current() > index {
+        let place = step.check.lines.first().map_or(step.place, |line| line.place);
+        let message = format!("o passo «{}» já vale antes de começar", step.check.id);
+        found.error(
+            place,
+            "P201",
+            message,
+            "confira algo que a solução muda, ou exija o comando com ran \"…\"",
+        );
+        return Some((desk, player));
+    }
+    for (k, line) in step.check.lines.iter().enumerate() {
+        if line.mode.keep && player.line(k, &desk).0 == State::Broken {
+            let message = "esta linha keep já começa falsa: o aluno vê um erro que não cometeu";
+            let help = "para proibir isto, troque «keep» por «never»; se isto só vale mais tarde, \
+                        tire «keep» ou escreva «then keep»";
+            found.warn(line.place, "W214", message, help);
+        }
+    }
+    let mut needed = Needed::new(&desk, &player);
+    let mut runs = step.solutions.iter().map(|way| solution(step, way, &desk, &player, found));
+    let first = runs.next().flatten();
+    runs.for_each(drop);
+    let (mut run, way) = first.zip(step.solutions.first())?;
+    let known = found.list().len();
+    wrong_ways(step, index, &mut needed, found);
+    no_detour(step, way, &run, &mut needed, found);
+    let noisy = play(&desk, &player, &with_noise(way, &desk), patience(step));
+    if noisy.passed.is_none() {
+        let open = noisy.player.open_lines().first().and_then(|k| step.check.lines.get(*k));
+        let message = "com comandos inofensivos no meio, como outro serviço, esta linha não vale";
+        let help = "confira só os objetos da lição, pelo nome";
+        found.error(open.map_or(step.place, |line| line.place), "P207", message, help);
+    }
+    par(step, &run, found);
+    shown::console(step, &desk, &player, found);
+    if found.list().len() == known {
+        needed.see(&run, way, patience(step));
+        needed.leave_out(way, patience(step));
+        needed.after_mishaps(way, patience(step));
+        for line in needed.redundant() {
+            let message = format!("sem a linha «{}» as provas dão o mesmo", line.source);
+            found.warn(
+                line.place,
+                "W208",
+                message,
+                "mostre em um bloco wrong o que só ela impede, ou apague-a",
+            );
+        }
+    }
+    held_all_along(step, &player, &run, found);
+    // each way of each later step is played from a copy
+    run.player.forget_messages();
+    Some((run.desk, run.player))
+}
+
+/// Plays a solution; its end, if it passes.
+fn solution(
+    step: &Step,
+    way: &Transcript,
+    desk: &Desk,
+    player: &Player,
+    found: &mut Findings,
+) -> Option<Run> {
+    let run = play(desk, player, way, patience(step));
+    if let Some(place) = run.endless {
+        endless_line(place, found);
+        return None;
+    }
+    if run.passed.is_none() {
+        let (place, why, help) = cause::of(step, way, (desk, player), &run);
+        let message = format!("a solução do passo «{}» não passa: {why}", step.check.id);
+        let foreseen = run.messages.iter().any(|said| said.from == MessageFrom::Rule);
+        match way.entries.first().filter(|_| foreseen && step.solutions.len() > 1) {
+            Some(first) => {
+                let help = format!(
+                    "se este é um caminho errado, escreva ```wrong na linha de cima; se não, \
+                     veja a linha {}: {help}",
+                    place.line
+                );
+                found.error(first.place, "P203", message, help);
+            }
+            None => found.error(place, "P203", message, help),
+        }
+        return None;
+    }
+    for ended in &run.ended {
+        if let Some((place, message, help)) = cause::difference(ended) {
+            found.error(place, "P206", message, help);
+        }
+        if ended.failed(step) {
+            let (place, message, help) = ended.cause(&run.desk);
+            found.warn(place, "W212", message, help);
+        }
+    }
+    if let Some(line) = harm(step, &run, player.current()) {
+        found.error(
+            line,
+            "P203",
+            "a solução faz o que não pode acontecer",
+            "mude a linha ou a solução",
+        );
+    }
+    step.asks.iter().for_each(|ask| undecided(ask, way, &run, found));
+    Some(run)
+}
+
+/// Other ways may take a detour; the one that is shown takes none. Whatever is read and answered
+/// later is kept.
+fn no_detour(
+    step: &Step,
+    solution: &Transcript,
+    run: &Run,
+    needed: &mut Needed<'_>,
+    found: &mut Findings,
+) {
+    for from in &run.changes {
+        let kept = solution.entries.iter().enumerate();
+        let kept = kept.filter(|(k, _)| k < from || !run.changes.contains(k));
+        let way = Transcript { entries: kept.map(|(_, entry)| unseen(entry)).collect() };
+        if needed.play(way, patience(step)).passed.is_some() {
+            let idle = step.check.lines.iter().filter(|line| {
+                let of_state = line
+                    .claims
+                    .iter()
+                    .any(|claim| claim.kind().is_some() && !matches!(claim, Claim::Let { .. }));
+                of_state && !line.mode.keep && !line.mode.never
+            });
+            let idle: String = idle
+                .map(|line| {
+                    format!(
+                        ". A linha {} vale também sem ele: troque o campo ou o valor",
+                        line.place.line
+                    )
+                })
+                .collect();
+            let place = solution.entries.get(*from).map_or(step.place, |entry| entry.place);
+            let message =
+                format!("o passo «{}» passa sem este comando e os seguintes", step.check.id);
+            let help = format!(
+                "confira o efeito dele no check da linha {}, ou apague-o{idle}",
+                step.check.place.line
+            );
+            return found.error(place, "P204", message, help);
+        }
+    }
+}
+
+/// A `within` line waits for something, so one that is never open waits for the wrong thing.
+fn held_all_along(step: &Step, start: &Player, run: &Run, found: &mut Findings) {
+    for (k, line) in step.check.lines.iter().enumerate() {
+        let waits = line.mode.within_ms.is_some() && !line.mode.keep && !line.mode.never;
+        if waits
+            && !line.then
+            && line.claims.iter().all(|claim| claim.kind().is_some())
+            && !start.open_lines().contains(&k)
+            && !run.alone.opened.contains(&k)
+        {
+            let message = "esta linha within vale do início ao fim do passo: ela não espera nada";
+            let help = "confira algo que só vale depois da solução, ou tire «within»";
+            found.warn(line.place, "W216", message, help);
+        }
+    }
+}
+
+/// The solution that is shown must reach the challenge's own mark.
+fn par(step: &Step, run: &Run, found: &mut Findings) {
+    let used = run.player.scene(&run.desk, 0).changes;
+    for line in &step.check.lines {
+        if matches!(line.claims.as_slice(), [Claim::Commands(most)] if *most < used) {
+            let message = format!("a própria solução usa {used} comandos");
+            found.error(line.place, "P215", message, format!("escreva «commands <= {used}»"));
+        }
+    }
+    let lines = run.player.lesson().steps.iter().flat_map(|step| &step.check.lines);
+    if let Some(line) =
+        lines.rev().find(|line| line.is_par()).filter(|line| line.place < step.place)
+        && run.player.finished()
+        && matches!(line.claims.as_slice(), [Claim::Commands(most)] if *most < used)
+    {
+        let message = format!("a meta só conta até este passo, e a lição inteira usa {used}");
+        let help = format!("escreva «commands <= {used}» no último passo");
+        found.warn(line.place, "W409", message, help);
+    }
+}
+
+/// A question whose `when` lines name no choice after a solution, or several where one is wanted.
+fn undecided(ask: &Ask, way: &Transcript, run: &Run, found: &mut Findings) {
+    let (Some(first), id) = (ask.outcomes.first(), &ask.id) else { return };
+    let message = match run.player.happened(id) {
+        None => format!("depois da solução, nenhuma opção da pergunta «{id}» acontece"),
+        Some(all) if all.contains('+') && !ask.several => {
+            let held = ask.outcomes.iter().filter(|rule| all.split('+').any(|v| v == rule.text));
+            let held: Vec<String> = held.map(|rule| rule.place.line.to_string()).collect();
+            let held = held.join(" e ");
+            format!(
+                "depois da solução, mais de uma opção da pergunta «{id}» acontece: {all} (linhas \
+                 {held})"
+            )
+        }
+        Some(_) => return,
+    };
+    let help = format!(
+        "corrija as linhas when, que são conferidas no fim do passo. {}",
+        cause::silent(&ask.outcomes, way, run)
+    );
+    found.error(first.place, "P210", message, help);
+}
+
+/// The line of a challenge's step that came true and never should.
+fn harm(step: &Step, run: &Run, index: usize) -> Option<Place> {
+    let mut lines = step.check.lines.iter().enumerate();
+    lines.find(|(k, _)| run.player.harmed(index, *k)).map(|(_, line)| line.place)
+}
+
+/// A command that no file holds.
+fn typed(machine: &str, text: &str) -> Entry {
+    Entry {
+        place: Place::default(),
+        action: Action::Command { machine: machine.to_owned(), text: text.to_owned() },
+        expected: Vec::new(),
+        hint: String::new(),
+    }
+}
+
+/// An entry whose output is not compared.
+fn unseen(entry: &Entry) -> Entry {
+    Entry { expected: Vec::new(), ..entry.clone() }
+}
+
+/// The same way with what learners type in between: a look around, a slip, a service of their own.
+fn with_noise(solution: &Transcript, desk: &Desk) -> Transcript {
+    let swarm = desk.view().swarm.as_ref().filter(|swarm| swarm.has_quorum());
+    let leader = swarm.and_then(|swarm| swarm.leader);
+    let leader = desk.view().machines.iter().find(|m| Some(m.machine) == leader);
+    let own =
+        leader.map(|m| typed(&m.name, "docker service create -d --name ruido alpine sleep 1d"));
+    let mut entries: Vec<Entry> = own.into_iter().collect();
+    for entry in &solution.entries {
+        if let Action::Command { machine, .. } = &entry.action {
+            entries.extend(["docker ps", "docker servic ls"].map(|text| typed(machine, text)));
+        }
+        entries.push(unseen(entry));
+    }
+    Transcript { entries }
+}
+
+fn patience(step: &Step) -> u64 {
+    let named = step.check.lines.iter().filter_map(|l| {
+        let (within, stable) = (l.mode.within_ms, l.mode.stable_ms);
+        (within.is_some() || stable.is_some()).then(|| within.unwrap_or(0) + stable.unwrap_or(0))
+    });
+    named.max().unwrap_or(PATIENCE_MS).max(1000)
+}
+
+/// A wrong way must not pass, unless the harm it did stands there, and a rule must answer it.
+fn wrong_ways(step: &Step, index: usize, needed: &mut Needed<'_>, found: &mut Findings) {
+    for wrong in &step.wrong {
+        let place = wrong.entries.first().map_or(step.place, |e| e.place);
+        let run = needed.play(wrong.clone(), WRONG_MS);
+        let answers = |from| matches!(from, MessageFrom::Rule | MessageFrom::Common);
+        if let Some(place) = run.endless {
+            endless_line(place, found);
+        } else if run.passed.is_some() && harm(step, &run, index).is_none() {
+            let help = format!(
+                "se ele faz o mesmo que a solução, mude este bloco; se não, confira a diferença \
+                 no check da linha {}{}",
+                step.check.place.line,
+                cause::lax(step)
+            );
+            found.error(place, "P205", "este caminho errado passa", help);
+        } else if !run.messages.iter().any(|m| answers(m.from)) {
+            let read =
+                run.messages.last().map_or("não lê nada".into(), |m| format!("lê «{}»", m.text));
+            let message =
+                format!("nenhuma regra de feedback responde a este caminho errado; o aluno {read}");
+            let help = format!(
+                "{}Corrija uma regra, escreva outra ou mude este caminho",
+                cause::silent(&step.feedback, wrong, &run)
+            );
+            found.error(place, "P205", message, help);
+        }
+    }
+}
+
+/// The sentence for a lesson whose `setup` does not end, here and on the page.
+#[must_use]
+pub fn endless_setup(file: &str, place: Place) -> Diagnostic {
+    let (file, message, help) = (file.to_owned(), ENDLESS_SETUP.to_owned(), String::new());
+    Diagnostic { file, place, severity: Severity::Error, code: "P208", message, help }
+}
+
+fn endless_line(place: Place, found: &mut Findings) {
+    found.error(place, "P209", "esta linha não termina", "");
+}

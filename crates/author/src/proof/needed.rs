@@ -1,0 +1,144 @@
+//! Which lines of a check the proofs need: without such a line a step passes where it did not, or
+//! sooner than it did, or another line answers who went wrong, or a harm is seen no more.
+//!
+//! Most lines show it by themselves: at some instant they are all that keeps the step from passing,
+//! or the first that is open when a way has ended.
+//! Only where others wait for a line, by `then` or as `http` does, is a way played again without
+//! it.
+
+use super::mishaps::mishaps;
+use super::{Run, play, unseen};
+use api::Timestamp;
+use lesson::checks::claim::{Claim, Line};
+use lesson::format::transcript::{Action, Entry, Transcript, Verb};
+use lesson::player::Player;
+use share::Rc;
+use shell::Desk;
+use std::collections::BTreeSet;
+
+/// Lines that were all that kept a step from passing, at some instant.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Alone {
+    surely: BTreeSet<usize>,
+    /// Others were open too, but those may have waited for it.
+    perhaps: BTreeSet<usize>,
+    /// Lines that were open at some instant, alone or not.
+    pub(super) opened: BTreeSet<usize>,
+}
+
+impl Alone {
+    pub(super) fn note(&mut self, player: &Player) {
+        let open = player.open_lines();
+        self.opened.extend(&open);
+        if let [line] = open.as_slice() {
+            self.surely.insert(*line);
+            return;
+        }
+        let Some(step) = player.step() else { return };
+        let waits = |k: usize| step.check.lines.get(k).is_some_and(waits_for_others);
+        let mut firm = open.iter().copied().filter(|k| !waits(*k));
+        match (firm.next(), firm.next()) {
+            (Some(line), None) => {
+                self.perhaps.insert(line);
+            }
+            (None, _) => self.perhaps.extend(open),
+            (Some(_), Some(_)) => {}
+        }
+    }
+}
+
+/// Whether a line is judged only once others are met.
+fn waits_for_others(line: &Line) -> bool {
+    line.then || line.claims.iter().any(|claim| matches!(claim, Claim::Http { .. }))
+}
+
+/// The lines of a step that nothing has shown to be needed yet.
+pub(super) struct Needed<'a> {
+    desk: &'a Desk,
+    player: &'a Player,
+    left: BTreeSet<usize>,
+}
+
+impl<'a> Needed<'a> {
+    /// At the beginning of a step.
+    pub(super) fn new(desk: &'a Desk, player: &'a Player) -> Self {
+        let lines = player.step().map_or(&[][..], |step| &step.check.lines);
+        // a `let` names what other lines and the text speak of, a par never blocks
+        let names = |line: &Line| line.claims.iter().any(|c| matches!(c, Claim::Let { .. }));
+        let judged = lines.iter().enumerate().filter(|(_, line)| !names(line) && !line.is_par());
+        let left = judged.map(|(k, _)| k).collect();
+        let mut needed = Self { desk, player, left };
+        needed.play(Transcript::default(), 0);
+        needed
+    }
+
+    /// Plays one more way.
+    pub(super) fn play(&mut self, way: Transcript, patience_ms: u64) -> Run {
+        let run = play(self.desk, self.player, &way, patience_ms);
+        self.see(&run, &way, patience_ms);
+        run
+    }
+
+    /// Plays a solution without each of its entries, as long as a line is left.
+    pub(super) fn leave_out(&mut self, solution: &Transcript, patience_ms: u64) {
+        for left_out in 0..solution.entries.len() {
+            if self.left.is_empty() {
+                return;
+            }
+            let kept = solution.entries.iter().enumerate().filter(|(k, _)| *k != left_out);
+            let way = Transcript { entries: kept.map(|(_, entry)| unseen(entry)).collect() };
+            self.play(way, patience_ms);
+        }
+    }
+
+    /// Plays a solution after each thing that may go wrong, as long as a line is left.
+    pub(super) fn after_mishaps(&mut self, solution: &Transcript, patience_ms: u64) {
+        for mishap in mishaps(self.desk) {
+            if self.left.is_empty() {
+                return;
+            }
+            let later = Entry { action: Action::Verb(Verb::Wait { ms: 20_000 }), ..mishap.clone() };
+            let entries = [mishap, later].into_iter().chain(solution.entries.iter().map(unseen));
+            self.play(Transcript { entries: entries.collect() }, patience_ms);
+        }
+    }
+
+    /// Takes from a way that was played what it shows.
+    pub(super) fn see(&mut self, run: &Run, way: &Transcript, patience_ms: u64) {
+        let step = self.player.current();
+        let answers = run.passed.is_none().then(|| run.player.open_lines().first().copied());
+        self.left.retain(|line| {
+            let shown = run.alone.surely.contains(line)
+                || answers == Some(Some(*line))
+                || run.player.harmed(step, *line)
+                || run.passed.is_none() && run.player.marked(*line);
+            !shown
+        });
+        let perhaps: Vec<usize> = self.left.intersection(&run.alone.perhaps).copied().collect();
+        for line in perhaps {
+            let without = self.passes_without(line, way, patience_ms);
+            if without.is_some_and(|at| run.passed.is_none_or(|with| at < with)) {
+                self.left.remove(&line);
+            }
+        }
+    }
+
+    /// When a way passes without that line.
+    fn passes_without(&self, line: usize, way: &Transcript, patience_ms: u64) -> Option<Timestamp> {
+        let mut lesson = self.player.lesson().clone();
+        let step = lesson.steps.get_mut(self.player.current())?;
+        step.check.lines.remove(line);
+        let mut player = self.player.at_other(Rc::new(lesson));
+        player.observe(self.desk, &[]);
+        if player.current() > self.player.current() {
+            return Some(self.desk.now());
+        }
+        play(self.desk, &player, way, patience_ms).passed
+    }
+
+    /// The lines that are left.
+    pub(super) fn redundant(&self) -> Vec<Line> {
+        let lines = self.player.step().map_or(&[][..], |step| &step.check.lines);
+        self.left.iter().filter_map(|k| lines.get(*k).cloned()).collect()
+    }
+}

@@ -1,0 +1,111 @@
+//! The reference of the lesson format, as Markdown for the guide. The words and columns come from
+//! the parser's own lists, and each column's example is read from a running lab.
+
+use crate::advice::steps::VALUES;
+use lesson::checks::claim::Kind;
+use lesson::checks::columns;
+use lesson::checks::facts::facts;
+use lesson::{Lesson, ready_desk};
+
+/// One row a word: the word, an example, and the meaning, with ` :: ` between them. A line that
+/// begins with `#` is a title.
+const WORDS: &str = include_str!("words.txt");
+
+/// A lab with one object of each kind.
+const SAMPLE: &str = "---\nid: x\ncluster: 1 manager\nseed: 1\n---\n```setup
+root@node1 $ docker run -d --name solto -p 9090:80 -v dados:/dados nginx
+root@node1 $ docker network create -d overlay interna
+root@node1 $ echo a | docker secret create senha -; echo a | docker config create pagina -
+root@node1 $ docker service create --name web -p 8080:80 -p mode=host,target=80,published=81 \\
+> --network interna --secret senha --config pagina --constraint node.role==manager \\
+> --label com.docker.stack.namespace=loja nginx
+root@node1 $ docker service update --env-add COR=azul web
+```\n";
+
+fn rows() -> impl Iterator<Item = Vec<&'static str>> {
+    WORDS.lines().map(|line| line.split(" :: ").collect())
+}
+
+/// The whole reference.
+#[must_use]
+pub fn markdown() -> String {
+    let mut out = String::new();
+    for row in rows() {
+        out.push_str(&match row.as_slice() {
+            [word, example, meaning] => {
+                format!("| `{word}` | `{}` | {meaning} |\n", example.replace('|', "\\|"))
+            }
+            title => format!(
+                "\n##{}\n\n| palavra | exemplo | significado |\n|---|---|---|\n",
+                title.concat()
+            ),
+        });
+    }
+    out.push_str(
+        "\n### Objetos e colunas\n\n| coluna | exemplo | valores possíveis |\n|---|---|---|\n",
+    );
+    let desk = ready_desk(&Lesson::read("", SAMPLE).0, 1);
+    for (word, kind) in Kind::ALL {
+        let all = facts(kind, &desk).unwrap_or_default();
+        let name = kind.name_pt();
+        out.push_str(&format!("| **`{word}`** ({name}) | `{word} count >= 1` | |\n"));
+        for column in columns::names(kind).filter(|column| *column != "id") {
+            let values = all.iter().filter_map(|fact| fact.field(column));
+            let value = values.filter(|value| !value.is_empty()).min_by_key(String::len);
+            let drawn = column.ends_with("-id") || column == "container";
+            let test = match value.filter(|_| !drawn) {
+                Some(value) => format!("{column} == {value:?}"),
+                None => format!("{column} != \"\""),
+            };
+            let example = if kind == Kind::Swarm {
+                format!("swarm {test}")
+            } else {
+                format!("{word}[{test}] exists")
+            };
+            let known = VALUES.iter().find(|row| (row.0, row.1) == (kind, column));
+            let known = known.map(|row| row.2.replace(' ', ", ")).unwrap_or_default();
+            out.push_str(&format!("| `{column}` | `{example}` | {known} |\n"));
+        }
+    }
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::advice::steps::PLACES;
+    use lesson::format::{grammar, header, transcript};
+
+    /// Words that the parser knows and the reference lacks.
+    fn missing() -> Vec<&'static str> {
+        let known = [
+            &header::KEYS[..],
+            &grammar::OPENERS,
+            &grammar::FOLLOWERS,
+            &PLACES,
+            &transcript::VERBS,
+        ];
+        let listed = |word: &&str| {
+            rows().any(|row| row.first().map(|w| w.trim_matches(['@', ':'])) == Some(word))
+        };
+        known.concat().into_iter().filter(|word| !listed(word)).collect()
+    }
+
+    #[test]
+    fn every_word_has_an_example_that_the_parser_reads() {
+        assert_eq!(missing(), Vec::<&str>::new());
+        for row in markdown().replace("\\|", "|").lines().filter(|row| row.contains("` |")) {
+            let example = row.split('`').nth(3).unwrap();
+            let only = |fits: bool| if fits { example } else { "" };
+            let key = only(example.split(' ').next().unwrap().ends_with(':'));
+            let (verb, rule) = (only(example.starts_with('@')), only(example.starts_with("when ")));
+            let line = only([key, verb, rule].concat().is_empty());
+            let text = format!(
+                "---\nid: x\ncluster: 3 machines\n{key}\n---\n## A\n```ask\nid quantos\n```\n\
+                 ```check\nstep a\nlet s = service web\n{line}\n```\n```solution\n{verb}\n```\n\
+                 ```feedback\nwhen lost leader\n  A.\n{rule}\n  B.\n```\n"
+            );
+            assert_eq!(Lesson::parse("", &text).err(), None, "{example}");
+        }
+    }
+}

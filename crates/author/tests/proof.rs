@@ -1,0 +1,41 @@
+//! What a proof tells an author about a lesson's questions.
+
+use author::proof;
+use lesson::Lesson;
+
+/// The solution makes three replicas, and the choices foresee one or two.
+const TEXT: &str = r#"---
+id: x
+title: X
+seed: 1
+cluster: 3 managers, 1 worker as node
+---
+## web
+
+```check
+step web
+service[name == web, ports ~ "*:8080->80/tcp"] exists -> Ainda não.
+```
+
+```solution
+root@node1 $ docker service create --name web -p 8080:80 --replicas 3 nginx
+```
+```ask
+id p
+Quantas?
+- uma: Uma
+  when service web replicas ~ "*/1"
+- duas: Duas
+  when service web replicas ~ "*/2"
+```
+"#;
+
+#[test]
+fn an_author_hears_of_choices_that_cannot_happen() {
+    let found = proof::prove("x.md", &Lesson::parse("x.md", TEXT).unwrap());
+    assert!(found.iter().any(|finding| finding.code == "P210"), "{found:?}");
+    let misspelt = Lesson::parse("x.md", &TEXT.replacen("when service", "when servise", 1));
+    let place = misspelt.unwrap_err()[0].place;
+    assert!(TEXT.lines().nth(place.line as usize - 1).unwrap().ends_with("/1\""));
+    assert_eq!(place.column, 8);
+}

@@ -1,0 +1,269 @@
+//! The columns that a check may ask of each kind of object, and how each is read.
+//!
+//! The names are a list of their own because a lesson's text is read before the part of the
+//! program that reads objects has loaded.
+
+use crate::checks::claim::Kind;
+use crate::checks::facts::hostname;
+use crate::format::letters::capital;
+use api::{Availability, NodeRole, NodeState, Reachability, ServiceMode, Timestamp};
+use lab::{ContainerView, MachineView, ServiceView, SwarmView, View};
+
+/// Columns of every kind.
+pub(crate) const COMMON: [&str; 2] = ["id", "name"];
+
+/// One row a column: its name, and its value in `$thing`. `None` says that the object has no value
+/// there.
+macro_rules! columns {
+    ($NAMES:ident, $read:ident($thing:tt: $Thing:ty) { $($column:literal => $value:expr,)* }) => {
+        const $NAMES: &[&str] = &[$($column),*];
+
+        pub(crate) fn $read($thing: $Thing, column: &str) -> Option<String> {
+            match column {
+                $($column => $value,)*
+                _ => None,
+            }
+        }
+    };
+}
+
+/// The columns of a kind, beside [`COMMON`], the labels of nodes and the paths of `docker inspect`.
+const fn own(kind: Kind) -> &'static [&'static str] {
+    match kind {
+        Kind::Node => NODE,
+        Kind::Service => SERVICE,
+        Kind::Task => TASK,
+        Kind::Container => CONTAINER,
+        Kind::Network => NETWORK,
+        Kind::Volume => VOLUME,
+        Kind::Secret | Kind::Config => STORED,
+        Kind::Stack => STACK,
+        Kind::Swarm => SWARM,
+        Kind::Image => IMAGE,
+        Kind::File => FILE,
+        Kind::Machine => MACHINE,
+    }
+}
+
+/// All columns of a kind.
+pub fn names(kind: Kind) -> impl Iterator<Item = &'static str> + Clone {
+    COMMON.iter().chain(own(kind)).copied()
+}
+
+columns!(NODE, node(node: &api::Node) {
+    "hostname" => Some(hostname(node).to_owned()),
+    "status" => Some(state(node.status.state).into()),
+    "availability" => Some(availability(node.spec.availability).into()),
+    "role" => Some(node.spec.desired_role.as_str().to_owned()),
+    "manager-status" => Some(manager_status(node).into()),
+    "engine-version" => node.description.as_ref().map(|d| d.engine_version.clone()),
+});
+
+columns!(SERVICE, service((view, all): (&ServiceView, &View)) {
+    "mode" => Some(mode(&view.service.spec.mode).into()),
+    "replicas" => Some(format!("{}/{}", view.running, view.desired)),
+    "image" => Some(familiar(&view.service.spec.task.container.image)),
+    "ports" => Some(service_ports(&view.service)),
+    "update" => view.service.update_status.as_ref().map(|u| u.state.as_str().to_owned()),
+    "constraint" => Some(view.service.spec.task.placement.constraints.join(",")),
+    "env" => Some(view.service.spec.task.container.env.join(",")),
+    "secret" => Some(file_names(&view.service.spec.task.container.secrets)),
+    "config" => Some(file_names(&view.service.spec.task.container.configs)),
+    "network" => Some(service_networks(&view.service, all.swarm.as_deref()?)),
+});
+
+columns!(TASK, task((task, view): (&api::Task, &View)) {
+    "service" => Some(task.service_annotations.name.clone()),
+    "slot" => Some(task.slot.to_string()),
+    "node" => Some(hostname(view.swarm.as_deref()?.node(task.node_id?)?).to_owned()),
+    "image" => Some(familiar(&task.spec.container.image)),
+    "desired" => Some(task.desired_state.as_str().to_owned()),
+    "current" => Some(task.status.state.as_str().to_owned()),
+    "desired-state" => Some(capital(task.desired_state.as_str())),
+    "current-state" => {
+        let since = ago(view, task.status.timestamp).to_ascii_lowercase();
+        Some(format!("{} {since}", capital(task.status.state.as_str())))
+    },
+    "role" => node(view.swarm.as_deref()?.node(task.node_id?)?, "role"),
+    "error" => Some(task.status.err.clone()),
+    "container" => task.status.container.as_ref().map(|c| c.id.to_string()),
+    "networks" => Some(networks(task, view.swarm.as_deref()?)),
+    "ports" => Some(docker::task_ports(task)),
+});
+
+columns!(CONTAINER, container((machine, container, view): (&MachineView, &ContainerView, &View)) {
+    "node" => Some(machine.name.clone()),
+    "image" => Some(familiar(&container.image)),
+    "state" => Some(container.status.as_str().to_owned()),
+    "status" => Some(container_status(container, view.now)),
+    "container-id" => Some(short(&container.id.to_string())),
+    "names" => Some(container.name.clone()),
+    "created" => Some(ago(view, container.created)),
+    "networks" => Some(container.networks.join(",")),
+    "ports" => Some(docker::container_ports(&container.ports)),
+    "command" => Some(container.command.clone()),
+});
+
+columns!(NETWORK, network((id, driver, machine): (&str, &str, Option<&MachineView>)) {
+    "network-id" => Some(short(id)),
+    // The swarm's store leaves the default driver out.
+    "driver" => Some(if driver.is_empty() { "overlay" } else { driver }.into()),
+    "scope" => Some(if machine.is_some() { "local" } else { "swarm" }.into()),
+    "node" => Some(machine?.name.clone()),
+});
+
+columns!(STORED, stored((meta, view): (&api::Meta, &View)) {
+    "created" => Some(ago(view, meta.created_at)),
+    "updated" => Some(ago(view, meta.updated_at)),
+});
+
+columns!(VOLUME, volume((machine, volume): (&MachineView, &api::VolumeResource)) {
+    "node" => Some(machine.name.clone()),
+    "volume-name" => Some(volume.name.clone()),
+    "driver" => Some(volume.driver.clone()),
+    "scope" => Some("local".into()),
+});
+
+columns!(STACK, stack(services: u32) {
+    "services" => Some(services.to_string()),
+    "orchestrator" => Some("Swarm".into()),
+});
+
+columns!(SWARM, swarm((swarm, view): (&SwarmView, &View)) {
+    "leader" => {
+        let leader = swarm.leader?;
+        view.machines.iter().find(|m| m.machine == leader).map(|m| m.name.clone())
+    },
+    "quorum" => Some(if swarm.has_quorum() { "ok" } else { "lost" }.into()),
+    "managers" => Some(swarm.members.to_string()),
+    "reachable" => Some(swarm.alive.to_string()),
+    "nodes" => Some(swarm.nodes.len().to_string()),
+});
+
+columns!(IMAGE, image((machine, name, id, size): (&MachineView, &str, api::Digest, u64)) {
+    "image-id" => Some(short(&id.to_string())),
+    "size" => Some(docker::human_size(size)),
+    "node" => Some(machine.name.clone()),
+    "repository" => name.rsplit_once(':').map(|(repository, _)| repository.to_owned()),
+    "tag" => name.rsplit_once(':').map(|(_, tag)| tag.to_owned()),
+});
+
+columns!(FILE, file((machine, path): (&MachineView, &str)) {
+    "node" => Some(machine.name.clone()),
+    "path" => Some(path.to_owned()),
+});
+
+columns!(MACHINE, machine(machine: &MachineView) {
+    "power" => Some(if machine.powered { "on" } else { "off" }.into()),
+    "cable" => Some(if machine.link.plugged { "in" } else { "cut" }.into()),
+    "closed" => Some(closed_ports(&machine.closed)),
+    "docker" => Some(if machine.daemon { "running" } else { "stopped" }.into()),
+    "swarm" => Some(machine.swarm.as_str().to_owned()),
+    "role" => machine.role.map(|role: NodeRole| role.as_str().to_owned()),
+});
+
+/// The value of the column `closed` for these ports.
+#[must_use]
+pub fn closed_ports<'p>(ports: impl IntoIterator<Item = &'p u16>) -> String {
+    let ports: Vec<String> = ports.into_iter().map(u16::to_string).collect();
+    if ports.is_empty() { "none".into() } else { ports.join(",") }
+}
+
+fn short(id: &str) -> String {
+    id.chars().take(12).collect()
+}
+
+fn ago(view: &View, then: Timestamp) -> String {
+    docker::age(view.now, then) + " ago"
+}
+
+fn container_status(container: &ContainerView, now: Timestamp) -> String {
+    let health = api::Health { status: container.health.clone(), ..api::Health::default() };
+    let state = api::ContainerState {
+        status: container.status,
+        exit_code: container.exit_code,
+        started_at: container.started,
+        finished_at: container.finished,
+        health: Some(health).filter(|health| !health.status.is_empty()),
+        ..api::ContainerState::default()
+    };
+    docker::container_status(&state, now)
+}
+
+fn file_names(files: &[api::FileReference]) -> String {
+    files.iter().map(|file| file.name.as_str()).collect::<Vec<_>>().join(",")
+}
+
+fn service_networks(service: &api::Service, swarm: &SwarmView) -> String {
+    let names = service.spec.task.networks.iter().map(|wanted| {
+        let known = swarm.networks.iter().find(|n| n.id.to_string() == wanted.target);
+        known.map_or(wanted.target.as_str(), |n| &n.spec.annotations.name)
+    });
+    names.collect::<Vec<_>>().join(",")
+}
+
+const fn state(state: NodeState) -> &'static str {
+    match state {
+        NodeState::Unknown => "Unknown",
+        NodeState::Down => "Down",
+        NodeState::Ready => "Ready",
+        NodeState::Disconnected => "Disconnected",
+    }
+}
+
+const fn availability(availability: Availability) -> &'static str {
+    match availability {
+        Availability::Active => "Active",
+        Availability::Pause => "Pause",
+        Availability::Drain => "Drain",
+    }
+}
+
+const fn manager_status(node: &api::Node) -> &'static str {
+    match &node.manager_status {
+        None => "",
+        Some(status) if status.leader => "Leader",
+        Some(status) => match status.reachability {
+            Reachability::Unknown => "Unknown",
+            Reachability::Unreachable => "Unreachable",
+            Reachability::Reachable => "Reachable",
+        },
+    }
+}
+
+const fn mode(mode: &ServiceMode) -> &'static str {
+    match mode {
+        ServiceMode::Replicated { .. } => "replicated",
+        ServiceMode::Global => "global",
+        ServiceMode::ReplicatedJob { .. } => "replicated job",
+        ServiceMode::GlobalJob => "global job",
+    }
+}
+
+/// `name:tag` of a pinned image, as the client's tables show it.
+fn familiar(image: &str) -> String {
+    image.split('@').next().unwrap_or(image).to_owned()
+}
+
+fn networks(task: &api::Task, swarm: &SwarmView) -> String {
+    let find = |id| swarm.networks.iter().find(|network| network.id == id);
+    let attached = task.networks.iter().filter_map(|attachment| find(attachment.network));
+    attached.map(|n| n.spec.annotations.name.as_str()).collect::<Vec<_>>().join(",")
+}
+
+/// Ingress ports by protocol and published number. Ranges stay apart, unlike in `docker service
+/// ls`, so that a check of one port does not depend on its neighbours.
+fn service_ports(service: &api::Service) -> String {
+    let mut list: Vec<_> = service
+        .endpoint
+        .iter()
+        .flat_map(|endpoint| &endpoint.ports)
+        .filter(|port| port.publish_mode == api::PublishMode::Ingress)
+        .map(|port| (port.protocol, port.published_port, port.target_port))
+        .collect();
+    list.sort_unstable();
+    let show = |(protocol, from, to): &(api::Protocol, u16, u16)| {
+        format!("*:{from}->{to}/{}", protocol.as_str())
+    };
+    list.iter().map(show).collect::<Vec<_>>().join(", ")
+}

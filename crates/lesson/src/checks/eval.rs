@@ -1,0 +1,453 @@
+//! Judges claims: true, false, or undecided while no manager lives to tell.
+
+use crate::checks::claim::{Claim, Cmp, Kind, Loss, Object, Reference, Select, Value, Where};
+use crate::checks::facts::{Fact, facts};
+use crate::checks::world::{Reply, World};
+use crate::format::lesson::fill;
+use crate::format::letters::small;
+use lab::MachineView;
+use litemap::LiteMap;
+use locale::Tongue;
+use serde::{Deserialize, Serialize};
+use share::Rc;
+use shell::Finished;
+use std::collections::BTreeMap;
+
+/// The object behind a variable, by id, with its fields as last seen.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Binding {
+    pub(crate) kind: Kind,
+    pub(crate) id: String,
+    /// Whether the variable has stopped following the newest match.
+    pub(crate) frozen: bool,
+    /// Whether the object was gone when the present step began: the step does without it.
+    pub(crate) ended: bool,
+    /// Fields when it was last there.
+    pub(crate) seen: BTreeMap<String, String>,
+}
+
+/// A command that ended during a step, with the role its machine had.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Done {
+    pub(crate) finished: Finished,
+    /// `manager`, `worker`, or empty outside a swarm.
+    pub(crate) role: String,
+    /// Its machine led the swarm.
+    pub(crate) led: bool,
+    /// How many commands of the step, up to this one, changed the swarm, a machine or a file.
+    pub(crate) changes: i64,
+}
+
+/// All that claims are judged on.
+#[derive(Clone, Copy)]
+pub struct Scene<'a> {
+    pub(crate) world: &'a dyn World,
+    pub(crate) bindings: &'a LiteMap<String, Binding>,
+    /// Commands of the step (after a `then`, from its start on).
+    pub(crate) done: &'a [Rc<Done>],
+    pub(crate) answers: &'a BTreeMap<String, String>,
+    /// Attempts so far, for `after N attempts`.
+    pub(crate) attempts: i64,
+    /// Changes so far, for a challenge's par.
+    pub changes: i64,
+    /// The language of what is said.
+    pub(crate) tongue: Tongue,
+    /// The texts behind the placeholders of a `when` rule.
+    pub(crate) words: &'a [(String, String)],
+}
+
+impl<'a> Scene<'a> {
+    /// A field of a bound object (or of `swarm`), live while it exists, else as last seen.
+    pub(crate) fn look_up(&self, reference: &Reference) -> Option<String> {
+        let field = reference.field.as_deref();
+        let value = match reference.var.as_str() {
+            "swarm" => facts(Kind::Swarm, self.world)?.first()?.field(field?)?,
+            "worker_token" => self.world.token(api::NodeRole::Worker)?,
+            "manager_token" => self.world.token(api::NodeRole::Manager)?,
+            var if field.is_none() && !self.bindings.contains_key(var) => {
+                self.words.iter().find(|(name, _)| name == var)?.1.clone()
+            }
+            var => {
+                let binding = self.bindings.get(var)?;
+                let field = field.unwrap_or("name");
+                let live = facts(binding.kind, self.world)
+                    .and_then(|all| all.into_iter().find(|f| f.id == binding.id))
+                    .and_then(|f| f.field(field));
+                live.or_else(|| binding.seen.get(field).cloned())?
+            }
+        };
+        Some(match reference.take {
+            Some(n) => value.chars().take(n as usize).collect(),
+            None => value,
+        })
+    }
+
+    /// Text with its references filled in.
+    pub(crate) fn fill(&self, text: &str) -> String {
+        fill(text, &|reference| self.look_up(reference))
+    }
+
+    fn value(&self, value: &Value) -> Option<String> {
+        match value {
+            Value::Word(word) => Some(word.clone()),
+            Value::Text(text) => Some(self.fill(text)),
+            Value::Ref(reference) => self.look_up(reference),
+        }
+    }
+
+    /// The object that a bare `{var}` is.
+    fn binding(&self, value: &Value) -> Option<&'a Binding> {
+        match value {
+            Value::Ref(Reference { var, field: None, .. }) => self.bindings.get(var),
+            Value::Ref(_) | Value::Word(_) | Value::Text(_) => None,
+        }
+    }
+
+    /// Objects that a selector picks; `None`: undecided.
+    pub fn select(&self, object: &Object) -> Option<Vec<Fact<'a>>> {
+        let all = facts(object.kind, self.world)?;
+        let list = match &object.select {
+            Select::All => all,
+            Select::Name(name) => match (self.binding(name), self.value(name)) {
+                (Some(bound), _) => all.into_iter().filter(|f| f.id == bound.id).collect(),
+                (None, Some(name)) => all.into_iter().filter(|f| names(f, &name)).collect(),
+                (None, None) => Vec::new(),
+            },
+            Select::Where(conditions) => all
+                .into_iter()
+                .filter(|f| conditions.iter().all(|(k, c, v)| self.holds(f, k, *c, v)))
+                .collect(),
+        };
+        Some(list)
+    }
+
+    fn holds(&self, fact: &Fact<'_>, field: &str, cmp: Cmp, value: &Value) -> bool {
+        let Some(actual) = fact.field(field) else { return false };
+        let short = fact.short_forms(field);
+        let mut forms = short.iter().flat_map(|short| short.split(',')).chain([actual.as_str()]);
+        // a bare {var} in a selector is that object: its id counts as much as its name
+        if let Some(binding) = self.binding(value) {
+            let name = self.value(value).unwrap_or_default();
+            let same = forms.any(|form| form == binding.id || form == name);
+            return match cmp {
+                Cmp::Eq | Cmp::Glob => same,
+                Cmp::Ne => !same,
+                Cmp::Lt | Cmp::Le | Cmp::Gt | Cmp::Ge => false,
+            };
+        }
+        let Some(wanted) = self.value(value) else { return false };
+        let fits = |form| compare(form, cmp, &wanted);
+        if cmp == Cmp::Ne { forms.all(fits) } else { forms.any(fits) }
+    }
+
+    /// Whether a claim holds now; `None`: undecided.
+    pub fn judge(&self, claim: &Claim) -> Option<bool> {
+        match claim {
+            Claim::Let { var, object, at_start } => {
+                if *at_start || self.bindings.get(var).is_some_and(|b| b.frozen) {
+                    return Some(self.bindings.contains_key(var));
+                }
+                self.select(object).map(|list| !list.is_empty())
+            }
+            Claim::Exists(object) => self.select(object).map(|list| !list.is_empty()),
+            Claim::Count(object, cmp, n) => {
+                let list = self.select(object)?;
+                let count = i64::try_from(list.len()).unwrap_or(i64::MAX);
+                Some(ordered(count, *cmp, *n))
+            }
+            Claim::Field { every, object, field, cmp, value } => {
+                let list = self.select(object)?;
+                let mut each = list.iter().map(|f| self.holds(f, field, *cmp, value));
+                Some(if *every { !list.is_empty() && each.all(|x| x) } else { each.any(|x| x) })
+            }
+            Claim::Ran { glob: pattern, on, failing } => {
+                let pattern = self.value(pattern)?;
+                Some(self.done.iter().any(|d| self.ran(d, &pattern, on.as_ref(), *failing, true)))
+            }
+            Claim::Output { glob: pattern, cmp, value } => {
+                let (pattern, wanted) = (self.value(pattern)?, self.value(value)?);
+                Some(self.done.iter().any(|d| {
+                    typed(&d.finished, &pattern) && compare(&d.finished.screen, *cmp, &wanted)
+                }))
+            }
+            Claim::Http { at, port, cmp, status, .. } => self.http(at, *port, *cmp, *status),
+            Claim::Answer { id, cmp, value } => {
+                let Some(given) = self.answers.get(id) else { return Some(false) };
+                let wanted = self.value(value)?;
+                let same = *cmp == Cmp::Eq && means(given, &wanted);
+                Some(same || compare(&bare(given), *cmp, &bare(&wanted)))
+            }
+            Claim::Commands(n) => Some(self.changes <= *n),
+            Claim::Error(cmp, value) => {
+                let wanted = self.value(value)?;
+                Some(self.done.last().is_some_and(|d| {
+                    let text = d.finished.stderr.trim_end();
+                    !text.is_empty() && compare(text, *cmp, &wanted)
+                }))
+            }
+            Claim::After(n) => Some(self.attempts >= *n),
+            Claim::Lost(Loss::Object(var)) => {
+                let Some(binding) = self.bindings.get(var) else { return Some(false) };
+                let all = facts(binding.kind, self.world)?;
+                Some(!all.iter().any(|f| f.id == binding.id))
+            }
+            // what was there before, and what is still open, only the player knows
+            Claim::Lost(Loss::Quorum | Loss::Leader | Loss::Needed(_)) | Claim::Asked(_) => None,
+        }
+    }
+
+    /// What the words of a claim about commands stand for now. While they stay the same, so does
+    /// what it says of a command. Nothing for any other claim.
+    pub(crate) fn about_commands(&self, claim: &Claim) -> Option<[Option<String>; 2]> {
+        match claim {
+            Claim::Ran { glob, on: Some(Where::Ref(reference)), .. } => {
+                Some([self.value(glob), self.look_up(reference)])
+            }
+            Claim::Ran { glob, .. } => Some([self.value(glob), None]),
+            Claim::Output { glob, value, .. } => Some([self.value(glob), self.value(value)]),
+            Claim::Let { .. }
+            | Claim::Exists(_)
+            | Claim::Count(..)
+            | Claim::Field { .. }
+            | Claim::Http { .. }
+            | Claim::Answer { .. }
+            | Claim::Commands(_)
+            | Claim::Error(..)
+            | Claim::After(_)
+            | Claim::Lost(_)
+            | Claim::Asked(_) => None,
+        }
+    }
+
+    /// Whether a finished command is the one a `ran` names. In a `check`, without `failing`, the
+    /// exit status must be 0.
+    pub(crate) fn ran(
+        &self,
+        done: &Done,
+        pattern: &str,
+        on: Option<&Where>,
+        failing: bool,
+        checked: bool,
+    ) -> bool {
+        let f = &done.finished;
+        let status = if failing { f.failed() } else { !checked || !f.failed() };
+        let place = match on {
+            None | Some(Where::Any | Where::Every) => true,
+            Some(Where::Machine(name)) => *name == f.machine,
+            Some(Where::Ref(reference)) => {
+                self.look_up(reference).is_some_and(|name| name == f.machine)
+            }
+            Some(Where::Leader) => done.led,
+            Some(Where::Manager) => done.role == "manager",
+            Some(Where::Worker) => done.role == "worker",
+        };
+        status && place && typed(f, pattern)
+    }
+
+    fn http(&self, at: &Where, port: u16, cmp: Cmp, status: Option<i64>) -> Option<bool> {
+        let view = self.world.view();
+        let asked: Vec<&MachineView> = view
+            .machines
+            .iter()
+            .map(std::convert::AsRef::as_ref)
+            .filter(|m: &&MachineView| self.is_asked(m, at))
+            .collect();
+        let all = *at == Where::Every;
+        for machine in &asked {
+            let good = match (self.world.http(&machine.name, port)?, status) {
+                (Reply::Refused, None) => cmp == Cmp::Eq,
+                (Reply::Status(got), Some(wanted)) => ordered(i64::from(got), cmp, wanted),
+                (Reply::Silence, None) => false,
+                _ => cmp == Cmp::Ne,
+            };
+            if good != all {
+                return Some(good);
+            }
+        }
+        Some(all && !asked.is_empty())
+    }
+
+    fn is_asked(&self, machine: &MachineView, at: &Where) -> bool {
+        let in_swarm = machine.node_id.is_some() || facts(Kind::Swarm, self.world).is_none();
+        let on = machine.powered && in_swarm;
+        match at {
+            Where::Machine(name) => *name == machine.name,
+            Where::Ref(reference) => {
+                self.look_up(reference).is_some_and(|name| name == machine.name)
+            }
+            Where::Leader => machine.leads,
+            Where::Manager => on && machine.role == Some(api::NodeRole::Manager),
+            Where::Worker => on && machine.role == Some(api::NodeRole::Worker),
+            Where::Any | Where::Every => on,
+        }
+    }
+}
+
+/// A name is the object's name, its id, or (for 4 characters and more) a prefix of its id. The id
+/// of an image begins with its machine, and `image node` does not mean those of node1.
+fn names(fact: &Fact<'_>, name: &str) -> bool {
+    fact.name.eq_ignore_ascii_case(name)
+        || fact.id == name
+        || fact.short_forms("name").is_some_and(|short| short == name)
+        || (name.len() >= 4 && fact.kind != Kind::Image && fact.id.starts_with(name))
+}
+
+/// A glob on the words as typed, or on the canonical line.
+pub fn typed(finished: &Finished, pattern: &str) -> bool {
+    glob(pattern, &finished.text())
+        || finished.canonical.as_deref().is_some_and(|line| glob(pattern, line))
+}
+
+fn ordered(a: i64, cmp: Cmp, b: i64) -> bool {
+    match cmp {
+        Cmp::Eq | Cmp::Glob => a == b,
+        Cmp::Ne => a != b,
+        Cmp::Lt => a < b,
+        Cmp::Le => a <= b,
+        Cmp::Gt => a > b,
+        Cmp::Ge => a >= b,
+    }
+}
+
+/// Text without case; `<` and its kin only between whole numbers.
+fn compare(actual: &str, cmp: Cmp, wanted: &str) -> bool {
+    let (a, b) = (small(actual), small(wanted));
+    match cmp {
+        Cmp::Eq => a == b,
+        Cmp::Ne => a != b,
+        Cmp::Glob => glob(&b, &a),
+        Cmp::Lt | Cmp::Le | Cmp::Gt | Cmp::Ge => match (a.parse::<i64>(), b.parse::<i64>()) {
+            (Ok(a), Ok(b)) => ordered(a, cmp, b),
+            (Ok(_) | Err(_), _) => false,
+        },
+    }
+}
+
+/// Numbers as people write them in an answer: from 0 on, in both languages.
+const NUMBERS: [&str; 7] = [
+    "zero nenhum nenhuma none",
+    "um uma one",
+    "dois duas two",
+    "três tres three",
+    "quatro four",
+    "cinco five",
+    "seis six",
+];
+
+/// Whether an answer names the wanted number or machine among other words: `só uma`, `no node 5`.
+fn means(given: &str, wanted: &str) -> bool {
+    let given = given.to_ascii_lowercase();
+    let words = || given.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    let number = |word: &str| {
+        let told = || NUMBERS.iter().position(|all| all.split(' ').any(|one| one == word));
+        word.parse().ok().or_else(told)
+    };
+    let digits = wanted.trim_start_matches(|c: char| c.is_ascii_lowercase());
+    let name = wanted.strip_suffix(digits).unwrap_or_default();
+    let Ok(meant) = digits.parse::<usize>() else { return false };
+    let mut whole =
+        words().filter(|word| !name.is_empty() && *word != name && word.starts_with(name));
+    match whole.next() {
+        Some(word) => word == wanted && whole.next().is_none(),
+        // a number alone may be something else's
+        None if !name.is_empty() && !words().any(|word| word == name || word == "nó") => false,
+        None => words().filter_map(number).eq([meant]),
+    }
+}
+
+/// Answers compare without accents and outer blanks too.
+pub fn bare(text: &str) -> String {
+    text.trim()
+        .chars()
+        .map(|c| match c {
+            'á' | 'à' | 'â' | 'ã' | 'Á' | 'À' | 'Â' | 'Ã' => 'a',
+            'é' | 'ê' | 'É' | 'Ê' => 'e',
+            'í' | 'Í' => 'i',
+            'ó' | 'ô' | 'õ' | 'Ó' | 'Ô' | 'Õ' => 'o',
+            'ú' | 'ü' | 'Ú' | 'Ü' => 'u',
+            'ç' | 'Ç' => 'c',
+            other => other,
+        })
+        .collect()
+}
+
+/// `*` any run of characters (blanks and `/` too), `?` one; the whole text.
+pub fn glob(pattern: &str, text: &str) -> bool {
+    let p: Vec<char> = pattern.chars().collect();
+    let t: Vec<char> = text.chars().collect();
+    let (mut i, mut j) = (0, 0);
+    let mut back: Option<(usize, usize)> = None;
+    while j < t.len() {
+        match p.get(i) {
+            Some('*') => {
+                back = Some((i, j));
+                i += 1;
+            }
+            Some(c) if *c == '?' || t.get(j) == Some(c) => {
+                i += 1;
+                j += 1;
+            }
+            Some(_) | None => match back {
+                Some((star, from)) => {
+                    back = Some((star, from + 1));
+                    i = star + 1;
+                    j = from + 1;
+                }
+                None => return false,
+            },
+        }
+    }
+    p.iter().skip(i).all(|c| *c == '*')
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn answers_are_taken_as_they_are_meant() {
+        for (given, wanted) in [
+            ("uma", "1"),
+            ("só 1", "1"),
+            ("1 máquina.", "1"),
+            ("nenhum", "0"),
+            ("a réplica 1", "1"),
+            ("node 5", "node5"),
+            ("No node5", "node5"),
+            ("no nó 5", "node5"),
+        ] {
+            assert!(means(given, wanted), "{given}");
+        }
+        let wrong = [
+            ("2", "1"),
+            ("1 ou 2", "1"),
+            ("node1 e node5", "node5"),
+            ("node", "node5"),
+            ("11", "1"),
+            ("5", "node5"),
+            ("paused", "running"),
+        ];
+        for (given, wanted) in wrong {
+            assert!(!means(given, wanted), "{given}");
+        }
+    }
+
+    #[test]
+    fn globs_match_the_whole_text() {
+        assert!(glob("docker service create *", "docker service create -p 1:1 x/y:1"));
+        assert!(glob("*:5000->*", "*:5000->5000/tcp"));
+        assert!(!glob("docker ps", "docker ps -a"));
+        assert!(glob("docker ps*", "docker ps"));
+        assert!(glob("a?c", "abc"));
+        assert!(!glob("", "x"));
+        assert!(glob("*", ""));
+    }
+
+    #[test]
+    fn text_compares_without_case_and_numbers_by_value() {
+        assert!(compare("Running", Cmp::Eq, "running"));
+        assert!(compare("10", Cmp::Gt, "9"));
+        assert!(!compare("x", Cmp::Gt, "9"));
+        assert_eq!(bare(" Não "), "Nao");
+    }
+}

@@ -1,0 +1,337 @@
+//! The objects that claims speak of, read from what the desk shows, under Docker's column names.
+//!
+//! Nothing goes through the client. Objects of the swarm are those the freshest living manager
+//! has committed; containers and images are the machines'; `machine` is the lab's own truth.
+
+use crate::checks::claim::Kind;
+use crate::checks::columns;
+use crate::checks::world::{Row, Source, World};
+use api::{Task, Timestamp};
+use docker::Inspected;
+use lab::{ContainerView, MachineView, ServiceView, SwarmView, View};
+use share::Rc;
+use shell::Desk;
+use std::collections::BTreeMap;
+
+/// One object.
+#[derive(Clone)]
+pub struct Fact<'a> {
+    /// What kind of object it is.
+    pub kind: Kind,
+    /// The object's id.
+    pub id: String,
+    /// The object's name.
+    pub name: String,
+    created: Timestamp,
+    slot: u64,
+    thing: Thing<'a>,
+    view: &'a View,
+}
+
+#[derive(Clone, Copy)]
+enum Thing<'a> {
+    Outside(&'a Row),
+    Node(&'a api::Node),
+    Service(&'a ServiceView),
+    Task(&'a Task),
+    Container(&'a MachineView, &'a ContainerView),
+    /// The driver, and the machine of a local network.
+    Network(&'a str, Option<&'a MachineView>),
+    Stack(u32),
+    Secret(&'a api::Secret),
+    Config(&'a api::Config),
+    Swarm(&'a SwarmView),
+    Machine(&'a MachineView),
+    /// With the image's id and size.
+    Image(&'a MachineView, api::Digest, u64),
+    File(&'a MachineView),
+    Volume(&'a MachineView, &'a api::VolumeResource),
+}
+
+/// All objects of a kind; `None` while nobody living can tell (no manager runs).
+pub fn facts<'a>(kind: Kind, world: &'a dyn World) -> Option<Vec<Fact<'a>>> {
+    let fact = |row: &'a Row| Fact {
+        kind,
+        id: row.id.clone(),
+        name: row.name.clone(),
+        created: row.created,
+        slot: row.slot,
+        thing: Thing::Outside(row),
+        view: world.view(),
+    };
+    match world.source() {
+        Source::Desk(desk) => of_desk(kind, desk),
+        Source::Outside(real) => Some(real.rows(kind)?.iter().map(fact).collect()),
+    }
+}
+
+fn of_desk<'a>(kind: Kind, desk: &'a Desk) -> Option<Vec<Fact<'a>>> {
+    let view = desk.view();
+    let make = |id: String, name: &str, created, slot, thing| Fact {
+        kind,
+        id,
+        name: name.to_owned(),
+        created,
+        slot,
+        thing,
+        view,
+    };
+    let zero = Timestamp(0);
+    match kind {
+        Kind::Machine => Some(
+            view.machines
+                .iter()
+                .map(|m| make(m.name.clone(), &m.name, zero, 0, Thing::Machine(m)))
+                .collect(),
+        ),
+        Kind::Container => Some(
+            machines(view)
+                .flat_map(|m| m.containers.iter().map(move |c| (m, c)))
+                .map(|(m, c)| make(c.id.to_string(), &c.name, c.created, 0, Thing::Container(m, c)))
+                .collect(),
+        ),
+        Kind::Image => Some(images(desk, &make)),
+        Kind::Network => Some(networks(desk, &make)),
+        Kind::File => Some(
+            machines(view)
+                .filter_map(|m| Some((m, desk.lab().files(m.machine)?)))
+                .flat_map(|(m, files)| files.walk("/").into_iter().map(move |(path, _)| (m, path)))
+                .map(|(m, path)| make(format!("{}:{path}", m.name), &path, zero, 0, Thing::File(m)))
+                .collect(),
+        ),
+        Kind::Volume => Some(
+            machines(view)
+                .flat_map(|m| desk.lab().volumes(m.machine).map(move |v| (m, v)))
+                .map(|(m, v)| {
+                    let id = format!("{}/{}", m.name, v.name);
+                    make(id, &v.name, v.created, 0, Thing::Volume(m, v))
+                })
+                .collect(),
+        ),
+        Kind::Node
+        | Kind::Service
+        | Kind::Task
+        | Kind::Secret
+        | Kind::Config
+        | Kind::Stack
+        | Kind::Swarm => of_swarm(kind, view.swarm.as_deref()?, &make),
+    }
+}
+
+fn machines(view: &View) -> impl Iterator<Item = &MachineView> {
+    view.machines.iter().map(Rc::as_ref)
+}
+
+/// Makes an object of its id, name, instant of creation and slot.
+type Make<'m, 'a> = &'m dyn Fn(String, &str, Timestamp, u64, Thing<'a>) -> Fact<'a>;
+
+/// One object for each tag on each machine. A task's image is pulled by digest and has no tag.
+fn images<'a>(desk: &'a Desk, make: Make<'_, 'a>) -> Vec<Fact<'a>> {
+    let mut all = Vec::new();
+    for (machine, node) in machines(desk.view()).zip(desk.lab().nodes()) {
+        for mut image in node.engine().image_summaries() {
+            if image.repo_tags.is_empty() {
+                let repository = image.repo_digests.first().map_or("<none>", |(name, _)| name);
+                image.repo_tags.push(format!("{repository}:<none>"));
+            }
+            for name in &image.repo_tags {
+                let thing = Thing::Image(machine, image.id, image.size);
+                all.push(make(format!("{}/{name}", machine.name), name, Timestamp(0), 0, thing));
+            }
+        }
+    }
+    all
+}
+
+/// The networks of the swarm once, and the local ones of each machine.
+fn networks<'a>(desk: &'a Desk, make: Make<'_, 'a>) -> Vec<Fact<'a>> {
+    let swarm = desk.view().swarm.as_deref();
+    let mut all = swarm.and_then(|swarm| of_swarm(Kind::Network, swarm, make)).unwrap_or_default();
+    for (machine, node) in machines(desk.view()).zip(desk.lab().nodes()) {
+        for network in node.engine().networks().filter(|network| network.scope == "local") {
+            let thing = Thing::Network(&network.driver, Some(machine));
+            all.push(make(network.id.clone(), &network.name, network.created, 0, thing));
+        }
+    }
+    all
+}
+
+fn of_swarm<'a>(kind: Kind, swarm: &'a SwarmView, make: Make<'_, 'a>) -> Option<Vec<Fact<'a>>> {
+    Some(match kind {
+        Kind::Node => swarm
+            .nodes
+            .iter()
+            .map(|n| make(n.id.to_string(), hostname(n), n.meta.created_at, 0, Thing::Node(n)))
+            .collect(),
+        Kind::Service => swarm
+            .services
+            .iter()
+            .map(|s| {
+                let meta = s.service.meta;
+                let name = &s.service.spec.annotations.name;
+                make(s.service.id.to_string(), name, meta.created_at, 0, Thing::Service(s))
+            })
+            .collect(),
+        Kind::Task => swarm
+            .tasks
+            .iter()
+            .map(|t| {
+                let name = task_name(t);
+                make(t.id.to_string(), &name, t.meta.created_at, t.slot, Thing::Task(t))
+            })
+            .collect(),
+        Kind::Network => swarm
+            .networks
+            .iter()
+            .filter(|n| !n.predefined)
+            .map(|n| {
+                let name = &n.spec.annotations.name;
+                make(
+                    n.id.to_string(),
+                    name,
+                    n.meta.created_at,
+                    0,
+                    Thing::Network(&n.spec.driver, None),
+                )
+            })
+            .collect(),
+        Kind::Secret => swarm
+            .secrets
+            .iter()
+            .map(|s| {
+                let name = &s.spec.annotations.name;
+                make(s.id.to_string(), name, s.meta.created_at, 0, Thing::Secret(s))
+            })
+            .collect(),
+        Kind::Config => swarm
+            .configs
+            .iter()
+            .map(|c| {
+                let name = &c.spec.annotations.name;
+                make(c.id.to_string(), name, c.meta.created_at, 0, Thing::Config(c))
+            })
+            .collect(),
+        Kind::Stack => {
+            let mut stacks: BTreeMap<&str, u32> = BTreeMap::new();
+            for service in &swarm.services {
+                let labels = &service.service.spec.annotations.labels;
+                if let Some(name) = labels.get("com.docker.stack.namespace") {
+                    *stacks.entry(name).or_default() += 1;
+                }
+            }
+            let list = stacks.into_iter();
+            list.map(|(n, k)| make(n.to_owned(), n, Timestamp(0), 0, Thing::Stack(k))).collect()
+        }
+        Kind::Swarm => {
+            let id = swarm.cluster.as_ref().map(|c| c.id.to_string()).unwrap_or_default();
+            vec![make(id, "swarm", Timestamp(0), 0, Thing::Swarm(swarm))]
+        }
+        Kind::Container | Kind::Volume | Kind::Image | Kind::File | Kind::Machine => return None,
+    })
+}
+
+pub(crate) fn hostname(node: &api::Node) -> &str {
+    node.description.as_ref().map_or("", |d| d.hostname.as_str())
+}
+
+/// `SERVICE.SLOT`, or `SERVICE.NODEID` for slot 0, as the client's tables have it.
+pub(crate) fn task_name(task: &Task) -> String {
+    let service = &task.service_annotations.name;
+    match (task.slot, task.node_id) {
+        (0, Some(node)) => format!("{service}.{node}"),
+        (slot, _) => format!("{service}.{slot}"),
+    }
+}
+
+impl Fact<'_> {
+    /// For "the newest match": latest created, then highest slot, then id.
+    pub fn order(&self) -> (Timestamp, u64, &str) {
+        (self.created, self.slot, &self.id)
+    }
+
+    /// The service's tasks and the nodes they are on, for explanations.
+    pub fn swarm_service(&self) -> Option<&ServiceView> {
+        match self.thing {
+            Thing::Service(s) => Some(s),
+            Thing::Node(_)
+            | Thing::Task(_)
+            | Thing::Container(..)
+            | Thing::Network(..)
+            | Thing::Stack(_)
+            | Thing::Secret(_)
+            | Thing::Config(_)
+            | Thing::Swarm(_)
+            | Thing::Machine(_)
+            | Thing::Image(..)
+            | Thing::File(_)
+            | Thing::Outside(_)
+            | Thing::Volume(..) => None,
+        }
+    }
+
+    /// The object as `docker inspect` would print it.
+    fn inspected(&self) -> Option<Inspected<'_>> {
+        let networks = self.view.swarm.as_deref().map_or([].as_slice(), |s| s.networks.as_slice());
+        match self.thing {
+            Thing::Node(node) => Some(Inspected::Node(node)),
+            Thing::Service(view) => Some(Inspected::Service(&view.service)),
+            Thing::Task(task) => Some(Inspected::Task(task, networks)),
+            Thing::Secret(secret) => Some(Inspected::Secret(secret)),
+            Thing::Config(config) => Some(Inspected::Config(config)),
+            Thing::Container(..)
+            | Thing::Network(..)
+            | Thing::Stack(_)
+            | Thing::Swarm(_)
+            | Thing::Machine(_)
+            | Thing::Image(..)
+            | Thing::File(_)
+            | Thing::Outside(_)
+            | Thing::Volume(..) => None,
+        }
+    }
+
+    /// Shorter values that a field also has, with commas between them: a state without its age,
+    /// an image without its tag, each member of a list.
+    pub(crate) fn short_forms(&self, field: &str) -> Option<String> {
+        self.field(match (self.kind, field) {
+            (Kind::Container, "status") => "state",
+            (Kind::Task, "current-state") => "current",
+            (Kind::Image, "name") => "repository",
+            (_, "secret" | "config" | "network" | "networks") => field,
+            _ => return None,
+        })
+    }
+
+    /// A field as text; `None`: it has no such field now.
+    pub fn field(&self, field: &str) -> Option<String> {
+        match field {
+            "id" => return Some(self.id.clone()),
+            "name" => return Some(self.name.clone()),
+            _ => {}
+        }
+        match self.thing {
+            Thing::Outside(row) => row.field(field),
+            _ if field.starts_with('.') => self.inspected()?.at(field),
+            Thing::Node(node) => match field.strip_prefix("label.") {
+                Some(label) => node.spec.annotations.labels.get(label).cloned(),
+                None => columns::node(node, field),
+            },
+            Thing::Service(service) => columns::service((service, self.view), field),
+            Thing::Task(task) => columns::task((task, self.view), field),
+            Thing::Container(machine, container) => {
+                columns::container((machine, container, self.view), field)
+            }
+            Thing::Network(driver, machine) => columns::network((&self.id, driver, machine), field),
+            Thing::Stack(services) => columns::stack(services, field),
+            Thing::Secret(secret) => columns::stored((&secret.meta, self.view), field),
+            Thing::Config(config) => columns::stored((&config.meta, self.view), field),
+            Thing::Swarm(swarm) => columns::swarm((swarm, self.view), field),
+            Thing::Machine(machine) => columns::machine(machine, field),
+            Thing::File(machine) => columns::file((machine, &self.name), field),
+            Thing::Volume(machine, volume) => columns::volume((machine, volume), field),
+            Thing::Image(machine, id, size) => {
+                columns::image((machine, &self.name, id, size), field)
+            }
+        }
+    }
+}

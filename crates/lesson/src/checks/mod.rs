@@ -1,0 +1,8 @@
+//! Checks: the claims that a lesson can make, the facts that they speak of, and their judgement.
+
+pub mod capture;
+pub mod claim;
+pub mod columns;
+pub mod eval;
+pub mod facts;
+pub mod world;

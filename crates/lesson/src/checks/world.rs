@@ -1,0 +1,178 @@
+//! The world of a lesson: a desk, or machines outside this program that a driver describes.
+
+use crate::checks::claim::{Kind, Line};
+use api::{NodeRole, Timestamp};
+use lab::{HttpOutcome, Origin, View};
+use shell::{Desk, DeskInput};
+
+/// How long a copy of the lab is given to answer: longer than any connect time-out a lesson
+/// waits for, as "no answer" is neither a status nor a refusal.
+const HTTP_PATIENCE_US: u64 = 5_000_000;
+
+/// All that a player asks of the machines.
+pub trait World {
+    /// Outside a lab only these count: instant, revision, and each machine's name, power, node id,
+    /// role and lead.
+    fn view(&self) -> &View;
+
+    /// The present instant.
+    fn now(&self) -> Timestamp {
+        self.view().now
+    }
+
+    /// Where the objects are read.
+    fn source(&self) -> Source<'_>;
+
+    /// The swarm's join token for a role.
+    fn token(&self, role: NodeRole) -> Option<String>;
+
+    /// The reply to a request for `/`; absent if the request could not be made.
+    fn http(&self, machine: &str, port: u16) -> Option<Reply>;
+
+    /// A count that grows at least with each fault that was no command.
+    fn inputs(&self) -> usize;
+
+    /// How many such faults came since [`World::inputs`] had that value.
+    fn faults_after(&self, inputs: usize) -> usize;
+}
+
+impl dyn World + '_ {
+    /// The desk, for what only a simulator knows.
+    pub(crate) fn desk(&self) -> Option<&Desk> {
+        match self.source() {
+            Source::Desk(desk) => Some(desk),
+            Source::Outside(_) => None,
+        }
+    }
+}
+
+/// Where the objects of a world are read.
+#[derive(Clone, Copy)]
+pub enum Source<'a> {
+    /// In the simulator's own state.
+    Desk(&'a Desk),
+    /// In a driver's tables.
+    Outside(&'a dyn Outside),
+}
+
+/// Machines outside this program.
+pub trait Outside {
+    /// All objects of a kind; absent while nobody can tell.
+    fn rows(&self, kind: Kind) -> Option<&[Row]>;
+
+    /// Whether a line counts as met without being judged. The driver must name such a line.
+    fn skips(&self, line: &Line) -> bool;
+}
+
+/// The result of a web request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reply {
+    /// An answer.
+    Status(u16),
+    /// Nobody listens.
+    Refused,
+    /// Any other error.
+    Failed,
+    /// Nothing in time.
+    Silence,
+}
+
+/// An object outside the simulator.
+#[derive(Clone, Debug, Default)]
+pub struct Row {
+    /// Its id.
+    pub id: String,
+    /// Its name.
+    pub name: String,
+    /// When it was made; `let` takes the newest.
+    pub created: Timestamp,
+    /// A task's slot.
+    pub slot: u64,
+    /// Its other columns with their values.
+    pub columns: Vec<(String, String)>,
+    /// The object as `docker inspect` prints it.
+    pub inspected: serde_json::Value,
+}
+
+impl Row {
+    /// An object without further columns.
+    #[must_use]
+    pub fn new(id: String, name: &str) -> Self {
+        Self { id, name: name.to_owned(), ..Self::default() }
+    }
+
+    /// The same with one more column.
+    #[must_use]
+    pub fn with(self, column: &str, value: impl Into<String>) -> Self {
+        self.with_some(column, Some(value.into()))
+    }
+
+    /// The same with one more column, if there is a value for it.
+    #[must_use]
+    pub fn with_some(mut self, column: &str, value: Option<String>) -> Self {
+        self.columns.extend(value.map(|value| (column.to_owned(), value)));
+        self
+    }
+
+    /// The value in one of [`Row::columns`], or at a path of `docker inspect`.
+    #[must_use]
+    pub fn field(&self, field: &str) -> Option<String> {
+        if field.starts_with('.') {
+            return docker::inspected_at(&self.inspected, field);
+        }
+        self.columns.iter().find(|(name, _)| name == field).map(|(_, value)| value.clone())
+    }
+}
+
+impl World for Desk {
+    fn view(&self) -> &View {
+        self.lab().view()
+    }
+
+    fn now(&self) -> Timestamp {
+        self.lab().now()
+    }
+
+    fn source(&self) -> Source<'_> {
+        Source::Desk(self)
+    }
+
+    fn token(&self, role: NodeRole) -> Option<String> {
+        let cluster = self.view().swarm.as_ref()?.cluster.as_ref()?;
+        Some(match role {
+            NodeRole::Worker => cluster.worker_token.clone(),
+            NodeRole::Manager => cluster.manager_token.clone(),
+        })
+    }
+
+    /// Asks a copy of the lab, so that no counter moves.
+    fn http(&self, machine: &str, port: u16) -> Option<Reply> {
+        let mut lab = self.lab().clone();
+        let id = lab.request(Origin::Outside, machine, port, "/");
+        let until = Timestamp(lab.now().0 + HTTP_PATIENCE_US);
+        loop {
+            if let Some((_, reply)) = lab.take_replies().into_iter().find(|(r, _)| *r == id) {
+                return Some(match reply.outcome {
+                    HttpOutcome::Ok { status, .. } => Reply::Status(status),
+                    HttpOutcome::Refused => Reply::Refused,
+                    HttpOutcome::NoAnswer
+                    | HttpOutcome::Empty
+                    | HttpOutcome::UnknownHost
+                    | HttpOutcome::Unreachable => Reply::Failed,
+                });
+            }
+            if !lab.step(until) {
+                return Some(Reply::Silence);
+            }
+        }
+    }
+
+    fn inputs(&self) -> usize {
+        self.log().inputs.len()
+    }
+
+    fn faults_after(&self, inputs: usize) -> usize {
+        let new = self.log().inputs.iter().skip(inputs);
+        new.filter(|logged| matches!(logged.input, DeskInput::Fault(_))).count()
+    }
+}

@@ -1,0 +1,94 @@
+//! The commands of a step's solutions, word by word, and how a typed one differs from them.
+
+use crate::checks::eval::Scene;
+use crate::format::lesson::Step;
+use crate::format::transcript::{Action, Verb};
+
+/// Options that change only how a command reports.
+const HARMLESS: [&str; 6] = ["-d", "--detach", "-q", "--quiet", "-s", "sudo"];
+
+/// One simple command of a solution.
+pub(super) struct Meant {
+    /// Empty for a fault, which any terminal takes.
+    pub(super) machine: String,
+    pub(super) words: Vec<String>,
+    /// The files behind `<` and `>`.
+    pub(super) files: Vec<String>,
+    /// Its output goes into a pipe.
+    pub(super) piped: bool,
+}
+
+impl Meant {
+    /// Whether the shell leaves the words as they are written.
+    pub(super) fn is_literal(&self) -> bool {
+        !self.words.iter().any(|word| word.contains(['$', '*', '{']))
+    }
+}
+
+pub(super) fn commands(step: &Step, scene: &Scene<'_>) -> Vec<Meant> {
+    let fault = |word: &str, machine| simple("", &[word, &scene.fill(machine)].join(" "));
+    let entries = step.solutions.iter().flat_map(|way| &way.entries);
+    let all = entries.flat_map(|entry| match &entry.action {
+        Action::Command { machine, text } => simple(&scene.fill(machine), &scene.fill(text)),
+        Action::Verb(Verb::PowerOff(machine)) => fault("desligar", machine),
+        Action::Verb(Verb::PowerOn(machine)) => fault("ligar", machine),
+        Action::Verb(Verb::Cut(machine)) => fault("cortar", machine),
+        Action::Verb(Verb::Heal(machine)) => fault("religar", machine),
+        Action::Verb(_) | Action::Answer { .. } => Vec::new(),
+    });
+    all.collect()
+}
+
+/// The simple commands of a line, without their quotes.
+pub(super) fn simple(machine: &str, line: &str) -> Vec<Meant> {
+    let (mut all, mut words, mut word) = (Vec::new(), Vec::new(), String::new());
+    let (mut files, mut quote, mut redirected) = (Vec::new(), None, false);
+    for sign in line.chars().chain([';']) {
+        match (quote, sign) {
+            (Some(open), _) if sign == open => quote = None,
+            (None, '"' | '\'') => quote = Some(sign),
+            (None, ' ' | '\n' | '\\' | '<' | '>' | '|' | ';' | '&') => {
+                let whole = std::mem::take(&mut word);
+                if !["", "do"].contains(&&*whole) {
+                    let list = if redirected { &mut files } else { &mut words };
+                    list.push(whole);
+                }
+                redirected |= "<>".contains(sign);
+                if "|;&".contains(sign) {
+                    let (words, files) = (std::mem::take(&mut words), std::mem::take(&mut files));
+                    all.push(Meant {
+                        machine: machine.to_owned(),
+                        words,
+                        files,
+                        piped: sign == '|',
+                    });
+                    redirected = false;
+                }
+            }
+            _ => word.push(sign),
+        }
+    }
+    all
+}
+
+/// The option and the value of `--option=value`. An argument is a value without an option.
+pub(super) fn split(word: &str) -> (&str, &str) {
+    if word.starts_with('-') { word.split_once('=').unwrap_or((word, word)) } else { ("", word) }
+}
+
+/// The words that only the typed command has, and those that only the meant one has.
+pub(super) fn difference(typed: &[String], meant: &[String]) -> (Vec<String>, Vec<String>) {
+    let between = |a: &[String], b: &[String]| {
+        let only = |a: &[String], b: &[String]| -> Vec<String> {
+            a.iter()
+                .filter(|w| !b.contains(w) && !HARMLESS.contains(&w.as_str()))
+                .cloned()
+                .collect()
+        };
+        (only(a, b), only(b, a))
+    };
+    let plain = between(typed, meant);
+    let spelt = docker::canonical(typed).zip(docker::canonical(meant));
+    let spelt = spelt.map(|(typed, meant)| between(&typed.words, &meant.words));
+    spelt.filter(|(a, b)| a.len() + b.len() <= plain.0.len() + plain.1.len()).unwrap_or(plain)
+}

@@ -1,0 +1,315 @@
+//! The kinds of difference between a typed command and those of the solutions.
+
+use super::meant::{Meant, commands, difference, simple, split};
+use super::{Contrast, Weight};
+use crate::checks::eval::Scene;
+use crate::coaching::slip::{PATHS, path_of};
+use crate::format::diagnostic::distance;
+use crate::format::lesson::Step;
+use crate::format::markdown::plain_blocks;
+use crate::tongue::say;
+use locale::Tongue;
+use shell::Finished;
+
+/// A longer word is a token or a whole file, and no message repeats it.
+const LONGEST: usize = 48;
+
+/// Commands of `docker` that do the same on every manager.
+const OF_CLUSTER: [&str; 6] = ["service", "node", "stack", "secret", "config", "network"];
+
+/// The first kind that fits; the surer kinds are tried first.
+pub(super) fn contrast(last: &Finished, step: &Step, scene: &Scene<'_>) -> Option<Contrast> {
+    // A solution's `sed` stands for an edit that the learner makes in an editor.
+    if last.words.first()? == "sed" {
+        return None;
+    }
+    let text = scene.fill(&plain_blocks(&step.body));
+    let pair = Pair { last, all: commands(step, scene), text, tongue: scene.tongue };
+    let same = |meant: &&Meant| difference(&last.words, &meant.words) == Default::default();
+    let same: Vec<&Meant> = pair.all.iter().filter(same).collect();
+    let slip = pair.swapped().or_else(|| pair.other_file());
+    slip.or_else(|| match same.as_slice() {
+        [] => [
+            Pair::help,
+            Pair::torn,
+            Pair::misspelt,
+            Pair::loose,
+            Pair::other_command,
+            Pair::other_words,
+        ]
+        .iter()
+        .find_map(|kind| kind(&pair)),
+        same => pair.shuffled(same).or_else(|| pair.elsewhere(same)).or_else(|| pair.unpiped(same)),
+    })
+}
+
+/// A typed command beside the commands of the solutions.
+struct Pair<'a> {
+    last: &'a Finished,
+    all: Vec<Meant>,
+    /// The step's text: a message may repeat the words in it.
+    text: String,
+    tongue: Tongue,
+}
+
+impl Pair<'_> {
+    /// The solutions' commands with the same program and subcommand.
+    fn of_command(&self) -> impl Iterator<Item = &Meant> {
+        let path = |words: &[String]| {
+            let words: Vec<&str> = words.iter().map(String::as_str).collect();
+            words.split_first().map(|(program, rest)| ((*program).to_owned(), path_of(rest)))
+        };
+        let own = path(&self.last.words);
+        self.all.iter().filter(move |meant| path(&meant.words) == own)
+    }
+
+    fn instead(&self, weight: Weight, typed: &str, meant: &str) -> Contrast {
+        let sentence = say!(
+            self.tongue,
+            "Você escreveu `{typed}`, e o passo usa `{meant}`.",
+            "You typed `{typed}`, and the step uses `{meant}`."
+        );
+        Contrast::new(weight, &[&format!("{meant}`")], sentence)
+    }
+
+    /// Two values in each other's place.
+    fn swapped(&self) -> Option<Contrast> {
+        let typed = &self.last.words;
+        self.of_command().filter(|meant| meant.words.len() == typed.len()).find_map(|meant| {
+            let unlike: Vec<_> = typed.iter().zip(&meant.words).filter(|(a, b)| a != b).collect();
+            let [(a, b), (c, d)] = unlike.as_slice() else { return None };
+            let is_value = |word: &str| !word.starts_with('-') && !is_command(word);
+            (self.last.failed() && (a, b) == (d, c) && is_value(a) && is_value(b)).then(|| {
+                let sentence =
+                    say!(self.tongue, "Escreva `{b}` antes de `{a}`.", "Put `{b}` before `{a}`.");
+                Contrast::new(Weight::Slip, &[&format!("{b} {a}")], sentence)
+            })
+        })
+    }
+
+    /// A word that was typed with a blank in it: `node1 :80`, `node1 80`, `a == b`.
+    fn torn(&self) -> Option<Contrast> {
+        let typed = &self.last.words;
+        let pieces = typed.windows(2).chain(typed.windows(3));
+        pieces.filter(|words| !words.iter().any(|word| word.starts_with('-'))).find_map(|words| {
+            let piece = words.join(" ");
+            let meant = self.all.iter().flat_map(|meant| &meant.words).find(|word| {
+                letters(word) == letters(&piece) && !typed.contains(word) && !word.starts_with('-')
+            })?;
+            let whole = if meant.contains(' ') { format!("\"{meant}\"") } else { meant.clone() };
+            Some(self.instead(Weight::Slip, &piece, &whole))
+        })
+    }
+
+    /// A value that is one of the solution's but for a letter, an accent or a sign.
+    fn misspelt(&self) -> Option<Contrast> {
+        let values = |words: &[String]| -> Vec<String> {
+            let values = words.iter().skip(1).map(|word| split(word).1);
+            // A folder is the same with a slash at its end.
+            let values = values.map(|v| if v.contains(' ') { v } else { v.trim_end_matches('/') });
+            values.filter(|v| !v.starts_with('-') && !is_command(v)).map(str::to_owned).collect()
+        };
+        let typed = values(&self.last.words);
+        let meant: Vec<String> = self.of_command().flat_map(|m| values(&m.words)).collect();
+        // Another digit names another thing.
+        let stem = |word: &str| letters(word).replace(|c: char| c.is_ascii_digit(), "");
+        typed.iter().filter(|word| !meant.contains(word)).find_map(|word| {
+            let is_near = |right: &&String| {
+                let slips = distance(&letters(word), &letters(right));
+                slips <= (right.len() / 4).min(2)
+                    && (slips == 0 || stem(word) != stem(right))
+                    && word.replace(' ', "") != **right
+                    && right.len() <= LONGEST
+                    && !typed.contains(right)
+                    && !right.contains(['$', '*', '{'])
+            };
+            let right = meant.iter().filter(is_near).min_by_key(|right| distance(word, right))?;
+            let is_named = self.text.split([' ', '`', ',']).any(|own| own == word);
+            (!is_named).then(|| self.instead(Weight::Slip, word, right))
+        })
+    }
+
+    /// The right words, with the command's own in another order.
+    fn shuffled(&self, same: &[&Meant]) -> Option<Contrast> {
+        let meant = &same.first()?.words;
+        (self.last.failed()
+            && meant.first() != self.last.words.first()
+            && meant.len() == self.last.words.len())
+        .then(|| self.instead(Weight::Slip, &self.last.text(), &meant.join(" ")))
+    }
+
+    /// A misspelt file behind `<` or `>`.
+    fn other_file(&self) -> Option<Contrast> {
+        let meant: Vec<&String> = self.all.iter().flat_map(|meant| &meant.files).collect();
+        let typed = simple("", &self.last.line).into_iter().flat_map(|command| command.files);
+        typed.filter(|file| !meant.contains(&file)).find_map(|file| {
+            let right =
+                meant.iter().find(|right| right.len() > 4 && distance(&file, right) <= 2)?;
+            Some(self.instead(Weight::Slip, &file, right))
+        })
+    }
+
+    /// A whole command with `--help` left in it.
+    fn help(&self) -> Option<Contrast> {
+        let words = &self.last.words;
+        (words.len() > 4 && words.iter().any(|word| word == "--help")).then(|| {
+            let sentence = say!(
+                self.tongue,
+                "Com `--help`, o comando só mostra a ajuda. Repita sem `--help`.",
+                "With `--help`, the command only shows its help. Repeat it without `--help`."
+            );
+            Contrast::new(Weight::Possible, &[], sentence)
+        })
+    }
+
+    /// A value of the solution without its option.
+    fn loose(&self) -> Option<Contrast> {
+        let typed = docker::canonical(&self.last.words)?.words;
+        let lines = self.of_command().filter_map(|meant| docker::canonical(&meant.words));
+        let meant: Vec<String> = lines.flat_map(|line| line.words).collect();
+        let (option, value) = meant.iter().map(|word| split(word)).find(|(option, value)| {
+            let has = |words: &[String]| words.iter().any(|word| word == value);
+            let is_given = typed.iter().any(|word| split(word).0 == *option);
+            has(&typed) && !has(&meant) && !is_given && value.len() <= LONGEST
+        })?;
+        let mut written =
+            self.of_command().flat_map(|meant| meant.words.iter().zip(meant.words.iter().skip(1)));
+        let option = written.find(|pair| pair.1 == value).map_or(option, |pair| pair.0);
+        let sentence = say!(
+            self.tongue,
+            "Faltou a opção `{option}` antes de `{value}`.",
+            "The option `{option}` is missing before `{value}`."
+        );
+        Some(Contrast::new(Weight::Sure, &[option], sentence))
+    }
+
+    /// A refused command that is one of the solution's with another group or subcommand.
+    fn other_command(&self) -> Option<Contrast> {
+        let typed = Some(&self.last.words).filter(|words| self.last.failed() && words.len() > 3)?;
+        let mut twins = self.all.iter().filter(|meant| meant.words.last() == typed.last());
+        twins.find_map(|meant| {
+            let (own, right) = (typed.get(..3)?, meant.words.get(..3)?);
+            let unlike = own.iter().zip(right).filter(|(a, b)| a != b).count();
+            let fits = right.iter().skip(1).all(|word| is_command(word))
+                && typed.iter().skip(3).all(|word| meant.words.contains(word));
+            let is_new = self.of_command().next().is_none();
+            (unlike == 1 && fits && is_new && (own.last() == right.last() || typed.len() > 4))
+                .then(|| self.instead(Weight::Likely, &own.join(" "), &right.join(" ")))
+        })
+    }
+
+    /// The right command in another terminal than the text names.
+    fn elsewhere(&self, same: &[&Meant]) -> Option<Contrast> {
+        let (here, there) = (&self.last.machine, &same.first()?.machine);
+        let is_local = match self.last.words.as_slice() {
+            [program, group, ..] if program == "docker" => !OF_CLUSTER.contains(&group.as_str()),
+            words => !shell::is_fault(words) && words.first()? != "curl",
+        };
+        let is_fixed =
+            same.iter().all(|meant| meant.machine == *there) && self.text.contains(there);
+        (is_local && is_fixed && here != there).then(|| {
+            let sentence = say!(
+                self.tongue,
+                "Você rodou o comando no {here}, e o passo pede o {there}.",
+                "You ran the command on {here}, and the step asks for {there}."
+            );
+            Contrast::new(Weight::Sure, &[there], sentence)
+        })
+    }
+
+    /// The first half of a pipe alone.
+    fn unpiped(&self, same: &[&Meant]) -> Option<Contrast> {
+        (same.iter().all(|meant| meant.piped) && !self.last.line.contains(['|', '>'])).then(|| {
+            let sentence = say!(
+                self.tongue,
+                "Faltou o `|`, com o segundo comando na mesma linha.",
+                "The `|` is missing, with the second command on the same line."
+            );
+            Contrast::new(Weight::Possible, &[], sentence)
+        })
+    }
+
+    /// One or two words in which the nearest command of the solutions differs.
+    fn other_words(&self) -> Option<Contrast> {
+        let literal = self.of_command().filter(|meant| meant.is_literal());
+        let (extra, lacking) = literal
+            .map(|meant| difference(&self.last.words, &meant.words))
+            .min_by_key(|(a, b)| {
+                let (own, right) = (a.concat(), b.concat());
+                let start = own.bytes().zip(right.bytes()).take_while(|(x, y)| x == y).count();
+                (a.len() + b.len(), distance(&own, &right), std::cmp::Reverse(start))
+            })?;
+        if lacking.len() > 2
+            || extra.len() > lacking.len()
+            || lacking.iter().any(|word| split(word).1.len() > LONGEST)
+        {
+            return None;
+        }
+        let each = lacking.iter().filter_map(|word| {
+            let (option, value) = split(word);
+            let mut own = extra.iter().map(|word| split(word));
+            match (own.clone().find(|own| own.0 == option), own.next()) {
+                _ if lacking.len() > 1 && option.is_empty() && !extra.is_empty() => None,
+                (Some((_, typed)), _) => Some(self.replaced(typed, value)),
+                (None, Some((own, _))) if lacking.len() == 1 => {
+                    (!own.is_empty() && !option.is_empty()).then(|| self.replaced(own, option))
+                }
+                (None, _) => self.left_out(if option.is_empty() { value } else { option }),
+            }
+        });
+        each.reduce(|first, second| Contrast {
+            sentence: [first.sentence, second.sentence].join(" "),
+            words: [first.words, second.words].concat(),
+            weight: first.weight.min(second.weight),
+        })
+    }
+
+    fn names(&self, word: &str) -> bool {
+        word.split([':', '=', ',']).all(|part| self.text.contains(part))
+    }
+
+    fn replaced(&self, typed: &str, meant: &str) -> Contrast {
+        // The text spells small numbers out.
+        let mut parts = meant.split([':', '=', ',']);
+        if parts.all(|part| self.names(part) || part.parse::<u8>().is_ok()) {
+            let is_asked = self.names(meant)
+                && !meant.starts_with('-')
+                && (self.last.failed() || !self.names(typed));
+            return self.instead(
+                if is_asked { Weight::Likely } else { Weight::Possible },
+                typed,
+                meant,
+            );
+        }
+        let sentence = say!(
+            self.tongue,
+            "No seu comando, reveja `{typed}`.",
+            "In your command, look again at `{typed}`."
+        );
+        Contrast::new(Weight::Possible, &[], sentence)
+    }
+
+    fn left_out(&self, word: &str) -> Option<Contrast> {
+        let (failed, is_option) = (self.last.failed(), word.starts_with('-'));
+        // A second `update` can bring another option.
+        let may_follow = is_option && !failed && self.last.words.iter().any(|own| own == "update");
+        (self.names(word) && !may_follow).then(|| {
+            let sentence =
+                say!(self.tongue, "Faltou `{word}` no comando.", "The command lacks `{word}`.");
+            Contrast::new(
+                if is_option { Weight::Likely } else { Weight::Possible },
+                &[word],
+                sentence,
+            )
+        })
+    }
+}
+
+fn is_command(word: &str) -> bool {
+    PATHS.iter().any(|path| path.split(' ').any(|own| own == word))
+}
+
+/// A word without the signs and capitals that beginners mix up.
+fn letters(word: &str) -> String {
+    word.replace([' ', ':', '=', ',', '-', '_', '.', '/'], "").to_ascii_lowercase()
+}

@@ -1,0 +1,9 @@
+//! What the coach can say to a learner. The player decides when to say it.
+
+pub mod common;
+pub(crate) mod contrast;
+pub mod explain;
+pub(crate) mod misread;
+pub mod slip;
+pub mod waiting;
+pub(crate) mod why;

@@ -1,0 +1,596 @@
+//! Slips of typing, from Docker's own table of commands: a word in the wrong place, missing or
+//! nearly right, or an option that is called otherwise.
+//!
+//! Docker's answer to most of them is a usage text.
+
+use crate::format::diagnostic::distance;
+use crate::tongue::say;
+use docker::Coverage;
+use locale::Tongue;
+use shell::Finished;
+use std::sync::LazyLock;
+
+/// Docker's commands, with a row for each of their options.
+pub static TABLE: LazyLock<Vec<Coverage>> = LazyLock::new(docker::commands);
+pub(crate) static PATHS: LazyLock<Vec<&str>> = LazyLock::new(docker::paths);
+
+/// Verbs as people call them, and Docker's own words.
+const VERBS: &[(&str, &str)] = &[
+    ("add", "create"),
+    ("new", "create"),
+    ("delete", "rm"),
+    ("del", "rm"),
+    ("list", "ls"),
+    ("show", "ls"),
+    ("edit", "update"),
+    ("change", "update"),
+    ("set", "update"),
+    ("modify", "update"),
+    ("upgrade", "update"),
+    ("cat", "inspect"),
+    ("view", "inspect"),
+    ("info", "inspect"),
+];
+
+/// Commands that are looked for in another group, or under another name in theirs.
+const ELSEWHERE: &[(&str, &str)] = &[
+    ("swarm start", "swarm init"),
+    ("swarm create", "swarm init"),
+    ("swarm ls", "node ls"),
+    ("swarm ps", "node ls"),
+    ("swarm rm", "node rm"),
+    ("swarm inspect", "node inspect"),
+    ("swarm rotate", "swarm join-token --rotate"),
+    ("node create", "swarm join"),
+    ("service run", "service create"),
+    ("service tasks", "service ps"),
+    ("service task", "service ps"),
+    ("service status", "service ps"),
+    ("service exec", "exec"),
+    ("node exec", "exec"),
+    ("stack exec", "exec"),
+    ("node drain", "node update --availability drain"),
+    ("node pause", "node update --availability pause"),
+    ("node active", "node update --availability active"),
+    ("node activate", "node update --availability active"),
+    ("node cordon", "node update --availability pause"),
+    ("node uncordon", "node update --availability active"),
+    ("stack create", "stack deploy"),
+    ("stack start", "stack deploy"),
+    ("stack stop", "stack rm"),
+    ("stack down", "stack rm"),
+    ("stack update", "stack deploy"),
+    ("stack scale", "service scale"),
+];
+
+/// Programs of the machine that beginners take for commands of Docker.
+const PROGRAMS: &str = "curl wget ping nc nslookup cat echo printf nano vi sed grep ip systemctl";
+
+/// Groups that Docker does not have, and where to look instead.
+const GROUPS: &[(&str, &str)] = &[
+    ("task", "service ps"),
+    ("tasks", "service ps"),
+    ("machine", "node ls"),
+    ("machines", "node ls"),
+    ("cluster", "node ls"),
+    ("replicas", "service scale"),
+    ("token", "swarm join-token"),
+];
+
+/// Options that people look for under another name.
+const FLAGS: &[(&str, &str)] = &[
+    ("--port", "--publish"),
+    ("--ports", "--publish"),
+    ("--expose", "--publish"),
+    ("--scale", "--replicas"),
+    ("--count", "--replicas"),
+    ("--instances", "--replicas"),
+    ("--file", "--compose-file"),
+    ("--volume", "--mount"),
+    ("--global", "--mode"),
+    ("--address", "--advertise-addr"),
+    ("--container", "--image"),
+    ("--version", "--image"),
+    ("--tag", "--image"),
+    ("--envs", "--env"),
+    ("--ip", "--advertise-addr"),
+    ("--drain", "--availability"),
+    ("--pause", "--availability"),
+    ("--active", "--availability"),
+    ("--status", "--availability"),
+    ("--state", "--availability"),
+    ("--net", "--network"),
+    ("--restart", "--restart-condition"),
+    ("--retries", "--restart-max-attempts"),
+];
+
+/// Values that say by themselves which option they belong to.
+const VALUES: &[(&str, &str)] = &[
+    ("drain", "--availability"),
+    ("pause", "--availability"),
+    ("active", "--availability"),
+    ("overlay", "--driver"),
+    ("bridge", "--driver"),
+    ("global", "--mode"),
+    ("replicated-job", "--mode"),
+    ("global-job", "--mode"),
+];
+
+/// The slip in a command's words, if they tell one.
+pub(crate) fn slip(last: &Finished, tongue: Tongue) -> Option<String> {
+    let mut words: Vec<&str> = last.words.iter().map(String::as_str).collect();
+    if words.first() == Some(&"sudo") {
+        words.remove(0);
+    }
+    let (program, rest) = words.split_first().filter(|_| last.failed())?;
+    if wants_more(last) && last.line.contains("$(") {
+        let machine = &last.machine;
+        if last.line.contains("$(docker ps") {
+            return Some(say!(
+                tongue,
+                "`docker ps` não achou esse contêiner no {machine}: ele está em outra máquina. Se \
+                 for de um serviço, veja a coluna NODE de `docker service ps`.",
+                "`docker ps` found no such container on {machine}: it is on another machine. If \
+                 it belongs to a service, see the NODE column of `docker service ps`."
+            ));
+        }
+        return Some(say!(
+            tongue,
+            "O comando entre `$(` e `)` não retornou nada no {machine}, por isso faltou um \
+             argumento.",
+            "The command between `$(` and `)` printed nothing on {machine}, so an argument is \
+             missing."
+        ));
+    }
+    // the word behind `$(…)` stands in its place
+    let shifted = last.stderr.split_once("No such container: ").is_some_and(|(_, name)| {
+        let name = name.lines().next().unwrap_or_default();
+        last.line.contains("$(") && last.line.contains(&format!(") {name}"))
+    });
+    if shifted {
+        let machine = &last.machine;
+        return Some(say!(
+            tongue,
+            "O comando entre `$(` e `)` não retornou nada: o {machine} não tem esse contêiner. A \
+             coluna NODE de `docker service ps` diz em que nó ele está.",
+            "The command between `$(` and `)` printed nothing: {machine} has no such container. \
+             The NODE column of `docker service ps` shows where it runs."
+        ));
+    }
+    if *program == "docker" {
+        refused(rest, &last.stderr, tongue)
+    } else {
+        no_docker(program, rest, &last.stderr, tongue)
+    }
+}
+
+/// A line that does not begin with `docker`, though it means to.
+fn no_docker(program: &str, rest: &[&str], stderr: &str, tongue: Tongue) -> Option<String> {
+    if matches!(program, "$" | "#" | ">") || program.starts_with("root@") {
+        return Some(say!(
+            tongue,
+            "`{program}` faz parte do prompt, que o terminal já mostra. Digite só o que vem \
+             depois dele.",
+            "`{program}` belongs to the prompt, which the terminal writes itself. Type only what \
+             comes after it."
+        ));
+    }
+    let begins = |path: &str| path.split(' ').next() == Some(program);
+    let all: Vec<&str> = std::iter::once(program).chain(rest.iter().copied()).collect();
+    if PATHS.iter().any(|path| begins(path) && path.contains(' '))
+        && let Some(path) = path_of(&all)
+    {
+        return Some(say!(
+            tongue,
+            "Falta `docker` no começo da linha: `docker {path}`.",
+            "`docker` is missing at the beginning of the line: `docker {path}`."
+        ));
+    }
+    if !stderr.contains("command not found") {
+        return None;
+    }
+    if let Some(group) = program.strip_prefix("docker-")
+        && PATHS.iter().any(|path| path.split(' ').next() == Some(group))
+    {
+        return Some(say!(
+            tongue,
+            "`docker` e `{group}` são duas palavras, com um espaço no meio.",
+            "`docker` and `{group}` are two words, with a space in between."
+        ));
+    }
+    let near = program.eq_ignore_ascii_case("docker") || distance(program, "docker") <= 2;
+    near.then(|| {
+        say!(
+            tongue,
+            "`{program}` não é um comando: o nome é `docker`, em letras minúsculas.",
+            "`{program}` is not a command: the name is `docker`, in lowercase."
+        )
+    })
+}
+
+/// A line that Docker's parser refuses.
+fn refused(words: &[&str], stderr: &str, tongue: Tongue) -> Option<String> {
+    if let Some(word) = words.iter().find(|word| word.starts_with(['–', '—'])) {
+        return Some(say!(
+            tongue,
+            "`{word}` começa com um travessão, que alguns editores põem no lugar de dois traços: \
+                `--`.",
+            "`{word}` begins with a dash that some editors put in the place of two hyphens: `--`."
+        ));
+    }
+    if let Some(word) = words.iter().find(|word| word.contains(['“', '”', '‘', '’'])) {
+        return Some(say!(
+            tongue,
+            "As aspas de `{word}` são curvas, e o shell só entende as retas: apague-as e digite \
+                de novo.",
+            "The quotes of `{word}` are curly, and the shell knows only straight ones: type them \
+             again."
+        ));
+    }
+    if let Some(sign) = words.iter().find(|word| ["=", "==", "!="].contains(word)) {
+        return Some(say!(
+            tongue,
+            "Tire os espaços em volta de `{sign}`: os dois lados formam uma palavra só.",
+            "Remove the spaces around `{sign}`: both sides form one word."
+        ));
+    }
+    if let Some(word) = words.first().filter(|word| shell::is_fault(&[(**word).to_owned()])) {
+        return Some(say!(
+            tongue,
+            "`{word}` é um comando do laboratório. Digite sem `docker` na frente.",
+            "`{word}` is a command of the lab. Type it without `docker` in front."
+        ));
+    }
+    if let Some(word) = words.first().filter(|word| PROGRAMS.split(' ').any(|own| own == **word)) {
+        return Some(say!(
+            tongue,
+            "`{word}` é um comando do Linux. Digite sem `docker` na frente.",
+            "`{word}` is a Linux command. Type it without `docker` in front."
+        ));
+    }
+    match path_of(words) {
+        Some(path) => glued(path, stderr, tongue).or_else(|| flag(path, words, stderr, tongue)),
+        None => path(words, tongue),
+    }
+}
+
+/// The command that these words begin with.
+pub fn path_of(words: &[&str]) -> Option<&'static str> {
+    let begins =
+        |path: &&str| path.split(' ').eq(words.iter().copied().take(path.split(' ').count()));
+    PATHS.iter().copied().filter(begins).max_by_key(|path| path.len())
+}
+
+/// Words that are no command.
+fn path(words: &[&str], tongue: Tongue) -> Option<String> {
+    let typed: Vec<&str> = words.iter().copied().take_while(|w| !w.starts_with('-')).collect();
+    let (first, second) = (*typed.first()?, typed.get(1).copied().unwrap_or_default());
+    let group = PATHS.iter().any(|path| path.split(' ').next() == Some(first));
+    let alone = second.is_empty() || !group && !PATHS.iter().any(|path| path.ends_with(second));
+    let wrong = if alone { first.to_owned() } else { format!("{first} {second}") };
+    if let Some(right) = path_of(&[second, first]).filter(|path| path.contains(' ')) {
+        return Some(swapped(right, tongue));
+    }
+    if first == "service"
+        && ["start", "stop", "restart", "pause", "kill", "up", "down"].contains(&second)
+    {
+        return Some(say!(
+            tongue,
+            "Não há `docker service {second}`. Para iniciar ou parar tarefas, mude o estado \
+             desejado do serviço. `docker service --help` lista os subcomandos.",
+            "There is no `docker service {second}`. To start or stop tasks, change the service's \
+             desired state. `docker service --help` lists the commands."
+        ));
+    }
+    let right = nearest(first, second)?;
+    Some(say!(
+        tongue,
+        "Não há `docker {wrong}`. O comando é `docker {right}`.",
+        "There is no `docker {wrong}`. The command is `docker {right}`."
+    ))
+}
+
+pub(crate) fn swapped(right: &str, tongue: Tongue) -> String {
+    say!(
+        tongue,
+        "A ordem das palavras está trocada. Escreva `docker {right}`.",
+        "The words are in the wrong order. Type `docker {right}`."
+    )
+}
+
+/// The command that was most likely meant.
+fn nearest(first: &str, second: &str) -> Option<&'static str> {
+    let paths = || PATHS.iter().copied();
+    let verb = VERBS.iter().find(|(called, _)| *called == second).map_or(second, |(_, verb)| verb);
+    let full = format!("{first} {verb}");
+    let elsewhere = ELSEWHERE.iter().find(|(called, _)| *called == full);
+    if let Some((_, path)) = elsewhere.or(GROUPS.iter().find(|(called, _)| *called == first)) {
+        return Some(path);
+    }
+    let group = paths().any(|path| path.split_once(' ').is_some_and(|(group, _)| group == first));
+    // one slip in a short word, two in a long one
+    let slips = |right: &str, typed: &str| {
+        let slips = distance(right, typed);
+        if slips * 3 <= right.len().max(3) { slips } else { 100 }
+    };
+    let cost = |path: &str| match path.split_once(' ') {
+        Some((g, v)) if group && g == first && verb.len() > 3 && v.ends_with(verb) => 0,
+        Some((g, v)) => slips(g, first) + slips(v, verb),
+        None if group => 100,
+        None => slips(path, first),
+    };
+    let close = |path: &&str| cost(path) < 100;
+    let near = paths().filter(close).min_by_key(|path| (cost(path), !path.contains(' ')));
+    // or the verb of one group only, without it or behind another one
+    let word = if group { verb } else { first };
+    let of_swarm = |group: &str| ["node", "service", "stack", "swarm"].contains(&group);
+    let mut own = paths().filter(|path| {
+        path.split_once(' ').is_some_and(|(group, verb)| of_swarm(group) && verb == word)
+    });
+    near.or_else(|| own.next().filter(|_| own.next().is_none()))
+}
+
+/// An option with its value right behind it.
+fn glued(path: &str, stderr: &str, tongue: Tongue) -> Option<String> {
+    let wrong = stderr.split_once("unknown flag: ")?.1.split_whitespace().next()?;
+    let own = TABLE.iter().filter(|row| row.command == path && !row.flag.is_empty());
+    let cuts = own.filter_map(|row| Some((&row.flag, wrong.strip_prefix(&row.flag)?)));
+    let (flag, value) = cuts.max_by_key(|cut| cut.0.len())?;
+    let value = value.trim_start_matches(':');
+    let is_value = value.contains(|c: char| c.is_ascii_digit() || c == '.')
+        || VALUES.iter().any(|row| row.0 == value);
+    (is_value && !value.starts_with('-')).then(|| {
+        say!(
+            tongue,
+            "Ponha um espaço entre a opção `{flag}` e o valor `{value}`.",
+            "Put a space between the option `{flag}` and its value `{value}`."
+        )
+    })
+}
+
+/// An option that the command does not know.
+fn flag(path: &str, words: &[&str], stderr: &str, tongue: Tongue) -> Option<String> {
+    let own = || TABLE.iter().filter(|row| row.command == path && !row.flag.is_empty());
+    let (wrong, name) = if let Some((_, rest)) = stderr.split_once("unknown flag: ") {
+        let wrong = rest.split_whitespace().next()?;
+        (wrong, wrong.to_owned())
+    } else if let Some((_, rest)) = stderr.split_once("unknown shorthand flag: ") {
+        let word = rest.split_once(" in ")?.1.split_whitespace().next()?;
+        let typed =
+            words.iter().find(|w| w.starts_with('-') && w.ends_with(word.trim_start_matches('-')));
+        let typed = typed.map_or(word, |typed| typed.split('=').next().unwrap_or(typed));
+        let letter = match typed.trim_start_matches('-') {
+            "f" if path == "stack deploy" => "c",
+            letter => letter,
+        };
+        // what a letter stands for where the object is made
+        let made = TABLE.iter().find(|row| {
+            row.short.is_some_and(|short| letter == short.to_string())
+                && row.command.split(' ').next() == path.split(' ').next()
+        });
+        let forced = || (letter == "f").then(|| "--force".to_owned());
+        // or what it is where a container is made
+        let run = || {
+            let short = letter.chars().next();
+            TABLE.iter().find(|row| row.command == "run" && row.short == short)
+        };
+        let name = if letter.chars().count() > 1 {
+            format!("--{letter}")
+        } else {
+            forced().or_else(|| made.or_else(run).map(|row| row.flag.clone()))?
+        };
+        (typed, name)
+    } else {
+        return None;
+    };
+    let other = FLAGS.iter().filter(|(called, _)| *called == name).map(|(_, flag)| *flag);
+    let other = other.into_iter().find(|flag| own().any(|row| row.flag == *flag));
+    let name = other.map_or(name, str::to_owned);
+    // `--constraint-add` for `--constraint`, `--update-delay` for `--delay`
+    let (begin, end) = (format!("{name}-"), name.replacen("--", "-", 1));
+    let related = |row: &&Coverage| {
+        (row.flag.starts_with(&begin) || row.flag.ends_with(&end))
+            && !row.flag.ends_with("-keys")
+            && (!row.flag.starts_with("--no-") || name == "--trunc")
+    };
+    let family: Vec<String> = own().filter(related).map(|row| format!("`{}`", row.flag)).collect();
+    let right = match own().find(|row| row.flag == name) {
+        Some(row) => format!("`{}`", row.flag),
+        // Eight or more similar options point to none of them.
+        None if (1..8).contains(&family.len()) => family.join(", "),
+        None => {
+            let cost = |flag: &str| {
+                let begins = flag.starts_with(&name) || name.starts_with(flag);
+                let slips = distance(flag, &name);
+                match begins && name.len() > 5 {
+                    true => 0,
+                    false if slips * 4 > flag.len() => 100,
+                    false => slips,
+                }
+            };
+            let near = own().min_by_key(|row| cost(&row.flag))?;
+            if cost(&near.flag) > 2 {
+                return of_another(path, &name, tongue);
+            }
+            format!("`{}`", near.flag)
+        }
+    };
+    if !wrong.starts_with("--") && wrong.len() > 2 {
+        return Some(say!(
+            tongue,
+            "Uma opção por extenso leva dois traços: {right}, e não `{wrong}`.",
+            "An option written in full takes two hyphens: {right}, not `{wrong}`."
+        ));
+    }
+    if let Some(value @ ("drain" | "pause" | "active")) = wrong.strip_prefix("--")
+        && right.contains("--availability")
+    {
+        return Some(say!(
+            tongue,
+            "`docker {path}` não tem a opção `{wrong}`. Escreva `--availability {value}`.",
+            "`docker {path}` has no option `{wrong}`. Write `--availability {value}`."
+        ));
+    }
+    let many = right.contains(',');
+    let (called, it) = if many {
+        ("As opções parecidas se chamam", "Similar options are")
+    } else {
+        ("A opção parecida se chama", "A similar option is")
+    };
+    Some(say!(
+        tongue,
+        "`docker {path}` não tem a opção `{wrong}`. {called} {right}.",
+        "`docker {path}` has no option `{wrong}`. {it} called {right}."
+    ))
+}
+
+/// An option that belongs to another command.
+fn of_another(path: &str, name: &str, tongue: Tongue) -> Option<String> {
+    if name == "--image" {
+        return Some(say!(
+            tongue,
+            "`docker {path}` não tem a opção `--image`. Escreva só o nome da imagem, depois das \
+             opções.",
+            "`docker {path}` has no option `--image`: here the image comes by itself, after the \
+                options."
+        ));
+    }
+    let has = |other: &&str| TABLE.iter().any(|row| row.command == *other && row.flag == name);
+    let others = [
+        "service create",
+        "service update",
+        "node update",
+        "swarm join-token",
+        "swarm init",
+        "swarm join",
+    ];
+    let more = ["run", "network create", "stack deploy"];
+    // a container's command, like `start`, is one word
+    let first = (!path.contains(' ')).then_some("run");
+    // or its group was left out
+    let whole = TABLE
+        .iter()
+        .map(|row| row.command)
+        .filter(|other| other.split_once(' ').is_some_and(|(_, verb)| verb == path));
+    let group = path.split(' ').next();
+    let beside = PATHS.iter().copied().filter(|other| other.split(' ').next() == group);
+    let all = whole.chain(first).chain(others).chain(more).chain(beside.rev());
+    let other = all.filter(|other| *other != path).find(has)?;
+    Some(say!(
+        tongue,
+        "`docker {path}` não tem a opção `{name}`: ela é de `docker {other}`.",
+        "`docker {path}` has no option `{name}`: it belongs to `docker {other}`."
+    ))
+}
+
+fn wants_more(last: &Finished) -> bool {
+    last.failed()
+        && ["requires exactly", "requires at least"].iter().any(|t| last.stderr.contains(t))
+}
+
+/// An argument that a command cannot do without.
+pub(crate) fn missing(last: &Finished, tongue: Tongue) -> Option<String> {
+    // what `$(…)` should have given is missing for a reason of its own
+    if !wants_more(last) || last.line.contains("$(") {
+        return None;
+    }
+    let line = docker::canonical(&last.words)?;
+    let words: Vec<&str> = line.words.iter().skip(1).map(String::as_str).collect();
+    let path = path_of(&words)?;
+    let rest = words.iter().skip(path.split(' ').count()).skip_while(|w| w.starts_with("--"));
+    let given: Vec<&str> = rest.copied().collect();
+    let usage = TABLE.iter().find(|row| row.command == path)?.usage;
+    let mut names = usage.split(' ').filter(|word| !word.starts_with('['));
+    let own = |word: &&&str| {
+        let name = word.split('=').next().unwrap_or(word);
+        TABLE.iter().any(|row| row.command == path && row.flag == format!("--{name}"))
+    };
+    if let Some(option) = given.iter().find(own) {
+        return Some(say!(
+            tongue,
+            "Sem os dois traços, `{option}` não é uma opção: escreva `--{option}`.",
+            "Without the two hyphens `{option}` is not an option: write `--{option}`."
+        ));
+    }
+    if given.iter().any(|word| word.starts_with(['–', '—', '=']) || *word == "!=") {
+        return None;
+    }
+    let has = |flag: &str| TABLE.iter().any(|row| row.command == path && row.flag == flag);
+    let values = || VALUES.iter().filter(|(_, flag)| has(flag));
+    let loose = given.iter().find_map(|word| values().find(|(value, _)| value == word));
+    if let Some((value, flag)) = loose {
+        return Some(say!(
+            tongue,
+            "Falta a opção antes do valor `{value}`. Escreva `{flag} {value}`.",
+            "`{value}` is a value, and its option is missing: `{flag} {value}`."
+        ));
+    }
+    if path == "node update"
+        && given.len() > 1
+        && given.iter().all(|word| word.ends_with(|c: char| c.is_ascii_digit()) && word.len() > 4)
+    {
+        return Some(say!(
+            tongue,
+            "`docker node update` aceita um nó só. Rode o comando uma vez para cada nó.",
+            "`docker node update` takes one node. Run the command once for each node."
+        ));
+    }
+    if given.len() > names.clone().count() {
+        let given = given.join(" ");
+        return Some(say!(
+            tongue,
+            "`docker {path}` recebeu argumentos demais: `{given}`. Veja se sobrou uma palavra, \
+             ou se faltou o nome de uma opção ou um `;`.",
+            "`docker {path}` got too many arguments: `{given}`. One is extra, or is the value of \
+             a missing option."
+        ));
+    }
+    let wanted = names.nth(given.len())?;
+    let (portuguese, english) = match wanted {
+        "NODE" => ("o nome do nó", "the node's name"),
+        "SERVICE" => ("o nome do serviço", "the service's name"),
+        "IMAGE" => ("a imagem", "the image"),
+        "CONTAINER" => ("o nome ou o ID do contêiner", "the container's name or ID"),
+        "NETWORK" => ("o nome da rede", "the network's name"),
+        "STACK" => ("o nome da stack", "the stack's name"),
+        "SECRET" => ("o nome do secret", "the secret's name"),
+        "CONFIG" => ("o nome da config", "the config's name"),
+        "VOLUME" => ("o nome do volume", "the volume's name"),
+        "COMMAND" => {
+            ("o programa que o contêiner vai rodar", "the program that the container is to run")
+        }
+        "self|NODE" => ("o nome do nó", "the node's name"),
+        _ => return None,
+    };
+    Some(say!(
+        tongue,
+        "Falta {portuguese} no fim do comando, depois das opções.",
+        "Add {english} at the end, after the options."
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn right(line: &str) -> String {
+        let words: Vec<&str> = line.split(' ').collect();
+        path(&words, Tongue::English).unwrap_or_default()
+    }
+
+    #[test]
+    fn a_command_that_is_not_there_leads_to_the_one_that_is() {
+        for (typed, meant) in [
+            ("ls node", "`docker node ls`"),
+            ("services ls", "`docker service ls`"),
+            ("scale web=3", "`docker service scale`"),
+            ("node leave", "`docker swarm leave`"),
+            ("swarm token worker", "`docker swarm join-token`"),
+            ("node delete node5", "`docker node rm`"),
+            ("servcie ls", "`docker service ls`"),
+        ] {
+            assert!(right(typed).contains(meant), "{typed}: {}", right(typed));
+        }
+        assert_eq!(right("frobnicate all"), "");
+    }
+}

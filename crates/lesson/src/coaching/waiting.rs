@@ -1,0 +1,220 @@
+//! Why a terminal is busy: a person follows its output, or its command waits in vain.
+
+use crate::tongue::say;
+use api::{NodeRole, Task, TaskState, Timestamp};
+use lab::MachineView;
+use locale::Tongue;
+use shell::Desk;
+
+/// A command that waits for so long gets an explanation.
+const HANGS_US: u64 = 4_000_000;
+
+/// The exit status of a command that Ctrl+C ended.
+pub const INTERRUPTED: i32 = 130;
+
+/// The commands of a line, each as its words; docker's in their canonical form.
+fn commands(line: &str) -> impl Iterator<Item = Vec<String>> {
+    line.split([';', '|', '&', '\n']).map(|command| {
+        let before = |word: &&str| matches!(*word, "sudo" | "do" | "then" | "time");
+        let words: Vec<String> =
+            command.split_whitespace().skip_while(before).map(str::to_owned).collect();
+        let is_docker = words.first().is_some_and(|word| word.starts_with("docker"));
+        is_docker.then(|| docker::canonical(&words)).flatten().map_or(words, |line| line.words)
+    })
+}
+
+/// Whether one command of a line fits.
+fn any_command(line: &str, fits: impl Fn(&[&str]) -> bool) -> bool {
+    commands(line).any(|words| fits(&words.iter().map(String::as_str).collect::<Vec<_>>()))
+}
+
+/// Whether a line prints as time passes, for a person to watch.
+#[must_use]
+pub fn is_watched(line: &str) -> bool {
+    any_command(line, |words| match words {
+        ["watch" | "ping" | "top" | "while", ..] | ["docker", "attach", ..] => true,
+        ["tail" | "journalctl", rest @ ..] => rest.iter().any(|word| word.starts_with("-f")),
+        ["docker", "compose", rest @ ..] if rest.contains(&"up") => {
+            !rest.iter().any(|word| matches!(*word, "--detach" | "--wait" | "--no-start"))
+        }
+        ["docker", "events" | "stats", rest @ ..] => !rest.contains(&"--no-stream"),
+        ["docker", rest @ ..] => rest.contains(&"--follow") || rest.contains(&"ping"),
+        _ => false,
+    })
+}
+
+/// Whether a person follows the output of some terminal, or edits a file.
+#[must_use]
+pub fn is_followed(desk: &Desk) -> bool {
+    desk.view().machines.iter().any(|machine| {
+        let Some((line, _)) = desk.running(&machine.name) else { return false };
+        desk.terminal(&machine.name).is_some_and(|view| view.screen.is_some()) || is_watched(line)
+    })
+}
+
+/// Why the command in a machine's terminal hangs; nothing for a command that makes progress.
+#[must_use]
+pub fn hang(desk: &Desk, terminal: &str, tongue: Tongue) -> Option<String> {
+    let (line, since) = desk.running(terminal)?;
+    if desk.now().since_us(since) < HANGS_US {
+        return None;
+    }
+    let machine = &desk.terminal(terminal)?.machine;
+    let why = unanswered(desk, machine, line, tongue)
+        .or_else(|| stuck_service(desk, line, since, tongue))?;
+    Some(with_way_out(&why, tongue))
+}
+
+/// An explanation for a command that still runs.
+pub(crate) fn with_way_out(why: &str, tongue: Tongue) -> String {
+    say!(tongue, "{why} Ctrl+C libera o terminal.", "{why} Ctrl+C gives the prompt back.")
+}
+
+/// Why nobody answers a line that was typed on a machine.
+pub(crate) fn unanswered(desk: &Desk, machine: &str, line: &str, tongue: Tongue) -> Option<String> {
+    let own = desk.view().machine(machine)?;
+    silent_machine(desk, own, line, tongue).or_else(|| no_leader(desk, own, line, tongue))
+}
+
+fn hears(own: &MachineView, other: &MachineView) -> bool {
+    let linked = own.link.plugged && other.link.plugged && own.link.part == other.link.part;
+    own.machine == other.machine || (linked && other.powered && !other.frozen)
+}
+
+fn silent_machine(desk: &Desk, own: &MachineView, line: &str, tongue: Tongue) -> Option<String> {
+    let called = |other: &MachineView| {
+        any_command(line, |words| {
+            let mut parts = words.iter().flat_map(|word| word.split([':', '/', '@']));
+            matches!(words, ["curl" | "wget" | "ssh", ..] | ["docker", "swarm", "join", ..])
+                && parts.any(|part| part == other.name || part == other.ip)
+        })
+    };
+    let name = &desk.view().machines.iter().find(|m| !hears(own, m) && called(m))?.name;
+    Some(say!(
+        tongue,
+        "O {name} não responde: está desligado, congelado ou fora do alcance desta máquina.",
+        "{name} does not answer: it is off, frozen or out of this machine's reach."
+    ))
+}
+
+fn no_leader(desk: &Desk, own: &MachineView, line: &str, tongue: Tongue) -> Option<String> {
+    let view = desk.view();
+    let swarm = view.swarm.as_deref().filter(|_| own.role == Some(NodeRole::Manager))?;
+    let heard = view.machines.iter().filter(|m| m.raft.is_some() && m.daemon && hears(own, m));
+    let asks_leader = |words: &[&str]| {
+        matches!(
+            words,
+            ["docker", "node" | "service" | "stack" | "secret" | "config" | "network" | "info", ..]
+                | ["docker", "swarm", "update" | "join-token", ..]
+        )
+    };
+    let (up, all, needed) = (heard.clone().count(), swarm.members, swarm.quorum);
+    // A leader without a majority goes on leading for some seconds, and decides nothing.
+    let led = up >= needed as usize && heard.clone().any(|m| Some(m.machine) == swarm.leader);
+    if led || !any_command(line, asks_leader) {
+        return None;
+    }
+    Some(if up < needed as usize {
+        say!(
+            tongue,
+            "O comando fica sem resposta porque falta quórum: {up} de {all} gerentes no ar, e o \
+             mínimo é {needed}. Sem maioria não há líder.",
+            "The command gets no answer because there is no quorum: {up} of {all} managers up, \
+             {needed} needed. Without a majority there is no leader."
+        )
+    } else {
+        say!(
+            tongue,
+            "O comando fica sem resposta porque os gerentes estão elegendo um líder. Espere a \
+             eleição e repita o comando.",
+            "The command gets no answer because the managers are electing a leader. Wait for the \
+             election and repeat the command."
+        )
+    })
+}
+
+/// The client waits for a service that the line changed, and a task of that service cannot run.
+fn stuck_service(desk: &Desk, line: &str, since: Timestamp, tongue: Tongue) -> Option<String> {
+    let swarm = desk.view().swarm.as_deref()?;
+    let named = |name: &str| line.split([' ', '=']).any(|word| word == name);
+    let mut changed = swarm.services.iter().filter(|view| {
+        let service = &view.service;
+        service.meta.created_at >= since || named(&service.spec.annotations.name)
+    });
+    let why = changed.find_map(|view| {
+        let own = |task: &&share::Rc<Task>| task.service_id == Some(view.service.id);
+        // An update that meets a failure pauses or rolls back, and its command ends.
+        let updates = view.service.update_status.is_some();
+        let tasks = swarm.tasks.iter().filter(own);
+        let mut tasks = tasks.filter(|task| !updates || task.status.state < TaskState::Running);
+        tasks.find_map(|task| trouble(task, since, desk.now(), tongue))
+    })?;
+    let converges = |words: &[&str]| {
+        matches!(words, ["docker", "service", "create" | "update" | "scale" | "rollback", ..])
+            && !words.contains(&"--detach")
+    };
+    any_command(line, converges).then_some(why)
+}
+
+fn trouble(task: &Task, since: Timestamp, now: Timestamp, tongue: Tongue) -> Option<String> {
+    let (name, error, state) =
+        (&task.service_annotations.name, &task.status.err, task.status.state);
+    let wanted = task.desired_state <= TaskState::Running;
+    let new = task.meta.created_at >= since;
+    if state == TaskState::Pending && wanted && !error.is_empty() {
+        Some(say!(
+            tongue,
+            "O comando espera uma tarefa de `{name}`, e nenhum nó serve para ela: `{error}`.",
+            "The command waits for a task of `{name}`, and no node fits it: `{error}`."
+        ))
+    } else if wanted && lacks_address(task, now) {
+        Some(say!(
+            tongue,
+            "Há tarefas de `{name}` paradas em `New`: acabaram os endereços IP da rede delas.",
+            "Tasks of `{name}` stay `New`: their network has no IP address left."
+        ))
+    } else if new && matches!(state, TaskState::Failed | TaskState::Rejected) {
+        Some(say!(
+            tongue,
+            "O comando espera as tarefas de `{name}`, e uma delas falhou: `{error}`.",
+            "The command waits for the tasks of `{name}`, and one of them failed: `{error}`."
+        ))
+    } else if new && state == TaskState::Complete && task.job_iteration.is_none() {
+        Some(say!(
+            tongue,
+            "O programa de `{name}` termina logo, e o swarm cria outra tarefa a cada vez. Um \
+             serviço precisa de um programa que continue rodando, como `sleep 1d`.",
+            "The program of `{name}` ends at once, and the swarm makes another task each time. A \
+             service needs a program that goes on running, such as `sleep 1d`."
+        ))
+    } else {
+        None
+    }
+}
+
+/// Whether a task waits for an IP address. A task that gets its addresses leaves `New` at once.
+#[must_use]
+pub fn lacks_address(task: &Task, now: Timestamp) -> bool {
+    task.status.state == TaskState::New && now.since_us(task.meta.created_at) > 2_000_000
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn lines_that_print_as_time_passes_are_watched() {
+        for line in [
+            "watch docker service ls",
+            "docker service logs -tf web",
+            "docker system events | grep die",
+            "sudo docker container stats",
+            "while true; do curl -s node1; sleep 1; done",
+        ] {
+            assert!(is_watched(line), "{line}");
+        }
+        for line in ["sleep 60", "docker rm -f web", "docker stats --no-stream", "echo watch"] {
+            assert!(!is_watched(line), "{line}");
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! A question of a lesson: an `ask` block as a value.
+
+use crate::checks::claim::{Check, Claim, Rule, Value};
+use crate::format::diagnostic::{Findings, Place};
+use crate::format::grammar::{Lines, outcome};
+use serde::{Deserialize, Serialize};
+
+/// A question.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Ask {
+    /// Its id.
+    pub id: String,
+    /// Where the id stands.
+    pub place: Place,
+    /// The question.
+    pub question: String,
+    /// Choices (value, text); none: typed.
+    pub choices: Vec<(String, String)>,
+    /// Several choices may be ticked.
+    pub several: bool,
+    /// Blocks of the step's text that stand above it.
+    pub after: usize,
+    /// The answer is wanted or compared, and any answer will do. An empty one passes over it.
+    pub guess: bool,
+    /// The `when` lines that tell which choice came true. A rule's text is its choice's value.
+    pub outcomes: Vec<Rule>,
+}
+
+impl Ask {
+    /// Reads an `ask` block.
+    pub(crate) fn read(lines: &Lines<'_>, found: &mut Findings) -> Self {
+        let mut ask = Self::default();
+        for (number, line) in lines.iter() {
+            if let Some(id) = line.strip_prefix("id ") {
+                id.trim().clone_into(&mut ask.id);
+                ask.place = Place::of(number);
+            } else if let Some(choice) = line.trim_start().strip_prefix("- ") {
+                let ticked = choice.strip_prefix("[ ] ");
+                ask.several |= ticked.is_some();
+                if let Some((value, text)) = ticked.unwrap_or(choice).split_once(':') {
+                    ask.choices.push((value.trim().into(), text.trim().into()));
+                }
+            } else if let Some((value, _)) = ask.choices.last().filter(|_| is_outcome(line)) {
+                ask.outcomes.extend(outcome(lines, number, line, value, found));
+            } else if !line.trim().is_empty() {
+                if !ask.question.is_empty() {
+                    ask.question.push(' ');
+                }
+                ask.question.push_str(line.trim());
+            }
+        }
+        ask
+    }
+
+    /// An answer as a learner reads it: the texts of its choices, or the typed words.
+    #[must_use]
+    pub fn worded(&self, answer: &str) -> String {
+        if self.choices.is_empty() {
+            return answer.to_owned();
+        }
+        let choice = |value: &str| self.choices.iter().find(|choice| choice.0 == value);
+        answer
+            .split('+')
+            .map(|value| choice(value).map_or(value, |c| &c.1))
+            .collect::<Vec<_>>()
+            .join("; ")
+    }
+
+    /// Whether this question is a guess in a step with that check.
+    pub(crate) fn is_guess_in(&self, check: &Check) -> bool {
+        let mut wanted = check
+            .lines
+            .iter()
+            .flat_map(|line| &line.claims)
+            .filter_map(|claim| {
+                let Claim::Answer { id, value, .. } = claim else { return None };
+                (*id == self.id).then_some(value)
+            })
+            .peekable();
+        let counts = wanted.peek().is_some() || !self.outcomes.is_empty();
+        counts && wanted.all(|value| matches!(value, Value::Text(any) if any == "*"))
+    }
+}
+
+/// Whether a line of an `ask` block is an indented `when` line.
+pub fn is_outcome(line: &str) -> bool {
+    line.starts_with([' ', '\t']) && line.trim_start().starts_with("when ")
+}

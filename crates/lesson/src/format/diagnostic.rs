@@ -1,0 +1,192 @@
+//! What the linter says of a lesson file: a place, a code, a sentence, a way out.
+
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// How bad a finding is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Severity {
+    /// The lesson works; something looks like a slip.
+    Warning,
+    /// The lesson cannot be played.
+    Error,
+}
+
+/// A place in a lesson file; both count from 1, columns in characters.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Place {
+    /// Line.
+    pub line: u32,
+    /// Column.
+    pub column: u32,
+}
+
+impl Place {
+    /// The beginning of a line.
+    #[must_use]
+    pub const fn of(line: u32) -> Self {
+        Self { line, column: 1 }
+    }
+}
+
+/// One finding.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Diagnostic {
+    /// The file as the caller named it.
+    pub file: String,
+    /// Where in it.
+    pub place: Place,
+    /// How bad.
+    pub severity: Severity,
+    /// `E…` or `W…`, stable.
+    pub code: &'static str,
+    /// The mistake, in Portuguese.
+    pub message: String,
+    /// The way out; may be empty.
+    pub help: String,
+}
+
+impl fmt::Display for Diagnostic {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Place { line, column } = self.place;
+        write!(f, "{}:{line}:{column}: {} {}", self.file, self.code, self.message)?;
+        if self.help.is_empty() { Ok(()) } else { write!(f, "  ajuda: {}", self.help) }
+    }
+}
+
+/// Findings of one file as they are made.
+#[derive(Clone, Debug, Default)]
+pub struct Findings {
+    file: String,
+    list: Vec<Diagnostic>,
+}
+
+impl Findings {
+    /// No finding yet, for the file of this name.
+    pub fn new(file: &str) -> Self {
+        Self { file: file.to_owned(), list: Vec::new() }
+    }
+
+    /// Notes a mistake that keeps the lesson from being played.
+    pub fn error(
+        &mut self,
+        place: Place,
+        code: &'static str,
+        message: impl Into<String>,
+        help: impl Into<String>,
+    ) {
+        self.add(Severity::Error, place, code, message.into(), help.into());
+    }
+
+    /// Notes something that looks like a slip.
+    pub fn warn(
+        &mut self,
+        place: Place,
+        code: &'static str,
+        message: impl Into<String>,
+        help: impl Into<String>,
+    ) {
+        self.add(Severity::Warning, place, code, message.into(), help.into());
+    }
+
+    fn add(
+        &mut self,
+        severity: Severity,
+        place: Place,
+        code: &'static str,
+        message: String,
+        help: String,
+    ) {
+        let file = self.file.clone();
+        self.list.push(Diagnostic { file, place, severity, code, message, help });
+    }
+
+    /// The findings in the order in which they were made.
+    pub fn list(&self) -> &[Diagnostic] {
+        &self.list
+    }
+
+    /// Whether a finding is worse than a warning.
+    pub fn has_errors(&self) -> bool {
+        self.list.iter().any(|found| found.severity == Severity::Error)
+    }
+
+    /// In file order.
+    pub fn finish(mut self) -> Vec<Diagnostic> {
+        self.list.sort_by_key(|d| (d.place, d.code));
+        self.list.dedup();
+        self.list
+    }
+}
+
+/// "você quis dizer «service»?" for the nearest of `known`, if one is near enough.
+pub(crate) fn did_you_mean<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> String {
+    nearest(word, known).map(|meant| format!("você quis dizer «{meant}»?")).unwrap_or_default()
+}
+
+/// The same, or else the list of the known words.
+pub fn meant_or_all(word: &str, known: &[&str]) -> String {
+    let meant = did_you_mean(word, known.iter().copied());
+    if meant.is_empty() && !known.is_empty() { format!("há {}", known.join(", ")) } else { meant }
+}
+
+/// Words of the format as a teacher may write them in Portuguese or from memory.
+const OTHERWISE: &str = "passo:step feito:done pronto:done quando:when if:when se:when nunca:never \
+    depois:then todos:every all:every qualquer:any ou:or e:and como:as em:on rodou:ran \
+    resposta:answer gerente:manager trabalhador:worker líder:leader recusado:refused \
+    failed:failing fails:failing serviço:service nó:node tarefa:task rede:network segredo:secret \
+    máquina:machine arquivo:file portas:ports porta:ports título:title idioma:lang \
+    language:lang solução:solution solucao:solution errado:wrong pergunta:ask question:ask \
+    quiz:ask desligar:poweroff shutdown:poweroff stop:poweroff ligar:poweron start:poweron \
+    cortar:cut religar:heal congelar:freeze descongelar:thaw esperar:wait espera:wait sleep:wait \
+    no:node redes:networks rótulos:labels rotulos:labels semente:seed fechar:close abrir:open";
+
+/// The known word that was probably meant.
+pub fn nearest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+    let word = word.to_ascii_lowercase();
+    let other = OTHERWISE.split(' ').find_map(|pair| pair.strip_prefix(&*word)?.strip_prefix(':'));
+    let far = |k: &str| if other == Some(k) { 0 } else { distance(&word, &k.to_ascii_lowercase()) };
+    // Counting is cheaper than the distance, and a damaged file has thousands of unknown words.
+    let length = word.chars().count();
+    let may_be = |k: &&str| {
+        let foreign = || k.chars().filter(|c| !word.contains(c.to_ascii_lowercase())).count();
+        other == Some(k) || (k.chars().count().abs_diff(length) <= 2 && foreign() <= 2)
+    };
+    let (far, meant) = known.into_iter().filter(may_be).map(|k| (far(k), k)).min()?;
+    (far <= 2 && far * 2 < length.max(meant.len())).then_some(meant)
+}
+
+/// How many letters are to be put in, taken out, changed or swapped with their neighbour.
+pub fn distance(a: &str, b: &str) -> usize {
+    let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
+    let (mut before, mut row): (Vec<usize>, Vec<usize>) = (Vec::new(), (0..=b.len()).collect());
+    for (i, x) in a.iter().enumerate() {
+        let mut next = vec![i + 1];
+        for (j, y) in b.iter().enumerate() {
+            let at = |row: &[usize], k: usize| row.get(k).copied().unwrap_or(usize::MAX / 2);
+            let mut least =
+                (at(&row, j) + usize::from(x != y)).min(at(&row, j + 1) + 1).min(at(&next, j) + 1);
+            let swapped = i > 0 && j > 0 && a.get(i - 1) == Some(y) && b.get(j - 1) == Some(x);
+            if swapped {
+                least = least.min(at(&before, j - 1) + 1);
+            }
+            next.push(least);
+        }
+        before = std::mem::replace(&mut row, next);
+    }
+    row.last().copied().unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_nearest_word_is_offered() {
+        assert_eq!(did_you_mean("servce", ["service", "secret"]), "você quis dizer «service»?");
+        assert_eq!(did_you_mean("xyzzy", ["service", "secret"]), "");
+        assert_eq!(distance("kitten", "sitting"), 3);
+        assert_eq!(distance("dcoker", "docker"), 1);
+        assert_eq!(distance("", "ls"), 2);
+    }
+}

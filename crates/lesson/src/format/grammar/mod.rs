@@ -1,0 +1,370 @@
+//! Reads the line grammar of `check` and `feedback` blocks into [`crate::checks::claim`] values.
+//!
+//! One assertion a line, so every error has a line and a column. Knows no Markdown.
+
+mod reader;
+
+use crate::checks::claim::{Check, Claim, Line, Rule};
+use crate::format::diagnostic::{Findings, Place, nearest};
+use crate::format::token::{Slip, tokens};
+use reader::Reader;
+
+/// Words that may begin a line or a claim, beside the kinds of objects.
+pub const OPENERS: [&str; 18] = [
+    "step", "done", "then", "keep", "never", "within", "stable", "let", "every", "ran", "output",
+    "http", "answer", "commands", "error", "after", "lost", "asked",
+];
+
+/// Words that may follow a claim.
+pub const FOLLOWERS: [&str; 6] = ["as", "or", "and", "on", "failing", "at"];
+
+/// A block's lines as (line number, column where the block's text starts, text).
+pub struct Lines<'a> {
+    /// The number of its first line in the file.
+    pub first_line: u32,
+    /// The column in which its lines begin.
+    pub column: u32,
+    /// The lines.
+    pub text: &'a str,
+}
+
+impl<'a> Lines<'a> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (u32, &'a str)> + '_ {
+        self.text.lines().zip(self.first_line..).map(|(text, line)| (line, text))
+    }
+
+    fn place(&self, line: u32, column: u32) -> Place {
+        Place { line, column: self.column + column + 1 }
+    }
+}
+
+/// Reads a `check` block.
+pub(crate) fn check_block(lines: &Lines<'_>, found: &mut Findings) -> Check {
+    let mut check = Check::default();
+    let mut unread = false;
+    for (number, raw) in lines.iter() {
+        let trimmed = raw.trim_start();
+        let indent = count(raw) - count(trimmed);
+        if trimmed.is_empty() || trimmed.starts_with('#') {
+            continue;
+        }
+        if let Some(message) = trimmed.strip_prefix("->") {
+            match check.lines.last_mut() {
+                Some(line) if indent > 0 => push_text(&mut line.message, message.trim()),
+                Some(_) | None => found.error(
+                    lines.place(number, indent),
+                    "E106",
+                    "mensagem sem uma linha acima",
+                    "recue a linha que começa com «->» sob a afirmação a que pertence",
+                ),
+            }
+            continue;
+        }
+        if let Some(id) = trimmed.strip_prefix("step ") {
+            set_id(&mut check, id.trim(), lines.place(number, indent), found);
+            continue;
+        }
+        if let Some(done) = trimmed.strip_prefix("done ") {
+            push_text(&mut check.done, done.trim());
+            continue;
+        }
+        match line(trimmed) {
+            Ok(mut parsed) => {
+                parsed.place = lines.place(number, indent);
+                check.lines.push(parsed);
+            }
+            Err((column, code, message, mut help)) => {
+                let above = check.lines.last().filter(|line| line.place.line + 1 == number);
+                let speaks =
+                    above.is_some_and(|line| !line.message.is_empty()) || !check.done.is_empty();
+                if speaks && column == 0 && !help.ends_with('?') {
+                    help = "se isto continua a mensagem de cima, junte as duas linhas".into();
+                }
+                unread = true;
+                found.error(lines.place(number, indent + column), code, message, help);
+            }
+        }
+    }
+    if check.id.is_empty() && !unread {
+        // the fence: behind it the file may end
+        found.error(
+            lines.place(lines.first_line.max(2) - 1, 0),
+            "E101",
+            "o bloco check não tem «step ID»",
+            "comece com uma linha como «step crie-o-servico»",
+        );
+    }
+    if check.id.is_empty() {
+        // The step exists all the same, so the mistake is reported once.
+        check.id.push('?');
+    }
+    check
+}
+
+fn set_id(check: &mut Check, id: &str, place: Place, found: &mut Findings) {
+    let good = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
+    if id.is_empty() || !id.chars().all(good) {
+        let help = "use letras minúsculas sem acento, números e «-»";
+        found.error(place, "E107", format!("«{id}» não serve como nome de passo"), help);
+    }
+    check.id = id.to_owned();
+    check.place = place;
+}
+
+fn push_text(to: &mut String, text: &str) {
+    if !to.is_empty() {
+        to.push(' ');
+    }
+    to.push_str(text);
+}
+
+/// Reads a `feedback` block: `when` lines and the indented Markdown below each.
+pub(crate) fn feedback_block(lines: &Lines<'_>, found: &mut Findings) -> Vec<Rule> {
+    let mut rules: Vec<Rule> = Vec::new();
+    for (number, raw) in lines.iter() {
+        let trimmed = raw.trim_start();
+        let indent = count(raw) - count(trimmed);
+        if let Some(condition) = trimmed.strip_prefix("when ").filter(|_| indent == 0) {
+            let place = lines.place(number, 0);
+            match conditions(condition, true) {
+                Ok(when) => rules.push(Rule { place, when, text: String::new() }),
+                Err((column, code, message, help)) => {
+                    found.error(lines.place(number, column + 5), code, message, help);
+                    rules.push(unreadable(place));
+                }
+            }
+            continue;
+        }
+        match rules.last_mut() {
+            Some(rule) if indent > 0 || trimmed.is_empty() => {
+                if !rule.text.is_empty() {
+                    rule.text.push('\n');
+                }
+                rule.text.push_str(trimmed);
+            }
+            _ if trimmed.is_empty() || trimmed.starts_with("# ") => {}
+            above => {
+                let place = lines.place(number, indent);
+                let lacks_text =
+                    above.filter(|rule| rule.text.is_empty()).map(|rule| rule.text.push('?'));
+                let help = match nearest(trimmed.split(' ').next().unwrap_or(""), ["when"]) {
+                    Some(_) if lacks_text.is_none() => {
+                        "escreva «when» e um espaço, sem recuo e sem os dois-pontos"
+                    }
+                    Some(_) | None => {
+                        "recue o texto da regra com dois espaços, abaixo da linha «when …»"
+                    }
+                };
+                found.error(
+                    place,
+                    "E108",
+                    "em um bloco feedback, cada regra começa com «when»",
+                    help,
+                );
+                rules.push(unreadable(place));
+            }
+        }
+    }
+    for rule in &mut rules {
+        rule.text = rule.text.trim().to_owned();
+        if rule.text.is_empty() {
+            found.error(rule.place, "E109", "regra sem texto", "escreva o texto recuado, abaixo");
+        }
+    }
+    rules
+}
+
+/// A rule that never holds. It takes the text below a line with a mistake.
+fn unreadable(place: Place) -> Rule {
+    Rule { place, when: vec![Claim::After(i64::MAX)], text: "?".into() }
+}
+
+/// Reads the `when` line below a choice of a question.
+pub(crate) fn outcome(
+    lines: &Lines<'_>,
+    number: u32,
+    raw: &str,
+    choice: &str,
+    found: &mut Findings,
+) -> Option<Rule> {
+    let condition = raw.trim_start().strip_prefix("when ")?;
+    let start = count(raw) - count(condition);
+    match conditions(condition, false) {
+        Ok(when) => Some(Rule { place: lines.place(number, start), when, text: choice.to_owned() }),
+        Err((column, code, message, help)) => {
+            found.error(lines.place(number, start + column), code, message, help);
+            None
+        }
+    }
+}
+
+fn conditions(text: &str, feedback: bool) -> Result<Vec<Claim>, Slip> {
+    if let (condition, message) = split_message(strip_comment(text))
+        && !message.is_empty()
+    {
+        let help = "escreva o texto na linha de baixo, recuado; um valor com «->» vai entre aspas";
+        return Err((count(condition), "E103", "uma linha when não tem «->»".into(), help.into()));
+    }
+    let tokens = tokens(strip_comment(text))?;
+    let mut reader = Reader::new(&tokens, count(text));
+    let mut claims = vec![reader.claim(feedback)?];
+    while reader.take_word("and") {
+        claims.push(reader.claim(feedback)?);
+    }
+    reader.end()?;
+    Ok(claims)
+}
+
+/// `[then] [mode] claim {or claim} [as STRING] [-> message]`
+fn line(text: &str) -> Result<Line, Slip> {
+    let (source, message) = split_message(text);
+    let source = strip_comment(source).trim_end();
+    let tokens = tokens(source)?;
+    let mut reader = Reader::new(&tokens, count(source));
+    let then = reader.take_word("then");
+    let mode = reader.mode()?;
+    let mut claims = vec![reader.claim(false)?];
+    while reader.take_word("or") {
+        claims.push(reader.claim(false)?);
+    }
+    let label =
+        if reader.take_word("as") { Some(reader.text("um texto entre aspas")?) } else { None };
+    reader.end()?;
+    Ok(Line {
+        place: Place::default(),
+        source: source.to_owned(),
+        then,
+        mode,
+        claims,
+        label,
+        message: message.trim().to_owned(),
+    })
+}
+
+/// Splits at the first `->` outside quotes.
+pub fn split_message(text: &str) -> (&str, &str) {
+    let mut quoted = false;
+    let mut escaped = false;
+    for (at, c) in text.char_indices() {
+        match c {
+            _ if escaped => escaped = false,
+            '\\' if quoted => escaped = true,
+            '"' => quoted = !quoted,
+            '-' if !quoted => {
+                if let Some(message) = text.get(at..).and_then(|t| t.strip_prefix("->")) {
+                    return (text.get(..at).unwrap_or(text), message);
+                }
+            }
+            _ => {}
+        }
+    }
+    (text, "")
+}
+
+/// Cuts a comment: a `#` outside quotes at the start or after a blank.
+pub fn strip_comment(text: &str) -> &str {
+    let mut quoted = false;
+    let mut before = ' ';
+    for (at, c) in text.char_indices() {
+        match c {
+            '"' if before != '\\' => quoted = !quoted,
+            '#' if !quoted && before.is_whitespace() => return text.get(..at).unwrap_or(text),
+            _ => {}
+        }
+        before = c;
+    }
+    text
+}
+
+fn count(text: &str) -> u32 {
+    u32::try_from(text.chars().count()).unwrap_or(u32::MAX)
+}
+
+/// Longest time that a lesson may ask for: it is lived through, event by event.
+const LONGEST_MS: u64 = 3_600_000;
+
+/// `500ms`, `20s`, `2m`, `1h` in milliseconds; an hour at most.
+pub(crate) fn parse_duration_ms(text: &str) -> Option<u64> {
+    let digits = text.find(|c: char| !c.is_ascii_digit())?;
+    let (number, unit) = text.split_at_checked(digits)?;
+    let number: u64 = number.parse().ok()?;
+    let factor = match unit {
+        "ms" => 1,
+        "s" => 1000,
+        "m" => 60_000,
+        "h" => 3_600_000,
+        _ => return None,
+    };
+    number.checked_mul(factor).filter(|ms| *ms <= LONGEST_MS)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn parse(text: &str) -> (Check, Vec<String>) {
+        let mut found = Findings::new("t.md");
+        let lines = Lines { first_line: 10, column: 0, text };
+        let check = check_block(&lines, &mut found);
+        (check, found.finish().iter().map(ToString::to_string).collect())
+    }
+
+    #[test]
+    fn every_form_of_claim_parses() {
+        let text = r#"step tudo
+let svc = service[ports ~ "*:5000->5000/tcp"]    -> Nenhum serviço publica a porta 5000.
+service {svc} image == sposigor/app-flask-teste:1
+within 30s service {svc} replicas == 1/1         -> Ainda não.
+ran "docker service create *" on worker failing  -> Rode no node2.
+service[ports ~ "*:5000->*"] count == 0
+http GET every:5000 == 200 as "todo nó responde"
+http GET {tarefa.node}:5000 == refused
+answer no-da-tarefa == {tarefa.node}
+keep service {svc} replicas == 1/1
+then within 60s stable 5s service {svc} replicas == 3/3
+never container web exists
+every task[service == {svc}, desired == running] current == running
+swarm quorum == ok or machine node1 power == off
+commands <= 3
+output "docker ps*" ~ "*flask*"
+node[label.zona == sul] count >= 1 # comentário
+service web mode == replicated
+done Pronto: tudo vale.
+"#;
+        let (check, errors) = parse(text);
+        assert_eq!(errors, Vec::<String>::new());
+        assert_eq!(check.id, "tudo");
+        assert_eq!(check.lines.len(), 17);
+        assert_eq!(check.done, "Pronto: tudo vale.");
+        assert_eq!(check.lines[0].message, "Nenhum serviço publica a porta 5000.");
+    }
+
+    #[test]
+    fn errors_have_line_and_column() {
+        let (_, errors) = parse(
+            "step x\nservce web exists\nservice web replica == 1/1\nkeep task[node = a] exists\n",
+        );
+        assert_eq!(
+            errors,
+            [
+                "t.md:11:1: E102 palavra desconhecida «servce»  ajuda: você quis dizer «service»?",
+                "t.md:12:13: E104 «service» não tem a coluna «replica»  \
+                 ajuda: você quis dizer «replicas»?",
+                "t.md:13:16: E103 «=» só vale depois de let  ajuda: compare com «==»",
+            ]
+        );
+    }
+
+    #[test]
+    fn feedback_rules_keep_their_text() {
+        let mut found = Findings::new("t.md");
+        let text = "when ran \"docker run *\" on any   # local\n  Só **neste nó**.\n\
+                    when error ~ \"*in use*\" and after 2 attempts\n  Já é de {svc.name}.\n";
+        let lines = Lines { first_line: 1, column: 0, text };
+        let rules = feedback_block(&lines, &mut found);
+        assert!(found.finish().is_empty());
+        assert_eq!(rules.len(), 2);
+        assert_eq!(rules[0].text, "Só **neste nó**.");
+        assert_eq!(rules[1].when.len(), 2);
+    }
+}

@@ -1,0 +1,163 @@
+//! The header of a lesson file: its keys and their values.
+
+use crate::format::cluster::Cluster;
+use crate::format::diagnostic::{Findings, Place, did_you_mean, meant_or_all};
+use crate::format::lesson::Lesson;
+use crate::format::lines::is_rule;
+use crate::format::show::Show;
+
+/// Keys that note-taking programs and site generators add.
+const FOREIGN: [&str; 9] = [
+    "tags",
+    "aliases",
+    "cssclasses",
+    "created",
+    "updated",
+    "date",
+    "author",
+    "description",
+    "publish",
+];
+
+/// Reads the header and answers where the body starts. Without a whole header there is no body.
+pub(crate) fn front_matter(text: &str, lesson: &mut Lesson, found: &mut Findings) -> Option<usize> {
+    let mut keys: Vec<(Place, String, String)> = Vec::new();
+    let (mut at, mut top, mut last) = (0, None, 0);
+    let mut stray = Vec::new();
+    for (raw, number) in text.split_inclusive('\n').zip(1_u32..) {
+        at += raw.len();
+        let (line, place) = (raw.trim(), Place::of(number));
+        match (top, line.split_once(':'), keys.last_mut()) {
+            _ if line.is_empty() => {}
+            (None, ..) if is_rule(line) => (top, last) = (Some(place), number),
+            (None, ..) => break,
+            (Some(top), ..) if is_rule(line) => {
+                if stray.is_empty() {
+                    require(&keys, top, found);
+                }
+                for place in stray {
+                    let help = "ponha dois-pontos depois da chave, como em «minutes: 10»";
+                    found.error(place, "E002", "esperava «chave: valor»", help);
+                }
+                set_keys(&keys, lesson, found);
+                return Some(at);
+            }
+            _ if line.starts_with("```") => break,
+            _ if line.starts_with('#') => {}
+            (.., Some((_, _, list))) if line.starts_with("- ") => {
+                list.push_str(&line.replacen('-', ",", 1));
+            }
+            (_, Some((key, value)), _) => {
+                keys.push((place, key.trim().to_ascii_lowercase(), value.to_owned()));
+                last = if stray.is_empty() && !key.contains(' ') { number } else { last };
+            }
+            (_, None, _) => stray.push(place),
+        }
+    }
+    if top.is_some() {
+        let end = (last + 1).min(u32::try_from(text.lines().count()).unwrap_or(last));
+        found.error(Place::of(end), "E001", "o cabeçalho não termina", "feche o cabeçalho com ---");
+    } else {
+        let help = "comece o arquivo com uma linha «---», as chaves «id:» e «cluster:» e outra \
+         linha «---»";
+        found.error(Place::of(1), "E001", "falta o cabeçalho no início da lição", help);
+    }
+    None
+}
+
+fn require(keys: &[(Place, String, String)], top: Place, found: &mut Findings) {
+    for (name, example) in [("id", "minha-licao"), ("cluster", "1 manager, 4 workers")] {
+        if !keys.iter().any(|(_, key, value)| key == name && !value.trim().is_empty()) {
+            let near = keys.iter().find(|(_, key, _)| !did_you_mean(key, [name]).is_empty());
+            let (message, help) = (
+                format!("falta «{name}:» no cabeçalho"),
+                format!("por exemplo «{name}: {example}»"),
+            );
+            found.error(near.map_or(top, |key| key.0), "E003", message, help);
+        }
+    }
+}
+
+fn set_keys(keys: &[(Place, String, String)], lesson: &mut Lesson, found: &mut Findings) {
+    let mut seen = [0; KEYS.len()];
+    for (place, key, value) in keys {
+        for (_, line) in KEYS.iter().zip(&mut seen).filter(|(known, _)| *known == key) {
+            if *line > 0 {
+                let message = format!("a chave «{key}» já está na linha {line}");
+                found.warn(*place, "W407", message, "só a última vale: apague uma das duas");
+            }
+            *line = place.line;
+        }
+        // «Aula #3» is a title, so a title's comment stands further off.
+        let comment = if key == "title" { "  # " } else { " #" };
+        set_key(key, unquoted(value.split(comment).next().unwrap_or("")), *place, lesson, found);
+    }
+}
+
+fn unquoted(value: &str) -> &str {
+    let value = value.trim();
+    let inner = value.strip_prefix(['"', '\'', '“', '‘']);
+    inner.and_then(|inner| inner.strip_suffix(['"', '\'', '”', '’'])).unwrap_or(value)
+}
+
+/// The keys that a header may have.
+pub const KEYS: [&str; 12] = [
+    "id",
+    "title",
+    "lang",
+    "cluster",
+    "seed",
+    "requires",
+    "minutes",
+    "show",
+    "translates",
+    "formerly",
+    "sequence",
+    "renames",
+];
+
+fn set_key(key: &str, value: &str, place: Place, lesson: &mut Lesson, found: &mut Findings) {
+    match key {
+        "id" => value.clone_into(&mut lesson.id),
+        "title" => value.clone_into(&mut lesson.title),
+        "lang" => value.clone_into(&mut lesson.lang),
+        "cluster" => match Cluster::read(value) {
+            Ok(cluster) => (lesson.cluster, lesson.cluster_line) = (cluster, place.line),
+            Err(help) => found.error(place, "E004", format!("o cluster «{value}» não serve"), help),
+        },
+        "seed" if value == "livre" => lesson.seed = None,
+        "seed" => match value.parse() {
+            Ok(seed) => lesson.seed = Some(seed),
+            Err(_) => {
+                found.error(place, "E004", "seed é um número ou «livre»", "escreva «seed: 2026»")
+            }
+        },
+        "requires" => lesson.requires = list(value).map(str::to_owned).collect(),
+        "show" => lesson.show = list(value).filter_map(|word| part(word, place, found)).collect(),
+        "minutes" => match value.parse() {
+            Ok(minutes) => lesson.minutes = minutes,
+            Err(_) => found.error(place, "E004", "minutes é um número", "escreva «minutes: 10»"),
+        },
+        // These keys speak of other files: `translation` and the course read them.
+        "translates" | "renames" | "formerly" | "sequence" => {}
+        _ if FOREIGN.contains(&key) => {}
+        _ => {
+            let help = meant_or_all(key, &KEYS);
+            found.warn(place, "W402", format!("chave «{key}» desconhecida"), help);
+        }
+    }
+}
+
+/// The words of `[a, b]`.
+fn list(value: &str) -> impl Iterator<Item = &str> {
+    value.split(['[', ',', ']']).map(unquoted).filter(|word| !word.is_empty())
+}
+
+fn part(word: &str, place: Place, found: &mut Findings) -> Option<Show> {
+    let part = Show::ALL.into_iter().find(|(name, _)| *name == word);
+    if part.is_none() {
+        let help = format!("há {}", Show::ALL.map(|(name, _)| name).join(", "));
+        found.warn(place, "W402", format!("a página não tem a parte «{word}»"), help);
+    }
+    part.map(|(_, part)| part)
+}

@@ -1,0 +1,480 @@
+//! A lesson file as a value: front matter, steps, blocks. Reads and lints; plays nothing.
+
+use crate::checks::claim::{Check, Claim, Line, Reference, Rule};
+use crate::format::ask::Ask;
+use crate::format::cluster::Cluster;
+use crate::format::diagnostic::{Diagnostic, Findings, Place, Severity, did_you_mean};
+use crate::format::grammar::{Lines, check_block, feedback_block};
+use crate::format::header::front_matter;
+use crate::format::letters::small;
+use crate::format::lines::FENCES;
+use crate::format::markdown::{Block, sections};
+use crate::format::names;
+use crate::format::outline;
+use crate::format::saved::as_meant;
+use crate::format::show::Show;
+use crate::format::token::parse_reference;
+use crate::format::transcript::{Action, Entry, Transcript, Verb, transcript};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// A whole lesson.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Lesson {
+    /// `id` of the front matter.
+    pub id: String,
+    /// Its title.
+    pub title: String,
+    /// Language tag.
+    pub lang: String,
+    /// The machines it starts with.
+    pub cluster: Cluster,
+    /// The line of the `cluster` key.
+    pub cluster_line: u32,
+    /// The seed; absent (`livre`): a new one per learner.
+    pub seed: Option<u64>,
+    /// Lessons recommended before.
+    pub requires: Vec<String>,
+    /// Minutes it takes, as the author thinks.
+    pub minutes: u32,
+    /// Parts of the page that the lesson needs from its start.
+    pub show: Vec<Show>,
+    /// Blocks before the first step.
+    pub intro: Vec<Block>,
+    /// The text behind the last step's check. A learner sees it once all steps are passed.
+    pub closing: Vec<Block>,
+    /// Files laid down before `setup`: machine, path, content.
+    pub files: Vec<(String, String, String)>,
+    /// The line that names each of the files.
+    pub file_lines: Vec<u32>,
+    /// Runs once, hidden.
+    pub setup: Transcript,
+    /// The steps.
+    pub steps: Vec<Step>,
+}
+
+/// One step.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Step {
+    /// The `##` heading.
+    pub heading: String,
+    /// The step's text, without the blocks that are not for reading.
+    pub body: Vec<Block>,
+    /// The claims that must come true.
+    pub check: Check,
+    /// The step's own feedback.
+    pub feedback: Vec<Rule>,
+    /// Hints, weakest first: Markdown blocks.
+    pub hints: Vec<Vec<Block>>,
+    /// Ways through; the first is shown.
+    pub solutions: Vec<Transcript>,
+    /// The commands of the `console` blocks in the text.
+    pub console: Transcript,
+    /// The commands that can be clicked elsewhere: in hints, and before the first step.
+    pub hinted: Vec<Entry>,
+    /// Ways that must not pass.
+    pub wrong: Vec<Transcript>,
+    /// Questions.
+    pub asks: Vec<Ask>,
+    /// Where its heading stands.
+    pub place: Place,
+    /// Blocks of the body that come before the check.
+    pub before_check: usize,
+}
+
+/// Variables that need no `let`.
+pub(crate) const FREE: [&str; 3] = ["swarm", "worker_token", "manager_token"];
+
+struct Source<'a> {
+    text: &'a str,
+    /// Byte offset of the body in the file.
+    offset: usize,
+    /// Where each line ends.
+    ends: Vec<usize>,
+}
+
+impl<'a> Source<'a> {
+    fn new(text: &'a str, offset: usize) -> Self {
+        Self { text, offset, ends: text.match_indices('\n').map(|(at, _)| at).collect() }
+    }
+
+    fn place(&self, at: usize) -> Place {
+        let at = self.offset + at;
+        let line = self.ends.partition_point(|end| *end < at);
+        let begin = line.checked_sub(1).and_then(|k| self.ends.get(k)).map_or(0, |end| end + 1);
+        let column = self.text.get(begin..at).map_or(0, |before| before.chars().count());
+        Place { line: to_u32(line + 1), column: to_u32(column + 1) }
+    }
+}
+
+fn to_u32(n: usize) -> u32 {
+    u32::try_from(n).unwrap_or(u32::MAX)
+}
+
+impl Lesson {
+    /// A lesson with a par: what its lines count, they count from the end of `setup`.
+    #[must_use]
+    pub fn is_challenge(&self) -> bool {
+        self.steps.iter().flat_map(|step| &step.check.lines).any(Line::is_par)
+    }
+
+    /// The machines of the cluster, and those that a transcript adds.
+    #[must_use]
+    pub fn machines(&self) -> Vec<&str> {
+        let ways = self.steps.iter().flat_map(|step| step.solutions.iter().chain(&step.wrong));
+        let added = ways.chain([&self.setup]).flat_map(|way| &way.entries).filter_map(|entry| {
+            let Action::Verb(Verb::Add(machine)) = &entry.action else { return None };
+            Some(machine)
+        });
+        let mut all: Vec<&str> = Vec::new();
+        for machine in self.cluster.machines.iter().chain(added) {
+            if !all.contains(&machine.as_str()) {
+                all.push(machine);
+            }
+        }
+        all
+    }
+
+    /// The variables that references in the lesson's text may name.
+    pub(crate) fn variables(&self) -> BTreeSet<&str> {
+        let lines = self.steps.iter().flat_map(|step| &step.check.lines);
+        let bound = lines.flat_map(|line| &line.claims).filter_map(|claim| {
+            let Claim::Let { var, .. } = claim else { return None };
+            Some(var.as_str())
+        });
+        bound.chain(FREE).collect()
+    }
+
+    /// Reads a lesson file.
+    ///
+    /// # Errors
+    /// All findings, if one of them is an error.
+    pub fn parse(file: &str, text: &str) -> Result<Self, Vec<Diagnostic>> {
+        let (lesson, findings) = Self::read(file, text);
+        if findings.iter().any(|d| d.severity == Severity::Error) {
+            return Err(findings);
+        }
+        Ok(lesson)
+    }
+
+    /// Reads a lesson file as far as it can be read, with all findings.
+    #[must_use]
+    pub fn read(file: &str, text: &str) -> (Self, Vec<Diagnostic>) {
+        let mut found = Findings::new(file);
+        let mut lesson = Self::default();
+        let text = &as_meant(text);
+        let Some(offset) = front_matter(text, &mut lesson, &mut found) else {
+            return (lesson, found.finish());
+        };
+        let source = Source::new(text, offset);
+        let (title, sections) = sections(text.get(offset..).unwrap_or(""));
+        if lesson.title.is_empty() {
+            lesson.title = title;
+        }
+        let (mut early, mut clicked) = (Vec::new(), Vec::new());
+        for (index, section) in sections.into_iter().enumerate() {
+            let mut step = Step {
+                heading: section.heading,
+                place: source.place(section.at),
+                ..Step::default()
+            };
+            for block in section.blocks {
+                take(block, &mut step, &mut lesson, &source, &mut found);
+            }
+            // a question before the first step is asked with it
+            step.asks.splice(0..0, std::mem::take(&mut early));
+            if index == 0 && step.check.id.is_empty() {
+                lesson.intro = step.body;
+                clicked = step.console.entries;
+                early = step.asks;
+                early.iter_mut().for_each(|ask| ask.after = 0);
+            } else {
+                step.hinted.append(&mut clicked);
+                finish(step, &mut lesson, &mut found);
+            }
+        }
+        if let Some(last) = lesson.steps.last_mut() {
+            // commands after the check still belong to the step
+            let shown = last.body.iter().rposition(|block| matches!(block, Block::Fence { .. }));
+            let from = last.before_check.max(shown.map_or(0, |at| at + 1));
+            lesson.closing = last.body.split_off(from.min(last.body.len()));
+        }
+        if lesson.steps.is_empty() && !found.has_errors() {
+            let help = "um passo é um título «## …» com um bloco check";
+            found.error(Place::of(1), "E112", "a lição não tem passos", help);
+        }
+        // A line that could not be read may have defined the names that seem to be missing.
+        if !found.has_errors() {
+            names::lint(&lesson, &mut found);
+        }
+        if found.has_errors() {
+            let mut cause = Findings::new(file);
+            outline::look(text, &mut cause);
+            if cause.has_errors() {
+                found = cause;
+            }
+        }
+        (lesson, found.finish())
+    }
+}
+
+/// The rules of a file that holds nothing else, beside text.
+pub(crate) fn feedback_of(text: &str, found: &mut Findings) -> Vec<Rule> {
+    let source = Source::new(text, 0);
+    let mut rules = Vec::new();
+    for block in sections(text).1.into_iter().flat_map(|section| section.blocks) {
+        let Block::Fence { info, text, at } = block else { continue };
+        let place = source.place(at);
+        if info == "feedback" {
+            rules.extend(feedback_block(&lines_at(place, &text), found));
+        } else {
+            let help = "o resto é texto";
+            found.error(place, "E120", "aqui só cabem blocos feedback", help);
+        }
+    }
+    rules
+}
+
+/// Sorts one block of a section into its step.
+fn take(
+    block: Block,
+    step: &mut Step,
+    lesson: &mut Lesson,
+    source: &Source<'_>,
+    found: &mut Findings,
+) {
+    match block {
+        Block::Fence { info, text, at } => fence(info, text, at, step, lesson, source, found),
+        Block::Details { summary, body, at } => {
+            let name = small(&summary);
+            let named = |names: &[&str]| name.split([' ', ':']).any(|word| names.contains(&word));
+            let solves = named(&["solução", "solucao", "solution"]);
+            let has_solution = body.iter().any(|block| is_fence(block, &["solution"]));
+            let mut shown = Vec::new();
+            for inner in body {
+                if solves && !has_solution {
+                    step.solutions.extend(console(&inner, source));
+                } else if !solves {
+                    step.hinted.extend(console(&inner, source).unwrap_or_default().entries);
+                }
+                if is_fence(&inner, &["solution", "wrong", "feedback"]) {
+                    take(inner, step, lesson, source, found);
+                } else {
+                    shown.push(inner);
+                }
+            }
+            if named(&["dica", "hint"]) {
+                step.hints.push(shown);
+            } else if !solves && !has_solution {
+                step.body.push(Block::Details { summary, body: shown, at });
+            }
+        }
+        other @ (Block::Heading(..)
+        | Block::Paragraph(_)
+        | Block::List(..)
+        | Block::Quote(_)
+        | Block::Table(..)
+        | Block::Rule) => step.body.push(other),
+    }
+}
+
+fn is_fence(block: &Block, kinds: &[&str]) -> bool {
+    matches!(block, Block::Fence { info, .. } if kinds.contains(&info.as_str()))
+}
+
+fn fence(
+    info: String,
+    text: String,
+    at: usize,
+    step: &mut Step,
+    lesson: &mut Lesson,
+    source: &Source<'_>,
+    found: &mut Findings,
+) {
+    let place = source.place(at);
+    let lines = lines_at(place, &text);
+    let word = info.split([' ', ':', '{']).next().unwrap_or("");
+    if word != info && FENCES.contains(&word) {
+        let at = Place { column: place.column + 3 + to_u32(word.chars().count()), ..place };
+        let message = format!("nada pode vir depois de ```{word}");
+        found.error(at, "E008", message, "ponha o nome na primeira linha");
+    }
+    match word {
+        "check" if step.check.id.is_empty() => {
+            step.check = check_block(&lines, found);
+            step.before_check = step.body.len();
+        }
+        "check" => found.error(
+            place,
+            "E009",
+            "o passo já tem um bloco check",
+            "junte os dois blocos, ou comece outro passo com um título «## …»",
+        ),
+        "feedback" => step.feedback.extend(feedback_block(&lines, found)),
+        "setup" => lesson.setup.entries.extend(transcript(&lines, found).entries),
+        "solution" => step.solutions.push(transcript(&lines, found)),
+        "wrong" => step.wrong.push(transcript(&lines, found)),
+        "ask" => {
+            let ask = Ask::read(&lines, found);
+            if ask.id.is_empty() {
+                found.error(
+                    place,
+                    "E113",
+                    "o bloco ask não tem «id ID»",
+                    "comece com uma linha como «id palpite», sem dois-pontos",
+                );
+            }
+            step.asks.push(Ask { after: step.body.len(), ..ask });
+        }
+        "file" => match file(&text) {
+            Some(file) => {
+                lesson.files.push(file);
+                lesson.file_lines.push(lines.first_line);
+            }
+            None => found.error(
+                Place { line: place.line + u32::from(!text.is_empty()), ..place },
+                "E114",
+                "o bloco file começa com «MÁQUINA:/caminho»",
+                "por exemplo «node1:/root/pilha.yml»",
+            ),
+        },
+        "console" => {
+            step.console.entries.extend(transcript(&lines, found).entries);
+            step.body.push(Block::Fence { info, text, at });
+        }
+        _ => {
+            let help = did_you_mean(word, FENCES);
+            if !help.is_empty() && !FENCES.contains(&word) {
+                let at = Place { column: place.column + 3, ..place };
+                found.warn(at, "W401", format!("bloco «{word}» não é conhecido"), help);
+            }
+            step.body.push(Block::Fence { info, text, at });
+        }
+    }
+}
+
+/// The lines of a fence that begins at a place.
+const fn lines_at(place: Place, text: &str) -> Lines<'_> {
+    Lines { first_line: place.line + 1, column: place.column - 1, text }
+}
+
+fn file(text: &str) -> Option<(String, String, String)> {
+    let (first, content) = text.split_once('\n').unwrap_or((text, ""));
+    let (machine, path) = first.trim().split_once(':')?;
+    path.starts_with('/').then(|| (machine.to_owned(), path.to_owned(), content.to_owned()))
+}
+
+/// Files a step.
+fn finish(mut step: Step, lesson: &mut Lesson, found: &mut Findings) {
+    if step.check.id.is_empty() {
+        if step.heading.is_empty() && step.body.is_empty() {
+            return;
+        }
+        let message = format!("o passo «{}» não tem um bloco check", step.heading);
+        found.error(
+            step.place,
+            "E115",
+            message,
+            "acrescente ```check com «step ID»; se o trecho é só texto, use «###» no título",
+        );
+        return;
+    }
+    if step.solutions.is_empty() {
+        if step.console.entries.is_empty() {
+            let message = format!("o passo «{}» não tem solução", step.check.id);
+            let help = "ponha os comandos em um bloco ```solution ou ```console";
+            found.error(step.place, "E116", message, help);
+        } else {
+            step.solutions.push(step.console.clone());
+        }
+    }
+    for ask in &mut step.asks {
+        ask.guess = ask.is_guess_in(&step.check);
+    }
+    lesson.steps.push(step);
+}
+
+fn console(block: &Block, source: &Source<'_>) -> Option<Transcript> {
+    let Block::Fence { info, text, at } = block else { return None };
+    let lines = lines_at(source.place(*at), text);
+    (info == "console").then(|| transcript(&lines, &mut Findings::new("")))
+}
+
+/// Longest text that references may make: a few letters of a lesson can stand for a megabyte.
+const MOST_FILLED: usize = 64 << 10;
+
+/// Fills `{var.field}` into a text; what `look_up` does not know stays as it is.
+///
+/// References beyond [`MOST_FILLED`] stay as they are written.
+pub(crate) fn fill(text: &str, look_up: &dyn Fn(&Reference) -> Option<String>) -> String {
+    let mut out = String::new();
+    let mut rest = text;
+    while let Some((before, after)) = rest.split_once('{') {
+        out.push_str(before);
+        let known = after
+            .split_once('}')
+            .and_then(|(inner, tail)| Some((look_up(&parse_reference(inner)?)?, tail)));
+        match known {
+            Some((value, tail)) if out.len() + value.len() <= MOST_FILLED => {
+                out.push_str(&value);
+                rest = tail;
+            }
+            Some(_) | None => {
+                out.push('{');
+                rest = after;
+            }
+        }
+    }
+    out.push_str(rest);
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const EXAMPLE: &str = "---\nid: x\ntitle: X\ncluster: 1 manager, 2 workers  # três\nseed: 7\n\
+        ---\n\n# X\n\nIntro.\n\n## 1. Um\n\nOi.\n\n```console\nroot@node2 $ docker ps\n```\n\n\
+        ```check\nstep um\nran \"docker ps*\" on worker -> Rode.\n```\n\n<details markdown>\
+        <summary>Dica 1</summary>\n\nVeja.\n\n</details>\n";
+
+    #[test]
+    fn a_lesson_is_read_whole() {
+        let lesson = Lesson::parse("x.md", EXAMPLE).unwrap();
+        assert_eq!(lesson.cluster.machines, ["node1", "node2", "node3"]);
+        assert_eq!((lesson.cluster.managers, lesson.seed), (1, Some(7)));
+        assert_eq!(lesson.steps.len(), 1);
+        let step = &lesson.steps[0];
+        assert_eq!((step.hints.len(), step.solutions.len()), (1, 1));
+        assert_eq!(step.check.lines[0].place, Place { line: 22, column: 1 });
+    }
+
+    #[test]
+    fn slips_are_named_with_their_place() {
+        let broken = EXAMPLE
+            .replace("```check\n", "```check um\n")
+            .replace("node2 $", "node9 $")
+            .replace("seed: 7", "sed: 7");
+        let found = Lesson::parse("x.md", &broken).unwrap_err();
+        let texts: Vec<String> = found.iter().map(ToString::to_string).collect();
+        assert!(texts.iter().any(|t| t.starts_with("x.md:5:1: W402")), "{texts:?}");
+        assert!(texts.iter().any(|t| t.starts_with("x.md:20:9: E008")), "{texts:?}");
+    }
+
+    #[test]
+    fn clusters() {
+        assert_eq!(Cluster::parse("5 machines").unwrap().managers, 0);
+        let named = Cluster::parse("3 managers, 2 workers").unwrap();
+        assert_eq!(named.machines[3], "worker1");
+        let nodes = Cluster::parse("3 managers, 2 workers as node").unwrap();
+        assert_eq!(nodes.machines[4], "node5");
+        assert_eq!(Cluster::parse("many"), None);
+        assert_eq!(Cluster::parse("51 machines"), None);
+    }
+
+    #[test]
+    fn unknown_references_stay() {
+        let look = |r: &Reference| (r.var == "svc").then(|| "web".to_owned());
+        assert_eq!(fill("{svc.name} {{.Name}} {1..3} {x}", &look), "web {{.Name}} {1..3} {x}");
+    }
+}

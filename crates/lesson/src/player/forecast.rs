@@ -1,0 +1,63 @@
+//! When the open lines of a step will be met if the learner only waits. A copy of the lab runs
+//! ahead to find out, a few events at a time.
+
+use crate::checks::claim::Line;
+use crate::player::Player;
+use api::Timestamp;
+use shell::Desk;
+
+/// The least and the most that a forecast looks ahead. The step's lines choose between them.
+const AHEAD_MS: (u64, u64) = (30_000, 600_000);
+
+/// A look ahead. It is true until the learner does something.
+#[derive(Clone, Debug)]
+pub struct Forecast {
+    /// The copy that runs ahead; absent when the forecast is complete.
+    ahead: Option<(Desk, Player)>,
+    step: usize,
+    until: Timestamp,
+    open: Vec<usize>,
+    met: Vec<(usize, Timestamp)>,
+}
+
+impl Forecast {
+    /// Begins at the present instant of a lesson.
+    #[must_use]
+    pub fn new(desk: &Desk, player: &Player) -> Self {
+        let lines = player.step().into_iter().flat_map(|step| &step.check.lines);
+        let times = lines.flat_map(|line: &Line| [line.mode.within_ms, line.mode.stable_ms]);
+        let ms = times.flatten().fold(0, u64::saturating_add).clamp(AHEAD_MS.0, AHEAD_MS.1);
+        Self {
+            ahead: Some((desk.clone(), player.clone())),
+            step: player.current(),
+            until: Timestamp(desk.now().0 + ms * 1000),
+            open: player.open_lines(),
+            met: Vec::new(),
+        }
+    }
+
+    /// Looks one event further. Whether there is more to look at.
+    pub fn look_on(&mut self) -> bool {
+        let Some((desk, player)) = &mut self.ahead else { return false };
+        // A lab without a swarm has no events, and `stable` lines are met there too.
+        desk.step(self.until.min(Timestamp(desk.now().0 + 1_000_000)));
+        let finished = desk.take_finished();
+        if player.observe(desk, &finished) {
+            let open = if player.current() == self.step { player.open_lines() } else { Vec::new() };
+            self.met.retain(|(line, _)| open.binary_search(line).is_err());
+            let met = self.open.iter().filter(|line| open.binary_search(line).is_err());
+            self.met.extend(met.map(|line| (*line, desk.now())));
+            self.open = open;
+        }
+        if self.open.is_empty() || desk.now() >= self.until {
+            self.ahead = None;
+        }
+        self.ahead.is_some()
+    }
+
+    /// The lines that waiting will meet, each with its instant, the earliest first.
+    #[must_use]
+    pub fn met(&self) -> &[(usize, Timestamp)] {
+        &self.met
+    }
+}

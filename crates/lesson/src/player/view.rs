@@ -1,0 +1,286 @@
+//! What a page shows of a lesson, ready to draw.
+
+use crate::checks::claim::Reference;
+use crate::checks::world::World;
+use crate::coaching::explain::{self, Look, UNKNOWN};
+use crate::format::ask::Ask;
+use crate::format::lesson::{Lesson, Step, fill};
+use crate::format::markdown::{Block, Inline};
+use crate::format::show::Show;
+use crate::format::transcript::Transcript;
+use crate::player::{Message, Player, State};
+use locale::Tongue;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// A lesson as it stands.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct LessonView {
+    /// Its id.
+    pub id: String,
+    /// Its title.
+    pub title: String,
+    /// Minutes, as the author thinks.
+    pub minutes: u32,
+    /// Parts of the page that the lesson asks for.
+    pub show: Vec<Show>,
+    /// Blocks before the first step.
+    pub intro: Vec<Block>,
+    /// The text for a learner who passed all steps.
+    pub closing: Vec<Block>,
+    /// All steps.
+    pub steps: Vec<StepView>,
+    /// Index of the current step; the number of steps once all are passed.
+    pub current: usize,
+    /// The newest message, while its reason lasts.
+    pub message: Option<Message>,
+}
+
+/// A step as it stands.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct StepView {
+    /// Its id.
+    pub id: String,
+    /// Its heading.
+    pub heading: String,
+    /// The step's text, with references filled in.
+    pub body: Vec<Block>,
+    /// Its lines; hidden ones (`as ""`) are left out.
+    pub checks: Vec<CheckView>,
+    /// Hints opened so far.
+    pub hints: Vec<Vec<Block>>,
+    /// How many hints there are.
+    pub hint_count: u32,
+    /// Ways through.
+    pub solutions: Vec<Transcript>,
+    /// Questions with the answers given.
+    pub asks: Vec<(Ask, Option<String>)>,
+    /// Guesses beside their outcomes, once the step is passed.
+    pub comparisons: Vec<Comparison>,
+    /// Passed.
+    pub passed: bool,
+    /// The sentence for a check that holds.
+    pub done: String,
+}
+
+/// A guess beside its outcome, in the words of the question's choices.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Comparison {
+    /// The question.
+    pub question: String,
+    /// The guess; empty if the learner passed over it.
+    pub said: String,
+    /// The choices that came true.
+    pub happened: String,
+}
+
+/// A line as it stands.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct CheckView {
+    /// The line's place among the lines of its step.
+    pub line: usize,
+    /// The line is judged only after other lines are met.
+    pub later: bool,
+    /// The line only guards against a mishap: the learner has nothing to do for it.
+    pub guard: bool,
+    /// A sentence.
+    pub text: String,
+    /// ○ ◐ ● ✗
+    pub state: State,
+    /// The author's words while it is unmet.
+    pub message: String,
+    /// The present and the wanted state.
+    pub fact: String,
+}
+
+impl Player {
+    /// The lesson as it stands at this desk.
+    #[must_use]
+    pub fn view(&self, world: &dyn World) -> LessonView {
+        let lesson = self.lesson();
+        let scene = self.scene(world, 0);
+        let variables = lesson.variables();
+        let look = |r: &Reference| scene.look_up(r).or_else(|| unbound(&variables, r));
+        let filled = |text: &str| fill(text, &look);
+        let current = self.current();
+        let steps = (0..lesson.steps.len()).map(|k| self.step_view(k, world, &look)).collect();
+        LessonView {
+            id: lesson.id.clone(),
+            title: lesson.title.clone(),
+            minutes: lesson.minutes,
+            show: lesson.show.clone(),
+            intro: lesson.intro.clone(),
+            closing: lesson.closing.iter().map(|block| fill_block(block, &filled)).collect(),
+            steps,
+            current,
+            message: self.standing(world),
+        }
+    }
+
+    fn step_view(&self, index: usize, world: &dyn World, look: Look<'_>) -> StepView {
+        let Some(step) = self.lesson().steps.get(index) else { return StepView::default() };
+        let checks =
+            labels(step, Tongue::of(&self.lesson().lang), look).into_iter().map(|(k, text)| {
+                let (state, reason) = match index.cmp(&self.current()) {
+                    std::cmp::Ordering::Less if self.harmed(index, k) => (State::Broken, None),
+                    std::cmp::Ordering::Less => (State::Met, None),
+                    std::cmp::Ordering::Equal => self.line(k, world),
+                    std::cmp::Ordering::Greater => (State::Pending, None),
+                };
+                let reason = reason.unwrap_or_default();
+                let line = step.check.lines.get(k).filter(|_| index == self.current());
+                let later = line.is_some_and(|line| self.waits_for_others(k, line));
+                CheckView {
+                    line: k,
+                    later,
+                    guard: step.guards(k, self.is_challenge()),
+                    text,
+                    state,
+                    message: reason.author,
+                    fact: reason.fact,
+                }
+            });
+        let checks = checks.collect();
+        let filled = |text: &str| fill(text, look);
+        let block = |block: &Block| fill_block(block, &filled);
+        let compared = |ask: &Ask| {
+            let said = self.answers().get(&ask.id).map_or("", String::as_str);
+            Some(Comparison {
+                happened: filled(&ask.worded(self.happened(&ask.id)?)),
+                said: filled(&ask.worded(said)),
+                question: filled(&ask.question),
+            })
+        };
+        let opened = self.hints_open(&step.check.id) as usize;
+        StepView {
+            checks,
+            hints: step
+                .hints
+                .iter()
+                .take(opened)
+                .map(|hint| hint.iter().map(block).collect())
+                .collect(),
+            asks: step
+                .asks
+                .iter()
+                .map(|ask| (fill_ask(ask, &filled), self.answers().get(&ask.id).cloned()))
+                .collect(),
+            passed: index < self.current(),
+            comparisons: step.asks.iter().filter_map(compared).collect(),
+            ..step.text(look)
+        }
+    }
+}
+
+impl Lesson {
+    /// The lesson before anything has happened: nothing judged, nothing bound. For those who have
+    /// no desk yet.
+    #[must_use]
+    pub fn view(&self) -> LessonView {
+        let variables = self.variables();
+        let challenge = self.is_challenge();
+        let nothing = |r: &Reference| unbound(&variables, r);
+        let step = |step: &Step| {
+            let pending = |(line, text)| CheckView {
+                line,
+                guard: step.guards(line, challenge),
+                text,
+                ..CheckView::default()
+            };
+            StepView {
+                checks: labels(step, Tongue::of(&self.lang), &nothing)
+                    .into_iter()
+                    .map(pending)
+                    .collect(),
+                asks: step.asks.iter().map(|ask| (ask.clone(), None)).collect(),
+                ..step.text(&nothing)
+            }
+        };
+        LessonView {
+            id: self.id.clone(),
+            title: self.title.clone(),
+            minutes: self.minutes,
+            show: self.show.clone(),
+            intro: self.intro.clone(),
+            closing: self.closing.clone(),
+            steps: self.steps.iter().map(step).collect(),
+            current: 0,
+            message: None,
+        }
+    }
+}
+
+impl Step {
+    /// The `never` lines of a challenge are its rules, and no guards.
+    fn guards(&self, line: usize, challenge: bool) -> bool {
+        self.check
+            .lines
+            .get(line)
+            .is_some_and(|line| line.mode.keep || (line.mode.never && !challenge))
+    }
+
+    /// The part of the view that does not depend on the player.
+    fn text(&self, look: Look<'_>) -> StepView {
+        let fill = |text: &str| fill(text, look);
+        StepView {
+            id: self.check.id.clone(),
+            heading: fill(&self.heading),
+            body: self.body.iter().map(|b| fill_block(b, &fill)).collect(),
+            hint_count: u32::try_from(self.hints.len()).unwrap_or(u32::MAX),
+            solutions: self.solutions.clone(),
+            done: fill(&self.check.done),
+            ..StepView::default()
+        }
+    }
+}
+
+/// The sign for a variable that stands for nothing yet. Other braces belong to the shell.
+fn unbound(variables: &BTreeSet<&str>, reference: &Reference) -> Option<String> {
+    variables.contains(reference.var.as_str()).then(|| UNKNOWN.to_owned())
+}
+
+/// The lines that are shown: index and sentence.
+fn labels(step: &Step, tongue: Tongue, look: Look<'_>) -> Vec<(usize, String)> {
+    let all = step.check.lines.iter().map(|line| explain::label(line, tongue, look)).enumerate();
+    all.filter(|(_, text)| !text.is_empty()).collect()
+}
+
+fn fill_ask(ask: &Ask, fill: &dyn Fn(&str) -> String) -> Ask {
+    let choices = ask.choices.iter().map(|(value, text)| (value.clone(), fill(text)));
+    Ask { question: fill(&ask.question), choices: choices.collect(), ..ask.clone() }
+}
+
+fn fill_block(block: &Block, fill: &dyn Fn(&str) -> String) -> Block {
+    let lines = |inlines: &[Inline]| inlines.iter().map(|i| fill_inline(i, fill)).collect();
+    let blocks = |list: &[Block]| list.iter().map(|b| fill_block(b, fill)).collect();
+    match block {
+        Block::Heading(level, i) => Block::Heading(*level, lines(i)),
+        Block::Paragraph(i) => Block::Paragraph(lines(i)),
+        Block::List(first, items) => Block::List(*first, items.iter().map(|i| blocks(i)).collect()),
+        Block::Quote(b) => Block::Quote(blocks(b)),
+        Block::Fence { info, text, at } => {
+            Block::Fence { info: info.clone(), text: fill(text), at: *at }
+        }
+        Block::Table(head, rows) => Block::Table(
+            head.iter().map(|c| lines(c)).collect(),
+            rows.iter().map(|r| r.iter().map(|c| lines(c)).collect()).collect(),
+        ),
+        Block::Rule => Block::Rule,
+        Block::Details { summary, body, at } => {
+            Block::Details { summary: summary.clone(), body: blocks(body), at: *at }
+        }
+    }
+}
+
+fn fill_inline(inline: &Inline, fill: &dyn Fn(&str) -> String) -> Inline {
+    let all = |list: &[Inline]| list.iter().map(|i| fill_inline(i, fill)).collect();
+    match inline {
+        // what a reference will stand for is not there yet
+        Inline::Text(t) => Inline::Text(self::fill(&fill(t), &|_| Some(UNKNOWN.to_owned()))),
+        Inline::Code(t) => Inline::Code(fill(t)),
+        Inline::Strong(i) => Inline::Strong(all(i)),
+        Inline::Emphasis(i) => Inline::Emphasis(all(i)),
+        Inline::Link(url, i) => Inline::Link(url.clone(), all(i)),
+        Inline::Break => Inline::Break,
+    }
+}

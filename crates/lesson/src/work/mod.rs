@@ -1,0 +1,448 @@
+//! A learner's work: what was done in one lab, and when. As a file, as a link, as a shell script.
+//!
+//! The lab itself is not in it: whoever opens a work plays it again, and comes to the same lab.
+//! All of it may come from a stranger: reading it never fails with more than an error, and what it
+//! unpacks to is bounded.
+
+mod again;
+mod replay;
+mod sense;
+
+pub use again::{Again, Turn};
+pub use replay::{Played, Replay, ReplayError, lesson_of, replay};
+pub use sense::Sense;
+
+use crate::player::script::{lab_config, prepare_for};
+use crate::{Lesson, Place};
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use lab::LabConfig;
+use serde::{Deserialize, Serialize};
+use shell::{Desk, DeskInput, FinishedLine, Key};
+
+/// Form of the text. A change that older pages cannot read gets the next number.
+const FORM: u32 = 2;
+/// The beginning of a link of this form, behind the page's address.
+pub const LINK: &str = "#v1.";
+/// The same for a lesson without any work.
+pub const LESSON_LINK: &str = "#l1.";
+/// A link unpacks to so many bytes at most.
+const MOST: usize = 8 << 20;
+
+/// Something a person did, and when.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Act {
+    /// Simulated microseconds.
+    #[serde(rename = "t")]
+    pub at: u64,
+    /// What.
+    #[serde(rename = "d")]
+    pub deed: Deed,
+    /// The meaning of the act, if it ran something. Acts of form 1 have none.
+    #[serde(rename = "s", default, skip_serializing_if = "Option::is_none")]
+    pub sense: Option<Sense>,
+    /// Whether a link may join this key to the text before it ([`Desk::continues`]).
+    #[serde(rename = "c", default, skip_serializing_if = "std::ops::Not::not")]
+    pub continues: bool,
+}
+
+impl Act {
+    /// The act for an input that is about to be carried out at a desk. Nothing may be due at the
+    /// desk's instant any more, because a replay has the act come after all events of its instant.
+    #[must_use]
+    pub fn new(desk: &Desk, deed: Deed) -> Self {
+        let sense = Sense::of(desk, &deed);
+        let continues = matches!(&deed, Deed::Input(input) if desk.continues(input));
+        Self { at: desk.now().0, deed, sense, continues }
+    }
+}
+
+/// Something that a learner does.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Deed {
+    /// To the desk.
+    #[serde(rename = "i")]
+    Input(DeskInput),
+    /// An answer to a question of the lesson.
+    #[serde(rename = "a")]
+    Answer {
+        /// Which question.
+        id: String,
+        /// The answer.
+        value: String,
+    },
+    /// One more hint.
+    #[serde(rename = "h")]
+    Hint,
+}
+
+impl Deed {
+    /// Whether it may change the lab: those are the steps of undo.
+    #[must_use]
+    pub fn runs(&self) -> bool {
+        match self {
+            Self::Input(input) => match input {
+                DeskInput::Key { key, .. } => *key == Key::Enter,
+                DeskInput::Text { text, .. } => text.contains('\n'),
+                DeskInput::Line { .. } | DeskInput::Fault(_) | DeskInput::AddMachine { .. } => true,
+                DeskInput::Insert { .. }
+                | DeskInput::Interrupt { .. }
+                | DeskInput::Eof { .. }
+                | DeskInput::Request { .. }
+                | DeskInput::Resize { .. }
+                | DeskInput::Tidy
+                | DeskInput::PutFile { .. } => false,
+            },
+            Self::Answer { .. } => true,
+            Self::Hint => false,
+        }
+    }
+}
+
+/// The beginning of a lab.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Head {
+    /// The seed.
+    pub seed: u64,
+    /// The text of the lesson in which it was done. Works of form 1 have it only of lessons that
+    /// are none of ours.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub text: Option<String>,
+    /// Which text of one of our lessons it was ([`edition`]), where the text itself has no room.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub edition: Option<u64>,
+    /// A free lab: managers, and machines in all.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub free: Option<(u32, u32)>,
+    /// `$RANDOM` ignores the seed ([`LabConfig::same_random`]). A work that does not say was done
+    /// in such a lab, and what its person typed may depend on those numbers.
+    #[serde(default = "when_unsaid")]
+    pub same_random: bool,
+}
+
+const fn when_unsaid() -> bool {
+    true
+}
+
+/// Everything that leads to a lab as it is.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Work {
+    /// Form of this text.
+    #[serde(rename = "enxame")]
+    form: u32,
+    /// The lesson's file; empty in a free lab.
+    pub lesson: String,
+    /// The lab's beginning.
+    pub head: Head,
+    /// In order; times never go back.
+    pub acts: Vec<Act>,
+    /// The instant reached, in simulated microseconds.
+    #[serde(default)]
+    pub now: u64,
+    /// A digest of the terminals at that time ([`seen`]); 0: not known.
+    #[serde(default)]
+    pub seen: u64,
+    /// The name that the learner gave.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// Steps that the page counted as passed; whoever grades counts anew.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub passed: Option<u32>,
+}
+
+/// Why a text is no work.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum WorkError {
+    /// Cut short, changed on its way, or never a work; the reader's own words.
+    #[error("não é um trabalho do Enxame, ou está incompleto: peça o arquivo de novo ({0})")]
+    Damaged(String),
+    /// Of a newer form than this program knows.
+    #[error("foi feito em um Enxame mais novo (forma {0}): atualize o programa")]
+    Newer(u32),
+}
+
+impl Work {
+    /// A work of the present form.
+    #[must_use]
+    pub fn new(lesson: &str, head: Head, acts: Vec<Act>, now: u64, seen: u64) -> Self {
+        let lesson = lesson.to_owned();
+        Self { form: FORM, lesson, head, acts, now, seen, name: None, passed: None }
+    }
+
+    /// Whether something in it was typed with the names that the first release drew.
+    #[must_use]
+    pub fn is_former(&self) -> bool {
+        self.acts.iter().any(|act| act.sense.is_none() && act.deed.runs())
+    }
+
+    /// The lab in which it was done, ready for its first act, and where the lesson's `setup` was
+    /// broken off, if it does not end.
+    #[must_use]
+    pub fn prepare(&self, lesson: &Lesson) -> (Desk, Option<Place>) {
+        let config = lab_config(lesson, self.head.seed);
+        let (former, same_random) = (self.is_former(), self.head.same_random);
+        prepare_for(lesson, LabConfig { former, same_random, ..config })
+    }
+
+    /// The same, to be handed in: under a name, with the number of steps passed.
+    #[must_use]
+    pub fn signed(self, name: &str, passed: u32) -> Self {
+        let name = name.trim();
+        Self { name: (!name.is_empty()).then(|| name.to_owned()), passed: Some(passed), ..self }
+    }
+
+    /// As the text of a file.
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        // Strings, numbers and lists: there is nothing that JSON could refuse.
+        serde_json::to_string(self).unwrap_or_default()
+    }
+
+    /// Reads the text of a file.
+    ///
+    /// # Errors
+    /// See [`WorkError`].
+    pub fn from_text(text: &str) -> Result<Self, WorkError> {
+        let works = all_from_text(text)?;
+        let count = works.len();
+        let only = works.into_iter().next().filter(|_| count == 1);
+        only.ok_or_else(|| WorkError::Damaged(format!("{count} works")))
+    }
+
+    /// The same for those who have all texts of the lesson, as this program's page has.
+    #[must_use]
+    pub fn without_text(mut self) -> Self {
+        self.head.edition = self.head.text.take().map(|text| edition(&text));
+        self
+    }
+
+    /// As the end of an address. Keys are joined to texts wherever the lab cannot notice that.
+    #[must_use]
+    pub fn to_link(&self) -> String {
+        let short = Self { acts: joined(&self.acts, |act| act.continues), ..self.clone() };
+        pack(LINK, &short.to_text())
+    }
+
+    /// Reads the end of an address, with or without [`LINK`].
+    ///
+    /// # Errors
+    /// See [`WorkError`].
+    pub fn from_link(link: &str) -> Result<Self, WorkError> {
+        Self::from_text(&unpack(link.strip_prefix(LINK).unwrap_or(link))?)
+    }
+}
+
+/// Several works in one file: what a learner takes along or hands in.
+#[derive(Serialize, Deserialize)]
+struct Works {
+    enxame: u32,
+    works: Vec<Work>,
+}
+
+/// Works as the text of one file.
+#[must_use]
+pub fn all_to_text(works: Vec<Work>) -> String {
+    serde_json::to_string(&Works { enxame: FORM, works }).unwrap_or_default()
+}
+
+/// The works of a file, which may also hold one alone.
+///
+/// # Errors
+/// See [`WorkError`].
+pub fn all_from_text(text: &str) -> Result<Vec<Work>, WorkError> {
+    #[derive(Deserialize)]
+    struct Form {
+        enxame: u32,
+        works: Option<serde::de::IgnoredAny>,
+    }
+    let damaged = |error: serde_json::Error| WorkError::Damaged(error.to_string());
+    // Some editors put a byte-order mark before a text.
+    let text = text.trim_start_matches('\u{feff}');
+    // The form first: what a newer one holds cannot be read, and that is the reason to tell.
+    let Form { enxame, works } = serde_json::from_str(text).map_err(damaged)?;
+    if enxame > FORM {
+        return Err(WorkError::Newer(enxame));
+    }
+    let mut works = match works {
+        Some(_) => serde_json::from_str::<Works>(text).map_err(damaged)?.works,
+        None => vec![serde_json::from_str(text).map_err(damaged)?],
+    };
+    if works.iter().any(|work| !work.acts.is_sorted_by_key(|act| act.at)) {
+        return Err(WorkError::Damaged("times go back".into()));
+    }
+    for name in works.iter_mut().filter_map(|work| work.name.as_mut()) {
+        // It reaches a teacher's terminal.
+        name.retain(|letter| !letter.is_control());
+    }
+    Ok(works)
+}
+
+/// A lesson's text as the end of an address: whoever opens it needs no server that has the file.
+#[must_use]
+pub fn lesson_to_link(text: &str) -> String {
+    pack(LESSON_LINK, text)
+}
+
+/// The text again.
+///
+/// # Errors
+/// When it is damaged.
+pub fn lesson_from_link(link: &str) -> Result<String, WorkError> {
+    unpack(link.strip_prefix(LESSON_LINK).unwrap_or(link))
+}
+
+fn pack(begin: &str, text: &str) -> String {
+    let packed = |level| {
+        let packed = miniz_oxide::deflate::compress_to_vec(text.as_bytes(), level);
+        [begin, &URL_SAFE_NO_PAD.encode(packed)].concat()
+    };
+    // Chats do not count a sign at the end to a link: another level packs to another end.
+    let is_whole = |link: &String| !link.ends_with(['-', '_']);
+    (0..=9).rev().map(packed).find(is_whole).unwrap_or_else(|| packed(9))
+}
+
+fn unpack(packed: &str) -> Result<String, WorkError> {
+    let damaged = |error: &dyn std::fmt::Display| WorkError::Damaged(error.to_string());
+    let packed = URL_SAFE_NO_PAD.decode(packed).map_err(|e| damaged(&e))?;
+    let text = miniz_oxide::inflate::decompress_to_vec_with_limit(&packed, MOST);
+    String::from_utf8(text.map_err(|e| damaged(&e))?).map_err(|e| damaged(&e))
+}
+
+/// The acts with every typed line as one text. This is for reading them, not for playing them.
+pub fn in_lines(acts: &[Act]) -> Vec<Act> {
+    joined(acts, |_| true)
+}
+
+/// Fewer acts: each key that `joins` becomes part of the text before it, up to its Enter.
+fn joined(acts: &[Act], joins: fn(&Act) -> bool) -> Vec<Act> {
+    let mut out: Vec<Act> = Vec::new();
+    for act in acts {
+        let typed = match &act.deed {
+            _ if !joins(act) => None,
+            Deed::Input(DeskInput::Text { machine, text }) => Some((machine, text.as_str())),
+            Deed::Input(DeskInput::Key { machine, key: Key::Enter }) => Some((machine, "\n")),
+            Deed::Input(DeskInput::Key { machine, key: Key::Backspace }) => {
+                if let Some((at, _, line)) = open_line(&mut out, machine)
+                    && line.pop().is_some()
+                {
+                    *at = act.at;
+                    continue;
+                }
+                None
+            }
+            Deed::Input(_) | Deed::Answer { .. } | Deed::Hint => None,
+        };
+        match typed.and_then(|(machine, text)| Some((open_line(&mut out, machine)?, text))) {
+            Some(((at, sense, line), text)) => {
+                *at = act.at;
+                sense.clone_from(&act.sense);
+                line.push_str(text);
+            }
+            None => out.push(Act { continues: false, ..act.clone() }),
+        }
+    }
+    out
+}
+
+/// The last act's instant, sense and text, if that text is of this machine's terminal and still
+/// open.
+fn open_line<'a>(
+    acts: &'a mut [Act],
+    machine: &str,
+) -> Option<(&'a mut u64, &'a mut Option<Sense>, &'a mut String)> {
+    let Act { at, deed, sense, .. } = acts.last_mut()?;
+    let Deed::Input(DeskInput::Text { machine: last, text }) = deed else { return None };
+    (last == machine && !text.contains('\n')).then_some((at, sense, text))
+}
+
+/// Tells the texts of a lesson apart. Line ends do not count.
+#[must_use]
+pub fn edition(text: &str) -> u64 {
+    let mut number = Number::default();
+    text.lines().for_each(|line| number.add(line));
+    number.get()
+}
+
+/// The text of one of our lessons in which a work was done; one of form 1 does not say which, and
+/// was done in the first. `ours` gives a file of the lessons' folder, where texts that have been
+/// replaced are kept as `edicoes/NAME.1.md` and so on.
+pub fn text_of(
+    wanted: Option<u64>,
+    file: &str,
+    ours: &dyn Fn(&str) -> Option<String>,
+) -> Option<String> {
+    let today = ours(file);
+    let is_it = |text: &String| wanted.is_none_or(|wanted| wanted == edition(text));
+    if wanted.is_some() && today.as_ref().is_some_and(is_it) {
+        return today;
+    }
+    let former = (1..).map_while(|number| ours(&former_file(file, number)));
+    former.into_iter().find(is_it).or(today)
+}
+
+/// Where a text of a lesson is kept after another one took its place.
+#[must_use]
+pub fn former_file(file: &str, number: u32) -> String {
+    format!("edicoes/{}.{number}.md", file.trim_end_matches(".md"))
+}
+
+/// FNV-1a, below 2^53: a browser's numbers hold it.
+struct Number(u64);
+
+impl Default for Number {
+    fn default() -> Self {
+        Self(0xcbf2_9ce4_8422_2325)
+    }
+}
+
+impl Number {
+    fn add(&mut self, text: &str) {
+        for byte in text.bytes().chain([0]) {
+            self.0 = (self.0 ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3);
+        }
+    }
+
+    const fn get(&self) -> u64 {
+        let number = self.0 >> 11;
+        if number == 0 { 1 } else { number }
+    }
+}
+
+/// A number for what all terminals show: equal texts, equal numbers. A later build may think
+/// otherwise and show the same; then nothing has changed for a person.
+#[must_use]
+pub fn seen(desk: &Desk) -> u64 {
+    let mut number = Number::default();
+    for machine in &desk.view().machines {
+        let Some(terminal) = desk.terminal(&machine.name) else { continue };
+        number.add(&machine.name);
+        for block in &terminal.blocks {
+            number.add(&block.command);
+            block.lines.iter().for_each(|line| number.add(&line.text));
+        }
+    }
+    number.get()
+}
+
+/// What was typed as a shell script: each command under the machine it was typed on, what it
+/// printed in comments under it.
+#[must_use]
+pub fn script(title: &str, lines: &[FinishedLine]) -> String {
+    let mut out = format!("#!/bin/sh\n# {}\n", title.replace('\n', " "));
+    let mut on = None;
+    for line in lines {
+        if on != Some(&line.terminal) {
+            out.push_str(&format!("\n# === {} ===\n", line.terminal));
+            on = Some(&line.terminal);
+        }
+        out.push_str(&line.line);
+        out.push('\n');
+        for shown in line.screen.lines() {
+            out.push_str(&format!("#> {shown}\n"));
+        }
+    }
+    out
+}
+
+#[cfg(test)]
+mod tests;
