@@ -139,7 +139,7 @@ fn kind(mark: &str, files: &FileTree, argv: &[String], place: &Place) -> Option<
             ("su", _) => Kind::Small(Small::Su),
             ("kill", _) => Kind::Small(Small::Kill),
             ("busybox", [_, _, ..]) => Kind::Small(Small::Entry(String::new())),
-            _ => Kind::Shell(Box::new(shell::Run::new(name, files, argv, place))),
+            _ => Kind::Shell(Box::new(shell::Run::new(name, about, files, argv, place))),
         },
         "entry" => Kind::Small(Small::Entry(rest.to_owned())),
         "says" => Kind::Small(Small::Says { text: about.to_owned(), code: name.parse().ok()? }),

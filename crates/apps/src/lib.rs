@@ -5,7 +5,7 @@
 //!
 //! | mark | module | programs |
 //! |---|---|---|
-//! | `tool NAME` | `shell` | `sh`, `bash` and the tools of the crate [`sh`] |
+//! | `tool NAME [GREETING]` | `shell` | `sh`, `bash` and the tools of the crate [`sh`] |
 //! | `entry [COMMAND…]`, `says STATUS TEXT` | `small` | an entry script; a text and an end |
 //! | `web NAME ABOUT` | `web` | web servers and proxies |
 //! | `data NAME ABOUT` | `data` | databases and their clients |
@@ -49,17 +49,6 @@ pub fn install(software: &str, version: &str, tree: &mut FileTree) -> bool {
     families.iter().any(|install| install(software, version, tree))
 }
 
-/// Texts that the containers of a stand-in show in place of the usual ones.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct StandIn {
-    /// The first words of its shell at a terminal.
-    pub greeting: String,
-    /// The page of its web server; `{host}`, `{from}` and `{to}` are filled in.
-    pub page: String,
-    /// Command lines of its server's processes; `{args}` are those given.
-    pub processes: Vec<String>,
-}
-
 /// Surroundings of a program when it starts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Place {
@@ -77,8 +66,6 @@ pub struct Place {
     pub stdin: bool,
     /// Process 1 of its container: signals without a handler do not end it.
     pub pid_one: bool,
-    /// Present if the image is a stand-in of the recordings.
-    pub stand_in: Option<Rc<StandIn>>,
     /// What the chance of a shell follows from ([`sh::Options::seed`]).
     pub seed: Option<u64>,
 }
@@ -243,8 +230,8 @@ impl App {
         let mut all = Vec::new();
         for _ in 0..EXECS {
             let Self { kind, place, argv, asked } = self;
-            let (stand_in, steps) = (place.stand_in.is_some(), Vec::new());
-            let mut cx = Cx { now, argv, place, files, stand_in, steps, asked, room, next: None };
+            let steps = Vec::new();
+            let mut cx = Cx { now, argv, place, files, steps, asked, room, next: None };
             kind.program_mut().resume(&mut cx, input);
             all.append(&mut cx.steps);
             let Some((argv, place)) = cx.next else { return all };

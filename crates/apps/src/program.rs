@@ -73,8 +73,6 @@ pub(crate) struct Cx<'a> {
     pub(crate) place: &'a Place,
     /// The container's files with its mounts. A change below a read-only mount is dropped.
     pub(crate) files: &'a mut FileTree,
-    /// The image is a stand-in of the recordings.
-    pub(crate) stand_in: bool,
     pub(super) steps: Vec<Step>,
     /// The number of the program's last question.
     pub(super) asked: &'a mut u64,

@@ -113,8 +113,14 @@ impl Program for Run {
 }
 
 impl Run {
-    /// The shell or tool `name`, started with `argv`.
-    pub(super) fn new(name: &str, files: &FileTree, argv: &[String], place: &Place) -> Self {
+    /// The shell or tool `name`, started with `argv`. A shell greets before its first prompt.
+    pub(super) fn new(
+        name: &str,
+        greeting: &str,
+        files: &FileTree,
+        argv: &[String],
+        place: &Place,
+    ) -> Self {
         let (mut mode, file) = if matches!(name, "sh" | "ash" | "bash" | "busybox") {
             sh::invoked(argv, place.tty)
         } else {
@@ -141,7 +147,7 @@ impl Run {
         };
         let shell = sh::Shell::new(sh::Options {
             kind: if name == "bash" { sh::Kind::Bash } else { sh::Kind::Ash },
-            greeting: place.stand_in.as_ref().map(|it| it.greeting.clone()).unwrap_or_default(),
+            greeting: greeting.to_owned(),
             prompt,
             mode,
             vars: place.env.iter().cloned().collect(),

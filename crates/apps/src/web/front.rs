@@ -174,8 +174,7 @@ impl Front {
     fn send(&self, cx: &mut Cx<'_>, open: &Open, mut response: HttpResponse) {
         response.effort = open.request.effort;
         self.rules().sent(cx, open.port, &open.request, &mut response);
-        let us = super::page::slow_us(&open.request.path).filter(|_| cx.stand_in);
-        cx.reply(open.number, answer(&open.request, response, us.unwrap_or(PAGE_US)));
+        cx.reply(open.number, answer(&open.request, response, PAGE_US));
     }
 
     fn find(&self, wanted: &dyn Fn(&Passed) -> bool) -> Option<usize> {
@@ -223,7 +222,10 @@ impl Program for Front {
 
     fn command_lines(&self, argv: &[String]) -> Vec<String> {
         match &self.server {
-            Server::Nginx(nginx) => nginx.command_lines(argv),
+            Server::Nginx(_) => {
+                let master = format!("nginx: master process {}", argv.join(" "));
+                vec![master, "nginx: worker process".to_owned()]
+            }
             Server::Httpd(_) | Server::Haproxy(_) | Server::Traefik(_) | Server::Whoami(_) => {
                 vec![argv.join(" ")]
             }

@@ -6,6 +6,7 @@
 //! | `web worker LOG` | writes LOG and runs until it is killed |
 //! | `web flask GREETING`, `web visualizer` | the images of the course |
 //! | `web nginx VERSION`, and likewise `httpd`, `haproxy`, `traefik`, `whoami` | these servers |
+//! | `web stand-in NAME ABOUT` | what the recordings' images hold in place of a server |
 //!
 //! PORTS are apart by blanks. `{host}`, `{from}` and `{to}` of a PAGE are filled in.
 
@@ -15,6 +16,7 @@ mod haproxy;
 mod httpd;
 mod nginx;
 pub(super) mod page;
+mod stand_in;
 mod traefik;
 mod whoami;
 
@@ -30,10 +32,14 @@ use share::Rc;
 pub(super) enum Web {
     Page(page::Page),
     Front(Rc<Front>),
+    StandIn(stand_in::StandIn),
 }
 
 impl Web {
     pub(super) fn new(name: &str, about: &str) -> Option<Self> {
+        if name == "stand-in" {
+            return stand_in::StandIn::new(about).map(Self::StandIn);
+        }
         page::Page::new(name, about)
             .map(Self::Page)
             .or_else(|| Front::new(name, about).map(Self::Front))
@@ -42,6 +48,7 @@ impl Web {
     fn program(&self) -> &dyn Program {
         match self {
             Self::Page(it) => it,
+            Self::StandIn(it) => it,
             Self::Front(it) => &**it,
         }
     }
@@ -51,6 +58,7 @@ impl Program for Web {
     fn resume(&mut self, cx: &mut Cx<'_>, input: Input) {
         match self {
             Self::Page(it) => it.resume(cx, input),
+            Self::StandIn(it) => it.resume(cx, input),
             Self::Front(it) => super::own(it).resume(cx, input),
         }
     }

@@ -12,7 +12,7 @@ pub(super) const PAGE_US: u64 = 2_000;
 /// Words in the paths that health checks ask for.
 const CHECKS: [&str; 6] = ["health", "ping", "ready", "status", "login", "metrics"];
 
-const OWN_PAGE: &str = "host={host} from={from} to={to}";
+pub(super) const OWN_PAGE: &str = "host={host} from={from} to={to}";
 
 const FLASK_WARNING: &str = "WARNING: This is a development server. Do not use it in a production \
     deployment. Use a production WSGI server instead.\n * Running on all addresses (0.0.0.0)\n \
@@ -48,10 +48,20 @@ impl Page {
         Some(Self { ports, log: log.to_owned(), page, flask: name == "flask" })
     }
 
-    fn answer(&self, cx: &mut Cx<'_>, request: &HttpRequest) -> HttpOutcome {
+    pub(super) fn answer(&self, cx: &mut Cx<'_>, request: &HttpRequest) -> HttpOutcome {
         let path = request.path.split('?').next().unwrap_or("/");
         let check = !self.flask && CHECKS.iter().any(|word| path.contains(word));
-        let (status, body) = if check || has_page(path) {
+        answer(request, self.response(cx, request, check || has_page(path)), PAGE_US)
+    }
+
+    /// The page, or a 404 if it was not `found`. Flask logs the request.
+    pub(super) fn response(
+        &self,
+        cx: &mut Cx<'_>,
+        request: &HttpRequest,
+        found: bool,
+    ) -> HttpResponse {
+        let (status, body) = if found {
             (200, fill(&self.page, cx, request) + "\n")
         } else {
             (404, NOT_FOUND.to_owned())
@@ -61,27 +71,21 @@ impl Page {
             let date = Civil::at(cx.now).format("%d/%b/%Y %H:%M:%S");
             cx.err(format!("{from} - - [{date}] \"{method} {path} HTTP/1.1\" {status} -\n"));
         }
-        let response = HttpResponse {
+        HttpResponse {
             status,
             content_type: "text/html; charset=utf-8".to_owned(),
             server: if self.flask { "Werkzeug/2.3.6 Python/3.11.4" } else { "" }.to_owned(),
             body: body.into_bytes(),
             ..HttpResponse::default()
-        };
-        answer(request, response, slow_us(path).unwrap_or(PAGE_US))
+        }
     }
 }
 
-const NOT_FOUND: &str =
+pub(super) const NOT_FOUND: &str =
     "<html><head><title>404 Not Found</title></head><body><h1>404 Not Found</h1></body></html>\n";
 
-/// `/slow/N` takes N seconds, as the recorded test page does (`mesh/README.md`).
-pub(super) fn slow_us(path: &str) -> Option<u64> {
-    Some(path.strip_prefix("/slow/")?.parse::<u64>().ok()?.saturating_mul(1_000_000))
-}
-
 pub(super) fn has_page(path: &str) -> bool {
-    matches!(path, "" | "/" | "/index.html") || slow_us(path).is_some()
+    matches!(path, "" | "/" | "/index.html")
 }
 
 /// A page with `{host}`, `{from}`, `{to}` and `{$VARIABLE}` filled in.

@@ -1,6 +1,5 @@
 //! An image as data: configuration, layers, files.
 
-pub use apps::StandIn;
 pub(crate) use apps::made_up;
 
 use api::{ContainerId, Digest, Labels, Protocol, Timestamp};
@@ -61,9 +60,6 @@ pub struct ImageData {
     pub files: FileTree,
     /// Present if the image was made in the lab.
     pub committed: Option<Box<Committed>>,
-    /// Present if this image stands in for the one of that name.
-    #[serde(default)]
-    pub stand_in: Option<Rc<StandIn>>,
 }
 
 /// How an image was made in the lab: by `docker build`, `commit` or `import`.

@@ -2,10 +2,9 @@
 
 use api::Timestamp;
 use lab::program::put;
-use lab::registry::{Catalog, ImageData, StandIn};
+use lab::registry::{Catalog, ImageData};
 use lab::sh::FileTree;
 use serde::Deserialize;
-use share::Rc;
 use std::collections::BTreeMap;
 
 const IMAGES: &str = include_str!("images.json");
@@ -28,10 +27,6 @@ struct Image {
     /// Marks by path.
     programs: BTreeMap<String, String>,
     files: Vec<File>,
-    #[serde(default)]
-    page: String,
-    #[serde(default)]
-    processes: Vec<String>,
     image: ImageData,
 }
 
@@ -63,9 +58,10 @@ pub(crate) fn recorded() -> Catalog {
     let image = |one: Image| {
         let mut files = tree(all.files.iter().chain(&one.files));
         one.programs.iter().for_each(|(path, mark)| put(&mut files, path, mark));
-        let stand_in =
-            StandIn { greeting: all.greeting.clone(), page: one.page, processes: one.processes };
-        (one.names, ImageData { files, stand_in: Some(Rc::new(stand_in)), ..one.image })
+        for shell in ["sh", "ash"] {
+            put(&mut files, &format!("/bin/{shell}"), &format!("tool {shell} {}", all.greeting));
+        }
+        (one.names, ImageData { files, ..one.image })
     };
     Catalog::of(all.images.into_iter().map(image)).and_hub()
 }

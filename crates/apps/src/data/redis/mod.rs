@@ -58,10 +58,6 @@ pub(super) fn start(
         run.logs = false;
     }
     let port = server.listen(run)?;
-    if run.cx.stand_in {
-        run.log("stand-in", &[]);
-        return Ok(());
-    }
     run.log("starting", &[]);
     run.log(if args.is_empty() { "no-config" } else { "config" }, &[]);
     run.log("initialized", &[&port]);
@@ -203,9 +199,6 @@ fn follow(server: &mut Server, run: &mut Run<'_, '_>) {
 pub(super) fn resume(server: &mut Server, run: &mut Run<'_, '_>, input: &Input) {
     let master = server.config.get("replicaof").to_owned();
     if let Input::Signal(number) = input {
-        if run.cx.stand_in {
-            return run.cx.exit(0);
-        }
         run.log("signal", &[if *number == 2 { "SIGINT" } else { "SIGTERM" }]);
         stop(server, run, !server.config.get("save").is_empty());
     } else if let (Input::Timer, how @ ("save" | "nosave")) = (input, server.config.get(":stop")) {

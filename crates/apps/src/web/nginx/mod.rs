@@ -48,8 +48,6 @@ pub(super) struct Nginx {
     version: String,
     running: Option<Loaded>,
     loading: Option<Loaded>,
-    /// Command lines of a stand-in's processes.
-    processes: Vec<String>,
     turns: Turns,
 }
 
@@ -79,15 +77,6 @@ impl Nginx {
         Self { version, ..Self::default() }
     }
 
-    pub(super) fn command_lines(&self, argv: &[String]) -> Vec<String> {
-        if self.processes.is_empty() {
-            let master = format!("nginx: master process {}", argv.join(" "));
-            return vec![master, "nginx: worker process".to_owned()];
-        }
-        let args = argv.get(1..).unwrap_or_default().join(" ");
-        self.processes.iter().map(|line| line.replace("{args}", &args)).collect()
-    }
-
     fn start(&mut self, cx: &mut Cx<'_>) {
         let known = |word: &str| matches!(word.get(1..2), Some(c) if "vVtTqspecg".contains(c));
         if let Some(odd) = cx.args().iter().find(|word| word.starts_with('-') && !known(word)) {
@@ -96,9 +85,6 @@ impl Nginx {
         }
         if option(cx, "-v").or(option(cx, "-V")).is_some() {
             return cx.fail(0, format!("nginx version: nginx/{}\n", self.version));
-        }
-        if let Some(stand_in) = &cx.place.stand_in {
-            self.processes.clone_from(&stand_in.processes);
         }
         fill_templates(cx);
         self.load(cx);
@@ -115,8 +101,7 @@ impl Nginx {
             cx.err(format!("nginx: [warn] {warning}\n"));
         }
         let http = main.all("http").next().cloned().unwrap_or_default();
-        let foreground = cx.stand_in
-            || main.all("daemon").any(|it| it.arg(0) == "off")
+        let foreground = main.all("daemon").any(|it| it.arg(0) == "off")
             || option(cx, "-g").is_some_and(|it| it.contains("daemon") && it.contains("off"));
         let mut unknown = Vec::new();
         route::upstream_names(&http, &http, &mut unknown);
@@ -213,8 +198,7 @@ impl Rules for Nginx {
         if let Some(loaded) = &self.running {
             route::add_headers(cx, loaded, port, request, sent);
         }
-        let told =
-            |name| Some(request.headers.get(name)).filter(|it| !it.is_empty() && !cx.stand_in);
+        let told = |name| Some(request.headers.get(name)).filter(|it| !it.is_empty());
         let [agent, before] = ["User-Agent", "X-Forwarded-For"].map(|it| told(it).unwrap_or("-"));
         cx.out(format!("{} \"-\" \"{agent}\" \"{before}\"\n", log_line(cx, request, sent)));
     }

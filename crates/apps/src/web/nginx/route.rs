@@ -6,7 +6,6 @@ use crate::program::Cx;
 use crate::web::front::{
     HTML, Route, TEXT, Turns, file, host_of, in_turn, path_of, port_of, response, upstream,
 };
-use crate::web::page::{fill, has_page};
 use sh::net::{HttpRequest, HttpResponse, reason};
 use std::cell::Cell;
 
@@ -275,11 +274,6 @@ fn follow(
     turns: &mut Turns,
     version: &str,
 ) -> Route {
-    if let Some(stand_in) = cx.place.stand_in.as_ref().filter(|_| has_page(&at.path)) {
-        let own = file(cx.files, &format!("{PAGES}/index.html"));
-        let filled = || response(200, HTML, &fill(&stand_in.page, cx, at.request));
-        return Route::Answer(own.unwrap_or_else(filled));
-    }
     for _ in 0..REDIRECTIONS {
         if let Some(directive) = at.blocks.iter().find_map(|block| block.all("return").next()) {
             return Route::Answer(at.returned(directive, version));

@@ -460,7 +460,6 @@ pub(in crate::engine) fn place_of(
         tty: config.tty,
         stdin: config.open_stdin,
         pid_one: pid_one && config.host.init != Some(true),
-        stand_in: container.image.stand_in.clone(),
         seed,
     }
 }
