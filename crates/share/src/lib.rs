@@ -9,6 +9,8 @@
 //!
 //! Outside of a scope, and within [`plainly`], an [`Rc`] is written as the value it holds.
 //!
+//! [`Fnv`], the one hash that is not cryptographic, is here because every crate may name this one.
+//!
 //! **Invariant:** it knows no type of the model, and no format: a number and a value are told
 //! apart by an enum's variant.
 //!
@@ -16,9 +18,11 @@
 
 mod derived;
 pub mod entries;
+mod fnv;
 mod rc;
 pub mod scope;
 
 pub use derived::Derived;
+pub use fnv::{Fnv, fnv, fnv32};
 pub use rc::Rc;
 pub use scope::plainly;

@@ -7,33 +7,14 @@
 use std::fmt;
 
 use serde::ser::{self, Serialize, Serializer};
+use share::Fnv;
 
-/// FNV-1a with 64 bits (Fowler, Noll, Vo).
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Fnv(u64);
+/// A serializer that writes into a hash.
+struct Hasher(Fnv);
 
-impl Default for Fnv {
-    fn default() -> Self {
-        Self::new()
-    }
-}
-
-impl Fnv {
-    /// The state before any byte.
-    pub const fn new() -> Self {
-        Self(0xcbf2_9ce4_8422_2325)
-    }
-
-    /// Takes the bytes in, in order.
-    pub fn write(&mut self, bytes: &[u8]) {
-        for byte in bytes {
-            self.0 = (self.0 ^ u64::from(*byte)).wrapping_mul(0x0000_0100_0000_01b3);
-        }
-    }
-
-    /// The hash of all bytes so far.
-    pub const fn finish(self) -> u64 {
-        self.0
+impl Hasher {
+    fn write(&mut self, bytes: &[u8]) {
+        self.0.write(bytes);
     }
 
     fn tagged(&mut self, tag: u8, bytes: &[u8]) {
@@ -54,16 +35,16 @@ impl Fnv {
 /// A value that refuses to be serialized gets a digest of its error text, so it still
 /// differs from every value that does not refuse.
 pub fn digest<T: Serialize + ?Sized>(value: &T) -> u64 {
-    let mut hash = Fnv::new();
+    let mut hash = Hasher(Fnv::new());
     if let Err(Refused(text)) = share::plainly(|| value.serialize(&mut hash)) {
         hash.text(b'!', text.as_bytes());
     }
-    hash.finish()
+    hash.0.finish()
 }
 
 /// Why a value could not be serialized.
 #[derive(Debug)]
-pub struct Refused(String);
+struct Refused(String);
 
 impl fmt::Display for Refused {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -88,7 +69,7 @@ macro_rules! integers {
     };
 }
 
-impl Serializer for &mut Fnv {
+impl Serializer for &mut Hasher {
     type Ok = ();
     type Error = Refused;
     type SerializeSeq = Self;
@@ -231,7 +212,7 @@ impl Serializer for &mut Fnv {
 
 macro_rules! list {
     ($($name:ident::$method:ident),*) => {
-        $(impl ser::$name for &mut Fnv {
+        $(impl ser::$name for &mut Hasher {
             type Ok = ();
             type Error = Refused;
 
@@ -256,7 +237,7 @@ list!(
 
 macro_rules! record {
     ($($name:ident),*) => {
-        $(impl ser::$name for &mut Fnv {
+        $(impl ser::$name for &mut Hasher {
             type Ok = ();
             type Error = Refused;
 
@@ -279,7 +260,7 @@ macro_rules! record {
 
 record!(SerializeStruct, SerializeStructVariant);
 
-impl ser::SerializeMap for &mut Fnv {
+impl ser::SerializeMap for &mut Hasher {
     type Ok = ();
     type Error = Refused;
 
@@ -300,13 +281,6 @@ impl ser::SerializeMap for &mut Fnv {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn fnv_is_the_published_one() {
-        let mut hash = Fnv::new();
-        hash.write(b"foobar");
-        assert_eq!(hash.finish(), 0x8594_4171_f739_67e8);
-    }
 
     #[test]
     fn lengths_and_kinds_keep_values_apart() {

@@ -28,7 +28,7 @@ pub mod trace;
 #[cfg(feature = "altered")]
 pub use altered::alter;
 pub use altered::is_altered;
-pub use digest::{Fnv, digest};
+pub use digest::digest;
 pub use former::Use;
 pub use net::{Fate, Host, Net};
 pub use queue::{Queue, Ticket};

@@ -14,8 +14,8 @@ use rand::{Rng, SeedableRng};
 use rand_pcg::Pcg32;
 use serde::{Deserialize, Serialize};
 
-use crate::Fnv;
 use crate::former::{Former, Use};
+use share::Fnv;
 
 /// All generators of one run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

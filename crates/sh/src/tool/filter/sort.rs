@@ -4,7 +4,7 @@ use super::super::Ctx;
 use super::super::files::Args;
 use super::Kind;
 use super::settings::{Settings, known};
-use crate::content::Content;
+use os::Content;
 
 pub(super) fn sort_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
     let (args, values) = Args::new(words, "kt");
@@ -126,9 +126,7 @@ pub(super) fn sorted(
 
 /// `-R` sorts by a digest of each key.
 fn shuffled(key: &str) -> i128 {
-    let digest = key.bytes().fold(0xcbf2_9ce4_8422_2325_u64, |digest, b| {
-        (digest ^ u64::from(b)).wrapping_mul(0x0100_0000_01b3)
-    });
+    let digest = share::fnv(key.as_bytes());
     i128::from(digest ^ digest >> 32)
 }
 
