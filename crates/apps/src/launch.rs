@@ -3,8 +3,8 @@
 use super::program::{first_word, mark};
 use super::small::Small;
 use super::{App, Kind, Place, data, distribution, lang, packages, shell, web};
+use os::files::{FileTree, absolute};
 use serde::{Deserialize, Serialize};
-use sh::files::{FileTree, absolute};
 use share::Rc;
 
 /// Folders of programs. Distributions differ in which one holds what, so each stands for all.

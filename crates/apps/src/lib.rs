@@ -30,11 +30,12 @@ pub use launch::LaunchError;
 
 use api::{ApiError, Digest, Request, Response, Timestamp};
 use launch::{Starter, launch};
+use os::net::{HttpOutcome, HttpRequest, NetAnswer, NetRequest};
+use os::{FileAnswer, FileAsk, FileTree, signal};
 use program::{Cx, Program};
 use serde::{Deserialize, Serialize};
-use sh::net::{HttpOutcome, HttpRequest, NetAnswer, NetRequest};
-use sh::{Facts, FileAnswer, FileAsk, FileTree, signal};
-use share::Rc;
+use sh::Facts;
+use share::{Fnv, Rc};
 
 /// Processes of a container that are shells and servers: a script that calls itself, or a fork
 /// bomb, comes to an end. The smallest tools run within their shells and do not count.
@@ -312,11 +313,10 @@ const fn default_reaction(number: i32, pid_one: bool) -> Reaction {
 pub fn made_up(text: &str) -> Digest {
     let mut out = [0_u8; 32];
     for (lane, chunk) in out.chunks_mut(8).enumerate() {
-        let mut hash =
-            0xcbf2_9ce4_8422_2325_u64 ^ (lane as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15);
-        for byte in text.bytes() {
-            hash = (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3);
-        }
+        let start = Fnv::new().finish() ^ (lane as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+        let mut fnv = Fnv::from_state(start);
+        fnv.write(text.as_bytes());
+        let mut hash = fnv.finish();
         hash = (hash ^ (hash >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         hash = (hash ^ (hash >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
         chunk.copy_from_slice(&(hash ^ (hash >> 31)).to_be_bytes());

@@ -5,8 +5,8 @@
 
 use super::{Input, Place, Reaction, Step};
 use api::Timestamp;
-use sh::files::{FileTree, absolute};
-use sh::net::{HttpOutcome, NetRequest};
+use os::files::{FileTree, absolute};
+use os::net::{HttpOutcome, NetRequest};
 
 /// The first bytes of a program's file.
 const MAGIC: &str = "\x7fELF ";

@@ -8,8 +8,9 @@ use super::program::{Cx, Program};
 use super::{App, Input, LaunchError, Place, Reaction, Step};
 use api::Timestamp;
 use litemap::LiteMap;
+use os::FileTree;
 use serde::{Deserialize, Serialize};
-use sh::{FileTree, Ticket};
+use sh::Ticket;
 
 /// Tools that an image has only with a file of their name.
 const OPTIONAL: &[&str] = &[
@@ -129,7 +130,7 @@ impl Run {
         };
         let mut missing = None;
         if let (sh::Mode::Script { text, .. }, Some(file)) = (&mut mode, file) {
-            let path = sh::absolute(&place.cwd, &file);
+            let path = os::absolute(&place.cwd, &file);
             match files.read(&path) {
                 Ok(bytes) => text.push_str(&String::from_utf8_lossy(&bytes)),
                 Err(_) => missing = Some(path),

@@ -2,8 +2,8 @@
 
 use super::program::{Cx, Program};
 use super::{Input, Place, Step};
+use os::signal;
 use serde::{Deserialize, Serialize};
-use sh::signal;
 
 /// How long `app-flask-teste:bad` lives, microseconds (`recordings/README.md`).
 const FAILS_AFTER_US: u64 = 500_000;

@@ -90,12 +90,12 @@ impl Bench {
         &mut self,
         id: api::ContainerId,
         port: u16,
-        request: sh::HttpRequest,
-    ) -> sh::HttpOutcome {
+        request: os::HttpRequest,
+    ) -> os::HttpOutcome {
         self.engine.serve_http(1, id, port, request, self.now, &mut self.rng);
         match self.engine.take_effects().pop() {
             Some(EngineEffect::Served { outcome, .. }) => outcome,
-            _ => sh::HttpOutcome::NoAnswer,
+            _ => os::HttpOutcome::NoAnswer,
         }
     }
 
@@ -106,7 +106,7 @@ impl Bench {
                     Question::Image(reference) => self.catalog.fetch(&reference),
                     // the bench has no other machines
                     Question::Web { .. } => {
-                        let answer = sh::NetAnswer::UnknownName { server: "192.168.0.1".into() };
+                        let answer = os::NetAnswer::UnknownName { server: "192.168.0.1".into() };
                         FetchReply::Web { answer, image: None }
                     }
                 };

@@ -9,7 +9,7 @@ use engine::registry::Question;
 use node::mesh::Neighbour;
 use node::wire::{Broken, Wire};
 use node::{Alarm, Node, Note, Reach, SwarmNode, World};
-use sh::NetRequest;
+use os::NetRequest;
 use share::Rc;
 use sim::{Fate, Host, Span, Time};
 
@@ -169,7 +169,7 @@ impl World for Around<'_> {
         self.lab.container_asks(node, ticket, from, ask);
     }
 
-    fn served(&mut self, node: &Node, ticket: u64, by: ContainerId, outcome: sh::HttpOutcome) {
+    fn served(&mut self, node: &Node, ticket: u64, by: ContainerId, outcome: os::HttpOutcome) {
         self.lab.served(node, crate::RequestId(ticket), by, outcome);
     }
 

@@ -102,5 +102,5 @@ pub struct HttpReply {
     /// Path as asked for.
     pub url_path: String,
     /// The answer with its headers, if one came.
-    pub response: Option<sh::HttpResponse>,
+    pub response: Option<os::HttpResponse>,
 }

@@ -5,8 +5,8 @@ use api::Timestamp;
 use engine::FetchReply;
 use node::Alarm;
 use node::wire::{Broken, Wire};
+use os::NetAnswer;
 use serde::{Deserialize, Serialize};
-use sh::NetAnswer;
 
 /// Something due at an instant.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -12,8 +12,8 @@ use api::{Request, Timestamp, VolumeResource};
 use engine::Catalog;
 use litemap::LiteMap;
 use node::{Node, SwarmNode};
+use os::FileTree;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
-use sh::FileTree;
 use share::{Derived, Rc};
 use sim::{Net, Queue, Streams, Ticket, Time, Trace};
 use std::collections::{BTreeMap, BTreeSet};
@@ -309,7 +309,7 @@ impl Lab {
 
     /// A web request to `host` (a machine's name or address, `localhost`).
     pub fn request(&mut self, from: Origin, host: &str, port: u16, path: &str) -> RequestId {
-        self.request_with(from, host, port, sh::HttpRequest::get(host, port, path))
+        self.request_with(from, host, port, os::HttpRequest::get(host, port, path))
     }
 
     /// The same with a method, headers and a body of the caller's choice.
@@ -318,7 +318,7 @@ impl Lab {
         from: Origin,
         host: &str,
         port: u16,
-        http: sh::HttpRequest,
+        http: os::HttpRequest,
     ) -> RequestId {
         let id = RequestId(self.number());
         self.begin_request(id, (from, crate::request::ReplyTo::Lab), host, port, http);
@@ -406,7 +406,7 @@ impl Lab {
     }
 
     /// Answers a program's question about the files of its machine.
-    pub fn serve_files(&mut self, machine: Machine, ask: &sh::FileAsk) -> Option<sh::FileAnswer> {
+    pub fn serve_files(&mut self, machine: Machine, ask: &os::FileAsk) -> Option<os::FileAnswer> {
         let kept = self.swarm_states.len();
         let answer = self.act(machine, |node, cx| node.serve_files(cx, ask));
         if self.swarm_states.len() > kept {

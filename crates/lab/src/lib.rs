@@ -50,7 +50,7 @@ pub use lab::Lab;
 pub use manager::{NoRestart, Trace as Decision};
 pub use named::Named;
 pub use node::{Answer, CallId, Machine, MachineConfig, Note};
-pub use sh;
+pub use os;
 pub use trace::{TraceEvent, TraceLine};
 pub use view::{
     ContainerView, LinkView, MachineView, PortView, RaftRole, RaftView, RingView, ServiceView,

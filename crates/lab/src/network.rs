@@ -7,7 +7,7 @@ use crate::{Hop, HttpOutcome, Machine, Origin, RequestId};
 use api::{ContainerId, NetworkId, ServiceId};
 use node::Node;
 use node::mesh::{Owner, bare};
-use sh::{HttpRequest, NetAnswer, NetRequest};
+use os::{HttpRequest, NetAnswer, NetRequest};
 
 /// The engine's resolver, as containers on a user network see it.
 const EMBEDDED: &str = "127.0.0.11";

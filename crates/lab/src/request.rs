@@ -9,8 +9,8 @@ use api::{ContainerId, NetworkId, Protocol, ServiceId, TaskId, Timestamp};
 use engine::EndpointRecord;
 use node::Node;
 use node::mesh::bare;
+use os::{HttpRequest, HttpResponse, NetAnswer};
 use serde::{Deserialize, Serialize};
-use sh::{HttpRequest, HttpResponse, NetAnswer};
 use sim::Host;
 
 /// A program on a machine gives a connection up after so long (six repeated SYNs).
@@ -348,10 +348,10 @@ impl Lab {
         node: &Node,
         id: RequestId,
         container: ContainerId,
-        outcome: sh::HttpOutcome,
+        outcome: os::HttpOutcome,
     ) {
         match outcome {
-            sh::HttpOutcome::Answer { response, after_us } => {
+            os::HttpOutcome::Answer { response, after_us } => {
                 let (machine, task) = (node.machine(), task_of(node, container));
                 let done = HttpOutcome::Ok {
                     status: response.status,
@@ -365,9 +365,9 @@ impl Lab {
                 }
                 self.back(id, done, after_us + 600);
             }
-            sh::HttpOutcome::Refused => self.back(id, HttpOutcome::Refused, 300),
-            sh::HttpOutcome::EmptyReply => self.back(id, HttpOutcome::Empty, 600),
-            sh::HttpOutcome::NoAnswer => self.request_lost(id),
+            os::HttpOutcome::Refused => self.back(id, HttpOutcome::Refused, 300),
+            os::HttpOutcome::EmptyReply => self.back(id, HttpOutcome::Empty, 600),
+            os::HttpOutcome::NoAnswer => self.request_lost(id),
         }
     }
 

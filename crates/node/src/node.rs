@@ -9,8 +9,8 @@ use crate::{Alarm, CallId, Machine, MachineConfig, Manager, Note, Reach, SwarmSt
 use api::{ClusterId, ContainerId, LocalNodeState, NodeId, Request, Timestamp};
 use engine::{Engine, FetchReply, MachineFacts};
 use litemap::LiteMap;
+use os::{FileTree, HttpRequest, NetAnswer};
 use serde::{Deserialize, Serialize};
-use sh::{FileTree, HttpRequest, NetAnswer};
 use share::Rc;
 use sim::Streams;
 

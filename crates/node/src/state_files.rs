@@ -9,7 +9,7 @@
 
 use crate::state::SwarmNode;
 use crate::{Node, World};
-use sh::{FileAnswer, FileAsk, FileTree};
+use os::{FileAnswer, FileAsk, FileTree};
 use share::Rc;
 
 const FOLDER: &str = "/var/lib/docker/swarm";
@@ -96,7 +96,7 @@ impl Node {
         let Some((number, state)) = self.swarm_files.zip(state) else { return };
         for (name, text) in texts(&state, number) {
             // the daemon's own files are written also when the disk is full
-            let file = sh::files::Entry::file(text.into_bytes(), now);
+            let file = os::files::Entry::file(text.into_bytes(), now);
             let _written = files.show(&format!("{FOLDER}/{name}"), &file, now);
         }
     }

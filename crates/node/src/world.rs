@@ -5,8 +5,8 @@ use crate::wire::{Broken, Wire};
 use crate::{Alarm, Node, Note, SwarmNode};
 use api::{ApiError, ClusterId, ContainerId, Item, Response, Timestamp};
 use engine::registry::Question;
+use os::{HttpOutcome, NetRequest};
 use serde::{Deserialize, Serialize};
-use sh::{HttpOutcome, NetRequest};
 use share::Rc;
 
 /// A machine of the world, by its number.

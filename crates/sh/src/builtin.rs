@@ -421,7 +421,7 @@ fn trap(thread: &mut Thread, run: &mut Run, args: &[&str]) -> Flow {
     let [action, signals @ ..] = args else {
         let name = |number: &i32| match number {
             0 => "EXIT".to_owned(),
-            number => format!("SIG{}", crate::signal::name(*number)),
+            number => format!("SIG{}", os::signal::name(*number)),
         };
         let line = |(number, text)| format!("trap -- '{text}' {}\n", name(number));
         let text: String = traps.iter().map(line).collect();
@@ -431,7 +431,7 @@ fn trap(thread: &mut Thread, run: &mut Run, args: &[&str]) -> Flow {
     for signal in signals {
         let number = match *signal {
             "EXIT" | "0" => 0,
-            name => crate::signal::number(name).unwrap_or(-1),
+            name => os::signal::number(name).unwrap_or(-1),
         };
         if *action == "-" {
             traps.remove(&number);

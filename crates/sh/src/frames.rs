@@ -12,7 +12,6 @@ use super::env::{Env, Var};
 use super::expand::Expander;
 use super::parse::parse_as;
 use super::pipe::Pipe;
-use super::place::{FileAnswer, FileAsk};
 use super::shell::{MAIN, Shell};
 use super::step::{Answer, Ask, Step};
 use super::syntax::{Command, Compound, Connector, Item, List, Pipeline, RedirectKind, Word};
@@ -20,6 +19,7 @@ use super::thread::{Expansion, Fd, Fds, Frame, Job, Opening, Prepared, Stage, Th
 use super::tool::test;
 use leave::end_call;
 pub(crate) use leave::{Leave, leave, restore, unwind};
+use os::{FileAnswer, FileAsk};
 use prepare::{check_memory, prepare};
 pub(crate) use script::{enter_source, push_script};
 use share::Rc;
@@ -360,9 +360,10 @@ impl Shell {
                 let subject = argv.next().unwrap_or_default();
                 thread.env.status = 0;
                 for (patterns, list) in arms {
-                    let hit = argv.by_ref().take(patterns.len()).fold(false, |hit, pattern| {
-                        hit | crate::files::matches(&pattern, &subject)
-                    });
+                    let hit = argv
+                        .by_ref()
+                        .take(patterns.len())
+                        .fold(false, |hit, pattern| hit | os::files::matches(&pattern, &subject));
                     if hit {
                         push_list(thread, Rc::clone(list));
                         return;

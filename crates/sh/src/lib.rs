@@ -9,10 +9,6 @@
 //! | `tool` | the small tools: `cat`, `grep`, `curl`, `ip` … |
 //! | [`place`] | files: the one question a host answers with its own tree |
 //! | [`edit`] | a line editor with readline's keys |
-//! | [`files`], [`content`] | a tree of files, and what they hold |
-//! | [`tar`], [`gzip`] | archives |
-//! | [`samples`] | the repositories that `git clone` finds |
-//! | [`net`] | what a program asks of the network, and what it is told |
 //! | [`tty`] | a terminal's line discipline and that editor, for `exec -it … sh` |
 //!
 //! A job is a stack of frames per thread, nothing waits in recursion: a shell with everything it
@@ -29,27 +25,18 @@ mod arith;
 mod array;
 mod braces;
 mod builtin;
-pub mod content;
-pub mod date;
 pub mod edit;
 pub mod env;
 mod expand;
-pub mod files;
 mod frames;
-pub mod gzip;
 mod jobs;
-mod mount;
-pub mod net;
 pub mod parse;
 mod pipe;
 pub mod place;
 mod run;
-pub mod samples;
 pub mod shell;
-pub mod signal;
 pub mod step;
 pub mod syntax;
-pub mod tar;
 mod thread;
 mod tool;
 pub mod tty;
@@ -57,14 +44,10 @@ pub mod tty;
 #[cfg(test)]
 mod tests;
 
-pub use content::Content;
 pub use edit::{Edited, Editor, Key};
 pub use env::{Env, Kind};
-pub use files::{Errno, FileTree, Stat, absolute};
-pub use mount::{Medium, Mount};
-pub use net::{HttpOutcome, HttpRequest, HttpResponse, NetAnswer, NetRequest};
 pub use parse::{ParseError, parse};
-pub use place::{FileAnswer, FileAsk, serve};
+pub use place::serve;
 pub use shell::{CROWDED_US, Mode, Options, Shell, invoked};
 pub use step::{
     Answer, Ask, Child, Exec, FOREVER, Facts, Input, Interface, Listener, Ran, Step, Ticket,

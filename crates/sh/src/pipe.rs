@@ -1,6 +1,6 @@
 //! A queue of bytes, bounded between two programs.
 
-use crate::content::Content;
+use os::Content;
 use serde::{Deserialize, Serialize};
 
 /// Linux's pipe size.

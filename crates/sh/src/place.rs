@@ -4,98 +4,8 @@
 //! nothing of them ever waits.
 
 use super::tool::{files, test};
-use crate::content::Content;
-use crate::files::{Entry, Errno, FileTree, Node, Stat, absolute, matches, parts};
 use api::Timestamp;
-use serde::{Deserialize, Serialize};
-
-/// A question about files. Paths are absolute except where a `cwd` stands beside them.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the words say it")]
-pub enum FileAsk {
-    /// Answered by [`FileAnswer::Bytes`].
-    Read(String),
-    /// A file or directory, whole; answered by [`FileAnswer::Entry`].
-    Entry(String),
-    /// Answered by [`FileAnswer::Done`].
-    Write { path: String, bytes: Vec<u8>, append: bool },
-    /// Makes a directory, and writes into it what a tar archive holds. Answered likewise.
-    Unpack { path: String, archive: Vec<u8> },
-    /// Answered by [`FileAnswer::Stat`].
-    Stat(String),
-    /// Answered by [`FileAnswer::Paths`], one list a pattern.
-    Glob { cwd: String, patterns: Vec<String> },
-    /// Makes a file in [`LENT`] for the output of a `<( )`; answered by [`FileAnswer::Lent`].
-    Lend(Vec<u8>),
-    /// Removes such a file; answered by [`FileAnswer::Done`].
-    TakeBack(String),
-    /// A whole tool, answered by [`FileAnswer::Tool`].
-    Tool {
-        argv: Vec<String>,
-        cwd: String,
-        /// Width, if it writes to a terminal.
-        columns: Option<u32>,
-        caller: Option<Box<Caller>>,
-    },
-}
-
-/// The folder of the files that stand for pipes.
-pub const LENT: &str = "/dev/fd";
-
-impl FileAsk {
-    /// Whether the question may be about a folder, about something in it, or about a folder around
-    /// it other than `/`.
-    #[must_use]
-    pub fn may_reach(&self, folder: &str) -> bool {
-        let reaches = |path: &str| {
-            let named = parts(path);
-            let mut pairs = named.iter().zip(parts(folder));
-            !named.is_empty() && pairs.all(|(pattern, name)| matches(pattern, name))
-        };
-        match self {
-            Self::Read(path)
-            | Self::Entry(path)
-            | Self::Write { path, .. }
-            | Self::Unpack { path, .. }
-            | Self::Stat(path) => reaches(path),
-            Self::Lend(_) | Self::TakeBack(_) => reaches(LENT),
-            Self::Glob { cwd, patterns: words } | Self::Tool { argv: words, cwd, .. } => {
-                // `of=PATH`, `--directory=PATH`
-                let mut paths = words.iter().filter_map(|word| word.rsplit('=').next());
-                reaches(cwd) || paths.any(|path| reaches(&absolute(cwd, path)))
-            }
-        }
-    }
-}
-
-/// What a tool knows of the shell that runs it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Caller {
-    /// Name or number, perhaps with `:group`.
-    pub(crate) user: String,
-    /// All of standard input, once the tool has asked for it.
-    pub(crate) stdin: Option<Content>,
-}
-
-/// The answer to a [`FileAsk`].
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "the words say it")]
-pub enum FileAnswer {
-    Bytes(Content),
-    Entry(Entry),
-    Done,
-    Lent(String),
-    Stat(Stat),
-    Paths(Vec<Vec<String>>),
-    Tool {
-        out: Vec<u8>,
-        err: Vec<u8>,
-        status: i32,
-        /// Whether the program changed files.
-        changed: bool,
-    },
-    Failed(Errno),
-}
+use os::files::{Errno, FileAnswer, FileAsk, FileTree, LENT, Node, absolute};
 
 /// Answers a question with a tree, on a disk that may be full.
 pub fn serve(tree: &mut FileTree, ask: &FileAsk, full: bool, now: Timestamp) -> FileAnswer {
@@ -152,7 +62,7 @@ fn answer(tree: &mut FileTree, ask: &FileAsk, now: Timestamp) -> FileAnswer {
 
 fn unpack(tree: &mut FileTree, dir: &str, archive: &[u8], now: Timestamp) -> Result<(), Errno> {
     tree.mkdir_all(dir, now)?;
-    for (path, entry) in crate::tar::unpack(archive).map_err(|_| Errno::Inval)? {
+    for (path, entry) in os::tar::unpack(archive).map_err(|_| Errno::Inval)? {
         let to = format!("{dir}{}", absolute("/", &path));
         match &entry.node {
             Node::Dir(_) => tree.mkdir_all(&to, now)?,

@@ -4,11 +4,11 @@ use super::array::Assignment;
 use super::env::{Env, Kind, Var, shown};
 use super::frames::{enter_source, push_script, restore, unwind};
 use super::pipe::Pipe;
-use super::place::FileAnswer;
 use super::shell::{Mode, NO_FORK, Shell, no_fork};
 use super::step::{Answer, Ask, Child, Exec, Ran, Step, Ticket};
 use super::thread::{Fd, Fds, Frame, Limit, Next, Prog, Run, Thread, Wait};
 use super::tool::{Ctx, Event, Flow, Tool};
+use os::FileAnswer;
 use share::Rc;
 use std::collections::VecDeque;
 
@@ -229,7 +229,7 @@ impl Shell {
                 }
                 Fd::File(path) => {
                     let bytes = bytes.read();
-                    let ask = super::place::FileAsk::Write { path, bytes, append: true };
+                    let ask = os::FileAsk::Write { path, bytes, append: true };
                     self.ask(id, thread, Ask::File(ask));
                     run.writing = true;
                     run.changed = true;

@@ -1,12 +1,12 @@
 //! What a shell is given and what it asks for: the same shape as the docker client's
 //! `process`, with tickets, because the members of a pipeline ask side by side.
 
-use crate::net::{NetAnswer, NetRequest};
 use api::Timestamp;
+use os::net::{NetAnswer, NetRequest};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-use super::place::{FileAnswer, FileAsk};
+use os::{FileAnswer, FileAsk};
 
 /// Numbers an outstanding question or a program run by the host, unique within one shell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

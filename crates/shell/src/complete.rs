@@ -3,7 +3,7 @@
 use crate::desk::Desk;
 use crate::host;
 use crate::words;
-use crate::world::{Machine, sh};
+use crate::world::Machine;
 
 impl Desk {
     /// Completes the word before the cursor; a second Tab lists the choices.
@@ -88,7 +88,7 @@ impl Desk {
             None => ("", current),
         };
         let real = dir.strip_prefix("~/").map_or(dir.to_owned(), |rest| format!("/root/{rest}"));
-        let whole = sh::absolute(cwd, if real.is_empty() { "." } else { &real });
+        let whole = os::absolute(cwd, if real.is_empty() { "." } else { &real });
         let Some(tree) = self.lab.files(place) else { return Vec::new() };
         let hidden = current.rsplit('/').next().is_some_and(|last| last.starts_with('.'));
         tree.list(&whole)

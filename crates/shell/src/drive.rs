@@ -11,7 +11,7 @@ use crate::finished::{Finished, FinishedLine};
 use crate::input::Key;
 use crate::session::{At, Child, Inside, Program, Session};
 use crate::world::{
-    self, Answer, Fault, HttpOutcome, HttpReply, Machine, NetAnswer, NetRequest, Way, sh,
+    self, Answer, Fault, HttpOutcome, HttpReply, Machine, NetAnswer, NetRequest, Way,
 };
 use api::Timestamp;
 use docker::{Input as In, Step as Do};

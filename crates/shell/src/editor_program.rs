@@ -5,8 +5,8 @@
 mod undo;
 mod vi;
 
-use crate::world::sh::Key;
 use serde::{Deserialize, Serialize};
+use sh::Key;
 
 /// The effect of a key in nano.
 pub(crate) enum Asked {

@@ -8,7 +8,7 @@ use crate::finished::DeskEvent;
 use crate::interpreter::interpreter;
 use crate::session::{At, Program, Watch};
 use crate::words::{self, Word};
-use crate::world::{self, Fault, FaultError, Machine, sh};
+use crate::world::{self, Fault, FaultError, Machine};
 
 /// How a program begins.
 pub(crate) enum Start {
@@ -178,12 +178,12 @@ impl Desk {
             mode = sh::Mode::Lines;
         }
         if let (Some(file), sh::Mode::Script { text, .. }) = (file, &mut mode) {
-            let read = self.lab().files(on).map(|tree| tree.read(&sh::absolute(&exec.cwd, &file)));
+            let read = self.lab().files(on).map(|tree| tree.read(&os::absolute(&exec.cwd, &file)));
             match read {
                 Some(Ok(bytes)) => text.push_str(&String::from_utf8_lossy(&bytes)),
                 Some(Err(why)) => {
                     let text = format!("bash: {file}: {}\n", why.text());
-                    return failed(text, if why == sh::Errno::NoEnt { 127 } else { 126 });
+                    return failed(text, if why == os::Errno::NoEnt { 127 } else { 126 });
                 }
                 None => return Start::NotFound,
             }
@@ -202,7 +202,7 @@ impl Desk {
     /// A file run by its path: a script, if it may be run.
     fn script(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
         let name = exec.argv.first().map_or("", String::as_str);
-        let stat = self.lab().files(on).map(|tree| tree.stat(&sh::absolute(&exec.cwd, name)));
+        let stat = self.lab().files(on).map(|tree| tree.stat(&os::absolute(&exec.cwd, name)));
         let Some(Ok(stat)) = stat else { return Start::NotFound };
         if stat.dir {
             return failed(format!("bash: {name}: Is a directory\n"), 126);
@@ -210,7 +210,7 @@ impl Desk {
         if stat.mode & 0o111 == 0 {
             return failed(format!("bash: {name}: Permission denied\n"), 126);
         }
-        let path = sh::absolute(&exec.cwd, name);
+        let path = os::absolute(&exec.cwd, name);
         let content = self.lab().files(on).and_then(|tree| tree.content(&path).ok());
         let head = content.map(|content| content.part(0, 256)).unwrap_or_default();
         let mut argv = match interpreter(name, &String::from_utf8_lossy(&head)) {
@@ -286,7 +286,7 @@ impl Desk {
         }
         let program = exec.argv.first().map_or("", String::as_str);
         let name = args.iter().find(|a| !a.starts_with(['-', '+'])).copied().unwrap_or("");
-        let path = sh::absolute(&exec.cwd, name);
+        let path = os::absolute(&exec.cwd, name);
         let read = self.lab().files(on).map(|tree| tree.read(&path));
         let (text, known) = match read {
             Some(Ok(bytes)) => (String::from_utf8_lossy(&bytes).into_owned(), true),

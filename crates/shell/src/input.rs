@@ -1,9 +1,9 @@
 //! What a person does to a desk, and the log of it.
 
-pub use crate::world::sh::Key;
 use crate::world::{Fault, LabConfig};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
+pub use sh::Key;
 
 /// One act of a person (or of a lesson that plays one).
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -1,7 +1,5 @@
 //! The `#!` line of a script on a machine: which shell runs it, or why none does.
 
-use crate::world::sh;
-
 /// The words that run the script `name`, which begins with `head`; or an error and its status.
 pub(crate) fn interpreter(name: &str, head: &str) -> Result<Vec<String>, (String, i32)> {
     let line = head.strip_prefix("#!").and_then(|rest| rest.split('\n').next());

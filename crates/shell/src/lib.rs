@@ -1,6 +1,6 @@
 //! PROMPT: what a person types into and reads from.
 //!
-//! Line editor, job control, history, completion; lends `sh` (as `lab::sh`) the programs
+//! Line editor, job control, history, completion; lends `sh` the programs
 //! that only a machine's terminal has (docker, ssh, watch, systemctl, nano). [`Desk`] is the one
 //! object the page, the runner and the lessons hold: the lab and its terminals.
 //!
@@ -50,4 +50,5 @@ pub use block::{Block, Line, TerminalView};
 pub use desk::Desk;
 pub use finished::{DeskEvent, Finished, FinishedLine};
 pub use input::{DeskInput, InputLog, Key, Logged};
+pub use sh;
 pub use words::{is_fault, port_number, typed_fault};

@@ -2,7 +2,7 @@
 
 use crate::display::Display;
 use crate::editor_program::Nano;
-use crate::world::{CallId, Machine, sh};
+use crate::world::{CallId, Machine};
 use api::Timestamp;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};

@@ -3,7 +3,7 @@
 use crate::block::{Block, TerminalView};
 use crate::display::Display;
 use crate::session::{Reading, Session};
-use crate::world::{Machine, sh};
+use crate::world::Machine;
 use api::Timestamp;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};

@@ -9,7 +9,7 @@ use crate::history;
 use crate::input::Key;
 use crate::session::{At, Child, Inside};
 use crate::terminal::{Running, Terminal};
-use crate::world::{self, Machine, sh};
+use crate::world::{self, Machine};
 use docker::Input as In;
 use sh::Edited;
 

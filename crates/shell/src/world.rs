@@ -1,17 +1,18 @@
 //! The one file that speaks with the lab: daemons, files, the network as a machine sees it.
 
 use api::{LocalNodeState, Protocol, Request};
+use lab::MachineView;
 pub(crate) use lab::packages;
 pub use lab::{
     Answer, CallId, Fault, FaultError, HttpOutcome, HttpReply, Lab, LabConfig, MOST_MACHINES,
-    Machine, MachineConfig, Origin, RequestId, View, sh,
+    Machine, MachineConfig, Origin, RequestId, View,
 };
-use lab::{MachineView, sh::Facts, sh::Interface, sh::Listener};
+use sh::{Facts, Interface, Listener};
 
 /// The engine's words for the network.
-pub(crate) type NetRequest = sh::NetRequest;
+pub(crate) type NetRequest = os::NetRequest;
 /// The engine's words for the network.
-pub(crate) type NetAnswer = sh::NetAnswer;
+pub(crate) type NetAnswer = os::NetAnswer;
 
 /// The name server of the machines.
 const SERVER: &str = "192.168.0.1";

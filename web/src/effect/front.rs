@@ -10,10 +10,10 @@ use crate::lessons;
 use crate::state::{Frame, LessonShown, Todo};
 use api::NodeRole;
 use lab::View;
-use lab::sh::{Edited, Editor};
 use lesson::format::markdown;
 use lesson::{Lesson, LessonView, StepView};
 use share::Rc;
+use shell::sh::{Edited, Editor};
 use shell::{Block, DeskInput, Key, TerminalView};
 
 /// A likeness of a lab that has not begun.

@@ -54,7 +54,7 @@ pub(super) fn start(run: &mut Run<'_, '_>) -> Result<(), End> {
     Ok(())
 }
 
-pub(super) fn cannot_write(run: &Run<'_, '_>, path: &str, why: sh::Errno) -> End {
+pub(super) fn cannot_write(run: &Run<'_, '_>, path: &str, why: os::Errno) -> End {
     run.fail("no-directory", &[path, why.text()], 1)
 }
 

@@ -3,7 +3,7 @@
 use super::run::or;
 use crate::program::put;
 use api::Timestamp;
-use sh::FileTree;
+use os::FileTree;
 
 /// A line has: names; usual version; edition; user; directory of programs; programs; directories.
 /// A program is `file` or `file=mark`.

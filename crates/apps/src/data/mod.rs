@@ -28,10 +28,10 @@ pub(crate) use wire::{redis_request, reply_text, sql_request};
 use super::program::{Cx, Program};
 use super::{Input, Reaction};
 use api::Timestamp;
+use os::net::{Headers, HttpOutcome, HttpRequest};
 use run::{End, Run};
 use serde::{Deserialize, Serialize};
 use session::Session;
-use sh::net::{Headers, HttpOutcome, HttpRequest};
 
 /// How long a server takes to find out that it cannot start, microseconds.
 const FAILS_AFTER_US: u64 = 500_000;

@@ -7,7 +7,7 @@ use super::entry::{self, Fresh, cannot_write, variable};
 use super::run::{End, Run, all, among, or};
 use super::session::Session;
 use super::{Server, sql};
-use sh::net::Headers;
+use os::net::Headers;
 use sha2::{Digest, Sha256};
 
 /// The server's options by the names of their variables; the error has the option that is unknown.

@@ -7,7 +7,7 @@ use super::entry::{self, Fresh, cannot_write, variable};
 use super::run::{End, Run, all, or};
 use super::session::Session;
 use super::{Server, sql};
-use sh::net::Headers;
+use os::net::Headers;
 
 fn directory(run: &Run<'_, '_>) -> String {
     or(run.cx.env("PGDATA"), "/var/lib/postgresql/data").to_owned()

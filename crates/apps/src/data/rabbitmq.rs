@@ -9,7 +9,7 @@ use super::entry::cannot_write;
 use super::run::{End, Run, all, or};
 use super::{Server, wire};
 use base64::Engine;
-use sh::net::{Headers, HttpRequest, HttpResponse};
+use os::net::{Headers, HttpRequest, HttpResponse};
 
 pub(super) const MANAGEMENT: u16 = 15672;
 const AMQP: u16 = 5672;

@@ -8,9 +8,9 @@
 
 use super::Kind;
 use crate::program::Cx;
-use sh::date::Civil;
-use sh::files::{Errno, absolute};
-use sh::net::Headers;
+use os::date::Civil;
+use os::files::{Errno, absolute};
+use os::net::Headers;
 use std::string::FromUtf8Error;
 
 /// A program's last words and its exit code. The words of a failure go to standard error.

@@ -9,8 +9,8 @@ use super::run::{End, Run, among, or};
 use super::wire::{self, DONE, FAILED, NO_PASSWORD};
 use super::{Kind, Server, mongo, mysql, postgres, rabbitmq, redis, sql};
 use crate::{Input, Step};
+use os::net::{Headers, HttpResponse, NetAnswer, NetRequest};
 use serde::{Deserialize, Serialize};
-use sh::net::{Headers, HttpResponse, NetAnswer, NetRequest};
 use sh::tty::TtyEvent;
 
 /// Bytes of input that may wait for their turn.

@@ -4,7 +4,7 @@
 //! other headers are settings that the client keeps, such as the database after `use`.
 
 use super::Kind;
-use sh::net::{Headers, HttpRequest, HttpResponse, NetAnswer, NetRequest};
+use os::net::{Headers, HttpRequest, HttpResponse, NetAnswer, NetRequest};
 
 /// The status of a statement that was carried out.
 pub(super) const DONE: u16 = 200;

@@ -7,8 +7,8 @@ use super::bcrypt;
 use crate::Input;
 use crate::made_up;
 use crate::program::Cx;
+use os::files::absolute;
 use serde::{Deserialize, Serialize};
-use sh::files::absolute;
 
 const USAGE: &str = "Usage:\n\
     \thtpasswd [-cimBDv] [-C cost] passwordfile username\n\

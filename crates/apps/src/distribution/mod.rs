@@ -25,8 +25,8 @@ use super::program::{Cx, Program, put, write};
 use super::{Input, Reaction};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use os::{FileTree, HttpOutcome, HttpRequest};
 use serde::{Deserialize, Serialize};
-use sh::{FileTree, HttpOutcome, HttpRequest};
 
 /// The header of a request over TLS.
 pub const SCHEME: &str = ":scheme";

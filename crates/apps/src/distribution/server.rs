@@ -8,9 +8,9 @@ use super::store::Store;
 use super::v2::{Api, Route, refusal, response, uuid, with};
 use super::{CERTIFICATE, SCHEME, bcrypt, credentials, fingerprint};
 use crate::program::Cx;
+use os::date::Civil;
+use os::{HttpRequest, HttpResponse};
 use serde::{Deserialize, Serialize};
-use sh::date::Civil;
-use sh::{HttpRequest, HttpResponse};
 use std::collections::BTreeMap;
 
 const USAGE: &str = "Usage:\n  registry [flags]\n  registry [command]\n\nAvailable Commands:\n  \

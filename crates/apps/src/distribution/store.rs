@@ -2,8 +2,8 @@
 //! (distribution `registry/storage/paths.go`).
 
 use api::{Digest, Timestamp};
+use os::{Errno, FileTree};
 use serde_json::Value;
-use sh::{Errno, FileTree};
 use std::collections::BTreeSet;
 
 /// The storage below one root directory.

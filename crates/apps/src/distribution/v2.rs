@@ -6,8 +6,8 @@
 use super::store::{Store, blobs_of, digest, repository};
 use crate::made_up;
 use api::{Digest, Reference};
+use os::{Errno, HttpRequest, HttpResponse};
 use serde_json::{Value, json};
-use sh::{Errno, HttpRequest, HttpResponse};
 use sha2::{Digest as _, Sha256};
 
 /// The media type of a manifest.

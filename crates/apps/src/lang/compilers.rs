@@ -81,7 +81,7 @@ fn fetch(cx: &mut Cx<'_>, command: &str, address: &str, programs: &str) -> Start
     let path = address.split('@').next()?.trim_end_matches("/...");
     let mut parts = path.splitn(4, '/');
     let repository = parts.by_ref().take(3).collect::<Vec<_>>().join("/");
-    let sample = sh::samples::repository(&format!("https://{repository}")).and_then(|tree| {
+    let sample = os::samples::repository(&format!("https://{repository}")).and_then(|tree| {
         tree.read(tree.glob("/", &format!("/{}/*.go", parts.next().unwrap_or(""))).first()?).ok()
     });
     match sample {

@@ -43,7 +43,7 @@ pub(super) fn dotnet(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started
     else {
         return end(cx, "dotnet lacks project", &[]);
     };
-    let (folder, xml) = (sh::absolute(&project, ".."), source(cx, &project).unwrap_or_default());
+    let (folder, xml) = (os::absolute(&project, ".."), source(cx, &project).unwrap_or_default());
     let name = tag(&xml, "AssemblyName").unwrap_or_else(|| stem(&project));
     let paths =
         files_below(cx, &folder, ".cs").into_iter().filter(|path| !path.starts_with("/obj/"));

@@ -81,7 +81,7 @@ pub(super) fn build(cx: &mut Cx<'_>, tool: &str, args: &[String]) -> Started {
     let words = Words::new(args, "-f --file -x -s -P -T");
     let goal = |goals| words.operands(0).iter().any(|word| has(goals, word));
     let folder =
-        sh::absolute(&super::whole(cx, words.option("-f --file").unwrap_or("pom.xml")), "..");
+        os::absolute(&super::whole(cx, words.option("-f --file").unwrap_or("pom.xml")), "..");
     let (name, archive);
     if tool == "mvn" {
         let Some(mut pom) = source(cx, &format!("{folder}/pom.xml")) else {

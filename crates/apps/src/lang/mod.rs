@@ -29,10 +29,10 @@ use super::launch::which;
 use super::program::{Cx, Program, first_word, mark, put};
 use super::{Input, Reaction};
 use api::Timestamp;
+use os::FileTree;
 use read::{Language, has, source};
 use running::Running;
 use serde::{Deserialize, Serialize};
-use sh::FileTree;
 use words::{end, text};
 
 /// A tool that has done its work ends; a server or a script goes on.
@@ -158,7 +158,7 @@ fn version_of(cx: &Cx<'_>, program: &str) -> Option<String> {
 
 /// A path named from the working directory, from `/`.
 fn whole(cx: &Cx<'_>, path: &str) -> String {
-    sh::absolute(&cx.place.cwd, path)
+    os::absolute(&cx.place.cwd, path)
 }
 
 fn exists(cx: &Cx<'_>, path: &str) -> bool {
@@ -168,7 +168,7 @@ fn exists(cx: &Cx<'_>, path: &str) -> bool {
 /// Writes a file, with the folders above it. A file in the way stays.
 fn save(cx: &mut Cx<'_>, path: &str, text: &str) {
     let path = whole(cx, path);
-    let _made = cx.files.mkdir_all(&sh::absolute(&path, ".."), cx.now);
+    let _made = cx.files.mkdir_all(&os::absolute(&path, ".."), cx.now);
     let _written = cx.files.write(&path, text.into(), cx.now);
 }
 

@@ -8,8 +8,8 @@ use super::words::{Words, end, not_modelled, say, table, text};
 use super::{Started, exists, numbers, save, whole};
 use crate::launch::which;
 use crate::program::{Cx, put};
+use os::absolute;
 use serde_json::Value as Json;
-use sh::absolute;
 
 /// Libraries of one command.
 const MOST: usize = 500;

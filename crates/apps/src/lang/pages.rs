@@ -6,8 +6,8 @@ use super::words::{Words, say, table, text};
 use crate::program::{Cx, first_word};
 use crate::web::front::{file, log_line, path_of, response};
 use crate::web::page::answer;
-use sh::date::Civil;
-use sh::net::{HttpOutcome, HttpRequest, HttpResponse, reason};
+use os::date::Civil;
+use os::net::{HttpOutcome, HttpRequest, HttpResponse, reason};
 
 const HTML: &str = "text/html; charset=utf-8";
 
@@ -91,7 +91,7 @@ pub(super) fn of_folders(
 /// The script that a server of PHP reads for a request.
 pub(super) fn php_page(cx: &Cx<'_>, server: &Running, request: &HttpRequest) -> Option<String> {
     let path = format!("{}{}", server.root, path_of(request));
-    let path = if path.ends_with(".php") { path } else { sh::absolute(&path, "index.php") };
+    let path = if path.ends_with(".php") { path } else { os::absolute(&path, "index.php") };
     (server.script.language == Language::Php && cx.files.exists(&path)).then_some(path)
 }
 
@@ -104,7 +104,7 @@ pub(super) fn of_root(cx: &Cx<'_>, server: &Running, request: &HttpRequest) -> H
     let found = of_folders(cx, &[(String::new(), server.root.clone())], request);
     let index = || file(cx.files, &format!("{}/index.html", server.root));
     let path = path_of(request);
-    let folder = sh::absolute("/", &format!("{}{path}", server.root));
+    let folder = os::absolute("/", &format!("{}{path}", server.root));
     match (found.or_else(|| index().filter(|_| server.one_page)), cx.files.list(&folder)) {
         (Some(found), _) => found,
         (None, Ok(_)) if server.framework == "apache" => of_status(server, request, 403),

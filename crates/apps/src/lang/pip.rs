@@ -8,7 +8,7 @@ use super::words::{Words, end, not_modelled, say, table};
 use super::{Started, exists, minor, save, whole};
 use crate::launch::which;
 use crate::program::{Cx, put};
-use sh::absolute;
+use os::absolute;
 
 /// Libraries of one command.
 const MOST: usize = 500;

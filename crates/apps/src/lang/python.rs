@@ -153,7 +153,7 @@ pub(super) fn server(cx: &mut Cx<'_>, name: &str, args: &[String]) -> Started {
     let module = app.split(':').next()?.trim_end_matches(".py");
     let folder = whole(cx, words.option("--chdir --app-dir").unwrap_or("."));
     let dotted = if module.contains('/') { module.to_owned() } else { module.replace('.', "/") };
-    let paths = [".py", "/__init__.py"].map(|end| sh::absolute(&folder, &format!("{dotted}{end}")));
+    let paths = [".py", "/__init__.py"].map(|end| os::absolute(&folder, &format!("{dotted}{end}")));
     let Some(path) = paths.iter().find(|path| cx.files.exists(path)) else {
         return end(cx, &format!("{framework} lacks app"), &[module]);
     };

@@ -11,8 +11,8 @@ use crate::program::Cx;
 use crate::web::effort;
 use crate::{Input, Reaction};
 use api::Timestamp;
+use os::net::{HttpOutcome, HttpRequest, HttpResponse, NetRequest};
 use serde::{Deserialize, Serialize};
-use sh::net::{HttpOutcome, HttpRequest, HttpResponse, NetRequest};
 
 /// Requests that wait at once.
 const JOBS: usize = 64;
@@ -404,7 +404,7 @@ impl Running {
     fn listen(&mut self, cx: &mut Cx<'_>) {
         self.is_listening = true;
         let (port, own) = (self.port.to_string(), own_address(cx));
-        let date = sh::date::Civil::at(cx.now).format("%F %T");
+        let date = os::date::Civil::at(cx.now).format("%F %T");
         let debug = if self.watcher == "flask" { "on" } else { "off" };
         let values = [
             &self.host,

@@ -1,7 +1,7 @@
 //! `apk` of Alpine Linux, in the words of apk-tools 2.14.
 
 use super::job::{Done, Installed, Job, Stop, bare, names};
-use sh::date::Civil;
+use os::date::Civil;
 
 const INDEX: &str = "/var/cache/apk/APKINDEX.tar.gz";
 

@@ -7,8 +7,8 @@ use super::table::{self, APK, APT, Family, Package};
 use crate::Step;
 use crate::program::write;
 use api::Timestamp;
-use sh::FileTree;
-use sh::files::{Entry, Node};
+use os::FileTree;
+use os::files::{Entry, Node};
 
 /// Words of one command. Each is looked for in the whole table.
 pub(super) const MOST_WORDS: usize = 500;

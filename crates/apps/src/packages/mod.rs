@@ -26,8 +26,8 @@ use super::program::{Cx, Program, first_word, write};
 use super::{Input, Place, Step};
 use api::Timestamp;
 use job::{Job, MOST_WORDS, Stop};
+use os::FileTree;
 use serde::{Deserialize, Serialize};
-use sh::FileTree;
 use table::{APK, APT, DNF, Package};
 
 /// A program without a terminal waits so long for a pipe's first bytes, microseconds.

@@ -3,7 +3,7 @@
 use crate::install;
 use crate::made_up;
 use crate::program::{put, write};
-use sh::FileTree;
+use os::FileTree;
 
 const TABLE: &str = include_str!("packages.txt");
 
@@ -105,7 +105,7 @@ pub(super) fn bring(word: &str, version: &str, tree: &mut FileTree) -> bool {
     };
     let there = super::has_program(tree, name);
     if !there {
-        put(tree, &sh::absolute("/usr/bin", name), mark.as_deref().unwrap_or("packages missing"));
+        put(tree, &os::absolute("/usr/bin", name), mark.as_deref().unwrap_or("packages missing"));
     }
     there || mark.is_some()
 }

@@ -4,7 +4,7 @@
 //! each response therefore carries the work so far, in steps of the reader of apps.
 
 use super::front::{TEXT, response};
-use sh::net::{HttpRequest, HttpResponse, NetAnswer};
+use os::net::{HttpRequest, HttpResponse, NetAnswer};
 
 /// The least that a server counts for a request, or for an answer to its own question.
 pub(crate) const LEAST: u32 = 1000;

@@ -6,9 +6,9 @@ use super::{haproxy::Haproxy, httpd::Httpd, nginx::Nginx, traefik::Traefik, whoa
 use crate::program::{Cx, Program, ends_in_order};
 use crate::{Input, Reaction};
 use api::Timestamp;
+use os::files::{FileTree, absolute};
+use os::net::{HttpOutcome, HttpRequest, HttpResponse, NetAnswer, NetRequest};
 use serde::{Deserialize, Serialize};
-use sh::files::{FileTree, absolute};
-use sh::net::{HttpOutcome, HttpRequest, HttpResponse, NetAnswer, NetRequest};
 use share::Rc;
 
 /// Requests that may be open at once: a proxy that passes to itself comes to an end.
@@ -40,7 +40,7 @@ pub(super) trait Rules {
 
     /// The page for a request that no upstream answered: 502, or 504 for silence.
     fn failed(&self, _cx: &mut Cx<'_>, status: u16, _upstream: &Upstream) -> HttpResponse {
-        response(status, TEXT, sh::net::reason(status))
+        response(status, TEXT, os::net::reason(status))
     }
 
     /// Logs an answer, and adds the server's own headers.
@@ -294,7 +294,7 @@ pub(crate) fn file(files: &FileTree, path: &str) -> Option<HttpResponse> {
 
 /// A line of the Common Log Format, without its end.
 pub(crate) fn log_line(cx: &Cx<'_>, request: &HttpRequest, sent: &HttpResponse) -> String {
-    let date = sh::date::Civil::at(cx.now).format("%d/%b/%Y:%H:%M:%S +0000");
+    let date = os::date::Civil::at(cx.now).format("%d/%b/%Y:%H:%M:%S +0000");
     let HttpRequest { method, path, from, .. } = request;
     format!("{from} - - [{date}] \"{method} {path} HTTP/1.1\" {} {}", sent.status, sent.body.len())
 }

@@ -7,8 +7,8 @@
 use super::front::{HTML, Route, Rules, Turns, Upstream, in_turn, port_of, response, upstream};
 use crate::Input;
 use crate::program::Cx;
+use os::net::{HttpRequest, HttpResponse};
 use serde::{Deserialize, Serialize};
-use sh::net::{HttpRequest, HttpResponse};
 use std::collections::BTreeSet;
 
 /// Bytes of a configuration.

@@ -5,8 +5,8 @@
 use super::front::{HTML, Route, Rules, file, log_line, path_of, response};
 use crate::Input;
 use crate::program::Cx;
+use os::net::{HttpRequest, HttpResponse};
 use serde::{Deserialize, Serialize};
-use sh::net::{HttpRequest, HttpResponse};
 
 pub(super) const PAGES: &str = "/usr/local/apache2/htdocs";
 pub(super) const WELCOME: &str = "<html><body><h1>It works!</h1></body></html>\n";
@@ -46,7 +46,7 @@ impl Rules for Httpd {
             }
             (Input::Start, Some("-t")) => cx.fail(0, "Syntax OK\n"),
             (Input::Start, _) => {
-                let date = sh::date::Civil::at(cx.now).format("%a %b %d %H:%M:%S.000000 %Y");
+                let date = os::date::Civil::at(cx.now).format("%a %b %d %H:%M:%S.000000 %Y");
                 cx.err(format!(
                     "[{date}] [mpm_event:notice] [pid 1:tid 1] AH00489: {name} configured -- \
                      resuming normal operations\n[{date}] [core:notice] [pid 1:tid 1] AH00094: \

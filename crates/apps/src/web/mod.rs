@@ -23,8 +23,8 @@ mod whoami;
 use super::program::{Cx, Program, put, write};
 use super::{Input, Reaction};
 use front::Front;
+use os::FileTree;
 use serde::{Deserialize, Serialize};
-use sh::FileTree;
 use share::Rc;
 
 /// A running web server.

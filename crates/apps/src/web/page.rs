@@ -2,9 +2,9 @@
 
 use crate::program::{Cx, Program, ends_in_order};
 use crate::{Input, Reaction};
+use os::date::Civil;
+use os::net::{HttpOutcome, HttpRequest, HttpResponse};
 use serde::{Deserialize, Serialize};
-use sh::date::Civil;
-use sh::net::{HttpOutcome, HttpRequest, HttpResponse};
 
 /// Work for one page, microseconds.
 pub(super) const PAGE_US: u64 = 2_000;

@@ -6,8 +6,8 @@ use super::front::{HTML, file, log_line, path_of, response};
 use super::page::{NOT_FOUND, OWN_PAGE, PAGE_US, Page, answer, fill, has_page};
 use crate::program::{Cx, Program, ends_in_order, first_word};
 use crate::{Input, Reaction};
+use os::net::{HttpOutcome, HttpRequest};
 use serde::{Deserialize, Serialize};
-use sh::net::{HttpOutcome, HttpRequest};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) enum StandIn {

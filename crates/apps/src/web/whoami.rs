@@ -3,8 +3,8 @@
 use super::front::{Route, Rules, TEXT, path_of, response};
 use crate::Input;
 use crate::program::Cx;
+use os::net::HttpRequest;
 use serde::{Deserialize, Serialize};
-use sh::net::HttpRequest;
 
 const USAGE: &str = "Usage of /whoami:\n  -name string\n    \tgive me a name\n  -port string\n    \
     \tgive me a port number (default \"80\")\n  -verbose\n    \tEnable verbose logging\n";
@@ -46,7 +46,7 @@ impl Rules for Whoami {
         if let Err(why) = self.configure(cx) {
             return cx.fail(2, format!("{why}\n{USAGE}"));
         }
-        let date = sh::date::Civil::at(cx.now).format("%Y/%m/%d %H:%M:%S");
+        let date = os::date::Civil::at(cx.now).format("%Y/%m/%d %H:%M:%S");
         cx.err(format!("{date} Starting up on port {}\n", self.port.unwrap_or_default()));
     }
 

@@ -3,7 +3,7 @@
 use crate::draft::changes::NOUNS;
 use crate::foreign::Quoted;
 use crate::foreign::words::{among, docker};
-use lab::sh;
+use shell::sh;
 
 /// Programs that begin a command where no prompt does, whether the lab has them or not.
 const PROGRAMS: &str = "docker docker-compose docker-machine curl wget sudo ssh scp systemctl \

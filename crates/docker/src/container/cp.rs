@@ -7,8 +7,8 @@
 
 use crate::compose;
 use crate::prelude::*;
-use sh::files::{Entry, Node};
-use sh::tar;
+use os::files::{Entry, Node};
+use os::tar;
 
 static FLAGS: &[Flag] = &[
     short('a', "archive", Kind::Bool, "Archive mode (copy all uid/gid information)")

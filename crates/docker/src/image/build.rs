@@ -104,8 +104,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         cx.err_line(api::not_modelled_but("BuildKit", "o construtor clássico constrói a imagem"));
     }
     let mut options = context::prepare(cx, parsed.arg(0), parsed.str("file"))?;
-    if parsed.bool("compress") && !sh::gzip::is_gzip(&options.context) {
-        options.context = sh::gzip::compress(&options.context);
+    if parsed.bool("compress") && !os::gzip::is_gzip(&options.context) {
+        options.context = os::gzip::compress(&options.context);
     }
     let (quiet, size) = (parsed.bool("quiet"), units::human_size_4(options.context.len() as u64));
     let sending = format!("Sending build context to Docker daemon {size:>8}");

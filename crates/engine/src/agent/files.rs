@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 /// A secret or config with this content, as the service wants it to stand there.
 fn task_file(reference: &api::FileReference, folder: &str, bytes: Vec<u8>) -> TaskFile {
-    let path = sh::files::absolute(folder, &reference.target);
+    let path = os::files::absolute(folder, &reference.target);
     let id = |text: &str| text.parse().unwrap_or(0);
     let owner = (id(&reference.uid), id(&reference.gid));
     TaskFile { path, bytes, mode: reference.mode, owner }

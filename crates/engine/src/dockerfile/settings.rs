@@ -150,7 +150,7 @@ pub(crate) fn apply(
             config.shell.clone_from(args);
             told = format!("[{told}]");
         }
-        "STOPSIGNAL" if sh::signal::number(&told).is_none() => {
+        "STOPSIGNAL" if os::signal::number(&told).is_none() => {
             return Err(format!("Invalid signal: {told}"));
         }
         "STOPSIGNAL" => config.stop_signal.clone_from(&told),
@@ -167,7 +167,7 @@ pub(crate) fn apply(
         "WORKDIR" if told.is_empty() => return Err("cannot normalize nothing".to_owned()),
         "WORKDIR" => {
             if !told.starts_with('/') {
-                told = sh::absolute(&config.working_dir, &told);
+                told = os::absolute(&config.working_dir, &told);
             }
             config.working_dir.clone_from(&told);
         }

@@ -50,11 +50,11 @@ use api::{
     VolumeResource,
 };
 use litemap::LiteMap;
-use serde::{Deserialize, Serialize};
-use sh::files::FileTree;
+use os::files::FileTree;
 #[cfg(test)]
-use sh::net::HttpRequest;
-use sh::net::NetRequest;
+use os::net::HttpRequest;
+use os::net::NetRequest;
+use serde::{Deserialize, Serialize};
 use sim::{Streams, Use};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -112,7 +112,7 @@ pub enum EngineEffect {
         /// The container whose program answers.
         container: ContainerId,
         /// The answer.
-        outcome: sh::HttpOutcome,
+        outcome: os::HttpOutcome,
     },
     /// A program asks this machine's daemon; answered through [`Engine::handle_docker`].
     Docker {
@@ -150,7 +150,7 @@ pub(crate) enum Job {
     /// A program's timer.
     Wake { key: Key, wake: u64 },
     /// A container's answer to its own request arrives.
-    Served { ticket: u64, outcome: Box<sh::HttpOutcome> },
+    Served { ticket: u64, outcome: Box<os::HttpOutcome> },
     /// Puts away the remains of an ended program.
     Reap { id: ContainerId, run: u32, code: i32 },
     /// The container goes.

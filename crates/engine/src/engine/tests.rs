@@ -5,7 +5,7 @@
 use super::*;
 use crate::testing::{Bench, config, published};
 use api::{LogOptions, PullItem};
-use sh::net::HttpOutcome;
+use os::net::HttpOutcome;
 
 fn start(container: &str) -> Request {
     Request::ContainerStart { container: container.into() }

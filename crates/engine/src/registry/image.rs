@@ -3,8 +3,8 @@
 pub(crate) use apps::made_up;
 
 use api::{ContainerId, Digest, Labels, Protocol, Timestamp};
+use os::files::FileTree;
 use serde::{Deserialize, Serialize};
-use sh::files::FileTree;
 use share::Rc;
 
 /// An image's configuration, for containers made of it.

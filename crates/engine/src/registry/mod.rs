@@ -19,8 +19,8 @@ pub use hub::has_host as is_public;
 pub(crate) use hub::search;
 pub use image::*;
 
+use os::{HttpRequest, NetAnswer};
 use serde::{Deserialize, Serialize};
-use sh::{HttpRequest, NetAnswer};
 use share::Rc;
 
 /// An engine's question to a registry.

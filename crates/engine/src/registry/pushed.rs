@@ -7,8 +7,8 @@
 use super::{Catalog, FetchReply, ImageData, Reference};
 use api::{Digest, Timestamp};
 use apps::distribution::{Api, Route, Store, credentials, digest, refusal, repository, tag_list};
+use os::{FileTree, HttpRequest, HttpResponse, NetAnswer};
 use serde::{Deserialize, Serialize};
-use sh::{FileTree, HttpRequest, HttpResponse, NetAnswer};
 use share::Rc;
 use std::collections::BTreeMap;
 

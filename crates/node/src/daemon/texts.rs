@@ -2,7 +2,7 @@
 
 use api::dispatch::Certificate;
 use api::{ApiError, Code, Timestamp};
-use sh::date::Civil;
+use os::date::Civil;
 
 /// 503: no swarm at all on this machine.
 pub(crate) const NO_SWARM: &str = "This node is not a swarm manager. Use \"docker swarm init\" or \

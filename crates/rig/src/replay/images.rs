@@ -1,9 +1,9 @@
 //! The registry of the recordings (`tests/docker/recorded`): a few images, all made of one busybox.
 
 use api::Timestamp;
+use lab::os::FileTree;
 use lab::program::put;
 use lab::registry::{Catalog, ImageData};
-use lab::sh::FileTree;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 

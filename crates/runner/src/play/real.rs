@@ -85,7 +85,7 @@ impl Seat {
                     }
                     text.extend([line.as_str(), "\n"]);
                     let open =
-                        matches!(lab::sh::parse(&text), Err(lab::sh::ParseError::Incomplete));
+                        matches!(shell::sh::parse(&text), Err(shell::sh::ParseError::Incomplete));
                     if !open && !line.ends_with('\\') {
                         return Ok(Some(text.trim().to_owned()));
                     }

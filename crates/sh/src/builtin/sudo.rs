@@ -6,12 +6,12 @@ mod options;
 
 use crate::env::{Env, Kind};
 use crate::frames::restore;
-use crate::place::{FileAnswer, FileAsk};
 use crate::shell::Shell;
 use crate::step::{Answer, Ask};
 use crate::thread::{Caller, Frame, Run, Thread};
 use crate::tool::Flow;
 use options::Wish;
+use os::{FileAnswer, FileAsk};
 
 /// The variables that pass `env_reset`, beside those of the locale.
 #[rustfmt::skip] // one name a line would fill half a page

@@ -50,7 +50,7 @@ impl Search {
             let piece = if front { text.get(..length) } else { text.get(text.len() - length..) };
             let piece = piece.filter(|it| it.starts_with(&self.head) && it.ends_with(&self.tail));
             self.spend(piece.map_or(1, |piece| piece.len() + self.pattern.len()))?;
-            if piece.is_some_and(|piece| crate::files::matches(&self.pattern, piece)) {
+            if piece.is_some_and(|piece| os::files::matches(&self.pattern, piece)) {
                 return Ok(Some(length));
             }
         }

@@ -22,7 +22,7 @@ impl Shell {
                     Err(text) => Err(text),
                     Ok(Some(fd)) => Ok(fd),
                     Ok(None) => {
-                        let path = crate::files::absolute(&thread.env.cwd, &target);
+                        let path = os::files::absolute(&thread.env.cwd, &target);
                         let ask = match kind {
                             RedirectKind::Read => FileAsk::Read(path),
                             RedirectKind::Append => {
@@ -136,7 +136,7 @@ impl Shell {
                 self.pipes.insert(pipe, Pipe::filled(bytes));
                 Ok(Fd::PipeIn(pipe))
             }
-            _ => Ok(Fd::File(crate::files::absolute(&thread.env.cwd, target))),
+            _ => Ok(Fd::File(os::files::absolute(&thread.env.cwd, target))),
         }
     }
 

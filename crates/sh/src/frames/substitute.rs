@@ -6,11 +6,11 @@
 use super::prepare::words_of;
 use crate::expand::substitutions;
 use crate::pipe::Pipe;
-use crate::place::{FileAnswer, FileAsk};
 use crate::shell::Shell;
 use crate::step::{Answer, Ask, Step, Ticket};
 use crate::syntax::{Command, RedirectKind};
 use crate::thread::{Expansion, Fd, Frame, Opening, Stage, Thread, Wait};
+use os::{FileAnswer, FileAsk};
 use share::Rc;
 use std::collections::VecDeque;
 

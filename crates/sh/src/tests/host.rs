@@ -1,11 +1,11 @@
 //! A host for tests: one tree, a clock, a network that knows one page, one program of its own.
 
-use crate::files::FileTree;
-use crate::net::{HttpResponse, NetAnswer, NetRequest};
 use crate::{
     Answer, Ask, Child, Facts, Input, Interface, Options, Ran, Shell, Step, Ticket, serve,
 };
 use api::Timestamp;
+use os::files::FileTree;
+use os::net::{HttpResponse, NetAnswer, NetRequest};
 use std::collections::BTreeMap;
 
 pub(super) struct Host {
@@ -152,7 +152,7 @@ fn net(request: NetRequest) -> Option<NetAnswer> {
             addr: "192.168.0.14".into(),
             response: HttpResponse {
                 effort: 0,
-                headers: crate::net::Headers::default(),
+                headers: os::net::Headers::default(),
                 status: if request.path == "/" { 200 } else { 404 },
                 content_type: "text/html".into(),
                 server: "nginx".into(),

@@ -1,7 +1,6 @@
 //! Tools that work on files alone. Texts are those of GNU coreutils.
 
 mod archive;
-mod args;
 mod attributes;
 mod compare;
 mod copy;
@@ -15,12 +14,13 @@ mod look;
 mod ls;
 mod users;
 
-use crate::files::{Errno, FileTree, Stat, absolute};
-use crate::place::{Caller, FileAnswer};
 use api::Timestamp;
-pub(crate) use args::{Args, shortened};
 use copy::merge;
 pub(super) use git::sample;
+use os::FileAnswer;
+use os::files::Caller;
+use os::files::{Errno, FileTree, Stat, absolute};
+pub(crate) use os::getopt::{Args, shortened};
 
 /// The status of a tool that needs its standard input: it is run again with all of it.
 pub(crate) const WANTS_INPUT: i32 = -1;
@@ -140,7 +140,7 @@ impl Job<'_> {
             "-" | "/dev/stdin" => {
                 let input = self.caller.and_then(|caller| caller.stdin.as_ref());
                 self.wants_input |= input.is_none();
-                input.map(crate::Content::to_vec).ok_or(Errno::NoEnt)
+                input.map(os::Content::to_vec).ok_or(Errno::NoEnt)
             }
             _ => {
                 let size = self.tree.content(&self.path(file))?.len() as u64;
@@ -298,7 +298,7 @@ impl Job<'_> {
             let is_new =
                 |way: &&str| args.has('v', "verbose") && !self.tree.exists(&self.path(way));
             let told: Vec<&str> =
-                ways.take(crate::files::MOST.depth as usize).filter(is_new).collect();
+                ways.take(os::files::MOST.depth as usize).filter(is_new).collect();
             let mode = mode.filter(|_| !self.tree.exists(&whole));
             let done = if parents {
                 self.tree.mkdir_all(&whole, self.now)

@@ -9,11 +9,11 @@ mod json;
 mod parse;
 
 use super::{Ctx, Event, Flow};
-use crate::content::Content;
-use crate::place::{FileAnswer, FileAsk};
 use crate::step::{Answer, Ask};
 use eval::{Machine, Stop};
 use json::Style;
+use os::Content;
+use os::{FileAnswer, FileAsk};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 

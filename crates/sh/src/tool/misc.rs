@@ -6,11 +6,11 @@ mod printf;
 mod which;
 
 use super::{Ctx, Event, Flow};
-use crate::date::Civil;
 use crate::env::Kind;
-use crate::place::{FileAnswer, FileAsk};
 use crate::step::{Answer, Ask, FOREVER};
 pub(super) use envsubst::envsubst;
+use os::date::Civil;
+use os::{FileAnswer, FileAsk};
 use printf::printf_tool;
 pub(crate) use printf::{printf, quote, unescape};
 use serde::{Deserialize, Serialize};

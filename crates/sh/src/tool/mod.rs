@@ -22,10 +22,10 @@ pub(crate) mod test;
 mod top;
 pub(crate) mod xargs;
 
-use super::content::Content;
 use super::env::{Env, Kind};
 use super::step::{Answer, Ask};
 use api::Timestamp;
+use os::Content;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -119,7 +119,7 @@ impl Ctx<'_> {
     }
 
     pub(crate) fn path(&self, path: &str) -> String {
-        crate::files::absolute(&self.env.cwd, path)
+        os::files::absolute(&self.env.cwd, path)
     }
 }
 
@@ -213,7 +213,7 @@ fn in_busybox_words(err: &str) -> String {
 }
 
 fn files_tool(ctx: &mut Ctx<'_>, input: &mut Content, event: Event) -> Flow {
-    use super::place::{Caller, FileAnswer, FileAsk};
+    use os::files::{Caller, FileAnswer, FileAsk};
     match event {
         Event::Start | Event::Eof => Flow::Ask(Ask::File(FileAsk::Tool {
             argv: ctx.words.to_vec(),

@@ -9,7 +9,7 @@ use super::files::{Args, shortened};
 use super::fuel::Fuel;
 use super::regex::Regex;
 use super::{Ctx, escape};
-use crate::content::Content;
+use os::Content;
 use serde::{Deserialize, Serialize};
 
 /// Bytes of the pattern space, the hold space, or a file that is edited in place.

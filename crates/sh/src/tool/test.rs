@@ -2,8 +2,8 @@
 
 use super::fuel::Fuel;
 use super::regex::Regex;
-use crate::files::{FileTree, absolute, matches};
-use crate::place::FileAnswer;
+use os::FileAnswer;
+use os::files::{FileTree, absolute, matches};
 
 /// Brackets and negations within each other.
 const MOST_DEPTH: u32 = 100;

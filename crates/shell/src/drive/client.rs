@@ -4,7 +4,6 @@
 
 use super::{Action, Desk, Do, In, Machine, Timer, world};
 use crate::session::{At, Child, Program, Reading, Target};
-use crate::world::sh;
 
 impl Desk {
     /// The machine whose daemon a command asks. Each daemon also listens on port 2375, as on Play
@@ -89,7 +88,7 @@ impl Desk {
             }
             Do::ReadFile(path) => {
                 let read = match self.read_file(at, &path) {
-                    sh::FileAnswer::Bytes(content) => Ok(content.to_vec()),
+                    os::FileAnswer::Bytes(content) => Ok(content.to_vec()),
                     other => Err(failed(&other).go_text()),
                 };
                 self.actions.push_back(Action::Program(at, In::File(read)));
@@ -100,7 +99,7 @@ impl Desk {
             }
             Do::WriteFile(path, bytes) => {
                 let wrote = match self.write_file(at, &path, bytes) {
-                    sh::FileAnswer::Done => Ok(Vec::new()),
+                    os::FileAnswer::Done => Ok(Vec::new()),
                     other => Err(failed(&other).go_text()),
                 };
                 if let (Ok(_), Some(child)) = (&wrote, self.child_mut(at)) {
@@ -144,15 +143,15 @@ impl Desk {
     }
 
     /// Reads a file as a program names it: on its machine, from its directory.
-    fn read_file(&mut self, at: At, path: &str) -> sh::FileAnswer {
+    fn read_file(&mut self, at: At, path: &str) -> os::FileAnswer {
         if !path.ends_with('/') {
-            return self.file(at, path, sh::FileAsk::Read);
+            return self.file(at, path, os::FileAsk::Read);
         }
         let patterns = vec!["*".to_owned(), ".[!.]*".to_owned()];
-        match self.file(at, path, |cwd| sh::FileAsk::Glob { cwd, patterns }) {
-            sh::FileAnswer::Paths(lists) => {
+        match self.file(at, path, |cwd| os::FileAsk::Glob { cwd, patterns }) {
+            os::FileAnswer::Paths(lists) => {
                 let names = lists.into_iter().flatten().map(|name| name + "\n");
-                sh::FileAnswer::Bytes(names.collect::<String>().into_bytes().into())
+                os::FileAnswer::Bytes(names.collect::<String>().into_bytes().into())
             }
             other => other,
         }
@@ -160,9 +159,9 @@ impl Desk {
 
     /// Packs a directory that a program names.
     fn read_tree(&mut self, at: At, path: &str) -> Result<Vec<u8>, String> {
-        match self.file(at, path, sh::FileAsk::Entry) {
-            sh::FileAnswer::Entry(entry) => match sh::tar::members("", &entry) {
-                Ok(members) => Ok(sh::tar::pack(&members)),
+        match self.file(at, path, os::FileAsk::Entry) {
+            os::FileAnswer::Entry(entry) => match os::tar::members("", &entry) {
+                Ok(members) => Ok(os::tar::pack(&members)),
                 Err(damage) => Err(damage.go_text()),
             },
             other => Err(failed(&other).go_text()),
@@ -170,24 +169,24 @@ impl Desk {
     }
 
     /// Writes a file likewise. A name that ends in a slash is a directory, given as a tar archive.
-    pub(super) fn write_file(&mut self, at: At, path: &str, bytes: Vec<u8>) -> sh::FileAnswer {
+    pub(super) fn write_file(&mut self, at: At, path: &str, bytes: Vec<u8>) -> os::FileAnswer {
         if !path.ends_with('/') {
-            return self.file(at, path, |path| sh::FileAsk::Write { path, bytes, append: false });
+            return self.file(at, path, |path| os::FileAsk::Write { path, bytes, append: false });
         }
-        self.file(at, path, |path| sh::FileAsk::Unpack { path, archive: bytes })
+        self.file(at, path, |path| os::FileAsk::Unpack { path, archive: bytes })
     }
 
     fn file(
         &mut self,
         at: At,
         path: &str,
-        ask: impl FnOnce(String) -> sh::FileAsk,
-    ) -> sh::FileAnswer {
+        ask: impl FnOnce(String) -> os::FileAsk,
+    ) -> os::FileAnswer {
         let session = self.session(at.terminal, at.session);
         let place = session.and_then(|s| Some((s.machine, &s.children.get(&at.ticket)?.cwd)));
-        let ask = place.map(|(on, cwd)| (on, ask(sh::absolute(cwd, path))));
+        let ask = place.map(|(on, cwd)| (on, ask(os::absolute(cwd, path))));
         let answer = ask.and_then(|(on, ask)| self.lab.serve_files(on, &ask));
-        answer.unwrap_or(sh::FileAnswer::Failed(sh::Errno::NoEnt))
+        answer.unwrap_or(os::FileAnswer::Failed(os::Errno::NoEnt))
     }
 }
 
@@ -200,9 +199,9 @@ fn ssh_failed(name: &str, why: &str) -> String {
 }
 
 /// Why a file was not read or written.
-pub(super) const fn failed(answer: &sh::FileAnswer) -> sh::Errno {
+pub(super) const fn failed(answer: &os::FileAnswer) -> os::Errno {
     match answer {
-        sh::FileAnswer::Failed(why) => *why,
-        _ => sh::Errno::NoEnt,
+        os::FileAnswer::Failed(why) => *why,
+        _ => os::Errno::NoEnt,
     }
 }

@@ -10,7 +10,6 @@ use super::{Action, Desk, Fault, In, Key, Timer, world};
 use crate::display::Display;
 use crate::host::Start;
 use crate::session::{At, Child, Inside, Program, Session};
-use crate::world::sh;
 use std::collections::BTreeMap;
 
 /// Shells within shells of one terminal: a script that calls itself comes to an end.
@@ -46,7 +45,7 @@ impl Desk {
             let target = self.docker_host(on, exec);
             let columns = self.terminals.get(&at.terminal).map_or(80, |t| t.view.columns);
             let tty = interactive && !exec.background;
-            let path = sh::absolute(&exec.cwd, &docker::config_path(&exec.argv, &exec.vars));
+            let path = os::absolute(&exec.cwd, &docker::config_path(&exec.argv, &exec.vars));
             let config = self.lab.files(on).and_then(|files| files.read(&path).ok());
             let env = docker::Env {
                 config: config.unwrap_or_default(),
@@ -265,7 +264,7 @@ impl Desk {
             Asked::Quit => self.leave_nano(at),
             Asked::Save(path, text) => {
                 let wrote = match self.write_file(at, &path, text.into_bytes()) {
-                    sh::FileAnswer::Done => Ok(()),
+                    os::FileAnswer::Done => Ok(()),
                     other => Err(failed(&other).text().to_owned()),
                 };
                 let Some(child) = self.child_mut(at) else { return };

@@ -3,7 +3,6 @@
 use super::{Desk, HttpOutcome, HttpReply, Machine, Timestamp};
 use crate::display::Display;
 use crate::finished::{Finished, FinishedLine};
-use crate::world::sh;
 
 impl Desk {
     /// The line that runs in a session, a command of which has ended, and when it was typed.

@@ -3,7 +3,6 @@
 use super::{Action, Desk, FinishedLine, Machine, Timer, world};
 use crate::session::{At, Program, Session};
 use crate::terminal::Terminal;
-use crate::world::sh;
 use litemap::LiteMap;
 use std::collections::BTreeMap;
 
@@ -146,7 +145,7 @@ impl Desk {
             watch.session = None;
             let mut lines = Vec::new();
             if watch.title {
-                let date = sh::date::Civil::at(now).format("%a %b %e %H:%M:%S %Y");
+                let date = os::date::Civil::at(now).format("%a %b %e %H:%M:%S %Y");
                 let tenths = watch.every_us / 100_000;
                 let left = format!("Every {}.{}s: {}", tenths / 10, tenths % 10, watch.command);
                 let right = format!("{host}: {date}");

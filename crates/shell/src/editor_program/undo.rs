@@ -1,8 +1,8 @@
 //! The editors' own undo: Ctrl+Z takes a change back, and Ctrl+Shift+Z makes it again.
 
 use super::Nano;
-use crate::world::sh::Key;
 use serde::{Deserialize, Serialize};
+use sh::Key;
 
 /// The most changes that can be taken back.
 const MOST: usize = 1000;

@@ -3,8 +3,8 @@
 //! **Left out:** counts, registers, searches, and `u`: Ctrl+Z undoes, as in nano.
 
 use super::{Asked, Nano};
-use crate::world::sh::Key;
 use serde::{Deserialize, Serialize};
+use sh::Key;
 
 /// vi's mode, which decides what the next key does.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

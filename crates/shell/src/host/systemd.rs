@@ -5,7 +5,7 @@
 use super::{Start, daemon, done, failed};
 use crate::desk::Desk;
 use crate::session::{At, Program};
-use crate::world::{self, Fault, Machine, sh};
+use crate::world::{self, Fault, Machine};
 
 /// Verbs that need a unit.
 #[rustfmt::skip] // one name a line would fill a page
@@ -206,8 +206,8 @@ impl Desk {
             ["hostname" | "set-hostname", name] if sh::Facts::is_hostname(name) => {
                 for path in ["/etc/hostname", sh::Facts::HOSTNAME_FILE].map(str::to_owned) {
                     let bytes = format!("{name}\n").into_bytes();
-                    let ask = sh::FileAsk::Write { path, bytes, append: false };
-                    if let Some(sh::FileAnswer::Failed(why)) = self.lab.serve_files(on, &ask) {
+                    let ask = os::FileAsk::Write { path, bytes, append: false };
+                    if let Some(os::FileAnswer::Failed(why)) = self.lab.serve_files(on, &ask) {
                         return failed(format!("Could not set static hostname: {why}\n"), 1);
                     }
                 }

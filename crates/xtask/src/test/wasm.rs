@@ -22,6 +22,7 @@ pub(super) const LIBRARIES: &[&str] = &[
     "enxame-raft",
     "enxame-api",
     "enxame-manager",
+    "enxame-os",
     "enxame-sh",
     "enxame-apps",
     "enxame-engine",

@@ -10,7 +10,7 @@ use super::run::{End, Run, all, or};
 use super::session::Session;
 use super::wire::{self, DENIED};
 use super::{Kind, Server};
-use sh::net::{Headers, HttpRequest, HttpResponse};
+use os::net::{Headers, HttpRequest, HttpResponse};
 
 const DIRECTORY: &str = "/data/db";
 

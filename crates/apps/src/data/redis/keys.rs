@@ -280,7 +280,7 @@ impl Keys {
                 let pattern =
                     if name == "keys" { &args[0] } else { after_match.map_or("*", |it| &it[1]) };
                 let names = self.of(database).map(|(name, _)| name);
-                let found = Value::texts(names.filter(|name| sh::files::matches(pattern, name)));
+                let found = Value::texts(names.filter(|name| os::files::matches(pattern, name)));
                 if name == "keys" {
                     found
                 } else {

@@ -21,8 +21,8 @@ use super::run::{End, Run, all, among, or};
 use super::session::{INPUT_LIMIT, Session};
 use super::{Kind, Server, wire};
 use crate::{Input, Step};
-use sh::Errno;
-use sh::net::{Headers, HttpRequest, HttpResponse, NetRequest};
+use os::Errno;
+use os::net::{Headers, HttpRequest, HttpResponse, NetRequest};
 use value::Value;
 
 const SECOND: u64 = 1_000_000;
@@ -361,7 +361,7 @@ fn command(
             let empty = ["requirepass", "save", "masterauth", "replicaof"];
             let empty = empty.into_iter().filter(|name| server.config.get(name).is_empty());
             for name in server.config.0.iter().map(|(name, _)| name.as_str()).chain(empty) {
-                if !name.starts_with(':') && sh::files::matches(&args[1], name) {
+                if !name.starts_with(':') && os::files::matches(&args[1], name) {
                     found.extend([name, server.config.get(name)]);
                 }
             }

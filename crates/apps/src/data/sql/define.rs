@@ -302,7 +302,7 @@ impl Sql<'_, '_, '_> {
                 (self.table_path(&database, &name), "drop-no-table", [name, database])
             };
             match self.run.cx.files.remove_all(&path, self.run.cx.now) {
-                Err(sh::Errno::NoEnt) => self.refuse(is_lenient, key, &[&names[0], &names[1]])?,
+                Err(os::Errno::NoEnt) => self.refuse(is_lenient, key, &[&names[0], &names[1]])?,
                 removed => self.on_disk(removed)?,
             }
             if !self.eat(",") {

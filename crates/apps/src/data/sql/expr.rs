@@ -307,7 +307,7 @@ pub(super) fn is_like(text: &str, pattern: &str, any_case: bool) -> bool {
     let pattern = pattern.replace('[', "[[]").replace('*', "[*]").replace('?', "[?]");
     let pattern = pattern.replace('%', "*").replace('_', "?");
     match any_case {
-        true => sh::files::matches(&pattern.to_lowercase(), &text.to_lowercase()),
-        false => sh::files::matches(&pattern, text),
+        true => os::files::matches(&pattern.to_lowercase(), &text.to_lowercase()),
+        false => os::files::matches(&pattern, text),
     }
 }

@@ -5,7 +5,7 @@
 
 use super::{COLUMN_LIMIT, GRANTS, SIZE_LIMIT, Sql};
 use crate::data::lex::unescaped;
-use sh::Errno;
+use os::Errno;
 
 pub(super) const USERS: &str = "users.rows";
 const ENDING: &str = ".rows";

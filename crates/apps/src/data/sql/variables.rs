@@ -13,7 +13,7 @@ use super::value::{Type, Value};
 use super::{GRANTS, NAME, Sql, zones};
 use crate::data::lex::Class;
 use crate::data::run::{among, or};
-use sh::net::Headers;
+use os::net::Headers;
 use std::collections::BTreeMap;
 
 /// The file of `ALTER … SET`. A row has database, role, name and value; an empty one means all.

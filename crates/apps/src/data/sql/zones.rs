@@ -3,7 +3,7 @@
 //! **Left out:** zones with summer time, and converting a stored time to another zone.
 
 use api::Timestamp;
-use sh::date::Civil;
+use os::date::Civil;
 
 /// Names, and hours east of Greenwich.
 const ZONES: [(&str, i64); 22] = [

@@ -3,8 +3,8 @@
 use super::Language::{C, Go, Java, Node, Php, Python, Ruby, Sharp};
 use super::value::{Entries, Value, named, nth, placed, text, texts};
 use super::{Read, Reader, Stop, has};
-use sh::absolute;
-use sh::date::Civil;
+use os::absolute;
+use os::date::Civil;
 use sha2::{Digest, Sha256};
 
 const HOST_NAMES: &str = "gethostname hostname Hostname getHostName GetHostName getfqdn";
@@ -290,7 +290,7 @@ impl Reader<'_, '_> {
             }
             "open" if path != name => return Ok(None),
             "open" | "readFileSync" | "ReadFile" | "file_get_contents" | "ReadAllText" => {
-                let missing = self.file_error(file, sh::Errno::NoEnt.text());
+                let missing = self.file_error(file, os::Errno::NoEnt.text());
                 return self.file(file)?.ok_or(missing).map(Some);
             }
             "mkdirSync" | "makedirs" => change(self, None, false)?,

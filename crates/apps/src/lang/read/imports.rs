@@ -5,7 +5,7 @@ use super::Language::{Node, Python};
 use super::scan::scan;
 use super::value::{Value, named, text, thing};
 use super::{Read, Reader, Stop};
-use sh::absolute;
+use os::absolute;
 
 impl Reader<'_, '_> {
     /// What a file defines. Its statements are read the first time.

@@ -34,9 +34,9 @@ pub(super) use routes::Listens;
 pub(super) use stores::{Address, entry};
 
 use crate::program::Cx;
+use os::net::{HttpRequest, NetRequest};
 use scan::{Kind, Token};
 use serde::{Deserialize, Serialize};
-use sh::net::{HttpRequest, NetRequest};
 use std::collections::{BTreeMap, BTreeSet};
 use value::{Value, text, thing};
 
@@ -166,7 +166,7 @@ pub(super) struct Reader<'a, 'b> {
 
 /// The text of a file that is short enough to be read.
 pub(super) fn source(cx: &Cx<'_>, path: &str) -> Option<String> {
-    let content = cx.files.content(&sh::absolute(&cx.place.cwd, path)).ok()?;
+    let content = cx.files.content(&os::absolute(&cx.place.cwd, path)).ok()?;
     (content.len() <= LONGEST).then(|| String::from_utf8_lossy(&content.to_vec()).into_owned())
 }
 
@@ -319,7 +319,7 @@ impl<'a, 'b> Reader<'a, 'b> {
     fn file(&mut self, path: &str) -> Result<Option<Value>, Stop> {
         let entry = self.once(&mut |cx| match source(cx, path) {
             Some(text) => format!("+{text}"),
-            None if cx.files.content(&sh::absolute(&cx.place.cwd, path)).is_ok() => "?".to_owned(),
+            None if cx.files.content(&os::absolute(&cx.place.cwd, path)).is_ok() => "?".to_owned(),
             None => String::new(),
         })?;
         Ok((!entry.is_empty()).then(|| entry.strip_prefix('+').map_or(Value::Unknown, text)))

@@ -5,8 +5,8 @@ use super::Language::{Go, Node, Php, Python};
 use super::calls::Area;
 use super::value::{Entries, Value, named, nth, placed, text, texts, thing};
 use super::{LARGEST, Read, Reader, Stop, has, response};
-use sh::absolute;
-use sh::net::Headers;
+use os::absolute;
+use os::net::Headers;
 
 pub(super) const JSON: &str = "application/json";
 
@@ -118,7 +118,7 @@ impl Reader<'_, '_> {
             }
             "sendStatus" => {
                 self.reply.set_status(Some(first));
-                self.reply.add(self.reply.status.map(|it| sh::net::reason(it).to_owned()));
+                self.reply.add(self.reply.status.map(|it| os::net::reason(it).to_owned()));
             }
             "setHeader" | "set" | "Set" | "header" | "send_header" if given.len() == 2 => {
                 let name = first.as_text().unwrap_or("").to_owned();

@@ -37,7 +37,7 @@ pub(super) fn made(name: &str, given: &Entries) -> Option<Value> {
         "HTTPException" => {
             status = argument(&["status_code"], 0);
             let number = status.as_ref()?.number().and_then(|it| u16::try_from(it).ok());
-            let usual = || number.map_or(Value::Unknown, |it| text(sh::net::reason(it)));
+            let usual = || number.map_or(Value::Unknown, |it| text(os::net::reason(it)));
             let detail = entry("detail", argument(&["detail"], 1).unwrap_or_else(usual));
             vec![entry("data", json(&Value::Map(vec![detail]))), entry("mimetype", text(JSON))]
         }
@@ -124,7 +124,7 @@ impl Reader<'_, '_> {
         if let Some(inner) = named(held, "returned") {
             self.returned(inner.clone());
         } else if let Some(file) = word("file") {
-            self.reply.file = Some(sh::absolute(&self.cx.place.cwd, file));
+            self.reply.file = Some(os::absolute(&self.cx.place.cwd, file));
         } else {
             self.reply.add(word("data").map(str::to_owned));
         }

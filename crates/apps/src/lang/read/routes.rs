@@ -7,8 +7,8 @@ use super::reply::fields;
 use super::stores::Address;
 use super::value::{Entries, Value, named, nth, placed, text, thing};
 use super::{Reader, Stop, has};
-use sh::absolute;
-use sh::net::HttpRequest;
+use os::absolute;
+use os::net::HttpRequest;
 
 const METHODS: &str = "GET POST PUT PATCH DELETE";
 

@@ -5,7 +5,7 @@ use super::calls::Area;
 use super::value::{Entries, Value, named, nth, placed, text};
 use super::{Question, Read, Reader, Stop, has};
 use crate::data;
-use sh::net::{HttpRequest, NetAnswer, NetRequest};
+use os::net::{HttpRequest, NetAnswer, NetRequest};
 
 /// Commands of redis that answer with a number, and those that answer with a text.
 const COUNTING: &str = "incr incrby decr del exists rpush lpush llen hset hincrby expire dbsize";

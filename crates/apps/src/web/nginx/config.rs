@@ -1,7 +1,7 @@
 //! nginx's configuration: its grammar, `include`, and the mistakes that keep nginx from starting.
 
+use os::files::{FileTree, absolute};
 use serde::{Deserialize, Serialize};
-use sh::files::{FileTree, absolute};
 
 /// Blocks and included files within one another.
 const DEEPEST: usize = 20;
@@ -138,7 +138,7 @@ impl<'a> Reader<'a> {
     }
 
     fn file(&mut self, path: &str, within: &str, depth: usize) -> Result<Vec<Directive>, String> {
-        let bytes = self.files.read(path).map_err(|why| match why == sh::Errno::IsDir {
+        let bytes = self.files.read(path).map_err(|why| match why == os::Errno::IsDir {
             true => format!("pread() \"{path}\" failed (21: Is a directory)"),
             false => format!("open() \"{path}\" failed (2: No such file or directory)"),
         })?;

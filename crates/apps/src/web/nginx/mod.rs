@@ -11,9 +11,9 @@ use super::front::{Route, Rules, Turns, Upstream, log_line};
 use crate::program::{Cx, write};
 use crate::{Input, Step};
 use config::{Directive, Reader};
+use os::FileTree;
+use os::net::{HttpRequest, HttpResponse, NetAnswer, NetRequest};
 use serde::{Deserialize, Serialize};
-use sh::FileTree;
-use sh::net::{HttpRequest, HttpResponse, NetAnswer, NetRequest};
 use std::collections::BTreeMap;
 
 const PAGES: &str = "/usr/share/nginx/html";
@@ -58,7 +58,7 @@ fn option<'a>(cx: &'a Cx<'_>, name: &str) -> Option<&'a str> {
 }
 
 fn config_path(cx: &Cx<'_>) -> String {
-    sh::absolute("/etc/nginx", option(cx, "-c").unwrap_or("nginx.conf"))
+    os::absolute("/etc/nginx", option(cx, "-c").unwrap_or("nginx.conf"))
 }
 
 /// The image's entry script fills variables into templates of configuration files.
@@ -185,7 +185,7 @@ impl Rules for Nginx {
             504 => "upstream timed out (110: Connection timed out)",
             _ => "connect() failed (111: Connection refused)",
         };
-        let date = sh::date::Civil::at(cx.now).format("%Y/%m/%d %H:%M:%S");
+        let date = os::date::Civil::at(cx.now).format("%Y/%m/%d %H:%M:%S");
         cx.err(format!(
             "{date} [error] 29#29: {why} while connecting to upstream, upstream: \
              \"http://{host}:{port}/\"\n"

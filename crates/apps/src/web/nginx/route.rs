@@ -6,7 +6,7 @@ use crate::program::Cx;
 use crate::web::front::{
     HTML, Route, TEXT, Turns, file, host_of, in_turn, path_of, port_of, response, upstream,
 };
-use sh::net::{HttpRequest, HttpResponse, reason};
+use os::net::{HttpRequest, HttpResponse, reason};
 use std::cell::Cell;
 
 /// Internal redirections of one request, as in nginx.
@@ -82,7 +82,7 @@ fn server<'a>(http: &'a Directive, port: u16, host: &str) -> Option<&'a Directiv
     let has = |server: &Directive, name: &str, fits: &dyn Fn(&str) -> bool| {
         server.all(name).flat_map(|it| &it.args).any(|word| fits(word))
     };
-    let named = listening().find(|it| has(it, "server_name", &|it| sh::files::matches(it, host)));
+    let named = listening().find(|it| has(it, "server_name", &|it| os::files::matches(it, host)));
     let default = || listening().find(|it| has(it, "listen", &|it| it == "default_server"));
     named.or_else(default).or_else(|| listening().next())
 }

@@ -15,9 +15,9 @@ use super::front::{
 use crate::program::Cx;
 use crate::{Input, Step};
 use api::{ApiError, Filters, Labels, Request, Response, TaskState, Timestamp};
+use os::net::{HttpRequest, HttpResponse};
 use routers::{Router, Target};
 use serde::{Deserialize, Serialize};
-use sh::net::{HttpRequest, HttpResponse};
 
 const SOCKET: &str = "/var/run/docker.sock";
 /// The daemon's answers count as fresh for so long, and a request waits as long for new ones.
@@ -127,7 +127,7 @@ impl Traefik {
     }
 
     fn log(cx: &mut Cx<'_>, level: &str, text: &str) {
-        let date = sh::date::Civil::at(cx.now).format("%Y-%m-%dT%H:%M:%SZ");
+        let date = os::date::Civil::at(cx.now).format("%Y-%m-%dT%H:%M:%SZ");
         cx.out(format!("time=\"{date}\" level={level} msg=\"{text}\"\n"));
     }
 
@@ -139,7 +139,7 @@ impl Traefik {
             }
             Some("healthcheck") => {
                 let request = HttpRequest::get("localhost", 8080, "/ping");
-                cx.ask(sh::NetRequest::Http { host: "localhost".to_owned(), port: 8080, request });
+                cx.ask(os::NetRequest::Http { host: "localhost".to_owned(), port: 8080, request });
                 return;
             }
             _ => {}
@@ -273,7 +273,7 @@ impl Rules for Traefik {
             Input::Docker(number, answer) => self.heard(cx, number, *answer),
             // a server has entry points, and hears only upstreams that came too late
             Input::Net(..) if !self.entries.is_empty() => {}
-            Input::Net(_, sh::NetAnswer::Http { .. }) => {
+            Input::Net(_, os::NetAnswer::Http { .. }) => {
                 cx.out("OK: http://:8080/ping\n");
                 cx.exit(0);
             }

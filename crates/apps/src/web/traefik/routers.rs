@@ -2,8 +2,8 @@
 
 use crate::web::front::{Upstream, host_of};
 use api::Labels;
+use os::net::HttpRequest;
 use serde::{Deserialize, Serialize};
-use sh::net::HttpRequest;
 
 /// A service or a container.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

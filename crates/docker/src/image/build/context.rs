@@ -5,8 +5,8 @@ use super::ignore::Ignore;
 use crate::compose::absolute;
 use crate::prelude::*;
 use api::{BuildOptions, Timestamp};
-use sh::files::{Entry, Node};
-use sh::tar;
+use os::files::{Entry, Node};
+use os::tar;
 
 const DOCKERFILE: &str = "Dockerfile";
 const IGNORE: &str = ".dockerignore";
@@ -40,7 +40,7 @@ fn repository(source: &str) -> Flow<Members> {
     let folder = fragment.split_once(':').map_or("", |(_, folder)| folder);
     let scheme = if address.starts_with("github.com/") { "https://" } else { "" };
     let name = format!("{scheme}{}", address.trim_end_matches(".git").to_ascii_lowercase());
-    let Some(files) = sh::samples::repository(&name) else {
+    let Some(files) = os::samples::repository(&name) else {
         return unprepared(&format!(
             "unable to 'git clone' to temporary context directory: error fetching: fatal: unable \
              to access '{scheme}{address}/': this lab has no network outside\n: exit status 128"
@@ -85,7 +85,7 @@ pub(super) fn prepare(cx: &mut Cx<'_>, source: &str, wish: &str) -> Flow<BuildOp
             return fail("invalid argument: can't use stdin for both build context and dockerfile");
         }
         let mut context = cx.stdin_all()?;
-        if !sh::gzip::is_gzip(&context) && context.get(257..262) != Some(b"ustar") {
+        if !os::gzip::is_gzip(&context) && context.get(257..262) != Some(b"ustar") {
             context = tar::pack(&[file(DOCKERFILE, context)]);
             DOCKERFILE.clone_into(&mut dockerfile);
         }

@@ -3,7 +3,7 @@
 //!
 //! **Left out:** `**` within a name is taken as `*`; a backslash protects nothing.
 
-use sh::files::{Entry, matches, parts};
+use os::files::{Entry, matches, parts};
 
 /// Bytes of patterns times bytes of paths. Each path is tried with each pattern.
 const MOST_WORK: usize = 100_000_000;

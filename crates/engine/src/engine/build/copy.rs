@@ -5,7 +5,7 @@ use crate::dockerfile::Instruction;
 use crate::engine::image::layers;
 use crate::engine::image::layers::{HEADER, Members};
 use api::{Digest, Timestamp};
-use sh::files::{Entry, Errno, FileTree, Node, absolute, matches};
+use os::files::{Entry, Errno, FileTree, Node, absolute, matches};
 use sha2::{Digest as _, Sha256};
 
 /// Bytes that the copies of one build look at. The page stands still meanwhile.
@@ -138,7 +138,7 @@ impl<'i> Sources<'i> {
         }
         let paths = match word.contains(['*', '?', '[']) {
             true => matching(tree, word, copied)?,
-            false => vec![sh::files::parts(word).join("/")],
+            false => vec![os::files::parts(word).join("/")],
         };
         for path in paths {
             let entry = tree.get(&path).map_err(|_| {
@@ -196,7 +196,7 @@ impl<'i> Sources<'i> {
             let (mut dir, mut owner) = (to.clone(), owner);
             let packed = match &entry.node {
                 Node::File(content) if self.instruction.name == "ADD" => {
-                    sh::tar::unpack(&content.to_vec()).ok().filter(|all| !all.is_empty())
+                    os::tar::unpack(&content.to_vec()).ok().filter(|all| !all.is_empty())
                 }
                 Node::File(_) | Node::Dir(_) => None,
             };
@@ -227,7 +227,7 @@ impl<'i> Sources<'i> {
                 {
                     *own = other;
                 }
-                sh::tar::extract(files, &dir, &(path, entry), now).map_err(failed)?;
+                os::tar::extract(files, &dir, &(path, entry), now).map_err(failed)?;
             }
         }
         Ok(())

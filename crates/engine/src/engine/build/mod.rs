@@ -22,8 +22,8 @@ use crate::dockerfile::{Dockerfile, Instruction};
 use crate::registry::{ImageConfig, ImageData, Reference};
 use api::{ApiError, BuildOptions, ContainerId, Item, PullItem, Request, Response, Timestamp};
 use arguments::Arguments;
+use os::files::{Errno, FileTree};
 use serde::{Deserialize, Serialize};
-use sh::files::{Errno, FileTree};
 use share::Rc;
 use sim::Streams;
 

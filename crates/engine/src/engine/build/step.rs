@@ -10,7 +10,7 @@ use crate::engine::image::SCRATCH;
 use crate::engine::image::layers::Making;
 use crate::registry::{Committed, ImageData, Reference};
 use api::{ContainerConfig, HealthConfig, Request, Timestamp};
-use sh::files::FileTree;
+use os::files::FileTree;
 use share::Rc;
 
 const PATH: &str = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";

@@ -279,7 +279,7 @@ fn check_config(config: &ContainerConfig) -> Result<(), ApiError> {
         }
     }
     super::kernel::check_runtime(host).or_else(bad)?;
-    if !config.stop_signal.is_empty() && sh::signal::number(&config.stop_signal).is_none() {
+    if !config.stop_signal.is_empty() && os::signal::number(&config.stop_signal).is_none() {
         return bad(format!("Invalid signal: {}", config.stop_signal));
     }
     if !config.working_dir.is_empty() && !config.working_dir.starts_with('/') {

@@ -7,7 +7,7 @@ use api::{
     ApiError, ContainerId, ContainerStatusWord, Filters, HostConfig, Request, Response, Timestamp,
 };
 use apps::{Input, Reaction};
-use sh::signal;
+use os::signal;
 use share::Rc;
 use sim::Streams;
 use std::collections::BTreeSet;

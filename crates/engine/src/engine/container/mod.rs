@@ -18,8 +18,8 @@ use api::{
 };
 use apps::App;
 use litemap::LiteMap;
+use os::files::{Entry, FileTree};
 use serde::{Deserialize, Serialize};
-use sh::files::{Entry, FileTree};
 use share::Rc;
 use std::collections::BTreeSet;
 

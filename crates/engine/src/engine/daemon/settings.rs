@@ -5,9 +5,9 @@
 //! are shown and never asked.
 
 use crate::engine::network::{cidr, ip_number, mask};
+use os::FileTree;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use sh::FileTree;
 
 const FILE: &str = "/etc/docker/daemon.json";
 /// Registries on the machine itself need no TLS.

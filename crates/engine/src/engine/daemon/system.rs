@@ -2,7 +2,7 @@
 
 use crate::engine::{Container, Engine};
 use api::{ContainerStatusWord, Digest, DiskUsage, SystemInfo, Timestamp, VersionInfo};
-use sh::files::FileTree;
+use os::files::FileTree;
 use std::collections::BTreeMap;
 
 /// The engine that is modelled.

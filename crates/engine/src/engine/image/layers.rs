@@ -6,7 +6,7 @@
 use crate::engine::Engine;
 use crate::registry::{Committed, ImageConfig, ImageData, Layer, Step, made_up};
 use api::{ContainerId, Digest, Timestamp};
-use sh::files::{Entry, FileTree, Node};
+use os::files::{Entry, FileTree, Node};
 use share::Rc;
 
 /// Paths, each with its file or an empty directory. Parents come first.

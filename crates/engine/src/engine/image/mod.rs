@@ -349,7 +349,7 @@ fn matches_reference(pattern: &str, tag: &str) -> bool {
     let matches = |name: &str| {
         let (pattern, name) = (parts(pattern), parts(name));
         pattern.len() == name.len()
-            && pattern.iter().zip(&name).all(|(p, n)| sh::files::matches(p, n))
+            && pattern.iter().zip(&name).all(|(p, n)| os::files::matches(p, n))
     };
     matches(tag) || tag.rsplit_once(':').is_some_and(|(name, _)| matches(name))
 }

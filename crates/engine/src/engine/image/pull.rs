@@ -7,9 +7,9 @@ use crate::engine::{Engine, EngineAnswer, Job, timing};
 use crate::registry::{ImageData, LAYER_US, Question, is_public};
 use api::{ApiError, Digest, Item, Platform, PullItem, Response, Timestamp};
 use apps::distribution::{blobs_of, digest};
+use os::NetAnswer;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use sh::NetAnswer;
 use share::Rc;
 use sim::Streams;
 

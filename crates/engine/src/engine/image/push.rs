@@ -9,9 +9,9 @@ use crate::engine::Engine;
 use crate::registry::{ImageData, Layer, Reference};
 use api::{ApiError, Digest, Response, Timestamp};
 use apps::distribution::{MANIFEST, digest, indented};
+use os::{HttpResponse, NetAnswer};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use sh::{HttpResponse, NetAnswer};
 use std::collections::BTreeSet;
 
 /// A layer is sent so often before the push is given up (`maxUploadAttempts`).

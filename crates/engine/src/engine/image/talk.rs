@@ -12,10 +12,10 @@ use crate::engine::{Engine, EngineEffect, Job, filters};
 use crate::registry::{FetchReply, ImageData, Question, Reference, is_public, search};
 use api::{ApiError, Digest, Filters, RegistryCall, Request, Response, Timestamp};
 use apps::distribution::{CERTIFICATE, MANIFEST, SCHEME, fingerprint};
+use os::net::reason;
+use os::{HttpRequest, HttpResponse, NetAnswer};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use sh::net::reason;
-use sh::{HttpRequest, HttpResponse, NetAnswer};
 use share::Rc;
 use sim::Streams;
 

@@ -4,8 +4,8 @@ use crate::engine::container::{Process, run};
 use crate::engine::{Engine, Job, Key, no_such, timing};
 use api::{ApiError, ContainerId, ContainerStatusWord, ExecConfig, Request, Response, Timestamp};
 use apps::Input;
+use os::files::Errno;
 use serde::{Deserialize, Serialize};
-use sh::files::Errno;
 use sim::Streams;
 
 /// Output of a probe that is kept (moby `daemon/health.go`).

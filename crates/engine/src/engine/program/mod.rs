@@ -9,7 +9,7 @@ mod top;
 use super::{Engine, Job, Key};
 use api::{ApiError, ContainerId, ContainerStatusWord, Item, Response, Timestamp};
 use apps::{Input, Step};
-use sh::{Errno, FileAnswer, FileAsk};
+use os::{Errno, FileAnswer, FileAsk};
 use sim::Streams;
 use std::collections::VecDeque;
 
@@ -342,7 +342,7 @@ impl Engine {
             ApiError::new(404, format!("Could not find the file {path} in container {reference}"))
         };
         let files = self.view_of(id).ok_or_else(missing)?;
-        let inner = sh::files::absolute("/", path);
+        let inner = os::files::absolute("/", path);
         if let Ok(bytes) = files.read(&inner) {
             return Ok(Response::Files(vec![(path.to_owned(), bytes)]));
         }
@@ -371,7 +371,7 @@ impl Engine {
         if self.disk_full {
             return Err(error("no space left on device".to_owned()));
         }
-        let mut top = sh::files::absolute("/", path);
+        let mut top = os::files::absolute("/", path);
         // moby `pkg/archive/copy.go`, `PrepareArchiveCopy`: the client looks before it copies
         let directory = files.first().is_some_and(|(_, content)| content.is_none());
         let there = self.view_of(id).map_or(Err(Errno::NoEnt), |tree| tree.stat(path));

@@ -3,7 +3,7 @@
 use crate::engine::{Engine, EngineEffect, Job, Key, PROGRAM_CALLS};
 use api::{ApiError, ContainerId, ContainerStatusWord, Request, Response, Timestamp};
 use apps::Input;
-use sh::net::{HttpOutcome, HttpRequest, NetAnswer, NetRequest};
+use os::net::{HttpOutcome, HttpRequest, NetAnswer, NetRequest};
 use sim::Streams;
 
 const LOOPBACK: &str = "127.0.0.1";

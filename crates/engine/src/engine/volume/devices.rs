@@ -13,8 +13,8 @@ use super::view::Source;
 use crate::engine::Engine;
 use crate::engine::network::ip_number;
 use api::{ContainerId, Timestamp};
-use sh::Medium;
-use sh::files::{Errno, absolute};
+use os::Medium;
+use os::files::{Errno, absolute};
 
 /// File systems that lie on a disk.
 const OF_DISKS: [&str; 7] = ["btrfs", "ext2", "ext3", "ext4", "ntfs", "vfat", "xfs"];

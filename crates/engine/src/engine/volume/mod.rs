@@ -10,8 +10,8 @@ use super::{Container, Engine};
 use api::{
     ApiError, ContainerId, Filters, Labels, MountPoint, Response, Timestamp, VolumeResource,
 };
+use os::files::{FileTree, Node};
 use serde::{Deserialize, Serialize};
-use sh::files::{FileTree, Node};
 use sim::Streams;
 use view::Source;
 

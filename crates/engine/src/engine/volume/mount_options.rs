@@ -2,7 +2,7 @@
 //! read them (moby/sys `mount/flags_unix.go`; Linux `mm/shmem.c`).
 
 use api::Timestamp;
-use sh::files::Entry;
+use os::files::Entry;
 use std::fmt;
 
 const READ_ONLY: u32 = 1;

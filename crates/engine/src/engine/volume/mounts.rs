@@ -4,7 +4,7 @@
 use crate::engine::Engine;
 use crate::registry::ImageData;
 use api::{ApiError, ContainerConfig, HostConfig, Labels, Mount, MountKind, MountPoint, Timestamp};
-use sh::files::FileTree;
+use os::files::FileTree;
 use sim::Streams;
 
 /// Words of a mode; of each row one at most.
@@ -57,7 +57,7 @@ pub(in crate::engine) fn check_target(path: &str) -> Result<(), String> {
     if !path.starts_with('/') {
         return Err(format!("invalid mount path: '{path}' mount path must be absolute"));
     }
-    if sh::files::parts(path).is_empty() {
+    if os::files::parts(path).is_empty() {
         return Err("invalid specification: destination can't be '/'".to_owned());
     }
     Ok(())

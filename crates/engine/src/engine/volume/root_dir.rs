@@ -9,8 +9,8 @@
 use crate::engine::Engine;
 use crate::engine::image::layers;
 use api::Timestamp;
-use sh::files::{Entry, FileTree};
-use sh::{FileAnswer, FileAsk};
+use os::files::{Entry, FileTree};
+use os::{FileAnswer, FileAsk};
 
 const VOLUMES: &str = "/var/lib/docker/volumes";
 const LAYERS: &str = "/var/lib/docker/overlay2";

@@ -10,8 +10,8 @@ use super::mount_options::{MountOptions, Tmpfs};
 use crate::engine::container::{MADE_BY_THE_ENGINE, TaskFile};
 use crate::engine::{Container, Engine};
 use api::{ContainerId, MountKind, MountPoint, Timestamp};
-use sh::Medium;
-use sh::files::{Entry, Errno, FileTree, Node, absolute};
+use os::Medium;
+use os::files::{Entry, Errno, FileTree, Node, absolute};
 
 const SHM: &str = "/dev/shm";
 const SHM_BYTES: i64 = 64 << 20;
@@ -32,13 +32,13 @@ pub(in crate::engine) enum Source {
 
 /// One mount of a container.
 struct Laid {
-    mount: sh::Mount,
+    mount: os::Mount,
     source: Source,
 }
 
 impl Laid {
     fn new(place: &str, writable: bool, medium: Medium, source: Source) -> Self {
-        Self { mount: sh::Mount { place: absolute("/", place), writable, medium }, source }
+        Self { mount: os::Mount { place: absolute("/", place), writable, medium }, source }
     }
 }
 

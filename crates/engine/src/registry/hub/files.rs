@@ -3,7 +3,7 @@
 
 use api::Timestamp;
 use apps::program::{put, write};
-use sh::files::FileTree;
+use os::files::FileTree;
 
 const TOOLS: &str = "ash cat cp cut date echo env false grep head hostname id ip kill ls mkdir mv \
     nc nslookup ping ps pwd rm sed sh sleep sort tail top touch true wc wget whoami";

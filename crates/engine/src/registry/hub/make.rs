@@ -8,7 +8,7 @@ use crate::registry::{ImageConfig, ImageData, made_up};
 use api::{HealthConfig, Protocol, Timestamp};
 use apps::program::{first_word, put};
 use apps::{install, packages};
-use sh::FileTree;
+use os::FileTree;
 
 /// A megabyte as docker counts them.
 const MEGABYTE: u64 = 1_000_000;
@@ -110,7 +110,7 @@ impl Recipe<'_> {
         let mut write = |name: Option<&String>, mark: &str| match name {
             Some(name) if !packages::has_program(files, name) => {
                 let folder = if name.contains('/') { dir } else { "/usr/local/bin" };
-                put(files, &sh::absolute(folder, name), mark);
+                put(files, &os::absolute(folder, name), mark);
             }
             _ => {}
         };

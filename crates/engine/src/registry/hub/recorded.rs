@@ -8,7 +8,7 @@ use crate::registry::{ImageConfig, ImageData, Layer, made_up};
 use api::{Digest, Protocol};
 use apps::install;
 use apps::program::{put, write};
-use sh::FileTree;
+use os::FileTree;
 
 pub(super) const PATH: &str = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 pub(super) const DAY: u64 = 86_400;

@@ -23,7 +23,7 @@ fn every_repository_is_there_once_and_can_start() {
             let ImageData { config, files, .. } = pull(name).unwrap();
             let program = config.entrypoint.iter().chain(&config.cmd).next();
             let path = |it: &String| match it.contains('/') {
-                true => sh::absolute(&config.working_dir, it),
+                true => os::absolute(&config.working_dir, it),
                 false => it.clone(),
             };
             let there = |it| apps::packages::has_program(&files, &path(it));

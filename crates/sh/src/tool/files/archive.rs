@@ -4,10 +4,10 @@
 
 use super::ls::permissions;
 use super::{Args, Job, shortened};
-use crate::date::Civil;
-use crate::files::{Entry, Errno, Node, matches};
-use crate::gzip::{self, Damage};
-use crate::tar;
+use os::date::Civil;
+use os::files::{Entry, Errno, Node, matches};
+use os::gzip::{self, Damage};
+use os::tar;
 
 const TAR_LONG: &str = "c create,x extract,x get,t list,z gzip,z gunzip,v verbose,f file,\
     C directory,O to-stdout,a auto-compress,p preserve-permissions,p same-owner,p numeric-owner,\
@@ -112,7 +112,7 @@ impl Job<'_> {
         }
         let (mut all, mut size, archive) = (Vec::new(), 0, self.path(file));
         for name in &args.rest {
-            let entry = match self.tree.get(&crate::absolute(dir, name)) {
+            let entry = match self.tree.get(&os::absolute(dir, name)) {
                 Ok(entry) => entry,
                 Err(error) => {
                     self.error(format!("{name}: Cannot stat: {error}"));
@@ -120,7 +120,7 @@ impl Job<'_> {
                 }
             };
             for (path, entry) in tar::members(name, &entry).map_err(Damage::go_text)? {
-                if is_excluded(values, &path) || crate::absolute(dir, &path) == archive {
+                if is_excluded(values, &path) || os::absolute(dir, &path) == archive {
                     continue;
                 }
                 size += 512 + stored(&entry);

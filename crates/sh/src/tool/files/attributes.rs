@@ -4,7 +4,7 @@
 //! terminal it says so.
 
 use super::{Args, Job, merge, new_mode, shortened};
-use crate::files::{Entry, Errno, absolute};
+use os::files::{Entry, Errno, absolute};
 
 impl Job<'_> {
     pub(super) fn ln(&mut self, words: &[String]) {

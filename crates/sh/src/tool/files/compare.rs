@@ -3,7 +3,7 @@
 //! **Left out:** `diff` of directories, and its options that ignore differences.
 
 use super::{Args, Job, shortened};
-use crate::date::Civil;
+use os::date::Civil;
 use sha2::{Digest, Sha256};
 use std::ops::Range;
 

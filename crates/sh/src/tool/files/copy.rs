@@ -1,14 +1,14 @@
 //! `cp` and `mv`.
 
 use super::{Args, Job};
-use crate::files::{Errno, FileTree, Node, absolute};
 use api::Timestamp;
+use os::files::{Errno, FileTree, Node, absolute};
 
 impl Job<'_> {
     /// Where something goes when it is put at `to`: into it, if it is a directory.
     pub(super) fn destination(&self, from: &str, to: &str) -> String {
         let whole = self.path(to);
-        match (self.tree.is_dir(&whole), crate::files::parts(&self.path(from)).last()) {
+        match (self.tree.is_dir(&whole), os::files::parts(&self.path(from)).last()) {
             (true, Some(name)) => absolute(&whole, name),
             _ => whole,
         }
@@ -129,7 +129,7 @@ impl Job<'_> {
 /// Puts a copy at `to`; directories are merged into existing ones. `keeps` spares files.
 pub(super) fn merge(
     tree: &mut FileTree,
-    mut entry: crate::files::Entry,
+    mut entry: os::files::Entry,
     to: &str,
     keeps: bool,
     now: Timestamp,

@@ -4,7 +4,7 @@
 
 use super::ls::human;
 use super::{Args, Job};
-use crate::{Medium, Mount};
+use os::{Medium, Mount};
 use std::slice::from_ref;
 
 const DISK_BYTES: u64 = 10 << 30;

@@ -3,7 +3,7 @@
 //! **Left out:** brackets, `-exec`, and the tests of times, sizes and owners. Each says so.
 
 use super::Job;
-use crate::files::{Stat, matches};
+use os::files::{Stat, matches};
 
 /// Tests of one command.
 const MOST_TESTS: usize = 40;
@@ -118,11 +118,8 @@ impl Job<'_> {
             }
             Test::Delete if path == "." => true,
             Test::Delete => {
-                let remove = if stat.dir {
-                    crate::FileTree::remove_dir
-                } else {
-                    crate::FileTree::remove_file
-                };
+                let remove =
+                    if stat.dir { os::FileTree::remove_dir } else { os::FileTree::remove_file };
                 let whole = self.path(path);
                 let done = remove(self.tree, &whole, self.now);
                 self.changed |= done.is_ok();

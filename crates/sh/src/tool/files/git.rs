@@ -7,8 +7,8 @@
 
 use super::compare::{differences, hex_sum};
 use super::{Args, Job, merge, shortened};
-use crate::files::{Errno, FileTree, absolute};
-use crate::samples;
+use os::files::{Errno, FileTree, absolute};
+use os::samples;
 
 const VERBS: &str =
     "clone status diff log pull fetch branch checkout switch restore remote rev-parse";
@@ -162,7 +162,7 @@ impl Job<'_> {
             ("log", _) => format!(
                 "commit {commit}\nAuthor: Enxame <enxame@example.com>\nDate:   {}\n\n    \
                  Add the sample\n",
-                crate::date::Civil::at(api::Timestamp(0)).format("%a %b %-d %T %Y %z")
+                os::date::Civil::at(api::Timestamp(0)).format("%a %b %-d %T %Y %z")
             ),
             ("rev-parse", _) if args.has(' ', "show-toplevel") => format!("{root}\n"),
             ("rev-parse", _) if args.has(' ', "abbrev-ref") => format!("{branch}\n"),

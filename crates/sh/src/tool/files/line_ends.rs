@@ -116,7 +116,7 @@ impl Job<'_> {
         for file in &args.rest {
             let found = match self.input(file) {
                 Ok(bytes) => Ok(describe(&bytes)),
-                Err(crate::Errno::IsDir) => Ok(("directory".into(), "inode/directory", "binary")),
+                Err(os::Errno::IsDir) => Ok(("directory".into(), "inode/directory", "binary")),
                 Err(error) => Err(format!("cannot open `{file}' ({error})")),
             };
             let told = match found {

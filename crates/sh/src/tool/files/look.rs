@@ -2,8 +2,8 @@
 
 use super::ls::{human, permissions};
 use super::{Args, Job, shortened};
-use crate::date::Civil;
-use crate::files::absolute;
+use os::date::Civil;
+use os::files::absolute;
 
 impl Job<'_> {
     pub(super) fn du(&mut self, words: &[String]) {

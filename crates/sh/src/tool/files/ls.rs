@@ -1,8 +1,8 @@
 //! `ls`.
 
 use super::{Args, Job};
-use crate::date::Civil;
-use crate::files::Stat;
+use os::date::Civil;
+use os::files::Stat;
 
 impl Job<'_> {
     pub(super) fn ls(&mut self, words: &[String]) {

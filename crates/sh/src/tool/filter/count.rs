@@ -1,8 +1,8 @@
 //! `wc` and `base64`: sums over bytes.
 
 use super::super::Ctx;
-use crate::content::Content;
 use crate::tool::files::{Args, shortened};
+use os::Content;
 
 pub(super) fn count(now: &mut [u64; 4], bytes: &[u8], partial: &mut Content) {
     let [lines, words, chars, size] = now;

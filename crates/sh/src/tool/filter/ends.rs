@@ -4,9 +4,9 @@ use super::super::files::Args;
 use super::super::{Ctx, Flow};
 use super::settings::{Settings, known};
 use super::{Filter, Kind, State};
-use crate::content::Content;
-use crate::place::{FileAnswer, FileAsk};
 use crate::step::{Answer, Ask, FOREVER};
+use os::Content;
+use os::{FileAnswer, FileAsk};
 
 /// The pause between two looks of `tail -f`.
 const FOLLOW_US: u64 = 1_000_000;

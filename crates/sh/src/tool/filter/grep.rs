@@ -154,7 +154,7 @@ impl Grep {
     pub(super) fn takes(&self, path: &str) -> bool {
         let (dirs, name) = path.rsplit_once('/').unwrap_or(("", path));
         let among =
-            |patterns: &[String], name| patterns.iter().any(|it| crate::files::matches(it, name));
+            |patterns: &[String], name| patterns.iter().any(|it| os::files::matches(it, name));
         (self.include.is_empty() || among(&self.include, name))
             && !among(&self.exclude, name)
             && !dirs.split('/').any(|dir| among(&self.exclude_dirs, dir))

@@ -6,11 +6,11 @@ use super::ends::ends;
 use super::grep::grep_settings;
 use super::sort::sort_settings;
 use super::{Filter, Kind};
-use crate::content::Content;
 use crate::tool::Ctx;
 use crate::tool::awk::Awk;
 use crate::tool::files::{Args, shortened};
 use crate::tool::sed::Sed;
+use os::Content;
 
 impl Filter {
     /// Reads the command line, with the text of [`script_file`]. The error is the exit status.

@@ -1,10 +1,10 @@
 //! Tools that tell of the machine or container: `hostname`, `uname`, `free`, `ps`, `uptime`.
 
-use crate::date::Civil;
-use crate::place::{FileAnswer, FileAsk};
 use crate::step::{Ask, Facts};
 use crate::tool::files::{Args, shortened};
 use crate::tool::{Ctx, Flow};
+use os::date::Civil;
+use os::{FileAnswer, FileAsk};
 
 pub(super) fn tell(ctx: &mut Ctx<'_>, facts: &Facts) -> Flow {
     let words = ctx.args();

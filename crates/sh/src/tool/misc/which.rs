@@ -2,9 +2,9 @@
 //!
 //! A machine's programs are no files. An image's are, but for the small tools of its shell.
 
-use crate::place::{FileAnswer, FileAsk};
 use crate::step::{Answer, Ask};
 use crate::tool::{Ctx, Event, Flow};
+use os::{FileAnswer, FileAsk};
 
 /// Programs that only a machine has.
 const HOSTS: &[&str] =

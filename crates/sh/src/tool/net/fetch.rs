@@ -9,11 +9,11 @@ mod options;
 use super::super::files::{MOST_INPUT, sample};
 use super::super::misc;
 use super::super::{Ctx, Event, Flow};
-use crate::date::Civil;
-use crate::net::{Headers, HttpRequest, HttpResponse, NetAnswer, NetRequest, reason};
-use crate::place::{FileAnswer, FileAsk};
 use crate::step::{Answer, Ask};
 use api::Timestamp;
+use os::date::Civil;
+use os::net::{Headers, HttpRequest, HttpResponse, NetAnswer, NetRequest, reason};
+use os::{FileAnswer, FileAsk};
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 

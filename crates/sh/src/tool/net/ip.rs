@@ -117,7 +117,7 @@ fn cards(
         let scope = if i.name == "lo" { "host" } else { "global" };
         let fits = device.is_none_or(|name| name == i.name)
             && wanted.scope.is_none_or(|own| own == scope)
-            && wanted.label.is_none_or(|pattern| crate::files::matches(pattern, &i.name))
+            && wanted.label.is_none_or(|pattern| os::files::matches(pattern, &i.name))
             && wanted.to.is_none_or(|net| network(net, address(i)) == network(net, net));
         if !fits {
             continue;

@@ -3,8 +3,8 @@
 use super::super::files::Args;
 use super::super::misc;
 use super::super::{Ctx, Event, Flow};
-use crate::net::{NetAnswer, NetRequest};
 use crate::step::{Answer, Ask};
+use os::net::{NetAnswer, NetRequest};
 
 /// `nslookup`, `dig`, `host`, `getent`.
 pub(super) fn lookup(ctx: &mut Ctx<'_>, event: Event) -> Flow {

@@ -3,9 +3,9 @@
 use super::super::files::Args;
 use super::super::misc;
 use super::super::{Ctx, Event, Flow};
-use crate::net::{NetAnswer, NetRequest};
 use crate::step::{Answer, Ask};
 use api::Timestamp;
+use os::net::{NetAnswer, NetRequest};
 use serde::{Deserialize, Serialize};
 
 /// `ping`.

@@ -8,8 +8,8 @@ use super::USERS;
 use crate::data::lex::{self, Class, Token};
 use crate::data::run::{Run, among};
 use crate::data::{Kind, Server, wire};
+use os::net::{HttpRequest, HttpResponse};
 use serde_json::{Map, Value};
-use sh::net::{HttpRequest, HttpResponse};
 
 /// Bytes of a script or of a collection.
 const SIZE_LIMIT: usize = 256 << 10;

@@ -160,7 +160,7 @@ impl Script<'_, '_, '_> {
                 given.as_object().ok_or("MongoshInvalidInputError: a document is missing")?;
             self.inserted += 1;
             let now = self.run.cx.now;
-            let seconds = sh::date::Civil::at(now).unix;
+            let seconds = os::date::Civil::at(now).unix;
             let id = format!("{seconds:08x}{:010x}{:06x}", now.0 % (1 << 40), self.inserted);
             let mut document =
                 Map::from_iter([("_id".to_owned(), object(&[("$ObjectId", id.into())]))]);

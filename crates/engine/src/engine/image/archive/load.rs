@@ -8,8 +8,8 @@ use crate::engine::image::layers;
 use crate::engine::image::layers::WHITEOUT;
 use crate::registry::{ImageData, Layer, Reference, Step, made_up};
 use api::{Digest, Item, PullItem, Timestamp};
+use os::files::{FileTree, Node};
 use serde_json::Value;
-use sh::files::{FileTree, Node};
 use share::Rc;
 
 /// Where the daemon unpacks an archive, as its errors name it.
@@ -32,7 +32,7 @@ impl Archive {
     /// Lays a layer over an image's files. Gives the bytes of its contents and of its file.
     fn lay(&mut self, path: &str, files: &mut FileTree) -> Result<(u64, u64), String> {
         let bytes = self.file(path)?;
-        let members = sh::tar::unpack(&bytes).map_err(|why| damaged(&why.go_text()))?;
+        let members = os::tar::unpack(&bytes).map_err(|why| damaged(&why.go_text()))?;
         let size = layers::size(&members);
         self.count(size + (members.len() * layers::HEADER) as u64)?;
         for member in members {
@@ -46,7 +46,7 @@ impl Archive {
                 (None, Node::Dir(_) | Node::File(_)) => {
                     // a file may take a directory's place
                     let _absent = files.remove_all(&path, self.now);
-                    sh::tar::extract(files, "/", &member, self.now)
+                    os::tar::extract(files, "/", &member, self.now)
                 }
             };
             done.map_err(|why| damaged(&why.go_text()))?;

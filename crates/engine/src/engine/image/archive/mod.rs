@@ -19,9 +19,9 @@ use crate::engine::Engine;
 use crate::registry::{Committed, ImageConfig, ImageData, Reference, made_up};
 use api::{ApiError, ImageWork, Response, Timestamp};
 use json::object;
+use os::files::{Entry, FileTree};
+use os::tar::{self, Damage};
 use serde_json::{Map, Value};
-use sh::files::{Entry, FileTree};
-use sh::tar::{self, Damage};
 use share::Rc;
 
 /// Bytes that are read or written for one archive. Images may name one layer again and again.

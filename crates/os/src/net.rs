@@ -1,8 +1,7 @@
 //! What a program of a container asks of the network, and what it is told.
 //!
 //! The engine does not know who listens where beyond its own machine: the owner of the world
-//! resolves, routes and answers. What reaches a container comes back through
-//! [`crate::Engine::serve_http`].
+//! resolves, routes and answers.
 
 use serde::{Deserialize, Serialize};
 

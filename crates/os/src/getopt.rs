@@ -1,15 +1,15 @@
 //! The options of a tool, as `getopt` reads them.
 
 /// Options by letter, long ones by word, and the rest.
-pub(crate) struct Args {
-    pub(super) letters: Vec<char>,
+pub struct Args {
+    pub letters: Vec<char>,
     long: Vec<String>,
-    pub(crate) rest: Vec<String>,
+    pub rest: Vec<String>,
 }
 
 impl Args {
     /// Splits words; letters in `valued` take a value (glued or the next word).
-    pub(crate) fn new(words: &[String], valued: &str) -> (Self, Vec<(char, String)>) {
+    pub fn new(words: &[String], valued: &str) -> (Self, Vec<(char, String)>) {
         let mut args = Self { letters: Vec::new(), long: Vec::new(), rest: Vec::new() };
         let mut values = Vec::new();
         let mut words = words.iter();
@@ -38,33 +38,33 @@ impl Args {
         (args, values)
     }
 
-    pub(crate) fn has(&self, letter: char, long: &str) -> bool {
+    pub fn has(&self, letter: char, long: &str) -> bool {
         self.letters.contains(&letter) || self.long.iter().any(|l| l == long)
     }
 
-    pub(crate) fn long_value(&self, name: &str) -> Option<&str> {
+    pub fn long_value(&self, name: &str) -> Option<&str> {
         self.long.iter().find_map(|l| l.strip_prefix(name)?.strip_prefix('='))
     }
 
     /// The files that are named, else standard input.
-    pub(super) fn files(&self) -> Vec<String> {
+    pub fn files(&self) -> Vec<String> {
         if self.rest.is_empty() { vec!["-".into()] } else { self.rest.clone() }
     }
 
     /// The first long option, or letter that is not among these, as it is typed.
-    pub(crate) fn stranger(&self, letters: &str) -> Option<String> {
+    pub fn stranger(&self, letters: &str) -> Option<String> {
         let letter = self.letters.iter().find(|c| !letters.contains(**c));
         letter.map(|c| format!("-{c}")).or_else(|| Some(format!("--{}", self.long.first()?)))
     }
 
     /// The first long option that is not among these, as it is typed.
-    pub(crate) fn other_long(&self, long: &[&str]) -> Option<String> {
+    pub fn other_long(&self, long: &[&str]) -> Option<String> {
         let mut names = self.long.iter().filter_map(|it| it.split('=').next());
         names.find(|name| !long.contains(name)).map(|name| format!("--{name}"))
     }
 
     /// The first option that is not among these.
-    pub(crate) fn unknown(&self, letters: &str, long: &[&str]) -> Option<String> {
+    pub fn unknown(&self, letters: &str, long: &[&str]) -> Option<String> {
         let bad = self.letters.iter().find(|c| !letters.contains(**c));
         bad.map(|c| format!("invalid option -- '{c}'"))
             .or_else(|| self.other_long(long).map(|it| format!("unrecognized option '{it}'")))
@@ -72,7 +72,7 @@ impl Args {
 }
 
 /// The words with letters in the place of long options. `table` is like `f file,v verbose`.
-pub(crate) fn shortened(words: &[String], table: &str) -> Vec<String> {
+pub fn shortened(words: &[String], table: &str) -> Vec<String> {
     let mut all = Vec::new();
     for word in words {
         let (name, value) = word.split_once('=').map_or((&word[..], None), |it| (it.0, Some(it.1)));

@@ -34,7 +34,8 @@ impl Mount {
     }
 
     /// The bytes of the pages that its own files take in a tree.
-    pub(crate) fn used(&self, tree: &FileTree) -> u64 {
+    #[must_use]
+    pub fn used(&self, tree: &FileTree) -> u64 {
         let is_own = |below: &str| tree.mount_of(&format!("{}{below}", self.place)) == Some(self);
         let files =
             tree.walk(&self.place).into_iter().filter(|(below, it)| !it.dir && is_own(below));
@@ -59,7 +60,8 @@ impl Mount {
 
 impl FileTree {
     /// The innermost mount that holds an absolute path.
-    pub(crate) fn mount_of(&self, path: &str) -> Option<&Mount> {
+    #[must_use]
+    pub fn mount_of(&self, path: &str) -> Option<&Mount> {
         self.mounts.iter().filter(|it| it.holds(path)).max_by_key(|it| it.place.len())
     }
 }

@@ -11,16 +11,20 @@
 //! **Left out:** links, owners other than a number, permissions as a barrier (everything runs as
 //! root), devices.
 
+mod ask;
+mod content;
 mod errno;
+mod mount;
 mod pattern;
 mod room;
 
+pub use ask::{Caller, FileAnswer, FileAsk, LENT};
+pub use content::Content;
 pub use errno::Errno;
+pub use mount::{Medium, Mount};
 pub use pattern::matches;
 pub use room::{Dir, MOST, Weight};
 
-use crate::content::Content;
-use crate::mount::Mount;
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -72,7 +76,7 @@ pub struct FileTree {
     /// No block is free, while a program is served: a write that needs one is refused with
     /// [`Errno::NoSpace`]. Removing still works.
     #[serde(skip)]
-    pub(crate) full: bool,
+    pub full: bool,
     /// What it cannot use of [`MOST`] for a while, because it shares a disk.
     #[serde(skip)]
     reserved: Weight,
@@ -108,7 +112,9 @@ impl Entry {
         })
     }
 
-    pub(crate) fn stat(&self) -> Stat {
+    /// Its attributes, as `stat` gives them.
+    #[must_use]
+    pub fn stat(&self) -> Stat {
         let (dir, size, entries) = match &self.node {
             Node::File(bytes) => (false, bytes.len() as u64, 0),
             Node::Dir(entries) => (true, 4096, entries.len() as u64),

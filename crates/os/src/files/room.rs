@@ -157,7 +157,12 @@ mod tests {
 
     #[test]
     fn the_sums_are_those_of_a_walk() {
-        let (mut tree, noise) = (FileTree::new(), crate::tool::noise(T, 9_000));
+        let (mut tree, mut hash) = (FileTree::new(), share::Fnv::new());
+        let draw = |count: u32| {
+            hash.write(&count.to_le_bytes());
+            hash.finish().to_le_bytes()[4]
+        };
+        let noise: Vec<u8> = (0..9_000).map(draw).collect();
         let path = |bits: u8| {
             let name = |k: u8| ["/a", "/bb"][usize::from(bits >> (2 + k) & 1)];
             (0..=bits % 4).map(name).collect::<String>()

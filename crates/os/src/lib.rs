@@ -1,0 +1,24 @@
+//! PLATFORM: what every simulated program builds on, be it a shell, a server or Docker's client.
+//!
+//! | module | what it is |
+//! |---|---|
+//! | [`files`] | a tree of files, its mounts, patterns of names, and questions about a host's tree |
+//! | [`tar`], [`gzip`] | archives |
+//! | [`net`] | what a program asks of the network, and what it is told |
+//! | [`date`], [`signal`] | the calendar, and the signals of Linux |
+//! | [`getopt`] | the options of a command line |
+//! | [`samples`] | the repositories that `git clone` and `docker build URL` find |
+//!
+//! **Invariant:** it runs no program, and knows no shell, no machine and no clock.
+
+pub mod date;
+pub mod files;
+pub mod getopt;
+pub mod gzip;
+pub mod net;
+pub mod samples;
+pub mod signal;
+pub mod tar;
+
+pub use files::{Content, Errno, FileAnswer, FileAsk, FileTree, Medium, Mount, Stat, absolute};
+pub use net::{HttpOutcome, HttpRequest, HttpResponse, NetAnswer, NetRequest};
