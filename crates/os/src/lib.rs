@@ -7,6 +7,7 @@
 //! | [`net`] | what a program asks of the network, and what it is told |
 //! | [`date`], [`signal`] | the calendar, and the signals of Linux |
 //! | [`getopt`] | the options of a command line |
+//! | [`texts`] | the format of the files that hold what programs print |
 //! | [`samples`] | the repositories that `git clone` and `docker build URL` find |
 //!
 //! **Invariant:** it runs no program, and knows no shell, no machine and no clock.
@@ -19,6 +20,7 @@ pub mod net;
 pub mod samples;
 pub mod signal;
 pub mod tar;
+pub mod texts;
 
 pub use files::{Content, Errno, FileAnswer, FileAsk, FileTree, Medium, Mount, Stat, absolute};
 pub use net::{HttpOutcome, HttpRequest, HttpResponse, NetAnswer, NetRequest};
