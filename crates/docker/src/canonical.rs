@@ -2,6 +2,7 @@
 
 use crate::command::{self, Command, GLOBAL_FLAGS};
 use crate::flags::{self, Flag, Kind, Parsed};
+use crate::project::Program;
 use crate::project::words as compose;
 use crate::service::parse;
 use crate::{table, values};
@@ -38,14 +39,14 @@ pub(crate) fn resolve(argv: &[String]) -> Option<(&'static Command, Parsed)> {
 }
 
 /// The words that Compose gets of a line, if it is Compose's, and whether that is `docker-compose`.
-pub(crate) fn of_compose(argv: &[String]) -> Option<(&[String], bool)> {
+pub(crate) fn of_compose(argv: &[String]) -> Option<(&[String], Program)> {
     let (program, words) = argv.split_first()?;
     if program != "docker" {
-        return (program == "docker-compose").then_some((words, true));
+        return (program == "docker-compose").then_some((words, Program::Standalone));
     }
     let at = words.iter().position(|word| word == "compose")?;
     let before = flags::parse(GLOBAL_FLAGS, words.get(..at)?, false).ok()?;
-    before.args.is_empty().then_some((words.get(at + 1..)?, false))
+    before.args.is_empty().then_some((words.get(at + 1..)?, Program::Plugin))
 }
 
 /// The shortest path of a command: `ps` for `container ls`.

@@ -3,6 +3,7 @@
 //! `--help`, completion, the coverage table and the usage errors all come from [`Command`].
 
 use crate::flags::{self, Flag, Kind, Parsed, flag, short};
+use crate::project::Program;
 use crate::script::{Cx, Flow, exit, fail};
 use crate::{endpoint, help};
 
@@ -142,7 +143,7 @@ pub(crate) fn global(cx: &Cx<'_>) -> Parsed {
 pub(crate) fn main(cx: &mut Cx<'_>) -> Flow {
     let words = cx.argv.get(1..).unwrap_or(&[]);
     if cx.argv.first().is_some_and(|name| name == "docker-compose") {
-        return crate::project::main(cx, words, false);
+        return crate::project::main(cx, words, Program::Standalone);
     }
     let global = match flags::parse(GLOBAL_FLAGS, words, false) {
         Ok(parsed) => parsed,
@@ -163,7 +164,7 @@ pub(crate) fn main(cx: &mut Cx<'_>) -> Flow {
         return help_command(cx, global.args.get(1..).unwrap_or(&[]));
     }
     if global.args.first().is_some_and(|word| word == "compose") {
-        return crate::project::main(cx, global.args.get(1..).unwrap_or(&[]), true);
+        return crate::project::main(cx, global.args.get(1..).unwrap_or(&[]), Program::Plugin);
     }
     dispatch(cx, &global)
 }

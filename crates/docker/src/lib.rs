@@ -76,7 +76,7 @@ pub use format::units::{age, human_size};
 pub use inspected::{Inspected, inspected_at};
 pub use logins::config_path;
 pub use process::{Call, Env, Input, Now, Step};
-pub use project::{check as check_project, service_names};
+pub use project::{Program, check as check_project, service_names};
 pub use script::{Process, start};
 pub use service::tasks::ports as task_ports;
 pub use stdin::reads_lines;

@@ -503,9 +503,9 @@ impl Process {
                 if let Some((name, status)) = signal
                     && !sub.on_signal(name, &mut io)
                 {
-                    let old = self.argv.first().is_some_and(|name| name == "docker-compose");
-                    let aborted =
-                        (old && name == "SIGINT").then(|| crate::project::aborted(&self.env));
+                    let standalone = self.argv.first().is_some_and(|name| name == "docker-compose");
+                    let aborted = (standalone && name == "SIGINT")
+                        .then(|| crate::project::aborted(&self.env));
                     let (status, text) = aborted.unwrap_or((status, String::new()));
                     tell(&mut self.ignored, &mut steps);
                     self.end(status, &text, &mut steps);

@@ -3,7 +3,7 @@
 //! Docker: `cli/compose/schema` over gojsonschema. Where one of several shapes may stand, the one
 //! that fits best is the one whose mistakes are told; "best" is gojsonschema's count of points.
 
-use super::schema::{Also, FILE, Kind, LATEST, Names, OLD, Schema};
+use super::schema::{Also, FILE, Kind, LATEST, Names, STANDALONE, Schema};
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
@@ -235,7 +235,7 @@ impl Outcome {
         for (name, value) in map {
             let here = Place { name: Name::Entry(name), up: place };
             let free = schema.entries.filter(|(names, _)| names.allow(name));
-            let extra = schema.extras.min(OLD) <= version && name.starts_with("x-");
+            let extra = schema.extras.min(STANDALONE) <= version && name.starts_with("x-");
             if let Some((_, entry)) = free {
                 self.value(entry, value, &here);
             }

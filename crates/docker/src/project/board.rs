@@ -3,6 +3,7 @@
 //! `docker-compose` moves the cursor by the number of its own lines. A message between them is
 //! overwritten, here as there.
 
+use super::Program::{Plugin, Standalone};
 use super::Voice;
 use crate::process::Step;
 use crate::sub::Io;
@@ -55,7 +56,7 @@ impl Board {
                 self.rows.push(Row { label, status: String::new(), sign: BUSY, since, until });
             }
         }
-        for row in self.rows.iter().skip(known).filter(|_| self.voice.old) {
+        for row in self.rows.iter().skip(known).filter(|_| self.voice.is(Standalone)) {
             io.err(format!("{:1$} ... \r\n", row.label, self.width()));
         }
     }
@@ -71,15 +72,15 @@ impl Board {
         let Some((at, row)) = found.filter(|_| !status.is_empty()) else { return };
         (row.sign, row.status, row.until) = (sign, status.to_owned(), io.now);
         let up = count - at;
-        match (self.voice.old, self.voice.ansi) {
-            (true, true) => {
+        match (self.voice.program, self.voice.ansi) {
+            (Standalone, true) => {
                 io.err(format!("\x1b[{up}A\x1b[2K\r{label:width$} ... {status}\r\x1b[{up}B"))
             }
-            (true, false) => io.err(format!("{label:width$} ... {status}\r\n")),
-            (false, true) => self.stale = true,
+            (Standalone, false) => io.err(format!("{label:width$} ... {status}\r\n")),
+            (Plugin, true) => self.stale = true,
             // services have no blank column between name and status
-            (false, false) if !label.contains(' ') => io.err(format!(" {label} {status} \n")),
-            (false, false) => io.err(format!(" {label}  {status}\n")),
+            (Plugin, false) if !label.contains(' ') => io.err(format!(" {label} {status} \n")),
+            (Plugin, false) => io.err(format!(" {label}  {status}\n")),
         }
     }
 

@@ -1,6 +1,6 @@
 //! What can be wrong with a project whose files are each valid.
 
-use super::Voice;
+use super::Program::{self, Plugin, Standalone};
 use super::form::Volume;
 use super::model::{Project, Service, Sources, entries};
 use crate::compose::Dict;
@@ -28,10 +28,15 @@ pub(super) fn externals(project: &Project) -> Result<(), String> {
 }
 
 /// Checks what a service names.
-pub(super) fn service(project: &Project, service: &Service, voice: Voice) -> Result<(), String> {
+pub(super) fn service(
+    project: &Project,
+    service: &Service,
+    program: Program,
+) -> Result<(), String> {
     let Service { name, spec, .. } = service;
-    let wrong = |old: String, plugin: String| {
-        Err(voice.pick(old, format!("service \"{name}\" {plugin}: invalid compose project")))
+    let wrong = |standalone: String, plugin: String| {
+        Err(program
+            .pick(standalone, format!("service \"{name}\" {plugin}: invalid compose project")))
     };
     let context = sub(spec, "build").map_or("", |build| text(build, "context"));
     if context.is_empty() && !spec.contains_key("image") {
@@ -65,7 +70,7 @@ pub(super) fn service(project: &Project, service: &Service, voice: Voice) -> Res
     }
     let test = sub(spec, "healthcheck").map(|check| words(check, "test")).unwrap_or_default();
     if test.first().is_some_and(|first| !matches!(first.as_str(), "NONE" | "CMD" | "CMD-SHELL")) {
-        return Err(voice.pick(
+        return Err(program.pick(
             format!(
                 "Service \"{name}\" defines an invalid healthcheck: when \"test\" is a list the \
                  first item must be either NONE, CMD or CMD-SHELL"
@@ -73,7 +78,10 @@ pub(super) fn service(project: &Project, service: &Service, voice: Voice) -> Res
             "healthcheck.test must start either by \"CMD\", \"CMD-SHELL\" or \"NONE\"".to_owned(),
         ));
     }
-    if voice.old && !spec.contains_key("image") && name.contains(|c: char| c.is_ascii_uppercase()) {
+    if program == Standalone
+        && !spec.contains_key("image")
+        && name.contains(|c: char| c.is_ascii_uppercase())
+    {
         return Err(format!(
             "Service '{name}' contains uppercase characters which are not valid as part of an \
              image name. Either use a lowercase service name or use the `image` field to set a \
@@ -82,7 +90,9 @@ pub(super) fn service(project: &Project, service: &Service, voice: Voice) -> Res
     }
     let mut targets = BTreeMap::new();
     for volume in items(spec, "volumes").map(Volume::of) {
-        if let Some(other) = targets.insert(volume.target, volume.word()).filter(|_| voice.old) {
+        if let Some(other) =
+            targets.insert(volume.target, volume.word()).filter(|_| program == Standalone)
+        {
             return Err(format!("Duplicate mount points: [{other}, {}]", volume.word()));
         }
         let declared = project.object("volumes", volume.source).is_some();
@@ -97,7 +107,7 @@ pub(super) fn service(project: &Project, service: &Service, voice: Voice) -> Res
             );
         }
     }
-    match undefined(project, service, &["secret", "config"]).filter(|_| !voice.old) {
+    match undefined(project, service, &["secret", "config"]).filter(|_| program == Plugin) {
         Some((kind, what)) => wrong(String::new(), format!("refers to undefined {kind} {what}")),
         None => Ok(()),
     }

@@ -1,5 +1,6 @@
 //! `config`: the project as Compose has understood it.
 
+use super::Program::{Plugin, Standalone};
 use super::form::{Volume, port_word, word};
 use super::model::Service;
 use super::{Run, dump};
@@ -13,9 +14,13 @@ use std::collections::BTreeSet;
 
 impl Run<'_> {
     pub(super) fn config(&self, cx: &mut Cx<'_>) -> Flow {
-        let (flags, project, old) = (self.flags, self.project, self.voice.old);
+        let (flags, project, program) = (self.flags, self.project, self.voice.program);
         let all = project.services.iter();
-        let services = if old { all.clone().collect() } else { self.chosen(&flags.args, true)? };
+        let services = if program == Standalone {
+            all.clone().collect()
+        } else {
+            self.chosen(&flags.args, true)?
+        };
         let lines: Vec<String> = if flags.bool("quiet") {
             return Ok(());
         } else if flags.bool("profiles") {
@@ -37,7 +42,7 @@ impl Run<'_> {
             let shown = self.shown(&services);
             let text = match flags.str("format") {
                 "json" => format!("{shown:#}\n"),
-                _ => dump::yaml(&shown, old) + self.voice.pick("\n", ""),
+                _ => dump::yaml(&shown, program) + self.voice.pick("\n", ""),
             };
             let text = if flags.bool("no-interpolate") { text } else { text.replace('$', "$$") };
             return match flags.get("output") {
@@ -57,7 +62,7 @@ impl Run<'_> {
         let project = self.project;
         let mut top = project.top.clone();
         top.retain(|key, value| key != "include" && !crate::compose::is_empty(value));
-        if !self.voice.old {
+        if self.voice.is(Plugin) {
             top.shift_remove("version");
             top.insert("name".to_owned(), project.name.as_str().into());
             let used = services.iter().flat_map(|service| service.networks());
@@ -74,9 +79,13 @@ impl Run<'_> {
         let one = |service: &&Service| {
             let mut spec = service.spec.clone();
             for (key, value) in &mut spec {
-                if self.voice.old { self.as_old(key, value) } else { as_plugin(key, value) }
+                if self.voice.is(Standalone) {
+                    self.as_standalone(key, value)
+                } else {
+                    as_plugin(key, value)
+                }
             }
-            if !self.voice.old && !spec.contains_key("network_mode") {
+            if self.voice.is(Plugin) && !spec.contains_key("network_mode") {
                 spec.insert("networks".to_owned(), service.networks().into());
             }
             (service.name.clone(), Value::Object(spec))
@@ -85,7 +94,7 @@ impl Run<'_> {
         top.into()
     }
 
-    fn as_old(&self, key: &str, value: &mut Value) {
+    fn as_standalone(&self, key: &str, value: &mut Value) {
         match (key, value) {
             ("ports", Value::Array(ports)) => {
                 let first_format = text(&self.project.top, "version") == "1";

@@ -4,6 +4,7 @@
 //!
 //! **Left out:** the keys that `compose::keys` lists. They are taken, and a note says so.
 
+use super::Program::Plugin;
 use super::form::{Volume, port_word, word};
 use super::model::Service;
 use super::{LABEL, Member, Run};
@@ -191,7 +192,7 @@ impl Run<'_> {
         }
         for (kind, folder) in [("secret", "/run/secrets/"), ("config", "/")] {
             let section = format!("{kind}s");
-            for file in maps(spec, &section).filter(|_| kind == "secret" || !self.voice.old) {
+            for file in maps(spec, &section).filter(|_| kind == "secret" || self.voice.is(Plugin)) {
                 let name = text(file, "source");
                 let Some(object) = project.object(&section, name) else { continue };
                 let target = Some(text(file, "target")).filter(|t| !t.is_empty()).unwrap_or(name);
@@ -204,7 +205,7 @@ impl Run<'_> {
                         mode: "ro",
                         kind: "bind",
                     })?);
-                } else if !self.voice.old {
+                } else if self.voice.is(Plugin) {
                     return fail(format!("unsupported external {kind} {}", text(object, "name")));
                 }
             }

@@ -2,6 +2,7 @@
 //!
 //! **Left out:** PyYAML's anchors for what `extends` shares, and its folding of texts with escapes.
 
+use super::Program::{self, Plugin, Standalone};
 use crate::compose::yaml::{Dialect, plain};
 use serde_json::Value;
 
@@ -13,15 +14,15 @@ const FIRST: &str = "name profiles services context dockerfile mode host_ip type
                      published protocol read_only test timeout interval networks volumes \
                      secrets configs";
 
-pub(super) fn yaml(value: &Value, old: bool) -> String {
-    let mut writer = Writer { text: String::new(), old };
+pub(super) fn yaml(value: &Value, program: Program) -> String {
+    let mut writer = Writer { text: String::new(), program };
     writer.value(value, 0, true);
     writer.text + "\n"
 }
 
 struct Writer {
     text: String,
-    old: bool,
+    program: Program,
 }
 
 impl Writer {
@@ -36,7 +37,9 @@ impl Writer {
             Value::Object(map) if !map.is_empty() => {
                 // a service's own keys are in alphabetic order, but for its profiles
                 let ranked = |key: &str| {
-                    !self.old && (indent != 4 || matches!(key, "profiles" | "name")) && indent != 2
+                    self.program == Plugin
+                        && (indent != 4 || matches!(key, "profiles" | "name"))
+                        && indent != 2
                 };
                 let rank =
                     |key: &str| FIRST.split(' ').position(|first| first == key && ranked(key));
@@ -48,7 +51,7 @@ impl Writer {
                     }
                     self.scalar(key, None);
                     self.text.push(':');
-                    let flat = self.old && value.is_array();
+                    let flat = self.program == Standalone && value.is_array();
                     self.value(value, if flat { indent } else { indent + 2 }, false);
                 }
             }
@@ -79,11 +82,11 @@ impl Writer {
         let other = !plain(text, Dialect::Python).is_string();
         let odd = text.contains(|c: char| c.is_control() && c != '\n')
             || text.contains(" \n")
-            || (self.old && text.contains("\n "));
-        if truth || odd || (other && !self.old) {
+            || (self.program == Standalone && text.contains("\n "));
+        if truth || odd || (other && self.program == Plugin) {
             return self.text.push_str(&Value::from(text).to_string());
         }
-        if let Some(indent) = indent.filter(|_| !self.old && text.contains('\n')) {
+        if let Some(indent) = indent.filter(|_| self.program == Plugin && text.contains('\n')) {
             self.text.push_str(if text.ends_with('\n') { "|" } else { "|-" });
             for line in text.lines() {
                 self.line(if line.is_empty() { 0 } else { indent });
@@ -97,7 +100,9 @@ impl Writer {
             || text.ends_with([' ', ':'])
             || [": ", " #", "\n"].iter().any(|mark| text.contains(mark));
         let text = if quoted { format!("'{}'", text.replace('\'', "''")) } else { text.to_owned() };
-        let Some(indent) = indent.filter(|_| self.old) else { return self.text.push_str(&text) };
+        let Some(indent) = indent.filter(|_| self.program == Standalone) else {
+            return self.text.push_str(&text);
+        };
         let mut column = self.text.rsplit('\n').next().map_or(0, |line| line.chars().count());
         let (mut letters, mut before) = (text.chars().peekable(), ' ');
         while let Some(c) = letters.next() {

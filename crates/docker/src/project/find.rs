@@ -2,6 +2,7 @@
 //!
 //! A command's function runs again after each answer, so whatever takes long is done `once`.
 
+use super::Program::{self, Plugin, Standalone};
 use super::form::{self, Place};
 use super::model::{Project, Sources};
 use super::variables::Expander;
@@ -56,10 +57,10 @@ pub(super) fn project(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Projec
     if names.is_empty() {
         names = usual(cx, voice, global.get("project-directory").unwrap_or("."))?;
         // the file may be in a folder above, and its `.env` with it
-        if !voice.old && first_dir(&names) != *cwd {
+        if voice.is(Plugin) && first_dir(&names) != *cwd {
             vars = environment(cx, voice, global.list("env-file"), &first_dir(&names))?;
         }
-    } else if voice.old {
+    } else if voice.is(Standalone) {
         for name in names.iter_mut().filter(|name| !name.starts_with('/') && *name != "-") {
             name.insert_str(0, "./");
         }
@@ -67,7 +68,7 @@ pub(super) fn project(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Projec
     let given = global.get("project-name").or(vars.get("COMPOSE_PROJECT_NAME").map(String::as_str));
     let given = given.filter(|name| !name.is_empty());
     match given {
-        Some(name) if !voice.old && normal(name, false) != name => {
+        Some(name) if voice.is(Plugin) && normal(name, Plugin) != name => {
             return exit(
                 WRONG,
                 format!(
@@ -77,10 +78,10 @@ pub(super) fn project(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Projec
             );
         }
         _ if !names.is_empty() => {}
-        Some(name) if !voice.old && (simple || line.command == "down") => {
+        Some(name) if voice.is(Plugin) && (simple || line.command == "down") => {
             return Ok(Project::of_members(name, &Member::all(cx, name)?));
         }
-        _ if voice.old => return fail(NO_FILE),
+        _ if voice.is(Standalone) => return fail(NO_FILE),
         _ => return exit(NOT_FOUND, "no configuration file provided: not found"),
     }
     let dir = first_dir(&names);
@@ -94,7 +95,7 @@ pub(super) fn project(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Projec
     };
     let read = reader.all(cx, &names, &dir);
     // a question that is still open has nothing to say yet
-    if read != Err(Stop::Pending) && !(voice.old && simple) {
+    if read != Err(Stop::Pending) && !(voice.is(Standalone) && simple) {
         for name in reader.unset.iter().take(MOST_FILES) {
             let name = voice.pick(name.clone(), format!("\"{name}\""));
             voice.warn(
@@ -116,7 +117,7 @@ pub(super) fn project(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Projec
     let own = sources.laid.iter().rev().find_map(|file| file.top.get("name")?.as_str());
     let name = given.or(own).unwrap_or(dir.rsplit('/').next().unwrap_or(""));
     let mut project =
-        Project { name: normal(name, voice.old), dir: dir.clone(), ..Project::default() };
+        Project { name: normal(name, voice.program), dir: dir.clone(), ..Project::default() };
     if project.name.is_empty() {
         "default".clone_into(&mut project.name);
     }
@@ -130,8 +131,8 @@ pub(super) fn project(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Projec
     project.vars = (*vars).clone();
     let builds = line.command != "pull" && !line.flags.bool("no-build");
     let mut warnings = Vec::new();
-    let mut filled = project.fill(voice, &sources, builds, &mut warnings);
-    if filled.is_ok() && voice.old && line.command != "config" {
+    let mut filled = project.fill(voice.program, &sources, builds, &mut warnings);
+    if filled.is_ok() && voice.is(Standalone) && line.command != "config" {
         filled = super::checks::usable(&project, &sources, &mut warnings);
     }
     warnings.iter().for_each(|text| voice.warn(cx, text));
@@ -143,17 +144,17 @@ fn folder(path: &str) -> &str {
 }
 
 /// A project's name in the letters that it may have.
-fn normal(name: &str, old: bool) -> String {
+fn normal(name: &str, program: Program) -> String {
     let name = name
         .to_lowercase()
         .replace(|c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_', "");
-    if old { name } else { name.trim_start_matches(['-', '_']).to_owned() }
+    if program == Standalone { name } else { name.trim_start_matches(['-', '_']).to_owned() }
 }
 
 /// The client's variables over those of `.env`, or of the files that `--env-file` names.
 fn environment(cx: &mut Cx<'_>, voice: Voice, files: Vec<String>, dir: &str) -> Flow<Rc<Vars>> {
     cx.once(|cx| {
-        let mut expander = Expander::new(voice, cx.env.vars.clone());
+        let mut expander = Expander::new(voice.program, cx.env.vars.clone());
         let usual = files.is_empty().then(|| format!("{dir}/.env"));
         for file in files.iter().rev().chain(&usual) {
             let path = absolute(&cx.env.cwd, file);
@@ -259,7 +260,7 @@ impl Reader<'_> {
                     let told = voice.pick(if name == "-" { "None" } else { name }, &path);
                     Ok(self.parse(&bytes, told, &path, dir))
                 }
-                Err(why) if !voice.old => exit(NOT_FOUND, format!("stat {path}: {why}")),
+                Err(why) if voice.is(Plugin) => exit(NOT_FOUND, format!("stat {path}: {why}")),
                 Err(why) => fail(match why.as_str() {
                     "is a directory" => {
                         format!(".IsADirectoryError: [Errno 21] Is a directory: '{name}'")
@@ -284,7 +285,7 @@ impl Reader<'_> {
 
     /// `name` is the file's name in errors.
     fn parse(&self, bytes: &[u8], name: &str, path: &str, dir: &str) -> Outcome {
-        let mut expander = Expander::new(self.voice, self.vars.clone());
+        let mut expander = Expander::new(self.voice.program, self.vars.clone());
         let home = self.vars.get("HOME").map_or("/root", String::as_str);
         let file = self.valid(bytes, name, &mut expander).and_then(|mut top| {
             lengthen(&mut top, &Place { dir, home })?;
@@ -295,14 +296,14 @@ impl Reader<'_> {
 
     /// A file's values, if the schema takes them.
     fn valid(&self, bytes: &[u8], name: &str, expander: &mut Expander) -> Result<Dict, String> {
-        let old = self.voice.old;
+        let program = self.voice.program;
         let dialect = self.voice.pick(Dialect::Python, Dialect::Plugin);
         let mut top = yaml::read(bytes, dialect, name).map_err(|why| match why {
-            _ if old => why,
+            _ if program == Standalone => why,
             _ if bytes.trim_ascii().is_empty() => "empty compose file".to_owned(),
             _ => format!("parsing {name}: {why}"),
         })?;
-        let first_format = old && objections::outline(&top, name)?;
+        let first_format = program == Standalone && objections::outline(&top, name)?;
         if first_format {
             top = first_to_latest(top);
         }
@@ -313,7 +314,7 @@ impl Reader<'_> {
         if self.interpolate {
             expander.interpolate(&mut top)?;
         }
-        if !old {
+        if program == Plugin {
             validate::against(&top, schema::PLUGIN)
                 .map_err(|why| format!("validating {name}: {why}"))?;
             return Ok(top);
@@ -365,8 +366,8 @@ fn lengthen(top: &mut Dict, place: &Place<'_>) -> Result<(), String> {
 }
 
 /// A file with nothing around it; the files that it names are empty.
-fn alone(text: &[u8], old: bool) -> Result<Project, String> {
-    let voice = Voice { old, ansi: false };
+fn alone(text: &[u8], program: Program) -> Result<Project, String> {
+    let voice = Voice { program, ansi: false };
     let vars = Vars::from([("TAG".to_owned(), "latest".to_owned())]);
     let (unset, sources) = Default::default();
     let mut reader = Reader { voice, vars: &vars, interpolate: true, unset, sources, bytes: 0 };
@@ -377,7 +378,7 @@ fn alone(text: &[u8], old: bool) -> Result<Project, String> {
     sources.read =
         sources.paths().into_iter().map(|path| (path, Rc::new(Ok(Vec::new())))).collect();
     let mut project = Project { name: "root".to_owned(), ..Project::default() };
-    project.fill(voice, sources, true, &mut Vec::new())?;
+    project.fill(program, sources, true, &mut Vec::new())?;
     Ok(project)
 }
 
@@ -393,16 +394,16 @@ pub fn service_names(text: &[u8]) -> Vec<String> {
 ///
 /// # Errors
 ///
-/// The text that `docker-compose` (`old`) or `docker compose` ends with.
-pub fn check(text: &[u8], old: bool) -> Result<usize, String> {
-    let (voice, project) = (Voice { old, ansi: false }, alone(text, old)?);
+/// The text that `docker-compose` or `docker compose` ends with.
+pub fn check(text: &[u8], program: Program) -> Result<usize, String> {
+    let (voice, project) = (Voice { program, ansi: false }, alone(text, program)?);
     let run = super::Run {
         voice,
         command: "up",
         flags: &crate::flags::Parsed::default(),
         project: &project,
     };
-    drop(super::dump::yaml(&run.shown(&project.services.iter().collect::<Vec<_>>()), old));
+    drop(super::dump::yaml(&run.shown(&project.services.iter().collect::<Vec<_>>()), program));
     for service in &project.services {
         run.create_words(&service.spec)?;
     }

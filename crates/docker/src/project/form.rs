@@ -3,6 +3,7 @@
 //! It is the form that `docker-compose config` prints. Paths are absolute, and what may be a list
 //! or a mapping is a mapping.
 
+use super::Program::{self, Plugin, Standalone};
 use crate::compose::convert::{flag, text};
 use crate::compose::{Dict, absolute, go_text, short};
 use crate::service::parse::{few_ports, port_spec};
@@ -42,9 +43,12 @@ pub(super) fn word(value: &Value) -> String {
 }
 
 /// Makes a text of a number or a truth, as Python or Go writes it.
-pub(super) fn as_text(value: &mut Value, old: bool) {
+pub(super) fn as_text(value: &mut Value, program: Program) {
     if value.is_number() || value.is_boolean() {
-        *value = if old { super::objections::python(value, '\'') } else { go_text(value) }.into();
+        *value = match program {
+            Standalone => super::objections::python(value, '\'').into(),
+            Plugin => go_text(value).into(),
+        };
     }
 }
 

@@ -3,6 +3,7 @@
 //! **Left out:** `docker-compose run` builds without the client, so it does not tell the size of
 //! the context.
 
+use super::Program::{Plugin, Standalone};
 use super::form::{is_address, word};
 use super::model::Service;
 use super::work::Job;
@@ -51,12 +52,12 @@ impl Run<'_> {
 
     /// Pulls and builds what is missing, and what `--pull` and `--build` ask for.
     pub(super) fn ensure_images(&self, cx: &mut Cx<'_>, services: &[&Service]) -> Flow {
-        let (flags, old) = (self.flags, self.voice.old);
-        let policy = |service: &Service| match old {
-            true => String::new(),
-            false => flags.get("pull").unwrap_or(text(&service.spec, "pull_policy")).to_owned(),
+        let (flags, program) = (self.flags, self.voice.program);
+        let policy = |service: &Service| match program {
+            Standalone => String::new(),
+            Plugin => flags.get("pull").unwrap_or(text(&service.spec, "pull_policy")).to_owned(),
         };
-        if !old {
+        if program == Plugin {
             let ids = self.image_ids(cx, services)?;
             let wanted =
                 services.iter().zip(ids).filter(|(service, id)| match policy(service).as_str() {
@@ -66,7 +67,7 @@ impl Run<'_> {
             let wanted: Vec<&Service> = wanted.map(|(service, _)| *service).collect();
             self.pull_together(cx, &wanted, flags.bool("quiet-pull"))?;
         }
-        for service in services.iter().filter(|service| old || service.builds()) {
+        for service in services.iter().filter(|service| program == Standalone || service.builds()) {
             let name = &service.name;
             if service.builds() && (flags.bool("build") || policy(service) == "build") {
                 self.build_one(cx, service)?;
@@ -75,14 +76,14 @@ impl Run<'_> {
                 self.pull_missing(cx, service)?;
             } else if !flags.bool("no-build") {
                 self.build_one(cx, service)?;
-                if old {
+                if program == Standalone {
                     self.voice.warn(cx, &format!(
                         "Image for service {name} was built because it did not already exist. To \
                          rebuild this image you must use `docker-compose build` or \
                          `docker-compose up --build`."
                     ));
                 }
-            } else if old {
+            } else if program == Standalone {
                 return fail(format!(
                     "Service '{name}' needs to be built, but --no-build was passed."
                 ));
@@ -124,7 +125,7 @@ impl Run<'_> {
     }
 
     fn pull_together(&self, cx: &mut Cx<'_>, services: &[&Service], quiet: bool) -> Flow {
-        let old = self.voice.old;
+        let program = self.voice.program;
         let mut work = self.work(if self.command == "pull" { "Pulling" } else { "Running" });
         work.upfront = true;
         let mut pulled: Vec<(String, &str)> = Vec::new();
@@ -136,13 +137,15 @@ impl Run<'_> {
                 _ if service.builds() && self.flags.bool("ignore-buildable") => {
                     "Image can be built".to_owned()
                 }
-                Some((_, by)) if !old => format!("Image is already being pulled by {by}"),
+                Some((_, by)) if program == Plugin => {
+                    format!("Image is already being pulled by {by}")
+                }
                 _ => String::new(),
             };
             if skipped.is_empty() {
                 job.pull = Some(Pull::new(&image, false, true, false));
                 pulled.push((image, &service.name));
-            } else if !old {
+            } else if program == Plugin {
                 job.done = format!("Skipped - {skipped}");
             }
             job.soft = service.builds() || self.flags.bool("ignore-pull-failures");
@@ -157,7 +160,9 @@ impl Run<'_> {
             return exit(self.voice.pick(1, PULL_FAILED), errors.join("\n"));
         }
         let mut built: Vec<&Service> = services.to_vec();
-        built.retain(|service| old && service.builds() && service.spec.contains_key("image"));
+        built.retain(|service| {
+            program == Standalone && service.builds() && service.spec.contains_key("image")
+        });
         let missing = built.iter().zip(self.image_ids(cx, &built)?).filter(|(_, id)| id.is_none());
         let missing: String = missing.flat_map(|(service, _)| [" ", &service.name]).collect();
         if !missing.is_empty() {
@@ -172,7 +177,7 @@ impl Run<'_> {
     pub(super) fn pull(&self, cx: &mut Cx<'_>) -> Flow {
         let services = self.chosen(&self.flags.args, self.flags.bool("include-deps"))?;
         let quiet = self.flags.bool("quiet");
-        if !self.voice.old || !self.flags.bool("no-parallel") {
+        if self.voice.is(Plugin) || !self.flags.bool("no-parallel") {
             return self.pull_together(cx, &services, quiet);
         }
         for service in services.iter().filter(|service| service.spec.contains_key("image")) {
@@ -195,7 +200,7 @@ impl Run<'_> {
 
     pub(super) fn build(&self, cx: &mut Cx<'_>) -> Flow {
         let services = self.chosen(&self.flags.args, false)?;
-        let told = self.voice.old && !self.flags.bool("quiet");
+        let told = self.voice.is(Standalone) && !self.flags.bool("quiet");
         for service in services.iter().filter(|service| told && !service.builds()) {
             cx.err_line(format!("{} uses an image, skipping", service.name));
         }
@@ -230,14 +235,14 @@ impl Run<'_> {
         }
         line.push(context.to_owned());
         cx.muted = flags.bool("quiet");
-        if self.voice.old && !cx.muted {
+        if self.voice.is(Standalone) && !cx.muted {
             cx.err_line(format!("Building {}", service.name));
         }
         let code = docker(cx, &line)?;
         cx.muted = false;
         match code {
             0 => Ok(()),
-            _ if self.voice.old => {
+            _ if self.voice.is(Standalone) => {
                 fail(format!("Service '{}' failed to build : Build failed", service.name))
             }
             _ => exit(BUILD_FAILED, ""),
@@ -253,7 +258,7 @@ impl Run<'_> {
                 let skipped = self.job(["", "", "Skipped"], "", &service.name, Vec::new());
                 work.stage("", Vec::new(), vec![self.voice.pick(Job::default(), skipped)]);
             } else if !pushed.contains(&image) {
-                if self.voice.old {
+                if self.voice.is(Standalone) {
                     cx.err_line(format!("Pushing {} ({image})...", service.name));
                 }
                 cx.muted = self.flags.bool("quiet");

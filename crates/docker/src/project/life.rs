@@ -1,5 +1,6 @@
 //! Commands for containers that exist: `start`, `stop`, `restart`, `kill`, `pause`, `rm`, `down`.
 
+use super::Program::{Plugin, Standalone};
 use super::plan::{Planned, Plans};
 use super::work::{Job, Verb, Work};
 use super::{Member, Run, names};
@@ -41,9 +42,9 @@ impl Run<'_> {
     /// Stops containers, each after those that need it. `removes`: the plugin's `down`.
     pub(super) fn stops(&self, members: &[Member], removes: bool) -> Work {
         let mut work = self.work(if removes { "Running" } else { "Stopping" });
-        work.upfront = self.voice.old;
+        work.upfront = self.voice.is(Standalone);
         let members: Vec<&Member> =
-            members.iter().filter(|m| m.running() || !self.voice.old).collect();
+            members.iter().filter(|m| m.running() || self.voice.is(Plugin)).collect();
         for member in &members {
             let needs = |other: &Member| {
                 let service = self.project.service(other.service());
@@ -93,9 +94,9 @@ impl Run<'_> {
             };
             self.on(verb, member.name(), vec![request])
         };
-        match (members.is_empty(), self.voice.old, command == "kill") {
-            (true, true, false) => self.none_to(cx, command),
-            (true, false, true) => exit(0, "no container to kill"),
+        match (members.is_empty(), self.voice.program, command == "kill") {
+            (true, Standalone, false) => self.none_to(cx, command),
+            (true, Plugin, true) => exit(0, "no container to kill"),
             _ => {
                 self.finish(cx, self.at_once(verb[0], members.iter().map(job).collect())).map(drop)
             }
@@ -103,16 +104,16 @@ impl Run<'_> {
     }
 
     pub(super) fn start(&self, cx: &mut Cx<'_>) -> Flow {
-        let old = self.voice.old;
-        let services = self.chosen(&self.flags.args, !old)?;
+        let program = self.voice.program;
+        let services = self.chosen(&self.flags.args, program == Plugin)?;
         let members = self.members(cx, &[], false)?;
         let (mut work, mut plans) = (self.work("Running"), Plans::new());
-        work.upfront = old;
+        work.upfront = program == Standalone;
         for service in &services {
             let own = members.iter().filter(|member| member.service() == service.name);
             let containers: Vec<_> = own.map(|m| (m.name().to_owned(), m.running())).collect();
             let mut plan = Planned { containers, ..Planned::default() };
-            if old {
+            if program == Standalone {
                 // its lines are those of services
                 let resting = plan.containers.iter().filter(|(_, running)| !running);
                 let mut job =
@@ -127,7 +128,7 @@ impl Run<'_> {
             }
             plans.insert(service.name.clone(), plan);
         }
-        if !old {
+        if program == Plugin {
             self.plan_starts(&mut work, &services, &mut plans);
             return self.finish(cx, work).map(drop);
         }
@@ -143,11 +144,11 @@ impl Run<'_> {
     }
 
     pub(super) fn remove(&self, cx: &mut Cx<'_>) -> Flow {
-        let (flags, old) = (self.flags, self.voice.old);
+        let (flags, program) = (self.flags, self.voice.program);
         if flags.bool("stop") {
             self.stop(cx, &flags.args, true)?;
         }
-        let mut members = self.members(cx, &flags.args, old)?;
+        let mut members = self.members(cx, &flags.args, program == Standalone)?;
         members.retain(|member| !member.running());
         if members.is_empty() {
             cx.line("No stopped containers");
@@ -184,7 +185,7 @@ impl Run<'_> {
             force: false,
             no_prune: false,
         };
-        if !self.voice.old {
+        if self.voice.is(Plugin) {
             let mut members = self.members(cx, &flags.args, flags.bool("remove-orphans"))?;
             let services_on = self.chosen(&flags.args, false)?;
             members.retain(|member| {

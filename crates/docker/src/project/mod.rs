@@ -1,6 +1,6 @@
 //! Compose on one machine: `docker-compose` 1.29.2 and the plugin `docker compose` 2.21.0.
 //!
-//! They are one implementation with two voices. `old` says that `docker-compose` speaks.
+//! They are one implementation with two voices: [`Program`] says which one speaks.
 //!
 //! | module | what it does |
 //! |---|---|
@@ -45,6 +45,7 @@ pub(crate) use work::Work;
 use crate::flags::Parsed;
 use crate::process::Env;
 use crate::script::{Cx, Flow, Stop, confused, exit, fail};
+use Program::Standalone;
 use api::{ContainerInspect, ContainerStatusWord as Status, Filters, Request, Response};
 use model::{Project, Service};
 use serde::{Deserialize, Serialize};
@@ -58,26 +59,53 @@ const PYTHON_MS: u64 = 400;
 /// How Compose's labels begin.
 const LABEL: &str = "com.docker.compose.";
 
+/// One of the two programs that are called Compose.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Program {
+    /// `docker compose` 2.21.0, written in Go.
+    #[default]
+    Plugin,
+    /// `docker-compose` 1.29.2, written in Python.
+    Standalone,
+}
+
+impl Program {
+    /// Chooses between what `docker-compose` does and what the plugin does.
+    pub fn pick<T>(self, standalone: T, plugin: T) -> T {
+        match self {
+            Self::Standalone => standalone,
+            Self::Plugin => plugin,
+        }
+    }
+}
+
 /// Which of the two programs speaks, and whether it may move the cursor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 struct Voice {
-    old: bool,
+    program: Program,
     ansi: bool,
 }
 
 impl Voice {
-    /// One of two things: that of `docker-compose`, or that of the plugin.
-    fn pick<T>(self, old: T, plugin: T) -> T {
-        if self.old { old } else { plugin }
+    fn is(self, program: Program) -> bool {
+        self.program == program
+    }
+
+    fn pick<T>(self, standalone: T, plugin: T) -> T {
+        self.program.pick(standalone, plugin)
     }
 
     /// `docker-compose` names the level of a message on a terminal only.
     fn logged(self, level: &str, text: &str) -> String {
-        if self.old && self.ansi { format!("{level}: {text}") } else { text.to_owned() }
+        if self.is(Standalone) && self.ansi { format!("{level}: {text}") } else { text.to_owned() }
     }
 
     fn warn(self, cx: &mut Cx<'_>, text: &str) {
-        if self.old { cx.err_line(self.logged("WARNING", text)) } else { cx.warning(text) }
+        if self.is(Standalone) {
+            cx.err_line(self.logged("WARNING", text))
+        } else {
+            cx.warning(text)
+        }
     }
 
     fn version(self) -> &'static str {
@@ -86,7 +114,7 @@ impl Voice {
 
     /// Ends with a container's status; `docker-compose` logs one that is not 0 as an error.
     fn leave(self, code: i32) -> Flow {
-        exit(code, if self.old && code != 0 { code.to_string() } else { String::new() })
+        exit(code, if self.is(Standalone) && code != 0 { code.to_string() } else { String::new() })
     }
 }
 
@@ -99,8 +127,8 @@ struct Run<'a> {
 }
 
 /// Runs the words behind `compose`, or behind the program `docker-compose`.
-pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], plugin: bool) -> Flow {
-    let line = match words::read(words, !plugin) {
+pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], program: Program) -> Flow {
+    let line = match words::read(words, program) {
         Ok(line) => line,
         Err(words::Instead::Help(text)) => {
             cx.out(text);
@@ -114,20 +142,26 @@ pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], plugin: bool) -> Flow {
         "never" => false,
         _ => cx.env.stderr_tty && !global.bool("no-ansi") && global.str("progress") != "plain",
     };
-    let voice = Voice { old: !plugin, ansi };
+    let voice = Voice { program, ansi };
     match carry_out(cx, voice, &line) {
         // `docker-compose` 1.29 loses the errors of `exec`
-        Err(Stop::Fail { code, .. }) if voice.old && line.command == "exec" => exit(code, ""),
-        Err(Stop::Fail { code, text }) if voice.old && text.starts_with("Cannot connect") => exit(
-            code,
-            "docker.errors.DockerException: Error while fetching server API version: ('Connection \
+        Err(Stop::Fail { code, .. }) if voice.is(Standalone) && line.command == "exec" => {
+            exit(code, "")
+        }
+        Err(Stop::Fail { code, text })
+            if voice.is(Standalone) && text.starts_with("Cannot connect") =>
+        {
+            exit(
+                code,
+                "docker.errors.DockerException: Error while fetching server API version: ('Connection \
              aborted.', FileNotFoundError(2, 'No such file or directory'))",
-        ),
+            )
+        }
         // Python's own errors do not pass through the log.
         Err(Stop::Fail { code, text }) if text.starts_with(variables::UNDECODABLE) => {
             exit(code, text)
         }
-        Err(Stop::Fail { code, text }) if voice.old && !text.is_empty() => {
+        Err(Stop::Fail { code, text }) if voice.is(Standalone) && !text.is_empty() => {
             exit(code, voice.logged("ERROR", bare(&text)))
         }
         flow => flow,
@@ -136,7 +170,7 @@ pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], plugin: bool) -> Flow {
 
 fn carry_out(cx: &mut Cx<'_>, voice: Voice, line: &words::Line) -> Flow {
     let (global, flags) = (&line.global, &line.flags);
-    if voice.old && global.bool("no-ansi") {
+    if voice.is(Standalone) && global.bool("no-ansi") {
         let text = "--no-ansi option is deprecated and will be removed in future versions. Use \
                     `--ansi never` instead.";
         cx.err_line(text);
@@ -149,11 +183,13 @@ fn carry_out(cx: &mut Cx<'_>, voice: Voice, line: &words::Line) -> Flow {
     cx.no_effect(|| line.without_effect());
     match line.command {
         "version" => return show::version(cx, voice, flags),
-        "help" => return words::help(flags.arg(0), true).map(|text| cx.out(text)).or_else(fail),
+        "help" => {
+            return words::help(flags.arg(0), Standalone).map(|text| cx.out(text)).or_else(fail);
+        }
         "ls" => return show::projects(cx, flags),
         _ => {}
     }
-    if voice.old {
+    if voice.is(Standalone) {
         cx.run(|| crate::sub::Sub::Sleep(PYTHON_MS))?;
     }
     let project = cx.once(|cx| find::project(cx, voice, line))?;
@@ -189,7 +225,7 @@ fn carry_out(cx: &mut Cx<'_>, voice: Voice, line: &words::Line) -> Flow {
 
 /// The status and the last words of `docker-compose` when Ctrl+C ends it.
 pub(crate) fn aborted(env: &Env) -> (i32, String) {
-    (1, Voice { old: true, ansi: env.stderr_tty }.logged("ERROR", "Aborting."))
+    (1, Voice { program: Standalone, ansi: env.stderr_tty }.logged("ERROR", "Aborting."))
 }
 
 /// A daemon's error without the words that Docker's own client puts before it.
@@ -310,7 +346,7 @@ impl Run<'_> {
         let fits = |member: &Member| index == 0 || u64::from(member.number()) == index;
         let found = members.filter(Member::running).filter(fits).min_by_key(Member::number);
         let missing = match index {
-            _ if self.voice.old => format!("No container found for {service}_{index}"),
+            _ if self.voice.is(Standalone) => format!("No container found for {service}_{index}"),
             0 => format!("service \"{service}\" is not running"),
             _ => format!("service \"{service}\" is not running container #{index}"),
         };

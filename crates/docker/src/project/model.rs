@@ -1,9 +1,10 @@
 //! A project: its files laid together, checked, and its services in the order in which they start.
 
+use super::Member;
+use super::Program::{self, Plugin, Standalone};
 use super::find::File;
 use super::form::{self, word};
 use super::variables::Expander;
-use super::{Member, Voice};
 use crate::compose::convert::{items, scoped, sub, text, words};
 use crate::compose::{Dict, MOST_BYTES, Vars, too_many};
 use serde_json::{Value, json};
@@ -171,7 +172,7 @@ impl Project {
     /// Lays the files together and checks the whole. `builds`: the folders of builds must exist.
     pub(super) fn fill(
         &mut self,
-        voice: Voice,
+        program: Program,
         sources: &Sources,
         builds: bool,
         warnings: &mut Vec<String>,
@@ -201,17 +202,17 @@ impl Project {
         if specs.len() > super::MOST {
             return Err(too_many(super::MOST, "entradas em services"));
         }
-        if voice.old {
+        if program == Standalone {
             super::checks::externals(self)?;
         }
-        let mut expander = Expander::new(voice, self.vars.clone());
+        let mut expander = Expander::new(program, self.vars.clone());
         let mut files: BTreeMap<String, Dict> = BTreeMap::new();
         for (name, spec) in specs {
             let Value::Object(mut spec) = spec else { continue };
             let mut all = Dict::new();
             for path in words(&spec, "env_file") {
                 if !files.contains_key(&path) {
-                    let missing = voice.pick(
+                    let missing = program.pick(
                         format!("Couldn't find env file: {path}"),
                         format!("Failed to load {path}: open {path}: no such file or directory"),
                     );
@@ -222,26 +223,26 @@ impl Project {
                     all.extend(vars);
                 }
             }
-            self.resolve(voice, &mut spec, all, &mut |text| {
+            self.resolve(program, &mut spec, all, &mut |text| {
                 weigh(Dict::from_iter([(String::new(), text.into())])).map(drop)
             })?;
             self.services.push(Service::new(name, spec));
         }
         for service in &self.services {
             let context = sub(&service.spec, "build").map_or("", |build| text(build, "context"));
-            if voice.old && builds && sources.is_missing(context) {
+            if program == Standalone && builds && sources.is_missing(context) {
                 return Err(format!(
                     "build path {context} either does not exist, is not accessible, or is not a \
                      valid URL."
                 ));
             }
-            super::checks::service(self, service, voice)?;
+            super::checks::service(self, service, program)?;
         }
-        self.order(voice)?;
+        self.order(program)?;
         let configured =
             self.services.iter().filter(|s| items(&s.spec, "configs").next().is_some());
         let configured: BTreeSet<&str> = configured.map(|service| service.name.as_str()).collect();
-        if voice.old && !configured.is_empty() {
+        if program == Standalone && !configured.is_empty() {
             warnings.push(format!(
                 "Some services ({}) use the 'configs' key, which will be ignored. Compose does \
                  not support 'configs' configuration - use `docker stack deploy` to deploy to a \
@@ -256,7 +257,7 @@ impl Project {
     /// client's, and so does an argument of its build.
     fn resolve(
         &self,
-        voice: Voice,
+        program: Program,
         spec: &mut Dict,
         mut all: Dict,
         weigh: &mut dyn FnMut(&str) -> Result<(), String>,
@@ -264,7 +265,8 @@ impl Project {
         let from_files = spec.shift_remove("env_file").is_some();
         if from_files || spec.contains_key("environment") {
             all.extend(sub(spec, "environment").cloned().unwrap_or_default());
-            if let Some(name) = all.keys().find(|name| voice.old && name.contains(' ')) {
+            if let Some(name) = all.keys().find(|name| program == Standalone && name.contains(' '))
+            {
                 return Err(format!(
                     "environment variable name '{name}' may not contain whitespace."
                 ));
@@ -274,7 +276,7 @@ impl Project {
         for (key, value) in spec {
             let vars = match (key.as_str(), value) {
                 ("build", Value::Object(build)) => {
-                    if !voice.old {
+                    if program == Plugin {
                         build.entry("context").or_insert(json!(self.dir));
                     }
                     build.get_mut("args").and_then(Value::as_object_mut)
@@ -285,8 +287,8 @@ impl Project {
             for (name, value) in vars.into_iter().flatten() {
                 match self.vars.get(name).filter(|_| value.is_null()) {
                     Some(own) => *value = weigh(own).map(|()| own.as_str().into())?,
-                    None if key == "build" && voice.old => *value = word(value).into(),
-                    None if !voice.old => form::as_text(value, false),
+                    None if key == "build" && program == Standalone => *value = word(value).into(),
+                    None if program == Plugin => form::as_text(value, Plugin),
                     None => {}
                 }
             }
@@ -296,12 +298,12 @@ impl Project {
 
     /// Sorts the services as `docker-compose` does: from the last one on, each goes before all
     /// that need it.
-    fn order(&mut self, voice: Voice) -> Result<(), String> {
-        if !voice.old {
+    fn order(&mut self, program: Program) -> Result<(), String> {
+        if program == Plugin {
             self.services.sort_by(|a, b| a.name.cmp(&b.name));
         }
         let mut walk =
-            Walk { voice, needed_by: BTreeMap::new(), trail: Vec::new(), left: BTreeMap::new() };
+            Walk { program, needed_by: BTreeMap::new(), trail: Vec::new(), left: BTreeMap::new() };
         for service in &self.services {
             for name in service.needs.keys() {
                 walk.needed_by.entry(name).or_default().push(&service.name);
@@ -318,7 +320,7 @@ impl Project {
 
 /// A walk from services to those that need them.
 struct Walk<'a> {
-    voice: Voice,
+    program: Program,
     needed_by: BTreeMap<&'a str, Vec<&'a str>>,
     /// The services that led here.
     trail: Vec<&'a str>,
@@ -334,7 +336,9 @@ impl<'a> Walk<'a> {
         let trail = &self.trail;
         if trail.contains(&name) {
             return Err(match trail.last() {
-                _ if !self.voice.old => format!("cycle found: {} -> {name}", trail.join(" -> ")),
+                _ if self.program == Plugin => {
+                    format!("cycle found: {} -> {name}", trail.join(" -> "))
+                }
                 Some(last) if *last == name => {
                     format!("A service can not depend on itself: {name}")
                 }

@@ -3,7 +3,7 @@
 //! The plugin's words are those of a stack (`compose::validate`).
 
 use crate::compose::Dict;
-use crate::compose::schema::{FILE, Kind, OLD, Schema};
+use crate::compose::schema::{FILE, Kind, STANDALONE, Schema};
 use crate::compose::validate::fits;
 use crate::service::parse::port_spec;
 use serde_json::Value;
@@ -172,7 +172,7 @@ fn walk<'a>(schema: &Schema, value: &'a Value, path: &mut Vec<&'a str>, all: &mu
             let mut unknown = Vec::new();
             for (name, value) in map {
                 let free = schema.entries.filter(|(names, _)| names.allow(name));
-                match schema.field(name, OLD).or(free.map(|(_, entry)| entry)) {
+                match schema.field(name, STANDALONE).or(free.map(|(_, entry)| entry)) {
                     Some(field) => below.push((name, value, field)),
                     None if schema.closed && !name.starts_with("x-") => unknown.push(name.as_str()),
                     None => {}

@@ -1,5 +1,6 @@
 //! A single command for a service: `exec` in its container, `run` in a new one, and `cp`.
 
+use super::Program::{Plugin, Standalone};
 use super::container::{creation, digest};
 use super::form::{self, Place};
 use super::life::{removal, starting};
@@ -18,7 +19,7 @@ impl Run<'_> {
         let member = self.indexed(cx, flags.arg(0))?;
         let mut line = owned(&["exec", "--interactive"]);
         // the plugin asks for a terminal only if it writes to one
-        if !flags.bool("no-TTY") && (self.voice.old || cx.env.stdout_tty) {
+        if !flags.bool("no-TTY") && (self.voice.is(Standalone) || cx.env.stdout_tty) {
             line.push("--tty".to_owned());
         }
         let passed = ["detach", "env", "privileged", "user", "workdir"];
@@ -80,13 +81,14 @@ impl Run<'_> {
     }
 
     pub(super) fn one_off(&self, cx: &mut Cx<'_>) -> Flow {
-        let (flags, old, detach) = (self.flags, self.voice.old, self.flags.bool("detach"));
+        let (flags, program, detach) = (self.flags, self.voice.program, self.flags.bool("detach"));
         let service = self.changed(cx, self.service(flags.arg(0))?)?;
         let (mut others, mut work) =
             self.prepare(cx, &owned(&[&service.name]), !flags.bool("no-deps"))?;
         others.retain(|other| other.name != service.name);
-        let mut plans = self.converge(cx, &mut work, &others, &BTreeMap::new(), old)?;
-        if !old {
+        let mut plans =
+            self.converge(cx, &mut work, &others, &BTreeMap::new(), program == Standalone)?;
+        if program == Plugin {
             self.plan_starts(&mut work, &others, &mut plans);
         }
         let count = Member::all(cx, &self.project.name)?.len();
@@ -95,13 +97,15 @@ impl Run<'_> {
         let name = flags.get("name").unwrap_or(&own);
 
         let mut config = self.configure(cx, &service)?;
-        config.tty =
-            !detach && !flags.bool("no-TTY") && cx.env.stdin_tty && (old || cx.env.stdout_tty);
+        config.tty = !detach
+            && !flags.bool("no-TTY")
+            && cx.env.stdin_tty
+            && (program == Standalone || cx.env.stdout_tty);
         config.open_stdin = service.spec.get("stdin_open") != Some(&false.into());
         (config.attach_stdout, config.attach_stderr) = (!detach, !detach);
         config.attach_stdin = config.open_stdin && !detach;
         (config.host.restart_policy, config.host.restart_max_retries) = Default::default();
-        config.host.auto_remove = !old && detach && flags.bool("rm");
+        config.host.auto_remove = program == Plugin && detach && flags.bool("rm");
         config.labels.insert(format!("{LABEL}oneoff"), "True".to_owned());
         config.labels.insert(format!("{LABEL}slug"), slug.clone());
         if !flags.bool("use-aliases") {
@@ -109,9 +113,9 @@ impl Run<'_> {
         }
         let interactive = format!("--interactive={}", config.open_stdin);
         let asks = creation(name, config);
-        let job = match old {
-            true => self.on(CREATE, &self.joined(&[&service.name, "run"]), asks),
-            false => Job::silent(asks),
+        let job = match program {
+            Standalone => self.on(CREATE, &self.joined(&[&service.name, "run"]), asks),
+            Plugin => Job::silent(asks),
         };
         self.needed(&mut work, &service, &plans, true);
         work.stage(&service.name, (0..work.count()).collect(), vec![job]);

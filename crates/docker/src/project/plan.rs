@@ -3,6 +3,7 @@
 //! `docker-compose` creates and starts one service after the other. The plugin creates all
 //! containers first, and starts them then.
 
+use super::Program::{Plugin, Standalone};
 use super::container::{creation, inherit};
 use super::life::{REMOVE, START, STOP, removal, starting};
 use super::model::Service;
@@ -49,7 +50,7 @@ impl Run<'_> {
         scales: &BTreeMap<String, u64>,
         starts: bool,
     ) -> Flow<Plans> {
-        let (flags, old) = (self.flags, self.voice.old);
+        let (flags, program) = (self.flags, self.voice.program);
         let scale =
             |service: &Service| scales.get(&service.name).copied().unwrap_or(service.scale());
         if services.iter().fold(0_u64, |sum, service| sum.saturating_add(scale(service)))
@@ -90,18 +91,18 @@ impl Run<'_> {
                 && !matches!(self.command, "run" | "scale")
                 && (mine.iter().any(|member| member.label("config-hash") != hash)
                     || ((flags.bool("force-recreate") || flags.bool("renew-anon-volumes"))
-                        && (old || named))
+                        && (program == Standalone || named))
                     || (flags.bool("always-recreate-deps") && self.voice.pick(renewed, !named))
-                    || (renewed && (stopped || !old)));
+                    || (renewed && (stopped || program == Plugin)));
 
             // `docker-compose create` takes one service after the other
-            let in_turn = old && self.command == "create";
+            let in_turn = program == Standalone && self.command == "create";
             let mut after = if in_turn { (0..work.count()).collect() } else { first.clone() };
             after.extend(self.needed(work, service, &plans, starts));
             let discards = surplus.iter().map(|member| self.discard(member)).collect();
             let mut stage = work.stage(name, after, discards);
             self.scale_warnings(work, service, count)?;
-            if old
+            if program == Standalone
                 && !recreates
                 && !stopped
                 && surplus.is_empty()
@@ -123,7 +124,7 @@ impl Run<'_> {
                 plan.containers.push((kept.to_owned(), member.running()));
                 if starts && !member.running() {
                     jobs.push(self.on(START, kept, vec![starting(kept)]));
-                } else if !old {
+                } else if program == Plugin {
                     let done = if member.running() { "Running" } else { "Created" };
                     jobs.push(self.on(["", "", done], kept, Vec::new()));
                 }
@@ -200,13 +201,13 @@ impl Run<'_> {
                  requires each container to have a unique name. Remove the custom name to scale \
                  the service."
             );
-            if !self.voice.old {
+            if self.voice.is(Plugin) {
                 return fail(format!("WARNING: {text}"));
             }
             work.says(&self.voice.logged("WARNING", &text));
         }
         let published = items(&service.spec, "ports").any(|port| port.get("published").is_some());
-        if count > 1 && published && self.voice.old {
+        if count > 1 && published && self.voice.is(Standalone) {
             work.says(&self.voice.logged("WARNING", &format!(
                 "The \"{name}\" service specifies a port on the host. If multiple containers for \
                  this service are created on a single host, the port will clash."

@@ -4,6 +4,7 @@
 //!
 //! **Left out:** of a network or a volume that exists, only the driver is compared with the file.
 
+use super::Program::{Plugin, Standalone};
 use super::form::word;
 use super::model::entries;
 use super::work::{Job, Work};
@@ -72,7 +73,7 @@ impl Run<'_> {
             }
             match answer {
                 Ok(Response::Network(network))
-                    if self.voice.old
+                    if self.voice.is(Standalone)
                         && !external
                         && !driver.is_empty()
                         && driver != network.driver =>
@@ -87,20 +88,20 @@ impl Run<'_> {
                 Err(_) if external && driver == "overlay" => continue,
                 Err(_) if external => {
                     let missing = "declared as external, but could not be found";
-                    return fail(match (self.voice.old, resource.is_network()) {
-                        (true, network) => format!(
+                    return fail(match (self.voice.program, resource.is_network()) {
+                        (Standalone, network) => format!(
                             "{kind} {name} {missing}. Please create the {small} manually using \
                              `docker {small} create {}{name}` and try again.",
                             if network { "" } else { "--name=" }
                         ),
-                        (false, true) => format!("network {name} {missing}"),
-                        (false, false) => format!("external volume \"{name}\" not found"),
+                        (Plugin, true) => format!("network {name} {missing}"),
+                        (Plugin, false) => format!("external volume \"{name}\" not found"),
                     });
                 }
                 Err(_) => {}
             }
             let request = self.creation_of(resource);
-            if !self.voice.old {
+            if self.voice.is(Plugin) {
                 let name = if resource.is_network() { name.clone() } else { format!("\"{name}\"") };
                 jobs.push(self.job(super::plan::CREATE, &format!("{kind} "), &name, vec![request]));
                 continue;
@@ -149,7 +150,7 @@ impl Run<'_> {
             driver_options: options,
             ipv6: flag(object, "enable_ipv6"),
             internal: flag(object, "internal"),
-            attachable: self.voice.old || flag(object, "attachable"),
+            attachable: self.voice.is(Standalone) || flag(object, "attachable"),
             ingress: false,
             ipam_driver: or(text(&ipam, "driver"), "default"),
             ipam: maps(&ipam, "config").map(pool).collect(),

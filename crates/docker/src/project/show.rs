@@ -1,5 +1,6 @@
 //! Commands that only look: `ps`, `images`, `top`, `port`, `logs`, `events`, `ls`, `version`.
 
+use super::Program::{self, Plugin, Standalone};
 use super::{Member, Run, Voice, names, owned};
 use crate::container::ls;
 use crate::flags::Parsed;
@@ -11,8 +12,8 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A table whose first row has the headings: Python's texttable, or Go's tabwriter.
-fn table(cx: &mut Cx<'_>, old: bool, rows: &[Vec<String>]) {
-    if !old {
+fn table(cx: &mut Cx<'_>, program: Program, rows: &[Vec<String>]) {
+    if program == Plugin {
         let text: String = rows.iter().map(|row| row.join("\t") + "\n").collect();
         return cx.out(align_with(&text, 20, 3));
     }
@@ -40,7 +41,7 @@ fn table(cx: &mut Cx<'_>, old: bool, rows: &[Vec<String>]) {
 /// The plugin's `--format json` for a table; `keys` take the place of its headings.
 fn table_or_json(cx: &mut Cx<'_>, voice: Voice, flags: &Parsed, keys: &str, rows: &[Vec<String>]) {
     if flags.str("format") != "json" {
-        return table(cx, voice.old, rows);
+        return table(cx, voice.program, rows);
     }
     let object = |row: &Vec<String>| -> Value { keys.split(' ').zip(row.clone()).collect() };
     cx.line(rows.iter().skip(1).map(object).collect::<Value>().to_string());
@@ -86,7 +87,7 @@ impl Run<'_> {
     }
 
     pub(super) fn ps(&self, cx: &mut Cx<'_>) -> Flow {
-        let (flags, old) = (self.flags, self.voice.old);
+        let (flags, program) = (self.flags, self.voice.program);
         let filter = flags.get("filter").map(|filter| filter.split_once('='));
         let mut states = flags.list("status");
         match filter {
@@ -109,24 +110,28 @@ impl Run<'_> {
         };
         let mut members = self.listed(cx)?;
         members.retain(|member| match states.is_empty() {
-            _ if old && !flags.bool("services") => true,
-            true => old || flags.bool("all") || (member.running() && !member.one_off()),
+            _ if program == Standalone && !flags.bool("services") => true,
+            true => {
+                program == Standalone
+                    || flags.bool("all")
+                    || (member.running() && !member.one_off())
+            }
             false => states.iter().any(|state| has(member, state)),
         });
         if flags.bool("services") {
             let services = self.project.services.iter().filter(|service| match filter {
-                None if old => true,
+                None if program == Standalone => true,
                 Some(Some(("source", key))) => service.spec.contains_key(key),
                 _ => members.iter().any(|member| member.service() == service.name),
             });
             cx.line(services.map(|service| service.name.as_str()).collect::<Vec<_>>().join("\n"));
         } else if flags.bool("quiet") {
             members.iter().for_each(|member| cx.line(member.id()));
-        } else if old {
+        } else if program == Standalone {
             let head = owned(&["Name", "Command", "State", "Ports"]);
             table(
                 cx,
-                true,
+                Standalone,
                 &[head].into_iter().chain(members.iter().map(old_row)).collect::<Vec<_>>(),
             );
         } else {
@@ -191,7 +196,8 @@ impl Run<'_> {
             let (repository, tag) = tag.unwrap_or(("<none>", "<none>"));
             let mut size =
                 self.voice.pick(units::human_size_4(image.size), units::human_size(image.size));
-            if let Some(unit) = size.find(char::is_alphabetic).filter(|_| self.voice.old) {
+            if let Some(unit) = size.find(char::is_alphabetic).filter(|_| self.voice.is(Standalone))
+            {
                 size.insert(unit, ' ');
             }
             let id = units::short_id(&image.id.to_string());
@@ -209,8 +215,8 @@ impl Run<'_> {
             };
             cx.line(format!("{}{}", if at > 0 { "\n" } else { "" }, member.name()));
             processes.insert(0, titles);
-            if self.voice.old {
-                table(cx, true, &processes);
+            if self.voice.is(Standalone) {
+                table(cx, Standalone, &processes);
             } else {
                 let text: String = processes.iter().map(|row| row.join("\t") + "\n").collect();
                 cx.out(align_with(&text, 5, 3));
@@ -227,7 +233,7 @@ impl Run<'_> {
         match ports.iter().find(|port| port_name(port) == wanted).map(|port| port.bindings.first())
         {
             Some(Some((ip, port))) => cx.line(format!("{ip}:{port}")),
-            _ if self.voice.old => cx.line(""),
+            _ if self.voice.is(Standalone) => cx.line(""),
             Some(None) => cx.line(":0"),
             None => {
                 let all = ports.iter().map(port_name).collect::<Vec<_>>().join(", ");
@@ -246,7 +252,7 @@ impl Run<'_> {
     pub(super) fn logs(&self, cx: &mut Cx<'_>) -> Flow {
         let mut members = self.members(cx, &self.flags.args, false)?;
         let options = crate::logs::options(self.flags, cx.now()).or_else(fail)?;
-        if self.voice.old {
+        if self.voice.is(Standalone) {
             if options.tail.is_none() && !matches!(self.flags.str("tail"), "" | "all") {
                 return fail("tail flag must be all or a number");
             }
@@ -297,7 +303,7 @@ pub(super) fn version(cx: &mut Cx<'_>, voice: Voice, flags: &Parsed) -> Flow {
     let number = voice.version();
     cx.line(match flags.str("format") {
         _ if flags.bool("short") => number.to_owned(),
-        _ if voice.old => format!(
+        _ if voice.is(Standalone) => format!(
             "docker-compose version {number}, build unknown\ndocker-py version: 5.0.3\nCPython \
              version: 3.11.2\nOpenSSL version: OpenSSL 3.0.22 25 Aug 2026"
         ),

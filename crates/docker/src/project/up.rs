@@ -1,5 +1,6 @@
 //! `up`, `create` and `scale`, and the terminal that stays attached to a project.
 
+use super::Program::{Plugin, Standalone};
 use super::life::removal;
 use super::model::Service;
 use super::plan::{Planned, Plans};
@@ -83,7 +84,7 @@ impl Run<'_> {
                     format!("invalid --scale option \"{word}\". Should be SERVICE=NUM"),
                 ));
             };
-            if !self.voice.old && self.service(name).is_err() {
+            if self.voice.is(Plugin) && self.service(name).is_err() {
                 return fail(format!("unknown service \"{name}\""));
             }
             let wrong = self.voice.pick(
@@ -96,8 +97,8 @@ impl Run<'_> {
     }
 
     fn no_conflict(&self) -> Flow {
-        for [one, other, old, plugin] in CONFLICTS {
-            let text = self.voice.pick(old, plugin);
+        for [one, other, standalone, plugin] in CONFLICTS {
+            let text = self.voice.pick(standalone, plugin);
             if self.flags.changed(one) && self.flags.changed(other) && !text.is_empty() {
                 return fail(*text);
             }
@@ -106,8 +107,11 @@ impl Run<'_> {
     }
 
     pub(super) fn up(&self, cx: &mut Cx<'_>) -> Flow {
-        let (flags, old) = (self.flags, self.voice.old);
-        if old && flags.changed("exit-code-from") && !flags.bool("abort-on-container-exit") {
+        let (flags, program) = (self.flags, self.voice.program);
+        if program == Standalone
+            && flags.changed("exit-code-from")
+            && !flags.bool("abort-on-container-exit")
+        {
             self.voice.warn(cx, "using --exit-code-from implies --abort-on-container-exit");
         }
         if let Some(name) = flags.get("exit-code-from") {
@@ -115,18 +119,21 @@ impl Run<'_> {
         }
         self.no_conflict()?;
         let scales = self.scales(&flags.list("scale"))?;
-        if old && crate::objects::info(cx)?.swarm.local_node_state == LocalNodeState::Active {
+        if program == Standalone
+            && crate::objects::info(cx)?.swarm.local_node_state == LocalNodeState::Active
+        {
             self.voice.warn(cx, SWARM);
         }
         let starts = !flags.bool("no-start");
         let attached = starts && !flags.bool("detach") && !flags.bool("wait");
         let (services, mut work) = self.prepare(cx, &flags.args, !flags.bool("no-deps"))?;
-        if services.is_empty() && !old {
+        if services.is_empty() && program == Plugin {
             return fail("no service selected");
         }
         let began = cx.now();
-        let mut plans = self.converge(cx, &mut work, &services, &scales, starts && old)?;
-        if starts && !attached && !old {
+        let mut plans =
+            self.converge(cx, &mut work, &services, &scales, starts && program == Standalone)?;
+        if starts && !attached && program == Plugin {
             self.plan_starts(&mut work, &services, &mut plans);
         }
         if flags.bool("wait") {
@@ -156,7 +163,7 @@ impl Run<'_> {
         mut plans: Plans,
         began: Timestamp,
     ) -> Flow {
-        let (flags, old) = (self.flags, self.voice.old);
+        let (flags, program) = (self.flags, self.voice.program);
         let only = [flags.args.clone(), flags.list("attach")].concat();
         let all = only.is_empty() || flags.bool("attach-dependencies");
         let shown =
@@ -167,19 +174,19 @@ impl Run<'_> {
         let containers =
             shown.iter().filter_map(|name| plans.get(name)).flat_map(|p| &p.containers);
         let mut names: Vec<&str> = containers.clone().map(|(name, _)| name.as_str()).collect();
-        if !old {
+        if program == Plugin {
             names.sort_unstable();
         }
         cx.line(format!("Attaching to {}", names.join(", ")));
         let mut watch = self.watch(shown.clone(), &names);
         watch.aborts = flags.any_changed(&["abort-on-container-exit", "exit-code-from"]);
         let aborts = watch.aborts;
-        for (name, ran) in containers.filter(|(_, ran)| old || *ran) {
+        for (name, ran) in containers.filter(|(_, ran)| program == Standalone || *ran) {
             // `docker-compose` shows the whole log of a container that was running
-            watch.add(name, (!old || !ran).then_some(began));
+            watch.add(name, (program == Plugin || !ran).then_some(began));
         }
         let mut work = self.work("");
-        if !old {
+        if program == Plugin {
             self.plan_starts(&mut work, services, &mut plans);
             work.hush();
         }
@@ -211,7 +218,7 @@ impl Run<'_> {
         if forced {
             self.to_each(cx, "kill")?;
         }
-        if self.voice.old {
+        if self.voice.is(Standalone) {
             self.voice.leave(if forced { 2 } else { 0 })
         } else {
             exit(130, "canceled")
@@ -223,7 +230,9 @@ impl Run<'_> {
         let (code, errors) = self.attempt(cx, work)?;
         match errors.first().map(String::as_str) {
             None => Ok(code),
-            Some(_) if self.voice.old => fail("Encountered errors while bringing up the project."),
+            Some(_) if self.voice.is(Standalone) => {
+                fail("Encountered errors while bringing up the project.")
+            }
             Some("") => {
                 fail(format!("application not healthy after {}s", self.flags.str("wait-timeout")))
             }
@@ -239,13 +248,13 @@ impl Run<'_> {
         deps: bool,
     ) -> Flow<(Vec<&Service>, Work)> {
         let mut work = self.work(if matches!(self.command, "up") { "Running" } else { "Creating" });
-        if self.voice.old && self.command != "create" {
+        if self.voice.is(Standalone) && self.command != "create" {
             self.provide(cx)?;
             self.orphans(cx, &mut work)?;
         }
         let services = self.chosen(names, deps)?;
         self.ensure_images(cx, &services)?;
-        if !self.voice.old {
+        if self.voice.is(Plugin) {
             let jobs = self.provide(cx)?;
             work.stage("", Vec::new(), jobs);
             self.orphans(cx, &mut work)?;
@@ -273,7 +282,7 @@ impl Run<'_> {
             return Ok(());
         }
         for orphan in &orphans {
-            if self.voice.old {
+            if self.voice.is(Standalone) {
                 cx.err_line(format!("Removing orphan container \"{}\"", orphan.name()));
                 cx.ask(removal(&orphan.id(), false))?;
             } else {
@@ -284,7 +293,7 @@ impl Run<'_> {
     }
 
     pub(super) fn create(&self, cx: &mut Cx<'_>) -> Flow {
-        if self.voice.old {
+        if self.voice.is(Standalone) {
             let text = "The create command is deprecated. Use the up command with the --no-start \
                         flag instead.";
             self.voice.warn(cx, text);

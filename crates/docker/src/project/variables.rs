@@ -3,7 +3,7 @@
 //! A stack's rules (`compose::template`) differ: they know no warning and no nesting, and they
 //! take defaults without braces.
 
-use super::Voice;
+use super::Program::{self, Plugin, Standalone};
 use crate::compose::template::{cast, each_scalar, not_cast};
 use crate::compose::{Dict, MOST_BYTES, Vars, go_float, too_many};
 use crate::values::quote;
@@ -18,7 +18,7 @@ const MOST_ENTRIES: usize = 5000;
 
 /// Replaces variables, and remembers those that are not set.
 pub(super) struct Expander {
-    voice: Voice,
+    program: Program,
     pub(super) vars: Vars,
     /// In the order in which they were met.
     pub(super) unset: Vec<String>,
@@ -36,8 +36,8 @@ enum Trouble {
 }
 
 impl Expander {
-    pub(super) fn new(voice: Voice, vars: Vars) -> Self {
-        Self { voice, vars, unset: Vec::new(), seen: BTreeSet::new(), added: 0 }
+    pub(super) fn new(program: Program, vars: Vars) -> Self {
+        Self { program, vars, unset: Vec::new(), seen: BTreeSet::new(), added: 0 }
     }
 
     fn expand(&mut self, text: &str, depth: usize) -> Result<String, Trouble> {
@@ -51,7 +51,7 @@ impl Expander {
             let (name, tail) = body.split_at(body.find(|c| !word(c)).unwrap_or(body.len()));
             if name.is_empty() || name.starts_with(|c: char| c.is_ascii_digit()) {
                 let escaped = after.strip_prefix('$');
-                if escaped.is_none() && (self.voice.old || braced.is_some()) {
+                if escaped.is_none() && (self.program == Standalone || braced.is_some()) {
                     return Err(Trouble::Format);
                 }
                 out.push('$');
@@ -77,7 +77,7 @@ impl Expander {
     fn closed<'a>(&self, text: &'a str) -> Option<(&'a str, &'a str)> {
         let mut open = 1_u32;
         let end = text.find(|c| {
-            open = open + u32::from(c == '{' && !self.voice.old) - u32::from(c == '}');
+            open = open + u32::from(c == '{' && self.program == Plugin) - u32::from(c == '}');
             open == 0
         })?;
         Some((text.get(..end)?, text.get(end + 1..)?))
@@ -96,8 +96,8 @@ impl Expander {
         match (rule.split_at_checked(1).ok_or(Trouble::Format)?, value) {
             (("-" | "?", _), Some(value)) => Ok(value.clone()),
             (("?", why), None) => Err(Trouble::Required(name.to_owned(), why.to_owned())),
-            (("-", other), None) if self.voice.old => Ok(other.to_owned()),
-            _ if self.voice.old => Err(Trouble::Format),
+            (("-", other), None) if self.program == Standalone => Ok(other.to_owned()),
+            _ if self.program == Standalone => Err(Trouble::Format),
             _ if depth >= DEEPEST => Err(Trouble::Depth),
             (("-", other), None) | (("+", other), Some(_)) => self.expand(other, depth + 1),
             (("+", _), None) => Ok(String::new()),
@@ -107,22 +107,30 @@ impl Expander {
 
     /// Replaces the variables in a file, and makes numbers and truths of texts where they belong.
     pub(super) fn interpolate(&mut self, file: &mut Dict) -> Result<(), String> {
-        let old = self.voice.old;
+        let program = self.program;
         each_scalar(file, &mut Vec::new(), &mut |path, value| {
             let Value::String(text) = value else {
-                if old && path.iter().nth_back(1).is_some_and(|name| name == "labels") {
-                    super::form::as_text(value, true);
+                if program == Standalone
+                    && path.iter().nth_back(1).is_some_and(|name| name == "labels")
+                {
+                    super::form::as_text(value, Standalone);
                 }
                 return Ok(());
             };
-            if old && (path.len() < 3 || path.first().is_some_and(|top| top.starts_with("x-"))) {
+            if program == Standalone
+                && (path.len() < 3 || path.first().is_some_and(|top| top.starts_with("x-")))
+            {
                 return Ok(());
             }
-            let new = self.expand(text, 0).map_err(|trouble| told(old, path, text, trouble))?;
+            let new = self.expand(text, 0).map_err(|trouble| told(program, path, text, trouble))?;
             let number = go_float(&new).filter(|_| path.last().is_some_and(|key| key == "cpus"));
             *value = match number {
-                Some(cpus) if old && !path.iter().any(|key| key == "reservations") => cpus.into(),
-                _ => cast(path, new.clone()).map_err(|why| uncast(old, path, &new, &why))?,
+                Some(cpus)
+                    if program == Standalone && !path.iter().any(|key| key == "reservations") =>
+                {
+                    cpus.into()
+                }
+                _ => cast(path, new.clone()).map_err(|why| uncast(program, path, &new, &why))?,
             };
             Ok(())
         })
@@ -133,14 +141,14 @@ impl Expander {
     pub(super) fn dotenv(&mut self, bytes: &[u8], path: &str, adopt: bool) -> Result<Dict, String> {
         crate::compose::short_enough(bytes)?;
         let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
-        if self.voice.old {
+        if self.program == Standalone {
             decodable(bytes)?;
         } else {
             legible_names(bytes).map_err(|why| format!("failed to read {path}: {why}"))?;
         }
         let text = String::from_utf8_lossy(bytes);
         let mut entries = Dict::new();
-        let mut own = Self::new(Voice::default(), self.vars.clone());
+        let mut own = Self::new(Plugin, self.vars.clone());
         own.added = self.added;
         for line in text.lines().map(str::trim) {
             let line = line.strip_prefix("export ").unwrap_or(line);
@@ -149,7 +157,7 @@ impl Expander {
             if name.is_empty() || name.starts_with('#') || name.contains(char::is_whitespace) {
                 continue;
             }
-            let value = raw.map(|raw| own.unquoted(raw.trim(), self.voice.old)).transpose()?;
+            let value = raw.map(|raw| own.unquoted(raw.trim(), self.program)).transpose()?;
             if let Some(value) = &value {
                 own.vars.insert(name.to_owned(), value.clone());
             }
@@ -167,15 +175,19 @@ impl Expander {
     }
 
     /// A value of an `.env` file. `docker-compose` replaces only variables in braces.
-    fn unquoted(&mut self, raw: &str, old: bool) -> Result<String, String> {
+    fn unquoted(&mut self, raw: &str, program: Program) -> Result<String, String> {
         let quoted = |quote: char| Some(raw.strip_prefix(quote)?.rsplit_once(quote)?.0);
         let text = match (quoted('"'), quoted('\'')) {
             (Some(text), _) => text.replace("\\n", "\n").replace("\\\"", "\""),
-            (_, Some(text)) if !old => return Ok(text.to_owned()),
+            (_, Some(text)) if program == Plugin => return Ok(text.to_owned()),
             (_, Some(text)) => text.to_owned(),
             _ => raw.split(" #").next().unwrap_or(raw).trim_end().to_owned(),
         };
-        let source = if old { text.replace('$', "$$").replace("$${", "${") } else { text.clone() };
+        let source = if program == Standalone {
+            text.replace('$', "$$").replace("$${", "${")
+        } else {
+            text.clone()
+        };
         match self.expand(&source, 0) {
             Err(Trouble::Size) => Err(too_large()),
             Err(Trouble::Depth) => Err(too_deep()),
@@ -235,16 +247,16 @@ fn too_large() -> String {
     too_many(MOST_BYTES, "bytes de variáveis num projeto")
 }
 
-fn told(old: bool, path: &[String], text: &str, trouble: Trouble) -> String {
+fn told(program: Program, path: &[String], text: &str, trouble: Trouble) -> String {
     let part = |at: usize| path.get(at).map_or("", String::as_str);
     let (key, place) = (part(2), format!("in {} \"{}\"", part(0).trim_end_matches('s'), part(1)));
     match trouble {
         Trouble::Size => too_large(),
         Trouble::Depth => too_deep(),
-        Trouble::Format if old => {
+        Trouble::Format if program == Standalone => {
             format!("Invalid interpolation format for \"{key}\" option {place}: \"{text}\"")
         }
-        Trouble::Required(name, why) if old => format!(
+        Trouble::Required(name, why) if program == Standalone => format!(
             "Missing mandatory value for \"{key}\" option interpolating {text} {place}: {}",
             if why.is_empty() { name } else { why }
         ),
@@ -262,8 +274,8 @@ fn told(old: bool, path: &[String], text: &str, trouble: Trouble) -> String {
 }
 
 /// The words for a text that is not the number or the truth which its place wants.
-fn uncast(old: bool, path: &[String], text: &str, why: &str) -> String {
-    if !old {
+fn uncast(program: Program, path: &[String], text: &str, why: &str) -> String {
+    if program == Plugin {
         return not_cast(path, why);
     }
     let kind = match why.split(':').next() {

@@ -2,6 +2,7 @@
 //!
 //! A container that starts meanwhile, for the first time or again, is followed from its start.
 
+use super::Program::{self, Standalone};
 use super::objections::python;
 use super::{LABEL, Run, inspect, of_project};
 use crate::format::units;
@@ -26,7 +27,7 @@ struct Tail {
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Watch {
-    old: bool,
+    program: Program,
     project: String,
     services: Vec<String>,
     pub(super) options: LogOptions,
@@ -50,7 +51,7 @@ impl Run<'_> {
         let width = self.voice.pick(own, names.iter().map(|name| name.len() + 1).max());
         let width = u32::try_from(width.unwrap_or(0).min(200)).ok();
         Watch {
-            old: self.voice.old,
+            program: self.voice.program,
             project: self.project.name.clone(),
             services,
             options: LogOptions {
@@ -68,7 +69,8 @@ impl Run<'_> {
 
 impl Watch {
     pub(super) fn add(&mut self, name: &str, since: Option<Timestamp>) {
-        let short = name.strip_prefix(&format!("{}_", self.project)).filter(|_| self.old);
+        let short =
+            name.strip_prefix(&format!("{}_", self.project)).filter(|_| self.program == Standalone);
         let short = short.unwrap_or(name).to_owned();
         self.tails.push(Tail { name: name.to_owned(), short, since, call: None, ended: false });
     }

@@ -3,6 +3,7 @@
 //! In `old.txt` and `plugin.txt` a line `@@NAME` begins a command's text. Flags behind a line `%%`
 //! are taken but not shown.
 
+use super::Program::{self, Plugin, Standalone};
 use crate::canonical::CanonicalLine;
 use crate::complete::{Completion, Names};
 use crate::effect;
@@ -47,16 +48,17 @@ const NOTED: [&str; 17] = [
 ];
 
 /// The commands with their texts; the program's own has no name.
-fn texts(old: bool) -> impl Iterator<Item = (&'static str, &'static str)> {
-    let all = if old { include_str!("old.txt") } else { include_str!("plugin.txt") };
+fn texts(program: Program) -> impl Iterator<Item = (&'static str, &'static str)> {
+    let all =
+        if program == Standalone { include_str!("old.txt") } else { include_str!("plugin.txt") };
     all.split("@@").filter_map(|text| text.split_once('\n'))
 }
 
-fn find(name: &str, old: bool) -> Result<(&'static str, &'static str), String> {
-    let name = if !old && name == "convert" { "config" } else { name };
-    texts(old).find(|(command, _)| *command == name).ok_or_else(|| {
-        let own = texts(old).next().map_or("", |(_, text)| shown(text));
-        match own.split_once("Commands:").filter(|_| old) {
+fn find(name: &str, program: Program) -> Result<(&'static str, &'static str), String> {
+    let name = if program == Plugin && name == "convert" { "config" } else { name };
+    texts(program).find(|(command, _)| *command == name).ok_or_else(|| {
+        let own = texts(program).next().map_or("", |(_, text)| shown(text));
+        match own.split_once("Commands:").filter(|_| program == Standalone) {
             Some((_, list)) => format!("No such command: {name}\n\nCommands:{}", list.trim_end()),
             None => format!("{own}unknown docker command: \"compose {name}\""),
         }
@@ -68,8 +70,8 @@ fn shown(text: &'static str) -> &'static str {
 }
 
 /// The help of a command.
-pub(super) fn help(name: &str, old: bool) -> Result<&'static str, String> {
-    find(name, old).map(|(_, text)| shown(text))
+pub(super) fn help(name: &str, program: Program) -> Result<&'static str, String> {
+    find(name, program).map(|(_, text)| shown(text))
 }
 
 #[derive(Clone, Copy, Default)]
@@ -111,8 +113,13 @@ fn declared(text: &'static str) -> Vec<Flag> {
     lines.map(flag).chain([Flag { short: "h", long: "help", takes_value: false }]).collect()
 }
 
-/// Reads flags as pflag does. For `old` the beginning of a long name is enough.
-fn parse(text: &'static str, words: &[String], old: bool, mixed: bool) -> Result<Parsed, String> {
+/// Reads flags as pflag does. For `docker-compose` the beginning of a long name is enough.
+fn parse(
+    text: &'static str,
+    words: &[String],
+    program: Program,
+    mixed: bool,
+) -> Result<Parsed, String> {
     let known = declared(text);
     let mut parsed = Parsed::default();
     let mut rest = words.iter();
@@ -122,7 +129,8 @@ fn parse(text: &'static str, words: &[String], old: bool, mixed: bool) -> Result
         }
         if let Some(long) = word.strip_prefix("--") {
             let (name, value) = long.split_once('=').map_or((long, None), |(n, v)| (n, Some(v)));
-            let mut begun = known.iter().filter(|flag| old && flag.long.starts_with(name));
+            let mut begun =
+                known.iter().filter(|flag| program == Standalone && flag.long.starts_with(name));
             let only = begun.next().filter(|_| begun.next().is_none());
             let flag = known.iter().find(|flag| flag.name() == name).or(only);
             let flag = flag.ok_or_else(|| format!("unknown flag: --{name}"))?;
@@ -158,29 +166,31 @@ fn parse(text: &'static str, words: &[String], old: bool, mixed: bool) -> Result
 }
 
 /// Reads the words behind `compose` or `docker-compose`.
-pub(super) fn read(words: &[String], old: bool) -> Result<Line, Instead> {
+pub(super) fn read(words: &[String], program: Program) -> Result<Line, Instead> {
     // `docker-compose` 1.29 answers a wrong line with the help, and with status 0
-    let refusal = |text: &str, code: i32, why: String| match old {
-        true => Instead::Refusal(0, text.to_owned()),
-        false => Instead::Refusal(code, why),
+    let refusal = |text: &str, code: i32, why: String| match program {
+        Standalone => Instead::Refusal(0, text.to_owned()),
+        Plugin => Instead::Refusal(code, why),
     };
-    let unknown = |why| Instead::Refusal(if old { 1 } else { SYNTAX }, why);
-    let (_, own) = find("", old).map_err(unknown)?;
-    let global = parse(own, words, old, false).map_err(|why| refusal(own, SYNTAX, why))?;
+    let unknown = |why| Instead::Refusal(program.pick(1, SYNTAX), why);
+    let (_, own) = find("", program).map_err(unknown)?;
+    let global = parse(own, words, program, false).map_err(|why| refusal(own, SYNTAX, why))?;
     let (name, rest) = match global.args.split_first() {
-        _ if global.bool("version") && old => {
+        _ if global.bool("version") && program == Standalone => {
             return Err(Instead::Help("docker-compose version 1.29.2, build unknown\n"));
         }
         _ if global.bool("version") => ("version", &[] as &[String]),
         Some((name, rest)) if !global.bool("help") && !name.is_empty() => (name.as_str(), rest),
-        None if old && !global.bool("help") => return Err(refusal(own, 0, String::new())),
+        None if program == Standalone && !global.bool("help") => {
+            return Err(refusal(own, 0, String::new()));
+        }
         _ => return Err(Instead::Help(shown(own))),
     };
-    let (command, text) = find(name, old).map_err(unknown)?;
-    let mixed = !old && !matches!(command, "exec" | "run");
+    let (command, text) = find(name, program).map_err(unknown)?;
+    let mixed = program == Plugin && !matches!(command, "exec" | "run");
     // `docker-compose` 1.29 loses whatever it has to say about `exec`
     let told = if command == "exec" { "" } else { text };
-    let flags = parse(text, rest, old, mixed).map_err(|why| refusal(told, SYNTAX, why))?;
+    let flags = parse(text, rest, program, mixed).map_err(|why| refusal(told, SYNTAX, why))?;
     if flags.bool("help") {
         return Err(Instead::Help(shown(text)));
     }
@@ -190,7 +200,7 @@ pub(super) fn read(words: &[String], old: bool) -> Result<Line, Instead> {
         "run" | "wait" => (1, given),
         "port" | "cp" => (2, 2),
         "help" => (0, 1),
-        "version" | "down" | "config" if old => (0, 0),
+        "version" | "down" | "config" if program == Standalone => (0, 0),
         _ => (0, given),
     };
     if given < least || given > most {
@@ -205,8 +215,8 @@ pub(super) fn read(words: &[String], old: bool) -> Result<Line, Instead> {
 
 impl Line {
     /// A line that Compose takes, from what [`crate::canonical::of_compose`] gives.
-    pub(crate) fn taken((words, old): (&[String], bool)) -> Option<Self> {
-        read(words, old).ok()
+    pub(crate) fn taken((words, program): (&[String], Program)) -> Option<Self> {
+        read(words, program).ok()
     }
 
     /// Both programs have the plugin's spelling. Flags before the command keep their order, which
@@ -244,13 +254,13 @@ impl Line {
 }
 
 /// Completes the last of the words that [`crate::canonical::of_compose`] gives.
-pub(crate) fn complete((words, old): (&[String], bool)) -> Completion {
+pub(crate) fn complete((words, program): (&[String], Program)) -> Completion {
     let Some((last, before)) = words.split_last() else { return Completion::default() };
-    let own = texts(old).next().map_or("", |(_, text)| text);
+    let own = texts(program).next().map_or("", |(_, text)| text);
     let named = |names| Completion { words: Vec::new(), names };
     // a line that ends where a value is due does not parse
-    let Ok(global) = parse(own, before, old, false) else { return named(Some(Names::Files)) };
-    let command = global.args.first().and_then(|name| find(name, old).ok());
+    let Ok(global) = parse(own, before, program, false) else { return named(Some(Names::Files)) };
+    let command = global.args.first().and_then(|name| find(name, program).ok());
     let mut words: Vec<String> = match command {
         _ if last.starts_with('-') => {
             let flags = declared(shown(command.map_or(own, |(_, text)| text))).into_iter();
@@ -258,7 +268,7 @@ pub(crate) fn complete((words, old): (&[String], bool)) -> Completion {
         }
         Some(("ls" | "version", _)) => Vec::new(),
         Some((name, _)) if name != "help" => return named(Some(Names::ComposeServices)),
-        _ => texts(old).skip(1).map(|(name, _)| name.to_owned()).collect(),
+        _ => texts(program).skip(1).map(|(name, _)| name.to_owned()).collect(),
     };
     words.retain(|word| word.starts_with(last));
     words.sort();
@@ -301,7 +311,7 @@ mod tests {
 
     #[test]
     fn each_flag_has_a_decision() {
-        let texts = super::texts(true).chain(super::texts(false));
+        let texts = super::texts(super::Standalone).chain(super::texts(super::Plugin));
         for name in texts.flat_map(|(_, text)| super::declared(text)).map(super::Flag::name) {
             let silent = MODELLED.split(' ').chain(UNSEEN.split(' ')).any(|other| other == name);
             assert!(silent != super::NOTED.contains(&name), "{name}");

@@ -2,6 +2,7 @@
 //!
 //! A command plans all its requests ahead. It can, because it names the containers itself.
 
+use super::Program::{self, Plugin, Standalone};
 use super::board::{BUSY, Board, DONE, FAILED, WARNED};
 use super::watch::Watch;
 use super::{Run, bare};
@@ -104,9 +105,9 @@ impl Run<'_> {
 
     /// A job on an object; `kind` is the plugin's word before its name, with a blank.
     pub(super) fn job(&self, verb: Verb, kind: &str, name: &str, asks: Vec<Request>) -> Job {
-        let [old, busy, done] = verb;
+        let [standalone, busy, done] = verb;
         Job {
-            label: self.voice.pick(format!("{old} {name}"), format!("{kind}{name}")),
+            label: self.voice.pick(format!("{standalone} {name}"), format!("{kind}{name}")),
             name: name.to_owned(),
             busy: self.voice.pick("", busy).to_owned(),
             done: self.voice.pick("done", done).to_owned(),
@@ -133,7 +134,7 @@ impl Run<'_> {
         let mut errors = Vec::new();
         for (owner, why) in text.split('\0').filter_map(|error| error.split_once('\t')) {
             // these two commands end with the error itself
-            if self.voice.old && !matches!(self.command, "create" | "scale") {
+            if self.voice.is(Standalone) && !matches!(self.command, "create" | "scale") {
                 cx.err_line(format!("\nERROR: for {owner}  {why}"));
             }
             errors.push(why.to_owned());
@@ -144,7 +145,7 @@ impl Run<'_> {
     /// Does a work whose errors end the plugin, while `docker-compose` goes on.
     pub(super) fn finish(&self, cx: &mut Cx<'_>, work: Work) -> Flow<i32> {
         let (code, errors) = self.attempt(cx, work)?;
-        errors.first().filter(|_| !self.voice.old).map_or(Ok(code), fail)
+        errors.first().filter(|_| self.voice.is(Plugin)).map_or(Ok(code), fail)
     }
 }
 
@@ -238,14 +239,14 @@ impl Work {
                         job.call = None;
                         match answer {
                             Ok(Response::Container(container)) => {
-                                match judge(&container.summary, job, voice.old) {
+                                match judge(&container.summary, job, voice.program) {
                                     Some(outcome) => outcome,
                                     None if self.patience == Some(0) => Err(String::new()),
                                     None => continue,
                                 }
                             }
                             Ok(_) => Ok(()),
-                            Err(error) if voice.old => {
+                            Err(error) if voice.is(Standalone) => {
                                 Err(refused(job, &stage.owner, &error.message, &self.board, io))
                             }
                             Err(error) => Err(error_text(error)),
@@ -321,7 +322,7 @@ impl Work {
         stage.state = State::Done;
         for (job, why) in stage.jobs.iter().filter_map(|job| Some((job, job.error.as_ref()?))) {
             stage.state = State::Failed;
-            if self.board.voice.old && !self.upfront && !job.label.is_empty() {
+            if self.board.voice.is(Standalone) && !self.upfront && !job.label.is_empty() {
                 io.err(format!("\nERROR: for {}  {why}\n", job.name));
             }
         }
@@ -394,12 +395,12 @@ fn warning(why: &str) -> &'static str {
 }
 
 /// Whether a container meets a job's condition or never will; nothing while that is open.
-fn judge(container: &ContainerSummary, job: &Job, old: bool) -> Option<Result<(), String>> {
+fn judge(container: &ContainerSummary, job: &Job, program: Program) -> Option<Result<(), String>> {
     let (state, name, id) = (&container.state, &job.name, container.id.short());
     let (exited, code) = (state.status == Status::Exited, state.exit_code);
     let service = container.labels.get("com.docker.compose.service").map_or("", String::as_str);
     let health = state.health.as_ref().map(|health| health.status.as_str());
-    let (of_old, of_plugin) = match (job.until.as_str(), health) {
+    let (of_standalone, of_plugin) = match (job.until.as_str(), health) {
         ("service_completed_successfully", _) if !exited => return None,
         ("service_completed_successfully", _) if code != 0 => (
             format!("Container \"{id}\" exited with code {code}."),
@@ -407,7 +408,7 @@ fn judge(container: &ContainerSummary, job: &Job, old: bool) -> Option<Result<()
         ),
         ("service_completed_successfully", _) => return Some(Ok(())),
         // `docker-compose` looks at running containers only
-        _ if exited && old => return Some(Ok(())),
+        _ if exited && program == Standalone => return Some(Ok(())),
         _ if exited => (String::new(), format!("container {name} exited ({code})")),
         (_, Some("healthy")) => return Some(Ok(())),
         (_, Some("unhealthy")) => {
@@ -422,5 +423,5 @@ fn judge(container: &ContainerSummary, job: &Job, old: bool) -> Option<Result<()
     };
     let dependency =
         if job.until == "service_healthy" { "dependency failed to start: " } else { "" };
-    Some(Err(if old { of_old } else { format!("{dependency}{of_plugin}") }))
+    Some(Err(program.pick(of_standalone, format!("{dependency}{of_plugin}"))))
 }

@@ -57,9 +57,9 @@ impl Files {
         let clock = Clock::start();
         let loaded = catch_unwind(|| docker::compose::check(&text));
         let mut us = clock.elapsed().as_micros();
-        for old in [true, false] {
+        for program in [docker::Program::Standalone, docker::Program::Plugin] {
             let clock = Clock::start();
-            let read = catch_unwind(|| docker::check_project(&text, old));
+            let read = catch_unwind(|| docker::check_project(&text, program));
             us = us.max(clock.elapsed().as_micros());
             self.composed += u64::from(read.map_err(|_| "broke Compose's loader")?.is_ok());
         }
