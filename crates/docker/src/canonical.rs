@@ -1,12 +1,12 @@
 //! The one spelling of a command line that lessons compare, and whether it changes anything.
 
-use crate::command::{self, Command, GLOBAL_FLAGS};
-use crate::flags::{self, Flag, Kind, Parsed};
-use crate::project::Program;
-use crate::project::words as compose;
+use crate::command::{Command, GLOBAL_FLAGS};
+use crate::compose::words;
+use crate::flags::{Flag, Kind, Parsed};
 use crate::service::parse;
-use crate::{table, values};
+use crate::{command, flags, table, values};
 use api::{PortConfig, Protocol, PublishMode};
+use compose::project::Program;
 use std::fmt;
 
 /// A command line in its one spelling: the shortest command name, long flags in alphabetic order
@@ -69,7 +69,7 @@ fn same_start(a: &Command, b: &Command) -> bool {
 #[must_use]
 pub fn canonical(argv: &[String]) -> Option<CanonicalLine> {
     if let Some(words) = of_compose(argv) {
-        return compose::Line::taken(words).map(compose::Line::canonical);
+        return words::Line::taken(words).map(words::Line::canonical);
     }
     let (command, parsed) = resolve(argv)?;
     let mut words = vec!["docker".to_owned()];
@@ -162,7 +162,7 @@ const READERS: &[&str] = &[
 #[must_use]
 pub fn changes_state(argv: &[String]) -> bool {
     if let Some(words) = of_compose(argv) {
-        return compose::Line::taken(words).is_some_and(|line| line.changes_state());
+        return words::Line::taken(words).is_some_and(|line| line.changes_state());
     }
     let Some((command, parsed)) = resolve(argv) else { return false };
     if parsed.help {

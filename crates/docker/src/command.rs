@@ -2,10 +2,10 @@
 //!
 //! `--help`, completion, the coverage table and the usage errors all come from [`Command`].
 
-use crate::flags::{self, Flag, Kind, Parsed, flag, short};
-use crate::project::Program;
+use crate::flags::{Flag, Kind, Parsed, flag, short};
 use crate::script::{Cx, Flow, exit, fail};
-use crate::{endpoint, help};
+use crate::{endpoint, flags, help};
+use compose::project::Program;
 
 /// How many arguments a command takes (docker/cli `cli/required.go`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -143,7 +143,7 @@ pub(crate) fn global(cx: &Cx<'_>) -> Parsed {
 pub(crate) fn main(cx: &mut Cx<'_>) -> Flow {
     let words = cx.argv.get(1..).unwrap_or(&[]);
     if cx.argv.first().is_some_and(|name| name == "docker-compose") {
-        return crate::project::main(cx, words, Program::Standalone);
+        return crate::compose::main(cx, words, Program::Standalone);
     }
     let global = match flags::parse(GLOBAL_FLAGS, words, false) {
         Ok(parsed) => parsed,
@@ -164,7 +164,7 @@ pub(crate) fn main(cx: &mut Cx<'_>) -> Flow {
         return help_command(cx, global.args.get(1..).unwrap_or(&[]));
     }
     if global.args.first().is_some_and(|word| word == "compose") {
-        return crate::project::main(cx, global.args.get(1..).unwrap_or(&[]), Program::Plugin);
+        return crate::compose::main(cx, global.args.get(1..).unwrap_or(&[]), Program::Plugin);
     }
     dispatch(cx, &global)
 }

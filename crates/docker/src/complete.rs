@@ -1,10 +1,11 @@
 //! Completion of command lines, and the table of what is modelled.
 
 use crate::canonical::of_compose;
-use crate::command::{self, Command, GLOBAL_FLAGS, State};
+use crate::command;
+use crate::command::{Command, GLOBAL_FLAGS, State};
+use crate::compose::words;
 use crate::effect::Effect;
 use crate::flags::{Flag, Kind};
-use crate::project::words as compose;
 
 /// Names that only a daemon knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,7 +56,7 @@ pub struct Coverage {
 #[must_use]
 pub fn complete(words: &[String]) -> Completion {
     if let Some(words) = of_compose(words).filter(|(words, _)| !words.is_empty()) {
-        return compose::complete(words);
+        return words::complete(words);
     }
     let Some((last, before)) = words.split_last() else { return Completion::default() };
     let before = before.get(1..).unwrap_or(&[]);

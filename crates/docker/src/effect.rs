@@ -1,6 +1,6 @@
 //! What the lab does with a flag or a key that it accepts, and when a note tells the learner.
 //!
-//! Each flag's declaration has its [`Effect`]; the keys of files have theirs in `compose::keys`.
+//! Each flag's declaration has its [`Effect`]; the keys of files have theirs in `keys`.
 //! A command collects the things that have no effect, and names them unless it is refused
 //! ([`crate::Step::NoEffect`]).
 
@@ -82,7 +82,7 @@ impl Rule {
                 (!asked.is_empty()).then(|| format!("{name} ({})", asked.join(", ")))
             }
             Self::Memory => {
-                let bytes = crate::values::parse_bytes(value).ok()?;
+                let bytes = compose::syntax::parse_bytes(value).ok()?;
                 (1..AMPLE_MEMORY).contains(&bytes).then(|| name.to_owned())
             }
         }

@@ -5,11 +5,12 @@
 //! **Left out:** contexts other than `default`, certificates.
 
 use crate::command::GLOBAL_FLAGS;
-use crate::flags::{self, Parsed};
-use crate::project::Program;
+use crate::flags;
+use crate::flags::Parsed;
 use crate::script::{Cx, Flow, fail};
 use crate::values::quote;
 use api::Request;
+use compose::project::Program;
 use std::collections::BTreeMap;
 
 type Vars = BTreeMap<String, String>;
@@ -22,7 +23,7 @@ pub const LOCAL: &str = "unix:///var/run/docker.sock";
 pub fn daemon_address(argv: &[String], vars: &Vars) -> String {
     let parsed = match argv.split_first() {
         Some((program, words)) if program == "docker-compose" => {
-            crate::project::words::Line::taken((words, Program::Standalone)).map(|line| line.global)
+            crate::compose::words::Line::taken((words, Program::Standalone)).map(|line| line.global)
         }
         _ => flags::parse(GLOBAL_FLAGS, argv.get(1..).unwrap_or(&[]), false).ok(),
     };

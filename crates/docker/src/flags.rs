@@ -271,7 +271,7 @@ impl Parsed {
 
     /// A size in bytes.
     pub(crate) fn bytes(&self, long: &str) -> Option<i64> {
-        self.get(long).and_then(|value| values::parse_bytes(value).ok())
+        self.get(long).and_then(|value| compose::syntax::parse_bytes(value).ok())
     }
 
     /// The n-th argument, or nothing.

@@ -9,11 +9,11 @@
 //! | `process` | what a command is given and what it asks for (fixed) |
 //! | `script` | how straight-line code becomes data that waits |
 //! | `command`, `flags`, `values`, `help` | declarations, pflag's grammar, value checks, help |
-//! | `effect` | what is accepted and has no effect, for the note under an answer |
+//! | `effect`, `keys` | what is accepted and has no effect, for the note under an answer |
 //! | `endpoint` | which daemon is asked |
 //! | `format` | tables, units, templates, JSON as docker prints it |
 //! | `attach`, `logs`, `pull`, `service::progress` | streams and displays |
-//! | `compose`, `project` | compose files, and Compose on one machine |
+//! | `stack`, `compose` | stacks, and Compose on one machine; the crate `compose` reads their files |
 //! | `complete`, `canonical` | what the shell and the lessons ask of a command line |
 //!
 //! **Invariant:** this crate knows no lab and no store: requests out, answers in.
@@ -30,13 +30,12 @@ mod builder;
 mod canonical;
 mod command;
 mod complete;
-pub mod compose;
+mod compose;
 mod config;
 mod container;
 mod context;
 mod effect;
 mod endpoint;
-mod env_file;
 mod flags;
 mod format;
 mod groups;
@@ -44,6 +43,7 @@ mod help;
 mod image;
 mod inspected;
 mod inspection;
+mod keys;
 mod login;
 mod logins;
 mod logs;
@@ -53,7 +53,6 @@ mod objects;
 mod plugin;
 mod prelude;
 pub mod process;
-mod project;
 mod pull;
 mod script;
 mod secret;
@@ -68,6 +67,7 @@ mod unmodelled;
 mod values;
 mod volume;
 
+pub use crate::compose::check as check_project;
 pub use canonical::{CanonicalLine, canonical, changes_state, references};
 pub use complete::{Completion, Coverage, Names, commands, complete, paths};
 pub use container::ls::{ports as container_ports, status as container_status};
@@ -76,9 +76,9 @@ pub use format::units::{age, human_size};
 pub use inspected::{Inspected, inspected_at};
 pub use logins::config_path;
 pub use process::{Call, Env, Input, Now, Step};
-pub use project::{Program, check as check_project, service_names};
 pub use script::{Process, start};
 pub use service::tasks::ports as task_ports;
+pub use stack::convert::check as check_stack;
 pub use stdin::reads_lines;
 
 /// The client's version, as `docker -v` prints it.

@@ -82,6 +82,12 @@ pub(crate) enum Stop {
     Fail { code: i32, text: String },
 }
 
+impl From<String> for Stop {
+    fn from(text: String) -> Self {
+        Self::Fail { code: 1, text }
+    }
+}
+
 /// The result of a command's functions.
 pub(crate) type Flow<T = ()> = Result<T, Stop>;
 
@@ -505,7 +511,7 @@ impl Process {
                 {
                     let standalone = self.argv.first().is_some_and(|name| name == "docker-compose");
                     let aborted = (standalone && name == "SIGINT")
-                        .then(|| crate::project::aborted(&self.env));
+                        .then(|| crate::compose::aborted(&self.env));
                     let (status, text) = aborted.unwrap_or((status, String::new()));
                     tell(&mut self.ignored, &mut steps);
                     self.end(status, &text, &mut steps);

@@ -2,13 +2,13 @@
 //! the loop, unless they ask a question ([`Step::ReadInput`](crate::Step::ReadInput)).
 
 use crate::canonical::{of_compose, resolve};
-use crate::project::words as compose;
+use crate::compose::words;
 
 /// Whether a docker command reads lines typed at the terminal.
 #[must_use]
 pub fn reads_lines(argv: &[String]) -> bool {
     if let Some(words) = of_compose(argv) {
-        return compose::Line::taken(words).is_some_and(|line| line.reads_lines());
+        return words::Line::taken(words).is_some_and(|line| line.reads_lines());
     }
     let Some((command, parsed)) = resolve(argv) else { return false };
     match command.path.rsplit(' ').next() {

@@ -73,7 +73,7 @@ pub(crate) enum Sub {
     Converge(Box<Converge>),
     Top(Box<crate::container::stats::Display>),
     CaRotation(Box<crate::swarm::ca::Rotation>),
-    Compose(Box<crate::project::Work>),
+    Compose(Box<crate::compose::Work>),
 }
 
 /// The answer an input carries for a call.

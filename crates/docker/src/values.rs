@@ -1,6 +1,7 @@
 //! What flag values may be: Go's and docker's parsers with their words of complaint.
 
 use crate::flags::Kind;
+use compose::syntax::parse_bytes;
 use template::scaled;
 pub(crate) use template::{parse_duration, quote, quote_char};
 
@@ -47,28 +48,6 @@ fn digits(text: &str) -> Option<Option<u64>> {
         return None;
     }
     Some(u64::from_str_radix(body, radix).ok())
-}
-
-/// go-units `RAMInBytes`: `512m`, `1.5gb`, `100`.
-pub(crate) fn parse_bytes(text: &str) -> Result<i64, String> {
-    let invalid = || format!("invalid size: '{text}'");
-    let number_len = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
-    let (number, unit) = text.split_at(number_len);
-    let unit = unit.strip_prefix(' ').unwrap_or(unit).to_ascii_lowercase();
-    if number.is_empty() || number.starts_with('.') || number.ends_with('.') {
-        return Err(invalid());
-    }
-    let unit = unit.strip_suffix("ib").or_else(|| unit.strip_suffix('b')).unwrap_or(&unit);
-    let scale: i128 = match unit {
-        "" => 1,
-        "k" => 1 << 10,
-        "m" => 1 << 20,
-        "g" => 1 << 30,
-        "t" => 1 << 40,
-        "p" => 1 << 50,
-        _ => return Err(invalid()),
-    };
-    scaled(number, scale).and_then(|v| i64::try_from(v).ok()).ok_or_else(invalid)
 }
 
 /// `MemSwapBytes`: a size or -1.
@@ -160,7 +139,7 @@ pub(crate) fn check(kind: Kind, text: &str) -> Result<(), String> {
                 None => Err(format!("invalid string being converted to CIDR: {}", pool.trim())),
             })
         }
-        Kind::Command => crate::service::parse::shell_words(text).map(drop),
+        Kind::Command => compose::syntax::shell_words(text).map(drop),
         Kind::CredentialSpec => {
             let starts = ["config://", "file://", "registry://"];
             let fits = text.is_empty() || starts.iter().any(|start| text.starts_with(start));

@@ -48,7 +48,7 @@ impl Desk {
                 files
                     .iter()
                     .find_map(read)
-                    .map_or_else(Vec::new, |text| docker::service_names(&text))
+                    .map_or_else(Vec::new, |text| compose::project::file::service_names(&text))
             }
             Names::Volumes => Vec::new(),
             Names::Networks => {

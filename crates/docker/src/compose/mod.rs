@@ -1,285 +1,324 @@
-//! Compose files, versions 3.0 to 3.9, as `docker stack deploy` reads them.
+//! Compose on one machine: `docker-compose` 1.29.2 and the plugin `docker compose` 2.21.0.
 //!
-//! Compose itself (`crate::project`) reads its files with the same YAML, schema and walks.
+//! They are one implementation with two voices: [`Program`] says which one speaks.
 //!
-//! | module | what it does | docker/cli |
-//! |---|---|---|
-//! | `scan`, `yaml` | text to values | gopkg.in/yaml.v2 |
-//! | `pyyaml` | the same mistakes in the words of `docker-compose` | – |
-//! | `template` | `${VARIABLES}` | `cli/compose/{interpolation,template}` |
-//! | [`schema`], `validate` | what a file may hold, errors for the rest | `cli/compose/schema` |
-//! | `loader`, `short` | the short ways to write things made long | `cli/compose/loader` |
-//! | `merge` | several files as one | `cli/compose/loader/merge.go` |
-//! | `convert` | the stack as the engine wants it | `cli/compose/convert` |
-//! | `keys` | keys that have no effect here | – |
+//! | module | what it does |
+//! |---|---|
+//! | `words` | command lines, read by the help texts `old.txt` and `plugin.txt` |
+//! | `find` | which files the crate `compose` is to read |
+//! | `config` | the project as YAML |
+//! | `container`, `resources`, `images`, `plan` | what a service needs from the daemon |
+//! | `up`, `life`, `once`, `show` | the commands |
+//! | `work`, `board`, `watch` | requests side by side, their progress, the containers' logs |
 //!
-//! A file stays a plain value all the way; each module changes it in place. Where Docker goes
-//! through its maps in an order of chance, here it is the file's; [`crate::Env::order`] can say
-//! another one.
-//!
-//! **Left out:** credential specs (Windows only), nesting deeper than 200, files of more than
-//! 100,000 lines or 4 MB.
+//! **Left out:** colours; tables folded to a narrow terminal; Python's tracebacks, of which the
+//! last line is shown; `--resolve-image-digests`; the flags that `words` notes. Of the plugin:
+//! `--dry-run`, the layers of a pull, and BuildKit, so that it builds as `docker build` does
+//! here. More than 200 services or containers in a project, more than 100 files, and a file of more
+//! than 100,000 lines or 4 MB are refused.
 
-pub(crate) mod convert;
-pub(crate) mod keys;
-mod loader;
-mod merge;
-mod pyyaml;
-mod scan;
-pub mod schema;
-pub(crate) mod short;
-pub(crate) mod template;
-pub(crate) mod validate;
-pub(crate) mod yaml;
+mod board;
+mod config;
+mod container;
+mod find;
+mod images;
+mod life;
+mod once;
+mod plan;
+mod resources;
+mod show;
+mod up;
+mod watch;
+pub(crate) mod words;
+mod work;
 
-pub(crate) use loader::absolute;
-pub(crate) use merge::is_empty;
+pub use find::check;
+pub(crate) use work::Work;
 
-use crate::script::{Flow, fail};
-use serde_json::{Map, Number, Value};
-use std::collections::{BTreeMap, BTreeSet};
+use crate::flags::Parsed;
+use crate::process::Env;
+use crate::script::{Cx, Flow, Stop, confused, exit, fail};
+use api::{ContainerInspect, ContainerStatusWord as Status, Filters, Request, Response};
+use compose::project::Program::{self, Standalone};
+use compose::project::model::{Project, Service};
+use compose::project::variables::UNDECODABLE;
+use serde::{Deserialize, Serialize};
 
-/// A mapping of the file.
-pub(crate) type Dict = Map<String, Value>;
+/// How long Python takes to start. A container that fails at once has ended by the next command.
+const PYTHON_MS: u64 = 400;
 
-/// The client's environment variables.
-pub(crate) type Vars = BTreeMap<String, String>;
+/// How Compose's labels begin.
+const LABEL: &str = "com.docker.compose.";
 
-/// The surroundings that the reader of a file needs.
-pub(crate) trait Host {
-    /// The contents of a file of the machine, or the system's words.
-    fn read(&mut self, path: &str) -> Flow<Result<Vec<u8>, String>>;
-    /// A warning of the loader.
-    fn warn(&mut self, text: String);
+/// Which of the two programs speaks, and whether it may move the cursor.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+struct Voice {
+    program: Program,
+    ansi: bool,
 }
 
-/// The files of a stack, laid together.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Project {
-    pub(crate) services: Dict,
-    pub(crate) networks: Dict,
-    pub(crate) volumes: Dict,
-    pub(crate) secrets: Dict,
-    pub(crate) configs: Dict,
-}
-
-/// Where a stack's files are, and the variables they may name.
-pub(crate) struct Place<'a> {
-    pub(crate) dir: &'a str,
-    pub(crate) vars: &'a Vars,
-}
-
-/// The most bytes of a file, and of what aliases and variables add to it.
-pub(crate) const MOST_BYTES: usize = 4_000_000;
-
-/// The lab's words for more of something than it takes; `what` is Portuguese.
-pub(crate) fn too_many(most: usize, what: &str) -> String {
-    api::not_modelled(&format!("mais de {most} {what}"))
-}
-
-/// Refuses a file that is too long to be read.
-pub(crate) fn short_enough(bytes: &[u8]) -> Result<(), String> {
-    const MOST_LINES: usize = 100_000;
-    if bytes.len() > MOST_BYTES {
-        return Err(too_many(MOST_BYTES, "bytes num arquivo do Compose"));
+impl Voice {
+    fn is(self, program: Program) -> bool {
+        self.program == program
     }
-    if bytes.split_inclusive(|byte| *byte == b'\n').count() > MOST_LINES {
-        return Err(too_many(MOST_LINES, "linhas num arquivo do Compose"));
+
+    fn pick<T>(self, standalone: T, plugin: T) -> T {
+        self.program.pick(standalone, plugin)
     }
-    Ok(())
-}
 
-/// One file's text as a mapping.
-pub(crate) fn parse(bytes: &[u8]) -> Flow<Dict> {
-    yaml::parse(bytes).or_else(fail)
-}
+    /// `docker-compose` names the level of a message on a terminal only.
+    fn logged(self, level: &str, text: &str) -> String {
+        if self.is(Standalone) && self.ansi { format!("{level}: {text}") } else { text.to_owned() }
+    }
 
-/// Loads parsed files; later ones are laid over earlier ones.
-pub(crate) fn load(files: &[Dict], place: &Place<'_>, host: &mut dyn Host) -> Flow<Project> {
-    let mut project: Option<Project> = None;
-    let version = files.first().map(validate::version).unwrap_or_default();
-    for file in files {
-        let own = validate::version(file);
-        if own != version {
-            return fail(format!(
-                "version mismatched between two composefiles : {version} and {own}"
-            ));
-        }
-        let forbidden = used(file, FORBIDDEN);
-        if !forbidden.is_empty() {
-            let list = forbidden.join("\n\n");
-            return fail(format!("Compose file contains unsupported options:\n\n{list}\n"));
-        }
-        let mut file = file.clone();
-        template::interpolate(&mut file, place.vars).or_else(fail)?;
-        validate::validate(&file, &version).or_else(fail)?;
-        let next = loader::sections(file, &version, place, host)?;
-        match &mut project {
-            None => project = Some(next),
-            Some(project) => merge::merge(project, next),
+    fn warn(self, cx: &mut Cx<'_>, text: &str) {
+        if self.is(Standalone) {
+            cx.err_line(self.logged("WARNING", text))
+        } else {
+            cx.warning(text)
         }
     }
-    Ok(project.unwrap_or_default())
-}
 
-/// The warning about options without effect, before a stack is deployed.
-pub(crate) fn ignored(files: &[Dict]) -> String {
-    let unsupported: BTreeSet<&str> = services(files)
-        .flat_map(|service| UNSUPPORTED.iter().filter(|name| service.contains_key(**name)))
-        .copied()
-        .collect();
-    let mut text = String::new();
-    if !unsupported.is_empty() {
-        let list: Vec<&str> = unsupported.into_iter().collect();
-        text.push_str(&format!("Ignoring unsupported options: {}\n\n", list.join(", ")));
+    fn version(self) -> &'static str {
+        self.pick("1.29.2", "2.21.0")
     }
-    let mut deprecated: Vec<String> =
-        files.iter().flat_map(|file| used(file, DEPRECATED)).collect();
-    deprecated.sort();
-    deprecated.dedup();
-    if !deprecated.is_empty() {
-        let list = deprecated.join("\n\n");
-        text.push_str(&format!("Ignoring deprecated options:\n\n{list}\n\n"));
+
+    /// Ends with a container's status; `docker-compose` logs one that is not 0 as an error.
+    fn leave(self, code: i32) -> Flow {
+        exit(code, if self.is(Standalone) && code != 0 { code.to_string() } else { String::new() })
     }
-    text
 }
 
-fn services(files: &[Dict]) -> impl Iterator<Item = &Dict> {
-    files
-        .iter()
-        .filter_map(|file| file.get("services")?.as_object())
-        .flat_map(|services| services.values().filter_map(Value::as_object))
+/// A command under way.
+struct Run<'a> {
+    voice: Voice,
+    command: &'a str,
+    flags: &'a Parsed,
+    project: &'a Project,
 }
 
-/// Lines for the options of a list that some service has.
-fn used(file: &Dict, list: &[(&str, &str)]) -> Vec<String> {
-    list.iter()
-        .filter(|(name, _)| {
-            services(std::slice::from_ref(file)).any(|service| service.contains_key(*name))
-        })
-        .map(|(name, why)| format!("{name}: {why}"))
-        .collect()
-}
-
-static UNSUPPORTED: &[&str] = &[
-    "build",
-    "cgroup_parent",
-    "cgroupns_mode",
-    "devices",
-    "domainname",
-    "external_links",
-    "ipc",
-    "links",
-    "mac_address",
-    "network_mode",
-    "pid",
-    "privileged",
-    "restart",
-    "security_opt",
-    "shm_size",
-    "userns_mode",
-];
-
-static DEPRECATED: &[(&str, &str)] = &[
-    ("container_name", "Setting the container name is not supported."),
-    (
-        "expose",
-        "Exposing ports is unnecessary - services on the same network can access each other's \
-         containers on any port.",
-    ),
-];
-
-const RESOURCES: &str = "Set resource limits using deploy.resources";
-
-static FORBIDDEN: &[(&str, &str)] = &[
-    ("cpu_quota", RESOURCES),
-    ("cpu_shares", RESOURCES),
-    ("cpuset", RESOURCES),
-    ("extends", "Support for `extends` is not implemented yet."),
-    ("mem_limit", RESOURCES),
-    ("memswap_limit", RESOURCES),
-    (
-        "volume_driver",
-        "Instead of setting the volume driver on the service, define a volume using the \
-         top-level `volumes` option and specify the driver there.",
-    ),
-    (
-        "volumes_from",
-        "To share a volume between services, define it using the top-level `volumes` option and \
-         reference it from each service that shares it using the service-level `volumes` option.",
-    ),
-];
-
-/// A value as Go prints it.
-pub(crate) fn go_text(value: &Value) -> String {
-    match value {
-        Value::Null => "<nil>".to_owned(),
-        Value::Bool(value) => value.to_string(),
-        Value::Number(number) => go_number(number),
-        Value::String(text) => text.clone(),
-        Value::Array(list) => {
-            let items: Vec<String> = list.iter().map(go_text).collect();
-            format!("[{}]", items.join(" "))
+/// Runs the words behind `compose`, or behind the program `docker-compose`.
+pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], program: Program) -> Flow {
+    let line = match words::read(words, program) {
+        Ok(line) => line,
+        Err(words::Instead::Help(text)) => {
+            cx.out(text);
+            return Ok(());
         }
-        Value::Object(map) => {
-            let mut items: Vec<String> =
-                map.iter().map(|(key, value)| format!("{key}:{}", go_text(value))).collect();
-            items.sort();
-            format!("map[{}]", items.join(" "))
-        }
-    }
-}
-
-/// A number as Go prints it: floats without needless zeros, large and tiny ones with an exponent.
-fn go_number(number: &Number) -> String {
-    let Some(float) = number.as_f64().filter(|_| number.is_f64()) else {
-        return number.to_string();
+        Err(words::Instead::Refusal(code, text)) => return exit(code, text.trim_end()),
     };
-    let short = format!("{float:e}");
-    let Some((digits, exponent)) = short.split_once('e') else { return short };
-    match exponent.parse::<i32>() {
-        Ok(-4..=5) => float.to_string(),
-        Ok(exponent) => {
-            let sign = if exponent < 0 { '-' } else { '+' };
-            format!("{digits}e{sign}{:02}", exponent.unsigned_abs())
+    let global = &line.global;
+    let ansi = match global.str("ansi") {
+        "always" => true,
+        "never" => false,
+        _ => cx.env.stderr_tty && !global.bool("no-ansi") && global.str("progress") != "plain",
+    };
+    let voice = Voice { program, ansi };
+    match carry_out(cx, voice, &line) {
+        // `docker-compose` 1.29 loses the errors of `exec`
+        Err(Stop::Fail { code, .. }) if voice.is(Standalone) && line.command == "exec" => {
+            exit(code, "")
         }
-        Err(_) => short,
+        Err(Stop::Fail { code, text })
+            if voice.is(Standalone) && text.starts_with("Cannot connect") =>
+        {
+            exit(
+                code,
+                "docker.errors.DockerException: Error while fetching server API version: ('Connection \
+             aborted.', FileNotFoundError(2, 'No such file or directory'))",
+            )
+        }
+        // Python's own errors do not pass through the log.
+        Err(Stop::Fail { code, text }) if text.starts_with(UNDECODABLE) => exit(code, text),
+        Err(Stop::Fail { code, text }) if voice.is(Standalone) && !text.is_empty() => {
+            exit(code, voice.logged("ERROR", bare(&text)))
+        }
+        flow => flow,
     }
 }
 
-/// Go's `strconv.ParseFloat`, but for infinities and its rarer ways to write numbers.
-pub(crate) fn go_float(text: &str) -> Option<f64> {
-    ::template::float(text).filter(|number| number.is_finite())
+fn carry_out(cx: &mut Cx<'_>, voice: Voice, line: &words::Line) -> Flow {
+    let (global, flags) = (&line.global, &line.flags);
+    if voice.is(Standalone) && global.bool("no-ansi") {
+        let text = "--no-ansi option is deprecated and will be removed in future versions. Use \
+                    `--ansi never` instead.";
+        cx.err_line(text);
+    }
+    for flag in ["dry-run", "resolve-image-digests"] {
+        if global.bool(flag) || flags.bool(flag) {
+            return crate::command::not_modelled(&format!("compose --{flag}"));
+        }
+    }
+    cx.no_effect(|| line.without_effect());
+    match line.command {
+        "version" => return show::version(cx, voice, flags),
+        "help" => {
+            return words::help(flags.arg(0), Standalone).map(|text| cx.out(text)).or_else(fail);
+        }
+        "ls" => return show::projects(cx, flags),
+        _ => {}
+    }
+    if voice.is(Standalone) {
+        cx.run(|| crate::sub::Sub::Sleep(PYTHON_MS))?;
+    }
+    let project = cx.once(|cx| find::project(cx, voice, line))?;
+    let run = Run { voice, command: line.command, flags, project: &project };
+    if !flags.str("timeout").is_empty() && flags.i64("timeout").is_none() {
+        return fail(format!("invalid timeout: {}", flags.str("timeout")));
+    }
+    match line.command {
+        "build" => run.build(cx),
+        "config" => run.config(cx),
+        "cp" => run.copy(cx),
+        "create" => run.create(cx),
+        "down" => run.down(cx),
+        "events" => run.events(cx),
+        "exec" => run.exec(cx),
+        "images" => run.images(cx),
+        "logs" => run.logs(cx),
+        "port" => run.port(cx),
+        "ps" => run.ps(cx),
+        "pull" => run.pull(cx),
+        "push" => run.push(cx),
+        "rm" => run.remove(cx),
+        "run" => run.one_off(cx),
+        "scale" => run.scale(cx),
+        "start" => run.start(cx),
+        "stop" => run.stop(cx, &flags.args, false).map(drop),
+        "top" => run.top(cx),
+        "up" => run.up(cx),
+        "wait" => run.wait(cx),
+        verb => run.to_each(cx, verb),
+    }
 }
 
-/// A file loaded and converted with nothing around it, for whoever tries many: how many services
-/// it has, or what Docker says of it.
-///
-/// # Errors
-///
-/// The text that `docker stack deploy` ends with.
-pub fn check(text: &[u8]) -> Result<usize, String> {
-    struct Alone;
-    impl Host for Alone {
-        fn read(&mut self, _: &str) -> Flow<Result<Vec<u8>, String>> {
-            Ok(Ok(Vec::new()))
-        }
-        fn warn(&mut self, _: String) {}
-    }
-    let run = || -> Flow<usize> {
-        let files = [parse(text)?];
-        let vars = Vars::from([("TAG".to_owned(), "latest".to_owned())]);
-        let project = load(&files, &Place { dir: "/root", vars: &vars }, &mut Alone)?;
-        drop(ignored(&files));
-        for (name, service) in &project.services {
-            if let Value::Object(service) = service {
-                convert::service("stack", name, service, &project).or_else(fail)?;
+/// The status and the last words of `docker-compose` when Ctrl+C ends it.
+pub(crate) fn aborted(env: &Env) -> (i32, String) {
+    (1, Voice { program: Standalone, ansi: env.stderr_tty }.logged("ERROR", "Aborting."))
+}
+
+/// A daemon's error without the words that Docker's own client puts before it.
+fn bare(text: &str) -> &str {
+    text.strip_prefix("Error response from daemon: ").unwrap_or(text)
+}
+
+/// Runs a command of `docker` whose errors and status go out as they are.
+fn docker(cx: &mut Cx<'_>, words: &[String]) -> Flow<i32> {
+    match cx.invoke(words) {
+        Ok(()) => Ok(0),
+        Err(Stop::Fail { code, text }) => {
+            if !text.is_empty() {
+                cx.err_line(text);
             }
+            Ok(code)
         }
-        Ok(project.services.len())
-    };
-    run().map_err(|stop| match stop {
-        crate::script::Stop::Fail { text, .. } => text,
-        crate::script::Stop::Pending => String::new(),
-    })
+        Err(Stop::Pending) => Err(Stop::Pending),
+    }
+}
+
+fn owned(words: &[&str]) -> Vec<String> {
+    words.iter().map(|word| (*word).to_owned()).collect()
+}
+
+/// The filter for what belongs to a project; without a name, to any project.
+fn of_project(name: &str) -> Filters {
+    let equals = if name.is_empty() { "" } else { "=" };
+    Filters::from([("label".to_owned(), [format!("{LABEL}project{equals}{name}")].into())])
+}
+
+/// A container with Compose's labels.
+struct Member(Box<ContainerInspect>);
+
+impl Member {
+    /// All of a project, the newest first.
+    fn all(cx: &mut Cx<'_>, project: &str) -> Flow<Vec<Self>> {
+        let Response::Containers(list) = cx.ask(Self::list(project))? else { return confused() };
+        let inspect = list.iter().map(|container| inspect(&container.id.to_string()));
+        let answers = cx.ask_all(inspect.collect())?.into_iter();
+        Ok(answers
+            .filter_map(|answer| match answer {
+                Ok(Response::Container(container)) => Some(Self(container)),
+                _ => None,
+            })
+            .collect())
+    }
+
+    fn list(project: &str) -> Request {
+        Request::ContainerList { all: true, limit: -1, size: false, filters: of_project(project) }
+    }
+
+    fn name(&self) -> &str {
+        self.0.summary.names.first().map_or("", String::as_str)
+    }
+
+    fn id(&self) -> String {
+        self.0.summary.id.to_string()
+    }
+
+    fn label(&self, key: &str) -> &str {
+        self.0.summary.labels.get(&format!("{LABEL}{key}")).map_or("", String::as_str)
+    }
+
+    fn service(&self) -> &str {
+        self.label("service")
+    }
+
+    fn number(&self) -> u32 {
+        self.label("container-number").parse().unwrap_or(0)
+    }
+
+    /// Whether `run` made it.
+    fn one_off(&self) -> bool {
+        self.label("oneoff") == "True"
+    }
+
+    fn status(&self) -> Status {
+        self.0.summary.state.status
+    }
+
+    fn running(&self) -> bool {
+        matches!(self.status(), Status::Running | Status::Paused | Status::Restarting)
+    }
+}
+
+fn inspect(container: &str) -> Request {
+    Request::ContainerInspect { container: container.to_owned(), size: false }
+}
+
+fn names(members: &[Member]) -> String {
+    members.iter().map(Member::name).collect::<Vec<_>>().join(", ")
+}
+
+impl Run<'_> {
+    fn service(&self, name: &str) -> Flow<&Service> {
+        let missing = || format!("{} such service: {name}", self.voice.pick("No", "no"));
+        self.project.service(name).map_or_else(|| fail(missing()), Ok)
+    }
+
+    /// The containers of these services; without names, of all that the file has.
+    fn members(&self, cx: &mut Cx<'_>, services: &[String], one_off: bool) -> Flow<Vec<Member>> {
+        for name in services {
+            self.service(name)?;
+        }
+        let mut members = Member::all(cx, &self.project.name)?;
+        members.retain(|member| {
+            let named = services.is_empty() || services.iter().any(|name| name == member.service());
+            named && (one_off || !member.one_off()) && self.service(member.service()).is_ok()
+        });
+        Ok(members)
+    }
+
+    /// The running container of a service that `--index` names.
+    fn indexed(&self, cx: &mut Cx<'_>, service: &str) -> Flow<Member> {
+        let index = self.flags.u64("index").unwrap_or(self.voice.pick(1, 0));
+        let members = self.members(cx, &owned(&[service]), false)?.into_iter();
+        let fits = |member: &Member| index == 0 || u64::from(member.number()) == index;
+        let found = members.filter(Member::running).filter(fits).min_by_key(Member::number);
+        let missing = match index {
+            _ if self.voice.is(Standalone) => format!("No container found for {service}_{index}"),
+            0 => format!("service \"{service}\" is not running"),
+            _ => format!("service \"{service}\" is not running container #{index}"),
+        };
+        found.map_or_else(|| fail(missing), Ok)
+    }
 }

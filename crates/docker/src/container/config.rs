@@ -81,7 +81,7 @@ type Exposed = BTreeSet<(u16, Protocol)>;
 fn ports(parsed: &Parsed) -> Result<(Bindings, Exposed), String> {
     let (mut bindings, mut exposed) = (Bindings::new(), Exposed::new());
     for value in parsed.list("publish") {
-        for mapping in parse::port_spec(&value)? {
+        for mapping in compose::syntax::port_spec(&value)? {
             let port = (mapping.container, mapping.protocol);
             exposed.insert(port);
             bindings
@@ -94,11 +94,11 @@ fn ports(parsed: &Parsed) -> Result<(Bindings, Exposed), String> {
         if value.contains(':') {
             return Err(format!("invalid port format for --expose: {value}"));
         }
-        let specs = parse::port_spec(&value)
+        let specs = compose::syntax::port_spec(&value)
             .map_err(|_| format!("invalid range format for --expose: {value}"))?;
         exposed.extend(specs.into_iter().map(|m| (m.container, m.protocol)));
     }
-    parse::few_ports(exposed.len())?;
+    compose::syntax::few_ports(exposed.len())?;
     Ok((bindings, exposed))
 }
 

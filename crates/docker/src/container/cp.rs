@@ -5,7 +5,6 @@
 //!
 //! **Left out:** tar streams (`-`) and file owners; directories come as their files.
 
-use crate::compose;
 use crate::prelude::*;
 use os::files::{Entry, Node};
 use os::tar;

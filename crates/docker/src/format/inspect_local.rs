@@ -3,7 +3,6 @@
 use super::inspect::{self, Obj, labels};
 use super::units;
 use crate::service::parse;
-use crate::values;
 use api::{
     ContainerInspect, ContainerStatusWord as Word, EndpointSettings, HealthConfig, ImageInspect,
     NetworkResource, NetworkService, NetworkTask, PortBinding, Protocol, VolumeResource,
@@ -232,7 +231,9 @@ fn limit(flag: &str, value: &str) -> Option<(&'static str, Value)> {
         "dns-option" => ("DnsOptions", words()),
         "group-add" => ("GroupAdd", words()),
         "ipc" => ("IpcMode", value.into()),
-        "kernel-memory" => ("KernelMemory", values::parse_bytes(value).unwrap_or(0).into()),
+        "kernel-memory" => {
+            ("KernelMemory", compose::syntax::parse_bytes(value).unwrap_or(0).into())
+        }
         "oom-kill-disable" => ("OomKillDisable", (value == "true").into()),
         "oom-score-adj" => ("OomScoreAdj", number()),
         "pid" => ("PidMode", value.into()),

@@ -44,7 +44,7 @@ pub(crate) fn given_environment(cx: &mut Cx<'_>, parsed: &Parsed, flag: &str) ->
 /// Lines of `--env-file` and `--label-file`, comments and blank lines left out (`opts/file.go`).
 pub(crate) fn env_file(cx: &mut Cx<'_>, file: &str) -> Flow<Vec<String>> {
     let bytes = crate::objects::read_file(cx, file)?;
-    ok(crate::env_file::lines(&bytes, file))
+    ok(compose::env_file::lines(&bytes, file))
 }
 
 /// Adds a variable in place of what it was before; the same word may stand there twice
@@ -422,7 +422,8 @@ fn container(
     env: Vec<String>,
     healthcheck: Option<HealthConfig>,
 ) -> Flow<ContainerSpec> {
-    let command = parsed.get("entrypoint").map(parse::shell_words).transpose().unwrap_or(None);
+    let command =
+        parsed.get("entrypoint").map(compose::syntax::shell_words).transpose().unwrap_or(None);
     let mut ulimits: Vec<Ulimit> =
         parsed.list("ulimit").iter().filter_map(|u| parse::ulimit(u).ok()).collect();
     ulimits.sort_by(|a, b| a.name.cmp(&b.name));

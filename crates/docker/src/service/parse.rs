@@ -1,11 +1,13 @@
 //! Small languages inside flag values: ports, mounts, networks, secrets, ulimits
 //! (docker/cli `opts/`, go-connections `nat`).
 
-use crate::values::{parse_bool, parse_bytes, parse_uint, quote};
+use crate::values::{parse_bool, parse_uint, quote};
 use api::{
-    FileReference, Labels, Mount, MountKind, NetworkAttachmentConfig, PortConfig, Protocol,
-    PublishMode, Ulimit,
+    FileReference, Labels, Mount, MountKind, NetworkAttachmentConfig, PortConfig, PublishMode,
+    Ulimit,
 };
+use compose::syntax::parse_bytes;
+use compose::syntax::{few_ports, port_range, port_spec, protocol};
 
 /// Whether a value is in the `key=value,…` form (Go: `\w+=\w+(,\w+=\w+)*` matches anywhere).
 fn is_long_syntax(text: &str) -> bool {
@@ -15,93 +17,6 @@ fn is_long_syntax(text: &str) -> bool {
             && text.get(..at).and_then(|s| s.chars().next_back()).is_some_and(word)
             && text.get(at + 1..).and_then(|s| s.chars().next()).is_some_and(word)
     })
-}
-
-/// A port mapping of the short form, one container port each.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct PortMapping {
-    pub(crate) ip: String,
-    /// Empty, a port or a range.
-    pub(crate) host: String,
-    pub(crate) container: u16,
-    pub(crate) protocol: Protocol,
-}
-
-fn protocol(text: &str) -> Option<Protocol> {
-    match text.to_ascii_lowercase().as_str() {
-        "tcp" => Some(Protocol::Tcp),
-        "udp" => Some(Protocol::Udp),
-        "sctp" => Some(Protocol::Sctp),
-        _ => None,
-    }
-}
-
-/// `8000` or `8000-8010` (nat.ParsePortRange).
-pub(crate) fn port_range(text: &str) -> Option<(u16, u16)> {
-    let (first, last) = text.split_once('-').unwrap_or((text, text));
-    let (first, last) = (first.parse().ok()?, last.parse().ok()?);
-    (first <= last).then_some((first, last))
-}
-
-/// nat.ParsePortSpec: `[[ip:]host:]container[/protocol]` with ranges.
-pub(crate) fn port_spec(raw: &str) -> Result<Vec<PortMapping>, String> {
-    let parts: Vec<&str> = raw.split(':').collect();
-    let (ip, host, container) = match parts.as_slice() {
-        [container] => (String::new(), "", *container),
-        [host, container] => (String::new(), *host, *container),
-        [ip @ .., host, container] => (ip.join(":"), *host, *container),
-        [] => (String::new(), "", ""),
-    };
-    let (container, proto) = container.split_once('/').unwrap_or((container, "tcp"));
-    if ip.contains(':') && !ip.starts_with('[') {
-        return Err(format!("Invalid ip address {ip}: address {ip}:: too many colons in address"));
-    }
-    let ip = ip.trim_start_matches('[').trim_end_matches(']').to_owned();
-    if !ip.is_empty() && ip.parse::<std::net::IpAddr>().is_err() {
-        return Err(format!("Invalid ip address: {ip}"));
-    }
-    if container.is_empty() {
-        return Err(format!("No port specified: {raw}<empty>"));
-    }
-    let (first, last) =
-        port_range(container).ok_or_else(|| format!("Invalid containerPort: {container}"))?;
-    let hosts = match host {
-        "" => None,
-        host => Some(port_range(host).ok_or_else(|| format!("Invalid hostPort: {host}"))?),
-    };
-    if let Some((low, high)) = hosts
-        && last - first != high - low
-        && last != first
-    {
-        return Err(format!(
-            "Invalid ranges specified for container and host Ports: {container} and {host}"
-        ));
-    }
-    let protocol = protocol(proto).ok_or_else(|| format!("Invalid proto: {proto}"))?;
-    few_ports(usize::from(last - first))?;
-    let mapping = |k: u16| PortMapping {
-        ip: ip.clone(),
-        host: match hosts {
-            None => String::new(),
-            Some((low, high)) if first == last && low != high => format!("{low}-{high}"),
-            Some((low, _)) => (low + k).to_string(),
-        },
-        container: first + k,
-        protocol,
-    };
-    Ok((0..=last - first).map(mapping).collect())
-}
-
-/// How many ports a service or a container may publish here. A swarm refuses a service that does
-/// not fit into one entry of its log (1.5 MB), but takes minutes over one with tens of thousands;
-/// an engine starts a proxy for each.
-const MOST_PORTS: usize = 5000;
-
-pub(crate) fn few_ports(count: usize) -> Result<(), String> {
-    if count <= MOST_PORTS {
-        return Ok(());
-    }
-    Err(crate::compose::too_many(MOST_PORTS, "portas num contêiner ou serviço"))
 }
 
 /// `--publish` of services, short or long.
@@ -406,35 +321,4 @@ pub(crate) fn ulimit(text: &str) -> Result<Ulimit, String> {
         ));
     }
     Ok(Ulimit { name: name.to_owned(), hard, soft })
-}
-
-/// Words of `--args` and `--entrypoint`, quoted as in a shell (google/shlex).
-pub(crate) fn shell_words(text: &str) -> Result<Vec<String>, String> {
-    let mut words = Vec::new();
-    let mut word: Option<String> = None;
-    let mut quote = None;
-    let mut chars = text.chars();
-    while let Some(c) = chars.next() {
-        match (quote, c) {
-            (Some(q), c) if c == q => quote = None,
-            (Some('\''), c) => word.get_or_insert_default().push(c),
-            (None, '\'' | '"') => {
-                quote = Some(c);
-                word.get_or_insert_default();
-            }
-            (_, '\\') => {
-                let Some(next) = chars.next() else {
-                    return Err("EOF found after escape character".to_owned());
-                };
-                word.get_or_insert_default().push(next);
-            }
-            (None, c) if c.is_whitespace() => words.extend(word.take()),
-            (_, c) => word.get_or_insert_default().push(c),
-        }
-    }
-    if quote.is_some() {
-        return Err("EOF found when expecting closing quote".to_owned());
-    }
-    words.extend(word);
-    Ok(words)
 }

@@ -3,7 +3,6 @@
 //! Docker: `cli/command/service/update.go`.
 
 use super::options::{self, FileKind};
-use super::parse;
 use crate::prelude::*;
 use crate::service::update_spec;
 
@@ -53,5 +52,5 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
 
 /// Words of `--args` and `--entrypoint`, checked when the flag was read.
 pub(crate) fn words(parsed: &Parsed, flag: &str) -> Option<Vec<String>> {
-    parsed.get(flag).and_then(|text| parse::shell_words(text).ok())
+    parsed.get(flag).and_then(|text| compose::syntax::shell_words(text).ok())
 }

@@ -1,14 +1,16 @@
 //! `docker stack deploy`: deploy a new stack or update an existing stack.
 //!
-//! Docker: `cli/command/stack/{deploy,loader,swarm}`; the file's format is in `compose`. Networks
-//! are made before secrets, configs and services are looked at, so a mistake in those leaves the
-//! networks behind, as with Docker.
+//! Docker: `cli/command/stack/{deploy,loader,swarm}`; the file's format is in `compose::stack`.
+//! Networks are made before secrets, configs and services are looked at, so a mistake in those
+//! leaves the networks behind, as with Docker.
 
-use super::{NAMESPACE, check, rm};
-use crate::compose::{self, Dict, Host, Place, Project, convert};
+use super::{NAMESPACE, check, convert, rm};
 use crate::prelude::*;
-use crate::service::options::{self, FileKind};
+use crate::service::options;
+use crate::service::options::FileKind;
 use api::{Annotations, ApiError, ConfigSpec, FileReference, Labels, SecretSpec, ServiceSpec};
+use compose::stack::{Host, Place, Project};
+use compose::{Dict, value};
 use serde_json::Value;
 
 static FLAGS: &[Flag] = &[
@@ -44,6 +46,8 @@ pub(crate) const COMMAND: Command = Command {
 struct Machine<'a, 'b>(&'a mut Cx<'b>);
 
 impl Host for Machine<'_, '_> {
+    type Error = crate::script::Stop;
+
     fn read(&mut self, path: &str) -> Flow<Result<Vec<u8>, String>> {
         self.0.read_file(path)
     }
@@ -125,12 +129,14 @@ fn load(cx: &mut Cx<'_>, files: &[String]) -> Flow<Project> {
     let dir = path.rsplit_once('/').map_or("/", |(dir, _)| if dir.is_empty() { "/" } else { dir });
     let mut dicts: Vec<Dict> = Vec::new();
     for file in files {
-        dicts.push(Dict::clone(&*cx.once(|cx| compose::parse(&objects::read(cx, file)?))?));
+        dicts.push(Dict::clone(
+            &*cx.once(|cx| Ok(compose::stack::parse(&objects::read(cx, file)?)?))?,
+        ));
     }
     let vars = &cx.env.vars;
-    let project = compose::load(&dicts, &Place { dir, vars }, &mut Machine(cx))?;
-    cx.err(compose::ignored(&dicts));
-    cx.no_effect(|| compose::keys::of_stack(&project));
+    let project = compose::stack::load(&dicts, &Place { dir, vars }, &mut Machine(cx))?;
+    cx.err(compose::stack::ignored(&dicts));
+    cx.no_effect(|| crate::keys::of_stack(&project));
     Ok(project)
 }
 
@@ -165,8 +171,8 @@ fn networks(cx: &mut Cx<'_>, stack: &str, project: &Project) -> Flow {
     let mut specs = Vec::new();
     for name in names {
         let network = project.networks.get(name).and_then(Value::as_object);
-        match network.filter(|network| convert::flag(network, "external")) {
-            Some(network) => external(cx, convert::text(network, "name"))?,
+        match network.filter(|network| value::flag(network, "external")) {
+            Some(network) => external(cx, value::text(network, "name"))?,
             None => specs.push(convert::network(stack, name, project)),
         }
     }
@@ -216,14 +222,14 @@ fn contents<'a>(
     let mut found = Vec::new();
     for (name, object) in section {
         let Value::Object(map) = object else { continue };
-        if convert::flag(map, "external") {
+        if value::flag(map, "external") {
             continue;
         }
-        let data = match convert::text(map, "driver") {
-            "" => objects::read(cx, convert::text(map, "file"))?,
+        let data = match value::text(map, "driver") {
+            "" => objects::read(cx, value::text(map, "file"))?,
             _ => Vec::new(),
         };
-        let name = convert::scoped(stack, name, Some(object));
+        let name = value::scoped(stack, name, Some(object));
         let labels: Labels = convert::stack_labels(stack, map);
         found.push((map, Annotations { name, labels }, data));
     }
@@ -237,8 +243,8 @@ fn secrets(cx: &mut Cx<'_>, stack: &str, section: &Dict) -> Flow {
         let spec = Box::new(SecretSpec {
             annotations,
             data,
-            driver: convert::text(map, "driver").to_owned(),
-            templating: convert::text(map, "template_driver").to_owned(),
+            driver: value::text(map, "driver").to_owned(),
+            templating: value::text(map, "template_driver").to_owned(),
         });
         let found = cx.try_ask(Request::SecretInspect { secret: name.clone() })?;
         let update = match found {
@@ -259,7 +265,7 @@ fn secrets(cx: &mut Cx<'_>, stack: &str, section: &Dict) -> Flow {
 fn configs(cx: &mut Cx<'_>, stack: &str, section: &Dict) -> Flow {
     for (map, annotations, data) in contents(cx, stack, section)? {
         let name = annotations.name.clone();
-        let templating = convert::text(map, "template_driver").to_owned();
+        let templating = value::text(map, "template_driver").to_owned();
         let spec = Box::new(ConfigSpec { annotations, data, templating });
         let found = cx.try_ask(Request::ConfigInspect { config: name.clone() })?;
         let update = match found {

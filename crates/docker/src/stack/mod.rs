@@ -1,5 +1,6 @@
 //! `docker stack`: one file a command.
 
+pub(crate) mod convert;
 pub(crate) mod deploy;
 pub(crate) mod ls;
 pub(crate) mod ps;

@@ -78,7 +78,7 @@ fn verbose(cx: &mut Cx<'_>, usage: &DiskUsage) -> Flow {
     let now = cx.now();
     let table = |title: &str, table, headers, rows| {
         let listing = Listing { type_name: "", table, quiet: "", headers, rows };
-        Ok(format!("{title}\n\n{}", listing.render("", false).or_else(fail)?))
+        listing.render("", false).map(|text| format!("{title}\n\n{text}"))
     };
     let images = table(
         "Images space usage:",

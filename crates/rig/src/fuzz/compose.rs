@@ -9,6 +9,7 @@ pub use files::file;
 use super::SECOND;
 use super::clock::Clock;
 use api::{ClusterSpec, Timestamp};
+use compose::project::Program;
 use files::Sort;
 use shell::{Desk, DeskInput};
 use std::fmt;
@@ -55,9 +56,9 @@ impl Files {
     fn try_one(&mut self, seed: u64, desk: &Desk) -> Result<(), String> {
         let (sort, text) = (Sort::of(seed), file(seed));
         let clock = Clock::start();
-        let loaded = catch_unwind(|| docker::compose::check(&text));
+        let loaded = catch_unwind(|| docker::check_stack(&text));
         let mut us = clock.elapsed().as_micros();
-        for program in [docker::Program::Standalone, docker::Program::Plugin] {
+        for program in [Program::Standalone, Program::Plugin] {
             let clock = Clock::start();
             let read = catch_unwind(|| docker::check_project(&text, program));
             us = us.max(clock.elapsed().as_micros());

@@ -28,6 +28,7 @@ pub(super) const LIBRARIES: &[&str] = &[
     "enxame-engine",
     "enxame-node",
     "enxame-lab",
+    "enxame-compose",
     "enxame-docker",
     "enxame-shell",
     "enxame-lesson",

@@ -51,8 +51,12 @@ const OURS: &[(&str, &[&str])] = &[
         "enxame-cases",
         &["enxame-lab", "enxame-node", "enxame-manager", "enxame-raft", "enxame-api", "enxame-sim"],
     ),
-    ("enxame-docker", &["enxame-api", "enxame-os", "enxame-template"]),
-    ("enxame-shell", &["enxame-docker", "enxame-lab", "enxame-sh", "enxame-os", "enxame-api"]),
+    ("enxame-compose", &["enxame-api", "enxame-template"]),
+    ("enxame-docker", &["enxame-compose", "enxame-api", "enxame-os", "enxame-template"]),
+    (
+        "enxame-shell",
+        &["enxame-docker", "enxame-compose", "enxame-lab", "enxame-sh", "enxame-os", "enxame-api"],
+    ),
     ("enxame-course", &[]),
     (
         "enxame-lesson",
@@ -85,6 +89,7 @@ const OURS: &[(&str, &[&str])] = &[
             "enxame-lesson",
             "enxame-shell",
             "enxame-docker",
+            "enxame-compose",
             "enxame-cases",
             "enxame-lab",
             "enxame-api",

@@ -2,9 +2,9 @@
 //! (docker/cli `image/build/context.go`).
 
 use super::ignore::Ignore;
-use crate::compose::absolute;
 use crate::prelude::*;
 use api::{BuildOptions, Timestamp};
+use compose::absolute;
 use os::files::{Entry, Node};
 use os::tar;
 

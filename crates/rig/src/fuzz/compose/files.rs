@@ -4,7 +4,7 @@
 //! part of the file, or what docker checks after the schema.
 
 use super::super::Draws;
-use docker::compose::schema::{Also, FILE, Kind, LATEST, Names, Schema};
+use compose::schema::{Also, FILE, Kind, LATEST, Names, Schema};
 use serde_json::{Map, Value};
 
 /// What a file is made for.

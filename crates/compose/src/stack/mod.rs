@@ -1,0 +1,177 @@
+//! Compose files, versions 3.0 to 3.9, as `docker stack deploy` reads them.
+//!
+//! | module | what it does | docker/cli |
+//! |---|---|---|
+//! | `template` | `${VARIABLES}` | `cli/compose/{interpolation,template}` |
+//! | `loader`, `short` | the short ways to write things made long | `cli/compose/loader` |
+//! | `merge` | several files as one | `cli/compose/loader/merge.go` |
+//!
+//! Where Docker goes through its maps in an order of chance, here it is the file's.
+//!
+//! **Left out:** credential specs (Windows only).
+
+mod loader;
+mod merge;
+pub(crate) mod short;
+pub(crate) mod template;
+
+use crate::schema::validate;
+use crate::{Dict, Vars, yaml};
+use serde_json::Value;
+use std::collections::BTreeSet;
+
+/// The surroundings that the reader of a file needs.
+pub trait Host {
+    /// What ends a load: a mistake in a file, or a reason of the host's own.
+    type Error: From<String>;
+    /// The contents of a file of the machine, or the system's words.
+    fn read(&mut self, path: &str) -> Result<Result<Vec<u8>, String>, Self::Error>;
+    /// A warning of the loader.
+    fn warn(&mut self, text: String);
+}
+
+/// The files of a stack, laid together.
+#[derive(Clone, Debug, Default)]
+pub struct Project {
+    /// The services, by their names in the file.
+    pub services: Dict,
+    /// The networks, by their names in the file.
+    pub networks: Dict,
+    /// The volumes, by their names in the file.
+    pub volumes: Dict,
+    /// The secrets, by their names in the file.
+    pub secrets: Dict,
+    /// The configs, by their names in the file.
+    pub configs: Dict,
+}
+
+/// Where a stack's files are, and the variables they may name.
+pub struct Place<'a> {
+    /// The folder of the first file.
+    pub dir: &'a str,
+    /// The client's variables.
+    pub vars: &'a Vars,
+}
+
+/// One file's text as a mapping.
+pub fn parse(bytes: &[u8]) -> Result<Dict, String> {
+    yaml::parse(bytes)
+}
+
+/// Loads parsed files; later ones are laid over earlier ones.
+pub fn load<H: Host>(files: &[Dict], place: &Place<'_>, host: &mut H) -> Result<Project, H::Error> {
+    let mut project: Option<Project> = None;
+    let version = files.first().map(validate::version).unwrap_or_default();
+    for file in files {
+        let own = validate::version(file);
+        if own != version {
+            return Err(format!(
+                "version mismatched between two composefiles : {version} and {own}"
+            )
+            .into());
+        }
+        let forbidden = used(file, FORBIDDEN);
+        if !forbidden.is_empty() {
+            let list = forbidden.join("\n\n");
+            return Err(format!("Compose file contains unsupported options:\n\n{list}\n").into());
+        }
+        let mut file = file.clone();
+        template::interpolate(&mut file, place.vars)?;
+        validate::validate(&file, &version)?;
+        let next = loader::sections(file, &version, place, host)?;
+        match &mut project {
+            None => project = Some(next),
+            Some(project) => merge::merge(project, next),
+        }
+    }
+    Ok(project.unwrap_or_default())
+}
+
+/// The warning about options without effect, before a stack is deployed.
+#[must_use]
+pub fn ignored(files: &[Dict]) -> String {
+    let unsupported: BTreeSet<&str> = services(files)
+        .flat_map(|service| UNSUPPORTED.iter().filter(|name| service.contains_key(**name)))
+        .copied()
+        .collect();
+    let mut text = String::new();
+    if !unsupported.is_empty() {
+        let list: Vec<&str> = unsupported.into_iter().collect();
+        text.push_str(&format!("Ignoring unsupported options: {}\n\n", list.join(", ")));
+    }
+    let mut deprecated: Vec<String> =
+        files.iter().flat_map(|file| used(file, DEPRECATED)).collect();
+    deprecated.sort();
+    deprecated.dedup();
+    if !deprecated.is_empty() {
+        let list = deprecated.join("\n\n");
+        text.push_str(&format!("Ignoring deprecated options:\n\n{list}\n\n"));
+    }
+    text
+}
+
+fn services(files: &[Dict]) -> impl Iterator<Item = &Dict> {
+    files
+        .iter()
+        .filter_map(|file| file.get("services")?.as_object())
+        .flat_map(|services| services.values().filter_map(Value::as_object))
+}
+
+/// Lines for the options of a list that some service has.
+fn used(file: &Dict, list: &[(&str, &str)]) -> Vec<String> {
+    list.iter()
+        .filter(|(name, _)| {
+            services(std::slice::from_ref(file)).any(|service| service.contains_key(*name))
+        })
+        .map(|(name, why)| format!("{name}: {why}"))
+        .collect()
+}
+
+static UNSUPPORTED: &[&str] = &[
+    "build",
+    "cgroup_parent",
+    "cgroupns_mode",
+    "devices",
+    "domainname",
+    "external_links",
+    "ipc",
+    "links",
+    "mac_address",
+    "network_mode",
+    "pid",
+    "privileged",
+    "restart",
+    "security_opt",
+    "shm_size",
+    "userns_mode",
+];
+
+static DEPRECATED: &[(&str, &str)] = &[
+    ("container_name", "Setting the container name is not supported."),
+    (
+        "expose",
+        "Exposing ports is unnecessary - services on the same network can access each other's \
+         containers on any port.",
+    ),
+];
+
+const RESOURCES: &str = "Set resource limits using deploy.resources";
+
+static FORBIDDEN: &[(&str, &str)] = &[
+    ("cpu_quota", RESOURCES),
+    ("cpu_shares", RESOURCES),
+    ("cpuset", RESOURCES),
+    ("extends", "Support for `extends` is not implemented yet."),
+    ("mem_limit", RESOURCES),
+    ("memswap_limit", RESOURCES),
+    (
+        "volume_driver",
+        "Instead of setting the volume driver on the service, define a volume using the \
+         top-level `volumes` option and specify the driver there.",
+    ),
+    (
+        "volumes_from",
+        "To share a volume between services, define it using the top-level `volumes` option and \
+         reference it from each service that shares it using the service-level `volumes` option.",
+    ),
+];

@@ -1,0 +1,128 @@
+//! A value as YAML, laid out as PyYAML does for `docker-compose`, or yaml.v3 for the plugin.
+//!
+//! **Left out:** PyYAML's anchors for what `extends` shares, and its folding of texts with escapes.
+
+use super::Dialect;
+use super::resolve::plain;
+use crate::project::Program;
+use crate::project::Program::{Plugin, Standalone};
+use serde_json::Value;
+
+/// PyYAML folds a text at the first blank behind this column.
+const WIDTH: usize = 80;
+
+/// Keys that the plugin writes before the others, in this order.
+const FIRST: &str = "name profiles services context dockerfile mode host_ip type source target \
+                     published protocol read_only test timeout interval networks volumes \
+                     secrets configs";
+
+/// The text of a value, with a last line break.
+#[must_use]
+pub fn yaml(value: &Value, program: Program) -> String {
+    let mut writer = Writer { text: String::new(), program };
+    writer.value(value, 0, true);
+    writer.text + "\n"
+}
+
+struct Writer {
+    text: String,
+    program: Program,
+}
+
+impl Writer {
+    fn line(&mut self, indent: usize) {
+        self.text.push('\n');
+        self.text.push_str(&" ".repeat(indent));
+    }
+
+    /// `here`: the first entry goes where the cursor is, as behind a dash.
+    fn value(&mut self, value: &Value, indent: usize, mut here: bool) {
+        match value {
+            Value::Object(map) if !map.is_empty() => {
+                // a service's own keys are in alphabetic order, but for its profiles
+                let ranked = |key: &str| {
+                    self.program == Plugin
+                        && (indent != 4 || matches!(key, "profiles" | "name"))
+                        && indent != 2
+                };
+                let rank =
+                    |key: &str| FIRST.split(' ').position(|first| first == key && ranked(key));
+                let mut keys: Vec<&String> = map.keys().collect();
+                keys.sort_by_cached_key(|key| (rank(key).unwrap_or(usize::MAX), *key));
+                for (key, value) in keys.into_iter().filter_map(|key| Some((key, map.get(key)?))) {
+                    if !std::mem::take(&mut here) {
+                        self.line(indent);
+                    }
+                    self.scalar(key, None);
+                    self.text.push(':');
+                    let flat = self.program == Standalone && value.is_array();
+                    self.value(value, if flat { indent } else { indent + 2 }, false);
+                }
+            }
+            Value::Array(list) if !list.is_empty() => {
+                for item in list {
+                    if !std::mem::take(&mut here) {
+                        self.line(indent);
+                    }
+                    self.text.push_str("- ");
+                    self.value(item, indent + 2, true);
+                }
+            }
+            scalar => {
+                if !here {
+                    self.text.push(' ');
+                }
+                match scalar {
+                    Value::String(text) => self.scalar(text, Some(indent)),
+                    other => self.text.push_str(&other.to_string()),
+                }
+            }
+        }
+    }
+
+    /// A text, quoted if it has to be. Only a value has an `indent` for further lines.
+    fn scalar(&mut self, text: &str, indent: Option<usize>) {
+        let truth = plain(&text.to_lowercase(), Dialect::Stack).is_boolean();
+        let other = !plain(text, Dialect::Python).is_string();
+        let odd = text.contains(|c: char| c.is_control() && c != '\n')
+            || text.contains(" \n")
+            || (self.program == Standalone && text.contains("\n "));
+        if truth || odd || (other && self.program == Plugin) {
+            return self.text.push_str(&Value::from(text).to_string());
+        }
+        if let Some(indent) = indent.filter(|_| self.program == Plugin && text.contains('\n')) {
+            self.text.push_str(if text.ends_with('\n') { "|" } else { "|-" });
+            for line in text.lines() {
+                self.line(if line.is_empty() { 0 } else { indent });
+                self.text.push_str(line);
+            }
+            return;
+        }
+        let quoted = other
+            || text.starts_with(|c| " #,[]{}&*!|>'\"%@`".contains(c))
+            || ["-", "?"].contains(&text.split(' ').next().unwrap_or(""))
+            || text.ends_with([' ', ':'])
+            || [": ", " #", "\n"].iter().any(|mark| text.contains(mark));
+        let text = if quoted { format!("'{}'", text.replace('\'', "''")) } else { text.to_owned() };
+        let Some(indent) = indent.filter(|_| self.program == Standalone) else {
+            return self.text.push_str(&text);
+        };
+        let mut column = self.text.rsplit('\n').next().map_or(0, |line| line.chars().count());
+        let (mut letters, mut before) = (text.chars().peekable(), ' ');
+        while let Some(c) = letters.next() {
+            let next = letters.peek().copied().unwrap_or(' ');
+            let folds = c == ' ' && column > WIDTH && before != ' ' && next != ' ';
+            if c == '\n' {
+                self.text.push('\n');
+            }
+            if folds || (c == '\n' && next != '\n') {
+                self.line(indent);
+                column = indent;
+            } else if c != '\n' {
+                self.text.push(c);
+                column += 1;
+            }
+            before = c;
+        }
+    }
+}
