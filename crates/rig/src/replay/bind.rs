@@ -1,7 +1,7 @@
-//! Recorded ids, names and tokens, and what stands for them in the simulation.
+//! Maps recorded ids, names and tokens to their counterparts in the simulation.
 //!
-//! A pair is bound where both first appear in the same place of an agreeing output. A later
-//! command is translated word by word, prefixes of ids too.
+//! Two values are bound when they first appear in the same place of outputs that agree. Later
+//! commands are translated word by word, including prefixes of ids.
 
 use crate::replay::compare::Yardstick;
 use regex::Regex;
@@ -13,8 +13,8 @@ const VERBS: &str = "ps inspect rm scale update logs rollback exec kill stop sta
 /// Flags without a value that stand before an id.
 const SWITCHES: &str = "-it -ti -i -f -d -a -q --force --no-trunc --follow --timestamps --pretty";
 
-/// Whether a short word after this may be the beginning of an id: an argument of a command that
-/// takes one, not the value of a flag.
+/// Whether a short word that follows `before` may be the prefix of an id. It must be an argument of
+/// a verb that takes ids, and not the value of a flag.
 fn may_be_prefix(before: &str) -> bool {
     let listed = |list: &str, word: &str| list.split_whitespace().any(|w| w == word);
     let mut words = before.split_whitespace();
@@ -23,29 +23,29 @@ fn may_be_prefix(before: &str) -> bool {
     before.ends_with("id=") || (before.ends_with(' ') && verb && !valued)
 }
 
-/// A command as it is typed.
+/// A recorded command, translated for the simulation.
 pub(crate) struct Translated {
-    /// The line.
+    /// The line to type.
     pub(crate) line: String,
-    /// Prefixes that became others: (recorded, simulated).
+    /// The prefixes of ids that were replaced, as pairs of recorded and simulated.
     pub(crate) short: Vec<(String, String)>,
 }
 
-/// What is bound so far.
+/// The values that are bound so far.
 pub(crate) struct Bindings {
     values: Regex,
     words: Regex,
-    /// Recorded → simulated.
+    /// The simulated value of each recorded one.
     bound: BTreeMap<String, String>,
-    /// Which of equal nodes a task is on is drawn: host names do not tell rows apart.
+    /// Host names, which are masked to pair rows: the scheduler draws among equally good nodes.
     hosts: Vec<String>,
 }
 
 impl Bindings {
-    /// Nothing bound.
+    /// Starts with no value bound.
     ///
     /// # Errors
-    /// Only if a rule is no expression.
+    /// If one of the regular expressions does not compile.
     pub(crate) fn new(hosts: impl IntoIterator<Item = String>) -> Result<Self, regex::Error> {
         Ok(Self {
             values: Regex::new(concat!(
@@ -60,7 +60,7 @@ impl Bindings {
         })
     }
 
-    /// Learns from two agreeing outputs.
+    /// Binds the values of two outputs that agree.
     pub(crate) fn learn(&mut self, yard: &Yardstick, recorded: &str, simulated: &str) {
         self.learn_by(recorded, simulated, |line| yard.plain(line));
         let hosts = self.hosts.clone();
@@ -73,7 +73,7 @@ impl Bindings {
         });
     }
 
-    /// Learns from the lines that two outputs have in common.
+    /// Binds the values of those lines that two differing outputs have in common.
     pub(crate) fn learn_lines(&mut self, yard: &Yardstick, recorded: &str, simulated: &str) {
         self.learn_by(recorded, simulated, |line| yard.plain(line));
     }
@@ -106,26 +106,25 @@ impl Bindings {
         }
     }
 
-    /// Binds one pair, unless the recorded one is bound already.
+    /// Binds one pair, unless the recorded value is bound already.
     pub(crate) fn bind(&mut self, recorded: &str, simulated: &str) {
         self.bound.entry(recorded.to_owned()).or_insert_with(|| simulated.to_owned());
     }
 
-    /// Whether something bound begins so.
+    /// Whether a bound recorded value begins with this prefix.
     #[must_use]
     pub(crate) fn knows_prefix(&self, recorded: &str) -> bool {
         let next = self.bound.range(recorded.to_owned()..).next();
         next.is_some_and(|(known, _)| known.starts_with(recorded))
     }
 
-    /// Whether this simulated value stands for something.
+    /// Whether a recorded value is already bound to a simulated one with this prefix.
     #[must_use]
     pub(crate) fn is_taken(&self, simulated: &str) -> bool {
         self.bound.values().any(|known| known.starts_with(simulated))
     }
 
-    /// A recorded command as it is typed in the simulation, and the short words that became
-    /// others (recorded, simulated): an output that repeats them is read back.
+    /// Translates a recorded command. Words in `names` stay as they are.
     #[must_use]
     pub(crate) fn translate(&self, command: &str, names: &BTreeSet<String>) -> Translated {
         let mut short = Vec::new();
@@ -151,7 +150,7 @@ impl Bindings {
         Translated { line, short }
     }
 
-    /// An output in which the short words typed stand as they were typed in the recording.
+    /// Restores the recorded prefixes in an output that repeats the translated ones.
     #[must_use]
     pub(crate) fn read_back(&self, screen: &str, short: &[(String, String)]) -> String {
         if short.is_empty() {
@@ -171,7 +170,8 @@ impl Bindings {
             return Some(found.clone());
         }
         if word.starts_with("SWMTKN-") {
-            // another secret of a known swarm: the part that names the swarm is translated
+            // For an unknown token of a known swarm, only the part that names the swarm is
+            // translated.
             let (swarm, secret) = word.rsplit_once('-')?;
             let (_, ours) = self.bound.iter().find(|(r, _)| r.starts_with(swarm))?;
             let (ours, _) = ours.rsplit_once('-')?;
@@ -182,7 +182,7 @@ impl Bindings {
         if !id_like || (number && word.len() < 4) {
             return None;
         }
-        // a prefix of an id: all ids it may mean must become one simulated prefix
+        // A prefix is translated only if all ids that it matches give the same simulated prefix.
         let mut found: Option<String> = None;
         for (recorded, simulated) in self.bound.range(word.to_owned()..) {
             if !recorded.starts_with(word) {

@@ -1,8 +1,8 @@
-//! Whether a replayed screen says what the recorded one says: the yardstick's rules in Rust.
+//! Compares replayed screens with recorded ones, by the rules of the recordings' `compare.py`.
 //!
-//! The normalisation is that of the recordings' own `compare.py`: generated values become
-//! placeholders, wrapped lines are joined, rows of a table are sorted by groups of history.
-//! A test runs both over one replay and asks for the same verdicts.
+//! Generated values become placeholders, wrapped lines are joined, and the rows of a table are
+//! sorted, each with its history. A test runs both implementations over one replay and demands the
+//! same score.
 
 use crate::replay::recording::{Recording, Step};
 use regex::{Captures, Regex};
@@ -15,7 +15,7 @@ const WIDTH: usize = 200;
 /// What a replay gives for one command step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Shown {
-    /// As a terminal shows it after all redraws, unwrapped.
+    /// The output as a terminal shows it after all redraws, without wrapping.
     pub screen: String,
     /// Exit status.
     pub exit: i32,
@@ -32,11 +32,11 @@ pub enum Item {
 
 enum Mark {
     Text(&'static str),
-    /// Placeholder, then the first group.
+    /// A placeholder, followed by the match's first group.
     Group(&'static str),
-    /// Placeholder if there is a letter and a digit in it.
+    /// A placeholder, if the match holds both a letter and a digit.
     Mixed(&'static str),
-    /// The first group, then a text.
+    /// The match's first group, followed by this text.
     After(&'static str),
 }
 
@@ -52,7 +52,7 @@ impl Yardstick {
     /// Compiles the rules.
     ///
     /// # Errors
-    /// Only if a rule is no expression.
+    /// If one of the regular expressions does not compile.
     pub fn new() -> Result<Self, regex::Error> {
         let age = concat!(
             r"(?:(?:less|Less) than a second|(?:about|About) (?:a|an) (?:second|minute|hour)|",
@@ -123,7 +123,7 @@ impl Yardstick {
             .into_owned()
     }
 
-    /// A line with placeholders.
+    /// Replaces the generated values of a line with placeholders.
     #[must_use]
     pub fn plain(&self, line: &str) -> String {
         let mut line = line.to_owned();
@@ -150,7 +150,7 @@ impl Yardstick {
         while let Some(line) = lines.next() {
             if line.is_empty() || !self.header.is_match(line) || self.cells(line) < 2 {
                 let item = Item::Line(self.plain(line));
-                // a progress display without a terminal repeats its lines as often as it polls
+                // Without a terminal a progress display repeats its lines at each poll.
                 let polled = line.starts_with("overall progress: ") || line.starts_with("verify: ");
                 if !polled || out.last() != Some(&item) {
                     out.push(item);
@@ -207,20 +207,22 @@ impl Yardstick {
     }
 }
 
-/// The cell of a column of ids: one id in fifty has no digit and was taken for a word.
+/// Masks the cell of a column of ids. One id in fifty has no digit, so the rules take it for a
+/// word.
 fn id_cell(value: String) -> String {
     let (id, own) = value.strip_suffix(" *").map_or((value.as_str(), ""), |id| (id, " *"));
     let letters = id.bytes().all(|b| b.is_ascii_digit() || b.is_ascii_lowercase());
     if letters && matches!(id.len(), 12 | 25) { format!("<id>{own}") } else { value }
 }
 
-/// After Ctrl-C the wrapping shell gave 130 in some recordings and docker's own 0 in others.
+/// Whether two exit statuses agree. After Ctrl+C some recordings have the wrapping shell's 130, and
+/// others docker's own 0.
 fn same_exit(step: &Step, one: i32, other: i32) -> bool {
     let pair = (one.min(other), one.max(other));
     one == other || (step.ctrl_c_sent.is_some_and(|n| n > 0) && pair == (0, 130))
 }
 
-/// Lines as the recorded terminal shows them: wrapped at its width, without blanks at the end.
+/// Wraps lines at the recorded terminal's width, and drops blanks at their ends.
 #[must_use]
 pub fn wrap(text: &str) -> String {
     let mut rows = Vec::new();
@@ -237,7 +239,7 @@ pub fn wrap(text: &str) -> String {
     rows.join("\n")
 }
 
-/// Joins what the terminal wrapped at its width.
+/// Joins the rows that the terminal wrapped at its width.
 fn unwrap(text: &str) -> Vec<String> {
     let text = text.replace('\r', "");
     let lines: Vec<&str> = text.split('\n').collect();
@@ -291,7 +293,7 @@ fn columns(header: &str) -> Vec<(usize, String)> {
     out
 }
 
-/// Rows that follow one another as history stay behind their first row; groups are sorted.
+/// Sorts the rows of a table. Rows of history (`\_`) stay behind the row that they belong to.
 fn group(rows: Vec<Vec<String>>) -> Vec<Vec<Vec<String>>> {
     let mut groups: Vec<Vec<Vec<String>>> = Vec::new();
     for row in rows {
@@ -305,21 +307,21 @@ fn group(rows: Vec<Vec<String>>) -> Vec<Vec<Vec<String>>> {
     groups
 }
 
-/// How far a replay agrees: commands weighted so that a poll counts once.
+/// The agreement of a replay with its recording. The repetitions of a poll count as one command.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Score {
-    /// Sum of the shares that agree.
+    /// The sum over all distinct commands of the share of their repetitions that agree.
     pub agree: f64,
-    /// Distinct commands (a poll is one).
+    /// The number of distinct commands; a poll is one.
     pub distinct: usize,
-    /// Command steps.
+    /// The number of command steps.
     pub steps: usize,
-    /// Steps that differ, by their place.
+    /// The indexes of the steps that differ.
     pub misses: Vec<usize>,
 }
 
 impl Score {
-    /// Hundredths that agree.
+    /// The agreement in percent.
     #[must_use]
     pub fn percent(&self) -> f64 {
         let all = u32::try_from(self.distinct.max(1)).unwrap_or(u32::MAX);

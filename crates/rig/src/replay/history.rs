@@ -1,6 +1,6 @@
-//! The tasks that a recording shows, read ahead: where each went, whether it had to wait for a
-//! node, and about when it was made. Tables of tasks tell most; the names of containers and the
-//! beginnings of log lines tell where a task ran that no table shows.
+//! Collects the tasks that a recording shows: the node of each, whether it waited for one, and
+//! roughly when it was made. Most come from tables of tasks. Names of containers and prefixes of
+//! log lines place the tasks that no table shows.
 
 use crate::replay::recording::{Recording, Step};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -10,23 +10,23 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 pub(crate) struct Shown {
     service: String,
     slot: String,
-    /// Without a digest; empty: never shown.
+    /// Its image without the digest; empty if no table showed it.
     pub(crate) image: String,
-    /// Empty: never shown with one.
+    /// Its node; empty if no output showed one.
     pub(crate) node: String,
-    /// It was first seen waiting, with the reason why no node takes it.
+    /// Whether it was first shown without a node, with the error "no suitable node".
     pub(crate) waits: bool,
-    /// Milliseconds since the scenario's start when its first state was reached that is known of.
+    /// The time of its earliest recorded state, in ms since the scenario's start.
     pub(crate) made: i64,
     /// The first twelve characters of its id.
     pub(crate) id: String,
     /// Its state in the row that showed it, such as `Starting`.
     pub(crate) state: String,
-    /// Until then it was shown as the task that its slot wants, ms.
+    /// The last time at which a table showed it with the desired state Running or Ready, in ms.
     wanted_until: i64,
 }
 
-/// The lab may replace a task so much earlier than the recording did, ms.
+/// The lab may replace a task this much earlier than the recorded swarm did.
 const EARLY_MS: i64 = 2_000;
 
 /// A service and the number of a slot.
@@ -38,24 +38,24 @@ impl Shown {
     }
 }
 
-/// All tasks shown.
+/// All recorded tasks, and which of them have been matched with tasks of the lab.
 #[derive(Clone)]
 pub(crate) struct History {
     tasks: Vec<Shown>,
-    /// Those not yet met, by slot, oldest first.
+    /// The indexes of each slot's unmatched tasks, oldest first.
     queues: BTreeMap<Slot, VecDeque<usize>>,
-    /// The one that was met last, by slot.
+    /// The index of each slot's last matched task.
     met: BTreeMap<Slot, usize>,
-    /// Names of services that no command gave, in order.
+    /// The generated names of services, in the order of their first appearance.
     generated: VecDeque<String>,
     /// Names of all services.
     known: BTreeSet<String>,
-    /// What stands for which simulated generated name.
+    /// The recorded name for each name that the lab generated.
     names: BTreeMap<String, String>,
 }
 
 impl History {
-    /// Reads ahead.
+    /// Collects the tasks of a whole recording.
     #[must_use]
     pub(crate) fn new(recording: &Recording) -> Self {
         let mut history = Self {
@@ -72,7 +72,7 @@ impl History {
         for step in steps {
             let now = i64::try_from(step.t + step.ms).unwrap_or(i64::MAX);
             let rows = tasks(&step.screen, now).into_iter().rev();
-            // a long line is broken on a terminal, and whole in the run without one
+            // A terminal wraps long lines; the run without one keeps them whole.
             let whole = step.stdout.as_ref().unwrap_or(&step.screen);
             for task in rows.chain(containers(whole, &step.node, now)) {
                 let named = step.cmd.contains(&task.service);
@@ -110,14 +110,14 @@ impl History {
         history
     }
 
-    /// The task that was met last, if its slot still wants it later. It was met too early, in the
-    /// place of a task that no table shows.
+    /// Returns the slot's last matched task if the recording still wants it after `now`. That task
+    /// was matched too early, in place of one that no table shows.
     fn met_early(&self, slot: &Slot, image: &str, now: i64) -> Option<&Shown> {
         let task = self.tasks.get(*self.met.get(slot)?)?;
         (task.is_of(image) && task.wanted_until > now + EARLY_MS).then_some(task)
     }
 
-    /// The next recorded task of a slot with this image; it and those before it are met now.
+    /// Takes a slot's next recorded task with this image, and drops the unmatched tasks before it.
     pub(crate) fn take(
         &mut self,
         service: &str,
@@ -139,7 +139,7 @@ impl History {
         self.tasks.get(at).cloned()
     }
 
-    /// When the next recorded task of a slot with this image was made.
+    /// The time at which a slot's next recorded task with this image was made.
     pub(crate) fn made(&mut self, service: &str, slot: u64, image: &str) -> Option<i64> {
         let key = (self.recorded_name(service), slot.to_string());
         let queue = self.queues.get(&key)?;
@@ -160,7 +160,7 @@ impl History {
     }
 }
 
-/// Slot 0 of a job is named after its node.
+/// The slot in a task's name. A task without a slot has its node's id there, and counts as slot 0.
 fn slot_of(word: &str) -> String {
     if word.len() == 25 { "0" } else { word }.to_owned()
 }
@@ -170,7 +170,7 @@ fn bare(image: &str) -> &str {
     image.split('@').next().unwrap_or(image)
 }
 
-/// Rows of tables of tasks.
+/// Reads the tasks of the tables on a screen.
 pub(crate) fn tasks(screen: &str, now: i64) -> Vec<Shown> {
     const HEADS: [&str; 7] =
         ["NAME", "IMAGE", "NODE", "DESIRED STATE", "CURRENT STATE", "ERROR", "PORTS"];
@@ -184,7 +184,7 @@ pub(crate) fn tasks(screen: &str, now: i64) -> Vec<Shown> {
             continue;
         }
         let Some([name, image, node, desired, current, error, ports]) = columns else { continue };
-        // an ellipsis is three bytes long
+        // The columns are byte offsets, and an ellipsis takes three bytes.
         let end = line.len().min(ports + 2 * line.matches('…').count());
         let cell = |from: usize, to: usize| line.get(from..to.min(line.len())).map(str::trim);
         let (Some(id), Some(title), Some(kind), Some(host), Some(state)) = (
@@ -201,7 +201,7 @@ pub(crate) fn tasks(screen: &str, now: i64) -> Vec<Shown> {
             && state.starts_with("Running")
             && let Some(newer) = out.last_mut()
         {
-            // Of two tasks of one age, the one whose predecessor still runs came later.
+            // Of two tasks with the same age, the one whose predecessor still runs was made later.
             newer.made += 1;
         }
         let title = title.trim_start_matches("\\_ ");
@@ -224,7 +224,8 @@ pub(crate) fn tasks(screen: &str, now: i64) -> Vec<Shown> {
     out
 }
 
-/// Names of tasks' containers, `web.1.ID`, which stand where they run, or `web.1.ID@NODE`.
+/// Reads tasks from the names of their containers. `web.1.ID` runs on the machine that printed it,
+/// and `web.1.ID@NODE` on the machine that it names.
 fn containers(screen: &str, node: &str, now: i64) -> Vec<Shown> {
     let of_name = |c: char| c.is_ascii_alphanumeric() || "_.-@".contains(c);
     let mut out = Vec::new();
@@ -257,7 +258,7 @@ fn containers(screen: &str, node: &str, now: i64) -> Vec<Shown> {
     out
 }
 
-/// `Running 34 seconds ago` → 34,000.
+/// The age in a text, in ms: 34,000 for `Running 34 seconds ago`.
 fn age_ms(state: &str) -> i64 {
     let words: Vec<&str> = state.split_whitespace().collect();
     let pairs = words.windows(2).filter_map(|pair| match pair {

@@ -1,45 +1,45 @@
-//! Ids of what the recorder set up without showing it.
+//! Chooses the ids of objects that the recorder set up without showing them.
 //!
-//! An id is drawn at random. Commands of a later step name such objects by prefixes, and the
-//! answers tell how many of them had it: "service 0 is ambiguous (2 matches found)". The draws of
-//! the set-up's own objects are steered so that as many have it here; what a prefix that fits
-//! several is answered with stays the engine's business.
+//! Ids are random. Later commands name such objects by prefixes, and the answers tell how many ids
+//! matched: "service 0 is ambiguous (2 matches found)". The set-up's draws are steered so that as
+//! many match in the lab. The answer to an ambiguous prefix still comes from the engine.
 
 use crate::replay::recording::{Recording, Step, unbase64};
 use regex::Regex;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// What is known of one kind of objects (`service`, `container`, …).
+/// What the recording reveals about the ids of one kind of object (`service`, `container`, …).
 #[derive(Clone, Debug, Default)]
 struct Kind {
-    /// The id, or its beginning, by the object's name.
+    /// Each object's id or the prefix of it, by the object's name.
     named: BTreeMap<String, String>,
-    /// Ids shown whose object's name is not known.
+    /// Shown ids whose object's name is unknown.
     loose: VecDeque<String>,
-    /// How many objects had an id that begins so.
+    /// The number of objects that each ambiguous prefix matched.
     counts: BTreeMap<String, usize>,
-    /// Beginnings that were typed: nobody else's id begins so.
+    /// The prefixes that were typed. No other id may begin with one of them.
     typed: BTreeSet<String>,
 }
 
-/// An id does not by chance begin with a longer name.
+/// The longest name that an id may begin with by chance.
 const NAME: usize = 5;
 
-/// Ids to be drawn.
+/// The ids, process numbers and keys that the replay has yet to draw.
 pub(crate) struct Ids {
     kinds: BTreeMap<String, Kind>,
-    /// Number of a container's program on the recorder's host, by the container's name.
+    /// The process number of each container on the recorder's host, by the container's name.
     pids: BTreeMap<String, u32>,
-    /// Public keys of root certificates, and when each was shown first.
+    /// The draws for each root certificate's public key, after the time at which it was first
+    /// shown.
     keys: Vec<(u64, Vec<u64>)>,
     made: u64,
 }
 
 impl Ids {
-    /// Reads ahead.
+    /// Collects the ids of a whole recording.
     ///
     /// # Errors
-    /// Only if a rule is no expression.
+    /// If one of the regular expressions does not compile.
     pub(crate) fn new(recording: &Recording) -> Result<Self, regex::Error> {
         let counted = [
             Regex::new(concat!(
@@ -86,7 +86,8 @@ impl Ids {
             }
             shown(&mut kinds, step);
         }
-        // a name tells more than an id alone; nothing is steered where no prefix was typed
+        // An id with a name need not be drawn again as a loose one. A kind without typed prefixes
+        // needs no steering.
         for kind in kinds.values_mut() {
             let named: Vec<String> = kind.named.values().cloned().collect();
             kind.loose.retain(|id| !named.iter().any(|known| id.starts_with(known)));
@@ -96,14 +97,14 @@ impl Ids {
         Ok(Self { kinds, pids, keys, made: 0 })
     }
 
-    /// The number of the program in the container that a command makes, if it is ever shown.
+    /// The process number of the container that a command makes, if the recording shows it.
     #[must_use]
     pub(crate) fn pid_for(&self, command: &str) -> Option<u32> {
         let (kind, name) = made(command)?;
         self.pids.get(&name).copied().filter(|pid| kind == "container" && *pid > 0)
     }
 
-    /// The draws for the key of the root certificate of a swarm that begins at an instant.
+    /// The draws for the root certificate's key of a swarm that is made at the time `t`.
     #[must_use]
     pub(crate) fn key_from(&self, t: u64) -> Option<&[u64]> {
         self.keys.iter().find(|(shown, _)| *shown >= t).map(|(_, draws)| draws.as_slice())
@@ -116,7 +117,8 @@ impl Ids {
         self.kinds.get_key_value(kind).map(|(kind, _)| kind.as_str())
     }
 
-    /// Objects of that kind are there before the set-up: (kind, their ids).
+    /// Notes the `ids` that exist before the set-up, and plans the further ids that each ambiguous
+    /// prefix needs.
     pub(crate) fn there_are(&mut self, kind: &str, ids: &[&str]) {
         let Some(kind) = self.kinds.get_mut(kind) else { return };
         for (prefix, n) in std::mem::take(&mut kind.counts) {
@@ -127,9 +129,9 @@ impl Ids {
         }
     }
 
-    /// Draws of a swarm's ids as they come. The yardstick knows an id by a digit among the twelve
-    /// characters of a table: one without is not drawn, nor one that begins with a name that
-    /// somebody chose and may type.
+    /// The draws for `count` arbitrary swarm ids. The yardstick recognises an id by a digit among
+    /// its first twelve characters, so each has one. None begins with a chosen name, which a
+    /// command may type.
     pub(crate) fn any(&mut self, count: usize, names: &BTreeSet<String>) -> Vec<u64> {
         let unlucky = |id: &str| {
             !id.bytes().take(12).any(|b| b.is_ascii_digit())
@@ -146,8 +148,7 @@ impl Ids {
         draws
     }
 
-    /// Another id for a machine's own network, if this one begins as a typed prefix of other
-    /// networks.
+    /// A new id for a machine's built-in network, if its present id matches a typed prefix.
     pub(crate) fn instead_of(&mut self, network: &str) -> Option<String> {
         let typed = &self.kinds.get("network")?.typed;
         let fits = |id: &str| typed.iter().any(|prefix| id.starts_with(prefix));
@@ -176,7 +177,7 @@ impl Ids {
     }
 }
 
-/// The draws for the id of a container that a command made in the background: its whole answer.
+/// The draws for the id of a container that a command made, if its output ends with that id.
 pub(crate) fn container_shown(step: &Step) -> Option<Vec<u64>> {
     let makes = ["docker run ", "docker create ", "docker container "];
     let id = step.screen.lines().last().filter(|id| {
@@ -185,7 +186,7 @@ pub(crate) fn container_shown(step: &Step) -> Option<Vec<u64>> {
     makes.iter().any(|words| step.cmd.starts_with(words)).then(|| hex_draws(id))
 }
 
-/// The draws for the id of a swarm's object that a command made: it is printed before all else.
+/// The draws for the id of a swarm object that a command made and printed.
 pub(crate) fn swarm_object_shown(step: &Step) -> Option<Vec<u64>> {
     let id = step.screen.lines().find(|line| is_swarm_id(line))?;
     let makes = made(&step.cmd).is_some_and(|(kind, _)| kind != "container");
@@ -196,7 +197,7 @@ fn is_swarm_id(word: &str) -> bool {
     word.len() == 25 && word.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit())
 }
 
-/// What a step shows of ids and names.
+/// Notes the ids and names that a step shows.
 fn shown(kinds: &mut BTreeMap<String, Kind>, step: &Step) {
     let words: Vec<&str> = step.cmd.split_whitespace().collect();
     let Some(["docker", word @ ("service" | "secret" | "config" | "network"), verb]) =
@@ -223,7 +224,7 @@ fn shown(kinds: &mut BTreeMap<String, Kind>, step: &Step) {
     }
 }
 
-/// Kind and name of what a command makes.
+/// The kind and the name of the object that a command makes.
 fn made(command: &str) -> Option<(&'static str, String)> {
     let start = command.find("docker ")?;
     let words: Vec<&str> = command.get(start..)?.split_whitespace().collect();
@@ -246,12 +247,12 @@ fn made(command: &str) -> Option<(&'static str, String)> {
     }
 }
 
-/// A whole id that begins so.
+/// Completes `start` to a whole id.
 fn filled(start: &str, hex: bool, made: &mut u64) -> String {
     let (length, base) = if hex { (64, 16) } else { (25, 36) };
     let mut id = start.to_owned();
     while id.len() < length {
-        // any spreading of a counter will do
+        // Any sequence that looks random will do.
         *made =
             made.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         let digit = u32::try_from((*made >> 33) % base).unwrap_or(0);
@@ -260,21 +261,21 @@ fn filled(start: &str, hex: bool, made: &mut u64) -> String {
     id
 }
 
-/// The draws for the point at the end of a public key: 64 bytes.
+/// The draws for the 64 bytes of the curve point at the end of a public key.
 fn key_draws(key: &str) -> Vec<u64> {
     let bytes = unbase64(key);
     let point = bytes.len().checked_sub(64).and_then(|at| bytes.get(at..)).unwrap_or_default();
     point.chunks_exact(8).map(|c| u64::from_be_bytes(c.try_into().unwrap_or([0; 8]))).collect()
 }
 
-/// The draws of an engine's id: 32 bytes.
+/// The draws for the 32 bytes of an engine's id.
 pub(crate) fn hex_draws(id: &str) -> Vec<u64> {
     let words = (0..4).map(|k| u64::from_str_radix(id.get(16 * k..16 * k + 16).unwrap_or(""), 16));
     words.map(Result::unwrap_or_default).collect()
 }
 
-/// The draws of a swarm's id: 17 bytes whose number in base 36 has it behind its first digit
-/// (SwarmKit `identity/randomid.go`).
+/// The draws for a swarm id. SwarmKit writes 17 random bytes in base 36, and takes the 25 digits
+/// behind the first (`identity/randomid.go`).
 pub(crate) fn swarm_draws(id: &str) -> Vec<u64> {
     let bytes = ["2", "1"].iter().find_map(|first| number(&format!("{first}{id}0")));
     let Some(bytes) = bytes else { return Vec::new() };
@@ -285,7 +286,7 @@ pub(crate) fn swarm_draws(id: &str) -> Vec<u64> {
     padded.chunks_exact(8).map(|c| u64::from_be_bytes(c.try_into().unwrap_or([0; 8]))).collect()
 }
 
-/// A number in base 36 as 17 bytes with the highest bit set, if it is one.
+/// Reads a number in base 36, if it fills 17 bytes and has its highest bit set.
 fn number(digits: &str) -> Option<[u8; 17]> {
     api::from_base36::<17>(digits).filter(|bytes| bytes.first().is_some_and(|first| *first >= 0x80))
 }

@@ -9,12 +9,13 @@ use std::collections::BTreeMap;
 
 const IMAGES: &str = include_str!("images.json");
 
-/// Path, permissions in octal, text; a folder has none, and an empty program is a tool of busybox.
+/// A path, its permissions in octal, and its text. A folder has no text, and an empty executable
+/// file stands for a tool of busybox.
 type File = (String, String, Option<String>);
 
 #[derive(Deserialize)]
 struct Images {
-    /// What their shells say first at a terminal.
+    /// The text that the images' shells print before their first prompt.
     greeting: String,
     /// Files of every image.
     files: Vec<File>,
@@ -24,7 +25,7 @@ struct Images {
 #[derive(Deserialize)]
 struct Image {
     names: Vec<String>,
-    /// Marks by path.
+    /// The mark of each program, by its path.
     programs: BTreeMap<String, String>,
     files: Vec<File>,
     image: ImageData,

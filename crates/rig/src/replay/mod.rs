@@ -1,7 +1,17 @@
-//! Playing a recording on a desk: the same machines, the same commands at the same instants.
+//! Plays a recording on a desk: the same machines get the same commands at the same instants.
 //!
-//! Steered is only what the real engine draws at random or what the recorder's host took; see
-//! `steer`.
+//! The replay steers only the real engine's random draws and the delays of the recorder's host.
+//!
+//! | module | what it is |
+//! |---|---|
+//! | [`recording`] | the file of a recording |
+//! | [`compare`] | the yardstick: whether two screens agree, and the score |
+//! | `command` | `enxame replay` |
+//! | `setup`, `images` | the recorded machines, their registry, their set-ups and faults |
+//! | `terminals` | commands, keys and interrupts, typed as the recorder did |
+//! | `bind`, `names`, `words`, `ids` | recorded ids, names and tokens, and their counterparts |
+//! | `history` | the tasks that a recording shows |
+//! | `steer` | the draws and delays that are taken from the recording |
 
 mod bind;
 pub(crate) mod command;
@@ -40,18 +50,18 @@ struct Replay<'a> {
     steering: Steering,
     bindings: Bindings,
     desk: Desk,
-    /// The scenario's instant 0.
+    /// The lab's time at the start of the recording.
     zero: Timestamp,
     /// Command steps in file order.
     steps: Vec<&'a Step>,
-    /// Steps that ran beside later ones on their node.
+    /// Indexes of the steps that ran in the background, and so need a second terminal.
     beside: BTreeSet<usize>,
     ids: Ids,
     nodes: Nodes,
     shown: Vec<Option<Shown>>,
-    /// Words that people chose: never a prefix of an id.
+    /// Names that the recorded commands chose. They are never taken for prefixes of ids.
     names: BTreeSet<String>,
-    /// By terminal.
+    /// The command that runs in each terminal.
     open: BTreeMap<String, Open>,
 }
 
@@ -61,8 +71,8 @@ enum Act {
     Event(String, String, Value),
 }
 
-/// Another course of the same recording. A difference that it removes was a matter of chance or
-/// time.
+/// A variation of the replay's draws and times. If a variation removes a difference, that
+/// difference came from chance or timing.
 #[derive(Clone, Copy, Debug, Default, clap::Args)]
 pub struct Course {
     /// Draw otherwise whatever the recording does not tell
@@ -77,7 +87,7 @@ pub struct Course {
 }
 
 impl Course {
-    /// When a step is typed, ms.
+    /// The time at which a step is typed, in ms.
     fn time_of(self, step: &Step) -> u64 {
         let mut words = step.cmd.split(' ').take(3);
         let looks = words.any(|word| matches!(word, "ls" | "ps" | "services" | "info" | "inspect"));
@@ -85,18 +95,18 @@ impl Course {
     }
 }
 
-/// Plays a recording; what each command step showed, in file order.
+/// Plays a recording, and returns what each command showed, in file order.
 ///
 /// # Errors
-/// Only if an expression of the yardstick is none.
+/// If one of the replay's regular expressions does not compile.
 pub fn play(recording: &Recording, yard: &Yardstick) -> Result<Vec<Shown>> {
     play_on(Course::default(), recording, yard)
 }
 
-/// The same as [`play`], on another course.
+/// Like [`play`], with varied draws and times.
 ///
 /// # Errors
-/// Only if an expression of the yardstick is none.
+/// If one of the replay's regular expressions does not compile.
 pub fn play_on(course: Course, recording: &Recording, yard: &Yardstick) -> Result<Vec<Shown>> {
     let mut replay = Replay::new(recording, yard, course)?;
     replay.run(course);
@@ -134,7 +144,7 @@ impl<'a> Replay<'a> {
         self.steer_own_networks();
         let mut acts: Vec<(u64, usize, Act)> = Vec::new();
         let mut at = 0;
-        // a later set-up begins when what came before it has ended
+        // A set-up in the middle of a recording begins when the lines before it have ended.
         let mut end = 0;
         for (k, line) in self.recording.lines.iter().enumerate() {
             match line {
@@ -166,14 +176,14 @@ impl<'a> Replay<'a> {
             match act {
                 Act::Command(at) => self.type_command(at),
                 Act::Setup(setup) => {
-                    // what the recorder did in between took no time that counts
+                    // The recording has no time for these pulls, so they must take none.
                     self.preload(&setup.images);
                     self.set_up(&setup);
                 }
                 Act::Event(event, node, all) => self.event(&event, &node, &all),
             }
         }
-        // what still runs gets the time that it took, and a little more
+        // Commands that still run get two more minutes to end.
         let last = self.open.values().map(|o| o.typed.0).max().unwrap_or(0);
         let until = self.desk.now().0.max(last) + 120_000 * US;
         self.advance_until(Timestamp(until), |replay| replay.open.is_empty());
@@ -183,7 +193,7 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// How long demoted managers wait before they ask again for a worker's certificate.
+    /// Steers how long demoted managers wait before they ask again for a worker's certificate.
     fn steer_renewals(&mut self) {
         let machines: Vec<(Machine, String)> =
             self.desk.lab().machines().map(|(m, name)| (m, name.to_owned())).collect();

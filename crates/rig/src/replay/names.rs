@@ -1,15 +1,15 @@
-//! Ids and tokens during a replay: which ones are drawn, and what stands for those never shown.
+//! Steers the ids that a replay draws, and finds the ids and tokens that no output has shown.
 
 use super::Replay;
 use crate::replay::recording::Step;
 use crate::replay::steer::Nodes;
 use crate::replay::words::containers_named;
 
-/// Ids of the swarm that are chosen ahead of each command.
+/// The number of swarm ids that are queued before each command.
 const IDS_AHEAD: usize = 24;
 
 impl Replay<'_> {
-    /// Answers the draws of what a command is about to make.
+    /// Steers the ids and the process number of the object that a command is about to make.
     pub(super) fn draw_for(&mut self, step: &Step) {
         self.steer_ids(&crate::replay::ids::swarm_object_shown(step).unwrap_or_default());
         self.find_container(step);
@@ -29,8 +29,8 @@ impl Replay<'_> {
         }
     }
 
-    /// The id of a host's next node. The first node of a swarm draws its own, the leader all
-    /// others.
+    /// Steers the id of a host's next node. The first node of a swarm draws its own id; the leader
+    /// draws all others.
     pub(super) fn steer_node(&mut self, host: &str, t: u64, first: bool) {
         let Some(draws) = self.nodes.id(host, t).map(crate::replay::ids::swarm_draws) else {
             return;
@@ -41,7 +41,8 @@ impl Replay<'_> {
         }
     }
 
-    /// A node that drew its recorded id stands for itself, whatever row of a table it resembles.
+    /// Binds each node that drew its recorded id to that id, before a similar row can bind it
+    /// wrongly.
     pub(super) fn bind_nodes(&mut self) {
         let nodes = self.desk.view().swarm.iter().flat_map(|swarm| &swarm.nodes);
         for id in nodes.map(|node| node.id.as_str()).filter(|id| self.nodes.knows(id)) {
@@ -49,7 +50,7 @@ impl Replay<'_> {
         }
     }
 
-    /// The ids of `bridge`, `host` and `none` keep out of the way of typed prefixes.
+    /// Redraws the ids of `bridge`, `host` and `none` if a typed prefix would match them by chance.
     pub(super) fn steer_own_networks(&mut self) {
         let networks = self.desk.lab().nodes().flat_map(|node| {
             node.engine().networks().map(|network| (node.machine(), network.id.clone()))
@@ -61,7 +62,7 @@ impl Replay<'_> {
         }
     }
 
-    /// The leader's next ids.
+    /// Queues the leader's next ids, beginning with the draws `first`.
     pub(super) fn steer_ids(&mut self, first: &[u64]) {
         let Some(leader) = self.desk.view().swarm.as_ref().and_then(|s| s.leader) else { return };
         let mut draws = first.to_vec();
@@ -69,7 +70,7 @@ impl Replay<'_> {
         self.desk.lab_mut().steer_anew(leader, "ids", &draws);
     }
 
-    /// The key of the root certificate of the next swarm.
+    /// Steers the key of the next swarm's root certificate.
     pub(super) fn steer_root(&mut self, t: u64) {
         let Some(draws) = self.ids.key_from(t) else { return };
         for host in &self.recording.topology {
@@ -79,7 +80,7 @@ impl Replay<'_> {
         }
     }
 
-    /// A container id never shown is that of the running task on that node.
+    /// Binds a container id that no output showed to the newest running task on that node.
     fn find_container(&mut self, step: &Step) {
         for word in containers_named(&step.cmd) {
             if self.bindings.knows_prefix(word) || self.names.contains(word) {
@@ -99,13 +100,15 @@ impl Replay<'_> {
         }
     }
 
-    /// A token never shown is the present worker's or manager's, as the answer tells.
+    /// Replaces a token that no output showed with the lab's current one. The recorded answer tells
+    /// whether it was a worker's or a manager's.
     pub(super) fn tokens(&self, step: &Step, command: &str) -> String {
         let Some(start) = command.find("SWMTKN-1-") else { return command.to_owned() };
         let rest = command.get(start..).unwrap_or_default();
         let token: String =
             rest.chars().take_while(|c| c.is_ascii_alphanumeric() || *c == '-').collect();
-        // its first part is the swarm's and may be known from another token
+        // Only the secret tells whether the token was translated: its first part names the swarm,
+        // and may be bound through another token.
         if !token.rsplit('-').next().is_some_and(|secret| step.cmd.contains(secret)) {
             return command.to_owned();
         }

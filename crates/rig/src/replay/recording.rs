@@ -1,4 +1,4 @@
-//! A recording of a real Docker, as its README describes the file.
+//! Reads a recording of a real Docker. `tests/README.md` describes the format.
 
 use anyhow::{Context, Result};
 use base64::Engine as _;
@@ -13,7 +13,7 @@ use std::path::Path;
 pub struct Host {
     /// Host name.
     pub node: String,
-    /// eth0.
+    /// The address of eth0.
     pub ip: String,
     /// Further interfaces.
     #[serde(default)]
@@ -26,16 +26,16 @@ pub struct Host {
 pub struct Setup {
     /// Managers and workers, by name.
     pub swarm: Option<SwarmSetup>,
-    /// Pulled on every node.
+    /// Images that were pulled on every node.
     pub images: Vec<String>,
-    /// Node → path → content.
+    /// The content of each file, by node and path.
     pub files: BTreeMap<String, BTreeMap<String, String>>,
-    /// (node, command) in order.
+    /// Commands in their order, each after the name of its node.
     pub run: Vec<(String, String)>,
-    /// A wait afterwards, in milliseconds.
+    /// The wait after the set-up.
     #[serde(deserialize_with = "seconds")]
     pub then_s: u64,
-    /// What each layer takes from now on, in milliseconds.
+    /// The time that the pull of each layer takes from now on.
     #[serde(deserialize_with = "seconds")]
     pub pull_layer_s: u64,
 }
@@ -55,13 +55,13 @@ fn ms(seconds: f64) -> u64 {
     (seconds * 1000.0).round().max(0.0) as u64
 }
 
-/// Who is what in the swarm that stands before the first command.
+/// The members of the swarm that exists before the first command.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct SwarmSetup {
-    /// The first one initialises.
+    /// The managers; the first one runs `swarm init`.
     pub managers: Vec<String>,
-    /// The rest.
+    /// The workers.
     pub workers: Vec<String>,
 }
 
@@ -72,50 +72,50 @@ pub struct Step {
     /// Milliseconds since the scenario's start.
     #[serde(deserialize_with = "seconds")]
     pub t: u64,
-    /// Where it was typed.
+    /// The machine on which the command was typed.
     pub node: String,
-    /// What was typed.
+    /// The command line.
     pub cmd: String,
     /// What the terminal showed.
     pub screen: String,
     /// Exit status.
     pub exit: i32,
-    /// Milliseconds it took.
+    /// The command's duration in milliseconds.
     pub ms: u64,
-    /// Of the run without a terminal.
+    /// Standard output of a second run, without a terminal.
     pub stdout: Option<String>,
-    /// Of the run without a terminal.
+    /// Standard error of that run.
     pub stderr: Option<String>,
-    /// Of the run without a terminal, where it differs.
+    /// Exit status of the run without a terminal, where it differs.
     pub exit_nopty: Option<i32>,
-    /// Does not count.
+    /// If present, the reason why this step is left out of the score.
     pub unscored: Option<Value>,
-    /// Ctrl-C after so many seconds.
+    /// Seconds after which Ctrl+C was first sent.
     pub ctrl_c_after_s: Option<f64>,
-    /// How often it was sent.
+    /// How often Ctrl+C was sent.
     pub ctrl_c_sent: Option<u32>,
-    /// (seconds after the start, what was typed).
+    /// Keys typed into the command, each after its time in seconds from the command's start.
     pub keys: Vec<(f64, String)>,
-    /// (seconds after the start, what came then in base64), for progress displays.
+    /// The output of a progress display in base64, each piece after its time in seconds.
     pub frames: Vec<(f64, String)>,
-    /// Ended by the recorder.
+    /// Seconds after which the recorder killed the command.
     pub killed_after_s: Option<f64>,
 }
 
 impl Step {
-    /// When Ctrl-C is first sent, milliseconds after the start.
+    /// Milliseconds from the command's start to the first Ctrl+C.
     #[must_use]
     pub fn ctrl_c_ms(&self) -> Option<u64> {
         self.ctrl_c_after_s.map(ms)
     }
 
-    /// When the recorder ended it, milliseconds after the start.
+    /// Milliseconds from the command's start until the recorder killed it.
     #[must_use]
     pub fn killed_ms(&self) -> Option<u64> {
         self.killed_after_s.map(ms)
     }
 
-    /// When a text had first been printed, milliseconds after the start.
+    /// Milliseconds from the command's start until it first printed `text`.
     #[must_use]
     pub fn first_shown(&self, text: &str) -> Option<u64> {
         let mut printed = String::new();
@@ -126,19 +126,19 @@ impl Step {
         times.find(|(_, there)| *there).map(|(at, _)| at)
     }
 
-    /// Frames in base64, by milliseconds after the start.
+    /// The frames in base64, each after its time in milliseconds from the command's start.
     pub fn frame_times(&self) -> impl Iterator<Item = (u64, &str)> {
         self.frames.iter().map(|(at, bytes)| (ms(*at), bytes.as_str()))
     }
 
-    /// Keys by milliseconds after the start.
+    /// The typed keys, each after its time in milliseconds from the command's start.
     #[must_use]
     pub fn key_times(&self) -> Vec<(u64, String)> {
         self.keys.iter().map(|(at, text)| (ms(*at), text.clone())).collect()
     }
 }
 
-/// The bytes behind standard base64, padded or not.
+/// Decodes standard base64, padded or not.
 pub(crate) fn unbase64(text: &str) -> Vec<u8> {
     STANDARD_NO_PAD.decode(text.trim_end_matches('=')).unwrap_or_default()
 }
@@ -148,7 +148,7 @@ pub(crate) fn unbase64(text: &str) -> Vec<u8> {
 pub enum Line {
     /// A command.
     Command(Box<Step>),
-    /// What was set up, milliseconds since the scenario's start.
+    /// A set-up, after its time in milliseconds since the scenario's start.
     Setup(u64, Box<Setup>),
     /// Anything else that happened.
     Event {
@@ -156,9 +156,9 @@ pub enum Line {
         t: u64,
         /// `daemon-kill`, `section`, …
         event: String,
-        /// Where.
+        /// The machine to which it happened.
         node: String,
-        /// The whole object.
+        /// The line's whole JSON object.
         all: Value,
     },
 }
@@ -172,11 +172,12 @@ pub struct Recording {
     pub lines: Vec<Line>,
 }
 
-/// What a pull takes beside its layers, and the recorder, milliseconds.
+/// The part of a pull's recorded time that does not go into its layers.
 const PULL_MS: u64 = 200;
 
 impl Recording {
-    /// How long a layer took the recorder's host, microseconds, if a pull shows it.
+    /// The time that one layer took on the recorder's host, if a pull shows it and no set-up names
+    /// it.
     #[must_use]
     pub fn layer_us(&self) -> Option<u64> {
         let set = |line: &Line| matches!(line, Line::Setup(_, s) if s.pull_layer_s > 0);
@@ -200,7 +201,7 @@ impl Recording {
         Self::parse(&text).with_context(|| format!("{} is no recording", path.display()))
     }
 
-    /// Reads a text.
+    /// Reads a recording from its text.
     ///
     /// # Errors
     /// If it is no recording.

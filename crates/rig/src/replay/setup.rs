@@ -1,4 +1,4 @@
-//! What the recorder did beside its commands: the machines, their set-up, and faults.
+//! Replays what the recorder did beside its commands: machines, set-ups and faults.
 
 use super::{Replay, US};
 use crate::replay::recording::{Recording, Setup};
@@ -8,7 +8,7 @@ use serde_json::Value;
 use shell::DeskInput;
 use std::collections::BTreeSet;
 
-/// A set-up command has so long.
+/// The longest time that a command of a set-up may take.
 const SETUP_MS: u64 = 120_000;
 
 pub(super) fn config(recording: &Recording, seed: u64) -> LabConfig {
@@ -93,7 +93,7 @@ impl Replay<'_> {
         self.advance_to(Timestamp(self.desk.now().0 + 3_000 * US));
     }
 
-    /// Commands of a set-up; ids that later steps tell of are drawn so.
+    /// Runs the commands of a set-up. Their objects get the ids that later steps reveal.
     fn set_up_commands(&mut self, run: &[(String, String)]) {
         let mut counted = BTreeSet::new();
         for (node, command) in run {
@@ -131,7 +131,7 @@ impl Replay<'_> {
         }
     }
 
-    /// A command that is not compared.
+    /// Runs a command whose output is not compared.
     fn unrecorded(&mut self, node: &str, line: String) {
         self.free(node);
         self.desk.input(DeskInput::Line { machine: node.to_owned(), line });
@@ -152,7 +152,7 @@ impl Replay<'_> {
                 if signal == "TERM" { Fault::DaemonStop(name) } else { Fault::DaemonKill(name) }
             }
             "daemon-restart" => {
-                // what of it cannot be done shows in what follows
+                // If the daemon cannot be stopped, the later steps show the difference.
                 self.fault(Fault::DaemonStop(name.clone()));
                 Fault::DaemonStart(name)
             }

@@ -1,4 +1,4 @@
-//! The recorder's hands: it types commands and keys, presses Ctrl+C, and reads the screens.
+//! Types commands and keys as the recorder did, presses Ctrl+C, and reads the screens.
 
 use super::{Replay, US};
 use crate::replay::compare::{Shown, wrap};
@@ -7,29 +7,28 @@ use api::Timestamp;
 use shell::{Desk, DeskInput};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// A command may run so much longer than the recorded one before the next is typed into the same
-/// terminal all the same.
+/// How long a command may still run when the next one is due in its terminal.
 const PATIENCE_MS: u64 = 3_000;
-/// Times Ctrl-C is sent, and the pause between two.
+/// How often Ctrl+C is sent at most, and the pause between two, in ms.
 const CTRL_C: (u32, u64) = (5, 3_000);
-/// The recorder looks whether something is due after each output, and after so long a silence.
+/// The recorder checks for a due interrupt after each output, and after a silence of this length.
 const LOOK_US: u64 = 100_000;
-/// It is not put off for longer.
+/// An interrupt that is this late is not put off by another look.
 const LOOK_MOST_US: u64 = 400_000;
-/// How much later than the machine's own clocks it does.
+/// The recorder's looks come this much after the machine's own timers.
 const LATE_US: u64 = 500;
 
-/// A command that was typed and has not come back.
+/// A command that was typed and has not ended.
 pub(super) struct Open {
     at: usize,
     pub(super) typed: Timestamp,
-    /// Prefixes that were typed otherwise: (recorded, simulated).
+    /// The prefixes of ids that were replaced, as pairs of recorded and simulated.
     short: Vec<(String, String)>,
-    /// When Ctrl-C is due next, and how often it still may be sent.
+    /// The time of the next Ctrl+C, and how many may still be sent.
     ctrl_c: Option<(Timestamp, u32)>,
-    /// The recorder's next look, once it is due.
+    /// The instant at which the recorder notices a due Ctrl+C.
     look: Option<Timestamp>,
-    /// The terminal's last change.
+    /// The terminal's latest revision, and when it was first seen.
     changed: (u64, Timestamp),
     kill_at: Option<Timestamp>,
     keys: VecDeque<(Timestamp, String)>,
@@ -70,7 +69,7 @@ impl Replay<'_> {
         self.collect();
     }
 
-    /// The terminal that a step is typed into, free.
+    /// Returns an idle terminal for a step: the node's own, or a second one for a background step.
     fn terminal_for(&mut self, at: usize, step: &Step) -> String {
         if self.beside.contains(&at)
             && let Some(terminal) = self.desk.open_beside(&step.node)
@@ -83,7 +82,7 @@ impl Replay<'_> {
         step.node.clone()
     }
 
-    /// A terminal's last command gets a little more time, then it is ended.
+    /// Gives a terminal's running command a little more time, and then ends it.
     pub(super) fn free(&mut self, terminal: &str) {
         if self.open.contains_key(terminal) {
             let until = Timestamp(self.desk.now().0 + PATIENCE_MS * US);
@@ -94,7 +93,7 @@ impl Replay<'_> {
         }
     }
 
-    /// Lets time pass, with interrupts and keys on the way.
+    /// Lets time pass, and sends the interrupts and keys that fall due.
     pub(super) fn advance_to(&mut self, until: Timestamp) {
         self.advance_until(until, |_| false);
     }
@@ -130,9 +129,8 @@ impl Replay<'_> {
         }
     }
 
-    /// When the recorder sees that an interrupt is due. A client that polls is met while it
-    /// sleeps or while it asks: which, is the host's timing, and shows in what the terminal kept
-    /// of the echo.
+    /// Sets the instant at which each due interrupt is sent. On the real host it reached a polling
+    /// client either asleep or during a request. A `^C` left on the recorded screen means asleep.
     fn look_at_terminals(&mut self) {
         let now = self.desk.now();
         for (terminal, open) in &mut self.open {
@@ -153,7 +151,7 @@ impl Replay<'_> {
         }
     }
 
-    /// Interrupts and keys that are due.
+    /// Sends the interrupts and keys that are due, and kills the commands whose time is up.
     fn prod(&mut self) {
         let now = self.desk.now();
         let mut inputs = Vec::new();
@@ -192,8 +190,8 @@ impl Replay<'_> {
         }
     }
 
-    /// The recorder ends a command: its screen so far, exit 137. The shell and its variables stay,
-    /// unless the command does not let go.
+    /// Kills a command as the recorder does, and keeps its screen with exit status 137. The shell
+    /// and its variables survive, unless the command ignores the interrupt.
     pub(super) fn give_up(&mut self, terminal: &str) {
         if let Some(open) = self.open.remove(terminal)
             && let Some(slot) = self.shown.get_mut(open.at)
@@ -208,7 +206,7 @@ impl Replay<'_> {
         self.collect();
     }
 
-    /// A line that was never finished (`> `) ends when Ctrl-C brings the prompt back.
+    /// Ends the step of an unfinished line (`> `) when Ctrl+C has brought the prompt back.
     fn drop_line(&mut self, terminal: &str) {
         self.collect();
         if self.desk.busy(terminal) {
@@ -221,7 +219,7 @@ impl Replay<'_> {
         }
     }
 
-    /// Lines that ended.
+    /// Stores the outputs of the commands that have ended, and binds the values in them.
     pub(super) fn collect(&mut self) {
         for line in self.desk.take_lines() {
             let Some(open) = self.open.remove(&line.terminal) else { continue };
@@ -229,7 +227,8 @@ impl Replay<'_> {
             let Some(step) = self.steps.get(open.at).copied() else { continue };
             self.bind_nodes();
             let printed = self.bindings.read_back(&line.screen, &open.short);
-            // recorded on a terminal only: its rows; else also as lines, which compare better
+            // A step that was recorded only on a terminal is compared as wrapped rows. Unwrapped
+            // lines compare better where a second run has them.
             let rows = step.stdout.is_none();
             let screen = if rows { wrap(&printed) } else { printed };
             let shown = Shown { screen, exit: line.exit };
@@ -251,8 +250,8 @@ impl Replay<'_> {
     }
 }
 
-/// Steps in the background: a record stands where its command ended, so behind such as were typed
-/// later on its node.
+/// The indexes of the steps that ran in the background. A record is written when its command ends,
+/// so such a step stands behind commands that were typed later on its node.
 pub(super) fn beside(steps: &[&Step]) -> BTreeSet<usize> {
     let mut latest: BTreeMap<&str, u64> = BTreeMap::new();
     let mut out = BTreeSet::new();
@@ -272,7 +271,7 @@ fn due_times(open: &Open) -> impl Iterator<Item = Timestamp> {
     [ctrl_c, open.kill_at, key].into_iter().flatten()
 }
 
-/// Typed text as inputs: control characters are keys of their own.
+/// Turns typed text into inputs. Control characters become keys of their own.
 fn keys(machine: &str, text: &str) -> Vec<DeskInput> {
     let mut out = Vec::new();
     let machine = machine.to_owned();
@@ -291,7 +290,7 @@ fn keys(machine: &str, text: &str) -> Vec<DeskInput> {
     out
 }
 
-/// What the command that runs has shown so far.
+/// The output of the running command so far.
 fn last_screen(view: &shell::TerminalView) -> String {
     let lines = view.blocks.last().map(|block| {
         block.lines.iter().map(|line| line.text.as_str()).collect::<Vec<_>>().join("\n")

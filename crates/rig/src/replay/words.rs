@@ -1,10 +1,10 @@
-//! Words of recorded commands: which are ids of containers, and which are names that people chose.
+//! Tells ids of containers from chosen names among the words of recorded commands.
 
 use crate::replay::recording::{Line, Recording};
 use std::collections::BTreeSet;
 
-/// Words of a command that may be a container's id: whole ones anywhere, beginnings of three
-/// digits or more where the client takes a container.
+/// The words of a command that may be container ids: whole ids anywhere, and prefixes of three or
+/// more digits where the client expects a container.
 #[must_use]
 pub(crate) fn containers_named(command: &str) -> Vec<&str> {
     let mut words = command.split_whitespace();
@@ -46,7 +46,7 @@ pub(crate) fn chosen_names(recording: &Recording) -> BTreeSet<String> {
         Line::Command(_) | Line::Event { .. } => None,
     });
     let steps = recording.commands();
-    // a name with an underscore may be one that the engine made up and showed before
+    // A name with an underscore that an earlier output showed was generated, not chosen.
     let shown = |at: usize, name: &str| {
         let before = steps.get(..at).unwrap_or_default();
         name.contains('_') && before.iter().any(|(_, step)| step.screen.contains(name))
@@ -72,7 +72,7 @@ pub(crate) fn chosen_names(recording: &Recording) -> BTreeSet<String> {
                 names.insert(name.to_owned());
             }
         }
-        // words of the client's own: whatever precedes the first flag or id
+        // The first three words of a command are the client's own, unless they look like ids.
         names.extend(
             words.iter().take(3).filter(|w| w.len() > 3 && !id(w)).map(|w| (*w).to_owned()),
         );

@@ -1,7 +1,7 @@
-//! What the recorder's host did for each task's container: how long it took, and which id and
-//! process number the container got.
+//! Steers the host's work for each task's container: its duration, and the container's id and
+//! process number.
 //!
-//! A table that shows a task `Starting` tells that the start was not over yet. Only a chore that
+//! A table that shows a task as `Starting` proves that the start had not ended. Only a chore that
 //! the lab has begun by its own rules is made longer or shorter.
 
 use crate::replay::history::{self, Shown};
@@ -14,19 +14,19 @@ use shell::Desk;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A chore that took so much longer had other reasons than the host, ms.
+/// A longer delay of a chore is not put down to a slow host.
 const LONGEST_MS: u64 = 2_500;
-/// No host is quicker with a chore, ms.
+/// The shortest time that a chore takes on any host.
 const SHORTEST_MS: u64 = 10;
-/// A command has read the store so long after it was typed, ms.
+/// The time from typing a command until it has read the store.
 const ASKED_MS: u64 = 30;
-/// The dispatcher gathers reports for so long before it writes them, ms.
+/// The time for which the dispatcher gathers reports before it writes them.
 const REPORTED_MS: u64 = 100;
 
 /// What the recording shows of one task.
 #[derive(Default)]
 struct Seen {
-    /// When a table was asked for, and the task's state in it.
+    /// The task's state in each table, by the time at which the table was asked for.
     states: BTreeMap<u64, String>,
     container: Option<String>,
     pid: Option<u32>,
@@ -43,7 +43,8 @@ fn ahead(state: &str) -> Option<ChoreKind> {
 }
 
 impl Seen {
-    /// When a chore that begins now is done, if a table speaks against `due`; ms of the recording.
+    /// The time at which a chore that begins `now` should end, if a table contradicts `due`. All
+    /// times are in ms of the recording.
     fn done(&self, kind: ChoreKind, now: u64, due: u64) -> Option<u64> {
         let near = || self.states.range(now.saturating_sub(ASKED_MS)..due + LONGEST_MS);
         let busy = near().rfind(|(_, state)| ahead(state) == Some(kind));
@@ -54,11 +55,11 @@ impl Seen {
     }
 }
 
-/// The recorded tasks, by the beginnings of their ids.
+/// The recorded tasks, by their short ids.
 #[derive(Clone)]
 pub(super) struct Chores {
     tasks: Rc<BTreeMap<String, Seen>>,
-    /// The newest chore of each machine that has its time.
+    /// The number of each machine's newest chore whose time has been steered.
     timed: BTreeMap<Machine, u64>,
 }
 
@@ -74,7 +75,8 @@ impl Chores {
         Self { tasks: Rc::new(tasks), timed: BTreeMap::new() }
     }
 
-    /// Times new chores, and answers the draws of one that is due; `zero` is the recording's start.
+    /// Steers the durations of new chores, and the draws of a chore that is due. `zero` is the
+    /// recording's start.
     pub(super) fn steer(
         &mut self,
         desk: &mut Desk,
@@ -121,7 +123,7 @@ fn draw(desk: &mut Desk, machine: Machine, kind: ChoreKind, seen: &Seen) {
     }
 }
 
-/// Containers and process numbers in what `inspect` says of tasks, containers and networks.
+/// Reads the ids and process numbers of containers from the output of `inspect`.
 fn read_inspected(step: &Step, tasks: &mut BTreeMap<String, Seen>) {
     let mut note = |name: &Value, container: Option<&str>, pid: &Value| {
         let task = name.as_str().and_then(|name| name.rsplit('.').next()?.get(..12));
@@ -132,7 +134,7 @@ fn read_inspected(step: &Step, tasks: &mut BTreeMap<String, Seen>) {
             seen.pid = seen.pid.or(pid.filter(|pid| *pid > 0));
         }
     };
-    // The terminal breaks long lines.
+    // The terminal has wrapped long lines, also within strings.
     let objects = serde_json::from_str::<Vec<Value>>(&step.screen.replace('\n', ""));
     for object in objects.unwrap_or_default() {
         let status = &object["Status"]["ContainerStatus"];

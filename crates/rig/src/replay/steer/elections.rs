@@ -1,8 +1,8 @@
-//! Who leads next, and from when on: drawn at random by the real engine, shown by its recording.
+//! Steers elections: the recording shows who won and roughly when.
 //!
-//! A member campaigns after 10 to 19 ticks without a leader, as drawn. The recorded winner draws
-//! the tick nearest to the recorded change, all others one as late as may be. What no draw gives
-//! stays a difference.
+//! A member campaigns after a random 10 to 19 ticks without a leader. The recorded winner draws the
+//! tick nearest to the recorded change, and the others draw as late as they can. An outcome that no
+//! draw gives stays a difference.
 
 use crate::replay::recording::{Recording, Step};
 use lab::Machine;
@@ -13,28 +13,28 @@ use std::collections::BTreeMap;
 const TICK_MS: u64 = 1_000;
 /// Ticks of the shortest and of the longest election timeout (SwarmKit's defaults).
 const TICKS: (u32, u32) = (10, 19);
-/// A query that took so long waited for a leader: it answers as soon as there is one.
+/// A query that took longer was waiting for a leader, and so dates the election.
 const BLOCKED_MS: u64 = 1_500;
-/// A query may go on waiting for a leader that is gone so long after there is a new one.
+/// A query may still wait for the old leader this long after a new one was elected.
 const LATE_MS: u64 = 3_000;
 /// How long a new leader needs until a blocked query is answered.
 const ANSWER_MS: u64 = 300;
 
-/// The recording shows that a manager leads.
+/// A table that shows a leader.
 #[derive(Clone, Debug)]
 struct Seen {
     leader: String,
-    /// It may have been elected from then on, ms of the recording.
+    /// The earliest time at which it can have been elected, in ms of the recording.
     after: u64,
-    /// It had been elected by then.
+    /// The time by which it had been elected.
     by: u64,
 }
 
-/// Leaders as recorded, in order.
+/// The recorded leaders, in order.
 #[derive(Clone, Default)]
 pub(super) struct Elections {
     seen: Vec<Seen>,
-    /// Ticks of each member when it was looked at last.
+    /// Each member's elapsed ticks at the last look.
     looked: BTreeMap<Machine, u32>,
 }
 
@@ -43,7 +43,7 @@ impl Elections {
         let mut steps: Vec<&Step> = recording.commands().into_iter().map(|(_, s)| s).collect();
         steps.sort_by_key(|step| step.t + step.ms);
         let mut seen: Vec<Seen> = Vec::new();
-        // when there was none yet, or still another one
+        // This is the last time at which the next leader was not yet elected.
         let mut none = 0;
         for step in steps {
             let by = step.t + step.ms;
@@ -64,7 +64,7 @@ impl Elections {
         Self { seen, looked: BTreeMap::new() }
     }
 
-    /// Answers the draws of members that wait for a leader; `now` in ms of the recording.
+    /// Steers the timeouts of the members that wait for a leader. `now` is in ms of the recording.
     pub(super) fn steer(&mut self, desk: &mut Desk, now: u64) {
         let waiting: Vec<(Machine, u32, u32)> = desk.lab().electors().collect();
         for (machine, elapsed, timeout) in waiting {
@@ -73,7 +73,8 @@ impl Elections {
             }
             let Some(next) = self.seen.iter().find(|seen| seen.by > now) else { return };
             let own = desk.lab().machines().any(|(m, name)| m == machine && name == next.leader);
-            // as late as may be, and before the others' last tick
+            // The winner campaigns as late as it can, but before the others reach their longest
+            // timeout.
             let waits = now + 2 * TICK_MS + ANSWER_MS < next.by && elapsed + 3 < TICKS.1;
             let ticks = if own && now + TICK_MS >= next.after && !waits {
                 elapsed + 1
@@ -97,13 +98,13 @@ pub(super) struct Row {
 }
 
 impl Row {
-    /// Whether it is the leader's.
+    /// Whether this is the leader's row.
     pub(super) fn leads(&self) -> bool {
         self.manager == "Leader"
     }
 }
 
-/// The rows of a table of nodes.
+/// Reads the rows of the tables of nodes on a screen.
 pub(super) fn rows(screen: &str) -> Vec<Row> {
     let mut columns = None;
     let mut rows = Vec::new();

@@ -1,7 +1,8 @@
-//! The host's pace during a progress display that never converged.
+//! Finds the host's pace during a progress display that never converged.
 //!
-//! The time of such a command tells nothing, but its recorded frames tell when each task was in
-//! which state. A few paces are tried on copies of the desk. The one that keeps step longest stays.
+//! The duration of such a command says nothing, but its recorded frames show when each task was in
+//! which state. A few paces are tried on copies of the desk, and the one with the fewest differing
+//! frames is taken.
 
 use super::{Steering, orders};
 use crate::replay::recording::{Step, unbase64};
@@ -10,14 +11,14 @@ use lab::Pace;
 use shell::{Desk, DeskInput};
 use std::collections::BTreeMap;
 
-/// How much longer than usual a start may take, ms.
+/// The extra times of a start that are tried.
 const STARTS_MS: [i64; 8] = [-150, -75, 0, 75, 150, 250, 400, 700];
-/// How long the end of a program may take, ms.
+/// The times to reap an ended program that are tried.
 const REAPS_MS: [u64; 4] = [10, 100, 250, 400];
-/// The client looks so often, ms.
+/// The interval at which the client polls.
 const POLL_MS: u64 = 200;
 
-/// The states of the bars, sorted: which task has which bar is drawn.
+/// The states of the bars, sorted because tasks get their bars at random.
 fn states<'a>(bars: impl IntoIterator<Item = &'a str>) -> Vec<String> {
     let mut words: Vec<String> = bars
         .into_iter()
@@ -44,8 +45,8 @@ fn timeline(step: &Step) -> Vec<(u64, Vec<String>)> {
 }
 
 impl Steering {
-    /// The pace at which a line keeps step with its frames; `None` where the present one is as
-    /// good.
+    /// The pace at which a command best follows its recorded frames; `None` if the present pace is
+    /// as good.
     pub(super) fn pace_by_frames(
         &self,
         desk: &Desk,
@@ -57,7 +58,7 @@ impl Steering {
         if !timeline.iter().any(|(_, states)| states.iter().any(|state| state == "starting")) {
             return None;
         }
-        // Counts the instants with other states, up to `most`.
+        // This counts the instants at which the states differ, up to `most`.
         let misses = |pace: Pace, most: usize| {
             let (mut desk, mut steering) = (desk.clone(), self.clone());
             let typed = desk.now();

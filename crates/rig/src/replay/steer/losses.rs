@@ -1,5 +1,5 @@
-//! When a node that died is given up: by its last heartbeat and a period, both drawn at random. The
-//! recorded tables of nodes show when it was Down.
+//! Steers when a dead node is marked Down. That instant follows from its last heartbeat and from a
+//! grace period, which are both random. The recorded tables of nodes show roughly when it came.
 
 use super::elections::rows;
 use crate::replay::recording::{Line, Recording, Step};
@@ -8,16 +8,16 @@ use lab::Machine;
 use shell::Desk;
 use std::collections::BTreeMap;
 
-/// A period between two heartbeats, ms: the least, the usual, the most.
+/// The shortest, the usual and the longest period between two heartbeats.
 const PERIOD_MS: (u64, u64, u64) = (4_501, 5_000, 5_499);
-/// How long after its last heartbeat a node is usually given up.
+/// The usual time from a node's last heartbeat until it is marked Down.
 const GRACE_MS: u64 = 15_000;
-/// Heartbeats are led so long ahead of a death.
+/// Heartbeats are steered from this long before a death.
 const AHEAD_MS: u64 = 60_000;
-/// What the death of a machine comes by.
+/// The recorded events that take a machine out of its swarm.
 const DEATHS: [&str; 3] = ["daemon-kill", "link-down", "poweroff"];
 
-/// A node was up, and then it was Down: ms of the recording.
+/// A node went Down between these two times, in ms of the recording.
 #[derive(Clone, Copy, Debug)]
 struct Loss {
     after: u64,
@@ -33,7 +33,7 @@ impl Loss {
 /// The recorded losses and deaths of each host, in order.
 #[derive(Clone, Default)]
 pub(super) struct Losses {
-    /// By host, and by the id of a node: a host can have been several nodes.
+    /// The losses by host name and also by node id, because a host can have been several nodes.
     hosts: BTreeMap<String, Vec<Loss>>,
     deaths: BTreeMap<String, Vec<u64>>,
     beats: BTreeMap<Machine, Timestamp>,
@@ -76,7 +76,7 @@ impl Losses {
                 }
             }
         }
-        // A node that was up in its last table was given up later, if at all.
+        // A node that was up in its last table went Down later, if at all.
         for (node, after) in up {
             hosts.entry(node).or_default().push(Loss { after, by: after + 2 * GRACE_MS });
         }
@@ -92,7 +92,7 @@ impl Losses {
             .copied()
     }
 
-    /// Answers the draws of periods; `zero` is the recording's instant 0.
+    /// Steers heartbeats and grace periods. `zero` is the recording's start.
     pub(super) fn steer(&mut self, desk: &mut Desk, zero: Timestamp) {
         let now = desk.now().since_us(zero) / 1_000;
         let instant = |ms: u64| Timestamp(zero.0 + ms * 1_000);
@@ -126,7 +126,8 @@ impl Losses {
         }
     }
 
-    /// The beat after the one just now, so that the last before the death fits the loss.
+    /// The time of the next heartbeat, chosen so that the last one before the death fits the
+    /// recorded loss.
     fn beat(&self, desk: &Desk, machine: Machine, now: u64) -> Option<u64> {
         let period_ns = desk.view().swarm.as_ref()?.cluster.as_ref()?.spec.heartbeat_period_ns;
         if u64::try_from(period_ns) != Ok(PERIOD_MS.1 * 1_000_000) {

@@ -1,10 +1,10 @@
-//! What a replay takes from its recording beside the commands: the draws of the real engine and
-//! the times its host took. Never what the engine decides by rule.
+//! Steers a replay with the real engine's random draws and the delays of the recorder's host. It
+//! never steers what the engine decides by rule.
 //!
-//! Which of equally good nodes gets a task is drawn, which tasks of a group have to wait, and
-//! which slot a rolling update takes next. The recording shows what became of it; when an event
-//! went otherwise, it is played again from the desk before it, with the draws that lead there. A
-//! recorded choice that was not among those possible stays a difference.
+//! The engine draws which of equally good nodes gets a task, which tasks of a group wait, and which
+//! slot a rolling update takes next. When an event's outcome differs from the recording, the event
+//! is played again from the desk before it, with draws that lead to the recorded outcome. A
+//! recorded choice that is not among the lab's candidates stays a difference.
 
 mod chores;
 mod elections;
@@ -34,45 +34,44 @@ use serde_json::Value;
 use shell::{Desk, DeskInput};
 use std::collections::{BTreeMap, VecDeque};
 
-/// Events between two copies of the desk, at most.
+/// The most events that are played between two copies of the desk.
 const BATCH: u32 = 128;
-/// Attempts to lead one event to the recorded choices.
+/// The most attempts to steer one event to the recorded choices.
 const ATTEMPTS: u32 = 6;
-/// From `service create` to the first line that says so of a service that runs, where images are
-/// present: what a lab takes, in milliseconds.
+/// The lab's usual time from `service create` to the first `verify` line, when images are present.
 const USUAL_START_MS: u64 = 700;
-/// A start that took longer had other reasons than the host.
+/// A longer start is not put down to a slow host.
 const LONGEST_START_MS: u64 = 2_500;
-/// From the first line that says that a service runs to the end of the command.
+/// The time from the first `verify` line to the end of the command.
 const VERIFIED_MS: u64 = 5_100;
-/// The end of a program, when the recorder's host was slow or quick with it.
+/// The time to reap an ended program on a slow host, and on a quick one.
 const REAPED_US: (u64, u64) = (400_000, 10_000);
 
-/// How much longer a host takes to read its logs than the one before it.
+/// Each host delivers its logs this much later than the host before it.
 const LOGS_US: u64 = 4_000;
 
-/// A daemon answers at the latest so long after it runs, be its node ready or not.
+/// The longest time that a started daemon waits for its node before it answers.
 const NODE_WAIT_US: u64 = 20_000_000;
-/// A node that need not wait is ready so soon.
+/// The time that a node takes to get ready when it waits for nobody.
 const NODE_USUAL_US: u64 = 100_000;
 
-/// What the recording tells ahead.
+/// Everything that the replay has read ahead in the recording.
 #[derive(Clone)]
 pub(crate) struct Steering {
-    /// How long each start of a daemon took, microseconds, in order, by node.
+    /// The duration of each start of a daemon, in µs and in order, by node.
     starts: BTreeMap<String, VecDeque<u64>>,
     history: History,
-    /// Tasks that were looked up already.
+    /// The recorded task that was matched with each task of the lab.
     wishes: BTreeMap<TaskId, Shown>,
     timers: Timers,
     usual: Pace,
-    /// Whose logs the last command got first.
+    /// The machines in the order in which the last command received their logs.
     log_order: Vec<Machine>,
-    /// The recording's instant 0.
+    /// The lab's time at the start of the recording.
     zero: Timestamp,
 }
 
-/// What is steered ahead of an event, so that no event has to be played again for it.
+/// The timers that are steered before an event, so that the event need not be played again.
 #[derive(Clone)]
 struct Timers {
     elections: Elections,
@@ -82,10 +81,10 @@ struct Timers {
     chores: Chores,
 }
 
-/// Draws of an event that is played again, by stream.
+/// The draws with which an event is played again, by random stream.
 #[derive(Clone, Default, PartialEq)]
 struct Draws {
-    /// Ids passed over.
+    /// The number of ids to skip.
     ids: u32,
     updater: Vec<u64>,
     placed: Vec<u64>,
@@ -118,7 +117,7 @@ impl Draws {
 }
 
 impl Steering {
-    /// Reads ahead. Starts take `slower_ms` longer where no command tells their pace.
+    /// Reads a whole recording. Starts take `slower_ms` longer where no command tells their pace.
     #[must_use]
     pub(crate) fn new(recording: &Recording, slower_ms: i32) -> Self {
         let mut starts: BTreeMap<String, VecDeque<u64>> = BTreeMap::new();
@@ -146,15 +145,15 @@ impl Steering {
         }
     }
 
-    /// The recording begins now.
+    /// Notes that the recording starts at `now`.
     pub(crate) const fn begin(&mut self, now: Timestamp) {
         self.zero = now;
     }
 
-    /// A daemon is about to be started.
+    /// Sets the duration of a daemon's next start to the recorded one.
     pub(crate) fn before_start(&mut self, desk: &mut Desk, node: &str) {
         if let Some(took) = self.starts.get_mut(node).and_then(VecDeque::pop_front) {
-            // what it took the host; a daemon that waits for its node has waited by rule
+            // Only the host's share is steered: a daemon waits for its node by rule.
             let waited = if took > NODE_WAIT_US { NODE_WAIT_US } else { NODE_USUAL_US };
             let alone = desk.view().swarm.as_ref().is_some_and(|s| s.leader.is_none());
             let host = (!alone || took > NODE_WAIT_US).then(|| took.saturating_sub(waited));
@@ -162,7 +161,7 @@ impl Steering {
         }
     }
 
-    /// A command is about to be typed: while it runs, containers start and end as fast as then.
+    /// Steers the orders that a command will show, and the pace of containers while it runs.
     pub(crate) fn before_command(&mut self, desk: &mut Desk, step: &Step) {
         orders::steer(desk, step);
         self.log_order = orders::of_logs(desk, step);
@@ -171,14 +170,14 @@ impl Steering {
         }
     }
 
-    /// The pace that the display of a new service suggests, before any is tried.
+    /// A first guess of the pace, from the progress display of a new service.
     fn first_pace(&self, step: &Step) -> Pace {
         if !step.cmd.contains("docker service create") {
             return self.usual;
         }
         let start = start_ms(step).filter(|ms| *ms < LONGEST_START_MS);
         let more_ms = start.unwrap_or(0).saturating_sub(USUAL_START_MS);
-        // a program that ends at once is seen running or not
+        // The client sees a program that fails at once as running only if the host reaps it slowly.
         let (slow, quick) = REAPED_US;
         let seen = step.screen.contains("Detected task failure");
         Pace {
@@ -187,8 +186,8 @@ impl Steering {
         }
     }
 
-    /// Answers which line of its progress display the client gives to which slot. The line is tried
-    /// on a copy of the desk, where the slots stand in their own order.
+    /// Steers which slot gets which line of the progress display. The command is first tried on a
+    /// copy of the desk, where the lines stand in the order of the slots.
     pub(crate) fn order_bars(&self, desk: &mut Desk, step: &Step, terminal: &str, line: &str) {
         let recorded = orders::bars(&step.screen);
         if !step.cmd.contains("service create") || recorded.iter().min() == recorded.iter().max() {
@@ -203,18 +202,19 @@ impl Steering {
         }
     }
 
-    /// A command has ended.
+    /// Restores the usual pace and order after a command.
     pub(crate) fn after_command(&mut self, desk: &mut Desk) {
         desk.set_client_order(Vec::new());
         desk.lab_mut().set_pace(self.usual);
     }
 
-    /// Each layer takes so long from now on.
+    /// Sets the time that the pull of each layer takes from now on.
     pub(crate) fn layer_us(&mut self, desk: &mut Desk, us: u64) {
         desk.lab_mut().set_layer_us(us);
     }
 
-    /// Plays some events, with the recorded draws; `stop` ends it early. False: `until` is reached.
+    /// Plays a batch of events with the recorded draws, or fewer if `stop` holds. Returns false
+    /// when `until` is reached.
     ///
     /// A copy of the desk costs more than an event, and few events need one. So the desk is copied
     /// once, and played forward to the event that went astray.
@@ -273,7 +273,8 @@ impl Steering {
             || self.update_slots(desk, from).is_some()
     }
 
-    /// Plays one event until its draws are the recorded ones, if they may be.
+    /// Plays one event again and again, until its choices are the recorded ones or no attempt is
+    /// left.
     fn lead(&mut self, desk: &mut Desk, until: Timestamp) -> bool {
         let waits = self.anything_waits(desk);
         let before = desk.clone();
@@ -315,7 +316,8 @@ impl Steering {
         i64::try_from(desk.now().since_us(self.zero) / 1_000).unwrap_or(i64::MAX)
     }
 
-    /// Looks for tasks without a node whose recorded node is known.
+    /// Matches the tasks that have no node yet with recorded ones, and returns whether any has a
+    /// match.
     fn anything_waits(&mut self, desk: &Desk) -> bool {
         let Some(swarm) = &desk.view().swarm else { return false };
         let mut any = false;
@@ -334,7 +336,8 @@ impl Steering {
         any
     }
 
-    /// Draws with which updates take their slots in the recorded order; `None`: they do.
+    /// The draws that make updates take their slots in the recorded order; `None` if they already
+    /// do.
     fn update_slots(&mut self, desk: &Desk, from: u64) -> Option<Vec<u64>> {
         let swarm = desk.view().swarm.as_ref()?;
         let mut draws = Vec::new();
@@ -368,19 +371,19 @@ impl Steering {
     }
 }
 
-/// How long the start of a created service took, milliseconds, as far as the display tells.
+/// The time that a new service took to start, in ms, as far as its progress display tells.
 fn start_ms(step: &Step) -> Option<u64> {
     let waited = step.screen.split("verify: Waiting ").nth(1);
     let left = waited.and_then(|rest| rest.split(' ').next()?.parse::<u64>().ok());
     match (left, step.ctrl_c_ms()) {
-        // somewhere in the second that is said
+        // The display counts whole seconds, so a point near the middle of that second is taken.
         (Some(left), Some(pressed)) => (pressed + left * 1_000).checked_sub(VERIFIED_MS + 400),
         _ => step.first_shown("verify: W"),
     }
 }
 
-/// Whether a task was made whose id begins without a digit: such a beginning is no different
-/// from a word to whoever compares, and of fifty ids one is like that.
+/// Whether the event made a task whose short id has no digit. The yardstick takes such an id for a
+/// word, and one id in fifty is like that.
 fn has_wordy_id(desk: &Desk, from: u64) -> bool {
     desk.lab().trace().since(from).any(|(_, line)| {
         matches!(&line.what, TraceEvent::Node(Note::Manager(Trace::TaskCreated { task, .. }))

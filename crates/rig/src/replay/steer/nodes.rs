@@ -1,9 +1,10 @@
-//! The ids that nodes drew when they came into a swarm, as later tables of nodes show them.
+//! Finds the id that each node drew when it entered a swarm, in later tables of nodes.
 
 use super::elections::rows;
 use crate::replay::recording::{Recording, Step};
 
-/// The recorded nodes, the newest of each host first: host, when it came into its swarm, id.
+/// The recorded nodes: host name, time of entering the swarm, and id. Each host's newest node is
+/// first.
 pub(crate) struct Nodes(Vec<(String, u64, Option<String>)>);
 
 impl Nodes {
@@ -19,7 +20,7 @@ impl Nodes {
             for t in entries.chain([0]) {
                 let mut new: Vec<_> = left.iter().filter(|(at, _)| *at >= t).collect();
                 if new.len() > 1 {
-                    // The host's own commands name the node that it is.
+                    // Among several candidates, the host's own outputs name the right one.
                     new.retain(|(_, id)| own().any(|step| step.t >= t && step.screen.contains(id)));
                 }
                 let id = new.first().filter(|_| new.len() == 1).map(|(_, id)| id.clone());
@@ -46,7 +47,7 @@ impl Nodes {
     }
 }
 
-/// The ids of a host's nodes, and when a table showed each first.
+/// The ids of a host's nodes, each after the time at which a table first showed it.
 fn first_shown(steps: &[&Step], host: &str) -> Vec<(u64, String)> {
     let mut shown: Vec<(u64, String)> = Vec::new();
     for step in steps {

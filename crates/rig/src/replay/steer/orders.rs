@@ -1,17 +1,17 @@
-//! Orders that the real engine leaves to chance: Go's maps, and who wins a race.
+//! Steers the orders that the real engine leaves to chance: those of Go's maps, and of races.
 //!
-//! Only the order is taken from a recorded screen. What is put in order stays the lab's answer.
+//! Only the order is taken from a recorded screen. The items themselves stay the lab's answer.
 
 use crate::replay::recording::Step;
 use lab::Machine;
 use shell::Desk;
 
-/// Answers the orders that a command is about to show.
+/// Steers the orders that a command is about to show.
 pub(super) fn steer(desk: &mut Desk, step: &Step) {
     for (host, container, line) in last_lines(&step.screen) {
         desk.lab_mut().redraw_outputs(host, container, line);
     }
-    // `docker info` in JSON tells a map of Go's, in a drawn order
+    // The JSON of `docker info` lists the managers from a Go map, whose order is random.
     let screen = step.screen.replace('\n', "");
     if let Some((_, list)) = screen.split_once("\"RemoteManagers\":[") {
         let addrs = list.split("\"Addr\":\"").skip(1).filter_map(|rest| rest.split('"').next());
@@ -23,7 +23,7 @@ pub(super) fn steer(desk: &mut Desk, step: &Step) {
     }
 }
 
-/// Pruned images and networks, and the peers and tasks of a network, as they were listed.
+/// The recorded order of pruned images and networks, or of a network's peers and tasks.
 fn of_maps(step: &Step) -> Vec<String> {
     let lines = step.screen.lines();
     if step.cmd.contains(" prune") {
@@ -54,13 +54,14 @@ pub(super) fn bars(screen: &str) -> Vec<&str> {
     screen.lines().filter_map(bar).map(|(_, text)| text).collect()
 }
 
-/// The number and the text of such a line.
+/// The number and the text of one line of a progress display.
 pub(super) fn bar(line: &str) -> Option<(u32, &str)> {
     let (head, text) = line.split_once(':')?;
     Some((head.split_once('/')?.0.parse().ok()?, text.trim()))
 }
 
-/// The slot of each recorded bar, if the lab has the same bars; `own` stands in the order of slots.
+/// The slot of each recorded bar, if the lab shows the same bars. `own` is in the order of the
+/// slots.
 pub(super) fn of_bars(recorded: &[&str], own: &[&str]) -> Option<Vec<String>> {
     let mut left: Vec<(u32, &&str)> = (1..).zip(own).collect();
     let slots = recorded.iter().map(|bar| {
@@ -70,7 +71,7 @@ pub(super) fn of_bars(recorded: &[&str], own: &[&str]) -> Option<Vec<String>> {
     slots.collect()
 }
 
-/// The last line of each task in the logs of a service: node, `web.1.`, text.
+/// The last line of each task in a service's logs: its node, its name as `web.1.`, and the text.
 fn last_lines(screen: &str) -> Vec<(&str, &str, &str)> {
     let mut found: Vec<(&str, &str, &str)> = Vec::new();
     for line in screen.lines().rev() {
@@ -78,7 +79,7 @@ fn last_lines(screen: &str) -> Vec<(&str, &str, &str)> {
         let head = head.trim_end().rsplit(' ').next().unwrap_or_default();
         let Some((task, host)) = head.split_once('@') else { continue };
         let Some(id) = task.rfind('.') else { continue };
-        // `--no-task-ids` ends the name with the slot
+        // With `--no-task-ids` the name ends with the slot.
         let bare = task.get(id + 1..).is_some_and(|last| last.len() < 12);
         let container = if bare { task } else { task.get(..=id).unwrap_or_default() };
         if !found.iter().any(|(_, known, _)| *known == container) {

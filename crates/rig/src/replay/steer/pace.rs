@@ -1,8 +1,8 @@
-//! How quick the recorder's host was with its containers: a command that waits until its service
-//! has converged tells by the time it took.
+//! Finds how fast the recorder's host started containers, from the duration of a command that
+//! waited for its service to converge.
 //!
-//! The command is tried on a copy of the desk, at paces that lead to that time. What it shows then
-//! is not looked at.
+//! The command is tried on copies of the desk at several paces. Only its duration is compared,
+//! never its output.
 
 use super::Steering;
 use crate::replay::recording::Step;
@@ -10,21 +10,21 @@ use api::Timestamp;
 use lab::Pace;
 use shell::{Desk, DeskInput};
 
-/// What the recorder itself takes of a command's time, ms.
+/// The recorder's own share of a command's time.
 const RECORDER_MS: i64 = 25;
-/// The client looks every 200 ms: nearer than half of that is the same.
+/// The client polls every 200 ms, so durations within half of that count as equal.
 const NEAR_MS: i64 = 100;
-/// How much quicker and how much slower than usual a host may be with a start, ms.
+/// The least and the most extra time that a start may take.
 const LIMITS_MS: (i64, i64) = (-400, 1_800);
-/// Paces that are tried beside the usual one.
+/// The number of paces that are tried beside the usual one.
 const TRIALS: u32 = 3;
-/// A container that ran for longer tells nothing of its start.
+/// The duration of a longer `docker run` says nothing about the container's start.
 const LONGEST_RUN_MS: u64 = 2_000;
-/// A trial may take so much longer than the recorded command, ms.
+/// A trial is given up when it takes this much longer than the recorded command.
 const PATIENCE_MS: u64 = 10_000;
 
-/// Whether a command's time tells the pace: it waited for its service, and that converged, or it
-/// ran a container and nobody typed into it.
+/// Whether a command's duration reveals the pace. It does if the command waited until its service
+/// converged, or ran a container briefly and without input.
 pub(super) fn tells(step: &Step) -> bool {
     let alone =
         step.keys.is_empty() && step.ctrl_c_after_s.is_none() && step.killed_after_s.is_none();
@@ -37,8 +37,8 @@ pub(super) fn tells(step: &Step) -> bool {
 }
 
 impl Steering {
-    /// The pace at which a line, typed now, takes as long as it was recorded; `None` where its
-    /// time does not tell, or the usual pace is as good.
+    /// The pace at which a command, typed now, takes as long as it did in the recording. `None` if
+    /// the recording does not reveal it, or if the usual pace is as good.
     pub(crate) fn pace_for(
         &self,
         desk: &Desk,
@@ -68,13 +68,13 @@ impl Steering {
             if now == usual {
                 break;
             }
-            // starts one after the other count several times
+            // Starts that follow one another add up, so the guess is scaled by its measured effect.
             guess = guess * (wanted - usual) / (now - usual);
         }
         found
     }
 
-    /// How long a line takes on a copy of the desk, ms.
+    /// The duration of a command on a copy of the desk, in ms.
     fn trial(
         &self,
         desk: &Desk,

@@ -1,4 +1,4 @@
-//! The scheduler's draws that put tasks on their recorded nodes.
+//! Finds the scheduler's draws that put tasks on their recorded nodes.
 
 use crate::replay::history::Shown;
 use api::{TaskId, TaskState};
@@ -6,16 +6,16 @@ use lab::{Decision as Trace, Note, TraceEvent};
 use shell::Desk;
 use std::collections::BTreeMap;
 
-/// What one event did in the scheduler: the groups of tasks it placed, in order.
+/// The groups of tasks that the scheduler placed during one event, in order.
 pub(super) struct Pass(Vec<Group>);
 
 /// Tasks of one service that were placed together.
 #[derive(Default)]
 struct Group {
     service: String,
-    /// Draws between equals: host names and the one taken.
+    /// Each draw between equally good nodes: their host names, and the one that was chosen.
     ties: Vec<(Vec<String>, String)>,
-    /// (slot order) task, host name, wish.
+    /// Each task with its host and its recorded host, in the order of the slots.
     assigned: Vec<(TaskId, String, Option<String>)>,
 }
 
@@ -54,12 +54,12 @@ impl Pass {
         Self(groups)
     }
 
-    /// Draws that give nodes to the tasks of the first group that did not have to wait.
+    /// The draws that decide which tasks of the first group get a node; see [`Group::placed`].
     pub(super) fn placed(&self, desk: &Desk, wishes: &BTreeMap<TaskId, Shown>) -> Option<Vec<u64>> {
         self.0.first()?.placed(desk, wishes)
     }
 
-    /// Draws that lead closer, unless the nodes are the recorded ones already.
+    /// Draws that bring the chosen nodes closer to the recorded ones; `None` if no draw can help.
     pub(super) fn better(&self) -> Option<Vec<u64>> {
         self.0
             .iter()
@@ -67,20 +67,22 @@ impl Pass {
             .then(|| self.0.iter().flat_map(Group::better).collect())
     }
 
-    /// Draws that give each task its recorded node among those found; `None`: it has it.
+    /// Draws that give each task its recorded node among the chosen ones; `None` if each has it
+    /// already.
     pub(super) fn slots(&self) -> Option<Vec<u64>> {
         let good = self.0.iter().flat_map(|group| &group.assigned).all(is_right);
         (!good).then(|| self.0.iter().flat_map(Group::slots).collect())
     }
 }
 
-/// Whether a task is where it was, if that is known.
+/// Whether a task is on its recorded node, or has none.
 fn is_right((_, node, wish): &(TaskId, String, Option<String>)) -> bool {
     wish.as_ref().is_none_or(|wish| wish == node)
 }
 
 impl Group {
-    /// Draws that give nodes to the tasks of a group that did not have to wait.
+    /// When there are too few places, the draws that give them to the tasks that did not wait in
+    /// the recording.
     fn placed(&self, desk: &Desk, wishes: &BTreeMap<TaskId, Shown>) -> Option<Vec<u64>> {
         let swarm = desk.view().swarm.as_ref()?;
         let (first, ..) = self.assigned.first()?;
@@ -100,7 +102,8 @@ impl Group {
         if right || lucky != self.assigned.len() || lucky == group.len() {
             return None;
         }
-        // one draw a place, among those that have none yet: whoever waits stays in front
+        // Each place is drawn among the tasks that have none yet. Tasks that wait stay at the front
+        // of that list.
         let mut draws = Vec::new();
         let mut before = 0;
         for (.., waits) in &group {
@@ -120,7 +123,8 @@ impl Group {
         wanted
     }
 
-    /// Whether its nodes are others than the recorded ones, and draws decided about them.
+    /// Whether the group's nodes differ from the recorded ones, and draws had a part in choosing
+    /// them.
     fn is_elsewhere(&self) -> bool {
         let wanted = self.wanted();
         let mut have: Vec<String> = self.assigned.iter().map(|(_, node, _)| node.clone()).collect();
@@ -128,12 +132,13 @@ impl Group {
         !wanted.is_empty() && wanted != have && !self.ties.is_empty()
     }
 
-    /// Draws that lead closer.
+    /// Draws that bring the group's nodes closer to the recorded ones.
     fn better(&self) -> Vec<u64> {
         let mut left = self.wanted();
         let mut draws = Vec::new();
         for (nodes, chosen) in &self.ties {
-            // a node that gets several comes first: the round begins with it again
+            // A node that gets several tasks must come first, because the next round begins with
+            // it.
             let count = |n: &String| left.iter().filter(|l| *l == n).count();
             let most = nodes.iter().map(count).max().filter(|most| *most > 0);
             let at = most.and_then(|most| nodes.iter().position(|n| count(n) == most));
@@ -148,7 +153,7 @@ impl Group {
         draws
     }
 
-    /// Draws that give each task its recorded node among those found.
+    /// Draws that give each task its recorded node among the chosen ones.
     fn slots(&self) -> Vec<u64> {
         let mut places: Vec<String> =
             self.assigned.iter().map(|(_, node, _)| node.clone()).collect();

@@ -1,5 +1,5 @@
-//! When managers reach one again that was away: gRPC tries a broken connection after 8 s, a fifth
-//! more or less, and the recorded tables of nodes show when it got through.
+//! Steers when managers reconnect to one that was away. gRPC retries a broken connection after 8 s,
+//! plus or minus a random fifth, and the recorded tables of nodes show when it succeeded.
 
 use super::elections::rows;
 use super::returns::{Return, next_return};
@@ -9,14 +9,14 @@ use lab::Machine;
 use shell::Desk;
 use std::collections::BTreeMap;
 
-/// A return that no table shows is taken to be within so long after the last one.
+/// A return that no table shows is assumed within this time after the last table.
 const LATER_MS: u64 = 10_000;
 
 /// The recorded returns of each manager to the others, in order.
 #[derive(Clone, Default)]
 pub(super) struct Reconnects {
     hosts: BTreeMap<String, Vec<Return>>,
-    /// The wait that was looked at last.
+    /// The end of each connection's wait that was steered last.
     looked: BTreeMap<(Machine, u64), Timestamp>,
 }
 
@@ -38,14 +38,14 @@ impl Reconnects {
                 }
             }
         }
-        // one that is still away when the recording ends came back later
+        // A manager that is still away when the recording ends came back later.
         for (host, after) in away {
             hosts.entry(host).or_default().push(Return { after, by: after + LATER_MS });
         }
         Self { hosts, looked: BTreeMap::new() }
     }
 
-    /// Answers the draws of waits; `zero` is the recording's instant 0.
+    /// Steers the waits between attempts to reconnect. `zero` is the recording's start.
     pub(super) fn steer(&mut self, desk: &mut Desk, zero: Timestamp) {
         let now = desk.now();
         for (machine, member, other, at, wait) in desk.lab().reconnects() {
@@ -55,7 +55,7 @@ impl Reconnects {
             let mut to = at;
             if let Some(wish) = next_return(&self.hosts, desk, other, zero) {
                 let left = wish.since_us(now);
-                // this wait and all that follow share the time evenly
+                // This wait and all later ones share the remaining time evenly.
                 let waits = ((left + wait / 2) / wait).max(1);
                 to = Timestamp(now.0 + (left / waits).clamp(wait * 4 / 5, wait * 6 / 5));
             }

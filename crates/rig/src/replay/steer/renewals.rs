@@ -1,12 +1,13 @@
-//! When a demoted manager has a worker's certificate: it asks again after a random wait below 10 s,
-//! which only shows when the node is promoted once more. One that has it is a manager at once.
+//! Steers when a demoted manager gets a worker's certificate. It asks again after a random wait
+//! below 10 s. The wait shows only if the node is promoted again: with the new certificate it
+//! becomes a manager at once.
 
 use crate::replay::recording::{Recording, Step};
 
-/// Where nothing shows it, µs.
+/// The wait where the recording does not reveal it, in µs.
 const ANY: u64 = 7_000_000;
 
-/// The waits of a host after each time that the recording demotes it, µs.
+/// A host's wait after each of its recorded demotions, in µs.
 pub(crate) fn renewals(recording: &Recording, host: &str) -> Vec<u64> {
     let mut steps: Vec<&Step> = recording.commands().into_iter().map(|(_, step)| step).collect();
     steps.sort_by_key(|step| step.t);

@@ -1,5 +1,5 @@
-//! When nodes come back to a new leader: each waits a random part of its back-off, and the recorded
-//! tables of nodes show when they were there.
+//! Steers when nodes register with a new leader. Each waits a random part of its back-off, and the
+//! recorded tables of nodes show when it was Ready.
 
 use super::elections::rows;
 use crate::replay::recording::{Recording, Step};
@@ -8,20 +8,20 @@ use lab::Machine;
 use shell::Desk;
 use std::collections::BTreeMap;
 
-/// Where polls are far between, a node is taken to have come back so long before it was seen.
+/// When tables are far apart, a node is assumed to return within this time before it is seen.
 const LATEST_MS: u64 = 1_000;
 
-/// An attempt that failed is not made again in the same instant.
+/// The shortest wait after a failed attempt.
 const SOON_US: u64 = 100_000;
 
-/// A node was not ready, and then it was: ms of the recording.
+/// A node came back between these two times, in ms of the recording.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Return {
     pub(super) after: u64,
     pub(super) by: u64,
 }
 
-/// When a machine comes back next, as far as the recording shows; `zero` is its instant 0.
+/// The instant of a machine's next recorded return. `zero` is the recording's start.
 pub(super) fn next_return(
     hosts: &BTreeMap<String, Vec<Return>>,
     desk: &Desk,
@@ -31,7 +31,7 @@ pub(super) fn next_return(
     let (_, name) = desk.lab().machines().find(|(m, _)| *m == machine)?;
     let ms = desk.now().since_us(zero) / 1_000;
     let next = hosts.get(name)?.iter().find(|r| r.by > ms)?;
-    // a table is drawn a little before its command ends
+    // A table is made a little before its command ends.
     let wish = (next.after.max(next.by.saturating_sub(LATEST_MS)) + next.by) / 2;
     Some(Timestamp(zero.0 + wish * 1_000))
 }
@@ -40,7 +40,7 @@ pub(super) fn next_return(
 #[derive(Clone, Default)]
 pub(super) struct Returns {
     hosts: BTreeMap<String, Vec<Return>>,
-    /// The wait that was looked at last.
+    /// The end of each machine's wait that was steered last.
     looked: BTreeMap<Machine, Timestamp>,
 }
 
@@ -50,13 +50,14 @@ impl Returns {
         steps.sort_by_key(|step| step.t + step.ms);
         let mut hosts: BTreeMap<String, Vec<Return>> = BTreeMap::new();
         let mut away: BTreeMap<String, u64> = BTreeMap::new();
-        // the leader shown last, and when; none since then
+        // `led` is the last shown leader with its time; `gap` tells whether the swarm had none
+        // since.
         let mut led: Option<(String, u64)> = None;
         let mut gap = false;
         for step in steps {
             let at = step.t + step.ms;
             if step.screen.contains("This node joined a swarm") {
-                // that is said once its agent has a session
+                // The client prints this once the node's agent has a session.
                 hosts.entry(step.node.clone()).or_default().push(Return { after: step.t, by: at });
             }
             let rows = rows(&step.screen);
@@ -65,11 +66,11 @@ impl Returns {
                 continue;
             };
             let before = led.replace((leader.host.clone(), at));
-            // a new leader knows nothing of any node at first
+            // A new leader starts with every node Unknown, so each must return.
             let new = before.filter(|(host, _)| gap || *host != leader.host).map(|(_, at)| at);
             gap = false;
             for row in &rows {
-                // of several nodes of one host only one can come back
+                // Of several nodes of one host, only one can come back.
                 let twice = rows.iter().filter(|other| other.host == row.host).count() > 1;
                 if row.status == "Ready" {
                     if let Some(after) = away.remove(&row.host).or(new) {
@@ -83,7 +84,7 @@ impl Returns {
         Self { hosts, looked: BTreeMap::new() }
     }
 
-    /// Answers the draws of agents that wait; `zero` is the recording's instant 0.
+    /// Steers the back-off of the agents that wait. `zero` is the recording's start.
     pub(super) fn steer(&mut self, desk: &mut Desk, zero: Timestamp) {
         let now = desk.now();
         let waiting: Vec<(Machine, Timestamp, u64)> = desk.lab().retries().collect();
@@ -93,7 +94,7 @@ impl Returns {
             }
             let mut to = at;
             if let Some(wish) = next_return(&self.hosts, desk, machine, zero) {
-                // any wait below the longest may have been drawn
+                // Any wait below the longest one is a possible draw.
                 let last = Timestamp(now.0 + longest.saturating_sub(1));
                 to = wish.clamp(Timestamp(now.0 + SOON_US).min(at), last);
             }
