@@ -1,9 +1,17 @@
-//! Transcripts (`tests/docker/transcripts/**.txt`) play as they are written; `rig::transcript` says
-//! their form. `ENXAME_BLESS=1` writes what is shown into the file.
+//! Transcripts (`tests/docker/transcripts/**.txt`) play as they are written, and each says whether
+//! a real program gave its answers. `tests/README.md` describes their form. `ENXAME_BLESS=1` writes
+//! the lab's answers into the files.
 
 use libtest_mimic::{Arguments, Failed, Trial};
 use rig::transcript::play;
 use std::path::{Path, PathBuf};
+
+/// A transcript's header holds exactly one of these lines.
+const ORIGINS: [&str; 3] = [
+    "# Compared with the real thing: wholly.",
+    "# Compared with the real thing: in part.",
+    "# Compared with the real thing: no.",
+];
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/docker/transcripts")
@@ -11,8 +19,12 @@ fn folder() -> PathBuf {
 
 fn check(path: &Path) -> Result<(), Failed> {
     let text = std::fs::read_to_string(path)?;
+    let header = text.lines().take_while(|line| line.starts_with('#'));
+    if header.filter(|line| ORIGINS.contains(line)).count() != 1 {
+        return Err(format!("the header needs one of these lines:\n{}", ORIGINS.join("\n")).into());
+    }
     let played = play(&text).map_err(|error| format!("{error:#}"))?;
-    // a blank line between blocks is for the reader
+    // A blank line between blocks is only layout.
     let lines = |t: &str| -> Vec<String> {
         t.lines().filter(|l| !l.trim().is_empty()).map(str::to_owned).collect()
     };
