@@ -1,14 +1,11 @@
 //! What strangers write (`tests/hostile`), typed at a lab and read as lessons: no panic, an end.
 
+mod common;
+
 use lesson::{Lesson, ready_desk};
 use serde_json::Value;
 use shell::{Desk, DeskInput};
 use std::fs;
-use std::path::{Path, PathBuf};
-
-fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/hostile")
-}
 
 fn put(desk: &mut Desk, text: &str) {
     desk.input(DeskInput::Text { machine: "node1".into(), text: text.to_owned() });
@@ -47,8 +44,7 @@ fn strings_are_typed_as_names_labels_and_lines() {
 
 #[test]
 fn lessons_open_or_are_refused() {
-    for file in fs::read_dir(folder().join("lessons")).unwrap() {
-        let path = file.unwrap().path();
+    for path in common::files(&common::input("hostile/lessons"), "md") {
         let text = String::from_utf8_lossy(&fs::read(&path).unwrap()).into_owned();
         let name = path.file_name().unwrap().to_string_lossy().into_owned();
         match Lesson::parse(&name, &text) {

@@ -39,6 +39,7 @@ fn trials() -> Vec<Trial> {
         let name = release.file_name().to_string_lossy().into_owned();
         trials.extend(of_release(&name, &release.path()));
     }
+    assert!(!trials.is_empty(), "no release has kept work");
     trials
 }
 

@@ -7,6 +7,8 @@
 //! `tests/docker/recorded/floors.txt`: file name and hundredths of a percent; `ENXAME_BLESS=1`
 //! raises floors to what is reached (it never lowers one).
 
+mod common;
+
 use libtest_mimic::{Arguments, Failed, Trial};
 use rig::replay;
 use rig::replay::compare::{Yardstick, score};
@@ -16,22 +18,23 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/docker/recorded")
+    common::input("docker/recorded")
 }
 
-fn floors() -> BTreeMap<String, u64> {
-    let text = std::fs::read_to_string(folder().join("floors.txt")).unwrap_or_default();
-    text.lines()
+fn floors() -> std::io::Result<BTreeMap<String, u64>> {
+    let text = std::fs::read_to_string(folder().join("floors.txt"))?;
+    Ok(text
+        .lines()
         .filter(|line| !line.starts_with('#'))
         .filter_map(|line| {
             let (name, floor) = line.split_once(' ')?;
             Some((name.to_owned(), floor.trim().parse().ok()?))
         })
-        .collect()
+        .collect())
 }
 
 fn raise(name: &str, reached: u64) -> std::io::Result<()> {
-    let mut all = floors();
+    let mut all = floors()?;
     let floor = all.entry(name.to_owned()).or_insert(0);
     *floor = (*floor).max(reached);
     let head = "# Least agreement of each recording, in hundredths of a percent.\n";
@@ -50,14 +53,14 @@ fn play(path: &Path) -> Result<(), Failed> {
     if std::env::var_os("ENXAME_BLESS").is_some() {
         raise(&name, reached)?;
     }
-    let floor = floors().get(&name).copied().unwrap_or(0);
+    let floor = *floors()?.get(&name).ok_or("floors.txt has no floor for it")?;
     if reached < floor {
         return Err(format!("{name}: {reached} agree, the floor is {floor}").into());
     }
     same_as_python(path, &shown, result.percent(), result.distinct)
 }
 
-/// Only where there is a Python: the same replay under the recordings' own yardstick.
+/// Scores the same replay with the recordings' own yardstick, which must give the same figures.
 fn same_as_python(
     path: &Path,
     shown: &[rig::replay::compare::Shown],
@@ -71,7 +74,7 @@ fn same_as_python(
     let script = folder().join("compare.py");
     let ran = Command::new("python3").arg(script).arg("--json").arg(path).arg(&replay).output();
     std::fs::remove_file(&replay)?;
-    let Ok(ran) = ran else { return Ok(()) };
+    let ran = ran.map_err(|error| format!("python3 is needed for compare.py: {error}"))?;
     if !ran.status.success() {
         return Err(String::from_utf8_lossy(&ran.stderr).into_owned().into());
     }
@@ -84,20 +87,22 @@ fn same_as_python(
     Ok(())
 }
 
+/// A recording that is lost, or the whole folder `mesh`, must not just shorten the test.
+fn every_floor_has_its_recording() -> Result<(), Failed> {
+    let files = common::files(&folder(), "jsonl");
+    let mut lost = floors()?;
+    lost.retain(|name, _| !files.iter().any(|file| file.ends_with(name)));
+    if lost.is_empty() { Ok(()) } else { Err(format!("no recording for {lost:?}").into()) }
+}
+
 fn main() {
-    let mut files: Vec<PathBuf> = [folder(), folder().join("mesh")]
-        .iter()
-        .filter_map(|folder| std::fs::read_dir(folder).ok())
-        .flat_map(|folder| folder.filter_map(Result::ok).map(|entry| entry.path()))
-        .collect();
-    files.retain(|path| path.extension().is_some_and(|e| e == "jsonl"));
-    files.sort();
-    let trials = files
+    let mut trials: Vec<Trial> = common::files(&folder(), "jsonl")
         .into_iter()
         .map(|path| {
             let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
             Trial::test(name, move || play(&path))
         })
         .collect();
+    trials.push(Trial::test("every_floor_has_its_recording", every_floor_has_its_recording));
     libtest_mimic::run(&Arguments::from_args(), trials).exit();
 }

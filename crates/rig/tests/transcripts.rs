@@ -2,9 +2,11 @@
 //! a real program gave its answers. `tests/README.md` describes their form. `ENXAME_BLESS=1` writes
 //! the lab's answers into the files.
 
+mod common;
+
 use libtest_mimic::{Arguments, Failed, Trial};
 use rig::transcript::play;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 /// A transcript's header holds exactly one of these lines.
 const ORIGINS: [&str; 3] = [
@@ -12,10 +14,6 @@ const ORIGINS: [&str; 3] = [
     "# Compared with the real thing: in part.",
     "# Compared with the real thing: no.",
 ];
-
-fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/docker/transcripts")
-}
 
 fn check(path: &Path) -> Result<(), Failed> {
     let text = std::fs::read_to_string(path)?;
@@ -40,25 +38,12 @@ fn check(path: &Path) -> Result<(), Failed> {
     Err(format!("line {at} (blank ones aside):\n- {}\n+ {}", show(&want), show(&got)).into())
 }
 
-fn files(dir: &Path, out: &mut Vec<PathBuf>) {
-    for entry in std::fs::read_dir(dir).into_iter().flatten().filter_map(Result::ok) {
-        let path = entry.path();
-        if path.is_dir() {
-            files(&path, out);
-        } else if path.extension().is_some_and(|e| e == "txt") {
-            out.push(path);
-        }
-    }
-}
-
 fn main() {
-    let mut all = Vec::new();
-    files(&folder(), &mut all);
-    all.sort();
-    let trials = all
+    let folder = common::input("docker/transcripts");
+    let trials = common::files(&folder, "txt")
         .into_iter()
         .map(|path| {
-            let name = path.strip_prefix(folder()).unwrap_or(&path).display().to_string();
+            let name = path.strip_prefix(&folder).unwrap_or(&path).display().to_string();
             Trial::test(name, move || check(&path))
         })
         .collect();

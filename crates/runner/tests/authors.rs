@@ -21,7 +21,9 @@ fn text(name: &str) -> String {
 }
 
 fn rows(name: &str) -> Vec<Vec<String>> {
-    text(name).lines().map(|row| row.split('\t').map(str::to_owned).collect()).collect()
+    let text = text(name);
+    assert!(!text.is_empty(), "{name} has no rows");
+    text.lines().map(|row| row.split('\t').map(str::to_owned).collect()).collect()
 }
 
 fn findings(text: &str) -> Vec<lesson::Diagnostic> {
