@@ -3,13 +3,13 @@
 use anyhow::{Context, Result};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::path::Path;
 
 /// One machine of the topology.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Host {
     /// Host name.
     pub node: String,
@@ -21,7 +21,7 @@ pub struct Host {
 }
 
 /// What the recorder set up without recording it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default)]
 pub struct Setup {
     /// Managers and workers, by name.
@@ -33,14 +33,14 @@ pub struct Setup {
     /// Commands in their order, each after the name of its node.
     pub run: Vec<(String, String)>,
     /// The wait after the set-up.
-    #[serde(deserialize_with = "seconds")]
-    pub then_s: u64,
+    #[serde(rename = "then_s", deserialize_with = "seconds_as_ms")]
+    pub then_ms: u64,
     /// The time that the pull of each layer takes from now on.
-    #[serde(deserialize_with = "seconds")]
-    pub pull_layer_s: u64,
+    #[serde(rename = "pull_layer_s", deserialize_with = "seconds_as_ms")]
+    pub pull_layer_ms: u64,
 }
 
-fn seconds<'de, D: serde::Deserializer<'de>>(d: D) -> Result<u64, D::Error> {
+fn seconds_as_ms<'de, D: serde::Deserializer<'de>>(d: D) -> Result<u64, D::Error> {
     let value = Option::<f64>::deserialize(d)?;
     Ok(value.map(ms).unwrap_or_default())
 }
@@ -56,7 +56,7 @@ fn ms(seconds: f64) -> u64 {
 }
 
 /// The members of the swarm that exists before the first command.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default)]
 pub struct SwarmSetup {
     /// The managers; the first one runs `swarm init`.
@@ -66,11 +66,11 @@ pub struct SwarmSetup {
 }
 
 /// A recorded command.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(default)]
 pub struct Step {
     /// Milliseconds since the scenario's start.
-    #[serde(deserialize_with = "seconds")]
+    #[serde(deserialize_with = "seconds_as_ms")]
     pub t: u64,
     /// The machine on which the command was typed.
     pub node: String,
@@ -180,7 +180,7 @@ impl Recording {
     /// it.
     #[must_use]
     pub fn layer_us(&self) -> Option<u64> {
-        let set = |line: &Line| matches!(line, Line::Setup(_, s) if s.pull_layer_s > 0);
+        let set = |line: &Line| matches!(line, Line::Setup(_, s) if s.pull_layer_ms > 0);
         if self.lines.iter().any(set) {
             return None;
         }

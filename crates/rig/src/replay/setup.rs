@@ -61,11 +61,11 @@ impl Replay<'_> {
                 self.unrecorded(node, format!("docker pull -q {image}"));
             }
         }
-        if setup.pull_layer_s > 0 {
-            self.steering.layer_us(&mut self.desk, setup.pull_layer_s * US);
+        if setup.pull_layer_ms > 0 {
+            self.steering.layer_us(&mut self.desk, setup.pull_layer_ms * US);
         }
         self.set_up_commands(&setup.run);
-        self.advance_to(Timestamp(self.desk.now().0 + setup.then_s * US));
+        self.advance_to(Timestamp(self.desk.now().0 + setup.then_ms * US));
     }
 
     fn set_up_swarm(&mut self, managers: &[String], workers: &[String]) {
