@@ -32,5 +32,5 @@ pub use request::*;
 pub use response::*;
 pub use spec::*;
 pub use task::*;
-pub use time::{EPOCH_UNIX_S, Timestamp, date};
+pub use time::{EPOCH_UNIX_S, Timestamp, date, days};
 pub use unmodelled::{not_modelled, not_modelled_but, without_effect};

@@ -42,9 +42,19 @@ pub fn date(days: i64) -> (i64, u32, u32) {
     (year, u32::try_from(month).unwrap_or(1), u32::try_from(day).unwrap_or(1))
 }
 
+/// Days since 1970-01-01 of a date: the inverse of [`date`] (Howard Hinnant's `days_from_civil`).
+#[must_use]
+pub const fn days(year: i64, month: i64, day: i64) -> i64 {
+    // A year that begins in March has its leap day at its end.
+    let (year, from_march) = if month <= 2 { (year - 1, month + 9) } else { (year, month - 3) };
+    let (era, year_of_era) = (year.div_euclid(400), year.rem_euclid(400));
+    let of_year = (153 * from_march + 2) / 5 + day - 1;
+    era * 146_097 + year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + of_year - 719_468
+}
+
 #[cfg(test)]
 mod tests {
-    use super::date;
+    use super::{date, days};
 
     #[test]
     fn dates_follow_the_calendar() {
@@ -52,5 +62,13 @@ mod tests {
         assert_eq!(date(-1), (1969, 12, 31));
         assert_eq!(date(19_782), (2024, 2, 29));
         assert_eq!(date(20_454), (2026, 1, 1));
+    }
+
+    #[test]
+    fn days_are_the_inverse_of_dates() {
+        for number in -150_000..150_000 {
+            let (year, month, day) = date(number);
+            assert_eq!(days(year, month.into(), day.into()), number);
+        }
     }
 }

@@ -168,11 +168,7 @@ pub(crate) fn parse_date(text: &str) -> Option<(i64, u64)> {
         let six: String = decimals.chars().chain("000000".chars()).take(6).collect();
         six.parse().ok()?
     };
-    let (y, m) = if *month <= 2 { (year - 1, month + 9) } else { (*year, month - 3) };
-    let era = y.div_euclid(400);
-    let yoe = y.rem_euclid(400);
-    let doy = (153 * m + 2) / 5 + day - 1;
-    let days = era * 146_097 + yoe * 365 + yoe / 4 - yoe / 100 + doy - 719_468;
+    let days = api::days(*year, *month, *day);
     let seconds = clock_parts.iter().fold(0, |sum, part| sum * 60 + part);
     Some((days * 86_400 + seconds, micros))
 }

@@ -283,10 +283,8 @@ fn ago(now: Timestamp, then: Timestamp) -> String {
 pub(super) fn instant(text: &str) -> Timestamp {
     let read = || {
         let at = |from: usize, to: usize| text.get(from..to)?.parse::<i64>().ok();
-        // Years that begin in March have their leap day last.
-        let (year, month) = (at(0, 4)? - i64::from(at(5, 7)? < 3), (at(5, 7)? + 9) % 12);
-        let days = year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5;
-        let minutes = ((days + at(8, 10)? - 719_469) * 24 + at(11, 13)?) * 60 + at(14, 16)?;
+        let days = api::days(at(0, 4)?, at(5, 7)?, at(8, 10)?);
+        let minutes = (days * 24 + at(11, 13)?) * 60 + at(14, 16)?;
         let rest = text.get(19..)?.trim_start_matches('.');
         let (fraction, zone) = rest.split_at_checked(rest.find(['Z', '+', '-'])?)?;
         let zone = zone.replace(':', "").parse::<i64>().unwrap_or(0);

@@ -122,11 +122,8 @@ pub(super) fn instant(date: &Value) -> Result<Timestamp, u64> {
     let number = |from, len| text.get(from..from + len)?.parse::<u64>().ok();
     let [year, month, day, hour, minute, second] =
         [(0, 4), (5, 2), (8, 2), (11, 2), (14, 2), (17, 2)].map(|(from, len)| number(from, len));
-    // a year that begins in March has its leap day at its end
-    let months = year.unwrap_or(1970).max(1970) * 12 + month.unwrap_or(1) - 3;
-    let (year, month) = (months / 12, months % 12);
-    let days = year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5;
-    let days = (days + day.unwrap_or(1)).saturating_sub(719_469);
+    let [year, month, day] = [year, month, day].map(|part| part.unwrap_or(1).cast_signed());
+    let days = u64::try_from(api::days(year.max(1970), month, day)).unwrap_or(0);
     let seconds = [hour, minute, second].into_iter().zip([24, 60, 60]);
     let seconds = seconds.fold(days, |sum, (part, scale)| sum * scale + part.unwrap_or(0));
     let digits = text.get(20..).unwrap_or_default().chars().map_while(|c| c.to_digit(10));
