@@ -518,7 +518,7 @@ pub struct ClusterSpec {
 }
 
 impl Default for ClusterSpec {
-    /// swarm-semantics §1 (SwarmKit `manager/manager.go`, `api/defaults`).
+    /// SwarmKit (`manager/manager.go`, `api/defaults`).
     fn default() -> Self {
         Self {
             annotations: Annotations { name: "default".into(), labels: Labels::new() },

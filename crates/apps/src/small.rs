@@ -5,7 +5,7 @@ use super::{Input, Place, Step};
 use os::signal;
 use serde::{Deserialize, Serialize};
 
-/// How long `app-flask-teste:bad` lives, microseconds (`recordings/README.md`).
+/// How long `app-flask-teste:bad` lived in the recordings, in microseconds.
 const FAILS_AFTER_US: u64 = 500_000;
 
 /// Arguments that entry scripts take for their server's, beside options.

@@ -1,12 +1,5 @@
 //! `enxame transcript`: plays transcripts and prints them with the lab's answers.
-//!
-//! `# …` says what is proven; `@lab managers=1 workers=2 seed=7` sets a lab up (without it, or
-//! with `machines=3`: machines in no swarm; `names=ana,rui` names them); `@wait 5s`, `@settle`,
-//! `@trace SOURCE` and the lesson's fault verbs drive it; `node1$ …` runs a command, which `> …`
-//! continues on the next lines; the other lines are what it shows, `[exit 1]` how it ended.
-//! `[note] …` is the lab's note under the output.
-//! `@keys node1 ls -<Tab>` types keys: it shows what ended, what still runs, and the line that
-//! stands at the prompt with its cursor (`│`). A command that has not ended after 90 s gets Ctrl+C.
+//! `tests/README.md` describes their form.
 
 use std::fs;
 use std::io::Write;
@@ -121,7 +114,7 @@ impl Player {
             }
             let block = self.last_block(machine);
             if !self.desk.busy(machine) && block != before && block.is_some_and(|(_, over)| over) {
-                // the prompt itself answered
+                // The prompt itself answered, without running a command.
                 return (self.desk.screen(machine), 0);
             }
             if !self.desk.step(until) {
@@ -189,7 +182,7 @@ impl Player {
         for key in keys(typed) {
             self.desk.input(DeskInput::Key { machine: machine.to_owned(), key });
             if key == Key::Enter {
-                // a person looks at what came before going on
+                // A person reads the answer before typing on.
                 self.pass(SECOND / 2);
             }
         }
@@ -290,7 +283,7 @@ pub fn play(text: &str) -> Result<String> {
     let mut lines = text.lines().peekable();
     while let Some(line) = lines.next() {
         if line.is_empty() {
-            // one between two blocks is for the reader, any other is output
+            // A blank line before a command is layout; elsewhere it is output.
             let begins = |l: &&str| l.starts_with(['#', '@']) || prompt(l, &player).is_some();
             if lines.peek().is_none_or(begins) {
                 out.push(String::new());
