@@ -10,6 +10,7 @@ use author::proof::play;
 use author::translation;
 use lesson::format::transcript::{Action, Entry, Transcript, parse_verb};
 use lesson::{Lesson, Place, Player, Severity, ready_desk};
+use locale::say;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use share::Rc;
@@ -79,16 +80,20 @@ pub fn run(out: &mut impl Write, as_json: bool, lessons: &Path, file: &Path) -> 
             writeln!(out, "{line}")?;
             continue;
         }
-        writeln!(out, "{number}: {lesson} {step}{}", if passed { "  (passou)" } else { "" })?;
-        writeln!(out, "   causa:    {cause}\n   mensagem: {}", messages.join("\n             "))?;
+        let mark =
+            if passed { format!("  {}", say!("enxame.attempts.passed")) } else { String::new() };
+        writeln!(out, "{number}: {lesson} {step}{mark}")?;
+        writeln!(out, "   {}", say!("enxame.attempts.cause", cause))?;
+        let messages = messages.join("\n             ");
+        writeln!(out, "   {}", say!("enxame.attempts.messages", messages))?;
         if let Value::String(error) = error {
-            writeln!(out, "   ERRO:     {error}")?;
+            writeln!(out, "   {}", say!("enxame.attempts.error", error))?;
         } else if !good {
-            writeln!(out, "   FALTA:    {says}")?;
+            writeln!(out, "   {}", say!("enxame.attempts.missing", says))?;
         }
     }
     if !as_json {
-        writeln!(out, "{answered} de {all} tentativas têm resposta")?;
+        writeln!(out, "{}", say!("enxame.attempts.total", answered, all))?;
     }
     Ok(answered == all)
 }
@@ -116,11 +121,12 @@ fn begin(lessons: [&Path; 2], id: &str, step: &str) -> Result<(Desk, Player)> {
         if before.check.id == step {
             return Ok((desk, player));
         }
-        let solution = before.solutions.first().context("a step without a solution")?;
+        let solution =
+            before.solutions.first().with_context(|| say!("enxame.error.no-solution"))?;
         let run = play(&desk, &player, solution, PATIENCE_MS);
         (desk, player) = (run.desk, run.player);
     }
-    bail!("the lesson {id} has no step {step}")
+    bail!(say!("enxame.error.no-step", id, step))
 }
 
 /// The lesson that holds a step today, after a lesson of the course was renamed or cut.
@@ -153,7 +159,7 @@ fn find(folders: [&Path; 2], id: &str) -> Result<Lesson> {
         return Ok(lesson);
     }
     let [one, other] = folders.map(Path::display);
-    bail!("no lesson in {one}, in {other} or of the course has the id {id}")
+    bail!(say!("enxame.error.no-lesson-with-id", one, other, id))
 }
 
 /// Does what a learner did; what was said meanwhile, without its marks.
@@ -169,7 +175,8 @@ fn attempts(
         let place = player.fill(place, &desk);
         match place.as_str() {
             "answer" => {
-                let (id, value) = text.split_once('=').context("an answer is `ID = value`")?;
+                let (id, value) =
+                    text.split_once('=').with_context(|| say!("enxame.error.answer-form"))?;
                 player.answer(id.trim(), value.trim(), &desk);
             }
             "⚡" => {

@@ -8,6 +8,7 @@ use author::{advice, proof, translation};
 use lesson::coaching::common;
 use lesson::format::saved;
 use lesson::{Diagnostic, Place, Severity};
+use locale::say;
 use rig::spread;
 use std::fs;
 use std::io::Write;
@@ -23,7 +24,7 @@ pub fn run(out: &mut impl Write, format: Format, paths: &[PathBuf]) -> Result<bo
         collect(path, true, &mut files)?;
     }
     files.sort();
-    ensure!(!files.is_empty(), "no lesson file in {paths:?}");
+    ensure!(!files.is_empty(), say!("enxame.error.no-lesson-files", paths = format!("{paths:?}")));
     let checked = spread::map(0, &files, |(file, text)| checked(file, text));
     let mut report = Report::new(out, format);
     let mut good = true;
@@ -48,7 +49,7 @@ fn checked(file: &Path, text: &str) -> (Vec<Diagnostic>, String) {
     let name = file.display().to_string();
     let (mut found, done) = if common::is_common(&name) {
         let (rules, found) = common::read(&name, text);
-        (found, format!("{} regras comuns", rules.len()))
+        (found, say!("enxame.check.common-rules", count = rules.len()))
     } else {
         let (lesson, mut found) = advice::review(&name, text, &|id| is_beside(file, id));
         if advice::is_playable(&found) {
@@ -56,11 +57,8 @@ fn checked(file: &Path, text: &str) -> (Vec<Diagnostic>, String) {
             found = advice::with_proof(&found, &proven);
         }
         let lucky = found.iter().any(|found| found.code == "W213");
-        let proven = match lesson.steps.len() {
-            1 => "1 de 1 passos provados".to_owned(),
-            steps => format!("{steps} passos provados"),
-        };
-        (found, if lucky { "um caminho errado passa por sorte".into() } else { proven })
+        let proven = say!("enxame.check.proven", count = lesson.steps.len());
+        (found, if lucky { say!("enxame.check.lucky") } else { proven })
     };
     found.extend(translated(file, text));
     (found, done)
@@ -87,8 +85,8 @@ fn same_id(file: &Path, text: &str, files: &[(PathBuf, String)]) -> Option<Diagn
         place: Place::of(line),
         severity: Severity::Warning,
         code: "W407",
-        message: format!("{} já tem o id «{name}»", other.display()),
-        help: "dê outro id a esta lição".into(),
+        message: say!("enxame.check.same-id", name, other = other.display()),
+        help: say!("enxame.check.same-id.help"),
     })
 }
 
@@ -119,14 +117,14 @@ fn translated(file: &Path, text: &str) -> Vec<Diagnostic> {
     };
     let path = file.with_file_name(source);
     let Ok(original) = read(&path) else {
-        let message = format!("o original «{source}» não está ao lado da tradução");
+        let message = say!("enxame.check.no-original", source);
         return vec![finding(Severity::Error, "E122", message, String::new())];
     };
     let mut found = translation::compare((source, &original), (&name, text));
     let now = translation::stamp(&original);
     if !common && stamp != now {
-        let message = format!("{source} mudou desde esta tradução");
-        let help = format!("compare os textos e escreva «translates: {source}@{now}»");
+        let message = say!("enxame.check.original-changed", source);
+        let help = say!("enxame.check.original-changed.help", source, now);
         found.push(finding(Severity::Warning, "W406", message, help));
     }
     found

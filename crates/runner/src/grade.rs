@@ -6,6 +6,7 @@ use crate::teach::{Table, lesson_text};
 use anyhow::{Context, Result, ensure};
 use author::Graded;
 use author::class::{Class, Report, Row, belongs, has_ending};
+use locale::{say, text};
 use serde_json::{Value, json};
 use std::fs;
 use std::io::Write;
@@ -20,11 +21,17 @@ pub fn run(out: &mut impl Write, table: Table, lessons: &Path, paths: &[PathBuf]
     let mut class = Class::default();
     for file in files(lessons, paths)? {
         let bytes = fs::read(&file);
-        let why =
-            if file.exists() { "não consegui ler o arquivo" } else { "o arquivo não existe" };
+        let why = if file.exists() {
+            text!("enxame.grade.unreadable").read()
+        } else {
+            text!("enxame.grade.no-file").read()
+        };
         class.add(&file.display().to_string(), bytes.as_deref().map_err(|_| why));
     }
-    ensure!(class.progress().1 > 0, "no work file in {paths:?}");
+    ensure!(
+        class.progress().1 > 0,
+        say!("enxame.error.no-work-files", paths = format!("{paths:?}"))
+    );
     let start = Instant::now();
     let course = |file: &str| lesson_text(file, lessons);
     while class.step(&course, u64::try_from(start.elapsed().as_millis())?) {}
@@ -32,9 +39,9 @@ pub fn run(out: &mut impl Write, table: Table, lessons: &Path, paths: &[PathBuf]
     match table {
         Table::Json => report.rows.iter().try_for_each(|row| writeln!(out, "{}", as_json(row)))?,
         Table::Csv => out.write_all(report.csv().as_bytes())?,
-        Table::Certificates => {
-            out.write_all(report.certificates().context("ninguém concluiu uma lição")?.as_bytes())?
-        }
+        Table::Certificates => out.write_all(
+            report.certificates().with_context(|| say!("enxame.grade.nobody-finished"))?.as_bytes(),
+        )?,
         Table::Human => {
             works(out, &report.rows)?;
             summary(out, &report)?;
@@ -91,7 +98,12 @@ fn as_json(row: &Row) -> Value {
 
 fn works(out: &mut impl Write, rows: &[Row]) -> Result<()> {
     let width = rows.iter().map(|row| row.name.chars().count()).max().unwrap_or(0).max(4);
-    writeln!(out, "{:width$}  passos  nota  dicas  comandos    tempo  lição", "nome")?;
+    writeln!(
+        out,
+        "{:width$}  {}",
+        say!("enxame.grade.head.name"),
+        say!("enxame.grade.head.columns")
+    )?;
     for row in rows {
         let Row { name, title, file, .. } = row;
         match &row.graded {
@@ -115,25 +127,24 @@ fn summary(out: &mut impl Write, report: &Report) -> Result<()> {
     for sheet in &sheets {
         let Some(last) = sheet.first.headings.len().checked_sub(1) else { continue };
         let (done, all) = (sheet.passed(last), sheet.rows.len());
-        writeln!(out, "\n{}: concluída por {done} de {all}", sheet.first.title)?;
+        writeln!(
+            out,
+            "\n{}",
+            say!("enxame.grade.finished-by", done, all, title = sheet.first.title)
+        )?;
         if let Some(file) = &sheet.first.source {
-            writeln!(out, "  conferida com {file}")?;
+            writeln!(out, "  {}", say!("enxame.grade.checked-with", file))?;
         }
         for (heading, count) in sheet.stuck() {
-            let verb = if count == 1 { "parou" } else { "pararam" };
-            writeln!(out, "  {count} {verb} em «{heading}»")?;
+            writeln!(out, "  {}", say!("enxame.grade.stuck", count, heading))?;
         }
     }
     if sheets.len() > 1 {
-        writeln!(out, "\nTotal por aluno")?;
+        writeln!(out, "\n{}", say!("enxame.grade.totals"))?;
         for total in &report.totals {
             writeln!(out, "{:>9}  {}", format!("{}/{}", total.passed, total.steps), total.name)?;
         }
     }
-    writeln!(
-        out,
-        "\nCada arquivo foi repetido do começo; o tempo é o simulado. Quem digitou não dá para \
-            saber."
-    )?;
+    writeln!(out, "\n{}", say!("enxame.grade.caveat"))?;
     Ok(())
 }

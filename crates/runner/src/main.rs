@@ -2,15 +2,15 @@
 
 use anyhow::{Context, Result};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
+use locale::say;
 use runner::attempts;
 use runner::teach::{self, Teach};
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-/// Docker Swarm laboratory: the program for instructors and CI.
 #[derive(Parser)]
-#[command(name = "enxame", version)]
+#[command(name = "enxame", version, about = say!("enxame.help.about"))]
 struct Cli {
     #[command(subcommand)]
     command: Command,
@@ -20,22 +20,20 @@ struct Cli {
 enum Command {
     #[command(flatten)]
     Teach(Teach),
-    /// Play what learners do wrong, and print what they are told
+    #[command(about = say!("enxame.help.attempts"))]
     Attempts {
-        /// One object an attempt on stdout
-        #[arg(long)]
+        #[arg(long, help = say!("enxame.help.attempts.json"))]
         json: bool,
-        /// Where your lessons are, if not beside the file; those of the course are known
-        #[arg(long, default_value = "lessons")]
+        #[arg(long, default_value = "lessons", help = say!("enxame.help.attempts.lessons"))]
         lessons: PathBuf,
-        /// One attempt a line: {"lesson", "step", "do": [["node1", "docker …"]], "cause"}
+        #[arg(help = say!("enxame.help.attempts.file"))]
         file: PathBuf,
     },
     #[command(flatten)]
     Rig(rig::Command),
-    /// Print this program's manual page, or a command's, for `man -l -`
+    #[command(about = say!("enxame.help.man"))]
     Man {
-        /// A command
+        #[arg(help = say!("enxame.help.man.command"))]
         command: Option<String>,
     },
 }
@@ -50,11 +48,14 @@ fn described() -> clap::Command {
         let list = clap::Command::new("list").disable_help_subcommand(for_teachers);
         list.subcommands(chosen.cloned()).help_template("{subcommands}").render_help().to_string()
     };
-    let (teachers, others) = (list(true), list(false));
-    cli.help_template(format!(
-        "{{about}}\n\n{{usage-heading}} {{usage}}\n\nCommands for teachers:\n{teachers}\n\
-         Other commands, mostly for developers:\n{others}\nOptions:\n{{options}}"
-    ))
+    let sections = [
+        "{about}\n".to_owned(),
+        format!("{} {{usage}}\n", say!("enxame.help.heading.usage")),
+        format!("{}\n{}", say!("enxame.help.heading.teachers"), list(true)),
+        format!("{}\n{}", say!("enxame.help.heading.others"), list(false)),
+        format!("{}\n{{options}}", say!("enxame.help.heading.options")),
+    ];
+    cli.help_template(sections.join("\n"))
 }
 
 fn main() -> ExitCode {
@@ -85,7 +86,9 @@ fn manual(out: &mut impl Write, command: Option<&str>) -> Result<()> {
     let mut cli = Cli::command();
     cli.build();
     let page = match command {
-        Some(name) => cli.find_subcommand(name).with_context(|| format!("no command `{name}`"))?,
+        Some(name) => {
+            cli.find_subcommand(name).with_context(|| say!("enxame.error.no-command", name))?
+        }
         None => &cli,
     };
     let name = page.get_display_name().unwrap_or("enxame").to_owned();

@@ -3,21 +3,23 @@
 use anyhow::Result;
 use clap::ValueEnum;
 use lesson::{Diagnostic, Severity};
+use locale::say;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::io::Write;
 
 /// The forms that findings can be printed in.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
+#[expect(missing_docs, reason = "the catalogue holds the help texts")]
 pub enum Format {
-    /// `FILE:LINE:COLUMN: CODE message`, and a line for each lesson that is well
     #[default]
+    #[value(help = say!("enxame.help.format.human"))]
     Human,
-    /// One JSON object a finding
+    #[value(help = say!("enxame.help.format.json"))]
     Json,
-    /// Commands of GitHub Actions: each finding stands beside its line in a pull request
+    #[value(help = say!("enxame.help.format.github"))]
     Github,
-    /// One SARIF 2.1.0 log, for code scanning and editors
+    #[value(help = say!("enxame.help.format.sarif"))]
     Sarif,
 }
 

@@ -5,132 +5,99 @@ use crate::{check, grade, play, real};
 use anyhow::{Context, Result, bail};
 use clap::{Subcommand, ValueEnum};
 use lesson::{Cluster, Lesson, Severity, Work};
+use locale::say;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
 /// What a teacher can ask for.
 #[derive(Subcommand)]
+#[expect(missing_docs, reason = "the catalogue holds the help texts")]
 pub enum Teach {
-    /// Write a first lesson that already passes its proof
-    #[command(after_help = "Example: enxame new minha-licao --title 'Três réplicas'")]
+    #[command(about = say!("enxame.help.new"), after_help = say!("enxame.help.new.more"))]
     New {
-        /// The lesson's id; its file is ID.md
+        #[arg(help = say!("enxame.help.new.id"))]
         id: String,
-        /// Its title
-        #[arg(long, default_value = "")]
+        #[arg(long, default_value = "", help = say!("enxame.help.new.title"))]
         title: String,
-        /// Where it is written; `-` for standard output
-        #[arg(short, long)]
+        #[arg(short, long, help = say!("enxame.help.new.output"))]
         output: Option<PathBuf>,
     },
-    /// Read, lint and prove lesson files
+    #[command(about = say!("enxame.help.check"))]
     Check {
-        /// The same as `--format json`
-        #[arg(long, conflicts_with = "format")]
+        #[arg(long, conflicts_with = "format", help = say!("enxame.help.check.json"))]
         json: bool,
-        /// How findings are printed
-        #[arg(long, value_enum, default_value_t)]
+        #[arg(long, value_enum, default_value_t, help = say!("enxame.help.check.format"))]
         format: Format,
-        /// Files, and folders to search
-        #[arg(required = true)]
+        #[arg(required = true, help = say!("enxame.help.check.paths"))]
         paths: Vec<PathBuf>,
-        /// Real machines in place of the simulator.
         #[command(flatten)]
         real: real::Options,
     },
-    /// Play a lesson in this terminal, with its checks and hints
-    #[command(after_help = "\
-Beside commands of the machines: `node 2` or Alt+2 goes to another machine, `dica` gives a hint,
-`passo` shows the step again, `responder VALOR` answers a question, `sair` or Ctrl+D ends.
-Without a terminal the lines of standard input are typed one after the other, also written as in a
-lesson's transcript: root@node2 $ docker ps, @wait 20s, answer ID = VALUE.")]
+    #[command(about = say!("enxame.help.play"), after_help = say!("enxame.help.play.more"))]
     Play {
-        /// The lesson's file, or a lesson of the course by its number or name
+        #[arg(help = say!("enxame.help.play.lesson"))]
         lesson: PathBuf,
-        /// Go on where this file ends, and keep what is done in it; the page opens it too
         #[arg(long, value_name = "WORK.json", conflicts_with = "on")]
+        #[arg(help = say!("enxame.help.play.save"))]
         save: Option<PathBuf>,
-        /// Simulated seconds a second
         #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=100))]
         #[arg(conflicts_with = "on")]
+        #[arg(help = say!("enxame.help.play.speed"))]
         speed: u32,
-        /// Real machines in place of the simulator.
         #[command(flatten)]
         real: real::Options,
     },
-    /// Make a lesson's skeleton of what was done in a lab
-    #[command(after_help = "\
-Without WORK.json a free lab opens in this terminal, and the skeleton is written when it ends.")]
+    #[command(about = say!("enxame.help.record"), after_help = say!("enxame.help.record.more"))]
     Record {
-        /// What the page saved (Compartilhar, Arquivo), or `enxame play --save`
+        #[arg(help = say!("enxame.help.record.work"))]
         work: Option<PathBuf>,
-        /// The title of the new lesson
-        #[arg(long, default_value = "")]
+        #[arg(long, default_value = "", help = say!("enxame.help.record.title"))]
         title: String,
-        /// Machines of the free lab, as a lesson's `cluster:` has them
         #[arg(long, default_value = "1 manager, 4 workers", conflicts_with = "work")]
+        #[arg(help = say!("enxame.help.record.cluster"))]
         cluster: String,
-        /// Where the lessons are, for work that was done in one of them
-        #[arg(long, default_value = "lessons")]
+        #[arg(long, default_value = "lessons", help = say!("enxame.help.record.lessons"))]
         lessons: PathBuf,
-        /// Where the skeleton is written; standard output without it
-        #[arg(short, long)]
+        #[arg(short, long, help = say!("enxame.help.record.output"))]
         output: Option<PathBuf>,
     },
-    /// Make a lesson of a course page in Markdown
+    #[command(about = say!("enxame.help.import"))]
     Import {
-        /// The page
+        #[arg(help = say!("enxame.help.import.page"))]
         page: PathBuf,
-        /// Machines of the lesson, as its `cluster:` has them; guessed without it
-        #[arg(long)]
+        #[arg(long, help = say!("enxame.help.import.cluster"))]
         cluster: Option<String>,
-        /// Where the lesson is written; standard output without it
-        #[arg(short, long)]
+        #[arg(short, long, help = say!("enxame.help.import.output"))]
         output: Option<PathBuf>,
     },
-    /// Write a lesson to read on paper: its text, what its commands print, the solutions at the end
+    #[command(about = say!("enxame.help.export"))]
     Export {
-        /// The lesson's file, or a lesson of the course by its number or name
-        #[arg(required_unless_present = "all")]
+        #[arg(required_unless_present = "all", help = say!("enxame.help.export.lesson"))]
         lesson: Option<PathBuf>,
-        /// All lessons of the course, as one text
-        #[arg(long, conflicts_with = "lesson")]
+        #[arg(long, conflicts_with = "lesson", help = say!("enxame.help.export.all"))]
         all: bool,
-        /// One page that needs nothing else
-        #[arg(long, conflicts_with = "markdown")]
+        #[arg(long, conflicts_with = "markdown", help = say!("enxame.help.export.html"))]
         html: bool,
-        /// Plain Markdown (the default)
-        #[arg(long)]
+        #[arg(long, help = say!("enxame.help.export.markdown"))]
         markdown: bool,
-        /// Where it is written; standard output without it
-        #[arg(short, long)]
+        #[arg(short, long, help = say!("enxame.help.export.output"))]
         output: Option<PathBuf>,
     },
-    /// Count anew what each learner of a class has passed
-    #[command(after_help = "\
-Each file is played from its start, so an edited total changes nothing. Who typed the commands
-cannot be known: equal logs are named, and a person asks. A work that takes more than 20 seconds
-is given up and named. Works count in your text of their lesson: a .md file in --lessons or among
-the PATHS, or else the course's.")]
+    #[command(about = say!("enxame.help.grade"), after_help = say!("enxame.help.grade.more"))]
     Grade {
-        /// One JSON object a file
-        #[arg(long, conflicts_with = "csv")]
+        #[arg(long, conflicts_with = "csv", help = say!("enxame.help.grade.json"))]
         json: bool,
-        /// A table for a spreadsheet, as Excel reads it in Brazil
-        #[arg(long)]
+        #[arg(long, help = say!("enxame.help.grade.csv"))]
         csv: bool,
-        /// A page to print, with a certificate for each learner who finished a lesson
         #[arg(long, conflicts_with_all = ["json", "csv"])]
+        #[arg(help = say!("enxame.help.grade.certificates"))]
         certificates: bool,
-        /// Where your lessons are; those of the course are known
-        #[arg(long, default_value = "lessons")]
+        #[arg(long, default_value = "lessons", help = say!("enxame.help.grade.lessons"))]
         lessons: PathBuf,
-        /// Where the result is written; standard output without it
-        #[arg(short, long)]
+        #[arg(short, long, help = say!("enxame.help.grade.output"))]
         output: Option<PathBuf>,
-        /// Work files, your lessons, and folders of them
-        #[arg(required = true)]
+        #[arg(required = true, help = say!("enxame.help.grade.paths"))]
         paths: Vec<PathBuf>,
     },
 }
@@ -158,7 +125,7 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
             let text = author::skeleton(&id, &title);
             let file = output.unwrap_or_else(|| PathBuf::from(format!("{id}.md")));
             if file.exists() {
-                bail!("{} is there already", file.display());
+                bail!(say!("enxame.error.file-exists", file = file.display()));
             }
             let to = (file != Path::new("-")).then_some(file);
             deliver(out, to.as_deref(), &text)?;
@@ -203,7 +170,7 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
             deliver(
                 out,
                 output.as_deref(),
-                &author::book("Docker Swarm com o Enxame", &all?, html),
+                &author::book(&say!("enxame.export.book-title"), &all?, html),
             )?;
         }
         Teach::Export { lesson: Some(lesson), html, output, .. } => {
@@ -230,8 +197,7 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
 
 /// The words of `cluster:` as machines.
 pub(crate) fn parse_cluster(text: &str) -> Result<Cluster> {
-    let help = "write `N managers, M workers` or `N machines`";
-    Cluster::parse(text).with_context(|| format!("no machines in «{text}»: {help}"))
+    Cluster::parse(text).with_context(|| say!("enxame.error.no-cluster", text))
 }
 
 /// The text of a file, in whatever encoding a person saved it.
@@ -249,9 +215,7 @@ pub(crate) fn find_lesson(file: &Path) -> Result<(String, String)> {
     }
     let known = course::lesson(&file.to_string_lossy());
     let known = known.map(|(name, text)| (name.to_owned(), text.to_owned()));
-    known.with_context(|| {
-        format!("there is no file {}, and no lesson of that name in the course", file.display())
-    })
+    known.with_context(|| say!("enxame.error.no-lesson", file = file.display()))
 }
 
 /// A lesson without errors.
@@ -264,7 +228,7 @@ pub(crate) fn parse_lesson(name: &str, text: &str) -> Result<Lesson> {
 
 pub(crate) fn read_work(file: &Path) -> Result<Work> {
     Work::from_text(&read(file)?)
-        .with_context(|| format!("{} is no work file of Enxame", file.display()))
+        .with_context(|| say!("enxame.error.no-work", file = file.display()))
 }
 
 /// The lesson that a work was done in: from its own text, a folder or the course.

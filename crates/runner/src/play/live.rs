@@ -13,6 +13,7 @@ use crossterm::event::{self, Event, KeyCode, KeyEvent, KeyEventKind, KeyModifier
 use crossterm::terminal;
 use lesson::format::transcript::{Action, Verb};
 use lesson::work::Deed;
+use locale::{Text, say, text};
 use shell::{Block, DeskInput, Key};
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -21,9 +22,7 @@ use std::time::{Duration, Instant};
 /// Between two pictures.
 const FRAME: Duration = Duration::from_millis(33);
 
-const HELP: &str = "`node 2` ou Alt+2: outra máquina · `dica` · `passo`: o texto outra vez · \
-                    `solucao` · `desfazer` · `reiniciar` · `responder VALOR` · `@poweroff node2`, \
-                    `@wait 20s`: falhas e espera · `sair` ou Ctrl+D: fim";
+const HELP: Text = text!("enxame.play.keys");
 
 /// The terminal's own line editing is off while this lives.
 struct Raw;
@@ -81,7 +80,7 @@ pub(super) fn run(
     };
     live.measure()?;
     live.above = live.notes.beginning(&live.session.player, &live.session.desk, live.size.0);
-    live.above.extend(said("·", HELP, live.size.0, Style::Faint));
+    live.above.extend(said("·", HELP.read(), live.size.0, Style::Faint));
     let mut before = Instant::now();
     while !live.ends {
         live.draw(out)?;
@@ -177,11 +176,11 @@ impl Live<'_> {
                     self.session.line(&machine, &line);
                     self.go(machine);
                 }
-                None => self.say(&format!("não há uma máquina {machine}")),
+                None => self.say(&say!("enxame.play.no-machine", machine)),
             },
             Own::Answer { id, value } => {
                 if !self.session.answer(id, value) {
-                    self.say("não há uma pergunta aberta com esse nome");
+                    self.say(&say!("enxame.play.no-question"));
                 }
             }
             Own::Verb(Verb::Wait { ms }) => self.session.pass(ms.saturating_mul(1000)),
@@ -203,30 +202,30 @@ impl Live<'_> {
         for word in self.session.words() {
             let width = self.size.0;
             match word.as_str() {
-                "ajuda" => self.say(HELP),
+                "ajuda" => self.say(HELP.read()),
                 "dica" => {
                     self.session.act(Deed::Hint);
                     let hint = self.session.step().and_then(|step| step.hints.last().cloned());
                     match hint {
                         Some(hint) => self.above.extend(rows(&hint, width)),
-                        None => self.say("este passo não tem dicas"),
+                        None => self.say(&say!("enxame.play.no-hints")),
                     }
                 }
                 "passo" => match self.session.step() {
                     Some(step) => self.above.extend(self.notes.step(&step, width)),
-                    None => self.say("não há um passo aberto"),
+                    None => self.say(&say!("enxame.play.no-step")),
                 },
                 "solucao" => match self.session.solution() {
                     Some(text) => {
                         let line = |line: &str| Row::new(format!("    {line}"), Style::Note);
                         self.above.extend(text.lines().map(line));
                     }
-                    None => self.say("não há um passo aberto"),
+                    None => self.say(&say!("enxame.play.no-step")),
                 },
                 // the word itself was a command
                 "desfazer" => self.again(2)?,
                 "reiniciar" => self.again(usize::MAX)?,
-                _ => self.say("isto só existe na página; `--save` guarda o trabalho em um arquivo"),
+                _ => self.say(&say!("enxame.play.only-in-the-page")),
             }
         }
         Ok(())
@@ -287,7 +286,7 @@ impl Live<'_> {
         }
         let status = status(self.session);
         let status =
-            if view.off { format!("O {machine} está desligado  {status}") } else { status };
+            if view.off { say!("enxame.play.machine-off", machine, status) } else { status };
         if !status.is_empty() {
             live.push(Row::new(status.chars().take(width).collect::<String>(), Style::Faint));
         }

@@ -27,6 +27,7 @@ use anyhow::{Context, Result, bail};
 use lesson::Lesson;
 use lesson::Work;
 use lesson::work::Head;
+use locale::say;
 use session::Session;
 use std::io::{IsTerminal, Write};
 use std::path::Path;
@@ -41,7 +42,7 @@ pub fn lesson(out: &mut impl Write, file: &Path, save: Option<&Path>, speed: u32
     let saved = save.filter(|save| save.exists()).map(read_work).transpose()?;
     let session = match saved {
         Some(work) if work.lesson != name => {
-            bail!("the saved work is of «{}», not of «{name}»", work.lesson)
+            bail!(say!("enxame.error.work-of-another-lesson", name, saved = work.lesson))
         }
         Some(work) => Session::resume(work, lesson)?,
         None => {

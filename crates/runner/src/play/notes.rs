@@ -5,6 +5,7 @@ use super::session::Session;
 use lesson::checks::world::World;
 use lesson::format::markdown::Block;
 use lesson::{MessageFrom, Player, State, StepView};
+use locale::say;
 
 /// What was told so far.
 #[derive(Debug, Default)]
@@ -54,9 +55,19 @@ impl Notes {
             self.met = met;
             for compared in &step.comparisons {
                 if !compared.said.is_empty() {
-                    out.extend(said("Você disse:", &compared.said, width, Style::Plain));
+                    out.extend(said(
+                        &say!("enxame.play.you-said"),
+                        &compared.said,
+                        width,
+                        Style::Plain,
+                    ));
                 }
-                out.extend(said("Aconteceu:", &compared.happened, width, Style::Plain));
+                out.extend(said(
+                    &say!("enxame.play.happened"),
+                    &compared.happened,
+                    width,
+                    Style::Plain,
+                ));
             }
         }
         for message in player.said_after(self.messages) {
@@ -79,7 +90,7 @@ impl Notes {
                 None if view.steps.is_empty() => {}
                 None => {
                     out.extend(rows(&view.closing, width));
-                    out.push(Row::new("Todos os passos estão feitos.", Style::Strong));
+                    out.push(Row::new(say!("enxame.play.all-done"), Style::Strong));
                 }
             }
         }
@@ -123,5 +134,5 @@ pub(super) fn status(session: &Session) -> String {
     let Some(step) = view.steps.get(view.current) else { return String::new() };
     let marks: Vec<&str> = step.checks.iter().map(|check| sign(check.state)).collect();
     let (at, all) = (view.current + 1, view.steps.len());
-    format!("passo {at}/{all}  {}  {}", marks.join(" "), step.heading)
+    say!("enxame.play.status", at, all, marks = marks.join(" "), heading = step.heading)
 }

@@ -7,6 +7,7 @@ use super::session::Session;
 use anyhow::Result;
 use lesson::format::transcript::{Action, Verb};
 use lesson::work::Deed;
+use locale::say;
 use std::io::{BufRead, Write};
 
 /// Text is as wide as a terminal usually is.
@@ -31,11 +32,11 @@ pub(super) fn run(
                     session.machine = machine;
                     typed(out, session, &line)?;
                 }
-                None => writeln!(out, "não há uma máquina {machine}")?,
+                None => writeln!(out, "{}", say!("enxame.play.no-machine", machine))?,
             },
             Some(Own::Answer { id, value }) => {
                 if !session.answer(id, value) {
-                    writeln!(out, "não há uma pergunta aberta com esse nome")?;
+                    writeln!(out, "{}", say!("enxame.play.no-question"))?;
                 }
             }
             Some(Own::Slip(why)) => writeln!(out, "{why}")?,
@@ -57,7 +58,7 @@ pub(super) fn run(
     print(out, &notes.news(&session.player, &session.desk, WIDTH))?;
     let (passed, all) = (session.player.current(), session.player.lesson().steps.len());
     if all > 0 {
-        writeln!(out, "{passed} de {all} passos")?;
+        writeln!(out, "{}", say!("enxame.play.steps-passed", passed, all))?;
     }
     Ok(())
 }
@@ -77,7 +78,7 @@ fn typed(out: &mut impl Write, session: &mut Session, line: &str) -> Result<()> 
         writeln!(out, "{note}")?;
     }
     if !ends {
-        writeln!(out, "a linha «{line}» não termina e foi interrompida")?;
+        writeln!(out, "{}", say!("enxame.play.endless-line", line))?;
     }
     Ok(())
 }

@@ -10,14 +10,14 @@ use crate::teach::{find_lesson, parse_lesson};
 use anyhow::{Context, Result, bail};
 use lesson::checks::world::World;
 use lesson::format::transcript::Action;
+use locale::{Text, say, text};
 use std::collections::BTreeSet;
 use std::io::{IsTerminal, Write};
 use std::path::Path;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
 
-const HELP: &str = "Os comandos rodam em máquinas de verdade. Além deles: node 2, dica, passo, \
-                    solucao, responder VALOR, sair.";
+const HELP: Text = text!("enxame.play.real.keys");
 
 /// Plays a lesson on real machines.
 ///
@@ -26,7 +26,7 @@ const HELP: &str = "Os comandos rodam em máquinas de verdade. Além deles: node
 pub fn on_machines(out: &mut impl Write, file: &Path, options: &Options) -> Result<()> {
     let (_, text) = find_lesson(file)?;
     let lesson = parse_lesson(&file.display().to_string(), &text)?;
-    writeln!(out, "Preparando as máquinas…")?;
+    writeln!(out, "{}", say!("enxame.play.real.preparing"))?;
     let class = Class::prepare(&lesson, &text, options, &mut std::io::sink())?;
     let machine = lesson.cluster.machines.first().cloned().unwrap_or_default();
     let mut seat = Seat { class, machine, notes: Notes::default(), named: BTreeSet::new() };
@@ -45,7 +45,15 @@ pub fn on_machines(out: &mut impl Write, file: &Path, options: &Options) -> Resu
         seat.class.settle();
     }
     seat.tell(out)?;
-    writeln!(out, "{} de {} passos", seat.class.player.current(), lesson.steps.len())?;
+    writeln!(
+        out,
+        "{}",
+        say!(
+            "enxame.play.steps-passed",
+            passed = seat.class.player.current(),
+            all = lesson.steps.len()
+        )
+    )?;
     Ok(())
 }
 
@@ -113,12 +121,12 @@ impl Seat {
             Some(Own::Machine(machine)) => self.machine = machine,
             Some(Own::Typed { machine, line }) => {
                 let found = find_machine(self.class.site.view(), &self.class.fill(&machine));
-                self.machine = found.with_context(|| format!("não há uma máquina {machine}"))?;
+                self.machine = found.with_context(|| say!("enxame.play.no-machine", machine))?;
                 self.typed(out, &line)?;
             }
             Some(Own::Answer { id, value }) => {
                 let id = open_question(&self.class.player, id.as_deref());
-                let id = id.context("não há uma pergunta aberta com esse nome")?;
+                let id = id.with_context(|| say!("enxame.play.no-question"))?;
                 self.class.carry_out(&Action::Answer { id, value }, out)?;
             }
             Some(Own::Verb(verb)) => {
@@ -134,7 +142,7 @@ impl Seat {
     fn typed(&mut self, out: &mut impl Write, line: &str) -> Result<()> {
         let step = |class: &Class| {
             let mut steps = class.player.view(&class.site).steps.into_iter();
-            steps.nth(class.player.current()).context("Todos os passos estão feitos.")
+            steps.nth(class.player.current()).with_context(|| say!("enxame.play.all-done"))
         };
         match line {
             "" => {}
@@ -142,7 +150,10 @@ impl Seat {
             "passo" | "step" => print(out, &self.notes.step(&step(&self.class)?, WIDTH))?,
             "dica" | "hint" => {
                 self.class.player.open_hint();
-                let hint = step(&self.class)?.hints.pop().context("Este passo não tem dicas.")?;
+                let hint = step(&self.class)?
+                    .hints
+                    .pop()
+                    .with_context(|| say!("enxame.play.real.no-hints"))?;
                 print(out, &rows(&hint, WIDTH))?;
             }
             "solucao" | "solução" | "solution" => {
@@ -153,7 +164,7 @@ impl Seat {
                 )?;
             }
             "desfazer" | "undo" | "refazer" | "redo" | "reiniciar" | "restart" | "compartilhar"
-            | "share" => bail!("«{line}» só existe no simulador"),
+            | "share" => bail!(say!("enxame.play.real.only-simulated", line)),
             _ => {
                 self.class.type_line(&self.machine, &self.class.fill(line), out)?;
             }

@@ -10,6 +10,7 @@ use anyhow::{Context, Result, ensure};
 use lesson::checks::world::World;
 use lesson::format::transcript::{Action, Verb};
 use lesson::{Lesson, Player};
+use locale::say;
 use shell::Finished;
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -69,10 +70,12 @@ impl Class {
             // A failure that the lesson shows below its command is meant.
             ensure!(
                 !line.failed() || !entry.expected.is_empty(),
-                "a preparação falhou no {}: {}\n{}",
-                line.machine,
-                line.line,
-                line.screen
+                say!(
+                    "enxame.real.setup-failed",
+                    machine = line.machine,
+                    line = line.line,
+                    output = line.screen
+                )
             );
             class.wait(SETTLE_MS, |class| {
                 lesson.cluster.managers == 0 || !class.site.swarm.is_empty()
@@ -88,23 +91,24 @@ impl Class {
     fn clear(&mut self) -> Result<()> {
         for (host, seen) in self.site.hosts.0.iter().zip(&self.site.seen) {
             let answers = seen.fresh.contains(&"containers");
-            ensure!(answers, "o Docker do {} não responde a este usuário", host.name);
+            ensure!(answers, say!("enxame.real.no-docker", machine = host.name));
         }
-        let mut help =
-            "Nada foi alterado. Use máquinas vazias, ou --reset para APAGAR o que há nelas";
         if self.site.options.reset {
             for host in self.site.hosts.0.iter().rev() {
                 let Host { target, name, .. } = host;
-                writeln!(std::io::stderr(), "--reset: esvaziando {target} ({name})")?;
+                writeln!(std::io::stderr(), "{}", say!("enxame.real.resetting", target, name))?;
                 host.must(RESET)?;
             }
             self.look(&[]);
             self.wait(SETTLE_MS, |class| class.in_use().is_empty());
             self.site.mesh.clear();
-            help = "O --reset não conseguiu esvaziar as máquinas";
         }
         let used = self.in_use().join(", ");
-        ensure!(used.is_empty(), "já há um swarm ou contêineres em: {used}. {help}");
+        let why = match self.site.options.reset {
+            true => say!("enxame.real.reset-failed", used),
+            false => say!("enxame.real.in-use", used),
+        };
+        ensure!(used.is_empty(), why);
         Ok(())
     }
 
@@ -121,7 +125,7 @@ impl Class {
             let said =
                 hosts.find(machine)?.1.run(&format!("test -e {}; echo $?", quoted(path)), 30)?;
             let free = said.last().is_some_and(|status| status == "1");
-            ensure!(free, "{path} já existe no {machine}: tire-o de lá, ou use --reset");
+            ensure!(free, say!("enxame.real.file-exists", path, machine));
         }
         for (machine, path, content) in &lesson.files {
             let (path, content) = (quoted(path), quoted(&hosts.outward(content)));
@@ -243,7 +247,7 @@ impl Class {
                 class.site.seen.get(at).is_some_and(|s| s.cut || s.daemon == Some(true))
             };
             self.wait(BOOT_MS, up);
-            ensure!(up(self), "o Docker do {machine} não voltou");
+            ensure!(up(self), say!("enxame.real.docker-not-back", machine));
         }
         Ok(())
     }
@@ -258,10 +262,7 @@ impl Class {
         let mut whole = typing::begun(machine, line, self.site.clock());
         if let Some(fault) = Fault::typed(&whole.words) {
             let words = if fault.value.is_empty() { 2 } else { 3 };
-            ensure!(
-                whole.words.len() == words,
-                "use uma linha só para isto, com uma máquina: {line}"
-            );
+            ensure!(whole.words.len() == words, say!("enxame.real.one-fault-a-line", line));
             self.cause(&fault)?;
             self.look(std::slice::from_ref(&whole));
             return Ok(whole);
@@ -303,7 +304,10 @@ impl Class {
 
     fn start(&self, machine: &str, line: &str) -> Result<link::Job> {
         let (at, host) = self.site.hosts.find(machine)?;
-        ensure!(self.site.seen.get(at).is_some_and(|seen| !seen.off), "o {machine} está desligado");
+        ensure!(
+            self.site.seen.get(at).is_some_and(|seen| !seen.off),
+            say!("enxame.real.machine-off", machine)
+        );
         let seconds = if self.is_vain(line) { VAIN_S } else { self.site.options.timeout };
         let state = self.shells.get(machine).map_or(HOME, String::as_str);
         let programs = typing::programs(claims(self.player.lesson()));

@@ -6,31 +6,34 @@ use super::{given, pair};
 use anyhow::{Context, Result, ensure};
 use lesson::checks::claim::Kind;
 use lesson::checks::world::{Outside, Row};
+use locale::{Text, say, text};
 use std::io::Write;
 use std::process::Stdio;
 use std::sync::mpsc::Receiver;
 
 /// Each fault under its verb, with the sentence to a person.
-const FAULTS: [(&str, &str); 12] = [
-    ("poweroff", "Corte a energia da máquina {machine}"),
-    ("poweron", "Ligue a máquina {machine}"),
-    ("freeze", "Pause a máquina {machine}"),
-    ("thaw", "Tire a máquina {machine} da pausa"),
-    ("cut", "Tire o cabo de rede da máquina {machine}"),
-    ("heal", "Restabeleça a rede da máquina {machine}"),
-    ("slow", "Atrase em {value} ms a rede da máquina {machine}"),
-    ("split", "Divida a rede nestes grupos: {value}"),
-    ("pullfail", "Faça o download da imagem {value} falhar"),
-    ("fill", "Encha o disco da máquina {machine}"),
-    ("close", "Feche a porta {value} da máquina {machine}, em TCP e UDP"),
-    ("open", "Abra a porta {value} da máquina {machine}, em TCP e UDP"),
+const FAULTS: [(&str, Text); 12] = [
+    ("poweroff", text!("enxame.real.fault.poweroff")),
+    ("poweron", text!("enxame.real.fault.poweron")),
+    ("freeze", text!("enxame.real.fault.freeze")),
+    ("thaw", text!("enxame.real.fault.thaw")),
+    ("cut", text!("enxame.real.fault.cut")),
+    ("heal", text!("enxame.real.fault.heal")),
+    ("slow", text!("enxame.real.fault.slow")),
+    ("split", text!("enxame.real.fault.split")),
+    ("pullfail", text!("enxame.real.fault.pullfail")),
+    ("fill", text!("enxame.real.fault.fill")),
+    ("close", text!("enxame.real.fault.close")),
+    ("open", text!("enxame.real.fault.open")),
 ];
 
 /// Reads the value of `--fault`.
 pub(super) fn option(text: &str) -> Result<(String, String), String> {
     let (names, pair) = (FAULTS.map(|(name, _)| name), pair(text)?);
     let known = names.contains(&pair.0.as_str());
-    known.then_some(pair).ok_or_else(|| format!("the faults are {}", names.join(", ")))
+    known
+        .then_some(pair)
+        .ok_or_else(|| say!("enxame.error.unknown-fault", faults = names.join(", ")))
 }
 
 /// A fault: its verb, and the machine and the value where it has them.
@@ -61,17 +64,18 @@ impl Fault<'_> {
         let host = machine.as_ref().map(|name| site.hosts.find(name)).transpose()?;
         // The value comes from a lesson, and goes to the shell of the teacher's own computer.
         let plain = |c: char| c.is_ascii_alphanumeric() || "._-/:@,".contains(c);
-        ensure!(value.chars().all(plain), "@{verb} não aceita «{value}»");
+        ensure!(value.chars().all(plain), say!("enxame.real.odd-value", verb, value));
         let target = host.map_or("", |(_, host)| &host.target);
         let filled = |text: &str| text.replace("{machine}", target).replace("{value}", value);
         if let Some(line) = given(&site.options.fault, verb).map(filled) {
             let status = local(&line).stdin(Stdio::null()).stdout(std::io::stderr()).status()?;
-            ensure!(status.success(), "o comando de --fault {verb} falhou: {line}");
+            ensure!(status.success(), say!("enxame.real.fault-command-failed", verb, line));
         } else {
-            let sentence = FAULTS.iter().find(|(name, _)| name == verb).map_or("", |fault| fault.1);
-            writeln!(std::io::stderr(), "{}. Depois aperte Enter.", filled(sentence))?;
+            let sentence =
+                FAULTS.iter().find(|(name, _)| name == verb).map_or("", |fault| fault.1.read());
+            writeln!(std::io::stderr(), "{}", filled(sentence))?;
             let confirmed = keys.recv().is_ok_and(|line| line.trim().is_empty());
-            ensure!(confirmed, "ninguém confirmou com Enter: use --fault {verb}=COMANDO");
+            ensure!(confirmed, say!("enxame.real.not-confirmed", verb));
         }
         let Some(seen) = host.and_then(|(at, _)| site.seen.get_mut(at)) else { return Ok(()) };
         match *verb {
@@ -92,7 +96,6 @@ pub(super) fn kill(site: &Site, task: &str) -> Result<()> {
     let tasks = site.rows(Kind::Task).unwrap_or_default();
     let newest = tasks.iter().filter(runs).max_by_key(|row| row.created);
     let place = newest.and_then(|row| row.field("node").zip(row.field("container")));
-    let (machine, container) =
-        place.with_context(|| format!("a tarefa {task} não está rodando"))?;
+    let (machine, container) = place.with_context(|| say!("enxame.real.task-not-running", task))?;
     site.hosts.find(&machine)?.1.must(&format!("docker kill {}", quoted(&container)))
 }

@@ -5,6 +5,7 @@ use super::link::Job;
 use super::{Options, given};
 use anyhow::{Context, Result, bail, ensure};
 use lab::{LabConfig, MachineConfig};
+use locale::{say, text};
 
 /// Prints the host name, the first address, the daemon's socket and the missing programs.
 const INTRODUCE: &str = r#"echo "$(uname -n)"
@@ -35,13 +36,14 @@ impl Host {
         let command = on.replace("{machine}", &target);
         let said = Job::start(&command, INTRODUCE, 30)?.output()?;
         let [.., hostname, address, socket, missing] = said.as_slice() else {
-            bail!("resposta inesperada: {}", said.join(" "))
+            bail!(say!("enxame.real.odd-answer", answer = said.join(" ")))
         };
-        ensure!(missing.is_empty(), "falta instalar: {missing}");
-        let socket = socket.strip_prefix("unix://").context("o docker não usa um daemon local")?;
+        ensure!(missing.is_empty(), say!("enxame.real.missing-tools", missing));
+        let socket =
+            socket.strip_prefix("unix://").with_context(|| say!("enxame.real.remote-daemon"))?;
         let address = given(&options.address, name).or(address.split('/').next());
         let address = address.filter(|text| text.parse::<std::net::Ipv4Addr>().is_ok());
-        let address = address.with_context(|| format!("informe o IPv4: --address {name}=IP"))?;
+        let address = address.with_context(|| say!("enxame.real.no-address", name))?;
         Ok(Self {
             name: name.clone(),
             ip: machine.ip.clone(),
@@ -76,21 +78,26 @@ impl Hosts {
     /// Asks each machine who it is. `text` is the lesson's.
     pub(super) fn meet(lab: &LabConfig, text: &str, options: &Options) -> Result<Self> {
         let on = options.on.as_deref().filter(|on| on.contains("{machine}"));
-        let on = on.context("falta {machine} em --on, como em 'ssh root@{machine}'")?;
+        let on = on.context(text!("enxame.real.no-placeholder"))?;
         let mut all: Vec<Host> = Vec::new();
         for machine in &lab.machines {
             let name = &machine.name;
             let host = Host::meet(machine, on, options).with_context(|| name.clone())?;
             let Host { hostname, address, .. } = &host;
             for other in &all {
-                let both = format!("{} e {name} têm o mesmo", other.name);
-                ensure!(other.hostname != *hostname, "{both} hostname, {hostname}");
-                ensure!(other.address != *address, "{both} endereço, {address}: use --address");
+                ensure!(
+                    other.hostname != *hostname,
+                    say!("enxame.real.same-hostname", name, hostname, other = other.name)
+                );
+                ensure!(
+                    other.address != *address,
+                    say!("enxame.real.same-address", name, address, other = other.name)
+                );
             }
             let mut words = text.split(|c| !in_word(c)).chain(["manager", "worker", "swarm"]);
             ensure!(
                 lab.machines.iter().any(|m| m.name == *hostname) || !words.any(|w| w == hostname),
-                "o hostname do {name}, «{hostname}», tem outro sentido na lição: troque-o"
+                say!("enxame.real.ambiguous-hostname", name, hostname)
             );
             all.push(host);
         }
@@ -100,7 +107,7 @@ impl Hosts {
     /// A machine and its place, by its name in the lesson.
     pub(super) fn find(&self, name: &str) -> Result<(usize, &Host)> {
         let found = self.0.iter().enumerate().find(|(_, host)| host.name == name);
-        found.with_context(|| format!("a lição não tem a máquina {name}"))
+        found.with_context(|| say!("enxame.real.unknown-machine", name))
     }
 
     /// A text of the lesson with the real names and addresses.

@@ -2,6 +2,7 @@
 //! command in between has to get its quotes right.
 
 use anyhow::{Context, Result, bail};
+use locale::say;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
@@ -52,7 +53,7 @@ impl Job {
             Err(_) => {
                 let said = std::iter::from_fn(|| self.errors.recv_timeout(moment).ok());
                 let said: Vec<String> = said.take(10).collect();
-                bail!("a máquina não responde. {}", said.join(" "))
+                bail!(say!("enxame.real.no-answer", errors = said.join(" ")))
             }
         }
     }

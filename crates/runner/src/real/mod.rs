@@ -31,40 +31,40 @@ mod typing;
 pub(crate) use class::Class;
 pub use proof::check;
 
+use locale::{say, text};
+
 /// How real machines are reached, and what may be done to them.
 #[derive(Clone, Debug, clap::Args)]
-#[command(next_help_heading = "On real machines")]
+#[command(next_help_heading = text!("enxame.help.heading.real").read())]
+#[expect(missing_docs, reason = "the catalogue holds the help texts")]
 pub struct Options {
-    /// The command that runs a program on a machine, such as 'ssh root@{machine}'
-    #[arg(long, value_name = "COMMAND")]
+    #[arg(long, value_name = "COMMAND", help = text!("enxame.help.real.on").read())]
     pub on: Option<String>,
-    /// What {machine} stands for, if not the lesson's name: node1=lab-07
     #[arg(long, requires = "on", value_name = "NAME=HOST", value_parser = pair)]
+    #[arg(help = text!("enxame.help.real.machine").read())]
     machine: Vec<(String, String)>,
-    /// The address at which the others reach a machine, if not its first one
     #[arg(long, requires = "on", value_name = "NAME=IP", value_parser = pair)]
+    #[arg(help = say!("enxame.help.real.address"))]
     address: Vec<(String, String)>,
-    /// A local command for a fault: poweroff='virsh destroy {machine}'; without one you are asked
     #[arg(long, requires = "on", value_name = "FAULT=COMMAND", value_parser = faults::option)]
+    #[arg(help = text!("enxame.help.real.fault").read())]
     fault: Vec<(String, String)>,
-    /// DESTROY the machines' swarm, containers and networks first, and overwrite the lesson's files
-    #[arg(long, requires = "on")]
+    #[arg(long, requires = "on", help = say!("enxame.help.real.reset"))]
     reset: bool,
-    /// Skip, and name, the check lines that need a port of the ingress network
-    #[arg(long, requires = "on")]
+    #[arg(long, requires = "on", help = say!("enxame.help.real.skip-ingress"))]
     skip_ingress: bool,
-    /// Skip, and name, the check lines with these numbers in the lesson's file
     #[arg(long, requires = "on", value_name = "LINE", value_delimiter = ',')]
+    #[arg(help = say!("enxame.help.real.skip"))]
     skip: Vec<u32>,
-    /// A typed line is interrupted after so many seconds
     #[arg(long, requires = "on", value_name = "SECONDS", default_value_t = 120)]
     #[arg(value_parser = clap::value_parser!(u64).range(1..=86_400))]
+    #[arg(help = say!("enxame.help.real.timeout"))]
     timeout: u64,
 }
 
 fn pair(text: &str) -> Result<(String, String), String> {
     let pair = text.split_once('=').filter(|(name, value)| !name.is_empty() && !value.is_empty());
-    let (name, value) = pair.ok_or("write NAME=VALUE")?;
+    let (name, value) = pair.ok_or_else(|| say!("enxame.error.no-pair"))?;
     Ok((name.to_owned(), value.to_owned()))
 }
 

@@ -9,6 +9,7 @@ use lesson::checks::claim::{Claim, Line};
 use lesson::checks::world::Outside;
 use lesson::format::transcript::{Entry, matches};
 use lesson::{Diagnostic, Place, Severity, State, Step};
+use locale::say;
 use shell::Finished;
 use std::io::{Write, stderr};
 use std::path::PathBuf;
@@ -28,7 +29,7 @@ pub fn check(
 ) -> Result<bool> {
     let path = match paths {
         [path] if !path.is_dir() => path,
-        _ => bail!("com --on, prove uma lição de cada vez"),
+        _ => bail!(say!("enxame.real.one-lesson")),
     };
     let (file, (_, text)) = (path.display().to_string(), find_lesson(path)?);
     let lesson = parse_lesson(&file, &text)?;
@@ -42,12 +43,10 @@ pub fn check(
     let mut report = Report::new(out, format);
     proof.found.iter().try_for_each(|finding| report.finding(finding))?;
     let (file, all) = (&proof.file, lesson.steps.len());
-    let rest = match skipped.len() {
-        0 => String::new(),
-        1 => ", com 1 linha não conferida".to_owned(),
-        lines => format!(", com {lines} linhas não conferidas"),
-    };
-    report.remark(&format!("{file}: {passed} de {all} passos provados nas máquinas{rest}"))?;
+    report.remark(&match skipped.len() {
+        0 => say!("enxame.real.proven", file, passed, all),
+        count => say!("enxame.real.proven-with-skips", file, passed, all, count),
+    })?;
     report.end()?;
     Ok(passed == all)
 }
@@ -70,7 +69,7 @@ impl Proof {
         let lines = &step.check.lines;
         let skipped = |line: &Line| self.class.site.skipped.borrow().contains_key(&line.place.line);
         if self.class.player.current() > index && !lines.iter().any(skipped) {
-            let message = format!("o passo «{}» já vale antes de começar", step.check.id);
+            let message = say!("enxame.real.step-already-holds", step = step.check.id);
             self.note(step.place, "P501", message);
             return false;
         }
@@ -112,12 +111,19 @@ impl Proof {
         let source = &line.source;
         if open && line.claims.iter().filter_map(Claim::kind).any(|kind| site.rows(kind).is_none())
         {
-            let message = format!("não foi possível conferir «{source}»: o Docker não respondeu");
+            let message = say!("enxame.real.undecided", source);
             return self.note(line.place, "P502", message);
         }
-        let mut parts = vec![format!("«{source}» não vale nas máquinas")];
+        let mut parts = vec![say!("enxame.real.does-not-hold", source)];
         parts.extend(reason.map(|reason| reason.fact).filter(|fact| open && !fact.is_empty()));
-        parts.extend(failed.map(|f| format!("«{}» falhou no {}: {}", f.line, f.machine, f.screen)));
+        parts.extend(failed.map(|f| {
+            say!(
+                "enxame.real.command-failed",
+                line = f.line,
+                machine = f.machine,
+                output = f.screen
+            )
+        }));
         self.note(line.place, "P501", parts.join("; "));
     }
 
@@ -131,7 +137,7 @@ impl Proof {
             (self.class.fill(&entry.expected.join("\n")), lasting(&line.screen).join("\n"));
         let same = matches(&lasting(&shown), &got);
         if !same {
-            let message = format!("a saída nas máquinas é outra\n{shown}\n--- sai:\n{got}");
+            let message = say!("enxame.real.other-output", shown, got);
             self.note(entry.place, "W501", message);
         }
         same

@@ -11,6 +11,7 @@ use lab::View;
 use lesson::Lesson;
 use lesson::checks::claim::{Claim, Kind, Line, Select, Value};
 use lesson::checks::world::{Outside, Reply, Row, Source, World};
+use locale::say;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::time::Instant;
@@ -192,7 +193,7 @@ impl Outside for Site {
 
     fn skips(&self, line: &Line) -> bool {
         let Some(why) = skips::reason(line, &self.mesh, &self.options) else { return false };
-        let sentence = format!("linha não conferida ({why}): {}", line.source);
+        let sentence = say!("enxame.real.skipped", why, line = line.source);
         self.skipped.borrow_mut().insert(line.place.line, sentence);
         true
     }

@@ -5,6 +5,7 @@ use super::survey::{Answers, objects, text};
 use super::tables::ingress_ports;
 use super::typing::pattern;
 use lesson::checks::claim::{Claim, Line};
+use locale::text;
 
 /// Why a line is skipped while the mesh has these ports.
 pub(super) fn reason(line: &Line, mesh: &[String], options: &Options) -> Option<&'static str> {
@@ -15,7 +16,8 @@ pub(super) fn reason(line: &Line, mesh: &[String], options: &Options) -> Option<
         matches!(claim, Claim::Http { port, .. } if mesh.contains(&port.to_string()))
             || pattern(claim).is_some_and(|glob| asks_ingress(glob, mesh))
     };
-    (options.skip_ingress && line.claims.iter().any(needs)).then_some("precisa da rede ingress")
+    (options.skip_ingress && line.claims.iter().any(needs))
+        .then_some(text!("enxame.real.skipped.ingress").read())
 }
 
 /// Whether a line or a glob makes a request to a port of the mesh, or to one that it leaves open.
