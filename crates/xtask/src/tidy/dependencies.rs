@@ -109,7 +109,6 @@ const OURS: &[(&str, &[&str])] = &[
             "enxame-docker",
             "enxame-lab",
             "enxame-api",
-            "enxame-sim",
         ],
     ),
     (
