@@ -7,7 +7,7 @@ use crate::editor_program::Nano;
 use crate::finished::DeskEvent;
 use crate::interpreter::interpreter;
 use crate::session::{At, Program, Watch};
-use crate::words::{self, Word};
+use crate::words::{self, Refusal, Word};
 use crate::world::{self, Fault, FaultError, Machine};
 
 /// How a program begins.
@@ -106,7 +106,7 @@ impl Desk {
 
     fn lab_word(&mut self, terminal: Machine, word: Word, argv: &[String]) -> Start {
         match word {
-            Word::Usage(text) => failed(format!("{text}\n"), 2),
+            Word::Usage(refusal) => failed(format!("{refusal}\n"), 2),
             Word::Lesson(word) => {
                 let machine = world::name_of(self.lab(), terminal);
                 let args = argv.iter().skip(1).cloned().collect();
@@ -121,9 +121,9 @@ impl Desk {
                 match result {
                     Ok(()) => done(""),
                     Err(FaultError::NoSuchMachine(name)) => {
-                        failed(format!("{name}: máquina desconhecida / no such machine\n"), 1)
+                        failed(format!("{}\n", Refusal::UnknownMachine { name }), 1)
                     }
-                    Err(FaultError::AlreadySo) => failed("já está assim / already so\n", 1),
+                    Err(FaultError::AlreadySo) => failed(format!("{}\n", Refusal::AlreadySo), 1),
                     Err(other) => failed(format!("{other}\n"), 1),
                 }
             }

@@ -51,4 +51,4 @@ pub use desk::Desk;
 pub use finished::{DeskEvent, Finished, FinishedLine};
 pub use input::{DeskInput, InputLog, Key, Logged};
 pub use sh;
-pub use words::{is_fault, port_number, typed_fault};
+pub use words::{Refusal, is_fault, lesson_word, port_number, typed_fault};

@@ -1,8 +1,44 @@
 //! Lab words: what a learner types that is neither Docker's nor the shell's.
+//!
+//! These words and their answers are part of the lab's state, so they do not depend on the reader's
+//! language: every spelling works for everybody.
 
+use crate::finished::Finished;
 use crate::world::Fault;
+use std::fmt;
 
-/// The meaning of a lab word.
+/// What a lab word does.
+#[derive(Clone, Copy)]
+enum Meaning {
+    /// It takes a machine.
+    Machine(fn(String) -> Fault),
+    /// It takes a machine and a port.
+    Port(fn(String, u16) -> Fault),
+    /// It goes to the lesson or the page, under its first spelling.
+    Lesson,
+}
+
+/// Each word with all its spellings.
+const WORDS: &[(&[&str], Meaning)] = &[
+    (&["desligar", "turnoff"], Meaning::Machine(Fault::PowerOff)),
+    (&["ligar", "turnon"], Meaning::Machine(Fault::PowerOn)),
+    (&["congelar", "freeze"], Meaning::Machine(Fault::Freeze)),
+    (&["descongelar", "thaw"], Meaning::Machine(Fault::Thaw)),
+    (&["cortar", "unplug"], Meaning::Machine(Fault::Cut)),
+    (&["religar", "replug"], Meaning::Machine(Fault::Heal)),
+    (&["fechar", "closeport"], Meaning::Port(Fault::Close)),
+    (&["abrir", "openport"], Meaning::Port(Fault::Open)),
+    (&["ajuda", "helpme"], Meaning::Lesson),
+    (&["dica", "hint"], Meaning::Lesson),
+    (&["passo", "step"], Meaning::Lesson),
+    (&["desfazer", "undo"], Meaning::Lesson),
+    (&["refazer", "redo"], Meaning::Lesson),
+    (&["reiniciar", "restart"], Meaning::Lesson),
+    (&["solucao", "solução", "solution"], Meaning::Lesson),
+    (&["compartilhar", "share"], Meaning::Lesson),
+];
+
+/// What a typed lab word asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Word {
     /// Something happens to a machine.
@@ -10,39 +46,74 @@ pub(crate) enum Word {
     /// A word for the lesson or the page, under this name.
     Lesson(&'static str),
     /// The machine's name or the port is missing.
-    Usage(String),
+    Usage(Refusal),
 }
 
-/// Words that take a machine: Portuguese, English.
-const MACHINES: &[(&str, &str)] = &[
-    ("desligar", "turnoff"),
-    ("ligar", "turnon"),
-    ("congelar", "freeze"),
-    ("descongelar", "thaw"),
-    ("cortar", "unplug"),
-    ("religar", "replug"),
-    ("fechar", "closeport"),
-    ("abrir", "openport"),
-];
+/// Why a lab word did nothing. `Display` gives the line that the terminal shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    /// No machine was named.
+    NoMachine {
+        /// The lab word, as it was spelt.
+        word: String,
+    },
+    /// The machine is not followed by exactly one port.
+    NoPort {
+        /// The lab word, as it was spelt.
+        word: String,
+    },
+    /// The lab has no such machine.
+    UnknownMachine {
+        /// The name that was typed.
+        name: String,
+    },
+    /// The machine is in the state asked for.
+    AlreadySo,
+}
 
-/// Words for the lesson: the Portuguese name without accents, then what else means it.
-const LESSON: &[(&str, &[&str])] = &[
-    ("ajuda", &["helpme"]),
-    ("dica", &["hint"]),
-    ("passo", &["step"]),
-    ("desfazer", &["undo"]),
-    ("refazer", &["redo"]),
-    ("reiniciar", &["restart"]),
-    ("solucao", &["solução", "solution"]),
-    ("compartilhar", &["share"]),
-];
+impl Refusal {
+    /// The refusal with which a command ended, if it was a lab word.
+    #[must_use]
+    pub fn of(command: &Finished) -> Option<Self> {
+        let argv = command.words.strip_prefix(&["sudo".to_owned()]).unwrap_or(&command.words);
+        let possible = match find(argv)? {
+            Word::Usage(refusal) => vec![refusal],
+            Word::Fault(_) => {
+                vec![Self::UnknownMachine { name: argv.get(1)?.clone() }, Self::AlreadySo]
+            }
+            Word::Lesson(_) => return None,
+        };
+        possible.into_iter().find(|refusal| refusal.to_string() == command.stderr.trim_end())
+    }
+}
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoMachine { word } => write!(f, "{word}: qual máquina? / which machine?"),
+            Self::NoPort { word } => write!(
+                f,
+                "{word}: uma máquina e uma porta / one machine and one port: {word} node2 4789"
+            ),
+            Self::UnknownMachine { name } => {
+                write!(f, "{name}: máquina desconhecida / no such machine")
+            }
+            Self::AlreadySo => f.write_str("já está assim / already so"),
+        }
+    }
+}
 
 /// All words that can be typed, for completion.
 pub(crate) fn names() -> Vec<&'static str> {
-    let machines = MACHINES.iter().flat_map(|(a, b)| [*a, *b]);
-    let lesson =
-        LESSON.iter().flat_map(|(a, more)| std::iter::once(*a).chain(more.iter().copied()));
-    machines.chain(lesson).filter(|w| w.is_ascii()).collect()
+    let all = WORDS.iter().flat_map(|(spellings, _)| spellings.iter().copied());
+    all.filter(|spelling| spelling.is_ascii()).collect()
+}
+
+/// The first spelling of a word for the lesson or the page, given any of its spellings.
+#[must_use]
+pub fn lesson_word(spelling: &str) -> Option<&'static str> {
+    let Word::Lesson(word) = find(&[spelling.to_owned()])? else { return None };
+    Some(word)
 }
 
 /// Whether these words break or mend something of a machine.
@@ -67,30 +138,18 @@ pub fn port_number(text: &str) -> Option<u16> {
 /// The meaning of a typed line, if it is a lab word.
 pub(crate) fn find(argv: &[String]) -> Option<Word> {
     let (name, args) = argv.split_first()?;
-    let name = name.to_lowercase();
-    let lesson = LESSON.iter().find(|(a, more)| *a == name || more.contains(&name.as_str()));
-    if let Some((word, _)) = lesson {
-        return Some(Word::Lesson(word));
-    }
-    let (word, _) = MACHINES.iter().find(|(a, b)| *a == name || *b == name)?;
-    let Some(machine) = args.first().cloned() else {
-        return Some(Word::Usage(format!("{name}: qual máquina? / which machine?")));
-    };
-    if matches!(*word, "fechar" | "abrir") {
-        let Some(port) = args.get(1).and_then(|port| port_number(port)).filter(|_| args.len() == 2)
-        else {
-            let usage = "uma máquina e uma porta / one machine and one port";
-            return Some(Word::Usage(format!("{name}: {usage}: {name} node2 4789")));
-        };
-        let fault = if *word == "fechar" { Fault::Close } else { Fault::Open };
-        return Some(Word::Fault(fault(machine, port)));
-    }
-    Some(Word::Fault(match *word {
-        "desligar" => Fault::PowerOff(machine),
-        "ligar" => Fault::PowerOn(machine),
-        "congelar" => Fault::Freeze(machine),
-        "descongelar" => Fault::Thaw(machine),
-        "cortar" => Fault::Cut(machine),
-        _ => Fault::Heal(machine),
-    }))
+    let word = name.to_lowercase();
+    let (spellings, meaning) = WORDS.iter().find(|(all, _)| all.contains(&word.as_str()))?;
+    Some(match (meaning, args) {
+        (Meaning::Lesson, _) => Word::Lesson(spellings.first()?),
+        (Meaning::Machine(_) | Meaning::Port(_), []) => Word::Usage(Refusal::NoMachine { word }),
+        (Meaning::Machine(fault), [machine, ..]) => Word::Fault(fault(machine.clone())),
+        (Meaning::Port(fault), [machine, rest @ ..]) => {
+            let port = if let [port] = rest { port_number(port) } else { None };
+            match port {
+                Some(port) => Word::Fault(fault(machine.clone(), port)),
+                None => Word::Usage(Refusal::NoPort { word }),
+            }
+        }
+    })
 }

@@ -131,35 +131,12 @@ fn done(work: &Work, played: &Played) -> Vec<Done> {
     done
 }
 
-/// Words of the lab that concern only who typed them.
-const OWN: [&str; 22] = [
-    "clear",
-    "history",
-    "exit",
-    "logout",
-    "ssh",
-    "ajuda",
-    "helpme",
-    "dica",
-    "hint",
-    "passo",
-    "step",
-    "desfazer",
-    "undo",
-    "refazer",
-    "redo",
-    "reiniciar",
-    "restart",
-    "solucao",
-    "solução",
-    "solution",
-    "compartilhar",
-    "share",
-];
+/// Commands that concern only who typed them, as the lab's words for the lesson do.
+const OWN: [&str; 5] = ["clear", "history", "exit", "logout", "ssh"];
 
 fn line(line: &FinishedLine, desk: &Desk) -> Option<Done> {
     let first = line.line.split_whitespace().next()?;
-    if OWN.contains(&first) || inside(&line.line) {
+    if OWN.contains(&first) || shell::lesson_word(first).is_some() || inside(&line.line) {
         return None;
     }
     let text = match first {
