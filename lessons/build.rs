@@ -9,12 +9,17 @@ fn main() -> io::Result<()> {
     list(Path::new("."), "", &mut files)?;
     files.sort();
     let here = env::current_dir()?;
-    let rows: Vec<String> = files
-        .iter()
-        .map(|name| format!("({name:?}, include_str!({:?}))", here.join(name)))
-        .collect();
+    let text = |name: &String| format!("include_str!({:?})", here.join(name));
+    let common = || files.iter().filter(|name| name.starts_with("comum."));
+    write("files.rs", files.iter().map(|name| format!("({name:?}, {})", text(name))))?;
+    write("common_names.rs", common().map(|name| format!("{name:?}")))?;
+    write("common_texts.rs", common().map(text))
+}
+
+/// Writes a slice of these expressions, for the crate to include.
+fn write(file: &str, items: impl Iterator<Item = String>) -> io::Result<()> {
     let out = env::var("OUT_DIR").map_err(io::Error::other)?;
-    fs::write(Path::new(&out).join("files.rs"), format!("&[{}]", rows.join(", ")))
+    fs::write(Path::new(&out).join(file), format!("&[{}]", items.collect::<Vec<_>>().join(", ")))
 }
 
 fn list(folder: &Path, prefix: &str, files: &mut Vec<String>) -> io::Result<()> {

@@ -1,10 +1,10 @@
 //! The texts of the course, by their files' names.
 
-/// Feedback common to all lessons, in Portuguese.
-pub const COMMON: &str = include_str!("comum.md");
+/// The files of feedback that is common to all lessons: `comum.md` and its translations.
+pub static COMMON_NAMES: &[&str] = include!(concat!(env!("OUT_DIR"), "/common_names.rs"));
 
-/// The same in English.
-pub const COMMON_IN_ENGLISH: &str = include_str!("comum.en.md");
+/// The texts of [`COMMON_NAMES`]. They stand apart, so that a program can know the names alone.
+pub static COMMON_TEXTS: &[&str] = include!(concat!(env!("OUT_DIR"), "/common_texts.rs"));
 
 /// All files with their names, which have `/` between folders, in the order of the names.
 pub static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/files.rs"));

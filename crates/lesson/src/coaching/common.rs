@@ -1,6 +1,7 @@
 //! Feedback common to all lessons: the rules of `lessons/comum.md`, in the lesson's language.
 //!
-//! The files come with the program, so that a lesson from anywhere has them, without a network too.
+//! The files come with the program, so that a lesson from anywhere has them. A browser fetches only
+//! the one that it needs.
 
 use crate::checks::capture::fits;
 use crate::checks::claim::{Claim, Cmp, Reference, Rule, Value};
@@ -11,17 +12,35 @@ use crate::format::lesson::{feedback_of, fill};
 use crate::tongue::say;
 use locale::Tongue;
 use shell::{Desk, Finished, FinishedLine};
-use std::sync::LazyLock;
+use std::sync::OnceLock;
 
-static PORTUGUESE: LazyLock<Vec<Rule>> = LazyLock::new(|| read("", course::COMMON).0);
-static ENGLISH: LazyLock<Vec<Rule>> = LazyLock::new(|| read("", course::COMMON_IN_ENGLISH).0);
-
-/// The rules in a language, in the order in which they are tried.
+/// The rules in a language, in the order in which they are tried. A language without a file of its
+/// own has the course's.
 pub(crate) fn rules(tongue: Tongue) -> &'static [Rule] {
-    match tongue {
-        Tongue::Portuguese => &PORTUGUESE,
-        Tongue::English => &ENGLISH,
+    own_rules(tongue).or_else(|| own_rules(Tongue::default())).unwrap_or_default()
+}
+
+/// The rules of a language's own file. A file that did not come is asked for again the next time.
+fn own_rules(tongue: Tongue) -> Option<&'static [Rule]> {
+    static READ: [OnceLock<Vec<Rule>>; Tongue::ALL.len()] =
+        [const { OnceLock::new() }; Tongue::ALL.len()];
+    let rules = &READ[tongue as usize];
+    if rules.get().is_none() {
+        let text = text_in(tongue)?;
+        rules.get_or_init(|| read("", text).0);
     }
+    rules.get().map(Vec::as_slice)
+}
+
+/// The text of `comum.md`, or of its translation `comum.TAG.md`.
+fn text_in(tongue: Tongue) -> Option<&'static str> {
+    let name = match tongue == Tongue::default() {
+        true => "comum.md".to_owned(),
+        false => format!("comum.{}.md", tongue.short()),
+    };
+    // A browser must not ask again and again for a file that the course lacks.
+    let place = course::COMMON_NAMES.iter().position(|known| *known == name)?;
+    locale::file!(&format!("lessons/{name}"), course::COMMON_TEXTS.get(place).copied())
 }
 
 /// Whether a file is one of common rules, `comum.md` or a translation of it.
@@ -87,8 +106,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn both_files_are_read_without_a_finding() {
-        for text in [course::COMMON, course::COMMON_IN_ENGLISH] {
+    fn every_file_is_of_a_language_and_is_read_without_a_finding() {
+        let texts: Vec<&str> = Tongue::ALL.iter().copied().filter_map(text_in).collect();
+        assert_eq!(texts.len(), course::COMMON_NAMES.len());
+        assert!(text_in(Tongue::default()).is_some());
+        for text in texts {
             let (rules, found) = read("comum.md", text);
             assert!(found.is_empty(), "{found:?}");
             assert!(rules.len() > 50, "{} rules", rules.len());
