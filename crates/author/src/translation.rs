@@ -5,6 +5,7 @@ use lesson::format::ask::is_outcome;
 use lesson::format::diagnostic::{Diagnostic, Findings, Place};
 use lesson::format::grammar::{split_message, strip_comment};
 use lesson::format::lines::{At, lines};
+use locale::say;
 
 /// A line that both files must have: its number and what may not differ.
 type Bone = (u32, String);
@@ -64,16 +65,22 @@ pub fn compare(source: (&str, &str), translated: (&str, &str)) -> Vec<Diagnostic
         let (message, help) = match (a, b, missing, extra) {
             (Some(a), None, ..) | (Some(a), Some(_), Some(_), None) => {
                 i += 1;
-                (format!("falta a linha {original} de {name}"), format!("é «{}»", a.1))
+                (
+                    say!("translation.missing-line", line = original, file = name),
+                    say!("translation.missing-line.help", text = a.1),
+                )
             }
             (None, Some(b), ..) | (Some(_), Some(b), None, Some(_)) => {
                 j += 1;
-                let help = format!("antes da linha {original} do original não há «{}»", b.1);
-                (format!("esta linha não está em {name}"), help)
+                let help = say!("translation.extra-line.help", line = original, text = b.1);
+                (say!("translation.extra-line", file = name), help)
             }
             (Some(a), Some(_), ..) => {
                 (i, j) = (i + 1, j + 1);
-                (format!("difere da linha {original} de {name}"), format!("lá é «{}»", a.1))
+                (
+                    say!("translation.other-line", line = original, file = name),
+                    say!("translation.other-line.help", text = a.1),
+                )
             }
             (None, None, ..) => break,
         };

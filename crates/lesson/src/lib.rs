@@ -5,7 +5,7 @@
 //!
 //! | folder | job |
 //! |---|---|
-//! | [`format`](mod@format) | reads a lesson's file into a [`Lesson`], or says what is wrong with it |
+//! | [`format`](mod@format) | reads a lesson's file into a [`Lesson`], or says what is wrong |
 //! | [`checks`] | what a check can claim, and whether that is true of a world |
 //! | [`player`] | plays a lesson beside a desk: which step, what is met, when to speak |
 //! | [`coaching`] | what to say about a slip, an error, a wait or a line that is not met |
@@ -18,7 +18,6 @@ pub mod checks;
 pub mod coaching;
 pub mod format;
 pub mod player;
-mod tongue;
 pub mod work;
 
 pub use checks::columns::closed_ports;

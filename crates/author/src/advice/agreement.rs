@@ -10,6 +10,7 @@ use lesson::format::lines::{At, lines};
 use lesson::format::names::IMAGES;
 use lesson::format::transcript::{Action, Entry};
 use lesson::{Lesson, Step};
+use locale::say;
 use std::collections::BTreeSet;
 
 const NUMBERS: [&str; 9] =
@@ -49,8 +50,8 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
                 && !told
                 && let Some(meant) = in_place_of(word, &tokens)
             {
-                let message = format!("o texto cita «{word}», que nenhum bloco usa");
-                found.warn(place, "W411", message, format!("os blocos usam «{meant}»"));
+                let message = say!("advice.unused-word", word);
+                found.warn(place, "W411", message, say!("advice.unused-word.similar", meant));
             }
         }
         switched(read, &kinds, place, found);
@@ -59,8 +60,8 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
             let Some((var, field)) = word.split_once('.') else { continue };
             let mut kinds = kinds.iter().filter(|row| row.0 == var);
             if kinds.any(|row| lesson::checks::columns::names(row.1).any(|name| name == field)) {
-                let help = format!("para usar a variável, escreva «{{{word}}}»");
-                found.warn(place, "W409", format!("«{word}» é só texto"), help);
+                let help = say!("advice.no-braces.help", reference = format!("{{{word}}}"));
+                found.warn(place, "W409", say!("advice.no-braces", word), help);
             }
         }
     }
@@ -87,8 +88,13 @@ fn switched(read: &str, kinds: &[(&str, Kind)], place: Place, found: &mut Findin
     for inner in starts.iter().filter_map(|start| read.split_once(start)?.1.split('}').next()) {
         let (var, field) = inner.split_once('.').unwrap_or((inner, ""));
         if field != "node" && kinds.contains(&(var, Kind::Task)) {
-            let message = format!("«{{{inner}}}» não é o nome de uma máquina");
-            found.warn(place, "W409", message, format!("escreva «{{{var}.node}}»"));
+            let message = say!("advice.task-for-machine", reference = format!("{{{inner}}}"));
+            found.warn(
+                place,
+                "W409",
+                message,
+                say!("advice.write-reference", reference = format!("{{{var}.node}}")),
+            );
         }
     }
 }
@@ -138,8 +144,8 @@ fn gap(entry: &Entry, step: &Step, found: &mut Findings) {
         Some((far + usize::from(elsewhere), other.place.line, on, whole))
     });
     if let Some((1.., line, on, whole)) = commands.min() {
-        let help = format!("a linha {line} roda `{whole}` no {on}: corrija uma das duas");
-        found.warn(entry.place, "W411", "completar «___» não dá um comando da solução", help);
+        let help = say!("advice.bad-gap.help", line, command = whole, machine = on);
+        found.warn(entry.place, "W411", say!("advice.bad-gap"), help);
     }
 }
 
@@ -179,8 +185,8 @@ fn count(line: &Line, task: &[(u32, &str)], found: &mut Findings) {
         if said().all(|(_, number)| number.0 != wanted)
             && let Some((at, (other, _))) = said().find(|(_, number)| any || number.1)
         {
-            let message = format!("o texto diz {other}, e a linha {here} confere {wanted}");
-            found.warn(Place::of(at), "W411", message, "use o mesmo número nos dois");
+            let message = say!("advice.other-number", said = other, line = here, wanted);
+            found.warn(Place::of(at), "W411", message, say!("advice.other-number.help"));
         }
     }
 }
@@ -197,8 +203,8 @@ fn machine(line: &Line, machines: &[&str], found: &mut Findings) {
             && !claim.contains("!=")
             && !named(text).any(|name| claim.contains(name))
         {
-            let message = format!("o texto diz {said}, e a linha confere o {wanted}");
-            found.warn(line.place, "W411", message, "use a mesma máquina nos dois");
+            let message = say!("advice.other-machine-in-label", said, wanted);
+            found.warn(line.place, "W411", message, say!("advice.other-machine-in-label.help"));
         }
     }
 }
@@ -220,8 +226,13 @@ fn other_machine(step: &Step, task: &[(u32, &str)], machines: &[&str], found: &m
         && let Some((at, name)) =
             said.iter().rfind(|one| !is_typed(one.1) && wanted.iter().all(|other| other.1 != one.1))
     {
-        let message = format!("o texto diz {name}, e a linha {line} confere o {meant}");
-        found.warn(Place::of(*at), "W411", message, format!("peça o {meant} no texto"));
+        let message = say!("advice.other-machine", said = name, line, wanted = meant);
+        found.warn(
+            Place::of(*at),
+            "W411",
+            message,
+            say!("advice.other-machine.help", wanted = meant),
+        );
     }
 }
 
@@ -236,18 +247,13 @@ fn all_of_them(line: &Line, found: &mut Findings) {
             if !matches!(object.select, Select::Name(_))
                 && matches!(object.kind, Kind::Task | Kind::Node) =>
         {
-            "escreva «every» antes do objeto"
+            say!("advice.one-is-enough.object")
         }
-        [Claim::Http { at: Where::Any, .. }] => "troque «any» por «every»",
+        [Claim::Http { at: Where::Any, .. }] => say!("advice.one-is-enough.port"),
         _ => return,
     };
     if says_all && !line.mode.never {
-        found.warn(
-            line.place,
-            "W411",
-            "o texto fala de todos, e basta um para a linha valer",
-            help,
-        );
+        found.warn(line.place, "W411", say!("advice.one-is-enough"), help);
     }
 }
 
@@ -255,14 +261,8 @@ fn all_of_them(line: &Line, found: &mut Findings) {
 fn right_answer(line: &Line, step: &Step, found: &mut Findings) {
     let [Claim::Answer { cmp: Cmp::Eq, .. }] = line.claims.as_slice() else { return };
     for rule in step.feedback.iter().filter(|rule| rule.when == line.claims) {
-        let message =
-            format!("esta regra responde à resposta certa, a da linha {}", line.place.line);
-        found.warn(
-            rule.place,
-            "W411",
-            message,
-            "escreva aqui o valor errado; um elogio fica em «done»",
-        );
+        let message = say!("advice.rule-for-right-answer", line = line.place.line);
+        found.warn(rule.place, "W411", message, say!("advice.rule-for-right-answer.help"));
     }
 }
 
@@ -288,8 +288,8 @@ fn labels(all: &[(u32, At<'_>, &str)], found: &mut Findings) {
         };
         // A lesson may plant such a label for its learner to mend.
         if let Some((line, meant)) = wanted.iter().find(is_near).filter(|_| !mends) {
-            let help = format!("a linha {line} exige «{meant}»");
-            found.warn(Place::of(at), "W411", format!("nenhuma restrição usa «{label}»"), help);
+            let help = say!("advice.unused-label.help", line, label = meant);
+            found.warn(Place::of(at), "W411", say!("advice.unused-label", label), help);
         }
     }
 }
@@ -298,8 +298,8 @@ fn labels(all: &[(u32, At<'_>, &str)], found: &mut Findings) {
 fn same_rules(step: &Step, found: &mut Findings) {
     for (k, rule) in step.feedback.iter().enumerate() {
         if let Some(first) = step.feedback.iter().take(k).find(|first| first.when == rule.when) {
-            let message = format!("a regra da linha {} tem a mesma condição", first.place.line);
-            found.warn(rule.place, "W409", message, "mude a condição de uma das duas");
+            let message = say!("advice.same-rules", line = first.place.line);
+            found.warn(rule.place, "W409", message, say!("advice.same-rules.help"));
         }
     }
 }

@@ -12,6 +12,7 @@ use lesson::format::ask::is_outcome;
 use lesson::format::diagnostic::{Diagnostic, Findings, Place, Severity};
 use lesson::format::lines::{At, lines};
 use lesson::format::markdown::{Block, Inline, blocks, links};
+use locale::say;
 
 /// Reads a lesson for its author, with every finding that needs no lab. `exists` knows the files
 /// beside this one, and lessons by their id.
@@ -69,8 +70,8 @@ fn advise(
             At::Block("ask") => line,
             At::Front if line.starts_with("requires:") => {
                 for id in lesson.requires.iter().filter(|id| !exists(id)) {
-                    let help = "o nome é o «id» da outra lição";
-                    let message = format!("nenhuma lição ao lado desta se chama «{id}»");
+                    let help = say!("advice.unknown-lesson.help");
+                    let message = say!("advice.unknown-lesson", id);
                     found.warn(Place::of(number), "W403", message, help);
                 }
                 continue;
@@ -78,9 +79,8 @@ fn advise(
             At::Front | At::Text | At::Fence(_) | At::Block(_) => continue,
         };
         if marked(shown.trim()) {
-            let message =
-                "numa pergunta só `código` e **negrito** têm forma; outras marcas aparecem";
-            let help = "escreva sem itálico, sublinhados e links";
+            let message = say!("advice.marks-in-question");
+            let help = say!("advice.marks-in-question.help");
             found.warn(Place::of(number), "W404", message, help);
         }
     }
@@ -91,8 +91,8 @@ fn advise(
         if !name.is_empty() && !name.contains(':') && !exists(name) {
             let line = text.get(..at).unwrap_or(text).matches('\n').count() + 1;
             let line = u32::try_from(line).unwrap_or(u32::MAX);
-            let message = format!("o link leva a «{to}», que não está ao lado desta lição");
-            found.warn(Place { line, column: 1 }, "W405", message, "confira o nome do arquivo");
+            let message = say!("advice.dead-link", target = to);
+            found.warn(Place { line, column: 1 }, "W405", message, say!("advice.dead-link.help"));
         }
     }
     found.finish()

@@ -5,6 +5,7 @@ use lesson::format::diagnostic::{Findings, Place, distance};
 use lesson::format::lines::{At, lines};
 use lesson::format::transcript::Action;
 use lesson::{Lesson, Step};
+use locale::say;
 use std::collections::BTreeSet;
 
 pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
@@ -41,19 +42,14 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
         let is_used = |word| if leads { uses(step, word) } else { proven.contains(word) };
         let torn = shown.iter().find_map(|piece| torn(piece, step));
         if let Some((line, text)) = torn.filter(|_| at != At::Block("console")) {
-            let help = format!("a linha {line} roda `{text}`");
-            found.warn(
-                place,
-                "W411",
-                "este comando difere da solução em um sinal ou na ordem",
-                help,
-            );
+            let help = say!("advice.torn-command.help", line, command = text);
+            found.warn(place, "W411", say!("advice.torn-command"), help);
         }
         if let Some((line, (word, meant))) = twins.find(|(_, pair)| !is_used(pair.0))
             && found.list().iter().all(|other| other.place != place)
         {
-            let message = format!("o texto usa «{word}», e a solução usa «{meant}»");
-            found.warn(place, "W411", message, format!("corrija esta linha ou a linha {line}"));
+            let message = say!("advice.other-value", word, meant);
+            found.warn(place, "W411", message, say!("advice.other-value.help", line));
         }
     }
 }

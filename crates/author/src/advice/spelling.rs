@@ -5,6 +5,7 @@ use docker::Coverage;
 use lesson::Lesson;
 use lesson::format::diagnostic::{Findings, Place, distance};
 use lesson::format::lines::{At, lines};
+use locale::say;
 use std::collections::BTreeSet;
 
 /// Commands that are never typed without something behind them.
@@ -46,25 +47,25 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
             At::Front | At::Fence(_) | At::Block(_) => continue,
         };
         if let Some((word, meant)) = commands.iter().find_map(|command| slip(command, known)) {
-            let help = format!("você quis dizer «{meant}»?");
-            found.warn(place, "W411", format!("o Docker não tem «{word}»"), help);
+            let help = say!("finding.did-you-mean", meant);
+            found.warn(place, "W411", say!("advice.misspelt-word", word), help);
         } else if let Some(path) = commands.iter().find_map(|command| unknown(command, known))
             // Feedback answers the commands that learners invent.
             && at != At::Block("feedback")
         {
-            let help = "escreva o comando como na solução ou em `docker --help`";
-            found.warn(place, "W411", format!("o Docker não tem «docker {path}»"), help);
+            let help = say!("advice.unknown-command.help");
+            found.warn(place, "W411", say!("advice.unknown-command", command = path), help);
         } else if let Some(flag) = commands.iter().find_map(|command| foreign_flag(command, known))
         {
             found.warn(
                 place,
                 "W411",
-                format!("este comando não tem a opção «{flag}»"),
-                "use a opção que a solução usa",
+                say!("advice.unknown-option", option = flag),
+                say!("advice.unknown-option.help"),
             );
         }
         if let Some(form) = commands.iter().find_map(|command| lacks_sign(command)) {
-            found.warn(place, "W411", "falta um «=» neste comando", format!("escreva «{form}»"));
+            found.warn(place, "W411", say!("advice.no-equals"), say!("advice.write", text = form));
         }
         let is_machine = |word: &&str| {
             let stem = word.trim_end_matches(|c: char| c.is_ascii_digit());
@@ -72,8 +73,8 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
         };
         let mut named = read.split(|c: char| !c.is_alphanumeric()).filter(is_machine);
         if let Some(name) = named.find(|name| !machines.contains(name)) {
-            let help = format!("há {}", machines.join(", "));
-            found.warn(place, "W411", format!("o texto cita «{name}», que não existe"), help);
+            let help = say!("finding.known-words", words = machines.join(", "));
+            found.warn(place, "W411", say!("advice.unknown-machine", machine = name), help);
         }
     }
 }
@@ -101,24 +102,25 @@ fn agrees(line: &str, played: &BTreeSet<&str>, place: Place, found: &mut Finding
         .chain(names)
         .find(|word| !word.split('_').all(|part| played.contains(part)) && !played.contains(word))
     {
-        let help = "escreva no texto o que o check e a solução usam";
-        found.warn(place, "W411", format!("o texto cita «{word}», que nenhum bloco usa"), help);
+        let help = say!("advice.unused-word.help");
+        found.warn(place, "W411", say!("advice.unused-word", word), help);
     }
 }
 
 fn whole(pattern: &str, place: Place, found: &mut Findings) {
     let first = pattern.split([' ', '*']).next().unwrap_or("");
     if ["Docker", "run", "node", "stack", "swarm", "network", "secret"].contains(&first) {
-        let help = format!("escreva \"docker {}\"", pattern.trim_start_matches("Docker "));
-        found.warn(place, "W409", "nenhum comando começa assim", help);
+        let help =
+            say!("advice.pattern-start.help", pattern = pattern.trim_start_matches("Docker "));
+        found.warn(place, "W409", say!("advice.pattern-start"), help);
     } else if pattern.contains(" .*") || pattern.starts_with('^') {
-        let help = "use só «*», que vale por qualquer trecho";
-        found.warn(place, "W409", "o texto de ran não é uma expressão regular", help);
+        let help = say!("advice.pattern-is-regex.help");
+        found.warn(place, "W409", say!("advice.pattern-is-regex"), help);
     }
     let last = pattern.rsplit(' ').next().unwrap_or("");
     if !pattern.contains('*') && WITH_ARGUMENTS.split(' ').any(|word| word == last) {
-        let help = format!("para aceitar o que vem depois, escreva \"{pattern} *\"");
-        found.warn(place, "W409", "o texto de ran vale pelo comando inteiro", help);
+        let help = say!("advice.pattern-is-whole.help", pattern);
+        found.warn(place, "W409", say!("advice.pattern-is-whole"), help);
     }
 }
 

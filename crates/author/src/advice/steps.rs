@@ -9,6 +9,7 @@ use lesson::format::lines::{At, lines};
 use lesson::format::names::{machine_help, question_help};
 use lesson::format::transcript::{Action, Entry, FORMS, Verb};
 use lesson::{Lesson, Step};
+use locale::{say, text};
 
 const STATES: &str = "new pending assigned accepted preparing ready starting running complete \
                       shutdown failed rejected remove orphaned";
@@ -75,8 +76,8 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
     }
     for (file, line) in lesson.files.iter().zip(&lesson.file_lines) {
         if file.2.trim().is_empty() {
-            let help = "escreva o conteúdo nas linhas de baixo";
-            look.found.warn(Place::of(*line), "W409", "este arquivo fica vazio", help);
+            let help = say!("advice.empty-file.help");
+            look.found.warn(Place::of(*line), "W409", say!("advice.empty-file"), help);
         }
     }
     lesson.setup.entries.iter().for_each(|entry| look.entry(entry));
@@ -92,8 +93,8 @@ impl<'a> Look<'a> {
         step.asks.iter().for_each(|ask| self.ask(ask));
         if step.check.lines.is_empty() {
             self.place = step.check.place;
-            let help = "acrescente uma linha, como «service web exists»";
-            self.error("E124", "este passo não confere nada e nunca termina".into(), help);
+            let help = say!("advice.empty-check.help");
+            self.error("E124", say!("advice.empty-check"), help);
         }
         let rules = step.feedback.iter().chain(step.asks.iter().flat_map(|ask| &ask.outcomes));
         let lines = step.check.lines.iter().map(|line| (line.place, &line.claims));
@@ -122,13 +123,12 @@ impl<'a> Look<'a> {
     fn ask(&mut self, ask: &'a Ask) {
         self.place = ask.place;
         if let Some(other) = self.asks.iter().find(|other| other.id == ask.id) {
-            let message =
-                format!("a pergunta da linha {} já tem o id «{}»", other.place.line, ask.id);
-            self.error("E117", message, "dê outro id a esta pergunta");
+            let message = say!("advice.question-twice", line = other.place.line, id = ask.id);
+            self.error("E117", message, say!("advice.question-twice.help"));
         }
         self.twins(ask);
         if ask.question.is_empty() {
-            self.error("E123", "a pergunta não tem texto".into(), "escreva-o abaixo da linha id");
+            self.error("E123", say!("advice.empty-question"), say!("advice.empty-question.help"));
         }
         self.asks.push(ask);
     }
@@ -140,12 +140,12 @@ impl<'a> Look<'a> {
         let options: Vec<(u32, _)> = options.map(|line| line.0).zip(&ask.choices).collect();
         for (at, (value, text)) in &options {
             for (first, other) in options.iter().take_while(|option| option.0 < *at) {
-                let help = format!("mude esta opção ou a da linha {first}");
+                let help = say!("advice.same-choices.help", line = first);
                 if other.0 == *value {
-                    let message = format!("duas opções desta pergunta valem «{value}»");
+                    let message = say!("advice.same-values", value);
                     self.found.error(Place::of(*at), "E123", message, help);
                 } else if other.1 == *text {
-                    self.found.warn(Place::of(*at), "W409", "duas opções têm o mesmo texto", help);
+                    self.found.warn(Place::of(*at), "W409", say!("advice.same-choices"), help);
                 }
             }
         }
@@ -172,8 +172,8 @@ impl<'a> Look<'a> {
         let parts = |text| str::split(text, |c: char| !c.is_alphanumeric());
         let used = |part| self.played.iter().any(|line| parts(line.1).any(|own| own == part));
         if let Some(name) = name.filter(|name| !parts(name).all(used)) {
-            let message = format!("nenhuma linha cria o serviço «{name}»");
-            self.found.warn(self.place, "W411", message, "use o nome que a solução usa");
+            let message = say!("advice.unmade-service", service = name);
+            self.found.warn(self.place, "W411", message, say!("advice.unmade-service.help"));
         }
     }
 
@@ -182,8 +182,8 @@ impl<'a> Look<'a> {
         self.place = entry.place;
         match &entry.action {
             Action::Answer { id, value } if value.starts_with('=') => {
-                let help = format!("escreva «answer {id} {value}»");
-                self.error("E118", "uma resposta se dá com um «=» só".into(), help);
+                let help = say!("advice.double-equals.help", id, value);
+                self.error("E118", say!("advice.double-equals"), help);
             }
             Action::Answer { id, value } => self.answer(id, Some(value)),
             Action::Command { machine, .. }
@@ -220,20 +220,15 @@ impl<'a> Look<'a> {
                     && (line.contains('-') || line.starts_with("docker ") || next.starts_with('-'))
                     && !line.ends_with(['\\', '|', '&', ';'])
                 {
-                    let help = "para o comando continuar, termine a linha com espaço e «\\»";
-                    self.found.warn(
-                        Place::of(number),
-                        "W409",
-                        "a linha de baixo vira outro comando",
-                        help,
-                    );
+                    let help = say!("advice.broken-command.help");
+                    self.found.warn(Place::of(number), "W409", say!("advice.broken-command"), help);
                 }
             }
         } else if let Some(line) = entry.expected.iter().find(|line| !line.trim().is_empty()) {
             let mut below = (1..).zip(self.text.lines()).skip(entry.place.line as usize);
             self.place =
                 below.find(|(_, own)| own == line).map_or(entry.place, |at| Place::of(at.0));
-            self.error("E111", format!("a linha «{line}» não faz nada"), FORMS);
+            self.error("E111", say!("advice.idle-line", text = line), FORMS.read());
         }
     }
 
@@ -260,13 +255,18 @@ impl<'a> Look<'a> {
                 self.star(*cmp, value);
                 if let Some(text) = literal(value).filter(|t| *cmp == Cmp::Glob && !t.contains('*'))
                 {
-                    let help = format!("para um trecho, escreva \"*{text}*\"");
-                    self.found.warn(self.place, "W409", "«~» compara o erro inteiro", help);
+                    let help = say!("advice.whole-error.help", text);
+                    self.found.warn(self.place, "W409", say!("advice.whole-error"), help);
                 }
             }
             Claim::After(count) if !(1..20).contains(count) => {
-                let message = format!("depois de {count} tentativas, a ajuda chega na hora errada");
-                self.found.warn(self.place, "W409", message, "escreva «after 3 attempts»");
+                let message = say!("advice.odd-attempts", count);
+                self.found.warn(
+                    self.place,
+                    "W409",
+                    message,
+                    say!("finding.check.expected-attempts.help"),
+                );
             }
             Claim::Ran { .. }
             | Claim::Http { .. }
@@ -292,17 +292,10 @@ impl<'a> Look<'a> {
             let near = near.or_else(|| {
                 lines().find(|line| line.1.contains(" -p ") || line.1.contains("ports:"))
             });
-            let near =
-                near.map(|line| format!("; compare com a linha {}", line.0)).unwrap_or_default();
-            let help = format!(
-                "a porta que responde fica antes dos dois-pontos, como 8080 em 8080:80{near}"
-            );
-            self.found.warn(
-                self.place,
-                "W411",
-                format!("nenhuma linha publica a porta {port}"),
-                help,
-            );
+            let rule = say!("advice.unpublished-port.help");
+            let near = near.map(|line| say!("advice.unpublished-port.compare", line = line.0));
+            let help = [rule].into_iter().chain(near).collect::<Vec<_>>().join("; ");
+            self.found.warn(self.place, "W411", say!("advice.unpublished-port", port), help);
         }
     }
 
@@ -318,7 +311,7 @@ impl<'a> Look<'a> {
 
     fn star(&mut self, cmp: Cmp, value: &Value) {
         if cmp == Cmp::Eq && literal(value).is_some_and(|text| text.ends_with('*')) {
-            self.error("E125", "«==» compara o «*» ao pé da letra".into(), "troque «==» por «~»");
+            self.error("E125", say!("advice.literal-star"), say!("advice.literal-star.help"));
         }
     }
 
@@ -331,8 +324,13 @@ impl<'a> Look<'a> {
             && !text.ends_with(|c: char| c.is_ascii_digit())
             && kind != Kind::File
         {
-            let help = format!("para usar a variável, escreva «{{{text}}}»");
-            return self.found.warn(self.place, "W409", format!("«{text}» é só texto"), help);
+            let help = say!("advice.no-braces.help", reference = format!("{{{text}}}"));
+            return self.found.warn(
+                self.place,
+                "W409",
+                say!("advice.no-braces", word = text),
+                help,
+            );
         }
         let known = VALUES.iter().find(|row| (row.0, row.1) == (kind, field));
         let known: Vec<&str> = known.iter().flat_map(|row| row.2.split(' ')).collect();
@@ -342,19 +340,28 @@ impl<'a> Look<'a> {
                 self.machine(text, &[]);
             }
             (Kind::Service, "replicas") if text.parse::<u32>().is_ok() => {
-                let message = format!("replicas é {text}/{text}, como em `docker service ls`");
-                self.error("E125", message, format!("escreva `replicas == {text}/{text}`"));
+                let message = say!("advice.bare-replicas", number = text);
+                self.error("E125", message, say!("advice.bare-replicas.help", number = text));
             }
             _ if known.is_empty() || known.iter().any(|k| k.eq_ignore_ascii_case(first)) => {}
             _ => {
                 let has = |values: &str| values.split(' ').any(|v| v.eq_ignore_ascii_case(text));
                 let help = match VALUES.iter().find(|row| row.0 == kind && has(row.2)) {
                     Some((_, column, _)) => {
-                        format!("há {}; «{text}» é da coluna «{column}»", known.join(", "))
+                        say!(
+                            "advice.impossible-value.of-another",
+                            values = known.join(", "),
+                            value = text,
+                            column
+                        )
                     }
                     None => meant_or_all(text, &known),
                 };
-                self.error("E125", format!("«{field}» nunca vale «{text}»"), help);
+                self.error(
+                    "E125",
+                    say!("advice.impossible-value", column = field, value = text),
+                    help,
+                );
             }
         }
     }
@@ -365,19 +372,19 @@ impl<'a> Look<'a> {
             self.variables.iter().find(|row| Some(row.0) == inner)
             && !name.ends_with(".node}")
         {
-            let help = format!("escreva «{{{var}.node}}»");
-            return self.error("E119", format!("«{name}» não é o nome de uma máquina"), help);
+            let help = say!("advice.write-reference", reference = format!("{{{var}.node}}"));
+            return self.error("E119", say!("advice.task-for-machine", reference = name), help);
         }
         if !name.contains('{') && !self.machines.contains(&name) {
             let help = machine_help(name, &[&self.machines, others].concat(), self.cluster_line);
-            self.error("E119", format!("a máquina «{name}» não existe"), help);
+            self.error("E119", say!("finding.name.unknown-machine", machine = name), help);
         }
     }
 
     /// The page answers with the values of the chosen options, in their order, joined by `+`.
     fn answer(&mut self, id: &str, value: Option<&str>) {
         let Some(ask) = self.asks.iter().rfind(|ask| ask.id == id) else {
-            let message = format!("nenhuma pergunta tem o id «{id}»");
+            let message = say!("finding.name.unknown-question", id);
             return self.error("E118", message, question_help(id, &self.asks));
         };
         let Some(value) = value.filter(|v| !v.contains('{') && !ask.choices.is_empty()) else {
@@ -390,24 +397,24 @@ impl<'a> Look<'a> {
         let given = chosen.join("+");
         let help = match chosen.len() {
             _ if offered.iter().any(|choice| same(choice, value)) => return,
-            2.. if !ask.several => "para marcar várias, escreva as opções com «- [ ]»".into(),
+            2.. if !ask.several => say!("advice.unknown-choice.several"),
             _ if same(&given, value) => return,
-            2.. => format!("escreva «{given}»"),
-            _ => format!(
-                "a página só oferece {} (pergunta da linha {}): dê a uma opção o valor «{value}», \
-                 ou corrija esta linha",
-                offered.join(", "),
-                ask.place.line
+            2.. => say!("advice.write", text = given),
+            _ => say!(
+                "advice.unknown-choice.help",
+                choices = offered.join(", "),
+                line = ask.place.line,
+                value
             ),
         };
-        self.error("E126", format!("nenhuma opção vale «{value}»"), help);
+        self.error("E126", say!("advice.unknown-choice", value), help);
     }
 
     fn literal_id(&mut self, text: &str) {
         let mut words = text.split([' ', '"', ',', ']']);
         if let Some(id) = words.find(|word| is_drawn(word)) {
-            let help = "use o nome, uma variável de let, como {s.id}, ou {worker_token}";
-            let message = format!("«{id}» é sorteado e muda de aluno para aluno");
+            let help = text!("advice.drawn-id.help").read();
+            let message = say!("advice.drawn-id", id);
             self.found.warn(self.place, "W410", message, help);
         }
     }

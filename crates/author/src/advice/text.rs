@@ -9,21 +9,22 @@ use lesson::format::grammar::split_message;
 use lesson::format::lines::{At, FENCES, lines};
 use lesson::format::token::parse_reference;
 use lesson::{Lesson, Step};
+use locale::{Text, say, text};
 
 /// Marks of other dialects of Markdown, each with its cure. `^` stands for the line's beginning.
-const UNDRAWN: [(&str, &str); 12] = [
-    ("![", "a página não mostra imagens: use um link"),
-    ("[^", "escreva a nota no próprio texto"),
-    ("~~", "o texto riscado sai em itálico: apague-o"),
-    ("[[", "escreva o link como [texto](endereço)"),
-    ("%%", "um comentário se escreve <!-- assim -->"),
-    ("^> [!", "use uma citação simples: «> **Nota:** …»"),
-    ("^!!! ", "use uma citação: «> **Nota:** …»"),
-    ("^:::", "use uma citação: «> **Nota:** …»"),
-    ("^???", "use <details><summary>…</summary>"),
-    ("^=== \"", "a página não tem abas: use um título «###»"),
-    ("^- [ ]", "use uma lista simples, ou um bloco ask"),
-    ("^- [x]", "use uma lista simples, ou um bloco ask"),
+const UNDRAWN: [(&str, Text); 12] = [
+    ("![", text!("advice.undrawn.picture")),
+    ("[^", text!("advice.undrawn.footnote")),
+    ("~~", text!("advice.undrawn.struck")),
+    ("[[", text!("advice.undrawn.wiki-link")),
+    ("%%", text!("advice.undrawn.comment")),
+    ("^> [!", text!("advice.undrawn.callout")),
+    ("^!!! ", text!("advice.undrawn.note")),
+    ("^:::", text!("advice.undrawn.note")),
+    ("^???", text!("advice.undrawn.folded")),
+    ("^=== \"", text!("advice.undrawn.tabs")),
+    ("^- [ ]", text!("advice.undrawn.task-list")),
+    ("^- [x]", text!("advice.undrawn.task-list")),
 ];
 
 pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
@@ -41,8 +42,8 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
                 found.warn(
                     Place::of(line.0),
                     "W408",
-                    format!("«{mark}» abre e não fecha"),
-                    format!("feche o trecho com {mark}"),
+                    say!("advice.open-mark", mark),
+                    say!("advice.open-mark.help", mark),
                 );
             }
         }
@@ -61,45 +62,41 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
                 if let Some(title) = title.filter(|title| !title.eq_ignore_ascii_case("dica"))
                     && (nearest(title, ["dica"]).is_some() || ["Pista", "Ajuda"].contains(&title))
                 {
-                    found.warn(
-                        place,
-                        "W408",
-                        "com este título, o trecho não conta como dica",
-                        "escreva «Dica 1»",
-                    );
+                    found.warn(place, "W408", say!("advice.no-hint"), say!("advice.no-hint.help"));
                 }
                 if !both.concat().contains("</summary>") {
-                    let help = "escreva <details markdown><summary>Dica 1</summary>";
-                    found.warn(place, "W408", "falta <summary> ou </summary>", help);
+                    let help = say!("advice.no-summary.help");
+                    found.warn(place, "W408", say!("advice.no-summary"), help);
                 }
             }
             At::Text => prose(bare, place, found),
             At::Block("check") if !bare.starts_with('#') => message(bare, place, found),
             At::Block("ask") => choice(line, place, found),
             At::Block("feedback") if is_outcome(line) && bare.contains(['"', '=']) => {
-                found.warn(place, "W409", "com recuo, esta regra vira texto", "tire o recuo");
+                found.warn(
+                    place,
+                    "W409",
+                    say!("advice.indented-rule"),
+                    say!("advice.indented-rule.help"),
+                );
             }
             At::Block("file") if line.starts_with(['\t', '\u{a0}']) && bare.contains(':') => {
-                let message = "o recuo tem um tab ou um espaço que não quebra";
-                found.warn(place, "W409", message, "em YAML, recue com espaços comuns");
+                let message = say!("advice.tab-in-file");
+                found.warn(place, "W409", message, say!("advice.tab-in-file.help"));
             }
             At::Fence("setup") if number > first_step && bare.ends_with("setup") => {
-                let help = "ponha o bloco no início; para uma falha no meio, peça-a ao aluno";
-                found.warn(place, "W409", "todo setup roda antes do primeiro passo", help);
+                let help = say!("advice.late-setup.help");
+                found.warn(place, "W409", say!("advice.late-setup"), help);
             }
             At::Fence(info) if !FENCES.contains(&info) && info != "markdown" => {
                 let opens = lines.get(k + 1).filter(|line| matches!(line.1, At::Block(_)));
                 let starts = ["root@", "docker ", "$ ", "id "];
                 if opens.is_some_and(|line| starts.iter().any(|s| line.2.starts_with(s))) {
-                    let help = "para um botão, use ```console e «root@MÁQUINA $ »; há também \
-                                solution, wrong, setup e ask; para só mostrar, use ```text";
+                    let help = say!("advice.unplayed-block.help");
                     let early = lesson.steps.first().is_some_and(|step| number < step.place.line);
-                    let help = [
-                        if early { "para rodar antes da lição, use ```setup; " } else { "" },
-                        help,
-                    ]
-                    .concat();
-                    found.warn(place, "W401", format!("um bloco «{info}» é só texto"), help);
+                    let setup = say!("advice.unplayed-block.setup");
+                    let help = if early { format!("{setup}; {help}") } else { help };
+                    found.warn(place, "W401", say!("advice.unplayed-block", block = info), help);
                 }
             }
             At::Fence(_) | At::Block(_) => {}
@@ -117,12 +114,12 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
 fn header(line: &str, lesson: &Lesson, place: Place, found: &mut Findings) {
     let plain = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
     if line.starts_with("id:") && !lesson.id.chars().all(plain) {
-        let help = "use letras sem acento, números e «-», como em «minha-licao»";
-        found.warn(place, "W407", format!("o id «{}» não serve em um endereço", lesson.id), help);
+        let help = say!("advice.bad-id.help");
+        found.warn(place, "W407", say!("advice.bad-id", id = lesson.id), help);
     }
     if line.starts_with("lang:") && lesson.lang.split('-').next().is_some_and(|tag| tag.len() > 3) {
-        let message = format!("«{}» não é um código de idioma", lesson.lang);
-        found.warn(place, "W407", message, "escreva «pt-BR» ou «en»");
+        let message = say!("advice.bad-language", tag = lesson.lang);
+        found.warn(place, "W407", message, say!("advice.bad-language.help"));
     }
 }
 
@@ -130,14 +127,14 @@ fn prose(line: &str, place: Place, found: &mut Findings) {
     let outside: String = line.split('`').step_by(2).collect();
     let marked = ["^", &outside].concat();
     if let Some((mark, help)) = UNDRAWN.iter().find(|row| marked.contains(row.0)) {
-        let message = format!("a página não entende «{}»", mark.trim_matches(['^', ' ']));
-        found.warn(place, "W408", message, *help);
+        let message = say!("advice.undrawn", mark = mark.trim_matches(['^', ' ']));
+        found.warn(place, "W408", message, help.read());
     }
     if outside.rsplit_once("](").is_some_and(|(_, rest)| !rest.contains(')'))
         || outside.contains("] (http")
         || outside.contains(")[http")
     {
-        found.warn(place, "W408", "este link não funciona", "escreva [texto](endereço)");
+        found.warn(place, "W408", say!("advice.bad-link"), say!("advice.bad-link.help"));
     }
     let mut tags = outside.split('<').skip(1).filter_map(|rest| rest.split_once('>'));
     let tag = tags.find_map(|(tag, _)| {
@@ -146,8 +143,8 @@ fn prose(line: &str, place: Place, found: &mut Findings) {
         (is_name && name.starts_with(|c: char| c.is_ascii_alphabetic())).then_some(name)
     });
     if let Some(tag) = tag.filter(|tag| !["details", "summary"].contains(tag)) {
-        let help = "do HTML só valem <details> e <summary>: use Markdown, ou ponha entre crases";
-        found.warn(place, "W408", format!("a página não mostra o HTML <{tag}>"), help);
+        let help = say!("advice.html.help");
+        found.warn(place, "W408", say!("advice.html", tag), help);
     }
 }
 
@@ -156,11 +153,11 @@ fn message(line: &str, place: Place, found: &mut Findings) {
     let (slip, help) = if claim.len() == line.len() || line.starts_with("done ") {
         return;
     } else if message.trim().is_empty() {
-        ("falta a mensagem depois de «->»", "escreva a mensagem, ou apague a seta")
+        (say!("advice.empty-message"), say!("advice.empty-message.help"))
     } else if message.contains(" as \"") && message.ends_with('"') {
-        ("depois de «->», o aluno lê «as \"…\"» como texto", "ponha as \"…\" antes da seta")
+        (say!("advice.late-label"), say!("advice.late-label.help"))
     } else if claim.ends_with(|c: char| c.is_ascii_digit()) && !message.starts_with(' ') {
-        ("fora de aspas, «->» começa a mensagem", "ponha o valor inteiro entre aspas")
+        (say!("advice.arrow-in-value"), say!("finding.check.trailing.value"))
     } else {
         return;
     };
@@ -171,16 +168,15 @@ fn choice(line: &str, place: Place, found: &mut Findings) {
     let bare = line.trim_start();
     let lettered = bare.get(1..3).is_some_and(|sign| [") ", ". "].contains(&sign));
     let (slip, help) = match bare.strip_prefix('-') {
-        Some(rest) if rest.trim_start().starts_with('[') && !rest.starts_with(" [ ] ") => (
-            "a marca vira parte do valor",
-            "escreva «- [ ] valor: texto»; a resposta certa fica no check",
-        ),
+        Some(rest) if rest.trim_start().starts_with('[') && !rest.starts_with(" [ ] ") => {
+            (say!("advice.ticked-choice"), say!("advice.ticked-choice.help"))
+        }
         Some(rest) if rest.starts_with(' ') && rest.contains(':') => return,
         None if line.starts_with("when ") => {
-            ("sem recuo, esta linha vira parte da pergunta", "recue-a com dois espaços")
+            (say!("advice.unindented-outcome"), say!("advice.unindented-outcome.help"))
         }
         None if !lettered => return,
-        Some(_) | None => ("esta linha não vira uma opção", "escreva «- valor: texto»"),
+        Some(_) | None => (say!("advice.bad-choice"), say!("advice.bad-choice.help")),
     };
     found.error(place, "E123", slip, help);
 }
@@ -201,9 +197,8 @@ fn placeholders(line: &str, kinds: &[(&str, Kind)], place: Place, found: &mut Fi
     // `references` reports a misspelt name.
     for var in inside(line).filter(|r| r.field.is_none()).map(|r| r.var) {
         if nearest(&var, known()).is_none() {
-            let message = format!("«{{{var}}}» não tem valor, e a regra nunca responde");
-            let help =
-                format!("use o mesmo nome no when e no texto: {}", capture::NAMES.join(", "));
+            let message = say!("advice.empty-placeholder", reference = format!("{{{var}}}"));
+            let help = say!("advice.empty-placeholder.help", names = capture::NAMES.join(", "));
             found.warn(place, "W409", message, help);
         }
     }
@@ -236,9 +231,8 @@ fn binding<'a>(lesson: &'a Lesson, name: &str) -> Option<(&'a Step, u32)> {
 fn other_kinds(field: &str, line: u32) -> Option<String> {
     let has = |row: &&(&str, Kind)| columns::names(row.1).any(|name| name == field);
     let words: Vec<&str> = Kind::ALL.iter().filter(has).map(|row| row.0).collect();
-    (!words.is_empty()).then(|| {
-        format!("«{field}» é de {}: mude o let da linha {line}, ou o campo; ", words.join(", "))
-    })
+    (!words.is_empty())
+        .then(|| say!("advice.unknown-field.of-others", field, kinds = words.join(", "), line))
 }
 
 fn references(
@@ -256,29 +250,35 @@ fn references(
             && place.line < step.place.line
             && lesson.steps.first().is_some_and(|first| first.place != step.place)
         {
-            let help = format!("traga o let da linha {at} para este passo");
-            found.warn(place, "W409", format!("«{var}» ainda não tem valor aqui"), help);
+            let help = say!("advice.early-reference.help", line = at);
+            found.warn(place, "W409", say!("advice.early-reference", variable = var), help);
         }
         match (kinds.iter().find(|(name, _)| *name == var), field) {
             (Some((_, kind)), Some(field)) => {
                 let known: Vec<&str> = columns::names(*kind).collect();
                 if !known.contains(&field) && !field.starts_with("label.") {
-                    let message = format!("«{var}» ({}) não tem o campo «{field}»", kind.word());
+                    let message =
+                        say!("advice.unknown-field", variable = var, kind = kind.word(), field);
                     let other = bound.and_then(|(_, at)| other_kinds(field, at));
-                    let help = other.unwrap_or_default() + &meant_or_all(field, &known);
+                    let known = meant_or_all(field, &known);
+                    let help = other.into_iter().chain([known]).collect::<Vec<_>>().join("; ");
                     found.error(place, "E104", message, help);
                 }
             }
             (None, _) if !free().any(|name| name == var) => {
                 let help = match nearest(var, kinds.iter().map(|row| row.0).chain(free())) {
-                    Some(meant) => format!("você quis dizer «{meant}»?"),
+                    Some(meant) => say!("finding.did-you-mean", meant),
                     None if field.is_some() => {
                         let names: Vec<&str> = kinds.iter().map(|row| row.0).collect();
-                        format!("há {}; ou escreva em um check «let {var} = …»", names.join(", "))
+                        say!(
+                            "advice.unknown-variable.help",
+                            variables = names.join(", "),
+                            variable = var
+                        )
                     }
                     None => continue,
                 };
-                found.error(place, "E105", format!("nenhum let define «{var}»"), help);
+                found.error(place, "E105", say!("advice.unknown-variable", variable = var), help);
             }
             (Some(_) | None, _) => {}
         }

@@ -7,10 +7,9 @@ use crate::Graded;
 use crate::paper::{heading, html};
 use lesson::format::markdown::{Block, Inline};
 use lesson::work::edition;
+use locale::{Text, say, text};
 
-const PROOF: &str = "Para conferir, abra o Enxame, escolha «Corrigir uma turma» e solte o arquivo \
-    do aluno. O laboratório repete os comandos e gera este certificado, com o mesmo código. O \
-    arquivo prova que os comandos resolvem as lições. Ele não prova quem digitou.";
+const PROOF: Text = text!("certificate.how-to-verify");
 
 impl Report {
     /// One sheet a learner, as a page to print; none if nobody finished a lesson.
@@ -18,7 +17,9 @@ impl Report {
     pub fn certificates(&self) -> Option<String> {
         let learners = group(&self.rows, |one, other| one.person == other.person);
         let sheets: Vec<_> = learners.iter().filter_map(|own| certificate(&own.rows)).collect();
-        (!sheets.is_empty()).then(|| html::page("Certificados", "", &sheets.join(&Block::Rule)))
+        (!sheets.is_empty()).then(|| {
+            html::page(text!("certificate.page-title").read(), "", &sheets.join(&Block::Rule))
+        })
     }
 }
 
@@ -40,14 +41,20 @@ fn certificate(rows: &[&Row]) -> Option<Vec<Block>> {
         vec![text(&row.title), text(&row.passed().to_string()), text(&hints.to_string())]
     };
     Some(vec![
-        heading(1, "Certificado de prática em Docker Swarm"),
+        heading(1, text!("certificate.title").read()),
         heading(2, name),
-        Block::Paragraph(text("concluiu estas lições no laboratório Enxame:")),
+        Block::Paragraph(text(text!("certificate.finished").read())),
         Block::Table(
-            ["Lição", "Passos", "Dicas abertas"].map(text).into(),
+            [
+                text!("certificate.column.lesson").read(),
+                text!("certificate.column.steps").read(),
+                text!("certificate.column.hints").read(),
+            ]
+            .map(text)
+            .into(),
             done.iter().map(cells).collect(),
         ),
-        heading(3, &format!("Código {code:014X}")),
-        Block::Paragraph(text(PROOF)),
+        heading(3, &say!("certificate.code", code = format!("{code:014X}"))),
+        Block::Paragraph(text(PROOF.read())),
     ])
 }

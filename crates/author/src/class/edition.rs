@@ -4,6 +4,7 @@ use super::{Course, base};
 use lesson::Lesson;
 use lesson::work::lesson_of;
 use lesson::work::{self, Work};
+use locale::say;
 use serde::Serialize;
 
 /// How a work's text stands to the teacher's.
@@ -85,7 +86,7 @@ impl Plan {
             return Ok(plain(done_in?, Edition::Former));
         }
         let lesson = Lesson::parse(file, &teachers.text)
-            .map_err(|_| format!("a lição {} tem erros: corrija-a primeiro", teachers.file))?;
+            .map_err(|_| say!("class.bad-lesson", file = teachers.file))?;
         let edition = if other.is_some() { Edition::Changed } else { Edition::Same };
         let source = (!of_course).then(|| teachers.file.clone());
         Ok(Self { lesson, changed: other.and(done_in.ok()), edition, source })

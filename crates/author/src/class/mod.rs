@@ -14,6 +14,7 @@ use edition::{Own, Plan};
 use lesson::format::encoding::decode;
 use lesson::work::{self, Work, WorkError};
 use lesson::work::{Replay, ReplayError};
+use locale::say;
 
 /// Real milliseconds that one replay may take; the rest of the class does not wait for it.
 const LIMIT_MS: u64 = 20_000;
@@ -116,15 +117,15 @@ impl Class {
 
 fn works_in(text: &str) -> Result<Vec<Work>, String> {
     let why = match work::all_from_text(text) {
-        Ok(works) if works.is_empty() => "o arquivo não tem nenhuma lição começada",
+        Ok(works) if works.is_empty() => say!("class.file.no-work"),
         Ok(works) => return Ok(works),
         Err(newer @ WorkError::Newer(_)) => return Err(newer.to_string()),
-        Err(_) if text.trim().is_empty() => "arquivo vazio: peça-o de novo",
-        Err(WorkError::Damaged(why)) if why.starts_with("EOF") => "arquivo cortado: peça-o de novo",
-        Err(_) if text.contains("\"enxame\"") => "arquivo danificado: peça-o de novo",
-        Err(_) => "não é um trabalho do Enxame: peça o arquivo do botão «Baixar tudo»",
+        Err(_) if text.trim().is_empty() => say!("class.file.empty"),
+        Err(WorkError::CutShort(_)) => say!("class.file.cut-short"),
+        Err(_) if text.contains("\"enxame\"") => say!("class.file.damaged"),
+        Err(_) => say!("class.file.foreign"),
     };
-    Err(why.to_owned())
+    Err(why)
 }
 
 /// One work on its way: played in the text that counts, then in its own if that was changed.

@@ -3,6 +3,7 @@
 use super::edition::{Edition, Plan};
 use crate::{Graded, Remark};
 use lesson::work::Work;
+use locale::{say, text};
 
 /// One work, or a file that holds none.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,7 +61,7 @@ impl Row {
         let signed = work.and_then(|work| work.name.as_deref());
         let lesson = plan.as_ref().map(|plan| &plan.lesson);
         let title = match lesson {
-            Some(lesson) if lesson.title.is_empty() => "laboratório livre",
+            Some(lesson) if lesson.title.is_empty() => text!("class.free-lab").read(),
             Some(lesson) => &lesson.title,
             None => "",
         };
@@ -93,7 +94,9 @@ impl Row {
     pub fn mark(&self) -> String {
         let steps = self.graded.as_ref().map_or(0, |graded| graded.steps.len());
         let tenths = (self.passed() * 100 + steps / 2).checked_div(steps);
-        tenths.map(|tenths| format!("{},{}", tenths / 10, tenths % 10)).unwrap_or_default()
+        tenths
+            .map(|tenths| say!("class.mark", whole = tenths / 10, tenths = tenths % 10))
+            .unwrap_or_default()
     }
 
     /// Warnings for the teacher to look into.
@@ -104,7 +107,7 @@ impl Row {
             Err(why) => vec![why.clone()],
         };
         if !self.like.is_empty() {
-            out.push(["mesmos comandos nos mesmos instantes que ", &self.like.join(", ")].concat());
+            out.push(say!("class.remark.copy", files = self.like.join(", ")));
         }
         out
     }
@@ -112,18 +115,12 @@ impl Row {
     fn worded(&self, remark: &Remark) -> String {
         let (passed, steps) = (self.passed(), self.headings.len());
         match remark {
-            Remark::Claimed(1) => format!("o arquivo diz 1 passo, a conta dá {passed}"),
-            Remark::Claimed(n) => format!("o arquivo diz {n} passos, a conta dá {passed}"),
-            Remark::OtherEnd => "os terminais terminam com outro texto: outra versão do programa, \
-                ou arquivo alterado"
-                .into(),
-            Remark::OtherText(own) => {
-                let own = own.map_or("não roda".into(), |(own, of)| format!("dá {own}/{of}"));
-                format!(
-                    "o texto da lição não é o seu: com o seu dá {passed}/{steps}, com o do \
-                     arquivo {own}"
-                )
+            Remark::Claimed(n) => say!("class.remark.claimed", count = n, passed),
+            Remark::OtherEnd => say!("class.remark.other-end"),
+            Remark::OtherText(Some((own, of))) => {
+                say!("class.remark.other-text", passed, steps, own_passed = own, own_steps = of)
             }
+            Remark::OtherText(None) => say!("class.remark.other-text-fails", passed, steps),
         }
     }
 
@@ -131,12 +128,12 @@ impl Row {
     #[must_use]
     pub fn notes(&self) -> Vec<String> {
         let edition = match self.edition {
-            Some(Edition::Former) => Some("feito e contado em uma edição anterior da lição"),
-            Some(Edition::Unchecked) => Some("texto da lição não conferido: inclua o seu .md"),
+            Some(Edition::Former) => Some(text!("class.note.former-edition")),
+            Some(Edition::Unchecked) => Some(text!("class.note.unchecked-text")),
             Some(Edition::Same | Edition::Changed) | None => None,
         };
-        let twice = self.twice.then_some("mais de uma entrega com este nome: o total usa a melhor");
-        edition.into_iter().chain(twice).map(str::to_owned).collect()
+        let twice = self.twice.then_some(text!("class.note.twice"));
+        edition.into_iter().chain(twice).map(|note| note.to_string()).collect()
     }
 }
 
@@ -239,9 +236,7 @@ impl Report {
     /// take `3/7` for a date.
     #[must_use]
     pub fn csv(&self) -> String {
-        let mut out = "\u{feff}nome;lição;passou;de;dicas;comandos;segundos;observações;arquivo;\
-            nota;parou em;total do aluno;total possível\r\n"
-            .to_owned();
+        let mut out = format!("\u{feff}{}\r\n", text!("class.csv-head"));
         for row in &self.rows {
             let graded = row.graded.as_ref().ok();
             let number = |of: fn(&Graded) -> String| graded.map(of).unwrap_or_default();

@@ -13,6 +13,7 @@ use lesson::Lesson;
 use lesson::format::diagnostic::{Diagnostic, Severity};
 use lesson::format::transcript::{Entry, Transcript};
 use lesson::player::{Player, State};
+use locale::text;
 use share::Rc;
 use shell::Desk;
 use stage::Stage;
@@ -79,9 +80,9 @@ impl Draft {
     /// The lesson's file.
     pub(crate) fn text(&self) -> String {
         let Self { id, title, cluster, seed, minutes, .. } = self;
-        let title = title.replace('\n', " ");
+        let (title, lang) = (title.replace('\n', " "), text!("draft.lang"));
         let mut out = format!(
-            "---\nid: {id}\ntitle: {title}\nlang: pt-BR\ncluster: {cluster}\nseed: {seed}\n\
+            "---\nid: {id}\ntitle: {title}\nlang: {lang}\ncluster: {cluster}\nseed: {seed}\n\
              minutes: {minutes}\n---\n\n# {title}\n\n"
         );
         let mut part = |text: &str| {
@@ -130,7 +131,7 @@ impl Step {
         lines.extend(self.checks.iter().map(|line| {
             let service = line.starts_with("let ") && line.contains(" = service[");
             match line.strip_suffix("as \"\"").filter(|_| service && bound.insert(line.clone())) {
-                Some(line) => format!("{line}as \"O serviço existe\""),
+                Some(line) => format!("{line}as \"{}\"", text!("draft.service-exists")),
                 None => line.clone(),
             }
         }));
@@ -203,7 +204,8 @@ pub(crate) fn proven(
 #[must_use]
 pub fn skeleton(id: &str, title: &str) -> String {
     let id = write::id(id);
-    let title = if title.trim().is_empty() { "Minha lição" } else { title.trim() };
+    let title =
+        if title.trim().is_empty() { text!("draft.skeleton-title").read() } else { title.trim() };
     include_str!("skeleton.md")
         .replace("MINHA-LICAO", if id.is_empty() { "minha-licao" } else { &id })
         .replace("TITULO", &title.replace('\n', " "))

@@ -14,6 +14,7 @@ use lesson::player::script;
 use lesson::work::{Act, Deed, Work};
 use lesson::work::{Played, ReplayError, replay};
 use lesson::{Cluster, Lesson};
+use locale::{say, text};
 use shell::{Desk, DeskInput, FinishedLine};
 
 /// A skeleton, and what its proof still finds.
@@ -38,8 +39,8 @@ struct Done {
 /// Waits that are tried before a command, in seconds, when it needs one.
 const PAUSES: [u64; 4] = [3, 10, 30, 90];
 
-/// Makes a lesson of what was done. `lesson` is the one it was done in ([`lesson::work::lesson_of`]); the
-/// new one begins as that one did.
+/// Makes a lesson of what was done. `lesson` is the one it was done in
+/// ([`lesson::work::lesson_of`]); the new one begins as that one did.
 ///
 /// # Errors
 /// When the work cannot be played.
@@ -92,7 +93,7 @@ fn learn(names: &mut Names, desk: &Desk) {
 
 /// The lesson before its first step: the machines and what was there.
 fn begin(work: &Work, lesson: &Lesson, played: &Played, title: &str) -> Draft {
-    let title = if title.trim().is_empty() { "Nova lição" } else { title.trim() };
+    let title = if title.trim().is_empty() { text!("draft.title").read() } else { title.trim() };
     let mut files = lesson.files.clone();
     for act in &work.acts {
         if let Deed::Input(DeskInput::PutFile { machine, path, content }) = &act.deed
@@ -116,7 +117,7 @@ fn begin(work: &Work, lesson: &Lesson, played: &Played, title: &str) -> Draft {
         cluster: cluster.unwrap_or_else(|| "1 manager, 4 workers".into()),
         seed: lesson.seed.unwrap_or(work.head.seed),
         minutes: 5,
-        intro: "<!-- Em duas ou três frases: o que o aluno vai fazer, e que ideia fica. -->".into(),
+        intro: format!("<!-- {} -->", text!("draft.intro-note")),
         files,
         setup,
         ..Draft::default()
@@ -313,11 +314,9 @@ fn step(draft: &Draft, done: Vec<Done>, names: &mut Names) -> (Step, Vec<String>
     let at_last = last.map_or_else(|| ran.clone(), |line| vec![line]);
     let (checks, _) = proven(&start, &solution, &lets, lines, &at_last);
     let step = Step {
-        heading: "Faça no laboratório".into(),
+        heading: say!("draft.step-title"),
         id: "faca".into(),
-        text: "<!-- Diga o que se quer, não os comandos inteiros: eles estão na solução.\n\
-               Das linhas de check, fique com as que importam para a ideia da lição. -->"
-            .into(),
+        text: format!("<!-- {} -->", text!("draft.step-note")),
         checks,
         solution,
         ..Step::default()

@@ -7,6 +7,7 @@ use crate::draft::stage::{INTERRUPTED, Shown, Stage, command, wait};
 use crate::foreign::words::{self, among, docker};
 use crate::foreign::{Quoted, Translator};
 use lesson::format::transcript::Entry;
+use locale::say;
 
 /// A way to type a command, with its result.
 pub(super) struct Attempt {
@@ -44,7 +45,7 @@ impl Maker {
                 break;
             }
         }
-        let best = best.ok_or("a lição não tem máquinas")?;
+        let best = best.ok_or_else(|| say!("import.no-machine"))?;
         let service =
             docker(&quoted.run).filter(|(noun, verb)| *noun == "service" && *verb != "logs");
         if let Some((_, verb)) = service.filter(|_| best.shown.exit == INTERRUPTED)
@@ -56,7 +57,7 @@ impl Maker {
             return self.best(&Quoted { run, ..quoted.clone() });
         }
         if !best.stage.has_prompts() {
-            return Err(format!("`{first}` não devolve o prompt da máquina"));
+            return Err(say!("import.no-prompt", command = first));
         }
         if best.works { Ok(best) } else { Err(refusal(first, &best.shown)) }
     }
@@ -165,11 +166,11 @@ fn unknown(shown: &Shown) -> Option<&str> {
 
 fn refusal(command: &str, shown: &Shown) -> String {
     if let Some(program) = unknown(shown) {
-        return format!("o laboratório não conhece o comando `{program}`");
+        return say!("import.unknown-program", program);
     }
     let error = shown.finished.iter().find_map(|finished| finished.stderr.lines().next());
     match error.or_else(|| shown.screen.lines().next()) {
-        Some(says) => format!("`{command}` dá erro no laboratório: «{says}»"),
-        None => format!("`{command}` não mostra nada e termina com o código {}", shown.exit),
+        Some(says) => say!("import.command-fails", command, error = says),
+        None => say!("import.command-fails-silently", command, status = shown.exit),
     }
 }

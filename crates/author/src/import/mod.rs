@@ -16,6 +16,7 @@ use crate::foreign::{Quoted, Translator, words};
 use lesson::format::diagnostic::{Diagnostic, Place, Severity};
 use lesson::format::transcript::{Action, Entry, matches};
 use lesson::{Cluster, Lesson};
+use locale::say;
 use script::Item;
 use shell::{Desk, DeskInput};
 
@@ -212,14 +213,14 @@ impl Maker {
         end.push_str(&text);
     }
 
-    fn leave(&mut self, line: u32, code: &'static str, message: String, help: &str) {
+    fn leave(&mut self, line: u32, code: &'static str, message: String, help: String) {
         self.left.push(Diagnostic {
             file: self.file.clone(),
             place: Place { line, column: 1 },
             severity: Severity::Warning,
             code,
             message,
-            help: help.to_owned(),
+            help,
         });
     }
 
@@ -236,9 +237,9 @@ impl Maker {
             let address =
                 address.and_then(|rest| rest.split([')', ' ']).next()).unwrap_or_default();
             if address.starts_with("http") {
-                let message = format!("a imagem {address} vem de outro site e vira um link");
+                let message = say!("import.picture", address);
                 let at = line - u32::try_from(lines).unwrap_or(0);
-                self.leave(at, "I301", message, "o mapa do laboratório talvez já mostre isso");
+                self.leave(at, "I301", message, say!("import.picture.help"));
             }
         }
     }
@@ -256,8 +257,8 @@ impl Maker {
             self.context.clear();
             self.lay(line, &name, text);
         } else if language != "text" && !text.contains("services:") {
-            let message = format!("não sei em que arquivo fica este texto ({language})");
-            let help = "se um comando precisa dele, escreva title=\"nome\" depois da linguagem";
+            let message = say!("import.unnamed-file", language);
+            let help = say!("import.unnamed-file.help");
             self.leave(line, "I302", message, help);
         }
     }
@@ -295,7 +296,7 @@ impl Maker {
                 continue;
             };
             let tried = match script::edited(&meant.run) {
-                Some(path) => Err(format!("a página abre {path} no editor e não mostra o texto")),
+                Some(path) => Err(say!("import.editor", path)),
                 None => self.best(&meant),
             };
             match tried {
@@ -313,7 +314,9 @@ impl Maker {
                         Some(name) if !meant.shows.is_empty() => {
                             self.lay(*line, name, &meant.shows)
                         }
-                        Some(_) | None => self.leave(*line, "I304", why, "ficou como texto"),
+                        Some(_) | None => {
+                            self.leave(*line, "I304", why, say!("import.kept-as-text"))
+                        }
                     }
                 }
             }
@@ -349,8 +352,8 @@ impl Maker {
             entry.expected = shared;
         } else if best.like < 50 && !begin_alike(&quoted.shows, screen) {
             let [typed, says] = [&quoted.run, screen].map(|text| text.lines().next().unwrap_or(""));
-            let message = format!("`{typed}` mostra outra coisa no laboratório: «{says}»");
-            self.leave(line, "I303", message, "confira o passo e o texto em volta dele");
+            let message = say!("import.other-output", command = typed, output = says);
+            self.leave(line, "I303", message, say!("import.other-output.help"));
         }
     }
 
@@ -423,10 +426,10 @@ impl Maker {
         let steps = self.draft.steps.len();
         if steps == 0 {
             let help = match self.left.iter().any(|finding| finding.code >= "I304") {
-                true => "nenhum comando dela roda no laboratório; os motivos estão acima",
-                false => "não achei comandos nela; escreva-os em blocos ```bash",
+                true => say!("import.no-step.all-fail"),
+                false => say!("import.no-step.no-command"),
             };
-            self.leave(1, "I306", "a página não deu nenhum passo".into(), help);
+            self.leave(1, "I306", say!("import.no-step"), help);
             if let Some(last) = self.left.last_mut() {
                 last.severity = Severity::Error;
             }
@@ -463,8 +466,8 @@ impl Maker {
             None => &mut self.draft.intro,
         };
         before.push_str(&format!("\n\n{text}"));
-        let message = format!("este passo não se prova: {}", why.message);
-        self.leave(line, "I305", message, "ficou como texto");
+        let message = say!("import.unproven-step", why = why.message);
+        self.leave(line, "I305", message, say!("import.kept-as-text"));
     }
 }
 
@@ -477,9 +480,9 @@ fn begin_alike(a: &str, b: &str) -> bool {
 /// A name for a step's commands: the first words of the last one.
 fn name_of(commands: &[Entry]) -> String {
     let last = commands.last().map(|entry| &entry.action);
-    let Some(Action::Command { text, .. }) = last else { return "passo".into() };
+    let Some(Action::Command { text, .. }) = last else { return say!("import.unnamed-step") };
     let plain = |word: &&str| word.chars().all(|c| c.is_ascii_lowercase() || c == '-');
     let words = text.split_whitespace().take(3).take_while(plain);
     let words: Vec<&str> = words.take_while(|word| !word.starts_with('-')).collect();
-    if words.is_empty() { "passo".into() } else { words.join(" ") }
+    if words.is_empty() { say!("import.unnamed-step") } else { words.join(" ") }
 }

@@ -5,7 +5,7 @@ use lesson::format::markdown::{Block, Inline};
 const STYLE: &str = include_str!("paper.css");
 
 pub(crate) fn page(title: &str, lang: &str, all: &[Block]) -> String {
-    let lang = if lang.is_empty() { "pt-BR" } else { lang };
+    let lang = if lang.is_empty() { locale::Tongue::default().tag() } else { lang };
     format!(
         "<!doctype html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width\">\n<title>{}</title>\n\

@@ -10,6 +10,7 @@ use lesson::format::ask::Ask;
 use lesson::format::markdown::{Block, Inline, blocks};
 use lesson::format::transcript::Action;
 use lesson::player::view::StepView;
+use locale::{say, text};
 use std::collections::BTreeMap;
 
 /// How long a step may take to pass after its solution, in seconds.
@@ -39,7 +40,9 @@ pub fn book(title: &str, lessons: &[Lesson], as_html: bool) -> String {
         let title = format!("{number}. {}", lesson.title);
         let (text, solutions) = parts(lesson);
         all.extend([Block::Rule, heading(1, &title)].into_iter().chain(text));
-        answers.extend([heading(1, &format!("Soluções: {title}"))].into_iter().chain(solutions));
+        answers.extend(
+            [heading(1, &say!("paper.solutions-of", lesson = title))].into_iter().chain(solutions),
+        );
     }
     all.extend(answers);
     if as_html { html::page(title, "", &all) } else { markdown::text(&all) }
@@ -61,7 +64,7 @@ fn paper(lesson: &Lesson) -> Vec<Block> {
     [
         vec![heading(1, &lesson.title)],
         text,
-        vec![Block::Rule, heading(1, "Dicas e soluções")],
+        vec![Block::Rule, heading(1, text!("paper.hints-and-solutions").read())],
         solutions,
     ]
     .concat()
@@ -94,13 +97,17 @@ fn parts(lesson: &Lesson) -> (Vec<Block>, Vec<Block>) {
     for Told { view, way, .. } in &steps {
         out.push(heading(2, &view.heading));
         for (number, hint) in (1..).zip(&view.hints) {
-            out.push(heading(3, &format!("Dica {number}")));
+            out.push(heading(3, &say!("paper.hint", number)));
             out.extend(hint.iter().cloned());
         }
-        out.push(heading(3, "Solução"));
+        out.push(heading(3, text!("paper.solution").read()));
         out.push(fence(way.join("\n")));
         for guess in &view.comparisons {
-            out.extend(blocks(&format!("**Palpite.** {} → {}", guess.question, guess.happened)));
+            out.extend(blocks(&say!(
+                "paper.guess",
+                question = guess.question,
+                happened = guess.happened
+            )));
         }
         out.extend(blocks(&view.done));
     }
@@ -119,14 +126,14 @@ fn machines(lesson: &Lesson) -> String {
     let managers = lesson.cluster.managers as usize;
     let all = lesson.cluster.machines.iter().enumerate();
     let named = all.map(|(k, name)| match k < managers {
-        true => format!("{name} (gerente)"),
+        true => say!("paper.manager", machine = name),
         false => name.clone(),
     });
-    let time = match lesson.minutes {
-        0 => String::new(),
-        minutes => format!(" · {minutes} minutos"),
-    };
-    format!("Máquinas: {}{time}", named.collect::<Vec<_>>().join(", "))
+    let machines = named.collect::<Vec<_>>().join(", ");
+    match lesson.minutes {
+        0 => say!("paper.machines", machines),
+        minutes => say!("paper.machines-and-minutes", machines, minutes),
+    }
 }
 
 /// Plays each step's first solution.
@@ -208,10 +215,10 @@ fn with_outputs(block: &Block, outputs: &Outputs) -> Block {
 }
 
 fn question(ask: &Ask) -> Vec<Block> {
-    let mut out = blocks(&format!("**Pergunta.** {}", ask.question));
+    let mut out = blocks(&say!("paper.question", question = ask.question));
     let choice = |(_, text): &(String, String)| blocks(&format!("☐ {text}"));
     out.push(match ask.choices.is_empty() {
-        true => Block::Paragraph(vec![Inline::Text("Resposta: ………………………………".into())]),
+        true => Block::Paragraph(vec![Inline::Text(say!("paper.answer"))]),
         false => Block::List(None, ask.choices.iter().map(choice).collect()),
     });
     out

@@ -11,7 +11,7 @@ use lesson::format::diagnostic::{Place, meant_or_all, nearest};
 use lesson::format::names::image_help;
 use lesson::format::transcript::{Action, Entry, FORMS, Transcript, VERBS, Verb, matches};
 use lesson::player::Player;
-use locale::Tongue;
+use locale::{Tongue, say};
 use shell::{Desk, Finished, FinishedLine};
 
 /// A place, the mistake there, and its cure.
@@ -74,33 +74,33 @@ impl Ended {
         let here = desk.view().machines.iter().find(|own| own.name == *machine);
         let is_worker = here.is_some_and(|here| here.role == Some(api::NodeRole::Worker));
         let help = if let Some(sign) = odd_sign(line) {
-            sign.to_owned()
+            sign
         } else if self.entry.expected.first().is_some_and(|next| next.starts_with("  ")) {
-            "para o comando continuar na linha de baixo, termine a linha com espaço e «\\»".into()
+            say!("proof.command.continue")
         } else if is_worker
             && ["docker service ", "docker stack "].iter().any(|s| line.starts_with(s))
         {
-            format!("o {machine} é trabalhador: rode este comando em um gerente")
+            say!("proof.command.on-worker", machine)
         } else if let Some(image) = image.and_then(|start| start.rsplit(' ').next()) {
             image_help(image)
         } else {
-            common::of_line(desk, &self.line, self.last.as_ref(), Tongue::Portuguese)
-                .unwrap_or_else(|| {
-                    "corrija o comando; se o erro é de propósito, escreva a saída abaixo dele"
-                        .into()
-                })
+            common::of_line(desk, &self.line, self.last.as_ref(), Tongue::reader())
+                .unwrap_or_else(|| say!("proof.command.help"))
         };
-        let how = if self.hung() { "não termina" } else { "dá erro" };
-        let first = line.lines().next().unwrap_or("");
-        (self.entry.place, format!("`{first}` {how} no {machine}: «{said}»"), help)
+        let command = line.lines().next().unwrap_or("");
+        let message = match self.hung() {
+            true => say!("proof.command.hangs", command, machine, said),
+            false => say!("proof.command.fails", command, machine, said),
+        };
+        (self.entry.place, message, help)
     }
 }
 
-fn odd_sign(line: &str) -> Option<&'static str> {
+fn odd_sign(line: &str) -> Option<String> {
     if line.contains(['–', '—']) {
-        return Some("há um travessão (–) no lugar de «--» ou de «-»");
+        return Some(say!("proof.command.long-dash"));
     }
-    line.contains(['“', '”', '‘', '’']).then_some("há aspas curvas (“ ”) no lugar de aspas retas")
+    line.contains(['“', '”', '‘', '’']).then(|| say!("proof.command.curly-quotes"))
 }
 
 /// The first line of an expected output that the lab does not print.
@@ -128,14 +128,11 @@ pub(super) fn difference(ended: &Ended) -> Option<Cause> {
     let below = ended.line.line.lines().count() + action.unwrap_or(right);
     let place = Place { line: place.line + u32::try_from(below).unwrap_or(0), ..*place };
     Some(if action.is_some() {
-        let help = format!("{FORMS}; um comando continua depois de «\\»");
-        (place, "esta linha foi lida como saída do comando de cima".into(), help)
+        let help = say!("proof.output.is-command.help", forms = FORMS);
+        (place, say!("proof.output.is-command"), help)
     } else {
-        let message = format!(
-            "a saída mostrada não é a do laboratório\n{}\n--- sai:\n{got}",
-            expected.join("\n")
-        );
-        (place, message, "copie a saída; use [..] para um trecho que muda e ... para linhas".into())
+        let message = say!("proof.output.differs", expected = expected.join("\n"), got);
+        (place, message, say!("proof.output.differs.help"))
     })
 }
 
@@ -145,7 +142,7 @@ pub(super) fn of(step: &Step, way: &Transcript, start: (&Desk, &Player), run: &R
     let mut lines = open.iter().filter_map(|k| Some((*k, step.check.lines.get(*k)?)));
     let judged = lines.clone().find(|(k, line)| !run.player.waits_for_others(*k, line));
     let Some((index, line)) = judged.or_else(|| lines.next()) else {
-        return (step.check.place, "o passo não confere nada".into(), String::new());
+        return (step.check.place, say!("proof.line.none"), String::new());
     };
     let origins = Origins::new(run.player.lesson(), run.player.current(), way);
     let wrong = |ended: &&Ended| {
@@ -156,7 +153,7 @@ pub(super) fn of(step: &Step, way: &Transcript, start: (&Desk, &Player), run: &R
     let of_swarm = |claim: &Claim| matches!(claim, Claim::Http { .. }) || claim.kind().is_some();
     let task = || origins.of_task(&run.desk).filter(|_| line.claims.iter().any(of_swarm));
     if let Some((place, message, help)) = command.or_else(task) {
-        return (place, format!("{message}; por isso a linha {} não vale", line.place.line), help);
+        return (place, say!("proof.line.unmet-because", message, line = line.place.line), help);
     }
     if let Some(cause) = unfinished(way, run).or_else(|| run.ended.iter().find_map(difference)) {
         return cause;
@@ -167,9 +164,9 @@ pub(super) fn of(step: &Step, way: &Transcript, start: (&Desk, &Player), run: &R
     let later = play(&run.desk, &run.player, &Transcript::default(), LONGER_MS).passed;
     let help = if let Some((passed, begun)) = later.zip(run.begun.last()) {
         let seconds = (passed.since_us(*begun) / 10_000_000 + 2) * 10;
-        format!("falta tempo: escreva «within {seconds}s» no início da linha")
+        say!("proof.line.needs-time", seconds)
     } else if line.mode.never {
-        "«never» proíbe isto, mas isto acontece; se deve valer sempre, escreva «keep»".into()
+        say!("proof.line.never")
     } else {
         let fact = run.player.line(index, &run.desk).1.unwrap_or_default().fact;
         line.claims
@@ -193,15 +190,18 @@ pub(super) fn of(step: &Step, way: &Transcript, start: (&Desk, &Player), run: &R
             return None;
         };
         Some(format!(
-            ". Confira também a linha {}, que mexe no {}",
-            entry.place.line,
-            run.player.fill(m, &run.desk)
+            ". {}",
+            say!(
+                "proof.line.fault",
+                line = entry.place.line,
+                machine = run.player.fill(m, &run.desk)
+            )
         ))
     });
     let by_fault = !line.mode.never && line.claims.iter().any(of_swarm);
     let help = help + &faults.take(if by_fault { 3 } else { 0 }).collect::<String>();
     let help = help + &origins.of_cluster(line.claims.first(), &run.desk).unwrap_or_default();
-    (line.place, format!("`{claim}` não vale depois do bloco da linha {from}"), help)
+    (line.place, say!("proof.line.unmet", claim, line = from), help)
 }
 
 /// A `let` whose variable went on to a newer task or container during the step.
@@ -212,15 +212,8 @@ fn moved(step: &Step, open: &Line, (desk, player): (&Desk, &Player), run: &Run) 
         let before = player.fill(&id, desk);
         let uses = open.source.contains(&format!("{{{var}"));
         (uses && before != id && before != run.player.fill(&id, &run.desk)).then(|| {
-            let message = format!(
-                "«{var}» muda de objeto durante o passo, e a linha {} não vale",
-                open.place.line
-            );
-            (
-                line.place,
-                message,
-                "para guardar o objeto do início, escreva «at start» depois dele".into(),
-            )
+            let message = say!("proof.line.moved-variable", variable = var, line = open.place.line);
+            (line.place, message, say!("proof.line.moved-variable.help"))
         })
     })
 }
@@ -229,15 +222,15 @@ fn moved(step: &Step, open: &Line, (desk, player): (&Desk, &Player), run: &Run) 
 pub(super) fn lax(step: &Step) -> String {
     let lines = step.check.lines.iter().enumerate().filter_map(|(k, line)| {
         let cure = match line.claims.first()? {
-            _ if line.mode.never || line.mode.keep => "confira o objeto que a linha vigia",
-            _ if line.claims.len() > 1 => "basta um dos lados de «or»",
+            _ if line.mode.never || line.mode.keep => say!("proof.lax.watch"),
+            _ if line.claims.len() > 1 => say!("proof.lax.or"),
             Claim::Ran { .. } | Claim::Output { .. } if k > 0 && !line.then => {
-                "o comando vale a qualquer hora: para exigir a ordem, escreva «then»"
+                say!("proof.lax.order")
             }
             Claim::Field { every: false, object, .. }
                 if matches!(object.select, Select::Where(_)) =>
             {
-                "basta um objeto: para todos, escreva «every»"
+                say!("proof.lax.one-object")
             }
             Claim::Field { cmp, .. }
             | Claim::Count(_, cmp, _)
@@ -246,11 +239,11 @@ pub(super) fn lax(step: &Step) -> String {
             | Claim::Http { cmp, .. }
                 if *cmp != Cmp::Eq =>
             {
-                "vários valores servem: para um só, escreva «==» ou um padrão mais estreito"
+                say!("proof.lax.comparison")
             }
-            Claim::Http { at: Where::Any, .. } => "basta um nó: para todos, escreva «every»",
-            Claim::Ran { .. } => "confira o «*» e o «on»",
-            Claim::Exists(_) => "basta existir: confira um campo",
+            Claim::Http { at: Where::Any, .. } => say!("proof.lax.one-node"),
+            Claim::Ran { .. } => say!("proof.lax.pattern"),
+            Claim::Exists(_) => say!("proof.lax.exists"),
             Claim::Let { .. }
             | Claim::Count(..)
             | Claim::Field { .. }
@@ -263,7 +256,7 @@ pub(super) fn lax(step: &Step) -> String {
             | Claim::Lost(_)
             | Claim::Asked(_) => return None,
         };
-        Some(format!(". Na linha {}, {cure}", line.place.line))
+        Some(format!(". {}", say!("proof.lax", line = line.place.line, cure)))
     });
     lines.collect()
 }
@@ -274,11 +267,13 @@ pub(super) fn silent(rules: &[Rule], way: &Transcript, run: &Run) -> String {
     let origins = Origins::new(run.player.lesson(), run.player.current(), way);
     let silent = rules.iter().take(4).filter_map(|rule| {
         let claim = rule.when.iter().find(|claim| scene.judge(claim) == Some(false))?;
-        Some(format!(
-            "A linha {} não vale: {}. ",
-            rule.place.line,
-            instead(claim, false, &origins, run)?
-        ))
+        Some(
+            say!(
+                "proof.line.silent-rule",
+                line = rule.place.line,
+                why = instead(claim, false, &origins, run)?
+            ) + " ",
+        )
     });
     silent.collect()
 }
@@ -289,48 +284,45 @@ pub(super) fn unfinished(way: &Transcript, run: &Run) -> Option<Cause> {
         let Action::Command { machine, text } = &entry.action else { return false };
         run.desk.unfinished(machine).is_some_and(|open| open.starts_with(text))
     })?;
-    let help = "feche as aspas, o laço ou o EOF; uma continuação começa com «> »";
-    Some((entry.place, "o terminal ainda espera o resto deste comando".into(), help.into()))
+    let help = say!("proof.command.unfinished.help");
+    Some((entry.place, say!("proof.command.unfinished"), help))
 }
 
 /// The state that the solution left in place of the one that a claim wants.
 fn instead(claim: &Claim, then: bool, origins: &Origins<'_>, run: &Run) -> Option<String> {
     let scene = run.player.scene(&run.desk, 0);
     if claim.kind().is_some() && scene.judge(claim).is_none() {
-        return Some(
-            "não há gerente ligado que responda por este objeto; confira com «machine»".into(),
-        );
+        return Some(say!("proof.instead.no-manager"));
     }
     Some(match claim {
         Claim::Let { object, .. } | Claim::Exists(object) => absent(object, origins, &scene)?,
         Claim::Count(object, ..) => match scene.select(object)?.len() {
             0 => absent(object, origins, &scene)?,
             count if has_old_tasks(object, &scene) => {
-                format!("há {count}; as tarefas antigas contam, a não ser com «desired == running»")
+                say!("proof.instead.count-with-old-tasks", count)
             }
-            count => format!("há {count}: mude o número ou a solução"),
+            count => say!("proof.instead.count", count),
         },
         Claim::Field { every: true, object, .. } if has_old_tasks(object, &scene) => {
-            "as tarefas antigas também contam: acrescente «desired == running» entre os \
-             colchetes"
-                .into()
+            say!("proof.instead.old-tasks")
         }
         Claim::Field { object, field, .. } => {
             absent(object, origins, &scene).or_else(|| values(object, field, origins, &scene))?
         }
         Claim::Ran { .. } | Claim::Output { .. } if then && scene.judge(claim)? => {
-            "o comando rodou antes de as linhas de cima valerem: ponha um @wait antes dele, ou \
-             aumente o que há (@wait 40s), ou tire «then»"
-                .into()
+            say!("proof.instead.early-command")
         }
         Claim::Ran { glob, .. } | Claim::Output { glob, .. } => commands(glob, claim, run),
         Claim::Answer { id, .. } => match run.player.answers().get(id) {
-            Some(given) => format!("o bloco responde «{given}»: mude um dos dois valores"),
-            None => format!("acrescente à solução a linha «answer {id} = …»"),
+            Some(given) => say!("proof.instead.other-answer", given),
+            None => say!("proof.instead.no-answer", id),
         },
         Claim::Http { port, .. } => ports(*port, origins, &scene)?,
         Claim::Error(..) => {
-            format!("o último erro é «{}»", run.ended.last()?.last.as_ref()?.stderr.trim())
+            say!(
+                "proof.instead.other-error",
+                error = run.ended.last()?.last.as_ref()?.stderr.trim()
+            )
         }
         Claim::Commands(_) | Claim::After(_) | Claim::Lost(_) | Claim::Asked(_) => return None,
     })
@@ -349,19 +341,14 @@ fn ports(asked: u16, origins: &Origins<'_>, scene: &Scene<'_>) -> Option<String>
             == Some(true)
     };
     if answers(asked) {
-        return Some(format!(
-            "a porta {asked} responde 200 nos nós ligados: confira a máquina e o resultado"
-        ));
+        return Some(say!("proof.instead.port-answers", asked));
     }
     let all = Object { kind: Kind::Service, select: Select::All };
     let shown: String = scene.select(&all)?.iter().filter_map(|fact| fact.field("ports")).collect();
     let mut published = shown.split("*:").filter_map(|rest| rest.split("->").next()?.parse().ok());
     let cure = match published.find(|port| answers(*port)) {
-        Some(port) => format!("a porta que responde é a {port}, e não a {asked}"),
-        None => format!(
-            "nenhuma porta responde: publique {asked}:PORTA, com a porta da aplicação depois dos \
-             dois-pontos (80 no nginx)"
-        ),
+        Some(port) => say!("proof.instead.other-port", port, asked),
+        None => say!("proof.instead.no-port", asked),
     };
     Some(format!("{cure}. {}", values(&all, "ports", origins, scene)?))
 }
@@ -372,25 +359,19 @@ fn commands(glob: &Value, claim: &Claim, run: &Run) -> String {
     let mut ended = run.ended.iter().filter_map(|ended| ended.last.as_ref());
     match ended.clone().find(|last| typed(last, &glob)) {
         Some(last) if matches!(claim, Claim::Output { .. }) => {
-            let cure = "copie um trecho da saída, letra por letra, em ~ \"*trecho*\"";
-            format!("{cure}; o comando imprime:\n{}", last.screen)
+            say!("proof.instead.other-output", output = last.screen)
         }
-        Some(last) => {
-            let how = if last.failed() { "com erro" } else { "sem erro" };
-            format!("o comando rodou no {}, {how}: confira «on» e «failing»", last.machine)
-        }
+        Some(last) if last.failed() => say!("proof.instead.ran-with-error", machine = last.machine),
+        Some(last) => say!("proof.instead.ran-without-error", machine = last.machine),
         None if ended.clone().any(|last| typed(last, &format!("{glob}*"))) => {
-            format!("o texto vale pelo comando inteiro: escreva \"{glob}*\"")
+            say!("proof.instead.whole-command", pattern = format!("{glob}*"))
         }
         None if ended.any(|last| typed(last, &format!("*{glob}*"))) => {
-            format!("o texto vale pelo comando inteiro: escreva \"*{glob}*\"")
+            say!("proof.instead.whole-command", pattern = format!("*{glob}*"))
         }
         None => {
             let all: Vec<&str> = run.ended.iter().map(|ended| &*ended.line.line).collect();
-            format!(
-                "corrija o texto entre aspas, ou acrescente o comando ao bloco, que roda: {}",
-                all.join("; ")
-            )
+            say!("proof.instead.other-commands", commands = all.join("; "))
         }
     }
 }
@@ -408,7 +389,7 @@ fn absent(object: &Object, origins: &Origins<'_>, scene: &Scene<'_>) -> Option<S
     }
     let all = scene.select(&Object { kind, select: Select::All })?;
     match &object.select {
-        _ if all.is_empty() => Some(format!("não há nenhum «{word}»: falta um comando na solução")),
+        _ if all.is_empty() => Some(say!("proof.instead.no-object", kind = word)),
         Select::Name(Value::Word(name) | Value::Text(name)) => {
             let names: Vec<&str> = all.iter().take(12).map(|fact| &*fact.name).collect();
             let origin = origins.of_value(
@@ -416,10 +397,13 @@ fn absent(object: &Object, origins: &Origins<'_>, scene: &Scene<'_>) -> Option<S
                 "name",
                 nearest(name, names.iter().copied()).or(names.first().copied())?,
             );
-            Some(format!(
-                "nenhum «{word}» se chama {name} ({}): {}",
-                meant_or_all(name, &names),
-                origin.unwrap_or_else(|| "corrija o nome".into())
+            let cure = origin.unwrap_or_else(|| say!("proof.instead.other-name.help"));
+            Some(say!(
+                "proof.instead.other-name",
+                kind = word,
+                name,
+                known = meant_or_all(name, &names),
+                cure
             ))
         }
         Select::Where(conditions) => {
@@ -454,17 +438,14 @@ fn values(
     let origin = origins.of_value(made.word(), field, values.first().map_or("", String::as_str));
     // Faults, and no command, set the state of a machine.
     let origin = origin.filter(|_| object.kind != Kind::Machine && field != "status");
-    let cure = origin.unwrap_or_else(|| {
-        match field {
-            "power" => {
-                "na solução, use @poweroff ou @poweron com esta máquina, ou corrija esta linha"
-            }
-            "cable" => "na solução, use @cut ou @heal com esta máquina, ou corrija esta linha",
-            _ => "corrija esta linha ou os comandos",
+    let cure = origin.unwrap_or_else(|| match field {
+        "power" => {
+            say!("proof.instead.other-value.power")
         }
-        .into()
+        "cable" => say!("proof.instead.other-value.cable"),
+        _ => say!("proof.instead.other-value.help"),
     });
-    Some(format!("«{field}» vale \"{}\": {cure}", values.join("\", \"")))
+    Some(say!("proof.instead.other-value", column = field, values = values.join("\", \""), cure))
 }
 
 /// The cure for a path of `docker inspect` that leads nowhere.
@@ -479,8 +460,8 @@ fn path(field: &str, read: &dyn Fn(&str) -> Option<String>) -> String {
         keys.dedup();
         match nearest(part, keys.iter().copied()) {
             Some(key) => path = format!("{path}.{key}"),
-            None => return format!("em «{path}.» não há «{part}»; há {}", keys.join(", ")),
+            None => return say!("proof.instead.no-path", path, part, keys = keys.join(", ")),
         }
     }
-    format!("você quis dizer «{path}»?")
+    say!("finding.did-you-mean", meant = path)
 }

@@ -7,6 +7,7 @@ use lesson::format::transcript::Transcript;
 use lesson::player::Player;
 use lesson::player::script::ready_desk;
 use lesson::{Lesson, Step};
+use locale::say;
 use share::Rc;
 
 /// Draws that look for luck: they find odds of one in four 99 times in 100.
@@ -85,15 +86,13 @@ impl Luck {
         for Tally { way, wrong, passed, played, line } in
             self.tallies.iter().filter(|t| t.is_luck())
         {
-            let odds =
-                format!("da linha {} passa por sorte, em {passed} de {played} sorteios", way.line);
             let place = line.unwrap_or(*way);
             if *wrong {
-                let help = "confira o que o aluno pediu, como a constraint, ou fixe `seed`";
-                found.warn(place, "W213", format!("sem `seed`, o caminho errado {odds}"), help);
+                let message = say!("proof.lucky-wrong-way", line = way.line, passed, played);
+                found.warn(place, "W213", message, say!("proof.lucky-wrong-way.help"));
             } else {
-                let help = "guarde o que foi sorteado com let e use {t.node}, ou fixe `seed`";
-                found.error(place, "P213", format!("sem `seed`, a solução {odds}"), help);
+                let message = say!("proof.lucky-solution", line = way.line, passed, played);
+                found.error(place, "P213", message, say!("proof.lucky-solution.help"));
             }
         }
     }

@@ -18,6 +18,7 @@ use lesson::format::transcript::{Action, Entry, Transcript};
 use lesson::player::script::{Next, Script, step};
 use lesson::player::{Message, MessageFrom, Player, State};
 use lesson::{Lesson, Step};
+use locale::{Text, say, text};
 use luck::Luck;
 use needed::{Alone, Needed};
 use share::Rc;
@@ -29,7 +30,7 @@ const PATIENCE_MS: u64 = 60_000;
 /// And after a wrong way.
 const WRONG_MS: u64 = 15_000;
 
-const ENDLESS_SETUP: &str = "a preparação (`setup`) não termina a partir daqui";
+const ENDLESS_SETUP: Text = text!("proof.endless-setup");
 
 /// The result of a transcript that was played at a desk.
 #[derive(Clone, Debug, PartialEq)]
@@ -167,7 +168,7 @@ impl Prover {
         let mut found = Findings::new(file);
         let (desk, endless) = shown::setup(&lesson, &mut found);
         if let Some(place) = endless {
-            found.error(place, "P208", ENDLESS_SETUP, "");
+            found.error(place, "P208", ENDLESS_SETUP.read(), "");
         }
         let mut player = Player::new(Rc::clone(&lesson));
         player.observe(&desk, &[]);
@@ -210,20 +211,14 @@ fn prove_step(
 ) -> Option<(Desk, Player)> {
     if player.current() > index {
         let place = step.check.lines.first().map_or(step.place, |line| line.place);
-        let message = format!("o passo «{}» já vale antes de começar", step.check.id);
-        found.error(
-            place,
-            "P201",
-            message,
-            "confira algo que a solução muda, ou exija o comando com ran \"…\"",
-        );
+        let message = say!("proof.met-at-start", step = step.check.id);
+        found.error(place, "P201", message, say!("proof.met-at-start.help"));
         return Some((desk, player));
     }
     for (k, line) in step.check.lines.iter().enumerate() {
         if line.mode.keep && player.line(k, &desk).0 == State::Broken {
-            let message = "esta linha keep já começa falsa: o aluno vê um erro que não cometeu";
-            let help = "para proibir isto, troque «keep» por «never»; se isto só vale mais tarde, \
-                        tire «keep» ou escreva «then keep»";
+            let message = say!("proof.broken-at-start");
+            let help = say!("proof.broken-at-start.help");
             found.warn(line.place, "W214", message, help);
         }
     }
@@ -238,8 +233,8 @@ fn prove_step(
     let noisy = play(&desk, &player, &with_noise(way, &desk), patience(step));
     if noisy.passed.is_none() {
         let open = noisy.player.open_lines().first().and_then(|k| step.check.lines.get(*k));
-        let message = "com comandos inofensivos no meio, como outro serviço, esta linha não vale";
-        let help = "confira só os objetos da lição, pelo nome";
+        let message = say!("proof.noise");
+        let help = say!("proof.noise.help");
         found.error(open.map_or(step.place, |line| line.place), "P207", message, help);
     }
     par(step, &run, found);
@@ -249,13 +244,8 @@ fn prove_step(
         needed.leave_out(way, patience(step));
         needed.after_mishaps(way, patience(step));
         for line in needed.redundant() {
-            let message = format!("sem a linha «{}» as provas dão o mesmo", line.source);
-            found.warn(
-                line.place,
-                "W208",
-                message,
-                "mostre em um bloco wrong o que só ela impede, ou apague-a",
-            );
+            let message = say!("proof.redundant-line", claim = line.source);
+            found.warn(line.place, "W208", message, say!("proof.redundant-line.help"));
         }
     }
     held_all_along(step, &player, &run, found);
@@ -279,15 +269,11 @@ fn solution(
     }
     if run.passed.is_none() {
         let (place, why, help) = cause::of(step, way, (desk, player), &run);
-        let message = format!("a solução do passo «{}» não passa: {why}", step.check.id);
+        let message = say!("proof.solution-fails", step = step.check.id, why);
         let foreseen = run.messages.iter().any(|said| said.from == MessageFrom::Rule);
         match way.entries.first().filter(|_| foreseen && step.solutions.len() > 1) {
             Some(first) => {
-                let help = format!(
-                    "se este é um caminho errado, escreva ```wrong na linha de cima; se não, \
-                     veja a linha {}: {help}",
-                    place.line
-                );
+                let help = say!("proof.solution-fails.foreseen", line = place.line, help);
                 found.error(first.place, "P203", message, help);
             }
             None => found.error(place, "P203", message, help),
@@ -304,12 +290,7 @@ fn solution(
         }
     }
     if let Some(line) = harm(step, &run, player.current()) {
-        found.error(
-            line,
-            "P203",
-            "a solução faz o que não pode acontecer",
-            "mude a linha ou a solução",
-        );
+        found.error(line, "P203", say!("proof.solution-harms"), say!("proof.solution-harms.help"));
     }
     step.asks.iter().for_each(|ask| undecided(ask, way, &run, found));
     Some(run)
@@ -337,20 +318,11 @@ fn no_detour(
                 of_state && !line.mode.keep && !line.mode.never
             });
             let idle: String = idle
-                .map(|line| {
-                    format!(
-                        ". A linha {} vale também sem ele: troque o campo ou o valor",
-                        line.place.line
-                    )
-                })
+                .map(|line| format!(". {}", say!("proof.detour.idle-line", line = line.place.line)))
                 .collect();
             let place = solution.entries.get(*from).map_or(step.place, |entry| entry.place);
-            let message =
-                format!("o passo «{}» passa sem este comando e os seguintes", step.check.id);
-            let help = format!(
-                "confira o efeito dele no check da linha {}, ou apague-o{idle}",
-                step.check.place.line
-            );
+            let message = say!("proof.detour", step = step.check.id);
+            let help = say!("proof.detour.help", line = step.check.place.line, more = idle);
             return found.error(place, "P204", message, help);
         }
     }
@@ -366,8 +338,8 @@ fn held_all_along(step: &Step, start: &Player, run: &Run, found: &mut Findings) 
             && !start.open_lines().contains(&k)
             && !run.alone.opened.contains(&k)
         {
-            let message = "esta linha within vale do início ao fim do passo: ela não espera nada";
-            let help = "confira algo que só vale depois da solução, ou tire «within»";
+            let message = say!("proof.idle-within");
+            let help = say!("proof.idle-within.help");
             found.warn(line.place, "W216", message, help);
         }
     }
@@ -378,8 +350,8 @@ fn par(step: &Step, run: &Run, found: &mut Findings) {
     let used = run.player.scene(&run.desk, 0).changes;
     for line in &step.check.lines {
         if matches!(line.claims.as_slice(), [Claim::Commands(most)] if *most < used) {
-            let message = format!("a própria solução usa {used} comandos");
-            found.error(line.place, "P215", message, format!("escreva «commands <= {used}»"));
+            let message = say!("proof.over-par", count = used);
+            found.error(line.place, "P215", message, say!("proof.over-par.help", count = used));
         }
     }
     let lines = run.player.lesson().steps.iter().flat_map(|step| &step.check.lines);
@@ -388,8 +360,8 @@ fn par(step: &Step, run: &Run, found: &mut Findings) {
         && run.player.finished()
         && matches!(line.claims.as_slice(), [Claim::Commands(most)] if *most < used)
     {
-        let message = format!("a meta só conta até este passo, e a lição inteira usa {used}");
-        let help = format!("escreva «commands <= {used}» no último passo");
+        let message = say!("proof.early-par", count = used);
+        let help = say!("proof.early-par.help", count = used);
         found.warn(line.place, "W409", message, help);
     }
 }
@@ -398,22 +370,18 @@ fn par(step: &Step, run: &Run, found: &mut Findings) {
 fn undecided(ask: &Ask, way: &Transcript, run: &Run, found: &mut Findings) {
     let (Some(first), id) = (ask.outcomes.first(), &ask.id) else { return };
     let message = match run.player.happened(id) {
-        None => format!("depois da solução, nenhuma opção da pergunta «{id}» acontece"),
+        None => say!("proof.no-outcome", id),
         Some(all) if all.contains('+') && !ask.several => {
             let held = ask.outcomes.iter().filter(|rule| all.split('+').any(|v| v == rule.text));
-            let held: Vec<String> = held.map(|rule| rule.place.line.to_string()).collect();
-            let held = held.join(" e ");
-            format!(
-                "depois da solução, mais de uma opção da pergunta «{id}» acontece: {all} (linhas \
-                 {held})"
-            )
+            let held = held.map(|rule| rule.place.line.to_string());
+            let held = held
+                .reduce(|first, second| say!("proof.both-lines", first, second))
+                .unwrap_or_default();
+            say!("proof.several-outcomes", id, choices = all, lines = held)
         }
         Some(_) => return,
     };
-    let help = format!(
-        "corrija as linhas when, que são conferidas no fim do passo. {}",
-        cause::silent(&ask.outcomes, way, run)
-    );
+    let help = say!("proof.outcomes.help", more = cause::silent(&ask.outcomes, way, run));
     found.error(first.place, "P210", message, help);
 }
 
@@ -472,22 +440,19 @@ fn wrong_ways(step: &Step, index: usize, needed: &mut Needed<'_>, found: &mut Fi
         if let Some(place) = run.endless {
             endless_line(place, found);
         } else if run.passed.is_some() && harm(step, &run, index).is_none() {
-            let help = format!(
-                "se ele faz o mesmo que a solução, mude este bloco; se não, confira a diferença \
-                 no check da linha {}{}",
-                step.check.place.line,
-                cause::lax(step)
+            let help = say!(
+                "proof.wrong-way-passes.help",
+                line = step.check.place.line,
+                more = cause::lax(step)
             );
-            found.error(place, "P205", "este caminho errado passa", help);
+            found.error(place, "P205", say!("proof.wrong-way-passes"), help);
         } else if !run.messages.iter().any(|m| answers(m.from)) {
-            let read =
-                run.messages.last().map_or("não lê nada".into(), |m| format!("lê «{}»", m.text));
-            let message =
-                format!("nenhuma regra de feedback responde a este caminho errado; o aluno {read}");
-            let help = format!(
-                "{}Corrija uma regra, escreva outra ou mude este caminho",
-                cause::silent(&step.feedback, wrong, &run)
-            );
+            let message = match run.messages.last() {
+                Some(said) => say!("proof.no-rule", message = said.text),
+                None => say!("proof.no-rule-and-no-message"),
+            };
+            let cure = say!("proof.no-rule.help");
+            let help = cause::silent(&step.feedback, wrong, &run) + &cure;
             found.error(place, "P205", message, help);
         }
     }
@@ -496,10 +461,10 @@ fn wrong_ways(step: &Step, index: usize, needed: &mut Needed<'_>, found: &mut Fi
 /// The sentence for a lesson whose `setup` does not end, here and on the page.
 #[must_use]
 pub fn endless_setup(file: &str, place: Place) -> Diagnostic {
-    let (file, message, help) = (file.to_owned(), ENDLESS_SETUP.to_owned(), String::new());
+    let (file, message, help) = (file.to_owned(), ENDLESS_SETUP.to_string(), String::new());
     Diagnostic { file, place, severity: Severity::Error, code: "P208", message, help }
 }
 
 fn endless_line(place: Place, found: &mut Findings) {
-    found.error(place, "P209", "esta linha não termina", "");
+    found.error(place, "P209", say!("proof.endless-line"), "");
 }

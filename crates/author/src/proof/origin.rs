@@ -8,6 +8,7 @@ use lesson::format::cluster::Cluster;
 use lesson::format::diagnostic::{Place, nearest};
 use lesson::format::names::{image_help, machine_help};
 use lesson::format::transcript::{Action, Transcript};
+use locale::say;
 use shell::Desk;
 
 /// Words that stand in a line which sets a column, beside the column's own name.
@@ -69,7 +70,7 @@ impl<'a> Origins<'a> {
         match other {
             Some((line, help)) if line == place.line => (place, message, help),
             Some((line, help)) => {
-                (Place::of(line), format!("na linha {}, {message}", place.line), help)
+                (Place::of(line), say!("proof.origin.other-line", line = place.line, message), help)
             }
             None => (place, message, help),
         }
@@ -82,29 +83,16 @@ impl<'a> Origins<'a> {
         let ((machine, path, content), at) = files.rfind(|(file, _)| named(&file.1))?;
         if said.contains("o such file") {
             if *machine == ended.line.machine && typed.split([' ', '=']).any(|word| word == path) {
-                let help = format!(
-                    "{path} existe: confira a ordem dos argumentos (o nome vem antes do arquivo)"
-                );
+                let help = say!("proof.origin.argument-order", path);
                 return Some((ended.entry.place.line, help));
             }
-            let help = format!(
-                "o bloco file cria {path} no {machine}: use a mesma máquina e o mesmo caminho \
-                 nas duas linhas"
-            );
+            let help = say!("proof.origin.file-elsewhere", path, machine);
             return Some((at, help));
         }
         let mut lines = (at + 1..).zip(content.lines());
         if let Some((_, rest)) = said.split_once("yaml: line ") {
             let line = lines.take(words(rest).next()?.parse().ok()?).last()?.0;
-            return Some((
-                line,
-                format!(
-                    "confira o recuo, as aspas e os dois-pontos desta linha e das vizinhas \
-                     (linhas {} e {}); chaves irmãs têm o mesmo recuo",
-                    line - 1,
-                    line + 1
-                ),
-            ));
+            return Some((line, say!("proof.origin.bad-yaml", above = line - 1, below = line + 1)));
         }
         let signs = [
             "Additional property ",
@@ -117,10 +105,7 @@ impl<'a> Origins<'a> {
         let word =
             word.or_else(|| words(said.split_once(" must be ")?.0).filter(|w| w.len() > 1).last())?;
         let (line, _) = lines.find(|(_, text)| words(text).any(|own| own == word))?;
-        Some((
-            line,
-            format!("o Docker recusa «{word}» no arquivo: confira a grafia, o recuo e o valor"),
-        ))
+        Some((line, say!("proof.origin.refused-word", word)))
     }
 
     fn of_object(&self, ended: &Ended) -> Option<(u32, String)> {
@@ -128,8 +113,8 @@ impl<'a> Origins<'a> {
         let no_swarm =
             self.lesson.cluster.managers == 0 && self.last(|l| l.contains("swarm init")).is_none();
         if no_swarm && said.contains("not a swarm manager") {
-            let help = "«N machines» começa sem swarm: escreva «1 manager, N workers»";
-            return Some((self.lesson.cluster_line, help.into()));
+            let help = say!("proof.origin.no-swarm");
+            return Some((self.lesson.cluster_line, help));
         }
         if said.contains("o such node") {
             let help = machine_help("", &self.lesson.machines(), self.lesson.cluster_line);
@@ -152,13 +137,13 @@ impl<'a> Origins<'a> {
             .last();
         let same = name.is_none_or(|name| text.split([' ', '=']).any(|word| word == name));
         if kind == "network" && same && !text.contains("overlay") {
-            return Some((*at, "esta rede é local: crie-a com «--driver overlay»".into()));
+            return Some((*at, say!("proof.origin.local-network")));
         }
         if said.contains("not manually attachable") {
-            return Some((*at, "crie a rede com «--attachable»".into()));
+            return Some((*at, say!("proof.origin.not-attachable")));
         }
         let lacks = ["not found", "o such", "not be found"].iter().any(|sign| said.contains(sign));
-        let help = format!("a linha {at} tem `{text}`: use o mesmo nome nos dois lugares");
+        let help = say!("proof.origin.other-name", line = at, text);
         (lacks && !same && !said.contains("command not found")).then_some((here, help))
     }
 
@@ -176,22 +161,22 @@ impl<'a> Origins<'a> {
         let (word, help) = match constraints.last() {
             _ if error.contains("No such image") => (image, image_help(image)),
             Some(last) if !KEYS.iter().any(|key| last.starts_with(key)) => {
-                (last.as_str(), format!("uma constraint começa com {}", KEYS.join(", ")))
+                (last.as_str(), say!("proof.origin.bad-constraint", keys = KEYS.join(", ")))
             }
             Some(last) if error.contains("constraints") => {
                 let label = self.last(|line| line.contains("--label-add"));
-                let label = label.map_or("nenhuma linha cria rótulos".into(), |(at, text)| {
-                    format!("a linha {at} tem `{text}`")
-                });
-                let help = format!(
-                    "nenhum nó ativo atende a «{}»: os papéis são manager e worker, e {label}",
-                    constraints.join(", ")
+                let label = label
+                    .map_or(say!("proof.origin.unmet-constraint.no-labels"), |(at, text)| {
+                        say!("proof.origin.unmet-constraint.labels", line = at, text)
+                    });
+                let help = say!(
+                    "proof.origin.unmet-constraint",
+                    constraints = constraints.join(", "),
+                    labels = label
                 );
                 (last.as_str(), help)
             }
-            Some(_) | None => {
-                (image, "confira as opções, as variáveis e o comando do serviço".into())
-            }
+            Some(_) | None => (image, say!("proof.origin.task-fails.help")),
         };
         // More machines help only where the constraints ask for a role that exists.
         let is_role = |one: &String| {
@@ -202,7 +187,7 @@ impl<'a> Origins<'a> {
         let (line, _) = self.last(|line| line.contains(word))?;
         Some((
             Place::of(line),
-            format!("uma tarefa de {} não sobe: «{error}»", task.service_annotations.name),
+            say!("proof.origin.task-fails", service = task.service_annotations.name, error),
             help + &self.of_cluster(None, desk).filter(|_| is_sound).unwrap_or_default(),
         ))
     }
@@ -225,10 +210,13 @@ impl<'a> Origins<'a> {
         let Cluster { machines, managers } = &self.lesson.cluster;
         (crowded || counts).then(|| {
             format!(
-                ". Se faltam ou sobram nós, mude «cluster:» na linha {} (máquinas: {}, gerentes: \
-                 {managers})",
-                self.lesson.cluster_line,
-                machines.len()
+                ". {}",
+                say!(
+                    "proof.origin.cluster",
+                    line = self.lesson.cluster_line,
+                    machines = machines.len(),
+                    managers
+                )
             )
         })
     }
@@ -237,9 +225,7 @@ impl<'a> Origins<'a> {
     pub(super) fn of_removal(&self, kind: &str, name: &str) -> Option<String> {
         let (at, _) =
             self.last(|line| line.contains(" rm ") && words(line).any(|own| own == name))?;
-        Some(format!(
-            "a linha {at} remove {name}: para conferir isso, escreva «{kind} {name} count == 0»"
-        ))
+        Some(say!("proof.origin.removal", line = at, name, kind))
     }
 
     /// Names the line that gave a column its value.
@@ -266,6 +252,6 @@ impl<'a> Origins<'a> {
                 })
             })
             .or_else(|| self.last(creates))?;
-        Some(format!("compare com a linha {at}, `{text}`, e corrija uma das duas"))
+        Some(say!("proof.origin.value", line = at, text))
     }
 }

@@ -8,6 +8,7 @@ use lesson::format::transcript::{Action, Entry, Transcript};
 use lesson::player::Player;
 use lesson::player::script::{lab_config, prepare_watching};
 use lesson::{Lesson, Step};
+use locale::say;
 use shell::Desk;
 
 /// Prepares the lesson's desk, and reports the commands that fail on the way.
@@ -20,10 +21,10 @@ pub(super) fn setup(lesson: &Lesson, found: &mut Findings) -> (Desk, Option<Plac
             let ended = Ended { entry, line, last: last.clone() };
             if let Some((place, message, help)) = trouble(&ended, &Step::default(), &origins, desk)
             {
-                found.error(place, "P211", format!("no setup, {message}"), help);
+                found.error(place, "P211", say!("proof.in-setup", message), help);
             } else if ended.hung() {
                 let (place, message, help) = origins.of_command(&ended, desk);
-                found.warn(place, "W211", message, format!("{help} (para não esperar, use -d)"));
+                found.warn(place, "W211", message, say!("proof.setup-waits.help", help));
             }
         }
     })
@@ -74,7 +75,7 @@ pub(super) fn console(step: &Step, desk: &Desk, player: &Player, found: &mut Fin
             troubles(way).iter().any(|(other, _)| other.place == entry.place)
         };
         if !played(&entry) && (0..=solution.len()).rev().all(fails_after) {
-            return found.error(place, "P212", format!("no texto do passo, {message}"), help);
+            return found.error(place, "P212", say!("proof.in-text", message), help);
         }
     }
 }

@@ -1,15 +1,15 @@
 //! The reference of the lesson format, as Markdown for the guide. The words and columns come from
 //! the parser's own lists, and each column's example is read from a running lab.
 
+mod words;
+
 use crate::advice::steps::VALUES;
 use lesson::checks::claim::Kind;
 use lesson::checks::columns;
 use lesson::checks::facts::facts;
 use lesson::{Lesson, ready_desk};
-
-/// One row a word: the word, an example, and the meaning, with ` :: ` between them. A line that
-/// begins with `#` is a title.
-const WORDS: &str = include_str!("words.txt");
+use locale::text;
+use words::TABLES;
 
 /// A lab with one object of each kind.
 const SAMPLE: &str = "---\nid: x\ncluster: 1 manager\nseed: 1\n---\n```setup
@@ -22,32 +22,25 @@ root@node1 $ docker service create --name web -p 8080:80 -p mode=host,target=80,
 root@node1 $ docker service update --env-add COR=azul web
 ```\n";
 
-fn rows() -> impl Iterator<Item = Vec<&'static str>> {
-    WORDS.lines().map(|line| line.split(" :: ").collect())
-}
-
 /// The whole reference.
 #[must_use]
 pub fn markdown() -> String {
+    let table = |title, head| format!("\n### {title}\n\n| {head} |\n|---|---|---|\n");
     let mut out = String::new();
-    for row in rows() {
-        out.push_str(&match row.as_slice() {
-            [word, example, meaning] => {
-                format!("| `{word}` | `{}` | {meaning} |\n", example.replace('|', "\\|"))
-            }
-            title => format!(
-                "\n##{}\n\n| palavra | exemplo | significado |\n|---|---|---|\n",
-                title.concat()
-            ),
-        });
+    for (title, words) in TABLES {
+        out.push_str(&table(title, text!("reference.head-of-words")));
+        for (word, example, meaning) in words {
+            out.push_str(&format!(
+                "| `{word}` | `{}` | {meaning} |\n",
+                example.replace('|', "\\|")
+            ));
+        }
     }
-    out.push_str(
-        "\n### Objetos e colunas\n\n| coluna | exemplo | valores possíveis |\n|---|---|---|\n",
-    );
+    out.push_str(&table(text!("reference.columns"), text!("reference.head-of-columns")));
     let desk = ready_desk(&Lesson::read("", SAMPLE).0, 1);
     for (word, kind) in Kind::ALL {
         let all = facts(kind, &desk).unwrap_or_default();
-        let name = kind.name_pt();
+        let name = kind.name();
         out.push_str(&format!("| **`{word}`** ({name}) | `{word} count >= 1` | |\n"));
         for column in columns::names(kind).filter(|column| *column != "id") {
             let values = all.iter().filter_map(|fact| fact.field(column));
@@ -86,7 +79,10 @@ mod tests {
             &transcript::VERBS,
         ];
         let listed = |word: &&str| {
-            rows().any(|row| row.first().map(|w| w.trim_matches(['@', ':'])) == Some(word))
+            TABLES
+                .iter()
+                .flat_map(|table| table.1)
+                .any(|row| row.0.trim_matches(['@', ':']) == *word)
         };
         known.concat().into_iter().filter(|word| !listed(word)).collect()
     }

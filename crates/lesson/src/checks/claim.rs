@@ -3,6 +3,7 @@
 //! [`crate::format::grammar`] reads them, and [`super::eval`] judges them.
 
 use crate::format::diagnostic::Place;
+use locale::{Text, text};
 use serde::{Deserialize, Serialize};
 
 /// A `check` block.
@@ -246,23 +247,23 @@ impl Kind {
         Self::ALL.iter().find(|(_, k)| *k == self).map_or("", |(w, _)| w)
     }
 
-    /// Its Portuguese name.
+    /// What a sentence calls it.
     #[must_use]
-    pub const fn name_pt(self) -> &'static str {
+    pub const fn name(self) -> Text {
         match self {
-            Self::Node => "nó",
-            Self::Service => "serviço",
-            Self::Task => "tarefa",
-            Self::Container => "contêiner",
-            Self::Network => "rede",
-            Self::Volume => "volume",
-            Self::Secret => "secret",
-            Self::Config => "config",
-            Self::Stack => "stack",
-            Self::Swarm => "swarm",
-            Self::Image => "imagem",
-            Self::File => "arquivo",
-            Self::Machine => "máquina",
+            Self::Node => text!("kind.node"),
+            Self::Service => text!("kind.service"),
+            Self::Task => text!("kind.task"),
+            Self::Container => text!("kind.container"),
+            Self::Network => text!("kind.network"),
+            Self::Volume => text!("kind.volume"),
+            Self::Secret => text!("kind.secret"),
+            Self::Config => text!("kind.config"),
+            Self::Stack => text!("kind.stack"),
+            Self::Swarm => text!("kind.swarm"),
+            Self::Image => text!("kind.image"),
+            Self::File => text!("kind.file"),
+            Self::Machine => text!("kind.machine"),
         }
     }
 

@@ -9,8 +9,7 @@ use crate::coaching::slip::slip;
 use crate::coaching::waiting::{INTERRUPTED, unanswered};
 use crate::format::diagnostic::{Diagnostic, Findings};
 use crate::format::lesson::{feedback_of, fill};
-use crate::tongue::say;
-use locale::Tongue;
+use locale::{Tongue, say};
 use shell::{Desk, Finished, FinishedLine};
 use std::sync::OnceLock;
 
@@ -70,11 +69,7 @@ pub fn of_line(
     tongue: Tongue,
 ) -> Option<String> {
     if line.line.starts_with("# docker ") {
-        return Some(say!(
-            tongue,
-            "Uma linha que começa com `#` é um comentário. Digite o comando sem o `#`.",
-            "A line that begins with `#` is a comment. Type the command without the `#`."
-        ));
+        return Some(say!(tongue => "coach.comment-line"));
     }
     let own = match line.exit {
         0 => return None,

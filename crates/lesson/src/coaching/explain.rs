@@ -6,11 +6,11 @@ use crate::checks::eval::Scene;
 use crate::checks::facts::{Fact, task_name};
 use crate::format::lesson::fill;
 use crate::format::letters::capital;
-use crate::tongue::say;
 use api::TaskState;
-use locale::Tongue;
+use locale::{Tongue, say};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use std::fmt::Display;
 
 /// The present value of a reference; absent while nothing is bound to it.
 pub(crate) type Look<'a> = &'a dyn Fn(&Reference) -> Option<String>;
@@ -65,27 +65,29 @@ pub(crate) fn label(line: &Line, tongue: Tongue, look: Look<'_>) -> String {
     if let Some(label) = &line.label {
         return fill(label, look);
     }
-    let parts: Vec<String> = line.claims.iter().map(|c| sentence(c, tongue, look)).collect();
-    let text = parts.join(&say!(tongue, " ou ", " or "));
+    let parts = line.claims.iter().map(|claim| sentence(claim, tongue, look));
+    let either = |first, second| say!(tongue => "coach.label.either", first, second);
+    let text = parts.reduce(either).unwrap_or_default();
     match (line.mode.keep, line.mode.never) {
-        (true, _) => say!(tongue, "O tempo todo: {text}", "All the time: {text}"),
-        (_, true) => say!(tongue, "Nunca: {text}", "Never: {text}"),
+        (true, _) => say!(tongue => "coach.label.always", claim = text),
+        (_, true) => say!(tongue => "coach.label.never", claim = text),
         _ => capital(&text),
     }
 }
 
-/// Where something is meant to be done, after a verb.
+/// Where something is meant to be done, with a space before it; nothing if any machine will do.
 pub(crate) fn meant(on: &Where, tongue: Tongue, look: Look<'_>) -> String {
-    let named = |name: &str| say!(tongue, " no {name}", " on {name}");
-    match on {
+    let named = |machine: &str| say!(tongue => "coach.place.machine", machine);
+    let place = match on {
         Where::Machine(name) => named(name),
         Where::Ref(r) => named(&look(r).unwrap_or_default()),
-        Where::Leader => say!(tongue, " no líder", " on the leader"),
-        Where::Manager => say!(tongue, " em um gerente", " on a manager"),
-        Where::Worker => say!(tongue, " em um trabalhador", " on a worker"),
-        Where::Every => say!(tongue, " em todas as máquinas", " on all machines"),
-        Where::Any => String::new(),
-    }
+        Where::Leader => say!(tongue => "coach.place.leader"),
+        Where::Manager => say!(tongue => "coach.place.manager"),
+        Where::Worker => say!(tongue => "coach.place.worker"),
+        Where::Every => say!(tongue => "coach.place.every"),
+        Where::Any => return String::new(),
+    };
+    format!(" {place}")
 }
 
 fn value(value: &Value, look: Look<'_>) -> String {
@@ -98,24 +100,21 @@ fn value(value: &Value, look: Look<'_>) -> String {
 }
 
 fn object_name(object: &Object, tongue: Tongue, look: Look<'_>) -> String {
-    let kind = match tongue {
-        Tongue::Portuguese => object.kind.name_pt(),
-        Tongue::English => object.kind.word(),
-    };
+    let kind = object.kind.name().of(tongue);
     match &object.select {
         Select::All => kind.to_owned(),
         Select::Name(name) => match value(name, look) {
             // a name that is not known yet is no name for a learner
             name if name == UNKNOWN => kind.to_owned(),
-            name => format!("{kind} {name}"),
+            name => say!(tongue => "coach.label.named-object", kind, name),
         },
         Select::Where(conditions) => {
             let list: Vec<String> = conditions
                 .iter()
-                .map(|(f, c, v)| format!("{f} {}{}", amount(*c, tongue), value(v, look)))
+                .map(|(f, c, v)| format!("{f} {}", amount(*c, &value(v, look), tongue)))
                 .collect();
             let list = list.join(", ");
-            say!(tongue, "{kind} com {list}", "{kind} with {list}")
+            say!(tongue => "coach.label.selected-object", kind, conditions = list)
         }
     }
 }
@@ -125,57 +124,50 @@ fn sentence(claim: &Claim, tongue: Tongue, look: Look<'_>) -> String {
     match claim {
         Claim::Let { object, .. } | Claim::Exists(object) => {
             let name = named(object);
-            say!(tongue, "existe {name}", "{name} exists")
+            say!(tongue => "coach.label.exists", object = name)
         }
-        Claim::Count(object, cmp, n) => format!("{}: {}{n}", named(object), amount(*cmp, tongue)),
+        Claim::Count(object, cmp, n) => format!("{}: {}", named(object), amount(*cmp, n, tongue)),
         Claim::Field { every, object, field, cmp, value: v } => {
-            let all = if *every { say!(tongue, "cada ", "each ") } else { String::new() };
-            let wanted = amount(*cmp, tongue);
-            format!("{all}{}: {field} {wanted}`{}`", named(object), value(v, look))
+            let (name, wanted) = (named(object), quoted_amount(*cmp, &value(v, look), tongue));
+            match every {
+                true => say!(tongue => "coach.label.every", object = name, field, wanted),
+                false => format!("{name}: {field} {wanted}"),
+            }
         }
         Claim::Ran { glob, on, failing } => {
-            let how = failing.then(|| say!(tongue, " (e ver o erro)", " (and see the error)"));
-            let (command, how) = (value(glob, look), how.unwrap_or_default());
+            let command = value(glob, look);
             let on = meant(on.as_ref().unwrap_or(&Where::Any), tongue, look);
-            say!(tongue, "rodar `{command}`{on}{how}", "run `{command}`{on}{how}")
+            match failing {
+                true => say!(tongue => "coach.label.run-and-fail", command, place = on),
+                false => say!(tongue => "coach.label.run", command, place = on),
+            }
         }
         Claim::Output { glob, cmp, value: v } => {
-            let (command, amount, text) = (value(glob, look), amount(*cmp, tongue), value(v, look));
-            say!(
-                tongue,
-                "`{command}` mostra {amount}`{text}`",
-                "`{command}` shows {amount}`{text}`"
-            )
+            let (command, wanted) =
+                (value(glob, look), quoted_amount(*cmp, &value(v, look), tongue));
+            say!(tongue => "coach.label.output", command, wanted)
         }
         Claim::Http { at, port, status, cmp, .. } => {
             let wanted = match status {
                 Some(status) if *cmp == Cmp::Ne => {
-                    say!(tongue, "não responde {status}", "does not answer {status}")
+                    say!(tongue => "coach.label.port-does-not-answer", status)
                 }
                 Some(status) => {
-                    let amount = amount(*cmp, tongue);
-                    say!(tongue, "responde {amount}{status}", "answers {amount}{status}")
+                    let status = amount(*cmp, status, tongue);
+                    say!(tongue => "coach.label.port-answers", status)
                 }
-                None if *cmp == Cmp::Ne => say!(tongue, "não recusa", "does not refuse"),
-                None => say!(tongue, "recusa", "refuses"),
+                None if *cmp == Cmp::Ne => say!(tongue => "coach.label.port-does-not-refuse"),
+                None => say!(tongue => "coach.label.port-refuses"),
             };
             if *at == Where::Every {
-                return say!(
-                    tongue,
-                    "todo nó {wanted} na porta {port}",
-                    "every node {wanted} on port {port}"
-                );
+                return say!(tongue => "coach.label.every-port", answers = wanted, port);
             }
             let at = meant(at, tongue, look);
-            say!(tongue, "a porta {port}{at} {wanted}", "port {port}{at} {wanted}")
+            say!(tongue => "coach.label.port", port, place = at, answers = wanted)
         }
-        Claim::Answer { .. } => say!(tongue, "responder à pergunta", "answer the question"),
+        Claim::Answer { .. } => say!(tongue => "coach.label.answer"),
         Claim::Commands(n) => {
-            say!(
-                tongue,
-                "no máximo {n} comandos que mudam algo",
-                "at most {n} commands that change something"
-            )
+            say!(tongue => "coach.label.commands", count = n)
         }
         Claim::Error(..) | Claim::After(_) | Claim::Lost(_) | Claim::Asked(_) => String::new(),
     }
@@ -190,7 +182,7 @@ fn unmet(claim: &Claim, scene: &Scene<'_>) -> String {
             let Some(list) = scene.select(object) else { return nobody(tongue) };
             if list.is_empty() {
                 let name = object_name(object, tongue, &look);
-                return say!(tongue, "ainda não existe {name}", "there is no {name} yet");
+                return say!(tongue => "coach.unmet.no-object", object = name);
             }
             let mut shown: Vec<String> = list.iter().filter_map(|f| f.field(field)).collect();
             // JSON, bytes and nanoseconds tell a learner nothing.
@@ -204,56 +196,36 @@ fn unmet(claim: &Claim, scene: &Scene<'_>) -> String {
                     f.field(field).is_none_or(|now| !now.eq_ignore_ascii_case(&wanted))
                 });
                 let names = other.map(|node| node.name.as_str()).collect::<Vec<_>>().join(", ");
-                return say!(
-                    tongue,
-                    "ainda sem `{wanted}`: {names}",
-                    "not `{wanted}` yet: {names}"
-                );
+                return say!(tongue => "coach.unmet.nodes", wanted, nodes = names);
             }
             shown.dedup();
             shown.truncate(3);
             let now = match shown.join("`, `") {
-                now if now.is_empty() => say!(tongue, "nada", "nothing"),
+                now if now.is_empty() => say!(tongue => "coach.unmet.no-value"),
                 now => format!("`{now}`"),
             };
             let because = list.first().and_then(|f| tasks(f, scene));
             let because = because.map(|b| format!(": {b}")).unwrap_or_default();
             if matches!(cmp, Cmp::Glob | Cmp::Ne) {
-                return say!(tongue, "agora {now}{because}", "now {now}{because}");
+                return say!(tongue => "coach.unmet.now", now, because);
             }
-            let wanted = format!("{}`{wanted}`", amount(*cmp, tongue));
+            let wanted = quoted_amount(*cmp, &wanted, tongue);
             match every {
-                false => say!(
-                    tongue,
-                    "agora {now}, precisa ser {wanted}{because}",
-                    "now {now}, has to be {wanted}{because}"
-                ),
-                true => say!(
-                    tongue,
-                    "agora {now}, cada um precisa ser {wanted}{because}",
-                    "now {now}, each has to be {wanted}{because}"
-                ),
+                false => say!(tongue => "coach.unmet.now-and-wanted", now, wanted, because),
+                true => say!(tongue => "coach.unmet.now-and-wanted-of-each", now, wanted, because),
             }
         }
         Claim::Count(object, cmp, n) => match scene.select(object) {
             Some(list) => {
-                let (wanted, now) = (amount(*cmp, tongue), list.len());
-                say!(
-                    tongue,
-                    "agora {now}, precisa ser {wanted}{n}",
-                    "now {now}, has to be {wanted}{n}"
-                )
+                let (wanted, now, because) = (amount(*cmp, n, tongue), list.len(), "");
+                say!(tongue => "coach.unmet.now-and-wanted", now, wanted, because)
             }
             None => nobody(tongue),
         },
         Claim::Http { at, port, .. } => {
             let look = |r: &Reference| scene.look_up(r);
             let at = meant(at, tongue, &look);
-            say!(
-                tongue,
-                "a porta {port}{at} ainda não responde como esperado",
-                "port {port}{at} does not answer as expected yet"
-            )
+            say!(tongue => "coach.unmet.port", port, place = at)
         }
         Claim::Let { object, .. } | Claim::Exists(object) => match scene.select(object) {
             Some(_) => String::new(),
@@ -270,25 +242,24 @@ fn unmet(claim: &Claim, scene: &Scene<'_>) -> String {
     }
 }
 
-/// What stands before a wanted value: learners read words, not signs.
-fn amount(cmp: Cmp, tongue: Tongue) -> String {
-    let (portuguese, english) = match cmp {
-        Cmp::Eq | Cmp::Glob => ("", ""),
-        Cmp::Ne => ("diferente de ", "other than "),
-        Cmp::Lt => ("menos que ", "less than "),
-        Cmp::Le => ("no máximo ", "at most "),
-        Cmp::Gt => ("mais que ", "more than "),
-        Cmp::Ge => ("pelo menos ", "at least "),
-    };
-    say!(tongue, "{portuguese}", "{english}")
+/// A wanted value with its comparison: learners read words, not signs.
+fn amount(cmp: Cmp, value: &dyn Display, tongue: Tongue) -> String {
+    match cmp {
+        Cmp::Eq | Cmp::Glob => value.to_string(),
+        Cmp::Ne => say!(tongue => "coach.amount.other-than", value),
+        Cmp::Lt => say!(tongue => "coach.amount.less-than", value),
+        Cmp::Le => say!(tongue => "coach.amount.at-most", value),
+        Cmp::Gt => say!(tongue => "coach.amount.more-than", value),
+        Cmp::Ge => say!(tongue => "coach.amount.at-least", value),
+    }
+}
+
+fn quoted_amount(cmp: Cmp, value: &str, tongue: Tongue) -> String {
+    amount(cmp, &format!("`{value}`"), tongue)
 }
 
 fn nobody(tongue: Tongue) -> String {
-    say!(
-        tongue,
-        "nenhum gerente está no ar para informar o estado do swarm",
-        "no manager is up to report the cluster's state"
-    )
+    say!(tongue => "coach.unmet.no-manager")
 }
 
 /// What keeps a service from its replicas: tasks by state and node, with the scheduler's or the
@@ -308,7 +279,8 @@ fn tasks(fact: &Fact<'_>, scene: &Scene<'_>) -> Option<String> {
         let node = task.node_id.and_then(|id| swarm.node(id));
         let node = node.and_then(|n| n.description.as_ref()).map(|d| d.hostname.clone());
         let name = task_name(task);
-        let place = node.map_or(name, |n| say!(scene.tongue, "no {n}", "on {n}"));
+        let place =
+            node.map_or(name, |machine| say!(scene.tongue => "coach.place.machine", machine));
         by_state.entry(task.status.state).or_default().push(place);
         if error.is_empty() && !task.status.err.is_empty() {
             error = format!(" ({})", task.status.err);
@@ -320,13 +292,8 @@ fn tasks(fact: &Fact<'_>, scene: &Scene<'_>) -> Option<String> {
             let n = places.len();
             places.sort();
             places.dedup();
-            let s = if n == 1 { "" } else { "s" };
             let (state, places) = (capital(state.as_str()), places.join(", "));
-            say!(
-                scene.tongue,
-                "{n} tarefa{s} em `{state}` {places}",
-                "{n} task{s} in `{state}` {places}"
-            )
+            say!(scene.tongue => "coach.unmet.tasks", count = n, state, places)
         })
         .collect();
     (!parts.is_empty()).then(|| parts.join("; ") + &error)

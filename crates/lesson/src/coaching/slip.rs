@@ -4,9 +4,8 @@
 //! Docker's answer to most of them is a usage text.
 
 use crate::format::diagnostic::distance;
-use crate::tongue::say;
 use docker::Coverage;
-use locale::Tongue;
+use locale::{Tongue, say, text};
 use shell::Finished;
 use std::sync::LazyLock;
 
@@ -126,21 +125,9 @@ pub(crate) fn slip(last: &Finished, tongue: Tongue) -> Option<String> {
     if wants_more(last) && last.line.contains("$(") {
         let machine = &last.machine;
         if last.line.contains("$(docker ps") {
-            return Some(say!(
-                tongue,
-                "`docker ps` não achou esse contêiner no {machine}: ele está em outra máquina. Se \
-                 for de um serviço, veja a coluna NODE de `docker service ps`.",
-                "`docker ps` found no such container on {machine}: it is on another machine. If \
-                 it belongs to a service, see the NODE column of `docker service ps`."
-            ));
+            return Some(say!(tongue => "coach.slip.container-elsewhere", machine));
         }
-        return Some(say!(
-            tongue,
-            "O comando entre `$(` e `)` não retornou nada no {machine}, por isso faltou um \
-             argumento.",
-            "The command between `$(` and `)` printed nothing on {machine}, so an argument is \
-             missing."
-        ));
+        return Some(say!(tongue => "coach.slip.empty-substitution", machine));
     }
     // the word behind `$(…)` stands in its place
     let shifted = last.stderr.split_once("No such container: ").is_some_and(|(_, name)| {
@@ -149,13 +136,7 @@ pub(crate) fn slip(last: &Finished, tongue: Tongue) -> Option<String> {
     });
     if shifted {
         let machine = &last.machine;
-        return Some(say!(
-            tongue,
-            "O comando entre `$(` e `)` não retornou nada: o {machine} não tem esse contêiner. A \
-             coluna NODE de `docker service ps` diz em que nó ele está.",
-            "The command between `$(` and `)` printed nothing: {machine} has no such container. \
-             The NODE column of `docker service ps` shows where it runs."
-        ));
+        return Some(say!(tongue => "coach.slip.empty-substitution-of-container", machine));
     }
     if *program == "docker" {
         refused(rest, &last.stderr, tongue)
@@ -167,24 +148,14 @@ pub(crate) fn slip(last: &Finished, tongue: Tongue) -> Option<String> {
 /// A line that does not begin with `docker`, though it means to.
 fn no_docker(program: &str, rest: &[&str], stderr: &str, tongue: Tongue) -> Option<String> {
     if matches!(program, "$" | "#" | ">") || program.starts_with("root@") {
-        return Some(say!(
-            tongue,
-            "`{program}` faz parte do prompt, que o terminal já mostra. Digite só o que vem \
-             depois dele.",
-            "`{program}` belongs to the prompt, which the terminal writes itself. Type only what \
-             comes after it."
-        ));
+        return Some(say!(tongue => "coach.slip.prompt", word = program));
     }
     let begins = |path: &str| path.split(' ').next() == Some(program);
     let all: Vec<&str> = std::iter::once(program).chain(rest.iter().copied()).collect();
     if PATHS.iter().any(|path| begins(path) && path.contains(' '))
         && let Some(path) = path_of(&all)
     {
-        return Some(say!(
-            tongue,
-            "Falta `docker` no começo da linha: `docker {path}`.",
-            "`docker` is missing at the beginning of the line: `docker {path}`."
-        ));
+        return Some(say!(tongue => "coach.slip.no-docker", command = path));
     }
     if !stderr.contains("command not found") {
         return None;
@@ -192,61 +163,28 @@ fn no_docker(program: &str, rest: &[&str], stderr: &str, tongue: Tongue) -> Opti
     if let Some(group) = program.strip_prefix("docker-")
         && PATHS.iter().any(|path| path.split(' ').next() == Some(group))
     {
-        return Some(say!(
-            tongue,
-            "`docker` e `{group}` são duas palavras, com um espaço no meio.",
-            "`docker` and `{group}` are two words, with a space in between."
-        ));
+        return Some(say!(tongue => "coach.slip.hyphen-after-docker", group));
     }
     let near = program.eq_ignore_ascii_case("docker") || distance(program, "docker") <= 2;
-    near.then(|| {
-        say!(
-            tongue,
-            "`{program}` não é um comando: o nome é `docker`, em letras minúsculas.",
-            "`{program}` is not a command: the name is `docker`, in lowercase."
-        )
-    })
+    near.then(|| say!(tongue => "coach.slip.misspelt-docker", word = program))
 }
 
 /// A line that Docker's parser refuses.
 fn refused(words: &[&str], stderr: &str, tongue: Tongue) -> Option<String> {
     if let Some(word) = words.iter().find(|word| word.starts_with(['–', '—'])) {
-        return Some(say!(
-            tongue,
-            "`{word}` começa com um travessão, que alguns editores põem no lugar de dois traços: \
-                `--`.",
-            "`{word}` begins with a dash that some editors put in the place of two hyphens: `--`."
-        ));
+        return Some(say!(tongue => "coach.slip.long-dash", word));
     }
     if let Some(word) = words.iter().find(|word| word.contains(['“', '”', '‘', '’'])) {
-        return Some(say!(
-            tongue,
-            "As aspas de `{word}` são curvas, e o shell só entende as retas: apague-as e digite \
-                de novo.",
-            "The quotes of `{word}` are curly, and the shell knows only straight ones: type them \
-             again."
-        ));
+        return Some(say!(tongue => "coach.slip.curly-quotes", word));
     }
     if let Some(sign) = words.iter().find(|word| ["=", "==", "!="].contains(word)) {
-        return Some(say!(
-            tongue,
-            "Tire os espaços em volta de `{sign}`: os dois lados formam uma palavra só.",
-            "Remove the spaces around `{sign}`: both sides form one word."
-        ));
+        return Some(say!(tongue => "coach.slip.spaces-around-sign", sign));
     }
     if let Some(word) = words.first().filter(|word| shell::is_fault(&[(**word).to_owned()])) {
-        return Some(say!(
-            tongue,
-            "`{word}` é um comando do laboratório. Digite sem `docker` na frente.",
-            "`{word}` is a command of the lab. Type it without `docker` in front."
-        ));
+        return Some(say!(tongue => "coach.slip.lab-word", word));
     }
     if let Some(word) = words.first().filter(|word| PROGRAMS.split(' ').any(|own| own == **word)) {
-        return Some(say!(
-            tongue,
-            "`{word}` é um comando do Linux. Digite sem `docker` na frente.",
-            "`{word}` is a Linux command. Type it without `docker` in front."
-        ));
+        return Some(say!(tongue => "coach.slip.linux-command", word));
     }
     match path_of(words) {
         Some(path) => glued(path, stderr, tongue).or_else(|| flag(path, words, stderr, tongue)),
@@ -274,28 +212,14 @@ fn path(words: &[&str], tongue: Tongue) -> Option<String> {
     if first == "service"
         && ["start", "stop", "restart", "pause", "kill", "up", "down"].contains(&second)
     {
-        return Some(say!(
-            tongue,
-            "Não há `docker service {second}`. Para iniciar ou parar tarefas, mude o estado \
-             desejado do serviço. `docker service --help` lista os subcomandos.",
-            "There is no `docker service {second}`. To start or stop tasks, change the service's \
-             desired state. `docker service --help` lists the commands."
-        ));
+        return Some(say!(tongue => "coach.slip.no-service-verb", verb = second));
     }
     let right = nearest(first, second)?;
-    Some(say!(
-        tongue,
-        "Não há `docker {wrong}`. O comando é `docker {right}`.",
-        "There is no `docker {wrong}`. The command is `docker {right}`."
-    ))
+    Some(say!(tongue => "coach.slip.no-such-command", wrong, right))
 }
 
 pub(crate) fn swapped(right: &str, tongue: Tongue) -> String {
-    say!(
-        tongue,
-        "A ordem das palavras está trocada. Escreva `docker {right}`.",
-        "The words are in the wrong order. Type `docker {right}`."
-    )
+    say!(tongue => "coach.slip.swapped-words", right)
 }
 
 /// The command that was most likely meant.
@@ -339,13 +263,8 @@ fn glued(path: &str, stderr: &str, tongue: Tongue) -> Option<String> {
     let value = value.trim_start_matches(':');
     let is_value = value.contains(|c: char| c.is_ascii_digit() || c == '.')
         || VALUES.iter().any(|row| row.0 == value);
-    (is_value && !value.starts_with('-')).then(|| {
-        say!(
-            tongue,
-            "Ponha um espaço entre a opção `{flag}` e o valor `{value}`.",
-            "Put a space between the option `{flag}` and its value `{value}`."
-        )
-    })
+    (is_value && !value.starts_with('-'))
+        .then(|| say!(tongue => "coach.slip.glued-value", option = flag, value))
 }
 
 /// An option that the command does not know.
@@ -416,44 +335,24 @@ fn flag(path: &str, words: &[&str], stderr: &str, tongue: Tongue) -> Option<Stri
         }
     };
     if !wrong.starts_with("--") && wrong.len() > 2 {
-        return Some(say!(
-            tongue,
-            "Uma opção por extenso leva dois traços: {right}, e não `{wrong}`.",
-            "An option written in full takes two hyphens: {right}, not `{wrong}`."
-        ));
+        return Some(say!(tongue => "coach.slip.one-hyphen", right, wrong));
     }
     if let Some(value @ ("drain" | "pause" | "active")) = wrong.strip_prefix("--")
         && right.contains("--availability")
     {
-        return Some(say!(
-            tongue,
-            "`docker {path}` não tem a opção `{wrong}`. Escreva `--availability {value}`.",
-            "`docker {path}` has no option `{wrong}`. Write `--availability {value}`."
-        ));
+        return Some(say!(tongue => "coach.slip.availability", command = path, wrong, value));
     }
-    let many = right.contains(',');
-    let (called, it) = if many {
-        ("As opções parecidas se chamam", "Similar options are")
+    Some(if right.contains(',') {
+        say!(tongue => "coach.slip.similar-options", command = path, wrong, right)
     } else {
-        ("A opção parecida se chama", "A similar option is")
-    };
-    Some(say!(
-        tongue,
-        "`docker {path}` não tem a opção `{wrong}`. {called} {right}.",
-        "`docker {path}` has no option `{wrong}`. {it} called {right}."
-    ))
+        say!(tongue => "coach.slip.similar-option", command = path, wrong, right)
+    })
 }
 
 /// An option that belongs to another command.
 fn of_another(path: &str, name: &str, tongue: Tongue) -> Option<String> {
     if name == "--image" {
-        return Some(say!(
-            tongue,
-            "`docker {path}` não tem a opção `--image`. Escreva só o nome da imagem, depois das \
-             opções.",
-            "`docker {path}` has no option `--image`: here the image comes by itself, after the \
-                options."
-        ));
+        return Some(say!(tongue => "coach.slip.image-option", command = path));
     }
     let has = |other: &&str| TABLE.iter().any(|row| row.command == *other && row.flag == name);
     let others = [
@@ -476,11 +375,7 @@ fn of_another(path: &str, name: &str, tongue: Tongue) -> Option<String> {
     let beside = PATHS.iter().copied().filter(|other| other.split(' ').next() == group);
     let all = whole.chain(first).chain(others).chain(more).chain(beside.rev());
     let other = all.filter(|other| *other != path).find(has)?;
-    Some(say!(
-        tongue,
-        "`docker {path}` não tem a opção `{name}`: ela é de `docker {other}`.",
-        "`docker {path}` has no option `{name}`: it belongs to `docker {other}`."
-    ))
+    Some(say!(tongue => "coach.slip.option-of-another", command = path, option = name, other))
 }
 
 fn wants_more(last: &Finished) -> bool {
@@ -506,11 +401,7 @@ pub(crate) fn missing(last: &Finished, tongue: Tongue) -> Option<String> {
         TABLE.iter().any(|row| row.command == path && row.flag == format!("--{name}"))
     };
     if let Some(option) = given.iter().find(own) {
-        return Some(say!(
-            tongue,
-            "Sem os dois traços, `{option}` não é uma opção: escreva `--{option}`.",
-            "Without the two hyphens `{option}` is not an option: write `--{option}`."
-        ));
+        return Some(say!(tongue => "coach.slip.no-hyphens", option));
     }
     if given.iter().any(|word| word.starts_with(['–', '—', '=']) || *word == "!=") {
         return None;
@@ -519,54 +410,33 @@ pub(crate) fn missing(last: &Finished, tongue: Tongue) -> Option<String> {
     let values = || VALUES.iter().filter(|(_, flag)| has(flag));
     let loose = given.iter().find_map(|word| values().find(|(value, _)| value == word));
     if let Some((value, flag)) = loose {
-        return Some(say!(
-            tongue,
-            "Falta a opção antes do valor `{value}`. Escreva `{flag} {value}`.",
-            "`{value}` is a value, and its option is missing: `{flag} {value}`."
-        ));
+        return Some(say!(tongue => "coach.slip.value-without-option", value, option = flag));
     }
     if path == "node update"
         && given.len() > 1
         && given.iter().all(|word| word.ends_with(|c: char| c.is_ascii_digit()) && word.len() > 4)
     {
-        return Some(say!(
-            tongue,
-            "`docker node update` aceita um nó só. Rode o comando uma vez para cada nó.",
-            "`docker node update` takes one node. Run the command once for each node."
-        ));
+        return Some(say!(tongue => "coach.slip.several-nodes"));
     }
     if given.len() > names.clone().count() {
         let given = given.join(" ");
-        return Some(say!(
-            tongue,
-            "`docker {path}` recebeu argumentos demais: `{given}`. Veja se sobrou uma palavra, \
-             ou se faltou o nome de uma opção ou um `;`.",
-            "`docker {path}` got too many arguments: `{given}`. One is extra, or is the value of \
-             a missing option."
-        ));
+        return Some(say!(tongue => "coach.slip.too-many-arguments", command = path, given));
     }
     let wanted = names.nth(given.len())?;
-    let (portuguese, english) = match wanted {
-        "NODE" => ("o nome do nó", "the node's name"),
-        "SERVICE" => ("o nome do serviço", "the service's name"),
-        "IMAGE" => ("a imagem", "the image"),
-        "CONTAINER" => ("o nome ou o ID do contêiner", "the container's name or ID"),
-        "NETWORK" => ("o nome da rede", "the network's name"),
-        "STACK" => ("o nome da stack", "the stack's name"),
-        "SECRET" => ("o nome do secret", "the secret's name"),
-        "CONFIG" => ("o nome da config", "the config's name"),
-        "VOLUME" => ("o nome do volume", "the volume's name"),
-        "COMMAND" => {
-            ("o programa que o contêiner vai rodar", "the program that the container is to run")
-        }
-        "self|NODE" => ("o nome do nó", "the node's name"),
+    let argument = match wanted {
+        "NODE" | "self|NODE" => text!("coach.argument.node"),
+        "SERVICE" => text!("coach.argument.service"),
+        "IMAGE" => text!("coach.argument.image"),
+        "CONTAINER" => text!("coach.argument.container"),
+        "NETWORK" => text!("coach.argument.network"),
+        "STACK" => text!("coach.argument.stack"),
+        "SECRET" => text!("coach.argument.secret"),
+        "CONFIG" => text!("coach.argument.config"),
+        "VOLUME" => text!("coach.argument.volume"),
+        "COMMAND" => text!("coach.argument.command"),
         _ => return None,
     };
-    Some(say!(
-        tongue,
-        "Falta {portuguese} no fim do comando, depois das opções.",
-        "Add {english} at the end, after the options."
-    ))
+    Some(say!(tongue => "coach.argument.missing", argument = argument.of(tongue)))
 }
 
 #[cfg(test)]

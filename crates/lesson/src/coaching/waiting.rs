@@ -1,9 +1,8 @@
 //! Why a terminal is busy: a person follows its output, or its command waits in vain.
 
-use crate::tongue::say;
 use api::{NodeRole, Task, TaskState, Timestamp};
 use lab::MachineView;
-use locale::Tongue;
+use locale::{Tongue, say};
 use shell::Desk;
 
 /// A command that waits for so long gets an explanation.
@@ -67,7 +66,7 @@ pub fn hang(desk: &Desk, terminal: &str, tongue: Tongue) -> Option<String> {
 
 /// An explanation for a command that still runs.
 pub(crate) fn with_way_out(why: &str, tongue: Tongue) -> String {
-    say!(tongue, "{why} Ctrl+C libera o terminal.", "{why} Ctrl+C gives the prompt back.")
+    say!(tongue => "coach.waiting.way-out", why)
 }
 
 /// Why nobody answers a line that was typed on a machine.
@@ -90,11 +89,7 @@ fn silent_machine(desk: &Desk, own: &MachineView, line: &str, tongue: Tongue) ->
         })
     };
     let name = &desk.view().machines.iter().find(|m| !hears(own, m) && called(m))?.name;
-    Some(say!(
-        tongue,
-        "O {name} não responde: está desligado, congelado ou fora do alcance desta máquina.",
-        "{name} does not answer: it is off, frozen or out of this machine's reach."
-    ))
+    Some(say!(tongue => "coach.waiting.silent-machine", machine = name))
 }
 
 fn no_leader(desk: &Desk, own: &MachineView, line: &str, tongue: Tongue) -> Option<String> {
@@ -115,21 +110,9 @@ fn no_leader(desk: &Desk, own: &MachineView, line: &str, tongue: Tongue) -> Opti
         return None;
     }
     Some(if up < needed as usize {
-        say!(
-            tongue,
-            "O comando fica sem resposta porque falta quórum: {up} de {all} gerentes no ar, e o \
-             mínimo é {needed}. Sem maioria não há líder.",
-            "The command gets no answer because there is no quorum: {up} of {all} managers up, \
-             {needed} needed. Without a majority there is no leader."
-        )
+        say!(tongue => "coach.waiting.no-quorum", up, all, needed)
     } else {
-        say!(
-            tongue,
-            "O comando fica sem resposta porque os gerentes estão elegendo um líder. Espere a \
-             eleição e repita o comando.",
-            "The command gets no answer because the managers are electing a leader. Wait for the \
-             election and repeat the command."
-        )
+        say!(tongue => "coach.waiting.election")
     })
 }
 
@@ -162,31 +145,13 @@ fn trouble(task: &Task, since: Timestamp, now: Timestamp, tongue: Tongue) -> Opt
     let wanted = task.desired_state <= TaskState::Running;
     let new = task.meta.created_at >= since;
     if state == TaskState::Pending && wanted && !error.is_empty() {
-        Some(say!(
-            tongue,
-            "O comando espera uma tarefa de `{name}`, e nenhum nó serve para ela: `{error}`.",
-            "The command waits for a task of `{name}`, and no node fits it: `{error}`."
-        ))
+        Some(say!(tongue => "coach.waiting.no-node", service = name, error))
     } else if wanted && lacks_address(task, now) {
-        Some(say!(
-            tongue,
-            "Há tarefas de `{name}` paradas em `New`: acabaram os endereços IP da rede delas.",
-            "Tasks of `{name}` stay `New`: their network has no IP address left."
-        ))
+        Some(say!(tongue => "coach.waiting.no-address", service = name))
     } else if new && matches!(state, TaskState::Failed | TaskState::Rejected) {
-        Some(say!(
-            tongue,
-            "O comando espera as tarefas de `{name}`, e uma delas falhou: `{error}`.",
-            "The command waits for the tasks of `{name}`, and one of them failed: `{error}`."
-        ))
+        Some(say!(tongue => "coach.waiting.task-failed", service = name, error))
     } else if new && state == TaskState::Complete && task.job_iteration.is_none() {
-        Some(say!(
-            tongue,
-            "O programa de `{name}` termina logo, e o swarm cria outra tarefa a cada vez. Um \
-             serviço precisa de um programa que continue rodando, como `sleep 1d`.",
-            "The program of `{name}` ends at once, and the swarm makes another task each time. A \
-             service needs a program that goes on running, such as `sleep 1d`."
-        ))
+        Some(say!(tongue => "coach.waiting.task-ends", service = name))
     } else {
         None
     }

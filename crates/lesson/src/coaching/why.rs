@@ -1,12 +1,13 @@
-//! "Por quê?": a line of the model's trace as a Portuguese sentence.
+//! "Por quê?": a line of the model's trace as a sentence in the reader's language.
 //!
 //! The trace says what was decided; this says it to a learner, with names instead of ids. It adds
 //! nothing that the trace does not hold, but for SwarmKit's standing rules, told as rules.
 
 use api::{NodeId, NodeRole, TaskState, UpdateState};
 use lab::{Decision, Fault, NoRestart, Note, TraceEvent, View};
+use locale::say;
 
-/// A line of the trace as a sentence in Portuguese.
+/// A line of the trace as a sentence.
 #[must_use]
 pub fn why(event: &TraceEvent, view: &View) -> String {
     match event {
@@ -19,74 +20,71 @@ fn noted(note: &Note, view: &View) -> String {
     match note {
         Note::Manager(decision) => decided(decision, view),
         Note::LeaderKnown { term, leader: Some(leader) } => {
-            format!("Termo {term} do Raft: o {} é o líder.", member(*leader, view))
+            say!("why.raft.leader", term, machine = member(*leader, view))
         }
         Note::LeaderKnown { term, leader: None } => {
-            format!("Termo {term} do Raft: ainda não há líder.")
+            say!("why.raft.no-leader", term)
         }
         Note::MemberAdded { id, .. } => {
-            format!("O {} passa a votar no Raft.", member(*id, view))
+            say!("why.raft.member-added", machine = member(*id, view))
         }
         Note::MemberRemoved { id } => {
-            format!("O {} não vota mais no Raft.", member(*id, view))
+            say!("why.raft.member-removed", machine = member(*id, view))
         }
         Note::LostLeadership { term } => {
-            format!("Deixou de liderar no termo {term} do Raft.")
+            say!("why.raft.leadership-lost", term)
         }
-        Note::Joined { role } => format!("Entrou no swarm como {}.", role_name(*role)),
-        Note::Left => "Saiu do swarm.".into(),
-        Note::JoinFailed(error) => format!("Não entrou no swarm: `{}`.", error.message),
-        Note::RoleChanged { role } => format!("Agora é {}.", role_name(*role)),
-        Note::CertificateRenewed { .. } => "Renovou o seu certificado.".into(),
-        Note::CertificateExpired => "O certificado tinha vencido quando o Docker iniciou.".into(),
-        Note::DaemonUp => "O docker responde.".into(),
+        Note::Joined { role } => say!("why.node.joined", role = role_name(*role)),
+        Note::Left => say!("why.node.left"),
+        Note::JoinFailed(error) => say!("why.node.join-failed", error = error.message),
+        Note::RoleChanged { role } => say!("why.node.own-role", role = role_name(*role)),
+        Note::CertificateRenewed { .. } => say!("why.certificate.renewed"),
+        Note::CertificateExpired => say!("why.certificate.expired"),
+        Note::DaemonUp => say!("why.node.daemon-up"),
     }
 }
 
-/// Why the scheduler found no node, in Portuguese: its words list the filters that nodes fell at.
+/// Why the scheduler found no node: its words list the filters that nodes fell at.
 #[must_use]
 pub fn no_node(err: &str) -> String {
     let inner = err.strip_prefix("no suitable node (").and_then(|rest| rest.strip_suffix(')'));
-    let Some(inner) = inner else { return "nenhum nó serve".into() };
+    let Some(inner) = inner else { return say!("why.scheduler.no-node") };
     let reasons: Vec<String> = inner.split("; ").map(filtered).collect();
-    format!("nenhum nó serve: {}", reasons.join("; "))
+    say!("why.scheduler.no-node-because", reasons = reasons.join("; "))
 }
 
 /// One filter of the scheduler (SwarmKit, `manager/scheduler/filter.go`, `Explain`).
 fn filtered(reason: &str) -> String {
-    let nodes = |count: &str| match count {
-        "1" => "1 nó".to_owned(),
-        count => format!("{count} nós"),
-    };
+    let nodes = |count: &str| say!("why.filter.nodes", count);
     if let Some((count, _)) = reason.split_once(" not available for new tasks") {
         let count = count.split(' ').next().unwrap_or_default();
-        return format!("{} em drain, em pause ou fora do ar", nodes(count));
+        return say!("why.filter.unavailable", nodes = nodes(count));
     }
     let Some((what, rest)) = reason.split_once(" on ") else {
         return match reason {
             "max replicas per node limit exceed" => {
-                "o limite de réplicas por nó foi atingido".into()
+                say!("why.filter.max-replicas")
             }
             other => other.to_owned(),
         };
     };
     let on = nodes(rest.split(' ').next().unwrap_or_default());
     match what {
-        "insufficient resources" => format!("falta CPU ou memória livre em {on}"),
-        "missing plugin" => format!("falta um plugin em {on}"),
+        "insufficient resources" => say!("why.filter.resources", nodes = on),
+        "missing plugin" => say!("why.filter.plugin", nodes = on),
         "scheduling constraints not satisfied" => {
-            format!("as restrições (`--constraint`) não são atendidas em {on}")
+            say!("why.filter.constraints", nodes = on)
         }
-        "unsupported platform" => format!("a imagem não é da plataforma de {on}"),
-        "host-mode port already in use" => format!("a porta do host já está em uso em {on}"),
-        other => format!("{other} em {on}"),
+        "unsupported platform" => say!("why.filter.platform", nodes = on),
+        "host-mode port already in use" => say!("why.filter.host-port", nodes = on),
+        other => say!("why.filter.other", reason = other, nodes = on),
     }
 }
 
-const fn role_name(role: NodeRole) -> &'static str {
+fn role_name(role: NodeRole) -> String {
     match role {
-        NodeRole::Manager => "gerente",
-        NodeRole::Worker => "trabalhador",
+        NodeRole::Manager => say!("why.role.manager"),
+        NodeRole::Worker => say!("why.role.worker"),
     }
 }
 
@@ -110,40 +108,33 @@ fn member(id: u64, view: &View) -> String {
 fn decided(decision: &Decision, view: &View) -> String {
     let node = |id: &NodeId| node(*id, view);
     match decision {
-        Decision::Elected { node: id } => format!("O {} assume como líder.", node(id)),
-        Decision::Bootstrapped { node: id } => format!("O {} criou o swarm.", node(id)),
+        Decision::Elected { node: id } => say!("why.raft.elected", machine = node(id)),
+        Decision::Bootstrapped { node: id } => say!("why.node.made-swarm", machine = node(id)),
         Decision::TooFewSlots { name, have, want, .. } => {
-            format!("{name} tem {have} de {want} tarefas: o orquestrador cria as que faltam.")
+            say!("why.slots.too-few", service = name, have, want)
         }
         Decision::TooManySlots { name, have, want, .. } => {
-            format!(
-                "{name} tem {have} tarefas e só precisa de {want}: o orquestrador retira as \
-                que sobram."
-            )
+            say!("why.slots.too-many", service = name, have, want)
         }
-        Decision::SlotRemoved { name, slot, node: Some(id), copies, .. } => format!(
-            "{name}.{slot} sai primeiro: o {} é o nó com mais tarefas de {name} ({copies}).",
-            node(id)
-        ),
+        Decision::SlotRemoved { name, slot, node: Some(id), copies, .. } => {
+            say!("why.slots.removed-from-fullest", service = name, slot, machine = node(id), copies)
+        }
         Decision::SlotRemoved { name, slot, .. } => {
-            format!("{name}.{slot} sai: não roda em nó algum.")
+            say!("why.slots.removed-without-node", service = name, slot)
         }
-        Decision::TaskCreated { name, .. } => format!("Tarefa {name} criada."),
+        Decision::TaskCreated { name, .. } => say!("why.task.created", task = name),
         Decision::TaskStopped { name, desired, .. } => {
-            format!("{name} deve parar (estado desejado: {}).", desired.as_str())
+            say!("why.task.stopped", task = name, state = desired.as_str())
         }
         Decision::TaskDeleted { name, history_limit: Some(limit), .. } => {
-            format!(
-                "{name}: a tarefa mais antiga saiu do histórico, que guarda {limit} por réplica."
-            )
+            say!("why.task.out-of-history", task = name, limit)
         }
-        Decision::TaskDeleted { name, .. } => format!("{name}: tarefa apagada."),
-        Decision::Assigned { name, node_name, preassigned: false, .. } => format!(
-            "O agendador pôs {name} no {node_name}. Ele escolhe o nó disponível com menos tarefas \
-             do serviço. No empate, escolhe o que tem menos tarefas ao todo."
-        ),
+        Decision::TaskDeleted { name, .. } => say!("why.task.deleted", task = name),
+        Decision::Assigned { name, node_name, preassigned: false, .. } => {
+            say!("why.scheduler.assigned", task = name, machine = node_name)
+        }
         Decision::Assigned { name, node_name, .. } => {
-            format!("{name} cabe no {node_name}, o nó já definido para essa tarefa.")
+            say!("why.scheduler.preassigned", task = name, machine = node_name)
         }
         Decision::Tie { name, of, nodes, chosen, .. } => {
             let names: Vec<String> = nodes.iter().map(node).collect();
@@ -151,71 +142,70 @@ fn decided(decision: &Decision, view: &View) -> String {
                 if names.is_empty() { String::new() } else { format!(" ({})", names.join(", ")) };
             // It ranks the nodes for all the tasks placed together, not for this one alone.
             let first = node(chosen);
-            format!(
-                "{}: {of} nós empatados{which}; o sorteio pôs {first} na frente.",
-                name.service()
-            )
+            say!("why.scheduler.tie", service = name.service(), count = of, names = which, first)
         }
         Decision::NoSuitableNode { name, err, .. } => {
-            format!("{name} espera um nó: {}.", no_node(err))
+            say!("why.scheduler.waits", task = name, why = no_node(err))
         }
         Decision::TaskForgotten { name, .. } => {
             let service = name.service();
-            format!(
-                "{name} ficou pendente: {service} mudou enquanto ela esperava um nó, e o Docker \
-                 20.10 não tenta de novo. `docker service update --force {service}` cria outra."
-            )
+            say!("why.task.forgotten", task = name, service)
         }
-        Decision::Restart { name, state, delay_ms, .. } => format!(
-            "{name} estava {}: outra tarefa entra no lugar{}.",
-            ended(*state),
-            if *delay_ms == 0 { String::new() } else { format!(" depois de {}", pause(*delay_ms)) }
-        ),
+        Decision::Restart { name, state, delay_ms: 0, .. } => {
+            say!("why.restart.at-once", task = name, ended = ended(*state))
+        }
+        Decision::Restart { name, state, delay_ms, .. } => {
+            say!("why.restart.later", task = name, ended = ended(*state), delay = pause(*delay_ms))
+        }
         Decision::NoRestart { name, state, why, .. } => {
             let why = match why {
-                NoRestart::ConditionNone => "a condição de reinício é none",
-                NoRestart::Completed => "ela terminou o seu trabalho",
-                NoRestart::MaxAttempts => "as tentativas acabaram",
+                NoRestart::ConditionNone => say!("why.restart.condition-none"),
+                NoRestart::Completed => say!("why.restart.completed"),
+                NoRestart::MaxAttempts => say!("why.restart.max-attempts"),
             };
-            format!("{name} estava {} e não é trocada: {why}.", ended(*state))
+            say!("why.restart.never", task = name, ended = ended(*state), why)
         }
-        Decision::Started { name, .. } => format!("{name} já pode rodar."),
+        Decision::Started { name, .. } => say!("why.task.started", task = name),
         Decision::UpdateState { name, state, message, .. } => update(name, *state, message),
         Decision::UpdateSlot { name, slot: 0, node: Some(id), .. } => {
-            format!("A atualização de {name} troca a tarefa do {}.", node(id))
+            say!("why.update.node", service = name, machine = node(id))
         }
         Decision::UpdateSlot { name, slot, .. } => {
-            format!("A atualização de {name} troca {name}.{slot}.")
+            say!("why.update.slot", service = name, slot)
         }
         Decision::Rejected { name, node: id, .. } => {
-            format!("{name} foi recusada: o {} não cumpre mais o que o serviço pede.", node(id))
+            say!("why.task.rejected", task = name, machine = node(id))
         }
         Decision::NodeState { hostname, state, message, .. } => {
             let state = format!("{state:?}");
             let said = if message.is_empty() { String::new() } else { format!(" (`{message}`)") };
-            format!("O {hostname} agora está {state}{said}.")
+            say!("why.node.state", machine = hostname, state, detail = said)
         }
-        Decision::Registered { hostname, .. } => format!("O {hostname} se apresentou ao líder."),
+        Decision::Registered { hostname, .. } => say!("why.node.registered", machine = hostname),
         Decision::Orphaned { name, .. } => {
-            format!("{name} foi dada por perdida: o nó sumiu há tempo demais.")
+            say!("why.task.orphaned", task = name)
         }
-        Decision::Allocated { what, addr } => format!("{} recebeu o endereço {addr}.", thing(what)),
+        Decision::Allocated { what, addr } => {
+            say!("why.address.given", subject = thing(what), address = addr)
+        }
         Decision::NotAllocated { what, err } => {
-            format!("{} ficou sem endereço: `{err}`.", thing(what))
+            say!("why.address.missing", subject = thing(what), error = err)
         }
         Decision::Certificate { node: id, role } => {
-            format!("O {} recebeu um certificado de {}.", node(id), role_name(*role))
+            say!("why.certificate.issued", machine = node(id), role = role_name(*role))
         }
-        Decision::RootRotated => "Todos os nós confiam na nova autoridade certificadora.".into(),
-        Decision::Role { node: id, role } => format!("{} agora é {}.", node(id), role_name(*role)),
+        Decision::RootRotated => say!("why.certificate.root-rotated"),
+        Decision::Role { node: id, role } => {
+            say!("why.node.role", machine = node(id), role = role_name(*role))
+        }
         Decision::RoleWaits { node: id, why } => {
-            format!("O {} ainda não muda de papel: `{why}`.", node(id))
+            say!("why.node.role-waits", machine = node(id), why)
         }
         Decision::Attached { node: id, network, .. } => {
-            format!("Um contêiner comum do {} entrou na rede {network}.", node(id))
+            say!("why.network.attached", machine = node(id), network)
         }
         Decision::Detached { node: id, .. } => {
-            format!("Um contêiner comum do {} deixou a sua rede.", node(id))
+            say!("why.network.detached", machine = node(id))
         }
         Decision::TaskStatus { name, state, err, .. } if err.is_empty() => {
             format!("{name}: {}.", reported(*state))
@@ -229,9 +219,9 @@ fn decided(decision: &Decision, view: &View) -> String {
 /// `service web` as a subject.
 fn thing(what: &str) -> String {
     match what.split_once(' ') {
-        Some(("service", name)) => format!("O serviço {name}"),
-        Some(("network", name)) => format!("A rede {name}"),
-        Some(("task", name)) => format!("A tarefa {name}"),
+        Some(("service", name)) => say!("why.address.service", name),
+        Some(("network", name)) => say!("why.address.network", name),
+        Some(("task", name)) => say!("why.address.task", name),
         _ => what.to_owned(),
     }
 }
@@ -240,91 +230,91 @@ fn pause(ms: u64) -> String {
     if ms.is_multiple_of(1000) { format!("{} s", ms / 1000) } else { format!("{ms} ms") }
 }
 
-/// How a task ended, after "estava".
-const fn ended(state: TaskState) -> &'static str {
+/// How a task ended, as a part of the sentences about its restart.
+fn ended(state: TaskState) -> String {
     match state {
-        TaskState::Complete => "completa",
-        TaskState::Failed => "com falha",
-        TaskState::Rejected => "recusada pelo nó",
-        TaskState::Shutdown => "desligada",
-        TaskState::Orphaned => "perdida",
-        TaskState::Remove => "para ser removida",
-        TaskState::Running => "rodando num nó que caiu",
+        TaskState::Complete => say!("why.ended.complete"),
+        TaskState::Failed => say!("why.ended.failed"),
+        TaskState::Rejected => say!("why.ended.rejected"),
+        TaskState::Shutdown => say!("why.ended.shutdown"),
+        TaskState::Orphaned => say!("why.ended.orphaned"),
+        TaskState::Remove => say!("why.ended.remove"),
+        TaskState::Running => say!("why.ended.running"),
         TaskState::New
         | TaskState::Pending
         | TaskState::Assigned
         | TaskState::Accepted
         | TaskState::Preparing
         | TaskState::Ready
-        | TaskState::Starting => "começando num nó que caiu",
+        | TaskState::Starting => say!("why.ended.starting"),
     }
 }
 
 /// A node's report of its task, in words.
-const fn reported(state: TaskState) -> &'static str {
+fn reported(state: TaskState) -> String {
     match state {
-        TaskState::New | TaskState::Pending => "espera um nó",
-        TaskState::Assigned => "tem um nó",
-        TaskState::Accepted => "o nó aceitou a tarefa",
-        TaskState::Preparing => "o nó prepara o contêiner (baixa a imagem, se falta)",
-        TaskState::Ready => "o contêiner está pronto para iniciar",
-        TaskState::Starting => "o contêiner está iniciando",
-        TaskState::Running => "está rodando",
-        TaskState::Complete => "terminou sem erro",
-        TaskState::Shutdown => "foi encerrada pelo gerente",
-        TaskState::Failed => "falhou",
-        TaskState::Rejected => "o nó recusou a tarefa",
-        TaskState::Remove => "será removida",
-        TaskState::Orphaned => "perdida com o seu nó",
+        TaskState::New | TaskState::Pending => say!("why.reported.pending"),
+        TaskState::Assigned => say!("why.reported.assigned"),
+        TaskState::Accepted => say!("why.reported.accepted"),
+        TaskState::Preparing => say!("why.reported.preparing"),
+        TaskState::Ready => say!("why.reported.ready"),
+        TaskState::Starting => say!("why.reported.starting"),
+        TaskState::Running => say!("why.reported.running"),
+        TaskState::Complete => say!("why.reported.complete"),
+        TaskState::Shutdown => say!("why.reported.shutdown"),
+        TaskState::Failed => say!("why.reported.failed"),
+        TaskState::Rejected => say!("why.reported.rejected"),
+        TaskState::Remove => say!("why.reported.remove"),
+        TaskState::Orphaned => say!("why.reported.orphaned"),
     }
 }
 
 fn update(name: &str, state: UpdateState, message: &str) -> String {
     match state {
-        UpdateState::Updating => format!("Começou a atualização de {name}."),
-        UpdateState::Paused => format!("A atualização de {name} parou: `{message}`."),
-        UpdateState::Completed => format!("A atualização de {name} terminou."),
+        UpdateState::Updating => say!("why.update.started", service = name),
+        UpdateState::Paused => say!("why.update.paused", service = name, message),
+        UpdateState::Completed => say!("why.update.completed", service = name),
         UpdateState::RollbackStarted => {
-            format!("{name} volta à versão anterior: `{message}`.")
+            say!("why.rollback.started", service = name, message)
         }
         UpdateState::RollbackPaused => {
-            format!("O rollback de {name} parou: `{message}`.")
+            say!("why.rollback.paused", service = name, message)
         }
-        UpdateState::RollbackCompleted => format!("{name} está de volta à versão anterior."),
+        UpdateState::RollbackCompleted => say!("why.rollback.completed", service = name),
     }
 }
 
 fn fault_done(fault: &Fault) -> String {
     match fault {
-        Fault::PowerOff(m) => format!("Você desligou o {m} da tomada."),
-        Fault::PowerOn(m) => format!("Você ligou o {m}."),
-        Fault::Freeze(m) => format!("Você congelou o {m}."),
-        Fault::Thaw(m) => format!("Você descongelou o {m}."),
-        Fault::Cut(m) => format!("Você cortou o cabo do {m}."),
-        Fault::Heal(m) => format!("Você religou o cabo do {m}."),
-        Fault::Slow(m, ms) => format!("O cabo do {m} ficou {ms} ms mais lento."),
+        Fault::PowerOff(m) => say!("why.fault.power-off", machine = m),
+        Fault::PowerOn(m) => say!("why.fault.power-on", machine = m),
+        Fault::Freeze(m) => say!("why.fault.freeze", machine = m),
+        Fault::Thaw(m) => say!("why.fault.thaw", machine = m),
+        Fault::Cut(m) => say!("why.fault.cut", machine = m),
+        Fault::Heal(m) => say!("why.fault.heal", machine = m),
+        Fault::Slow(m, ms) => say!("why.fault.slow", machine = m, ms),
         Fault::Split(groups) => {
             let sides: Vec<String> = groups.iter().map(|g| g.join(", ")).collect();
-            format!("Você dividiu a rede: {} de um lado.", sides.join(" | "))
+            say!("why.fault.split", sides = sides.join(" | "))
         }
-        Fault::Unsplit => "Você juntou a rede de novo.".into(),
-        Fault::DaemonStop(m) => format!("Você parou o docker do {m}."),
-        Fault::DaemonStart(m) => format!("Você iniciou o docker do {m}."),
-        Fault::DaemonKill(m) => format!("Você matou o dockerd do {m}."),
+        Fault::Unsplit => say!("why.fault.unsplit"),
+        Fault::DaemonStop(m) => say!("why.fault.daemon-stop", machine = m),
+        Fault::DaemonStart(m) => say!("why.fault.daemon-start", machine = m),
+        Fault::DaemonKill(m) => say!("why.fault.daemon-kill", machine = m),
         Fault::KillContainer { service, slot: 0 } => {
-            format!("Você matou um contêiner de {service}.")
+            say!("why.fault.kill-container", service)
         }
         Fault::KillContainer { service, slot } => {
-            format!("Você matou o contêiner de {service}.{slot}.")
+            say!("why.fault.kill-replica", service, slot)
         }
-        Fault::PullFail(image) => format!("O registro passou a recusar {image}."),
-        Fault::PullWork(image) => format!("O registro entrega {image} de novo."),
-        Fault::RegistryOff => "Você derrubou o registro de imagens.".into(),
-        Fault::RegistryOn => "Você religou o registro de imagens.".into(),
-        Fault::Fill(m) => format!("O disco do {m} encheu."),
-        Fault::Empty(m) => format!("O disco do {m} tem espaço de novo."),
-        Fault::Close(m, port) => format!("Você fechou a porta {port} do {m}."),
-        Fault::Open(m, port) => format!("Você abriu a porta {port} do {m}."),
+        Fault::PullFail(image) => say!("why.fault.pull-fails", image),
+        Fault::PullWork(image) => say!("why.fault.pull-works", image),
+        Fault::RegistryOff => say!("why.fault.registry-off"),
+        Fault::RegistryOn => say!("why.fault.registry-on"),
+        Fault::Fill(m) => say!("why.fault.disk-full", machine = m),
+        Fault::Empty(m) => say!("why.fault.disk-empty", machine = m),
+        Fault::Close(m, port) => say!("why.fault.port-closed", port, machine = m),
+        Fault::Open(m, port) => say!("why.fault.port-opened", port, machine = m),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use crate::Lesson;
 use lab::MOST_MACHINES;
+use locale::say;
 use serde::{Deserialize, Serialize};
 
 /// The machines of a lesson.
@@ -37,7 +38,7 @@ impl Cluster {
 
     /// The same, with the cure for a text that names no cluster.
     pub(crate) fn read(text: &str) -> Result<Self, String> {
-        const FORM: &str = "escreva «N managers, M workers» ou «N machines»";
+        let form = || say!("finding.header.bad-cluster.form");
         let (text, as_node) = match text.trim().strip_suffix("as node") {
             Some(rest) => (rest.trim(), true),
             None => (text.trim(), false),
@@ -46,23 +47,23 @@ impl Cluster {
         let text = text.to_ascii_lowercase();
         let mut words = text.split([',', ' ', '\t']).filter(|w| !["", "e", "and", "+"].contains(w));
         while let Some(number) = words.next() {
-            let count = match words.next().ok_or(FORM)?.trim_end_matches('s') {
+            let count = match words.next().ok_or_else(form)?.trim_end_matches('s') {
                 "manager" | "gerente" => &mut managers,
                 "worker" | "trabalhador" | "trabalhadore" => &mut workers,
                 "machine" | "máquina" | "maquina" => &mut machines,
-                _ => return Err(FORM.into()),
+                _ => return Err(form()),
             };
-            *count = count.saturating_add(number.parse().map_err(|_| FORM)?);
+            *count = count.saturating_add(number.parse().map_err(|_| form())?);
         }
         let total = managers.saturating_add(workers).saturating_add(machines);
         if total > MOST_MACHINES {
-            return Err(format!("o laboratório tem no máximo {MOST_MACHINES} máquinas"));
+            return Err(say!("finding.header.bad-cluster.too-large", most = MOST_MACHINES));
         }
         if total == 0 || (machines > 0 && total > machines) {
-            return Err(FORM.into());
+            return Err(form());
         }
         if machines == 0 && managers == 0 {
-            return Err(format!("falta um manager: escreva «1 manager, {workers} workers»"));
+            return Err(say!("finding.header.bad-cluster.no-manager", workers));
         }
         let names: Vec<String> = if managers <= 1 || as_node {
             (1..=total).map(|k| format!("node{k}")).collect()

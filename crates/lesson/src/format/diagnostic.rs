@@ -1,5 +1,6 @@
 //! What the linter says of a lesson file: a place, a code, a sentence, a way out.
 
+use locale::say;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -40,7 +41,7 @@ pub struct Diagnostic {
     pub severity: Severity,
     /// `E…` or `W…`, stable.
     pub code: &'static str,
-    /// The mistake, in Portuguese.
+    /// The mistake, in the reader's language.
     pub message: String,
     /// The way out; may be empty.
     pub help: String,
@@ -50,7 +51,11 @@ impl fmt::Display for Diagnostic {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Place { line, column } = self.place;
         write!(f, "{}:{line}:{column}: {} {}", self.file, self.code, self.message)?;
-        if self.help.is_empty() { Ok(()) } else { write!(f, "  ajuda: {}", self.help) }
+        if self.help.is_empty() {
+            Ok(())
+        } else {
+            write!(f, "  {}", say!("finding.help", help = self.help))
+        }
     }
 }
 
@@ -119,32 +124,73 @@ impl Findings {
     }
 }
 
-/// "você quis dizer «service»?" for the nearest of `known`, if one is near enough.
+/// A question whether the nearest of `known` was meant; nothing if none is near enough.
 pub(crate) fn did_you_mean<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> String {
-    nearest(word, known).map(|meant| format!("você quis dizer «{meant}»?")).unwrap_or_default()
+    nearest(word, known).map(|meant| say!("finding.did-you-mean", meant)).unwrap_or_default()
 }
 
 /// The same, or else the list of the known words.
 pub fn meant_or_all(word: &str, known: &[&str]) -> String {
     let meant = did_you_mean(word, known.iter().copied());
-    if meant.is_empty() && !known.is_empty() { format!("há {}", known.join(", ")) } else { meant }
+    if meant.is_empty() && !known.is_empty() {
+        say!("finding.known-words", words = known.join(", "))
+    } else {
+        meant
+    }
 }
 
-/// Words of the format as a teacher may write them in Portuguese or from memory.
-const OTHERWISE: &str = "passo:step feito:done pronto:done quando:when if:when se:when nunca:never \
-    depois:then todos:every all:every qualquer:any ou:or e:and como:as em:on rodou:ran \
-    resposta:answer gerente:manager trabalhador:worker líder:leader recusado:refused \
-    failed:failing fails:failing serviço:service nó:node tarefa:task rede:network segredo:secret \
-    máquina:machine arquivo:file portas:ports porta:ports título:title idioma:lang \
-    language:lang solução:solution solucao:solution errado:wrong pergunta:ask question:ask \
-    quiz:ask desligar:poweroff shutdown:poweroff stop:poweroff ligar:poweron start:poweron \
-    cortar:cut religar:heal congelar:freeze descongelar:thaw esperar:wait espera:wait sleep:wait \
-    no:node redes:networks rótulos:labels rotulos:labels semente:seed fechar:close abrir:open";
+/// Words of the format, each with what a teacher may write for it in another language or from
+/// memory.
+const OTHERWISE: &[(&str, &[&str])] = &[
+    ("step", &["passo"]),
+    ("done", &["feito", "pronto"]),
+    ("when", &["quando", "if", "se"]),
+    ("never", &["nunca"]),
+    ("then", &["depois"]),
+    ("every", &["todos", "all"]),
+    ("any", &["qualquer"]),
+    ("or", &["ou"]),
+    ("and", &["e"]),
+    ("as", &["como"]),
+    ("on", &["em"]),
+    ("ran", &["rodou"]),
+    ("answer", &["resposta"]),
+    ("manager", &["gerente"]),
+    ("worker", &["trabalhador"]),
+    ("leader", &["líder"]),
+    ("refused", &["recusado"]),
+    ("failing", &["failed", "fails"]),
+    ("service", &["serviço"]),
+    ("node", &["nó", "no"]),
+    ("task", &["tarefa"]),
+    ("network", &["rede"]),
+    ("secret", &["segredo"]),
+    ("machine", &["máquina"]),
+    ("file", &["arquivo"]),
+    ("ports", &["portas", "porta"]),
+    ("title", &["título"]),
+    ("lang", &["idioma", "language"]),
+    ("solution", &["solução", "solucao"]),
+    ("wrong", &["errado"]),
+    ("ask", &["pergunta", "question", "quiz"]),
+    ("poweroff", &["desligar", "shutdown", "stop"]),
+    ("poweron", &["ligar", "start"]),
+    ("cut", &["cortar"]),
+    ("heal", &["religar"]),
+    ("freeze", &["congelar"]),
+    ("thaw", &["descongelar"]),
+    ("wait", &["esperar", "espera", "sleep"]),
+    ("networks", &["redes"]),
+    ("labels", &["rótulos", "rotulos"]),
+    ("seed", &["semente"]),
+    ("close", &["fechar"]),
+    ("open", &["abrir"]),
+];
 
 /// The known word that was probably meant.
 pub fn nearest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let word = word.to_ascii_lowercase();
-    let other = OTHERWISE.split(' ').find_map(|pair| pair.strip_prefix(&*word)?.strip_prefix(':'));
+    let other = OTHERWISE.iter().find(|(_, spelt)| spelt.contains(&&*word)).map(|(own, _)| *own);
     let far = |k: &str| if other == Some(k) { 0 } else { distance(&word, &k.to_ascii_lowercase()) };
     // Counting is cheaper than the distance, and a damaged file has thousands of unknown words.
     let length = word.chars().count();

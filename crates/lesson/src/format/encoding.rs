@@ -1,5 +1,7 @@
 //! A person's file as text, in whatever encoding an editor saved it.
 
+use locale::say;
+
 /// The upper half of Windows-1252 as far as it differs from Unicode.
 const WINDOWS: &str = "€�‚ƒ„…†‡ˆ‰Š‹Œ�Ž��‘’“”•–—˜™š›œ�žŸ";
 /// The upper half of Mac Roman.
@@ -10,7 +12,7 @@ const MAC: &str = "ÄÅÇÉÑÖÜáàâäãåçéèêëíìîïñóòôöõúù�
 /// its lines end with LF.
 ///
 /// # Errors
-/// When the file is no text: a sentence in Portuguese says what it is and what to do.
+/// When the file is no text: a sentence says what it is and what to do.
 pub fn decode(bytes: &[u8]) -> Result<String, String> {
     if let Some(sentence) = document(bytes) {
         return Err(sentence);
@@ -28,7 +30,7 @@ pub fn decode(bytes: &[u8]) -> Result<String, String> {
     };
     let controls = text.bytes().filter(|byte| matches!(byte, 0..=8 | 14..=26 | 28..=31)).count();
     if controls > text.len() / 32 {
-        return Err("o arquivo não é de texto: salve o conteúdo como texto simples (UTF-8)".into());
+        return Err(say!("file.not-text"));
     }
     Ok(text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n"))
 }
@@ -37,19 +39,16 @@ pub fn decode(bytes: &[u8]) -> Result<String, String> {
 #[must_use]
 pub fn document(bytes: &[u8]) -> Option<String> {
     let holds = |part: &[u8]| bytes.windows(part.len()).any(|window| window == part);
-    let save = "salve como texto simples, com o nome terminado em .md";
-    let (what, cure) = match bytes {
-        [b'P', b'K', 3, 4, ..] if holds(b"opendocument.text") => {
-            ("um documento do LibreOffice (.odt)", save)
-        }
-        [b'P', b'K', 3, 4, ..] if holds(b"word/document") => ("um documento do Word (.docx)", save),
-        [b'P', b'K', 3, 4, ..] => ("um .zip", "descompacte e use os arquivos de dentro"),
-        [0xd0, 0xcf, 0x11, 0xe0, ..] => ("um documento do Office (.doc)", save),
-        _ if bytes.starts_with(b"{\\rtf") => ("um texto formatado (.rtf)", save),
-        _ if bytes.starts_with(b"%PDF-") => ("um PDF", "copie o texto para um arquivo .md"),
+    let save = |kind: String| say!("file.document", kind);
+    Some(match bytes {
+        [b'P', b'K', 3, 4, ..] if holds(b"opendocument.text") => save(say!("file.document.odt")),
+        [b'P', b'K', 3, 4, ..] if holds(b"word/document") => save(say!("file.document.docx")),
+        [b'P', b'K', 3, 4, ..] => say!("file.zip"),
+        [0xd0, 0xcf, 0x11, 0xe0, ..] => save(say!("file.document.doc")),
+        _ if bytes.starts_with(b"{\\rtf") => save(say!("file.document.rtf")),
+        _ if bytes.starts_with(b"%PDF-") => say!("file.pdf"),
         _ => return None,
-    };
-    Some(["o arquivo é ", what, ": ", cure].concat())
+    })
 }
 
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> String {

@@ -1,10 +1,11 @@
 //! The header of a lesson file: its keys and their values.
 
 use crate::format::cluster::Cluster;
-use crate::format::diagnostic::{Findings, Place, did_you_mean, meant_or_all};
+use crate::format::diagnostic::{Findings, Place, meant_or_all, nearest};
 use crate::format::lesson::Lesson;
 use crate::format::lines::is_rule;
 use crate::format::show::Show;
+use locale::say;
 
 /// Keys that note-taking programs and site generators add.
 const FOREIGN: [&str; 9] = [
@@ -36,8 +37,8 @@ pub(crate) fn front_matter(text: &str, lesson: &mut Lesson, found: &mut Findings
                     require(&keys, top, found);
                 }
                 for place in stray {
-                    let help = "ponha dois-pontos depois da chave, como em «minutes: 10»";
-                    found.error(place, "E002", "esperava «chave: valor»", help);
+                    let help = say!("finding.header.no-colon.help");
+                    found.error(place, "E002", say!("finding.header.no-colon"), help);
                 }
                 set_keys(&keys, lesson, found);
                 return Some(at);
@@ -56,11 +57,15 @@ pub(crate) fn front_matter(text: &str, lesson: &mut Lesson, found: &mut Findings
     }
     if top.is_some() {
         let end = (last + 1).min(u32::try_from(text.lines().count()).unwrap_or(last));
-        found.error(Place::of(end), "E001", "o cabeçalho não termina", "feche o cabeçalho com ---");
+        found.error(
+            Place::of(end),
+            "E001",
+            say!("finding.header.open"),
+            say!("finding.header.open.help"),
+        );
     } else {
-        let help = "comece o arquivo com uma linha «---», as chaves «id:» e «cluster:» e outra \
-         linha «---»";
-        found.error(Place::of(1), "E001", "falta o cabeçalho no início da lição", help);
+        let help = say!("finding.header.missing.help");
+        found.error(Place::of(1), "E001", say!("finding.header.missing"), help);
     }
     None
 }
@@ -68,10 +73,10 @@ pub(crate) fn front_matter(text: &str, lesson: &mut Lesson, found: &mut Findings
 fn require(keys: &[(Place, String, String)], top: Place, found: &mut Findings) {
     for (name, example) in [("id", "minha-licao"), ("cluster", "1 manager, 4 workers")] {
         if !keys.iter().any(|(_, key, value)| key == name && !value.trim().is_empty()) {
-            let near = keys.iter().find(|(_, key, _)| !did_you_mean(key, [name]).is_empty());
+            let near = keys.iter().find(|(_, key, _)| nearest(key, [name]).is_some());
             let (message, help) = (
-                format!("falta «{name}:» no cabeçalho"),
-                format!("por exemplo «{name}: {example}»"),
+                say!("finding.header.missing-key", key = name),
+                say!("finding.header.missing-key.help", key = name, example),
             );
             found.error(near.map_or(top, |key| key.0), "E003", message, help);
         }
@@ -83,8 +88,8 @@ fn set_keys(keys: &[(Place, String, String)], lesson: &mut Lesson, found: &mut F
     for (place, key, value) in keys {
         for (_, line) in KEYS.iter().zip(&mut seen).filter(|(known, _)| *known == key) {
             if *line > 0 {
-                let message = format!("a chave «{key}» já está na linha {line}");
-                found.warn(*place, "W407", message, "só a última vale: apague uma das duas");
+                let message = say!("finding.header.key-twice", key, line);
+                found.warn(*place, "W407", message, say!("finding.header.key-twice.help"));
             }
             *line = place.line;
         }
@@ -123,27 +128,40 @@ fn set_key(key: &str, value: &str, place: Place, lesson: &mut Lesson, found: &mu
         "lang" => value.clone_into(&mut lesson.lang),
         "cluster" => match Cluster::read(value) {
             Ok(cluster) => (lesson.cluster, lesson.cluster_line) = (cluster, place.line),
-            Err(help) => found.error(place, "E004", format!("o cluster «{value}» não serve"), help),
+            Err(help) => found.error(
+                place,
+                "E004",
+                say!("finding.header.bad-cluster", cluster = value),
+                help,
+            ),
         },
         "seed" if value == "livre" => lesson.seed = None,
         "seed" => match value.parse() {
             Ok(seed) => lesson.seed = Some(seed),
-            Err(_) => {
-                found.error(place, "E004", "seed é um número ou «livre»", "escreva «seed: 2026»")
-            }
+            Err(_) => found.error(
+                place,
+                "E004",
+                say!("finding.header.bad-seed"),
+                say!("finding.header.bad-seed.help"),
+            ),
         },
         "requires" => lesson.requires = list(value).map(str::to_owned).collect(),
         "show" => lesson.show = list(value).filter_map(|word| part(word, place, found)).collect(),
         "minutes" => match value.parse() {
             Ok(minutes) => lesson.minutes = minutes,
-            Err(_) => found.error(place, "E004", "minutes é um número", "escreva «minutes: 10»"),
+            Err(_) => found.error(
+                place,
+                "E004",
+                say!("finding.header.bad-minutes"),
+                say!("finding.header.bad-minutes.help"),
+            ),
         },
         // These keys speak of other files: `translation` and the course read them.
         "translates" | "renames" | "formerly" | "sequence" => {}
         _ if FOREIGN.contains(&key) => {}
         _ => {
             let help = meant_or_all(key, &KEYS);
-            found.warn(place, "W402", format!("chave «{key}» desconhecida"), help);
+            found.warn(place, "W402", say!("finding.header.unknown-key", key), help);
         }
     }
 }
@@ -156,8 +174,8 @@ fn list(value: &str) -> impl Iterator<Item = &str> {
 fn part(word: &str, place: Place, found: &mut Findings) -> Option<Show> {
     let part = Show::ALL.into_iter().find(|(name, _)| *name == word);
     if part.is_none() {
-        let help = format!("há {}", Show::ALL.map(|(name, _)| name).join(", "));
-        found.warn(place, "W402", format!("a página não tem a parte «{word}»"), help);
+        let help = say!("finding.known-words", words = Show::ALL.map(|(name, _)| name).join(", "));
+        found.warn(place, "W402", say!("finding.header.unknown-part", part = word), help);
     }
     part.map(|(_, part)| part)
 }

@@ -15,6 +15,7 @@ use crate::format::saved::as_meant;
 use crate::format::show::Show;
 use crate::format::token::parse_reference;
 use crate::format::transcript::{Action, Entry, Transcript, Verb, transcript};
+use locale::say;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -200,8 +201,8 @@ impl Lesson {
             lesson.closing = last.body.split_off(from.min(last.body.len()));
         }
         if lesson.steps.is_empty() && !found.has_errors() {
-            let help = "um passo é um título «## …» com um bloco check";
-            found.error(Place::of(1), "E112", "a lição não tem passos", help);
+            let help = say!("finding.step.none.help");
+            found.error(Place::of(1), "E112", say!("finding.step.none"), help);
         }
         // A line that could not be read may have defined the names that seem to be missing.
         if !found.has_errors() {
@@ -228,8 +229,8 @@ pub(crate) fn feedback_of(text: &str, found: &mut Findings) -> Vec<Rule> {
         if info == "feedback" {
             rules.extend(feedback_block(&lines_at(place, &text), found));
         } else {
-            let help = "o resto é texto";
-            found.error(place, "E120", "aqui só cabem blocos feedback", help);
+            let help = say!("finding.block.only-feedback.help");
+            found.error(place, "E120", say!("finding.block.only-feedback"), help);
         }
     }
     rules
@@ -296,8 +297,8 @@ fn fence(
     let word = info.split([' ', ':', '{']).next().unwrap_or("");
     if word != info && FENCES.contains(&word) {
         let at = Place { column: place.column + 3 + to_u32(word.chars().count()), ..place };
-        let message = format!("nada pode vir depois de ```{word}");
-        found.error(at, "E008", message, "ponha o nome na primeira linha");
+        let message = say!("finding.block.text-after-name", block = word);
+        found.error(at, "E008", message, say!("finding.block.text-after-name.help"));
     }
     match word {
         "check" if step.check.id.is_empty() => {
@@ -307,8 +308,8 @@ fn fence(
         "check" => found.error(
             place,
             "E009",
-            "o passo já tem um bloco check",
-            "junte os dois blocos, ou comece outro passo com um título «## …»",
+            say!("finding.step.two-checks"),
+            say!("finding.step.two-checks.help"),
         ),
         "feedback" => step.feedback.extend(feedback_block(&lines, found)),
         "setup" => lesson.setup.entries.extend(transcript(&lines, found).entries),
@@ -320,8 +321,8 @@ fn fence(
                 found.error(
                     place,
                     "E113",
-                    "o bloco ask não tem «id ID»",
-                    "comece com uma linha como «id palpite», sem dois-pontos",
+                    say!("finding.block.ask-without-id"),
+                    say!("finding.block.ask-without-id.help"),
                 );
             }
             step.asks.push(Ask { after: step.body.len(), ..ask });
@@ -334,8 +335,8 @@ fn fence(
             None => found.error(
                 Place { line: place.line + u32::from(!text.is_empty()), ..place },
                 "E114",
-                "o bloco file começa com «MÁQUINA:/caminho»",
-                "por exemplo «node1:/root/pilha.yml»",
+                say!("finding.block.file-without-path"),
+                say!("finding.block.file-without-path.help"),
             ),
         },
         "console" => {
@@ -346,7 +347,7 @@ fn fence(
             let help = did_you_mean(word, FENCES);
             if !help.is_empty() && !FENCES.contains(&word) {
                 let at = Place { column: place.column + 3, ..place };
-                found.warn(at, "W401", format!("bloco «{word}» não é conhecido"), help);
+                found.warn(at, "W401", say!("finding.block.unknown", block = word), help);
             }
             step.body.push(Block::Fence { info, text, at });
         }
@@ -370,19 +371,14 @@ fn finish(mut step: Step, lesson: &mut Lesson, found: &mut Findings) {
         if step.heading.is_empty() && step.body.is_empty() {
             return;
         }
-        let message = format!("o passo «{}» não tem um bloco check", step.heading);
-        found.error(
-            step.place,
-            "E115",
-            message,
-            "acrescente ```check com «step ID»; se o trecho é só texto, use «###» no título",
-        );
+        let message = say!("finding.step.no-check", step = step.heading);
+        found.error(step.place, "E115", message, say!("finding.step.no-check.help"));
         return;
     }
     if step.solutions.is_empty() {
         if step.console.entries.is_empty() {
-            let message = format!("o passo «{}» não tem solução", step.check.id);
-            let help = "ponha os comandos em um bloco ```solution ou ```console";
+            let message = say!("finding.step.no-solution", step = step.check.id);
+            let help = say!("finding.step.no-solution.help");
             found.error(step.place, "E116", message, help);
         } else {
             step.solutions.push(step.console.clone());

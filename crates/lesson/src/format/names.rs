@@ -6,6 +6,7 @@ use crate::format::ask::Ask;
 use crate::format::diagnostic::{Findings, Place, meant_or_all, nearest};
 use crate::format::lesson::{FREE, Lesson};
 use crate::format::transcript::Action;
+use locale::say;
 use std::collections::BTreeSet;
 
 /// Checks across lines: ids, variables, machines, questions.
@@ -18,8 +19,8 @@ pub(crate) fn lint(lesson: &Lesson, found: &mut Findings) {
             found.error(
                 step.check.place,
                 "E117",
-                format!("o passo «{}» se repete", step.check.id),
-                "dê outro nome a este passo",
+                say!("finding.name.step-twice", step = step.check.id),
+                say!("finding.name.step-twice.help"),
             );
         }
         questions.extend(&step.asks);
@@ -30,7 +31,7 @@ pub(crate) fn lint(lesson: &Lesson, found: &mut Findings) {
                     && questions.iter().all(|ask| ask.id != *id)
                 {
                     let help = question_help(id, &questions);
-                    let message = format!("nenhuma pergunta tem o id «{id}»");
+                    let message = say!("finding.name.unknown-question", id);
                     found.error(line.place, "E118", message, help);
                 }
             }
@@ -54,26 +55,24 @@ pub(crate) fn lint(lesson: &Lesson, found: &mut Findings) {
 /// The cure for an id that no question has.
 pub fn question_help(id: &str, known: &[&Ask]) -> String {
     let near = known.iter().find(|ask| nearest(id, [&*ask.id]).is_some()).or(known.last());
-    let near = near
-        .map(|ask| format!("a linha {} tem «{}»: use o mesmo id nas duas", ask.place.line, ask.id));
-    format!("{} escreva um bloco ask com «id {id}»", or_else(&near.unwrap_or_default()))
-        .trim()
-        .into()
+    let new = say!("finding.name.unknown-question.help", id);
+    let same = |ask: &&Ask| {
+        say!("finding.name.unknown-question.similar", line = ask.place.line, id = ask.id)
+    };
+    either(&near.map(same).unwrap_or_default(), new)
 }
 
 /// The cure for a machine that the cluster lacks.
 pub fn machine_help(name: &str, known: &[&str], cluster_line: u32) -> String {
     if name.ends_with(".node") || name.ends_with(".leader") {
-        return format!("uma variável fica entre chaves: «{{{name}}}»");
+        return say!("finding.name.unknown-machine.braces", reference = format!("{{{name}}}"));
     }
-    format!(
-        "há {}; para outras máquinas, mude «cluster:» na linha {cluster_line}",
-        known.join(", ")
-    )
+    say!("finding.name.unknown-machine.help", machines = known.join(", "), line = cluster_line)
 }
 
-fn or_else(first: &str) -> String {
-    if first.is_empty() { String::new() } else { format!("{first} — ou") }
+/// Two cures, of which the first may be empty.
+fn either(first: &str, second: String) -> String {
+    if first.is_empty() { second } else { say!("finding.either", first, second) }
 }
 
 fn machines(lesson: &Lesson, found: &mut Findings) {
@@ -85,7 +84,7 @@ fn machines(lesson: &Lesson, found: &mut Findings) {
             && !known.contains(&machine.as_str())
         {
             let help = machine_help(machine, &known, lesson.cluster_line);
-            found.error(entry.place, "E119", format!("a máquina «{machine}» não existe"), help);
+            found.error(entry.place, "E119", say!("finding.name.unknown-machine", machine), help);
         }
     }
 }
@@ -117,12 +116,9 @@ fn variables(claim: &Claim, place: Place, vars: &mut BTreeSet<String>, found: &m
     }
     for var in used {
         if !FREE.contains(&var) && !vars.contains(var) {
-            let meant =
-                or_else(&meant_or_all(var, &vars.iter().map(String::as_str).collect::<Vec<_>>()));
-            let help = format!("{meant} escreva ou corrija, acima, a linha «let {var} = …»")
-                .trim()
-                .to_owned();
-            found.error(place, "E105", format!("variável «{var}» usada antes do let"), help);
+            let meant = meant_or_all(var, &vars.iter().map(String::as_str).collect::<Vec<_>>());
+            let help = either(&meant, say!("finding.name.unbound-variable.help", variable = var));
+            found.error(place, "E105", say!("finding.name.unbound-variable", variable = var), help);
         }
     }
     vars.extend(bound);
@@ -167,9 +163,9 @@ pub const IMAGES: [&str; 10] = [
 pub fn image_help(image: &str) -> String {
     let name = image.split(':').next().unwrap_or(image);
     let cure = match crate::format::diagnostic::nearest(name, IMAGES) {
-        Some(meant) if meant == name => "confira a tag".into(),
-        Some(meant) => format!("você quis dizer «{meant}»?"),
-        None => "confira o nome e a tag".into(),
+        Some(meant) if meant == name => say!("finding.name.unknown-image.tag"),
+        Some(meant) => say!("finding.did-you-mean", meant),
+        None => say!("finding.name.unknown-image.help"),
     };
-    format!("o laboratório não tem a imagem {image}: {cure}")
+    say!("finding.name.unknown-image", image, cure)
 }

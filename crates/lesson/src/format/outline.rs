@@ -3,6 +3,7 @@
 
 use crate::format::diagnostic::{Findings, Place, nearest};
 use crate::format::lines::{At, FENCES, TRANSCRIPTS, lines};
+use locale::say;
 
 type Line<'t> = (u32, At<'t>, &'t str);
 
@@ -18,8 +19,8 @@ pub fn look(text: &str, found: &mut Findings) {
     }
 }
 
-fn cause(line: u32, message: &str, help: &str) -> Option<Cause> {
-    Some((line, message.to_owned(), help.to_owned()))
+fn cause(line: u32, message: String, help: String) -> Option<Cause> {
+    Some((line, message, help))
 }
 
 fn fences(lines: &[Line<'_>]) -> Option<Cause> {
@@ -34,17 +35,20 @@ fn fences(lines: &[Line<'_>]) -> Option<Cause> {
             (At::Text, _) if ours => {
                 return cause(
                     *number,
-                    "um bloco começa com três crases",
-                    &format!("escreva ```{word}"),
+                    say!("finding.outline.bad-opening"),
+                    say!("finding.outline.bad-opening.help", block = word),
                 );
             }
             (At::Block(info), Some((_, false))) if marked && word.is_empty() && *info != "file" => {
-                return cause(*number, "um bloco termina com três crases", "escreva ```");
+                return cause(
+                    *number,
+                    say!("finding.outline.bad-closing"),
+                    say!("finding.outline.bad-closing.help"),
+                );
             }
             (At::Block(""), Some((from, false))) if ours => {
-                let help =
-                    "apague esta linha, ou escreva acima a linha que abre o bloco, como ```check";
-                return cause(from, "estas crases não fecham nenhum bloco", help);
+                let help = say!("finding.outline.stray-fence.help");
+                return cause(from, say!("finding.outline.stray-fence"), help);
             }
             (At::Block(info), Some((from, long)))
                 if !["file", "markdown"].contains(info)
@@ -52,11 +56,15 @@ fn fences(lines: &[Line<'_>]) -> Option<Cause> {
                     && (ours || line == "</details>") =>
             {
                 let ticks = if long { "````" } else { "```" };
-                let help = format!("feche-o com {ticks} antes da linha {number}");
-                return cause(from, "este bloco não termina", &help);
+                let help = say!("finding.outline.open-block.help", ticks, line = number);
+                return cause(from, say!("finding.outline.open-block"), help);
             }
             (At::Block("file"), Some((from, false))) if ours => {
-                return cause(from, "este bloco não termina", "feche-o com ```");
+                return cause(
+                    from,
+                    say!("finding.outline.open-block"),
+                    say!("finding.outline.open-file.help"),
+                );
             }
             _ => {}
         }
@@ -71,7 +79,7 @@ fn text<'a>(lines: &'a [Line<'a>]) -> impl Iterator<Item = (u32, &'a str)> {
 fn comments(lines: &[Line<'_>]) -> Option<Cause> {
     let closed = lines.iter().rfind(|line| line.2.contains("-->")).map_or(0, |line| line.0);
     let (open, _) = text(lines).find(|(at, line)| *at > closed && line.starts_with("<!--"))?;
-    cause(open, "este comentário não termina e esconde o resto da lição", "feche-o com -->")
+    cause(open, say!("finding.outline.open-comment"), say!("finding.outline.open-comment.help"))
 }
 
 fn details(lines: &[Line<'_>]) -> Option<Cause> {
@@ -86,7 +94,11 @@ fn details(lines: &[Line<'_>]) -> Option<Cause> {
             && !open.is_empty()
             && unbalanced
         {
-            return cause(number, "esta linha não fecha o <details> de cima", "escreva </details>");
+            return cause(
+                number,
+                say!("finding.outline.bad-details-end"),
+                say!("finding.outline.bad-details-end.help"),
+            );
         }
         if line.starts_with("<details") {
             open.push(number);
@@ -95,7 +107,11 @@ fn details(lines: &[Line<'_>]) -> Option<Cause> {
             open.pop();
         }
     }
-    cause(*open.first()?, "este <details> não termina", "feche-o com uma linha </details>")
+    cause(
+        *open.first()?,
+        say!("finding.outline.open-details"),
+        say!("finding.outline.open-details.help"),
+    )
 }
 
 /// A block of ours under another name. Notion and other editors rename languages they do not know.
@@ -115,8 +131,8 @@ fn names(lines: &[Line<'_>]) -> Option<Cause> {
             _ if FENCES.contains(&word) => return None,
             _ => by_content.or_else(|| nearest(word, FENCES).filter(|meant| *meant != "text"))?,
         };
-        let message = format!("este bloco se chama «{info}», mas parece um bloco {meant}");
-        cause(*number, &message, &format!("escreva ```{meant}"))
+        let message = say!("finding.outline.renamed-block", name = info, meant);
+        cause(*number, message, say!("finding.outline.renamed-block.help", meant))
     })
 }
 
@@ -130,8 +146,8 @@ fn solutions(lines: &[Line<'_>]) -> Option<Cause> {
         let played = fences.any(|line| matches!(line.1, At::Fence("solution" | "console")));
         cause(
             *first,
-            "este bloco é só texto e não vale como solução",
-            "escreva ```solution (ou ```console)",
+            say!("finding.outline.unplayed-solution"),
+            say!("finding.outline.unplayed-solution.help"),
         )
         .filter(|_| !played)
     })
@@ -159,8 +175,8 @@ fn headings(lines: &[Line<'_>]) -> Option<Cause> {
             }
             At::Fence("check") if line.ends_with("check") => {
                 if let Some(like) = like.filter(|_| !titled) {
-                    let help = "comece a linha com dois # e um espaço: «## 1. Crie o serviço»";
-                    return cause(like, "este título não começa um passo", help);
+                    let help = say!("finding.outline.bad-heading.help");
+                    return cause(like, say!("finding.outline.bad-heading"), help);
                 }
                 (titled, like) = (false, None);
             }

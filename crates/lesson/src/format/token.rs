@@ -1,6 +1,8 @@
 //! Cuts a line of a `check` block into tokens, each with its column.
 
+use super::diagnostic::{Findings, Place};
 use crate::checks::claim::{Cmp, Reference};
+use locale::{say, text};
 
 /// A token of a line with the column it starts at (0-based, in characters).
 #[derive(Clone, Debug, PartialEq)]
@@ -17,8 +19,41 @@ pub(crate) enum Token {
 
 pub(crate) type Tokens = Vec<(u32, Token)>;
 
-/// An error inside one line: column, code, message, help.
-pub(crate) type Slip = (u32, &'static str, String, String);
+/// An error inside one line.
+#[derive(Debug)]
+pub(crate) struct Slip {
+    /// Counted from 0, in characters.
+    pub(crate) column: u32,
+    pub(crate) code: &'static str,
+    pub(crate) message: String,
+    pub(crate) cure: Cure,
+}
+
+/// The way out of a [`Slip`].
+#[derive(Debug)]
+pub(crate) enum Cure {
+    /// The line has a misspelling of this word.
+    Meant(&'static str),
+    /// Any other advice; it may be empty.
+    Advice(String),
+}
+
+impl Slip {
+    /// A line that the grammar does not allow.
+    pub(crate) fn syntax(column: u32, message: String, help: String) -> Self {
+        Self { column, code: "E103", message, cure: Cure::Advice(help) }
+    }
+
+    /// Notes the slip as an error. `start` is where the text that was read begins.
+    pub(crate) fn report(self, start: Place, found: &mut Findings) {
+        let help = match self.cure {
+            Cure::Meant(meant) => say!("finding.did-you-mean", meant),
+            Cure::Advice(help) => help,
+        };
+        let place = Place { column: start.column + self.column, ..start };
+        found.error(place, self.code, self.message, help);
+    }
+}
 
 const SPECIAL: &str = "\"[]{}=<>~!,";
 
@@ -48,11 +83,10 @@ pub(crate) fn tokens(text: &str) -> Result<Tokens, Slip> {
             ('~', _) => (Token::Cmp(Cmp::Glob), 1),
             ('=', _) => (Token::Equals, 1),
             (c, _) if SPECIAL.contains(c) => {
-                return Err((
+                return Err(Slip::syntax(
                     column,
-                    "E103",
-                    format!("«{c}» não cabe aqui"),
-                    "um texto com sinais vai entre aspas, ou depois de «->»".into(),
+                    say!("finding.check.stray-sign", sign = c),
+                    say!("finding.check.stray-sign.help"),
                 ));
             }
             _ => {
@@ -88,7 +122,11 @@ fn quoted(chars: &[char], start: usize) -> Result<(Token, usize), Slip> {
         }
     }
     let column = u32::try_from(start).unwrap_or(u32::MAX);
-    Err((column, "E103", "faltam aspas no fim".into(), "feche o texto com \"".into()))
+    Err(Slip::syntax(
+        column,
+        say!("finding.check.open-quote"),
+        say!("finding.check.open-quote.help"),
+    ))
 }
 
 fn reference(chars: &[char], start: usize) -> Result<(Token, usize), Slip> {
@@ -99,10 +137,15 @@ fn reference(chars: &[char], start: usize) -> Result<(Token, usize), Slip> {
         Some(reference) => Ok((Token::Ref(reference), used)),
         None => {
             let column = u32::try_from(start).unwrap_or(u32::MAX);
-            let help = "escreva {variavel}, {variavel.campo} ou {variavel.campo:4}";
-            Err((column, "E103", "referência malformada".into(), help.into()))
+            let help = say!("finding.check.reference-forms", variable = any_variable());
+            Err(Slip::syntax(column, say!("finding.check.bad-reference"), help))
         }
     }
+}
+
+/// A reference that stands for any variable in an example.
+pub(crate) fn any_variable() -> String {
+    format!("{{{}}}", text!("finding.check.any-variable"))
 }
 
 /// `var`, `var.field`, `var.field:4`, without the braces.

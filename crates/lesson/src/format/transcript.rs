@@ -2,6 +2,7 @@
 
 use crate::format::diagnostic::{Findings, Place, meant_or_all};
 use crate::format::grammar::{Lines, parse_duration_ms};
+use locale::{Text, say, text};
 use serde::{Deserialize, Serialize};
 
 /// A transcript.
@@ -76,8 +77,15 @@ pub const VERBS: [&str; 18] = [
 ];
 
 /// The cure for a line that was taken for output.
-pub const FORMS: &str = "comece a linha, sem recuo, com «root@MÁQUINA $ » (comando), \
-    «@» (falha ou espera) ou «answer ID = » (resposta)";
+pub const FORMS: Text = text!("finding.transcript.forms");
+
+/// Why a line with `@` is no verb.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{message}; {help}")]
+pub struct BadVerb {
+    message: String,
+    help: String,
+}
 
 /// Reads a transcript block.
 pub fn transcript(lines: &Lines<'_>, found: &mut Findings) -> Transcript {
@@ -99,8 +107,7 @@ pub fn transcript(lines: &Lines<'_>, found: &mut Findings) -> Transcript {
         }
         let action = match action(text) {
             Some(Ok(action)) => action,
-            Some(Err(message)) => {
-                let (message, help) = message.split_once("; ").unwrap_or((&message, ""));
+            Some(Err(BadVerb { message, help })) => {
                 found.error(place, "E110", message, help);
                 continue;
             }
@@ -108,7 +115,12 @@ pub fn transcript(lines: &Lines<'_>, found: &mut Findings) -> Transcript {
                 match entries.last_mut() {
                     Some(entry) => entry.expected.push(text.to_owned()),
                     None if text.trim().is_empty() => {}
-                    None => found.error(place, "E111", "saída sem um comando acima", FORMS),
+                    None => found.error(
+                        place,
+                        "E111",
+                        say!("finding.transcript.no-command"),
+                        FORMS.read(),
+                    ),
                 }
                 continue;
             }
@@ -129,7 +141,7 @@ pub fn transcript(lines: &Lines<'_>, found: &mut Findings) -> Transcript {
 }
 
 /// `None`: the line is output.
-fn action(text: &str) -> Option<Result<Action, String>> {
+fn action(text: &str) -> Option<Result<Action, BadVerb>> {
     if let Some(rest) = text.strip_prefix("root@") {
         let (machine, command) = rest.split_once(" $ ")?;
         return Some(Ok(Action::Command { machine: machine.into(), text: command.into() }));
@@ -145,16 +157,18 @@ fn action(text: &str) -> Option<Result<Action, String>> {
 /// A verb without its `@`.
 ///
 /// # Errors
-/// The mistake in the text, in Portuguese.
-pub fn parse_verb(text: &str) -> Result<Verb, String> {
+/// The mistake in the text, and its cure.
+pub fn parse_verb(text: &str) -> Result<Verb, BadVerb> {
     let mut words = text.split_whitespace();
     let name = words.next().unwrap_or("");
     let args: Vec<&str> = words.collect();
+    let bad = |message, help| BadVerb { message, help };
     let one = |make: fn(String) -> Verb| match args.as_slice() {
         [machine] => Ok(make((*machine).to_owned())),
-        _ => {
-            Err(format!("@{name} aceita um nome só; escreva uma linha «@{name} NOME» para cada um"))
-        }
+        _ => Err(bad(
+            say!("finding.transcript.several-names", verb = name),
+            say!("finding.transcript.several-names.help", verb = name),
+        )),
     };
     let port = |make: fn(String, u16) -> Verb| {
         if let [machine, port] = args.as_slice()
@@ -162,11 +176,18 @@ pub fn parse_verb(text: &str) -> Result<Verb, String> {
         {
             return Ok(make((*machine).to_owned(), port));
         }
-        Err(format!("@{name} pede uma máquina e uma porta; escreva «@{name} node2 4789»"))
+        Err(bad(
+            say!("finding.transcript.no-port", verb = name),
+            say!("finding.transcript.no-port.help", verb = name),
+        ))
     };
     let ms = |text: &str| {
-        parse_duration_ms(text)
-            .ok_or_else(|| format!("«{text}» não é uma duração; escreva 20s ou 2m, até 1h"))
+        parse_duration_ms(text).ok_or_else(|| {
+            bad(
+                say!("finding.transcript.bad-duration", text),
+                say!("finding.transcript.bad-duration.help"),
+            )
+        })
     };
     match (name, args.as_slice()) {
         ("wait", [duration]) => Ok(Verb::Wait { ms: ms(duration)? }),
@@ -181,9 +202,10 @@ pub fn parse_verb(text: &str) -> Result<Verb, String> {
         )),
         ("kill", [task]) => match task.rsplit_once('.').map(|(s, n)| (s, n.parse())) {
             Some((service, Ok(slot))) => Ok(Verb::Kill { service: service.to_owned(), slot }),
-            Some((_, Err(_))) | None => {
-                Err("falta o número da réplica; escreva «@kill web.2»".into())
-            }
+            Some((_, Err(_))) | None => Err(bad(
+                say!("finding.transcript.no-replica"),
+                say!("finding.transcript.no-replica.help"),
+            )),
         },
         ("close", _) => port(Verb::Close),
         ("open", _) => port(Verb::Open),
@@ -196,11 +218,14 @@ pub fn parse_verb(text: &str) -> Result<Verb, String> {
         ("pullfail", _) => one(Verb::PullFail),
         ("add", _) => one(Verb::Add),
         ("fill", _) => one(Verb::Fill),
-        _ if VERBS.contains(&name) => Err(format!(
-            "@{name} não se escreve assim; exemplos: «@wait 20s», «@settle», «@kill web.2», \
-             «@slow node2 200ms», «@split node1|node2,node3»"
+        _ if VERBS.contains(&name) => Err(bad(
+            say!("finding.transcript.bad-verb", verb = name),
+            say!("finding.transcript.bad-verb.help"),
         )),
-        _ => Err(format!("«@{name}» não existe; {}", meant_or_all(name, &VERBS))),
+        _ => Err(bad(
+            say!("finding.transcript.unknown-verb", verb = name),
+            meant_or_all(name, &VERBS),
+        )),
     }
 }
 

@@ -14,9 +14,8 @@ use crate::coaching::misread::misread;
 use crate::coaching::slip::{missing, slip};
 use crate::coaching::waiting::{INTERRUPTED, unanswered};
 use crate::format::lesson::{Step, fill};
-use crate::tongue::say;
-use locale::Tongue;
-use shell::Finished;
+use locale::{Tongue, say};
+use shell::{Finished, Refusal};
 use std::cell::Cell;
 
 /// The effects of a change come within this time.
@@ -321,13 +320,7 @@ impl Player {
                 && !scene.ran(done, &pattern, Some(on), *failing, false);
             let place = explain::meant(on, scene.tongue, &|r| scene.look_up(r));
             let machine = &last.machine;
-            meant.then(|| {
-                say!(
-                    scene.tongue,
-                    "O comando está certo, mas você rodou no {machine}. Rode o comando{place}.",
-                    "The command is right, but you ran it on {machine}. Run it{place}."
-                )
-            })
+            meant.then(|| say!(scene.tongue => "coach.wrong-machine", machine, place))
         })
     }
 
@@ -468,11 +461,7 @@ impl Player {
     pub(super) fn reason(&self, index: usize, line: &Line, scene: &Scene<'_>) -> Reason {
         let holds = self.lines.get(index).is_some_and(|p| p.holds_since.is_some());
         if holds && line.mode.stable_ms.is_some() {
-            let fact = say!(
-                scene.tongue,
-                "já está certo; falta ver se continua assim",
-                "correct so far; checking that it stays that way"
-            );
+            let fact = say!(scene.tongue => "coach.must-stay");
             return Reason { author: String::new(), fact };
         }
         explain::reason(line, scene)
@@ -504,11 +493,16 @@ fn foresees(step: &Step, option: &str) -> bool {
 
 /// The sentence that quotes an error which no rule knows.
 fn failure(last: &Finished, tongue: Tongue) -> Option<String> {
-    let why = refusal(last)?;
-    // The lab's own words fail in both languages at once.
-    let both = why.split_once(" / ").filter(|_| last.canonical.is_none());
-    let why = both.map_or(&*why, |(a, b)| if tongue == Tongue::Portuguese { a } else { b });
-    Some(say!(tongue, "O comando falhou: `{why}`. ", "The command failed: `{why}`. "))
+    let why = match Refusal::of(last) {
+        Some(Refusal::NoMachine { word }) => say!(tongue => "coach.failed.no-machine", word),
+        Some(Refusal::NoPort { word }) => say!(tongue => "coach.failed.no-port", word),
+        Some(Refusal::UnknownMachine { name }) => {
+            say!(tongue => "coach.failed.unknown-machine", name)
+        }
+        Some(Refusal::AlreadySo) => say!(tongue => "coach.failed.already-so"),
+        None => refusal(last)?,
+    };
+    Some(say!(tongue => "coach.failed", why) + " ")
 }
 
 /// The reason in what a failed command wrote, without what the daemon puts before it.

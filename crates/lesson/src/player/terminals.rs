@@ -4,9 +4,9 @@
 use super::{Ground, MessageFrom, Player};
 use crate::coaching::misread::misread;
 use crate::coaching::waiting::{hang, with_way_out};
-use crate::tongue::say;
 use api::Timestamp;
 use lab::MachineView;
+use locale::say;
 use shell::{Desk, DeskInput};
 
 /// An application has held a terminal for so long that one looks for the prompt.
@@ -20,23 +20,11 @@ impl Player {
             let name = &machine.name;
             if let Some(text) = desk.unfinished(name).filter(|text| open_quote(text)) {
                 let text = text.lines().next().unwrap_or_default();
-                let why = say!(
-                    tongue,
-                    "Você abriu aspas e não fechou, e o {name} espera o resto da linha. Aperte \
-                     Ctrl+C e digite de novo, com as duas aspas.",
-                    "A quote was opened and not closed, and {name} waits for the rest of the \
-                     line. Press Ctrl+C and type it again, with both quotes."
-                );
+                let why = say!(tongue => "coach.waiting.open-quote", machine = name);
                 return Some((format!("{name} {text}"), why));
             }
             if let Some(text) = desk.unfinished(name).filter(|text| lacks_semicolon(text)) {
-                let why = say!(
-                    tongue,
-                    "Falta um `;` antes de `done`, e o {name} espera o resto do laço. Aperte \
-                     Ctrl+C e digite a linha de novo.",
-                    "A `;` is missing before `done`, and {name} waits for the rest of the loop. \
-                     Press Ctrl+C and type it again."
-                );
+                let why = say!(tongue => "coach.waiting.open-loop", machine = name);
                 return Some((format!("{name} {text}"), why));
             }
             let (line, since) = desk.running(name)?;
@@ -48,13 +36,7 @@ impl Player {
             }
             let held = desk.now().since_us(since) >= HELD_US && alone(machine) && holds(line);
             held.then(|| {
-                let why = say!(
-                    tongue,
-                    "Sem `-d`, o `docker run` prende o terminal do {name}. Aperte Ctrl+C e rode \
-                     de novo com `-d`. Se a aplicação ignorar o Ctrl+C, clique em Desfazer.",
-                    "Without `-d`, `docker run` ties the terminal of {name} to the application. \
-                     Press Ctrl+C and run it again with `-d`. If it ignores Ctrl+C, click Undo."
-                );
+                let why = say!(tongue => "coach.waiting.attached", machine = name);
                 (format!("{name} {}", since.0), why)
             })
         });

@@ -17,6 +17,7 @@ use crate::{Lesson, Place};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lab::LabConfig;
+use locale::say;
 use serde::{Deserialize, Serialize};
 use shell::{Desk, DeskInput, FinishedLine, Key};
 
@@ -153,11 +154,14 @@ pub struct Work {
 /// Why a text is no work.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WorkError {
-    /// Cut short, changed on its way, or never a work; the reader's own words.
-    #[error("não é um trabalho do Enxame, ou está incompleto: peça o arquivo de novo ({0})")]
+    /// The text ends before its JSON does; the words of the JSON reader.
+    #[error("{}", say!("work.damaged", why = .0))]
+    CutShort(String),
+    /// Changed on its way, or never a work; the words of the reader that refused it.
+    #[error("{}", say!("work.damaged", why = .0))]
     Damaged(String),
     /// Of a newer form than this program knows.
-    #[error("foi feito em um Enxame mais novo (forma {0}): atualize o programa")]
+    #[error("{}", say!("work.newer", form = .0))]
     Newer(u32),
 }
 
@@ -255,7 +259,10 @@ pub fn all_from_text(text: &str) -> Result<Vec<Work>, WorkError> {
         enxame: u32,
         works: Option<serde::de::IgnoredAny>,
     }
-    let damaged = |error: serde_json::Error| WorkError::Damaged(error.to_string());
+    let damaged = |error: serde_json::Error| match error.is_eof() {
+        true => WorkError::CutShort(error.to_string()),
+        false => WorkError::Damaged(error.to_string()),
+    };
     // Some editors put a byte-order mark before a text.
     let text = text.trim_start_matches('\u{feff}');
     // The form first: what a newer one holds cannot be read, and that is the reason to tell.

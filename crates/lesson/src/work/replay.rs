@@ -5,6 +5,7 @@ use crate::player::Player;
 use crate::player::script::step;
 use crate::work::{Act, Again, Deed, Turn, Work, text_of};
 use api::Timestamp;
+use locale::say;
 use share::Rc;
 use shell::{Desk, Finished, FinishedLine};
 
@@ -32,15 +33,13 @@ pub struct Played {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ReplayError {
     /// The lesson is not at hand.
-    #[error("não encontrei a lição «{0}»")]
+    #[error("{}", say!("work.unknown-lesson", lesson = .0))]
     UnknownLesson(String),
     /// The lesson's text has errors.
-    #[error("a lição não abre: {0}")]
+    #[error("{}", say!("work.bad-lesson", finding = .0))]
     BadLesson(String),
     /// The work goes on for longer than anybody waits.
-    #[error(
-        "leva tempo demais para ser repetido: tem um comando sem fim, ou dias de laboratório ligado"
-    )]
+    #[error("{}", say!("work.too-long"))]
     TooLong,
 }
 

@@ -28,7 +28,7 @@ pub(super) fn read(line: &str, view: &lab::View) -> Option<Own> {
         return Some(Own::Typed { machine: machine.to_owned(), line: line.to_owned() });
     }
     if let Some(verb) = line.strip_prefix('@') {
-        return Some(parse_verb(verb).map_or_else(Own::Slip, Own::Verb));
+        return Some(parse_verb(verb).map_or_else(|bad| Own::Slip(bad.to_string()), Own::Verb));
     }
     let (word, rest) = line.split_once(' ').unwrap_or((line, ""));
     let rest = rest.trim();

@@ -8,8 +8,7 @@ use crate::checks::eval::{Scene, bare};
 use crate::format::lesson::{Lesson, Step};
 use crate::format::transcript::Action;
 use crate::player::MessageFrom;
-use crate::tongue::say;
-use locale::Tongue;
+use locale::{Tongue, say, text};
 use serde::{Deserialize, Serialize};
 use shell::Finished;
 
@@ -59,11 +58,8 @@ impl Contrast {
             let is_missed = last.stderr.contains(name) && last.stderr.contains("o such file");
             (is_missed && *machine != last.machine).then_some((machine, name))
         })?;
-        let sentence = say!(
-            Tongue::of(&lesson.lang),
-            "O arquivo `{name}` está no {machine}.",
-            "The file `{name}` is on {machine}."
-        );
+        let sentence =
+            say!(Tongue::of(&lesson.lang) => "coach.contrast.file-elsewhere", file = name, machine);
         Some(Self::new(Weight::Slip, &[machine], sentence))
     }
 
@@ -83,16 +79,12 @@ impl Contrast {
         let is_number = |word: &str| word.parse::<u16>().is_ok();
         let (given, tongue) = (bare(given).to_ascii_lowercase(), scene.tongue);
         let sentence = if is_machine(&meant) && !is_machine(&given) {
-            say!(tongue, "Responda só com o nome de uma máquina.", "Answer with a machine's name.")
+            say!(tongue => "coach.contrast.answer-a-machine")
         } else if is_number(&meant) && !is_number(&given) {
-            say!(tongue, "Responda só com um número.", "Answer with a number alone.")
+            say!(tongue => "coach.contrast.answer-a-number")
         } else {
             return None;
         };
-        Some(Self::new(
-            Weight::Slip,
-            &[if tongue == Tongue::Portuguese { "esponda" } else { "nswer" }],
-            sentence,
-        ))
+        Some(Self::new(Weight::Slip, &[text!("coach.contrast.answer-stem").of(tongue)], sentence))
     }
 }

@@ -7,8 +7,7 @@ use crate::coaching::slip::{PATHS, path_of};
 use crate::format::diagnostic::distance;
 use crate::format::lesson::Step;
 use crate::format::markdown::plain_blocks;
-use crate::tongue::say;
-use locale::Tongue;
+use locale::{Tongue, say};
 use shell::Finished;
 
 /// A longer word is a token or a whole file, and no message repeats it.
@@ -64,11 +63,7 @@ impl Pair<'_> {
     }
 
     fn instead(&self, weight: Weight, typed: &str, meant: &str) -> Contrast {
-        let sentence = say!(
-            self.tongue,
-            "Você escreveu `{typed}`, e o passo usa `{meant}`.",
-            "You typed `{typed}`, and the step uses `{meant}`."
-        );
+        let sentence = say!(self.tongue => "coach.contrast.instead", typed, meant);
         Contrast::new(weight, &[&format!("{meant}`")], sentence)
     }
 
@@ -80,8 +75,7 @@ impl Pair<'_> {
             let [(a, b), (c, d)] = unlike.as_slice() else { return None };
             let is_value = |word: &str| !word.starts_with('-') && !is_command(word);
             (self.last.failed() && (a, b) == (d, c) && is_value(a) && is_value(b)).then(|| {
-                let sentence =
-                    say!(self.tongue, "Escreva `{b}` antes de `{a}`.", "Put `{b}` before `{a}`.");
+                let sentence = say!(self.tongue => "coach.contrast.order", first = b, second = a);
                 Contrast::new(Weight::Slip, &[&format!("{b} {a}")], sentence)
             })
         })
@@ -153,11 +147,7 @@ impl Pair<'_> {
     fn help(&self) -> Option<Contrast> {
         let words = &self.last.words;
         (words.len() > 4 && words.iter().any(|word| word == "--help")).then(|| {
-            let sentence = say!(
-                self.tongue,
-                "Com `--help`, o comando só mostra a ajuda. Repita sem `--help`.",
-                "With `--help`, the command only shows its help. Repeat it without `--help`."
-            );
+            let sentence = say!(self.tongue => "coach.contrast.help");
             Contrast::new(Weight::Possible, &[], sentence)
         })
     }
@@ -175,11 +165,7 @@ impl Pair<'_> {
         let mut written =
             self.of_command().flat_map(|meant| meant.words.iter().zip(meant.words.iter().skip(1)));
         let option = written.find(|pair| pair.1 == value).map_or(option, |pair| pair.0);
-        let sentence = say!(
-            self.tongue,
-            "Faltou a opção `{option}` antes de `{value}`.",
-            "The option `{option}` is missing before `{value}`."
-        );
+        let sentence = say!(self.tongue => "coach.contrast.no-option", option, value);
         Some(Contrast::new(Weight::Sure, &[option], sentence))
     }
 
@@ -208,11 +194,7 @@ impl Pair<'_> {
         let is_fixed =
             same.iter().all(|meant| meant.machine == *there) && self.text.contains(there);
         (is_local && is_fixed && here != there).then(|| {
-            let sentence = say!(
-                self.tongue,
-                "Você rodou o comando no {here}, e o passo pede o {there}.",
-                "You ran the command on {here}, and the step asks for {there}."
-            );
+            let sentence = say!(self.tongue => "coach.contrast.other-machine", here, there);
             Contrast::new(Weight::Sure, &[there], sentence)
         })
     }
@@ -220,11 +202,7 @@ impl Pair<'_> {
     /// The first half of a pipe alone.
     fn unpiped(&self, same: &[&Meant]) -> Option<Contrast> {
         (same.iter().all(|meant| meant.piped) && !self.last.line.contains(['|', '>'])).then(|| {
-            let sentence = say!(
-                self.tongue,
-                "Faltou o `|`, com o segundo comando na mesma linha.",
-                "The `|` is missing, with the second command on the same line."
-            );
+            let sentence = say!(self.tongue => "coach.contrast.no-pipe");
             Contrast::new(Weight::Possible, &[], sentence)
         })
     }
@@ -281,11 +259,7 @@ impl Pair<'_> {
                 meant,
             );
         }
-        let sentence = say!(
-            self.tongue,
-            "No seu comando, reveja `{typed}`.",
-            "In your command, look again at `{typed}`."
-        );
+        let sentence = say!(self.tongue => "coach.contrast.look-again", typed);
         Contrast::new(Weight::Possible, &[], sentence)
     }
 
@@ -294,8 +268,7 @@ impl Pair<'_> {
         // A second `update` can bring another option.
         let may_follow = is_option && !failed && self.last.words.iter().any(|own| own == "update");
         (self.names(word) && !may_follow).then(|| {
-            let sentence =
-                say!(self.tongue, "Faltou `{word}` no comando.", "The command lacks `{word}`.");
+            let sentence = say!(self.tongue => "coach.contrast.left-out", word);
             Contrast::new(
                 if is_option { Weight::Likely } else { Weight::Possible },
                 &[word],

@@ -6,7 +6,8 @@ mod reader;
 
 use crate::checks::claim::{Check, Claim, Line, Rule};
 use crate::format::diagnostic::{Findings, Place, nearest};
-use crate::format::token::{Slip, tokens};
+use crate::format::token::{Cure, Slip, tokens};
+use locale::{say, text};
 use reader::Reader;
 
 /// Words that may begin a line or a claim, beside the kinds of objects.
@@ -54,8 +55,8 @@ pub(crate) fn check_block(lines: &Lines<'_>, found: &mut Findings) -> Check {
                 Some(_) | None => found.error(
                     lines.place(number, indent),
                     "E106",
-                    "mensagem sem uma linha acima",
-                    "recue a linha que começa com «->» sob a afirmação a que pertence",
+                    say!("finding.check.stray-message"),
+                    say!("finding.check.stray-message.help"),
                 ),
             }
             continue;
@@ -73,15 +74,15 @@ pub(crate) fn check_block(lines: &Lines<'_>, found: &mut Findings) -> Check {
                 parsed.place = lines.place(number, indent);
                 check.lines.push(parsed);
             }
-            Err((column, code, message, mut help)) => {
+            Err(mut slip) => {
                 let above = check.lines.last().filter(|line| line.place.line + 1 == number);
                 let speaks =
                     above.is_some_and(|line| !line.message.is_empty()) || !check.done.is_empty();
-                if speaks && column == 0 && !help.ends_with('?') {
-                    help = "se isto continua a mensagem de cima, junte as duas linhas".into();
+                if speaks && slip.column == 0 && matches!(slip.cure, Cure::Advice(_)) {
+                    slip.cure = Cure::Advice(say!("finding.check.broken-message.help"));
                 }
                 unread = true;
-                found.error(lines.place(number, indent + column), code, message, help);
+                slip.report(lines.place(number, indent), found);
             }
         }
     }
@@ -90,8 +91,8 @@ pub(crate) fn check_block(lines: &Lines<'_>, found: &mut Findings) -> Check {
         found.error(
             lines.place(lines.first_line.max(2) - 1, 0),
             "E101",
-            "o bloco check não tem «step ID»",
-            "comece com uma linha como «step crie-o-servico»",
+            say!("finding.check.no-step"),
+            say!("finding.check.no-step.help"),
         );
     }
     if check.id.is_empty() {
@@ -104,8 +105,8 @@ pub(crate) fn check_block(lines: &Lines<'_>, found: &mut Findings) -> Check {
 fn set_id(check: &mut Check, id: &str, place: Place, found: &mut Findings) {
     let good = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     if id.is_empty() || !id.chars().all(good) {
-        let help = "use letras minúsculas sem acento, números e «-»";
-        found.error(place, "E107", format!("«{id}» não serve como nome de passo"), help);
+        let help = say!("finding.check.bad-step-id.help");
+        found.error(place, "E107", say!("finding.check.bad-step-id", id), help);
     }
     check.id = id.to_owned();
     check.place = place;
@@ -128,8 +129,8 @@ pub(crate) fn feedback_block(lines: &Lines<'_>, found: &mut Findings) -> Vec<Rul
             let place = lines.place(number, 0);
             match conditions(condition, true) {
                 Ok(when) => rules.push(Rule { place, when, text: String::new() }),
-                Err((column, code, message, help)) => {
-                    found.error(lines.place(number, column + 5), code, message, help);
+                Err(slip) => {
+                    slip.report(lines.place(number, 5), found);
                     rules.push(unreadable(place));
                 }
             }
@@ -149,18 +150,13 @@ pub(crate) fn feedback_block(lines: &Lines<'_>, found: &mut Findings) -> Vec<Rul
                     above.filter(|rule| rule.text.is_empty()).map(|rule| rule.text.push('?'));
                 let help = match nearest(trimmed.split(' ').next().unwrap_or(""), ["when"]) {
                     Some(_) if lacks_text.is_none() => {
-                        "escreva «when» e um espaço, sem recuo e sem os dois-pontos"
+                        say!("finding.rule.no-when.spelling")
                     }
                     Some(_) | None => {
-                        "recue o texto da regra com dois espaços, abaixo da linha «when …»"
+                        say!("finding.rule.no-when.indent")
                     }
                 };
-                found.error(
-                    place,
-                    "E108",
-                    "em um bloco feedback, cada regra começa com «when»",
-                    help,
-                );
+                found.error(place, "E108", say!("finding.rule.no-when"), help);
                 rules.push(unreadable(place));
             }
         }
@@ -168,7 +164,12 @@ pub(crate) fn feedback_block(lines: &Lines<'_>, found: &mut Findings) -> Vec<Rul
     for rule in &mut rules {
         rule.text = rule.text.trim().to_owned();
         if rule.text.is_empty() {
-            found.error(rule.place, "E109", "regra sem texto", "escreva o texto recuado, abaixo");
+            found.error(
+                rule.place,
+                "E109",
+                say!("finding.rule.no-text"),
+                say!("finding.rule.no-text.help"),
+            );
         }
     }
     rules
@@ -191,8 +192,8 @@ pub(crate) fn outcome(
     let start = count(raw) - count(condition);
     match conditions(condition, false) {
         Ok(when) => Some(Rule { place: lines.place(number, start), when, text: choice.to_owned() }),
-        Err((column, code, message, help)) => {
-            found.error(lines.place(number, start + column), code, message, help);
+        Err(slip) => {
+            slip.report(lines.place(number, start), found);
             None
         }
     }
@@ -202,8 +203,8 @@ fn conditions(text: &str, feedback: bool) -> Result<Vec<Claim>, Slip> {
     if let (condition, message) = split_message(strip_comment(text))
         && !message.is_empty()
     {
-        let help = "escreva o texto na linha de baixo, recuado; um valor com «->» vai entre aspas";
-        return Err((count(condition), "E103", "uma linha when não tem «->»".into(), help.into()));
+        let help = say!("finding.rule.arrow.help");
+        return Err(Slip::syntax(count(condition), say!("finding.rule.arrow"), help));
     }
     let tokens = tokens(strip_comment(text))?;
     let mut reader = Reader::new(&tokens, count(text));
@@ -227,8 +228,11 @@ fn line(text: &str) -> Result<Line, Slip> {
     while reader.take_word("or") {
         claims.push(reader.claim(false)?);
     }
-    let label =
-        if reader.take_word("as") { Some(reader.text("um texto entre aspas")?) } else { None };
+    let label = if reader.take_word("as") {
+        Some(reader.text(text!("finding.check.expected-text"))?)
+    } else {
+        None
+    };
     reader.end()?;
     Ok(Line {
         place: Place::default(),

@@ -4,9 +4,8 @@ use super::{FOLLOWERS, OPENERS, parse_duration_ms};
 use crate::checks::claim::{Claim, Cmp, Kind, Loss, Mode, Object, Select, Value, Wanted, Where};
 use crate::checks::columns;
 use crate::format::diagnostic::{did_you_mean, meant_or_all, nearest};
-use crate::format::token::{Slip, Token};
-
-const NEGATION: &str = "para «não existe», escreva «service web count == 0»";
+use crate::format::token::{Cure, Slip, Token, any_variable};
+use locale::{Text, say, text};
 
 pub(super) struct Reader<'a> {
     tokens: &'a [(u32, Token)],
@@ -47,35 +46,32 @@ impl<'a> Reader<'a> {
     }
 
     fn slip<T>(&self, message: impl Into<String>, help: impl Into<String>) -> Result<T, Slip> {
-        Err((self.column(), "E103", message.into(), help.into()))
+        Err(Slip::syntax(self.column(), message.into(), help.into()))
     }
 
     pub(super) fn end(&self) -> Result<(), Slip> {
         let help: String = match (self.peek(), self.peek_word()) {
             (None, _) => return Ok(()),
             (_, Some("and" | "e" | "&&")) => {
-                "em um check, use uma linha para cada afirmação; em um when, junte com «and»".into()
+                say!("finding.check.trailing.and")
             }
             (_, Some("or" | "ou" | "||")) => {
-                "em um check, junte com «or», antes de «as»; em um feedback, use duas regras when"
-                    .into()
+                say!("finding.check.trailing.or")
             }
             (_, Some("on" | "failing")) => {
-                "a ordem é: ran \"…\" on MÁQUINA failing; para outros objetos use [node == node1]"
-                    .into()
+                say!("finding.check.trailing.order")
             }
             (_, Some(word @ ("within" | "stable" | "keep" | "never" | "then"))) => {
-                format!("«{word}» fica no início da linha")
+                say!("finding.check.trailing.mode", word)
             }
             (_, Some(word)) if nearest(word, FOLLOWERS).is_some() => did_you_mean(word, FOLLOWERS),
-            (Some(Token::Text(_)), _) => "escreva «as» antes do texto".into(),
-            (Some(Token::Cmp(Cmp::Eq | Cmp::Ne)), _) => "ponha o valor inteiro entre aspas".into(),
+            (Some(Token::Text(_)), _) => say!("finding.check.trailing.label"),
+            (Some(Token::Cmp(Cmp::Eq | Cmp::Ne)), _) => say!("finding.check.trailing.value"),
             (Some(_), _) => {
-                "uma mensagem começa com «->»; um valor com espaços ou sinais vai entre aspas"
-                    .into()
+                say!("finding.check.trailing.help")
             }
         };
-        self.slip("sobrou texto depois da afirmação", help)
+        self.slip(say!("finding.check.trailing"), help)
     }
 
     pub(super) fn mode(&mut self) -> Result<Mode, Slip> {
@@ -102,17 +98,20 @@ impl<'a> Reader<'a> {
                 self.at += 1;
                 Ok(ms)
             }
-            None => self.slip("esperava uma duração", "por exemplo 500ms, 20s, 2m ou 1h"),
+            None => self.slip(
+                say!("finding.check.expected-duration"),
+                say!("finding.check.expected-duration.help"),
+            ),
         }
     }
 
-    pub(super) fn text(&mut self, what: &str) -> Result<String, Slip> {
+    pub(super) fn text(&mut self, expected: Text) -> Result<String, Slip> {
         match self.peek() {
             Some(Token::Text(t)) => {
                 self.at += 1;
                 Ok(t.clone())
             }
-            Some(_) | None => self.slip(format!("esperava {what}"), "use aspas duplas: \"assim\""),
+            Some(_) | None => self.slip(expected.read(), say!("finding.check.expected-text.help")),
         }
     }
 
@@ -122,8 +121,14 @@ impl<'a> Reader<'a> {
                 self.at += 1;
                 Ok(*cmp)
             }
-            Some(Token::Equals) => self.slip("«=» só vale depois de let", "compare com «==»"),
-            Some(_) | None => self.slip("esperava uma comparação", "== != < <= > >= ou ~"),
+            Some(Token::Equals) => self.slip(
+                say!("finding.check.single-equals"),
+                say!("finding.check.single-equals.help"),
+            ),
+            Some(_) | None => self.slip(
+                say!("finding.check.expected-comparison"),
+                say!("finding.check.expected-comparison.help"),
+            ),
         }
     }
 
@@ -134,8 +139,8 @@ impl<'a> Reader<'a> {
             Some(Token::Ref(r)) => Value::Ref(r.clone()),
             Some(_) | None => {
                 return self.slip(
-                    "esperava um valor",
-                    "escreva um sinal só (==, != ou ~) e depois o valor",
+                    say!("finding.check.expected-value"),
+                    say!("finding.check.expected-value.help"),
                 );
             }
         };
@@ -149,14 +154,19 @@ impl<'a> Reader<'a> {
                 self.at += 1;
                 Ok(n)
             }
-            None => self.slip("esperava um número inteiro", "escreva só os algarismos, como 3"),
+            None => self.slip(
+                say!("finding.check.expected-number"),
+                say!("finding.check.expected-number.help"),
+            ),
         }
     }
 
     pub(super) fn claim(&mut self, feedback: bool) -> Result<Claim, Slip> {
         let Some(word) = self.peek_word() else {
-            return self
-                .slip("esperava uma afirmação", "escreva, por exemplo, «service web exists»");
+            return self.slip(
+                say!("finding.check.expected-claim"),
+                say!("finding.check.expected-claim.help"),
+            );
         };
         match word {
             "let" => self.let_claim(),
@@ -170,7 +180,7 @@ impl<'a> Reader<'a> {
             "answer" => {
                 self.at += 1;
                 let Some(id) = self.peek_word().map(str::to_owned) else {
-                    return self.slip("esperava o id da pergunta", "");
+                    return self.slip(say!("finding.check.expected-question"), "");
                 };
                 self.at += 1;
                 Ok(Claim::Answer { id, cmp: self.cmp()?, value: self.value()? })
@@ -179,9 +189,10 @@ impl<'a> Reader<'a> {
                 self.at += 1;
                 match self.cmp()? {
                     Cmp::Le => Ok(Claim::Commands(self.int()?)),
-                    Cmp::Eq | Cmp::Ne | Cmp::Lt | Cmp::Gt | Cmp::Ge | Cmp::Glob => {
-                        self.slip("commands só aceita «<=»", "escreva «commands <= 3»")
-                    }
+                    Cmp::Eq | Cmp::Ne | Cmp::Lt | Cmp::Gt | Cmp::Ge | Cmp::Glob => self.slip(
+                        say!("finding.check.bad-commands"),
+                        say!("finding.check.bad-commands.help"),
+                    ),
                 }
             }
             "error" if feedback => {
@@ -194,24 +205,29 @@ impl<'a> Reader<'a> {
                 if self.take_word("attempts") {
                     Ok(Claim::After(attempts))
                 } else {
-                    self.slip("esperava «attempts»", "escreva «after 3 attempts»")
+                    self.slip(
+                        say!("finding.check.expected-attempts"),
+                        say!("finding.check.expected-attempts.help"),
+                    )
                 }
             }
             "lost" if feedback => self.lost(),
             "asked" if feedback => self.asked(),
             "then" => self.slip(
-                "«then» está fora do lugar",
-                "«then» é a primeira palavra de uma linha de check",
+                say!("finding.check.misplaced-then"),
+                say!("finding.check.misplaced-then.help"),
             ),
             "error" | "after" | "lost" | "asked" | "when" => self.slip(
-                format!("«{word}» só vale em um bloco feedback"),
-                "para um erro esperado, use ran \"…\" failing",
+                say!("finding.check.only-in-feedback", word),
+                say!("finding.check.only-in-feedback.help"),
             ),
             "within" | "stable" | "keep" | "never" => self.slip(
-                format!("«{word}» só vale no início de uma linha de check"),
-                "tire a palavra daqui",
+                say!("finding.check.misplaced-mode", word),
+                say!("finding.check.misplaced-mode.help"),
             ),
-            "not" | "não" => self.slip("não existe negação", NEGATION),
+            "not" | "não" => {
+                self.slip(say!("finding.check.negation"), say!("finding.check.negation.help"))
+            }
             _ => self.object_claim(),
         }
     }
@@ -225,8 +241,11 @@ impl<'a> Reader<'a> {
             _ => match self.kind() {
                 Some(kind) => Loss::Needed(kind),
                 None => {
-                    let help = "por exemplo «lost service»";
-                    return self.slip("esperava quorum, leader, um objeto ou {variavel}", help);
+                    let help = say!("finding.check.expected-loss.help");
+                    return self.slip(
+                        say!("finding.check.expected-loss", variable = any_variable()),
+                        help,
+                    );
                 }
             },
         };
@@ -240,8 +259,8 @@ impl<'a> Reader<'a> {
             (Some(kind), _) => Wanted::Kind(kind),
             (None, Some(Token::Text(text))) => Wanted::Line(text.clone()),
             (None, _) => {
-                let help = "por exemplo «asked service»";
-                return self.slip("esperava um objeto ou um texto entre aspas", help);
+                let help = say!("finding.check.expected-wanted.help");
+                return self.slip(say!("finding.check.expected-wanted"), help);
             }
         };
         self.at += 1;
@@ -257,24 +276,27 @@ impl<'a> Reader<'a> {
     fn let_claim(&mut self) -> Result<Claim, Slip> {
         self.at += 1;
         let Some(var) = self.peek_word().map(str::to_owned) else {
-            return self.slip("esperava o nome da variável", "");
+            return self.slip(say!("finding.check.expected-variable"), "");
         };
         self.at += 1;
         if self.peek() != Some(&Token::Equals) {
-            return self.slip("esperava «=»", "let nome = service[…]");
+            return self.slip(
+                say!("finding.check.expected-equals"),
+                say!("finding.check.expected-equals.help"),
+            );
         }
         self.at += 1;
         let object = self.object()?;
         let at_start = self.take_word("at");
         if at_start && !self.take_word("start") {
-            return self.slip("esperava «start»", "");
+            return self.slip(say!("finding.check.expected-start"), "");
         }
         Ok(Claim::Let { var, object, at_start })
     }
 
     fn ran(&mut self) -> Result<Claim, Slip> {
         self.at += 1;
-        let glob = Value::Text(self.text("o comando entre aspas")?);
+        let glob = Value::Text(self.text(text!("finding.check.expected-command"))?);
         let on = if self.take_word("on") { Some(self.place()?) } else { None };
         Ok(Claim::Ran { glob, on, failing: self.take_word("failing") })
     }
@@ -283,7 +305,9 @@ impl<'a> Reader<'a> {
         let place = match self.peek() {
             Some(Token::Word(w)) => machine(w),
             Some(Token::Ref(r)) => Where::Ref(r.clone()),
-            Some(_) | None => return self.slip("esperava uma máquina", "node1, manager, any…"),
+            Some(_) | None => {
+                return self.slip(say!("finding.check.expected-machine"), "node1, manager, any…");
+            }
         };
         self.at += 1;
         Ok(place)
@@ -293,33 +317,33 @@ impl<'a> Reader<'a> {
         self.at += 1;
         let Some(method) = self.peek_word().filter(|word| !word.contains(':')).map(str::to_owned)
         else {
-            return self.slip("esperava o método", "http GET node1:5000 == 200");
+            return self.slip(say!("finding.check.expected-method"), "http GET node1:5000 == 200");
         };
         self.at += 1;
-        let help = "escreva every:5000 ou node1:5000, sem http:// e sem caminho";
+        let help = say!("finding.check.expected-address.help");
         let (at, port) = match (self.peek(), self.tokens.get(self.at + 1).map(|(_, t)| t)) {
             (Some(Token::Word(w)), _) => match w.rsplit_once(':') {
                 Some((host, port)) => {
                     self.at += 1;
                     (machine(host), port)
                 }
-                None => return self.slip("falta a porta", help),
+                None => return self.slip(say!("finding.check.no-port"), help),
             },
             (Some(Token::Ref(r)), Some(Token::Word(w))) if w.starts_with(':') => {
                 self.at += 2;
                 (Where::Ref(r.clone()), w.trim_start_matches(':'))
             }
-            _ => return self.slip("esperava MÁQUINA:PORTA", help),
+            _ => return self.slip(say!("finding.check.expected-address"), help),
         };
         let Ok(port) = port.parse() else {
-            return self.slip(format!("«{port}» não é uma porta"), help);
+            return self.slip(say!("finding.check.bad-port", port), help);
         };
         let cmp = self.cmp()?;
         let status = if self.take_word("refused") {
             None
         } else {
-            let help = "escreva um código, como 200, ou «refused»";
-            Some(self.int().or_else(|_| self.slip("esperava o resultado da requisição", help))?)
+            let help = say!("finding.check.expected-status.help");
+            Some(self.int().or_else(|_| self.slip(say!("finding.check.expected-status"), help))?)
         };
         Ok(Claim::Http { method, at, port, cmp, status })
     }
@@ -328,17 +352,18 @@ impl<'a> Reader<'a> {
         let Some(kind) = self.kind() else {
             let word = self.peek_word().unwrap_or("");
             let kinds = Kind::ALL.map(|(word, _)| word);
-            let help = match did_you_mean(word, kinds.into_iter().chain(OPENERS)) {
+            let cure = match nearest(word, kinds.into_iter().chain(OPENERS)) {
                 _ if word == "docker" || word.starts_with("root@") => {
-                    "um comando se confere com ran \"docker …\"".into()
+                    Cure::Advice(say!("finding.check.unknown-word.command"))
                 }
                 _ if word == "step" || word == "done" => {
-                    format!("escreva o texto depois de «{word}», na mesma linha")
+                    Cure::Advice(say!("finding.check.unknown-word.no-text", word))
                 }
-                none if none.is_empty() => meant_or_all(word, &kinds),
-                meant => meant,
+                Some(meant) => Cure::Meant(meant),
+                None => Cure::Advice(meant_or_all(word, &kinds)),
             };
-            return Err((self.column(), "E102", format!("palavra desconhecida «{word}»"), help));
+            let message = say!("finding.check.unknown-word", word);
+            return Err(Slip { column: self.column(), code: "E102", message, cure });
         };
         self.at += 1;
         let select = match self.peek() {
@@ -348,8 +373,8 @@ impl<'a> Reader<'a> {
             Some(Token::Word(_) | Token::Text(_) | Token::Ref(_)) => Select::Name(self.value()?),
             Some(_) | None => {
                 return self.slip(
-                    "esperava um nome ou [campo == valor]",
-                    "escreva, por exemplo, «service web exists»",
+                    say!("finding.check.expected-selector"),
+                    say!("finding.check.expected-claim.help"),
                 );
             }
         };
@@ -368,8 +393,8 @@ impl<'a> Reader<'a> {
                 Some(_) | None => {
                     self.at -= 1;
                     return self.slip(
-                        "falta «]» ou uma vírgula",
-                        "escreva task[service == web, node == node1]",
+                        say!("finding.check.open-selector"),
+                        say!("finding.check.open-selector.help"),
                     );
                 }
             }
@@ -379,44 +404,47 @@ impl<'a> Reader<'a> {
     fn field(&mut self, kind: Kind) -> Result<String, Slip> {
         let columns = || columns::names(kind).collect::<Vec<_>>().join(", ");
         let Some(field) = self.peek_word() else {
-            let help = format!(
-                "escreva «{} NOME exists» ou «{0} NOME CAMPO == valor»; há {}",
-                kind.word(),
-                columns()
-            );
-            return self.slip("esperava um campo", help);
+            let help =
+                say!("finding.check.expected-column.help", kind = kind.word(), columns = columns());
+            return self.slip(say!("finding.check.expected-column"), help);
         };
         let label = kind == Kind::Node && field.starts_with("label.");
         let path = field.starts_with('.');
         if path && !kind.is_inspected() {
-            let help = format!("use uma coluna: {}", columns());
-            return self.slip("caminhos de inspect não são verificados deste objeto", help);
+            let help = say!("finding.check.no-inspect.help", columns = columns());
+            return self.slip(say!("finding.check.no-inspect"), help);
         }
         if !path && !label && !columns::names(kind).any(|column| column == field) {
             let help = match did_you_mean(field, columns::names(kind).chain(["exists", "count"])) {
                 _ if ["not", "não", "nao", "absent", "removed"].contains(&field) => {
-                    NEGATION.into()
+                    say!("finding.check.negation.help")
                 }
-                _ if ["exists", "count"].contains(&field) => format!(
-                    "tire «every» da frente de \
-                 «{field}»"
-                ),
-                _ if field.contains('.') => "um caminho de inspect começa com ponto, como \
-                 .Spec.Name; o rótulo de um nó é label.NOME"
-                    .into(),
+                _ if ["exists", "count"].contains(&field) => {
+                    say!("finding.check.unknown-column.every", word = field)
+                }
+                _ if field.contains('.') => say!("finding.check.unknown-column.path"),
                 none if none.is_empty() => {
                     let has =
                         |row: &&(&str, Kind)| columns::names(row.1).any(|column| column == field);
-                    let owner = Kind::ALL
-                        .iter()
-                        .find(has)
-                        .map(|row| format!("«{field}» é coluna de «{}»; ", row.0));
-                    format!("{}aqui há {}", owner.unwrap_or_default(), columns())
+                    match Kind::ALL.iter().find(has) {
+                        Some((owner, _)) => say!(
+                            "finding.check.unknown-column.of-another",
+                            column = field,
+                            kind = owner,
+                            columns = columns()
+                        ),
+                        None => say!("finding.check.unknown-column.help", columns = columns()),
+                    }
                 }
                 meant => meant,
             };
-            let message = format!("«{}» não tem a coluna «{field}»", kind.word());
-            return Err((self.column(), "E104", message, help));
+            let message = say!("finding.check.unknown-column", kind = kind.word(), column = field);
+            return Err(Slip {
+                column: self.column(),
+                code: "E104",
+                message,
+                cure: Cure::Advice(help),
+            });
         }
         self.at += 1;
         Ok(field.to_owned())

@@ -1,0 +1,108 @@
+//! The words of the lesson format, as its reference lists them.
+
+use locale::{Text, text};
+
+/// A word, an example of it, and its meaning.
+pub(super) type Word = (&'static str, &'static str, Text);
+
+/// Each table of the reference, under its title.
+pub(super) const TABLES: [(Text, &[Word]); 6] = [
+    (text!("reference.header"), HEADER),
+    (text!("reference.check"), CHECK),
+    (text!("reference.claim"), CLAIM),
+    (text!("reference.machine"), MACHINE),
+    (text!("reference.feedback"), FEEDBACK),
+    (text!("reference.verb"), VERB),
+];
+
+const HEADER: &[Word] = &[
+    ("id:", "id: minha-licao", text!("reference.header.id")),
+    ("title:", "title: Três réplicas", text!("reference.header.title")),
+    ("lang:", "lang: pt-BR", text!("reference.header.lang")),
+    ("cluster:", "cluster: 1 manager, 2 workers", text!("reference.header.cluster")),
+    ("seed:", "seed: 2026", text!("reference.header.seed")),
+    ("requires:", "requires: [outra-licao]", text!("reference.header.requires")),
+    ("minutes:", "minutes: 10", text!("reference.header.minutes")),
+    ("show:", "show: [networks, raft]", text!("reference.header.show")),
+    ("translates:", "translates: aula.md@0a1b2c3d", text!("reference.header.translates")),
+    ("renames:", "renames: [loja=shop, desligar=turnoff]", text!("reference.header.renames")),
+    ("sequence:", "sequence: no", text!("reference.header.sequence")),
+    ("formerly:", "formerly: [aula-antiga]", text!("reference.header.formerly")),
+];
+
+const CHECK: &[Word] = &[
+    ("step", "step crie", text!("reference.check.step")),
+    ("done", "done O swarm escolhe os nós.", text!("reference.check.done")),
+    ("as", r#"service web exists as "O serviço existe""#, text!("reference.check.as")),
+    ("->", "service web exists -> Crie o serviço web.", text!("reference.check.message")),
+    ("or", "service web exists or service site exists", text!("reference.check.or")),
+    ("then", r#"then ran "docker service ls*""#, text!("reference.check.then")),
+    ("within", "within 60s service web replicas == 3/3", text!("reference.check.within")),
+    ("stable", "stable 10s service web replicas == 3/3", text!("reference.check.stable")),
+    ("keep", "keep service web exists", text!("reference.check.keep")),
+    ("never", "never swarm quorum == lost", text!("reference.check.never")),
+    ("commands", "commands <= 3", text!("reference.check.commands")),
+];
+
+const CLAIM: &[Word] = &[
+    ("exists", "service web exists", text!("reference.claim.exists")),
+    ("count", "service web count == 0", text!("reference.claim.count")),
+    (
+        "[…]",
+        "task[service == web, desired == running] count == 3",
+        text!("reference.claim.selector"),
+    ),
+    ("every", "every task[service == web] role == worker", text!("reference.claim.every")),
+    ("==", "service web replicas == 3/3", text!("reference.claim.equal")),
+    (">=", "swarm managers >= 3", text!("reference.claim.compare")),
+    ("~", r#"service web ports ~ "*:8080->*""#, text!("reference.claim.glob")),
+    ("label.", "node node2 label.zona == sul", text!("reference.claim.label")),
+    (".Spec", "service web .Spec.UpdateConfig.Parallelism == 2", text!("reference.claim.path")),
+    ("let", "let t = task[service == web, slot == 1]", text!("reference.claim.let")),
+    ("at", "let t = task[service == web] at start", text!("reference.claim.at")),
+    ("{…}", "task[service == {s}] exists", text!("reference.claim.reference")),
+    ("ran", r#"ran "docker node ls*""#, text!("reference.claim.ran")),
+    ("failing", r#"ran "docker swarm leave*" failing"#, text!("reference.claim.failing")),
+    ("output", r#"output "docker service ps*" ~ "*Failed*""#, text!("reference.claim.output")),
+    ("http", "http GET every:8080 == 200", text!("reference.claim.http")),
+    ("refused", "http GET node2:8080 == refused", text!("reference.claim.refused")),
+    ("answer", "answer quantos == 3", text!("reference.claim.answer")),
+];
+
+const MACHINE: &[Word] = &[
+    ("on", r#"ran "docker ps*" on node2"#, text!("reference.machine.on")),
+    ("manager", r#"ran "docker node ls*" on manager"#, text!("reference.machine.manager")),
+    ("worker", r#"ran "docker info*" on worker"#, text!("reference.machine.worker")),
+    ("leader", r#"ran "docker node ls*" on leader"#, text!("reference.machine.leader")),
+    ("any", "http GET any:8080 == 200", text!("reference.machine.any")),
+];
+
+const FEEDBACK: &[Word] = &[
+    ("when", r#"when ran "docker run *""#, text!("reference.feedback.when")),
+    ("and", r#"when ran "docker ps*" and service web exists"#, text!("reference.feedback.and")),
+    ("error", r#"when error ~ "*No such node: {object}*""#, text!("reference.feedback.error")),
+    ("after", "when after 3 attempts", text!("reference.feedback.after")),
+    ("lost", "when lost quorum", text!("reference.feedback.lost")),
+    ("asked", "when asked service", text!("reference.feedback.asked")),
+];
+
+const VERB: &[Word] = &[
+    ("@wait", "@wait 20s", text!("reference.verb.wait")),
+    ("@settle", "@settle", text!("reference.verb.settle")),
+    ("@poweroff", "@poweroff node2", text!("reference.verb.poweroff")),
+    ("@poweron", "@poweron node2", text!("reference.verb.poweron")),
+    ("@cut", "@cut node3", text!("reference.verb.cut")),
+    ("@heal", "@heal node3", text!("reference.verb.heal")),
+    ("@freeze", "@freeze node2", text!("reference.verb.freeze")),
+    ("@thaw", "@thaw node2", text!("reference.verb.thaw")),
+    ("@close", "@close node2 4789", text!("reference.verb.close")),
+    ("@open", "@open node2 4789", text!("reference.verb.open")),
+    ("@slow", "@slow node2 200ms", text!("reference.verb.slow")),
+    ("@split", "@split node1|node2,node3", text!("reference.verb.split")),
+    ("@kill", "@kill web.2", text!("reference.verb.kill")),
+    ("@pullfail", "@pullfail nginx", text!("reference.verb.pullfail")),
+    ("@fill", "@fill node2", text!("reference.verb.fill")),
+    ("@add", "@add node4", text!("reference.verb.add")),
+    ("@ctrl-c", "@ctrl-c", text!("reference.verb.ctrl-c")),
+    ("@ctrl-d", "@ctrl-d", text!("reference.verb.ctrl-d")),
+];
