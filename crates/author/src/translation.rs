@@ -16,11 +16,8 @@ const AHEAD: usize = 40;
 /// Eight hexadecimal digits that change when a file does: what `translates: FILE@…` ends with.
 #[must_use]
 pub fn stamp(text: &str) -> String {
-    // FNV-1a; how lines end says nothing about the text
-    let hash = text
-        .bytes()
-        .filter(|byte| *byte != b'\r')
-        .fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
+    // How lines end says nothing about the text.
+    let hash = share::fnv32(text.bytes().filter(|byte| *byte != b'\r'));
     format!("{hash:08x}")
 }
 

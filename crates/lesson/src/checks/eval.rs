@@ -371,38 +371,22 @@ pub fn bare(text: &str) -> String {
         .collect()
 }
 
-/// `*` any run of characters (blanks and `/` too), `?` one; the whole text.
+/// Whether the whole text fits a pattern: `*` is any run of characters, `?` is one. Unlike in the
+/// shell, `[` is only itself, because patterns quote JSON and selectors.
 pub fn glob(pattern: &str, text: &str) -> bool {
-    let p: Vec<char> = pattern.chars().collect();
-    let t: Vec<char> = text.chars().collect();
-    let (mut i, mut j) = (0, 0);
-    let mut back: Option<(usize, usize)> = None;
-    while j < t.len() {
-        match p.get(i) {
-            Some('*') => {
-                back = Some((i, j));
-                i += 1;
-            }
-            Some(c) if *c == '?' || t.get(j) == Some(c) => {
-                i += 1;
-                j += 1;
-            }
-            Some(_) | None => match back {
-                Some((star, from)) => {
-                    back = Some((star, from + 1));
-                    i = star + 1;
-                    j = from + 1;
-                }
-                None => return false,
-            },
-        }
-    }
-    p.iter().skip(i).all(|c| *c == '*')
+    os::files::matches(&pattern.replace('[', "[[]"), text)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn brackets_in_a_pattern_are_plain_text() {
+        assert!(glob("task[a-c, ?]*", "task[a-c, x] exists"));
+        assert!(glob("[[!a]]", "[[!a]]"));
+        assert!(!glob("[a-c]", "b"));
+    }
 
     #[test]
     fn answers_are_taken_as_they_are_meant() {

@@ -393,25 +393,18 @@ pub fn former_file(file: &str, number: u32) -> String {
     format!("edicoes/{}.{number}.md", file.trim_end_matches(".md"))
 }
 
-/// FNV-1a, below 2^53: a browser's numbers hold it.
-struct Number(u64);
-
-impl Default for Number {
-    fn default() -> Self {
-        Self(0xcbf2_9ce4_8422_2325)
-    }
-}
+/// A hash of texts, below 2^53: a browser's numbers hold it.
+#[derive(Default)]
+struct Number(share::Fnv);
 
 impl Number {
     fn add(&mut self, text: &str) {
-        for byte in text.bytes().chain([0]) {
-            self.0 = (self.0 ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3);
-        }
+        self.0.write(text.as_bytes());
+        self.0.write(&[0]);
     }
 
-    const fn get(&self) -> u64 {
-        let number = self.0 >> 11;
-        if number == 0 { 1 } else { number }
+    fn get(&self) -> u64 {
+        (self.0.finish() >> 11).max(1)
     }
 }
 

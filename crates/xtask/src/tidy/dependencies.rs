@@ -61,6 +61,7 @@ const OURS: &[(&str, &[&str])] = &[
     (
         "enxame-lesson",
         &[
+            "enxame-os",
             "enxame-course",
             "enxame-shell",
             "enxame-docker",
