@@ -153,11 +153,7 @@ impl<'a> Look<'a> {
 
     /// A rule about a service that no line names is decided before the learner begins.
     fn service(&mut self, claim: &Claim, is_feedback: bool) {
-        let (Claim::Exists(object) | Claim::Count(object, ..) | Claim::Field { object, .. }) =
-            claim
-        else {
-            return;
-        };
+        let Some(object) = claim.object().filter(|_| claim.binding().is_none()) else { return };
         // Feedback may foresee a service with a wrong name.
         if is_feedback && matches!(claim, Claim::Exists(_)) && object.kind == Kind::Service {
             return;

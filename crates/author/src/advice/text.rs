@@ -184,10 +184,7 @@ fn choice(line: &str, place: Place, found: &mut Findings) {
 /// The variables of a lesson with the kinds of their objects.
 pub(super) fn kinds(lesson: &Lesson) -> Vec<(&str, Kind)> {
     let claims = lesson.steps.iter().flat_map(|step| &step.check.lines).flat_map(|l| &l.claims);
-    let bound = claims.filter_map(|claim| {
-        let Claim::Let { var, object, .. } = claim else { return None };
-        Some((var.as_str(), object.kind))
-    });
+    let bound = claims.filter_map(Claim::binding).map(|(var, object)| (var, object.kind));
     bound.chain([("swarm", Kind::Swarm)]).collect()
 }
 
@@ -220,7 +217,7 @@ fn inside(line: &str) -> impl Iterator<Item = Reference> {
 
 /// The step and the line of a variable's first `let`.
 fn binding<'a>(lesson: &'a Lesson, name: &str) -> Option<(&'a Step, u32)> {
-    let binds = |claim: &Claim| matches!(claim, Claim::Let { var, .. } if var == name);
+    let binds = |claim: &Claim| claim.binding().is_some_and(|(var, _)| var == name);
     lesson.steps.iter().find_map(|step| {
         let line = step.check.lines.iter().find(|line| line.claims.iter().any(binds))?;
         Some((step, line.place.line))

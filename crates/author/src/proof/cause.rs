@@ -150,8 +150,8 @@ pub(super) fn of(step: &Step, way: &Transcript, start: (&Desk, &Player), run: &R
         ended.failed(step) || ended.hung() || lacks_image || odd_sign(&ended.line.line).is_some()
     };
     let command = run.ended.iter().find(wrong).map(|ended| origins.of_command(ended, &run.desk));
-    let of_swarm = |claim: &Claim| matches!(claim, Claim::Http { .. }) || claim.kind().is_some();
-    let task = || origins.of_task(&run.desk).filter(|_| line.claims.iter().any(of_swarm));
+    let of_cluster = line.claims.iter().any(Claim::depends_on_cluster);
+    let task = || origins.of_task(&run.desk).filter(|_| of_cluster);
     if let Some((place, message, help)) = command.or_else(task) {
         return (place, say!("proof.line.unmet-because", message, line = line.place.line), help);
     }
@@ -198,7 +198,7 @@ pub(super) fn of(step: &Step, way: &Transcript, start: (&Desk, &Player), run: &R
             )
         ))
     });
-    let by_fault = !line.mode.never && line.claims.iter().any(of_swarm);
+    let by_fault = !line.mode.never && of_cluster;
     let help = help + &faults.take(if by_fault { 3 } else { 0 }).collect::<String>();
     let help = help + &origins.of_cluster(line.claims.first(), &run.desk).unwrap_or_default();
     (line.place, say!("proof.line.unmet", claim, line = from), help)

@@ -314,7 +314,7 @@ fn no_detour(
                 let of_state = line
                     .claims
                     .iter()
-                    .any(|claim| claim.kind().is_some() && !matches!(claim, Claim::Let { .. }));
+                    .any(|claim| claim.kind().is_some() && claim.binding().is_none());
                 of_state && !line.mode.keep && !line.mode.never
             });
             let idle: String = idle

@@ -49,7 +49,7 @@ impl Alone {
 
 /// Whether a line is judged only once others are met.
 fn waits_for_others(line: &Line) -> bool {
-    line.then || line.claims.iter().any(|claim| matches!(claim, Claim::Http { .. }))
+    line.then || line.claims.iter().any(Claim::is_costly)
 }
 
 /// The lines of a step that nothing has shown to be needed yet.
@@ -64,7 +64,7 @@ impl<'a> Needed<'a> {
     pub(super) fn new(desk: &'a Desk, player: &'a Player) -> Self {
         let lines = player.step().map_or(&[][..], |step| &step.check.lines);
         // a `let` names what other lines and the text speak of, a par never blocks
-        let names = |line: &Line| line.claims.iter().any(|c| matches!(c, Claim::Let { .. }));
+        let names = |line: &Line| line.claims.iter().any(|c| c.binding().is_some());
         let judged = lines.iter().enumerate().filter(|(_, line)| !names(line) && !line.is_par());
         let left = judged.map(|(k, _)| k).collect();
         let mut needed = Self { desk, player, left };

@@ -67,6 +67,7 @@ pub fn markdown() -> String {
 mod tests {
     use super::*;
     use crate::advice::steps::PLACES;
+    use lesson::checks::claim::Claim;
     use lesson::format::{grammar, header, transcript};
 
     /// Words that the parser knows and the reference lacks.
@@ -87,21 +88,48 @@ mod tests {
         known.concat().into_iter().filter(|word| !listed(word)).collect()
     }
 
+    /// A lesson that has an example of the reference in its proper place.
+    fn lesson_with(example: &str) -> Result<Lesson, Vec<lesson::Diagnostic>> {
+        let only = |fits: bool| if fits { example } else { "" };
+        let key = only(example.split(' ').next().unwrap().ends_with(':'));
+        let (verb, rule) = (only(example.starts_with('@')), only(example.starts_with("when ")));
+        let line = only([key, verb, rule].concat().is_empty());
+        let text = format!(
+            "---\nid: x\ncluster: 3 machines\n{key}\n---\n## A\n```ask\nid quantos\n```\n\
+             ```check\nstep a\nlet s = service web\n{line}\n```\n```solution\n{verb}\n```\n\
+             ```feedback\nwhen lost leader\n  A.\n{rule}\n  B.\n```\n"
+        );
+        Lesson::parse("", &text)
+    }
+
     #[test]
     fn every_word_has_an_example_that_the_parser_reads() {
         assert_eq!(missing(), Vec::<&str>::new());
         for row in markdown().replace("\\|", "|").lines().filter(|row| row.contains("` |")) {
             let example = row.split('`').nth(3).unwrap();
-            let only = |fits: bool| if fits { example } else { "" };
-            let key = only(example.split(' ').next().unwrap().ends_with(':'));
-            let (verb, rule) = (only(example.starts_with('@')), only(example.starts_with("when ")));
-            let line = only([key, verb, rule].concat().is_empty());
-            let text = format!(
-                "---\nid: x\ncluster: 3 machines\n{key}\n---\n## A\n```ask\nid quantos\n```\n\
-                 ```check\nstep a\nlet s = service web\n{line}\n```\n```solution\n{verb}\n```\n\
-                 ```feedback\nwhen lost leader\n  A.\n{rule}\n  B.\n```\n"
-            );
-            assert_eq!(Lesson::parse("", &text).err(), None, "{example}");
+            assert_eq!(lesson_with(example).err(), None, "{example}");
         }
+    }
+
+    #[test]
+    fn every_kind_of_claim_has_an_example() {
+        // To refuse an unknown variant, serde lists all that there are.
+        let refusal = serde_json::from_str::<Claim>("\"?\"").unwrap_err().to_string();
+        let mut lacking: Vec<&str> = refusal.split('`').skip(3).step_by(2).collect();
+        assert!(lacking.contains(&"Exists"), "{refusal}");
+        for (_, example, _) in TABLES.iter().flat_map(|table| table.1) {
+            let step = lesson_with(example).unwrap().steps.remove(0);
+            // The first line and the first rule are not the example's.
+            let lines = step.check.lines.iter().skip(1).map(|line| &line.claims);
+            for claim in lines.chain(step.feedback.iter().skip(1).map(|rule| &rule.when)).flatten()
+            {
+                let written = serde_json::to_value(claim).unwrap();
+                lacking.retain(|kind| written != *kind && written.get(kind).is_none());
+                let word = example.trim_start_matches("when ").split([' ', '[']).next().unwrap();
+                let is_known = grammar::OPENERS.contains(&word) || claim.kind().is_some();
+                assert!(is_known, "`OPENERS` lacks `{word}`");
+            }
+        }
+        assert!(lacking.is_empty(), "words.rs has no example of {lacking:?}");
     }
 }

@@ -140,28 +140,6 @@ pub enum Claim {
     Asked(Wanted),
 }
 
-impl Claim {
-    /// The kind of object it is about, if it is about one.
-    #[must_use]
-    pub const fn kind(&self) -> Option<Kind> {
-        match self {
-            Self::Let { object, .. }
-            | Self::Exists(object)
-            | Self::Count(object, ..)
-            | Self::Field { object, .. } => Some(object.kind),
-            Self::Ran { .. }
-            | Self::Output { .. }
-            | Self::Http { .. }
-            | Self::Answer { .. }
-            | Self::Commands(_)
-            | Self::Error(..)
-            | Self::After(_)
-            | Self::Lost(_)
-            | Self::Asked(_) => None,
-        }
-    }
-}
-
 /// Things that can be lost.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Loss {

@@ -5,4 +5,5 @@ pub mod claim;
 pub mod columns;
 pub mod eval;
 pub mod facts;
+pub mod subject;
 pub mod world;

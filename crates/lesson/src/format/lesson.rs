@@ -139,11 +139,8 @@ impl Lesson {
     /// The variables that references in the lesson's text may name.
     pub(crate) fn variables(&self) -> BTreeSet<&str> {
         let lines = self.steps.iter().flat_map(|step| &step.check.lines);
-        let bound = lines.flat_map(|line| &line.claims).filter_map(|claim| {
-            let Claim::Let { var, .. } = claim else { return None };
-            Some(var.as_str())
-        });
-        bound.chain(FREE).collect()
+        let bound = lines.flat_map(|line| &line.claims).filter_map(Claim::binding);
+        bound.map(|(var, _)| var).chain(FREE).collect()
     }
 
     /// Reads a lesson file.

@@ -2,6 +2,7 @@
 
 use crate::checks::capture;
 use crate::checks::claim::{Claim, Loss, Object, Reference, Select, Value, Where};
+use crate::checks::subject::Subject;
 use crate::format::ask::Ask;
 use crate::format::diagnostic::{Findings, Place, meant_or_all, nearest};
 use crate::format::lesson::{FREE, Lesson};
@@ -27,8 +28,8 @@ pub(crate) fn lint(lesson: &Lesson, found: &mut Findings) {
         for line in &step.check.lines {
             for claim in &line.claims {
                 variables(claim, line.place, &mut vars, found);
-                if let Claim::Answer { id, .. } = claim
-                    && questions.iter().all(|ask| ask.id != *id)
+                if let Subject::Answer(id) = claim.subject()
+                    && questions.iter().all(|ask| ask.id != id)
                 {
                     let help = question_help(id, &questions);
                     let message = say!("finding.name.unknown-question", id);

@@ -6,6 +6,7 @@ use super::{Answered, FORGOTTEN_MS, Ground, MessageFrom, Player, RECENT, State, 
 use crate::checks::capture::{Words, fits, opened};
 use crate::checks::claim::{Claim, Cmp, Kind, Line, Loss, Rule, Value, Wanted};
 use crate::checks::eval::{Done, Scene, glob};
+use crate::checks::subject::Subject;
 use crate::checks::world::World;
 use crate::coaching::common;
 use crate::coaching::contrast::{Contrast, Weight};
@@ -51,7 +52,7 @@ impl Player {
         let scene = self.scene(world, 0);
         let names = |rule: &Rule| {
             // one about an error has heard of the failure already
-            !rule.when.iter().any(|claim| matches!(claim, Claim::Error(..)))
+            !rule.when.iter().any(|claim| claim.subject() == Subject::Error)
                 && rule.when.iter().any(|claim| ran(claim, last, &scene))
                 && self.holds(rule, world, Attempt::Command).is_some()
         };
@@ -211,11 +212,8 @@ impl Player {
         by: Attempt<'_>,
     ) -> Option<(MessageFrom, String)> {
         let tongue = self.scene(world, 0).tongue;
-        let errs = |rule: &Rule| rule.when.iter().any(|c| matches!(c, Claim::Error(..)));
-        let about = |rule: &Rule| {
-            let mut claims = rule.when.iter();
-            claims.any(|c| matches!(c, Claim::Ran { .. } | Claim::Output { .. })) || errs(rule)
-        };
+        let errs = |rule: &Rule| rule.when.iter().any(|c| c.subject() == Subject::Error);
+        let about = |rule: &Rule| rule.when.iter().any(Claim::explains_refusal);
         let own = || step.feedback.iter().enumerate();
         let common = || (step.feedback.len()..).zip(common::rules(tongue));
         if last.exit == INTERRUPTED
@@ -428,7 +426,7 @@ impl Player {
         let first = open.clone().next()?;
         // a request is made only once all else holds
         let waits = |k: usize, line: &Line| {
-            matches!(line.claims.as_slice(), [Claim::Answer { .. } | Claim::Http { .. }])
+            matches!(line.claims.as_slice(), [claim] if claim.is_told_last())
                 || self.lines.get(k).is_some_and(|progress| progress.holds_since.is_some())
                 || (self.waits_for_others(k, line)
                     && line.claims.iter().any(|claim| scene.judge(claim) == Some(true)))
@@ -444,7 +442,7 @@ impl Player {
 
     /// Why an answer is not the one that is asked for.
     fn of_question(&self, question: &str, world: &dyn World) -> Option<Reason> {
-        let asks = |claim: &Claim| matches!(claim, Claim::Answer { id, .. } if id == question);
+        let asks = |claim: &Claim| claim.subject() == Subject::Answer(question);
         let mut lines = self.step()?.check.lines.iter().enumerate();
         let (index, line) = lines
             .find(|(k, line)| !self.counts_as_met(*k, line) && line.claims.iter().any(asks))?;

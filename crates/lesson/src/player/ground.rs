@@ -39,7 +39,7 @@ impl Ground {
 
     /// A rule answers the attempt. A rule about the cluster alone outlasts later attempts.
     pub(super) fn take_rule(&mut self, rule: &Rule, words: Words) {
-        let lasts = |claim: &&Claim| claim.kind().is_some() || matches!(claim, Claim::Lost(_));
+        let lasts = |claim: &&Claim| claim.outlasts_attempt();
         self.claims = rule.when.iter().filter(lasts).cloned().collect();
         self.words = words;
         if self.claims.len() == rule.when.len() {

@@ -87,14 +87,15 @@ impl Player {
         let (known, looked_at) = &*progress.vain;
         let new = if *known == words { from.max(*looked_at) } else { from };
         let fresh = Scene { done: self.done.get(new..).unwrap_or(&[]), ..scene };
-        let judge = |claim| if stays_met(claim) { fresh.judge(claim) } else { scene.judge(claim) };
+        let judge =
+            |claim: &Claim| if claim.stays_met() { fresh.judge(claim) } else { scene.judge(claim) };
         let verdicts: Vec<Option<bool>> = line.claims.iter().map(judge).collect();
         let holds = verdicts.contains(&Some(true));
         let mut judged = line.claims.iter().zip(&verdicts);
-        let found = judged.any(|(claim, verdict)| stays_met(claim) && *verdict == Some(true));
+        let found = judged.any(|(claim, verdict)| claim.stays_met() && *verdict == Some(true));
         let vain = if found { new } else { self.done.len() };
         let decided = holds || verdicts.iter().all(Option::is_some);
-        let stays = line.claims.iter().any(stays_met);
+        let stays = line.claims.iter().any(Claim::stays_met);
         let waiting = line.mode.within_ms.is_some_and(|ms| {
             let from = self.last_attempt.map_or(since, |t| t.max(since));
             self.last_attempt.is_some() && now.since_us(from) < ms * 1000
@@ -155,10 +156,5 @@ impl Player {
 /// A request into a copy of the lab costs more than a look, so it waits until the rest holds.
 fn is_judged_last(line: &Line) -> bool {
     let watched = line.mode.keep || line.mode.never || line.mode.stable_ms.is_some();
-    !watched && line.claims.iter().any(|claim| matches!(claim, Claim::Http { .. }))
-}
-
-/// `ran` and `output` stay met; a `let` line too, as what it bound may end.
-const fn stays_met(claim: &Claim) -> bool {
-    matches!(claim, Claim::Ran { .. } | Claim::Output { .. })
+    !watched && line.claims.iter().any(Claim::is_costly)
 }

@@ -210,13 +210,7 @@ pub(super) fn claims(lesson: &Lesson) -> impl Iterator<Item = &Claim> {
 
 /// Where a claim's files are looked for, as a word of `bash`: a real disk is too large to list.
 fn folder(claim: &Claim) -> Option<String> {
-    let (Claim::Let { object, .. }
-    | Claim::Exists(object)
-    | Claim::Count(object, ..)
-    | Claim::Field { object, .. }) = claim
-    else {
-        return None;
-    };
+    let object = claim.object()?;
     let path = |value: &Value| {
         let (Value::Word(path) | Value::Text(path)) = value else { return None };
         let fixed = match path.split_once(['*', '?', '{']) {

@@ -5,6 +5,7 @@ use super::survey::{Answers, objects, text};
 use super::tables::ingress_ports;
 use super::typing::pattern;
 use lesson::checks::claim::{Claim, Line};
+use lesson::checks::subject::Subject;
 use locale::text;
 
 /// Why a line is skipped while the mesh has these ports.
@@ -12,9 +13,14 @@ pub(super) fn reason(line: &Line, mesh: &[String], options: &Options) -> Option<
     if options.skip.contains(&line.place.line) {
         return Some("--skip");
     }
-    let needs = |claim: &Claim| {
-        matches!(claim, Claim::Http { port, .. } if mesh.contains(&port.to_string()))
-            || pattern(claim).is_some_and(|glob| asks_ingress(glob, mesh))
+    let needs = |claim: &Claim| match claim.subject() {
+        Subject::Request(port) => mesh.contains(&port.to_string()),
+        Subject::Command(_) => pattern(claim).is_some_and(|glob| asks_ingress(glob, mesh)),
+        Subject::Object(_)
+        | Subject::Error
+        | Subject::Answer(_)
+        | Subject::Loss
+        | Subject::Progress => false,
     };
     (options.skip_ingress && line.claims.iter().any(needs))
         .then_some(text!("enxame.real.skipped.ingress").read())

@@ -8,6 +8,7 @@ use super::link::quoted;
 use api::Timestamp;
 use base64::Engine;
 use lesson::checks::claim::{Claim, Value};
+use lesson::checks::subject::Subject;
 use shell::Finished;
 use std::collections::BTreeSet;
 
@@ -38,7 +39,7 @@ pub(super) fn programs<'a>(claims: impl Iterator<Item = &'a Claim>) -> BTreeSet<
 
 /// The glob of a claim about commands.
 pub(super) fn pattern(claim: &Claim) -> Option<&str> {
-    let (Claim::Ran { glob, .. } | Claim::Output { glob, .. }) = claim else { return None };
+    let Subject::Command(glob) = claim.subject() else { return None };
     let (Value::Text(text) | Value::Word(text)) = glob else { return None };
     Some(text)
 }

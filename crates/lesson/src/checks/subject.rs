@@ -1,0 +1,144 @@
+//! What each kind of claim is about, and what follows from that for the player and for proofs.
+//!
+//! Code that treats claims by groups asks here and does not list their kinds. A new kind of claim
+//! must name its subject, and a new subject must answer each question of this file.
+
+use super::claim::{Claim, Kind, Object, Value};
+
+/// What a claim is about.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Subject<'a> {
+    /// Objects as they are now.
+    Object(&'a Object),
+    /// The commands that ended and fit this pattern.
+    Command(&'a Value),
+    /// The error of the attempt just made.
+    Error,
+    /// A request to this port, made in a copy of the lab.
+    Request(u16),
+    /// The answer to the question with this id.
+    Answer(&'a str),
+    /// Something that the swarm had and has lost.
+    Loss,
+    /// The learner's way through the step: commands used, attempts made, lines still open.
+    Progress,
+}
+
+impl Claim {
+    /// What the claim is about.
+    #[must_use]
+    pub fn subject(&self) -> Subject<'_> {
+        match self {
+            Self::Let { object, .. }
+            | Self::Exists(object)
+            | Self::Count(object, ..)
+            | Self::Field { object, .. } => Subject::Object(object),
+            Self::Ran { glob, .. } | Self::Output { glob, .. } => Subject::Command(glob),
+            Self::Error(..) => Subject::Error,
+            Self::Http { port, .. } => Subject::Request(*port),
+            Self::Answer { id, .. } => Subject::Answer(id),
+            Self::Lost(_) => Subject::Loss,
+            Self::Commands(_) | Self::After(_) | Self::Asked(_) => Subject::Progress,
+        }
+    }
+
+    /// The objects that the claim is about, if it is about any.
+    #[must_use]
+    pub fn object(&self) -> Option<&Object> {
+        let Subject::Object(object) = self.subject() else { return None };
+        Some(object)
+    }
+
+    /// The kind of [`object`](Self::object).
+    #[must_use]
+    pub fn kind(&self) -> Option<Kind> {
+        self.object().map(|object| object.kind)
+    }
+
+    /// The variable that a `let` binds, with its object.
+    #[must_use]
+    pub fn binding(&self) -> Option<(&str, &Object)> {
+        let Self::Let { var, object, .. } = self else { return None };
+        Some((var, object))
+    }
+
+    /// Whether a line that was met stays met, whatever happens later.
+    #[must_use]
+    pub fn stays_met(&self) -> bool {
+        match self.subject() {
+            Subject::Command(_) => true,
+            Subject::Object(_)
+            | Subject::Error
+            | Subject::Request(_)
+            | Subject::Answer(_)
+            | Subject::Loss
+            | Subject::Progress => false,
+        }
+    }
+
+    /// Whether judging the claim costs so much that it waits until the other lines hold.
+    #[must_use]
+    pub fn is_costly(&self) -> bool {
+        match self.subject() {
+            Subject::Request(_) => true,
+            Subject::Object(_)
+            | Subject::Command(_)
+            | Subject::Error
+            | Subject::Answer(_)
+            | Subject::Loss
+            | Subject::Progress => false,
+        }
+    }
+
+    /// Whether the coach speaks of other open lines before a line with this claim alone.
+    #[must_use]
+    pub fn is_told_last(&self) -> bool {
+        match self.subject() {
+            Subject::Request(_) | Subject::Answer(_) => true,
+            Subject::Object(_)
+            | Subject::Command(_)
+            | Subject::Error
+            | Subject::Loss
+            | Subject::Progress => false,
+        }
+    }
+
+    /// Whether a rule with this claim can explain why a command was refused.
+    #[must_use]
+    pub fn explains_refusal(&self) -> bool {
+        match self.subject() {
+            Subject::Command(_) | Subject::Error => true,
+            Subject::Object(_)
+            | Subject::Request(_)
+            | Subject::Answer(_)
+            | Subject::Loss
+            | Subject::Progress => false,
+        }
+    }
+
+    /// Whether a rule's message stands for as long as this claim holds, through later attempts.
+    #[must_use]
+    pub fn outlasts_attempt(&self) -> bool {
+        match self.subject() {
+            Subject::Object(_) | Subject::Loss => true,
+            Subject::Command(_)
+            | Subject::Error
+            | Subject::Request(_)
+            | Subject::Answer(_)
+            | Subject::Progress => false,
+        }
+    }
+
+    /// Whether a fault, or a task that does not start, can be why a check line does not hold.
+    #[must_use]
+    pub fn depends_on_cluster(&self) -> bool {
+        match self.subject() {
+            Subject::Object(_) | Subject::Request(_) => true,
+            Subject::Command(_)
+            | Subject::Error
+            | Subject::Answer(_)
+            | Subject::Loss
+            | Subject::Progress => false,
+        }
+    }
+}
