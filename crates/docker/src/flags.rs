@@ -53,6 +53,8 @@ pub(crate) enum Kind {
     ExternalCa,
     Pools,
     NodeAddr,
+    /// Any text, which help calls by this word.
+    Named(&'static str),
 }
 
 impl Kind {
@@ -95,6 +97,7 @@ impl Kind {
             Self::ExternalCa => "external-ca",
             Self::Pools => "ipNetSlice",
             Self::NodeAddr => "node-addr",
+            Self::Named(word) => word,
         }
     }
 }
@@ -126,7 +129,7 @@ pub(crate) const fn short(short: char, long: &'static str, kind: Kind, help: &'s
 
 /// A flag that help texts do not show.
 pub(crate) const fn hidden(long: &'static str, kind: Kind, help: &'static str) -> Flag {
-    Flag { hidden: true, ..flag(long, kind, help) }
+    flag(long, kind, help).hidden()
 }
 
 /// Another spelling of the flag `of`, which help texts do not show.
@@ -174,6 +177,11 @@ const fn comes_first(a: &str, b: &str) -> bool {
 }
 
 impl Flag {
+    /// Help texts do not show the flag.
+    pub(crate) const fn hidden(self) -> Self {
+        Self { hidden: true, ..self }
+    }
+
     /// The flag has no effect, and a real Docker would show none either.
     pub(crate) const fn unseen(self) -> Self {
         Self { effect: Effect::Unseen, ..self }
@@ -297,6 +305,36 @@ pub(crate) fn parse(
     words: &[String],
     interspersed: bool,
 ) -> Result<Parsed, String> {
+    parse_by(named, flags, words, interspersed)
+}
+
+/// Like [`parse`], but as docopt does: flags stand first, and the beginning of a long name is
+/// enough if no other flag begins so.
+pub(crate) fn parse_abbreviated(
+    flags: &'static [Flag],
+    words: &[String],
+) -> Result<Parsed, String> {
+    let find = |flags: &'static [Flag], name: &str| {
+        let shown = flags.iter().chain([&HELP]).filter(|flag| !flag.hidden);
+        let mut begun = shown.filter(|flag| flag.long.starts_with(name));
+        named(flags, name).or(begun.next().filter(|_| begun.next().is_none()))
+    };
+    parse_by(find, flags, words, false)
+}
+
+/// Finds the flag that the name behind `--` means.
+type Find = fn(&'static [Flag], &str) -> Option<&'static Flag>;
+
+fn named(flags: &'static [Flag], name: &str) -> Option<&'static Flag> {
+    flags.iter().chain([&HELP]).find(|flag| flag.long == name)
+}
+
+fn parse_by(
+    find: Find,
+    flags: &'static [Flag],
+    words: &[String],
+    interspersed: bool,
+) -> Result<Parsed, String> {
     let mut parsed = Parsed::default();
     let mut rest = words.iter();
     while let Some(word) = rest.next() {
@@ -310,7 +348,7 @@ pub(crate) fn parse(
             parsed.args.extend(rest.cloned());
             break;
         } else if let Some(long) = word.strip_prefix("--") {
-            long_flag(flags, word, long, &mut rest, &mut parsed)?;
+            long_flag(find, flags, word, long, &mut rest, &mut parsed)?;
         } else {
             short_flags(flags, word, &mut rest, &mut parsed)?;
         }
@@ -321,6 +359,7 @@ pub(crate) fn parse(
 type Words<'a> = std::slice::Iter<'a, String>;
 
 fn long_flag(
+    find: Find,
     flags: &'static [Flag],
     word: &str,
     long: &str,
@@ -334,8 +373,7 @@ fn long_flag(
         Some((name, value)) => (name, Some(value.to_owned())),
         None => (long, None),
     };
-    let known = flags.iter().chain([&HELP]).find(|flag| flag.long == name);
-    let flag = known.ok_or_else(|| format!("unknown flag: --{name}"))?;
+    let flag = find(flags, name).ok_or_else(|| format!("unknown flag: --{name}"))?;
     let value = match value {
         Some(value) => value,
         None if flag.kind == Kind::Bool => "true".to_owned(),

@@ -105,6 +105,15 @@ fn subcommands(path: &str) -> String {
 
 fn options(cx: &Cx<'_>, flags: &[Flag], all: bool) -> String {
     let columns = if cx.env.stdin_tty && cx.env.columns > 0 { cx.env.columns } else { 80 };
+    options_within(usize::try_from(columns).unwrap_or(80).saturating_sub(1), flags, all)
+}
+
+/// The options of a help text whose lines may be of any length.
+pub(crate) fn unwrapped_options(flags: &[Flag]) -> String {
+    options_within(usize::MAX, flags, false)
+}
+
+fn options_within(columns: usize, flags: &[Flag], all: bool) -> String {
     let lines: Vec<(String, &str)> = flags
         .iter()
         .filter(|flag| all || !flag.hidden)
@@ -114,7 +123,6 @@ fn options(cx: &Cx<'_>, flags: &[Flag], all: bool) -> String {
         return String::new();
     }
     let longest = lines.iter().map(|(left, _)| left.len()).max().unwrap_or(0);
-    let columns = usize::try_from(columns).unwrap_or(80).saturating_sub(1);
     let mut text = "\nOptions:\n".to_owned();
     for (left, help) in lines {
         let line = format!("{left:longest$}   {}", wrap(longest + 3, columns, help));

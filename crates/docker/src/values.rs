@@ -147,9 +147,13 @@ pub(crate) fn check(kind: Kind, text: &str) -> Result<(), String> {
                        \"file://\", or \"registry://\"";
             fits.then_some(()).ok_or_else(|| why.to_owned())
         }
-        Kind::Str | Kind::List | Kind::Strings | Kind::GpuRequest | Kind::Pem | Kind::NodeAddr => {
-            Ok(())
-        }
+        Kind::Str
+        | Kind::List
+        | Kind::Strings
+        | Kind::GpuRequest
+        | Kind::Pem
+        | Kind::NodeAddr
+        | Kind::Named(_) => Ok(()),
     }
 }
 

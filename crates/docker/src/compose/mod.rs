@@ -4,7 +4,7 @@
 //!
 //! | module | what it does |
 //! |---|---|
-//! | `words` | command lines, read by the help texts `old.txt` and `plugin.txt` |
+//! | `words` | command lines, and both programs' commands, flags and help |
 //! | `find` | which files the crate `compose` is to read |
 //! | `config` | the project as YAML |
 //! | `container`, `resources`, `images`, `plan` | what a service needs from the daemon |
@@ -149,11 +149,11 @@ fn carry_out(cx: &mut Cx<'_>, voice: Voice, line: &words::Line) -> Flow {
             return crate::command::not_modelled(&format!("compose --{flag}"));
         }
     }
-    cx.no_effect(|| line.without_effect());
+    cx.no_effect(|| line.without_effect.clone());
     match line.command {
         "version" => return show::version(cx, voice, flags),
         "help" => {
-            return words::help(flags.arg(0), Standalone).map(|text| cx.out(text)).or_else(fail);
+            return words::help(flags.arg(0)).map(|text| cx.out(text)).or_else(fail);
         }
         "ls" => return show::projects(cx, flags),
         _ => {}
