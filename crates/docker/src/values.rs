@@ -168,12 +168,13 @@ fn narrow(text: &str, max: u64) -> Result<(), String> {
 
 /// Kernel parameters that a container has of its own (docker `opts.ValidateSysctl`).
 fn sysctl(text: &str) -> Result<(), String> {
-    const OF_IPC: &str = " msgmax msgmnb msgmni sem shmall shmmax shmmni shm_rmid_forced ";
+    const OF_IPC: &[&str] =
+        &["msgmax", "msgmnb", "msgmni", "sem", "shmall", "shmmax", "shmmni", "shm_rmid_forced"];
     let own = text.split_once('=').is_some_and(|(name, _)| {
         let ipc = name.strip_prefix("kernel.");
         name.starts_with("net.")
             || name.starts_with("fs.mqueue.")
-            || ipc.is_some_and(|name| OF_IPC.contains(&format!(" {name} ")))
+            || ipc.is_some_and(|name| OF_IPC.contains(&name))
     });
     own.then_some(()).ok_or_else(|| format!("sysctl '{text}' is not whitelisted"))
 }

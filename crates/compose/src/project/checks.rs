@@ -167,13 +167,20 @@ pub fn usable(
                 ));
             }
         }
-        let keys = "endpoint_mode labels update_config rollback_config restart_policy.delay \
-                    restart_policy.window resources.reservations.cpus";
+        let keys = [
+            "endpoint_mode",
+            "labels",
+            "update_config",
+            "rollback_config",
+            "restart_policy.delay",
+            "restart_policy.window",
+            "resources.reservations.cpus",
+        ];
         let has = |key: &&str| {
             let deploy = service.spec.get("deploy");
             key.split('.').fold(deploy, |value, name| value?.get(name)).is_some()
         };
-        let ignored = keys.split(' ').filter(has).collect::<Vec<_>>().join(", ");
+        let ignored = keys.into_iter().filter(has).collect::<Vec<_>>().join(", ");
         if !ignored.is_empty() {
             warnings.push(format!(
                 "The following deploy sub-keys are not supported and have been ignored: {ignored}"

@@ -19,10 +19,14 @@ const VERSIONS: &str = "You might be seeing this error because you're using the 
     format versions, see https://docs.docker.com/compose/compose-file/";
 
 /// Wrong keys of a service, each with the one that was meant.
-const HINTS: &str = "cpu_share:cpu_shares add_host:extra_hosts hosts:extra_hosts \
-    extra_host:extra_hosts device:devices link:links memory_swap:memswap_limit port:ports \
-    privilege:privileged priviliged:privileged privilige:privileged volume:volumes \
-    workdir:working_dir";
+#[rustfmt::skip]
+const HINTS: &[(&str, &str)] = &[
+    ("cpu_share", "cpu_shares"), ("add_host", "extra_hosts"), ("hosts", "extra_hosts"),
+    ("extra_host", "extra_hosts"), ("device", "devices"), ("link", "links"),
+    ("memory_swap", "memswap_limit"), ("port", "ports"), ("privilege", "privileged"),
+    ("priviliged", "privileged"), ("privilige", "privileged"), ("volume", "volumes"),
+    ("workdir", "working_dir"),
+];
 
 /// Checks the version and the sections, before variables are replaced. Gives whether the file
 /// has the first format, whose services stand at the top.
@@ -275,8 +279,7 @@ fn unknown(path: &[&str], place: &str, keys: &[&str]) -> String {
             "Invalid service name '{first}' - only [a-zA-Z0-9\\._\\-] characters are allowed"
         ),
         ["services", _] => {
-            let hint =
-                HINTS.split(' ').find_map(|hint| hint.strip_prefix(first)?.strip_prefix(':'));
+            let hint = HINTS.iter().find(|(wrong, _)| wrong == first).map(|(_, meant)| meant);
             let hint = hint.map_or(String::new(), |hint| format!(" (did you mean '{hint}'?)"));
             format!("Unsupported config option for {place}: '{first}'{hint}")
         }

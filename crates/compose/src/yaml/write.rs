@@ -12,9 +12,12 @@ use serde_json::Value;
 const WIDTH: usize = 80;
 
 /// Keys that the plugin writes before the others, in this order.
-const FIRST: &str = "name profiles services context dockerfile mode host_ip type source target \
-                     published protocol read_only test timeout interval networks volumes \
-                     secrets configs";
+#[rustfmt::skip]
+const FIRST: &[&str] = &[
+    "name", "profiles", "services", "context", "dockerfile", "mode", "host_ip", "type", "source",
+    "target", "published", "protocol", "read_only", "test", "timeout", "interval", "networks",
+    "volumes", "secrets", "configs",
+];
 
 /// The text of a value, with a last line break.
 #[must_use]
@@ -45,8 +48,7 @@ impl Writer {
                         && (indent != 4 || matches!(key, "profiles" | "name"))
                         && indent != 2
                 };
-                let rank =
-                    |key: &str| FIRST.split(' ').position(|first| first == key && ranked(key));
+                let rank = |key: &str| FIRST.iter().position(|first| *first == key && ranked(key));
                 let mut keys: Vec<&String> = map.keys().collect();
                 keys.sort_by_cached_key(|key| (rank(key).unwrap_or(usize::MAX), *key));
                 for (key, value) in keys.into_iter().filter_map(|key| Some((key, map.get(key)?))) {

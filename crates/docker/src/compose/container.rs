@@ -18,17 +18,29 @@ use compose::syntax::{parse_bytes, shell_words};
 use compose::value::{flag, items, maps, sub, text, word, words};
 use serde_json::Value;
 
-/// Keys whose values are those of a flag. A key alone has the flag's name.
-const FLAGS: &str = "cap_add cap_drop cpu_period cpu_quota cpu_shares cpus cpuset:cpuset-cpus \
-    devices:device dns dns_opt:dns-option dns_search domainname environment:env expose \
-    external_links:link extra_hosts:add-host group_add hostname init labels:label \
-    logging.driver:log-driver logging.options:log-opt mac_address mem_limit:memory \
-    mem_reservation:memory-reservation memswap_limit:memory-swap oom_kill_disable oom_score_adj \
-    pids_limit privileged read_only restart runtime security_opt shm_size stdin_open:interactive \
-    stop_signal sysctls:sysctl tmpfs tty ulimits:ulimit user uts working_dir:workdir \
-    deploy.resources.limits.cpus:cpus deploy.resources.limits.memory:memory \
-    deploy.resources.limits.pids:pids-limit \
-    deploy.resources.reservations.memory:memory-reservation";
+/// Keys of a service, each with the flag of `docker create` that takes its values. Dots lead to
+/// a key within another.
+#[rustfmt::skip]
+const FLAGS: &[(&str, &str)] = &[
+    ("cap_add", "cap-add"), ("cap_drop", "cap-drop"), ("cpu_period", "cpu-period"),
+    ("cpu_quota", "cpu-quota"), ("cpu_shares", "cpu-shares"), ("cpus", "cpus"),
+    ("cpuset", "cpuset-cpus"), ("devices", "device"), ("dns", "dns"), ("dns_opt", "dns-option"),
+    ("dns_search", "dns-search"), ("domainname", "domainname"), ("environment", "env"),
+    ("expose", "expose"), ("external_links", "link"), ("extra_hosts", "add-host"),
+    ("group_add", "group-add"), ("hostname", "hostname"), ("init", "init"), ("labels", "label"),
+    ("logging.driver", "log-driver"), ("logging.options", "log-opt"),
+    ("mac_address", "mac-address"), ("mem_limit", "memory"),
+    ("mem_reservation", "memory-reservation"), ("memswap_limit", "memory-swap"),
+    ("oom_kill_disable", "oom-kill-disable"), ("oom_score_adj", "oom-score-adj"),
+    ("pids_limit", "pids-limit"), ("privileged", "privileged"), ("read_only", "read-only"),
+    ("restart", "restart"), ("runtime", "runtime"), ("security_opt", "security-opt"),
+    ("shm_size", "shm-size"), ("stdin_open", "interactive"), ("stop_signal", "stop-signal"),
+    ("sysctls", "sysctl"), ("tmpfs", "tmpfs"), ("tty", "tty"), ("ulimits", "ulimit"),
+    ("user", "user"), ("uts", "uts"), ("working_dir", "workdir"),
+    ("deploy.resources.limits.cpus", "cpus"), ("deploy.resources.limits.memory", "memory"),
+    ("deploy.resources.limits.pids", "pids-limit"),
+    ("deploy.resources.reservations.memory", "memory-reservation"),
+];
 
 /// The most flags that a service may come to.
 const MOST_WORDS: usize = 10_000;
@@ -97,13 +109,12 @@ impl Run<'_> {
     pub(super) fn create_words(&self, spec: &Dict) -> Result<Parsed, String> {
         let mut all = Vec::new();
         let mut add = |flag: &str, value: String| all.push(format!("--{flag}={value}"));
-        for pair in FLAGS.split(' ') {
-            let (path, flag) = pair.split_once(':').unwrap_or((pair, pair));
-            let (flag, mut path) = (flag.replace('_', "-"), path.split('.'));
+        for &(path, flag) in FLAGS {
+            let mut path = path.split('.');
             let first = path.next().and_then(|key| spec.get(key));
             match path.fold(first, |value, key| value?.get(key)) {
                 None | Some(Value::Null) => {}
-                Some(Value::Array(list)) => list.iter().for_each(|item| add(&flag, word(item))),
+                Some(Value::Array(list)) => list.iter().for_each(|item| add(flag, word(item))),
                 Some(Value::Object(map)) => {
                     for (name, value) in map.iter().filter(|(_, value)| !value.is_null()) {
                         let between = if flag == "add-host" { ':' } else { '=' };
@@ -111,10 +122,10 @@ impl Run<'_> {
                             Value::Object(_) => format!("{}:{}", value["soft"], value["hard"]),
                             value => word(value),
                         };
-                        add(&flag, format!("{name}{between}{value}"));
+                        add(flag, format!("{name}{between}{value}"));
                     }
                 }
-                Some(value) => add(&flag, word(value)),
+                Some(value) => add(flag, word(value)),
             }
         }
         if let Some(policy) = sub(spec, "deploy").and_then(|deploy| sub(deploy, "restart_policy")) {
@@ -296,4 +307,20 @@ pub(super) fn creation(name: &str, mut config: ContainerConfig) -> Vec<Request> 
     };
     let create = Request::ContainerCreate { name: name.to_owned(), config: Box::new(config) };
     [create].into_iter().chain(others.into_iter().map(connect)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use compose::schema::{FILE, PLUGIN};
+
+    #[test]
+    fn each_row_has_a_key_of_the_schema_and_a_flag_of_create() {
+        let service = FILE.field("services", PLUGIN).unwrap().entries.unwrap().1;
+        let flags = crate::container::create::COMMAND.flags;
+        for (path, flag) in super::FLAGS {
+            let key = path.split('.').try_fold(service, |schema, key| schema.field(key, PLUGIN));
+            assert!(key.is_some(), "no service has the key {path}");
+            assert!(flags.iter().any(|known| known.long == *flag), "create has no --{flag}");
+        }
+    }
 }

@@ -29,12 +29,15 @@ const NO_FILE: &str = "
 
 /// Commands that need no more than the containers: `docker-compose` does not warn of variables
 /// for them, and the plugin does without a file if the project is named.
-const OF_CONTAINERS: &str = "events exec kill logs pause ps restart rm start stop top unpause";
+const OF_CONTAINERS: &[&str] = &[
+    "events", "exec", "kill", "logs", "pause", "ps", "restart", "rm", "start", "stop", "top",
+    "unpause",
+];
 
 /// The project that a command line means.
 pub(super) fn project(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Project> {
     let (global, cwd) = (&line.global, &cx.env.cwd.clone());
-    let simple = OF_CONTAINERS.split(' ').any(|command| command == line.command);
+    let simple = OF_CONTAINERS.contains(&line.command);
     let mut names = global.list("file");
     let first_dir = |names: &[String]| match (global.get("project-directory"), names.first()) {
         (Some(dir), _) => absolute(cwd, dir),
@@ -166,8 +169,8 @@ fn environment(cx: &mut Cx<'_>, voice: Voice, files: Vec<String>, dir: &str) -> 
 /// The file of a usual name in a folder or above it, and its override.
 fn usual(cx: &mut Cx<'_>, voice: Voice, start: &str) -> Flow<Vec<String>> {
     let order = voice.pick(
-        "docker-compose.yml docker-compose.yaml compose.yml compose.yaml",
-        "compose.yaml compose.yml docker-compose.yml docker-compose.yaml",
+        ["docker-compose.yml", "docker-compose.yaml", "compose.yml", "compose.yaml"],
+        ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"],
     );
     let mut shown = start.to_owned();
     loop {
@@ -175,7 +178,7 @@ fn usual(cx: &mut Cx<'_>, voice: Voice, start: &str) -> Flow<Vec<String>> {
         let listing = cx.read_file(&format!("{dir}/"))?.unwrap_or_default();
         let listing = String::from_utf8_lossy(&listing);
         let there = |name: &String| listing.lines().any(|line| line == name);
-        let found: Vec<String> = order.split(' ').map(str::to_owned).filter(there).collect();
+        let found: Vec<String> = order.into_iter().map(str::to_owned).filter(there).collect();
         let Some(first) = found.first() else {
             if folder(&dir) == dir || shown.len() > 1000 {
                 return Ok(Vec::new());
@@ -189,7 +192,7 @@ fn usual(cx: &mut Cx<'_>, voice: Voice, start: &str) -> Flow<Vec<String>> {
             voice.warn(cx, &format!("Found multiple config files with supported names: {all}"));
             voice.warn(cx, &format!("Using {}{}", told(first), voice.pick("\n", "")));
         }
-        let over = order.split(' ').map(|name| name.replace(".y", ".override.y")).find(there);
+        let over = order.into_iter().map(|name| name.replace(".y", ".override.y")).find(there);
         return Ok([first]
             .into_iter()
             .chain(&over)

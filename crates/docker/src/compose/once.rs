@@ -52,9 +52,15 @@ impl Run<'_> {
             ));
         }
         let mut over = Dict::new();
-        let lists = "env:environment label:labels publish:ports volume:volumes \
-                     cap-add:cap_add cap-drop:cap_drop";
-        for (flag, key) in lists.split(' ').filter_map(|pair| pair.split_once(':')) {
+        let lists = [
+            ("env", "environment"),
+            ("label", "labels"),
+            ("publish", "ports"),
+            ("volume", "volumes"),
+            ("cap-add", "cap_add"),
+            ("cap-drop", "cap_drop"),
+        ];
+        for (flag, key) in lists {
             over.extend(flags.changed(flag).then(|| (key.to_owned(), flags.list(flag).into())));
         }
         for (flag, key) in

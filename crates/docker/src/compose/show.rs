@@ -41,11 +41,17 @@ fn table(cx: &mut Cx<'_>, program: Program, rows: &[Vec<String>]) {
 }
 
 /// The plugin's `--format json` for a table; `keys` take the place of its headings.
-fn table_or_json(cx: &mut Cx<'_>, voice: Voice, flags: &Parsed, keys: &str, rows: &[Vec<String>]) {
+fn table_or_json(
+    cx: &mut Cx<'_>,
+    voice: Voice,
+    flags: &Parsed,
+    keys: &[&str],
+    rows: &[Vec<String>],
+) {
     if flags.str("format") != "json" {
         return table(cx, voice.program, rows);
     }
-    let object = |row: &Vec<String>| -> Value { keys.split(' ').zip(row.clone()).collect() };
+    let object = |row: &Vec<String>| -> Value { keys.iter().copied().zip(row.clone()).collect() };
     cx.line(rows.iter().skip(1).map(object).collect::<Value>().to_string());
 }
 
@@ -205,7 +211,13 @@ impl Run<'_> {
             let id = units::short_id(&image.id.to_string());
             rows.push(owned(&[member.name(), repository, tag, &id, &size]));
         }
-        table_or_json(cx, self.voice, self.flags, "ContainerName Repository Tag ID Size", &rows);
+        table_or_json(
+            cx,
+            self.voice,
+            self.flags,
+            &["ContainerName", "Repository", "Tag", "ID", "Size"],
+            &rows,
+        );
         Ok(())
     }
 
@@ -296,7 +308,7 @@ pub(super) fn projects(cx: &mut Cx<'_>, flags: &Parsed) -> Flow {
     if flags.bool("quiet") {
         rows.iter().skip(1).filter_map(|row| row.first()).for_each(|name| cx.line(name));
     } else {
-        table_or_json(cx, Voice::default(), flags, "Name Status ConfigFiles", &rows);
+        table_or_json(cx, Voice::default(), flags, &["Name", "Status", "ConfigFiles"], &rows);
     }
     Ok(())
 }

@@ -70,10 +70,21 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     }
 }
 
-const LOG_DRIVERS: &str =
-    "awslogs fluentd gcplogs gelf journald json-file local logentries splunk syslog";
+const LOG_DRIVERS: &[&str] = &[
+    "awslogs",
+    "fluentd",
+    "gcplogs",
+    "gelf",
+    "journald",
+    "json-file",
+    "local",
+    "logentries",
+    "splunk",
+    "syslog",
+];
 
 fn text(info: &SystemInfo, user: Option<String>) -> String {
+    let log_drivers = LOG_DRIVERS.join(" ");
     let user = user.map(|user| format!(" Username: {user}\n")).unwrap_or_default();
     let mut text = format!(
         " Containers: {}\n  Running: {}\n  Paused: {}\n  Stopped: {}\n Images: {}\n \
@@ -81,7 +92,7 @@ fn text(info: &SystemInfo, user: Option<String>) -> String {
          Supports d_type: true\n  Native Overlay Diff: true\n  userxattr: false\n \
          Logging Driver: json-file\n Cgroup Driver: cgroupfs\n Cgroup Version: 1\n \
          Plugins:\n  Volume: local\n  Network: bridge host ipvlan macvlan null overlay\n  \
-         Log: {LOG_DRIVERS}\n",
+         Log: {log_drivers}\n",
         info.containers,
         info.containers_running,
         info.containers_paused,
@@ -237,7 +248,7 @@ fn data(info: &SystemInfo) -> Value {
             "Volume": ["local"],
             "Network": ["bridge", "host", "ipvlan", "macvlan", "null", "overlay"],
             "Authorization": null,
-            "Log": LOG_DRIVERS.split(' ').collect::<Vec<_>>(),
+            "Log": LOG_DRIVERS,
         },
         "Debug": false,
         "LoggingDriver": "json-file",

@@ -8,11 +8,16 @@
 use api::{HostConfig, Labels};
 
 /// Names of the kernel's capabilities, without `CAP_`.
-const CAPABILITIES: &str = "AUDIT_CONTROL AUDIT_READ AUDIT_WRITE BLOCK_SUSPEND BPF \
-    CHECKPOINT_RESTORE CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID IPC_LOCK IPC_OWNER KILL \
-    LEASE LINUX_IMMUTABLE MAC_ADMIN MAC_OVERRIDE MKNOD NET_ADMIN NET_BIND_SERVICE NET_BROADCAST \
-    NET_RAW PERFMON SETFCAP SETGID SETPCAP SETUID SYSLOG SYS_ADMIN SYS_BOOT SYS_CHROOT SYS_MODULE \
-    SYS_NICE SYS_PACCT SYS_PTRACE SYS_RAWIO SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG WAKE_ALARM";
+#[rustfmt::skip]
+const CAPABILITIES: &[&str] = &[
+    "AUDIT_CONTROL", "AUDIT_READ", "AUDIT_WRITE", "BLOCK_SUSPEND", "BPF", "CHECKPOINT_RESTORE",
+    "CHOWN", "DAC_OVERRIDE", "DAC_READ_SEARCH", "FOWNER", "FSETID", "IPC_LOCK", "IPC_OWNER", "KILL",
+    "LEASE", "LINUX_IMMUTABLE", "MAC_ADMIN", "MAC_OVERRIDE", "MKNOD", "NET_ADMIN",
+    "NET_BIND_SERVICE", "NET_BROADCAST", "NET_RAW", "PERFMON", "SETFCAP", "SETGID", "SETPCAP",
+    "SETUID", "SYSLOG", "SYS_ADMIN", "SYS_BOOT", "SYS_CHROOT", "SYS_MODULE", "SYS_NICE",
+    "SYS_PACCT", "SYS_PTRACE", "SYS_RAWIO", "SYS_RESOURCE", "SYS_TIME", "SYS_TTY_CONFIG",
+    "WAKE_ALARM",
+];
 
 /// Devices of every machine.
 const DEVICES: [&str; 9] = [
@@ -37,7 +42,7 @@ pub(super) fn check_capabilities(host: &HostConfig) -> Result<(), String> {
         for name in names {
             let name = name.to_uppercase();
             let bare = name.strip_prefix("CAP_").unwrap_or(&name);
-            if name != "ALL" && !CAPABILITIES.split_whitespace().any(|known| known == bare) {
+            if name != "ALL" && !CAPABILITIES.contains(&bare) {
                 return Err(format!("invalid {what}: unknown capability: \"CAP_{bare}\""));
             }
         }
@@ -123,14 +128,18 @@ pub(super) fn check_open_files(host: &HostConfig) -> Result<(), String> {
 /// Options of `--tmpfs` (moby `daemon/volumes_unix.go`, `tmpfsOptions`) and the namespaces that are
 /// asked for (`oci_linux.go`, `WithNamespaces`).
 pub(in crate::engine) fn check_places(host: &HostConfig) -> Result<(), String> {
-    const FLAGS: &str = " async atime bind defaults dev diratime dirsync exec iversion loud mand \
-        noatime nodev nodiratime noexec noiversion nomand norelatime nostrictatime nosuid private \
-        rbind relatime remount ro rprivate rshared rslave runbindable rw shared silent slave \
-        strictatime suid sync unbindable ";
+    #[rustfmt::skip]
+    const FLAGS: &[&str] = &[
+        "async", "atime", "bind", "defaults", "dev", "diratime", "dirsync", "exec", "iversion",
+        "loud", "mand", "noatime", "nodev", "nodiratime", "noexec", "noiversion", "nomand",
+        "norelatime", "nostrictatime", "nosuid", "private", "rbind", "relatime", "remount", "ro",
+        "rprivate", "rshared", "rslave", "runbindable", "rw", "shared", "silent", "slave",
+        "strictatime", "suid", "sync", "unbindable",
+    ];
     for options in host.tmpfs.values().filter(|options| !options.is_empty()) {
         let known = |word: &&str| match word.split_once('=') {
             Some((key, _)) => matches!(key, "size" | "mode" | "uid" | "gid" | "nr_inodes"),
-            None => FLAGS.contains(&format!(" {word} ")),
+            None => FLAGS.contains(word),
         };
         if let Some(odd) = options.split(',').find(|word| !known(word)) {
             let parts: Vec<String> = odd.splitn(2, '=').map(|part| format!("{part:?}")).collect();

@@ -8,17 +8,17 @@ use os::files::FileTree;
 use sim::Streams;
 
 /// Words of a mode; of each row one at most.
-const MODES: [&str; 5] = [
-    " rw ro ",
-    " z Z ",
-    " private rprivate slave rslave shared rshared ",
-    " nocopy ",
-    " consistent cached delegated ",
+const MODES: [&[&str]; 5] = [
+    &["rw", "ro"],
+    &["z", "Z"],
+    &["private", "rprivate", "slave", "rslave", "shared", "rshared"],
+    &["nocopy"],
+    &["consistent", "cached", "delegated"],
 ];
 
 /// `ro,z`.
 fn is_mode(mode: &str) -> bool {
-    let row = |word: &str| MODES.iter().position(|row| row.contains(&format!(" {word} ")));
+    let row = |word: &str| MODES.iter().position(|row| row.contains(&word));
     let rows: Vec<Option<usize>> = mode.split(',').map(row).collect();
     mode.is_empty()
         || rows
@@ -34,7 +34,7 @@ pub(in crate::engine) fn check_volumes_from(wish: &str) -> Result<(), String> {
     }
     let mode = wish.split_once(':').map_or("rw", |(_, mode)| mode);
     let foreign = |word: &str| [MODES[2], MODES[3]].iter().any(|row| row.contains(word));
-    if !is_mode(mode) || mode.split(',').any(|word| foreign(&format!(" {word} "))) {
+    if !is_mode(mode) || mode.split(',').any(|word| foreign(&word)) {
         return Err(format!("invalid mode: {mode}"));
     }
     Ok(())

@@ -5,15 +5,28 @@ use api::Timestamp;
 use apps::program::{put, write};
 use os::files::FileTree;
 
-const TOOLS: &str = "ash cat cp cut date echo env false grep head hostname id ip kill ls mkdir mv \
-    nc nslookup ping ps pwd rm sed sh sleep sort tail top touch true wc wget whoami";
+#[rustfmt::skip]
+const TOOLS: &[&str] = &[
+    "ash", "cat", "cp", "cut", "date", "echo", "env", "false", "grep", "head", "hostname", "id",
+    "ip", "kill", "ls", "mkdir", "mv", "nc", "nslookup", "ping", "ps", "pwd", "rm", "sed", "sh",
+    "sleep", "sort", "tail", "top", "touch", "true", "wc", "wget", "whoami",
+];
 
-const FOLDERS: &str = "/dev /home /lib /media /mnt /opt /proc /root /run /sbin /srv /sys /tmp \
-    /usr/bin /usr/lib /usr/local/bin /usr/sbin /usr/share /var/log /var/tmp";
+#[rustfmt::skip]
+const FOLDERS: &[&str] = &[
+    "/dev", "/home", "/lib", "/media", "/mnt", "/opt", "/proc", "/root", "/run", "/sbin", "/srv",
+    "/sys", "/tmp", "/usr/bin", "/usr/lib", "/usr/local/bin", "/usr/sbin", "/usr/share", "/var/log",
+    "/var/tmp",
+];
 
 /// Releases of Debian and of Ubuntu.
-const CODENAMES: &str = "7=wheezy 8=jessie 9=stretch 10=buster 11=bullseye 12=bookworm 13=trixie \
-    14.04=trusty 16.04=xenial 18.04=bionic 20.04=focal 22.04=jammy 24.04=noble 26.04=resolute";
+#[rustfmt::skip]
+const CODENAMES: &[(&str, &str)] = &[
+    ("7", "wheezy"), ("8", "jessie"), ("9", "stretch"), ("10", "buster"), ("11", "bullseye"),
+    ("12", "bookworm"), ("13", "trixie"), ("14.04", "trusty"), ("16.04", "xenial"),
+    ("18.04", "bionic"), ("20.04", "focal"), ("22.04", "jammy"), ("24.04", "noble"),
+    ("26.04", "resolute"),
+];
 
 /// The id of a distribution, its name, and the version that other images are built on.
 const SYSTEMS: [(&str, &str, &str); 10] = [
@@ -30,7 +43,7 @@ const SYSTEMS: [(&str, &str, &str); 10] = [
 ];
 
 fn releases() -> impl Iterator<Item = (&'static str, &'static str)> {
-    CODENAMES.split(' ').filter_map(|pair| pair.split_once('='))
+    CODENAMES.iter().copied()
 }
 
 /// The version of Debian or of Ubuntu that has this name.
@@ -45,11 +58,11 @@ pub(super) fn base(id: &str, version: &str) -> FileTree {
     if id == "scratch" {
         return tree;
     }
-    for dir in FOLDERS.split(' ') {
+    for dir in FOLDERS {
         let _made = tree.mkdir_all(dir, Timestamp(0));
     }
     let bash = !matches!(id, "alpine" | "busybox");
-    for tool in TOOLS.split(' ').chain(bash.then_some("bash")) {
+    for tool in TOOLS.iter().copied().chain(bash.then_some("bash")) {
         put(&mut tree, &format!("/bin/{tool}"), &format!("tool {tool}"));
     }
     let shell = if bash { "bash" } else { "sh" };
