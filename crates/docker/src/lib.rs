@@ -59,6 +59,7 @@ mod secret;
 mod service;
 mod stack;
 mod stdin;
+mod stored;
 mod sub;
 mod swarm;
 mod system;

@@ -3,7 +3,8 @@
 //! Docker: `cli/command/config/create.go`.
 
 use crate::prelude::*;
-use api::{Annotations, ConfigSpec};
+use crate::stored;
+use api::ConfigSpec;
 
 static FLAGS: &[Flag] = &[
     short('l', "label", Kind::Label, "Config labels"),
@@ -23,17 +24,9 @@ pub(crate) const COMMAND: Command = Command {
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let data = objects::content(cx, parsed.arg(1), "read ")?;
     let spec = ConfigSpec {
-        annotations: Annotations {
-            name: parsed.arg(0).to_owned(),
-            labels: objects::labels_from(&parsed.list("label")),
-        },
+        annotations: stored::annotations(parsed),
         data,
         templating: parsed.str("template-driver").to_owned(),
     };
-    let Response::Created { id, .. } = cx.ask(Request::ConfigCreate { spec: Box::new(spec) })?
-    else {
-        return confused();
-    };
-    cx.line(id);
-    Ok(())
+    stored::create(cx, Request::ConfigCreate { spec: Box::new(spec) })
 }

@@ -3,6 +3,7 @@
 //! Docker: `cli/command/config/ls.go`.
 
 use crate::prelude::*;
+use crate::stored;
 
 static FLAGS: &[Flag] = &[
     short('f', "filter", Kind::Filter, "Filter output based on conditions provided"),
@@ -27,20 +28,9 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         return confused();
     };
     configs.sort_by(|a, b| units::natural_cmp(&a.spec.annotations.name, &b.spec.annotations.name));
-    let now = cx.now();
     let rows = configs
         .iter()
-        .map(|config| {
-            let ago = |at| format!("{} ago", units::age(now, at));
-            Row::from([
-                ("ID", config.id.as_str().into()),
-                ("Name", config.spec.annotations.name.clone().into()),
-                ("CreatedAt", ago(config.meta.created_at).into()),
-                ("UpdatedAt", ago(config.meta.updated_at).into()),
-                ("Labels", objects::join_labels(&config.spec.annotations.labels).into()),
-                ("Label", crate::format::inspect::labels(&config.spec.annotations.labels)),
-            ])
-        })
+        .map(|config| stored::row(cx, config.id.as_str(), &config.meta, &config.spec.annotations))
         .collect();
     let listing = Listing {
         type_name: "*config.configContext",

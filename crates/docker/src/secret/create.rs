@@ -3,7 +3,8 @@
 //! Docker: `cli/command/secret/create.go`.
 
 use crate::prelude::*;
-use api::{Annotations, SecretSpec};
+use crate::stored;
+use api::SecretSpec;
 
 static FLAGS: &[Flag] = &[
     short('d', "driver", Kind::Str, "Secret driver"),
@@ -31,18 +32,10 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         None => Vec::new(),
     };
     let spec = SecretSpec {
-        annotations: Annotations {
-            name: parsed.arg(0).to_owned(),
-            labels: objects::labels_from(&parsed.list("label")),
-        },
+        annotations: stored::annotations(parsed),
         data,
         driver: driver.to_owned(),
         templating: parsed.str("template-driver").to_owned(),
     };
-    let Response::Created { id, .. } = cx.ask(Request::SecretCreate { spec: Box::new(spec) })?
-    else {
-        return confused();
-    };
-    cx.line(id);
-    Ok(())
+    stored::create(cx, Request::SecretCreate { spec: Box::new(spec) })
 }

@@ -3,6 +3,7 @@
 //! Docker: `cli/command/secret/ls.go`.
 
 use crate::prelude::*;
+use crate::stored;
 
 static FLAGS: &[Flag] = &[
     short('f', "filter", Kind::Filter, "Filter output based on conditions provided"),
@@ -27,20 +28,13 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         return confused();
     };
     secrets.sort_by(|a, b| units::natural_cmp(&a.spec.annotations.name, &b.spec.annotations.name));
-    let now = cx.now();
     let rows = secrets
         .iter()
         .map(|secret| {
-            let ago = |at| format!("{} ago", units::age(now, at));
-            Row::from([
-                ("ID", secret.id.as_str().into()),
-                ("Name", secret.spec.annotations.name.clone().into()),
-                ("Driver", secret.spec.driver.clone().into()),
-                ("CreatedAt", ago(secret.meta.created_at).into()),
-                ("UpdatedAt", ago(secret.meta.updated_at).into()),
-                ("Labels", objects::join_labels(&secret.spec.annotations.labels).into()),
-                ("Label", crate::format::inspect::labels(&secret.spec.annotations.labels)),
-            ])
+            let mut row =
+                stored::row(cx, secret.id.as_str(), &secret.meta, &secret.spec.annotations);
+            row.extend([("Driver", secret.spec.driver.clone().into())]);
+            row
         })
         .collect();
     let listing = Listing {
