@@ -1,7 +1,7 @@
 //! What one engine knows: containers, images, networks and volumes outside the swarm's store
 //! (moby `api/types`). Durations are nanoseconds, sizes bytes.
 
-use crate::{ContainerId, Digest, HealthConfig, Labels, Mount, Protocol, Timestamp};
+use crate::{ContainerId, Digest, HealthConfig, Labels, Mount, Protocol, Timestamp, Ulimit};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -80,8 +80,45 @@ pub struct HostConfig {
     /// Empty: the daemon's own.
     pub runtime: String,
     pub security_opt: Vec<String>,
-    /// Values that only the daemon and its kernel look at, by the name of their flag.
-    pub limits: Labels,
+    pub blkio_weight: u64,
+    pub cpu_period_us: i64,
+    pub cpu_quota_us: i64,
+    /// Numbers and ranges, such as `0-3,5`.
+    pub cpuset_cpus: String,
+    pub cpuset_mems: String,
+    pub kernel_memory_bytes: i64,
+    pub oom_kill_disable: bool,
+    pub oom_score_adj: i64,
+    pub ulimits: Vec<Ulimit>,
+    pub dns_options: Vec<String>,
+    pub group_add: Vec<String>,
+    /// Namespaces: empty for the container's own, else `host` or `container:NAME`.
+    pub ipc_mode: String,
+    pub pid_mode: String,
+    pub uts_mode: String,
+    /// Empty: made from its address.
+    pub mac_address: String,
+    pub volume_driver: String,
+}
+
+/// What `docker update` changes in a [`HostConfig`]. What is absent stays as it is.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "the API's own field names")]
+pub struct HostUpdate {
+    /// The policy and its most retries.
+    pub restart: Option<(String, u32)>,
+    pub memory_bytes: Option<i64>,
+    pub memory_reservation_bytes: Option<i64>,
+    pub memory_swap_bytes: Option<i64>,
+    pub kernel_memory_bytes: Option<i64>,
+    pub nano_cpus: Option<i64>,
+    pub cpu_shares: Option<i64>,
+    pub cpu_period_us: Option<i64>,
+    pub cpu_quota_us: Option<i64>,
+    pub cpuset_cpus: Option<String>,
+    pub cpuset_mems: Option<String>,
+    pub blkio_weight: Option<u64>,
+    pub pids_limit: Option<i64>,
 }
 
 /// Host side of a published port.

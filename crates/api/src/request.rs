@@ -114,8 +114,7 @@ pub enum Request {
     },
     ContainerUpdate {
         container: String,
-        host: Box<crate::HostConfig>,
-        changed: BTreeSet<String>,
+        update: Box<crate::HostUpdate>,
     },
     ContainerInspect {
         container: String,

@@ -143,30 +143,20 @@ fn is_predefined(network: &str) -> bool {
     matches!(network, "default" | "bridge" | "host" | "none") || network.starts_with("container:")
 }
 
-/// Flags whose values only the daemon looks at.
-const LIMITS: [&str; 16] = [
-    "blkio-weight",
-    "cpu-period",
-    "cpu-quota",
-    "cpuset-cpus",
-    "cpuset-mems",
-    "dns-option",
-    "group-add",
-    "ipc",
-    "kernel-memory",
-    "mac-address",
-    "oom-kill-disable",
-    "oom-score-adj",
-    "pid",
-    "ulimit",
-    "uts",
-    "volume-driver",
-];
-
-/// Their values, by name.
-pub(crate) fn limits(parsed: &Parsed) -> api::Labels {
-    let given = LIMITS.iter().filter(|flag| parsed.changed(flag));
-    given.map(|flag| ((*flag).to_owned(), parsed.list(flag).join(" "))).collect()
+/// The limits that `docker build` takes too.
+pub(crate) fn limits(parsed: &Parsed) -> HostConfig {
+    let swap = parsed.get("memory-swap").and_then(|text| values::parse_swap(text).ok());
+    HostConfig {
+        memory_bytes: parsed.bytes("memory").unwrap_or(0),
+        memory_swap_bytes: swap.unwrap_or(0),
+        cpu_shares: parsed.i64("cpu-shares").unwrap_or(0),
+        cpu_period_us: parsed.i64("cpu-period").unwrap_or(0),
+        cpu_quota_us: parsed.i64("cpu-quota").unwrap_or(0),
+        cpuset_cpus: parsed.str("cpuset-cpus").to_owned(),
+        cpuset_mems: parsed.str("cpuset-mems").to_owned(),
+        ulimits: parsed.list("ulimit").iter().filter_map(|text| parse::ulimit(text).ok()).collect(),
+        ..HostConfig::default()
+    }
 }
 
 /// `on-failure:3` → (`on-failure`, 3).
@@ -226,7 +216,6 @@ fn host(parsed: &Parsed, port_bindings: Bindings, network_mode: String) -> Flow<
             mounts.push(Mount { kind, target: volume, volume_driver, ..Mount::default() });
         }
     }
-    let swap = parsed.get("memory-swap").and_then(|v| values::parse_swap(v).ok());
     let tmpfs = parsed
         .list("tmpfs")
         .iter()
@@ -247,11 +236,8 @@ fn host(parsed: &Parsed, port_bindings: Bindings, network_mode: String) -> Flow<
         privileged: parsed.bool("privileged"),
         read_only: parsed.bool("read-only"),
         init: parsed.changed("init").then(|| parsed.bool("init")),
-        memory_bytes: parsed.bytes("memory").unwrap_or(0),
         memory_reservation_bytes: parsed.bytes("memory-reservation").unwrap_or(0),
-        memory_swap_bytes: swap.unwrap_or(0),
         nano_cpus: parsed.get("cpus").and_then(|v| values::parse_cpus(v).ok()).unwrap_or(0),
-        cpu_shares: parsed.i64("cpu-shares").unwrap_or(0),
         pids_limit: parsed.i64("pids-limit").unwrap_or(0),
         dns: parsed.list("dns"),
         dns_search: parsed.list("dns-search"),
@@ -269,7 +255,18 @@ fn host(parsed: &Parsed, port_bindings: Bindings, network_mode: String) -> Flow<
         gpus: parsed.changed("gpus"),
         runtime: parsed.str("runtime").to_owned(),
         security_opt: options::ok(security_opt(parsed))?,
-        limits: limits(parsed),
+        blkio_weight: parsed.u64("blkio-weight").unwrap_or(0),
+        kernel_memory_bytes: parsed.bytes("kernel-memory").unwrap_or(0),
+        oom_kill_disable: parsed.bool("oom-kill-disable"),
+        oom_score_adj: parsed.i64("oom-score-adj").unwrap_or(0),
+        dns_options: parsed.list("dns-option"),
+        group_add: parsed.list("group-add"),
+        ipc_mode: parsed.str("ipc").to_owned(),
+        pid_mode: parsed.str("pid").to_owned(),
+        uts_mode: parsed.str("uts").to_owned(),
+        mac_address: parsed.str("mac-address").to_owned(),
+        volume_driver: parsed.str("volume-driver").to_owned(),
+        ..limits(parsed)
     })
 }
 

@@ -5,8 +5,7 @@
 use super::config::restart_policy;
 use crate::prelude::*;
 use crate::values;
-use api::HostConfig;
-use std::collections::BTreeSet;
+use api::HostUpdate;
 
 static FLAGS: &[Flag] = &[
     flag(
@@ -59,29 +58,24 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if parsed.values.is_empty() {
         return fail("you must provide one or more flags when using this command");
     }
-    let (policy, retries) = match restart_policy(parsed.str("restart")) {
-        Ok(policy) => policy,
-        Err(why) => return fail(why),
-    };
-    let swap = parsed.get("memory-swap").and_then(|v| values::parse_swap(v).ok());
-    let host = HostConfig {
-        restart_policy: policy,
-        restart_max_retries: retries,
-        memory_bytes: parsed.bytes("memory").unwrap_or(0),
-        memory_reservation_bytes: parsed.bytes("memory-reservation").unwrap_or(0),
-        memory_swap_bytes: swap.unwrap_or(0),
-        nano_cpus: parsed.get("cpus").and_then(|v| values::parse_cpus(v).ok()).unwrap_or(0),
-        cpu_shares: parsed.i64("cpu-shares").unwrap_or(0),
-        pids_limit: parsed.i64("pids-limit").unwrap_or(0),
-        limits: super::config::limits(parsed),
-        ..HostConfig::default()
-    };
-    let changed: BTreeSet<String> =
-        parsed.values.iter().map(|(flag, _)| (*flag).to_owned()).collect();
+    let update = Box::new(HostUpdate {
+        restart: parsed.get("restart").map(restart_policy).transpose()?,
+        memory_bytes: parsed.bytes("memory"),
+        memory_reservation_bytes: parsed.bytes("memory-reservation"),
+        memory_swap_bytes: parsed.get("memory-swap").and_then(|text| values::parse_swap(text).ok()),
+        kernel_memory_bytes: parsed.bytes("kernel-memory"),
+        nano_cpus: parsed.get("cpus").and_then(|text| values::parse_cpus(text).ok()),
+        cpu_shares: parsed.i64("cpu-shares"),
+        cpu_period_us: parsed.i64("cpu-period"),
+        cpu_quota_us: parsed.i64("cpu-quota"),
+        cpuset_cpus: parsed.get("cpuset-cpus").map(str::to_owned),
+        cpuset_mems: parsed.get("cpuset-mems").map(str::to_owned),
+        blkio_weight: parsed.u64("blkio-weight"),
+        pids_limit: parsed.i64("pids-limit"),
+    });
     let request = |container: &str| Request::ContainerUpdate {
         container: container.to_owned(),
-        host: Box::new(host.clone()),
-        changed: changed.clone(),
+        update: update.clone(),
     };
     objects::each_said_by_daemon(cx, &parsed.args, request)
 }

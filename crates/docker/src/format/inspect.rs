@@ -234,6 +234,10 @@ fn files(files: &[FileReference], kind: &str) -> Vec<Value> {
     files.iter().map(one).collect()
 }
 
+pub(super) fn ulimits(all: &[api::Ulimit]) -> Vec<Value> {
+    all.iter().map(|it| json!({ "Name": it.name, "Hard": it.hard, "Soft": it.soft })).collect()
+}
+
 fn container_spec(spec: &ContainerSpec) -> Value {
     let mut obj = Obj::new()
         .put("Image", spec.image.clone())
@@ -271,11 +275,6 @@ fn container_spec(spec: &ContainerSpec) -> Value {
         .opt("Nameservers", spec.dns.nameservers.clone())
         .opt("Search", spec.dns.search.clone())
         .opt("Options", spec.dns.options.clone());
-    let ulimits: Vec<Value> = spec
-        .ulimits
-        .iter()
-        .map(|u| json!({ "Name": u.name, "Hard": u.hard, "Soft": u.soft }))
-        .collect();
     obj.opt("Hosts", spec.hosts.clone())
         .put("DNSConfig", dns.done())
         .opt("Secrets", files(&spec.secrets, "Secret"))
@@ -284,7 +283,7 @@ fn container_spec(spec: &ContainerSpec) -> Value {
         .opt_labels("Sysctls", &spec.sysctls)
         .opt("CapabilityAdd", spec.capability_add.clone())
         .opt("CapabilityDrop", spec.capability_drop.clone())
-        .opt("Ulimits", ulimits)
+        .opt("Ulimits", ulimits(&spec.ulimits))
         .done()
 }
 

@@ -2,7 +2,6 @@
 
 use super::inspect::{self, Obj, labels};
 use super::units;
-use crate::service::parse;
 use api::{
     ContainerInspect, ContainerStatusWord as Word, EndpointSettings, HealthConfig, ImageInspect,
     NetworkResource, NetworkService, NetworkTask, PortBinding, Protocol, VolumeResource,
@@ -124,7 +123,7 @@ fn host_config(container: &ContainerInspect) -> Value {
     let mut security = host.security_opt.clone();
     security.extend(host.privileged.then(|| "label=disable".to_owned()));
     let devices: Vec<Value> = host.devices.iter().map(device).collect();
-    let obj = Obj::new()
+    let mut obj = Obj::new()
         .put("Binds", list(&host.binds))
         .put("ContainerIDFile", "")
         .put(
@@ -143,19 +142,21 @@ fn host_config(container: &ContainerInspect) -> Value {
             json!({ "Name": host.restart_policy, "MaximumRetryCount": host.restart_max_retries }),
         )
         .put("AutoRemove", host.auto_remove)
-        .put("VolumeDriver", "")
+        .put("VolumeDriver", host.volume_driver.clone())
         .put("VolumesFrom", list(&host.volumes_from))
         .put("CapAdd", list(&host.cap_add))
         .put("CapDrop", list(&host.cap_drop))
         .put("CgroupnsMode", "host")
         .put("Dns", given(&host.dns))
-        .put("DnsOptions", none())
+        .put("DnsOptions", given(&host.dns_options))
         .put("DnsSearch", given(&host.dns_search))
-        .put("ExtraHosts", list(&host.extra_hosts));
-    let mut obj = constant(obj, r#"{"GroupAdd":null,"IpcMode":"private","Cgroup":""}"#)
+        .put("ExtraHosts", list(&host.extra_hosts))
+        .put("GroupAdd", list(&host.group_add))
+        .put("IpcMode", if host.ipc_mode.is_empty() { "private" } else { &host.ipc_mode })
+        .put("Cgroup", "")
         .put("Links", list(&host.links))
-        .put("OomScoreAdj", 0)
-        .put("PidMode", "")
+        .put("OomScoreAdj", host.oom_score_adj)
+        .put("PidMode", host.pid_mode.clone())
         .put("Privileged", host.privileged)
         .put("PublishAllPorts", host.publish_all_ports)
         .put("ReadonlyRootfs", host.read_only)
@@ -163,7 +164,10 @@ fn host_config(container: &ContainerInspect) -> Value {
     if !host.tmpfs.is_empty() {
         obj = obj.put("Tmpfs", labels(&host.tmpfs));
     }
-    obj = constant(obj, r#"{"UTSMode":"","UsernsMode":"","ShmSize":67108864}"#);
+    obj = obj
+        .put("UTSMode", host.uts_mode.clone())
+        .put("UsernsMode", "")
+        .put("ShmSize", if host.shm_bytes > 0 { host.shm_bytes } else { 64 << 20 });
     if !host.sysctls.is_empty() {
         obj = obj.put("Sysctls", labels(&host.sysctls));
     }
@@ -174,25 +178,37 @@ fn host_config(container: &ContainerInspect) -> Value {
         .put("Memory", host.memory_bytes)
         .put("NanoCpus", host.nano_cpus)
         .put("CgroupParent", "")
-        .put("BlkioWeight", 0)
+        .put("BlkioWeight", host.blkio_weight)
         .put("BlkioWeightDevice", none());
     obj = constant(
         obj,
         r#"{"BlkioDeviceReadBps":null,"BlkioDeviceWriteBps":null,"BlkioDeviceReadIOps":null,
-        "BlkioDeviceWriteIOps":null,"CpuPeriod":0,"CpuQuota":0,"CpuRealtimePeriod":0,
-        "CpuRealtimeRuntime":0,"CpusetCpus":"","CpusetMems":""}"#,
+        "BlkioDeviceWriteIOps":null}"#,
     )
-    .put("Devices", if devices.is_empty() { none() } else { devices.into() });
-    obj = constant(
-        obj,
-        r#"{"DeviceCgroupRules":null,"DeviceRequests":null,"KernelMemory":0,"KernelMemoryTCP":0}"#,
-    )
+    .put("CpuPeriod", host.cpu_period_us)
+    .put("CpuQuota", host.cpu_quota_us)
+    .put("CpuRealtimePeriod", 0)
+    .put("CpuRealtimeRuntime", 0)
+    .put("CpusetCpus", host.cpuset_cpus.clone())
+    .put("CpusetMems", host.cpuset_mems.clone())
+    .put("Devices", if devices.is_empty() { none() } else { devices.into() })
+    .put("DeviceCgroupRules", Value::Null)
+    .put("DeviceRequests", Value::Null)
+    .put("KernelMemory", host.kernel_memory_bytes)
+    .put("KernelMemoryTCP", 0)
     .put("MemoryReservation", host.memory_reservation_bytes)
     .put("MemorySwap", host.memory_swap_bytes)
     .put("MemorySwappiness", Value::Null)
-    .put("OomKillDisable", false)
+    .put("OomKillDisable", host.oom_kill_disable)
     .put("PidsLimit", if host.pids_limit == 0 { Value::Null } else { host.pids_limit.into() })
-    .put("Ulimits", if task { json!([]) } else { Value::Null });
+    .put(
+        "Ulimits",
+        if task || !host.ulimits.is_empty() {
+            inspect::ulimits(&host.ulimits).into()
+        } else {
+            Value::Null
+        },
+    );
     obj =
         constant(obj, r#"{"CpuCount":0,"CpuPercent":0,"IOMaximumIOps":0,"IOMaximumBandwidth":0}"#);
     // a volume without a name is in the image's way of saying it, `Config.Volumes`
@@ -204,49 +220,10 @@ fn host_config(container: &ContainerInspect) -> Value {
     } else {
         constant(obj, GUARDED)
     };
-    if host.shm_bytes > 0 {
-        obj = obj.put("ShmSize", host.shm_bytes);
-    }
     if let Some(init) = host.init {
         obj = obj.put("Init", init);
     }
-    for (flag, value) in &host.limits {
-        if let Some((field, value)) = limit(flag, value) {
-            obj = obj.put(field, value);
-        }
-    }
     obj.done()
-}
-
-/// The field of a flag that the model only takes note of, and its value there.
-fn limit(flag: &str, value: &str) -> Option<(&'static str, Value)> {
-    let words = || value.split(' ').map(Value::from).collect::<Vec<_>>().into();
-    let number = || Value::from(value.parse::<i64>().unwrap_or(0));
-    Some(match flag {
-        "blkio-weight" => ("BlkioWeight", number()),
-        "cpu-period" => ("CpuPeriod", number()),
-        "cpu-quota" => ("CpuQuota", number()),
-        "cpuset-cpus" => ("CpusetCpus", value.into()),
-        "cpuset-mems" => ("CpusetMems", value.into()),
-        "dns-option" => ("DnsOptions", words()),
-        "group-add" => ("GroupAdd", words()),
-        "ipc" => ("IpcMode", value.into()),
-        "kernel-memory" => {
-            ("KernelMemory", compose::syntax::parse_bytes(value).unwrap_or(0).into())
-        }
-        "oom-kill-disable" => ("OomKillDisable", (value == "true").into()),
-        "oom-score-adj" => ("OomScoreAdj", number()),
-        "pid" => ("PidMode", value.into()),
-        "ulimit" => ("Ulimits", value.split(' ').filter_map(ulimit).collect::<Vec<_>>().into()),
-        "uts" => ("UTSMode", value.into()),
-        "volume-driver" => ("VolumeDriver", value.into()),
-        _ => return None,
-    })
-}
-
-fn ulimit(text: &str) -> Option<Value> {
-    let limit = parse::ulimit(text).ok()?;
-    Some(json!({ "Name": limit.name, "Hard": limit.hard, "Soft": limit.soft }))
 }
 
 fn config(container: &ContainerInspect) -> Value {

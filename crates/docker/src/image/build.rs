@@ -81,16 +81,11 @@ pub(crate) const OF_BUILDER: Command = Command { path: "builder build", ..COMMAN
 
 /// What the containers of the steps get.
 fn host(parsed: &Parsed) -> HostConfig {
-    let swap = parsed.get("memory-swap").and_then(|text| values::parse_swap(text).ok());
     HostConfig {
         network_mode: parsed.str("network").to_owned(),
         extra_hosts: parsed.list("add-host"),
-        memory_bytes: parsed.bytes("memory").unwrap_or(0),
-        memory_swap_bytes: swap.unwrap_or(0),
-        cpu_shares: parsed.i64("cpu-shares").unwrap_or(0),
-        limits: config::limits(parsed),
         log_driver: "none".to_owned(),
-        ..HostConfig::default()
+        ..config::limits(parsed)
     }
 }
 

@@ -2,8 +2,8 @@
 //! and the templates a spec may hold.
 
 use api::{
-    ContainerConfig, ContainerSpec, EndpointSettings, GenericResource, HostConfig, Labels, Mount,
-    MountKind, Network, NetworkId, NodeDescription, NodeId, PortBinding, PublishMode, Task, Ulimit,
+    ContainerConfig, ContainerSpec, EndpointSettings, GenericResource, HostConfig, Mount,
+    MountKind, Network, NetworkId, NodeDescription, NodeId, PortBinding, PublishMode, Task,
 };
 use serde_json::{Value, json};
 use share::Rc;
@@ -117,23 +117,13 @@ pub(super) fn container_config(
             sysctls: spec.sysctls.clone(),
             log_driver: driver.map(|driver| driver.name.clone()).unwrap_or_default(),
             log_options: driver.map(|driver| driver.options.clone()).unwrap_or_default(),
-            limits: flags(spec),
+            dns_options: spec.dns.options.clone(),
+            group_add: spec.groups.clone(),
+            ulimits: spec.ulimits.clone(),
             ..HostConfig::default()
         },
         ..ContainerConfig::default()
     }
-}
-
-/// What the engine knows by the names of `docker run`'s flags.
-fn flags(spec: &ContainerSpec) -> Labels {
-    let ulimit = |limit: &Ulimit| format!("{}={}:{}", limit.name, limit.soft, limit.hard);
-    let all = [
-        ("dns-option", spec.dns.options.join(" ")),
-        ("group-add", spec.groups.join(" ")),
-        ("ulimit", spec.ulimits.iter().map(ulimit).collect::<Vec<_>>().join(" ")),
-    ];
-    let given = all.into_iter().filter(|(_, value)| !value.is_empty());
-    given.map(|(flag, value)| (flag.to_owned(), value)).collect()
 }
 
 /// Which resources of its node a task was given: `DOCKER_RESOURCE_GPU=a,b`.

@@ -83,7 +83,7 @@ impl Engine {
             let name = wish.split(':').next().unwrap_or(wish);
             self.find(name).map_err(|error| ApiError { status: 400, ..error })?;
         }
-        if let Some(name) = host.limits.get("pid").and_then(|m| m.strip_prefix("container:")) {
+        if let Some(name) = host.pid_mode.strip_prefix("container:") {
             self.find(name).map_err(|error| ApiError { status: 400, ..error })?;
         }
         for wish in &host.links {
@@ -128,9 +128,8 @@ impl Engine {
             };
             let mut config = complete(*create.config, &image, id);
             self.pin_network_owner(&mut config);
-            let host = &config.host;
-            let mut warnings = super::limits::warnings(&host.limits, host.memory_bytes);
-            if config.host.limits.get("uts").is_some_and(|mode| mode == "host") {
+            let mut warnings = super::limits::warnings(&config.host);
+            if config.host.uts_mode == "host" {
                 config.hostname.clone_from(&self.facts.hostname);
             }
             if config.host.network_mode == "host" {
@@ -244,7 +243,7 @@ fn check_shared_network(config: &ContainerConfig) -> Result<(), String> {
         "dns and the network mode"
     } else if !host.extra_hosts.is_empty() {
         "custom host-to-IP mapping and the network mode"
-    } else if host.limits.contains_key("mac-address") {
+    } else if !host.mac_address.is_empty() {
         "mac-address and the network mode"
     } else if !host.port_bindings.is_empty() || host.publish_all_ports {
         "port publishing and the container type network mode"

@@ -105,18 +105,17 @@ pub(super) fn check_sysctls(sysctls: &Labels) -> Result<(), String> {
 /// runc sets the limit of open files before it has opened all of its own, and the kernel has a
 /// ceiling (`fs.nr_open`).
 pub(super) fn check_open_files(host: &HostConfig) -> Result<(), String> {
-    let limits = host.limits.get("ulimit").map_or("", String::as_str);
-    let limit = limits.split(' ').filter_map(|limit| limit.strip_prefix("nofile=")).next_back();
-    let limit = limit.unwrap_or_default();
-    let (soft, hard) = limit.split_once(':').unwrap_or((limit, limit));
+    let Some(limit) = host.ulimits.iter().rfind(|limit| limit.name == "nofile") else {
+        return Ok(());
+    };
     let filtered =
         !host.privileged && !host.security_opt.iter().any(|option| option == "seccomp=unconfined");
-    let why = match (soft.parse::<u64>(), hard.parse::<u64>()) {
-        (_, Ok(1_048_577..)) => {
+    let why = match (limit.soft, limit.hard) {
+        (_, 1_048_577..) => {
             "error during container init: error setting rlimits for ready process: error setting \
              rlimit type 7: operation not permitted"
         }
-        (Ok(..=10), _) if filtered => {
+        (0..=10, _) if filtered => {
             "error loading seccomp filter into kernel: error patching filter: error disassembling \
              original filter: error creating scratch pipe: pipe2: too many open files"
         }
@@ -146,9 +145,9 @@ pub(in crate::engine) fn check_places(host: &HostConfig) -> Result<(), String> {
             return Err(format!("invalid tmpfs option [{}]", parts.join(" ")));
         }
     }
-    match host.limits.get("ipc").map(String::as_str) {
-        None | Some("" | "host" | "none" | "private" | "shareable") => Ok(()),
-        Some(mode) if mode.starts_with("container:") => Ok(()),
-        Some(mode) => Err(format!("Invalid IPC mode: {mode}")),
+    match host.ipc_mode.as_str() {
+        "" | "host" | "none" | "private" | "shareable" => Ok(()),
+        mode if mode.starts_with("container:") => Ok(()),
+        mode => Err(format!("Invalid IPC mode: {mode}")),
     }
 }

@@ -10,7 +10,6 @@ use apps::{Input, Reaction};
 use os::signal;
 use share::Rc;
 use sim::Streams;
-use std::collections::BTreeSet;
 
 type Answer = Option<Result<Response, ApiError>>;
 
@@ -77,9 +76,7 @@ impl Engine {
                 self.remove(call, &container, force, volumes, now, rng)
             }
             R::ContainerRename { container, name } => self.rename(&container, &name, now),
-            R::ContainerUpdate { container, host, changed } => {
-                self.update(&container, &host, &changed, now)
-            }
+            R::ContainerUpdate { container, update } => self.update(&container, &update, now),
             R::ContainerWait { container, condition } => self.wait(call, &container, &condition),
             _ => Ok(Some(Response::Done)),
         };
@@ -496,11 +493,13 @@ impl Engine {
     fn update(
         &mut self,
         reference: &str,
-        host: &HostConfig,
-        changed: &BTreeSet<String>,
+        update: &api::HostUpdate,
         now: Timestamp,
     ) -> Result<Option<Response>, ApiError> {
         self.get(reference)?;
+        // The daemon checks the changes by themselves, without what the container has.
+        let host = &mut HostConfig::default();
+        super::limits::apply(update, host);
         self.check_resources(host)?;
         if !super::create::is_restart_policy(&host.restart_policy) {
             let why = format!("invalid restart policy '{}'", host.restart_policy);
@@ -518,28 +517,7 @@ impl Engine {
             );
             return Err(ApiError::new(409, why));
         }
-        let own = &mut Rc::make_mut(&mut container.config).host;
-        for key in changed {
-            match key.as_str() {
-                "memory" => own.memory_bytes = host.memory_bytes,
-                "memory-swap" => own.memory_swap_bytes = host.memory_swap_bytes,
-                "memory-reservation" => {
-                    own.memory_reservation_bytes = host.memory_reservation_bytes;
-                }
-                "cpus" => own.nano_cpus = host.nano_cpus,
-                "cpu-shares" => own.cpu_shares = host.cpu_shares,
-                "pids-limit" => own.pids_limit = host.pids_limit,
-                flag if host.limits.contains_key(flag) => {
-                    let value = host.limits.get(flag).cloned().unwrap_or_default();
-                    own.limits.insert(key.clone(), value);
-                }
-                "restart" => {
-                    own.restart_policy.clone_from(&host.restart_policy);
-                    own.restart_max_retries = host.restart_max_retries;
-                }
-                _ => {}
-            }
-        }
+        super::limits::apply(update, &mut Rc::make_mut(&mut container.config).host);
         self.container_event(now, id, "update", &[]);
         Ok(Some(Response::Done))
     }

@@ -2,7 +2,7 @@
 //! `daemon/daemon_unix.go`, `verifyPlatformContainerResources`).
 
 use crate::engine::Engine;
-use api::{ApiError, HostConfig, Labels};
+use api::{ApiError, HostConfig, HostUpdate};
 
 /// Smallest memory limit.
 const MIN_MEMORY: i64 = 6 * 1024 * 1024;
@@ -30,65 +30,83 @@ fn check_set(text: &str, what: [&str; 2], there: u32) -> Result<(), String> {
     Err(format!("Requested {name} are not available - requested {text}, available: {all}"))
 }
 
-/// Limits told by the name of their flag.
-fn check_flags(host: &HostConfig, cpus: u32) -> Result<(), String> {
-    let number = |flag: &str| host.limits.get(flag).and_then(|text| text.parse::<i64>().ok());
+/// Limits of the scheduler and of the OOM killer.
+fn check_kernel(host: &HostConfig, cpus: u32) -> Result<(), String> {
     let both =
         |what: &str| format!("Conflicting options: Nano CPUs and CPU {what} cannot both be set");
-    let (period, quota) = (number("cpu-period"), number("cpu-quota"));
-    if let (true, Some(_)) = (host.nano_cpus > 0, period) {
+    let (period, quota) = (host.cpu_period_us, host.cpu_quota_us);
+    if host.nano_cpus > 0 && period > 0 {
         return Err(both("Period"));
     }
-    if let (true, Some(_)) = (host.nano_cpus > 0, quota) {
+    if host.nano_cpus > 0 && quota > 0 {
         return Err(both("Quota"));
     }
-    if period.is_some_and(|us| us != 0 && !(1_000..=1_000_000).contains(&us)) {
+    if period != 0 && !(1_000..=1_000_000).contains(&period) {
         return Err("CPU cfs period can not be less than 1ms (i.e. 1000) or larger than 1s (i.e. \
                     1000000)"
             .to_owned());
     }
-    if quota.is_some_and(|us| us > 0 && us < 1_000) {
+    if (1..1_000).contains(&quota) {
         return Err("CPU cfs quota can not be less than 1ms (i.e. 1000)".to_owned());
     }
-    for (flag, what, there) in
-        [("cpuset-cpus", ["cpus", "CPUs"], cpus), ("cpuset-mems", ["mems", "memory nodes"], 1)]
-    {
-        if let Some(text) = host.limits.get(flag).filter(|text| !text.is_empty()) {
+    for (text, what, there) in [
+        (&host.cpuset_cpus, ["cpus", "CPUs"], cpus),
+        (&host.cpuset_mems, ["mems", "memory nodes"], 1),
+    ] {
+        if !text.is_empty() {
             check_set(text, what, there)?;
         }
     }
-    match number("oom-score-adj").filter(|value| !(-1_000..=1_000).contains(value)) {
-        Some(value) => {
-            Err(format!("Invalid value {value}, range for oom score adj is [-1000, 1000]"))
-        }
-        None => Ok(()),
+    match host.oom_score_adj {
+        -1_000..=1_000 => Ok(()),
+        value => Err(format!("Invalid value {value}, range for oom score adj is [-1000, 1000]")),
     }
 }
 
 /// The daemon's warnings about limits that do little or harm.
-pub(in crate::engine) fn warnings(limits: &Labels, memory: i64) -> Vec<String> {
+pub(super) fn warnings(host: &HostConfig) -> Vec<String> {
     let told = [
         (
-            "kernel-memory",
+            host.kernel_memory_bytes > 0,
             "Specifying a kernel memory limit is deprecated and will be removed in a future \
              release.",
         ),
         (
-            "oom-kill-disable",
+            host.oom_kill_disable && host.memory_bytes == 0,
             "OOM killer is disabled for the container, but no memory limit is set, this can \
              result in the system running out of resources.",
         ),
         (
-            "blkio-weight",
+            host.blkio_weight > 0,
             "Your kernel does not support Block I/O weight or the cgroup is not mounted. Weight \
              discarded.",
         ),
     ];
-    let applies = |flag: &str| match limits.get(flag) {
-        Some(value) => flag != "oom-kill-disable" || (value == "true" && memory == 0),
-        None => false,
-    };
-    told.iter().filter(|(flag, _)| applies(flag)).map(|(_, text)| (*text).to_owned()).collect()
+    told.iter().filter(|(applies, _)| *applies).map(|(_, text)| (*text).to_owned()).collect()
+}
+
+/// Lays the changes of `docker update` over a configuration.
+pub(super) fn apply(update: &HostUpdate, host: &mut HostConfig) {
+    fn set<T: Clone>(place: &mut T, new: Option<&T>) {
+        if let Some(new) = new {
+            place.clone_from(new);
+        }
+    }
+    if let Some(restart) = update.restart.clone() {
+        (host.restart_policy, host.restart_max_retries) = restart;
+    }
+    set(&mut host.memory_bytes, update.memory_bytes.as_ref());
+    set(&mut host.memory_reservation_bytes, update.memory_reservation_bytes.as_ref());
+    set(&mut host.memory_swap_bytes, update.memory_swap_bytes.as_ref());
+    set(&mut host.kernel_memory_bytes, update.kernel_memory_bytes.as_ref());
+    set(&mut host.nano_cpus, update.nano_cpus.as_ref());
+    set(&mut host.cpu_shares, update.cpu_shares.as_ref());
+    set(&mut host.cpu_period_us, update.cpu_period_us.as_ref());
+    set(&mut host.cpu_quota_us, update.cpu_quota_us.as_ref());
+    set(&mut host.cpuset_cpus, update.cpuset_cpus.as_ref());
+    set(&mut host.cpuset_mems, update.cpuset_mems.as_ref());
+    set(&mut host.blkio_weight, update.blkio_weight.as_ref());
+    set(&mut host.pids_limit, update.pids_limit.as_ref());
 }
 
 impl Engine {
@@ -114,7 +132,7 @@ impl Engine {
                 "Range of CPUs is from 0.01 to {cpus}.00, as there are only {cpus} CPUs available"
             )
         } else {
-            return check_flags(host, cpus).map_err(|why| ApiError::new(400, why));
+            return check_kernel(host, cpus).map_err(|why| ApiError::new(400, why));
         };
         Err(ApiError::new(400, why))
     }

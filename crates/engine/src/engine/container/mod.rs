@@ -369,8 +369,8 @@ impl Container {
         for server in asked.dns.iter().filter(|_| !user) {
             resolv += &format!("nameserver {server}\n");
         }
-        if let (Some(options), false) = (asked.limits.get("dns-option"), user) {
-            resolv += &format!("options {options}\n");
+        if !asked.dns_options.is_empty() && !user {
+            resolv += &format!("options {}\n", asked.dns_options.join(" "));
         }
         let files = [
             ("/etc/hosts", hosts),

@@ -134,7 +134,7 @@ impl Engine {
             };
             endpoint.ip_prefix_len = bits;
             let host = self.containers.get(&id).map(|c| &c.config.host);
-            let mac = host.and_then(|host| host.limits.get("mac-address"));
+            let mac = host.map(|host| &host.mac_address).filter(|mac| !mac.is_empty());
             endpoint.mac_address = mac.cloned().unwrap_or_else(|| mac_of(&addr));
             endpoint.ip_address = addr;
             if resource.scope == "local" {

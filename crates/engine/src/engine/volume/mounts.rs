@@ -33,7 +33,7 @@ pub(in crate::engine) fn check_volumes_from(wish: &str) -> Result<(), String> {
         return Err("volumes-from specification cannot be an empty string".to_owned());
     }
     let mode = wish.split_once(':').map_or("rw", |(_, mode)| mode);
-    let foreign = |word: &str| [MODES[2], MODES[3]].iter().any(|row| row.contains(word));
+    let foreign = |word: &str| [MODES[2], MODES[3]].iter().any(|row| row.contains(&word));
     if !is_mode(mode) || mode.split(',').any(|word| foreign(&word)) {
         return Err(format!("invalid mode: {mode}"));
     }
@@ -139,7 +139,7 @@ impl Engine {
         let mut mounts = self.mounts_of_others(&config.host)?;
         let inherited = mounts.len();
         let mut filled = Vec::new();
-        let driver = config.host.limits.get("volume-driver").map_or("", String::as_str);
+        let driver = config.host.volume_driver.as_str();
         for bind in &config.host.binds {
             let point = self.mount_bind(bind, driver, now, rng)?;
             filled.push(!point.mode.split(',').any(|word| word == "nocopy"));
