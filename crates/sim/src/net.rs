@@ -72,16 +72,6 @@ impl Net {
         Self::default()
     }
 
-    /// Sets what a message takes one way without faults.
-    pub fn set_base_latency(&mut self, latency: Span) {
-        self.base_latency = latency;
-    }
-
-    /// Sets the upper bound (exclusive) of what is added at random to each message.
-    pub fn set_jitter(&mut self, jitter: Span) {
-        self.jitter = jitter;
-    }
-
     /// One way from `from` to `to`, without jitter. A host reaches itself in no time.
     pub fn latency(&self, from: Host, to: Host) -> Span {
         if from == to {
@@ -109,15 +99,6 @@ impl Net {
         self.loss.get(&host).copied().unwrap_or_default()
     }
 
-    /// Loses `per_mille` of a thousand messages to or from this host; zero ends it.
-    pub fn set_loss(&mut self, host: Host, per_mille: u32) {
-        if per_mille == 0 {
-            self.loss.remove(&host);
-        } else {
-            self.loss.insert(host, per_mille.min(1_000));
-        }
-    }
-
     /// Pulls the host's cable: it still reaches itself.
     pub fn cut(&mut self, host: Host) {
         self.cut.insert(host);
@@ -131,31 +112,6 @@ impl Net {
     /// Whether the host's cable is pulled.
     pub fn is_cut(&self, host: Host) -> bool {
         self.cut.contains(&host)
-    }
-
-    /// Cuts the link between two hosts, both ways.
-    pub fn cut_link(&mut self, one: Host, other: Host) {
-        self.cut_links.insert(ordered(one, other));
-    }
-
-    /// Ends [`cut_link`](Self::cut_link).
-    pub fn heal_link(&mut self, one: Host, other: Host) {
-        self.cut_links.remove(&ordered(one, other));
-    }
-
-    /// Whether that link is cut both ways.
-    pub fn is_link_cut(&self, one: Host, other: Host) -> bool {
-        self.cut_links.contains(&ordered(one, other))
-    }
-
-    /// Drops what goes from `from` to `to`; the way back stays.
-    pub fn cut_way(&mut self, from: Host, to: Host) {
-        self.cut_ways.insert((from, to));
-    }
-
-    /// Ends [`cut_way`](Self::cut_way).
-    pub fn heal_way(&mut self, from: Host, to: Host) {
-        self.cut_ways.remove(&(from, to));
     }
 
     /// Splits the network: only hosts of one side reach each other. A host that is on no
@@ -178,13 +134,6 @@ impl Net {
     /// Whether the network is split.
     pub fn is_split(&self) -> bool {
         self.split.is_some()
-    }
-
-    /// Ends every fault: cuts, splits, loss and slowness.
-    pub fn heal_all(&mut self) {
-        let arrivals = std::mem::take(&mut self.arrivals);
-        let (base_latency, jitter) = (self.base_latency, self.jitter);
-        *self = Self { base_latency, jitter, arrivals, ..Self::default() };
     }
 
     /// Whether a message from `from` can arrive at `to` at all; loss does not count.
@@ -240,6 +189,53 @@ mod tests {
     const A: Host = Host(1);
     const B: Host = Host(2);
     const C: Host = Host(3);
+
+    /// Faults that no lab has.
+    impl Net {
+        /// Sets the upper bound (exclusive) of what is added at random to each message.
+        fn set_jitter(&mut self, jitter: Span) {
+            self.jitter = jitter;
+        }
+
+        /// Loses `per_mille` of a thousand messages to or from this host; zero ends it.
+        fn set_loss(&mut self, host: Host, per_mille: u32) {
+            if per_mille == 0 {
+                self.loss.remove(&host);
+            } else {
+                self.loss.insert(host, per_mille.min(1_000));
+            }
+        }
+
+        /// Cuts the link between two hosts, both ways.
+        fn cut_link(&mut self, one: Host, other: Host) {
+            self.cut_links.insert(ordered(one, other));
+        }
+
+        /// Ends [`cut_link`](Self::cut_link).
+        fn heal_link(&mut self, one: Host, other: Host) {
+            self.cut_links.remove(&ordered(one, other));
+        }
+
+        /// Drops what goes from `from` to `to`; the way back stays.
+        fn cut_way(&mut self, from: Host, to: Host) {
+            self.cut_ways.insert((from, to));
+        }
+
+        /// Ends every fault: cuts, splits, loss and slowness.
+        fn heal_all(&mut self) {
+            let arrivals = std::mem::take(&mut self.arrivals);
+            let (base_latency, jitter) = (self.base_latency, self.jitter);
+            *self = Self { base_latency, jitter, arrivals, ..Self::default() };
+        }
+    }
+
+    #[test]
+    fn the_digest_is_pinned() {
+        let mut net = Net::new();
+        net.cut_link(B, A);
+        net.fate(Time(9), A, C, &mut Stream::new(1, "x"));
+        assert_eq!(crate::digest(&net), 11_145_688_905_652_811_163);
+    }
 
     #[test]
     fn a_later_message_never_overtakes() {

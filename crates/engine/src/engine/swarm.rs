@@ -55,8 +55,8 @@ impl Engine {
     }
 
     /// The lines a container has logged.
-    #[must_use]
-    pub fn log_of(&self, id: ContainerId) -> share::Rc<Vec<api::dispatch::LogLine>> {
+    #[cfg(test)]
+    pub(crate) fn log_of(&self, id: ContainerId) -> share::Rc<Vec<api::dispatch::LogLine>> {
         self.containers.get(&id).map(|c| share::Rc::clone(&c.log)).unwrap_or_default()
     }
 
@@ -74,7 +74,7 @@ impl Engine {
 
     /// `docker_gwbridge`, through which overlay containers and the mesh reach the machine; made
     /// when the node joins a swarm. `sandbox`: the ingress sandbox stands on it.
-    pub fn make_gwbridge(&mut self, now: Timestamp, rng: &mut Streams) {
+    pub(crate) fn make_gwbridge(&mut self, now: Timestamp, rng: &mut Streams) {
         if self.find_network(GATEWAYS).is_some() {
             return;
         }
