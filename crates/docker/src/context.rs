@@ -81,7 +81,7 @@ fn inspect(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
                 "TLSMaterial": {},
                 "Storage": { "MetadataPath": "<IN MEMORY>", "TLSPath": "<IN MEMORY>" },
             }),
-            "context.contextWithTLSListing",
+            template::types::opaque("context.contextWithTLSListing"),
         )));
     }
     let how = How { raw: false, ..How::LOCAL };

@@ -8,9 +8,10 @@ use crate::format::{inspect, inspect_local, render};
 use crate::script::{Cx, Flow, Part, confused, error_text, exit, fail};
 use api::{Request, Response};
 use serde_json::Value;
+use template::types::{Type, engine, swarm};
 
 /// An object as JSON, and its type in Go.
-pub(crate) type Found = (Value, &'static str);
+pub(crate) type Found = (Value, Type);
 
 /// An inspection's request about one reference, and its use of the answer.
 pub(crate) struct Inspect<'a> {
@@ -124,31 +125,31 @@ pub(crate) fn print(
 
 fn shown(response: &Response, size: bool) -> Option<Found> {
     if let Response::Container(container) = response {
-        return Some((inspect_local::container(container, size), "types.ContainerJSON"));
+        return Some((inspect_local::container(container, size), engine::CONTAINER));
     }
     if let Response::Image(image) = response {
-        return Some((inspect_local::image(image), "types.ImageInspect"));
+        return Some((inspect_local::image(image), engine::IMAGE));
     }
     if let Response::Network(network) = response {
-        return Some((inspect_local::network(network), "types.NetworkResource"));
+        return Some((inspect_local::network(network), engine::NETWORK_RESOURCE));
     }
     if let Response::Volume(volume) = response {
-        return Some((inspect_local::volume(volume), "types.Volume"));
+        return Some((inspect_local::volume(volume), engine::VOLUME));
     }
     if let Response::Service(service) = response {
-        return Some((inspect::service(service), "Service"));
+        return Some((inspect::service(service), swarm::SERVICE));
     }
     if let Response::Task(task, networks) = response {
-        return Some((inspect::task(task, networks), "Task"));
+        return Some((inspect::task(task, networks), swarm::TASK));
     }
     if let Response::Node(node) = response {
-        return Some((inspect::node(node), "Node"));
+        return Some((inspect::node(node), swarm::NODE));
     }
     if let Response::Secret(secret) = response {
-        return Some((inspect::secret(secret), "Secret"));
+        return Some((inspect::secret(secret), swarm::SECRET));
     }
     if let Response::Config(config) = response {
-        return Some((inspect::config(config), "Config"));
+        return Some((inspect::config(config), swarm::CONFIG));
     }
     None
 }

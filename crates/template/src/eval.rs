@@ -1,6 +1,6 @@
 //! The part of Go's `text/template` that `--format` is used with: executing.
 
-use super::types::{self, Of};
+use super::types::{self, Type};
 use super::{Data, Kind, Node, Operand, Pipe, Template, Term};
 use serde_json::Value;
 
@@ -39,12 +39,12 @@ const TOO_LARGE: &str = "result is too large";
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Val {
     json: Value,
-    of: Of,
+    of: Type,
 }
 
 impl Val {
     fn new(json: impl Into<Value>) -> Self {
-        Self { json: json.into(), of: "" }
+        Self { json: json.into(), of: Type::Unknown }
     }
 
     fn dot(&self) -> Dot<'_> {
@@ -57,7 +57,7 @@ impl Val {
     }
 
     fn type_name(&self) -> String {
-        if self.of.is_empty() { kind_word(&self.json).to_owned() } else { types::name(self.of) }
+        if self.of == Type::Unknown { kind_word(&self.json).to_owned() } else { self.of.name() }
     }
 }
 
@@ -65,7 +65,7 @@ impl Val {
 #[derive(Clone, Copy)]
 struct Dot<'d> {
     json: &'d Value,
-    of: Of,
+    of: Type,
 }
 
 struct Eval<'a> {
@@ -80,10 +80,7 @@ struct Eval<'a> {
 
 /// Executes a template on its data.
 pub(crate) fn execute(template: &Template, data: &Data<'_>) -> Result<String, String> {
-    let of = match data.kind {
-        Kind::Row(of) | Kind::Struct(of) | Kind::Strict(of) => of,
-        Kind::Headers | Kind::Raw => "",
-    };
+    let of = data.kind.of();
     let mut eval = Eval { data, vars: Vec::new(), out: String::new(), leaving: None, spent: 0 };
     eval.nodes(&template.nodes, Dot { json: data.root, of })?;
     Ok(eval.out)
@@ -93,7 +90,7 @@ pub(crate) fn execute(template: &Template, data: &Data<'_>) -> Result<String, St
 fn truth(value: &Val) -> bool {
     match &value.json {
         Value::Null => false,
-        _ if types::is_struct(value.of) => true,
+        _ if value.of.is_struct() => true,
         Value::Bool(b) => *b,
         Value::Number(n) => n.as_f64() != Some(0.0),
         Value::String(s) => !s.is_empty(),
@@ -161,7 +158,7 @@ impl Eval<'_> {
             Value::Array(items) => {
                 items.into_iter().enumerate().map(|(k, v)| (Value::from(k), v)).collect()
             }
-            Value::Object(_) if types::is_struct(value.of) => {
+            Value::Object(_) if value.of.is_struct() => {
                 let at = pipe.commands.first().and_then(|c| c.first());
                 return Err(self.error(at, &format!("range can't iterate over {}", value.show())));
             }
@@ -181,7 +178,7 @@ impl Eval<'_> {
         }
         let mark = self.vars.len();
         for (key, json) in pairs {
-            let item = Val { json, of: types::element(value.of) };
+            let item = Val { json, of: value.of.element() };
             match pipe.vars.as_slice() {
                 [one] => self.vars.push((one.clone(), item.clone())),
                 [first, second] => {
@@ -288,10 +285,7 @@ impl Eval<'_> {
         let made = match &operand.term {
             Term::Dot => return self.fields(dot, 0, operand),
             Term::Var(name) if name == "$" => {
-                let of = match self.data.kind {
-                    Kind::Row(of) | Kind::Struct(of) | Kind::Strict(of) => of,
-                    Kind::Headers | Kind::Raw => "",
-                };
+                let of = self.data.kind.of();
                 return self.fields(Dot { json: self.data.root, of }, 0, operand);
             }
             Term::Var(name) => {
@@ -317,34 +311,34 @@ impl Eval<'_> {
         let Some(name) = operand.fields.get(at) else {
             return Ok(Val { json: dot.json.clone(), of: dot.of });
         };
-        let of = types::behind(dot.of);
+        let of = dot.of.behind();
         let fail = |why: String| Err(self.error(Some(last(operand)), &why));
-        if dot.json.is_null() && dot.of != of {
-            return fail(format!("nil pointer evaluating {}.{name}", types::name(dot.of)));
+        if dot.json.is_null() && dot.of.is_pointer() {
+            return fail(format!("nil pointer evaluating {}.{name}", dot.of.name()));
         }
-        if let Some(field) = types::field(of, name) {
-            let made = match dot.json.get(field.key) {
+        if let Some(field) = of.field(name) {
+            let made = match field.key.and_then(|key| dot.json.get(key)) {
                 Some(found) => {
                     return self.fields(Dot { json: found, of: field.of }, at + 1, operand);
                 }
-                None if field.key.is_empty() => types::part(dot.json, field.of),
-                None => types::zero(field.of),
+                None if field.key.is_none() => types::part(dot.json, field.of),
+                None => field.of.zero(),
             };
             return self.fields(Dot { json: &made, of: field.of }, at + 1, operand);
         }
-        if let Some(found) = dot.json.get(name).filter(|_| !types::is_key_alone(of, name)) {
-            return self.fields(Dot { json: found, of: types::element(of) }, at + 1, operand);
+        if let Some(found) = dot.json.get(name).filter(|_| !of.is_key_alone(name)) {
+            return self.fields(Dot { json: found, of: of.element() }, at + 1, operand);
         }
         let strict = matches!(self.data.kind, Kind::Strict(_));
-        if strict && of.starts_with('{') {
+        if strict && of.is_map() {
             return fail(format!("map has no entry for key {name:?}"));
         }
-        if self.data.kind == Kind::Headers || of.starts_with('{') || of == "!" {
-            return self.fields(Dot { json: &Value::Null, of: "!" }, at + 1, operand);
+        if self.data.kind == Kind::Headers || of.is_map() || of == Type::Missing {
+            return self.fields(Dot { json: &Value::Null, of: Type::Missing }, at + 1, operand);
         }
         match dot.json {
-            _ if !of.is_empty() => {
-                fail(format!("can't evaluate field {name} in type {}", types::name(dot.of)))
+            _ if of != Type::Unknown => {
+                fail(format!("can't evaluate field {name} in type {}", dot.of.name()))
             }
             Value::Object(_) => fail(format!("map has no entry for key {name:?}")),
             Value::Null => fail(format!("nil data; no entry for key {name:?}")),
@@ -369,7 +363,7 @@ impl Eval<'_> {
         }
         let kind = if *list { "[]string" } else { "string" };
         match args.first() {
-            Some(value) if *list && (value.json.is_array() || value.of.starts_with('[')) => Ok(()),
+            Some(value) if *list && (value.json.is_array() || value.of.is_list()) => Ok(()),
             Some(value) if !list && value.json.is_string() => Ok(()),
             Some(value) if name != "json" && self.data.kind != Kind::Headers => {
                 let got = value.type_name();
@@ -413,7 +407,7 @@ impl Eval<'_> {
             "join" => {
                 let items = first.json.as_array().map(Vec::as_slice).unwrap_or_default();
                 let parts: Vec<String> =
-                    items.iter().map(|item| types::show(item, "s", false)).collect();
+                    items.iter().map(|item| types::show(item, Type::Str, false)).collect();
                 if parts.len().saturating_mul(text(1).len()) > MOST_BYTES {
                     return Err(TOO_LARGE.to_owned());
                 }
@@ -438,7 +432,9 @@ impl Eval<'_> {
             "len" => match &first.json {
                 Value::Array(a) => Value::from(a.len()),
                 Value::Object(o) => Value::from(o.len()),
-                Value::String(s) if first.of == "B" => Value::from(types::unbase64(s).len()),
+                Value::String(s) if first.of == Type::Bytes => {
+                    Value::from(types::unbase64(s).len())
+                }
                 Value::String(s) => Value::from(s.len()),
                 Value::Null => Value::from(0),
                 Value::Bool(_) | Value::Number(_) => {
@@ -498,15 +494,13 @@ fn index(of: &Val, keys: &[Val]) -> Result<Val, String> {
             (None, Value::Null) => Err("cannot index slice/array with nil".to_owned()),
             (None, _) => Err(format!("cannot index slice/array with type {}", key.type_name())),
         };
-        let of = types::element(value.of);
+        let of = value.of.element();
         let json = match (&value.json, &key.json) {
-            (Value::Object(_), Value::String(_))
-                if matches!(value.of, "{[nat.PortBinding" | "{nat.Port") =>
-            {
+            (Value::Object(_), Value::String(_)) if value.of.is_by_port() => {
                 return Err("value has type string; should be nat.Port".to_owned());
             }
             (Value::Object(map), Value::String(key)) => {
-                map.get(key).cloned().unwrap_or_else(|| types::zero(of))
+                map.get(key).cloned().unwrap_or_else(|| of.zero())
             }
             (Value::Object(_), _) => {
                 return Err(format!("value has type {}; should be string", key.type_name()));
@@ -519,8 +513,8 @@ fn index(of: &Val, keys: &[Val]) -> Result<Val, String> {
                 .get(place("string", text.len())?)
                 .copied()
                 .map_or(Value::Null, Value::from),
-            (Value::Null, _) if value.of.starts_with('{') => types::zero(of),
-            (Value::Null, _) if value.of.starts_with('[') => place("slice", 0)?.into(),
+            (Value::Null, _) if value.of.is_map() => of.zero(),
+            (Value::Null, _) if value.of.is_list() => place("slice", 0)?.into(),
             (Value::Null, _) => return Err("index of untyped nil".to_owned()),
             _ => return Err(format!("can't index item of type {}", value.type_name())),
         };
@@ -533,7 +527,7 @@ fn index(of: &Val, keys: &[Val]) -> Result<Val, String> {
 fn comparable(a: &Val, b: &Val) -> bool {
     let same = std::mem::discriminant(&a.json) == std::mem::discriminant(&b.json)
         && a.json.is_f64() == b.json.is_f64();
-    a.json.is_null() || b.json.is_null() || same && a.of.starts_with('*') == b.of.starts_with('*')
+    a.json.is_null() || b.json.is_null() || same && a.of.is_pointer() == b.of.is_pointer()
 }
 
 fn compare(a: &Value, b: &Value) -> std::cmp::Ordering {
@@ -627,10 +621,10 @@ fn printf(format: &str, args: &[Val]) -> String {
         };
         let (width, precision) = spec.split_once('.').unwrap_or((&spec, ""));
         // a pointer to a number or a truth is printed as one
-        let inside = value.of.starts_with('*') && matches!(value.of.len(), 2);
+        let inside = value.of.is_pointer() && !value.of.behind().is_struct();
         let shown = types::show(&value.json, value.of, inside);
         let body = match (verb, &value.json) {
-            ('s', Value::String(text)) if value.of == "B" => {
+            ('s', Value::String(text)) if value.of == Type::Bytes => {
                 String::from_utf8_lossy(&types::unbase64(text)).into_owned()
             }
             ('s' | 'v', Value::String(text)) if !precision.is_empty() => {
@@ -640,7 +634,7 @@ fn printf(format: &str, args: &[Val]) -> String {
             ('x', Value::Number(n)) => format!("{:x}", n.as_i64().unwrap_or(0)),
             ('d', Value::Number(n)) => n.to_string(),
             ('d', Value::String(_) | Value::Bool(_)) | ('s', Value::Number(_) | Value::Bool(_))
-                if !matches!(value.of, "d" | "*d" | "*t" | "t") =>
+                if !matches!(value.of.behind(), Type::Duration | Type::Time) =>
             {
                 format!("%!{verb}({}={shown})", value.type_name())
             }

@@ -7,10 +7,11 @@
 
 mod eval;
 mod text;
-mod types;
+pub mod types;
 
 use serde_json::Value;
 pub use text::{go_duration, parse_duration, quote, quote_char, scaled};
+use types::{Type, swarm};
 
 /// The most blocks or parentheses within each other, and the most fields behind each other.
 const DEEPEST: usize = 100;
@@ -39,11 +40,22 @@ pub enum Kind {
     /// A row of a list, of this Go type.
     Row(&'static str),
     /// A Go struct of this type.
-    Struct(&'static str),
+    Struct(Type),
     /// The same where a map must have the key that is asked for, with SwarmKit's functions.
-    Strict(&'static str),
+    Strict(Type),
     /// Raw JSON: maps.
     Raw,
+}
+
+impl Kind {
+    /// The type of the dot to begin with.
+    fn of(self) -> Type {
+        match self {
+            Self::Headers | Self::Raw | Self::Row("") => Type::Unknown,
+            Self::Row(name) => types::opaque(name),
+            Self::Struct(of) | Self::Strict(of) => of,
+        }
+    }
 }
 
 /// A parsed template.
@@ -142,8 +154,8 @@ pub fn expand(text: &str, root: &Value, payload: bool) -> Result<String, String>
         return Ok(text.to_owned());
     }
     let (own, of): (&[&str], _) = match payload {
-        true => (&["join", "env", "secret", "config"], "*template.PayloadContext"),
-        false => (&["join"], "*template.Context"),
+        true => (&["join", "env", "secret", "config"], Type::Pointer(&swarm::PAYLOAD_CONTEXT)),
+        false => (&["join"], Type::Pointer(&swarm::CONTEXT)),
     };
     let done = Template::parse_with(text, own)
         .and_then(|template| template.execute(&Data { root, kind: Kind::Strict(of) }));

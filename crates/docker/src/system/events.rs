@@ -12,6 +12,8 @@ use crate::sub::{Io, Sub, answer_of};
 use api::{Event, Item};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use template::types::Type;
+use template::types::engine::EVENT;
 
 static FLAGS: &[Flag] = &[
     short('f', "filter", Kind::Filter, "Filter output based on conditions provided"),
@@ -43,7 +45,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     };
     let format = unescape(parsed.str("format"));
     // docker tries the format on an empty event first
-    if let Err(why) = text(&Event::default(), &format, "*events.Message") {
+    if let Err(why) = text(&Event::default(), &format, Type::Pointer(&EVENT)) {
         return exit(64, format!("Error parsing format: {why}"));
     }
     let request = Request::Events { since, until, filters: parsed.filters() };
@@ -73,7 +75,7 @@ impl Events {
     pub(crate) fn resume(&mut self, input: &Input, io: &mut Io<'_>) -> Option<Got> {
         if let Input::Item(call, Item::Event(event)) = input {
             if Some(*call) == self.call {
-                match text(event, &self.format, "events.Message") {
+                match text(event, &self.format, EVENT) {
                     Ok(text) => io.out(text + "\n"),
                     Err(why) => return Some(Got::End(1, why)),
                 }
@@ -92,7 +94,7 @@ impl Events {
     }
 }
 
-fn text(event: &Event, format: &str, type_name: &'static str) -> Result<String, String> {
+fn text(event: &Event, format: &str, of: Type) -> Result<String, String> {
     if format.is_empty() {
         let mut text = format!(
             "{} {} {} {}",
@@ -119,7 +121,7 @@ fn text(event: &Event, format: &str, type_name: &'static str) -> Result<String, 
                    "Attributes": crate::format::inspect::labels(&event.attributes) },
         "Scope": event.scope, "Time": units::unix_s(event.at), "TimeNano": nanos(event),
     });
-    template.execute(&Data { root: &root, kind: DataKind::Struct(type_name) })
+    template.execute(&Data { root: &root, kind: DataKind::Struct(of) })
 }
 
 fn nanos(event: &Event) -> i64 {

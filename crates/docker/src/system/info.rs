@@ -41,7 +41,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             Err(why) => return fail(why),
         };
         let root = data(&info);
-        let data = Data { root: &root, kind: DataKind::Struct("system.info") };
+        let data =
+            Data { root: &root, kind: DataKind::Struct(template::types::engine::SYSTEM_INFO) };
         return match template.execute(&data) {
             Ok(text) => {
                 cx.line(text);

@@ -47,7 +47,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             }
         };
         let root = data(server.as_deref().ok(), format.contains("json"));
-        let data = Data { root: &root, kind: DataKind::Struct("system.versionInfo") };
+        let data =
+            Data { root: &root, kind: DataKind::Struct(template::types::engine::VERSION_INFO) };
         match template.execute(&data) {
             Ok(text) => cx.line(text),
             Err(why) => {
