@@ -112,7 +112,13 @@ fn recorded_help_and_usage_errors() {
         }
     }
     assert!(all > 250, "only {all} steps");
-    assert!(wrong.is_empty(), "{} of {all} differ:\n{}", wrong.len(), wrong.join("\n=====\n"));
+    assert!(
+        wrong.is_empty(),
+        "{} of {all} differ. Help is held against Docker 20.10's, so declare a flag that 20.10 \
+         lacks with `hidden`.\n{}",
+        wrong.len(),
+        wrong.join("\n=====\n")
+    );
 }
 
 const NO_DAEMON: &str = "Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is";

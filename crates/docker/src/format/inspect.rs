@@ -414,7 +414,8 @@ fn endpoint_spec(spec: &api::EndpointSpec) -> Value {
         .done()
 }
 
-fn service_spec(spec: &ServiceSpec) -> Value {
+/// A service's spec.
+pub(crate) fn service_spec(spec: &ServiceSpec) -> Value {
     let mut obj = Obj::new()
         .put("Name", spec.annotations.name.clone())
         .put("Labels", labels(&spec.annotations.labels))

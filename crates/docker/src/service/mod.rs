@@ -14,6 +14,8 @@ pub(crate) mod rm;
 pub(crate) mod rollback;
 pub(crate) mod scale;
 pub(crate) mod tasks;
+#[cfg(test)]
+mod tests;
 pub(crate) mod update;
 pub(crate) mod update_flags;
 pub(crate) mod update_spec;

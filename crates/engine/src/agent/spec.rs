@@ -59,7 +59,39 @@ pub(super) fn container_config(
     node: NodeId,
     description: &NodeDescription,
 ) -> ContainerConfig {
-    let spec = &task.spec.container;
+    // Every field is named, so that the compiler asks where a new one goes.
+    let ContainerSpec {
+        image,
+        labels,
+        command,
+        args,
+        hostname,
+        env,
+        dir,
+        user,
+        groups,
+        init,
+        tty,
+        open_stdin,
+        read_only,
+        stop_signal,
+        mounts,
+        hosts,
+        dns,
+        healthcheck,
+        pids_limit,
+        sysctls,
+        capability_add,
+        capability_drop,
+        ulimits,
+        // The agent reads these elsewhere, or nothing here depends on them.
+        registry_auth: _,
+        privileges: _,
+        stop_grace_period_ns: _,
+        secrets: _,
+        configs: _,
+        isolation: _,
+    } = &task.spec.container;
     let seen = context(task, node, description);
     // the leader has seen that they are templates
     let expand =
@@ -68,7 +100,7 @@ pub(super) fn container_config(
         let (name, value) = entry.split_once('=')?;
         Some(format!("{name}={}", expand(value)))
     };
-    let mut labels = spec.labels.clone();
+    let mut labels = labels.clone();
     labels.extend(task.annotations.labels.clone());
     let service = task.service_id.map(|id| id.to_string()).unwrap_or_default();
     for (key, value) in [("", String::new()), (".id", task.id.to_string()), (".name", task.name())]
@@ -78,7 +110,7 @@ pub(super) fn container_config(
     labels.insert("com.docker.swarm.node.id".into(), node.to_string());
     labels.insert("com.docker.swarm.service.id".into(), service);
     labels.insert("com.docker.swarm.service.name".into(), task.service_annotations.name.clone());
-    let mut mounts = spec.mounts.clone();
+    let mut mounts = mounts.clone();
     for mount in &mut mounts {
         if mount.kind == MountKind::Volume || mount.kind == MountKind::Bind {
             mount.source = expand(&mount.source);
@@ -88,38 +120,38 @@ pub(super) fn container_config(
     let driver = task.log_driver.as_ref().or(task.spec.log_driver.as_ref());
     let limits = &task.spec.limits;
     ContainerConfig {
-        image: spec.image.clone(),
-        cmd: spec.args.clone(),
-        entrypoint: (!spec.command.is_empty()).then(|| spec.command.clone()),
-        env: spec.env.iter().filter_map(variable).chain(resources(task)).collect(),
+        image: image.clone(),
+        cmd: args.clone(),
+        entrypoint: (!command.is_empty()).then(|| command.clone()),
+        env: env.iter().filter_map(variable).chain(resources(task)).collect(),
         labels,
-        hostname: expand(&spec.hostname),
-        working_dir: spec.dir.clone(),
-        user: spec.user.clone(),
-        tty: spec.tty,
-        open_stdin: spec.open_stdin,
-        stop_signal: spec.stop_signal.clone(),
-        healthcheck: spec.healthcheck.clone(),
+        hostname: expand(&hostname),
+        working_dir: dir.clone(),
+        user: user.clone(),
+        tty: *tty,
+        open_stdin: *open_stdin,
+        stop_signal: stop_signal.clone(),
+        healthcheck: healthcheck.clone(),
         host: HostConfig {
             mounts,
             port_bindings: host_ports(task),
             network_mode: "default".to_owned(),
-            read_only: spec.read_only,
-            init: spec.init,
+            read_only: *read_only,
+            init: *init,
             memory_bytes: limits.memory_bytes,
             nano_cpus: limits.nano_cpus,
-            pids_limit: spec.pids_limit,
-            dns: spec.dns.nameservers.clone(),
-            dns_search: spec.dns.search.clone(),
-            extra_hosts: spec.hosts.iter().filter_map(|entry| host_entry(entry)).collect(),
-            cap_add: spec.capability_add.clone(),
-            cap_drop: spec.capability_drop.clone(),
-            sysctls: spec.sysctls.clone(),
+            pids_limit: *pids_limit,
+            dns: dns.nameservers.clone(),
+            dns_search: dns.search.clone(),
+            extra_hosts: hosts.iter().filter_map(|entry| host_entry(entry)).collect(),
+            cap_add: capability_add.clone(),
+            cap_drop: capability_drop.clone(),
+            sysctls: sysctls.clone(),
             log_driver: driver.map(|driver| driver.name.clone()).unwrap_or_default(),
             log_options: driver.map(|driver| driver.options.clone()).unwrap_or_default(),
-            dns_options: spec.dns.options.clone(),
-            group_add: spec.groups.clone(),
-            ulimits: spec.ulimits.clone(),
+            dns_options: dns.options.clone(),
+            group_add: groups.clone(),
+            ulimits: ulimits.clone(),
             ..HostConfig::default()
         },
         ..ContainerConfig::default()
