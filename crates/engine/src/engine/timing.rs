@@ -5,7 +5,8 @@
 use serde::{Deserialize, Serialize};
 use sim::Streams;
 
-/// Set this to `false` with the first change of a duration.
+/// No duration has changed since the first release. The test `pace` of the crate `rig` fails when
+/// one does, and asks for `false` here.
 const FIRST_PACE: bool = true;
 
 /// Whether every duration in the lab is that of the first release. Where not, works of form 1 wait
