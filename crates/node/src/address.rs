@@ -15,7 +15,7 @@ const BAD_ADVERTISE: &str = "advertise address must be a non-zero IP address or 
 const BAD_DATA_PATH: &str = "data path address must be a non-zero IP address or network interface \
 (without a port number)";
 
-/// `host:port` or `host`, with the port that stands or [`PORT`].
+/// Splits `host:port` or `host`; the port is [`PORT`] unless the text has one.
 fn split(addr: &str) -> Option<(&str, u16)> {
     match addr.rsplit_once(':') {
         Some((host, port)) => Some((host, port.parse().ok()?)),
@@ -23,7 +23,7 @@ fn split(addr: &str) -> Option<(&str, u16)> {
     }
 }
 
-/// A dotted IPv4 address.
+/// Whether a text is a dotted IPv4 address.
 #[must_use]
 pub fn is_ipv4(text: &str) -> bool {
     let parts: Vec<&str> = text.split('.').collect();
@@ -112,8 +112,8 @@ pub(crate) fn advertise(
     }
 }
 
-/// A node that listens on all addresses and advertises none of its own needs one that it can call
-/// itself by: the only one it has.
+/// Checks that a node can tell its own address. One that listens on all addresses and advertises a
+/// foreign one can do so only if it has a single interface.
 pub(crate) fn local(
     config: &MachineConfig,
     listen: &str,
@@ -131,7 +131,7 @@ pub(crate) fn local(
     ))
 }
 
-/// The data path address, if one is asked for.
+/// Checks the data path address, if one is asked for.
 pub(crate) fn data_path(config: &MachineConfig, asked: &str) -> Result<(), ApiError> {
     if asked.is_empty() {
         return Ok(());

@@ -5,7 +5,7 @@ use crate::wire::Rpc;
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 
-/// Something that a node wants to be reminded of.
+/// A timer of a node, named by what is to be done when it rings.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "each alarm is described as a whole")]
 pub enum Alarm {
@@ -13,11 +13,11 @@ pub enum Alarm {
     Tick,
     /// A waiting control call looks for a leader again.
     Retry { rpc: Rpc },
-    /// A question has been open for as long as it may be.
+    /// The deadline of a question has passed.
     Deadline { rpc: Rpc },
     /// A join, init or leave goes on.
     Swarm(SwarmStep),
-    /// Gossip has given up a neighbour that has been silent since then.
+    /// Gossip gives up a neighbour that has been silent from `since` on.
     PeerLost { peer: Machine, since: Timestamp },
     /// Gossip hears a neighbour again.
     PeerFound { peer: Machine },
@@ -25,28 +25,28 @@ pub enum Alarm {
     DaemonUp,
 }
 
-/// A step that a node takes by itself on its way into a swarm.
+/// A timer of joining, leaving, certificates or raft's connections.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SwarmStep {
     /// Ask (again) for a certificate.
     Certificate,
     /// Give the join up as failed.
     JoinFailed,
-    /// Twenty seconds are over.
+    /// The client of a join has waited its twenty seconds.
     JoinTimeout,
     /// Ask (again) to be let into raft.
     JoinRaft,
     /// Ask (again) for a certificate in the new role.
     Renew,
-    /// The certificate has lived long enough.
+    /// The time for renewing the certificate has come.
     RenewInTime,
-    /// A manager that was removed from raft and is one still comes back as a new member.
+    /// A node that raft removed, and that still has the role of a manager, joins as a new member.
     Rejoin,
-    /// The node has stopped: forget it.
+    /// The node has stopped, so the daemon forgets it.
     Left,
     /// The daemon has waited long enough for its node.
     Open,
-    /// TCP sends once more what that member of raft has not acknowledged.
+    /// TCP sends again what this member of raft has not acknowledged.
     Resend(u64),
     /// A demoted leader has waited long enough for its last calls.
     ManagerStops,

@@ -9,7 +9,7 @@ use api::dispatch::{ToAgent, ToDispatcher};
 use api::{ApiError, JoinRequest, JoinResponse, NodeId};
 
 impl Node {
-    /// A message arrives.
+    /// Handles a message from another machine.
     pub fn arrives(&mut self, cx: &mut dyn World, from: Machine, wire: Wire) {
         match wire {
             Wire::Raft { from: sender, to, node, answer, message } => {
@@ -40,7 +40,7 @@ impl Node {
                 self.dispatch_arrives(cx, from, (agent, addr), proxied, *message);
             }
             Wire::Agent { agent, node, message } if agent == self.machine => {
-                // it may have left, and be another node since
+                // The machine may have left the swarm and joined as another node meanwhile.
                 if self.node_id() == Some(node) {
                     self.remember_networks(&message);
                     self.agent_hears(cx, *message);
@@ -77,7 +77,7 @@ impl Node {
         }
     }
 
-    /// Names of the networks that come with assignments: the resolver needs them.
+    /// Keeps the names of the networks that come with assignments, because the resolver needs them.
     fn remember_networks(&mut self, message: &ToAgent) {
         if let ToAgent::Assignments(assignments) = message {
             for network in &assignments.networks {
@@ -86,7 +86,7 @@ impl Node {
         }
     }
 
-    /// The agent sends a message to its manager.
+    /// Sends a message of the agent to its manager.
     pub(crate) fn agent_speaks(&mut self, cx: &mut dyn World, to: &str, message: ToDispatcher) {
         self.agent_via = cx.look_up(host_of(to)).map(|(machine, _)| machine);
         let mut addr = String::new();
@@ -97,7 +97,7 @@ impl Node {
         self.send_to(cx, to, Wire::Dispatch { agent, addr, proxied: false, message });
     }
 
-    /// The agent's connection is gone: it looks for another manager.
+    /// Tells the agent that its connection is gone, so that it looks for another manager.
     pub(crate) fn agent_disconnected(&mut self, cx: &mut dyn World) {
         if !self.daemon_up() {
             return;
@@ -130,7 +130,7 @@ impl Node {
         }
         if let Some(leader) = &mut manager.leader {
             if agent == self.machine && !addr.is_empty() {
-                // a manager's own agent comes from the address that the manager advertises
+                // A manager's own agent comes from the address that the manager advertises.
                 host_of(&swarm.addr).clone_into(&mut addr);
             }
             manager.sessions.insert(node_of(&message), (agent, via));
@@ -184,7 +184,8 @@ impl Node {
         }
     }
 
-    /// The joiner fetches the root certificate first and compares it with its token.
+    /// Returns an error if the token is for another root certificate. A joiner fetches the root
+    /// first and compares it with its token.
     fn wrong_root(&self, token: &str) -> Option<ApiError> {
         let expected = crate::swarm::token_digest(token)?;
         let cluster = self.manager()?.store.cluster()?;
@@ -195,7 +196,7 @@ impl Node {
         })
     }
 
-    /// A message of this node did not get through, and it has noticed.
+    /// Handles the news that a message of this node did not arrive.
     pub fn undelivered(&mut self, cx: &mut dyn World, to: Machine, wire: Wire, why: Broken) {
         if !self.daemon_up() {
             return;
@@ -223,7 +224,7 @@ impl Node {
                     self.transmit(cx, origin, Wire::NotLeader { rpc });
                 }
             }
-            // a stream without one of its messages is broken: the agent hears so with its next
+            // A stream that lost a message is broken. The agent learns that when it next speaks.
             Wire::Agent { agent, .. } | Wire::AgentGone { agent } => {
                 if let Some(manager) = self.manager_mut() {
                     manager.broken.insert(agent);

@@ -5,12 +5,12 @@ use crate::{CallId, Machine};
 use api::ControlRequest;
 use serde::{Deserialize, Serialize};
 
-/// How an open request of a client is worked on.
+/// The part of the daemon that works on an open request of a client.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Call {
-    /// The engine, alone.
+    /// The engine answers it without the swarm.
     Engine,
-    /// `daemon/cluster`.
+    /// It is a request about the swarm (moby `daemon/cluster`).
     Swarm(Box<SwarmCall>),
     /// An init, join or leave under way.
     Entering,
@@ -27,17 +27,17 @@ pub(crate) struct Question {
 /// The purpose of a question.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) enum About {
-    /// A call's request to the leader.
+    /// It takes a client's request to the leader.
     Control(CallId, Box<ControlRequest>),
-    /// A certificate to join with.
+    /// It asks for a certificate to join with.
     Certificate,
-    /// Membership of raft.
+    /// It asks for membership of raft.
     JoinRaft,
-    /// A certificate in the new role.
+    /// It asks for a new certificate.
     Renew,
-    /// Whether a joiner answers.
+    /// It checks that a joiner answers.
     Probe,
-    /// Whether a manager hears that its node leaves.
+    /// It tells a manager that this node leaves.
     Leaving,
 }
 

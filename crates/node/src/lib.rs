@@ -13,7 +13,8 @@
 //! A [`Node`] is plain data. Its methods take the world as [`World`]: they can send, set an alarm,
 //! answer a client and note a decision.
 //!
-//! **Invariant:** a node never sees another node's memory. What it knows of others, it was told.
+//! **Invariant:** a node never sees another node's memory. It knows of others what messages told
+//! it. Gossip and `docker info` take a shortcut, and ask the [`World`] who is there.
 
 mod address;
 mod alarm;

@@ -20,9 +20,9 @@ use serde::{Deserialize, Serialize};
 use share::Rc;
 use sim::Streams;
 
-/// One tick of raft.
+/// The length of one tick of raft.
 pub(crate) const TICK_US: u64 = 1_000_000;
-/// Election timeouts are drawn from a stream of the machine, which is looked up only then.
+/// Gives raft its way to draw election timeouts. The stream is looked up only when raft draws.
 pub(crate) fn draw(rng: &mut Streams) -> impl FnMut(u32) -> u32 + '_ {
     |n| rng.stream("election").pick(n).unwrap_or(0)
 }
@@ -45,8 +45,8 @@ pub(crate) fn raft_id(rng: &mut Streams) -> u64 {
 }
 
 impl Node {
-    /// The clock of a manager's raft, once a second from the start of its daemon on. Whether more
-    /// may follow than messages to other members.
+    /// Ticks a manager's raft, once a second from the start of its daemon on. Returns true if the
+    /// caller must [`Node::drain`] the node, false if at most messages to other members were sent.
     pub fn tick(&mut self, cx: &mut dyn World, boot: u32) -> bool {
         if boot != self.boot {
             return false;
@@ -57,7 +57,7 @@ impl Node {
         }
         let manager = self.swarm.as_mut().and_then(|swarm| swarm.manager.as_mut());
         let Some(manager) = manager else { return false };
-        // a handing over may end with this tick, and the leader goes on
+        // A handover may end with this tick, and then the leader resumes its work.
         let mut hands_over = false;
         if let Some(raft) = manager.raft.as_mut() {
             hands_over = raft.transferee().is_some();
@@ -73,9 +73,9 @@ impl Node {
         hands_over || !self.only_speaks(cx)
     }
 
-    /// After an event that only raft heard of: mostly all that comes of it is messages to other
-    /// members, in which no other part of the machine has a share. Whether that was so; otherwise
-    /// nothing was sent.
+    /// A shortcut after an event that only raft heard of. If raft has nothing to hand out but
+    /// messages to other members, sends them and returns true. Otherwise does nothing and returns
+    /// false.
     pub fn only_speaks(&mut self, cx: &mut dyn World) -> bool {
         let speaks = self.manager_mut().filter(|manager| manager.conf_queue.is_empty());
         let raft = speaks.and_then(|manager| manager.raft.as_mut());
@@ -85,7 +85,7 @@ impl Node {
         true
     }
 
-    /// Starts the ticks of the manager part at a phase of its own.
+    /// Starts the manager's ticks at a random phase, so that managers do not tick together.
     pub(crate) fn start_ticks(&mut self, cx: &mut dyn World) {
         let phase = self.rng.stream("tick").range(0, TICK_US);
         if self.ticks != Some(self.boot) {
@@ -94,7 +94,7 @@ impl Node {
         }
     }
 
-    /// A message of raft arrives. Whether it was heard.
+    /// Hands a message to raft. Returns whether raft took it.
     pub(crate) fn raft_arrives(
         &mut self,
         cx: &mut dyn World,
@@ -106,8 +106,8 @@ impl Node {
         let manager = self.swarm.as_mut().and_then(|swarm| swarm.manager.as_mut());
         let Some(manager) = manager.filter(|manager| !manager.removed) else { return false };
         let Some(raft) = manager.raft.as_mut() else { return false };
-        // a removed node's certificate is refused before raft hears the message, so that node is
-        // not even told that it is no member any more (SwarmKit `ca/auth.go`)
+        // A removed node's certificate is refused before raft hears the message, so that node is
+        // not even told that it was removed (SwarmKit `ca/auth.go`).
         let refused = sender.zip(manager.store.cluster());
         let refused =
             refused.is_some_and(|(node, c)| c.blacklisted_certificates.contains_key(&node));
@@ -122,7 +122,7 @@ impl Node {
         true
     }
 
-    /// Another member has heard this one: their connection works.
+    /// Notes that a message reached another member, so the connection to it works.
     pub(crate) fn raft_answered(&mut self, now: Timestamp, member: u64, snapshot: bool) {
         let Some(manager) = self.manager_mut() else { return };
         manager.peer_works(member, now);
@@ -143,7 +143,7 @@ impl Node {
         let now = cx.now();
         let Some(swarm) = self.swarm.as_mut() else { return false };
         let Some(me) = swarm.certificate.as_ref().map(|c| c.node) else { return false };
-        // the daemon watches the store from the moment that the node is in the swarm
+        // The daemon watches the store from the moment that the node is in the swarm.
         let registered = swarm.agent.as_ref().is_some_and(engine::Agent::is_registered);
         let watches = swarm.entering.is_none() || registered;
         let Some(manager) = swarm.manager.as_mut() else { return false };
@@ -166,7 +166,8 @@ impl Node {
             match entry.payload {
                 Payload::Normal(command) => {
                     let events = manager.apply(entry.index, &command, now, &mut self.rng);
-                    // a first manager's daemon is there in time to see its own node get ready
+                    // The first manager's daemon watches early enough to see its own node get
+                    // ready.
                     let first = manager.leader.is_some() && crate::watch::welcomes(&events, me);
                     if watches || first {
                         for event in crate::watch::news(&events, command.at, now) {
@@ -208,8 +209,8 @@ impl Node {
             cx.note(Note::LostLeadership { term });
             self.leadership_lost(cx, orphans);
         }
-        // who comes is answered before raft speaks to it; who leaves is sent its removal before its
-        // connection goes
+        // A joiner gets its answer before raft speaks to it. A leaving member is sent its removal
+        // before its connection is closed.
         let (leave, come): (Vec<_>, Vec<_>) =
             conf_done.into_iter().partition(|change| matches!(change, ConfChange::Remove { .. }));
         for change in come {
@@ -222,7 +223,7 @@ impl Node {
         busy
     }
 
-    /// Tells everybody who waited for this leader that it leads no longer.
+    /// Tells the callers and agents of this manager that it has stopped leading.
     pub(crate) fn leadership_lost(&mut self, cx: &mut dyn World, orphans: Orphans) {
         for (rpc, Caller { machine, asked }) in orphans.callers {
             let wire = match asked {
@@ -247,8 +248,8 @@ impl Node {
         let Some(leader) = manager.leader.as_mut() else { return false };
         let mut busy = false;
         let traces = leader.take_trace();
-        // while leadership is handed over raft drops what is proposed; if that comes to nothing,
-        // the leader goes on with what waited
+        // Raft drops proposals during a handover, so they wait here. If the handover fails, the
+        // leader proposes them then.
         if manager.in_flight.is_none()
             && raft.transferee().is_none()
             && let Some(proposal) = leader.take_proposal(&manager.store)
@@ -259,7 +260,7 @@ impl Node {
                 at,
                 actions: proposal.actions,
             };
-            // a leader that may not propose any more is about to hear of it
+            // If raft refuses, leadership is lost, and the leader will be told so next.
             if let Ok(index) = raft.propose(Rc::new(command)) {
                 manager.in_flight = Some((proposal.id, index));
             }
@@ -299,7 +300,7 @@ impl Node {
         self.transmit(cx, if via == self.machine { agent } else { via }, wire);
     }
 
-    /// The reader of these logs is out of reach: the stream ends.
+    /// Ends a stream of logs whose reader cannot be reached.
     pub(crate) fn reader_lost(&mut self, rpc: Rpc) {
         let Some(manager) = self.manager_mut() else { return };
         let found = manager.subscriptions.iter().find(|(_, (reader, _))| *reader == rpc);
@@ -362,7 +363,7 @@ impl Node {
 pub(crate) enum Asked {
     /// A call of the control API.
     Control,
-    /// A certificate or membership of raft.
+    /// A request for a certificate or for membership of raft.
     Join,
 }
 
@@ -380,7 +381,7 @@ pub(crate) struct Orphans {
 }
 
 impl Manager {
-    /// The leader's memory goes: loops, drafts, who waits.
+    /// Drops the leader with its loops and drafts. Returns those who still wait for it.
     pub(crate) fn step_down(&mut self) -> Orphans {
         self.leader = None;
         self.in_flight = None;

@@ -22,7 +22,7 @@ const REJOIN_US: u64 = 2 * 16_000_000;
 const PROBE_US: u64 = 5_000_000;
 
 impl Node {
-    /// The leader wants a member more or less, or another one to lead.
+    /// Handles the leader's request to add or remove a member, or to hand leadership over.
     pub(crate) fn raft_request(&mut self, cx: &mut dyn World, request: RaftRequest) {
         let now = cx.now();
         match request {
@@ -69,7 +69,8 @@ impl Node {
         }
     }
 
-    /// The joiner answered (or not): its change of membership may be proposed (or is dropped).
+    /// Lets a joiner's change of membership go ahead if it answered the probe, and drops the change
+    /// if not.
     pub(crate) fn probe_answered(&mut self, cx: &mut dyn World, probe: Rpc, alive: bool) {
         let Some(manager) = self.manager_mut() else { return };
         let Some(at) = manager.conf_queue.iter().position(|work| work.probe == Some(probe)) else {
@@ -90,7 +91,7 @@ impl Node {
         }
     }
 
-    /// Proposes the next change that is ready; whether anything happened.
+    /// Proposes the next change that is ready. Returns whether anything happened.
     pub(crate) fn propose_conf(&mut self, cx: &mut dyn World) -> bool {
         let now = cx.now();
         let waiting = self.manager_mut().filter(|manager| !manager.conf_queue.is_empty());
@@ -98,8 +99,8 @@ impl Node {
         manager.conf_queue.retain(|work| {
             work.call.is_some() || work.proposed || now.since_us(work.since) < PROBE_US
         });
-        // who was demoted while it was joining would stay a member for ever, with nobody behind it:
-        // SwarmKit lets it in, and looks at roles only when they change
+        // A node that was demoted while joining is refused. SwarmKit lets it in and looks at roles
+        // only when they change, so raft would keep a member without a manager for ever.
         let left = |work: &ConfWork| !work.proposed && manager.demotes(&work.change);
         if let Some(at) = manager.conf_queue.iter().position(left) {
             let work = manager.conf_queue.remove(at);
@@ -117,8 +118,9 @@ impl Node {
         let Some(work) = manager.conf_queue.iter_mut().find(|work| work.probe.is_none()) else {
             return false;
         };
-        // whoever asked several times, or is a member already, is let in once: looked at now, as
-        // one change follows the other (SwarmKit `raft.go`, `Join` under `membershipLock`)
+        // A node that asked twice, or is a member already, only has its address updated. This is
+        // checked now, after earlier changes are in force (SwarmKit `raft.go`, `Join` under
+        // `membershipLock`).
         if let ConfChange::Add { context, .. } = &work.change
             && let Some((node, _)) = read_context(context)
             && let Some(member) = members.of_node(node)
@@ -132,7 +134,7 @@ impl Node {
         false
     }
 
-    /// A change of membership is in force on one member.
+    /// Acts on a change of membership that this member has applied.
     pub(crate) fn conf_in_force(&mut self, cx: &mut dyn World, change: &ConfChange) {
         let Some(manager) = self.manager_mut() else { return };
         let own = manager.raft.as_ref().map(raft::Raft::id);
@@ -172,7 +174,7 @@ impl Node {
         }
     }
 
-    /// This member is out of raft for ever; its manager part stops.
+    /// Stops the manager, because raft has removed this member for good.
     pub(crate) fn removed_from_raft(&mut self, cx: &mut dyn World) {
         let Some(manager) = self.manager_mut() else { return };
         manager.removed = true;
@@ -182,8 +184,8 @@ impl Node {
         self.after(cx, REJOIN_US, Alarm::Swarm(SwarmStep::Rejoin));
     }
 
-    /// No certificate of a worker has come since: it was made a manager again meanwhile, and
-    /// joins raft as a new member.
+    /// Joins raft as a new member. The node got no worker's certificate after its removal, so it
+    /// was promoted again meanwhile.
     pub(crate) fn rejoin(&mut self, cx: &mut dyn World) {
         let Some(manager) = self.manager_mut().filter(|manager| manager.removed) else { return };
         *manager = Manager::new();
@@ -192,7 +194,7 @@ impl Node {
 }
 
 impl Manager {
-    /// Whether a change would let a node in that is to be a worker.
+    /// Whether a change would add a node whose desired role is worker.
     fn demotes(&self, change: &ConfChange) -> bool {
         let (ConfChange::Add { context, .. } | ConfChange::UpdateAddr { context, .. }) = change
         else {

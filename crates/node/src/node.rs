@@ -18,9 +18,9 @@ use sim::Streams;
 pub(crate) const CPUS: u32 = 2;
 /// Bytes of memory of every machine.
 pub(crate) const MEMORY_BYTES: u64 = 25_276_502_016;
-/// Rounds that one machine needs at most until it has nothing more to say at one instant.
+/// The most rounds that [`Node::drain`] may take at one instant; more are a bug.
 const MAX_ROUNDS: u32 = 10_000;
-/// A daemon that is to start looks so often whether the last one has ended.
+/// A daemon that is to start checks at this interval whether the previous one has ended.
 const STOPPING_US: u64 = 100_000;
 
 /// One machine with its daemon.
@@ -30,19 +30,19 @@ pub struct Node {
     pub(crate) config: MachineConfig,
     pub(crate) powered: bool,
     pub(crate) frozen: bool,
-    /// Lives of its daemon so far: an alarm of an earlier one is void.
+    /// Counts the lives of its daemon. An alarm that was set in an earlier life is ignored.
     pub(crate) boot: u32,
-    /// The life for which raft's clock ticks.
+    /// The life of the daemon in which a tick of raft is scheduled, if one is.
     pub(crate) ticks: Option<u32>,
-    /// The state that its swarm's files stand for, as the daemon wrote them last.
+    /// The number of the state that the daemon last wrote to the swarm's files.
     pub(crate) swarm_files: Option<u64>,
-    /// The daemon was started and its swarm part not yet.
+    /// The daemon was started, and its part in a swarm has not been started yet.
     pub(crate) starting: bool,
     /// The daemon runs and waits for its node before it answers anybody.
     pub(crate) opening: bool,
     pub(crate) engine: Engine,
     pub(crate) swarm: Option<SwarmNode>,
-    /// Shared with the points that history keeps: it grows with all tasks of the swarm.
+    /// What gossip has told it. History's points share it, because it grows with the swarm's tasks.
     pub(crate) mesh: Rc<Mesh>,
     pub(crate) rng: Streams,
     /// Which manager its agent talks to.
@@ -53,7 +53,7 @@ pub struct Node {
     pub(crate) questions: LiteMap<Rpc, Question>,
 }
 
-/// News of a node that other machines hear without a message of their own.
+/// What happened to a node in [`Node::drain`] that the world must tell other machines.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct News {
     /// Its daemon came up.
@@ -63,8 +63,8 @@ pub struct News {
 }
 
 impl Node {
-    /// A machine that is on, in no swarm. `seed` is the world's; `former` makes it remember names
-    /// as the first release drew them. `shells` is the seed of the shells in its containers.
+    /// A machine that is on, in no swarm. `seed` is the world's seed, and `shells` that of the
+    /// shells in its containers. With `former` it also draws each name as the first release did.
     #[must_use]
     pub fn new(
         config: MachineConfig,
@@ -106,19 +106,19 @@ impl Node {
         }
     }
 
-    /// How it was set up.
+    /// How the machine was set up.
     #[must_use]
     pub const fn config(&self) -> &MachineConfig {
         &self.config
     }
 
-    /// Whether it has power.
+    /// Whether the machine has power.
     #[must_use]
     pub const fn is_powered(&self) -> bool {
         self.powered
     }
 
-    /// Whether it stands still.
+    /// Whether the machine is frozen: it has power and does nothing.
     #[must_use]
     pub const fn is_frozen(&self) -> bool {
         self.frozen
@@ -154,20 +154,20 @@ impl Node {
         self.agent_via
     }
 
-    /// dockerd runs: its engine, and its part in a swarm.
+    /// Whether dockerd runs, with its engine and its part in a swarm.
     #[must_use]
     pub const fn daemon_up(&self) -> bool {
         self.powered && self.engine.is_up()
     }
 
-    /// dockerd answers on its socket. Right after a start it runs and does not yet: it waits for
-    /// its node to be ready.
+    /// Whether dockerd answers on its socket. After a start it first waits for its node to be
+    /// ready.
     #[must_use]
     pub const fn answers(&self) -> bool {
         self.daemon_up() && !self.frozen && !self.opening
     }
 
-    /// Whether its daemon is on its way up, or its node on its way back.
+    /// Whether the daemon is starting, or its node is coming back into the swarm.
     #[must_use]
     pub fn is_starting(&self) -> bool {
         let comes_back =
@@ -207,7 +207,7 @@ impl Node {
         Some(Neighbour { node: swarm.certificate.as_ref()?.node, addr })
     }
 
-    /// The same, to be changed.
+    /// The mesh, to be changed. It is copied first if history shares it.
     pub(crate) fn mesh_mut(&mut self) -> &mut Mesh {
         Rc::make_mut(&mut self.mesh)
     }
@@ -217,8 +217,8 @@ impl Node {
         cx.alarm(us, self.boot, alarm);
     }
 
-    /// Something that the node wanted to be reminded of is due. Not for [`Alarm::Tick`], which
-    /// [`Node::tick`] takes. `start_us` is how long a daemon takes to start, if that is not drawn.
+    /// Handles an alarm that is due, except [`Alarm::Tick`], which goes to [`Node::tick`].
+    /// `start_us` replaces the drawn time that a daemon takes to start.
     pub fn ring(&mut self, cx: &mut dyn World, boot: u32, alarm: Alarm, start_us: Option<u64>) {
         if boot != self.boot {
             return;
@@ -238,7 +238,7 @@ impl Node {
         }
     }
 
-    /// When engine, agent or leader have something due.
+    /// The next instant at which engine, agent or leader have something due.
     #[must_use]
     pub fn next_wakeup(&self) -> Option<Timestamp> {
         if !self.powered {
@@ -268,10 +268,11 @@ impl Node {
         }
     }
 
-    /// Lets the node speak until it has nothing more to say. What the world must know of it.
+    /// Carries out all that the parts of the node have to do at this instant. Returns the news that
+    /// the world must pass on.
     ///
-    /// Each part answers whether it did something that another part of the machine may have to
-    /// follow; messages to others are nothing of the kind.
+    /// Each part says whether it did something that another part of the machine may have to follow.
+    /// Sending a message to another machine does not count.
     ///
     /// # Panics
     /// When the parts never come to rest, which is a bug of theirs.
@@ -330,7 +331,7 @@ impl Node {
         busy
     }
 
-    /// Takes the power away: the disk stays, the memory goes. Whether it had some.
+    /// Cuts the power: the disk stays, the memory goes. Returns false if the machine was off.
     pub fn power_off(&mut self, cx: &mut dyn World) -> bool {
         self.frozen = false;
         if !std::mem::replace(&mut self.powered, false) {
@@ -342,7 +343,7 @@ impl Node {
         true
     }
 
-    /// Gives it power; dockerd starts by itself. Whether it had none.
+    /// Switches the power on, and dockerd starts by itself. Returns false if the machine was on.
     pub fn power_on(&mut self, cx: &mut dyn World) -> bool {
         if std::mem::replace(&mut self.powered, true) {
             return false;
@@ -351,24 +352,24 @@ impl Node {
         true
     }
 
-    /// Stops the machine as it stands, or lets it go on. Whether that is a change.
+    /// Freezes the machine, or lets it go on. Returns whether that is a change.
     pub const fn freeze(&mut self, frozen: bool) -> bool {
         let before = self.frozen;
         self.frozen = frozen;
         before != frozen
     }
 
-    /// Fills its disk, or makes room. Whether that is a change.
+    /// Fills the disk, or makes room. Returns whether that is a change.
     pub fn fill_disk(&mut self, full: bool) -> bool {
         self.engine.set_disk_full(full) != full
     }
 
-    /// dockerd reads its configuration again, and its containers run on.
+    /// Makes dockerd read its configuration again, while its containers run on.
     pub fn reload_settings(&mut self) {
         self.engine.reload_settings();
     }
 
-    /// dockerd is started; it answers a little later.
+    /// Starts dockerd, which answers a little later.
     pub fn start_daemon(&mut self, cx: &mut dyn World) {
         self.boot += 1;
         self.mesh = Rc::default();
@@ -380,7 +381,7 @@ impl Node {
             return;
         }
         if self.engine.is_stopping() {
-            // systemd starts it when the last one has ended
+            // systemd starts a daemon only when the previous one has ended.
             self.after(cx, STOPPING_US, Alarm::DaemonUp);
             return;
         }
@@ -388,7 +389,7 @@ impl Node {
         self.starting = self.engine.start_refusal().is_none();
     }
 
-    /// The engine answers since just now: the swarm part follows.
+    /// Starts the daemon's part in a swarm once the engine is up. Returns whether it did.
     fn finish_start(&mut self, cx: &mut dyn World, news: &mut News) -> bool {
         if !self.starting || !self.daemon_up() {
             return false;
@@ -405,8 +406,9 @@ impl Node {
         true
     }
 
-    /// dockerd listens on its socket only when its node is ready, or too long is not (moby
-    /// `daemon/cluster/cluster.go`, `Cluster.Start`; recordings: a daemon that answers is Ready).
+    /// Keeps dockerd from answering until its node is ready or a timeout has passed (moby
+    /// `daemon/cluster/cluster.go`, `Cluster.Start`). In the recordings a daemon that answers is
+    /// Ready.
     fn wait_for_node(&mut self, cx: &mut dyn World) {
         let starts = |n: &SwarmNode| n.agent.is_some() && n.state != LocalNodeState::Error;
         self.opening = self.swarm.as_ref().is_some_and(starts);
@@ -426,7 +428,7 @@ impl Node {
         self.daemon_gone(cx);
     }
 
-    /// `kill -9` of the daemon: programs live on.
+    /// `kill -9` of the daemon: the containers' programs live on.
     pub fn kill_daemon(&mut self, cx: &mut dyn World) {
         self.engine.daemon_kill();
         self.daemon_gone(cx);
@@ -437,7 +439,7 @@ impl Node {
         self.forget_calls(cx);
     }
 
-    /// A machine whose agent talked to this one's manager loses its connection.
+    /// Closes the connection of another machine's agent to this manager.
     pub fn hang_up(&mut self, cx: &mut dyn World, agent: Machine) {
         self.transmit(cx, agent, Wire::AgentGone { agent });
     }
@@ -446,7 +448,7 @@ impl Node {
     pub fn kill_container(&mut self, cx: &mut dyn World, container: ContainerId) {
         let request =
             Request::ContainerKill { container: container.to_string(), signal: "KILL".into() };
-        // nobody waits for the answer
+        // No client waits for the answer, so the call gets a number that nobody knows.
         self.engine.handle(cx.number(), request, cx.now(), &mut self.rng);
     }
 
@@ -455,17 +457,17 @@ impl Node {
         self.engine.files_mut()
     }
 
-    /// The network answers a program of a container.
+    /// Hands the network's answer to the program of a container that asked.
     pub fn hear_network(&mut self, ticket: u64, answer: NetAnswer, now: Timestamp) {
         self.engine.handle_net(ticket, answer, now, &mut self.rng);
     }
 
-    /// A registry answers the engine.
+    /// Hands a registry's answer to the engine.
     pub fn hear_registry(&mut self, ticket: u64, reply: FetchReply, now: Timestamp) {
         self.engine.handle_registry(ticket, reply, now, &mut self.rng);
     }
 
-    /// A web request reaches a container; [`World::served`] gets the answer.
+    /// Hands a web request to a container; [`World::served`] gets the answer.
     pub fn serve_http(
         &mut self,
         ticket: u64,

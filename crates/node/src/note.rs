@@ -9,33 +9,33 @@ use std::fmt;
 pub enum Note {
     /// A loop of the leader decided.
     Manager(manager::Trace),
-    /// A member of raft knows another leader than before.
+    /// A member of raft has learned of another leader, or that there is none.
     LeaderKnown {
         /// Raft's term.
         term: u64,
-        /// Raft id.
+        /// The leader's id in raft.
         leader: Option<u64>,
     },
     /// A manager takes part in raft from now on, or its address changed.
     MemberAdded {
-        /// Raft id.
+        /// The member's id in raft.
         id: u64,
-        /// Node and address.
+        /// The member's node and address.
         context: String,
     },
     /// A manager takes no part in raft any more.
     MemberRemoved {
-        /// Raft id.
+        /// The member's id in raft.
         id: u64,
     },
-    /// A leader lost its office.
+    /// A manager has stopped leading.
     LostLeadership {
         /// Raft's term.
         term: u64,
     },
     /// A machine is in a swarm now.
     Joined {
-        /// In which role.
+        /// The role in which it joined.
         role: NodeRole,
     },
     /// A machine left its swarm.
@@ -44,12 +44,12 @@ pub enum Note {
     JoinFailed(ApiError),
     /// The role of a machine's certificate changed.
     RoleChanged {
-        /// To which.
+        /// The new role.
         role: NodeRole,
     },
     /// A machine has another certificate in the same role.
     CertificateRenewed {
-        /// Its end.
+        /// When the new certificate expires.
         not_after: Timestamp,
     },
     /// A machine's certificate had expired when its daemon started.

@@ -18,32 +18,32 @@ use std::collections::BTreeSet;
 pub struct SwarmNode {
     /// Its address as others reach it, with port.
     pub addr: String,
-    /// Port it listens on for managers and agents.
+    /// The port on which it listens for managers and agents.
     pub listen_port: u16,
     pub state: LocalNodeState,
     /// Why the state is not `active`.
     pub(crate) error: String,
-    /// On disk once issued.
+    /// Its certificate, kept on disk once it is issued.
     pub certificate: Option<Certificate>,
-    /// On disk: managers known to the agent (node, address).
+    /// The managers that the agent knows, as (node, address). They are kept on disk.
     pub(crate) managers: Vec<(NodeId, String)>,
     pub agent: Option<Agent>,
     pub manager: Option<Manager>,
-    /// Init or join under way.
+    /// The init or join that is under way.
     pub(crate) entering: Option<Entering>,
-    /// A certificate in this role is being asked for.
+    /// The role for which it is asking for a new certificate.
     pub(crate) renewing: Option<NodeRole>,
-    /// How often another role came back.
+    /// How often a renewal brought a certificate in another role than that.
     pub(crate) refused_roles: u32,
-    /// When it asks for the next one by itself.
+    /// When it will ask for its next certificate by itself.
     pub(crate) renew_at: Option<Timestamp>,
     /// The dispatcher has spoken to its agent since the daemon started.
     pub(crate) has_session: bool,
     /// When it began to hand its leadership over, to become a worker.
     pub(crate) handed_over: Option<Timestamp>,
-    /// Its manager has left raft, and waits until then for calls that are under way.
+    /// When its manager stops. The manager has left raft, and waits for calls that are under way.
     pub(crate) stops_at: Option<Timestamp>,
-    /// A leave under way: the call to be answered.
+    /// The call of a `swarm leave` that is under way.
     pub(crate) leaving: Option<CallId>,
 }
 
@@ -53,7 +53,7 @@ pub(crate) struct Entering {
     /// The client's call, while the client waits.
     pub(crate) call: Option<CallId>,
     pub(crate) since: Timestamp,
-    /// Empty for `swarm init`.
+    /// The join token; empty for `swarm init`.
     pub(crate) token: String,
     pub(crate) remote: String,
     pub(crate) availability: Availability,
@@ -65,34 +65,36 @@ pub(crate) struct Entering {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "the words say it")]
 pub struct Manager {
-    /// Absent before the node was let in, and while it is locked.
+    /// Its member of raft; absent before the node was let in, and while it is locked.
     pub raft: Option<Raft>,
     /// Raft's disk of a stopped or locked manager.
     pub disk: Option<Box<raft::Disk<Command, Store>>>,
     pub store: Store,
     pub leader: Option<Box<Leader>>,
     pub(crate) bootstrap: Option<manager::Bootstrap>,
-    /// The proposal that raft has: (number, index).
+    /// The proposal that raft is replicating, as (the leader's number, index in the log).
     pub(crate) in_flight: Option<(u64, u64)>,
     /// The connection to each peer.
     pub peers: LiteMap<u64, Peer>,
-    /// Ticks without any leader.
+    /// How many ticks in a row it has known no leader.
     pub(crate) ticks_without_leader: u32,
-    /// Agents that speak to this leader: where they are, and through whom.
+    /// The agents of this leader, each with its machine and the manager through which it speaks.
     pub(crate) sessions: LiteMap<NodeId, (Machine, Machine)>,
-    /// Agents to whom a message got lost: their connection through here is broken.
+    /// The machines of agents whose connection through this manager broke, because a message to
+    /// them was lost.
     pub(crate) broken: BTreeSet<Machine>,
-    /// Control and join calls that the leader works on: who asked.
+    /// The callers of the control and join calls that the leader works on.
     pub(crate) callers: LiteMap<Rpc, Caller>,
     /// Readers of logs by the leader's number of their subscription.
     pub(crate) subscriptions: LiteMap<u64, (Rpc, Machine)>,
     /// Changes of raft's membership that wait for their turn.
     pub(crate) conf_queue: Vec<ConfWork>,
-    /// Addresses told at the join, for a member that has applied nothing yet.
+    /// Members' addresses from the answer to its join. It needs them until it has applied raft's
+    /// log.
     pub(crate) book: LiteMap<u64, String>,
     /// This manager was removed from raft.
     pub(crate) removed: bool,
-    /// Autolock: a restart needs the key.
+    /// The key that a restart needs, if autolock is on.
     pub(crate) unlock_key: Option<String>,
 }
 
@@ -100,18 +102,18 @@ pub struct Manager {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "the words say it")]
 pub struct Peer {
-    /// Where it was reached last: a member that leaves is still told of it.
+    /// The address at which it was last reached, kept so that a removed member can still be told.
     pub addr: String,
     pub reachable: bool,
     pub since: Timestamp,
-    /// Failures in a row.
+    /// How many attempts in a row have failed.
     pub(crate) failures: u32,
-    /// Not tried again before.
+    /// The connection is not tried again before this time.
     pub retry_at: Timestamp,
-    /// What was sent last is lost and its connection still stands: TCP sends it again and again,
-    /// and nothing else passes before. Since when, by the first of what was lost.
+    /// When the first message was lost that TCP is still sending again. The connection stands
+    /// meanwhile, and nothing else passes.
     pub(crate) stalled: Option<Timestamp>,
-    /// Calls that are among what is sent again, to a machine.
+    /// The calls that wait in the stalled connection, each with the machine that it is for.
     pub(crate) unsent: Vec<(Machine, Wire)>,
 }
 
@@ -119,11 +121,11 @@ pub struct Peer {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct ConfWork {
     pub(crate) change: raft::ConfChange,
-    /// Answered when it is in force.
+    /// The call to answer when the change is in force.
     pub(crate) call: Option<Rpc>,
-    /// The sign of life that the joiner must still answer.
+    /// The probe that the joiner must answer before the change is proposed.
     pub(crate) probe: Option<Rpc>,
-    /// Given to raft.
+    /// The change has been proposed to raft.
     pub(crate) proposed: bool,
     pub(crate) since: Timestamp,
 }
@@ -154,7 +156,7 @@ pub(crate) fn description(config: &MachineConfig, certificate: &Certificate) -> 
     }
 }
 
-/// How a member's node and address are kept in raft's own words.
+/// A member's node and address as the one text that raft keeps for it.
 pub(crate) fn member_context(node: NodeId, addr: &str) -> String {
     format!("{node} {addr}")
 }
@@ -193,7 +195,7 @@ impl Manager {
         self.leader.is_some()
     }
 
-    /// The membership and who of it answers, as this manager sees it.
+    /// The members of raft and whether each is reachable, as this manager sees it.
     #[must_use]
     pub fn members(&self) -> Members {
         let Some(raft) = &self.raft else { return Members::default() };
@@ -216,17 +218,18 @@ impl Manager {
         Members { me: raft.id(), leader: raft.leader(), list, commit_index: raft.commit_index() }
     }
 
-    /// Address of a member.
+    /// The address of a member of raft.
     #[must_use]
     pub fn addr_of(&self, raft_id: u64) -> Option<&str> {
         match self.raft.as_ref()?.membership().members.get(&raft_id) {
-            // only who needs the node reads it: this is asked for every message
+            // This runs for every message, so it skips `read_context`, which also parses the node's
+            // id.
             Some(context) => context.split_once(' ').map(|(_, addr)| addr),
             None => self.book.get(&raft_id).map(String::as_str),
         }
     }
 
-    /// Address of the leader, if there is another one.
+    /// The leader's address, if another member leads.
     #[must_use]
     pub fn leader_addr(&self) -> Option<&str> {
         let raft = self.raft.as_ref()?;
@@ -241,7 +244,7 @@ pub fn host_of(addr: &str) -> &str {
     addr.rsplit_once(':').map_or(addr, |(host, _)| host)
 }
 
-/// The port of an address, or the one every manager listens on.
+/// The port of an address; without one, the default port of managers.
 #[must_use]
 pub fn port_of(addr: &str) -> u16 {
     addr.rsplit_once(':').and_then(|(_, port)| port.parse().ok()).unwrap_or(address::PORT)

@@ -1,11 +1,13 @@
 //! A node's state as files: `/var/lib/docker/swarm`, which people copy away and back.
 //!
 //! The files are ordinary ones of the machine's disk. A state is too big to stand in them, so the
-//! node's key holds a number, and the world keeps the state of each number that a file still names.
-//! The daemon writes the files when it stops, and when somebody looks; when it starts, it is the
-//! node that it finds there. Like dockerd it does not look while it runs.
+//! node's key file holds a number, and the world keeps the state of each number that a file still
+//! names. The daemon writes the files when somebody reads the folder, and again when it stops. When
+//! it starts, it becomes the node whose files it finds. Like dockerd, it does not read them while
+//! it runs.
 //!
-//! **Left out:** a folder of which a part was taken away is as good or as bad as its key.
+//! **Left out:** damage to the folder. Only the key file is read, so missing other files go
+//! unnoticed.
 
 use crate::state::SwarmNode;
 use crate::{Node, World};
@@ -28,7 +30,7 @@ fn number(files: &FileTree) -> Option<u64> {
     number_in(files, &format!("{FOLDER}/{KEY}"))
 }
 
-/// Whether a question may be about the folder, or about one around it.
+/// Whether a request may touch the state's folder, or a folder that holds it.
 fn concerns(ask: &FileAsk) -> bool {
     let named = |path: &str| {
         let path = path.trim_end_matches('/');
@@ -48,7 +50,7 @@ fn concerns(ask: &FileAsk) -> bool {
 }
 
 impl Node {
-    /// A program of the machine, or a person, asks for files.
+    /// Answers a request for the machine's files, from a program or a person.
     pub fn serve_files(&mut self, cx: &mut dyn World, ask: &FileAsk) -> FileAnswer {
         if concerns(ask) {
             let files = self.engine.files();
@@ -67,8 +69,7 @@ impl Node {
         keys.filter_map(|(path, _)| number_in(files, &path))
     }
 
-    /// The daemon has stopped: the files say where its node stands, unless somebody put others
-    /// there meanwhile, or nobody ever looked.
+    /// Rewrites the state files at shutdown, if they exist and are still this node's.
     pub(crate) fn keep_state_files(&mut self, cx: &mut dyn World) {
         let files = self.engine.files();
         if files.exists(FOLDER) && number(files) == self.swarm_files {
@@ -76,7 +77,7 @@ impl Node {
         }
     }
 
-    /// The daemon starts: it is the node whose files it finds.
+    /// Makes a starting daemon the node whose state files it finds.
     pub(crate) fn read_state_files(&mut self, cx: &dyn World) {
         let found = number(self.engine.files());
         if found != self.swarm_files {
@@ -95,7 +96,7 @@ impl Node {
         let _made = files.mkdir_all(FOLDER, now);
         let Some((number, state)) = self.swarm_files.zip(state) else { return };
         for (name, text) in texts(&state, number) {
-            // the daemon's own files are written also when the disk is full
+            // The daemon's own files are written even when the disk is full.
             let file = os::files::Entry::file(text.into_bytes(), now);
             let _written = files.show(&format!("{FOLDER}/{name}"), &file, now);
         }

@@ -1,7 +1,7 @@
-//! Random draws of a real engine that a replay of its recording supplies, before anything of them
-//! was seen. What the engine decides by rule is never supplied.
+//! Lets the replay of a recording supply what the real engine drew at random, before the draw has
+//! had any effect. What the engine decides by rule is never supplied.
 //!
-//! Nothing here is used by a lab that is not a replay.
+//! Only replays use this module.
 
 use crate::{Machine, Node, host_of};
 use api::{NodeId, Timestamp};
@@ -9,13 +9,14 @@ use engine::registry::{ImageData, Reference};
 use share::Rc;
 
 impl Node {
-    /// The number that the machine's kernel gives the next container's program: it depends on what
-    /// else its host runs.
+    /// Sets the process id of the next container's program. On a real host it depends on what else
+    /// runs there.
     pub const fn steer_pid(&mut self, pid: u32) {
         self.engine.set_next_pid(pid);
     }
 
-    /// Ticks without a leader, and ticks until this manager campaigns; only while it does not lead.
+    /// The ticks that have passed without a leader, and those after which this manager campaigns.
+    /// `None` while it leads.
     #[must_use]
     pub fn elector(&self) -> Option<(u32, u32)> {
         let raft = self.manager().filter(|_| self.daemon_up())?.raft.as_ref()?;
@@ -23,7 +24,7 @@ impl Node {
         waits.then(|| (raft.election_elapsed(), raft.election_timeout()))
     }
 
-    /// Answers the draw of the election timeout again.
+    /// Replaces the drawn election timeout.
     pub fn redraw_election_timeout(&mut self, ticks: u32) {
         if let Some(raft) = self.manager_mut().and_then(|manager| manager.raft.as_mut()) {
             raft.redraw_election_timeout(ticks);
@@ -36,15 +37,15 @@ impl Node {
         self.swarm.as_ref().filter(|_| self.daemon_up())?.agent.as_ref()?.retry()
     }
 
-    /// Answers the draw of that wait again.
+    /// Replaces the drawn time of the agent's next attempt at a session.
     pub fn redraw_retry(&mut self, to: Timestamp) {
         if let Some(agent) = self.swarm.as_mut().and_then(|swarm| swarm.agent.as_mut()) {
             agent.redraw_retry(to);
         }
     }
 
-    /// Broken connections to other managers: (member, its address, when it is tried again, the wait
-    /// in µs of which a fifth more or less is drawn).
+    /// The broken connections to other managers, as (member, its address, time of the next attempt,
+    /// back-off in µs). The wait is drawn within a fifth of the back-off.
     #[must_use]
     pub fn reconnects(&self, now: Timestamp) -> Vec<(u64, &str, Timestamp, u64)> {
         let Some(manager) = self.manager() else { return Vec::new() };
@@ -55,7 +56,7 @@ impl Node {
         found.collect()
     }
 
-    /// Answers the draw of such a wait again.
+    /// Replaces the drawn time of the next attempt to reach a member.
     pub fn redraw_reconnect(&mut self, member: u64, to: Timestamp) {
         let manager = self.manager_mut();
         if let Some(peer) = manager.and_then(|manager| manager.peers.get_mut(&member)) {
@@ -63,21 +64,21 @@ impl Node {
         }
     }
 
-    /// When the agent beats next.
+    /// When the agent sends its next heartbeat.
     #[must_use]
     pub fn next_beat(&self) -> Option<Timestamp> {
         self.swarm.as_ref().filter(|_| self.daemon_up())?.agent.as_ref()?.next_beat()
     }
 
-    /// Answers the draw of a period between two beats again.
+    /// Replaces the drawn time of the next heartbeat.
     pub fn redraw_beat(&mut self, to: Timestamp) {
         if let Some(agent) = self.swarm.as_mut().and_then(|swarm| swarm.agent.as_mut()) {
             agent.redraw_beat(to);
         }
     }
 
-    /// When this leader gives nodes up unless it hears of them: (node, when, the range it was drawn
-    /// from).
+    /// When this leader gives each node up unless it hears of it, as (node, time, the range from
+    /// which that time was drawn).
     #[must_use]
     pub fn expiries(&self) -> Vec<(NodeId, Timestamp, (Timestamp, Timestamp))> {
         let manager = self.manager();
@@ -85,7 +86,7 @@ impl Node {
         leader.map_or_else(Vec::new, |(leader, store)| leader.expiries(store).collect())
     }
 
-    /// Answers the draw of when a node is given up again.
+    /// Replaces the drawn time at which a node is given up.
     pub fn redraw_expiry(&mut self, node: NodeId, at: Timestamp) {
         let manager = self.manager_mut();
         if let Some(leader) = manager.and_then(|manager| manager.leader.as_mut()) {
@@ -93,14 +94,13 @@ impl Node {
         }
     }
 
-    /// Answers which of a container's two outputs was copied last, of what it wrote to both at
-    /// once (see [`engine::Engine::redraw_outputs`]).
+    /// Decides which of a container's two outputs is copied last, where it wrote to both at once
+    /// (see [`engine::Engine::redraw_outputs`]).
     pub fn redraw_outputs(&mut self, container: &str, line: &str) {
         self.engine.redraw_outputs(container, line);
     }
 
-    /// Answers the draws of the order in which the next `docker info` tells the managers, by their
-    /// addresses.
+    /// Sets the order in which the next `docker info` lists the managers, by their addresses.
     pub fn steer_remotes(&mut self, order: &[&str]) {
         let managers = self.swarm.iter().flat_map(|swarm| &swarm.managers);
         let mut left: Vec<&str> = managers.map(|(_, addr)| addr.as_str()).collect();
@@ -113,12 +113,12 @@ impl Node {
         self.rng.stream(crate::daemon::REMOTES).steer_anew(draws);
     }
 
-    /// How slow the engine is with containers from now on.
+    /// Sets how slow the engine is with containers from now on.
     pub const fn set_pace(&mut self, pace: engine::Pace) {
         self.engine.set_pace(pace);
     }
 
-    /// The engine, to answer its draws (see `steer` in crate `engine`).
+    /// The engine, so that a replay can answer its draws (see `steer` in the crate `engine`).
     pub const fn steer_engine(&mut self) -> &mut engine::Engine {
         &mut self.engine
     }
@@ -129,7 +129,7 @@ impl Node {
         self.machine
     }
 
-    /// Puts an image there at once, as if the machine had always had it.
+    /// Gives the engine an image at once, as if the machine had always had it.
     pub fn preload(&mut self, image: Rc<ImageData>, reference: &Reference) {
         self.engine.preload(image, reference);
     }

@@ -23,24 +23,24 @@ use api::{
 };
 use engine::Agent;
 
-/// A join that is refused gives up after so long (five attempts).
+/// A join that is refused fails after this time, which is five attempts.
 const JOIN_GIVES_UP_US: u64 = 10_000_000;
 const JOIN_RETRY_US: u64 = 2_500_000;
-/// The daemon stops waiting after so long.
+/// The daemon waits this long for its node to join or to come back.
 pub(crate) const JOIN_TIMEOUT_US: u64 = 20_000_000;
-/// Stopping a node, with its manager answering and without.
+/// How long a node takes to stop when a manager answers it, and when none does.
 const LEAVE_US: u64 = 600_000;
 const LEAVE_ALONE_US: u64 = 5_050_000;
 const RETRY_US: u64 = 500_000;
 /// A request to be let into raft is given up after 5 s and two election timeouts.
 const JOIN_RAFT_US: u64 = 25_000_000;
-/// A call of the certificate authority.
+/// The deadline of a call to the certificate authority.
 const CA_US: u64 = 5_000_000;
-/// From the news that another certificate is wanted to the request for it: the role may follow
-/// meanwhile (SwarmKit `ca/renewer.go`).
+/// The pause before a node asks for a certificate that it is told to renew. A change of its role
+/// may follow meanwhile (SwarmKit `ca/renewer.go`).
 const RENEW_US: u64 = 500_000;
-/// A certificate in another role than the expected one: the next attempt comes within this time and
-/// twice as much for each one before (`RenewTLSExponentialBackoff`).
+/// The unit of the back-off after a certificate came in another role than the expected one. The
+/// longest wait grows exponentially with each such answer (`RenewTLSExponentialBackoff`).
 const RENEW_AGAIN_US: u64 = 5_000_000;
 const HOUR_NS: i64 = 3_600_000_000_000;
 
@@ -219,12 +219,13 @@ impl Node {
         }
     }
 
-    /// The dispatcher speaks to the agent: role and managers concern the node too.
+    /// Hands a message of the dispatcher to the agent. The node itself also takes its role and the
+    /// list of managers from it.
     pub(crate) fn agent_hears(&mut self, cx: &mut dyn World, message: ToAgent) {
         let Some(swarm) = &mut self.swarm else { return };
         let mut renew = false;
         if let ToAgent::Session { node: object, managers, root, .. } = &message {
-            // those that it knows keep their places (SwarmKit `remotes`, a map of Go's)
+            // Managers that are known already keep their places (SwarmKit `remotes`, a Go map).
             swarm.managers.retain(|known| managers.contains(known));
             for manager in managers {
                 if !swarm.managers.contains(manager) {
@@ -254,7 +255,7 @@ impl Node {
         }
     }
 
-    /// The agent tells the dispatcher of another certificate or root.
+    /// Makes the agent tell the dispatcher of a new certificate or root.
     fn show_tls(&mut self) {
         let Some(swarm) = &mut self.swarm else { return };
         if let (Some(agent), Some(certificate)) = (&mut swarm.agent, &swarm.certificate) {
@@ -262,7 +263,8 @@ impl Node {
         }
     }
 
-    /// Looks whether an init or join is complete, and starts what can start.
+    /// Completes an init or join that has all it needs, and starts the parts that can start.
+    /// Returns whether anything happened.
     pub(crate) fn progress(&mut self, cx: &mut dyn World, news: &mut News) -> bool {
         if !self.daemon_up() {
             return false;
@@ -296,8 +298,8 @@ impl Node {
             let local = runs || swarm.stops_at.is_some();
             agent.set_local_manager(local.then_some(swarm.addr.as_str()));
         }
-        // after a restart it is pending until its agent has a session, and so for as long as a
-        // manager finds no leader (recorded: `c_quorum` t=178)
+        // After a restart the node is pending until its agent has a session. A manager that finds
+        // no leader therefore stays pending (recorded: `c_quorum` t=178).
         let runs = swarm.has_session && swarm.manager.as_ref().is_none_or(|p| p.raft.is_some());
         if swarm.state == LocalNodeState::Pending && swarm.entering.is_none() && runs {
             swarm.state = LocalNodeState::Active;
@@ -335,7 +337,7 @@ impl Node {
             self.fail(cx, call, unavailable(texts::LEAVE_LOCKED));
             return;
         }
-        // a manager that was demoted is none as soon as raft is without it
+        // A demoted manager stops counting as one as soon as raft has removed it.
         let manages = swarm.manager.as_ref().is_some_and(|manager| !manager.removed);
         if manages && !force {
             self.fail(cx, call, texts::leave_warning_inactive());
@@ -345,7 +347,7 @@ impl Node {
         if let Some(agent) = &mut swarm.agent {
             agent.leave(&mut self.engine, now, &mut self.rng);
         }
-        // an agent says goodbye to its managers, and waits in vain if none is there
+        // An agent says goodbye to its managers, and waits in vain if none is there.
         let managers: Vec<String> =
             swarm.managers.iter().filter(|_| !manages).map(|(_, addr)| addr.clone()).collect();
         let after = if managers.is_empty() { LEAVE_US } else { LEAVE_ALONE_US };
@@ -362,7 +364,7 @@ impl Node {
         if self.swarm.as_ref().is_none_or(|swarm| swarm.leaving.is_none()) {
             return;
         }
-        // containers that take their time hold the leave up
+        // Containers that are slow to stop delay the leave.
         let of_task = |c: &api::ContainerSummary| c.labels.contains_key("com.docker.swarm.task");
         if self.engine.summaries().iter().any(of_task) {
             self.after(cx, 100_000, Alarm::Swarm(SwarmStep::Left));
@@ -406,7 +408,7 @@ impl Node {
         Ok(())
     }
 
-    /// The daemon runs (again): agent and manager part come back from disk.
+    /// Starts the agent and the manager from what is on disk, when the daemon comes up.
     pub(crate) fn start_node(&mut self, cx: &mut dyn World) {
         let now = cx.now();
         let Some(swarm) = &mut self.swarm else { return };
@@ -448,7 +450,7 @@ impl Node {
         }
     }
 
-    /// The daemon stopped or died: what was in memory goes.
+    /// Drops what the node had in memory, when the daemon stops or dies.
     pub(crate) fn stop_node(&mut self, cx: &mut dyn World) {
         self.boot += 1;
         self.agent_via = None;
@@ -472,7 +474,7 @@ impl Entering {
 }
 
 impl SwarmNode {
-    /// The part of a node that its disk keeps; its memory is gone.
+    /// The node as its disk keeps it, without what it had in memory.
     pub(crate) fn at_rest(mut self) -> Option<Self> {
         self.certificate.as_ref()?;
         self.has_session = false;
@@ -526,7 +528,8 @@ fn new_node_id(rng: &mut sim::Streams) -> NodeId {
     rng.name("node-id", sim::Use::Shown, draw, ToString::to_string)
 }
 
-/// The first manager's own; swarm and root are known once the cluster object is there.
+/// The certificate of a swarm's first manager. Its swarm and root are filled in once the cluster
+/// object exists.
 fn first_certificate(node: NodeId, issued: Timestamp) -> Certificate {
     let not_after = Timestamp(issued.0 + 90 * 24 * 3600 * 1_000_000);
     let (swarm, tls) = (ClusterId::LOWEST, Box::default());
@@ -537,7 +540,8 @@ fn bad_expiry(spec: &api::ClusterSpec) -> bool {
     spec.node_cert_expiry_ns != 0 && spec.node_cert_expiry_ns < HOUR_NS
 }
 
-/// Ports and pools (moby `daemon/cluster/swarm.go`, `validateDefaultAddrPool`).
+/// Checks the ports and address pools of an init (moby `daemon/cluster/swarm.go`,
+/// `validateDefaultAddrPool`).
 fn check_init(init: &SwarmInit) -> Result<(), ApiError> {
     let port = init.data_path_port;
     if port != 0 && !(1024..=49151).contains(&port) {
@@ -560,7 +564,7 @@ fn check_init(init: &SwarmInit) -> Result<(), ApiError> {
     Ok(())
 }
 
-/// `SWMKEY-1-` and 43 characters of base 64.
+/// Whether a key is `SWMKEY-1-` and 43 characters of base 64.
 fn well_formed_key(key: &str) -> bool {
     key.strip_prefix("SWMKEY-1-").is_some_and(|rest| {
         rest.len() == 43 && rest.bytes().all(|b| b.is_ascii_alphanumeric() || b"+/".contains(&b))

@@ -13,22 +13,22 @@ use crate::wire::{Broken, RaftMessage, Wire};
 use crate::{Alarm, Machine, Node, Reach, SwarmStep, World, host_of, port_of};
 use api::{NodeId, Timestamp};
 
-/// Sends that find nobody there are noticed after so long (SwarmKit's send timeout).
+/// A send that gets no answer is noticed after this time (SwarmKit's send timeout).
 pub const RAFT_TIMEOUT_US: u64 = 2_000_000;
 /// TCP's first pause before it sends again (Linux: 200 ms and the granularity of its clock).
 pub const RESEND_US: u64 = 204_000;
 /// First wait before a broken connection is tried again (gRPC's back-off).
 const BACKOFF_US: u64 = 1_000_000;
-/// Longest (SwarmKit's transport sets it).
+/// The longest such back-off, as SwarmKit's transport sets it.
 const BACKOFF_MAX_US: u64 = 8_000_000;
-/// TCP's longest pause before it sends again, and that after a failure at this end.
+/// TCP's longest pause before it sends again, and its pause while this machine's cable is out.
 const RESEND_MAX_US: u64 = 120_000_000;
 const RESEND_LOCAL_US: u64 = 500_000;
-/// Calls that wait in a connection; what else is sent finds it full.
+/// The most calls that wait in a stalled connection; further ones are dropped.
 const UNSENT: usize = 64;
 
 impl Node {
-    /// Sends to a machine.
+    /// Sends a message to a machine.
     pub(crate) fn transmit(&mut self, cx: &mut dyn World, to: Machine, wire: Wire) {
         let stalled = to != self.machine && wire.between_managers() && self.is_stalled(cx, to);
         let sent = if stalled { Err(wire) } else { cx.send(to, wire) };
@@ -38,7 +38,7 @@ impl Node {
         }
     }
 
-    /// Sends to an address (`host:port`); a stranger's address is silent.
+    /// Sends a message to `host:port`. An address that no machine has never answers.
     pub(crate) fn send_to(&mut self, cx: &mut dyn World, addr: &str, wire: Wire) {
         let (to, listens) = self.behind(cx, addr);
         self.send_behind(cx, to, listens, wire);
@@ -55,18 +55,19 @@ impl Node {
     /// The machine that an address leads to, and whether it listens on that port.
     fn behind(&self, cx: &dyn World, addr: &str) -> (Machine, bool) {
         let (host, port) = (host_of(addr), port_of(addr));
-        // only eth0 is routed between machines
+        // Only eth0 is routed between machines.
         let routed = cx.look_up(host).filter(|(_, ip)| *ip == host).map(|(machine, _)| machine);
         let own = || {
             host.starts_with("127.") || self.config.extra_ips.iter().any(|(_, ip)| ip == host)
-                // an address that the machine only says it has
+                // The machine also reaches itself by an address that it advertises and does not
+                // have.
                 || self.swarm.as_ref().is_some_and(|swarm| host_of(&swarm.addr) == host)
         };
         match routed {
             Some(to) if to != self.machine => (to, cx.listens(to, port)),
             None if !own() => (Machine::NOBODY, true),
             Some(_) | None => {
-                // a machine that is still to enter the swarm does not listen
+                // A machine that is still entering the swarm does not listen.
                 let listens = |swarm: &SwarmNode| {
                     (swarm.entering.is_none() || swarm.manager.is_some())
                         && swarm.listen_port == port
@@ -76,7 +77,7 @@ impl Node {
         }
     }
 
-    /// Raft's messages go out; a broken connection is not tried before its time.
+    /// Sends raft's messages. A broken connection is not tried before its back-off is over.
     pub(crate) fn send_raft(&mut self, cx: &mut dyn World, messages: Vec<(u64, RaftMessage)>) {
         let (now, node) = (cx.now(), self.node_id());
         for (to, message) in messages {
@@ -112,7 +113,7 @@ impl Node {
         }
     }
 
-    /// Passes a message on to a member at an address that another one told.
+    /// Sends a message of raft to an address that another member has looked up.
     pub(crate) fn send_raft_to(
         &mut self,
         cx: &mut dyn World,
@@ -127,8 +128,8 @@ impl Node {
         }
     }
 
-    /// An answer to a member of whom this one's log does not tell yet: another member knows where
-    /// it is (SwarmKit `transport/transport.go`, `sendUnknownMessage`).
+    /// Asks another member for the address of one that this manager must answer and does not have
+    /// in its log yet (SwarmKit `transport/transport.go`, `sendUnknownMessage`).
     fn resolve_address(&mut self, cx: &mut dyn World, from: u64, to: u64, message: RaftMessage) {
         let gone = |raft: &crate::wire::Raft| raft.membership().removed.contains(&to);
         let asked = self
@@ -141,8 +142,9 @@ impl Node {
         }
     }
 
-    /// A message of raft did not get through. Refused: the connection is broken, and gRPC makes a
-    /// new one. No answer: the connection stands and waits for its acknowledgement.
+    /// Handles a message of raft that did not arrive. If it was refused, the connection is broken
+    /// and gRPC makes a new one. If nothing answered, the connection stands and waits for an
+    /// acknowledgement.
     pub(crate) fn raft_undelivered(&mut self, now: Timestamp, to: u64, why: Broken) {
         let Some(manager) = self.swarm.as_mut().and_then(|swarm| swarm.manager.as_mut()) else {
             return;
@@ -165,10 +167,10 @@ impl Node {
         }
     }
 
-    /// A message of a manager to another one is lost, and their connection stands: TCP sends it
-    /// again. Raft does not care for an old message; a call is carried out in the end, long after
-    /// its caller has given up (recording c_failures: a cut-off node is Ready as soon as its cable
-    /// is back, though its agent waits for a leader; then Down).
+    /// Stalls the connection to another manager after a lost message, which TCP sends again. Raft
+    /// ignores an old message, but a call is carried out in the end, long after its caller has
+    /// given up. In the recording `c_failures` a cut-off node is therefore Ready as soon as its
+    /// cable is back, though its agent still waits for a leader, and then Down.
     pub fn stall(&mut self, cx: &mut dyn World, to: Machine, wire: &Wire) {
         let now = cx.now();
         let call = wire.between_managers();
@@ -187,7 +189,7 @@ impl Node {
         }
     }
 
-    /// Nothing gets through on that manager's connection to another one at present.
+    /// Whether this manager's connection to the one on another machine is stalled.
     fn is_stalled(&self, cx: &dyn World, other: Machine) -> bool {
         let Some(manager) = self.manager().filter(|manager| !manager.connections_stand()) else {
             return false;
@@ -196,7 +198,7 @@ impl Node {
         peer.is_some_and(|peer| peer.stalled.is_some())
     }
 
-    /// The member of raft on a machine, as this one knows it.
+    /// The id in raft of the member on another machine, as far as this manager knows.
     fn peer_at(&self, cx: &dyn World, other: Machine) -> Option<u64> {
         let manager = self.manager()?;
         let lives_there = |id: &u64| {
@@ -206,8 +208,8 @@ impl Node {
         manager.raft.as_ref()?.membership().members.keys().copied().find(lives_there)
     }
 
-    /// When TCP tries again: the pauses double, but for a cable pulled at this end, which fails at
-    /// once and is tried twice a second (Linux `tcp_retransmit_timer`).
+    /// Sets the alarm for TCP's next attempt. The pauses double, unless this machine's own cable is
+    /// out: then a send fails at once and is tried twice a second (Linux `tcp_retransmit_timer`).
     fn resend_later(&self, cx: &mut dyn World, to: u64) {
         let now = cx.now();
         let peer = self.manager().and_then(|manager| manager.peers.get(&to));
@@ -225,12 +227,12 @@ impl Node {
         self.after(cx, wait, Alarm::Swarm(SwarmStep::Resend(to)));
     }
 
-    /// TCP tries again. Whatever comes back, an acknowledgement or a reset, the connection is of
-    /// use again; without an answer it waits on.
+    /// Makes TCP's next attempt. An acknowledgement or a reset both end the stall; without an
+    /// answer it goes on.
     pub(crate) fn resend(&mut self, cx: &mut dyn World, to: u64) {
         let Some(manager) = self.manager_mut() else { return };
         let Some(addr) = manager.addr_of(to) else {
-            // no member any more
+            // The peer is no longer a member.
             manager.peers.remove(&to);
             return;
         };
@@ -260,7 +262,7 @@ impl Peer {
         }
     }
 
-    /// The wait after the last failure, of which a fifth more or less is drawn.
+    /// The back-off after the last failure. The real wait is drawn within a fifth of it.
     #[must_use]
     pub fn backoff_us(&self) -> u64 {
         let longer = |wait: u64, _| (wait * 8 / 5).min(BACKOFF_MAX_US);
@@ -268,29 +270,29 @@ impl Peer {
     }
 }
 
-/// Raft waits for the end of each snapshot that it sends.
+/// Whether a message is a snapshot. Raft waits to hear whether each snapshot arrived.
 pub(crate) fn is_snapshot(message: &RaftMessage) -> bool {
     matches!(message.body, raft::Body::Snapshot(_))
 }
 
 impl Manager {
-    /// No connection waits for TCP to send again.
+    /// Whether no connection to another member is stalled.
     #[must_use]
     pub fn connections_stand(&self) -> bool {
         self.peers.values().all(|peer| peer.stalled.is_none())
     }
 
-    /// Raft hears that a message did not get through, as far as is known (SwarmKit
-    /// `transport/peer.go`, `ReportUnreachable` and `ReportSnapshot`).
+    /// Tells raft that a message to a member did not get through (SwarmKit `transport/peer.go`,
+    /// `ReportUnreachable` and `ReportSnapshot`).
     fn not_sent(&mut self, to: u64) {
         let Some(raft) = &mut self.raft else { return };
-        // a snapshot whose arrival was not told in time is lost like the message behind it
+        // A snapshot whose arrival has not been reported yet counts as lost too.
         raft.report_snapshot(to, false);
         raft.report_unreachable(to);
     }
 
-    /// A message for another member. Its arrival is news only if the connection is not known to
-    /// work, or if raft waits for it.
+    /// Wraps a message for another member. It asks for a receipt only if the connection is not
+    /// known to work, or if raft waits for one.
     fn raft_wire(
         &self,
         (from, to): (u64, u64),
@@ -307,7 +309,8 @@ impl Manager {
         self.peers.get(&raft_id).is_some_and(sound)
     }
 
-    /// A message got through to this member. (It was sent before a stall, if there is one.)
+    /// Notes that a message got through to a member. A stall goes on, because the message was sent
+    /// before it began.
     pub(crate) fn peer_works(&mut self, raft_id: u64, now: Timestamp) {
         let peer = self.peers.entry(raft_id).or_insert_with(|| Peer::fresh(now));
         if !peer.reachable {

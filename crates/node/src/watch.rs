@@ -11,7 +11,7 @@ use api::{Event, Labels, Meta, NodeId, Object, ServiceMode, Timestamp};
 use manager::StoreEvent;
 use std::fmt::Debug;
 
-/// An entry older than this is history that a member catches up with, not news.
+/// An entry older than this makes no event: the member is only catching up with the log.
 const NEWS_US: u64 = 2_000_000;
 
 /// The daemon's events for a transaction that was proposed at `at`.
@@ -22,7 +22,7 @@ pub(crate) fn news(events: &[StoreEvent], at: Timestamp, now: Timestamp) -> Vec<
     events.iter().filter_map(|event| describe(event, now)).collect()
 }
 
-/// Whether a node became ready with these.
+/// Whether these events show a node becoming ready.
 pub(crate) fn welcomes(events: &[StoreEvent], node: NodeId) -> bool {
     events.iter().any(|event| match (event, event.object()) {
         (StoreEvent::Updated { old: Object::Node(old), .. }, Object::Node(new)) => {
@@ -103,7 +103,7 @@ fn describe(event: &StoreEvent, now: Timestamp) -> Option<Event> {
     })
 }
 
-/// A word of SwarmKit's in small letters, before and after.
+/// Notes the old and the new value of an enum if they differ, in lower case as SwarmKit names them.
 fn changed<T: Debug + PartialEq>(attributes: &mut Labels, what: &str, old: &T, new: &T) {
     if old != new {
         let word = |value: &T| format!("{value:?}").to_lowercase();

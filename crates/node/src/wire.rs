@@ -16,7 +16,7 @@ use share::Rc;
 pub struct Command {
     /// The leader's number for it.
     pub proposal: u64,
-    /// The proposing member and its term: whose number that is.
+    /// The member that proposed it and its term, because each leader numbers its proposals anew.
     pub by: (u64, u64),
     /// The leader's clock.
     pub at: Timestamp,
@@ -24,7 +24,7 @@ pub struct Command {
     pub actions: Vec<StoreAction>,
 }
 
-/// This crate's raft.
+/// Raft with this crate's log entries and snapshots.
 pub type Raft = raft::Raft<Command, Store>;
 /// A message between members of raft.
 pub type RaftMessage = raft::Message<Command, Store>;
@@ -33,7 +33,7 @@ pub type RaftMessage = raft::Message<Command, Store>;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Rpc(pub u64);
 
-/// Why a question brought no answer of the one asked.
+/// Why a question got no answer from the machine that was asked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Broken {
     /// Nobody listens there.
@@ -48,64 +48,64 @@ pub enum Broken {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "each message is described as a whole")]
 pub enum Wire {
-    /// Between members of raft. `node` is the sender's, by its certificate; `answer`: the sender
-    /// wants to know that the message got through.
+    /// A message between members of raft. `node` is the sender's node, by its certificate. With
+    /// `answer` the sender asks for a receipt.
     Raft { from: u64, to: u64, node: Option<NodeId>, answer: bool, message: Box<RaftMessage> },
-    /// A message of raft got through to this member; `snapshot`: one that raft waits for.
+    /// The receipt of a member for a message of raft. `snapshot` says that the message was one, for
+    /// which raft waits.
     RaftArrived { member: u64, snapshot: bool },
-    /// "You were removed."
+    /// Tells a member that it was removed from raft.
     RaftRemoved { to: u64 },
     /// Asks for the address of the member `to`. The asking manager must answer that member with
     /// `message`, and its own log does not have the member yet.
     ResolveAddress { from: u64, to: u64, message: Box<RaftMessage> },
-    /// There.
+    /// The answer to [`Self::ResolveAddress`], which brings the message back.
     Address { addr: String, from: u64, to: u64, message: Box<RaftMessage> },
-    /// An agent speaks; `agent` is its machine and `addr` its address, told with a new session
-    /// only; `proxied`: a manager passes it on.
+    /// A message of the agent on the machine `agent`. `addr` is its address, told only with a new
+    /// session. `proxied` says that a manager has passed the message on.
     Dispatch { agent: Machine, addr: String, proxied: bool, message: Box<ToDispatcher> },
-    /// The dispatcher speaks to the agent of a machine that is this node.
+    /// A message of the dispatcher for the agent on a machine, if that machine is still `node`.
     Agent { agent: Machine, node: NodeId, message: Box<ToAgent> },
-    /// The agent's connection through here is gone.
+    /// Tells an agent that its connection through the sender is gone.
     AgentGone { agent: Machine },
     /// A call of the control API for the leader.
     Control { rpc: Rpc, origin: Machine, request: Box<ControlRequest> },
-    /// Its answer.
+    /// The answer to [`Self::Control`].
     ControlAnswer { rpc: Rpc, answer: Result<Box<ControlResponse>, ApiError> },
-    /// The one asked cannot answer it.
+    /// The sender does not lead, so it cannot answer that call.
     NotLeader { rpc: Rpc },
     /// A call of the certificate authority or for membership of raft.
     Join { rpc: Rpc, origin: Machine, proxied: bool, request: Box<JoinRequest> },
-    /// Its answer; with a certificate come the managers that there are.
+    /// The answer to [`Self::Join`]. A certificate comes with the list of managers.
     JoinAnswer {
         rpc: Rpc,
         answer: Result<Box<JoinResponse>, ApiError>,
         managers: Vec<(NodeId, String)>,
     },
-    /// Log lines for a control call that subscribed; with the last ones comes how it ended.
+    /// Log lines for a control call that subscribed. The last message says how the stream ended.
     Logs { rpc: Rpc, lines: Vec<LogLine>, end: Option<Result<(), ApiError>> },
-    /// Whether the leader still has this subscription: TCP's keepalive.
+    /// Asks whether the leader still has this subscription, as TCP's keepalive does.
     StillThere { rpc: Rpc, origin: Machine },
-    /// The joiner answers: it is there.
+    /// The answer to [`Self::StillThere`]: the subscription lives.
     Here { rpc: Rpc },
-    /// Gossip: endpoint records of one machine, in the order of their making.
+    /// Gossip: endpoint records of the sender, in the order in which they were made.
     Gossip { records: Rc<Vec<EndpointRecord>> },
-    /// Gossip: everything that the sender itself has, in place of what was known of it.
+    /// Gossip: all records of the sender, which replace those that were known of it.
     GossipAll { records: Rc<Vec<EndpointRecord>> },
-    /// Gossip: the sender wants to hear everything that the other one has.
+    /// Gossip: the sender asks for all records of the receiver.
     GossipAsk,
     /// Gossip: the sender leaves the swarm.
     GossipLeave,
 }
 
 impl Wire {
-    /// A call that a manager makes to another one, over the connection that raft uses too.
-    /// Both ends show their certificates.
+    /// Whether both ends show their certificates for it, as for everything but gossip.
     #[must_use]
     pub const fn is_tls(&self) -> bool {
         !matches!(self, Self::GossipAsk) && !self.is_datagram()
     }
 
-    /// Goes to the port on which a manager listens. Answers go to the port of the caller.
+    /// Whether it goes to the port on which a manager listens. Answers go to the caller's port.
     #[must_use]
     pub const fn is_call(&self) -> bool {
         matches!(
@@ -119,13 +119,13 @@ impl Wire {
         )
     }
 
-    /// Sent once, arrived or not.
+    /// Whether it is sent only once, even if it is lost.
     #[must_use]
     pub const fn is_datagram(&self) -> bool {
         matches!(self, Self::Gossip { .. } | Self::GossipAll { .. } | Self::GossipLeave)
     }
 
-    /// A call that shares the connection between two managers.
+    /// Whether it is a call that shares raft's connection between two managers.
     #[must_use]
     pub const fn between_managers(&self) -> bool {
         matches!(

@@ -18,7 +18,7 @@ impl Machine {
     pub const NOBODY: Self = Self(u32::MAX);
 }
 
-/// A request to a daemon.
+/// The number of a client's request to a daemon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct CallId(pub u64);
 
@@ -27,18 +27,18 @@ pub struct CallId(pub u64);
 pub enum Answer {
     /// A piece of a stream.
     Item(Item),
-    /// The end.
+    /// The last answer of the call.
     Done(Result<Response, ApiError>),
     /// No daemon listens on that machine, or it died while the call was open.
     NoDaemon,
 }
 
-/// How far a message to another machine gets, from nowhere to its gossip.
+/// How far a message to another machine gets, in rising order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Reach {
     /// There is no way to the machine, or no power on it.
     Nothing,
-    /// The machine stands still.
+    /// The machine is frozen.
     Frozen,
     /// The machine's kernel answers.
     Kernel,
@@ -57,13 +57,13 @@ pub trait World {
     /// Hands the alarm to [`Node::ring`] after so many microseconds, with the same `boot`.
     fn alarm(&mut self, after_us: u64, boot: u32, alarm: Alarm);
 
-    /// Puts a message on its way. One that will not arrive comes back.
+    /// Sends a message. Returns it as the error if it will not arrive.
     fn send(&mut self, to: Machine, wire: Wire) -> Result<(), Wire>;
 
     /// Lets this node notice, after the usual time, that a message did not get through.
     fn undelivered(&mut self, to: Machine, wire: Wire, why: Broken);
 
-    /// Sends a datagram of gossip, which arrives after `last`. When it does.
+    /// Sends a datagram of gossip. Returns the time of its arrival, which is never before `last`.
     fn gossip(&mut self, to: Machine, last: Timestamp, wire: Wire) -> Timestamp;
 
     /// Gives a client of this daemon a piece of its answer, or the end.
@@ -72,14 +72,14 @@ pub trait World {
     /// Writes down what this node decided or did.
     fn note(&mut self, what: Note);
 
-    /// The engine of `node`, which is this node, asks a registry; [`Node::hear_registry`] gets the
-    /// answer.
+    /// Passes a question of this node's engine to a registry; [`Node::hear_registry`] gets the
+    /// answer. `node` is the acting node, here and below.
     fn fetch(&mut self, node: &Node, ticket: u64, question: Question);
 
-    /// A program of a container on `node`, which is this node, asks the network.
+    /// Passes a request of a container's program to the network.
     fn ask_network(&mut self, node: &mut Node, ticket: u64, from: ContainerId, ask: NetRequest);
 
-    /// A container on `node`, which is this node, answers a web request.
+    /// Passes on a container's answer to a web request.
     fn served(&mut self, node: &Node, ticket: u64, by: ContainerId, outcome: HttpOutcome);
 
     /// The machine behind a name or an address, and its address on the network of all machines.
@@ -106,7 +106,8 @@ pub trait World {
     /// How gossip introduces another machine.
     fn neighbour(&self, machine: Machine) -> Option<Neighbour>;
 
-    /// Keeps a node's state for the files that will stand for it. Its number.
+    /// Keeps a node's state for the files that will stand for it. Returns the number for those
+    /// files.
     fn keep_state(&mut self, state: Rc<SwarmNode>) -> u64;
 
     /// The state behind the number in a file.

@@ -18,9 +18,9 @@ const NEW_LEADER_RETRY_US: u64 = 500_000;
 const DEADLINE_US: u64 = 20_000_000;
 /// A node that wants to leave waits less (moby `daemon/cluster/utils.go`, `managerStats`).
 const LEAVE_US: u64 = 5_000_000;
-/// A stream that says nothing is asked whether it lives (TCP's keepalive, as Go sets it).
+/// A silent stream is probed after this time (TCP's keepalive, as Go sets it).
 const KEEPALIVE_US: u64 = 15_000_000;
-/// More ticks than this without a leader, and a call fails at once.
+/// A call fails at once if the manager has had no leader for more ticks than this.
 const LOST_QUORUM_TICKS: u32 = 10;
 
 impl Node {
@@ -74,8 +74,9 @@ impl Node {
         }
     }
 
-    /// The one asked does not lead, or is gone. Mere silence tells nobody that it is: the call
-    /// waits for its deadline (recording c_failures: the leader's cable pulled, asked at once).
+    /// Handles a call whose receiver does not lead or is gone: the call looks for a leader again. A
+    /// silent receiver cannot be told from a slow one, so such a call waits for its deadline
+    /// (recording `c_failures`, right after the leader's cable is pulled).
     pub(crate) fn control_broken(
         &mut self,
         cx: &mut dyn World,
@@ -93,7 +94,7 @@ impl Node {
         }
     }
 
-    /// A question has been open for as long as it may be.
+    /// Ends a question whose deadline has passed.
     pub(crate) fn deadline(&mut self, cx: &mut dyn World, rpc: Rpc) {
         let Some(question) = self.questions.get(&rpc) else { return };
         let About::Control(call, _) = &question.about else {
@@ -109,7 +110,7 @@ impl Node {
         }
     }
 
-    /// A reader asks whether its subscription is still here.
+    /// Answers a reader of logs that asks whether this leader still has its subscription.
     pub(crate) fn stream_probed(&mut self, cx: &mut dyn World, rpc: Rpc, origin: Machine) {
         let streams = self.manager().is_some_and(|manager| {
             manager.leads() && manager.subscriptions.values().any(|(reader, _)| *reader == rpc)
@@ -119,19 +120,19 @@ impl Node {
         self.transmit(cx, origin, answer);
     }
 
-    /// The leader answers the reader of a silent stream.
+    /// Handles the leader's answer that a silent stream still lives.
     pub(crate) fn stream_lives(&self, cx: &mut dyn World, rpc: Rpc) {
         if self.questions.contains_key(&rpc) {
             self.after(cx, KEEPALIVE_US, Alarm::Deadline { rpc });
         }
     }
 
-    /// Nobody is at the other end of a stream any more.
+    /// Ends a stream whose other end is gone.
     pub(crate) fn stream_lost(&mut self, cx: &mut dyn World, rpc: Rpc) {
         self.control_answer(cx, rpc, Err(ungrabbed(&stream_closed())));
     }
 
-    /// The leader's answer to a call of this daemon.
+    /// Handles the leader's answer to a call of this daemon.
     pub(crate) fn control_answer(
         &mut self,
         cx: &mut dyn World,
@@ -157,7 +158,7 @@ impl Node {
         self.go_on(cx, call);
     }
 
-    /// Log lines of a subscription.
+    /// Passes the log lines of a subscription on to the client.
     pub(crate) fn logs_arrive(
         &mut self,
         cx: &mut dyn World,
@@ -181,7 +182,7 @@ impl Node {
         }
     }
 
-    /// A control call arrives at a manager.
+    /// Handles a control call that arrives at this manager.
     pub(crate) fn control_arrives(
         &mut self,
         cx: &mut dyn World,
@@ -205,7 +206,7 @@ impl Node {
     }
 }
 
-/// Why logs end early (moby `httputils.WriteLogStream`).
+/// The error with which a stream of logs ends early (moby `httputils.WriteLogStream`).
 fn ungrabbed(error: &ApiError) -> ApiError {
     ApiError::in_stream(format!("Error grabbing logs: {}\n", error.message))
 }

@@ -15,12 +15,13 @@ pub(crate) fn check(filters: &Filters, accepted: &[&str]) -> Result<(), ApiError
     }
 }
 
-/// Absent key: everything; else any of its values.
+/// Whether any value of a key passes the test. A key that is absent lets everything pass.
 fn any(filters: &Filters, key: &str, test: impl Fn(&str) -> bool) -> bool {
     filters.get(key).is_none_or(|values| values.iter().any(|v| test(v)))
 }
 
-/// `k` or `k=v`, all of them (labels are an *and*, as SwarmKit's `checkFilterLabels`).
+/// Whether an object has all the labels that a key asks for, each as `k` or `k=v` (SwarmKit's
+/// `checkFilterLabels`).
 fn labels(filters: &Filters, key: &str, have: &Labels) -> bool {
     filters.get(key).is_none_or(|values| values.iter().all(|wanted| has_label(have, wanted)))
 }
@@ -70,7 +71,7 @@ pub(crate) fn node(filters: &Filters, node: &Node) -> bool {
 
 /// Checks the filters of `service ls`.
 pub(crate) fn check_services(filters: &Filters) -> Result<(), ApiError> {
-    // a mode that there is not matches nothing, and is no error
+    // An unknown mode is no error; it matches nothing.
     check(filters, &["name", "id", "label", "mode", "runtime"])
 }
 
@@ -119,7 +120,7 @@ pub(crate) fn check_tasks(filters: &Filters) -> Result<(), ApiError> {
     Ok(())
 }
 
-/// Whether a task passes; `service` and `node` values are ids by now.
+/// Whether a task passes. The caller has replaced the values of `service` and `node` by ids.
 pub(crate) fn task(filters: &Filters, task: &Task) -> bool {
     let service = task.service_id.map(|id| id.to_string()).unwrap_or_default();
     let node = task.node_id.map(|id| id.to_string()).unwrap_or_default();
@@ -156,7 +157,7 @@ pub(crate) fn config(filters: &Filters, config: &Config) -> bool {
     file(filters, config.id.as_str(), &a.name, &a.labels)
 }
 
-/// Whether what has these labels is to be pruned.
+/// Whether the filters of a prune select an object with these labels.
 pub(crate) fn pruned(filters: &Filters, own: &Labels) -> bool {
     let mut kept = filters.get("label!").into_iter().flatten();
     labels(filters, "label", own) && !kept.any(|wanted| has_label(own, wanted))
@@ -174,8 +175,8 @@ pub(crate) fn check_networks(filters: &Filters) -> Result<(), ApiError> {
     Ok(())
 }
 
-/// Whether a network of the swarm passes. Its name must be the whole name here, other than for
-/// the engine's own networks.
+/// Whether a network of the swarm passes. The filter `name` must give the whole name, though a part
+/// is enough for the engine's own networks.
 pub(crate) fn network(filters: &Filters, network: &NetworkResource) -> bool {
     let builtin = matches!(network.name.as_str(), "bridge" | "host" | "none" | "default");
     any(filters, "driver", |v| network.driver == v)
@@ -197,7 +198,7 @@ pub(crate) fn resource(network: &Network) -> NetworkResource {
         name: spec.annotations.name.clone(),
         created: network.meta.created_at,
         scope: "swarm".into(),
-        // the driver is named once the allocator has been there
+        // A network shows its driver only after the allocator has handled it.
         driver: match spec.driver.as_str() {
             "" | "overlay" if network.driver_state.is_empty() => String::new(),
             "" => "overlay".into(),

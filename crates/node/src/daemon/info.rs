@@ -7,17 +7,17 @@ use crate::{CallId, Machine, Node, World, host_of};
 use api::{LocalNodeState, NetworkService, NetworkTask, NodeRole, Request, Response, SwarmInfo};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Draws of the order in which a node that is no manager tells its managers.
+/// The random stream for the order in which a node that is no manager lists its managers.
 pub(crate) const REMOTES: &str = "remotes-order";
 
 impl Node {
-    /// Adds what only the daemon knows.
+    /// Adds to the engine's answer what only the daemon knows of the swarm.
     pub(crate) fn fill_in(&mut self, cx: &dyn World, call: CallId, response: Response) -> Response {
         match (response, self.calls.get(&call)) {
             (Response::Info(mut info), Some(Call::Swarm(work))) => {
                 info.swarm = self.swarm_info(&work.learned);
                 if !info.swarm.control_available {
-                    // a map of Go's, which has no order
+                    // Docker keeps the managers in a Go map, so their order is random.
                     let mut all = std::mem::take(&mut info.swarm.remote_managers);
                     while let Some(at) =
                         self.rng.stream(REMOTES).pick(u32::try_from(all.len()).unwrap_or(0))
@@ -47,7 +47,7 @@ impl Node {
         }
     }
 
-    /// How gossip knows another node: it hears it, or has not given it up yet.
+    /// Another node as gossip knows it, if gossip hears it or has not given it up yet.
     fn neighbour_of(&self, cx: &dyn World, machine: Machine) -> Option<Neighbour> {
         if machine == self.machine {
             return self.neighbour();
@@ -58,8 +58,8 @@ impl Node {
         }
     }
 
-    /// The nodes that this one's gossip knows on a network: (name in gossip, address). Everybody
-    /// is on `ingress`; only those that have it know who else is on another one.
+    /// The nodes that gossip knows on a network, as (name in gossip, address). All nodes are on
+    /// `ingress`. The peers of any other network are known only to nodes that are on it.
     fn network_peers(&self, cx: &dyn World, id: &str, ingress: bool) -> Vec<(String, String)> {
         let has = |of: Machine| {
             let mut records = self.mesh.records.keys();

@@ -48,16 +48,16 @@ pub(crate) struct Learned {
     pub(crate) unlock_key: Option<String>,
     /// The engine's own half of the answer.
     pub(crate) local: Option<Result<Box<Response>, ApiError>>,
-    /// The registry's word on the image.
+    /// The registry's answer about the image.
     pub(crate) digest: Option<Result<Box<Response>, ApiError>>,
-    /// The engine's next answer is the registry's.
+    /// The engine's next answer comes from the registry, and belongs into `digest`.
     pub(crate) asks_registry: bool,
-    /// The write is done: the new object's id, if it made one.
+    /// Set when the write is done. It holds the new object's id, if the write made one.
     pub(crate) done: Option<String>,
-    /// A prune: which of the swarm's unused networks, in their order, could be removed.
+    /// For a prune: whether each of the swarm's unused networks could be removed, in their order.
     pub(crate) removed: Vec<bool>,
     pub(crate) subscribed: bool,
-    /// The leader's refusal, for those who can go on without an answer.
+    /// The leader's refusal, kept for requests that can go on without its answer.
     pub(crate) refused: Option<ApiError>,
 }
 
@@ -70,7 +70,7 @@ pub(crate) struct SwarmCall {
     pub(crate) name: Option<String>,
 }
 
-/// The next need of a swarm call.
+/// What a swarm call needs next.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Next {
     /// Ask the leader.
@@ -81,12 +81,12 @@ pub(crate) enum Next {
     Registry(Request),
     /// Log lines follow; the end comes with the last one.
     Stream,
-    /// Nothing: the call has its answer.
+    /// The call is over, with this answer.
     Answer(Result<Response, ApiError>),
 }
 
 impl Node {
-    /// A client asks this daemon. Answers go to [`World::answer`].
+    /// Takes a client's request. Answers go to [`World::answer`].
     #[expect(clippy::wildcard_enum_match_arm, reason = "what is not the swarm's is the engine's")]
     pub fn call(&mut self, cx: &mut dyn World, call: CallId, request: Request) {
         match &request {
@@ -129,7 +129,8 @@ impl Node {
         self.calls.contains_key(&call)
     }
 
-    /// Whether a request waits for something that comes by itself: not a stream, not a program.
+    /// Whether work for the swarm is under way that will end by itself: a call, a join, a renewal
+    /// or a leave. Streams of logs and the engine's own requests do not count.
     #[must_use]
     pub fn is_busy(&self) -> bool {
         let waits = |call: &Call| match call {
@@ -143,12 +144,12 @@ impl Node {
         self.calls.values().any(waits) || self.powered && self.swarm.as_ref().is_some_and(moves)
     }
 
-    /// Bytes into an attached stream.
+    /// Sends input to the program behind an attached stream.
     pub fn send_input(&mut self, call: CallId, bytes: Vec<u8>, now: Timestamp) {
         self.engine.send_input(call.0, bytes, now, &mut self.rng);
     }
 
-    /// No further interest in a call: nothing more comes for it.
+    /// Cancels a call; its client gets no further answer.
     pub fn cancel(&mut self, call: CallId, now: Timestamp) {
         match self.calls.remove(&call) {
             Some(Call::Engine) => self.engine.cancel(call.0, now),
@@ -160,7 +161,7 @@ impl Node {
         }
     }
 
-    /// The end of a call, unless nobody waits for it any more.
+    /// Gives a call its last answer, unless it was cancelled.
     pub(crate) fn finish(
         &mut self,
         cx: &mut dyn World,
@@ -174,7 +175,7 @@ impl Node {
         }
     }
 
-    /// The daemon died: what it was asked and what it asked is void.
+    /// Drops all open requests and questions, because the daemon has died.
     pub(crate) fn forget_calls(&mut self, cx: &mut dyn World) {
         self.questions.clear();
         for (call, _) in std::mem::take(&mut self.calls) {
@@ -182,7 +183,8 @@ impl Node {
         }
     }
 
-    /// Its manager part runs, with or without a leader (moby `nodeState.IsActiveManager`).
+    /// Whether the node's manager runs, with or without a leader (moby
+    /// `nodeState.IsActiveManager`).
     pub(crate) fn is_active_manager(&self) -> bool {
         self.swarm.as_ref().is_some_and(|swarm| {
             !matches!(swarm.state, LocalNodeState::Locked | LocalNodeState::Error)
@@ -190,7 +192,7 @@ impl Node {
         })
     }
 
-    /// `docker service create` without `--name`: moby's generator, once.
+    /// Draws a name for `docker service create` without `--name`, once for the whole call.
     fn name_for(&mut self, request: &Request) -> Option<String> {
         let Request::ServiceCreate { spec, .. } = request else { return None };
         if !spec.annotations.name.is_empty() {
@@ -200,7 +202,7 @@ impl Node {
         Some(self.rng.name("service-name", sim::Use::Shown, draw, Clone::clone))
     }
 
-    /// Only a manager that takes part answers for the swarm.
+    /// Refuses a request about the swarm unless this node is an active manager.
     fn may_answer(&self, request: &Request) -> Result<(), ApiError> {
         if steps::works_without_manager(request) {
             return Ok(());
@@ -246,7 +248,7 @@ impl Node {
         }
     }
 
-    /// The engine answers: its client, or the swarm call that asked it.
+    /// Passes an answer of the engine to the client, or to the swarm call that asked.
     pub(crate) fn engine_answer(&mut self, cx: &mut dyn World, call: CallId, answer: EngineAnswer) {
         match (self.calls.get_mut(&call), answer) {
             (Some(Call::Engine | Call::Swarm(_)), EngineAnswer::Item(item)) => {
@@ -263,7 +265,7 @@ impl Node {
         }
     }
 
-    /// Carries out a wish of the engine that reaches beyond it.
+    /// Carries out an effect of the engine that reaches beyond the engine.
     pub(crate) fn engine_effect(&mut self, cx: &mut dyn World, effect: EngineEffect) {
         match effect {
             EngineEffect::Fetch { ticket, question } => cx.fetch(self, ticket, question),

@@ -11,7 +11,7 @@ use api::{ApiError, ControlRequest, Filters, Network, NetworkResource, Request, 
 use share::Rc;
 
 /// Removes the swarm's networks that nothing uses, one by one, then the machine's own (moby
-/// `daemon/prune.go`, `NetworksPrune`). What cannot be removed stays without a word.
+/// `daemon/prune.go`, `NetworksPrune`). A network that cannot be removed is skipped silently.
 fn prune_networks(filters: &Filters, learned: &Learned) -> Step {
     let mut deleted = Vec::new();
     if learned.refused.is_none() {
@@ -54,7 +54,7 @@ pub(super) fn network(request: &Request, learned: &Learned, active: bool, in_swa
             let name = &spec.annotations.name;
             if learned.refused.is_none() {
                 let all = list!(learned, networks, ListNetworks);
-                // also the swarm's own `bridge` and `host`
+                // The list includes the swarm's own `bridge` and `host`.
                 if all.iter().any(|n| n.spec.annotations.name == *name) {
                     return Err(taken(name));
                 }
@@ -97,7 +97,7 @@ pub(super) fn network(request: &Request, learned: &Learned, active: bool, in_swa
             answer(Response::Networks(all_networks(filters, learned)))
         }
         Request::NetworkInspect { .. } if !active => local(request.clone()),
-        // of this scope are also the swarm's `bridge` and `host`, but no network of the machine
+        // This scope includes the swarm's `bridge` and `host`, but no network of the machine.
         Request::NetworkInspect { network, scope, .. } if scope == "swarm" => {
             let all = list!(learned, networks, ListNetworks);
             answer(Response::Network(Box::new(filter::resource(resolve(all, network)?))))
@@ -141,7 +141,7 @@ pub(super) fn network(request: &Request, learned: &Learned, active: bool, in_swa
                     Some((n, what)) => Err(invalid(format!(
                         "network {network} is ambiguous ({n} matches found based on {what})"
                     ))),
-                    // the machine still lists a network that the swarm has removed
+                    // The machine may still list a network that the swarm has removed.
                     None => remove_here(network, learned, |network| {
                         ApiError::new(500, format!("network {} not found", network.id))
                     }),
@@ -152,8 +152,8 @@ pub(super) fn network(request: &Request, learned: &Learned, active: bool, in_swa
     }
 }
 
-/// Removes a network of this machine; `refuse`: what is said of one of the swarm's, which the
-/// machine knows as long as it is in use here.
+/// Removes a network of this machine. The machine also lists the swarm's networks that are in use
+/// here; `refuse` gives the error for one of those.
 fn remove_here(
     reference: &str,
     learned: &Learned,
@@ -174,8 +174,8 @@ fn remove_here(
     }
 }
 
-/// How many networks are meant, if several are, and by what
-/// (moby `api/server/router/network/network_routes.go`).
+/// If a reference fits several networks, returns their number and whether it fits their names or
+/// their ids (moby `api/server/router/network/network_routes.go`).
 fn several(networks: &[Rc<Network>], reference: &str) -> Option<(usize, &'static str)> {
     let named = networks.iter().filter(|n| n.spec.annotations.name == reference).count();
     let begun = networks.iter().filter(|n| n.id.as_str().starts_with(reference)).count();
@@ -186,7 +186,7 @@ fn several(networks: &[Rc<Network>], reference: &str) -> Option<(usize, &'static
     }
 }
 
-/// The engine knows who is attached here; the swarm knows the rest.
+/// Completes the engine's answer, which knows what is attached here, with the swarm's facts.
 fn with_swarm_facts(response: Response, networks: &[Rc<Network>]) -> Response {
     match response {
         Response::Network(mut here) => {

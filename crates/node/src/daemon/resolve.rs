@@ -9,7 +9,7 @@ use share::Rc;
 pub(crate) trait Named {
     /// The word in `… not found`.
     const WORD: &'static str;
-    /// All 25 characters.
+    /// The object's full id.
     fn id(&self) -> &str;
     /// The object's name.
     fn name(&self) -> String;

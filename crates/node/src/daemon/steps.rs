@@ -45,7 +45,7 @@ pub(crate) fn concerns_swarm(request: &Request, active_manager: bool) -> bool {
         | Request::ConfigRemove { .. }
         | Request::SwarmLeave { .. }
         | Request::Info => true,
-        // A manager asks for the name of any network.
+        // A manager checks the name of any new network against the swarm's.
         Request::NetworkCreate { spec, scope, .. } => {
             active_manager || spec.driver == "overlay" || scope == "swarm"
         }
@@ -61,7 +61,7 @@ pub(super) fn is_swarms(spec: &NetworkSpec, scope: &str) -> bool {
     spec.driver == "overlay" || scope == "swarm" || spec.ingress
 }
 
-/// Answered on every machine, in a swarm or not.
+/// Whether every machine answers a request, in a swarm or not.
 pub(crate) fn works_without_manager(request: &Request) -> bool {
     matches!(
         request,
@@ -74,7 +74,7 @@ pub(crate) fn works_without_manager(request: &Request) -> bool {
     )
 }
 
-/// Whether there is no answer when the swarm gives none.
+/// Whether a request fails when the swarm does not answer.
 fn needs_swarm(request: &Request) -> bool {
     match request {
         Request::Info
@@ -133,7 +133,7 @@ pub(crate) fn next(call: &SwarmCall, active: bool, own: Option<NodeId>) -> Next 
     step.unwrap_or_else(|error| Next::Answer(Err(error)))
 }
 
-/// Asks for a list, or goes on with it.
+/// Gives a list that the call has learned, or returns the step that asks the leader for it.
 macro_rules! list {
     ($learned:expr, $field:ident, $ask:ident) => {
         match &$learned.$field {
@@ -212,8 +212,9 @@ fn node(request: &Request, learned: &Learned) -> Step {
     }
 }
 
-/// An active manager does not leave without `--force`. How bad it would be only the leader can
-/// tell (moby `daemon/cluster/swarm.go`, `managerStats`).
+/// Refuses to let an active manager leave without `--force`. The warning depends on how many
+/// managers are reachable, which only the leader knows (moby `daemon/cluster/swarm.go`,
+/// `managerStats`).
 fn leave(learned: &Learned) -> Step {
     let status = |node: &Rc<Node>| Some(node.manager_status.as_ref()?.reachability);
     let reachability = match (&learned.nodes, &learned.refused) {
@@ -331,8 +332,8 @@ fn write_service(call: &SwarmCall) -> Step {
     let mut spec = spec.clone();
     let mut warnings = Vec::new();
     let wanted = Reference::parse(&spec.task.container.image).ok();
-    // an image without a tag is asked for, warned of and kept with the default one (docker's
-    // client library, `imageWithTagString`)
+    // An image without a tag gets the default one, also in the warning and in the spec (docker's
+    // client library, `imageWithTagString`).
     let wanted = wanted.map(Reference::with_default_tag);
     if let Some(reference) = &wanted {
         spec.task_mut().container.image = reference.familiar();
@@ -397,7 +398,7 @@ fn service_network(
         Err(error) => {
             let here = local.iter().find(|n| n.id == target || n.name == target);
             match here {
-                // `host` and `bridge` are known to every swarm under their names
+                // Every swarm knows `host` and `bridge` by their names.
                 Some(here) if matches!(here.name.as_str(), "bridge" | "host" | "none") => {
                     resolve(networks, &here.name).map(|n| n.id.to_string())
                 }
@@ -440,8 +441,8 @@ fn tasks(filters: &Filters, learned: &Learned) -> Step {
     let nodes = learned.nodes.as_deref().unwrap_or_default();
     let found = all
         .iter()
-        // what stands for a plain container's place on a network is nobody's to see (moby
-        // `daemon/cluster/tasks.go`, `GetTasks`)
+        // Tasks that only hold a plain container's place on a network are not listed (moby
+        // `daemon/cluster/tasks.go`, `GetTasks`).
         .filter(|t| t.spec.attachment.is_none() && filter::task(&filters, t))
         .filter(|t| !fresh_only || up_to_date(t, services, nodes))
         .cloned()
@@ -449,7 +450,7 @@ fn tasks(filters: &Filters, learned: &Learned) -> Step {
     answer(Response::Tasks(found))
 }
 
-/// Made for the service's present spec, on a node that fits it (SwarmKit
+/// Whether a task was made for its service's present spec, on a node that fits it (SwarmKit
 /// `manager/controlapi/task.go`).
 fn up_to_date(task: &Task, services: &[Rc<Service>], nodes: &[Rc<Node>]) -> bool {
     let service = services.iter().find(|s| Some(s.id) == task.service_id);

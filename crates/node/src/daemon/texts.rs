@@ -4,40 +4,40 @@ use api::dispatch::Certificate;
 use api::{ApiError, Code, Timestamp};
 use os::date::Civil;
 
-/// 503: no swarm at all on this machine.
+/// The machine is in no swarm (503).
 pub(crate) const NO_SWARM: &str = "This node is not a swarm manager. Use \"docker swarm init\" or \
 \"docker swarm join\" to connect this node to swarm and try again.";
-/// 503: a worker.
+/// The node is a worker (503).
 pub(crate) const WORKER: &str = "This node is not a swarm manager. Worker nodes can't be used to \
 view or modify cluster state. Please run this command on a manager node or promote the current \
 node to a manager.";
-/// 503: the manager part is not (yet) able to talk to anyone.
+/// The node's manager cannot talk to anyone yet (503).
 pub(crate) const PREPARING: &str = "This node is not a swarm manager. Manager is being prepared \
 or has trouble connecting to the cluster.";
-/// 503: autolock is on and the key was not given since the start.
+/// Autolock is on, and the key was not given since the daemon started (503).
 pub(crate) const LOCKED: &str = "Swarm is encrypted and needs to be unlocked before it can be \
 used. Please use \"docker swarm unlock\" to unlock it.";
-/// 503: the daemon was not there while its certificate could have been renewed.
+/// The certificate expired while the daemon was down (503).
 pub(crate) const EXPIRED: &str = "Swarm certificates have expired. To replace them, leave the \
 swarm and join again.";
-/// Leave: locked.
+/// A locked node is told to leave.
 pub(crate) const LEAVE_LOCKED: &str = "Swarm is encrypted and locked. Please unlock it first or \
     use `--force` to ignore this message.";
-/// Leave, unlock key: not in a swarm.
+/// A machine in no swarm is told to leave, or asked for the unlock key.
 pub(crate) const NOT_PART: &str = "This node is not part of a swarm";
-/// Init and join: already in one.
+/// A machine that is in a swarm is told to init or join.
 pub(crate) const ALREADY_PART: &str = "This node is already part of a swarm. Use \"docker swarm \
 leave\" to leave this swarm and join another one.";
-/// Join: slower than 20 s.
+/// A join takes longer than 20 s.
 pub(crate) const JOIN_TIMEOUT: &str = "Timeout was reached before node joined. The attempt to \
 join the swarm will continue in the background. Use the \"docker info\" command to see the current \
 swarm status of your node.";
-/// No leader for more than ten ticks.
+/// The manager has had no leader for more than ten ticks.
 pub(crate) const NO_LEADER: &str = "The swarm does not have a leader. It's possible that too few \
 managers are online. Make sure more than half of the managers are online.";
-/// Unlock with another key.
+/// An unlock has the wrong key.
 pub(crate) const BAD_KEY: &str = "swarm could not be unlocked: invalid key provided";
-/// Unlock of an unlocked swarm.
+/// An unlock meets a swarm that is not locked.
 pub(crate) const NOT_LOCKED: &str = "swarm is not locked";
 
 /// 503 with a text.
@@ -55,8 +55,8 @@ pub(crate) fn not_found(text: impl Into<String>) -> ApiError {
     ApiError::new(404, text)
 }
 
-/// Why a node does not start whose certificate has expired (SwarmKit `ca/certificates.go`,
-/// `validateChain`).
+/// The error of a node that cannot start because its certificate has expired (SwarmKit
+/// `ca/certificates.go`, `validateChain`).
 pub(crate) fn expired(certificate: &Certificate, now: Timestamp) -> String {
     let date = |at| Civil::at(at).format("%a, %d %b %Y %H:%M:%S UTC");
     format!(
@@ -85,8 +85,8 @@ pub(crate) fn lost_leadership() -> ApiError {
 }
 
 /// What `swarm leave` without force says on an active manager (moby `daemon/cluster/swarm.go`,
-/// `Leave`): `managers` are those that the leader reaches, the leaving one among them, and those
-/// that it does not. `None`: no leader told.
+/// `Leave`). `managers` counts the reachable managers, this one included, and the unreachable ones;
+/// it is `None` if no leader answered.
 pub(crate) fn leave_warning(managers: Option<(usize, usize)>) -> ApiError {
     match managers {
         Some((1, 0)) => leave_refused(
@@ -104,7 +104,7 @@ pub(crate) fn leave_warning(managers: Option<(usize, usize)>) -> ApiError {
     }
 }
 
-/// The same on a manager that takes no part in raft.
+/// Like [`leave_warning`], for a manager that takes no part in raft.
 pub(crate) fn leave_warning_inactive() -> ApiError {
     leave_refused(&format!("Doing so may lose the consensus of your cluster. {RESTORE}"))
 }

@@ -8,13 +8,13 @@ use api::Timestamp;
 use engine::EndpointRecord;
 use share::Rc;
 
-/// A peer that is silent is given up after so long by those who still have others.
+/// A node that still hears other peers gives a silent one up after this time.
 const GIVE_UP_US: u64 = 5_000_000;
-/// One whose daemon died (its machine answers, its gossip does not).
+/// The time for a peer whose machine answers while its daemon is dead.
 const GIVE_UP_DEAD_US: u64 = 6_000_000;
-/// By one who hears nobody any more.
+/// The time for a node that hears no peer at all.
 const GIVE_UP_ALONE_US: u64 = 30_000_000;
-/// A cable that is back is noticed after so long.
+/// A peer whose cable is back is noticed after this time.
 const FOUND_US: u64 = 2_500_000;
 
 impl Node {
@@ -23,7 +23,8 @@ impl Node {
         self.swarm_id().map(|swarm| cx.members(swarm)).unwrap_or_default()
     }
 
-    /// A node's agent changed endpoints: its own tables at once, the others by gossip.
+    /// Spreads the agent's changed endpoints: to this node's tables at once, to the others by
+    /// gossip.
     pub(crate) fn gossip(&mut self, cx: &mut dyn World, records: Vec<EndpointRecord>) {
         self.learn(self.machine, &records);
         let records = Rc::new(records);
@@ -40,7 +41,7 @@ impl Node {
         }
     }
 
-    /// Whether a peer was silent for so long that nothing of it counts.
+    /// Whether a peer was silent for so long that its records were dropped.
     fn has_given_up(&self, peer: Machine) -> bool {
         self.mesh.silent.get(&peer).is_some_and(|silent| silent.given_up)
     }
@@ -50,7 +51,7 @@ impl Node {
         self.engine.set_ingress_ports(ports);
     }
 
-    /// Endpoint records arrive (or are the node's own).
+    /// Takes in endpoint records of a peer or of this node.
     pub(crate) fn learn(&mut self, owner: Machine, records: &[EndpointRecord]) {
         if self.has_given_up(owner) {
             return;
@@ -61,7 +62,7 @@ impl Node {
         self.update_ports();
     }
 
-    /// All of a peer's records arrive.
+    /// Replaces all records of a peer.
     pub(crate) fn learn_all(&mut self, owner: Machine, records: &[EndpointRecord]) {
         if !self.has_given_up(owner) {
             self.mesh_mut().learn_all(owner, records);
@@ -69,7 +70,7 @@ impl Node {
         }
     }
 
-    /// A peer left the swarm.
+    /// Forgets a peer that has left the swarm.
     pub(crate) fn neighbour_leaves(&mut self, peer: Machine) {
         self.mesh_mut().forget(peer);
         self.mesh_mut().silent.remove(&peer);
@@ -82,20 +83,20 @@ impl Node {
         self.mesh.records.keys().any(|(owner, ..)| *owner == self.machine)
     }
 
-    /// Tells a peer all that this node has.
+    /// Sends all of this node's records to a peer.
     pub fn tell_all(&mut self, cx: &mut dyn World, to: Machine) {
         let records = Rc::new(self.mesh.own(self.machine));
         self.spread(cx, to, Wire::GossipAll { records });
     }
 
-    /// A daemon has started, with empty tables: it asks everybody for theirs.
+    /// Asks all peers for their records, because a daemon starts with empty tables.
     pub fn gossip_start(&self, cx: &mut dyn World) {
         for peer in self.gossip_peers(cx) {
             self.after(cx, FOUND_US, Alarm::PeerFound { peer });
         }
     }
 
-    /// A node leaves the swarm, and tells everybody who hears it.
+    /// Tells the peers in reach that this node leaves the swarm.
     pub(crate) fn gossip_leave(&mut self, cx: &mut dyn World) {
         for peer in self.gossip_peers(cx) {
             if self.hears(cx, peer) {
@@ -104,7 +105,7 @@ impl Node {
         }
     }
 
-    /// After a fault: which peers this node hears no longer, and which it hears again.
+    /// Finds out, after a fault, which peers have fallen silent and which are heard again.
     pub fn check_gossip(&mut self, cx: &mut dyn World) {
         if !self.gossips() {
             return;
@@ -128,7 +129,8 @@ impl Node {
                     self.after(cx, wait, Alarm::PeerLost { peer, since: now });
                 }
                 (true, Some(given_up)) => {
-                    // what was said in the meantime is lost, so all is told again
+                    // Gossip of the meantime is lost, so the two nodes exchange all their records
+                    // again.
                     self.after(cx, FOUND_US, Alarm::PeerFound { peer });
                     if !given_up {
                         self.mesh_mut().silent.remove(&peer);
@@ -139,7 +141,7 @@ impl Node {
         }
     }
 
-    /// A peer has been silent for too long.
+    /// Gives up a peer that has been silent for too long.
     pub(crate) fn peer_lost(&mut self, cx: &mut dyn World, peer: Machine, since: Timestamp) {
         if !self.engine.is_up() || self.hears(cx, peer) {
             return;
@@ -151,7 +153,7 @@ impl Node {
         self.update_ports();
     }
 
-    /// A peer is heard (again): both tell each other what they have.
+    /// Exchanges all records with a peer that is heard for the first time or again.
     pub(crate) fn peer_found(&mut self, cx: &mut dyn World, peer: Machine) {
         if self.hears(cx, peer) {
             self.mesh_mut().silent.remove(&peer);

@@ -11,8 +11,8 @@
 //! **Invariant:** a node's rings hold only what its own gossip told it; they may be wrong, and a
 //! request then fails as it does with a real swarm.
 //!
-//! **Left out:** how memberlist spreads the news of its members: a node knows those that it hears,
-//! and those that it has not given up.
+//! **Left out:** how memberlist spreads the news of its members. A node knows the peers that it
+//! hears, and the silent ones that it has not given up yet.
 
 mod gossip;
 mod names;
@@ -37,7 +37,7 @@ const FIRST_MARK: u32 = 256;
 pub struct Neighbour {
     /// Its id in the swarm.
     pub node: NodeId,
-    /// Without a port.
+    /// Its address, without a port.
     pub addr: String,
 }
 
@@ -45,7 +45,7 @@ pub struct Neighbour {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Silent {
     pub(crate) since: Timestamp,
-    /// Nothing of it counts any more.
+    /// It was silent for too long, and its records were dropped.
     pub(crate) given_up: bool,
     pub(crate) neighbour: Option<Neighbour>,
 }
@@ -59,13 +59,14 @@ pub struct Mesh {
     pub rings: LiteMap<(NetworkId, ServiceId), Ring>,
     /// Peers that do not answer.
     pub(crate) silent: LiteMap<Machine, Silent>,
-    /// When the last record on the way to each peer arrives: gossip keeps the order.
+    /// When the last record sent to each peer arrives. Later records must not overtake it.
     pub on_the_way: LiteMap<Machine, Timestamp>,
     /// Names of the swarm's networks that were assigned to this node.
     pub(crate) networks: BTreeMap<NetworkId, String>,
     /// Firewall marks given so far.
     marks: u32,
-    /// Grows with every change of records and rings: the view looks at them only then.
+    /// Grows with every change of records and rings, so that the view knows when to read them
+    /// again.
     #[serde(skip)]
     pub changes: Derived<u64>,
 }
@@ -97,7 +98,7 @@ impl Mesh {
         }
     }
 
-    /// A network of the swarm is used here from now on.
+    /// Notes that this node uses a network of the swarm from now on.
     pub(crate) fn use_network(&mut self, id: NetworkId, name: &str) {
         self.networks.insert(id, name.to_owned());
         self.mark_rings();
@@ -114,7 +115,7 @@ impl Mesh {
         }
     }
 
-    /// Takes in all that a peer has: what it had besides is gone.
+    /// Replaces all records of a peer.
     pub(crate) fn learn_all(&mut self, owner: Machine, records: &[EndpointRecord]) {
         let gone: Vec<EndpointRecord> = self
             .own(owner)
@@ -127,12 +128,12 @@ impl Mesh {
         }
     }
 
-    /// Forgets everything that a peer had.
+    /// Drops all records of a peer.
     pub(crate) fn forget(&mut self, owner: Machine) {
         self.learn_all(owner, &[]);
     }
 
-    /// Everything that is known of one node.
+    /// All records of one node.
     pub(crate) fn own(&self, owner: Machine) -> Vec<EndpointRecord> {
         self.records.iter().filter(|((of, ..), _)| *of == owner).map(|(_, r)| r.clone()).collect()
     }
@@ -149,7 +150,7 @@ impl Mesh {
         out
     }
 
-    /// The same as a set, for the engine.
+    /// The ports of [`Self::ports`] alone, which the engine must keep from containers.
     pub(crate) fn port_set(&self) -> BTreeSet<(u16, Protocol)> {
         self.ports().into_keys().collect()
     }

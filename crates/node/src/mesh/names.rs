@@ -13,18 +13,18 @@ pub enum Owner {
     Service(NetworkId, ServiceId),
     /// A task or an attached container on a machine, with its name on the network.
     Task {
-        /// Where it runs.
+        /// The machine on which it runs.
         machine: Machine,
-        /// Which.
+        /// Its task's id.
         task: TaskId,
-        /// `web.1.abc….loja`
+        /// Its name with the network's, such as `web.1.abc….loja`.
         name: String,
     },
     /// A container of this machine.
     Container(ContainerId),
     /// This machine.
     Host,
-    /// Nobody that the node knows.
+    /// The node does not know the address.
     Unknown,
 }
 
@@ -75,7 +75,8 @@ impl Node {
         found.into_iter().find(|addrs| !addrs.is_empty()).unwrap_or_default()
     }
 
-    /// A name on one network: service, alias, `tasks.NAME`, a task's own name.
+    /// The addresses of a name on one network. The name is a service's, an alias, `tasks.NAME` or a
+    /// task's own.
     fn swarm_name(&mut self, network: NetworkId, label: &str, wanted: &str) -> Vec<String> {
         let suffix = format!(".{}", label.to_lowercase());
         let wanted = wanted.strip_suffix(&suffix).unwrap_or(wanted);
@@ -96,7 +97,8 @@ impl Node {
             let called = record.service_name.to_lowercase() == name
                 || record.aliases.iter().any(|a| a.to_lowercase() == name);
             if called {
-                // one that is being stopped keeps the service's own name alive
+                // A task that is being stopped leaves `tasks.NAME`, but the service's name still
+                // resolves.
                 tasks.extend((!record.disabled).then(|| bare(&record.ip).to_owned()));
                 if !record.vip.is_empty() {
                     vip = Some(bare(&record.vip).to_owned());
@@ -143,7 +145,7 @@ impl Node {
             }
         }
         if let Some((found, network)) = self.engine.container_at(address) {
-            // the daemon's rules in iptables keep one bridge from another
+            // The daemon's rules in iptables keep one bridge from another.
             let own = self.engine.addresses_of(container);
             let is_near = own.is_empty() || own.iter().any(|(name, _)| *name == network);
             return if is_near { Owner::Container(found) } else { Owner::Unknown };
@@ -151,7 +153,7 @@ impl Node {
         if self.engine.is_bridge_address(address) { Owner::Host } else { Owner::Unknown }
     }
 
-    /// The container behind a record: a task's, else a plain one with that address.
+    /// The container behind a record: that of the task, else a plain one with that address.
     #[must_use]
     pub fn container_of(&self, task: TaskId, address: &str) -> Option<ContainerId> {
         let found = self.engine.summaries().into_iter().find(is_of(task)).map(|c| c.id);
@@ -166,7 +168,8 @@ impl Node {
         all.into_iter().find(|c| c.state.status == running && ours(c)).map(|c| c.id)
     }
 
-    /// IPVS: the next task of a service's ring on a network, with its machine.
+    /// Takes a turn of a service's ring on a network, as IPVS does. Returns the task with its
+    /// machine.
     pub fn turn(
         &mut self,
         network: NetworkId,
@@ -183,7 +186,7 @@ impl Node {
         self.swarm.as_ref()?.agent.as_ref()?.lb_address(network).map(bare)
     }
 
-    /// The draws of its random streams, for a replay to answer.
+    /// The node's random streams, so that a replay can answer their draws.
     pub const fn draws_mut(&mut self) -> &mut Streams {
         &mut self.rng
     }

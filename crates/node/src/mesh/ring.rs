@@ -6,23 +6,23 @@ use serde::{Deserialize, Serialize};
 /// The ring of one service on one node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ring {
-    /// Newest first.
+    /// The destinations, newest first.
     tasks: Vec<TaskId>,
-    /// Destination of the last request; absent: the head's place.
+    /// The destination of the last request. Without one, the next turn begins at the front.
     last: Option<TaskId>,
     /// The firewall mark that leads to it; 0 on a node that does not use the network.
     pub(crate) mark: u32,
 }
 
 impl Ring {
-    /// A task joins at the front; the position stays.
+    /// Adds a task at the front, without changing whose turn was last.
     pub(crate) fn join(&mut self, task: TaskId) {
         if !self.tasks.contains(&task) {
             self.tasks.insert(0, task);
         }
     }
 
-    /// A task leaves; if the position was on it, it goes one back.
+    /// Removes a task. If it had the last turn, that passes to the task before it.
     pub(crate) fn remove(&mut self, task: TaskId) {
         let Some(at) = self.tasks.iter().position(|t| *t == task) else { return };
         self.tasks.remove(at);
@@ -43,14 +43,14 @@ impl Ring {
         if after < self.tasks.len() { after } else { 0 }
     }
 
-    /// The next turn.
+    /// Takes a turn and returns its task.
     pub(crate) fn turn(&mut self) -> Option<TaskId> {
         let task = self.tasks.get(self.next_index()).copied()?;
         self.last = Some(task);
         Some(task)
     }
 
-    /// In the order of their turns, the next one first.
+    /// The tasks in the order of their turns, the next one first.
     #[must_use]
     pub fn order(&self) -> Vec<TaskId> {
         let mut out = self.tasks.clone();
@@ -82,7 +82,7 @@ mod tests {
         ring.join(task(2));
         assert_eq!(turns(&mut ring, 1), [task(2)], "the new task answers first");
         ring.join(task(3));
-        // the position is on 2: 1 is next, then round to the newest
+        // Task 2 had the last turn, so 1 is next, and then the ring wraps round to the newest.
         assert_eq!(turns(&mut ring, 4), [task(1), task(3), task(2), task(1)]);
     }
 

@@ -4,7 +4,7 @@
 use super::*;
 
 impl Node {
-    /// Something that goes on by itself.
+    /// Handles a timer of joining, leaving or certificates.
     pub(crate) fn swarm_step(&mut self, cx: &mut dyn World, step: SwarmStep) {
         match step {
             SwarmStep::Certificate => self.ask_certificate(cx),
@@ -28,7 +28,8 @@ impl Node {
         }
     }
 
-    /// How long the present join has been going on (an earlier one's alarms may still ring).
+    /// How long the present join has lasted. Alarms check it, because those of an earlier join may
+    /// still ring.
     fn joins_for(&self, cx: &dyn World) -> u64 {
         let entering = self.swarm.as_ref().and_then(|swarm| swarm.entering.as_ref());
         entering.map_or(0, |entering| cx.now().since_us(entering.since))
@@ -44,7 +45,7 @@ impl Node {
     ) {
         let rpc = Rpc(cx.number());
         let patience = if matches!(about, About::JoinRaft) { JOIN_RAFT_US } else { CA_US };
-        // its answer may get lost, or the one asked may die over it
+        // The answer may get lost, or the other daemon may die before it answers.
         self.after(cx, patience, Alarm::Deadline { rpc });
         self.questions.insert(rpc, Question { about, asked: None });
         let (origin, request) = (self.machine, Box::new(request));
@@ -105,12 +106,12 @@ impl Node {
         }
     }
 
-    /// Tries the step again after a while.
+    /// Tries a step again after a pause.
     pub(super) fn step_later(&self, cx: &mut dyn World, step: SwarmStep) {
         self.after(cx, RETRY_US, Alarm::Swarm(step));
     }
 
-    /// The answer to something a (future) node asked.
+    /// Handles the answer to a question about joining, a certificate or leaving.
     pub(crate) fn join_answer(
         &mut self,
         cx: &mut dyn World,
@@ -129,7 +130,7 @@ impl Node {
         }
     }
 
-    /// No answer, or not from one who could give it.
+    /// Handles a call that failed, or reached a node that cannot answer it.
     pub(crate) fn join_broken(&mut self, cx: &mut dyn World, rpc: Rpc, why: Broken) {
         let Some(question) = self.questions.remove(&rpc) else { return };
         match question.about {
@@ -190,7 +191,7 @@ impl Node {
         let entering = |swarm: &&mut SwarmNode| swarm.entering.is_some();
         let Some(swarm) = self.swarm.as_mut().filter(entering) else { return };
         let description = description(&self.config, &certificate);
-        // the one that was asked comes first
+        // The manager that was asked comes first in the list.
         let remote = swarm.entering.as_ref().map(|entering| entering.remote.as_str());
         managers.sort_by_key(|(_, addr)| Some(addr.as_str()) != remote);
         swarm.managers.clone_from(&managers);

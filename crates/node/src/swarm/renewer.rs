@@ -1,17 +1,18 @@
 //! The life of a node's certificate: renewed in time, expired, tolerated (SwarmKit
 //! `ca/renewer.go`, `ca/certificates.go`).
 //!
-//! **Left out:** pauses that grow after attempts that failed (after another role they do).
+//! **Left out:** the growing pauses after failed attempts. Pauses grow only after a certificate
+//! came in the wrong role.
 
 use super::*;
 
 const MINUTE_US: u64 = 60_000_000;
-/// A certificate says that it was issued so much earlier (SwarmKit `CertBackdate`).
+/// A certificate is backdated by this time (SwarmKit `CertBackdate`).
 const BACKDATE_US: u64 = 60 * MINUTE_US;
 
 impl Node {
-    /// Sets the time at which the node asks for its next certificate: drawn, in whole minutes,
-    /// between half and four fifths of this one's life (`calculateRandomExpiry`).
+    /// Plans the next renewal. Its time is drawn in whole minutes, between half and four fifths of
+    /// the certificate's life (`calculateRandomExpiry`).
     pub(super) fn plan_renewal(&mut self, cx: &mut dyn World) {
         let now = cx.now();
         let Some(swarm) = &mut self.swarm else { return };
@@ -28,7 +29,8 @@ impl Node {
     /// Asks for a new certificate in the same role, unless one has come meanwhile.
     pub(super) fn renew_in_time(&mut self, cx: &mut dyn World) {
         let Some(swarm) = &mut self.swarm else { return };
-        // a later certificate has a later time; one that stood still comes here late
+        // A newer certificate has moved the time, so this alarm may be stale. On a machine that was
+        // frozen the alarm rings late, and still counts.
         if swarm.renew_at.is_none_or(|at| at > cx.now()) || swarm.renewing.is_some() {
             return;
         }
@@ -37,8 +39,8 @@ impl Node {
         self.ask_renewal(cx);
     }
 
-    /// `--force-new-cluster` starts with an expired certificate too; the node, which is its own
-    /// authority then, asks for another at once.
+    /// Lets `--force-new-cluster` start with an expired certificate. The node is its own authority
+    /// then, and asks for a new one at once.
     pub(super) fn tolerate_expiry(&mut self, cx: &mut dyn World) {
         let expired = |swarm: &&mut SwarmNode| swarm.state == LocalNodeState::Error;
         let Some(swarm) = self.swarm.as_mut().filter(expired) else { return };
@@ -48,7 +50,7 @@ impl Node {
         self.step_later(cx, SwarmStep::Renew);
     }
 
-    /// Whether its certificate has expired: others refuse to speak to it.
+    /// Whether its certificate has expired, so that others refuse to speak to it.
     #[must_use]
     pub fn is_expired(&self, now: Timestamp) -> bool {
         let certificate = self.swarm.as_ref().and_then(|swarm| swarm.certificate.as_ref());
