@@ -22,9 +22,10 @@ pub(crate) enum Effect {
 pub(crate) enum Rule {
     /// All values but these, which ask for what the lab does anyway.
     Unless(&'static [&'static str]),
-    /// The same where the value says what is meant: the note names it, up to its `=`.
+    /// Like `Unless`, but the note also names the value, up to its `=`.
     ByValue(&'static [&'static str]),
-    /// The same where only a part is missing, which the note names in Portuguese.
+    /// Like `Unless`, where only a part of the effect is missing. The note names that part in
+    /// Portuguese.
     Part(&'static str, &'static [&'static str]),
     /// A value of the form `a=1,b=2` that has one of these options.
     Options(&'static [&'static str]),

@@ -58,7 +58,8 @@ pub(crate) fn is_pretty(parsed: &Parsed) -> Flow<bool> {
     Ok(pretty)
 }
 
-/// The same as [`inspect`] where there is a text for people: all of it or an error.
+/// Like [`inspect`], for objects that have a text for `--pretty`. That text comes for all objects
+/// or, after an error, for none.
 pub(crate) fn inspect_pretty(
     cx: &mut Cx<'_>,
     parsed: &Parsed,
@@ -103,7 +104,7 @@ pub(crate) fn finish(
     print(cx, found, format, how)
 }
 
-/// The same of what is JSON already.
+/// Like [`finish`], for objects that are already JSON.
 pub(crate) fn print(
     cx: &mut Cx<'_>,
     found: Vec<Result<Found, String>>,

@@ -118,7 +118,7 @@ fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice)
 }
 
-/// The same for all services and networks of a stack.
+/// Like [`without_effect`], for all services and networks of a stack.
 pub(crate) fn of_stack(project: &compose::stack::Project) -> Vec<String> {
     let services = project.services.values().filter_map(Value::as_object);
     let mut things: Vec<String> =

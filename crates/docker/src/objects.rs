@@ -50,7 +50,7 @@ pub(crate) fn each(
     one_by_one(cx, references, &request, &word, &print_reference)
 }
 
-/// The same where docker repeats only what the daemon says.
+/// Like [`each`], for commands whose errors are the daemon's words alone.
 pub(crate) fn each_said_by_daemon(
     cx: &mut Cx<'_>,
     references: &[String],
@@ -64,7 +64,7 @@ fn print_reference(cx: &mut Cx<'_>, reference: &str, _: Response) -> Flow {
     Ok(())
 }
 
-/// The same with other words for errors, and for what went well.
+/// Like [`each`], with the caller's words for errors and for successes.
 pub(crate) fn one_by_one(
     cx: &mut Cx<'_>,
     references: &[String],
@@ -79,7 +79,7 @@ pub(crate) fn one_by_one(
     end_parts(parts)
 }
 
-/// The same with all requests sent at once (docker's `parallelOperation`).
+/// Like [`each`], but sends all requests at once (docker's `parallelOperation`).
 pub(crate) fn each_at_once(
     cx: &mut Cx<'_>,
     references: &[String],

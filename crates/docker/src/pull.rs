@@ -27,7 +27,7 @@ impl Pull {
         Self { quiet, to_stderr, ..Self::follow(request) }
     }
 
-    /// The same without its lines, if `quiet`.
+    /// Makes the pull print no lines, if `quiet` is set.
     pub(crate) fn quiet(self, quiet: bool) -> Self {
         Self { quiet, ..self }
     }

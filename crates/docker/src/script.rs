@@ -1,14 +1,14 @@
 //! A command as straight-line code over plain data.
 //!
-//! A [`Process`] keeps what it was started with and every answer it has had. Each resumption runs
-//! the command's function again from its first line: questions already answered are answered
-//! from the record, output already given is not given twice, and the first open question ends
-//! the run. So a command reads like a blocking program while nothing but data waits.
-//! What talks for long (progress displays, streams) is a [`Sub`] with a state of its own, one
-//! entry of the record when it ends.
+//! A [`Process`] keeps what it was started with and a record of every answer that it has had. Each
+//! resumption runs the command's function again from its first line. Questions that were answered
+//! get their answers from the record, output is not given twice, and the first open question ends
+//! the run. So a command reads like a blocking program, though only data waits. A long exchange,
+//! such as a progress display or a stream, is a [`Sub`] with a state of its own; the record holds
+//! only its result.
 //!
-//! **Invariant:** a command's function must take the same way for the same answers: it may read
-//! [`Cx`], nothing else.
+//! **Invariant:** a command's function must take the same path for the same answers, so it may read
+//! nothing but [`Cx`].
 
 use crate::command::Command;
 use crate::flags::Parsed;
@@ -36,19 +36,20 @@ pub struct Process {
     begun: Derived<Option<Begun>>,
     #[serde(skip)]
     kept: Derived<Kept>,
-    /// What the waiting part writes to standard output is dropped.
+    /// Standard output of the waiting [`Sub`] is dropped.
     #[serde(default)]
     muted: bool,
-    /// What has no effect, until it is known that the command is not refused.
+    /// Flags and keys without effect. They are held back until it is known that the command is not
+    /// refused.
     #[serde(default)]
     ignored: Vec<String>,
 }
 
-/// The results of [`Cx::once`] by the number of its call, each with the questions and the calls
-/// that had been made at its end.
+/// The results of [`Cx::once`] by the number of the call. Each comes with the counts of questions
+/// and of such calls at its end, where a later run resumes.
 type Kept = BTreeMap<usize, (usize, usize, std::rc::Rc<dyn Any>)>;
 
-/// One answered question and when.
+/// The answer to one question, and the instant at which it came.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 struct Entry {
     now: Now,
@@ -63,14 +64,14 @@ pub(crate) enum Got {
     File(Result<Vec<u8>, String>),
     Bytes(Vec<u8>),
     Timer,
-    /// A sub-process ended: exit code and a text for stderr.
+    /// A [`Sub`] has ended, with this exit code and this text for stderr.
     End(i32, String),
-    /// One of several things is dealt with, in place of all its questions.
+    /// The result of one item of [`Cx::each`]; it replaces that item's recorded answers.
     Part(Part),
 }
 
-/// What is kept of one of several things: what was found, if that is wanted later, or the text of
-/// an error, if that is still to be said.
+/// The result of one item of [`Cx::each`]: the daemon's answer if the command needs it later, or
+/// the text of an error that is still to be printed.
 pub(crate) type Part = Result<Option<Response>, String>;
 
 /// Why a command's function returned early.
@@ -101,7 +102,7 @@ pub(crate) fn exit<T>(code: i32, text: impl Into<String>) -> Flow<T> {
     Err(Stop::Fail { code, text: text.into() })
 }
 
-/// The status that stands for "no daemon answered": its message needs no prefix.
+/// The status of an error that means that no daemon answered. Its message gets no prefix.
 pub(crate) const NO_DAEMON: u16 = 0;
 
 /// An API error as the client words it.
@@ -135,7 +136,8 @@ pub(crate) struct Cx<'a> {
     live: Now,
     steps: &'a mut Vec<Step>,
     want: Option<Sub>,
-    /// Parts that ended in this run, and where their record begins.
+    /// The items of [`Self::each`] that ended in this run, each with the place of its first answer
+    /// in the record.
     parts: Vec<(usize, Part)>,
     begun: Option<Begun>,
     kept: &'a mut Kept,
@@ -145,26 +147,26 @@ pub(crate) struct Cx<'a> {
     ignored: &'a mut Vec<String>,
 }
 
-/// A command whose words have been read.
+/// A command whose words have been parsed.
 #[derive(Clone, Debug)]
 struct Begun {
     command: &'static Command,
     parsed: Rc<Parsed>,
-    /// Questions asked before its own function.
+    /// How many questions were asked before the command's own function began.
     from: usize,
 }
 
 impl Cx<'_> {
-    /// Runs a command's own function. Its next runs begin there: the words are read once, however
-    /// many they are.
+    /// Runs a command's own function. Later runs begin right there, so that a long command line is
+    /// parsed only once.
     pub(crate) fn begin(&mut self, command: &'static Command, parsed: Parsed) -> Flow {
         let parsed = Rc::new(parsed);
         self.begun = Some(Begun { command, parsed: Rc::clone(&parsed), from: self.next });
         command.carry_out(self, &parsed)
     }
 
-    /// Does what takes long in one run only; later runs get its result. It may not use
-    /// [`Self::each`], which shortens the record.
+    /// Runs `make` until it has once succeeded, and gives later runs its result. `make` must not
+    /// use [`Self::each`], which shortens the record.
     pub(crate) fn once<T: 'static>(
         &mut self,
         make: impl FnOnce(&mut Self) -> Flow<T>,
@@ -180,21 +182,12 @@ impl Cx<'_> {
         Ok(value)
     }
 
-    /// Does the same for one thing after the other. What is done is not run again: a long list
-    /// costs no more for each thing than a short one. One within another is not provided for.
+    /// Runs `part` for each item in turn. Later runs skip the finished items, so the cost of an
+    /// item does not grow with the list. Calls must not be nested.
     pub(crate) fn each(
         &mut self,
         things: &[String],
         mut part: impl FnMut(&mut Self, &str) -> Flow<Part>,
-    ) -> Flow<Vec<Part>> {
-        self.each_of(things, &mut part)
-    }
-
-    /// [`Self::each`], once for all commands: the page pays for every byte.
-    fn each_of(
-        &mut self,
-        things: &[String],
-        part: &mut dyn FnMut(&mut Self, &str) -> Flow<Part>,
     ) -> Flow<Vec<Part>> {
         let (first, now) = (self.next, self.parts.len());
         let done = |entry: &&Entry| matches!(entry.got, Got::Part(_));
@@ -233,36 +226,36 @@ impl Cx<'_> {
         }
     }
 
-    /// Text for standard output, as it is.
+    /// Writes text to standard output.
     pub(crate) fn out(&mut self, text: impl AsRef<str>) {
         if !text.as_ref().is_empty() {
             self.step(Step::Out(text.as_ref().as_bytes().to_vec()));
         }
     }
 
-    /// Bytes for standard output.
+    /// Writes bytes to standard output.
     pub(crate) fn out_bytes(&mut self, bytes: Vec<u8>) {
         self.step(Step::Out(bytes));
     }
 
-    /// A line for standard output.
+    /// Writes a line to standard output.
     pub(crate) fn line(&mut self, text: impl AsRef<str>) {
         self.out(format!("{}\n", text.as_ref()));
     }
 
-    /// Text for standard error, as it is.
+    /// Writes text to standard error.
     pub(crate) fn err(&mut self, text: impl AsRef<str>) {
         if !text.as_ref().is_empty() {
             self.step(Step::Err(text.as_ref().as_bytes().to_vec()));
         }
     }
 
-    /// A line for standard error.
+    /// Writes a line to standard error.
     pub(crate) fn err_line(&mut self, text: impl AsRef<str>) {
         self.err(format!("{}\n", text.as_ref()));
     }
 
-    /// A warning of the client's own log: short on a terminal, with its time elsewhere.
+    /// Logs a warning as the client does: in short form on a terminal, with the time elsewhere.
     pub(crate) fn warning(&mut self, text: &str) {
         if self.env.stderr_tty {
             return self.err_line(format!("WARN[0000] {text:<44} "));
@@ -272,15 +265,16 @@ impl Cx<'_> {
         self.err_line(format!("time=\"{time}\" level=warning msg={text}"));
     }
 
-    /// Remembers flags or keys that have no effect. They are told if the command ends well or by a
-    /// signal, or at [`Self::taken`].
+    /// Remembers flags or keys that have no effect. The note about them comes when the command
+    /// succeeds or is ended by a signal, or at [`Self::taken`].
     pub(crate) fn no_effect(&mut self, things: impl FnOnce() -> Vec<String>) {
         if self.is_live() {
             self.ignored.extend(things());
         }
     }
 
-    /// The daemon has done what was asked, so whatever status follows is no refusal.
+    /// Gives the note of [`Self::no_effect`] now. The daemon has accepted the request, so a later
+    /// failure does not mean that the flags were refused.
     pub(crate) fn taken(&mut self) {
         if self.is_live() {
             tell(self.ignored, self.steps);
@@ -292,7 +286,7 @@ impl Cx<'_> {
         self.env.order.iter().position(|other| other == name).unwrap_or(usize::MAX)
     }
 
-    /// Asks a question; the first time round it stays open.
+    /// Asks a question. Returns its recorded answer, or [`Stop::Pending`] if there is none yet.
     pub(crate) fn run(&mut self, sub: impl FnOnce() -> Sub) -> Flow<Got> {
         let found = self.record.get(self.next).map(|entry| entry.got.clone());
         self.next += 1;
@@ -305,7 +299,7 @@ impl Cx<'_> {
         }
     }
 
-    /// Several requests at once; the answers come in their order.
+    /// Sends several requests at once; the answers come in the order of the requests.
     pub(crate) fn ask_all(
         &mut self,
         requests: Vec<Request>,
@@ -316,7 +310,7 @@ impl Cx<'_> {
         }
     }
 
-    /// One request whose refusal the command looks at itself.
+    /// Sends a request, and leaves a refusal to the caller.
     pub(crate) fn try_ask(&mut self, request: Request) -> Flow<Result<Response, ApiError>> {
         match self.ask_all(vec![request])?.pop() {
             Some(answer) => Ok(answer),
@@ -324,7 +318,7 @@ impl Cx<'_> {
         }
     }
 
-    /// One request; a refusal ends the command with docker's words and status 1.
+    /// Sends a request; a refusal ends the command with docker's words and status 1.
     pub(crate) fn ask(&mut self, request: Request) -> Flow<Response> {
         match self.try_ask(request)? {
             Ok(response) => Ok(response),
@@ -332,7 +326,7 @@ impl Cx<'_> {
         }
     }
 
-    /// One request about a named object; a 404 becomes `Error: No such KIND: REFERENCE`.
+    /// Like [`Self::ask`], but a 404 becomes `Error: No such KIND: NAME`.
     pub(crate) fn ask_for(&mut self, kind: &str, name: &str, request: Request) -> Flow<Response> {
         match self.try_ask(request)? {
             Ok(response) => Ok(response),
@@ -340,12 +334,12 @@ impl Cx<'_> {
         }
     }
 
-    /// The contents of a file of the machine.
+    /// Reads a file of the machine.
     pub(crate) fn read_file(&mut self, path: &str) -> Flow<Result<Vec<u8>, String>> {
         self.read(Sub::ReadFile(path.to_owned()))
     }
 
-    /// Everything in a directory of the machine, as a tar archive.
+    /// Reads a directory of the machine as a tar archive.
     pub(crate) fn read_tree(&mut self, path: &str) -> Flow<Result<Vec<u8>, String>> {
         self.read(Sub::ReadTree(path.to_owned()))
     }
@@ -370,12 +364,13 @@ impl Cx<'_> {
         }
     }
 
-    /// All of standard input.
+    /// Reads standard input to its end.
     pub(crate) fn stdin_all(&mut self) -> Flow<Vec<u8>> {
         self.bytes(|| Sub::StdinAll)
     }
 
-    /// One line of standard input, without its end; typed hidden unless `echo`.
+    /// Reads a line of standard input, without its line break. Typing is hidden unless `echo` is
+    /// set.
     pub(crate) fn stdin_line(&mut self, echo: bool) -> Flow<String> {
         let bytes = self.bytes(|| Sub::StdinLine { echo })?;
         Ok(String::from_utf8_lossy(&bytes).into_owned())
@@ -388,7 +383,7 @@ impl Cx<'_> {
         }
     }
 
-    /// Runs a part with a state of its own; gives its exit code and its text for stderr.
+    /// Runs a [`Sub`] to its end. Returns its exit code and its text for stderr.
     pub(crate) fn end_of(&mut self, sub: impl FnOnce() -> Sub) -> Flow<(i32, String)> {
         match self.run(sub)? {
             Got::End(code, text) => Ok((code, text)),
@@ -398,7 +393,7 @@ impl Cx<'_> {
         }
     }
 
-    /// `WARNING! … Are you sure you want to continue? [y/N] `; anything but y is a no.
+    /// Asks a question that ends in `[y/N]`. Any answer but y means no.
     pub(crate) fn confirm(&mut self, question: &str) -> Flow<bool> {
         self.out(format!("{question} [y/N] "));
         let answer = self.stdin_line(true)?;
@@ -416,7 +411,7 @@ const fn is_output(step: &Step) -> bool {
     matches!(step, Step::Out(_) | Step::Redraw(_))
 }
 
-/// An answer of another kind than the question's: the daemon is not one of ours.
+/// Fails because an answer is of another kind than its question, which no daemon of the lab causes.
 pub(crate) fn confused<T>() -> Flow<T> {
     fail("Error response from daemon: unexpected answer")
 }
@@ -455,7 +450,7 @@ impl Process {
         self.ended
     }
 
-    /// Goes on with an input; the steps are to be carried out in order.
+    /// Resumes the command with an input. The caller carries out the steps in order.
     pub fn resume(&mut self, now: Now, mut input: Input) -> Vec<Step> {
         let mut steps = Vec::new();
         if self.ended {
@@ -530,7 +525,7 @@ impl Process {
         steps
     }
 
-    /// Runs the command's function until it asks what is not yet known.
+    /// Runs the command's function until it ends or has to wait for an answer.
     fn advance(&mut self, now: Now, steps: &mut Vec<Step>) {
         loop {
             self.sub = None;
@@ -620,7 +615,7 @@ impl Process {
     }
 }
 
-/// Numbers calls within a process.
+/// Gives the next number for a call of this process.
 pub(crate) fn next_call(calls: &mut u32) -> Call {
     *calls += 1;
     Call(*calls)

@@ -22,7 +22,8 @@ pub struct Effects<C, S> {
     /// It leads, and has applied everything in its log: SwarmKit signals leadership only
     /// then (`signalledLeadership`), and only then are its loops started.
     pub became_leader: bool,
-    /// It led, was signalled to, and leads no longer. If both are set, this came first.
+    /// The member lost leadership after `became_leader` was reported. If both are set, the loss
+    /// came first.
     pub lost_leader: bool,
     /// Whether the known leader is another (or none) than at the last call.
     pub leader_changed: bool,

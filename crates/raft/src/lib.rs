@@ -10,7 +10,7 @@
 //! | after | etcd `raft/raft.go`, SwarmKit `manager/state/raft` |
 //! | on | check-quorum, the leader's lease, fast backtracking of rejected appends |
 //! | off | pre-vote, learners, joint consensus, read index, forwarded proposals |
-//! | tests | `tests/cluster.rs` (faults, then invariants), `tests/oracle.rs` (raft-rs) |
+//! | tests | `tests/faults.rs` (faults, then invariants), `tests/oracle.rs` (raft-rs) |
 //!
 //! Use: call one of the inputs, then [`Raft::take_effects`], apply `snapshot` first, then
 //! `committed` in order, then send `messages`. Writes to the disk have happened by then,

@@ -14,7 +14,7 @@ pub const LATEST: u8 = 9;
 /// The Compose Specification as `docker-compose` 1.29 knows it.
 pub const STANDALONE: u8 = 10;
 
-/// The same as `docker compose` knows it.
+/// The Compose Specification as `docker compose` knows it.
 pub const PLUGIN: u8 = 11;
 
 /// JSON's kinds of values, named as docker's errors name them.

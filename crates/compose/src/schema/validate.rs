@@ -16,7 +16,7 @@ pub(crate) fn validate(file: &Map<String, Value>, version: &str) -> Result<(), S
     against(file, version)
 }
 
-/// The same for a version of the schema's table.
+/// Like [`validate`], for a version by its number in the schema's table.
 pub(crate) fn against(file: &Map<String, Value>, version: u8) -> Result<(), String> {
     let mut outcome = Outcome { version, errors: Vec::new(), score: 0 };
     outcome.mapping(&FILE, file, None);

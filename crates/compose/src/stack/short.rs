@@ -21,7 +21,7 @@ pub(crate) fn mapping(value: Value, nothing: &str) -> Dict {
     }
 }
 
-/// The same for variables: one without a value is open.
+/// Like [`mapping`], for variables. One without a value stays null, to be filled in later.
 pub(super) fn environment(value: Value) -> Dict {
     match value {
         Value::Object(map) => map

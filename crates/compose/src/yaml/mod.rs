@@ -104,7 +104,7 @@ fn utf8(bytes: &[u8]) -> (String, Option<&'static str>) {
     (text.to_owned(), problem)
 }
 
-/// The same for UTF-16.
+/// Decodes UTF-16. Returns the text up to the first mistake, and the words for that mistake.
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> (String, Option<&'static str>) {
     let (pairs, odd) = bytes.as_chunks();
     let mut text = String::new();

@@ -176,7 +176,7 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// The same as the plugin does, which goes by labels: a stage behind all others.
+    /// Plans the removal of networks and volumes as the plugin does it: by labels, in a last stage.
     pub(super) fn plan_down(&self, cx: &mut Cx<'_>, work: &mut Work, mut jobs: Vec<Job>) -> Flow {
         let filters = of_project(&self.project.name);
         let lists = vec![

@@ -32,7 +32,7 @@ pub(super) struct Watch {
     project: String,
     services: Vec<String>,
     pub(super) options: LogOptions,
-    /// Of the names before the lines; without it there are none.
+    /// The width of the name before each line; `None` prints no name.
     width: Option<u32>,
     stamps: bool,
     /// The first container that ends also ends the watch, with its status.

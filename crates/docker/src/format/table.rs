@@ -9,7 +9,7 @@ pub(crate) fn align(text: &str) -> String {
     align_with(text, MIN_WIDTH, PADDING)
 }
 
-/// The same with other settings.
+/// Like [`align`], with another least width and padding.
 pub(crate) fn align_with(text: &str, min_width: usize, padding: usize) -> String {
     let lines: Vec<Vec<&str>> = text.split('\n').map(|line| line.split('\t').collect()).collect();
     let mut widths: Vec<Vec<usize>> = lines.iter().map(|line| vec![0; line.len()]).collect();

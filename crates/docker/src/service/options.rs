@@ -543,7 +543,7 @@ pub(crate) fn find(cx: &mut Cx<'_>, name: &str) -> Flow<share::Rc<api::Service>>
     }
 }
 
-/// The same, with the error as text for commands that go on.
+/// Like [`find`], but gives the error as a text, for commands that go on after it.
 pub(crate) fn try_find(
     cx: &mut Cx<'_>,
     name: &str,

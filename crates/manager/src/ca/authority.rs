@@ -22,7 +22,8 @@ const BATCH: usize = 30;
 /// Certificates to be signed, and the change of the root.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Authority {
-    /// Once for each change heard of a node whose certificate waits: SwarmKit signs as often.
+    /// The nodes whose certificates wait to be signed, with one entry for each event, because
+    /// SwarmKit signs once for each event too.
     to_sign: Vec<NodeId>,
     due: Option<Timestamp>,
 }
