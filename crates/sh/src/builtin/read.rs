@@ -2,12 +2,9 @@
 
 use crate::array::{Assignment, Element};
 use crate::env::{Env, Kind};
-use crate::tool::files::Args;
 use crate::tool::{Ctx, Event, Flow};
-
-fn value(values: &[(char, String)], letter: char) -> Option<&str> {
-    values.iter().find(|(known, _)| *known == letter).map(|(_, value)| value.as_str())
-}
+use os::getopt::{Args, Given};
+use os::options;
 
 fn fail(ctx: &mut Ctx<'_>, why: &str) -> Flow {
     ctx.complain(format!("{}{why}", ctx.env.prefix()));
@@ -21,20 +18,21 @@ fn append(env: &mut Env, name: &str, texts: Vec<String>) -> Result<(), String> {
 }
 
 pub(crate) fn read(ctx: &mut Ctx<'_>, event: Event) -> Flow {
-    let (args, values) = Args::new(&ctx.args(), "pntadu");
-    let array = value(&values, 'a');
+    let options = options! {
+        "-p": Value, "-n": Value, "-t": Value, "-a": Value, "-d": Value, "-u": Value,
+    };
+    let args = Args::new(&ctx.args(), options);
+    let array = args.value("-a");
     let line = match event {
         Event::Start => {
             if array.is_some() && ctx.env.kind == Kind::Ash {
                 return fail(ctx, "read: illegal option -a");
             }
-            let lacks = |(letter, value): &&(char, String)| {
-                *letter == 'd' || *letter == 'u' && value != "0"
-            };
-            if let Some((letter, _)) = values.iter().find(lacks) {
-                return fail(ctx, &api::not_modelled(&format!("read -{letter}")));
+            let lacks = |it: &&Given| it.is("-d") || it.is("-u") && it.text() != "0";
+            if let Some(option) = args.given.iter().find(lacks) {
+                return fail(ctx, &api::not_modelled(&format!("read {}", option.name)));
             }
-            if let Some(prompt) = value(&values, 'p').filter(|_| ctx.stdin_tty) {
+            if let Some(prompt) = args.value("-p").filter(|_| ctx.stdin_tty) {
                 ctx.err.extend(prompt.as_bytes());
             }
             return Flow::Line;
@@ -44,7 +42,7 @@ pub(crate) fn read(ctx: &mut Ctx<'_>, event: Event) -> Flow {
     };
     let text = String::from_utf8_lossy(&line);
     let text = text.trim_end_matches('\n');
-    let text = if args.has('r', "") { text.to_owned() } else { text.replace('\\', "") };
+    let text = if args.has("-r") { text.to_owned() } else { text.replace('\\', "") };
     let separators = ctx.env.get("IFS").unwrap_or(" \t\n").to_owned();
     let names = if args.rest.is_empty() { vec!["REPLY".to_owned()] } else { args.rest.clone() };
     let done = if let Some(name) = array {
@@ -78,25 +76,28 @@ fn fields(line: &str, separators: &str, most: usize) -> Vec<String> {
 
 /// `mapfile [-t] [-n COUNT] [NAME]`, also called `readarray`.
 pub(crate) fn mapfile(ctx: &mut Ctx<'_>, event: Event) -> Flow {
-    let (args, values) = Args::new(&ctx.args(), "ndOsuCc");
+    let options = options! {
+        "-n": Value, "-d": Value, "-O": Value, "-s": Value, "-u": Value, "-C": Value, "-c": Value,
+    };
+    let args = Args::new(&ctx.args(), options);
     let name = args.rest.first().map_or("MAPFILE", String::as_str);
     let done = match event {
         Event::Start if ctx.env.kind == Kind::Ash => {
             ctx.complain(format!("{}{}: not found", ctx.env.prefix(), ctx.name()));
             return Flow::Exit(127);
         }
-        Event::Start => match values.iter().find(|(letter, _)| *letter != 'n') {
-            Some((letter, _)) => Err(api::not_modelled(&format!("{} -{letter}", ctx.name()))),
+        Event::Start => match args.given.iter().find(|it| it.takes().is_some() && !it.is("-n")) {
+            Some(option) => Err(api::not_modelled(&format!("{} {}", ctx.name(), option.name))),
             None => ctx.env.empty(name),
         },
         Event::Stdin(bytes) => {
             let line = String::from_utf8_lossy(&bytes);
-            let line = line.strip_suffix('\n').filter(|_| args.has('t', "")).unwrap_or(&line);
+            let line = line.strip_suffix('\n').filter(|_| args.has("-t")).unwrap_or(&line);
             append(ctx.env, name, vec![line.to_owned()])
         }
         Event::Eof | Event::Answer(_) | Event::Interrupt => return Flow::Exit(0),
     };
-    let most = value(&values, 'n').and_then(|count| count.parse().ok()).filter(|count| *count > 0);
+    let most = args.value("-n").and_then(|count| count.parse().ok()).filter(|count| *count > 0);
     match done {
         Ok(()) if most == Some(ctx.env.array(name).end()) => Flow::Exit(0),
         Ok(()) => Flow::Line,

@@ -20,7 +20,8 @@ pub(super) use git::sample;
 use os::FileAnswer;
 use os::files::Caller;
 use os::files::{Errno, FileTree, Stat, absolute};
-pub(crate) use os::getopt::{Args, shortened};
+use os::getopt::Args;
+use os::options;
 
 /// The status of a tool that needs its standard input: it is run again with all of it.
 pub(crate) const WANTS_INPUT: i32 = -1;
@@ -168,9 +169,9 @@ impl Job<'_> {
     }
 
     /// An option that the tool does not have. True if so.
-    fn refuse(&mut self, args: &Args, letters: &str, long: &[&str]) -> bool {
-        let Some(text) = args.unknown(letters, long) else { return false };
-        self.error(text);
+    fn refuse(&mut self, args: &Args) -> bool {
+        let Some(option) = args.unknown() else { return false };
+        self.error(option.complaint());
         self.err.push_str(&format!("Try '{} --help' for more information.\n", self.name));
         self.status = if self.name == "ls" { 2 } else { 1 };
         true
@@ -210,12 +211,15 @@ impl Job<'_> {
     }
 
     fn rm(&mut self, words: &[String]) {
-        let (args, _) = Args::new(words, "");
-        if self.refuse(&args, "rRfviId", &["recursive", "force", "verbose", "dir"]) {
+        let options = options! {
+            "-r" "-R" "--recursive", "-f" "--force", "-v" "--verbose", "-d" "--dir", "-i", "-I",
+        };
+        let args = Args::new(words, options);
+        if self.refuse(&args) {
             return;
         }
-        let recursive = args.has('r', "recursive") || args.has('R', "");
-        let force = args.has('f', "force");
+        let recursive = args.has("-r");
+        let force = args.has("-f");
         if args.rest.is_empty() && !force {
             self.missing("missing operand");
         }
@@ -232,10 +236,10 @@ impl Job<'_> {
                 self.error("use --no-preserve-root to override this failsafe");
                 continue;
             }
-            let told = if args.has('v', "verbose") { self.tree.walk(&whole) } else { Vec::new() };
+            let told = if args.has("-v") { self.tree.walk(&whole) } else { Vec::new() };
             let done = if recursive {
                 self.tree.remove_all(&whole, self.now)
-            } else if args.has('d', "dir") && self.tree.is_dir(&whole) {
+            } else if args.has("-d") && self.tree.is_dir(&whole) {
                 self.tree.remove_dir(&whole, self.now)
             } else {
                 self.tree.remove_file(&whole, self.now)
@@ -255,7 +259,7 @@ impl Job<'_> {
     }
 
     fn rmdir(&mut self, words: &[String]) {
-        let (args, _) = Args::new(words, "");
+        let args = Args::new(words, options! { "-p" "--parents" });
         if args.rest.is_empty() {
             self.missing("missing operand");
         }
@@ -264,25 +268,26 @@ impl Job<'_> {
                 Some(path.trim_end_matches('/')).filter(|it| !it.is_empty()).or(Some(path));
             while let Some(path) = next {
                 if let Err(error) = self.tree.remove_dir(&self.path(path), self.now) {
-                    if error != Errno::NotEmpty || !args.has(' ', "ignore-fail-on-non-empty") {
+                    if error != Errno::NotEmpty || !args.has("--ignore-fail-on-non-empty") {
                         self.error(format!("failed to remove '{path}': {error}"));
                     }
                     break;
                 }
                 self.changed = true;
-                next = path.rsplit_once('/').map(|it| it.0).filter(|_| args.has('p', "parents"));
+                next = path.rsplit_once('/').map(|it| it.0).filter(|_| args.has("-p"));
             }
         }
     }
 
     fn mkdir(&mut self, words: &[String]) {
-        let (args, values) = Args::new(&shortened(words, "m mode"), "m");
-        let wish = values.last().map(|(_, mode)| mode.as_str());
+        let options = options! { "-m" "--mode": Value, "-p" "--parents", "-v" "--verbose" };
+        let args = Args::new(words, options);
+        let wish = args.value("-m");
         let mode = wish.and_then(|wish| new_mode(0o777, wish));
         if let (Some(wish), None) = (wish, mode) {
             return self.error(format!("invalid mode '{wish}'"));
         }
-        if self.refuse(&args, "pv", &["parents", "verbose", "mode"]) {
+        if self.refuse(&args) {
             return;
         }
         if args.rest.is_empty() {
@@ -290,13 +295,12 @@ impl Job<'_> {
         }
         for path in &args.rest {
             let whole = self.path(path);
-            let parents = args.has('p', "parents");
+            let parents = args.has("-p");
             let ends = path.match_indices('/').map(|(at, _)| at).chain([path.len()]);
             let ways = ends
                 .filter_map(|end| path.get(..end))
                 .filter(|it| !it.is_empty() && !it.ends_with('/'));
-            let is_new =
-                |way: &&str| args.has('v', "verbose") && !self.tree.exists(&self.path(way));
+            let is_new = |way: &&str| args.has("-v") && !self.tree.exists(&self.path(way));
             let told: Vec<&str> =
                 ways.take(os::files::MOST.depth as usize).filter(is_new).collect();
             let mode = mode.filter(|_| !self.tree.exists(&whole));
@@ -318,13 +322,14 @@ impl Job<'_> {
     }
 
     fn touch(&mut self, words: &[String]) {
-        let (args, _) = Args::new(words, "dtr");
+        let options = options! { "-c" "--no-create", "-d": Value, "-t": Value, "-r": Value };
+        let args = Args::new(words, options);
         if args.rest.is_empty() {
             self.missing("missing file operand");
         }
         for path in &args.rest {
             let whole = self.path(path);
-            if args.has('c', "no-create") && !self.tree.exists(&whole) {
+            if args.has("-c") && !self.tree.exists(&whole) {
                 continue;
             }
             match self.tree.touch(&whole, self.now) {

@@ -13,6 +13,8 @@ use crate::step::{Answer, Ask};
 use eval::{Machine, Stop};
 use json::Style;
 use os::Content;
+use os::getopt::{Args, Opt};
+use os::options;
 use os::{FileAnswer, FileAsk};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -51,7 +53,7 @@ pub(crate) struct Jq {
 /// The command line.
 #[derive(Default)]
 struct Options {
-    letters: String,
+    flags: Args,
     style: Style,
     variables: Map<String, Value>,
     filter: String,
@@ -60,9 +62,12 @@ struct Options {
 
 impl Options {
     fn read(words: &[String]) -> Result<Self, String> {
-        const LONG: &str = "c compact-output,e exit-status,j join-output,n null-input,\
-            r raw-output,R raw-input,s slurp,S sort-keys,M monochrome-output,C color-output,\
-            M unbuffered,h help,V version";
+        const FLAGS: &[Opt] = options! {
+            "-c" "--compact-output", "-e" "--exit-status", "-j" "--join-output",
+            "-n" "--null-input", "-r" "--raw-output", "-R" "--raw-input", "-s" "--slurp",
+            "-S" "--sort-keys", "-M" "--monochrome-output" "--unbuffered", "-C" "--color-output",
+            "-h" "--help", "-V" "--version",
+        };
         let mut options = Self::default();
         options.style.indent = "  ".into();
         let mut words = words.iter().skip(1);
@@ -84,17 +89,14 @@ impl Options {
                     let value = value.map_err(|_| "invalid JSON text passed to --argjson")?;
                     options.variables.insert(format!("${name}"), value);
                 }
-                Some(long) => {
-                    let mut known = LONG.split(',').filter_map(|pair| pair.split_once(' '));
-                    options.letters += known.find(|pair| pair.1 == long).ok_or_else(unknown)?.0;
-                }
-                None => match word.strip_prefix('-').filter(|letters| !letters.is_empty()) {
-                    Some(letters) if letters.chars().all(|c| "cejnrRsSMChV".contains(c)) => {
-                        options.letters += letters;
+                Some(_) | None => {
+                    let args = Args::new(std::slice::from_ref(word), FLAGS);
+                    if args.unknown().is_some() || word == "--" {
+                        return Err(unknown());
                     }
-                    Some(_) => return Err(unknown()),
-                    None => options.files.push(word.clone()),
-                },
+                    options.flags.given.extend(args.given);
+                    options.files.extend(args.rest);
+                }
             }
         }
         options.filter =
@@ -107,7 +109,7 @@ impl Options {
     }
 
     fn has(&self, letter: char) -> bool {
-        self.letters.contains(letter)
+        self.flags.has_letter(letter)
     }
 }
 

@@ -5,11 +5,12 @@ mod ip;
 mod names;
 mod ping;
 
-use super::files::shortened;
 use super::{Ctx, Event, Flow};
 use crate::step::{Answer, Ask, Facts, Interface, Listener};
 use fetch::Fetch;
 use names::{connect, lookup};
+use os::getopt::Args;
+use os::options;
 use ping::Ping;
 use serde::{Deserialize, Serialize};
 
@@ -83,9 +84,9 @@ fn tell(ctx: &mut Ctx<'_>, facts: &Facts) -> Flow {
 
 /// `ss` and `netstat`: only what listens; connections are over before anybody could look.
 fn listeners(ctx: &mut Ctx<'_>, facts: &Facts) {
-    let words = ctx.args();
-    let letters: String = shortened(&words, "t tcp,u udp,l listening,n numeric").concat();
-    let has = |letter| letters.contains(letter);
+    let options = options! { "-t" "--tcp", "-u" "--udp", "-l" "--listening", "-n" "--numeric" };
+    let args = Args::new(&ctx.args(), options);
+    let has = |letter| args.has_letter(letter);
     let both = has('t') == has('u');
     let wanted = facts.listening.iter().filter(|l| both || l.udp == has('u'));
     let netstat = ctx.name() == "netstat";

@@ -5,11 +5,12 @@
 
 mod parse;
 
-use super::files::{Args, shortened};
 use super::fuel::Fuel;
 use super::regex::Regex;
 use super::{Ctx, escape};
 use os::Content;
+use os::getopt::{Args, Given, Opt};
+use os::options;
 use serde::{Deserialize, Serialize};
 
 /// Bytes of the pattern space, the hold space, or a file that is edited in place.
@@ -139,8 +140,11 @@ pub(crate) struct Sed {
     pub(super) status: i32,
 }
 
-const LONG: &str = "n quiet,n silent,E regexp-extended,e expression,f file,s separate,u unbuffered,\
-    z null-data,u posix,u follow-symlinks,u sandbox";
+pub(super) const SED: &[Opt] = options! {
+    "-n" "--quiet" "--silent", "-E" "-r" "--regexp-extended", "-e" "--expression": Value,
+    "-f" "--file": Value, "-i" "--in-place": Attached, "-s" "--separate", "-u" "--unbuffered",
+    "--posix", "--follow-symlinks", "--sandbox", "--version",
+};
 
 impl Sed {
     /// `file` is the text that `-f` named.
@@ -148,26 +152,20 @@ impl Sed {
         words: &[String],
         file: Option<String>,
     ) -> Result<(Self, Vec<String>), String> {
-        let (mut words, mut backup) = (shortened(words, LONG), String::new());
-        for word in &mut words {
-            // all that follows `i` in its word is the ending of the copy's name
-            let short =
-                word.strip_prefix('-').map(|it| it.trim_start_matches(['n', 'E', 'r', 's']));
-            let ending = word.strip_prefix("--in-place=").or_else(|| short?.strip_prefix('i'));
-            if let Some(ending) = ending.filter(|ending| !ending.is_empty()) {
-                backup = ending.to_owned();
-                word.truncate(word.len() - backup.len() - usize::from(word.starts_with("--")));
-            }
-        }
-        let (mut args, values) = Args::new(&shortened(&words, "i in-place"), "ef");
-        if args.has(' ', "version") {
+        let mut args = Args::new(words, SED);
+        let backup = args.value("-i").unwrap_or_default().to_owned();
+        if args.has("--version") {
             return Err("sed (GNU sed) 4.9".into());
         }
-        if let Some(option) = args.stranger("nErsui") {
-            return Err(format!("sed: {}", api::not_modelled(&option)));
+        if let Some(option) = args.unknown() {
+            return Err(format!("sed: {}", api::not_modelled(&option.name)));
         }
-        let script = |(letter, text)| if letter == 'e' { Some(text) } else { file.clone() };
-        let mut scripts: Vec<String> = values.into_iter().filter_map(script).collect();
+        let script = |it: &Given| match it.key() {
+            "expression" => Some(it.text().to_owned()),
+            "file" => file.clone(),
+            _ => None,
+        };
+        let mut scripts: Vec<String> = args.given.iter().filter_map(script).collect();
         if scripts.is_empty() {
             if args.rest.is_empty() {
                 let usage = "sed [OPTION]... {script-only-if-no-other-script} [input-file]...";
@@ -175,8 +173,8 @@ impl Sed {
             }
             scripts.push(args.rest.remove(0));
         }
-        let has = |letter| args.has(letter, "");
-        let commands = parse::script(&scripts.join("\n"), has('E') || has('r'))?;
+        let has = |letter| args.has_letter(letter);
+        let commands = parse::script(&scripts.join("\n"), has('E'))?;
         if has('i') && args.rest.is_empty() {
             return Err("sed: no input files".into());
         }

@@ -1,8 +1,9 @@
 //! `top`: the processes, again and again. `-b` and `-n` as in `top -bn1`.
 
-use super::files::Args;
 use super::{Ctx, Event, Flow};
 use crate::step::{Answer, Ask, Facts};
+use os::getopt::Args;
+use os::options;
 use serde::{Deserialize, Serialize};
 
 /// Between two tables (busybox `top`).
@@ -19,18 +20,19 @@ impl Top {
     pub(crate) fn resume(&mut self, ctx: &mut Ctx<'_>, event: Event) -> Flow {
         match event {
             Event::Answer(Answer::Facts(facts)) => {
-                let (args, values) = Args::new(&ctx.args(), "ndp");
-                let value = |wanted| values.iter().rev().find(|(letter, _)| *letter == wanted);
-                if self.shown > 0 || ctx.stdout_tty && !args.has('b', "") {
+                let options = options! { "-n": Value, "-d": Value, "-p": Value };
+                let args = Args::new(&ctx.args(), options);
+
+                if self.shown > 0 || ctx.stdout_tty && !args.has("-b") {
                     ctx.print(if ctx.stdout_tty { "\x1b[H\x1b[J" } else { "\n" });
                 }
                 table(ctx, &facts);
                 self.shown += 1;
-                let times = value('n').and_then(|(_, text)| text.parse().ok());
+                let times = args.value("-n").and_then(|text| text.parse().ok());
                 if times.is_some_and(|times: u64| self.shown >= times) {
                     return Flow::Exit(0);
                 }
-                let pause = value('d').and_then(|(_, text)| super::misc::duration_us(text));
+                let pause = args.value("-d").and_then(super::misc::duration_us);
                 Flow::Ask(Ask::Sleep(pause.unwrap_or(PAUSE_US)))
             }
             Event::Interrupt => Flow::Exit(0),

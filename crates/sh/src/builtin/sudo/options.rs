@@ -1,5 +1,8 @@
 //! The command lines of `sudo` and `su`.
 
+use os::getopt::{self, Args, Opt, Style};
+use os::options;
+
 /// What is to run, as whom, and with which variables.
 #[derive(Default)]
 pub(super) struct Wish {
@@ -17,40 +20,33 @@ pub(super) struct Wish {
 /// The options of a program.
 struct Known {
     program: &'static str,
-    long: &'static [(&'static str, char)],
-    /// The letters that stand alone, that take a value, and that the lab lacks.
-    plain: &'static str,
-    valued: &'static str,
+    /// Each has a letter as its last name, and so as its key.
+    options: &'static [Opt],
+    /// The letters of the options that the lab lacks.
     lacking: &'static str,
     usage: &'static str,
 }
 
-#[rustfmt::skip] // one option a line would fill a page
 const SUDO: Known = Known {
     program: "sudo",
-    long: &[
-        ("askpass", 'A'), ("background", 'b'), ("chdir", 'D'), ("edit", 'e'), ("group", 'g'),
-        ("help", 'h'), ("list", 'l'), ("login", 'i'), ("non-interactive", 'n'),
-        ("preserve-env", 'E'), ("preserve-groups", 'P'), ("prompt", 'p'),
-        ("remove-timestamp", 'K'), ("reset-timestamp", 'k'), ("set-home", 'H'), ("shell", 's'),
-        ("stdin", 'S'), ("user", 'u'), ("validate", 'v'), ("version", 'V'),
-    ],
-    plain: "EHKSiknsv",
-    valued: "pu",
+    options: options! {
+        "--askpass" "-A", "--background" "-b", "--chdir" "-D", "--edit" "-e", "--group" "-g",
+        "--help" "-h", "--list" "-l", "--login" "-i", "--non-interactive" "-n",
+        "--preserve-env" "-E", "--preserve-groups" "-P", "--prompt" "-p": Value,
+        "--remove-timestamp" "-K", "--reset-timestamp" "-k", "--set-home" "-H", "--shell" "-s",
+        "--stdin" "-S", "--user" "-u": Value, "--validate" "-v", "--version" "-V",
+    },
     lacking: "ABCDNPRTUVbeghlrt",
     usage: "usage: sudo [-EHnS] [-u user] [VAR=value] [-i | -s] [command [arg ...]]",
 };
 
-#[rustfmt::skip] // as above
 const SU: Known = Known {
     program: "su",
-    long: &[
-        ("command", 'c'), ("group", 'g'), ("help", 'h'), ("login", 'l'),
-        ("preserve-environment", 'p'), ("pty", 'P'), ("shell", 's'), ("version", 'V'),
-        ("whitelist-environment", 'w'),
-    ],
-    plain: "lmp",
-    valued: "csw",
+    options: options! {
+        "--command" "-c": Value, "--group" "-g", "--help" "-h", "--login" "-l", "-m",
+        "--preserve-environment" "-p", "--pty" "-P", "--shell" "-s": Value, "--version" "-V",
+        "--whitelist-environment" "-w": Value,
+    },
     lacking: "GPVfgh",
     usage: "Try 'su --help' for more information.",
 };
@@ -65,39 +61,19 @@ impl Known {
 
     /// Reads the options at the beginning of `words`, and leaves the rest there.
     fn read(&self, words: &mut &[String]) -> Result<Given, String> {
-        let mut given = Vec::new();
-        while let Some(word) = words.first().filter(|it| it.starts_with('-') && it.len() > 1) {
-            words.split_off_first();
-            let (letters, mut value) = match word.strip_prefix("--") {
-                Some("") => break,
-                Some(long) => {
-                    let (name, value) = long.split_once('=').unzip();
-                    let found = self.long.iter().find(|(it, _)| *it == name.unwrap_or(long));
-                    let unknown = || self.wrong(&format!("unrecognized option '{word}'"));
-                    (found.ok_or_else(unknown)?.1.to_string(), value.map(str::to_owned))
-                }
-                None => (word.chars().skip(1).collect(), None),
-            };
-            let mut letters = letters.chars();
-            while let Some(letter) = letters.next() {
-                if self.lacking.contains(letter) {
-                    return Err(api::not_modelled(&format!("{} {word}", self.program)));
-                } else if self.valued.contains(letter) {
-                    let glued =
-                        Some(letters.by_ref().collect::<String>()).filter(|it| !it.is_empty());
-                    value = value.or(glued).or_else(|| words.split_off_first().cloned());
-                    if value.is_none() {
-                        return Err(
-                            self.wrong(&format!("option requires an argument -- '{letter}'"))
-                        );
-                    }
-                } else if !self.plain.contains(letter) {
-                    return Err(self.wrong(&format!("invalid option -- '{letter}'")));
-                }
-                given.push((letter, value.take()));
+        let args = Args::read(words, self.options, Style::Posix);
+        *words = &words[words.len() - args.rest.len()..];
+        let checked = |option: &getopt::Given| match option.key().parse::<char>() {
+            Ok(letter) if self.lacking.contains(letter) => {
+                Err(api::not_modelled(&format!("{} {}", self.program, option.word)))
             }
-        }
-        Ok(given)
+            Ok(letter) if option.lacks_value() => {
+                Err(self.wrong(&format!("option requires an argument -- '{letter}'")))
+            }
+            Ok(letter) if option.takes().is_some() => Ok((letter, option.value.clone())),
+            Ok(_) | Err(_) => Err(self.wrong(&option.complaint())),
+        };
+        args.given.iter().map(checked).collect()
     }
 }
 

@@ -2,26 +2,26 @@
 //!
 //! **Left out:** bzip2, xz and zstd; changing an archive; patterns among the members to extract.
 
+use super::Job;
 use super::ls::permissions;
-use super::{Args, Job, shortened};
 use os::date::Civil;
 use os::files::{Entry, Errno, Node, matches};
+use os::getopt::{Args, Opt};
 use os::gzip::{self, Damage};
+use os::options;
 use os::tar;
 
-const TAR_LONG: &str = "c create,x extract,x get,t list,z gzip,z gunzip,v verbose,f file,\
-    C directory,O to-stdout,a auto-compress,p preserve-permissions,p same-owner,p numeric-owner,\
-    p overwrite,o no-same-owner,! exclude,/ strip-components,/ strip,j bzip2,J xz";
-const TAR_VALUED: &str = "fC!/";
+const TAR: &[Opt] = options! {
+    "-c" "--create", "-x" "--extract" "--get", "-t" "--list", "-z" "--gzip" "--gunzip",
+    "-v" "--verbose", "-f" "--file": Value, "-C" "--directory": Value, "-O" "--to-stdout",
+    "-a" "--auto-compress",
+    "-p" "--preserve-permissions" "--same-owner" "--numeric-owner" "--overwrite",
+    "-o" "--no-same-owner", "--exclude": Value, "--strip" "--strip-components": Value, "-m", "-h",
+    "--version",
+};
 const TRY: &str = "\nTry 'tar --help' or 'tar --usage' for more information.";
 const FATAL: &str = "\ntar: Error is not recoverable: exiting now";
 const FAILED: &str = "Exiting with failure status due to previous errors";
-
-type Values = [(char, String)];
-
-fn last(values: &Values, letter: char) -> Option<&str> {
-    values.iter().rfind(|(own, _)| *own == letter).map(|(_, value)| value.as_str())
-}
 
 /// `tar czf a.tgz dir`: letters without a dash, whose values follow in their order.
 fn with_dashes(words: &[String]) -> Vec<String> {
@@ -32,7 +32,7 @@ fn with_dashes(words: &[String]) -> Vec<String> {
     let (mut all, mut rest) = (Vec::new(), rest.iter().cloned());
     for letter in letters.chars() {
         all.push(format!("-{letter}"));
-        if TAR_VALUED.contains(letter) {
+        if matches!(letter, 'f' | 'C') {
             all.extend(rest.next());
         }
     }
@@ -47,9 +47,9 @@ fn is_within(path: &str, name: &str) -> bool {
 }
 
 /// Whether `--exclude` names the path or a directory on the way to it.
-fn is_excluded(values: &Values, path: &str) -> bool {
-    let mut patterns = values.iter().filter(|(letter, _)| *letter == '!');
-    patterns.any(|(_, it)| matches(&format!("*/{}/*", it.trim_matches('/')), &format!("/{path}/")))
+fn is_excluded(args: &Args, path: &str) -> bool {
+    let mut patterns = args.values("--exclude");
+    patterns.any(|it| matches(&format!("*/{}/*", it.trim_matches('/')), &format!("/{path}/")))
 }
 
 /// Bytes of a member behind its header.
@@ -74,23 +74,23 @@ fn gzip_damage(name: &str, damage: Damage) -> String {
 
 impl Job<'_> {
     pub(super) fn tar(&mut self, words: &[String]) {
-        let (args, values) = Args::new(&shortened(&with_dashes(words), TAR_LONG), TAR_VALUED);
-        let dir = last(&values, 'C').unwrap_or(".");
-        let done = if args.has(' ', "version") {
+        let args = Args::new(&with_dashes(words), TAR);
+        let dir = args.value("-C").unwrap_or(".");
+        let done = if args.has("--version") {
             self.out += "tar (GNU tar) 1.34\n";
             Ok(())
-        } else if let Some(option) = args.stranger("cxtzvOapomh") {
-            Err(api::not_modelled(&option))
-        } else if "cxt".chars().filter(|letter| args.has(*letter, "")).count() != 1 {
+        } else if let Some(option) = args.unknown() {
+            Err(api::not_modelled(&option.name))
+        } else if "cxt".chars().filter(|letter| args.has_letter(*letter)).count() != 1 {
             Err(format!(
                 "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options{TRY}"
             ))
         } else if let Err(error) = self.stat_of(&format!("{dir}/")) {
             Err(format!("{dir}: Cannot open: {error}{FATAL}"))
-        } else if args.has('c', "") {
-            self.tar_create(&args, &values, &self.path(dir))
+        } else if args.has("-c") {
+            self.tar_create(&args, &self.path(dir))
         } else {
-            self.tar_read(&args, &values, &self.path(dir))
+            self.tar_read(&args, &self.path(dir))
         };
         if let Some(why) = done.err().or((self.status > 0).then(|| FAILED.to_owned())) {
             self.error(why);
@@ -98,8 +98,8 @@ impl Job<'_> {
         }
     }
 
-    fn tar_create(&mut self, args: &Args, values: &Values, dir: &str) -> Result<(), String> {
-        let file = last(values, 'f').unwrap_or("-");
+    fn tar_create(&mut self, args: &Args, dir: &str) -> Result<(), String> {
+        let file = args.value("-f").unwrap_or("-");
         if args.rest.is_empty() {
             return Err(format!("Cowardly refusing to create an empty archive{TRY}"));
         }
@@ -120,14 +120,14 @@ impl Job<'_> {
                 }
             };
             for (path, entry) in tar::members(name, &entry).map_err(Damage::go_text)? {
-                if is_excluded(values, &path) || os::absolute(dir, &path) == archive {
+                if is_excluded(args, &path) || os::absolute(dir, &path) == archive {
                     continue;
                 }
                 size += 512 + stored(&entry);
                 if size > tar::MOST_BYTES as u64 {
                     return Err(Damage::Large.go_text());
                 }
-                if args.has('v', "") {
+                if args.has("-v") {
                     *if file == "-" { &mut self.err } else { &mut self.out } +=
                         &listed(&path, &entry);
                 }
@@ -138,16 +138,16 @@ impl Job<'_> {
         let mut bytes = tar::pack(&all);
         // GNU's tar writes records of twenty blocks
         bytes.resize(bytes.len().next_multiple_of(10_240), 0);
-        if args.has('z', "") || args.has('a', "") && file.ends_with("gz") {
+        if args.has("-z") || args.has("-a") && file.ends_with("gz") {
             bytes = gzip::compress(&bytes);
         }
         self.output(file, bytes).map_err(|error| format!("{file}: Cannot open: {error}{FATAL}"))
     }
 
-    fn tar_read(&mut self, args: &Args, values: &Values, dir: &str) -> Result<(), String> {
-        let file = last(values, 'f').unwrap_or("-");
+    fn tar_read(&mut self, args: &Args, dir: &str) -> Result<(), String> {
+        let file = args.value("-f").unwrap_or("-");
         let bytes = self.input(file).map_err(|why| format!("{file}: Cannot open: {why}{FATAL}"))?;
-        if args.has('z', "") && !gzip::is_gzip(&bytes) {
+        if args.has("-z") && !gzip::is_gzip(&bytes) {
             self.err +=
                 &gzip_damage("-", if bytes.is_empty() { Damage::Short } else { Damage::Format });
             return Err(format!("Child returned status 1{FATAL}"));
@@ -159,16 +159,16 @@ impl Job<'_> {
             Damage::Large => damage.go_text(),
             _ => format!("This does not look like a tar archive\ntar: {FAILED}"),
         })?;
-        let strip = last(values, '/').and_then(|count| count.parse().ok()).unwrap_or(0);
+        let strip = args.value("--strip").and_then(|count| count.parse().ok()).unwrap_or(0);
         let mut missing: Vec<&String> = args.rest.iter().collect();
         for (path, mut entry) in members {
             let named = args.rest.is_empty() || args.rest.iter().any(|name| is_within(&path, name));
-            if !named || is_excluded(values, &path) {
+            if !named || is_excluded(args, &path) {
                 continue;
             }
             missing.retain(|name| !is_within(&path, name));
             let inside = path.split('/').skip(strip).collect::<Vec<_>>().join("/");
-            if args.has('t', "") && args.has('v', "") {
+            if args.has("-t") && args.has("-v") {
                 let (stat, (user, group)) = (entry.stat(), entry.owner);
                 let owner =
                     format!("{}/{}", self.name_of("passwd", user), self.name_of("group", group));
@@ -176,22 +176,22 @@ impl Job<'_> {
                 let (size, width) = (stored(&entry), 18_usize.saturating_sub(owner.len()));
                 self.out += &format!("{} {owner} {size:>width$} {date} ", permissions(&stat));
             }
-            if args.has('t', "") || args.has('v', "") && !inside.is_empty() {
+            if args.has("-t") || args.has("-v") && !inside.is_empty() {
                 self.out += &listed(&path, &entry);
             }
-            if args.has('t', "") || inside.is_empty() {
+            if args.has("-t") || inside.is_empty() {
                 continue;
             }
-            if args.has('O', "") {
+            if args.has("-O") {
                 if let Node::File(content) = &entry.node {
                     self.bytes.extend(content.to_vec());
                 }
                 continue;
             }
-            if args.has('m', "") {
+            if args.has("-m") {
                 entry.modified = self.now;
             }
-            if args.has('o', "") {
+            if args.has("-o") {
                 entry.owner = (0, 0);
             }
             match tar::extract(self.tree, dir, &(inside, entry), self.now) {
@@ -207,13 +207,17 @@ impl Job<'_> {
 
     /// Also `gunzip` and `zcat`.
     pub(super) fn gzip(&mut self, words: &[String]) {
-        let long = "c stdout,d decompress,k keep,f force,t test,9 best,1 fast,q quiet,n no-name";
-        let (args, _) = Args::new(&shortened(words, long), "");
-        let shows = self.name == "zcat" || args.has('c', "");
-        let (tests, force) = (args.has('t', ""), args.has('f', ""));
-        let unpacks = self.name != "gzip" || args.has('d', "") || tests;
+        let options = options! {
+            "-c" "--stdout", "-d" "--decompress", "-k" "--keep", "-f" "--force", "-t" "--test",
+            "-9" "--best", "-1" "--fast", "-q" "--quiet", "-n" "--no-name", "-v", "-2", "-3", "-4",
+            "-5", "-6", "-7", "-8",
+        };
+        let args = Args::new(words, options);
+        let shows = self.name == "zcat" || args.has("-c");
+        let (tests, force) = (args.has("-t"), args.has("-f"));
+        let unpacks = self.name != "gzip" || args.has("-d") || tests;
         self.name = "gzip";
-        if self.refuse(&args, "cdkftqnv123456789", &[]) {
+        if self.refuse(&args) {
             return;
         }
         for file in args.files() {
@@ -227,8 +231,7 @@ impl Job<'_> {
                 None if unpacks => Err((format!("{file}: unknown suffix -- ignored"), 2)),
                 None => Ok(format!("{file}.gz")),
             };
-            if let Err((why, status)) = self.gzip_one(&file, to, unpacks, force, args.has('k', ""))
-            {
+            if let Err((why, status)) = self.gzip_one(&file, to, unpacks, force, args.has("-k")) {
                 self.err += &if why.starts_with('\n') { why } else { format!("gzip: {why}\n") };
                 self.status = self.status.max(status);
             }

@@ -3,26 +3,31 @@
 //! **Left out:** links. `ln` makes a copy, or an empty file where the target is missing; at a
 //! terminal it says so.
 
-use super::{Args, Job, merge, new_mode, shortened};
+use super::{Job, merge, new_mode};
 use os::files::{Entry, Errno, absolute};
+use os::getopt::Args;
+use os::options;
 
 impl Job<'_> {
     pub(super) fn ln(&mut self, words: &[String]) {
-        let long = "s symbolic,f force,n no-dereference,T no-target-directory,r relative,v verbose";
-        let (mut args, _) = Args::new(&shortened(words, long), "");
-        if self.refuse(&args, "sfnTrv", &[]) {
+        let options = options! {
+            "-s" "--symbolic", "-f" "--force", "-n" "--no-dereference",
+            "-T" "--no-target-directory", "-r" "--relative", "-v" "--verbose",
+        };
+        let mut args = Args::new(words, options);
+        if self.refuse(&args) {
             return;
         }
         if args.rest.len() == 1 {
             args.rest.push(".".into());
         }
         let Some((sources, target)) = self.sources_and_target(&args) else { return };
-        let symbolic = args.has('s', "");
+        let symbolic = args.has("-s");
         for source in sources {
             // `-n` replaces a link to a directory, which is a directory here
-            let itself = args.has('T', "") || args.has('n', "") && !target.ends_with(['/', '.']);
+            let itself = args.has("-T") || args.has("-n") && !target.ends_with(['/', '.']);
             let to = if itself { self.path(&target) } else { self.destination(&source, &target) };
-            let beside = symbolic && !args.has('r', "");
+            let beside = symbolic && !args.has("-r");
             let from =
                 if beside { absolute(&absolute(&to, ".."), &source) } else { self.path(&source) };
             let entry = match self.tree.get(&from) {
@@ -30,7 +35,7 @@ impl Job<'_> {
                 Err(_) if symbolic => Entry::file(Vec::new(), self.now),
                 Err(error) => return self.error(format!("failed to access '{source}': {error}")),
             };
-            let done = if from == to || self.tree.exists(&to) && !args.has('f', "") {
+            let done = if from == to || self.tree.exists(&to) && !args.has("-f") {
                 Err(Errno::Exist)
             } else if to.starts_with(&format!("{}/", from.trim_end_matches('/'))) {
                 Err(Errno::Inval)
@@ -49,19 +54,24 @@ impl Job<'_> {
     }
 
     pub(super) fn install(&mut self, words: &[String]) {
-        let long = "m mode,o owner,g group,d directory,t target-directory,v verbose";
-        let (mut args, values) = Args::new(&shortened(words, long), "mogt");
-        if self.refuse(&args, "dDvcpsT", &[]) {
+        let options = options! {
+            "-m" "--mode": Value, "-o" "--owner": Value, "-g" "--group": Value,
+            "-t" "--target-directory": Value, "-d" "--directory", "-v" "--verbose", "-D", "-c",
+            "-p", "-s", "-T",
+        };
+        let mut args = Args::new(words, options);
+        if self.refuse(&args) {
             return;
         }
-        let value = |letter| values.iter().find(|it| it.0 == letter).map(|it| it.1.as_str());
-        let whose = [value('o').unwrap_or("0"), value('g').unwrap_or("0")].join(":");
+
+        let whose = [args.value("-o").unwrap_or("0"), args.value("-g").unwrap_or("0")].join(":");
         let Some(owner) = self.owner(&whose, (0, 0)) else { return };
-        let Some(mode) = new_mode(0, value('m').unwrap_or("755")) else {
-            return self.error(format!("invalid mode '{}'", value('m').unwrap_or_default()));
+        let Some(mode) = new_mode(0, args.value("-m").unwrap_or("755")) else {
+            return self.error(format!("invalid mode '{}'", args.value("-m").unwrap_or_default()));
         };
-        args.rest.extend(value('t').map(|dir| format!("{dir}/")));
-        let (dirs, parents) = (args.has('d', ""), args.has('D', ""));
+        let folder = args.value("-t").map(|dir| format!("{dir}/"));
+        args.rest.extend(folder);
+        let (dirs, parents) = (args.has("-d"), args.has("-D"));
         let (sources, target) = match args.rest.split_last() {
             Some(_) if dirs => (args.rest.as_slice(), ""),
             Some((target, sources @ [_, ..])) => (sources, target.as_str()),

@@ -2,8 +2,10 @@
 //!
 //! **Left out:** `diff` of directories, and its options that ignore differences.
 
-use super::{Args, Job, shortened};
+use super::Job;
 use os::date::Civil;
+use os::getopt::Args;
+use os::options;
 use sha2::{Digest, Sha256};
 use std::ops::Range;
 
@@ -157,11 +159,15 @@ impl Job<'_> {
 
     /// Also `cmp`.
     pub(super) fn diff(&mut self, words: &[String]) {
-        let (args, _) = Args::new(&shortened(words, "u unified,q brief,s silent,s quiet"), "");
+        let options = match self.name {
+            "cmp" => options! { "-s" "--silent" "--quiet" },
+            _ => options! { "-u" "--unified", "-q" "--brief" },
+        };
+        let args = Args::new(words, options);
         let name = self.name;
         self.status = 2;
-        if let Some(option) = args.stranger(if name == "cmp" { "s" } else { "uq" }) {
-            return self.error(api::not_modelled(&option));
+        if let Some(option) = args.unknown() {
+            return self.error(api::not_modelled(&option.name));
         }
         let [a, b] = args.rest.as_slice() else {
             let last = args.rest.last().map_or(name, String::as_str);
@@ -170,7 +176,7 @@ impl Job<'_> {
         };
         let (Some(old), Some(new)) = (self.readable(a), self.readable(b)) else { return };
         self.status = i32::from(old != new);
-        if old == new || args.has('s', "") {
+        if old == new || args.has("-s") {
             return;
         }
         if name == "cmp" {
@@ -181,35 +187,37 @@ impl Job<'_> {
                 return self.error(format!("EOF on {short} after byte {same}"));
             }
             self.out += &format!("{a} {b} differ: byte {}, line {line}\n", same + 1);
-        } else if args.has('q', "") {
+        } else if args.has("-q") {
             self.out += &format!("Files {a} and {b} differ\n");
         } else if old.contains(&0) || new.contains(&0) {
             self.out += &format!("Binary files {a} and {b} differ\n");
         } else {
-            for (sign, file) in [("---", a), ("+++", b)].into_iter().filter(|_| args.has('u', "")) {
+            for (sign, file) in [("---", a), ("+++", b)].into_iter().filter(|_| args.has("-u")) {
                 let at = self.stat_of(file).map_or(self.now, |stat| stat.modified);
                 self.out += &format!("{sign} {file}\t{}\n", Civil::at(at).format("%F %T.%N %z"));
             }
-            self.out += &differences(&old, &new, args.has('u', ""));
+            self.out += &differences(&old, &new, args.has("-u"));
         }
     }
 
     /// `md5sum` and `sha256sum`.
     pub(super) fn sums(&mut self, words: &[String]) {
-        let long = "c check,b binary,t text,t strict,s status,s quiet";
-        let (args, _) = Args::new(&shortened(words, long), "");
-        if self.refuse(&args, "cbts", &[]) {
+        let options = options! {
+            "-c" "--check", "-b" "--binary", "-t" "--text", "--strict", "-s" "--status" "--quiet",
+        };
+        let args = Args::new(words, options);
+        if self.refuse(&args) {
             return;
         }
         for file in args.files() {
             let Some(bytes) = self.readable(&file) else { continue };
-            if args.has('c', "") {
+            if args.has("-c") {
                 self.check_sums(&file, &String::from_utf8_lossy(&bytes));
             } else {
                 self.out += &format!("{}  {file}\n", hex_sum(self.name, &bytes));
             }
         }
-        if args.has('s', "") {
+        if args.has("-s") {
             self.out.clear();
         }
     }

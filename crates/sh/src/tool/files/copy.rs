@@ -1,8 +1,10 @@
 //! `cp` and `mv`.
 
-use super::{Args, Job};
+use super::Job;
 use api::Timestamp;
 use os::files::{Errno, FileTree, Node, absolute};
+use os::getopt::Args;
+use os::options;
 
 impl Job<'_> {
     /// Where something goes when it is put at `to`: into it, if it is a directory.
@@ -38,15 +40,15 @@ impl Job<'_> {
     }
 
     pub(super) fn cp(&mut self, words: &[String]) {
-        let (args, _) = Args::new(words, "");
-        if self.refuse(
-            &args,
-            "rRapfvnid",
-            &["recursive", "archive", "force", "verbose", "no-clobber"],
-        ) {
+        let options = options! {
+            "-r" "-R" "--recursive", "-a" "--archive", "-f" "--force", "-v" "--verbose",
+            "-n" "--no-clobber", "-p", "-i", "-d",
+        };
+        let args = Args::new(words, options);
+        if self.refuse(&args) {
             return;
         }
-        let recursive = args.has('r', "recursive") || args.has('R', "") || args.has('a', "archive");
+        let recursive = args.has("-r") || args.has("-a");
         let Some((sources, target)) = self.sources_and_target(&args) else { return };
         for source in sources {
             // `cp -r dir/. to` copies what is in dir
@@ -79,7 +81,7 @@ impl Job<'_> {
                 self.error(format!("'{source}' and '{target}' are the same file"));
                 continue;
             }
-            let keeps = args.has('n', "no-clobber");
+            let keeps = args.has("-n");
             if let Err(error) = merge(self.tree, entry, &to, keeps, self.now) {
                 let shown = if target.ends_with('/') { to } else { target.clone() };
                 self.error(format!(
@@ -89,15 +91,15 @@ impl Job<'_> {
                 continue;
             }
             self.changed = true;
-            if args.has('v', "verbose") {
+            if args.has("-v") {
                 self.out.push_str(&format!("'{source}' -> '{}'\n", self.shown(&target, &to)));
             }
         }
     }
 
     pub(super) fn mv(&mut self, words: &[String]) {
-        let (args, _) = Args::new(words, "");
-        if self.refuse(&args, "fvni", &["force", "verbose"]) {
+        let args = Args::new(words, options! { "-f" "--force", "-v" "--verbose", "-n", "-i" });
+        if self.refuse(&args) {
             return;
         }
         let Some((sources, target)) = self.sources_and_target(&args) else { return };
@@ -108,11 +110,11 @@ impl Job<'_> {
                 continue;
             }
             let to = self.destination(&source, &target);
-            if args.has('n', "") && self.tree.exists(&to) {
+            if args.has("-n") && self.tree.exists(&to) {
                 continue;
             }
             match self.tree.rename(&from, &to, self.now) {
-                Ok(()) if args.has('v', "verbose") => {
+                Ok(()) if args.has("-v") => {
                     self.changed = true;
                     self.out += &format!("renamed '{source}' -> '{}'\n", self.shown(&target, &to));
                 }

@@ -2,10 +2,11 @@
 //!
 //! **Left out:** the rows of `/dev`, `/proc`, `/sys` and of the engine's files in `/etc`; inodes.
 
+use super::Job;
 use super::ls::human;
-use super::{Args, Job};
+use os::getopt::Args;
+use os::options;
 use os::{Medium, Mount};
-use std::slice::from_ref;
 
 const DISK_BYTES: u64 = 10 << 30;
 /// The part of the disk that holds what no tree of the lab has.
@@ -57,12 +58,13 @@ fn busybox_table(lines: &[[String; 7]], typed: bool) -> String {
 
 impl Job<'_> {
     pub(super) fn df(&mut self, words: &[String]) {
-        let (args, _) = Args::new(words, "");
-        let long = ["all", "human-readable", "local", "portability", "print-type"];
-        let odd =
-            |word: &&String| Args::new(from_ref(word), "").0.unknown("ahklmPT", &long).is_some();
-        if let Some(option) = words.iter().find(odd) {
-            return self.error(api::not_modelled(option));
+        let options = options! {
+            "-a" "--all", "-h" "--human-readable", "-l" "--local", "-P" "--portability",
+            "-T" "--print-type", "-k", "-m",
+        };
+        let args = Args::new(words, options);
+        if let Some(option) = args.unknown() {
+            return self.error(api::not_modelled(&option.word));
         }
         let busybox = self.tree.exists("/etc/alpine-release");
         let mut mounts: Vec<Option<Mount>> = Vec::new();
@@ -79,9 +81,9 @@ impl Job<'_> {
         } else if mounts.is_empty() && !busybox {
             return;
         }
-        let short = args.has('h', "human-readable");
+        let short = args.has("-h");
         let (unit, blocks) =
-            if args.has('m', "") { (1 << 20, "1M-blocks") } else { (1 << 10, "1K-blocks") };
+            if args.has("-m") { (1 << 20, "1M-blocks") } else { (1 << 10, "1K-blocks") };
         let amount = |bytes: u64| match (short, busybox) {
             (true, true) => busybox_human(bytes),
             (true, false) => human(bytes),
@@ -102,7 +104,7 @@ impl Job<'_> {
             lines.push([device.into(), kind.into(), all, taken, free, percent, place.into()]);
         }
         let table = if busybox { busybox_table } else { coreutils_table };
-        self.out += &table(&lines, args.has('T', "print-type"));
+        self.out += &table(&lines, args.has("-T"));
     }
 
     /// The file systems of these mounts; `None` is the root.

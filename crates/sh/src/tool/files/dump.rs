@@ -2,8 +2,10 @@
 //!
 //! **Left out:** numbers wider than two bytes, formats of one's own, and the way back (`xxd -r`).
 
-use super::{Args, Job};
+use super::Job;
 use crate::tool::escape;
+use os::getopt::Args;
+use os::options;
 
 /// Bytes that are shown. Each takes several characters.
 const MOST_BYTES: usize = 1 << 20;
@@ -78,28 +80,32 @@ fn hex(bytes: &[u8]) -> String {
 
 impl Job<'_> {
     pub(super) fn dump(&mut self, words: &[String]) {
-        // the letters of the length, of the bytes to skip, and of the other options
-        let (length, skip, valued, plain) = match self.name {
-            "od" => ('N', 'j', "NjAt", "bcoxv"),
-            "hexdump" => ('n', 's', "ns", "Cbcv"),
-            _ => ('l', 's', "ls", "p"),
+        let options = match self.name {
+            "od" => options! {
+                "-N": Value as "length", "-j": Value as "skip", "-A": Value, "-t": Value, "-b",
+                "-c", "-o", "-x", "-v",
+            },
+            "hexdump" => options! {
+                "-n": Value as "length", "-s": Value as "skip", "-C", "-b", "-c", "-v",
+            },
+            _ => options! { "-l": Value as "length", "-s": Value as "skip", "-p" },
         };
-        let (args, values) = Args::new(words, valued);
-        if let Some(option) = args.stranger(plain) {
-            return self.error(api::not_modelled(&option));
+        let args = Args::new(words, options);
+        if let Some(option) = args.unknown() {
+            return self.error(api::not_modelled(&option.name));
         }
         let (mut most, mut from, mut radix, mut forms) = (usize::MAX, 0, "o", Vec::new());
-        for letter in args.letters.iter().filter(|letter| "bcox".contains(**letter)) {
-            let pairs = if "ox".contains(*letter) { "2" } else { "" };
-            forms.extend(Form::named(&format!("{letter}{pairs}")));
-        }
-        for (letter, value) in &values {
-            match (*letter, value.parse(), Form::named(value)) {
-                (letter, Ok(number), _) if letter == length => most = number,
-                (letter, Ok(number), _) if letter == skip => from = number,
-                ('A', ..) if matches!(value.as_str(), "o" | "d" | "x" | "n") => radix = value,
-                ('t', _, Some(form)) => forms.push(form),
-                _ => return self.error(api::not_modelled(&format!("-{letter} {value}"))),
+        for option in &args.given {
+            let value = option.text();
+            match (option.key(), value.parse(), Form::named(value)) {
+                (letter @ ("b" | "c"), ..) => forms.extend(Form::named(letter)),
+                (letter @ ("o" | "x"), ..) => forms.extend(Form::named(&format!("{letter}2"))),
+                ("v" | "C" | "p", ..) => {}
+                ("length", Ok(number), _) => most = number,
+                ("skip", Ok(number), _) => from = number,
+                ("A", ..) if matches!(value, "o" | "d" | "x" | "n") => radix = value,
+                ("t", _, Some(form)) => forms.push(form),
+                _ => return self.error(api::not_modelled(&format!("{} {value}", option.name))),
             }
         }
         if self.name == "xxd" && args.rest.len() > 1 {
@@ -133,7 +139,7 @@ impl Job<'_> {
         radix: &str,
         mut forms: Vec<Form>,
     ) {
-        let (name, canonical, plain) = (self.name, args.has('C', ""), args.has('p', ""));
+        let (name, canonical, plain) = (self.name, args.has("-C"), args.has("-p"));
         if forms.is_empty() {
             forms.push(if name == "od" { Form::OctalPairs } else { Form::HexPairs });
         }
@@ -150,7 +156,7 @@ impl Job<'_> {
         let width = |form: &Form| widest * form.size().0 / 2;
         let (step, mut before) = (if plain { 30 } else { ROW }, None);
         for (at, row) in (from..).step_by(step).zip(bytes.chunks(step)) {
-            if before.replace(row) == Some(row) && name != "xxd" && !args.has('v', "") {
+            if before.replace(row) == Some(row) && name != "xxd" && !args.has("-v") {
                 self.out += if self.out.ends_with("\n*\n") { "" } else { "*\n" };
             } else if plain {
                 self.out += &format!("{}\n", hex(row));

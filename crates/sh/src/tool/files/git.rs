@@ -6,8 +6,10 @@
 //! tag holds the same files, and `git` says so when one is asked for.
 
 use super::compare::{differences, hex_sum};
-use super::{Args, Job, merge, shortened};
+use super::{Job, merge};
 use os::files::{Errno, FileTree, absolute};
+use os::getopt::Args;
+use os::options;
 use os::samples;
 
 const VERBS: &str =
@@ -46,11 +48,13 @@ impl Job<'_> {
             words => (self.path("."), words),
         };
         let verb = words.first().map_or("--help", String::as_str);
-        let long = "b branch,d depth,q quiet,s short,s porcelain,o oneline,v verbose";
-        let words = shortened(words.get(1..).unwrap_or_default(), long);
-        let (args, values) = Args::new(&words, "bcdn");
-        let branch = values.iter().find(|(letter, _)| "bc".contains(*letter));
-        let branch = branch.map(|(_, name)| name.as_str());
+
+        let options = options! {
+            "-b" "-c" "--branch": Value, "-d" "--depth": Value, "-n": Value, "-q" "--quiet",
+            "-s" "--short" "--porcelain", "-o" "--oneline", "-v" "--verbose",
+        };
+        let args = Args::new(words.get(1..).unwrap_or_default(), options);
+        let branch = args.value("-b");
         let done = match verb {
             "--version" | "version" => {
                 self.out += "git version 2.39.5\n";
@@ -101,7 +105,7 @@ impl Job<'_> {
         if self.columns.is_some() {
             told += &format!("Receiving objects: 100% ({count}/{count}), done.\n");
         }
-        if !args.has('q', "") {
+        if !args.has("-q") {
             self.err += &told;
         }
         self.switch(&root, branch.unwrap_or("main"), false)
@@ -146,9 +150,9 @@ impl Job<'_> {
     ) -> Done {
         let Repository { root, url, branch, sample } = it;
         let commit = hex_sum("sha256sum", &sample.read("/README.md").unwrap_or_default());
-        let commit = &commit[..if args.has('s', "") || args.has('o', "") { 7 } else { 40 }];
+        let commit = &commit[..if args.has("-s") || args.has("-o") { 7 } else { 40 }];
         let text = match (verb, args.rest.first().map(String::as_str)) {
-            ("status", _) => self.git_status(it, args.has('s', "")),
+            ("status", _) => self.git_status(it, args.has("-s")),
             ("diff", _) => {
                 let one = |path: &String| {
                     let [old, new] = [sample.read(path), self.tree.read(&format!("{root}{path}"))];
@@ -158,23 +162,23 @@ impl Job<'_> {
                 };
                 self.edited(it).iter().map(one).collect()
             }
-            ("log", _) if args.has('o', "") => format!("{commit} Add the sample\n"),
+            ("log", _) if args.has("-o") => format!("{commit} Add the sample\n"),
             ("log", _) => format!(
                 "commit {commit}\nAuthor: Enxame <enxame@example.com>\nDate:   {}\n\n    \
                  Add the sample\n",
                 os::date::Civil::at(api::Timestamp(0)).format("%a %b %-d %T %Y %z")
             ),
-            ("rev-parse", _) if args.has(' ', "show-toplevel") => format!("{root}\n"),
-            ("rev-parse", _) if args.has(' ', "abbrev-ref") => format!("{branch}\n"),
+            ("rev-parse", _) if args.has("--show-toplevel") => format!("{root}\n"),
+            ("rev-parse", _) if args.has("--abbrev-ref") => format!("{branch}\n"),
             ("rev-parse", _) => format!("{commit}\n"),
             ("pull", _) => "Already up to date.\n".to_owned(),
             ("fetch", _) => String::new(),
-            ("remote", None) if args.has('v', "") => {
+            ("remote", None) if args.has("-v") => {
                 format!("origin\t{url} (fetch)\norigin\t{url} (push)\n")
             }
             ("remote", None) => "origin\n".to_owned(),
-            ("branch", None) if args.has(' ', "show-current") => format!("{branch}\n"),
-            ("branch", None) if args.stranger("av").is_none() => {
+            ("branch", None) if args.has("--show-current") => format!("{branch}\n"),
+            ("branch", None) if args.given.iter().all(|it| it.is("-a") || it.is("-v")) => {
                 let all = self.tree.walk(&format!("{root}/.git/refs/heads"));
                 let names = all.iter().filter(|(_, stat)| !stat.dir).map(|(path, _)| &path[1..]);
                 let sign = |name| if name == branch { '*' } else { ' ' };

@@ -3,7 +3,9 @@
 //!
 //! **Left out:** the languages that `file` guesses from a text's words, and most binary formats.
 
-use super::{Args, Job, shortened};
+use super::Job;
+use os::getopt::Args;
+use os::options;
 
 const BOM: &[u8] = b"\xef\xbb\xbf";
 /// Characters of a line from which `file` calls it very long.
@@ -104,9 +106,10 @@ fn with_line_ends(bytes: &[u8], end: &[u8]) -> Vec<u8> {
 
 impl Job<'_> {
     pub(super) fn file(&mut self, words: &[String]) {
-        let (args, _) = Args::new(&shortened(words, "b brief,i mime,L dereference"), "");
-        if let Some(option) = args.stranger("biL") {
-            return self.error(api::not_modelled(&option));
+        let options = options! { "-b" "--brief", "-i" "--mime", "-L" "--dereference" };
+        let args = Args::new(words, options);
+        if let Some(option) = args.unknown() {
+            return self.error(api::not_modelled(&option.name));
         }
         if args.rest.is_empty() {
             return self.missing("missing operand");
@@ -120,10 +123,10 @@ impl Job<'_> {
                 Err(error) => Err(format!("cannot open `{file}' ({error})")),
             };
             let told = match found {
-                Ok((_, kind, charset)) if args.has('i', "") => format!("{kind}; charset={charset}"),
+                Ok((_, kind, charset)) if args.has("-i") => format!("{kind}; charset={charset}"),
                 Ok((told, ..)) | Err(told) => told,
             };
-            if !args.has('b', "") {
+            if !args.has("-b") {
                 self.out += &format!("{:width$} ", shown(file));
             }
             self.out += &format!("{told}\n");
@@ -132,15 +135,18 @@ impl Job<'_> {
 
     /// Also `unix2dos`. Busybox's say nothing, and change the line ends alone.
     pub(super) fn dos2unix(&mut self, words: &[String]) {
-        let (args, _) = Args::new(&shortened(words, "q quiet,n newfile,f force,o oldfile"), "");
-        if let Some(option) = args.stranger("qnfo") {
-            return self.error(api::not_modelled(&option));
+        let options = options! {
+            "-q" "--quiet", "-n" "--newfile", "-f" "--force", "-o" "--oldfile",
+        };
+        let args = Args::new(words, options);
+        if let Some(option) = args.unknown() {
+            return self.error(api::not_modelled(&option.name));
         }
         let name = self.name;
         let is_installed = self.tree.exists(&format!("/usr/bin/{name}"));
         let busybox = self.tree.exists("/bin/ash") && !is_installed;
         let (end, system) = if name == "dos2unix" { ("\n", "Unix") } else { ("\r\n", "DOS") };
-        for pair in args.files().chunks(if args.has('n', "") { 2 } else { 1 }) {
+        for pair in args.files().chunks(if args.has("-n") { 2 } else { 1 }) {
             let (Some(from), Some(to)) = (pair.first(), pair.last()) else { continue };
             let Some(mut bytes) = self.readable(from) else { continue };
             let target = if from == to { "" } else { &format!("file {to} in ") };
@@ -151,12 +157,12 @@ impl Job<'_> {
                     bytes.drain(..BOM.len());
                 }
             }
-            if !busybox && !args.has('f', "") && bytes.iter().any(|it| is_binary(char::from(*it))) {
+            if !busybox && !args.has("-f") && bytes.iter().any(|it| is_binary(char::from(*it))) {
                 told = format!("Skipping binary file {from}");
             } else if let Err(error) = self.output(to, with_line_ends(&bytes, end.as_bytes())) {
                 return self.error(format!("{to}: {error}"));
             }
-            if !busybox && from != "-" && !args.has('q', "") {
+            if !busybox && from != "-" && !args.has("-q") {
                 self.err += &format!("{name}: {told}\n");
             }
         }

@@ -1,19 +1,25 @@
 //! Tools that look at a tree: `du`, `stat`, `tree` and small ones.
 
+use super::Job;
 use super::ls::{human, permissions};
-use super::{Args, Job, shortened};
 use os::date::Civil;
 use os::files::absolute;
+use os::getopt::Args;
+use os::options;
 
 impl Job<'_> {
     pub(super) fn du(&mut self, words: &[String]) {
-        let (args, values) = Args::new(&shortened(words, "d max-depth"), "d");
-        let deepest = values.last().and_then(|(_, depth)| depth.parse().ok()).unwrap_or(usize::MAX);
-        let deepest = if args.has('s', "summarize") { 0 } else { deepest };
+        let options = options! {
+            "-d" "--max-depth": Value, "-s" "--summarize", "-h" "--human-readable", "-a" "--all",
+            "-c" "--total",
+        };
+        let args = Args::new(words, options);
+        let deepest = args.value("-d").and_then(|depth| depth.parse().ok()).unwrap_or(usize::MAX);
+        let deepest = if args.has("-s") { 0 } else { deepest };
         let line = |bytes: u64, path: &str| match bytes {
-            _ if args.has('h', "human-readable") => format!("{}\t{path}\n", human(bytes)),
-            _ if args.has('b', "") => format!("{bytes}\t{path}\n"),
-            _ if args.has('m', "") => format!("{}\t{path}\n", bytes.div_ceil(1 << 20)),
+            _ if args.has("-h") => format!("{}\t{path}\n", human(bytes)),
+            _ if args.has("-b") => format!("{bytes}\t{path}\n"),
+            _ if args.has("-m") => format!("{}\t{path}\n", bytes.div_ceil(1 << 20)),
             _ => format!("{}\t{path}\n", bytes / 1024),
         };
         let mut total = 0;
@@ -27,25 +33,25 @@ impl Job<'_> {
             let mut sums: Vec<u64> = Vec::new();
             for (below, stat) in self.walk(&whole).iter().rev() {
                 let depth = below.matches('/').count();
-                let own = stat.size.next_multiple_of(if args.has('b', "") { 1 } else { 4096 });
+                let own = stat.size.next_multiple_of(if args.has("-b") { 1 } else { 4096 });
                 sums.resize(depth + 2, 0);
                 let bytes = own + sums.pop().unwrap_or(0);
                 sums.last_mut().into_iter().for_each(|sum| *sum += bytes);
                 if depth == 0 {
                     total += bytes;
                     self.out += &line(bytes, &start);
-                } else if depth <= deepest && (stat.dir || args.has('a', "all")) {
+                } else if depth <= deepest && (stat.dir || args.has("-a")) {
                     self.out += &line(bytes, &format!("{}{below}", start.trim_end_matches('/')));
                 }
             }
         }
-        if args.has('c', "total") {
+        if args.has("-c") {
             self.out += &line(total, "total");
         }
     }
 
     pub(super) fn stat(&mut self, words: &[String]) {
-        let (args, values) = Args::new(&shortened(words, "c format"), "c");
+        let args = Args::new(words, options! { "-c" "--format": Value });
         for path in &args.rest {
             let stat = match self.stat_of(path) {
                 Ok(stat) => stat,
@@ -59,7 +65,7 @@ impl Job<'_> {
                 (false, 0) => "regular empty file",
                 (false, _) => "regular file",
             };
-            if let Some((_, format)) = values.first() {
+            if let Some(format) = args.value("-c") {
                 let text = format
                     .replace("%n", path)
                     .replace("%s", &stat.size.to_string())
@@ -97,9 +103,8 @@ impl Job<'_> {
     }
 
     pub(super) fn tree_(&mut self, words: &[String]) {
-        let (args, values) = Args::new(words, "L");
-        let levels =
-            values.last().and_then(|(_, levels)| levels.parse().ok()).unwrap_or(usize::MAX);
+        let args = Args::new(words, options! { "-L": Value });
+        let levels = args.value("-L").and_then(|levels| levels.parse().ok()).unwrap_or(usize::MAX);
         let start = args.rest.first().cloned().unwrap_or_else(|| ".".into());
         let whole = self.path(&start);
         if !self.tree.is_dir(&whole) {
@@ -116,8 +121,8 @@ impl Job<'_> {
             self.out.push_str(&line);
             let mut names = self.tree.list(&path).unwrap_or_default();
             names.retain(|name| {
-                (args.has('a', "") || !name.starts_with('.'))
-                    && (!args.has('d', "") || self.tree.is_dir(&absolute(&path, name)))
+                (args.has("-a") || !name.starts_with('.'))
+                    && (!args.has("-d") || self.tree.is_dir(&absolute(&path, name)))
                     && indent.chars().count() / 4 < levels
             });
             let last = names.len();
@@ -137,21 +142,21 @@ impl Job<'_> {
         let plural =
             |n: u32, one: &str, many: &str| format!("{n} {}", if n == 1 { one } else { many });
         let files = format!(", {}", plural(files, "file", "files"));
-        let files = if args.has('d', "") { "" } else { &files };
+        let files = if args.has("-d") { "" } else { &files };
         self.out += &format!("\n{}{files}\n", plural(dirs, "directory", "directories"));
     }
 
     pub(super) fn mktemp(&mut self, words: &[String]) {
-        let (args, values) = Args::new(words, "p");
+        let args = Args::new(words, options! { "-p": Value, "-u" "--dry-run", "-d" "--directory" });
         let template = args.rest.first().map_or("tmp.XXXXXXXXXX", String::as_str);
         let Some((head, tail)) = template.rsplit_once("XXX") else {
             return self.error(format!("too few X's in template ‘{template}’"));
         };
         let stem = head.trim_end_matches('X');
         let places = head.len() - stem.len() + 3;
-        let dir = match values.last() {
-            Some((_, dir)) => format!("{}/", dir.trim_end_matches('/')),
-            None if args.rest.is_empty() || args.has('t', "") => "/tmp/".to_owned(),
+        let dir = match args.value("-p") {
+            Some(dir) => format!("{}/", dir.trim_end_matches('/')),
+            None if args.rest.is_empty() || args.has("-t") => "/tmp/".to_owned(),
             None => String::new(),
         };
         let all = 10_u64.pow(places.min(10) as u32);
@@ -166,9 +171,9 @@ impl Job<'_> {
             .tree
             .mkdir_all(if dir == "/tmp/" { "/tmp" } else { "/" }, self.now)
             .and_then(|()| {
-                if args.has('u', "dry-run") {
+                if args.has("-u") {
                     Ok(())
-                } else if args.has('d', "directory") {
+                } else if args.has("-d") {
                     self.tree.mkdir(&path, self.now)
                 } else {
                     self.tree.write(&path, Vec::new(), self.now)
@@ -184,13 +189,12 @@ impl Job<'_> {
     }
 
     pub(super) fn realpath(&mut self, words: &[String]) {
-        let (args, _) = Args::new(words, "");
+        let args = Args::new(words, options! { "-f" "--canonicalize" });
         for path in &args.rest {
             let whole = self.path(path);
-            let needed = if args.has('e', "") { whole.clone() } else { absolute(&whole, "..") };
-            let resolves =
-                self.name == "realpath" || "fem".chars().any(|it| args.has(it, "canonicalize"));
-            if resolves && (args.has('m', "") || self.tree.exists(&needed)) {
+            let needed = if args.has("-e") { whole.clone() } else { absolute(&whole, "..") };
+            let resolves = self.name == "realpath" || "fem".chars().any(|it| args.has_letter(it));
+            if resolves && (args.has("-m") || self.tree.exists(&needed)) {
                 self.out.push_str(&format!("{whole}\n"));
             } else if self.name == "realpath" {
                 self.error(format!("{path}: No such file or directory"));

@@ -1,29 +1,32 @@
 //! `ls`.
 
-use super::{Args, Job};
+use super::Job;
 use os::date::Civil;
 use os::files::Stat;
+use os::getopt::Args;
+use os::options;
 
 impl Job<'_> {
     pub(super) fn ls(&mut self, words: &[String]) {
-        let (mut args, _) = Args::new(words, "");
-        if self.refuse(
-            &args,
-            "laA1hdrtSRFhs",
-            &["all", "almost-all", "color", "human-readable", "recursive", "reverse"],
-        ) {
+        let long = (self.name == "ll").then(|| "-l".to_owned());
+        let words: Vec<String> = long.into_iter().chain(words.iter().cloned()).collect();
+        let options = options! {
+            "-a" "--all", "-A" "--almost-all", "-h" "--human-readable", "-R" "--recursive",
+            "-r" "--reverse", "-d" "--directory", "-F" "--classify", "--color", "-l", "-1", "-t",
+            "-S", "-s",
+        };
+        let args = Args::new(&words, options);
+        if self.refuse(&args) {
             return;
         }
-        if self.name == "ll" {
-            args.letters.push('l');
-        }
+
         let targets = if args.rest.is_empty() { vec![".".to_owned()] } else { args.rest.clone() };
         let several = targets.len() > 1;
         let (mut files, mut dirs) = (Vec::new(), Vec::new());
         for target in targets {
             match self.stat_of(&target) {
-                Ok(_) if args.has('R', "recursive") && !self.can_walk(&self.path(&target)) => {}
-                Ok(stat) if stat.dir && !args.has('d', "directory") => dirs.push(target),
+                Ok(_) if args.has("-R") && !self.can_walk(&self.path(&target)) => {}
+                Ok(stat) if stat.dir && !args.has("-d") => dirs.push(target),
                 Ok(stat) => files.push((target, stat)),
                 Err(error) => {
                     self.error(format!("cannot access '{target}': {error}"));
@@ -31,7 +34,7 @@ impl Job<'_> {
                 }
             }
         }
-        let headed = several || args.has('R', "recursive");
+        let headed = several || args.has("-R");
         let mut first = files.is_empty();
         self.ls_entries(files, &args, false);
         let mut dirs: std::collections::VecDeque<String> = dirs.into();
@@ -44,7 +47,7 @@ impl Job<'_> {
                 self.out.push_str(&format!("{dir}:\n"));
             }
             let entries = self.entries(&dir, &args);
-            if args.has('R', "recursive") {
+            if args.has("-R") {
                 let inner = entries.iter().filter(|(n, s)| s.dir && n != "." && n != "..");
                 let inner: Vec<String> =
                     inner.map(|(n, _)| format!("{}/{n}", dir.trim_end_matches('/'))).collect();
@@ -59,9 +62,9 @@ impl Job<'_> {
     fn entries(&self, dir: &str, args: &Args) -> Vec<(String, Stat)> {
         let whole = self.path(dir);
         let mut names = self.tree.list(&whole).unwrap_or_default();
-        if args.has('a', "all") {
+        if args.has("-a") {
             names.extend([".".into(), "..".into()]);
-        } else if !args.has('A', "almost-all") {
+        } else if !args.has("-A") {
             names.retain(|name| !name.starts_with('.'));
         }
         names.sort_by_key(|name| (name.trim_start_matches('.').to_lowercase(), name.clone()));
@@ -72,43 +75,43 @@ impl Job<'_> {
                 Some((name, stat))
             })
             .collect();
-        if args.has('t', "") {
+        if args.has("-t") {
             out.sort_by_key(|(_, stat)| std::cmp::Reverse(stat.modified));
         }
-        if args.has('S', "") {
+        if args.has("-S") {
             out.sort_by_key(|(_, stat)| std::cmp::Reverse(stat.size));
         }
-        if args.has('r', "reverse") {
+        if args.has("-r") {
             out.reverse();
         }
         out
     }
 
     fn ls_entries(&mut self, entries: Vec<(String, Stat)>, args: &Args, total: bool) {
-        let blocks = |bytes: u64| match args.has('h', "human-readable") {
+        let blocks = |bytes: u64| match args.has("-h") {
             true => human(bytes),
             false => (bytes / 1024).to_string(),
         };
         let taken = |(_, stat): &(String, Stat)| stat.size.next_multiple_of(4096);
-        if total && (args.has('l', "") || args.has('s', "")) {
+        if total && (args.has("-l") || args.has("-s")) {
             self.out += &format!("total {}\n", blocks(entries.iter().map(taken).sum()));
         }
-        let sizes = entries.iter().filter(|_| args.has('s', "")).map(|entry| blocks(taken(entry)));
+        let sizes = entries.iter().filter(|_| args.has("-s")).map(|entry| blocks(taken(entry)));
         let sizes: Vec<String> = sizes.collect();
         let width = sizes.iter().map(String::len).max().unwrap_or(0);
         let heads: Vec<String> = sizes.iter().map(|size| format!("{size:>width$} ")).collect();
         let mut names: Vec<String> = entries
             .iter()
             .map(|(name, stat)| {
-                let mark = if args.has('F', "classify") && stat.dir { "/" } else { "" };
+                let mark = if args.has("-F") && stat.dir { "/" } else { "" };
                 format!("{}{mark}", quoted(name, self.columns.is_some()))
             })
             .collect();
-        if args.has('l', "") {
-            return self.ls_long(&entries, &heads, &names, args.has('h', "human-readable"));
+        if args.has("-l") {
+            return self.ls_long(&entries, &heads, &names, args.has("-h"));
         }
         names.iter_mut().zip(&heads).for_each(|(name, head)| name.insert_str(0, head));
-        if let (Some(columns), false) = (self.columns, args.has('1', "")) {
+        if let (Some(columns), false) = (self.columns, args.has("-1")) {
             // busybox's columns are all as wide as the widest
             let even = self.tree.exists("/bin/ash");
             self.out.push_str(&grid(&names, columns as usize, even));

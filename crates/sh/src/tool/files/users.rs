@@ -4,12 +4,20 @@
 //!
 //! **Left out:** passwords and `/etc/shadow`, `/etc/skel`, deleting users.
 
-use super::{Args, Job, shortened};
+use super::Job;
+use os::getopt::{Args, Opt};
+use os::options;
 
 /// Long options of all five tools. `_` changes nothing here, nor does `p` with its value.
-const LONG: &str = "u uid,# gid,# ingroup,+ groups,d home,d home-dir,s shell,c gecos,c comment,\
-    r system,m create-home,M no-create-home,U group,U user-group,N no-user-group,a append,\
-    o non-unique,f force,p password,_ disabled-password,_ disabled-login,_ quiet,_ no-log-init";
+const ACCOUNT: &[Opt] = options! {
+    "-u" "--uid": Value, "--gid" "--ingroup": Value, "--groups": Value,
+    "-d" "--home" "--home-dir": Value, "-s" "--shell": Value, "-c" "--gecos" "--comment": Value,
+    "-p" "--password": Value, "-g": Value, "-G": Value, "-h": Value, "-k": Value, "-K": Value,
+    "-r" "-S" "--system", "-m" "--create-home", "-M" "-H" "--no-create-home",
+    "-U" "--group" "--user-group", "-N" "--no-user-group", "-a" "--append", "-o" "--non-unique",
+    "-f" "--force", "-q" "--quiet", "-l" "--no-log-init",
+    "-D" "--disabled-password" "--disabled-login",
+};
 
 /// A line of one of the lists. Its third field is the number.
 type Row = Vec<String>;
@@ -47,7 +55,8 @@ impl Job<'_> {
 
     /// `id`, `whoami` and `groups`.
     pub(super) fn id(&mut self, words: &[String]) {
-        let (args, _) = Args::new(&shortened(words, "u user,g group,G groups,n name"), "");
+        let options = options! { "-u" "--user", "-g" "--group", "-G" "--groups", "-n" "--name" };
+        let args = Args::new(words, options);
         let own = self.caller.map_or("", |caller| &caller.user);
         let who = args.rest.first().map_or(own, String::as_str);
         let (user, group) = who.split_once(':').unwrap_or((who, ""));
@@ -63,8 +72,8 @@ impl Job<'_> {
             let is_member = field(line, 3).split(',').any(|name| name == field(&row, 0));
             groups.extend(field(line, 2).parse().ok().filter(|id| is_member && gid != Some(*id)));
         }
-        let names = self.name != "id" || args.has('n', "");
-        let whole = !names && args.stranger("").is_none();
+        let names = self.name != "id" || args.has("-n");
+        let whole = !names && args.given.is_empty();
         let shown = |list: &str, ids: &[u32]| {
             let one = |id: &u32| match self.name_of(list, *id) {
                 name if names => name,
@@ -77,8 +86,8 @@ impl Job<'_> {
         let text = match self.name {
             "whoami" if row.is_empty() => return self.error(format!("unknown uid {uid}")),
             "id" if whole => format!("uid={user} gid={group} groups={}", shown("group", &groups)),
-            "id" if args.has('g', "") => group,
-            name if name == "whoami" || args.has('u', "") => user,
+            "id" if args.has("-g") => group,
+            name if name == "whoami" || args.has("-u") => user,
             _ => shown("group", &groups),
         };
         self.out += &format!("{text}\n");
@@ -93,35 +102,37 @@ impl Job<'_> {
     }
 
     fn account(&mut self, words: &[String]) -> Done {
-        let (args, values) = Args::new(&shortened(words, LONG), "u#+dscpgGhkK");
-        if let Some(option) = args.stranger("rSmMHUNaofDlq_") {
-            return Err((api::not_modelled(&option), 2));
+        let args = Args::new(words, ACCOUNT);
+        if let Some(option) = args.unknown() {
+            return Err((api::not_modelled(&option.name), 2));
         }
-        let value = |letters: &str| {
-            values.iter().find(|(letter, _)| letters.contains(*letter)).map(|(_, it)| it.as_str())
-        };
-        let (system, busybox) = (args.has('r', "") || args.has('S', ""), self.name == "adduser");
+        let value = |names: &[&'static str]| names.iter().find_map(|name| args.value(name));
+        let (system, busybox) = (args.has("-r"), self.name == "adduser");
         let name = match (self.name, args.rest.as_slice()) {
             ("adduser" | "addgroup", [user, group]) => return self.join(user, group),
             (_, [name]) => name.as_str(),
             _ => return Err(("one name is needed".into(), 2)),
         };
         let odd = name.is_empty() || name.contains(|c: char| c == ':' || c.is_whitespace());
-        if odd || values.iter().any(|(_, value)| value.contains([':', '\n'])) {
+        if odd || args.given.iter().any(|it| it.text().contains([':', '\n'])) {
             return Err((format!("invalid name or field for '{name}'"), 3));
         }
         // `-g` and `-G` mean other things to `adduser`
-        let (group, others, about) = if busybox { ("#G", "+", "cg") } else { ("#g", "+G", "c") };
+        let (group, others, about): (&[_], &[_], &[_]) = match busybox {
+            true => (&["--gid", "-G"], &["--groups"], &["-c", "-g"]),
+            false => (&["--gid", "-g"], &["--groups", "-G"], &["-c"]),
+        };
         match self.name {
-            "groupadd" if args.has('f', "") && self.row("group", name).is_some() => return Ok(()),
+            "groupadd" if args.has("-f") && self.row("group", name).is_some() => return Ok(()),
             "addgroup" | "groupadd" => {
-                let gid = self.free_id("group", name, value("#g"), system, args.has('o', ""))?;
+                let gid =
+                    self.free_id("group", name, value(&["--gid", "-g"]), system, args.has("-o"))?;
                 return self.add_row("group", &format!("{name}:x:{gid}:"));
             }
             "usermod" => {
                 let gid = value(group).map(|group| self.known("group", group)).transpose()?;
                 let gid = gid.as_ref().map(|row| field(row, 2));
-                let new = [value("u"), gid, value(about), value("d"), value("s")];
+                let new = [args.value("-u"), gid, value(about), args.value("-d"), args.value("-s")];
                 self.change_row("passwd", name, &|row| {
                     for (old, new) in row.iter_mut().skip(2).zip(new) {
                         new.unwrap_or(&old.clone()).clone_into(old);
@@ -129,8 +140,8 @@ impl Job<'_> {
                 })?;
             }
             _ => {
-                let uid = self.free_id("passwd", name, value("u"), system, args.has('o', ""))?;
-                let shares = args.has('N', "") || busybox && system && !args.has('U', "");
+                let uid = self.free_id("passwd", name, args.value("-u"), system, args.has("-o"))?;
+                let shares = args.has("-N") || busybox && system && !args.has("-U");
                 let gid = match value(group) {
                     Some(group) => self.known("group", group)?.swap_remove(2),
                     None if shares => self.id_of("group", "nogroup").unwrap_or(65_534).to_string(),
@@ -141,12 +152,14 @@ impl Job<'_> {
                         gid
                     }
                 };
-                let home = value("dh").map_or_else(|| format!("/home/{name}"), str::to_owned);
+                let home =
+                    value(&["-d", "-h"]).map_or_else(|| format!("/home/{name}"), str::to_owned);
                 let shell = if busybox && system { "/sbin/nologin" } else { "/bin/sh" };
-                let (about, shell) = (value(about).unwrap_or(""), value("s").unwrap_or(shell));
+                let (about, shell) =
+                    (value(about).unwrap_or(""), args.value("-s").unwrap_or(shell));
                 self.add_row("passwd", &format!("{name}:x:{uid}:{gid}:{about}:{home}:{shell}"))?;
-                let homeless = args.has('M', "") || args.has('H', "");
-                if (args.has('m', "") || busybox && !homeless) && !self.tree.exists(&home) {
+                let homeless = args.has("-M");
+                if (args.has("-m") || busybox && !homeless) && !self.tree.exists(&home) {
                     let owner = (uid.parse().unwrap_or(0), gid.parse().unwrap_or(0));
                     let made = self.tree.mkdir_all(&home, self.now);
                     let made = made.and_then(|()| self.tree.set_owner(&home, owner, self.now));

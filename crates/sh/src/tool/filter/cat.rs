@@ -3,7 +3,8 @@
 use super::Kind;
 use super::settings::{Settings, known};
 use crate::tool::Ctx;
-use crate::tool::files::{Args, shortened};
+use os::getopt::Args;
+use os::options;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,11 +30,13 @@ pub(super) struct Shown {
 }
 
 pub(super) fn cat_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
-    let long = "n number,b number-nonblank,s squeeze-blank,A show-all,E show-ends,T show-tabs,\
-        v show-nonprinting";
-    let (args, _) = Args::new(&shortened(words, long), "");
-    known(ctx, &args, "nbsAETvetu", &[])?;
-    let any = |letters: &str| letters.chars().any(|letter| args.has(letter, ""));
+    let options = options! {
+        "-n" "--number", "-b" "--number-nonblank", "-s" "--squeeze-blank", "-A" "--show-all",
+        "-E" "--show-ends", "-T" "--show-tabs", "-v" "--show-nonprinting", "-e", "-t", "-u",
+    };
+    let args = Args::new(words, options);
+    known(ctx, &args)?;
+    let any = |letters: &str| letters.chars().any(|letter| args.has_letter(letter));
     let shown = Shown {
         numbers: match (any("b"), any("n")) {
             (true, _) => Numbers::NotBlank,
@@ -50,11 +53,11 @@ pub(super) fn cat_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
 }
 
 pub(super) fn nl_settings(ctx: &mut Ctx<'_>, words: &[String]) -> (Kind, Vec<String>) {
-    let (args, values) = Args::new(words, "b");
-    for (_, style) in values.iter().filter(|(_, style)| style != "a" && style != "t") {
+    let args = Args::new(words, options! { "-b": Value });
+    for style in args.values("-b").filter(|style| !matches!(*style, "a" | "t")) {
         ctx.complain(api::without_effect(&format!("nl -b {style}")));
     }
-    let all = values.iter().any(|(_, style)| style == "a");
+    let all = args.value("-b") == Some("a");
     let numbers = if all { Numbers::All } else { Numbers::NotBlankIndented };
     (Kind::Shown(Shown { numbers, ..Shown::default() }), args.rest)
 }

@@ -1,20 +1,25 @@
 //! `cut` and `tr`: their words, and what they make of their input.
 
 use super::super::Ctx;
-use super::super::files::Args;
 use super::settings::{Settings, usage};
 use super::{Filter, Kind};
 use crate::tool::escape::{self, Escapes};
 use crate::tool::regex::named;
+use os::getopt::Args;
+use os::options;
 
 /// Characters of a set of `tr`. The real one knows 256.
 const MOST_MEMBERS: usize = 1_024;
 
 pub(super) fn cut_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
-    let (args, values) = Args::new(words, "dfcb");
-    let value = |letter: char| values.iter().find(|(c, _)| *c == letter).map(|(_, v)| v.clone());
-    let list = value('f').or_else(|| args.long_value("fields").map(str::to_owned));
-    let chars = value('c').or_else(|| value('b'));
+    let options = options! {
+        "-d" "--delimiter": Value, "-f" "--fields": Value, "-c" "-b": Value,
+        "--output-delimiter": Value, "-s" "--only-delimited",
+    };
+    let args = Args::new(words, options);
+    let value = |name| args.value(name).map(str::to_owned);
+    let list = value("-f");
+    let chars = value("-c");
     let Some(spec) = list.clone().or_else(|| chars.clone()) else {
         return Err(usage(ctx, "you must specify a list of bytes, characters, or fields"));
     };
@@ -32,7 +37,7 @@ pub(super) fn cut_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
             _ => return Err(usage(ctx, &format!("invalid field value '{piece}'"))),
         }
     }
-    let delimiter = value('d').or_else(|| args.long_value("delimiter").map(str::to_owned));
+    let delimiter = value("-d");
     let delimiter = match delimiter {
         Some(text) if text.chars().count() > 1 => {
             return Err(usage(ctx, "the delimiter must be a single character"));
@@ -40,8 +45,8 @@ pub(super) fn cut_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
         Some(text) => text.chars().next().unwrap_or('\t'),
         None => '\t',
     };
-    let out = args.long_value("output-delimiter").map(str::to_owned);
-    let only = args.has('s', "only-delimited");
+    let out = value("--output-delimiter");
+    let only = args.has("-s");
     Ok((Kind::Cut { fields, chars: list.is_none(), delimiter, only, out }, args.rest))
 }
 
@@ -74,10 +79,11 @@ pub(super) fn cut(
 }
 
 pub(super) fn tr_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Result<Kind, i32> {
-    let (args, _) = Args::new(words, "");
-    let delete = args.has('d', "delete");
-    let squeeze = args.has('s', "squeeze-repeats");
-    let complement = args.has('c', "complement") || args.has('C', "");
+    let options = options! { "-d" "--delete", "-s" "--squeeze-repeats", "-c" "-C" "--complement" };
+    let args = Args::new(words, options);
+    let delete = args.has("-d");
+    let squeeze = args.has("-s");
+    let complement = args.has("-c");
     let mut sets = args.rest.iter();
     let Some(from) = sets.next() else { return Err(usage(ctx, "missing operand")) };
     let to = sets.next();

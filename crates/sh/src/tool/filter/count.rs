@@ -1,8 +1,9 @@
 //! `wc` and `base64`: sums over bytes.
 
 use super::super::Ctx;
-use crate::tool::files::{Args, shortened};
 use os::Content;
+use os::getopt::Args;
+use os::options;
 
 pub(super) fn count(now: &mut [u64; 4], bytes: &[u8], partial: &mut Content) {
     let [lines, words, chars, size] = now;
@@ -66,15 +67,11 @@ pub(in crate::tool) fn encode(bytes: &[u8]) -> String {
     text
 }
 
-/// The value of `-w`.
-pub(super) fn wrap(ctx: &Ctx<'_>) -> Option<String> {
-    Args::new(&shortened(&ctx.args(), "w wrap"), "w").1.pop().map(|(_, width)| width)
-}
-
 pub(super) fn base64(ctx: &mut Ctx<'_>, decode: bool, bytes: &[u8]) -> i32 {
     if !decode {
         let text = encode(bytes);
-        let plain = wrap(ctx).is_some_and(|width| width == "0");
+        let plain =
+            Args::new(&ctx.args(), options! { "-w" "--wrap": Value }).value("-w") == Some("0");
         for line in text.as_bytes().chunks(if plain { usize::MAX } else { 76 }) {
             ctx.out.extend(line);
             if !plain {

@@ -1,15 +1,29 @@
 //! `head` and `tail`: how many lines or bytes their words ask for, and how `tail` follows files.
 
-use super::super::files::Args;
 use super::super::{Ctx, Flow};
 use super::settings::{Settings, known};
 use super::{Filter, Kind, State};
 use crate::step::{Answer, Ask, FOREVER};
 use os::Content;
+use os::getopt::{Args, Opt};
+use os::options;
 use os::{FileAnswer, FileAsk};
 
 /// The pause between two looks of `tail -f`.
 const FOLLOW_US: u64 = 1_000_000;
+
+pub(super) fn ends_options(name: &str) -> &'static [Opt] {
+    match name {
+        "head" => options! {
+            "-n" "--lines": Value, "-c" "--bytes": Value, "-q" "--quiet" "--silent",
+            "-v" "--verbose",
+        },
+        _ => options! {
+            "-n" "--lines": Value, "-c" "--bytes": Value, "-q" "--quiet" "--silent",
+            "-v" "--verbose", "-f" "-F" "--follow",
+        },
+    }
+}
 
 /// `head` and `tail`.
 pub(super) fn ends(ctx: &mut Ctx<'_>, name: &str, words: &[String]) -> Settings {
@@ -21,16 +35,13 @@ pub(super) fn ends(ctx: &mut Ctx<'_>, name: &str, words: &[String]) -> Settings 
     {
         *first = format!("-n{n}");
     }
-    let (args, values) = Args::new(&words, "nc");
-    let long = ["quiet", "silent", "lines", "bytes", "follow", "verbose"];
-    known(ctx, &args, if name == "head" { "qv" } else { "qvfF" }, &long)?;
-    let quiet = args.has('q', "quiet");
-    let long = |key: &str| args.long_value(key).map(str::to_owned);
-    let mut values = values;
-    values.extend(long("lines").map(|v| ('n', v)));
-    values.extend(long("bytes").map(|v| ('c', v)));
+    let args = Args::new(&words, ends_options(name));
+    known(ctx, &args)?;
+    let quiet = args.has("-q");
+
     let (mut lines, mut bytes, mut from, mut others) = (Some(10), 0, false, false);
-    for (letter, value) in values {
+    for option in args.given.iter().filter(|it| it.is("-n") || it.is("-c")) {
+        let value = option.text();
         from = value.starts_with('+');
         others = name == "head" && value.starts_with('-');
         let digits = value.trim_start_matches(['+', '-']);
@@ -43,14 +54,13 @@ pub(super) fn ends(ctx: &mut Ctx<'_>, name: &str, words: &[String]) -> Settings 
             .trim_end_matches(['k', 'K', 'M'])
             .parse::<u64>()
             .map(|n| n.saturating_mul(factor));
-        match (number, letter) {
-            (Ok(n), 'n') => lines = Some(n),
+        match (number, option.key()) {
+            (Ok(n), "lines") => lines = Some(n),
             (Ok(n), _) => {
                 lines = None;
                 bytes = n;
             }
-            (Err(_), letter) => {
-                let what = if letter == 'n' { "lines" } else { "bytes" };
+            (Err(_), what) => {
                 ctx.complain(format!("{name}: invalid number of {what}: '{value}'"));
                 return Err(1);
             }

@@ -1,11 +1,12 @@
 //! `grep` and its twins.
 
 use super::super::Ctx;
-use super::super::files::{Args, shortened};
 use super::super::fuel::Fuel;
 use super::super::regex::{Regex, Syntax, after, is_word};
 use super::Kind;
 use super::settings::{Settings, known};
+use os::getopt::{Args, Opt};
+use os::options;
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
@@ -43,16 +44,17 @@ pub(super) struct Grep {
     pub(super) fuel: Fuel,
 }
 
-/// Signs stand for the options that have no letter.
-const LONG: &str = "e regexp,f file,m max-count,A after-context,B before-context,C context,\
-    q silent,s no-messages,L files-without-match,a text,U binary,a line-buffered,\
-    + include,! exclude,/ exclude-dir";
-#[rustfmt::skip] // one name a line would fill a page
-const OTHER_LONG: &[&str] = &[
-    "ignore-case", "fixed-strings", "extended-regexp", "perl-regexp", "no-filename",
-    "with-filename", "invert-match", "count", "line-number", "quiet", "only-matching",
-    "files-with-matches", "word-regexp", "line-regexp", "recursive", "color", "colour",
-];
+pub(super) const GREP: &[Opt] = options! {
+    "-e" "--regexp": Value, "-f" "--file": Value, "-m" "--max-count": Value,
+    "-A" "--after-context": Value, "-B" "--before-context": Value, "-C" "--context": Value,
+    "--include": Value, "--exclude": Value, "--exclude-dir": Value, "-q" "--quiet" "--silent",
+    "-s" "--no-messages", "-L" "--files-without-match", "-l" "--files-with-matches", "-a" "--text",
+    "-U" "--binary", "--line-buffered", "-i" "-y" "--ignore-case", "-F" "--fixed-strings",
+    "-E" "--extended-regexp", "-P" "--perl-regexp", "-h" "--no-filename", "-H" "--with-filename",
+    "-v" "--invert-match", "-c" "--count", "-n" "--line-number", "-o" "--only-matching",
+    "-w" "--word-regexp", "-x" "--line-regexp", "-r" "-R" "--recursive", "--color" "--colour", "-G",
+    "-I",
+};
 
 pub(super) fn grep_settings(
     ctx: &mut Ctx<'_>,
@@ -60,7 +62,7 @@ pub(super) fn grep_settings(
     words: &[String],
     script: Option<String>,
 ) -> Settings {
-    let mut words = shortened(words, LONG);
+    let mut words = words.to_vec();
     // `-3` is `-C 3`
     for word in &mut words {
         if word.strip_prefix('-').is_some_and(|digits| digits.parse::<u8>().is_ok())
@@ -69,11 +71,10 @@ pub(super) fn grep_settings(
             word.insert(1, 'C');
         }
     }
-    let (mut args, values) = Args::new(&words, "efmABC+!/");
-    known(ctx, &args, "iyFEGPhHvcnqolLwxrRsaUI", OTHER_LONG).map_err(|_| 2)?;
-    let all = |letter: char| values.iter().filter(move |it| it.0 == letter).map(|it| it.1.clone());
-    let value = |letter: char| values.iter().find(|(c, _)| *c == letter).map(|(_, v)| v.as_str());
-    let mut patterns: Vec<String> = all('e').collect();
+    let mut args = Args::new(&words, GREP);
+    known(ctx, &args).map_err(|_| 2)?;
+
+    let mut patterns: Vec<String> = args.values("-e").map(str::to_owned).collect();
     patterns.extend(script.iter().flat_map(|text| text.split_terminator('\n')).map(str::to_owned));
     if patterns.is_empty() && script.is_none() {
         if args.rest.is_empty() {
@@ -85,10 +86,10 @@ pub(super) fn grep_settings(
         }
         patterns = args.rest.remove(0).split('\n').map(str::to_owned).collect();
     }
-    let ignore = args.has('i', "ignore-case") || args.has('y', "");
-    let fixed = name == "fgrep" || args.has('F', "fixed-strings");
-    let extended = name == "egrep" || args.has('E', "extended-regexp");
-    let perl = args.has('P', "perl-regexp");
+    let ignore = args.has("-i");
+    let fixed = name == "fgrep" || args.has("-F");
+    let extended = name == "egrep" || args.has("-E");
+    let perl = args.has("-P");
     let mut list = Vec::new();
     for pattern in patterns {
         if fixed {
@@ -108,39 +109,36 @@ pub(super) fn grep_settings(
             }
         }
     }
-    let number = |letter: char| value(letter).and_then(|v| v.parse::<u64>().ok());
-    let context = number('C').unwrap_or(0);
-    let names = if args.has('h', "no-filename") {
-        Some(false)
-    } else {
-        args.has('H', "with-filename").then_some(true)
-    };
+    let all = |name| args.values(name).map(str::to_owned).collect();
+    let number = |name| args.value(name).and_then(|v| v.parse::<u64>().ok());
+    let context = number("-C").unwrap_or(0);
+    let names = if args.has("-h") { Some(false) } else { args.has("-H").then_some(true) };
     let grep = Grep {
         regex: Regex::any(list),
-        invert: args.has('v', "invert-match"),
-        count: args.has('c', "count"),
-        number: args.has('n', "line-number"),
-        quiet: args.has('q', "quiet"),
+        invert: args.has("-v"),
+        count: args.has("-c"),
+        number: args.has("-n"),
+        quiet: args.has("-q"),
         names,
-        only: args.has('o', "only-matching"),
-        list: args.has('l', "files-with-matches"),
-        word: args.has('w', "word-regexp"),
-        line: args.has('x', "line-regexp"),
-        max: number('m'),
-        before: number('B').unwrap_or(context),
-        after: number('A').unwrap_or(context),
+        only: args.has("-o"),
+        list: args.has("-l"),
+        word: args.has("-w"),
+        line: args.has("-x"),
+        max: number("-m"),
+        before: number("-B").unwrap_or(context),
+        after: number("-A").unwrap_or(context),
         n: 0,
         found: 0,
         any: false,
         trailing: 0,
         held: VecDeque::new(),
         last_shown: 0,
-        recursive: args.has('r', "recursive") || args.has('R', ""),
-        list_others: args.has('L', ""),
-        no_messages: args.has('s', ""),
-        include: all('+').collect(),
-        exclude: all('!').collect(),
-        exclude_dirs: all('/').collect(),
+        recursive: args.has("-r"),
+        list_others: args.has("-L"),
+        no_messages: args.has("-s"),
+        include: all("--include"),
+        exclude: all("--exclude"),
+        exclude_dirs: all("--exclude-dir"),
         fuel: Fuel::default(),
     };
     if grep.recursive && args.rest.is_empty() {

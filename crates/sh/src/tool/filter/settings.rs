@@ -8,9 +8,11 @@ use super::sort::sort_settings;
 use super::{Filter, Kind};
 use crate::tool::Ctx;
 use crate::tool::awk::Awk;
-use crate::tool::files::{Args, shortened};
+use crate::tool::sed::SED;
 use crate::tool::sed::Sed;
 use os::Content;
+use os::getopt::Args;
+use os::options;
 
 impl Filter {
     /// Reads the command line, with the text of [`script_file`]. The error is the exit status.
@@ -27,14 +29,12 @@ impl Filter {
             "head" | "tail" => ends(ctx, &name, &words)?,
             "grep" | "egrep" | "fgrep" => grep_settings(ctx, &name, &words, script)?,
             "wc" => {
-                let (args, _) = Args::new(&words, "");
-                known(ctx, &args, "lwcm", &["lines", "words", "bytes", "chars"])?;
-                let (l, w, c, m) = (
-                    args.has('l', "lines"),
-                    args.has('w', "words"),
-                    args.has('c', "bytes"),
-                    args.has('m', "chars"),
-                );
+                let options = options! {
+                    "-l" "--lines", "-w" "--words", "-c" "--bytes", "-m" "--chars",
+                };
+                let args = Args::new(&words, options);
+                known(ctx, &args)?;
+                let (l, w, c, m) = (args.has("-l"), args.has("-w"), args.has("-c"), args.has("-m"));
                 let all = !(l || w || c || m);
                 let (lines, words, bytes) = (l || all, w || all, c || all);
                 let kind =
@@ -43,11 +43,14 @@ impl Filter {
             }
             "sort" => sort_settings(ctx, &words)?,
             "uniq" => {
-                let (args, _) = Args::new(&words, "fs");
-                let long = ["count", "repeated", "unique", "ignore-case"];
-                known(ctx, &args, "cdui", &long)?;
-                let flags = "cdui".chars().zip(long).filter(|(c, long)| args.has(*c, long));
-                let flags = flags.map(|(c, _)| c).collect();
+                let options = options! {
+                    "-c" "--count", "-d" "--repeated", "-u" "--unique", "-i" "--ignore-case",
+                    "-f": Value, "-s": Value,
+                };
+                let args = Args::new(&words, options);
+
+                known(ctx, &args)?;
+                let flags = "cdui".chars().filter(|letter| args.has_letter(*letter)).collect();
                 (Kind::Uniq { flags, last: None, count: 0 }, args.rest)
             }
             "cut" => cut_settings(ctx, &words)?,
@@ -67,9 +70,10 @@ impl Filter {
                 (Kind::Awk(Box::new(awk)), files)
             }
             "tee" => {
-                let (args, _) = Args::new(&words, "");
-                known(ctx, &args, "ai", &["append", "ignore-interrupts"])?;
-                let append = args.has('a', "append");
+                let options = options! { "-a" "--append", "-i" "--ignore-interrupts" };
+                let args = Args::new(&words, options);
+                known(ctx, &args)?;
+                let append = args.has("-a");
                 let kind = Kind::Tee { files: args.rest, append, held: Content::default() };
                 (kind, Vec::new())
             }
@@ -77,22 +81,22 @@ impl Filter {
             "tac" => (Kind::Tac(Content::default()), words.clone()),
             "envsubst" => (Kind::Envsubst(Content::default()), Vec::new()),
             _ => {
-                let (args, _) = Args::new(&shortened(&words, "w wrap"), "w");
-                if let Some(width) = super::count::wrap(ctx).filter(|it| it != "0" && it != "76") {
+                let options = options! { "-w" "--wrap": Value, "-d" "-D" "--decode" };
+                let args = Args::new(&words, options);
+                if let Some(width) = args.value("-w").filter(|it| !matches!(*it, "0" | "76")) {
                     ctx.complain(api::without_effect(&format!("base64 -w {width}")));
                 }
-                let decode = args.has('d', "decode") || args.has('D', "");
+                let decode = args.has("-d");
                 (Kind::Base64 { decode, held: Content::default() }, args.rest)
             }
         };
         self.kind = kind;
         self.many = files.len() > 1 || self.recursive();
         if matches!(name.as_str(), "head" | "tail") {
-            let (args, _) = Args::new(&words, "nc");
-            self.many |= args.has('v', "verbose");
+            let args = Args::new(&words, super::ends::ends_options(&name));
+            self.many |= args.has("-v");
             // a pipe is not followed
-            let follows =
-                |file: &&String| *file != "-" && (args.has('f', "follow") || args.has('F', ""));
+            let follows = |file: &&String| *file != "-" && args.has("-f");
             self.followed = files.iter().filter(follows).map(|file| (file.clone(), 0)).collect();
         }
         self.files = files.into();
@@ -108,20 +112,13 @@ impl Filter {
 
 /// The file from which `sed`, `awk` or `grep` is to read its program.
 pub(super) fn script_file(ctx: &Ctx<'_>) -> Option<String> {
-    let valued = match ctx.name() {
-        "sed" => "efi",
-        "awk" | "gawk" => "fFv",
-        "grep" | "egrep" | "fgrep" => "efmABC",
+    let options = match ctx.name() {
+        "sed" => SED,
+        "awk" | "gawk" => options! { "-f" "--file": Value, "-F": Value, "-v": Value },
+        "grep" | "egrep" | "fgrep" => super::grep::GREP,
         _ => return None,
     };
-    // sed's `-i` has a value only within its own word
-    let words: Vec<String> = ctx
-        .args()
-        .into_iter()
-        .filter(|word| !word.ends_with('i') || !word.starts_with('-'))
-        .collect();
-    let (_, values) = Args::new(&shortened(&words, "f file"), valued);
-    values.into_iter().find(|(letter, _)| *letter == 'f').map(|(_, file)| file)
+    Args::new(&ctx.args(), options).values("-f").next().map(str::to_owned)
 }
 
 /// Complains about the command line, and gives the exit status.
@@ -132,13 +129,8 @@ pub(super) fn usage(ctx: &mut Ctx<'_>, text: &str) -> i32 {
 }
 
 /// Refuses an option that the tool does not have.
-pub(super) fn known(
-    ctx: &mut Ctx<'_>,
-    args: &Args,
-    letters: &str,
-    long: &[&str],
-) -> Result<(), i32> {
-    args.unknown(letters, long).map_or(Ok(()), |text| Err(usage(ctx, &text)))
+pub(super) fn known(ctx: &mut Ctx<'_>, args: &Args) -> Result<(), i32> {
+    args.unknown().map_or(Ok(()), |option| Err(usage(ctx, &option.complaint())))
 }
 
 /// A filter and its files, or the exit status.

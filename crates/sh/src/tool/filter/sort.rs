@@ -1,32 +1,27 @@
 //! `sort` and what `uniq` prints.
 
 use super::super::Ctx;
-use super::super::files::Args;
 use super::Kind;
 use super::settings::{Settings, known};
 use os::Content;
+use os::getopt::Args;
+use os::options;
 
 pub(super) fn sort_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
-    let (args, values) = Args::new(words, "kt");
-    known(ctx, &args, "nrufhVbdsR", &["reverse", "numeric-sort", "unique", "human-numeric-sort"])?;
+    let options = options! {
+        "-k": Value, "-t": Value, "-n" "--numeric-sort", "-r" "--reverse", "-u" "--unique",
+        "-h" "--human-numeric-sort", "-f", "-V", "-b", "-d", "-s", "-R",
+    };
+    let args = Args::new(words, options);
+    known(ctx, &args)?;
     let mut flags: String = ['n', 'r', 'u', 'f', 'h', 'V', 'R', 's', 'b']
         .into_iter()
-        .filter(|c| args.has(*c, ""))
+        .filter(|c| args.has_letter(*c))
         .collect();
-    for (long, c) in
-        [("reverse", 'r'), ("numeric-sort", 'n'), ("unique", 'u'), ("human-numeric-sort", 'h')]
-    {
-        if args.has('\0', long) {
-            flags.push(c);
-        }
-    }
+
     let mut key = None;
-    let mut separator = None;
-    for (letter, value) in values {
-        if letter == 't' {
-            separator = value.chars().next();
-            continue;
-        }
+    let separator = args.value("-t").and_then(|value| value.chars().next());
+    for value in args.values("-k") {
         if key.is_some() || value.contains('.') {
             ctx.complain(api::without_effect(&format!("sort -k {value}")));
             if key.is_some() {
@@ -38,7 +33,7 @@ pub(super) fn sort_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
             digits.parse().ok()
         };
         flags.extend(value.chars().filter(|c| "nrfhV".contains(*c)));
-        let (first, last) = value.split_once(',').unwrap_or((&value, ""));
+        let (first, last) = value.split_once(',').unwrap_or((value, ""));
         key = number(first).map(|n| (n, number(last).unwrap_or(u32::MAX)));
     }
     Ok((Kind::Sort { flags, key, separator, held: Content::default() }, args.rest))

@@ -1,9 +1,10 @@
 //! Tools that tell of the machine or container: `hostname`, `uname`, `free`, `ps`, `uptime`.
 
 use crate::step::{Ask, Facts};
-use crate::tool::files::{Args, shortened};
 use crate::tool::{Ctx, Flow};
 use os::date::Civil;
+use os::getopt::Args;
+use os::options;
 use os::{FileAnswer, FileAsk};
 
 pub(super) fn tell(ctx: &mut Ctx<'_>, facts: &Facts) -> Flow {
@@ -58,14 +59,17 @@ fn uname(ctx: &mut Ctx<'_>, facts: &Facts, words: &[String]) -> Flow {
         ('m', "x86_64"),
         ('o', "GNU/Linux"),
     ];
-    let long = "a all,s kernel-name,n nodename,r kernel-release,m machine,o operating-system";
-    let (args, _) = Args::new(&shortened(words, long), "");
-    if let Some(option) = args.stranger("asnrvmo") {
-        return ctx.fail(api::not_modelled(&option));
+    let options = options! {
+        "-a" "--all", "-s" "--kernel-name", "-n" "--nodename", "-r" "--kernel-release", "-v",
+        "-m" "--machine", "-o" "--operating-system",
+    };
+    let args = Args::new(words, options);
+    if let Some(option) = args.unknown() {
+        return ctx.fail(api::not_modelled(&option.name));
     }
-    let all = args.has('a', "");
+    let all = args.has("-a");
     let mut shown: Vec<&str> =
-        parts.iter().filter(|(c, _)| all || args.has(*c, "")).map(|(_, text)| *text).collect();
+        parts.iter().filter(|(c, _)| all || args.has_letter(*c)).map(|(_, text)| *text).collect();
     if shown.is_empty() {
         shown.push("Linux");
     }
@@ -114,15 +118,17 @@ fn in_units(bytes: u64) -> String {
 }
 
 fn free(ctx: &mut Ctx<'_>, facts: &Facts, words: &[String]) -> Flow {
-    let long = "b bytes,k kibi,m mebi,g gibi,h human,t total";
-    let (args, _) = Args::new(&shortened(words, long), "");
-    if let Some(option) = args.stranger("bkmght") {
-        return ctx.fail(api::not_modelled(&option));
+    let options = options! {
+        "-b" "--bytes", "-k" "--kibi", "-m" "--mebi", "-g" "--gibi", "-h" "--human", "-t" "--total",
+    };
+    let args = Args::new(words, options);
+    if let Some(option) = args.unknown() {
+        return ctx.fail(api::not_modelled(&option.name));
     }
-    let unit = [('b', 0), ('m', 20), ('g', 30)].into_iter().find(|it| args.has(it.0, ""));
+    let unit = [('b', 0), ('m', 20), ('g', 30)].into_iter().find(|it| args.has_letter(it.0));
     let cell = |bytes: &u64| {
         let plain = || (bytes >> unit.map_or(10, |(_, shift)| shift)).to_string();
-        format!("{:>12}", if args.has('h', "") { in_units(*bytes) } else { plain() })
+        format!("{:>12}", if args.has("-h") { in_units(*bytes) } else { plain() })
     };
     let row = |name: &str, cells: &[u64]| {
         format!("{name:8}{}", cells.iter().map(cell).collect::<String>())
@@ -132,7 +138,7 @@ fn free(ctx: &mut Ctx<'_>, facts: &Facts, words: &[String]) -> Flow {
     ctx.line("               total        used        free      shared  buff/cache   available");
     ctx.line(&row("Mem:", &[all, used, rest, 0, 0, rest]));
     ctx.line(&row("Swap:", &[0; 3]));
-    if args.has('t', "") {
+    if args.has("-t") {
         ctx.line(&row("Total:", &[all, used, rest]));
     }
     Flow::Exit(0)

@@ -167,7 +167,7 @@ impl Fetch {
         let path = if path.starts_with('/') { path.to_owned() } else { format!("/{path}") };
         let (user, authority) = authority.rsplit_once('@').unwrap_or(("", authority));
         if !user.is_empty() {
-            self.take('u', user.to_owned());
+            self.take("user", user.to_owned());
         }
         let standard = if scheme == "https" { 443 } else { 80 };
         let (host, port) = match authority.rsplit_once(':') {

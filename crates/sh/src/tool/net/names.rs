@@ -1,10 +1,11 @@
 //! `nslookup`, `getent`, `dig`, `host`, and `nc`: one question to the network each.
 
-use super::super::files::Args;
 use super::super::misc;
 use super::super::{Ctx, Event, Flow};
 use crate::step::{Answer, Ask};
+use os::getopt::Args;
 use os::net::{NetAnswer, NetRequest};
+use os::options;
 
 /// `nslookup`, `dig`, `host`, `getent`.
 pub(super) fn lookup(ctx: &mut Ctx<'_>, event: Event) -> Flow {
@@ -149,7 +150,7 @@ fn host_tell(ctx: &mut Ctx<'_>, name: &str, answer: NetAnswer) -> Flow {
 
 /// `nc`: does something listen there?
 pub(super) fn connect(ctx: &mut Ctx<'_>, event: Event) -> Flow {
-    let (args, values) = Args::new(&ctx.args(), "wip");
+    let args = Args::new(&ctx.args(), options! { "-w": Value, "-i": Value, "-p": Value });
     let (Some(host), Some(port)) =
         (args.rest.first(), args.rest.get(1).and_then(|p| p.parse::<u16>().ok()))
     else {
@@ -157,12 +158,11 @@ pub(super) fn connect(ctx: &mut Ctx<'_>, event: Event) -> Flow {
         ctx.complain(format!("usage: {name} [-vz] [-w timeout] [destination] [port]"));
         return Flow::Exit(1);
     };
-    let verbose = args.has('v', "");
+    let verbose = args.has("-v");
     match event {
         Event::Start => {
             let ask = Ask::Net(NetRequest::Connect { host: host.clone(), port });
-            let limit = values.iter().find(|(c, _)| *c == 'w');
-            match limit.and_then(|(_, v)| misc::duration_us(v)) {
+            match args.value("-w").and_then(misc::duration_us) {
                 Some(us) => Flow::Within { ask, us },
                 None => Flow::Ask(ask),
             }

@@ -1,11 +1,12 @@
 //! `ping`. Texts are those of iputils, in plain containers those of busybox.
 
-use super::super::files::Args;
 use super::super::misc;
 use super::super::{Ctx, Event, Flow};
 use crate::step::{Answer, Ask};
 use api::Timestamp;
+use os::getopt::Args;
 use os::net::{NetAnswer, NetRequest};
+use os::options;
 use serde::{Deserialize, Serialize};
 
 /// `ping`.
@@ -30,16 +31,16 @@ impl Ping {
     pub(super) fn resume(&mut self, ctx: &mut Ctx<'_>, event: Event) -> Flow {
         match event {
             Event::Start => {
-                let (args, values) = Args::new(&ctx.args(), "ciWwsIt");
-                let value = |letter: char| {
-                    let found = values.iter().find(|(c, _)| *c == letter);
-                    found.map(|(_, v)| v.clone())
+                let options = options! {
+                    "-c": Value, "-i": Value, "-W": Value, "-w": Value, "-s": Value, "-I": Value,
+                    "-t": Value,
                 };
-                let us = |letter: char| value(letter).and_then(|v| misc::duration_us(&v));
-                self.count = value('c').and_then(|n| n.parse().ok());
-                self.interval_us = us('i').unwrap_or(1_000_000).max(2_000);
-                self.wait_us = us('W').unwrap_or(1_000_000);
-                self.quiet = args.has('q', "");
+                let args = Args::new(&ctx.args(), options);
+                let us = |name| args.value(name).and_then(misc::duration_us);
+                self.count = args.value("-c").and_then(|n| n.parse().ok());
+                self.interval_us = us("-i").unwrap_or(1_000_000).max(2_000);
+                self.wait_us = us("-W").unwrap_or(1_000_000);
+                self.quiet = args.has("-q");
                 let Some(host) = args.rest.first() else {
                     ctx.complain("ping: usage error: Destination address required");
                     return Flow::Exit(1);

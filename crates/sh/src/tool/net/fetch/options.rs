@@ -1,52 +1,69 @@
 //! The options of `curl` and `wget`.
 
 use super::{FOLLOWS, Fetch};
-use crate::tool::files::{Args, shortened};
 use crate::tool::net::percent_encoded;
 use crate::tool::{Ctx, misc};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use os::getopt::{Args, Opt};
+use os::options;
 
-/// `_` changes nothing in the lab, nor does `=` with its value. Other signs stand for options that
-/// have no letter.
-const CURL: &str = "s silent,S show-error,f fail,f fail-with-body,i include,I head,v verbose,\
-    L location,k insecure,o output,O remote-name,w write-out,X request,H header,d data,\
-    d data-binary,d data-ascii,' data-raw,% data-urlencode,{ json,G get,@ url,m max-time,\
-    m connect-timeout,A user-agent,e referer,b cookie,u user,D dump-header,V version,\
-    ~ no-progress-meter,^ cacert,_ retry-connrefused,_ retry-all-errors,_ compressed,_ ipv4,\
-    _ progress-bar,_ no-buffer,_ globoff,_ http1.1,_ tlsv1.2,_ basic,= retry,= retry-delay,\
-    = retry-max-time,= max-redirs,= proto,= noproxy,F form,T upload-file,x proxy,c cookie-jar";
-const WGET: &str = "q quiet,O output-document,P directory-prefix,T timeout,t tries,H header,\
-    d post-data,A user-agent,k no-check-certificate,s spider,S server-response";
+/// The options that no code below names change nothing in the lab.
+const CURL: &[Opt] = options! {
+    "-s" "--silent", "-S" "--show-error", "-f" "--fail" "--fail-with-body", "-i" "--include",
+    "-I" "--head", "-v" "--verbose", "-L" "--location", "-k" "--insecure", "-o" "--output": Value,
+    "-O" "--remote-name", "-w" "--write-out": Value, "-X" "--request": Value,
+    "-H" "--header": Value, "-d" "--data-binary" "--data-ascii" "--data": Value,
+    "--data-raw": Value, "--data-urlencode": Value, "--json": Value, "-G" "--get", "--url": Value,
+    "-m" "--connect-timeout" "--max-time": Value, "-A" "--user-agent": Value,
+    "-e" "--referer": Value, "-b" "--cookie": Value, "-u" "--user": Value,
+    "-D" "--dump-header": Value, "-V" "--version", "--no-progress-meter", "--cacert": Value,
+    "--retry-connrefused", "--retry-all-errors", "--compressed", "-4" "--ipv4",
+    "-#" "--progress-bar", "-N" "--no-buffer", "-g" "--globoff", "--http1.1", "--tlsv1.2",
+    "--basic", "--retry": Value, "--retry-delay": Value, "--retry-max-time": Value,
+    "--max-redirs": Value, "--proto": Value, "--noproxy": Value,
+};
+/// Options of the real curl that the lab lacks.
+const CURL_LACKS: &[Opt] = options! {
+    "-F" "--form", "-T" "--upload-file", "-x" "--proxy", "-c" "--cookie-jar", "--unix-socket",
+    "--resolve",
+};
+/// The keys are those of curl for the same thing.
+const WGET: &[Opt] = options! {
+    "-q" "--quiet", "-O" "--output-document": Value as "output", "-P" "--directory-prefix": Value,
+    "-T" "--timeout": Value as "max-time", "-t" "--tries": Value, "-H" "--header": Value,
+    "-d" "--post-data": Value as "data-raw", "-U" "-A" "--user-agent": Value,
+    "-k" "--no-check-certificate", "-s" "--spider", "-S" "--server-response",
+};
 const TRY: &str = "curl: try 'curl --help' or 'curl --manual' for more information";
 
 impl Fetch {
     /// The exit status, if there is nothing to fetch.
     pub(super) fn curl_words(&mut self, ctx: &mut Ctx<'_>) -> Option<i32> {
-        let (args, values) = Args::new(&shortened(&ctx.args(), CURL), "owXHd'%{@mAebuD^=");
-        if let Some(option) = args.stranger("sSfiIvLkOGV~_g4N#") {
-            let real =
-                matches!(&option[..], "-F" | "-T" | "-x" | "-c" | "--unix-socket" | "--resolve");
+        let args = Args::new(&ctx.args(), CURL);
+        if let Some(option) = args.unknown().map(|it| &it.name) {
+            let is_real = Args::new(std::slice::from_ref(option), CURL_LACKS).unknown().is_none();
             let why =
-                if real { api::not_modelled(&option) } else { format!("{option}: is unknown") };
+                if is_real { api::not_modelled(option) } else { format!("{option}: is unknown") };
             ctx.complain(format!("curl: option {why}\n{TRY}"));
             return Some(2);
         }
         if ctx.stdout_tty && ctx.words.iter().any(|word| word == "--retry") {
             ctx.complain(api::without_effect("curl --retry"));
         }
-        let has = |letter| args.has(letter, "");
-        if has('V') {
+        let has = |name| args.has(name);
+        if has("-V") {
             ctx.print("curl 7.88.1 (x86_64-pc-linux-gnu) libcurl/7.88.1\n");
             return Some(0);
         }
-        (self.silent, self.show_errors) = (has('s') || has('~'), has('S') || has('~'));
-        (self.fail, self.headers, self.head) = (has('f'), has('i'), has('I'));
-        (self.verbose, self.own_name, self.trusts) = (has('v'), has('O'), has('k'));
-        self.follows = if has('L') { FOLLOWS } else { 0 };
+        (self.silent, self.show_errors) =
+            (has("-s") || has("--no-progress-meter"), has("-S") || has("--no-progress-meter"));
+        (self.fail, self.headers, self.head) = (has("-f"), has("-i"), has("-I"));
+        (self.verbose, self.own_name, self.trusts) = (has("-v"), has("-O"), has("-k"));
+        self.follows = if has("-L") { FOLLOWS } else { 0 };
         self.urls = args.rest.clone().into();
-        values.into_iter().for_each(|(letter, value)| self.take(letter, value));
-        if let Some(query) = self.body.take_if(|_| has('G')) {
+        args.given.iter().for_each(|it| self.take(it.key(), it.text().to_owned()));
+        if let Some(query) = self.body.take_if(|_| has("-G")) {
             for url in &mut self.urls {
                 url.extend([
                     if url.contains('?') { "&" } else { "?" },
@@ -62,19 +79,15 @@ impl Fetch {
     }
 
     pub(super) fn wget_words(&mut self, ctx: &mut Ctx<'_>) -> Option<i32> {
-        let (args, values) = Args::new(&shortened(&ctx.args(), WGET), "OPTtHdAU");
+        let args = Args::new(&ctx.args(), WGET);
         // A zero is easily typed for the `O`.
-        if let Some(digit) = "01235789".chars().find(|digit| args.has(*digit, "")) {
+        if let Some(digit) = "01235789".chars().find(|digit| args.has_letter(*digit)) {
             ctx.complain(format!("wget: invalid option -- '{digit}'"));
             return Some(1);
         }
-        (self.silent, self.trusts, self.follows) = (args.has('q', ""), args.has('k', ""), FOLLOWS);
-        self.output = args.has('s', "").then(|| "/dev/null".to_owned());
-        for (letter, value) in values {
-            // curl's letter for the same
-            let at = "OTdU".find(letter).and_then(|at| "om'A".chars().nth(at));
-            self.take(at.unwrap_or(letter), value);
-        }
+        (self.silent, self.trusts, self.follows) = (args.has("-q"), args.has("-k"), FOLLOWS);
+        self.output = args.has("-s").then(|| "/dev/null".to_owned());
+        args.given.iter().for_each(|it| self.take(it.key(), it.text().to_owned()));
         self.own_name = self.output.is_none();
         self.urls = args.rest.into();
         if self.urls.is_empty() {
@@ -84,34 +97,37 @@ impl Fetch {
         None
     }
 
-    /// An option with its value.
-    pub(super) fn take(&mut self, letter: char, value: String) {
-        match letter {
-            'o' => self.output = Some(value),
-            'P' => self.folder = value + "/",
-            'w' => self.write_out = value,
-            'X' => self.method = value,
-            '@' => self.urls.push_back(value),
-            'm' => self.max_us = misc::duration_us(&value),
-            '^' => self.trusts = true,
-            'D' => self.dumps = matches!(value.as_str(), "-" | "/dev/stdout"),
-            'H' => self.sent.push(value),
-            'A' => self.sent.push(format!("User-Agent: {value}")),
-            'e' => self.sent.push(format!("Referer: {value}")),
-            'b' => self.sent.push(format!("Cookie: {value}")),
-            'u' => self.sent.push(format!("Authorization: Basic {}", STANDARD.encode(value))),
-            '{' => {
+    /// An option, by its key, with its value.
+    pub(super) fn take(&mut self, key: &str, value: String) {
+        match key {
+            "output" => self.output = Some(value),
+            "directory-prefix" => self.folder = value + "/",
+            "write-out" => self.write_out = value,
+            "request" => self.method = value,
+            "url" => self.urls.push_back(value),
+            "max-time" => self.max_us = misc::duration_us(&value),
+            "cacert" => self.trusts = true,
+            "dump-header" => self.dumps = matches!(value.as_str(), "-" | "/dev/stdout"),
+            "header" => self.sent.push(value),
+            "user-agent" => self.sent.push(format!("User-Agent: {value}")),
+            "referer" => self.sent.push(format!("Referer: {value}")),
+            "cookie" => self.sent.push(format!("Cookie: {value}")),
+            "user" => self.sent.push(format!("Authorization: Basic {}", STANDARD.encode(value))),
+            "json" => {
                 let own =
                     ["Content-Type", "Accept"].map(|name| format!("{name}: application/json"));
                 self.sent.splice(..0, own);
-                self.take('d', value);
+                self.take("data", value);
             }
-            '%' => {
+            "data-urlencode" => {
                 let (name, text) = value.split_at(value.find('=').map_or(0, |at| at + 1));
-                self.take('\'', format!("{name}{}", percent_encoded(text).replace("%20", "+")));
+                self.take(
+                    "data-raw",
+                    format!("{name}{}", percent_encoded(text).replace("%20", "+")),
+                );
             }
-            'd' if value.starts_with('@') => self.body_file = Some(value[1..].to_owned()),
-            'd' | '\'' => {
+            "data" if value.starts_with('@') => self.body_file = Some(value[1..].to_owned()),
+            "data" | "data-raw" => {
                 let and = if self.body.is_some() { "&" } else { "" };
                 self.body.get_or_insert_default().extend([and, &value].concat().bytes());
             }
