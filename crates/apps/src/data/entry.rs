@@ -5,8 +5,19 @@
 
 use super::run::{End, Run};
 use super::{Kind, mongo, mysql, postgres};
+use os::text;
 
 const INIT_FILES: &str = "/docker-entrypoint-initdb.d";
+
+/// Our names of settings, each with its variable in Bitnami's images.
+const BITNAMI: &[(&str, &str)] = &[
+    ("POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD"),
+    ("POSTGRES_USER", "POSTGRESQL_USERNAME"),
+    ("POSTGRES_DB", "POSTGRESQL_DATABASE"),
+    ("POSTGRES_HOST_AUTH_METHOD", "ALLOW_EMPTY_PASSWORD"),
+    ("MYSQL_ALLOW_EMPTY_PASSWORD", "ALLOW_EMPTY_PASSWORD"),
+    ("requirepass", "REDIS_PASSWORD"),
+];
 
 /// A data directory that was just set up.
 pub(super) struct Fresh {
@@ -19,10 +30,10 @@ pub(super) fn start(run: &mut Run<'_, '_>) -> Result<(), End> {
     let mut argv = run.cx.args().to_vec();
     let first = argv.first().map_or("", String::as_str);
     if first.starts_with('-') || run.kind == Kind::Redis && first.ends_with(".conf") {
-        argv.insert(0, run.text("server", &[]));
+        argv.insert(0, run.text(text!("server")));
     }
     let Some((program, args)) = argv.split_first() else { return Err(End(String::new(), 0)) };
-    let is_server = program == run.raw("program") || *program == run.text("server", &[]);
+    let is_server = program == run.kind.server() || *program == run.text(text!("server"));
     let fresh = match run.kind {
         _ if !is_server || run.version_or_help(args).is_err() => None,
         Kind::Postgres => postgres::set_up(run)?,
@@ -38,7 +49,7 @@ pub(super) fn start(run: &mut Run<'_, '_>) -> Result<(), End> {
     if let Some(fresh) = fresh {
         match script(run, &fresh) {
             Some(script) => {
-                let socket = run.raw("socket");
+                let socket = run.raw(text!("socket"));
                 run.write(socket, &fresh.directory)
                     .map_err(|why| cannot_write(run, socket, why))?;
                 let shell = if run.cx.files.exists("/bin/bash") { "bash" } else { "sh" };
@@ -47,7 +58,7 @@ pub(super) fn start(run: &mut Run<'_, '_>) -> Result<(), End> {
                     [shell, "-c", &script, "docker-entrypoint.sh"].map(str::to_owned),
                 );
             }
-            None => run.say("set-up", &[]),
+            None => run.say(text!("set-up")),
         }
     }
     run.cx.exec(argv);
@@ -55,7 +66,7 @@ pub(super) fn start(run: &mut Run<'_, '_>) -> Result<(), End> {
 }
 
 pub(super) fn cannot_write(run: &Run<'_, '_>, path: &str, why: os::Errno) -> End {
-    run.fail("no-directory", &[path, why.text()], 1)
+    run.fail(text!("no-directory", path, why.text()), 1)
 }
 
 fn quoted(text: &str) -> String {
@@ -78,20 +89,24 @@ fn script(run: &Run<'_, '_>, fresh: &Fresh) -> Option<String> {
     for name in &names {
         let path = [INIT_FILES, name].join("/");
         let runs = run.cx.files.stat(&path).is_ok_and(|stat| stat.mode & 0o111 != 0);
-        let (verb, key) = match name.trim_end_matches(".gz") {
-            _ if name.ends_with(".sh") && run.kind == Kind::Mongo => ("running", "source"),
-            _ if name.ends_with(".sh") && runs => ("running", "run"),
-            _ if name.ends_with(".sh") => ("sourcing", "source"),
-            plain if !plain.ends_with(run.raw("ending")) => ("ignoring", ""),
-            plain if plain == name => ("running", "load"),
-            _ if run.kind == Kind::Mongo => ("ignoring", ""),
-            _ => ("running", "load-packed"),
+        let file = quoted(&path);
+        let (verb, command) = match name.trim_end_matches(".gz") {
+            _ if name.ends_with(".sh") && run.kind == Kind::Mongo => {
+                ("running", Some(text!("source", file)))
+            }
+            _ if name.ends_with(".sh") && runs => ("running", Some(text!("run", file))),
+            _ if name.ends_with(".sh") => ("sourcing", Some(text!("source", file))),
+            plain if !plain.ends_with(run.raw(text!("ending"))) => ("ignoring", None),
+            plain if plain == name => ("running", Some(text!("load", file))),
+            _ if run.kind == Kind::Mongo => ("ignoring", None),
+            _ => ("running", Some(text!("load-packed", file))),
         };
         let note = ["/usr/local/bin/docker-entrypoint.sh:", verb, &path].join(" ");
-        let (note, command) = (run.text("note", &[&note]), run.text(key, &[&quoted(&path)]));
+        let note = run.text(text!("note", note));
+        let command = command.map(|it| run.text(it)).unwrap_or_default();
         script.extend(["echo ", &quoted(&note), "\n", &command, "\necho\n"]);
     }
-    script.extend(["echo ", &quoted(&run.text("set-up", &[])), "\nexec \"$@\"\n"]);
+    script.extend(["echo ", &quoted(&run.text(text!("set-up"))), "\nexec \"$@\"\n"]);
     Some(script)
 }
 
@@ -104,16 +119,15 @@ pub(super) fn variable(run: &Run<'_, '_>, name: &str) -> Result<String, End> {
         (value, "") => Ok(value.to_owned()),
         ("", file) => match run.read(file) {
             Ok(text) => Ok(text.trim_end_matches('\n').to_owned()),
-            Err(why) => Err(run.fail("no-file", &[file, why.text()], 1)),
+            Err(why) => Err(run.fail(text!("no-file", file, why.text()), 1)),
         },
-        _ => Err(run.fail("both", &[name], 1)),
+        _ => Err(run.fail(text!("both", name), 1)),
     }
 }
 
 /// The variable that stands for this one in Bitnami's images, if it is set in one of them.
 fn bitnami(run: &Run<'_, '_>, name: &str) -> Result<Option<String>, End> {
-    let mut pairs = run.raw("bitnami").lines().filter_map(|line| line.split_once(' '));
-    match pairs.find(|(ours, _)| *ours == name) {
+    match BITNAMI.iter().find(|(ours, _)| *ours == name) {
         Some((_, theirs)) if !run.cx.env("BITNAMI_APP_NAME").is_empty() => {
             Ok(Some(variable(run, theirs)?).filter(|value| !value.is_empty()))
         }
@@ -124,5 +138,5 @@ fn bitnami(run: &Run<'_, '_>, name: &str) -> Result<Option<String>, End> {
 /// Ends the time in which clients reach the data directory without a server.
 pub(super) fn close_socket(run: &mut Run<'_, '_>) {
     // it is there only after init files
-    let _gone = run.cx.files.remove_file(run.raw("socket"), run.cx.now);
+    let _gone = run.cx.files.remove_file(run.raw(text!("socket")), run.cx.now);
 }

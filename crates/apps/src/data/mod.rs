@@ -14,6 +14,7 @@ mod lex;
 mod memcached;
 mod mongo;
 mod mysql;
+mod options;
 mod postgres;
 mod rabbitmq;
 mod redis;
@@ -29,6 +30,8 @@ use super::program::{Cx, Program};
 use super::{Input, Reaction};
 use api::Timestamp;
 use os::net::{Headers, HttpOutcome, HttpRequest};
+use os::text;
+use os::texts::Texts;
 use run::{End, Run};
 use serde::{Deserialize, Serialize};
 use session::Session;
@@ -52,24 +55,58 @@ enum Kind {
 
 impl Kind {
     fn of(program: &str) -> Self {
-        match program.get(..2).unwrap_or_default() {
-            "re" => Self::Redis,
-            "my" => Self::Mysql,
-            "mo" => Self::Mongo,
-            "ra" => Self::Rabbit,
-            "me" => Self::Memcached,
+        match program.split('-').next().unwrap_or_default() {
+            "redis" => Self::Redis,
+            "mysql" | "mysqld" | "mysqladmin" | "mysqldump" => Self::Mysql,
+            "mongo" | "mongod" | "mongosh" => Self::Mongo,
+            "rabbitmq" | "rabbitmqctl" => Self::Rabbit,
+            "memcached" => Self::Memcached,
             _ => Self::Postgres,
         }
     }
 
-    const fn texts(self) -> &'static str {
+    /// The mark of its server.
+    const fn server(self) -> &'static str {
         match self {
-            Self::Redis => include_str!("redis/texts.txt"),
-            Self::Postgres => include_str!("postgres.txt"),
-            Self::Mysql => include_str!("mysql.txt"),
-            Self::Mongo => include_str!("mongo/texts.txt"),
-            Self::Rabbit => include_str!("rabbitmq.txt"),
-            Self::Memcached => include_str!("memcached.txt"),
+            Self::Redis => "redis-server",
+            Self::Postgres => "postgres",
+            Self::Mysql => "mysqld",
+            Self::Mongo => "mongod",
+            Self::Rabbit => "rabbitmq-server",
+            Self::Memcached => "memcached",
+        }
+    }
+
+    /// The usual port of its server. That of RabbitMQ is the one of its command line tools.
+    const fn port(self) -> &'static str {
+        match self {
+            Self::Redis => "6379",
+            Self::Postgres => "5432",
+            Self::Mysql => "3306",
+            Self::Mongo => "27017",
+            Self::Rabbit => "25672",
+            Self::Memcached => "11211",
+        }
+    }
+
+    /// The exit code of a client that gets no connection.
+    const fn unreached(self) -> i32 {
+        match self {
+            Self::Postgres => 2,
+            Self::Rabbit => 69,
+            Self::Redis | Self::Mysql | Self::Mongo | Self::Memcached => 1,
+        }
+    }
+
+    const fn texts(self) -> Texts {
+        const SHARED: &str = include_str!("texts.txt");
+        match self {
+            Self::Redis => Texts(&[include_str!("redis/texts.txt"), SHARED]),
+            Self::Postgres => Texts(&[include_str!("postgres.txt"), SHARED]),
+            Self::Mysql => Texts(&[include_str!("mysql.txt"), SHARED]),
+            Self::Mongo => Texts(&[include_str!("mongo/texts.txt"), SHARED]),
+            Self::Rabbit => Texts(&[include_str!("rabbitmq.txt"), SHARED]),
+            Self::Memcached => Texts(&[include_str!("memcached.txt"), SHARED]),
         }
     }
 
@@ -152,7 +189,7 @@ impl Program for Data {
 
 fn start(run: &mut Run<'_, '_>) -> Role {
     let is_entry = run.name.ends_with("-entry");
-    let is_server = run.name == run.raw("program");
+    let is_server = run.name == run.kind.server();
     let started = if is_entry {
         entry::start(run).map(|()| Role::New)
     } else if is_server {
@@ -191,8 +228,8 @@ impl Server {
 
     /// Listens on the port of its configuration, or on the usual one. Gives that port.
     fn listen(&mut self, run: &Run<'_, '_>) -> Result<String, End> {
-        let port = run::or(self.config.get("port"), run.raw("port")).to_owned();
-        self.ports.push(port.parse().map_err(|_| run.fail("bad-port", &[&port], 1))?);
+        let port = run::or(self.config.get("port"), run.kind.port()).to_owned();
+        self.ports.push(port.parse().map_err(|_| run.fail(text!("bad-port", port), 1))?);
         self.config.set("port", &port);
         Ok(port)
     }
@@ -207,7 +244,7 @@ impl Server {
             redis::resume(self, run, input);
         } else if let Input::Signal(_) | Input::Timer = input {
             // these servers set a timer only to stop after a client's wish
-            run.log("stopped", &[]);
+            run.log(text!("stopped"));
             run.cx.exit(0);
         }
     }
@@ -226,11 +263,11 @@ impl Server {
             (Kind::Redis, true) => redis::serve(self, run, request, &text),
             (Kind::Postgres | Kind::Mysql, true) => sql::serve(self, run, request, &text),
             (Kind::Mongo, true) => mongo::serve(self, run, request, &text),
-            (Kind::Mongo, false) => wire::page(200, "text/plain", run.text("page", &[]) + "\n"),
+            (Kind::Mongo, false) => wire::page(200, "text/plain", run.text(text!("page")) + "\n"),
             (Kind::Rabbit, true) => rabbitmq::serve(self, run, request, &text),
             (Kind::Rabbit, false) if port == rabbitmq::MANAGEMENT => rabbitmq::page(run, request),
             _ => {
-                run.log("stranger", &[]);
+                run.log(text!("stranger"));
                 return HttpOutcome::EmptyReply;
             }
         };

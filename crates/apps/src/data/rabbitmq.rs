@@ -1,6 +1,6 @@
 //! RabbitMQ: a broker without messages, its checks, and the first pages of its management port.
 //!
-//! A command of `rabbitmqctl` or `rabbitmq-diagnostics` is answered by the text `do-COMMAND`.
+//! A command of `rabbitmqctl` or `rabbitmq-diagnostics` is answered by the text `answer.COMMAND`.
 //!
 //! **Left out:** AMQP, queues, changes of users, all plugins but that of management, clusters,
 //! `rabbitmq.conf`.
@@ -10,6 +10,7 @@ use super::run::{End, Run, all, or};
 use super::{Server, wire};
 use base64::Engine;
 use os::net::{Headers, HttpRequest, HttpResponse};
+use os::text;
 
 pub(super) const MANAGEMENT: u16 = 15672;
 const AMQP: u16 = 5672;
@@ -23,7 +24,7 @@ fn login<'a>(run: &'a Run<'_, '_>) -> [&'a str; 2] {
 pub(super) fn start(server: &mut Server, run: &mut Run<'_, '_>) -> Result<(), End> {
     for name in ["RABBITMQ_DEFAULT_PASS_FILE", "RABBITMQ_DEFAULT_USER_FILE"] {
         if !run.cx.env(name).is_empty() && run.since(3, 9) {
-            return Err(run.fail("deprecated", &[name], 1));
+            return Err(run.fail(text!("deprecated", name), 1));
         }
     }
     server.ports.push(AMQP);
@@ -31,9 +32,11 @@ pub(super) fn start(server: &mut Server, run: &mut Run<'_, '_>) -> Result<(), En
     let is_managed = run.edition == "management" || plugins.contains("rabbitmq_management");
     server.ports.extend(is_managed.then_some(MANAGEMENT));
     server.listen(run)?;
-    run.print(&run.text("starting", &[login(run)[0]]), false);
-    run.log(if is_managed { "managed" } else { "" }, &[]);
-    run.log("ready", &[if is_managed { "5" } else { "3" }]);
+    run.print(&run.text(text!("starting", login(run)[0])), false);
+    if is_managed {
+        run.log(text!("managed"));
+    }
+    run.log(text!("ready", if is_managed { "5" } else { "3" }));
     Ok(())
 }
 
@@ -47,11 +50,11 @@ pub(super) fn open(run: &mut Run<'_, '_>, options: &Headers) -> Result<Option<St
             let list = [before, &words[1..].join(",")].join(",");
             let written = run.write(PLUGINS, &["[", list.trim_matches(','), "].\n"].concat());
             written.map_err(|why| cannot_write(run, PLUGINS, why))?;
-            Err(run.fail("enabled", &[&words[1..].join("\n")], 0))
+            Err(run.fail(text!("enabled", words[1..].join("\n")), 0))
         }
-        None => Err(run.fail("help", &[], 64)),
-        Some(word) if run.raw(&["do-", word].concat()).is_empty() => {
-            Err(run.fail("not-here", &[word], 64))
+        None => Err(run.fail(text!("help", ""), 64)),
+        Some(word) if run.text_for(word, text!("answer", "", "", "")).is_none() => {
+            Err(run.fail(text!("not-here", word), 64))
         }
         Some(word) => Ok(Some(word.clone())),
     }
@@ -63,9 +66,12 @@ pub(super) fn serve(
     request: &HttpRequest,
     command: &str,
 ) -> HttpResponse {
-    let seconds = (run.cx.now.since_us(server.since) / 1_000_000).to_string();
-    let listener = run.raw(if server.ports.contains(&MANAGEMENT) { "http-listener" } else { "" });
-    let text = run.text(&["do-", command].concat(), &[&seconds, login(run)[0], listener]);
+    let seconds = run.cx.now.since_us(server.since) / 1_000_000;
+    let is_managed = server.ports.contains(&MANAGEMENT);
+    let listener = if is_managed { run.raw(text!("http-listener")) } else { "" };
+    let text = run
+        .text_for(command, text!("answer", seconds, login(run)[0], listener))
+        .unwrap_or_default();
     // the lines that announce a command end in dots
     let is_quiet = !request.headers.get("quiet").is_empty();
     let lines = text
@@ -82,17 +88,17 @@ pub(super) fn page(run: &Run<'_, '_>, request: &HttpRequest) -> HttpResponse {
     let basic = base64::engine::general_purpose::STANDARD.encode(login(run).join(":"));
     let is_known = request.headers.get("Authorization").strip_prefix("Basic ") == Some(&basic);
     let path = request.path.split('?').next().unwrap_or_default();
-    let (status, key) = match path.strip_prefix("/api/").and_then(|path| path.split('/').next()) {
-        None if path == "/" => return wire::page(200, "text/html", run.text("page", &[])),
-        None => (404, "api-missing"),
-        Some(_) if !is_known => (401, "api-denied"),
-        Some("health" | "healthchecks" | "aliveness-test") => (200, "api-ok"),
-        Some("overview") => (200, "api-overview"),
-        Some("queues" | "connections" | "channels" | "consumers") => (200, "api-none"),
-        Some(_) => (501, "api-unmodelled"),
+    let (status, body) = match path.strip_prefix("/api/").and_then(|path| path.split('/').next()) {
+        None if path == "/" => return wire::page(200, "text/html", run.text(text!("page"))),
+        None => (404, text!("api-missing")),
+        Some(_) if !is_known => (401, text!("api-denied")),
+        Some("health" | "healthchecks" | "aliveness-test") => (200, text!("api-ok")),
+        Some("overview") => (200, text!("api-overview")),
+        Some("queues" | "connections" | "channels" | "consumers") => (200, text!("api-none")),
+        Some(_) => (501, text!("api-unmodelled", path)),
     };
     HttpResponse {
         server: "Cowboy".to_owned(),
-        ..wire::page(status, "application/json", run.text(key, &[path]))
+        ..wire::page(status, "application/json", run.text(body))
     }
 }

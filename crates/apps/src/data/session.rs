@@ -1,6 +1,6 @@
 //! A client at work: it reads statements, sends them one by one and prints the replies.
 //!
-//! The texts about a connection get host, port, user, database and the server's error.
+//! The texts about a connection may name `{peer}`, `{port}`, `{user}` and `{database}`.
 //!
 //! **Left out:** lasting connections, and with them transactions. Without a terminal a question
 //! for a password gets an empty one.
@@ -10,6 +10,8 @@ use super::wire::{self, DONE, FAILED, NO_PASSWORD};
 use super::{Kind, Server, mongo, mysql, postgres, rabbitmq, redis, sql};
 use crate::{Input, Step};
 use os::net::{Headers, HttpResponse, NetAnswer, NetRequest};
+use os::text;
+use os::texts::Text;
 use serde::{Deserialize, Serialize};
 use sh::tty::TtyEvent;
 
@@ -60,9 +62,9 @@ impl Session {
             Kind::Mongo => mongo::open(&mut session, run, &options),
             Kind::Rabbit | Kind::Memcached => rabbitmq::open(run, &options),
         }?;
-        session.fall_back("port", run.raw("port"));
+        session.fall_back("port", run.kind.port());
         let port = session.settings.get("port");
-        port.parse::<u16>().map_err(|_| run.fail("bad-port", &[port], 1))?;
+        port.parse::<u16>().map_err(|_| run.fail(text!("bad-port", port), 1))?;
         session.settings.set("client", run.name);
         if script.is_none() && run.cx.place.tty {
             session.settings.set("interactive", "1");
@@ -158,7 +160,7 @@ impl Session {
             TtyEvent::Eof => {
                 self.ended = true;
                 if self.has("interactive") {
-                    run.cx.out(run.text("eof", &[]) + "\n");
+                    run.cx.out(run.text(text!("eof")) + "\n");
                 }
             }
             TtyEvent::Interrupt => {
@@ -176,7 +178,7 @@ impl Session {
 
     fn ask_password(&mut self, run: &mut Run<'_, '_>) {
         self.settings.set("no-password", "1");
-        let question = self.text(run, "ask-password", "");
+        let question = self.text(run, text!("ask-password"));
         if run.cx.place.tty {
             run.cx.out(question);
             self.wants_password = true;
@@ -186,10 +188,14 @@ impl Session {
         }
     }
 
-    fn text(&self, run: &Run<'_, '_>, key: &str, detail: &str) -> String {
+    fn text(&self, run: &Run<'_, '_>, text: Text) -> String {
         let [host, port, user, database] =
             ["host", "port", "user", "database"].map(|name| self.settings.get(name));
-        run.text(key, &[or(host, run.raw("no-host")), port, user, database, detail])
+        let peer = or(host, run.raw(text!("no-host")));
+        run.text_with(
+            text,
+            &[("peer", peer), ("port", port), ("user", user), ("database", database)],
+        )
     }
 
     /// Sends what waits, or else the next statement. Without one it prompts or ends.
@@ -201,8 +207,8 @@ impl Session {
             let Some(statement) = &self.asked else { return };
             let request = wire::request(run.kind, self.settings.clone(), statement);
             // a server that is being set up is no process: its socket names its directory
-            let is_local = self.settings.get("host") == run.raw("local-host");
-            let Some(directory) = run.cx.read(run.raw("socket")).filter(|_| is_local) else {
+            let is_local = self.settings.get("host") == run.raw(text!("local-host"));
+            let Some(directory) = run.cx.read(run.raw(text!("socket"))).filter(|_| is_local) else {
                 let host = or(self.settings.get("address"), self.settings.get("host"));
                 let host = or(host, "127.0.0.1").to_owned();
                 let port = self.settings.get("port").parse().unwrap_or(0);
@@ -252,18 +258,18 @@ impl Session {
             self.lines += count(&rest[..to]);
             self.read += to as u32;
             let word = statement.trim_end_matches([';', '(', ')']);
-            if among(run.raw("exits"), word) {
+            if among(run.raw(text!("exits")), word) {
                 self.script.truncate(self.read as usize);
                 self.ended = true;
                 if self.has("interactive") {
-                    run.say("bye", &[]);
+                    run.say(text!("bye"));
                 }
             } else if let Some((verb, file)) = word.split_once(' ')
-                && among(run.raw("includes"), verb)
+                && among(run.raw(text!("includes")), verb)
             {
                 match run.read(file.trim()) {
                     Ok(text) => self.script.insert_str(self.read as usize, &(text + "\n;\n")),
-                    Err(why) => run.warn("no-script", &[file, why.text()]),
+                    Err(why) => run.warn(text!("no-script", file, why.text())),
                 }
                 self.included += 1;
                 if self.script.len() > INPUT_LIMIT || self.included > INCLUDE_LIMIT {
@@ -283,18 +289,19 @@ impl Session {
 
     fn prompt(&self, run: &Run<'_, '_>, is_continued: bool) -> String {
         let database = self.settings.get("database");
-        let key = match (self.logged_in, is_continued) {
-            (false, _) => "prompt-alone",
-            (true, true) => "prompt-more",
-            (true, false) if matches!(database, "" | "0") => "prompt-none",
-            (true, false) => "prompt",
+        let sign = self.settings.get("sign");
+        let prompt = match (self.logged_in, is_continued) {
+            (false, _) => text!("prompt-alone", sign),
+            (true, true) => text!("prompt-more", sign),
+            (true, false) if matches!(database, "" | "0") => text!("prompt-none", sign),
+            (true, false) => text!("prompt", sign),
         };
-        self.text(run, key, self.settings.get("sign")) + " "
+        self.text(run, prompt) + " "
     }
 
     /// Takes the network's answer. False if the session does not go on now.
     fn hear(&mut self, run: &mut Run<'_, '_>, answer: NetAnswer) -> bool {
-        let (key, addr) = match answer {
+        let why = match answer {
             NetAnswer::Http { addr, response, .. } if response.server == run.kind.method() => {
                 // a connection stays with the task that a service's address has led to
                 let own = response.headers.get("address");
@@ -305,17 +312,19 @@ impl Session {
                 self.settings.set("reached", &addr);
                 return self.take(run, response);
             }
-            NetAnswer::Refused { .. } if !self.has("host") => ("no-socket", String::new()),
-            NetAnswer::Refused { addr } => ("refused", addr),
-            NetAnswer::UnknownName { .. } => ("unknown-host", String::new()),
-            NetAnswer::NoAnswer { addr } | NetAnswer::Unreachable { addr } => ("timeout", addr),
+            NetAnswer::Refused { .. } if !self.has("host") => text!("no-socket", self.shown("")),
+            NetAnswer::Refused { addr } => text!("refused", self.shown(&addr)),
+            NetAnswer::UnknownName { .. } => text!("unknown-host", self.shown("")),
+            NetAnswer::NoAnswer { addr } | NetAnswer::Unreachable { addr } => {
+                text!("timeout", self.shown(&addr))
+            }
             NetAnswer::EmptyReply { addr }
             | NetAnswer::Http { addr, .. }
-            | NetAnswer::Reached { addr, .. } => ("lost", addr),
+            | NetAnswer::Reached { addr, .. } => text!("lost", self.shown(&addr)),
             NetAnswer::Addresses { .. } | NetAnswer::Name { .. } => return false,
         };
         let is_probe = run.name == "pg_isready";
-        let text = self.text(run, if is_probe { "no-response" } else { key }, &self.shown(&addr));
+        let text = self.text(run, if is_probe { text!("no-response") } else { why });
         if !(is_probe && self.has("quiet")) {
             run.print(&text, !is_probe);
         }
@@ -323,7 +332,7 @@ impl Session {
         self.settings.set("address", "");
         let stays = run.kind == Kind::Redis && self.has("interactive");
         if !stays {
-            run.cx.exit(run.raw("no-connection-code").parse().unwrap_or(1));
+            run.cx.exit(run.kind.unreached());
         }
         stays
     }
@@ -343,17 +352,17 @@ impl Session {
         }
         let error = headers.get("error");
         if status != DONE && status != FAILED {
-            let key = if self.has("host") { "denied" } else { "denied-socket" };
             let place = self.shown(self.settings.get("reached"));
-            let text = self.text(run, key, &place) + error + run.raw("denied-end");
+            let lead = if self.has("host") {
+                text!("denied", place)
+            } else {
+                text!("denied-socket", place)
+            };
+            let text = self.text(run, lead) + error + run.raw(text!("denied-end"));
             run.print(&text, true);
             // a server that refuses a login is alive
             let is_ping = run.name == "mysqladmin" && self.asked.as_deref() == Some("\\ping");
-            run.cx.exit(if is_ping {
-                0
-            } else {
-                run.raw("no-connection-code").parse().unwrap_or(1)
-            });
+            run.cx.exit(if is_ping { 0 } else { run.kind.unreached() });
             return false;
         }
         (self.asked, self.logged_in) = (None, true);

@@ -23,6 +23,7 @@ use super::{Kind, Server, wire};
 use crate::{Input, Step};
 use os::Errno;
 use os::net::{Headers, HttpRequest, HttpResponse, NetRequest};
+use os::text;
 use value::Value;
 
 const SECOND: u64 = 1_000_000;
@@ -33,13 +34,35 @@ const SYNC_US: u64 = 500_000;
 /// The append-only file is rewritten after this many changes.
 const REWRITE_AFTER: u64 = 1000;
 
+/// The directives that a server begins with.
+const DEFAULTS: &[(&str, &str)] = &[
+    ("port", "6379"),
+    ("save", "3600 1 300 100 60 10000"),
+    ("appendonly", "no"),
+    ("appendfsync", "everysec"),
+    ("dbfilename", "dump.rdb"),
+    ("daemonize", "no"),
+    ("protected-mode", "no"),
+    ("cluster-enabled", "no"),
+    ("databases", "16"),
+    ("loglevel", "notice"),
+    ("maxmemory", "0"),
+    ("maxmemory-policy", "noeviction"),
+    ("maxclients", "10000"),
+    ("timeout", "0"),
+    ("tcp-keepalive", "300"),
+];
+
+/// The options of redis-cli that the lab lacks, by their keys.
+const LACKING: [&str; 12] =
+    ["x", "i", "s", "eval", "cluster", "stat", "pipe", "latency", "bigkeys", "tls", "csv", "json"];
+
 pub(super) fn start(
     server: &mut Server,
     run: &mut Run<'_, '_>,
     args: &[String],
 ) -> Result<(), End> {
-    for default in run.raw("defaults").lines() {
-        let (name, value) = default.split_once(' ').unwrap_or((default, ""));
+    for (name, value) in DEFAULTS {
         server.config.set(name, value);
     }
     server.config.set("dir", &run.path("."));
@@ -50,7 +73,7 @@ pub(super) fn start(
             && !line.starts_with('#')
             && let Err(why) = words.and_then(|words| configure(&mut server.config, run, &words))
         {
-            return Err(run.fail("bad-config", &[&(index + 1).to_string(), line, &why], 1));
+            return Err(run.fail(text!("bad-config", index + 1, line, why), 1));
         }
     }
     if server.config.get("daemonize") == "yes" {
@@ -58,19 +81,19 @@ pub(super) fn start(
         run.logs = false;
     }
     let port = server.listen(run)?;
-    run.log("starting", &[]);
-    run.log(if args.is_empty() { "no-config" } else { "config" }, &[]);
-    run.log("initialized", &[&port]);
+    run.log(text!("starting"));
+    run.log(if args.is_empty() { text!("no-config") } else { text!("config") });
+    run.log(text!("initialized", port));
     if let Ok(text) = run.read(&file(server, is_logged(server))) {
-        server.keys.load(&text, run.cx.now.0).ok_or_else(|| run.fail("bad-file", &[], 1))?;
-        let key = if is_logged(server) { "loaded-changes" } else { "loaded" };
-        run.log(key, &[&server.keys.count().to_string()]);
+        server.keys.load(&text, run.cx.now.0).ok_or_else(|| run.fail(text!("bad-file"), 1))?;
+        let count = server.keys.count();
+        run.log(if is_logged(server) { text!("loaded-changes") } else { text!("loaded", count) });
     }
     if is_logged(server) {
-        save(server, run, true).map_err(|why| run.fail("no-changes-file", &[why.text()], 1))?;
+        save(server, run, true).map_err(|why| run.fail(text!("no-changes-file", why.text()), 1))?;
     }
     server.keys.mark_saved(run.cx.now.0);
-    run.log("ready", &[]);
+    run.log(text!("ready"));
     if server.config.get("cluster-enabled") == "yes" {
         run.lacks("cluster-enabled", "este servidor roda sozinho");
     }
@@ -81,14 +104,14 @@ pub(super) fn start(
 /// The config file with the options behind it, as redis reads them.
 fn configuration(run: &Run<'_, '_>, args: &[String]) -> Result<String, End> {
     if args.iter().any(|arg| arg == "--sentinel") {
-        return Err(run.fail("not-here", &["--sentinel"], 1));
+        return Err(run.fail(text!("not-here", "--sentinel"), 1));
     }
     let (mut text, options) = match args.split_first() {
         Some((file, options)) if !file.starts_with('-') => {
             let path = run.path(file);
             (
                 run.read(&path)
-                    .map_err(|why| run.fail("no-config-file", &[&path, why.text()], 1))?,
+                    .map_err(|why| run.fail(text!("no-config-file", path, why.text()), 1))?,
                 options,
             )
         }
@@ -111,8 +134,7 @@ fn configure(config: &mut Headers, run: &Run<'_, '_>, words: &[String]) -> Resul
     let (values, value) =
         (words.len().saturating_sub(1), words.get(1..).unwrap_or_default().join(" "));
     let is_number = |text: &str| text.parse::<i64>().is_ok();
-    let default =
-        run.raw("defaults").lines().find_map(|it| it.strip_prefix(name)?.strip_prefix(' '));
+    let default = DEFAULTS.iter().find(|(own, _)| *own == name).map(|(_, value)| *value);
     let unit = value.trim_start_matches(|c: char| c.is_ascii_digit());
     let why = match (name, default.unwrap_or_default()) {
         _ if !run.knows_setting(name) || name.contains('=') || name == "replica" => {
@@ -173,8 +195,8 @@ fn save(server: &mut Server, run: &mut Run<'_, '_>, of_changes: bool) -> Result<
 fn snapshot(server: &mut Server, run: &mut Run<'_, '_>) -> Result<(), Errno> {
     let saved = save(server, run, false);
     match saved {
-        Ok(()) => run.log("saved", &[]),
-        Err(why) => run.log("not-saved", &[server.config.get("dir"), why.text()]),
+        Ok(()) => run.log(text!("saved")),
+        Err(why) => run.log(text!("not-saved", server.config.get("dir"), why.text())),
     }
     saved
 }
@@ -191,7 +213,7 @@ fn save_point(server: &Server) -> Option<u64> {
 fn follow(server: &mut Server, run: &mut Run<'_, '_>) {
     server.config.set(":link", "");
     if let Some((host, port)) = server.config.get("replicaof").split_once(' ') {
-        run.log("connecting", &[host, port]);
+        run.log(text!("connecting", host, port));
         run.cx.sleep(0);
     }
 }
@@ -199,7 +221,7 @@ fn follow(server: &mut Server, run: &mut Run<'_, '_>) {
 pub(super) fn resume(server: &mut Server, run: &mut Run<'_, '_>, input: &Input) {
     let master = server.config.get("replicaof").to_owned();
     if let Input::Signal(number) = input {
-        run.log("signal", &[if *number == 2 { "SIGINT" } else { "SIGTERM" }]);
+        run.log(text!("signal", if *number == 2 { "SIGINT" } else { "SIGTERM" }));
         stop(server, run, !server.config.get("save").is_empty());
     } else if let (Input::Timer, how @ ("save" | "nosave")) = (input, server.config.get(":stop")) {
         let saves = how == "save";
@@ -223,7 +245,7 @@ pub(super) fn resume(server: &mut Server, run: &mut Run<'_, '_>, input: &Input) 
         let (state, dump) = reply.split_once('\n').unwrap_or((&reply, ""));
         let known = server.config.get(":link");
         if state.is_empty() != known.is_empty() {
-            run.log(if state.is_empty() { "master-lost" } else { "synced" }, &[]);
+            run.log(if state.is_empty() { text!("master-lost") } else { text!("synced") });
         }
         if !state.is_empty() && state != known {
             server.keys.load(dump, run.cx.now.0);
@@ -234,14 +256,14 @@ pub(super) fn resume(server: &mut Server, run: &mut Run<'_, '_>, input: &Input) 
 }
 
 fn stop(server: &mut Server, run: &mut Run<'_, '_>, saves: bool) {
-    run.log("stopping", &[]);
+    run.log(text!("stopping"));
     if saves {
-        run.log("saving", &[]);
+        run.log(text!("saving"));
         if snapshot(server, run).is_err() {
-            return run.log("cannot-stop", &[]);
+            return run.log(text!("cannot-stop"));
         }
     }
-    run.log("stopped", &[]);
+    run.log(text!("stopped"));
     run.cx.exit(0);
 }
 
@@ -267,7 +289,7 @@ pub(super) fn serve(
     let database = headers.get("database").parse().ok().filter(|it| *it < 16).unwrap_or(0);
     let is_exposed = wanted.is_empty() && server.config.get("protected-mode") == "yes";
     let result = match (name.as_str(), &words[1..]) {
-        _ if is_exposed && !wire::is_local(request) => Err(run.text("protected", &[])),
+        _ if is_exposed && !wire::is_local(request) => Err(run.text(text!("protected"))),
         ("auth", [given] | [_, given]) => log_in(run, wanted, given).map(|()| {
             response.headers.set("password", given);
             Value::ok()
@@ -300,9 +322,9 @@ pub(super) fn serve(
 
 fn log_in(run: &Run<'_, '_>, wanted: &str, given: &str) -> Result<(), String> {
     match wanted {
-        "" => Err(run.text("no-password", &[])),
+        "" => Err(run.text(text!("no-password"))),
         _ if given == wanted => Ok(()),
-        _ => Err(run.text("wrong-password", &[])),
+        _ => Err(run.text(text!("wrong-password"))),
     }
 }
 
@@ -318,13 +340,17 @@ fn command(
     let status = |text: &str| Ok(Value::Status(text.to_owned()));
     let first = args.first().map(|word| word.to_lowercase()).unwrap_or_default();
     let writes = keys::check(name, words).map_err(|why| {
-        let is_real = why.starts_with("ERR unknown") && among(run.raw("other-commands"), name);
+        let is_real =
+            why.starts_with("ERR unknown") && among(run.raw(text!("other-commands")), name);
         if is_real { ["ERR ", &api::not_modelled(&name.to_uppercase())].concat() } else { why }
     })?;
     match (name, first.as_str()) {
         ("ping", "") => return status("PONG"),
         ("ping" | "echo", _) => return Ok(Value::Text(args[0].clone())),
-        ("time", _) => return Ok(Value::texts(["{%s}", "{us}"].map(|gap| run.fill(gap, &[])))),
+        ("time", _) => {
+            let seconds = api::EPOCH_UNIX_S + now / SECOND;
+            return Ok(Value::texts([seconds.to_string(), format!("{:06}", now % SECOND)]));
+        }
         ("lastsave", _) => return Ok(Value::Number(keys::unix_ms(server.keys.unsaved().1) / 1000)),
         ("save" | "bgsave", _) => {
             snapshot(server, run).map_err(|_| "ERR")?;
@@ -369,8 +395,10 @@ fn command(
         }
         ("config", "set") if args.len() == 3 => {
             configure(&mut server.config, run, &args[1..]).map_err(|why| {
-                let key = if run.knows_setting(&args[1]) { "bad-value" } else { "no-setting" };
-                run.text(key, &[&args[1], &why])
+                run.text(match run.knows_setting(&args[1]) {
+                    true => text!("bad-value", args[1], why),
+                    false => text!("no-setting", args[1]),
+                })
             })?;
             if is_logged(server) {
                 save(server, run, true).map_err(|why| ["ERR ", why.text()].concat())?;
@@ -403,18 +431,20 @@ fn command(
 fn info(server: &mut Server, run: &Run<'_, '_>, section: &str) -> String {
     let config = &server.config;
     let role = match config.get("replicaof").split_once(' ') {
-        Some((host, port)) => run.text(
+        Some((host, port)) => run.text(text!(
             "replica",
-            &[host, port, if config.get(":link").is_empty() { "down" } else { "up" }],
-        ),
+            host,
+            port,
+            if config.get(":link").is_empty() { "down" } else { "up" }
+        )),
         None => "master".to_owned(),
     };
     let seconds = run.cx.now.since_us(server.since) / SECOND;
     let numbers = [seconds, server.keys.unsaved().0, is_logged(server).into(), server.requests];
     let [seconds, unsaved, logged, requests] = numbers.map(|number| number.to_string());
     let keys = server.keys.overview(run.cx.now.0);
-    let text = run
-        .text("info", &[config.get("port"), &seconds, &unsaved, &logged, &requests, &role, &keys]);
+    let text =
+        run.text(text!("info", config.get("port"), seconds, unsaved, logged, requests, role, keys));
     let is_wanted = |part: &&str| {
         among("all default everything", or(section, "all"))
             || among(part.lines().next().unwrap_or_default(), section)
@@ -436,17 +466,15 @@ pub(super) fn open(
         session.settings.set("password", &password);
     }
     if session.has("password") && !session.has("no-auth-warning") {
-        run.warn("password-warning", &[]);
+        run.warn(text!("password-warning"));
     }
     session.fall_back("password", run.cx.env("REDISCLI_AUTH"));
     session.fall_back("host", "127.0.0.1");
     if run.cx.place.tty && !session.has("raw") {
         session.settings.set("no-raw", "1");
     }
-    if let Some((name, _)) =
-        options.0.iter().find(|(name, _)| among(run.raw("other-options"), name))
-    {
-        return Err(run.fail("not-here", &[&["opção ", name].concat()], 1));
+    if let Some((name, _)) = options.0.iter().find(|(name, _)| LACKING.contains(&name.as_str())) {
+        return Err(run.fail(text!("not-here", ["opção ", name].concat()), 1));
     }
     let words = all(options, "");
     if session.has("scan") {

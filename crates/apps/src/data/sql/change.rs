@@ -5,6 +5,7 @@ use super::expr::Scope;
 use super::show::Done;
 use super::table::{Cell, Column, Row, Table, decode};
 use super::value::Type;
+use os::text;
 use std::collections::BTreeSet;
 
 /// A primary or unique key.
@@ -40,14 +41,14 @@ impl Sql<'_, '_, '_> {
             let mut given = vec![None; table.columns.len()];
             let mut next = targets.iter();
             while next.len() == targets.len() || self.eat(",") {
-                let too_many = || self.fail_at(self.at, "too-many-values", &[&count.to_string()]);
+                let too_many = || self.fail_at(self.at, text!("too-many-values", count));
                 let at = *next.next().ok_or_else(too_many)?;
                 if !self.eat("default") {
                     given[at] = Some(self.value(&Table::default(), &[], &table.columns[at])?);
                 }
             }
             if next.len() > 0 && (is_listed || self.is_mysql) {
-                return Err(self.fail("too-few-values", &[&count.to_string()]));
+                return Err(self.fail(text!("too-few-values", count)));
             }
             self.expect(")")?;
             self.add(&mut table, &mut keys, given, ignores)?;
@@ -99,7 +100,7 @@ impl Sql<'_, '_, '_> {
         let name = self.name()?;
         table
             .column(&name)
-            .ok_or_else(|| self.fail_at(self.at - 1, "no-target", &[&name, &table.name]))
+            .ok_or_else(|| self.fail_at(self.at - 1, text!("no-target", name, table.name)))
     }
 
     fn value(&mut self, table: &Table, rows: &[&Row], column: &Column) -> Result<Cell, String> {
@@ -132,7 +133,7 @@ impl Sql<'_, '_, '_> {
                 Some(cell) => cell,
                 None if is_serial => Some(table.serial.to_string()),
                 None if self.is_mysql && column.null == "NO" && column.default.is_empty() => {
-                    return Err(self.fail("no-default", &[&column.name]));
+                    return Err(self.fail(text!("no-default", column.name)));
                 }
                 None => self.default(column)?,
             };
@@ -154,7 +155,7 @@ impl Sql<'_, '_, '_> {
 
     fn check_nulls(&self, table: &Table, row: &Row) -> Result<(), String> {
         match table.columns.iter().zip(row).find(|(it, cell)| cell.is_none() && it.null == "NO") {
-            Some((column, _)) => Err(self.fail("null", &[&column.name, &table.name, &shown(row)])),
+            Some((column, _)) => Err(self.fail(text!("null", column.name, table.name, shown(row)))),
             None => Ok(()),
         }
     }
@@ -170,9 +171,11 @@ impl Sql<'_, '_, '_> {
                 let names: Vec<&str> =
                     key.columns.iter().map(|at| &*table.columns[*at].name).collect();
                 let is_primary = table.columns[key.columns[0]].key == "PRI";
-                let kind = if is_primary { "primary" } else { "unique" };
-                let name = self.run.text(kind, &[&table.name, names[0]]);
-                return Err(self.fail("duplicate", &[&name, &names.join(", "), &shown(&own)]));
+                let name = self.run.text(match is_primary {
+                    true => text!("primary", table.name),
+                    false => text!("unique", table.name, names[0]),
+                });
+                return Err(self.fail(text!("duplicate", name, names.join(", "), shown(&own))));
             }
         }
         for key in keys {

@@ -5,6 +5,8 @@ use super::show::Done;
 use super::table::{Column, Table, is_name};
 use super::{COLUMN_LIMIT, GRANTS, HOST, NAME, PASSWORD, Sql};
 use crate::data::run::{among, or};
+use os::text;
+use os::texts::Text;
 
 /// Words that end the type of a column.
 const AFTER_TYPE: &str = ", ) not null primary unique default auto_increment references check \
@@ -17,18 +19,48 @@ fn tag(text: &str) -> Done {
     Done::Tag(text.to_owned(), 0)
 }
 
+/// Names of types as they may be written, and as the server shows them.
+const POSTGRES_TYPES: &[(&str, &str)] = &[
+    ("int", "integer"),
+    ("int2", "smallint"),
+    ("int4", "integer"),
+    ("int8", "bigint"),
+    ("serial", "integer"),
+    ("bigserial", "bigint"),
+    ("smallserial", "smallint"),
+    ("varchar", "character varying"),
+    ("char", "character"),
+    ("decimal", "numeric"),
+    ("float", "double precision"),
+    ("float4", "real"),
+    ("float8", "double precision"),
+    ("bool", "boolean"),
+    ("timestamp", "timestamp without time zone"),
+    ("timestamptz", "timestamp with time zone"),
+];
+const MYSQL_TYPES: &[(&str, &str)] = &[
+    ("integer", "int"),
+    ("bool", "tinyint(1)"),
+    ("boolean", "tinyint(1)"),
+    ("numeric", "decimal"),
+    ("serial", "bigint unsigned"),
+];
+const MARIADB_TYPES: &[(&str, &str)] = &[
+    ("int", "int(11)"),
+    ("integer", "int(11)"),
+    ("bool", "tinyint(1)"),
+    ("boolean", "tinyint(1)"),
+    ("numeric", "decimal"),
+    ("serial", "bigint(20) unsigned"),
+];
+
 impl Sql<'_, '_, '_> {
     /// An error, or only a notice for a statement with `IF EXISTS` or `IF NOT EXISTS`.
-    pub(super) fn refuse(
-        &mut self,
-        is_lenient: bool,
-        key: &str,
-        args: &[&str],
-    ) -> Result<(), String> {
+    pub(super) fn refuse(&mut self, is_lenient: bool, text: Text) -> Result<(), String> {
         if !is_lenient {
-            return Err(self.fail(key, args));
+            return Err(self.fail(text));
         }
-        self.notice("skipping", &[&self.run.text(key, args)]);
+        self.notice(text!("skipping", self.run.text(text)));
         Ok(())
     }
 
@@ -46,7 +78,7 @@ impl Sql<'_, '_, '_> {
         if self.eat_database() {
             let (is_lenient, name) = (self.eat("if not exists"), self.database_name()?);
             if self.databases().contains(&name) {
-                self.refuse(is_lenient, "database-exists", &[&name])?;
+                self.refuse(is_lenient, text!("database-exists", name))?;
             }
             let made = self.run.cx.files.mkdir_all(&self.database_path(&name), self.run.cx.now);
             self.on_disk(made)?;
@@ -70,7 +102,7 @@ impl Sql<'_, '_, '_> {
             let (mut user, known) = self.account(&users)?;
             self.user_options(&mut user)?;
             match known {
-                Some(_) => self.refuse(is_lenient, "user-exists", &[&user[NAME], &user[HOST]])?,
+                Some(_) => self.refuse(is_lenient, text!("user-exists", user[NAME], user[HOST]))?,
                 None => users.push(user),
             }
             self.save_users(users).map(|()| tag("CREATE ROLE"))
@@ -91,7 +123,7 @@ impl Sql<'_, '_, '_> {
     pub(super) fn named_table(&mut self) -> Result<(), String> {
         let Table { name, database, .. } = self.table_name()?;
         let exists = self.tables(&database).contains(&name);
-        if exists { Ok(()) } else { Err(self.fail("no-table", &[&name, &database])) }
+        if exists { Ok(()) } else { Err(self.fail(text!("no-table", name, database))) }
     }
 
     /// Reads the name of a role of postgres that must exist.
@@ -101,7 +133,7 @@ impl Sql<'_, '_, '_> {
         if is_known || name.starts_with("pg_") || among("public current_user", &name) {
             return Ok(name);
         }
-        Err(self.fail("no-user", &[&name]))
+        Err(self.fail(text!("no-role", name)))
     }
 
     /// Reads an owner. In the lab the first user owns everything.
@@ -119,7 +151,7 @@ impl Sql<'_, '_, '_> {
         if self.databases().contains(&name) {
             Ok(name)
         } else {
-            Err(self.fail("drop-no-database", &[&name]))
+            Err(self.fail(text!("drop-no-database", name)))
         }
     }
 
@@ -140,7 +172,7 @@ impl Sql<'_, '_, '_> {
         }
         self.check_database(&table.database)?;
         if self.tables(&table.database).contains(&table.name) {
-            self.refuse(is_lenient, "table-exists", &[&table.name])
+            self.refuse(is_lenient, text!("table-exists", table.name))
         } else {
             self.save(table)
         }
@@ -185,8 +217,12 @@ impl Sql<'_, '_, '_> {
             kind = kind.replace(loose, tight);
         }
         let (word, size) = kind.split_at(kind.find('(').unwrap_or(kind.len()));
-        let mut names = self.run.raw("types").lines();
-        let name = names.find_map(|it| it.strip_prefix(word)?.strip_prefix('='));
+        let names = match (self.is_mysql, self.run.edition) {
+            (false, _) => POSTGRES_TYPES,
+            (true, "mariadb") => MARIADB_TYPES,
+            (true, _) => MYSQL_TYPES,
+        };
+        let name = names.iter().find(|(written, _)| *written == word).map(|(_, shown)| *shown);
         [name.filter(|it| size.is_empty() || !it.contains('(')).unwrap_or(word), size].concat()
     }
 
@@ -277,7 +313,7 @@ impl Sql<'_, '_, '_> {
                     self.forget_settings(&|_, role| role == user[NAME])?;
                 }
                 (user, None) => {
-                    self.refuse(is_lenient, "no-user", &[&user[NAME], &user[HOST], "DROP"])?
+                    self.refuse(is_lenient, text!("no-user", user[NAME], user[HOST], "DROP"))?
                 }
             }
             return self.save_users(users).map(|()| tag("DROP ROLE"));
@@ -290,19 +326,19 @@ impl Sql<'_, '_, '_> {
         }
         let is_lenient = self.eat("if exists");
         loop {
-            let (path, key, names) = if is_database {
+            let (path, missing) = if is_database {
                 let name = self.database_name()?;
                 if name == self.database && !self.is_mysql {
-                    return Err(self.fail("database-open", &[]));
+                    return Err(self.fail(text!("database-open")));
                 }
                 self.forget_settings(&|database, _| database == name)?;
-                (self.database_path(&name), "drop-no-database", [name, String::new()])
+                (self.database_path(&name), text!("drop-no-database", name))
             } else {
                 let Table { name, database, .. } = self.table_name()?;
-                (self.table_path(&database, &name), "drop-no-table", [name, database])
+                (self.table_path(&database, &name), text!("drop-no-table", name, database))
             };
             match self.run.cx.files.remove_all(&path, self.run.cx.now) {
-                Err(os::Errno::NoEnt) => self.refuse(is_lenient, key, &[&names[0], &names[1]])?,
+                Err(os::Errno::NoEnt) => self.refuse(is_lenient, missing)?,
                 removed => self.on_disk(removed)?,
             }
             if !self.eat(",") {
@@ -319,7 +355,7 @@ impl Sql<'_, '_, '_> {
     /// one.
     fn account(&mut self, users: &[[String; 4]]) -> Result<([String; 4], Option<usize>), String> {
         if self.user[GRANTS] != "*" {
-            return Err(self.fail("no-privilege", &[]));
+            return Err(self.fail(text!("no-privilege")));
         }
         let name = self.name()?;
         let host = if self.eat("@") { self.name()? } else { "%".to_owned() };
@@ -329,7 +365,7 @@ impl Sql<'_, '_, '_> {
 
     fn known_account(&mut self, users: &[[String; 4]], verb: &str) -> Result<usize, String> {
         let (user, known) = self.account(users)?;
-        known.ok_or_else(|| self.fail("no-user", &[&user[NAME], &user[HOST], verb]))
+        known.ok_or_else(|| self.fail(text!("no-user", user[NAME], user[HOST], verb)))
     }
 
     fn user_options(&mut self, user: &mut [String; 4]) -> Result<(), String> {
@@ -382,7 +418,7 @@ impl Sql<'_, '_, '_> {
                 users.push(user);
                 users.len() - 1
             }
-            None => return Err(self.fail("no-grantee", &[])),
+            None => return Err(self.fail(text!("no-grantee"))),
         };
         self.user_options(&mut users[at])?;
         let grants = &mut users[at][GRANTS];

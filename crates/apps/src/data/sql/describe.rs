@@ -5,6 +5,7 @@ use super::show::{Done, Rows};
 use super::table::{Cell, Column, Table, row};
 use super::{GRANTS, NAME, Sql};
 use crate::data::run::{among, or};
+use os::text;
 
 /// The databases that a server has of its own.
 const SYSTEM: &str = "information_schema mysql performance_schema sys template0 template1";
@@ -23,7 +24,7 @@ impl Sql<'_, '_, '_> {
         } else if self.eat("tables") {
             let database = if self.eat("from") { self.name()? } else { self.database.clone() };
             if database.is_empty() {
-                return Err(self.fail("none-selected", &[]));
+                return Err(self.fail(text!("none-selected")));
             }
             self.check_database(&database)?;
             Rows::new("", &["Tables_in_", &database].concat(), names(self.tables(&database)))
@@ -60,16 +61,16 @@ impl Sql<'_, '_, '_> {
         let (command, word) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
         let users = self.users();
         let owner = users.first().map_or("", |user| &user[NAME]);
-        let text = |key, args: &[&str]| Ok(Done::Lines(self.run.text(key, args)));
+
         match (command.trim_end_matches('+'), word) {
             ("ping" | "status" | "version" | "shutdown", _) if self.is_mysql => {
                 let seconds = self.run.cx.now.since_us(self.server.since) / 1_000_000;
-                let numbers = [seconds, self.server.requests].map(|number| number.to_string());
-                let done = text(&["admin-", command].concat(), &[&numbers[0], &numbers[1]]);
+                let answer =
+                    self.run.text_for(command, text!("answer", seconds, self.server.requests));
                 if command == "shutdown" && self.user[GRANTS] == "*" {
                     self.run.cx.sleep(1000);
                 }
-                done
+                Ok(Done::Lines(answer.unwrap_or_default()))
             }
             ("dump", _) => self.dump(word, &words.collect::<Vec<_>>()),
             ("l" | "list", _) => {
@@ -117,14 +118,15 @@ impl Sql<'_, '_, '_> {
                 let database = or(word, &self.database).to_owned();
                 self.enter(&database).map_err(|why| ["\\connect: ", &why].concat())?;
                 self.variables = self.first_variables();
-                Ok(Done::Lines(self.run.text("connected", &[&database, &self.user[NAME]])))
+                Ok(Done::Lines(self.run.text(text!("connected", database, self.user[NAME]))))
             }
             ("conninfo", _) => {
-                let key = if self.has("host") { "connection" } else { "connection-socket" };
-                text(
-                    key,
-                    &[&self.database, &self.user[NAME], self.setting("host"), self.setting("port")],
-                )
+                let (database, user) = (&self.database, &self.user[NAME]);
+                let (host, port) = (self.setting("host"), self.setting("port"));
+                Ok(Done::Lines(self.run.text(match host {
+                    "" => text!("connection-socket", database, user, host, port),
+                    _ => text!("connection", database, user, host, port),
+                })))
             }
             ("x", _) => {
                 let state =
@@ -140,7 +142,7 @@ impl Sql<'_, '_, '_> {
     /// The statements that make these tables again, or all of a database, or with `*` all
     /// databases.
     fn dump(&mut self, database: &str, only: &[&str]) -> Result<Done, String> {
-        let (mut out, mut databases) = (self.run.text("dump", &[]), self.databases());
+        let (mut out, mut databases) = (self.run.text(text!("dump")), self.databases());
         databases.retain(|name| !among(SYSTEM, name));
         if database != "*" {
             databases = vec![or(database, &self.database).to_owned()];
@@ -198,7 +200,7 @@ impl Sql<'_, '_, '_> {
         elements
             .extend((!primary.is_empty()).then(|| format!("PRIMARY KEY ({})", primary.join(", "))));
         let name = quoted(&table.name);
-        let mut out = self.run.text("dump-table", &[&name, &elements.join(",\n  ")]);
+        let mut out = self.run.text(text!("dump-table", name, elements.join(",\n  ")));
         let literal = |(cell, column): (&Cell, &Column)| self.literal(cell, column.is_number());
         for row in &table.rows {
             let values: Vec<String> = row.iter().zip(&table.columns).map(literal).collect();

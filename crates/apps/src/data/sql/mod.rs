@@ -28,6 +28,8 @@ use super::wire::{self, DENIED, FAILED, NO_PASSWORD};
 use super::{Kind, Server};
 use os::Errno;
 use os::net::{HttpRequest, HttpResponse};
+use os::text;
+use os::texts::Text;
 use show::Done;
 use table::{Row, USERS};
 use variables::Variables;
@@ -98,7 +100,7 @@ pub(super) fn set_up(
     let rows: Vec<Row> = users.iter().map(|user| table::row(user)).collect();
     run.write(&[directory, USERS].join("/"), &table::encode(&rows))?;
     for name in databases.iter().filter(|name| table::is_name(name)) {
-        let path = run.path(&[directory, run.raw("databases"), name].join("/"));
+        let path = run.path(&[directory, run.raw(text!("databases")), name].join("/"));
         run.cx.files.mkdir_all(&path, run.cx.now)?;
     }
     Ok(())
@@ -128,13 +130,16 @@ pub(super) fn serve(
     };
     let login = sql.log_in();
     if let Err((DENIED, why)) = &login {
-        sql.log("log-denied", &[why.split_once("): ").map_or(why, |(_, words)| words)]);
+        sql.log(text!(
+            "log-denied",
+            why.split_once("): ").map_or(why.as_str(), |(_, words)| words)
+        ));
     }
     match (login, sql.setting("client")) {
         (_, "pg_isready") if sql.has("quiet") => wire::done(String::new()),
         (_, "pg_isready") => {
-            let place = [or(sql.setting("host"), sql.run.raw("no-host")), sql.setting("port")];
-            wire::done(sql.run.text("accepting", &place) + "\n")
+            let host = or(sql.setting("host"), sql.run.raw(text!("no-host")));
+            wire::done(sql.run.text(text!("accepting", host, sql.setting("port"))) + "\n")
         }
         (Err((status, why)), "mysqladmin" | "mysqldump") => {
             wire::error(status, why.split_once("): ").map_or(&why, |(_, words)| words))
@@ -158,9 +163,9 @@ impl<'r> Sql<'r, '_, '_> {
         self.server.ports.is_empty()
     }
 
-    fn log(&mut self, key: &str, args: &[&str]) {
+    fn log(&mut self, text: Text) {
         if !self.is_set_up() {
-            self.run.log(key, args);
+            self.run.log(text);
         }
     }
 
@@ -172,26 +177,28 @@ impl<'r> Sql<'r, '_, '_> {
         let with_host = |host| users.iter().find(|user| user[NAME] == name && user[HOST] == host);
         let user = with_host("localhost").filter(|_| is_socket).or_else(|| with_host("%"));
         let is_right = user.is_some_and(|user| user[PASSWORD] == password);
-        let denied = |key, args: &[&str]| Err((DENIED, self.run.text(key, args)));
+        let denied = |text| Err((DENIED, self.run.text(text)));
         if self.is_mysql {
             let from = if is_socket { "localhost" } else { &self.request.from };
             if self.setting("client") == "mysql-health" && is_local {
                 return Ok(());
             } else if !is_right {
-                return denied(
+                return denied(text!(
                     "wrong-password",
-                    &[name, from, if password.is_empty() { "NO" } else { "YES" }],
-                );
+                    name,
+                    from,
+                    if password.is_empty() { "NO" } else { "YES" }
+                ));
             }
         } else {
             let rules = self.run.read(&self.file("pg_hba.conf")).unwrap_or_default();
             let is_trusted = is_local || rules.lines().any(|rule| rule == "host all all all trust");
             if !is_trusted && password.is_empty() {
-                return Err((NO_PASSWORD, self.run.text("no-password", &[])));
+                return Err((NO_PASSWORD, self.run.text(text!("no-password"))));
             } else if !is_trusted && !is_right {
-                return denied("wrong-password", &[name]);
+                return denied(text!("wrong-password", name));
             } else if user.is_none() {
-                return denied("no-login", &[name]);
+                return denied(text!("no-login", name));
             }
             self.database = or(&self.database, name).to_owned();
         }
@@ -210,15 +217,17 @@ impl<'r> Sql<'r, '_, '_> {
     }
 
     fn check_use(&self, database: &str) -> Result<(), String> {
-        let args = [&self.user[NAME], &self.user[HOST], database];
-        if self.may_use(database) { Ok(()) } else { Err(self.run.text("no-access", &args)) }
+        if self.may_use(database) {
+            return Ok(());
+        }
+        Err(self.run.text(text!("no-access", self.user[NAME], self.user[HOST], database)))
     }
 
     /// Checks that a database exists and that this user may use it.
     fn check_database(&self, database: &str) -> Result<(), String> {
         self.check_use(database)?;
         let exists = self.databases().iter().any(|own| own == database);
-        if exists { Ok(()) } else { Err(self.run.text("no-database", &[database])) }
+        if exists { Ok(()) } else { Err(self.run.text(text!("no-database", database))) }
     }
 
     /// Makes a database the current one.
@@ -242,11 +251,11 @@ impl<'r> Sql<'r, '_, '_> {
             Err(why) if self.is_unmodelled && self.is_set_up() => {
                 let why = why.split_once(": ").map_or("", |(_, why)| why.trim_start());
                 let skipped = format!("{why}; a linha {} foi pulada", self.setting("line"));
-                let notice = self.run.text("remark", &[&skipped]);
+                let notice = self.run.text(text!("remark", skipped));
                 self.reply.headers.set("error", &notice);
             }
             Err(why) => {
-                self.log("log-error", &[why.lines().next().unwrap_or_default(), self.source]);
+                self.log(text!("log-error", why.lines().next().unwrap_or_default(), self.source));
                 let (file, line) = (self.setting("path"), self.setting("line"));
                 let why = match self.setting("client") {
                     "mysql" if !self.has("interactive") => {
@@ -272,14 +281,13 @@ impl<'r> Sql<'r, '_, '_> {
         let tokens = lex::tokens(self.source, self.run.kind);
         self.tokens = tokens.take_while(|token| !token.is(";")).collect();
         if let Some(open) = self.tokens.iter().position(|token| token.class == Class::Open) {
-            return Err(self.fail_at(open, "open-quote", &[self.near(open)]));
+            return Err(self.fail_at(open, text!("open-quote", self.near(open))));
         }
         let Some(verb) = self.tokens.first().map(|token| token.text.to_lowercase()) else {
-            let greeting = self.has("interactive") && !self.has("quiet");
-            let number = (self.server.requests + 7).to_string();
-            return Ok(Done::Lines(
-                self.run.text(if greeting { "greeting" } else { "" }, &[&number]),
-            ));
+            let greets = self.has("interactive") && !self.has("quiet");
+            let greeting =
+                greets.then(|| self.run.text(text!("greeting", self.server.requests + 7)));
+            return Ok(Done::Lines(greeting.unwrap_or_default()));
         };
         self.at = 1;
         let done = match verb.as_str() {
@@ -328,8 +336,8 @@ impl<'r> Sql<'r, '_, '_> {
                 }
                 self.skip_rest(&verb.to_uppercase())
             }
-            _ if among(self.run.raw("other-verbs"), &verb) => return Err(self.stuck_at(0)),
-            _ => return Err(self.fail_at(0, "syntax", &[self.near(0)])),
+            _ if among(self.run.raw(text!("other-verbs")), &verb) => return Err(self.stuck_at(0)),
+            _ => return Err(self.fail_at(0, text!("syntax", self.near(0)))),
         };
         self.expect_end().map(|()| done)
     }
@@ -409,22 +417,22 @@ impl<'r> Sql<'r, '_, '_> {
         self.tokens.get(at).and_then(text).unwrap_or_default().trim_end_matches(';')
     }
 
-    fn fail(&self, key: &str, args: &[&str]) -> String {
-        self.run.text("error", &[&self.run.text(key, args)])
+    fn fail(&self, text: Text) -> String {
+        self.run.text(text!("error", self.run.text(text)))
     }
 
     /// An error about one token, at which psql points.
-    fn fail_at(&self, at: usize, key: &str, args: &[&str]) -> String {
+    fn fail_at(&self, at: usize, text: Text) -> String {
         let offset =
             self.tokens.get(at).map_or(self.source.trim_end_matches(';').len(), |it| it.from);
         let Some(before) = self.source.get(..offset).filter(|_| !self.is_mysql) else {
-            return self.fail(key, args);
+            return self.fail(text);
         };
         let start = before.rfind('\n').map_or(0, |end| end + 1);
         let lead = format!("LINE {}: ", before.matches('\n').count() + 1);
         let line = self.source[start..].lines().next().unwrap_or_default();
         let indent = " ".repeat(lead.len() + before[start..].chars().count());
-        [&self.fail(key, args), "\n", &lead, line, "\n", &indent, "^"].concat()
+        [&self.fail(text), "\n", &lead, line, "\n", &indent, "^"].concat()
     }
 
     /// The error for a token that fits no rule of ours, which may well be good SQL.
@@ -436,23 +444,23 @@ impl<'r> Sql<'r, '_, '_> {
         match self.tokens.get(at) {
             Some(token) => self.unmodelled(&format!("SQL perto de \"{}\"", token.text)),
             None if self.source.ends_with(';') && !self.is_mysql => {
-                self.fail_at(at, "syntax", &[";"])
+                self.fail_at(at, text!("syntax", ";"))
             }
-            None => self.fail_at(at, "early-end", &[]),
+            None => self.fail_at(at, text!("early-end", "")),
         }
     }
 
     fn unmodelled(&mut self, what: &str) -> String {
         self.is_unmodelled = true;
-        self.fail("not-supported", &[what])
+        self.fail(text!("not-supported", what))
     }
 
     /// A notice of postgres, unless the session wants none.
-    fn notice(&mut self, key: &str, args: &[&str]) {
+    fn notice(&mut self, text: Text) {
         if !self.is_mysql
             && self.variable("client_min_messages").is_ok_and(|it| !among("warning error", &it))
         {
-            self.remark(&self.run.text(key, args));
+            self.remark(&self.run.text(text));
         }
     }
 
@@ -462,7 +470,8 @@ impl<'r> Sql<'r, '_, '_> {
 
     /// Adds a line, once, to what the client prints before the result.
     fn remark(&mut self, text: &str) {
-        let (line, before) = (self.run.text("remark", &[text]), self.reply.headers.get("error"));
+        let (line, before) =
+            (self.run.text(text!("remark", text)), self.reply.headers.get("error"));
         if !before.contains(&line) && before.len() < SIZE_LIMIT {
             let all = [before, &line].join("\n");
             self.reply.headers.set("error", all.trim_start());

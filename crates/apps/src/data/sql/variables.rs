@@ -14,6 +14,7 @@ use super::{GRANTS, NAME, Sql, zones};
 use crate::data::lex::Class;
 use crate::data::run::{among, or};
 use os::net::Headers;
+use os::text;
 use std::collections::BTreeMap;
 
 /// The file of `ALTER … SET`. A row has database, role, name and value; an empty one means all.
@@ -86,9 +87,28 @@ impl Sql<'_, '_, '_> {
 
     /// The settings that only a whole server has, with their usual values.
     fn of_server(&self) -> Values {
-        let lines = self.run.text("variables", &[self.server.config.get("dir")]);
-        let pairs = lines.lines().filter_map(|line| line.split_once(' '));
-        pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+        let folder = self.server.config.get("dir");
+        let values: &[(&str, &str)] = match self.is_mysql {
+            true => &[
+                ("datadir", &format!("{folder}/")),
+                ("hostname", &self.run.cx.place.hostname),
+                ("max_connections", "151"),
+                ("port", "3306"),
+                ("server_id", "1"),
+                ("version", &self.run.text(text!("sql-version"))),
+                ("version_comment", &self.run.text(text!("comment"))),
+            ],
+            false => &[
+                ("server_version", self.run.version),
+                ("data_directory", folder),
+                ("listen_addresses", "*"),
+                ("max_connections", "100"),
+                ("port", "5432"),
+                ("shared_buffers", "128MB"),
+                ("wal_level", "replica"),
+            ],
+        };
+        values.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect()
     }
 
     fn global(&self, name: &str) -> Option<String> {
@@ -116,7 +136,7 @@ impl Sql<'_, '_, '_> {
         if self.run.knows_setting(name) || name == "all" {
             return self.unmodelled(name);
         }
-        self.fail("no-variable", &[name])
+        self.fail(text!("no-variable", name))
     }
 
     /// A setting's value in this session.
@@ -156,8 +176,11 @@ impl Sql<'_, '_, '_> {
 
     pub(super) fn now(&mut self) -> String {
         let hours = self.zone_hours();
-        self.run
-            .text("local-time", &[&zones::local(self.run.cx.now, hours), &format!("{hours:+03}")])
+        self.run.text(text!(
+            "local-time",
+            zones::local(self.run.cx.now, hours),
+            format!("{hours:+03}")
+        ))
     }
 
     /// Checks a value for a setting, and gives it as it is shown.
@@ -169,8 +192,10 @@ impl Sql<'_, '_, '_> {
             return Ok(value.to_owned());
         };
         let Some(shown) = setting.form.shown(value, self.is_mysql) else {
-            let key = if setting.form == Form::Switch { "no-switch" } else { "bad-value" };
-            let mut why = self.fail(key, &[setting.name, value]);
+            let mut why = self.fail(match setting.form == Form::Switch {
+                true => text!("no-switch", setting.name, value),
+                false => text!("bad-value", setting.name, value),
+            });
             if let Form::OneOf(words) = setting.form {
                 why += &format!("\nHINT:  Available values: {}.", words.join(", "));
             }
@@ -186,17 +211,17 @@ impl Sql<'_, '_, '_> {
 
     /// Checks that a setting exists, and that a session can change it.
     fn check_name(&self, name: &str, is_global: bool) -> Result<(), String> {
-        let key = match self.of_server().contains_key(name) {
-            true if !self.is_mysql && name == "server_version" => "constant",
-            true if !self.is_mysql => "needs-restart",
-            true if !among("max_connections server_id", name) => "constant",
-            true if !is_global => "only-global",
+        let why = match self.of_server().contains_key(name) {
+            true if !self.is_mysql && name == "server_version" => text!("constant", name),
+            true if !self.is_mysql => text!("needs-restart", name),
+            true if !among("max_connections server_id", name) => text!("constant", name),
+            true if !is_global => text!("only-global", name),
             true => return Ok(()),
             false if self.session_setting(name).is_some() || name.contains('.') => return Ok(()),
             false if self.run.knows_setting(name) && name != "bind" => return Ok(()),
-            false => "no-variable",
+            false => text!("no-variable", name),
         };
-        Err(self.fail(key, &[name]))
+        Err(self.fail(why))
     }
 
     fn keep(&mut self, name: &str, value: String) -> Result<(), String> {
@@ -386,13 +411,13 @@ impl Sql<'_, '_, '_> {
     fn set_global(&mut self, name: &str, value: Option<&str>) -> Result<(), String> {
         self.check_name(name, true)?;
         if self.user[GRANTS] != "*" {
-            return Err(self.fail("not-super", &[]));
+            return Err(self.fail(text!("not-super")));
         } else if self.server.config.0.len() > MOST_GLOBAL {
             return Err(self.unmodelled("mais de 200 variáveis globais"));
         }
         let value = match value {
             Some(value) if self.of_server().contains_key(name) => {
-                value.parse::<u32>().map_err(|_| self.fail("bad-type", &[name]))?.to_string()
+                value.parse::<u32>().map_err(|_| self.fail(text!("bad-type", name)))?.to_string()
             }
             Some(value) => self.checked(name, value)?,
             None => String::new(),

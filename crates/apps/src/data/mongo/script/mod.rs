@@ -9,6 +9,7 @@ use crate::data::lex::{self, Class, Token};
 use crate::data::run::{Run, among};
 use crate::data::{Kind, Server, wire};
 use os::net::{HttpRequest, HttpResponse};
+use os::text;
 use serde_json::{Map, Value};
 
 /// Bytes of a script or of a collection.
@@ -271,11 +272,8 @@ impl Script<'_, '_, '_> {
             "use" => text.clone_into(&mut self.database),
             "ObjectId" => return Ok(Thing::Data(object(&[("$ObjectId", first)]))),
             "Date" | "ISODate" => {
-                let date = if text.is_empty() {
-                    self.run.fill("{%FT%T}.{ms}Z", &[]).into()
-                } else {
-                    first
-                };
+                let date =
+                    if text.is_empty() { self.run.text(text!("date")).into() } else { first };
                 return Ok(Thing::Data(object(&[("$ISODate", date)])));
             }
             _ => self.print(&Thing::Data(first)),

@@ -6,6 +6,7 @@
 //! projections, sorting, indexes.
 
 use super::{SIZE_LIMIT, Script, USERS, object, typed, unmodelled};
+use os::text;
 use serde_json::{Map, Value};
 
 /// Whether a name can be that of a file.
@@ -17,7 +18,7 @@ impl Script<'_, '_, '_> {
     /// The path of a collection or a database, for a command that needs a login.
     fn path(&self, names: &[&str], command: &str) -> Result<String, String> {
         if !self.is_allowed {
-            return Err(self.run.text("unauthorized", &[command]));
+            return Err(self.run.text(text!("unauthorized", command)));
         } else if !names.iter().all(|name| is_name(name)) {
             return Err("MongoServerError: Invalid namespace specified".to_owned());
         }
@@ -181,7 +182,7 @@ impl Script<'_, '_, '_> {
         self.write(path, &text)?;
         let done = ("acknowledged", Value::from(true));
         match (twice, ids.get("0")) {
-            (Some(id), _) => Err(self.run.text("duplicate", &[space, &id])),
+            (Some(id), _) => Err(self.run.text(text!("duplicate", space, id))),
             (None, Some(id)) if name == "insertOne" => {
                 Ok(object(&[done, ("insertedId", id.clone())]))
             }
