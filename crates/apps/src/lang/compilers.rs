@@ -2,12 +2,17 @@
 
 use super::read::{Language, source, stem};
 use super::running::Running;
-use super::words::{Words, end, not_modelled};
-use super::{Started, exists, joined, numbers, save, whole};
+use super::texts::{end, exit, not_modelled};
+use super::{Started, command_line, exists, joined, numbers, save, whole};
 use crate::program::{Cx, put};
+use os::{options, text};
 
 pub(super) fn go(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
-    let words = Words::new(args, "-o -ldflags --ldflags -tags -installsuffix -gcflags -mod");
+    let options = options! {
+        "-o": Value, "-ldflags" "--ldflags": Value, "-tags": Value, "-installsuffix": Value,
+        "-gcflags": Value, "-mod": Value,
+    };
+    let words = command_line(args, options);
     let (command, target) = (words.operand(0), words.operand(1));
     let programs =
         format!("{}/bin", Some(cx.env("GOPATH")).filter(|it| !it.is_empty()).unwrap_or("/root/go"));
@@ -21,28 +26,28 @@ pub(super) fn go(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
             let name =
                 Some(words.operand(2)).filter(|it| !it.is_empty()).unwrap_or_else(|| stem(&cwd));
             save(cx, "go.mod", &format!("module {name}\n\ngo {version}\n"));
-            return end(cx, "go made module", &[name]);
+            return end(cx, text!("go-made-module", name));
         }
-        "mod" if module.is_none() => return end(cx, "go lacks module", &[]),
+        "mod" if module.is_none() => return end(cx, text!("go-lacks-module")),
         "get" | "install" if is_remote => return fetch(cx, command, target, &programs),
-        "mod" | "clean" => return end(cx, "nothing", &[]),
-        "get" if words.has("-d") || module.is_some() => return end(cx, "nothing", &[]),
+        "mod" | "clean" => return exit(cx, 0),
+        "get" if words.has("-d") || module.is_some() => return exit(cx, 0),
         "test" | "vet" | "fmt" | "generate" => {
-            return end(cx, "passed over", &[&format!("go {command}")]);
+            return end(cx, text!("passed-over", format!("go {command}")));
         }
         "build" | "run" | "install" | "get" => {}
         _ => return not_modelled(cx),
     }
     let named = words.operands(1).iter().take_while(|word| word.ends_with(".go"));
-    let mut files: Vec<String> = named.map(|file| (*file).to_owned()).collect();
+    let mut files: Vec<String> = named.cloned().collect();
     let folder = whole(cx, target.trim_end_matches("..."));
     let mut name = stem(files.first().unwrap_or(&folder)).to_owned();
     if let Some(missing) = files.iter().find(|file| !exists(cx, file)) {
-        return end(cx, "go lacks file", &[missing]);
+        return end(cx, text!("go-lacks-file", missing));
     }
     if files.is_empty() {
         if module.is_none() && numbers(version) >= (1, 16) && cx.env("GO111MODULE") != "off" {
-            return end(cx, "go lacks module", &[]);
+            return end(cx, text!("go-lacks-module"));
         }
         files = cx.files.glob("/", &format!("{folder}/*.go"));
         files.retain(|file| !file.ends_with("_test.go"));
@@ -53,10 +58,10 @@ pub(super) fn go(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
         }
     }
     if files.is_empty() {
-        return end(cx, "go lacks sources", &[&folder]);
+        return end(cx, text!("go-lacks-sources", folder));
     }
     let source = joined(cx, &files);
-    let output = match (command, words.option("-o")) {
+    let output = match (command, words.value("-o")) {
         ("run", _) => {
             let given = words.behind().iter().skip(1).skip_while(|word| word.ends_with(".go"));
             return Some(Running::of_text(
@@ -91,32 +96,32 @@ fn fetch(cx: &mut Cx<'_>, command: &str, address: &str, programs: &str) -> Start
             "built.go",
             &String::from_utf8_lossy(&source),
         ),
-        None if command == "get" => end(cx, "unknown library", &[path]),
-        None => end(cx, "go lacks program", &[path]),
+        None if command == "get" => end(cx, text!("unknown-library", path)),
+        None => end(cx, text!("go-lacks-program", path)),
     }
 }
 
 pub(super) fn gcc(cx: &mut Cx<'_>, args: &[String]) -> Started {
-    let words = Words::new(args, "-o -I -L -x");
-    let files: Vec<String> = words.operands(0).iter().map(|file| (*file).to_owned()).collect();
+    let words = command_line(args, options! { "-o": Value, "-I": Value, "-L": Value, "-x": Value });
+    let files = words.operands(0);
     if let Some(missing) = files.iter().find(|file| !exists(cx, file)) {
-        return end(cx, "gcc lacks file", &[missing]);
+        return end(cx, text!("gcc-lacks-file", missing));
     }
-    let Some(first) = files.first() else { return end(cx, "gcc lacks name", &[]) };
-    let source = joined(cx, &files);
+    let Some(first) = files.first() else { return end(cx, text!("gcc-lacks-name")) };
+    let source = joined(cx, files);
     if words.has("-c") {
-        save(cx, words.option("-o").unwrap_or(&format!("{}.o", stem(first))), &source);
-        return end(cx, "nothing", &[]);
+        save(cx, words.value("-o").unwrap_or(&format!("{}.o", stem(first))), &source);
+        return exit(cx, 0);
     }
     if !source.is_empty()
         && !source.split(|c: char| !c.is_alphanumeric()).any(|word| word == "main")
     {
-        return end(cx, "gcc lacks main", &[]);
+        return end(cx, text!("gcc-lacks-main"));
     }
-    make(cx, words.option("-o").unwrap_or("a.out"), "built.c", &source)
+    make(cx, words.value("-o").unwrap_or("a.out"), "built.c", &source)
 }
 
 fn make(cx: &mut Cx<'_>, path: &str, name: &str, source: &str) -> Started {
     put(cx.files, &whole(cx, path), &format!("lang {name} {source}"));
-    end(cx, "nothing", &[])
+    exit(cx, 0)
 }

@@ -2,9 +2,10 @@
 
 use super::read::{Language, has, source, stem};
 use super::running::Running;
-use super::words::{Words, end};
-use super::{Started, exists, files_below, joined, save};
+use super::texts::{end, end_as, exit};
+use super::{Started, command_line, exists, files_below, joined, save};
 use crate::program::Cx;
+use os::{options, text};
 
 /// The first line of a class, an archive or an assembly. It is a comment to the reader.
 pub(super) const BUILT: &str = "// built in this lab from the sources below\n";
@@ -20,46 +21,45 @@ pub(super) fn tag<'a>(xml: &'a str, name: &str) -> Option<&'a str> {
 }
 
 pub(super) fn java(cx: &mut Cx<'_>, name: &str, version: &str, args: &[String]) -> Started {
-    let words = Words::new(args, "-cp -classpath --class-path -d");
+    let options = options! { "-cp" "-classpath" "--class-path": Value, "-d": Value };
+    let words = command_line(args, options);
     let first = words.operand(0);
     let found = match name {
         "jshell" => return Some(Running::of_input(Language::Java, version)),
-        _ if first.is_empty() => return end(cx, "java lacks name", &[name]),
+        _ if first.is_empty() => return end(cx, text!("java-lacks-name", name)),
         "javac" => {
             for file in words.operands(0) {
                 if !exists(cx, file) {
-                    return end(cx, "javac lacks file", &[file]);
+                    return end(cx, text!("javac-lacks-file", file));
                 }
                 let beside = file.trim_end_matches(".java").to_owned();
                 let class =
-                    words.option("-d").map_or(beside, |folder| format!("{folder}/{}", stem(file)));
+                    words.value("-d").map_or(beside, |folder| format!("{folder}/{}", stem(file)));
                 save(
                     cx,
                     &format!("{class}.class"),
-                    &[BUILT, &joined(cx, &[(*file).to_owned()])].concat(),
+                    &[BUILT, &joined(cx, std::slice::from_ref(file))].concat(),
                 );
             }
-            return end(cx, "nothing", &[]);
+            return exit(cx, 0);
         }
         _ if words.has("-jar") && !exists(cx, first) => {
-            return end(cx, "java lacks archive", &[first]);
+            return end(cx, text!("java-lacks-archive", first));
         }
         _ if words.has("-jar") => sources(cx, first).or(Some(String::new())),
         _ if first.ends_with(".java") => source(cx, first),
-        _ => words.option("-cp -classpath --class-path").unwrap_or(".").split(':').find_map(
-            |place| {
-                let classes = [first.replace('.', "/"), first.rsplit('.').next()?.to_owned()];
-                let class =
-                    classes.iter().find_map(|class| sources(cx, &format!("{place}/{class}.class")));
-                class.or_else(|| sources(cx, place))
-            },
-        ),
+        _ => words.value("-cp").unwrap_or(".").split(':').find_map(|place| {
+            let classes = [first.replace('.', "/"), first.rsplit('.').next()?.to_owned()];
+            let class =
+                classes.iter().find_map(|class| sources(cx, &format!("{place}/{class}.class")));
+            class.or_else(|| sources(cx, place))
+        }),
     };
     match found {
         Some(source) => Some(
             Running::of_text(Language::Java, first, &source, words.behind()).of_version(version),
         ),
-        None => end(cx, "java lacks class", &[first]),
+        None => end(cx, text!("java-lacks-class", first)),
     }
 }
 
@@ -78,14 +78,16 @@ fn project(cx: &Cx<'_>, folder: &str) -> String {
 }
 
 pub(super) fn build(cx: &mut Cx<'_>, tool: &str, args: &[String]) -> Started {
-    let words = Words::new(args, "-f --file -x -s -P -T");
+    let options = options! {
+        "-f" "--file": Value, "-x": Value, "-s": Value, "-P": Value, "-T": Value,
+    };
+    let words = command_line(args, options);
     let goal = |goals| words.operands(0).iter().any(|word| has(goals, word));
-    let folder =
-        os::absolute(&super::whole(cx, words.option("-f --file").unwrap_or("pom.xml")), "..");
+    let folder = os::absolute(&super::whole(cx, words.value("-f").unwrap_or("pom.xml")), "..");
     let (name, archive);
     if tool == "mvn" {
         let Some(mut pom) = source(cx, &format!("{folder}/pom.xml")) else {
-            return end(cx, "mvn lacks project", &[&folder]);
+            return end(cx, text!("mvn-lacks-project", folder));
         };
         for other in ["parent", "dependencies", "plugins"] {
             if let Some(inner) = tag(&pom, other).filter(|inner| !inner.is_empty()) {
@@ -109,7 +111,7 @@ pub(super) fn build(cx: &mut Cx<'_>, tool: &str, args: &[String]) -> Started {
             )
         };
         let Some(script) = read("build.gradle") else {
-            return end(cx, "gradle lacks project", &[&folder]);
+            return end(cx, text!("gradle-lacks-project", folder));
         };
         let own = read("settings.gradle").and_then(|file| setting(&file, "rootProject.name"));
         let version = setting(&script, "version").map(|version| format!("-{version}"));
@@ -122,7 +124,7 @@ pub(super) fn build(cx: &mut Cx<'_>, tool: &str, args: &[String]) -> Started {
     }
     if goal("package install verify build assemble bootJar jar") {
         save(cx, &archive, &[BUILT, &sources].concat());
-        return end(cx, &format!("{tool} built"), &[&name, &archive]);
+        return end_as(cx, tool, text!("built", name, archive));
     }
-    end(cx, "passed over", &[&format!("{tool} {}", words.operands(0).join(" "))])
+    end(cx, text!("passed-over", format!("{tool} {}", words.operands(0).join(" "))))
 }

@@ -4,9 +4,10 @@
 //! **Left out:** the times of files, so that every recipe runs each time; options other than `-f`
 //! and `-j`; patterns, functions, conditions and `include`.
 
-use super::words::{Words, end, not_modelled};
-use super::{Started, exists, source};
+use super::texts::{end, not_modelled};
+use super::{Started, command_line, exists, source};
 use crate::program::Cx;
+use os::{options, text};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Bytes that variables may grow to, all recipes together.
@@ -33,9 +34,9 @@ struct Makefile<'a> {
 }
 
 pub(super) fn make(cx: &mut Cx<'_>, args: &[String]) -> Started {
-    let words = Words::new(args, "-f -j");
+    let words = command_line(args, options! { "-f": Value, "-j": Value });
     let is_known = |word: &String| word == "-f" || word.starts_with("-j") || !word.starts_with('-');
-    let text = match words.option("-f") {
+    let text = match words.value("-f") {
         Some(path) => source(cx, path),
         None => source(cx, "Makefile").or_else(|| source(cx, "makefile")),
     };
@@ -51,11 +52,11 @@ pub(super) fn make(cx: &mut Cx<'_>, args: &[String]) -> Started {
     for word in words.operands(0) {
         match word.split_once('=') {
             Some((name, value)) => _ = file.variables.insert(name.into(), value.into()),
-            None => goals.push((*word).to_owned()),
+            None => goals.push(word.clone()),
         }
     }
     if goals.is_empty() {
-        let Some(first) = file.first.take() else { return end(cx, "make lacks goal", &[]) };
+        let Some(first) = file.first.take() else { return end(cx, text!("make-lacks-goal")) };
         goals.push(first);
     }
     if goals.iter().all(|goal| file.plan(cx, goal, 0).is_some()) {
@@ -63,7 +64,7 @@ pub(super) fn make(cx: &mut Cx<'_>, args: &[String]) -> Started {
         return None;
     }
     match file.lacks {
-        Some(target) => end(cx, "make lacks rule", &[&target]),
+        Some(target) => end(cx, text!("make-lacks-rule", target)),
         None => not_modelled(cx),
     }
 }

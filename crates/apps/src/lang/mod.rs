@@ -13,7 +13,9 @@
 
 mod compilers;
 mod dotnet;
+mod install;
 mod java;
+mod libraries;
 mod make;
 mod node;
 mod npm;
@@ -23,17 +25,19 @@ mod python;
 mod read;
 mod running;
 mod scripts;
-mod words;
+mod texts;
+
+pub(super) use install::install;
 
 use super::launch::which;
-use super::program::{Cx, Program, first_word, mark, put};
+use super::program::{Cx, Program, mark};
 use super::{Input, Reaction};
-use api::Timestamp;
-use os::FileTree;
+use os::getopt::{Args, Opt, Style};
+use os::text;
 use read::{Language, has, source};
 use running::Running;
 use serde::{Deserialize, Serialize};
-use words::{end, text};
+use texts::{TEXTS, end, end_as};
 
 /// A tool that has done its work ends; a server or a script goes on.
 type Started = Option<Running>;
@@ -46,38 +50,6 @@ pub(super) struct Lang {
     running: Option<Running>,
 }
 
-/// Software, with the entry point and command of its image, and the environment that matters:
-///
-/// - `python`: none, `python3`
-/// - `node`: `docker-entrypoint.sh`, `node`
-/// - `php`: `docker-php-entrypoint`, `php -a` or `php-fpm`
-/// - `php-apache`: `docker-php-entrypoint`, `apache2-foreground`, in `/var/www/html`
-/// - `ruby`: none, `irb`
-/// - `golang`: none, a shell, in `/go`; `/go/bin` and `/usr/local/go/bin` are in `PATH`
-/// - `java`: none, `jshell`; `maven`: none, `mvn`; `gradle`: none, `gradle`
-/// - `dotnet`: none, a shell
-/// - `gcc`: none, a shell
-///
-/// The files of each stand among the texts, as `PATH [MARK]` or `FOLDER/`.
-pub(super) fn install(software: &str, version: &str, tree: &mut FileTree) -> bool {
-    let Some(files) = text(&format!("install {software}"), &[]) else { return false };
-    let (usual, files) = files.split_once('\n').unwrap_or_default();
-    let version = if version.is_empty() { usual } else { version };
-    for line in files.replace("MINOR", minor(version)).lines() {
-        match first_word(line) {
-            ("with", "java") => _ = tree.exists("/usr/bin/java") || install("java", "", tree),
-            ("with", other) => _ = install(other, version, tree),
-            (folder, "") if folder.ends_with('/') => _ = tree.mkdir_all(folder, Timestamp(0)),
-            (path, "") => put(tree, path, &format!("lang {} {version}", read::stem(path))),
-            (path, name) if !name.contains(' ') => {
-                put(tree, path, &format!("lang {name} {version}"))
-            }
-            (path, mark) => put(tree, path, mark),
-        }
-    }
-    true
-}
-
 impl Lang {
     pub(super) fn new(name: &str, about: &str) -> Option<Self> {
         (!name.is_empty()).then(|| Self { name: name.into(), about: about.into(), running: None })
@@ -86,11 +58,15 @@ impl Lang {
     fn start(&self, cx: &mut Cx<'_>) -> Started {
         let (name, about) = (self.name.as_str(), self.about.as_str());
         let args = cx.argv.get(1..).unwrap_or_default();
-        let key = format!("{name} version");
+
         let asks_version =
             args.first().is_some_and(|it| has("--version -version -v -V version", it));
-        if asks_version && text(&key, &[]).is_some() {
-            return end(cx, &key, &[about, minor(about), npm::own_version(about)]);
+        if asks_version && TEXTS.variant("version", &[name]).is_some() {
+            return end_as(
+                cx,
+                name,
+                text!("version", about, minor(about), npm::own_version(about)),
+            );
         }
         match name {
             "python" => python::python(cx, about, args),
@@ -114,7 +90,7 @@ impl Lang {
             "java" | "javac" | "jshell" => java::java(cx, name, about, args),
             "mvn" | "gradle" => java::build(cx, name, args),
             "dotnet" => dotnet::dotnet(cx, about, args),
-            _ => end(cx, "passed over", &[name]),
+            _ => end(cx, text!("passed-over", name)),
         }
     }
 }
@@ -137,6 +113,11 @@ impl Program for Lang {
     fn signal(&self, number: i32) -> Option<Reaction> {
         self.running.as_ref()?.signal(number)
     }
+}
+
+/// Reads a command line. The programs of languages have many options such as `-jar` and `-Wall`.
+fn command_line(args: &[String], options: &[Opt]) -> Args {
+    Args::read(args, options, Style::Whole)
 }
 
 /// `3.12` of `3.12.7`.

@@ -4,28 +4,30 @@
 
 use super::read::{Address, Language::Node, source};
 use super::running::Running;
-use super::words::{Words, end, say};
-use super::{Started, exists, files_below, npm, save, version_of, whole};
+use super::texts::{end, end_as, exit, say};
+use super::{Started, command_line, exists, files_below, npm, save, version_of, whole};
 use crate::program::Cx;
+use os::{options, text};
 
 pub(super) fn node(cx: &mut Cx<'_>, name: &str, about: &str, args: &[String]) -> Started {
-    let valued = "-r --require -w --ext --ignore --exec -i";
+    let shared = options! {
+        "-r" "--require": Value, "-w": Value, "--ext": Value, "--ignore": Value, "--exec": Value,
+        "-i": Value,
+    };
+    let own = match name {
+        "nodemon" => options! { "-e": Value, "--watch": Value },
+        _ => options! { "-e" "--eval", "-p" "--print" },
+    };
     let args =
         args.strip_prefix(&["start".to_owned()]).filter(|_| name == "pm2-runtime").unwrap_or(args);
-    let words = Words::new(
-        args,
-        &format!("{valued} {}", if name == "nodemon" { "-e --watch" } else { "" }),
-    );
-    let own = Words::new(args.get(..args.len() - words.rest.len())?, valued);
+    let words = command_line(args, &[shared, own].concat());
+    let own = command_line(args.get(..args.len() - words.tail.len())?, own);
     let version = if name == "node" { Some(about.to_owned()) } else { version_of(cx, "node") };
-    let Some(version) = version else { return end(cx, "lacks interpreter", &["node"]) };
+    let Some(version) = version else { return end(cx, text!("lacks-interpreter", "node")) };
     let first = words.operand(0);
-    if name == "node" && own.has("-e --eval -p --print") {
-        let source = if own.has("-p --print") {
-            format!("console.log({first})")
-        } else {
-            format!("{first}\n")
-        };
+    if name == "node" && (own.has("-e") || own.has("-p")) {
+        let source =
+            if own.has("-p") { format!("console.log({first})") } else { format!("{first}\n") };
         return Some(
             Running::of_text(Node, "[eval]", &source, words.behind()).of_version(&version),
         );
@@ -38,9 +40,9 @@ pub(super) fn node(cx: &mut Cx<'_>, name: &str, about: &str, args: &[String]) ->
         .and_then(|it| npm::resolve(cx, &named, &format!("./{}", it["main"].as_str()?)));
     let path = main.or_else(|| npm::resolve(cx, "/", &named));
     if name == "nodemon" {
-        say(cx, "nodemon starts", &[about, &words.rest.join(" ")]);
+        say(cx, text!("nodemon-starts", about, words.tail.join(" ")));
     }
-    let Some(path) = path else { return end(cx, "node lacks file", &[&named, &version]) };
+    let Some(path) = path else { return end(cx, text!("node-lacks-file", named, version)) };
     let mut script = Running::of_file(Node, &version, &path, words.behind());
     if name == "nodemon" {
         name.clone_into(&mut script.watcher);
@@ -49,8 +51,12 @@ pub(super) fn node(cx: &mut Cx<'_>, name: &str, about: &str, args: &[String]) ->
 }
 
 pub(super) fn tool(cx: &mut Cx<'_>, name: &str, version: &str, args: &[String]) -> Started {
-    let words = Words::new(args, "-l --listen -p --port -a --mode --config --output-path");
-    let mut address = Address::parse(words.option("-l --listen -p --port").unwrap_or(""));
+    let options = options! {
+        "-l" "--listen" "-p" "--port": Value, "-a": Value, "--mode": Value, "--config": Value,
+        "--output-path": Value, "-s" "--single",
+    };
+    let words = command_line(args, options);
+    let mut address = Address::parse(words.value("-l").unwrap_or(""));
     let root = match (name, words.operand(0)) {
         ("tsc", _) => return compile(cx),
         ("vite", "build") => return bundle(cx, name, version, "index.html", "dist"),
@@ -73,17 +79,17 @@ pub(super) fn tool(cx: &mut Cx<'_>, name: &str, version: &str, args: &[String]) 
                 name,
                 version,
                 "src/index.html",
-                words.option("--output-path").unwrap_or(&folder),
+                words.value("--output-path").unwrap_or(&folder),
             );
         }
         ("next", "build") => {
             save(cx, ".next/BUILD_ID", version);
-            return end(cx, "passed over", &["next build"]);
+            return end(cx, text!("passed-over", "next build"));
         }
         ("next", "" | "dev" | "start") => return Some(Running::default().serving(name, &address)),
         ("react-scripts", "start") => "public",
         ("react-scripts" | "vue-cli-service" | "ng" | "next" | "webpack", other) => {
-            return end(cx, "passed over", &[&format!("{name} {other}")]);
+            return end(cx, text!("passed-over", format!("{name} {other}")));
         }
         ("vite", "preview") => "dist",
         ("vite", _) => ".",
@@ -100,7 +106,7 @@ pub(super) fn tool(cx: &mut Cx<'_>, name: &str, version: &str, args: &[String]) 
     }
     let mut server = Running::of_file(Node, version, "", &[]).serving(name, &address);
     server.root = whole(cx, root);
-    server.one_page = name == "vite" || name == "react-scripts" || words.has("-s --single");
+    server.one_page = name == "vite" || name == "react-scripts" || words.has("-s");
     Some(server)
 }
 
@@ -114,7 +120,7 @@ fn config(cx: &Cx<'_>, stem: &str) -> String {
 /// Makes a folder of the files in `public` and of the page.
 fn bundle(cx: &mut Cx<'_>, tool: &str, version: &str, page: &str, folder: &str) -> Started {
     let Some(page) = source(cx, page) else {
-        return end(cx, &format!("{tool} lacks page"), &[&whole(cx, "public"), page]);
+        return end_as(cx, tool, text!("lacks-page", whole(cx, "public"), page));
     };
     let folder = &whole(cx, folder);
     let _made = cx.files.mkdir_all(folder, cx.now);
@@ -122,7 +128,7 @@ fn bundle(cx: &mut Cx<'_>, tool: &str, version: &str, page: &str, folder: &str) 
         let _copied = cx.files.put(folder, public, cx.now);
     }
     save(cx, &format!("{folder}/index.html"), &page.replace("%PUBLIC_URL%", ""));
-    end(cx, &format!("{tool} built"), &[version])
+    end_as(cx, tool, text!("bundled", version))
 }
 
 /// `tsc`: the reader passes over types, so a source is its own result.
@@ -148,5 +154,5 @@ fn compile(cx: &mut Cx<'_>) -> Started {
             );
         }
     }
-    end(cx, "nothing", &[])
+    exit(cx, 0)
 }

@@ -3,12 +3,15 @@
 //! A library that the lab does not know is refused on the command line. One that `package.json`
 //! names is noted as installed.
 
+use super::libraries::{Known, NODE_MODULES, NPM};
 use super::read::{has, source};
-use super::words::{Words, end, not_modelled, say, table, text};
-use super::{Started, exists, numbers, save, whole};
+use super::texts::{contents, end, end_as, exit, not_modelled, say, say_as};
+use super::{Started, command_line, exists, numbers, save, whole};
 use crate::launch::which;
 use crate::program::{Cx, put};
 use os::absolute;
+use os::getopt::Args;
+use os::{options, text};
 use serde_json::Value as Json;
 
 /// Libraries of one command.
@@ -24,10 +27,8 @@ pub(super) fn own_version(node: &str) -> &'static str {
     }
 }
 
-/// The words of a library's row: name, version, number of packages with it, then its programs.
-fn row(name: &str) -> Option<Vec<&'static str>> {
-    let mut rows = table("npm libraries").split(['\n', ';']).map(str::split_whitespace);
-    rows.find(|row| row.clone().next() == Some(name)).map(Iterator::collect)
+fn known(name: &str) -> Option<&'static Known> {
+    NPM.iter().find(|it| it.name == name)
 }
 
 /// The file that `require` reads from that folder; for a library, its name.
@@ -43,7 +44,7 @@ pub(super) fn resolve(cx: &Cx<'_>, folder: &str, name: &str) -> Option<String> {
     let above = folder.match_indices('/').map(|(at, _)| &folder[..at]).chain([folder]);
     let mut folders =
         above.map(|it| format!("{it}/node_modules")).chain([cx.env("NODE_PATH").into()]);
-    let is_own = name.starts_with("node:") || has(table("node modules"), &library);
+    let is_own = name.starts_with("node:") || NODE_MODULES.contains(&library.as_str());
     let found =
         is_own || folders.any(|it| !it.is_empty() && cx.files.exists(&format!("{it}/{library}")));
     found.then(|| name.to_owned())
@@ -56,21 +57,25 @@ pub(super) fn manifest(cx: &Cx<'_>, folder: &str) -> Option<Json> {
 }
 
 pub(super) fn manager(cx: &mut Cx<'_>, name: &str, args: &[String]) -> Started {
-    let words =
-        Words::new(args, "--prefix --cwd --omit --only --loglevel --network-timeout --registry");
-    let folder = whole(cx, words.option("--prefix --cwd").unwrap_or("."));
+    let options = options! {
+        "--prefix" "--cwd": Value, "--omit": Value, "--only": Value, "--loglevel": Value,
+        "--network-timeout": Value, "--registry": Value, "-g" "--global", "--production" "--prod",
+        "-D" "--save-dev" "--dev", "--silent" "-s",
+    };
+    let words = command_line(args, options);
+    let folder = whole(cx, words.value("--prefix").unwrap_or("."));
     let manifest = manifest(cx, &folder);
     let (command, second) = (words.operand(0), words.operand(1));
     if name == "npx" {
         let is_there = exists(cx, &format!("node_modules/.bin/{command}"))
             || which(cx.files, command, cx.place).is_some();
         if !is_there && place(cx, "/root/.npm/_npx", command, "").is_none() {
-            return end(cx, "npm lacks library", &[command]);
+            return end(cx, text!("npm-lacks-library", command));
         }
-        return become_command(cx, &folder, words.rest.to_vec());
+        return become_command(cx, &folder, words.tail.to_vec());
     }
     if manifest == Some(Json::Null) {
-        return end(cx, "npm bad manifest", &[&folder]);
+        return end(cx, text!("npm-bad-manifest", folder));
     }
     match command {
         "install" | "i" | "ci" | "add" => {
@@ -79,11 +84,11 @@ pub(super) fn manager(cx: &mut Cx<'_>, name: &str, args: &[String]) -> Started {
         "" if name == "yarn" => add(cx, name, &words, (&folder, manifest), &[]),
         "global" if second == "add" => add(cx, name, &words, (&folder, None), words.operands(2)),
         "init" => {
-            let manifest = text("package.json", &[folder.rsplit('/').next()?])?;
+            let manifest = contents("", text!("package-json", folder.rsplit('/').next()?))?;
             save(cx, &format!("{folder}/package.json"), &manifest);
-            end(cx, "npm wrote", &[&folder, &manifest])
+            end(cx, text!("npm-wrote", folder, manifest))
         }
-        "cache" | "config" | "set" | "prune" | "audit" | "rebuild" => end(cx, "nothing", &[]),
+        "cache" | "config" | "set" | "prune" | "audit" | "rebuild" => exit(cx, 0),
         "run" | "run-script" if !second.is_empty() => {
             run(cx, name, (&folder, manifest), second, words.behind().get(1..)?)
         }
@@ -96,51 +101,51 @@ pub(super) fn manager(cx: &mut Cx<'_>, name: &str, args: &[String]) -> Started {
 
 /// Puts a library below a folder. The number of packages that it stands for, if the lab knows it.
 fn place(cx: &mut Cx<'_>, folder: &str, name: &str, range: &str) -> Option<u32> {
-    let row = row(name).unwrap_or_default();
+    let known = known(name);
     let named = range.trim_start_matches(['^', '~', '>', '=']);
     let is_version = named.starts_with(|c: char| c.is_ascii_digit());
-    let version = if is_version { named } else { row.get(1).copied().unwrap_or("1.0.0") };
-    if row.is_empty() && range.is_empty() {
+    let version = if is_version { named } else { known.map_or("1.0.0", |it| it.version) };
+    if known.is_none() && range.is_empty() {
         return None;
     }
     let manifest =
         format!("{{\"name\": {}, \"version\": {}}}\n", Json::from(name), Json::from(version));
     save(cx, &format!("{folder}/node_modules/{name}/package.json"), &manifest);
     let programs = if folder == "/usr/local/lib" { "../bin" } else { "node_modules/.bin" };
-    for program in row.iter().skip(3) {
+    for program in known.iter().flat_map(|it| it.programs) {
         put(
             cx.files,
             &absolute(folder, &format!("{programs}/{program}")),
             &format!("lang {program} {version}"),
         );
     }
-    if row.is_empty() && !name.starts_with("@types/") {
-        say(cx, "unknown library", &[name]);
+    if known.is_none() && !name.starts_with("@types/") {
+        say(cx, text!("unknown-library", name));
     }
-    Some(row.get(2).and_then(|count| count.parse().ok()).unwrap_or(1))
+    Some(known.map_or(1, |it| it.packages))
 }
 
 fn add(
     cx: &mut Cx<'_>,
     tool: &str,
-    words: &Words<'_>,
+    words: &Args,
     (folder, manifest): (&str, Option<Json>),
-    named: &[&str],
+    named: &[String],
 ) -> Started {
-    let is_global = words.has("-g --global") || words.operand(0) == "global";
+    let is_global = words.has("-g") || words.operand(0) == "global";
     let lock =
         format!("{folder}/{}", if tool == "yarn" { "yarn.lock" } else { "package-lock.json" });
     if words.operand(0) == "ci" && !exists(cx, &lock) {
-        return end(cx, "npm lacks lock", &[]);
+        return end(cx, text!("npm-lacks-lock"));
     }
     if manifest.is_none() && named.is_empty() && tool == "npm" {
-        return end(cx, "npm lacks manifest", &[folder]);
+        return end_as(cx, tool, text!("lacks-manifest", folder));
     }
     let mut manifest =
         manifest.filter(|_| !is_global).unwrap_or_else(|| Json::Object(<_>::default()));
-    let for_production = words.has("--production --prod")
-        || words.option("--omit") == Some("dev")
-        || words.option("--only").is_some_and(|only| only.starts_with("prod"))
+    let for_production = words.has("--production")
+        || words.value("--omit") == Some("dev")
+        || words.value("--only").is_some_and(|only| only.starts_with("prod"))
         || (cx.env("NODE_ENV") == "production" && !words.has("--include"));
     let (target, mut count) = (if is_global { "/usr/local/lib" } else { folder }, 0);
     for kind in
@@ -151,16 +156,16 @@ fn add(
                 place(cx, target, name, range.as_str().filter(|it| !it.is_empty()).unwrap_or("*"))?;
         }
     }
-    let kind = if words.has("-D --save-dev --dev") { "devDependencies" } else { "dependencies" };
+    let kind = if words.has("-D") { "devDependencies" } else { "dependencies" };
     for wish in named.iter().take(MOST) {
         let (name, range) =
             wish.rsplit_once('@').filter(|it| !it.0.is_empty()).unwrap_or((wish, ""));
         let Some(packages) = place(cx, target, name, range) else {
-            return end(cx, "npm lacks library", &[name]);
+            return end(cx, text!("npm-lacks-library", name));
         };
         count += packages;
-        let range = row(name)
-            .and_then(|row| Some(format!("^{}", row.get(1)?)))
+        let range = known(name)
+            .map(|it| format!("^{}", it.version))
             .filter(|_| range.is_empty())
             .unwrap_or(range.into());
         if manifest[kind].is_object() || manifest[kind].is_null() {
@@ -171,12 +176,13 @@ fn add(
         save(cx, &format!("{folder}/package.json"), &format!("{manifest:#}\n"));
     }
     if !is_global && !exists(cx, &lock) {
-        save(cx, &lock, table(&format!("{tool} lock")));
+        save(cx, &lock, &contents(tool, text!("lock"))?);
     }
-    let told =
-        if count == 0 && tool == "npm" { "npm has all" } else { &format!("{tool} installed") };
-    let told = if words.has("--silent -s") { "nothing" } else { told };
-    end(cx, told, &[&count.to_string(), &(count + 1).to_string()])
+    match count {
+        _ if words.has("--silent") => exit(cx, 0),
+        0 if tool == "npm" => end(cx, text!("npm-has-all")),
+        _ => end_as(cx, tool, text!("installed", count, count + 1)),
+    }
 }
 
 fn run(
@@ -187,19 +193,19 @@ fn run(
     args: &[String],
 ) -> Started {
     let Some(manifest) = manifest else {
-        return end(cx, &format!("{tool} lacks manifest"), &[folder]);
+        return end_as(cx, tool, text!("lacks-manifest", folder));
     };
     let usual =
         (name == "start" && exists(cx, &format!("{folder}/server.js"))).then_some("node server.js");
     let Some(script) = manifest["scripts"][name].as_str().or(usual) else {
-        return end(cx, &format!("{tool} lacks script"), &[name]);
+        return end_as(cx, tool, text!("lacks-script", name));
     };
     let passed =
         args.iter().skip_while(|word| tool == "npm" && *word != "--").filter(|word| *word != "--");
     let line = passed.fold(script.to_owned(), |line, word| format!("{line} {word}"));
     let project = manifest["name"].as_str().zip(manifest["version"].as_str());
     let project = project.map(|(name, version)| format!("{name}@{version} ")).unwrap_or_default();
-    say(cx, &format!("{tool} runs"), &[&project, name, &line]);
+    say_as(cx, tool, text!("runs", project, name, line));
     become_command(cx, folder, vec!["sh".into(), "-c".into(), line])
 }
 

@@ -1,23 +1,54 @@
 //! An app's answers: files, its framework's pages for errors, and the line in its log.
 
+use super::command_line;
 use super::read::{Address, Language, Reader, Reply, Script};
 use super::running::Running;
-use super::words::{Words, say, table, text};
-use crate::program::{Cx, first_word};
+use super::texts::{contents, say_as};
+use crate::program::Cx;
 use crate::web::front::{file, log_line, path_of, response};
 use crate::web::page::answer;
 use os::date::Civil;
 use os::net::{HttpOutcome, HttpRequest, HttpResponse, reason};
+use os::{options, text};
 
 const HTML: &str = "text/html; charset=utf-8";
 
 /// Work for one page, microseconds.
 const PAGE_US: u64 = 2_000;
 
+/// Frameworks, each with its usual address and its header `Server`.
+const SERVERS: &[(&str, &str, &str)] = &[
+    ("flask", "127.0.0.1:5000", "Werkzeug/3.1.3 Python/VERSION"),
+    ("gunicorn", "127.0.0.1:8000", "gunicorn"),
+    ("uvicorn", "127.0.0.1:8000", "uvicorn"),
+    ("django", "127.0.0.1:8000", "WSGIServer/0.2 CPython/VERSION"),
+    ("http.server", "0.0.0.0:8000", "SimpleHTTP/0.6 Python/VERSION"),
+    ("python.http", "0.0.0.0:8000", "BaseHTTP/0.6 Python/VERSION"),
+    ("python", "0.0.0.0:8080", ""),
+    ("node", "0.0.0.0:3000", ""),
+    ("express", "0.0.0.0:3000", ""),
+    ("fastify", "localhost:3000", ""),
+    ("serve", "0.0.0.0:3000", ""),
+    ("http-server", "0.0.0.0:8080", ""),
+    ("vite", "localhost:5173", ""),
+    ("react-scripts", "0.0.0.0:3000", ""),
+    ("next", "0.0.0.0:3000", ""),
+    ("streamlit", "0.0.0.0:8501", ""),
+    ("apache", "0.0.0.0:80", "Apache/2.4.62 (Debian)"),
+    ("php", "localhost:8000", ""),
+    ("fpm", "0.0.0.0:9000", ""),
+    ("sinatra", "localhost:4567", ""),
+    ("go", "0.0.0.0:8080", ""),
+    ("gin", "0.0.0.0:8080", ""),
+    ("java", "0.0.0.0:8080", ""),
+    ("spring", "0.0.0.0:8080", ""),
+    ("aspnet", "[::]:8080", "Kestrel"),
+];
+
 /// A framework's usual address, and its header `Server`.
 pub(super) fn about(framework: &str) -> (&'static str, &'static str) {
-    let row = table("servers").lines().map(first_word).find(|(name, _)| *name == framework);
-    first_word(row.map_or("", |(_, rest)| rest))
+    let row = SERVERS.iter().find(|row| row.0 == framework);
+    row.map_or(("", ""), |row| (row.1, row.2))
 }
 
 /// The address of a server that takes it from its environment or its settings.
@@ -28,8 +59,9 @@ pub(super) fn configured(
     script: &Script,
 ) -> Address {
     let env = |name| Some(reader.cx.env(name).to_owned()).filter(|value| !value.is_empty());
-    let words = Words::new(&script.arguments, "-o -p --urls");
-    let given = |names| words.option(names).map(str::to_owned);
+    let options = options! { "-o": Value, "-p": Value, "--urls": Value };
+    let words = command_line(&script.arguments, options);
+    let given = |names| words.value(names).map(str::to_owned);
     let told = match framework {
         "aspnet" => given("--urls")
             .or_else(|| env("ASPNETCORE_URLS"))
@@ -114,7 +146,11 @@ pub(super) fn of_root(cx: &Cx<'_>, server: &Running, request: &HttpRequest) -> H
                 format!("<li><a href=\"{0}{slash}\">{0}{slash}</a></li>\n", escaped(name))
             };
             let items: String = names.iter().map(item).collect();
-            response(200, HTML, &text("listing", &[&escaped(&path), &items]).unwrap_or_default())
+            response(
+                200,
+                HTML,
+                &contents("", text!("listing", escaped(&path), items)).unwrap_or_default(),
+            )
         }
         (None, _) => of_status(server, request, 404),
     }
@@ -131,8 +167,10 @@ pub(super) fn of_reply(
         let asked = escaped(&path_of(request));
         let why =
             api::not_modelled_but("Esta rota", "só aparecem respostas que são um texto simples");
-        let page =
-            text("page", &[&escaped(path), &cx.place.hostname, &request.method, &asked, &why]);
+        let page = contents(
+            "",
+            text!("page", escaped(path), cx.place.hostname, request.method, asked, why),
+        );
         return response(200, HTML, &page.unwrap_or_default());
     }
     let status = reply.status.unwrap_or(200);
@@ -161,14 +199,15 @@ pub(super) fn of_reply(
 
 /// The framework's own page for an error.
 fn of_status(server: &Running, request: &HttpRequest, status: u16) -> HttpResponse {
-    let (number, path) = (status.to_string(), escaped(&path_of(request)));
-    let values = [&number, reason(status), &request.method, &path];
-    let names = [
-        format!("{} {status}", server.framework),
-        format!("{} error", server.framework),
-        "error".to_owned(),
-    ];
-    let page = names.iter().find_map(|name| text(name, &values)).unwrap_or_default();
+    let (framework, method, path) =
+        (&server.framework, &request.method, escaped(&path_of(request)));
+    let own = match status {
+        404 => contents(framework, text!("not-found", status, reason(status), method, path)),
+        500 => contents(framework, text!("server-error")),
+        _ => None,
+    };
+    let usual = || contents(framework, text!("error", status, reason(status), method, path));
+    let page = own.or_else(usual).unwrap_or_default();
     if page.starts_with('{') {
         response(status, "application/json", page.trim_end())
     } else {
@@ -189,18 +228,19 @@ pub(super) fn finished(
 ) -> HttpOutcome {
     response.server = about(&server.framework).1.replace("VERSION", &server.script.version);
     if !server.is_quiet {
-        let (status, date) = (response.status.to_string(), Civil::at(cx.now).format("%d/%b/%Y %T"));
-        let values = [
-            &request.from,
-            &request.method,
-            &request.path,
-            &status,
+        let (status, date) = (response.status, Civil::at(cx.now).format("%d/%b/%Y %T"));
+        let line = text!(
+            "logs",
+            request.from,
+            request.method,
+            request.path,
+            status,
             reason(response.status),
-            &date,
-            &log_line(cx, request, &response),
-            request.headers.get("User-Agent"),
-        ];
-        say(cx, &format!("{} logs", server.framework), &values);
+            date,
+            log_line(cx, request, &response),
+            request.headers.get("User-Agent")
+        );
+        say_as(cx, &server.framework, line);
     }
     answer(request, response, PAGE_US)
 }

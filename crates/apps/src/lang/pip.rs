@@ -3,12 +3,15 @@
 //! A library that the lab does not know is refused, unless its version is pinned: such a name comes
 //! from `pip freeze` and is no slip.
 
+use super::libraries::{Known, PIP, PYTHON_MODULES};
 use super::read::{has, source};
-use super::words::{Words, end, not_modelled, say, table};
-use super::{Started, exists, minor, save, whole};
+use super::texts::{end, end_as, exit, not_modelled, say};
+use super::{Started, command_line, exists, minor, save, whole};
 use crate::launch::which;
 use crate::program::{Cx, put};
 use os::absolute;
+use os::getopt::Args;
+use os::{options, text};
 
 /// Libraries of one command.
 const MOST: usize = 500;
@@ -20,11 +23,9 @@ fn plain(name: &str) -> String {
     name.to_ascii_lowercase().replace(['-', '.'], "_")
 }
 
-/// The words of a library's row: name, version, then `=MODULE`, `!PROGRAM` and what it needs.
-fn row(name: &str) -> Option<Vec<&'static str>> {
-    let mut rows = table("pip libraries").split(['\n', ';']).map(str::split_whitespace);
+fn known(name: &str) -> Option<&'static Known> {
     let name = plain(name);
-    rows.find(|row| row.clone().next().is_some_and(|own| plain(own) == name)).map(Iterator::collect)
+    PIP.iter().find(|it| plain(it.name) == name)
 }
 
 fn site(prefix: &str, version: &str) -> String {
@@ -51,7 +52,7 @@ fn sites(cx: &Cx<'_>, version: &str) -> Vec<String> {
 
 /// Whether Python or an installed library has that module.
 pub(super) fn has_module(cx: &Cx<'_>, version: &str, module: &str) -> bool {
-    has(table("python modules"), module)
+    PYTHON_MODULES.contains(&module)
         || sites(cx, version).iter().any(|site| cx.files.exists(&format!("{site}/{module}")))
 }
 
@@ -75,10 +76,14 @@ fn sorted(libraries: Vec<Library>) -> Vec<Library> {
 }
 
 pub(super) fn pip(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
-    let valued = "-r --requirement -t --target --prefix -w --wheel-dir -f --find-links -i \
-        --index-url --extra-index-url --trusted-host --timeout --default-timeout -c --constraint \
-        --root-user-action";
-    let words = Words::new(args, valued);
+    let options = options! {
+        "-r" "--requirement": Value, "-t" "--target": Value, "--prefix": Value,
+        "-w" "--wheel-dir": Value, "-f" "--find-links": Value, "-i" "--index-url": Value,
+        "--extra-index-url": Value, "--trusted-host": Value, "--timeout": Value,
+        "--default-timeout": Value, "-c" "--constraint": Value, "--root-user-action": Value,
+        "-q" "-qq" "--quiet", "--version" "-V",
+    };
+    let words = command_line(args, options);
     let present = installed(cx, &sites(cx, version));
     match words.operand(0) {
         "install" | "wheel" => return add(cx, version, &words, &present),
@@ -96,28 +101,28 @@ pub(super) fn pip(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
             }
         }
         "cache" | "config" | "check" => {}
-        "" if words.has("--version -V") => {
-            return end(cx, "pip version", &[version, minor(version)]);
+        "" if words.has("--version") => {
+            return end_as(cx, "pip", text!("version", version, minor(version), ""));
         }
         _ => return not_modelled(cx),
     }
-    end(cx, "nothing", &[])
+    exit(cx, 0)
 }
 
-fn add(cx: &mut Cx<'_>, version: &str, words: &Words<'_>, present: &[Library]) -> Started {
-    let mut wanted: Vec<String> = words.operands(1).iter().map(|it| (*it).to_owned()).collect();
-    for file in words.all("-r --requirement") {
-        let Some(list) = source(cx, file) else { return end(cx, "pip lacks file", &[file]) };
+fn add(cx: &mut Cx<'_>, version: &str, words: &Args, present: &[Library]) -> Started {
+    let mut wanted = words.operands(1).to_vec();
+    for file in words.values("-r") {
+        let Some(list) = source(cx, file) else { return end(cx, text!("pip-lacks-file", file)) };
         let lines = list.lines().map(|line| line.split('#').next().unwrap_or("").trim());
         wanted.extend(
             lines.filter(|line| !line.is_empty() && !line.starts_with('-')).map(Into::into),
         );
         wanted.truncate(MOST);
     }
-    if wanted.is_empty() && !words.has("-r --requirement") {
-        return end(cx, "pip lacks name", &[]);
+    if wanted.is_empty() && !words.has("-r") {
+        return end(cx, text!("pip-lacks-name"));
     }
-    let quiet = words.has("-q --quiet -qq");
+    let quiet = words.has("-q");
     let (mut new, mut next): (Vec<Library>, _) = (Vec::new(), 0);
     while let Some(wish) = wanted.get(next).filter(|_| next < MOST).cloned() {
         next += 1;
@@ -130,63 +135,55 @@ fn add(cx: &mut Cx<'_>, version: &str, words: &Words<'_>, present: &[Library]) -
         let (name, pinned) = wheel.map_or((name, pinned), |(name, version)| (name, Some(version)));
         let same = |library: &&Library| plain(&library.0) == plain(name);
         let old = present.iter().find(same).filter(|old| pinned.is_none_or(|it| it == old.1));
-        let library = match (row(name).as_deref(), pinned) {
+        let library = match (known(name), pinned) {
             _ if new.iter().any(|it| same(&it)) => continue,
             _ if wish.starts_with(['.', '/']) && wheel.is_none() => {
-                say(cx, "passed over", &[&format!("pip install {wish}")]);
+                say(cx, text!("passed-over", format!("pip install {wish}")));
                 continue;
             }
             _ if has("pip setuptools wheel", name)
                 || (old.is_some() && words.operand(0) == "install") =>
             {
-                say(
-                    cx,
-                    if quiet { "nothing" } else { "pip has" },
-                    &[&wish, &site(&prefix(cx), version)],
-                );
+                if !quiet {
+                    say(cx, text!("pip-has", wish, site(&prefix(cx), version)));
+                }
                 continue;
             }
-            (Some([name, usual, more @ ..]), _) => {
-                wanted.extend(
-                    more.iter().filter(|it| !it.starts_with(['=', '!'])).map(|it| (*it).into()),
-                );
-                ((*name).to_owned(), pinned.unwrap_or(usual).to_owned())
+            (Some(known), _) => {
+                wanted.extend(known.needs.iter().map(|it| (*it).to_owned()));
+                (known.name.to_owned(), pinned.unwrap_or(known.version).to_owned())
             }
             (_, Some(pinned)) if !name.is_empty() => {
-                say(cx, "unknown library", &[name]);
+                say(cx, text!("unknown-library", name));
                 (name.to_owned(), pinned.to_owned())
             }
-            _ => return end(cx, "pip lacks library", &[&wish]),
+            _ => return end(cx, text!("pip-lacks-library", wish)),
         };
-        say(
-            cx,
-            if quiet { "nothing" } else { "pip collects" },
-            &[&wish, &plain(&library.0), &library.1],
-        );
+        if !quiet {
+            say(cx, text!("pip-collects", wish, plain(&library.0), library.1));
+        }
         new.push(library);
     }
-    let prefix = match words.option("--prefix") {
+    let prefix = match words.value("--prefix") {
         Some(folder) => whole(cx, folder),
         None if words.has("--user") => users_prefix(cx),
         None => prefix(cx),
     };
-    let site =
-        words.option("-t --target").map_or_else(|| site(&prefix, version), |it| whole(cx, it));
+    let site = words.value("-t").map_or_else(|| site(&prefix, version), |it| whole(cx, it));
     for (name, number) in &new {
         if words.operand(0) == "wheel" {
-            let folder = words.option("-w --wheel-dir").unwrap_or(".");
+            let folder = words.value("-w").unwrap_or(".");
             save(cx, &format!("{folder}/{}-{number}-py3-none-any.whl", plain(name)), "");
             continue;
         }
         for (_, old) in present.iter().filter(|old| old.0 == *name) {
             let _gone = cx.files.remove_all(&format!("{site}/{name}-{old}.dist-info"), cx.now);
         }
-        let row = row(name).unwrap_or_default();
-        let module =
-            row.iter().find_map(|it| it.strip_prefix('=')).map_or_else(|| plain(name), Into::into);
+        let known = known(name);
+        let module = known.and_then(|it| it.module).map_or_else(|| plain(name), Into::into);
         save(cx, &format!("{site}/{module}/__init__.py"), "");
         save(cx, &format!("{site}/{name}-{number}.dist-info/METADATA"), &format!("Name: {name}\n"));
-        for program in row.iter().filter_map(|it| it.strip_prefix('!')) {
+        for program in known.iter().flat_map(|it| it.programs) {
             put(cx.files, &format!("{prefix}/bin/{program}"), &format!("lang {program} {number}"));
         }
     }
@@ -194,5 +191,9 @@ fn add(cx: &mut Cx<'_>, version: &str, words: &Words<'_>, present: &[Library]) -
     let both: Vec<_> =
         sorted(new).iter().map(|(name, number)| format!("{name}-{number}")).collect();
     let tells = !quiet && !names.is_empty() && words.operand(0) == "install";
-    end(cx, if tells { "pip installed" } else { "nothing" }, &[&names.join(", "), &both.join(" ")])
+    if tells {
+        end(cx, text!("pip-installed", names.join(", "), both.join(" ")))
+    } else {
+        exit(cx, 0)
+    }
 }

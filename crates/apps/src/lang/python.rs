@@ -2,13 +2,14 @@
 
 use super::read::{Address, Language::Python, has};
 use super::running::Running;
-use super::words::{Words, end, not_modelled, say, text};
-use super::{Started, exists, minor, pip, save, version_of, whole};
+use super::texts::{contents, end, end_as, exit, not_modelled, say};
+use super::{Started, command_line, exists, minor, pip, save, version_of, whole};
 use crate::program::{Cx, put};
+use os::{options, text};
 
 pub(super) fn python(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
-    let words = Words::new(args, "-W -X");
-    let options = args.get(..args.len() - words.rest.len()).unwrap_or_default();
+    let words = command_line(args, options! { "-W": Value, "-X": Value });
+    let options = args.get(..args.len() - words.tail.len()).unwrap_or_default();
     let is =
         |letter| options.last().is_some_and(|it| !it.starts_with("--") && it.ends_with(letter));
     let (first, args) = (words.operand(0), words.behind());
@@ -24,7 +25,7 @@ pub(super) fn python(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started
     if first.is_empty() || first == "-" {
         Some(Running::of_input(Python, version))
     } else if !cx.files.exists(&path) {
-        end(cx, "python lacks file", &[&cx.argv.first()?.clone(), &path])
+        end(cx, text!("python-lacks-file", cx.argv.first()?.clone(), path))
     } else if first.ends_with("manage.py") {
         django(cx, version, args)
     } else {
@@ -33,16 +34,16 @@ pub(super) fn python(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started
 }
 
 fn module(cx: &mut Cx<'_>, version: &str, name: &str, args: &[String]) -> Started {
-    let words = Words::new(args, "-b --bind -d --directory");
+    let words = command_line(args, options! { "-b" "--bind": Value, "-d" "--directory": Value });
     let file = [".py", "/__main__.py"].map(|end| whole(cx, &(name.replace('.', "/") + end)));
     match name {
         "pip" => pip::pip(cx, version, args),
         "http.server" | "SimpleHTTPServer" => {
             let mut address = Address::parse(words.operand(0));
-            address.host = words.option("-b --bind").map(str::to_owned);
+            address.host = words.value("-b").map(str::to_owned);
             let mut server =
                 Running::of_file(Python, version, "", &[]).serving("http.server", &address);
-            server.root = whole(cx, words.option("-d --directory").unwrap_or("."));
+            server.root = whole(cx, words.value("-d").unwrap_or("."));
             Some(server)
         }
         "venv" if !words.operand(0).is_empty() => {
@@ -56,34 +57,38 @@ fn module(cx: &mut Cx<'_>, version: &str, name: &str, args: &[String]) -> Starte
                     &format!("lang {program} {version}"),
                 );
             }
-            save(cx, &format!("{folder}/bin/activate"), &text("activate", &[&folder])?);
+            save(cx, &format!("{folder}/bin/activate"), &contents("", text!("activate", folder))?);
             save(cx, &format!("{folder}/pyvenv.cfg"), &format!("version = {}\n", minor(version)));
-            end(cx, "nothing", &[])
+            exit(cx, 0)
         }
         _ if let Some(path) = file.iter().find(|path| cx.files.exists(path)) => {
             Some(Running::of_file(Python, version, path, args))
         }
         _ if !pip::has_module(cx, version, name.split('.').next()?) => {
-            end(cx, "python lacks module", &[name])
+            end(cx, text!("python-lacks-module", name))
         }
         _ if has("flask gunicorn uvicorn fastapi", name) => server(cx, name, args),
-        _ => end(cx, "passed over", &[name]),
+        _ => end(cx, text!("passed-over", name)),
     }
 }
 
 /// `manage.py`: the project is not read.
 fn django(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
-    let words = Words::new(args, "");
+    let words = command_line(args, &[]);
     if !pip::has_module(cx, version, "django") {
         say(
             cx,
-            "python raises",
-            &["manage.py", "11", "ModuleNotFoundError: No module named 'django'"],
+            text!(
+                "python-raises",
+                "manage.py",
+                "11",
+                "ModuleNotFoundError: No module named 'django'"
+            ),
         );
-        return end(cx, "failure", &[]);
+        return exit(cx, 1);
     }
     if words.operand(0) != "runserver" {
-        return end(cx, "passed over", &[&format!("manage.py {}", words.operand(0))]);
+        return end(cx, text!("passed-over", format!("manage.py {}", words.operand(0))));
     }
     Some(
         Running::of_file(Python, version, "", &[])
@@ -93,20 +98,25 @@ fn django(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
 
 /// The app is not read.
 pub(super) fn streamlit(args: &[String]) -> Started {
-    let port = Words::new(args, "--server.port").option("--server.port").unwrap_or("");
+    let words = command_line(args, options! { "--server.port": Value });
+    let port = words.value("--server.port").unwrap_or("");
     Some(Running::default().serving("streamlit", &Address::parse(port)))
 }
 
 pub(super) fn server(cx: &mut Cx<'_>, name: &str, args: &[String]) -> Started {
-    let valued = "-A --app -h --host -p --port -b --bind -w --workers -k --worker-class -t \
-        --timeout --threads --log-level --log-file --access-logfile --error-logfile --keep-alive \
-        --chdir -c --config --app-dir";
-    let words = Words::new(args, valued);
+    let options = options! {
+        "-A" "--app": Value, "-h" "--host": Value, "-p" "--port": Value, "-b" "--bind": Value,
+        "-w" "--workers": Value, "-k" "--worker-class": Value, "-t" "--timeout": Value,
+        "--threads": Value, "--log-level": Value, "--log-file": Value, "--access-logfile": Value,
+        "--error-logfile": Value, "--keep-alive": Value, "--chdir" "--app-dir": Value,
+        "-c" "--config": Value,
+    };
+    let words = command_line(args, options);
     let Some(version) = version_of(cx, "python3") else {
-        return end(cx, "lacks interpreter", &["python"]);
+        return end(cx, text!("lacks-interpreter", "python"));
     };
     let setting = |names, variable| {
-        let value = words.option(names).unwrap_or_else(|| cx.env(variable));
+        let value = words.value(names).unwrap_or_else(|| cx.env(variable));
         Some(value.to_owned()).filter(|value| !value.is_empty())
     };
     let usual = |files: &str| files.split(' ').find(|file| exists(cx, file)).map(str::to_owned);
@@ -114,7 +124,7 @@ pub(super) fn server(cx: &mut Cx<'_>, name: &str, args: &[String]) -> Started {
     match name {
         "gunicorn" => {
             let port = setting("", "PORT").map(|port| format!("0.0.0.0:{port}"));
-            let bind = setting("-b --bind", "").or(port).unwrap_or_default();
+            let bind = setting("-b", "").or(port).unwrap_or_default();
             address = Address::parse(&if bind.starts_with(':') {
                 format!("0.0.0.0{bind}")
             } else {
@@ -122,10 +132,9 @@ pub(super) fn server(cx: &mut Cx<'_>, name: &str, args: &[String]) -> Started {
             });
         }
         "flask" if words.operand(0) == "run" => {
-            app = setting("-A --app", "FLASK_APP").or_else(|| usual("wsgi.py app.py app"));
-            address.host = setting("-h --host", "FLASK_RUN_HOST");
-            address.port =
-                setting("-p --port", "FLASK_RUN_PORT").and_then(|port| port.parse().ok());
+            app = setting("-A", "FLASK_APP").or_else(|| usual("wsgi.py app.py app"));
+            address.host = setting("-h", "FLASK_RUN_HOST");
+            address.port = setting("-p", "FLASK_RUN_PORT").and_then(|port| port.parse().ok());
         }
         "flask" => return not_modelled(cx),
         _ => {
@@ -146,16 +155,15 @@ pub(super) fn server(cx: &mut Cx<'_>, name: &str, args: &[String]) -> Started {
     let debugs = words.has("--debug")
         || cx.env("FLASK_ENV") == "development"
         || has("1 true True", cx.env("FLASK_DEBUG"));
-    let is_asgi = name == "fastapi"
-        || words.option("-k --worker-class").is_some_and(|it| it.contains("uvicorn"));
+    let is_asgi = name == "fastapi" || words.value("-k").is_some_and(|it| it.contains("uvicorn"));
     let framework = if is_asgi { "uvicorn" } else { name };
-    let Some(app) = app else { return end(cx, &format!("{framework} lacks name"), &[]) };
+    let Some(app) = app else { return end_as(cx, framework, text!("lacks-name", "")) };
     let module = app.split(':').next()?.trim_end_matches(".py");
-    let folder = whole(cx, words.option("--chdir --app-dir").unwrap_or("."));
+    let folder = whole(cx, words.value("--chdir").unwrap_or("."));
     let dotted = if module.contains('/') { module.to_owned() } else { module.replace('.', "/") };
     let paths = [".py", "/__init__.py"].map(|end| os::absolute(&folder, &format!("{dotted}{end}")));
     let Some(path) = paths.iter().find(|path| cx.files.exists(path)) else {
-        return end(cx, &format!("{framework} lacks app"), &[module]);
+        return end_as(cx, framework, text!("lacks-app", module));
     };
     let mut server = Running::of_file(Python, &version, path, &[]).serving(framework, &address);
     server.script.imported = true;

@@ -5,14 +5,19 @@
 
 use super::read::{self, has};
 use super::read::{Address, Journal, Language, Listens, Question, Reader, Script, Stop, Variables};
-use super::words::{end, say, table};
+use super::texts::{TEXTS, end, end_as, say, say_as};
 use super::{own_address, pages};
 use crate::program::Cx;
 use crate::web::effort;
 use crate::{Input, Reaction};
 use api::Timestamp;
 use os::net::{HttpOutcome, HttpRequest, HttpResponse, NetRequest};
+use os::text;
 use serde::{Deserialize, Serialize};
+
+/// The servers that end in order at a signal.
+const ORDERLY: &[&str] =
+    &["gunicorn", "uvicorn", "serve", "http-server", "apache", "fpm", "sinatra", "aspnet"];
 
 /// Requests that wait at once.
 const JOBS: usize = 64;
@@ -128,7 +133,7 @@ impl Running {
     }
 
     pub(super) fn signal(&self, number: i32) -> Option<Reaction> {
-        let orderly = self.handles_term || has(table("servers that end in order"), &self.framework);
+        let orderly = self.handles_term || ORDERLY.contains(&self.framework.as_str());
         Some(Reaction::Ends(match (number, self.script.language) {
             (28, _) if self.framework == "apache" => 0,
             (2 | 3 | 15, _) if orderly => 0,
@@ -144,7 +149,7 @@ impl Running {
 
     pub(super) fn resume(&mut self, cx: &mut Cx<'_>, input: Input) {
         match input {
-            Input::Start if self.reads_input && cx.place.tty => say(cx, "no prompt", &[]),
+            Input::Start if self.reads_input && cx.place.tty => say(cx, text!("no-prompt")),
             // without a standard input only a shell's pipe can bring a source
             Input::Start if self.reads_input && !cx.place.stdin => cx.sleep(PIPE_US),
             Input::Timer if self.reads_input && self.script.text.is_none() => cx.exit(0),
@@ -153,7 +158,7 @@ impl Running {
             Input::Stdin(bytes) if self.reads_input && !cx.place.tty => {
                 let source = self.script.text.get_or_insert_default();
                 if source.len() + bytes.len() > read::LONGEST {
-                    end(cx, "not run", &["<stdin>", "1"]);
+                    end(cx, text!("not-run", "<stdin>", "1"));
                 } else {
                     source.push_str(&String::from_utf8_lossy(&bytes));
                 }
@@ -220,7 +225,7 @@ impl Running {
         let changed = self.watched.iter().find(|(path, then)| modified(cx, path) != *then);
         let Some((path, _)) = changed.filter(|_| !self.watcher.is_empty()) else { return false };
         let script = self.script.path.trim_start_matches(&format!("{}/", cx.place.cwd));
-        say(cx, &format!("{} reloads", self.watcher), &[path, script]);
+        say_as(cx, &self.watcher, text!("reloads", path, script));
         self.drop_jobs(cx);
         self.kept.clear();
         if self.watcher == "nodemon" {
@@ -328,22 +333,21 @@ impl Running {
                 // any call of a page of PHP may print
                 reply.is_unknown |= !has_source && reader.unread().is_some();
                 if let Err(Stop::Raise(error)) = result {
-                    self.complain(reader.cx, &[&file, &line, &error]);
+                    self.complain(reader.cx, [&file, &line, &error]);
                     reply = read::Reply { status: Some(500), ..read::Reply::default() };
                 }
                 let response = pages::of_reply(reader.cx, self, (request, &path), reply);
                 self.respond(reader.cx, (*number, request), response);
             }
             (Err(Stop::Raise(error)), _) => {
-                self.complain(reader.cx, &[&file, &line, &error]);
-                let failure = format!("{} fails", self.framework);
-                if table(&failure).is_empty() || self.is_listening {
+                self.complain(reader.cx, [&file, &line, &error]);
+                if TEXTS.variant("fails", &[&self.framework]).is_none() || self.is_listening {
                     self.finish(
                         reader.cx,
                         if self.script.language == Language::Go { 2 } else { 1 },
                     );
                 } else {
-                    end(reader.cx, &failure, &[]);
+                    end_as(reader.cx, &self.framework, text!("fails"));
                 }
             }
             (result, cause) => {
@@ -397,50 +401,41 @@ impl Running {
         if let Some((file, line)) = reader.unread().or(unread).filter(|_| !waits || reader.loops())
             && !std::mem::replace(&mut self.has_noted, true)
         {
-            say(reader.cx, "not run", &[&file, &line]);
+            say(reader.cx, text!("not-run", file, line));
         }
     }
 
     fn listen(&mut self, cx: &mut Cx<'_>) {
         self.is_listening = true;
-        let (port, own) = (self.port.to_string(), own_address(cx));
+        let (port, own) = (self.port, own_address(cx));
         let date = os::date::Civil::at(cx.now).format("%F %T");
         let debug = if self.watcher == "flask" { "on" } else { "off" };
-        let values = [
-            &self.host,
-            &port,
-            read::stem(&self.script.path),
-            debug,
-            &own,
-            &date,
-            &self.script.version,
-        ];
-        let is_open = self.host == "0.0.0.0";
-        for (part, wanted) in [
-            ("starts", true),
-            ("is open", is_open),
-            ("is inner", !is_open),
-            ("debugs", debug == "on"),
-        ] {
-            if wanted {
-                say(cx, &format!("{} {part}", self.framework), &values);
-            }
+        let (host, module, version) =
+            (&self.host, read::stem(&self.script.path), &self.script.version);
+        let place = match host.as_str() {
+            "0.0.0.0" => text!("is-open", host, port, module, debug, own),
+            _ => text!("is-inner", host, port),
+        };
+        say_as(cx, &self.framework, text!("starts", host, port, module, debug, own, date, version));
+        say_as(cx, &self.framework, place);
+        if debug == "on" {
+            say_as(cx, &self.framework, text!("debugs"));
         }
     }
 
     /// Prints an exception: file, line and text.
-    fn complain(&self, cx: &mut Cx<'_>, values: &[&str]) {
-        let name = match self.script.language {
-            Language::Python => "python raises",
-            Language::Node => "node raises",
+    fn complain(&self, cx: &mut Cx<'_>, [file, line, error]: [&str; 3]) {
+        let text = match self.script.language {
+            Language::Python => text!("python-raises", file, line, error),
+            Language::Node => text!("node-raises", file, line, error),
             Language::Php
             | Language::Ruby
             | Language::Go
             | Language::Java
             | Language::Sharp
-            | Language::C => "raises",
+            | Language::C => text!("raises", file, line, error),
         };
-        say(cx, name, values);
+        say(cx, text);
     }
 
     /// Closes the connections of the requests that wait.
@@ -456,7 +451,7 @@ impl Running {
         self.is_listening = false;
         self.drop_jobs(cx);
         if self.watcher == "nodemon" {
-            say(cx, if status == 0 { "nodemon waits" } else { "nodemon crashed" }, &[]);
+            say(cx, if status == 0 { text!("nodemon-waits") } else { text!("nodemon-crashed") });
             self.jobs.push(Job::after(Cause::Watch, cx.now, WATCH_US));
         } else {
             cx.exit(status);

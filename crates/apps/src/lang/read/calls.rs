@@ -307,7 +307,7 @@ impl Reader<'_, '_> {
     }
 
     fn file_error(&self, file: &str, why: &str) -> Stop {
-        let (is_missing, small) = (why.starts_with("No such"), why.to_ascii_lowercase());
+        let (is_missing, small) = (why == os::Errno::NoEnt.text(), why.to_ascii_lowercase());
         Stop::Raise(match self.language {
             Python if is_missing => format!("FileNotFoundError: [Errno 2] {why}: '{file}'"),
             Python => format!("OSError: {why}: '{file}'"),
