@@ -2,10 +2,16 @@
 
 use super::job::{Done, Installed, Job, Stop, bare, names};
 use os::date::Civil;
+use os::getopt::Opt;
+use os::options;
 
 const INDEX: &str = "/var/cache/apk/APKINDEX.tar.gz";
 
-pub(super) const VALUED: &str = "-t --virtual -X --repository -p --root --arch --cache-dir";
+pub(super) const OPTIONS: &[Opt] = options! {
+    "-t" "--virtual": Value, "-X" "--repository": Value, "-p" "--root": Value, "--arch": Value,
+    "--cache-dir": Value, "-V" "--version", "-e" "--installed", "-v" "--verbose", "-q" "--quiet",
+    "-U" "--update" "--update-cache", "-s" "--simulate",
+};
 
 pub(super) fn run(job: &mut Job<'_>) -> Done {
     let verb = job.verb();
@@ -15,7 +21,7 @@ pub(super) fn run(job: &mut Job<'_>) -> Done {
         return job.fail(99, format!("ERROR: Failed to open apk database: {why}"));
     }
     match verb {
-        "" if job.has('V', "version") => job.say("apk-tools 2.14.0, compiled for x86_64."),
+        "" if job.has("-V") => job.say("apk-tools 2.14.0, compiled for x86_64."),
         "" => return job.fail(1, "usage: apk [<OPTIONS>...] COMMAND [<ARGUMENTS>...]"),
         "add" => return add(job),
         "del" => return del(job),
@@ -27,7 +33,7 @@ pub(super) fn run(job: &mut Job<'_>) -> Done {
             fetch(job, false);
             sum_up(job);
         }
-        "info" | "list" if job.has('e', "installed") && !job.words.is_empty() => {
+        "info" | "list" if job.has("-e") && !job.words.is_empty() => {
             let found: Vec<_> = job.installed().into_iter().filter(|it| job.is_named(it)).collect();
             found.iter().for_each(|name| job.say(name));
             if found.len() < job.words.len() {
@@ -39,7 +45,7 @@ pub(super) fn run(job: &mut Job<'_>) -> Done {
                 let full = format!("{name}-{}", job.version(&name));
                 match verb {
                     "list" => job.say(format!("{full} x86_64 {{{name}}} [installed]")),
-                    _ => job.say(if job.has('v', "verbose") { full } else { name }),
+                    _ => job.say(if job.has("-v") { full } else { name }),
                 }
             }
         }
@@ -63,15 +69,15 @@ pub(super) fn run(job: &mut Job<'_>) -> Done {
 
 /// A line that `-q` keeps back.
 fn tell(job: &mut Job<'_>, line: &str) {
-    if !job.has('q', "quiet") {
+    if !job.has("-q") {
         job.say(line);
     }
 }
 
 /// Fetches the lists of packages, unless they are in the cache.
 fn fetch(job: &mut Job<'_>, is_update: bool) {
-    let no_cache = job.has('\0', "no-cache");
-    if is_update || no_cache || job.has('U', "update update-cache") || !job.files.exists(INDEX) {
+    let no_cache = job.has("--no-cache");
+    if is_update || no_cache || job.has("-U") || !job.files.exists(INDEX) {
         for line in job.text("/etc/apk/repositories").lines().take(20) {
             if let Some(url) = line.split(' ').find(|word| word.starts_with("http")) {
                 tell(job, &format!("fetch {url}/x86_64/APKINDEX.tar.gz"));
@@ -112,16 +118,14 @@ fn add(job: &mut Job<'_>) -> Done {
         }
         return Err(Stop::Status(i32::try_from(unknown.len().min(99)).unwrap_or(1)));
     }
-    let mut behind = job.options.iter().skip_while(|word| !matches!(**word, "-t" | "--virtual"));
-    let joined = job.options.iter().find_map(|word| word.strip_prefix("--virtual="));
-    let holder = behind.nth(1).copied().or(joined).unwrap_or_default();
+    let holder = job.options.value("-t").unwrap_or_default();
     let holder = holder.split_whitespace().next().unwrap_or_default();
     let mut plan = job.plan(holder);
     if !holder.is_empty() && !job.installed().iter().any(|name| name == holder) {
         plan.push(Installed::holder(holder));
     }
     steps(job, "Installing", &names(&plan));
-    if !job.has('s', "simulate") {
+    if !job.has("-s") {
         job.install(plan, holder);
     }
     sum_up(job);

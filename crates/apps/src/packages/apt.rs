@@ -2,10 +2,18 @@
 
 use super::job::{Done, Job, Stop, bare, names};
 use crate::program::write;
+use os::getopt::Opt;
+use os::options;
 
 const LISTS: &str = "/var/lib/apt/lists";
 
-pub(super) const VALUED: &str = "-o --option -t --target-release -c --config-file";
+pub(super) const OPTIONS: &[Opt] = options! {
+    "-o" "--option": Value, "-t" "--target-release": Value, "-c" "--config-file": Value,
+    "-v" "--version", "-y" "--yes" "--assume-yes", "-s" "--simulate" "--dry-run",
+    "--auto-remove" "--autoremove", "--upgradable" "--upgradeable", "-q", "-f", "-d", "-m", "-u",
+    "-V", "-b", "-h", "-a",
+};
+pub(super) const DPKG_OPTIONS: &[Opt] = options! { "-l" "--list", "-s" "--status" };
 
 /// Beginnings of apt's long options.
 const LONG: &str = "no- allow- fix- assume- install only- auto force- ignore- show- download- \
@@ -28,7 +36,7 @@ pub(super) fn run(job: &mut Job<'_>) -> Done {
     match job.verb() {
         "" | "help" => {
             job.say("apt 2.6.1 (amd64)");
-            if !job.has('v', "version") {
+            if !job.has("-v") {
                 job.say(format!("Usage: {} [options] command", job.program));
                 return Err(Stop::Status(1));
             }
@@ -36,7 +44,7 @@ pub(super) fn run(job: &mut Job<'_>) -> Done {
         }
         "update" => update(job),
         "install" | "reinstall" => install(job),
-        "remove" | "purge" => remove(job, job.has('\0', "auto-remove autoremove")),
+        "remove" | "purge" => remove(job, job.has("--auto-remove")),
         "autoremove" | "autopurge" => remove(job, true),
         "upgrade" | "dist-upgrade" | "full-upgrade" => {
             begin(job)?;
@@ -56,26 +64,23 @@ pub(super) fn run(job: &mut Job<'_>) -> Done {
 
 fn check_options(job: &mut Job<'_>) -> Done {
     let rest = "is not understood in combination with the other options";
-    for word in job.options.clone() {
-        if let Some(name) = word.strip_prefix("--") {
-            if !name.is_empty() && !LONG.split(' ').any(|start| name.starts_with(start)) {
-                return job.fail(FAILED, format!("E: Command line option {word} {rest}"));
-            }
-        } else if let Some(letters) = word.strip_prefix('-')
-            && let Some(letter) = (letters.chars().take_while(|c| !"otc=".contains(*c)))
-                .find(|c| !"yqfsdmuVvbha012".contains(*c))
-        {
-            let text = format!("E: Command line option '{letter}' [from {word}] {rest}.");
-            return job.fail(FAILED, text);
-        }
+    for option in job.options.given.iter().filter(|it| it.takes().is_none()) {
+        let word = &option.word;
+        let text = match (word.starts_with("--"), option.key()) {
+            (true, name) if LONG.split(' ').any(|start| name.starts_with(start)) => continue,
+            // a level, as in `-q=2`
+            (false, "=" | "0" | "1" | "2") => continue,
+            (true, _) => format!("E: Command line option {word} {rest}"),
+            (false, letter) => format!("E: Command line option '{letter}' [from {word}] {rest}."),
+        };
+        return job.fail(FAILED, text);
     }
     Ok(())
 }
 
 /// `-qq`: apt prints nothing of its own, and takes the answer for yes.
 fn is_silent(job: &Job<'_>) -> bool {
-    let short = job.options.iter().filter(|word| word.starts_with('-') && !word.starts_with("--"));
-    short.map(|word| word.matches(['q', '2']).count()).sum::<usize>() > 1
+    job.options.given.iter().filter(|it| it.is("-q") || it.is("-2")).count() > 1
 }
 
 fn tell(job: &mut Job<'_>, line: &str) {
@@ -178,7 +183,7 @@ fn count(job: &mut Job<'_>, new: usize, gone: usize) {
 }
 
 fn confirm(job: &mut Job<'_>) -> Done {
-    if job.has('y', "yes assume-yes") || is_silent(job) {
+    if job.has("-y") || is_silent(job) {
         return Ok(());
     }
     job.confirm("Do you want to continue? [Y/n] ", "Abort.")
@@ -211,7 +216,7 @@ fn install(job: &mut Job<'_>) -> Done {
     listing(job, "additional packages will be installed", &more);
     listing(job, "NEW packages will be installed", &new);
     count(job, new.len(), 0);
-    if new.is_empty() || job.has('s', "simulate dry-run") {
+    if new.is_empty() || job.has("-s") {
         return Ok(());
     }
     // archives are about a third of what they hold
@@ -272,13 +277,13 @@ fn describe(job: &mut Job<'_>, verb: &str) {
     let mut names: Vec<String> = job.words.iter().map(|word| (*word).to_owned()).collect();
     if verb == "list" {
         progress(job, "Listing");
-        if names.is_empty() && !job.has('\0', "upgradable upgradeable") {
+        if names.is_empty() && !job.has("--upgradable") {
             names.clone_from(&installed);
         }
     }
     for name in names {
         let (version, there) = (job.version(&name), installed.contains(&name));
-        if !(there || has_lists(job) && job.find(&name).is_some() && !job.has('\0', "installed")) {
+        if !(there || has_lists(job) && job.find(&name).is_some() && !job.has("--installed")) {
             continue;
         }
         job.say(match verb {
@@ -294,13 +299,13 @@ fn describe(job: &mut Job<'_>, verb: &str) {
 }
 
 pub(super) fn dpkg(job: &mut Job<'_>) -> Done {
-    if job.has('\0', "print-architecture") {
+    if job.has("--print-architecture") {
         job.say("amd64");
         return Ok(());
     }
-    let (list, status) = (job.has('l', "list"), job.has('s', "status"));
+    let (list, status) = (job.has("-l"), job.has("-s"));
     if !list && !status {
-        return job.not_modelled(job.options.first().copied().unwrap_or_default());
+        return job.not_modelled(job.first_option());
     }
     let mut shown = job.installed();
     shown.retain(|name| job.words.is_empty() || job.is_named(name));

@@ -1,8 +1,14 @@
 //! `dnf`, `yum`, `microdnf` and `rpm` of Fedora and its relatives, all in the words of dnf 4.
 
 use super::job::{Done, Job, Stop, names};
+use os::getopt::Opt;
+use os::options;
 
-pub(super) const VALUED: &str = "--setopt --enablerepo --disablerepo --releasever --add-repo -x";
+pub(super) const OPTIONS: &[Opt] = options! {
+    "--setopt": Value, "--enablerepo": Value, "--disablerepo": Value, "--releasever": Value,
+    "--add-repo": Value, "-x": Value, "-q" "--quiet", "-y" "--assumeyes",
+};
+pub(super) const RPM_OPTIONS: &[Opt] = options! { "-q" "--query", "-a" "--all" };
 
 /// The words of dnf's commands that are left out.
 const OTHERS: &str = "info search provides repolist history group groupinstall module \
@@ -23,7 +29,7 @@ pub(super) fn run(job: &mut Job<'_>) -> Done {
         None => {}
     }
     match verb {
-        "" if job.has('\0', "version") => job.say("4.14.0"),
+        "" if job.has("--version") => job.say("4.14.0"),
         "" => return job.fail(1, format!("usage: {} [options] COMMAND", job.program)),
         "install" | "reinstall" => return install(job),
         "remove" | "erase" | "autoremove" => {
@@ -56,7 +62,7 @@ pub(super) fn run(job: &mut Job<'_>) -> Done {
 }
 
 fn tell(job: &mut Job<'_>, line: &str) {
-    if !job.has('q', "quiet") {
+    if !job.has("-q") {
         job.say(line);
     }
 }
@@ -103,7 +109,7 @@ fn transaction(job: &mut Job<'_>, words: [&str; 4], names: &[String]) -> Done {
     }
     let (count, plural) = (names.len(), if names.len() == 1 { "" } else { "s" });
     tell(job, &format!("\nTransaction Summary\n{rule}\n{summary}  {count} Package{plural}\n"));
-    if !job.has('y', "assumeyes") {
+    if !job.has("-y") {
         job.confirm("Is this ok [y/N]: ", "Operation aborted.")?;
     }
     tell(job, "Running transaction");
@@ -116,11 +122,11 @@ fn transaction(job: &mut Job<'_>, words: [&str; 4], names: &[String]) -> Done {
 }
 
 pub(super) fn rpm(job: &mut Job<'_>) -> Done {
-    if !job.has('q', "query") {
-        return job.not_modelled(job.options.first().copied().unwrap_or_default());
+    if !job.has("-q") {
+        return job.not_modelled(job.first_option());
     }
     let (installed, mut result) = (job.installed(), Ok(()));
-    for name in installed.iter().filter(|_| job.has('a', "all")).collect::<Vec<_>>() {
+    for name in installed.iter().filter(|_| job.has("-a")).collect::<Vec<_>>() {
         job.say(full_name(job, name));
     }
     for word in job.words.clone() {

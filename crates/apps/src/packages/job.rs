@@ -3,12 +3,13 @@
 //! The list is a file of the container, so builds and commits keep it. A line holds a package's
 //! name, the package that pulled it in (or `-`), and its files.
 
-use super::table::{self, APK, APT, Family, Package};
+use super::table::{self, Family, Package};
 use crate::Step;
 use crate::program::write;
 use api::Timestamp;
 use os::FileTree;
 use os::files::{Entry, Node};
+use os::getopt::Args;
 
 /// Words of one command. Each is looked for in the whole table.
 pub(super) const MOST_WORDS: usize = 500;
@@ -41,32 +42,19 @@ pub(super) struct Job<'a> {
     /// The answer to its question.
     pub(super) answer: Option<bool>,
     /// Its options, and its other words.
-    pub(super) options: Vec<&'a str>,
+    pub(super) options: &'a Args,
     pub(super) words: Vec<&'a str>,
     pub(super) steps: Vec<Step>,
 }
 
 impl<'a> Job<'a> {
-    /// Sorts the arguments. The word behind an option of `valued` stays behind it.
-    pub(super) fn read(&mut self, args: &'a [String], valued: &str) {
-        let mut args = args.iter().map(String::as_str);
-        while let Some(word) = args.next() {
-            if word.starts_with('-') {
-                self.options.push(word);
-                let takes = valued.split(' ').any(|option| option == word);
-                self.options.extend(args.by_ref().take(takes.into()));
-            } else {
-                self.words.push(word);
-            }
-        }
+    pub(super) fn has(&self, option: &str) -> bool {
+        self.options.has(option)
     }
 
-    /// Whether one of these long options is given, or the letter among short ones.
-    pub(super) fn has(&self, letter: char, long: &str) -> bool {
-        self.options.iter().any(|word| match word.strip_prefix("--") {
-            Some(name) => long.split(' ').any(|it| it == name),
-            None => word.starts_with('-') && word.contains(letter),
-        })
+    /// Its first option as it was typed; empty if there is none.
+    pub(super) fn first_option(&self) -> &'a str {
+        self.options.given.first().map_or("", |it| &it.word)
     }
 
     /// Takes the first word.
@@ -126,9 +114,9 @@ impl<'a> Job<'a> {
 
     const fn list_file(&self) -> &'static str {
         match self.family {
-            APK => "/lib/apk/db/installed",
-            APT => "/var/lib/dpkg/status",
-            _ => "/var/lib/rpm/Packages",
+            Family::Apk => "/lib/apk/db/installed",
+            Family::Apt => "/var/lib/dpkg/status",
+            Family::Dnf => "/var/lib/rpm/Packages",
         }
     }
 
@@ -165,7 +153,7 @@ impl<'a> Job<'a> {
 
     /// A package's version as its distribution writes it.
     pub(super) fn version(&self, name: &str) -> String {
-        let ending = if self.family == APK { "r0" } else { "1" };
+        let ending = if self.family == Family::Apk { "r0" } else { "1" };
         self.find(name).map_or_else(|| "0".to_owned(), |it| format!("{}-{ending}", it.version()))
     }
 

@@ -27,8 +27,9 @@ use super::{Input, Place, Step};
 use api::Timestamp;
 use job::{Job, MOST_WORDS, Stop};
 use os::FileTree;
+use os::getopt::Args;
 use serde::{Deserialize, Serialize};
-use table::{APK, APT, DNF, Package};
+use table::{Family, Package};
 
 /// A program without a terminal waits so long for a pipe's first bytes, microseconds.
 const PIPE_US: u64 = 100_000;
@@ -93,7 +94,8 @@ impl Packages {
                 None => Stop::Asks,
             },
             (program, _) => {
-                let mut job = Job::new(program, cx.files, cx.now);
+                let line = command_line(program, args);
+                let mut job = Job::new(program, &line, cx.files, cx.now);
                 job.root = matches!(cx.place.user.split(':').next(), Some("" | "0" | "root"));
                 job.tty = cx.place.tty;
                 // Enter alone is yes for apt
@@ -136,13 +138,32 @@ impl Program for Packages {
     }
 }
 
-fn manage<'a>(job: &mut Job<'a>, args: &'a [String]) -> Stop {
-    let (valued, run): (_, fn(&mut Job<'_>) -> job::Done) = match (job.program, job.family) {
-        ("dpkg", _) => ("", apt::dpkg),
-        ("rpm", _) => ("", dnf::rpm),
-        (_, APK) => (apk::VALUED, apk::run),
-        (_, APT) => (apt::VALUED, apt::run),
-        _ => (dnf::VALUED, dnf::run),
+fn family(program: &str) -> Family {
+    match program {
+        "apk" => Family::Apk,
+        "dnf" | "yum" | "microdnf" | "rpm" => Family::Dnf,
+        _ => Family::Apt,
+    }
+}
+
+fn command_line(program: &str, args: &[String]) -> Args {
+    let options = match (program, family(program)) {
+        ("dpkg", _) => apt::DPKG_OPTIONS,
+        ("rpm", _) => dnf::RPM_OPTIONS,
+        (_, Family::Apk) => apk::OPTIONS,
+        (_, Family::Apt) => apt::OPTIONS,
+        (_, Family::Dnf) => dnf::OPTIONS,
+    };
+    Args::new(args, options)
+}
+
+fn manage(job: &mut Job<'_>, args: &[String]) -> Stop {
+    let run = match (job.program, job.family) {
+        ("dpkg", _) => apt::dpkg,
+        ("rpm", _) => dnf::rpm,
+        (_, Family::Apk) => apk::run,
+        (_, Family::Apt) => apt::run,
+        (_, Family::Dnf) => dnf::run,
     };
     let done = if args.len() > MOST_WORDS {
         job.fail(
@@ -150,7 +171,6 @@ fn manage<'a>(job: &mut Job<'a>, args: &'a [String]) -> Stop {
             api::not_modelled(&format!("{} com mais de {MOST_WORDS} palavras", job.program)),
         )
     } else {
-        job.read(args, valued);
         run(job)
     };
     done.err().unwrap_or(Stop::Status(0))
@@ -158,16 +178,11 @@ fn manage<'a>(job: &mut Job<'a>, args: &'a [String]) -> Stop {
 
 impl<'a> Job<'a> {
     /// A run by root, without a terminal.
-    fn new(program: &'a str, files: &'a mut FileTree, now: Timestamp) -> Self {
-        let family = match program {
-            "apk" => APK,
-            "dnf" | "yum" | "microdnf" | "rpm" => DNF,
-            _ => APT,
-        };
-        let (options, words, steps) = (Vec::new(), Vec::new(), Vec::new());
+    fn new(program: &'a str, options: &'a Args, files: &'a mut FileTree, now: Timestamp) -> Self {
+        let (words, steps) = (options.rest.iter().map(String::as_str).collect(), Vec::new());
         Self {
             program,
-            family,
+            family: family(program),
             files,
             now,
             root: true,
@@ -198,8 +213,10 @@ pub fn on_machine(argv: &[String], has: &dyn Fn(&str) -> bool) -> (String, Strin
     write(&mut files, "/var/lib/apt/lists/Packages", "");
     let (program, args) = argv.split_first().map_or(("", argv), |(it, args)| (it.as_str(), args));
     let mut list = String::new();
-    for package in
-        args.iter().take(MOST_WORDS).filter_map(|it| Package::find(job::bare(it), Some(APT)))
+    for package in args
+        .iter()
+        .take(MOST_WORDS)
+        .filter_map(|it| Package::find(job::bare(it), Some(Family::Apt)))
     {
         let (name, brings) = (&package.name, package.brings());
         let is_there = |word: &String| word.ends_with("says,0") || has(word);
@@ -211,7 +228,8 @@ pub fn on_machine(argv: &[String], has: &dyn Fn(&str) -> bool) -> (String, Strin
             return (String::new(), text, 100);
         }
     }
-    let mut job = Job::new(program, &mut files, Timestamp(0));
+    let line = command_line(program, args);
+    let mut job = Job::new(program, &line, &mut files, Timestamp(0));
     job.tty = true;
     let stop = if args.iter().any(|word| matches!(word.as_str(), "remove" | "purge")) {
         job.not_modelled("remove").err()

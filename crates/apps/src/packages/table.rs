@@ -7,11 +7,24 @@ use os::FileTree;
 
 const TABLE: &str = include_str!("packages.txt");
 
-/// A family of distributions, as its letter in the table.
-pub(super) type Family = char;
-pub(super) const APK: Family = 'a';
-pub(super) const APT: Family = 'd';
-pub(super) const DNF: Family = 'r';
+/// A family of distributions, by its package manager.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Family {
+    Apk,
+    Apt,
+    Dnf,
+}
+
+impl Family {
+    /// Its letter in the table.
+    const fn letter(self) -> char {
+        match self {
+            Self::Apk => 'a',
+            Self::Apt => 'd',
+            Self::Dnf => 'r',
+        }
+    }
+}
 
 /// Kilobytes of a package whose row does not tell.
 const USUAL_KILOBYTES: u64 = 340;
@@ -30,7 +43,9 @@ fn rows() -> impl Iterator<Item = &'static str> {
 /// The names in a field that a family has; without one, all.
 fn names(row: &str, at: usize, family: Option<Family>) -> impl Iterator<Item = &str> {
     field(row, at).split_whitespace().filter_map(move |word| match word.split_once(':') {
-        Some((letters, name)) => family.is_none_or(|it| letters.contains(it)).then_some(name),
+        Some((letters, name)) => {
+            family.is_none_or(|it| letters.contains(it.letter())).then_some(name)
+        }
         None => Some(word),
     })
 }
@@ -116,10 +131,12 @@ mod tests {
 
     #[test]
     fn what_a_package_needs_is_a_package() {
-        for (row, family) in rows().flat_map(|row| [APK, APT, DNF].map(|family| (row, family))) {
+        for (row, family) in rows()
+            .flat_map(|row| [Family::Apk, Family::Apt, Family::Dnf].map(|family| (row, family)))
+        {
             let offered = names(row, 0, Some(family)).next().is_some();
             for name in names(row, 3, Some(family)).filter(|_| offered) {
-                assert!(Package::find(name, Some(family)).is_some(), "{family}:{name}");
+                assert!(Package::find(name, Some(family)).is_some(), "{family:?}:{name}");
             }
         }
     }

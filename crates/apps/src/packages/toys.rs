@@ -28,11 +28,17 @@ const WHALE: &str = r#"    \
           \____\______/
 "#;
 
-/// A character, and its five rows as digits of three bits each.
-const FONT: &str = "A25755 B65656 C34443 D65556 E74647 F74644 G34553 H55755 I72227 J11152 K55655 \
-    L44447 M57755 N65555 O25552 P65644 Q25573 R65655 S34216 T72222 U55557 V55552 W55775 X55255 \
-    Y55222 Z71247 075557 126227 261247 361216 455711 574616 634757 771222 875757 975716 !22202 \
-    ?61202 .00002 ,00024 -00700 :02020";
+/// Characters with their five rows. An octal digit is a row of three dots.
+#[rustfmt::skip] // one character a line would fill a page
+const FONT: &[(char, u16)] = &[
+    ('A', 0o25755), ('B', 0o65656), ('C', 0o34443), ('D', 0o65556), ('E', 0o74647), ('F', 0o74644),
+    ('G', 0o34553), ('H', 0o55755), ('I', 0o72227), ('J', 0o11152), ('K', 0o55655), ('L', 0o44447),
+    ('M', 0o57755), ('N', 0o65555), ('O', 0o25552), ('P', 0o65644), ('Q', 0o25573), ('R', 0o65655),
+    ('S', 0o34216), ('T', 0o72222), ('U', 0o55557), ('V', 0o55552), ('W', 0o55775), ('X', 0o55255),
+    ('Y', 0o55222), ('Z', 0o71247), ('0', 0o75557), ('1', 0o26227), ('2', 0o61247), ('3', 0o61216),
+    ('4', 0o55711), ('5', 0o74616), ('6', 0o34757), ('7', 0o71222), ('8', 0o75757), ('9', 0o75716),
+    ('!', 0o22202), ('?', 0o61202), ('.', 0o00002), (',', 0o00024), ('-', 0o00700), (':', 0o02020),
+];
 
 /// What a toy prints. `None`: it has no words and waits for its `input`.
 pub(super) fn run(name: &str, about: &str, args: &[String], input: Option<&str>) -> Option<String> {
@@ -83,10 +89,10 @@ fn balloon(lines: &[Vec<char>]) -> String {
 
 fn banner(line: &[char]) -> String {
     let mut text = String::new();
-    for row in 1..=5 {
+    for row in (0..5).rev() {
         for letter in line {
-            let glyph = FONT.split(' ').find(|it| it.starts_with(letter.to_ascii_uppercase()));
-            let bits = glyph.and_then(|it| it.as_bytes().get(row).copied()).unwrap_or(0);
+            let glyph = FONT.iter().find(|it| it.0 == letter.to_ascii_uppercase());
+            let bits = glyph.map_or(0, |(_, rows)| rows >> (3 * row));
             text.extend([4, 2, 1].map(|bit| if bits & bit == 0 { "  " } else { "██" }));
             text.push(' ');
         }
