@@ -10,7 +10,9 @@
 //! **Left out:** cluster, sentinel, users, `include`, eviction, log files. Of most
 //! directives only the first word of the name is checked.
 
+mod command;
 mod keys;
+mod stored;
 mod value;
 mod words;
 
@@ -21,6 +23,7 @@ use super::run::{End, Run, all, among, or};
 use super::session::{INPUT_LIMIT, Session};
 use super::{Kind, Server, wire};
 use crate::{Input, Step};
+use command::{Command, Effect, OnKeys, OnServer, Refusal};
 use os::Errno;
 use os::net::{Headers, HttpRequest, HttpResponse, NetRequest};
 use os::text;
@@ -285,24 +288,24 @@ pub(super) fn serve(
         response.headers.set("error", &["AUTH failed: ", &why].concat());
         response.headers.set("told", "1");
     }
-    let Some(name) = words.first().map(|name| name.to_lowercase()) else { return response };
+    if words.is_empty() {
+        return response;
+    }
     let database = headers.get("database").parse().ok().filter(|it| *it < 16).unwrap_or(0);
     let is_exposed = wanted.is_empty() && server.config.get("protected-mode") == "yes";
-    let result = match (name.as_str(), &words[1..]) {
+    let is_stranger = !wanted.is_empty() && password != wanted;
+    let result = match command::find(&words) {
         _ if is_exposed && !wire::is_local(request) => Err(run.text(text!("protected"))),
-        ("auth", [given] | [_, given]) => log_in(run, wanted, given).map(|()| {
-            response.headers.set("password", given);
-            Value::ok()
-        }),
-        _ if !wanted.is_empty() && password != wanted => {
+        Err(why) => Err(refusal(run, &why, &words)),
+        Ok((command, _)) if is_stranger && command != Command::Server(OnServer::Auth) => {
             Err("NOAUTH Authentication required.".into())
         }
-        ("select", [index]) => keys::integer(index).and_then(|index| {
-            (0..16).contains(&index).then_some(()).ok_or("ERR DB index is out of range")?;
-            response.headers.set("database", &words[1]);
-            Ok(Value::ok())
-        }),
-        _ => command(server, run, database, &name, &words),
+        Ok((Command::Server(command), _)) => {
+            on_server(server, run, command, &words, &mut response.headers)
+        }
+        Ok((Command::Keys(command), effect)) => {
+            on_keys(server, run, database, (command, effect), &words)
+        }
     };
     let is_pretty = !headers.get("no-raw").is_empty();
     response.body = match result {
@@ -328,92 +331,130 @@ fn log_in(run: &Run<'_, '_>, wanted: &str, given: &str) -> Result<(), String> {
     }
 }
 
-/// A command about the server, or else one about keys.
-fn command(
+fn refusal(run: &Run<'_, '_>, why: &Refusal, words: &[String]) -> String {
+    let name = words[0].to_lowercase();
+    match why {
+        Refusal::Unknown if among(run.raw(text!("other-commands")), &name) => {
+            ["ERR ", &api::not_modelled(&name.to_uppercase())].concat()
+        }
+        Refusal::Unknown => {
+            let args: String = words[1..].iter().map(|word| ["'", word, "' "].concat()).collect();
+            format!("ERR unknown command '{}', with args beginning with: {args}", words[0])
+        }
+        Refusal::WrongNumber => format!("ERR wrong number of arguments for '{name}' command"),
+        Refusal::TooMany => ["ERR ", &api::not_modelled("mais de 1000 argumentos")].concat(),
+    }
+}
+
+/// A command about the server or the connection. The client keeps what is put into `settings`.
+fn on_server(
     server: &mut Server,
     run: &mut Run<'_, '_>,
-    database: u8,
-    name: &str,
+    command: OnServer,
     words: &[String],
+    settings: &mut Headers,
 ) -> Result<Value, String> {
     let (now, args) = (run.cx.now.0, &words[1..]);
-    let status = |text: &str| Ok(Value::Status(text.to_owned()));
     let first = args.first().map(|word| word.to_lowercase()).unwrap_or_default();
-    let writes = keys::check(name, words).map_err(|why| {
-        let is_real =
-            why.starts_with("ERR unknown") && among(run.raw(text!("other-commands")), name);
-        if is_real { ["ERR ", &api::not_modelled(&name.to_uppercase())].concat() } else { why }
-    })?;
-    match (name, first.as_str()) {
-        ("ping", "") => return status("PONG"),
-        ("ping" | "echo", _) => return Ok(Value::Text(args[0].clone())),
-        ("time", _) => {
-            let seconds = api::EPOCH_UNIX_S + now / SECOND;
-            return Ok(Value::texts([seconds.to_string(), format!("{:06}", now % SECOND)]));
+    Ok(match command {
+        OnServer::Auth => {
+            let given = match args {
+                [given] => given,
+                [user, given] if user == "default" => given,
+                [_, _] => return Err(run.text(text!("wrong-password"))),
+                _ => return Err("ERR syntax error".to_owned()),
+            };
+            log_in(run, server.config.get("requirepass"), given)?;
+            settings.set("password", given);
+            Value::ok()
         }
-        ("lastsave", _) => return Ok(Value::Number(keys::unix_ms(server.keys.unsaved().1) / 1000)),
-        ("save" | "bgsave", _) => {
+        OnServer::Select => {
+            (0..16)
+                .contains(&stored::integer(&first)?)
+                .then_some(())
+                .ok_or("ERR DB index is out of range")?;
+            settings.set("database", &first);
+            Value::ok()
+        }
+        OnServer::Ping if args.is_empty() => Value::Status("PONG".to_owned()),
+        OnServer::Ping | OnServer::Echo => Value::Text(args[0].clone()),
+        OnServer::Publish => Value::Number(0),
+        OnServer::Time => {
+            Value::texts([api::EPOCH_UNIX_S + now / SECOND, now % SECOND].map(|it| it.to_string()))
+        }
+        OnServer::LastSave => Value::Number(keys::unix_ms(server.keys.unsaved().1) / 1000),
+        OnServer::Save | OnServer::BgSave => {
             snapshot(server, run).map_err(|_| "ERR")?;
-            return status(if name == "save" { "OK" } else { "Background saving started" });
+            let status = if command == OnServer::Save { "OK" } else { "Background saving started" };
+            Value::Status(status.to_owned())
         }
-        ("shutdown", _) => {
+        OnServer::Shutdown => {
             let saves =
                 first == "save" || first != "nosave" && !server.config.get("save").is_empty();
             // the reply leaves first
             server.config.set(":stop", if saves { "save" } else { "nosave" });
             run.cx.sleep(1);
-            return Ok(Value::Plain(String::new()));
+            Value::Plain(String::new())
         }
-        ("info", _) => return Ok(Value::Plain(info(server, run, &first))),
-        ("role", _) => {
-            let words = match server.config.get("replicaof") {
-                "" => vec![Value::Text("master".into()), Value::Number(0), Value::List(Vec::new())],
-                master => return Ok(Value::texts(["slave"].into_iter().chain(master.split(' ')))),
-            };
-            return Ok(Value::List(words));
-        }
-        ("sync", _) => {
+        OnServer::Info => Value::Plain(info(server, run, &first)),
+        OnServer::Role => match server.config.get("replicaof") {
+            "" => Value::List(vec![
+                Value::Text("master".into()),
+                Value::Number(0),
+                Value::List(Vec::new()),
+            ]),
+            master => Value::texts(["slave"].into_iter().chain(master.split(' '))),
+        },
+        OnServer::Sync => {
             let state = format!("{}-{}", server.since.0, server.keys.changes());
             let dump = if state == first { String::new() } else { server.keys.dump() };
-            return Ok(Value::Plain([state, dump].join("\n")));
+            Value::Plain([state, dump].join("\n"))
         }
-        ("replicaof" | "slaveof", _) => {
+        OnServer::ReplicaOf => {
             configure(&mut server.config, run, words).map_err(|why| ["ERR ", &why].concat())?;
             follow(server, run);
-            return status("OK");
+            Value::ok()
         }
-        ("config", "get") if args.len() == 2 => {
-            let mut found = Vec::new();
-            let empty = ["requirepass", "save", "masterauth", "replicaof"];
-            let empty = empty.into_iter().filter(|name| server.config.get(name).is_empty());
-            for name in server.config.0.iter().map(|(name, _)| name.as_str()).chain(empty) {
-                if !name.starts_with(':') && os::files::matches(&args[1], name) {
-                    found.extend([name, server.config.get(name)]);
+        OnServer::Config => match (first.as_str(), args) {
+            ("get", [_, pattern]) => config_get(&server.config, pattern),
+            ("set", [_, name, _]) => {
+                configure(&mut server.config, run, &args[1..]).map_err(|why| {
+                    run.text(match run.knows_setting(name) {
+                        true => text!("bad-value", name, why),
+                        false => text!("no-setting", name),
+                    })
+                })?;
+                if is_logged(server) {
+                    save(server, run, true).map_err(|why| ["ERR ", why.text()].concat())?;
                 }
+                Value::ok()
             }
-            return Ok(Value::texts(found));
-        }
-        ("config", "set") if args.len() == 3 => {
-            configure(&mut server.config, run, &args[1..]).map_err(|why| {
-                run.text(match run.knows_setting(&args[1]) {
-                    true => text!("bad-value", args[1], why),
-                    false => text!("no-setting", args[1]),
-                })
-            })?;
-            if is_logged(server) {
-                save(server, run, true).map_err(|why| ["ERR ", why.text()].concat())?;
-            }
-            return status("OK");
-        }
-        ("config", _) => {
-            return Err(["ERR ", &api::not_modelled(&words.join(" "))].concat());
-        }
-        _ if writes && !server.config.get("replicaof").is_empty() => {
-            return Err("READONLY You can't write against a read only replica.".to_owned());
-        }
-        _ => {}
+            _ => return Err(["ERR ", &api::not_modelled(&words.join(" "))].concat()),
+        },
+    })
+}
+
+fn config_get(config: &Headers, pattern: &str) -> Value {
+    let empty = ["requirepass", "save", "masterauth", "replicaof"];
+    let empty = empty.into_iter().filter(|name| config.get(name).is_empty());
+    let names = config.0.iter().map(|(name, _)| name.as_str()).chain(empty);
+    let names = names.filter(|name| !name.starts_with(':') && os::files::matches(pattern, name));
+    Value::texts(names.flat_map(|name| [name, config.get(name)]))
+}
+
+/// A command about keys, and the saving of what it changes.
+fn on_keys(
+    server: &mut Server,
+    run: &mut Run<'_, '_>,
+    database: u8,
+    command: (OnKeys, Effect),
+    words: &[String],
+) -> Result<Value, String> {
+    let (now, writes) = (run.cx.now.0, command.1 != Effect::Reads);
+    if writes && !server.config.get("replicaof").is_empty() {
+        return Err("READONLY You can't write against a read only replica.".to_owned());
     }
-    let value = server.keys.run(now, database, name, args)?;
+    let value = server.keys.run(now, database, command, &words[1..])?;
     if writes && is_logged(server) {
         let (path, change) = (run.path(&file(server, true)), keys::change(now, database, words));
         let written = match server.keys.changes() % REWRITE_AFTER {
