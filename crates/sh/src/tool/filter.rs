@@ -18,7 +18,7 @@ use super::{Ctx, Event, Flow, escape};
 use crate::step::{Answer, Ask};
 use cat::Shown;
 use columns::cut;
-pub(super) use count::encode;
+
 use count::{base64, count, wc_table};
 use grep::Grep;
 use kind::Kind;

@@ -3,8 +3,9 @@
 //!
 //! **Left out:** what a certificate says: key and certificate are random bytes in the form of PEM.
 
-use super::filter::encode;
 use super::{Ctx, Flow};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 
 /// What `req` asks at a terminal when no option names the certificate's subject.
 const QUESTIONS: [&str; 7] = [
@@ -39,7 +40,7 @@ fn certificate(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
         }
     }
     for (option, label) in [("-keyout", "PRIVATE KEY"), ("-out", "CERTIFICATE")] {
-        let body: Vec<String> = (0..8).map(|_| encode(&random(ctx, 48))).collect();
+        let body: Vec<String> = (0..8).map(|_| STANDARD.encode(random(ctx, 48))).collect();
         let pem = format!("-----BEGIN {label}-----\n{}\n-----END {label}-----", body.join("\n"));
         match words.iter().skip_while(|word| *word != option).nth(1) {
             Some(path) => script += &format!(" && echo '{pem}' >'{}'", path.replace('\'', "'\\''")),
@@ -64,7 +65,7 @@ fn rand(ctx: &mut Ctx<'_>, rest: &[String]) -> Flow {
             ctx.line(&hex);
         }
         Some(_) => {
-            for line in encode(&bytes).as_bytes().chunks(64) {
+            for line in STANDARD.encode(&bytes).as_bytes().chunks(64) {
                 ctx.out.extend(line);
                 ctx.out.push(b'\n');
             }

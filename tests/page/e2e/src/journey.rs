@@ -7,11 +7,13 @@ use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Error, Result, bail};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 use xtask::{folder, server};
 
 use crate::webdriver::Session;
-use crate::{base64, marionette};
+use crate::marionette;
 
 /// How long a wait goes on before it fails. The same for every wait: how fast something comes is a
 /// figure (`cargo xtask figures`), and a busy machine is no fault of the page.
@@ -461,7 +463,7 @@ impl Journey {
     /// When the browser is gone.
     pub fn picture(&self) -> Result<Vec<u8>> {
         let picture = self.session.get("screenshot")?;
-        base64::decode(picture.as_str().unwrap_or(""))
+        Ok(STANDARD.decode(picture.as_str().unwrap_or(""))?)
     }
 
     /// Writes a picture of the page at this size to `tests/page/e2e/shots/NAME.png`.

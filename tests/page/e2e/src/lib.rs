@@ -9,7 +9,6 @@
 
 #![allow(clippy::disallowed_types, reason = "a real browser is waited for by a real clock")]
 
-mod base64;
 mod device;
 mod http;
 mod journey;

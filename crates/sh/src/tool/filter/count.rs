@@ -1,6 +1,8 @@
 //! `wc` and `base64`: sums over bytes.
 
 use super::super::Ctx;
+use base64::engine::general_purpose::{GeneralPurpose, NO_PAD, STANDARD};
+use base64::{Engine as _, alphabet};
 use os::Content;
 use os::getopt::Args;
 use os::options;
@@ -50,26 +52,13 @@ pub(super) fn wc_table(shown: [bool; 4], mut rows: Vec<(String, [u64; 4])>, many
     text
 }
 
-const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-
-/// In base64, on one line.
-pub(in crate::tool) fn encode(bytes: &[u8]) -> String {
-    let mut text = String::new();
-    for chunk in bytes.chunks(3) {
-        let word =
-            chunk.iter().fold(0_u32, |w, b| w << 8 | u32::from(*b)) << (8 * (3 - chunk.len()));
-        for k in 0..4 {
-            let six = (word >> (18 - 6 * k) & 63) as usize;
-            let c = ALPHABET.get(six).copied().unwrap_or(b'A');
-            text.push(if k <= chunk.len() { char::from(c) } else { '=' });
-        }
-    }
-    text
-}
+/// Like GNU's `base64`, it takes input without padding and ignores the bits that are left over.
+const LENIENT: GeneralPurpose =
+    GeneralPurpose::new(&alphabet::STANDARD, NO_PAD.with_decode_allow_trailing_bits(true));
 
 pub(super) fn base64(ctx: &mut Ctx<'_>, decode: bool, bytes: &[u8]) -> i32 {
     if !decode {
-        let text = encode(bytes);
+        let text = STANDARD.encode(bytes);
         let plain =
             Args::new(&ctx.args(), options! { "-w" "--wrap": Value }).value("-w") == Some("0");
         for line in text.as_bytes().chunks(if plain { usize::MAX } else { 76 }) {
@@ -80,17 +69,17 @@ pub(super) fn base64(ctx: &mut Ctx<'_>, decode: bool, bytes: &[u8]) -> i32 {
         }
         return 0;
     }
-    let (mut word, mut bits) = (0_u32, 0);
-    for b in bytes.iter().filter(|b| !b.is_ascii_whitespace() && **b != b'=') {
-        let Some(six) = ALPHABET.iter().position(|a| a == b) else {
+    let text: Vec<u8> = bytes.iter().copied().filter(|b| !b.is_ascii_whitespace()).collect();
+    // padding ends one text, and another may follow it
+    for piece in text.split(|b| *b == b'=') {
+        let good =
+            piece.iter().take_while(|b| b.is_ascii_alphanumeric() || b"+/".contains(b)).count();
+        // a lone last letter holds no whole byte
+        let whole = good - usize::from(good % 4 == 1);
+        ctx.out.extend(LENIENT.decode(&piece[..whole]).unwrap_or_default());
+        if good < piece.len() {
             ctx.complain("base64: invalid input");
             return 1;
-        };
-        word = word << 6 | u32::try_from(six).unwrap_or(0);
-        bits += 6;
-        if bits >= 8 {
-            bits -= 8;
-            ctx.out.push(u8::try_from(word >> bits & 255).unwrap_or(0));
         }
     }
     0
