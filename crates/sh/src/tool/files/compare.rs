@@ -3,6 +3,7 @@
 //! **Left out:** `diff` of directories, and its options that ignore differences.
 
 use super::Job;
+use md5::Md5;
 use os::date::Civil;
 use os::getopt::Args;
 use os::options;
@@ -107,47 +108,9 @@ pub(super) fn differences(old: &[u8], new: &[u8], unified: bool) -> String {
     out
 }
 
-/// RFC 1321.
-fn md5(bytes: &[u8]) -> Vec<u8> {
-    #[rustfmt::skip] // one number a line would fill a page
-    const SINES: [u32; 64] = [
-        0xd76a_a478, 0xe8c7_b756, 0x2420_70db, 0xc1bd_ceee, 0xf57c_0faf, 0x4787_c62a, 0xa830_4613,
-        0xfd46_9501, 0x6980_98d8, 0x8b44_f7af, 0xffff_5bb1, 0x895c_d7be, 0x6b90_1122, 0xfd98_7193,
-        0xa679_438e, 0x49b4_0821, 0xf61e_2562, 0xc040_b340, 0x265e_5a51, 0xe9b6_c7aa, 0xd62f_105d,
-        0x0244_1453, 0xd8a1_e681, 0xe7d3_fbc8, 0x21e1_cde6, 0xc337_07d6, 0xf4d5_0d87, 0x455a_14ed,
-        0xa9e3_e905, 0xfcef_a3f8, 0x676f_02d9, 0x8d2a_4c8a, 0xfffa_3942, 0x8771_f681, 0x6d9d_6122,
-        0xfde5_380c, 0xa4be_ea44, 0x4bde_cfa9, 0xf6bb_4b60, 0xbebf_bc70, 0x289b_7ec6, 0xeaa1_27fa,
-        0xd4ef_3085, 0x0488_1d05, 0xd9d4_d039, 0xe6db_99e5, 0x1fa2_7cf8, 0xc4ac_5665, 0xf429_2244,
-        0x432a_ff97, 0xab94_23a7, 0xfc93_a039, 0x655b_59c3, 0x8f0c_cc92, 0xffef_f47d, 0x8584_5dd1,
-        0x6fa8_7e4f, 0xfe2c_e6e0, 0xa301_4314, 0x4e08_11a1, 0xf753_7e82, 0xbd3a_f235, 0x2ad7_d2bb,
-        0xeb86_d391,
-    ];
-    const SHIFTS: [u8; 16] = [7, 12, 17, 22, 5, 9, 14, 20, 4, 11, 16, 23, 6, 10, 15, 21];
-    let mut padded = [bytes, &[0x80]].concat();
-    padded.resize((padded.len() + 8).next_multiple_of(64) - 8, 0);
-    padded.extend((bytes.len() as u64 * 8).to_le_bytes());
-    let mut state: [u32; 4] = [0x6745_2301, 0xefcd_ab89, 0x98ba_dcfe, 0x1032_5476];
-    for block in padded.as_chunks::<4>().0.chunks(16) {
-        let [mut a, mut b, mut c, mut d] = state;
-        for (k, sine) in SINES.iter().enumerate() {
-            let (mixed, word) = match k / 16 {
-                0 => (b & c | !b & d, k),
-                1 => (d & b | !d & c, 5 * k + 1),
-                2 => (b ^ c ^ d, 3 * k + 5),
-                _ => (c ^ (b | !d), 7 * k),
-            };
-            let word = u32::from_le_bytes(block[word % 16]);
-            let sum = a.wrapping_add(mixed).wrapping_add(*sine).wrapping_add(word);
-            let turned = sum.rotate_left(SHIFTS[k / 16 * 4 + k % 4].into());
-            (a, d, c, b) = (d, c, b, b.wrapping_add(turned));
-        }
-        state.iter_mut().zip([a, b, c, d]).for_each(|(old, new)| *old = old.wrapping_add(new));
-    }
-    state.iter().flat_map(|word| word.to_le_bytes()).collect()
-}
-
 pub(super) fn hex_sum(tool: &str, bytes: &[u8]) -> String {
-    let sum = if tool == "md5sum" { md5(bytes) } else { Sha256::digest(bytes).to_vec() };
+    let sum =
+        if tool == "md5sum" { Md5::digest(bytes).to_vec() } else { Sha256::digest(bytes).to_vec() };
     sum.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
