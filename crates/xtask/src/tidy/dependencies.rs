@@ -17,7 +17,7 @@ const OURS: &[(&str, &[&str])] = &[
     ("enxame-raft", &[]),
     ("enxame-api", &[]),
     ("enxame-manager", &["enxame-api", "enxame-sim", "enxame-template"]),
-    ("enxame-os", &["enxame-api"]),
+    ("enxame-os", &["enxame-api", "enxame-sim"]),
     ("enxame-sh", &["enxame-os", "enxame-api", "enxame-sim"]),
     ("enxame-apps", &["enxame-sh", "enxame-os", "enxame-api"]),
     (
