@@ -452,12 +452,6 @@ impl Shell {
         }
     }
 
-    /// Whether it is bash.
-    #[must_use]
-    pub fn is_bash(&self) -> bool {
-        self.options.kind == Kind::Bash
-    }
-
     /// Whether it is one program that ends in order at Ctrl+C, also as process 1.
     #[must_use]
     pub fn hears_interrupt(&self) -> bool {
