@@ -26,7 +26,20 @@ type Computed = Result<i64, String>;
 
 /// The value of an expression.
 pub(crate) fn evaluate(text: &str, env: &mut Env) -> Computed {
-    Parser { text, at: 0, env, depth: 0, read: &mut 0, unused: false }.whole()
+    Parser::new(text, env, 0, &mut 0).whole()
+}
+
+/// Why an expression has no value, for a tool that has its own words for that.
+pub(crate) enum Mistake {
+    DivisionByZero,
+    Other,
+}
+
+/// Like [`evaluate`], for an expression of numbers alone.
+pub(crate) fn of_numbers(text: &str, env: &mut Env) -> Result<i64, Mistake> {
+    let read = &mut 0;
+    let mut parser = Parser::new(text, env, 0, read);
+    parser.whole().map_err(|_| parser.mistake)
 }
 
 struct Parser<'a> {
@@ -37,12 +50,18 @@ struct Parser<'a> {
     read: &'a mut usize,
     /// The side of `&&`, `||` or `?:` that is read now does not count, and changes nothing.
     unused: bool,
+    /// What is wrong, if reading has failed.
+    mistake: Mistake,
 }
 
 /// A variable, or one of its elements.
 type Target<'a> = (&'a str, Option<Key>);
 
 impl<'a> Parser<'a> {
+    const fn new(text: &'a str, env: &'a mut Env, depth: u32, read: &'a mut usize) -> Self {
+        Self { text, at: 0, env, depth, read, unused: false, mistake: Mistake::Other }
+    }
+
     fn rest(&self) -> &'a str {
         self.text.get(self.at..).unwrap_or("")
     }
@@ -145,7 +164,7 @@ impl<'a> Parser<'a> {
             return Err(format!("{name}: {why} (error token is \"{name}\")"));
         }
         let (env, read, depth) = (&mut *self.env, &mut *self.read, self.depth + 1);
-        Parser { text: &text, at: 0, env, depth, read, unused: false }.whole()
+        Parser::new(&text, env, depth, read).whole()
     }
 
     fn store(&mut self, (name, key): Target<'_>, value: i64) -> Computed {
@@ -270,11 +289,12 @@ impl<'a> Parser<'a> {
         Ok(value)
     }
 
-    fn apply(&self, operator: &str, left: i64, right: i64) -> Computed {
+    fn apply(&mut self, operator: &str, left: i64, right: i64) -> Computed {
         if self.unused {
             return Ok(0);
         }
         if matches!(operator, "/" | "%") && right == 0 {
+            self.mistake = Mistake::DivisionByZero;
             return Err(format!("{}: division by 0 (error token is \"{right}\")", self.text));
         }
         let shift = u32::try_from(right & 63).unwrap_or(0);

@@ -19,7 +19,7 @@ mod store;
 mod v2;
 
 pub use store::{Store, blobs_of, digest, repository};
-pub use v2::{Api, MANIFEST, Route, indented, refusal, tag_list};
+pub use v2::{Api, Code, MANIFEST, Route, indented, refusal, tag_list};
 
 use super::program::{Cx, Program, put, write};
 use super::{Input, Reaction};

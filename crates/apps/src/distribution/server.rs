@@ -5,7 +5,7 @@
 //! full disk.
 
 use super::store::Store;
-use super::v2::{Api, Route, refusal, response, uuid, with};
+use super::v2::{Api, Code, Route, refusal, response, uuid, with};
 use super::{CERTIFICATE, SCHEME, bcrypt, credentials, fingerprint};
 use crate::program::Cx;
 use os::date::Civil;
@@ -246,7 +246,7 @@ impl Server {
             let challenge =
                 format!("basic authentication challenge for {}", realm.replace('=', " "));
             log(cx, "warning", &format!("error authorizing context: {challenge}: {why}"), fields);
-            let refused = refusal("UNAUTHORIZED", Some(route.scope(&request.method)));
+            let refused = refusal(Code::Unauthorized, Some(route.scope(&request.method)));
             return with(refused, "Www-Authenticate", &format!("Basic {realm}"));
         }
         let deletes = self.setting("STORAGE_DELETE_ENABLED").eq_ignore_ascii_case("true");

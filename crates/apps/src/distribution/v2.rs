@@ -111,25 +111,42 @@ fn of_blob(status: u16, content_type: &str, blob: Digest, bytes: Vec<u8>) -> Htt
     with(response(status, content_type, bytes), "Docker-Content-Digest", &format!("sha256:{blob}"))
 }
 
-/// Status, code and message of the API's errors (`api/v2/errors.go`, `api/errcode`).
-const ERRORS: &[(u16, &str, &str)] = &[
-    (400, "DIGEST_INVALID", "provided digest did not match uploaded content"),
-    (400, "MANIFEST_BLOB_UNKNOWN", "blob unknown to registry"),
-    (400, "MANIFEST_INVALID", "manifest invalid"),
-    (401, "UNAUTHORIZED", "authentication required"),
-    (403, "DENIED", "requested access to the resource is denied"),
-    (404, "BLOB_UNKNOWN", "blob unknown to registry"),
-    (404, "BLOB_UPLOAD_INVALID", "blob upload invalid"),
-    (404, "BLOB_UPLOAD_UNKNOWN", "blob upload unknown to registry"),
-    (404, "MANIFEST_UNKNOWN", "manifest unknown"),
-    (404, "NAME_UNKNOWN", "repository name not known to registry"),
-    (405, "UNSUPPORTED", "The operation is unsupported."),
-];
+/// The API's errors (`api/v2/errors.go`, `api/errcode`).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "they are the API's codes")]
+pub enum Code {
+    DigestInvalid,
+    ManifestBlobUnknown,
+    ManifestInvalid,
+    Unauthorized,
+    Denied,
+    BlobUnknown,
+    BlobUploadInvalid,
+    BlobUploadUnknown,
+    ManifestUnknown,
+    NameUnknown,
+    Unsupported,
+    Unknown,
+}
 
-/// The answer for an error's code.
-pub fn refusal(code: &str, detail: Option<Value>) -> HttpResponse {
-    let known = ERRORS.iter().find(|error| error.1 == code);
-    let (status, code, message) = known.copied().unwrap_or((500, "UNKNOWN", "unknown error"));
+/// The answer for an error.
+pub fn refusal(code: Code, detail: Option<Value>) -> HttpResponse {
+    let (status, code, message) = match code {
+        Code::DigestInvalid => {
+            (400, "DIGEST_INVALID", "provided digest did not match uploaded content")
+        }
+        Code::ManifestBlobUnknown => (400, "MANIFEST_BLOB_UNKNOWN", "blob unknown to registry"),
+        Code::ManifestInvalid => (400, "MANIFEST_INVALID", "manifest invalid"),
+        Code::Unauthorized => (401, "UNAUTHORIZED", "authentication required"),
+        Code::Denied => (403, "DENIED", "requested access to the resource is denied"),
+        Code::BlobUnknown => (404, "BLOB_UNKNOWN", "blob unknown to registry"),
+        Code::BlobUploadInvalid => (404, "BLOB_UPLOAD_INVALID", "blob upload invalid"),
+        Code::BlobUploadUnknown => (404, "BLOB_UPLOAD_UNKNOWN", "blob upload unknown to registry"),
+        Code::ManifestUnknown => (404, "MANIFEST_UNKNOWN", "manifest unknown"),
+        Code::NameUnknown => (404, "NAME_UNKNOWN", "repository name not known to registry"),
+        Code::Unsupported => (405, "UNSUPPORTED", "The operation is unsupported."),
+        Code::Unknown => (500, "UNKNOWN", "unknown error"),
+    };
     let mut error = json!({ "code": code, "message": message });
     if let Some(detail) = detail {
         error["detail"] = detail;
@@ -181,7 +198,7 @@ impl Api<'_> {
     pub fn answer(&mut self, route: &Route<'_>, request: &HttpRequest) -> HttpResponse {
         self.try_answer(route, request).unwrap_or_else(|why| {
             refusal(
-                "UNKNOWN",
+                Code::Unknown,
                 Some(json!({ "DriverName": "filesystem", "Enclosed": why.go_text() })),
             )
         })
@@ -194,14 +211,14 @@ impl Api<'_> {
             (Kind::Catalog, "GET") => self.catalog(route),
             (Kind::Tags, "GET") => match self.store.files.list(&self.store.tag(name, "")) {
                 Ok(tags) => tag_list(name, tags),
-                Err(_) => refusal("NAME_UNKNOWN", Some(json!({ "name": name }))),
+                Err(_) => refusal(Code::NameUnknown, Some(json!({ "name": name }))),
             },
             (Kind::Manifest, "GET" | "HEAD") => self.manifest(name, last, ask),
             (Kind::Manifest, "PUT") => self.put_manifest(name, last, &ask.body)?,
             (Kind::Manifest | Kind::Blob, "DELETE") => self.delete(route)?,
             (Kind::Blob, "GET" | "HEAD") => match self.blob(name, last) {
                 Some((blob, bytes)) => of_blob(200, "application/octet-stream", blob, bytes),
-                None => refusal("BLOB_UNKNOWN", Some(last.into())),
+                None => refusal(Code::BlobUnknown, Some(last.into())),
             },
             (Kind::Upload, "POST") => self.begin_upload(route, ask)?,
             (Kind::Upload, "PUT") if !last.is_empty() => self.end_upload(route, &ask.body)?,
@@ -229,11 +246,11 @@ impl Api<'_> {
 
     fn manifest(&self, name: &str, which: &str, request: &HttpRequest) -> HttpResponse {
         let Some(wanted) = digest(which).or_else(|| self.store.tagged(name, which)) else {
-            return refusal("MANIFEST_UNKNOWN", Some(json!({ "Tag": which })));
+            return refusal(Code::ManifestUnknown, Some(json!({ "Tag": which })));
         };
         let Some((manifest, bytes)) = self.store.follow(&self.store.revision(name, wanted)) else {
             let detail = json!({ "Name": name, "Revision": format!("sha256:{wanted}") });
-            return refusal("MANIFEST_UNKNOWN", Some(detail));
+            return refusal(Code::ManifestUnknown, Some(detail));
         };
         if digest(which).is_some() || request.headers.get("Accept").contains(MANIFEST) {
             let tag = format!("\"sha256:{manifest}\"");
@@ -258,14 +275,14 @@ impl Api<'_> {
     }
 
     fn put_manifest(&mut self, name: &str, tag: &str, body: &[u8]) -> Result<HttpResponse, Errno> {
-        let Some(blobs) = blobs_of(body) else { return Ok(refusal("MANIFEST_INVALID", None)) };
+        let Some(blobs) = blobs_of(body) else { return Ok(refusal(Code::ManifestInvalid, None)) };
         let store = &mut self.store;
         if let Some(blob) = blobs.iter().find(|b| store.follow(&store.layer(name, **b)).is_none()) {
-            return Ok(refusal("MANIFEST_BLOB_UNKNOWN", Some(format!("sha256:{blob}").into())));
+            return Ok(refusal(Code::ManifestBlobUnknown, Some(format!("sha256:{blob}").into())));
         }
         let manifest = sha256(body);
         if digest(tag).is_some_and(|named| named != manifest) {
-            return Ok(refusal("DIGEST_INVALID", None));
+            return Ok(refusal(Code::DigestInvalid, None));
         }
         store.put(&store.revision(name, manifest), manifest, body)?;
         if digest(tag).is_none() {
@@ -279,13 +296,13 @@ impl Api<'_> {
     /// Links go; blobs stay until the garbage is collected.
     fn delete(&mut self, route: &Route<'_>) -> Result<HttpResponse, Errno> {
         let (store, name) = (&mut self.store, route.name);
-        let Some(blob) = digest(route.last) else { return Ok(refusal("DIGEST_INVALID", None)) };
+        let Some(blob) = digest(route.last) else { return Ok(refusal(Code::DigestInvalid, None)) };
         if !self.deletes {
-            return Ok(refusal("UNSUPPORTED", None));
+            return Ok(refusal(Code::Unsupported, None));
         }
         let (folder, unknown) = match route.kind == Kind::Manifest {
-            true => (store.revision(name, blob), "MANIFEST_UNKNOWN"),
-            false => (store.layer(name, blob), "BLOB_UNKNOWN"),
+            true => (store.revision(name, blob), Code::ManifestUnknown),
+            false => (store.layer(name, blob), Code::BlobUnknown),
         };
         if store.follow(&folder).is_none() {
             return Ok(refusal(unknown, None));
@@ -328,13 +345,13 @@ impl Api<'_> {
     fn end_upload(&mut self, route: &Route<'_>, body: &[u8]) -> Result<HttpResponse, Errno> {
         let folder = self.upload_folder(route.name, route.last);
         if route.parameter("_state") != self.upload_state(route.last) {
-            return Ok(refusal("BLOB_UPLOAD_INVALID", None));
+            return Ok(refusal(Code::BlobUploadInvalid, None));
         }
         if !self.store.files.exists(&folder) {
-            return Ok(refusal("BLOB_UPLOAD_UNKNOWN", None));
+            return Ok(refusal(Code::BlobUploadUnknown, None));
         }
         let Some(blob) = digest(&route.parameter("digest")) else {
-            return Ok(refusal("DIGEST_INVALID", None));
+            return Ok(refusal(Code::DigestInvalid, None));
         };
         self.store.put(&self.store.layer(route.name, blob), blob, body)?;
         self.store.files.remove_all(&folder, self.store.now)?;

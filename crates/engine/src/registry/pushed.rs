@@ -6,7 +6,7 @@
 
 use super::{Catalog, FetchReply, ImageData, Reference};
 use api::{Digest, Timestamp};
-use apps::distribution::{Api, Route, Store, credentials, digest, refusal, repository, tag_list};
+use apps::distribution::{Api, Code, Route, Store, credentials, digest, refusal, repository, tag_list};
 use os::{FileTree, HttpRequest, HttpResponse, NetAnswer};
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -49,7 +49,7 @@ impl Catalog {
     /// A public registry's answer to a daemon's web request.
     pub fn serve(&mut self, host: &str, request: &HttpRequest, now: Timestamp) -> FetchReply {
         let response = self.allowed(host, request, now);
-        let response = response.unwrap_or_else(|| refusal("DENIED", Some(host.into())));
+        let response = response.unwrap_or_else(|| refusal(Code::Denied, Some(host.into())));
         self.with_image(NetAnswer::Http { addr: String::new(), response, took_us: 0 })
     }
 

@@ -6,6 +6,7 @@ mod printf;
 mod which;
 
 use super::{Ctx, Event, Flow};
+use crate::arith::{self, Mistake};
 use crate::env::Kind;
 use crate::step::{Answer, Ask, FOREVER};
 pub(super) use envsubst::envsubst;
@@ -208,14 +209,12 @@ fn expr(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
                 ctx.complain("expr: non-integer argument");
                 return Flow::Exit(2);
             }
-            match crate::arith::evaluate(&words.join(" "), ctx.env) {
+            match arith::of_numbers(&words.join(" "), ctx.env) {
                 Ok(n) => n.to_string(),
-                Err(error) => {
-                    let zero = error.contains("division by 0");
-                    ctx.complain(if zero {
-                        "expr: division by zero"
-                    } else {
-                        "expr: syntax error"
+                Err(mistake) => {
+                    ctx.complain(match mistake {
+                        Mistake::DivisionByZero => "expr: division by zero",
+                        Mistake::Other => "expr: syntax error",
                     });
                     return Flow::Exit(2);
                 }

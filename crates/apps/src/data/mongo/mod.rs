@@ -99,7 +99,7 @@ pub(super) fn open(
     for word in all(options, "").into_iter().chain(all(options, "file")) {
         if word.ends_with(".js") {
             scripts.push(
-                run.read(&word).map_err(|_| run.fail(text!("no-script", run.path(&word)), 1))?,
+                run.read(&word).map_err(|_| run.fail(text!("no-js-file", run.path(&word)), 1))?,
             );
         } else if word.contains("://") {
             session.take_address(&word);
@@ -140,9 +140,10 @@ pub(super) fn serve(
     let users = run.read(&[server.config.get("dir"), USERS].join("/")).unwrap_or_default();
     let is_known = users.lines().any(|line| line == login);
     if !is_known && !headers.get("user").is_empty() {
-        return wire::error(DENIED, &run.text(text!("wrong-password")));
+        return wire::error(DENIED, &run.text(text!("login-failed")));
     } else if source.is_empty() && !headers.get("interactive").is_empty() {
-        let greeting = run.text(text!("greeting", headers.get("host"), headers.get("port"))) + "\n";
+        let greeting =
+            run.text(text!("connecting-to", headers.get("host"), headers.get("port"))) + "\n";
         return wire::done(if headers.get("quiet").is_empty() { greeting } else { String::new() });
     }
     let is_allowed = is_known || server.config.get("auth").is_empty() || users.is_empty();

@@ -71,10 +71,10 @@ pub(super) fn run(
         Ok(last) if has("prints") || !has("script") => script.print(&last),
         Ok(_) => {}
         // the server of an init file starts in spite of what is not modelled
-        Err(why) if server.ports.is_empty() && why.ends_with(&api::not_modelled("")) => {
+        Err(Failure::Unmodelled(why)) if server.ports.is_empty() => {
             script.reply.headers.set("error", &[&why, "; o resto do arquivo foi pulado"].concat());
         }
-        Err(why) => {
+        Err(Failure::Thrown(why) | Failure::Unmodelled(why)) => {
             script.reply.status = wire::FAILED;
             script.reply.headers.set("error", &why);
         }
@@ -87,8 +87,14 @@ fn object(fields: &[(&str, Value)]) -> Value {
     Value::Object(fields.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect())
 }
 
-fn unmodelled(what: &str) -> String {
-    ["Error: ", &api::not_modelled(what)].concat()
+/// Why a script stops, with the words that the shell prints.
+enum Failure {
+    Thrown(String),
+    Unmodelled(String),
+}
+
+fn unmodelled(what: &str) -> Failure {
+    Failure::Unmodelled(["Error: ", &api::not_modelled(what)].concat())
 }
 
 fn is_true(value: &Value) -> bool {
@@ -102,14 +108,14 @@ impl Script<'_, '_, '_> {
         fits
     }
 
-    fn stuck(&self) -> String {
+    fn stuck(&self) -> Failure {
         match self.tokens.get(self.at) {
             Some(token) => unmodelled(&format!("JavaScript perto de \"{}\"", token.text)),
-            None => "SyntaxError: Unexpected end of input".to_owned(),
+            None => Failure::Thrown("SyntaxError: Unexpected end of input".to_owned()),
         }
     }
 
-    fn word(&mut self) -> Result<String, String> {
+    fn word(&mut self) -> Result<String, Failure> {
         let token =
             self.tokens.get(self.at).filter(|it| !matches!(it.class, Class::Sign | Class::Open));
         let word = token.ok_or_else(|| self.stuck())?.text.clone();
@@ -117,7 +123,7 @@ impl Script<'_, '_, '_> {
         Ok(word)
     }
 
-    fn statements(&mut self, source: &str) -> Result<Thing, String> {
+    fn statements(&mut self, source: &str) -> Result<Thing, Failure> {
         if source.len() > SIZE_LIMIT {
             return Err(unmodelled("script de mais de 256 kB"));
         }
@@ -131,7 +137,7 @@ impl Script<'_, '_, '_> {
         Ok(last)
     }
 
-    fn statement(&mut self) -> Result<Thing, String> {
+    fn statement(&mut self) -> Result<Thing, Failure> {
         let text = |text: String| Ok(Thing::Data(text.into()));
         if !self.tokens.get(self.at + 1).is_some_and(|next| next.is("(")) && self.eat("use") {
             self.database = self.word()?;
@@ -172,15 +178,15 @@ impl Script<'_, '_, '_> {
         Ok(thing)
     }
 
-    fn value(&mut self) -> Result<Value, String> {
+    fn value(&mut self) -> Result<Value, Failure> {
         Ok(if let Thing::Data(value) = self.expression()? { value } else { Value::Null })
     }
 
-    fn after_colon(&mut self) -> Result<Value, String> {
+    fn after_colon(&mut self) -> Result<Value, Failure> {
         if self.eat(":") { self.value() } else { Err(self.stuck()) }
     }
 
-    fn expression(&mut self) -> Result<Thing, String> {
+    fn expression(&mut self) -> Result<Thing, Failure> {
         self.depth += 1;
         if self.depth > DEPTH_LIMIT {
             return Err(unmodelled("tantos valores aninhados"));
@@ -203,7 +209,7 @@ impl Script<'_, '_, '_> {
     }
 
     /// Reads values up to a closing bracket.
-    fn values(&mut self, end: &str) -> Result<Vec<Value>, String> {
+    fn values(&mut self, end: &str) -> Result<Vec<Value>, Failure> {
         let mut values = Vec::new();
         while !self.eat(end) {
             values.push(self.value()?);
@@ -212,7 +218,7 @@ impl Script<'_, '_, '_> {
         Ok(values)
     }
 
-    fn operand(&mut self) -> Result<Thing, String> {
+    fn operand(&mut self) -> Result<Thing, Failure> {
         let mut thing = self.atom()?;
         while self.eat(".") {
             let name = self.word()?;
@@ -231,7 +237,7 @@ impl Script<'_, '_, '_> {
         Ok(thing)
     }
 
-    fn atom(&mut self) -> Result<Thing, String> {
+    fn atom(&mut self) -> Result<Thing, Failure> {
         if self.eat("[") {
             return Ok(Thing::Data(self.values("]")?.into()));
         } else if self.eat("{") {
@@ -281,7 +287,7 @@ impl Script<'_, '_, '_> {
         Ok(Thing::Nothing)
     }
 
-    fn call(&mut self, thing: Thing, name: &str, args: &[Value]) -> Result<Thing, String> {
+    fn call(&mut self, thing: Thing, name: &str, args: &[Value]) -> Result<Thing, Failure> {
         let first = args.first().unwrap_or(&Value::Null);
         let text = first.as_str().unwrap_or_default();
         let value = match (thing, name) {

@@ -5,7 +5,7 @@
 //! **Left out:** all operators but `$eq`, `$ne`, `$gt`, `$gte`, `$lt`, `$lte` and `$set`,
 //! projections, sorting, indexes.
 
-use super::{SIZE_LIMIT, Script, USERS, object, typed, unmodelled};
+use super::{Failure, SIZE_LIMIT, Script, USERS, object, typed, unmodelled};
 use os::text;
 use serde_json::{Map, Value};
 
@@ -16,25 +16,29 @@ fn is_name(name: &str) -> bool {
 
 impl Script<'_, '_, '_> {
     /// The path of a collection or a database, for a command that needs a login.
-    fn path(&self, names: &[&str], command: &str) -> Result<String, String> {
+    fn path(&self, names: &[&str], command: &str) -> Result<String, Failure> {
         if !self.is_allowed {
-            return Err(self.run.text(text!("unauthorized", command)));
+            return Err(Failure::Thrown(self.run.text(text!("unauthorized", command))));
         } else if !names.iter().all(|name| is_name(name)) {
-            return Err("MongoServerError: Invalid namespace specified".to_owned());
+            return Err(Failure::Thrown(
+                "MongoServerError: Invalid namespace specified".to_owned(),
+            ));
         }
         Ok(self.run.path(&[self.server.config.get("dir"), &names.join("/")].join("/")))
     }
 
-    pub(super) fn list(&self, database: &str, command: &str) -> Result<Vec<String>, String> {
+    pub(super) fn list(&self, database: &str, command: &str) -> Result<Vec<String>, Failure> {
         let path = self.path(&[database][..usize::from(!database.is_empty())], command)?;
         Ok(self.run.cx.files.list(&path).unwrap_or_default())
     }
 
-    fn write(&mut self, path: &str, text: &str) -> Result<(), String> {
+    fn write(&mut self, path: &str, text: &str) -> Result<(), Failure> {
         if text.len() > SIZE_LIMIT {
             return Err(unmodelled("coleção de mais de 256 kB"));
         }
-        self.run.write(path, text).map_err(|why| ["MongoServerError: ", why.text()].concat())
+        self.run
+            .write(path, text)
+            .map_err(|why| Failure::Thrown(["MongoServerError: ", why.text()].concat()))
     }
 
     pub(super) fn command(
@@ -42,7 +46,7 @@ impl Script<'_, '_, '_> {
         database: &str,
         name: &str,
         arg: &Value,
-    ) -> Result<Value, String> {
+    ) -> Result<Value, Failure> {
         let ok = ("ok", Value::from(1));
         let fields = match name {
             "version" => return Ok(self.run.version.into()),
@@ -88,7 +92,7 @@ impl Script<'_, '_, '_> {
         own: &str,
         name: &str,
         args: &[Value],
-    ) -> Result<Value, String> {
+    ) -> Result<Value, Failure> {
         let verb = name.trim_end_matches("One").trim_end_matches("Many");
         let path = self.path(&[database, own], verb)?;
         let first = args.first().unwrap_or(&Value::Null);
@@ -153,12 +157,13 @@ impl Script<'_, '_, '_> {
         space: &str,
         name: &str,
         all: &Value,
-    ) -> Result<Value, String> {
+    ) -> Result<Value, Failure> {
         let (mut text, mut ids) = (self.run.read(path).unwrap_or_default(), Map::new());
         let mut twice = None;
         for given in all.as_array().map_or(std::slice::from_ref(all), Vec::as_slice) {
-            let given =
-                given.as_object().ok_or("MongoshInvalidInputError: a document is missing")?;
+            let given = given.as_object().ok_or_else(|| {
+                Failure::Thrown("MongoshInvalidInputError: a document is missing".to_owned())
+            })?;
             self.inserted += 1;
             let now = self.run.cx.now;
             let seconds = os::date::Civil::at(now).unix;
@@ -182,7 +187,7 @@ impl Script<'_, '_, '_> {
         self.write(path, &text)?;
         let done = ("acknowledged", Value::from(true));
         match (twice, ids.get("0")) {
-            (Some(id), _) => Err(self.run.text(text!("duplicate", space, id))),
+            (Some(id), _) => Err(Failure::Thrown(self.run.text(text!("duplicate-id", space, id)))),
             (None, Some(id)) if name == "insertOne" => {
                 Ok(object(&[done, ("insertedId", id.clone())]))
             }
@@ -190,7 +195,7 @@ impl Script<'_, '_, '_> {
         }
     }
 
-    fn fits(&self, document: &Value, filter: &Value) -> Result<bool, String> {
+    fn fits(&self, document: &Value, filter: &Value) -> Result<bool, Failure> {
         let mut fits = true;
         for (name, wanted) in filter.as_object().into_iter().flatten() {
             let own = name.split('.').fold(document, |value, name| &value[name]);
