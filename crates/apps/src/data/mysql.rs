@@ -117,7 +117,7 @@ pub(super) fn start(
     entry::close_socket(run);
     server.config = configuration(run, args).map_err(|why| End(why, 1))?;
     if !run.cx.files.is_dir(&run.path(&[server.config.get("dir"), "mysql"].join("/"))) {
-        return Err(run.fail(text!("no-data"), 1));
+        return Err(run.fail(text!("not-initialized"), 1));
     }
     let port = server.listen(run)?;
     run.log(text!("ready", port));

@@ -32,7 +32,7 @@ pub(super) fn start(server: &mut Server, run: &mut Run<'_, '_>) -> Result<(), En
     let is_managed = run.edition == "management" || plugins.contains("rabbitmq_management");
     server.ports.extend(is_managed.then_some(MANAGEMENT));
     server.listen(run)?;
-    run.print(&run.text(text!("starting", login(run)[0])), false);
+    run.print(&run.text(text!("booting", login(run)[0])), false);
     if is_managed {
         run.log(text!("managed"));
     }

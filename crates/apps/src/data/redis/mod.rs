@@ -76,7 +76,7 @@ pub(super) fn start(
             && !line.starts_with('#')
             && let Err(why) = words.and_then(|words| configure(&mut server.config, run, &words))
         {
-            return Err(run.fail(text!("bad-config", index + 1, line, why), 1));
+            return Err(run.fail(text!("bad-directive", index + 1, line, why), 1));
         }
     }
     if server.config.get("daemonize") == "yes" {
@@ -96,7 +96,7 @@ pub(super) fn start(
         save(server, run, true).map_err(|why| run.fail(text!("no-changes-file", why.text()), 1))?;
     }
     server.keys.mark_saved(run.cx.now.0);
-    run.log(text!("ready"));
+    run.log(text!("takes-connections"));
     if server.config.get("cluster-enabled") == "yes" {
         run.lacks("cluster-enabled", "este servidor roda sozinho");
     }
@@ -327,7 +327,7 @@ fn log_in(run: &Run<'_, '_>, wanted: &str, given: &str) -> Result<(), String> {
     match wanted {
         "" => Err(run.text(text!("no-password"))),
         _ if given == wanted => Ok(()),
-        _ => Err(run.text(text!("wrong-password"))),
+        _ => Err(run.text(text!("wrong-pair"))),
     }
 }
 
@@ -361,7 +361,7 @@ fn on_server(
             let given = match args {
                 [given] => given,
                 [user, given] if user == "default" => given,
-                [_, _] => return Err(run.text(text!("wrong-password"))),
+                [_, _] => return Err(run.text(text!("wrong-pair"))),
                 _ => return Err("ERR syntax error".to_owned()),
             };
             log_in(run, server.config.get("requirepass"), given)?;

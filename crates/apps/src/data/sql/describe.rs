@@ -66,7 +66,7 @@ impl Sql<'_, '_, '_> {
             ("ping" | "status" | "version" | "shutdown", _) if self.is_mysql => {
                 let seconds = self.run.cx.now.since_us(self.server.since) / 1_000_000;
                 let answer =
-                    self.run.text_for(command, text!("answer", seconds, self.server.requests));
+                    self.run.text_for(command, text!("admin", seconds, self.server.requests));
                 if command == "shutdown" && self.user[GRANTS] == "*" {
                     self.run.cx.sleep(1000);
                 }

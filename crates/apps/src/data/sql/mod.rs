@@ -196,7 +196,7 @@ impl<'r> Sql<'r, '_, '_> {
             if !is_trusted && password.is_empty() {
                 return Err((NO_PASSWORD, self.run.text(text!("no-password"))));
             } else if !is_trusted && !is_right {
-                return denied(text!("wrong-password", name));
+                return denied(text!("password-failed", name));
             } else if user.is_none() {
                 return denied(text!("no-login", name));
             }

@@ -184,11 +184,11 @@ impl Sql<'_, '_, '_> {
         let text = result.cell.as_deref().unwrap_or_default();
         match result.kind {
             Type::Integer if text.parse::<i32>().is_err() => {
-                Err(self.fail(text!("range", "integer")))
+                Err(self.fail(text!("range", "integer", "")))
             }
             Type::BigInt if text.parse::<i64>().is_err() && self.is_mysql => Err(self.too_fine()),
             Type::BigInt if text.parse::<i64>().is_err() => {
-                Err(self.fail(text!("range", "bigint")))
+                Err(self.fail(text!("range", "bigint", "")))
             }
             Type::Text
             | Type::Integer
@@ -284,7 +284,7 @@ impl Sql<'_, '_, '_> {
         Ok(match kind {
             "boolean" => {
                 let is_on = switch(text).or((value.kind == Type::Integer).then_some(true));
-                let wrong = || self.fail_at(at, text!("no-number", text, kind));
+                let wrong = || self.fail_at(at, text!("no-number", text, kind, column.name));
                 self.truth(Some(is_on.ok_or_else(wrong)?)).cell
             }
             "date" => text.split(' ').next().map(str::to_owned),
