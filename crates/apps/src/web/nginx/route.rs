@@ -4,10 +4,12 @@ use super::config::Directive;
 use super::{Loaded, PAGES};
 use crate::program::Cx;
 use crate::web::front::{
-    HTML, Route, TEXT, Turns, file, host_of, in_turn, path_of, port_of, response, upstream,
+    HTML, Route, TEXT, Turns, Upstream, file, host_of, in_turn, path_of, port_of, response,
+    upstream,
 };
 use os::net::{HttpRequest, HttpResponse, reason};
 use std::cell::Cell;
+use std::cmp::Reverse;
 
 /// Internal redirections of one request, as in nginx.
 const REDIRECTIONS: u32 = 10;
@@ -77,13 +79,21 @@ struct At<'a> {
     spent: Cell<usize>,
 }
 
+fn has(directive: &Directive, word: &str) -> bool {
+    directive.args.iter().any(|arg| arg == word)
+}
+
 fn server<'a>(http: &'a Directive, port: u16, host: &str) -> Option<&'a Directive> {
     let listening = || http.all("server").filter(|it| ports(it).contains(&port));
-    let has = |server: &Directive, name: &str, fits: &dyn Fn(&str) -> bool| {
-        server.all(name).flat_map(|it| &it.args).any(|word| fits(word))
+    // An exact name wins, then the longest that begins with `*`, then the longest that ends with it.
+    let rank = |server: &Directive| {
+        let names = server.all("server_name").flat_map(|it| &it.args);
+        let fitting = names.filter(|name| os::files::matches(name, host));
+        fitting.map(|name| (*name == host, name.starts_with('*'), name.len())).max()
     };
-    let named = listening().find(|it| has(it, "server_name", &|it| os::files::matches(it, host)));
-    let default = || listening().find(|it| has(it, "listen", &|it| it == "default_server"));
+    let ranked = listening().filter_map(|it| Some((rank(it)?, it)));
+    let named = ranked.min_by_key(|(rank, _)| Reverse(*rank)).map(|(_, server)| server);
+    let default = || listening().find(|it| it.all("listen").any(|it| has(it, "default_server")));
     named.or_else(default).or_else(|| listening().next())
 }
 
@@ -217,16 +227,20 @@ impl<'a> At<'a> {
         for header in self.inherited("proxy_set_header") {
             request.headers.set(header.arg(0), &self.expand(header.arg(1)));
         }
-        let named: Vec<&str> = match loaded.http.all("upstream").find(|it| it.arg(0) == host) {
-            Some(group) => group.all("server").map(|it| it.arg(0)).collect(),
-            None => vec![host],
+        let Some(group) = loaded.http.all("upstream").find(|it| it.arg(0) == host) else {
+            return Route::Pass(in_turn(addresses(loaded, host), turns, host), request);
         };
-        let mut all = Vec::new();
-        for (name, port) in named.into_iter().map(upstream) {
-            let addresses = loaded.addresses.get(&name).cloned().unwrap_or_else(|| vec![name]);
-            all.extend(addresses.into_iter().map(|address| (address, port)));
+        let (mut usual, mut backups) = (Vec::new(), Vec::new());
+        for server in group.all("server").filter(|it| !has(it, "down")) {
+            let weight = server.args.iter().find_map(|it| it.strip_prefix("weight=")?.parse().ok());
+            let list = if has(server, "backup") { &mut backups } else { &mut usual };
+            list.extend(
+                addresses(loaded, server.arg(0)).into_iter().map(|it| (it, weight.unwrap_or(1))),
+            );
         }
-        Route::Pass(in_turn(all, turns, host), request)
+        let mut all = by_weight(usual, turns, host);
+        all.extend(backups.into_iter().map(|(upstream, _)| upstream));
+        Route::Pass(all, request)
     }
 
     fn served(&self, cx: &Cx<'_>, path: &str, version: &str) -> HttpResponse {
@@ -246,6 +260,30 @@ impl<'a> At<'a> {
         let found = names.find_map(|name| file(cx.files, &format!("{place}/{name}")));
         found.unwrap_or_else(|| page(403, version))
     }
+}
+
+/// The addresses that `HOST:PORT` had when the configuration was read.
+fn addresses(loaded: &Loaded, place: &str) -> Vec<Upstream> {
+    let (name, port) = upstream(place);
+    let addresses = loaded.addresses.get(&name).cloned().unwrap_or_else(|| vec![name]);
+    addresses.into_iter().map(|address| (address, port)).collect()
+}
+
+/// Like [`in_turn`], with weights. nginx spreads the turns: weights of 3 and 1 give A A B A.
+fn by_weight(mut weighted: Vec<(Upstream, u16)>, turns: &mut Turns, name: &str) -> Vec<Upstream> {
+    let total: i64 = weighted.iter().map(|(_, weight)| i64::from(*weight)).sum();
+    let turn = turns.entry(name.to_owned()).or_default();
+    let (mut credits, mut first) = (vec![0; weighted.len()], 0);
+    for _ in 0..=*turn % total.max(1).unsigned_abs() {
+        credits.iter_mut().zip(&weighted).for_each(|(credit, it)| *credit += i64::from(it.1));
+        let Some((at, credit)) = credits.iter_mut().enumerate().min_by_key(|it| -*it.1) else {
+            break;
+        };
+        (first, *credit) = (at, *credit - total);
+    }
+    *turn += 1;
+    weighted.rotate_left(first);
+    weighted.into_iter().map(|(upstream, _)| upstream).collect()
 }
 
 fn moved(status: u16, to: &str, version: &str) -> HttpResponse {
