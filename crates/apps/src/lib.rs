@@ -26,6 +26,9 @@ mod shell;
 mod small;
 mod web;
 
+#[cfg(test)]
+mod tests;
+
 pub use launch::LaunchError;
 
 use api::{ApiError, Digest, Request, Response, Timestamp};
