@@ -158,7 +158,7 @@ pub struct App {
     asked: u64,
 }
 
-/// The families are shared: a copy of a lab runs none of their code, which the page loads late.
+/// The families are shared, so that a copy of a lab does not copy what a server holds in memory.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 enum Kind {
     Small(small::Small),

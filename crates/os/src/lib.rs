@@ -2,7 +2,7 @@
 //!
 //! | module | what it is |
 //! |---|---|
-//! | [`files`] | a tree of files, its mounts, patterns of names, and questions about a host's tree |
+//! | [`files`] | a tree of files, its mounts, globs, and questions about a host's tree |
 //! | [`tar`], [`gzip`] | archives |
 //! | [`net`] | what a program asks of the network, and what it is told |
 //! | [`date`], [`signal`] | the calendar, and the signals of Linux |

@@ -6,7 +6,9 @@
 
 use super::{Catalog, FetchReply, ImageData, Reference};
 use api::{Digest, Timestamp};
-use apps::distribution::{Api, Code, Route, Store, credentials, digest, refusal, repository, tag_list};
+use apps::distribution::{
+    Api, Code, Route, Store, credentials, digest, refusal, repository, tag_list,
+};
 use os::{FileTree, HttpRequest, HttpResponse, NetAnswer};
 use serde::{Deserialize, Serialize};
 use share::Rc;

@@ -87,7 +87,9 @@ const TABLE: &[Lacks] = &[
     lacks("stat", options! { "-c": Value }, "ft").long(&["format"]),
     lacks("tac", options! { "-s": Value }, "brs").long(&[]),
     lacks("tail", options! { "-n": Value, "-c": Value, "-s": Value }, "zs"),
-    lacks("touch", options! { "-d": Value, "-t": Value, "-r": Value }, "").noted("dtr").long(&["no-create"]),
+    lacks("touch", options! { "-d": Value, "-t": Value, "-r": Value }, "")
+        .noted("dtr")
+        .long(&["no-create"]),
     lacks("tr", &[], "t").long(&["delete", "squeeze-repeats", "complement"]),
     lacks("tree", options! {
         "-L": Value, "-I": Value, "-P": Value, "-o": Value,
