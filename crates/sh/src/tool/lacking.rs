@@ -7,7 +7,7 @@ use super::{Ctx, Flow};
 use os::getopt::{Args, Opt};
 use os::options;
 
-/// The letters of one tool's options.
+/// The options of one tool. Those that it lacks are lists of letters.
 struct Lacks {
     tool: &'static str,
     /// The options that take a value, whether the lab has them or not.
@@ -18,11 +18,15 @@ struct Lacks {
     long: Option<&'static [&'static str]>,
 }
 
-const fn lacks(tool: &'static str, valued: &'static [Opt], refused: &'static str) -> Lacks {
-    Lacks { tool, valued, noted: "", refused, long: None }
+const fn lacks(tool: &'static str, refused: &'static str) -> Lacks {
+    Lacks { tool, valued: &[], noted: "", refused, long: None }
 }
 
 impl Lacks {
+    const fn valued(self, valued: &'static [Opt]) -> Self {
+        Self { valued, ..self }
+    }
+
     const fn noted(self, noted: &'static str) -> Self {
         Self { noted, ..self }
     }
@@ -33,74 +37,71 @@ impl Lacks {
 }
 
 const TABLE: &[Lacks] = &[
-    lacks("base64", options! { "-w": Value }, "").noted("i").long(&["decode", "wrap"]),
-    lacks("basename", options! { "-s": Value }, "asz").long(&[]),
-    lacks("chgrp", &[], "").noted("vc").long(&["recursive", "no-dereference"]),
-    lacks("chmod", &[], "").noted("vc").long(&["recursive"]),
-    lacks("chown", &[], "").noted("vc").long(&["recursive", "no-dereference"]),
-    lacks("cp", options! { "-t": Value, "-S": Value }, "btTulsSxLPH").noted("i"),
-    lacks("cut", options! {
-        "-d": Value, "-f": Value, "-c": Value, "-b": Value,
-    }, "z").long(&["fields", "delimiter", "output-delimiter", "only-delimited"]),
-    lacks("du", options! {
-        "-d": Value, "-t": Value, "-B": Value, "-X": Value,
-    }, "0BStX").long(&[
-        "summarize",
-        "human-readable",
-        "max-depth",
-        "all",
-        "total",
-    ]),
-    lacks("grep", options! {
-        "-e": Value, "-f": Value, "-m": Value, "-A": Value, "-B": Value, "-C": Value, "-d": Value,
-        "-D": Value,
-    }, "bdDTzZ"),
-    lacks("gzip", options! { "-S": Value }, "lrSN").noted("v"),
-    lacks("head", options! { "-n": Value, "-c": Value }, "z"),
-    lacks("install", options! {
-        "-m": Value, "-o": Value, "-g": Value, "-t": Value,
-    }, "bC").noted("v"),
-    lacks("ln", options! { "-t": Value }, "bit").noted("v"),
-    lacks("ls", options! { "-I": Value, "-T": Value, "-w": Value }, "bBcCfgGiIkLmnNopQTuUvwxXZ"),
-    lacks("mktemp", options! { "-p": Value }, "").long(&["directory", "dry-run", "quiet"]),
-    lacks("mv", options! { "-t": Value, "-S": Value }, "btTuS").noted("i"),
-    lacks("netstat", &[], "rigsMc").long(&[]),
-    lacks("nl", options! {
-        "-b": Value, "-d": Value, "-f": Value, "-h": Value, "-i": Value, "-l": Value, "-n": Value,
-        "-s": Value, "-v": Value, "-w": Value,
-    }, "dfhilnpsvw").long(&[]),
-    lacks("nproc", &[], "").long(&["all"]),
-    lacks("ping", options! {
-        "-c": Value, "-i": Value, "-W": Value, "-w": Value, "-s": Value, "-I": Value, "-t": Value,
-    }, "").noted("sItfDwaA"),
-    lacks("ps", options! {
+    lacks("base64", "").noted("i").long(&["decode", "wrap"]).valued(options! { "-w": Value }),
+    lacks("basename", "asz").long(&[]).valued(options! { "-s": Value }),
+    lacks("chgrp", "").noted("vc").long(&["recursive", "no-dereference"]),
+    lacks("chmod", "").noted("vc").long(&["recursive"]),
+    lacks("chown", "").noted("vc").long(&["recursive", "no-dereference"]),
+    lacks("cp", "btTulsSxLPH").noted("i").valued(options! { "-t": Value, "-S": Value }),
+    lacks("cut", "z")
+        .long(&["fields", "delimiter", "output-delimiter", "only-delimited"])
+        .valued(options! { "-d": Value, "-f": Value, "-c": Value, "-b": Value }),
+    lacks("du", "0BStX")
+        .long(&["summarize", "human-readable", "max-depth", "all", "total"])
+        .valued(options! { "-d": Value, "-t": Value, "-B": Value, "-X": Value }),
+    lacks("grep", "bdDTzZ").valued(options! {
+        "-e": Value, "-f": Value, "-m": Value, "-A": Value, "-B": Value, "-C": Value,
+        "-d": Value, "-D": Value,
+    }),
+    lacks("gzip", "lrSN").noted("v").valued(options! { "-S": Value }),
+    lacks("head", "z").valued(options! { "-n": Value, "-c": Value }),
+    lacks("install", "bC")
+        .noted("v")
+        .valued(options! { "-m": Value, "-o": Value, "-g": Value, "-t": Value }),
+    lacks("ln", "bit").noted("v").valued(options! { "-t": Value }),
+    lacks("ls", "bBcCfgGiIkLmnNopQTuUvwxXZ")
+        .valued(options! { "-I": Value, "-T": Value, "-w": Value }),
+    lacks("mktemp", "").long(&["directory", "dry-run", "quiet"]).valued(options! { "-p": Value }),
+    lacks("mv", "btTuS").noted("i").valued(options! { "-t": Value, "-S": Value }),
+    lacks("netstat", "rigsMc").long(&[]),
+    lacks("nl", "dfhilnpsvw").long(&[]).valued(options! {
+        "-b": Value, "-d": Value, "-f": Value, "-h": Value, "-i": Value, "-l": Value,
+        "-n": Value, "-s": Value, "-v": Value, "-w": Value,
+    }),
+    lacks("nproc", "").long(&["all"]),
+    lacks("ping", "").noted("sItfDwaA").valued(options! {
+        "-c": Value, "-i": Value, "-W": Value, "-w": Value, "-s": Value, "-I": Value,
+        "-t": Value,
+    }),
+    lacks("ps", "").noted("opC").valued(options! {
         "-o": Value, "-p": Value, "-u": Value, "-U": Value, "-C": Value,
-    }, "").noted("opC"),
-    lacks("realpath", &[], "z").long(&["canonicalize"]),
-    lacks("rev", &[], "0").long(&[]),
-    lacks("rm", &[], "").noted("iI"),
-    lacks("rmdir", &[], "").noted("v").long(&["parents", "ignore-fail-on-non-empty"]),
-    lacks("sort", options! {
+    }),
+    lacks("realpath", "z").long(&["canonicalize"]),
+    lacks("rev", "0").long(&[]),
+    lacks("rm", "").noted("iI"),
+    lacks("rmdir", "").noted("v").long(&["parents", "ignore-fail-on-non-empty"]),
+    lacks("sort", "cCdgiMmoz").valued(options! {
         "-k": Value, "-t": Value, "-o": Value, "-S": Value, "-T": Value,
-    }, "cCdgiMmoz"),
-    lacks("ss", &[], "sxmoe").long(&["tcp", "udp", "listening", "numeric"]),
-    lacks("stat", options! { "-c": Value }, "ft").long(&["format"]),
-    lacks("tac", options! { "-s": Value }, "brs").long(&[]),
-    lacks("tail", options! { "-n": Value, "-c": Value, "-s": Value }, "zs"),
-    lacks("touch", options! { "-d": Value, "-t": Value, "-r": Value }, "")
+    }),
+    lacks("ss", "sxmoe").long(&["tcp", "udp", "listening", "numeric"]),
+    lacks("stat", "ft").long(&["format"]).valued(options! { "-c": Value }),
+    lacks("tac", "brs").long(&[]).valued(options! { "-s": Value }),
+    lacks("tail", "zs").valued(options! { "-n": Value, "-c": Value, "-s": Value }),
+    lacks("touch", "")
         .noted("dtr")
-        .long(&["no-create"]),
-    lacks("tr", &[], "t").long(&["delete", "squeeze-repeats", "complement"]),
-    lacks("tree", options! {
-        "-L": Value, "-I": Value, "-P": Value, "-o": Value,
-    }, "fFghiIoPpsuDJX").long(&[]),
-    lacks("uniq", options! { "-f": Value, "-s": Value, "-w": Value }, "fswDz"),
-    lacks("uptime", &[], "ps").long(&[]),
-    lacks("wc", &[], "L"),
-    lacks("wget", options! {
-        "-O": Value, "-P": Value, "-T": Value, "-t": Value, "-H": Value, "-d": Value, "-A": Value,
-        "-U": Value, "-i": Value, "-o": Value,
-    }, "irmp").noted("So"),
+        .long(&["no-create"])
+        .valued(options! { "-d": Value, "-t": Value, "-r": Value }),
+    lacks("tr", "t").long(&["delete", "squeeze-repeats", "complement"]),
+    lacks("tree", "fFghiIoPpsuDJX")
+        .long(&[])
+        .valued(options! { "-L": Value, "-I": Value, "-P": Value, "-o": Value }),
+    lacks("uniq", "fswDz").valued(options! { "-f": Value, "-s": Value, "-w": Value }),
+    lacks("uptime", "ps").long(&[]),
+    lacks("wc", "L"),
+    lacks("wget", "irmp").noted("So").valued(options! {
+        "-O": Value, "-P": Value, "-T": Value, "-t": Value, "-H": Value, "-d": Value,
+        "-A": Value, "-U": Value, "-i": Value, "-o": Value,
+    }),
 ];
 
 /// Looks at the words of a tool that starts. `Some` if it must not go on.
