@@ -52,7 +52,7 @@ pub(super) fn open(run: &mut Run<'_, '_>, options: &Headers) -> Result<Option<St
             written.map_err(|why| cannot_write(run, PLUGINS, why))?;
             Err(run.fail(text!("enabled", words[1..].join("\n")), 0))
         }
-        None => Err(run.fail(text!("help", ""), 64)),
+        None => Err(run.fail(text!("help", run.name), 64)),
         Some(word) if run.text_for(word, text!("answer", "", "", "")).is_none() => {
             Err(run.fail(text!("not-here", word), 64))
         }
