@@ -13,8 +13,17 @@ use lesson::{Lesson, Step};
 use locale::say;
 use std::collections::BTreeSet;
 
-const NUMBERS: [&str; 9] =
-    ["dois duas", "três", "quatro", "cinco", "seis", "sete", "oito", "nove", "dez"];
+const NUMBERS: [&[&str]; 9] = [
+    &["dois", "duas"],
+    &["três"],
+    &["quatro"],
+    &["cinco"],
+    &["seis"],
+    &["sete"],
+    &["oito"],
+    &["nove"],
+    &["dez"],
+];
 
 /// The part of a line that the lab plays, and the part that a learner reads.
 pub(super) fn parts<'a>(at: At<'_>, line: &'a str) -> (&'a str, &'a str) {
@@ -154,7 +163,7 @@ fn numbers(text: &str) -> Vec<(i64, bool)> {
     let text = small(text);
     let words: Vec<&str> = super::spelling::words(&text).chain([""]).collect();
     let pairs = words.iter().zip(words.iter().skip(1)).filter_map(|(word, next)| {
-        let named = (2..).zip(NUMBERS).find(|row| row.1.split(' ').any(|name| name == *word));
+        let named = (2..).zip(NUMBERS).find(|row| row.1.contains(word));
         let number = named.map(|row| row.0).or_else(|| word.parse().ok())?;
         (2..50).contains(&number).then_some((number, *next == "réplicas"))
     });

@@ -9,8 +9,10 @@ use locale::say;
 use std::collections::BTreeSet;
 
 /// Commands that are never typed without something behind them.
-const WITH_ARGUMENTS: &str =
-    "run create update scale rm exec logs inspect deploy join promote demote stop kill";
+const WITH_ARGUMENTS: &[&str] = &[
+    "run", "create", "update", "scale", "rm", "exec", "logs", "inspect", "deploy", "join",
+    "promote", "demote", "stop", "kill",
+];
 
 /// Commands that need a subcommand.
 const GROUPS: [&str; 7] = ["service", "node", "stack", "swarm", "network", "secret", "config"];
@@ -118,7 +120,7 @@ fn whole(pattern: &str, place: Place, found: &mut Findings) {
         found.warn(place, "W409", say!("advice.pattern-is-regex"), help);
     }
     let last = pattern.rsplit(' ').next().unwrap_or("");
-    if !pattern.contains('*') && WITH_ARGUMENTS.split(' ').any(|word| word == last) {
+    if !pattern.contains('*') && WITH_ARGUMENTS.contains(&last) {
         let help = say!("advice.pattern-is-whole.help", pattern);
         found.warn(place, "W409", say!("advice.pattern-is-whole"), help);
     }

@@ -11,30 +11,55 @@ use lesson::format::transcript::{Action, Entry, FORMS, Verb};
 use lesson::{Lesson, Step};
 use locale::{say, text};
 
-const STATES: &str = "new pending assigned accepted preparing ready starting running complete \
-                      shutdown failed rejected remove orphaned";
+const STATES: &[&str] = &[
+    "new",
+    "pending",
+    "assigned",
+    "accepted",
+    "preparing",
+    "ready",
+    "starting",
+    "running",
+    "complete",
+    "shutdown",
+    "failed",
+    "rejected",
+    "remove",
+    "orphaned",
+];
 
 /// Columns that have one of a few values.
-pub(crate) const VALUES: [(Kind, &str, &str); 15] = [
-    (Kind::Node, "status", "ready down unknown disconnected"),
-    (Kind::Node, "availability", "active pause drain"),
-    (Kind::Node, "role", "manager worker"),
-    (Kind::Node, "manager-status", "leader reachable unreachable unknown"),
-    (Kind::Service, "mode", "replicated global"),
+pub(crate) const VALUES: [(Kind, &str, &[&str]); 15] = [
+    (Kind::Node, "status", &["ready", "down", "unknown", "disconnected"]),
+    (Kind::Node, "availability", &["active", "pause", "drain"]),
+    (Kind::Node, "role", &["manager", "worker"]),
+    (Kind::Node, "manager-status", &["leader", "reachable", "unreachable", "unknown"]),
+    (Kind::Service, "mode", &["replicated", "global"]),
     (
         Kind::Service,
         "update",
-        "updating paused completed rollback_started rollback_paused rollback_completed",
+        &[
+            "updating",
+            "paused",
+            "completed",
+            "rollback_started",
+            "rollback_paused",
+            "rollback_completed",
+        ],
     ),
     (Kind::Task, "desired", STATES),
     (Kind::Task, "current", STATES),
-    (Kind::Container, "state", "created running paused restarting removing exited dead"),
-    (Kind::Swarm, "quorum", "ok lost"),
-    (Kind::Machine, "power", "on off"),
-    (Kind::Machine, "cable", "in cut"),
-    (Kind::Machine, "docker", "running stopped"),
-    (Kind::Machine, "swarm", "inactive pending active locked error"),
-    (Kind::Machine, "role", "manager worker"),
+    (
+        Kind::Container,
+        "state",
+        &["created", "running", "paused", "restarting", "removing", "exited", "dead"],
+    ),
+    (Kind::Swarm, "quorum", &["ok", "lost"]),
+    (Kind::Machine, "power", &["on", "off"]),
+    (Kind::Machine, "cable", &["in", "cut"]),
+    (Kind::Machine, "docker", &["running", "stopped"]),
+    (Kind::Machine, "swarm", &["inactive", "pending", "active", "locked", "error"]),
+    (Kind::Machine, "role", &["manager", "worker"]),
 ];
 
 /// Words that stand where a machine does.
@@ -329,7 +354,7 @@ impl<'a> Look<'a> {
             );
         }
         let known = VALUES.iter().find(|row| (row.0, row.1) == (kind, field));
-        let known: Vec<&str> = known.iter().flat_map(|row| row.2.split(' ')).collect();
+        let known = known.map_or(&[][..], |row| row.2);
         let first = text.split(' ').next().unwrap_or(text);
         match (kind, field) {
             (_, "node") | (Kind::Machine | Kind::Node, "name" | "hostname") if !is_drawn(text) => {
@@ -341,7 +366,7 @@ impl<'a> Look<'a> {
             }
             _ if known.is_empty() || known.iter().any(|k| k.eq_ignore_ascii_case(first)) => {}
             _ => {
-                let has = |values: &str| values.split(' ').any(|v| v.eq_ignore_ascii_case(text));
+                let has = |values: &[&str]| values.iter().any(|v| v.eq_ignore_ascii_case(text));
                 let help = match VALUES.iter().find(|row| row.0 == kind && has(row.2)) {
                     Some((_, column, _)) => {
                         say!(
@@ -351,7 +376,7 @@ impl<'a> Look<'a> {
                             column
                         )
                     }
-                    None => meant_or_all(text, &known),
+                    None => meant_or_all(text, known),
                 };
                 self.error(
                     "E125",

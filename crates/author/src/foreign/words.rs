@@ -2,11 +2,6 @@
 
 use crate::draft::changes::NOUNS;
 
-/// Whether `word` is one of the blank-separated `list`.
-pub(crate) fn among(list: &str, word: &str) -> bool {
-    list.split(' ').any(|one| one == word)
-}
-
 /// The words of a command. Quotations, `$(…)` and `<a placeholder>` stay whole.
 pub(crate) fn split(command: &str) -> Vec<&str> {
     let mut until = None;
@@ -25,7 +20,7 @@ pub(crate) fn split(command: &str) -> Vec<&str> {
 
 /// The noun and the verb of a docker command; `docker ps` has an empty noun.
 pub(crate) fn docker(command: &str) -> Option<(&str, &str)> {
-    let mut words = split(command).into_iter().skip_while(|word| among("sudo watch", word));
+    let mut words = split(command).into_iter().skip_while(|word| ["sudo", "watch"].contains(word));
     words.next().filter(|word| *word == "docker")?;
     let first = words.next()?;
     Some(if NOUNS.contains(&first) { (first, words.next().unwrap_or("")) } else { ("", first) })
@@ -33,20 +28,46 @@ pub(crate) fn docker(command: &str) -> Option<(&str, &str)> {
 
 /// The words behind `verb` that name objects: no options, and not the program of an `exec`.
 pub(super) fn operands<'c>(command: &'c str, verb: &str) -> Vec<&'c str> {
-    const SWITCHES: &str = "-d -i -t -it -ti -q -v -a -fv --force --pretty --detach --quiet \
-        --follow --no-trunc --no-resolve --timestamps --raw --rollback --interactive --tty \
-        --no-stream --details --verbose --volumes --with-registry-auth --no-task-ids";
+    const SWITCHES: &[&str] = &[
+        "-d",
+        "-i",
+        "-t",
+        "-it",
+        "-ti",
+        "-q",
+        "-v",
+        "-a",
+        "-fv",
+        "--force",
+        "--pretty",
+        "--detach",
+        "--quiet",
+        "--follow",
+        "--no-trunc",
+        "--no-resolve",
+        "--timestamps",
+        "--raw",
+        "--rollback",
+        "--interactive",
+        "--tty",
+        "--no-stream",
+        "--details",
+        "--verbose",
+        "--volumes",
+        "--with-registry-auth",
+        "--no-task-ids",
+    ];
     let mut words = split(command).into_iter().skip_while(|word| *word != verb).skip(1);
     let mut out = Vec::new();
     while let Some(word) = words.next().filter(|word| !word.starts_with(['>', '#'])) {
-        let switch = among(SWITCHES, word) || word == "-f" && among("rm logs", verb);
+        let switch = SWITCHES.contains(&word) || word == "-f" && ["rm", "logs"].contains(&verb);
         if !word.starts_with('-') {
             out.extend(word.trim_matches(['"', '\'']).split(['=', ':', ';', '|', '&']).next());
         } else if !switch && !word.contains('=') {
             words.next();
         }
     }
-    if among("exec rename port top", verb) {
+    if ["exec", "rename", "port", "top"].contains(&verb) {
         out.truncate(1);
     }
     out.retain(|word| !word.is_empty() && !word.contains(['$', '/', '`']) && *word != "2>");
@@ -112,18 +133,21 @@ pub(crate) fn remote(command: &str) -> Option<(String, String)> {
 #[must_use]
 pub fn opens_shell(command: &str) -> bool {
     let words = split(command);
-    let has = |list: &str| words.iter().any(|word| among(list, word));
+    let has = |list: &[&str]| words.iter().any(|word| list.contains(word));
     let last = words.last().and_then(|word| word.rsplit('/').next()?.split(':').next());
     matches!(docker(command), Some((_, "exec" | "run")))
-        && has("-it -ti -i --interactive")
-        && !has("-d --detach")
-        && last.is_some_and(|word| among("sh bash ash alpine ubuntu debian busybox centos", word))
+        && has(&["-it", "-ti", "-i", "--interactive"])
+        && !has(&["-d", "--detach"])
+        && last.is_some_and(|word| {
+            ["sh", "bash", "ash", "alpine", "ubuntu", "debian", "busybox", "centos"].contains(&word)
+        })
 }
 
 /// The file of a `docker stack deploy`.
 pub(super) fn compose_file(command: &str) -> Option<&str> {
     docker(command).filter(|(noun, _)| *noun == "stack")?;
-    let mut words = command.split([' ', '=', '\n']).skip_while(|w| !among("-c --compose-file", w));
+    let mut words =
+        command.split([' ', '=', '\n']).skip_while(|w| !["-c", "--compose-file"].contains(w));
     words.nth(1).filter(|name| name.len() > 1)
 }
 

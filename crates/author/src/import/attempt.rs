@@ -4,7 +4,7 @@
 use super::Maker;
 use crate::draft::shape;
 use crate::draft::stage::{INTERRUPTED, Shown, Stage, command, wait};
-use crate::foreign::words::{self, among, docker};
+use crate::foreign::words::{self, docker};
 use crate::foreign::{Quoted, Translator};
 use lesson::format::transcript::Entry;
 use locale::say;
@@ -50,7 +50,7 @@ impl Maker {
             docker(&quoted.run).filter(|(noun, verb)| *noun == "service" && *verb != "logs");
         if let Some((_, verb)) = service.filter(|_| best.shown.exit == INTERRUPTED)
             && !quoted.run.contains("--detach")
-            && among("create update scale", verb)
+            && ["create", "update", "scale"].contains(&verb)
         {
             // before 17.10 Docker did not wait for a service that never converges
             let run = quoted.run.replacen(verb, &format!("{verb} --detach"), 1);
@@ -130,7 +130,9 @@ impl Maker {
             self.inside = Some(Quoted { run, ..Quoted::default() });
         }
         if words::opens_shell(&quoted.run) {
-            let kept = all.iter().filter(|word| !among("-it -ti -i -t --interactive --tty", word));
+            let kept = all.iter().filter(|word| {
+                !["-it", "-ti", "-i", "-t", "--interactive", "--tty"].contains(word)
+            });
             let kept = kept.copied().collect::<Vec<_>>().join(" ");
             if matches!(docker(&kept), Some((_, "exec"))) {
                 let run = kept.rsplit_once(' ')?.0.to_owned();

@@ -4,7 +4,7 @@
 use super::page::{Piece, What};
 use super::terminal;
 use crate::foreign::Quoted;
-use crate::foreign::words::{among, split, writing};
+use crate::foreign::words::{split, writing};
 use lesson::checks::eval::bare;
 
 /// One thing after the other.
@@ -28,8 +28,29 @@ pub(super) enum Item {
 }
 
 /// Languages in which a page shows a terminal.
-const TERMINAL: &str = "bash sh shell zsh console terminal shell-session shellsession sh-session \
-    bash-session shell-script powershell ps1 cmd text txt plain plaintext none output docker";
+const TERMINAL: &[&str] = &[
+    "bash",
+    "sh",
+    "shell",
+    "zsh",
+    "console",
+    "terminal",
+    "shell-session",
+    "shellsession",
+    "sh-session",
+    "bash-session",
+    "shell-script",
+    "powershell",
+    "ps1",
+    "cmd",
+    "text",
+    "txt",
+    "plain",
+    "plaintext",
+    "none",
+    "output",
+    "docker",
+];
 
 /// The items of a page, and its title.
 pub(super) fn items(pieces: &[Piece]) -> (String, Vec<Item>) {
@@ -110,9 +131,9 @@ impl Reader {
         let compose = text.lines().any(|line| line.trim() == "services:");
         // Play with Docker: `.term2` is the terminal of node2
         let term = language.strip_prefix("term").filter(|n| n.parse::<u8>().is_ok());
-        let terminal = language.is_empty() || term.is_some() || among(TERMINAL, language);
+        let terminal = language.is_empty() || term.is_some() || TERMINAL.contains(&language);
         let mut commands =
-            terminal::commands(text, term.is_some() || among("bash sh shell", language));
+            terminal::commands(text, term.is_some() || ["bash", "sh", "shell"].contains(&language));
         let file = is_file(&title) || compose && !text.contains("cat ") && !text.contains("<<");
         if terminal && !follows && !file && !commands.is_empty() {
             for (at, quoted) in &mut commands {
@@ -168,13 +189,16 @@ impl Reader {
 pub(super) fn edited(command: &str) -> Option<&str> {
     let words = split(command.trim_start_matches("sudo "));
     let [editor, .., path] = words.as_slice() else { return None };
-    among("vi vim nano code gedit emacs", editor).then_some(*path)
+    ["vi", "vim", "nano", "code", "gedit", "emacs"].contains(&editor).then_some(*path)
 }
 
 /// Whether a word is the name of a file that a page may show.
 pub(super) fn is_file(word: &str) -> bool {
-    let ends = "yml yaml conf cfg txt html env sh json toml ini py js php sql";
-    let known = word.rsplit_once('.').is_some_and(|(_, end)| among(ends, end));
+    let ends = [
+        "yml", "yaml", "conf", "cfg", "txt", "html", "env", "sh", "json", "toml", "ini", "py",
+        "js", "php", "sql",
+    ];
+    let known = word.rsplit_once('.').is_some_and(|(_, end)| ends.contains(&end));
     !word.contains(' ') && (known || word.ends_with("Dockerfile"))
 }
 

@@ -2,15 +2,84 @@
 
 use crate::draft::changes::NOUNS;
 use crate::foreign::Quoted;
-use crate::foreign::words::{among, docker};
+use crate::foreign::words::docker;
 use shell::sh;
 
 /// Programs that begin a command where no prompt does, whether the lab has them or not.
-const PROGRAMS: &str = "docker docker-compose docker-machine curl wget sudo ssh scp systemctl \
-    reboot watch nano vi vim cd ls cat cp mv rm mkdir touch chmod chown find grep head tail sed \
-    awk tee xargs echo printf export unset source eval exit sleep seq time timeout date ps kill \
-    ip ss ping nc dig nslookup getent hostname openssl base64 tar for while until if git apt \
-    apt-get apk yum dnf kubectl vagrant make pwd env";
+const PROGRAMS: &[&str] = &[
+    "docker",
+    "docker-compose",
+    "docker-machine",
+    "curl",
+    "wget",
+    "sudo",
+    "ssh",
+    "scp",
+    "systemctl",
+    "reboot",
+    "watch",
+    "nano",
+    "vi",
+    "vim",
+    "cd",
+    "ls",
+    "cat",
+    "cp",
+    "mv",
+    "rm",
+    "mkdir",
+    "touch",
+    "chmod",
+    "chown",
+    "find",
+    "grep",
+    "head",
+    "tail",
+    "sed",
+    "awk",
+    "tee",
+    "xargs",
+    "echo",
+    "printf",
+    "export",
+    "unset",
+    "source",
+    "eval",
+    "exit",
+    "sleep",
+    "seq",
+    "time",
+    "timeout",
+    "date",
+    "ps",
+    "kill",
+    "ip",
+    "ss",
+    "ping",
+    "nc",
+    "dig",
+    "nslookup",
+    "getent",
+    "hostname",
+    "openssl",
+    "base64",
+    "tar",
+    "for",
+    "while",
+    "until",
+    "if",
+    "git",
+    "apt",
+    "apt-get",
+    "apk",
+    "yum",
+    "dnf",
+    "kubectl",
+    "vagrant",
+    "make",
+    "pwd",
+    "env",
+];
 
 /// The host of a prompt that shows none but is a container's: `/ #`. It has the form of an id.
 const CONTAINER: &str = "000000000000";
@@ -20,18 +89,20 @@ fn is_command(line: &str) -> bool {
     let variable = |name: &str| {
         !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
     };
-    among(PROGRAMS, first)
+    PROGRAMS.contains(&first)
         || first.starts_with("./")
         || first.split_once('=').is_some_and(|(name, _)| variable(name))
 }
 
 /// Whether a line of prose is a command, and no sentence that begins with "docker".
 pub(super) fn stands_alone(line: &str) -> bool {
-    const VERBS: &str = "run ps rm exec logs info version inspect images pull push build stop \
-        start kill update tag";
+    const VERBS: &[&str] = &[
+        "run", "ps", "rm", "exec", "logs", "info", "version", "inspect", "images", "pull", "push",
+        "build", "stop", "start", "kill", "update", "tag",
+    ];
     let line = line.trim();
     let sentence = line.ends_with(['.', ':', ',']) && !line.ends_with(" .");
-    let known = |(noun, verb)| NOUNS.contains(&noun) || among(VERBS, verb);
+    let known = |(noun, verb)| NOUNS.contains(&noun) || VERBS.contains(&verb);
     prompt(line).is_some_and(|(_, run)| is_command(run))
         || !sentence && (docker(line).is_some_and(known) || line.starts_with("curl "))
 }

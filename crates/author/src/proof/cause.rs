@@ -18,9 +18,29 @@ use shell::{Desk, Finished, FinishedLine};
 pub(super) type Cause = (Place, String, String);
 
 /// Words that begin a command rather than a line of output.
-const TYPED: &str = "docker curl echo printf cat ls cd cp mkdir sed sleep export sudo systemctl \
- for \
-    answer resposta desligar ligar cortar religar";
+const TYPED: &[&str] = &[
+    "docker",
+    "curl",
+    "echo",
+    "printf",
+    "cat",
+    "ls",
+    "cd",
+    "cp",
+    "mkdir",
+    "sed",
+    "sleep",
+    "export",
+    "sudo",
+    "systemctl",
+    "for",
+    "answer",
+    "resposta",
+    "desligar",
+    "ligar",
+    "cortar",
+    "religar",
+];
 
 /// How much longer a solution is given, to see whether it only lacks time.
 const LONGER_MS: u64 = 120_000;
@@ -111,7 +131,7 @@ pub(super) fn difference(ended: &Ended) -> Option<Cause> {
     }
     let is_action = |line: &String| {
         let word = line.split_whitespace().next().unwrap_or("");
-        let named = TYPED.split(' ').any(|typed| typed == word) || VERBS.contains(&word);
+        let named = TYPED.contains(&word) || VERBS.contains(&word);
         let marked = word.contains(['@', '$'])
             || word.starts_with("--")
             || line.contains("$ docker")

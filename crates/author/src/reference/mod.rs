@@ -56,7 +56,7 @@ pub fn markdown() -> String {
                 format!("{word}[{test}] exists")
             };
             let known = VALUES.iter().find(|row| (row.0, row.1) == (kind, column));
-            let known = known.map(|row| row.2.replace(' ', ", ")).unwrap_or_default();
+            let known = known.map(|row| row.2.join(", ")).unwrap_or_default();
             out.push_str(&format!("| `{column}` | `{example}` | {known} |\n"));
         }
     }

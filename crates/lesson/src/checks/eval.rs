@@ -323,15 +323,15 @@ fn compare(actual: &str, cmp: Cmp, wanted: &str) -> bool {
     }
 }
 
-/// Numbers as people write them in an answer: from 0 on, in both languages.
-const NUMBERS: [&str; 7] = [
-    "zero nenhum nenhuma none",
-    "um uma one",
-    "dois duas two",
-    "três tres three",
-    "quatro four",
-    "cinco five",
-    "seis six",
+/// Numbers as people write them in an answer: from 0 on, each with all its spellings.
+const NUMBERS: [&[&str]; 7] = [
+    &["zero", "nenhum", "nenhuma", "none"],
+    &["um", "uma", "one"],
+    &["dois", "duas", "two"],
+    &["três", "tres", "three"],
+    &["quatro", "four"],
+    &["cinco", "five"],
+    &["seis", "six"],
 ];
 
 /// Whether an answer names the wanted number or machine among other words: `só uma`, `no node 5`.
@@ -339,7 +339,7 @@ fn means(given: &str, wanted: &str) -> bool {
     let given = given.to_ascii_lowercase();
     let words = || given.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     let number = |word: &str| {
-        let told = || NUMBERS.iter().position(|all| all.split(' ').any(|one| one == word));
+        let told = || NUMBERS.iter().position(|all| all.contains(&word));
         word.parse().ok().or_else(told)
     };
     let digits = wanted.trim_start_matches(|c: char| c.is_ascii_lowercase());

@@ -63,7 +63,22 @@ const ELSEWHERE: &[(&str, &str)] = &[
 ];
 
 /// Programs of the machine that beginners take for commands of Docker.
-const PROGRAMS: &str = "curl wget ping nc nslookup cat echo printf nano vi sed grep ip systemctl";
+const PROGRAMS: &[&str] = &[
+    "curl",
+    "wget",
+    "ping",
+    "nc",
+    "nslookup",
+    "cat",
+    "echo",
+    "printf",
+    "nano",
+    "vi",
+    "sed",
+    "grep",
+    "ip",
+    "systemctl",
+];
 
 /// Groups that Docker does not have, and where to look instead.
 const GROUPS: &[(&str, &str)] = &[
@@ -183,7 +198,7 @@ fn refused(words: &[&str], stderr: &str, tongue: Tongue) -> Option<String> {
     if let Some(word) = words.first().filter(|word| shell::is_fault(&[(**word).to_owned()])) {
         return Some(say!(tongue => "coach.slip.lab-word", word));
     }
-    if let Some(word) = words.first().filter(|word| PROGRAMS.split(' ').any(|own| own == **word)) {
+    if let Some(word) = words.first().filter(|word| PROGRAMS.contains(word)) {
         return Some(say!(tongue => "coach.slip.linux-command", word));
     }
     match path_of(words) {
