@@ -5,7 +5,6 @@ use lesson::checks::claim::{Claim, Cmp, Kind, Line, Select, Value, Where};
 use lesson::checks::eval::glob;
 use lesson::format::diagnostic::{Findings, Place, distance, nearest};
 use lesson::format::grammar::split_message;
-use lesson::format::letters::small;
 use lesson::format::lines::{At, lines};
 use lesson::format::names::IMAGES;
 use lesson::format::transcript::{Action, Entry};
@@ -160,7 +159,7 @@ fn gap(entry: &Entry, step: &Step, found: &mut Findings) {
 
 /// The numbers from two on in a sentence, each with whether it counts replicas.
 fn numbers(text: &str) -> Vec<(i64, bool)> {
-    let text = small(text);
+    let text = text.to_lowercase();
     let words: Vec<&str> = super::spelling::words(&text).chain([""]).collect();
     let pairs = words.iter().zip(words.iter().skip(1)).filter_map(|(word, next)| {
         let named = (2..).zip(NUMBERS).find(|row| row.1.contains(word));
@@ -247,7 +246,7 @@ fn other_machine(step: &Step, task: &[(u32, &str)], machines: &[&str], found: &m
 
 /// A label that speaks of all objects, where one object is enough for the line.
 fn all_of_them(line: &Line, found: &mut Findings) {
-    let label = small(line.label.as_deref().unwrap_or(""));
+    let label = line.label.as_deref().unwrap_or("").to_lowercase();
     let says_all = ["tudo ", "só ", "todas ", "todos ", "cada ", "as tarefas ", "as réplicas "]
         .iter()
         .any(|start| label.starts_with(start));
@@ -282,7 +281,7 @@ fn labels(all: &[(u32, At<'_>, &str)], found: &mut Findings) {
             all.iter().filter(|line| matches!(line.1, At::Block("setup" | "solution" | "file")));
         played.filter_map(move |line| {
             let rest = line.2.split_once(start)?.1.replace(" == ", "=").replace("==", "=");
-            Some((line.0, small(rest.split([' ', '"', '\'', ']']).next()?)))
+            Some((line.0, rest.split([' ', '"', '\'', ']']).next()?.to_lowercase()))
         })
     };
     let wanted: Vec<_> = after("node.labels.").collect();

@@ -2,7 +2,6 @@
 //! the text that is looked for, and the rule's message shows it.
 
 use crate::checks::eval::glob;
-use crate::format::letters::small;
 
 /// Names that a glob may hold, beside the lesson's own variables.
 pub const NAMES: [&str; 4] = ["object", "count", "image", "reason"];
@@ -30,7 +29,7 @@ enum Gap<'p> {
 pub(crate) fn fits(pattern: &str, text: &str) -> Option<Words> {
     let pieces = pieces(pattern);
     if pieces.iter().all(|piece| !matches!(piece.gap, Gap::Name(_))) {
-        return glob(&small(pattern), &small(text)).then(Words::new);
+        return glob(&pattern.to_lowercase(), &text.to_lowercase()).then(Words::new);
     }
     text.lines().find_map(|line| on_line(&pieces, line))
 }

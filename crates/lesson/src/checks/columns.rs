@@ -5,7 +5,6 @@
 
 use crate::checks::claim::Kind;
 use crate::checks::facts::hostname;
-use crate::format::letters::capital;
 use api::{Availability, NodeRole, NodeState, Reachability, ServiceMode, Timestamp};
 use lab::{ContainerView, MachineView, ServiceView, SwarmView, View};
 
@@ -266,4 +265,10 @@ fn service_ports(service: &api::Service) -> String {
         format!("*:{from}->{to}/{}", protocol.as_str())
     };
     list.iter().map(show).collect::<Vec<_>>().join(", ")
+}
+
+/// The text with a capital at its beginning, as Docker's tables write states.
+pub(crate) fn capital(text: &str) -> String {
+    let mut rest = text.chars();
+    rest.next().map(|first| first.to_uppercase().chain(rest).collect()).unwrap_or_default()
 }

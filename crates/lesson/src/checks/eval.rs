@@ -4,7 +4,6 @@ use crate::checks::claim::{Claim, Cmp, Kind, Loss, Object, Reference, Select, Va
 use crate::checks::facts::{Fact, facts};
 use crate::checks::world::{Reply, World};
 use crate::format::lesson::fill;
-use crate::format::letters::small;
 use lab::MachineView;
 use litemap::LiteMap;
 use locale::Tongue;
@@ -311,7 +310,7 @@ fn ordered(a: i64, cmp: Cmp, b: i64) -> bool {
 
 /// Text without case; `<` and its kin only between whole numbers.
 fn compare(actual: &str, cmp: Cmp, wanted: &str) -> bool {
-    let (a, b) = (small(actual), small(wanted));
+    let (a, b) = (actual.to_lowercase(), wanted.to_lowercase());
     match cmp {
         Cmp::Eq => a == b,
         Cmp::Ne => a != b,

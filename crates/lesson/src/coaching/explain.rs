@@ -2,10 +2,10 @@
 //! should be, with the model's own reason.
 
 use crate::checks::claim::{Claim, Cmp, Kind, Line, Object, Reference, Select, Value, Where};
+use crate::checks::columns::capital;
 use crate::checks::eval::Scene;
 use crate::checks::facts::{Fact, task_name};
 use crate::format::lesson::fill;
-use crate::format::letters::capital;
 use api::TaskState;
 use locale::{Tongue, say};
 use serde::{Deserialize, Serialize};

@@ -6,7 +6,6 @@ use crate::format::cluster::Cluster;
 use crate::format::diagnostic::{Diagnostic, Findings, Place, Severity, did_you_mean};
 use crate::format::grammar::{Lines, check_block, feedback_block};
 use crate::format::header::front_matter;
-use crate::format::letters::small;
 use crate::format::lines::FENCES;
 use crate::format::markdown::{Block, sections};
 use crate::format::names;
@@ -244,7 +243,7 @@ fn take(
     match block {
         Block::Fence { info, text, at } => fence(info, text, at, step, lesson, source, found),
         Block::Details { summary, body, at } => {
-            let name = small(&summary);
+            let name = summary.to_lowercase();
             let named = |names: &[&str]| name.split([' ', ':']).any(|word| names.contains(&word));
             let solves = named(&["solução", "solucao", "solution"]);
             let has_solution = body.iter().any(|block| is_fence(block, &["solution"]));

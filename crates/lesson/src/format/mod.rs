@@ -7,7 +7,6 @@ pub mod encoding;
 pub mod grammar;
 pub mod header;
 pub mod lesson;
-pub mod letters;
 pub mod lines;
 pub mod markdown;
 pub mod names;
