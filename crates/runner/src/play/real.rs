@@ -144,11 +144,11 @@ impl Seat {
             let mut steps = class.player.view(&class.site).steps.into_iter();
             steps.nth(class.player.current()).with_context(|| say!("enxame.play.all-done"))
         };
-        match line {
+        match shell::lesson_word(line).unwrap_or(line) {
             "" => {}
-            "ajuda" | "helpme" => writeln!(out, "{HELP}")?,
-            "passo" | "step" => print(out, &self.notes.step(&step(&self.class)?, WIDTH))?,
-            "dica" | "hint" => {
+            "ajuda" => writeln!(out, "{HELP}")?,
+            "passo" => print(out, &self.notes.step(&step(&self.class)?, WIDTH))?,
+            "dica" => {
                 self.class.player.open_hint();
                 let hint = step(&self.class)?
                     .hints
@@ -156,15 +156,16 @@ impl Seat {
                     .with_context(|| say!("enxame.play.real.no-hints"))?;
                 print(out, &rows(&hint, WIDTH))?;
             }
-            "solucao" | "solução" | "solution" => {
+            "solucao" => {
                 write!(
                     out,
                     "{}",
                     solution(&self.class.player, &self.class.site).unwrap_or_default()
                 )?;
             }
-            "desfazer" | "undo" | "refazer" | "redo" | "reiniciar" | "restart" | "compartilhar"
-            | "share" => bail!(say!("enxame.play.real.only-simulated", line)),
+            "desfazer" | "refazer" | "reiniciar" | "compartilhar" => {
+                bail!(say!("enxame.play.real.only-simulated", line))
+            }
             _ => {
                 self.class.type_line(&self.machine, &self.class.fill(line), out)?;
             }
