@@ -93,7 +93,7 @@ fn service() -> ServiceSpec {
     let resources = Resources { nano_cpus: 1, memory_bytes: 1, generic };
     let task = TaskSpec {
         container: container(),
-        limits: resources.clone(),
+        limits: Resources { generic: Vec::new(), ..resources },
         reservations: resources,
         restart: Some(RestartPolicy {
             condition: RestartCondition::OnFailure,
@@ -221,7 +221,8 @@ fn update_can_change_what_create_sets() {
         let names = [flag.long.to_owned(), format!("{}-add", flag.long)];
         assert!(
             update_flags::FLAGS.iter().any(|other| names.iter().any(|name| name == other.long)),
-            "service update lacks --{}: declare it in update_flags.rs and read it in update_spec.rs",
+            "service update lacks --{}: declare it in update_flags.rs and read it in \
+             update_spec.rs",
             flag.long
         );
     }
