@@ -13,7 +13,7 @@
 //! | `endpoint` | which daemon is asked |
 //! | `format` | tables, units, templates, JSON as docker prints it |
 //! | `attach`, `logs`, `pull`, `service::progress` | streams and displays |
-//! | `stack`, `compose` | stacks, and Compose on one machine; the crate `compose` reads their files |
+//! | `stack`, `compose` | stacks and Compose; the crate `compose` reads their files |
 //! | `complete`, `canonical` | what the shell and the lessons ask of a command line |
 //!
 //! **Invariant:** this crate knows no lab and no store: requests out, answers in.

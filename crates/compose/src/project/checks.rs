@@ -1,7 +1,6 @@
 //! What can be wrong with a project whose files are each valid.
 
-use super::Program;
-use super::Program::{Plugin, Standalone};
+use super::Program::{self, Plugin, Standalone};
 use super::form::Volume;
 use super::model::{Project, Service, Sources};
 use crate::Dict;

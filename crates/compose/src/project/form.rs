@@ -3,12 +3,10 @@
 //! It is the form that `docker-compose config` prints. Paths are absolute, and what may be a list
 //! or a mapping is a mapping.
 
-use super::Program;
-use super::Program::{Plugin, Standalone};
+use super::Program::{self, Plugin, Standalone};
 use crate::stack::short;
 use crate::syntax::{few_ports, port_spec};
-use crate::value::word;
-use crate::value::{flag, go_text, text};
+use crate::value::{flag, go_text, text, word};
 use crate::{Dict, absolute};
 use serde_json::{Value, json};
 

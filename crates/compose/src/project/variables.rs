@@ -3,8 +3,7 @@
 //! A stack's rules (`stack::template`) differ: they know no warning and no nesting, and they
 //! take defaults without braces.
 
-use super::Program;
-use super::Program::{Plugin, Standalone};
+use super::Program::{self, Plugin, Standalone};
 use crate::stack::template::{cast, each_scalar, not_cast};
 use crate::value::go_float;
 use crate::{Dict, MOST_BYTES, Vars, too_many};

@@ -4,8 +4,7 @@
 
 use super::Dialect;
 use super::resolve::plain;
-use crate::project::Program;
-use crate::project::Program::{Plugin, Standalone};
+use crate::project::Program::{self, Plugin, Standalone};
 use serde_json::Value;
 
 /// PyYAML folds a text at the first blank behind this column.

@@ -124,8 +124,8 @@ pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], program: Program) -> Flow 
         {
             exit(
                 code,
-                "docker.errors.DockerException: Error while fetching server API version: ('Connection \
-             aborted.', FileNotFoundError(2, 'No such file or directory'))",
+                "docker.errors.DockerException: Error while fetching server API version: \
+             ('Connection aborted.', FileNotFoundError(2, 'No such file or directory'))",
             )
         }
         // Python's own errors do not pass through the log.

@@ -8,8 +8,7 @@ use crate::format::table::align_with;
 use crate::format::units;
 use crate::script::{Cx, Flow, confused, fail};
 use api::{BoundPort, ContainerStatusWord as Status, Request, Response};
-use compose::project::Program;
-use compose::project::Program::{Plugin, Standalone};
+use compose::project::Program::{self, Plugin, Standalone};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -10,8 +10,7 @@ use crate::pull::Pull;
 use crate::script::{Cx, Flow, Got, error_text, fail};
 use crate::sub::{Io, Sub, answer_of};
 use api::{ContainerStatusWord as Status, ContainerSummary, Request, Response};
-use compose::project::Program;
-use compose::project::Program::{Plugin, Standalone};
+use compose::project::Program::{self, Plugin, Standalone};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

@@ -6,8 +6,7 @@ use api::{
     FileReference, Labels, Mount, MountKind, NetworkAttachmentConfig, PortConfig, PublishMode,
     Ulimit,
 };
-use compose::syntax::parse_bytes;
-use compose::syntax::{few_ports, port_range, port_spec, protocol};
+use compose::syntax::{few_ports, parse_bytes, port_range, port_spec, protocol};
 
 /// Whether a value is in the `key=value,…` form (Go: `\w+=\w+(,\w+=\w+)*` matches anywhere).
 fn is_long_syntax(text: &str) -> bool {

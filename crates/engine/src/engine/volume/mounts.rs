@@ -34,7 +34,7 @@ pub(in crate::engine) fn check_volumes_from(wish: &str) -> Result<(), String> {
     }
     let mode = wish.split_once(':').map_or("rw", |(_, mode)| mode);
     let foreign = |word: &str| [MODES[2], MODES[3]].iter().any(|row| row.contains(&word));
-    if !is_mode(mode) || mode.split(',').any(|word| foreign(&word)) {
+    if !is_mode(mode) || mode.split(',').any(foreign) {
         return Err(format!("invalid mode: {mode}"));
     }
     Ok(())
