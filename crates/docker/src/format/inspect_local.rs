@@ -92,19 +92,21 @@ fn by_port(all: &mut dyn Iterator<Item = ((u16, Protocol), Value)>) -> Value {
     Value::Object(sorted.into_iter().collect())
 }
 
-/// Fields whose values the model never changes, in their order.
-fn constant(obj: Obj, fields: &str) -> Obj {
-    match serde_json::from_str(fields) {
-        Ok(Value::Object(fields)) => fields.into_iter().fold(obj, |obj, (k, v)| obj.put(&k, v)),
-        Ok(_) | Err(_) => obj,
-    }
-}
+/// Places in `/proc` and `/sys` that containers without privileges do not see.
+#[rustfmt::skip]
+const MASKED: &[&str] = &[
+    "/proc/asound", "/proc/acpi", "/proc/kcore", "/proc/keys", "/proc/latency_stats",
+    "/proc/timer_list", "/proc/timer_stats", "/proc/sched_debug", "/proc/scsi", "/sys/firmware",
+];
 
-/// Places in `/proc` and `/sys` that containers without privileges do not see or write.
-const GUARDED: &str = r#"{"MaskedPaths":["/proc/asound","/proc/acpi","/proc/kcore","/proc/keys",
-"/proc/latency_stats","/proc/timer_list","/proc/timer_stats","/proc/sched_debug","/proc/scsi",
-"/sys/firmware"],"ReadonlyPaths":["/proc/bus","/proc/fs","/proc/irq","/proc/sys",
-"/proc/sysrq-trigger"]}"#;
+/// Places that such containers cannot write.
+const READ_ONLY: &[&str] =
+    &["/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger"];
+
+/// An image's configuration, which the daemon sends as the text of a JSON object.
+fn image_config(text: &str) -> Value {
+    serde_json::from_str(text).unwrap_or_else(|_| json!({}))
+}
 
 /// Made for a task: SwarmKit leaves out what the client gives as empty lists.
 fn is_task(container: &ContainerInspect) -> bool {
@@ -172,45 +174,48 @@ fn host_config(container: &ContainerInspect) -> Value {
         obj = obj.put("Sysctls", labels(&host.sysctls));
     }
     let runtime = if host.runtime.is_empty() { "runc" } else { &host.runtime };
-    obj = constant(obj.put("Runtime", runtime.to_owned()), r#"{"ConsoleSize":[0,0]}"#)
+    obj = obj
+        .put("Runtime", runtime.to_owned())
+        .put("ConsoleSize", [0, 0])
         .put("Isolation", if task { "default" } else { "" })
         .put("CpuShares", host.cpu_shares)
         .put("Memory", host.memory_bytes)
         .put("NanoCpus", host.nano_cpus)
         .put("CgroupParent", "")
         .put("BlkioWeight", host.blkio_weight)
-        .put("BlkioWeightDevice", none());
-    obj = constant(
-        obj,
-        r#"{"BlkioDeviceReadBps":null,"BlkioDeviceWriteBps":null,"BlkioDeviceReadIOps":null,
-        "BlkioDeviceWriteIOps":null}"#,
-    )
-    .put("CpuPeriod", host.cpu_period_us)
-    .put("CpuQuota", host.cpu_quota_us)
-    .put("CpuRealtimePeriod", 0)
-    .put("CpuRealtimeRuntime", 0)
-    .put("CpusetCpus", host.cpuset_cpus.clone())
-    .put("CpusetMems", host.cpuset_mems.clone())
-    .put("Devices", if devices.is_empty() { none() } else { devices.into() })
-    .put("DeviceCgroupRules", Value::Null)
-    .put("DeviceRequests", Value::Null)
-    .put("KernelMemory", host.kernel_memory_bytes)
-    .put("KernelMemoryTCP", 0)
-    .put("MemoryReservation", host.memory_reservation_bytes)
-    .put("MemorySwap", host.memory_swap_bytes)
-    .put("MemorySwappiness", Value::Null)
-    .put("OomKillDisable", host.oom_kill_disable)
-    .put("PidsLimit", if host.pids_limit == 0 { Value::Null } else { host.pids_limit.into() })
-    .put(
-        "Ulimits",
-        if task || !host.ulimits.is_empty() {
-            inspect::ulimits(&host.ulimits).into()
-        } else {
-            Value::Null
-        },
-    );
-    obj =
-        constant(obj, r#"{"CpuCount":0,"CpuPercent":0,"IOMaximumIOps":0,"IOMaximumBandwidth":0}"#);
+        .put("BlkioWeightDevice", none())
+        .put("BlkioDeviceReadBps", Value::Null)
+        .put("BlkioDeviceWriteBps", Value::Null)
+        .put("BlkioDeviceReadIOps", Value::Null)
+        .put("BlkioDeviceWriteIOps", Value::Null)
+        .put("CpuPeriod", host.cpu_period_us)
+        .put("CpuQuota", host.cpu_quota_us)
+        .put("CpuRealtimePeriod", 0)
+        .put("CpuRealtimeRuntime", 0)
+        .put("CpusetCpus", host.cpuset_cpus.clone())
+        .put("CpusetMems", host.cpuset_mems.clone())
+        .put("Devices", if devices.is_empty() { none() } else { devices.into() })
+        .put("DeviceCgroupRules", Value::Null)
+        .put("DeviceRequests", Value::Null)
+        .put("KernelMemory", host.kernel_memory_bytes)
+        .put("KernelMemoryTCP", 0)
+        .put("MemoryReservation", host.memory_reservation_bytes)
+        .put("MemorySwap", host.memory_swap_bytes)
+        .put("MemorySwappiness", Value::Null)
+        .put("OomKillDisable", host.oom_kill_disable)
+        .put("PidsLimit", if host.pids_limit == 0 { Value::Null } else { host.pids_limit.into() })
+        .put(
+            "Ulimits",
+            if task || !host.ulimits.is_empty() {
+                inspect::ulimits(&host.ulimits).into()
+            } else {
+                Value::Null
+            },
+        )
+        .put("CpuCount", 0)
+        .put("CpuPercent", 0)
+        .put("IOMaximumIOps", 0)
+        .put("IOMaximumBandwidth", 0);
     // a volume without a name is in the image's way of saying it, `Config.Volumes`
     let mounts: Vec<Value> =
         host.mounts.iter().filter(|m| !m.source.is_empty()).map(inspect::mount).collect();
@@ -218,7 +223,7 @@ fn host_config(container: &ContainerInspect) -> Value {
     obj = if host.privileged {
         obj.put("MaskedPaths", Value::Null).put("ReadonlyPaths", Value::Null)
     } else {
-        constant(obj, GUARDED)
+        obj.put("MaskedPaths", MASKED).put("ReadonlyPaths", READ_ONLY)
     };
     if let Some(init) = host.init {
         obj = obj.put("Init", init);
@@ -405,10 +410,10 @@ pub(crate) fn image(image: &ImageInspect) -> Value {
         .put("Comment", image.comment.clone())
         .put("Created", created)
         .put("Container", image.container.map(|id| id.to_string()).unwrap_or_default())
-        .put("ContainerConfig", constant(Obj::new(), &image.container_config).done())
+        .put("ContainerConfig", image_config(&image.container_config))
         .put("DockerVersion", image.docker_version.clone())
         .put("Author", image.author.clone())
-        .put("Config", constant(Obj::new(), &image.config).done())
+        .put("Config", image_config(&image.config))
         .put("Architecture", "amd64")
         .put("Os", "linux")
         .put("Size", summary.size)

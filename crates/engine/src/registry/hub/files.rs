@@ -88,7 +88,7 @@ fn identify(tree: &mut FileTree, id: &str, name: &str, version: &str) {
     let series = version.splitn(3, '.').take(2).collect::<Vec<_>>().join(".");
     let number = if matches!(id, "debian" | "centos") { major } else { &series };
     let codename = releases().find(|(it, _)| *it == number).map_or("stable", |(_, name)| name);
-    let (release, managers) = match id {
+    let (release, managers): (_, &[&str]) = match id {
         "alpine" => {
             write(tree, "/etc/alpine-release", &format!("{version}\n"));
             let issue = format!("Welcome to {name} {series}\nKernel \\r on an \\m (\\l)\n\n");
@@ -96,7 +96,7 @@ fn identify(tree: &mut FileTree, id: &str, name: &str, version: &str) {
             let mirror = format!("https://dl-cdn.alpinelinux.org/alpine/v{series}");
             write(tree, "/etc/apk/repositories", &format!("{mirror}/main\n{mirror}/community\n"));
             let rest = format!("VERSION_ID={version}\nPRETTY_NAME=\"{name} v{series}\"\n");
-            (format!("NAME=\"{name}\"\nID={id}\n{rest}"), "apk")
+            (format!("NAME=\"{name}\"\nID={id}\n{rest}"), &["apk"])
         }
         "debian" | "ubuntu" => {
             let (long, like, debian) = match id {
@@ -114,7 +114,7 @@ fn identify(tree: &mut FileTree, id: &str, name: &str, version: &str) {
                 "PRETTY_NAME=\"{name} {long}\"\nNAME=\"{name}\"\nVERSION_ID=\"{number}\"\n\
                  VERSION=\"{long}\"\nVERSION_CODENAME={codename}\nID={id}\n{like}"
             );
-            (release, "apt apt-cache apt-get dpkg")
+            (release, &["apt", "apt-cache", "apt-get", "dpkg"])
         }
         _ => {
             write(tree, "/etc/redhat-release", &format!("{name} release {version}\n"));
@@ -123,11 +123,11 @@ fn identify(tree: &mut FileTree, id: &str, name: &str, version: &str) {
                 "NAME=\"{name}\"\nVERSION=\"{number}\"\nID=\"{id}\"\nVERSION_ID=\"{number}\"\n\
                  PRETTY_NAME=\"{name} {number}\"\n"
             );
-            (release, "dnf microdnf rpm yum")
+            (release, &["dnf", "microdnf", "rpm", "yum"])
         }
     };
     write(tree, "/etc/os-release", &release);
-    for manager in managers.split(' ') {
+    for manager in managers {
         put(tree, &format!("/usr/bin/{manager}"), &format!("packages {manager}"));
     }
     if id != "alpine" {

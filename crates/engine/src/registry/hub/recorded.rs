@@ -73,9 +73,9 @@ fn with(software: &str, version: &str, user: &str, system: &FileTree) -> FileTre
 }
 
 /// A tree with tools of the shell that not every image has.
-fn with_tools(tools: &str, system: &FileTree) -> FileTree {
+fn with_tools(tools: &[&str], system: &FileTree) -> FileTree {
     let mut tree = system.clone();
-    for tool in tools.split(' ') {
+    for tool in tools {
         put(&mut tree, &format!("/usr/bin/{tool}"), &format!("tool {tool}"));
     }
     tree
@@ -185,7 +185,7 @@ fn nginx(
             stop_signal: "SIGQUIT".to_owned(),
             ..ImageConfig::default()
         },
-        files: with("nginx", version, "nginx:101", &with_tools("curl envsubst", system)),
+        files: with("nginx", version, "nginx:101", &with_tools(&["curl", "envsubst"], system)),
         ..ImageData::default()
     }
 }
@@ -303,7 +303,8 @@ fn netshoot(alpine: &FileTree) -> Named {
     let mut image = small("", "", "sh", 400 * DAY);
     image.id = made_up("netshoot id");
     image.manifest = made_up("netshoot manifest");
-    image.files = with_tools("curl dig getent git host jq openssl ss", alpine);
+    image.files =
+        with_tools(&["curl", "dig", "getent", "git", "host", "jq", "openssl", "ss"], alpine);
     put(&mut image.files, "/bin/bash", "tool bash");
     (vec!["nicolaka/netshoot:latest"], image)
 }
@@ -349,7 +350,7 @@ fn voting(debian: &FileTree) -> Vec<Named> {
         image.manifest = made_up(&format!("{text} manifest"));
         image.layers.push(layer("", "", "", 210, text));
         image.config.ports = vec![(port, Protocol::Tcp)];
-        image.files = with_tools("curl", debian);
+        image.files = with_tools(&["curl"], debian);
         let mark = match banner {
             "" => "web worker".to_owned(),
             page => format!("web page {port}||{page}"),

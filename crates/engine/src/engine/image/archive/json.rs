@@ -6,12 +6,34 @@ use crate::registry::{Committed, ImageConfig, ImageData};
 use api::{ContainerId, EPOCH_UNIX_S, HealthConfig, ImageHistoryItem, Protocol, Timestamp};
 use serde_json::{Map, Value};
 
-/// The configuration of nothing, with every field in its place. `0` stands for a field that is
-/// left out while it is empty.
-const EMPTY: &str = r#"{"Hostname":"","Domainname":"","User":"","AttachStdin":false,
-"AttachStdout":false,"AttachStderr":false,"ExposedPorts":0,"Tty":false,"OpenStdin":false,
-"StdinOnce":false,"Env":null,"Cmd":null,"Healthcheck":0,"Image":"","Volumes":null,"WorkingDir":"",
-"Entrypoint":null,"OnBuild":null,"Labels":null,"StopSignal":0,"Shell":0}"#;
+/// The fields of an image's configuration in Go's order, each with the value that it has when it is
+/// empty. One without such a value is left out then.
+fn config_fields() -> [(&'static str, Option<Value>); 21] {
+    let (text, no, null) = (|| Some("".into()), || Some(false.into()), || Some(Value::Null));
+    [
+        ("Hostname", text()),
+        ("Domainname", text()),
+        ("User", text()),
+        ("AttachStdin", no()),
+        ("AttachStdout", no()),
+        ("AttachStderr", no()),
+        ("ExposedPorts", None),
+        ("Tty", no()),
+        ("OpenStdin", no()),
+        ("StdinOnce", no()),
+        ("Env", null()),
+        ("Cmd", null()),
+        ("Healthcheck", None),
+        ("Image", text()),
+        ("Volumes", null()),
+        ("WorkingDir", text()),
+        ("Entrypoint", null()),
+        ("OnBuild", null()),
+        ("Labels", null()),
+        ("StopSignal", None),
+        ("Shell", None),
+    ]
+}
 
 fn is_empty(value: &Value) -> bool {
     match value {
@@ -74,13 +96,8 @@ fn config(config: &ImageConfig, hostname: &str, base: &str) -> Value {
         ("Shell", config.shell.clone().into()),
     ]);
     let mut all = Map::new();
-    if let Ok(Value::Object(empty)) = serde_json::from_str(EMPTY) {
-        for (name, empty) in empty {
-            let value = own.get(&name).cloned().unwrap_or(empty);
-            if !value.is_number() {
-                all.insert(name, value);
-            }
-        }
+    for (name, empty) in config_fields() {
+        all.extend(own.get(name).cloned().or(empty).map(|value| (name.to_owned(), value)));
     }
     all.into()
 }
