@@ -122,11 +122,6 @@ pub(crate) fn go_number(number: &Number) -> String {
     }
 }
 
-/// Go's `strconv.ParseFloat`, but for infinities and its rarer ways to write numbers.
-pub(crate) fn go_float(text: &str) -> Option<f64> {
-    template::float(text).filter(|number| number.is_finite())
-}
-
 /// A value as Python writes it: with `"` as JSON, with `'` as Python's own.
 #[must_use]
 pub fn python(value: &Value, quote: char) -> String {

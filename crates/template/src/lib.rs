@@ -587,26 +587,10 @@ fn number(text: &str) -> Option<Value> {
     }
 }
 
-/// A decimal number with or without digits on both sides of its point. JSON's reader does the
-/// work: the tables of Rust's own would be a hundredth of what a page downloads.
+/// A finite decimal number, with or without digits on both sides of its point.
 #[must_use]
 pub fn float(text: &str) -> Option<f64> {
-    let (sign, digits) = match text.strip_prefix('-') {
-        Some(digits) => (-1.0, digits),
-        None => (1.0, text.strip_prefix('+').unwrap_or(text)),
-    };
-    let (number, exponent) = match digits.find(['e', 'E']) {
-        Some(at) => digits.split_at(at),
-        None => (digits, ""),
-    };
-    let (whole, part) = number.split_once('.').unwrap_or((number, ""));
-    let is_number = |text: &str| text.bytes().all(|b| b.is_ascii_digit());
-    if whole.len() + part.len() == 0 || !is_number(whole) || !is_number(part) {
-        return None;
-    }
-    let whole = whole.trim_start_matches('0');
-    let json = format!("{}{whole}.{part}0{exponent}", if whole.is_empty() { "0" } else { "" });
-    serde_json::from_str::<f64>(&json).ok().map(|value| sign * value)
+    text.parse().ok().filter(|number: &f64| number.is_finite())
 }
 
 fn unquote(text: &str) -> String {

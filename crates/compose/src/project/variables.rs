@@ -5,7 +5,6 @@
 
 use super::Program::{self, Plugin, Standalone};
 use crate::stack::template::{cast, each_scalar, not_cast};
-use crate::value::go_float;
 use crate::{Dict, MOST_BYTES, Vars, too_many};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -127,7 +126,8 @@ impl Expander {
                 return Ok(());
             }
             let new = self.expand(text, 0).map_err(|trouble| told(program, path, text, trouble))?;
-            let number = go_float(&new).filter(|_| path.last().is_some_and(|key| key == "cpus"));
+            let number =
+                template::float(&new).filter(|_| path.last().is_some_and(|key| key == "cpus"));
             *value = match number {
                 Some(cpus)
                     if program == Standalone && !path.iter().any(|key| key == "reservations") =>

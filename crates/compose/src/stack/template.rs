@@ -5,7 +5,6 @@
 //! without, so `$TAG-alpine` is TAG with the default `alpine`, here as there.
 
 use crate::Vars;
-use crate::value::go_float;
 use serde_json::{Map, Number, Value};
 use std::borrow::Cow;
 use template::quote;
@@ -192,7 +191,7 @@ pub(crate) fn cast(path: &[String], text: String) -> Result<Value, String> {
             let why = if number { "value out of range" } else { "invalid syntax" };
             format!("strconv.Atoi: parsing {}: {why}", quote(&text))
         }),
-        Some((_, Cast::Float)) => match go_float(&text).and_then(Number::from_f64) {
+        Some((_, Cast::Float)) => match template::float(&text).and_then(Number::from_f64) {
             Some(number) => Ok(Value::Number(number)),
             None => Err(format!("strconv.ParseFloat: parsing {}: invalid syntax", quote(&text))),
         },

@@ -88,8 +88,7 @@ impl Engine {
 
     /// Puts items in the order of [`Self::rank`].
     pub fn in_map_order<T>(&self, items: &mut [T], rank: impl Fn(&T) -> usize) {
-        // Each use of the library's sort weighs kilobytes in the page, which never replays.
-        if cfg!(not(target_arch = "wasm32")) && !self.map_order.is_empty() {
+        if !self.map_order.is_empty() {
             items.sort_by_key(rank);
         }
     }
