@@ -5,8 +5,8 @@
 use serde::{Deserialize, Serialize};
 use sim::Streams;
 
-/// No duration has changed since the first release. The test `pace` of the crate `rig` fails when
-/// one does, and asks for `false` here.
+/// No duration has changed since the first release. The test below and `pace` in the crate `rig`
+/// fail when one does, and ask for `false` here.
 const FIRST_PACE: bool = true;
 
 /// Whether every duration in the lab is that of the first release. Where not, works of form 1 wait
@@ -74,4 +74,21 @@ pub struct Pace {
 pub(crate) fn draw(range: Range, host: &str, rng: &mut Streams) -> u64 {
     let us = rng.stream(&format!("engine/{host}/time")).range(range.0, range.1);
     if sim::is_altered() { us + us / 4 } else { us }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn durations_are_those_of_the_first_release() {
+        let mut hash = share::Fnv::new();
+        let lines = include_str!("timing.rs").lines();
+        for line in lines.filter(|line| line.starts_with("pub(crate) const")) {
+            hash.write(line.split_once(" = ").unwrap().1.as_bytes());
+        }
+        assert!(
+            super::FIRST_PACE && hash.finish() == 7_006_714_418_531_099_479,
+            "A duration in this file has changed. If that is meant, set FIRST_PACE to false, and \
+             delete this test and crates/rig/tests/pace.rs."
+        );
+    }
 }
