@@ -9,25 +9,28 @@ mod steps;
 mod time;
 mod typing;
 
-use crate::draft::{Origin, Write, later_write};
+use crate::draft::{Origin, Write};
 use crate::edit::Edit;
-use crate::files::{Files, Told};
+use crate::files::{Aim, Files, Told};
 use crate::platform::shelf::Pieces;
 use crate::state::{
-    Counted, Cut, Frame, FreeLab, Menu, Mode, Notice, Panes, Picked, Rest, Save, Speed, State, Tab,
-    Wait,
+    Counted, Cut, Frame, FreeLab, Menu, Mode, Notice, Panes, Picked, Save, Simulator, Speed, State,
+    Tab,
 };
-use crate::{cut, pointed};
+use crate::wire::Order;
+use crate::{cut, draft, pointed};
 use api::Timestamp;
 use lab::{Fault, HttpReply};
 use locale::Tongue;
 use news::{take_frame, take_passed, take_replies};
 use requests::{burst, request};
+use serde::{Deserialize, Serialize};
 use share::Rc;
 use shell::DeskInput;
 use steps::{answer, reveal, toggle_solution, turn_page};
 use time::{choose_speed, tick, toggle_time};
 use typing::{add, and_resize, insert, open_terminal, pasted, resize, take, typed};
+use wasm_bindgen::JsValue;
 use yew::AttrValue;
 
 /// Requests of one burst.
@@ -134,14 +137,19 @@ pub(crate) enum Action {
     Present,
     /// To a way that was left.
     Choose(usize),
+    /// A person chooses a language.
     Language(Tongue),
+    /// Its texts have come.
+    Speak(Tongue),
     ToggleTheme,
     Saved(Save),
-    /// How far the program's second part is.
-    Rest(Rest),
-    Wait(Wait),
-    /// Ask for the second part once more.
-    Retry,
+    Simulator(Simulator),
+    /// A message of the simulator.
+    Heard(Vec<u8>),
+    Stuck(bool),
+    /// A simulator that is stuck is to be ended.
+    BreakOff,
+    Reload,
     Notice(Notice),
     Dismiss(usize),
     Download {
@@ -177,7 +185,7 @@ pub(crate) enum Stroke {
 }
 
 /// A form in which the work can be taken along.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Form {
     /// All own labs in one file, under a name.
     All(String),
@@ -228,15 +236,19 @@ impl Model {
 /// Something to be done outside the state.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Effect {
-    /// The program's second part is to be brought.
-    Bring,
-    /// The second part is there.
-    Begin,
+    /// The simulator has begun or ceased to take orders.
+    Listens(bool),
+    /// A message of the simulator is to be read.
+    Hear(Vec<u8>),
+    /// The page comes anew from its host.
+    Reload,
     /// The cursor goes to the open prompt, when the page shows it.
     Focus,
     /// A part of the lesson is scrolled into view, when the page shows it.
     Reveal(Part),
     Theme(bool),
+    /// The texts of a language are to be fetched.
+    BringLanguage(Tongue),
     Language(Tongue),
     /// A setting shall be remembered: its name, its value.
     Keep(&'static str, String),
@@ -249,8 +261,13 @@ pub(crate) enum Effect {
     TypeOver(AttrValue),
     /// The editor's cursor goes behind so many UTF-16 units.
     Cursor(u32),
-    /// The desk opens the free lab that was open last.
-    FreeLab,
+    /// The browser's files and folders are to be read.
+    Read(Aim, Vec<JsValue>),
+    /// A text to write on is wanted.
+    Draft(Origin),
+    /// A lesson's text is to be kept and read: its file, the text.
+    Look(String, String),
+    Labs(Keeping),
     /// The desk gets an order.
     Desk(Order),
 }
@@ -265,68 +282,42 @@ pub(crate) enum Part {
     Result,
 }
 
-/// Orders to the desk, carried out one after the other.
+/// Orders about which lab is open, and about what is kept.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Order {
-    /// Simulated microseconds go by.
-    Advance(u64),
-    /// Real milliseconds go by at the speed "auto".
-    Auto(u32),
-    Skip(Timestamp),
-    TurnPage,
-    /// Real milliseconds go by, and raft's messages are followed.
-    Follow(u32),
-    NextEvent,
-    Input(DeskInput),
-    /// The same input so often.
-    Repeat(u32, DeskInput),
+pub(crate) enum Keeping {
     Model(Model),
-    DeleteLab(String),
+    /// The free lab that was open last.
+    FreeLab,
     OpenLesson(String),
-    Reopen(String, Reopen),
     ReadLesson {
         name: String,
         text: String,
     },
-    Restart,
-    StepStart,
-    Answer {
-        id: String,
-        value: String,
-    },
-    Hint,
-    ShowMe,
-    Undo(u32),
-    Redo,
-    Travel(Timestamp),
-    Choose(usize),
-    /// The trace is wanted for this (or no longer).
-    Why(Option<Picked>),
     /// A work from a link or a file.
     OpenWork(String),
+    Restart,
     FetchLesson(String),
-    Share(Form),
-    Outside,
-    /// A message of a course page, and the open terminal.
-    Quote(String, String),
-    KeepHere,
-    NewEdition,
-    StopHere,
-    TakeBack,
+    Reopen(String, Reopen),
     Pieces(String, Pieces),
-    Files(Files),
-    /// A text to write on is wanted.
-    Draft(Origin),
-    /// A lesson's text is to be kept and read: its file, the text.
-    Look(String, AttrValue),
-    /// Its solutions and wrong ways are to be played.
-    Prove(String, AttrValue),
+    DeleteLab(String),
+    NewEdition,
+    KeepHere,
+    TakeBack,
+    /// The simulator is stuck: the lab goes on without its last command.
+    BreakOff,
 }
 
-impl Order {
-    /// Whether the order only lets the time of one picture pass.
-    pub(crate) const fn is_time(&self) -> bool {
-        matches!(self, Self::Advance(_) | Self::Auto(_) | Self::Follow(_))
+impl Keeping {
+    /// Whether another lab is wanted.
+    pub(crate) const fn opens_another(&self) -> bool {
+        let named =
+            matches!(self, Self::OpenLesson(_) | Self::ReadLesson { .. } | Self::OpenWork(_));
+        named || matches!(self, Self::Model(_) | Self::FreeLab | Self::Restart)
+    }
+
+    /// Whether the order opens the lab in this slot.
+    pub(crate) fn opens(&self, slot: &str) -> bool {
+        matches!(self, Self::OpenLesson(name) | Self::ReadLesson { name, .. } if name == slot)
     }
 }
 
@@ -374,7 +365,7 @@ fn follow(state: &mut State, action: Action) -> Vec<Effect> {
         Action::Edits(edits) => edits.into_iter().flat_map(|e| typed(state, e)).collect(),
         Action::Paste(text) => add(state, pasted(state, &text)),
         Action::Add(text) => add(state, text),
-        Action::Interrupt => input(DeskInput::Interrupt { machine: state.terminal.clone() }),
+        Action::Interrupt => interrupt(state),
         Action::Eof => input(DeskInput::Eof { machine: state.terminal.clone() }),
         Action::Insert { machine, text } => insert(state, machine, text),
         Action::Quote(text) => vec![Effect::Desk(Order::Quote(text, state.terminal.clone()))],
@@ -383,20 +374,18 @@ fn follow(state: &mut State, action: Action) -> Vec<Effect> {
         Action::Burst { host, port } => burst(state, host, port),
         Action::Fault(fault) => and(set(&mut state.menu, None), fault_input(fault)),
         Action::AddMachine => add_machine(state),
-        Action::Model(model) => another_lab(state, Effect::Desk(Order::Model(model))),
-        Action::FreeLab => another_lab(state, Effect::FreeLab),
+        Action::Model(model) => another_lab(state, Keeping::Model(model)),
+        Action::FreeLab => another_lab(state, Keeping::FreeLab),
         Action::FreeLabs(labs) => set(&mut state.free_labs, labs),
-        Action::DeleteLab(slot) => vec![Effect::Desk(Order::DeleteLab(slot))],
-        Action::Reopen(slot, how) => another_lab(state, Effect::Desk(Order::Reopen(slot, how))),
-        Action::OpenLesson(file) => another_lab(state, Effect::Desk(Order::OpenLesson(file))),
-        Action::Dropped { name, text } => {
-            another_lab(state, Effect::Desk(Order::ReadLesson { name, text }))
-        }
+        Action::DeleteLab(slot) => vec![Effect::Labs(Keeping::DeleteLab(slot))],
+        Action::Reopen(slot, how) => another_lab(state, Keeping::Reopen(slot, how)),
+        Action::OpenLesson(file) => another_lab(state, Keeping::OpenLesson(file)),
+        Action::Dropped { name, text } => another_lab(state, Keeping::ReadLesson { name, text }),
         Action::Dragging(on) => set(&mut state.dropping, on),
         Action::Files(files) => files::hand_on(state, files),
         Action::ShowClass(shown) => files::show_class(state, shown),
         Action::Counted(counted) => set(&mut state.counted, counted),
-        Action::Restart => another_lab(state, Effect::Desk(Order::Restart)),
+        Action::Restart => another_lab(state, Keeping::Restart),
         Action::StepStart => vec![Effect::Desk(Order::StepStart), Effect::Focus],
         Action::Hint => and(reveal(state, Part::Hint), Effect::Desk(Order::Hint)),
         Action::ShowMe => and(set(&mut state.paused, false), Effect::Desk(Order::ShowMe)),
@@ -416,14 +405,20 @@ fn follow(state: &mut State, action: Action) -> Vec<Effect> {
             state.menu = None;
             vec![Effect::Desk(Order::Choose(way)), Effect::Focus]
         }
-        Action::Language(language) => {
+        Action::Language(language) => vec![Effect::BringLanguage(language)],
+        Action::Speak(language) => {
             and(set(&mut state.language, language), Effect::Language(language))
         }
         Action::ToggleTheme => and(toggle(&mut state.dark), Effect::Theme(state.dark)),
         Action::Saved(save) => set(&mut state.save, save),
-        Action::Rest(rest) => take_rest(state, rest),
-        Action::Wait(wait) => set(&mut state.wait, wait),
-        Action::Retry => retry(state),
+        Action::Simulator(simulator) => {
+            let listens = simulator == Simulator::Here;
+            and(set(&mut state.simulator, simulator), Effect::Listens(listens))
+        }
+        Action::Heard(bytes) => vec![Effect::Hear(bytes)],
+        Action::Stuck(stuck) => set(&mut state.stuck, stuck),
+        Action::BreakOff => break_off(state),
+        Action::Reload => vec![Effect::Reload],
         Action::Notice(notice) => add_notice(state, notice),
         Action::Dismiss(index) => dismiss(state, index),
         Action::Download { name, text } => vec![Effect::Download { name: name.into(), text }],
@@ -431,23 +426,23 @@ fn follow(state: &mut State, action: Action) -> Vec<Effect> {
         Action::Share(form) => and(set(&mut state.menu, None), Effect::Desk(Order::Share(form))),
         Action::FetchLesson(address) => {
             state.notices.retain(|notice| !matches!(notice, Notice::AskLesson { .. }));
-            vec![Effect::Desk(Order::FetchLesson(address))]
+            vec![Effect::Labs(Keeping::FetchLesson(address))]
         }
         Action::Copy(text) => vec![Effect::Copy(text)],
-        Action::KeepHere => vec![Effect::Desk(Order::KeepHere)],
-        Action::NewEdition => vec![Effect::Desk(Order::NewEdition)],
+        Action::KeepHere => vec![Effect::Labs(Keeping::KeepHere)],
+        Action::NewEdition => vec![Effect::Labs(Keeping::NewEdition)],
         Action::StopHere => vec![Effect::Desk(Order::StopHere)],
         Action::TakeBack => {
             was_read(state);
-            vec![Effect::Desk(Order::TakeBack)]
+            vec![Effect::Labs(Keeping::TakeBack)]
         }
         Action::Pieces(slot, pieces) => {
             if !pieces.failed {
                 was_read(state);
             }
-            vec![Effect::Desk(Order::Pieces(slot, pieces))]
+            vec![Effect::Labs(Keeping::Pieces(slot, pieces))]
         }
-        Action::Write(write) => later_write(state, write),
+        Action::Write(write) => draft::follow(state, write),
     }
 }
 
@@ -476,17 +471,20 @@ const fn fault_input(fault: Fault) -> Effect {
     Effect::Desk(Order::Input(DeskInput::Fault(fault)))
 }
 
-fn take_rest(state: &mut State, rest: Rest) -> Vec<Effect> {
-    let begins = rest == Rest::Here && state.rest != Rest::Here;
-    state.rest = rest;
-    if begins { vec![Effect::Begin] } else { Vec::new() }
+/// Ctrl+C. A simulator that is stuck in the command would never hear of it.
+fn interrupt(state: &mut State) -> Vec<Effect> {
+    if state.stuck && state.terminal_of(&state.terminal).is_some_and(|view| view.busy) {
+        return break_off(state);
+    }
+    input(DeskInput::Interrupt { machine: state.terminal.clone() })
 }
 
-fn retry(state: &mut State) -> Vec<Effect> {
-    if !matches!(state.rest, Rest::Failed(_)) {
-        return Vec::new();
-    }
-    and(set(&mut state.rest, Rest::Coming(0)), Effect::Bring)
+fn break_off(state: &mut State) -> Vec<Effect> {
+    // The command comes back to the prompt of the terminal that is open.
+    let terminal = state.terminal.clone();
+    let effects = another_lab(state, Keeping::BreakOff);
+    state.terminal = terminal;
+    and(effects, Effect::Focus)
 }
 
 fn add_notice(state: &mut State, notice: Notice) -> Vec<Effect> {
@@ -539,15 +537,10 @@ fn close_request(state: &mut State) -> Vec<Effect> {
     set(&mut state.burst, None)
 }
 
-/// Only rows and marks of a lab that runs speak of anything.
 fn point(state: &mut State, text: &str) -> Vec<Effect> {
-    let thing = if text.is_empty() || state.rest != Rest::Here {
-        None
-    } else {
-        pointed::later_thing(&state.picture, text)
-    };
+    let thing = if text.is_empty() { None } else { pointed::thing_of(&state.picture, text) };
     if thing != state.pointed {
-        let signs = thing.as_ref().map(|thing| pointed::later_signs(&state.picture, thing));
+        let signs = thing.as_ref().map(|thing| pointed::signs_of(&state.picture, thing));
         state.signs = Rc::new(signs.unwrap_or_default());
         state.pointed = thing;
     }
@@ -559,7 +552,7 @@ fn cut(state: &mut State, stroke: Stroke) -> Vec<Effect> {
         (Stroke::From(x, y), cut) => *cut = Some(Cut { from: (x, y), to: (x, y) }),
         (Stroke::To(x, y), Some(cut)) => cut.to = (x, y),
         (Stroke::End, cut) => {
-            let side = cut.take().and_then(|cut| cut::later_side(state, cut));
+            let side = cut.take().and_then(|cut| cut::side_of(state, cut));
             return side.map(|side| fault_input(Fault::Split(vec![side]))).into_iter().collect();
         }
         (Stroke::To(..), None) => {}
@@ -585,7 +578,7 @@ fn was_read(state: &mut State) {
 }
 
 /// Another lab begins: what was open in the old one is closed.
-pub(crate) fn another_lab(state: &mut State, effect: Effect) -> Vec<Effect> {
+pub(crate) fn another_lab(state: &mut State, order: Keeping) -> Vec<Effect> {
     state.menu = None;
     state.solved.clear();
     state.picked = None;
@@ -603,7 +596,7 @@ pub(crate) fn another_lab(state: &mut State, effect: Effect) -> Vec<Effect> {
     was_read(state);
     state.terminal.clear();
     state.told.clear();
-    vec![effect]
+    vec![Effect::Labs(order)]
 }
 
 #[cfg(test)]

@@ -1,24 +1,24 @@
 //! The page: state, effects and clock tied together.
 
 use crate::action::{Action, Effect, Part, reduce};
-use crate::components::class::later_class;
+use crate::components::class::class_pane;
 use crate::components::coach::Coach;
 use crate::components::lesson_pane::LessonPane;
+use crate::components::loading;
 use crate::components::map::Map;
 use crate::components::notices::Notices;
 use crate::components::prose::Context as ProseContext;
-use crate::components::rest;
-use crate::components::split::later_splits;
+use crate::components::split::splits;
 use crate::components::terminals::Terminals;
 use crate::components::timeline::Timeline;
 use crate::components::topbar::TopBar;
-use crate::components::writer::later_writer;
+use crate::components::writer::writer_pane;
 use crate::components::{icon, send, yes};
 use crate::draft::Draft;
-use crate::effect::gate::Gate;
+use crate::effect::Effects;
 use crate::platform::{dom, drop, frame, storage};
 use crate::progress::Progress;
-use crate::state::{Panes, Rest, State, Tab};
+use crate::state::{Panes, State, Tab};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use locale::Tongue;
 use share::Rc;
@@ -30,11 +30,13 @@ use yew::prelude::*;
 /// The root component.
 pub(crate) struct App {
     state: State,
-    gate: Gate,
+    effects: Effects,
     dispatch: Callback<Action>,
     /// The running request for the next picture; dropping it would cancel it.
     frame: Option<AnimationFrame>,
     last_ms: f64,
+    /// Real time that the simulator has not been given, because it was behind.
+    owed_ms: u32,
     /// The cursor goes to the prompt when the page is drawn: before that, the prompt may be
     /// another one, or hidden.
     aim: bool,
@@ -49,8 +51,9 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> Self {
         let dispatch = ctx.link().callback(|action| action);
-        let language = Tongue::of(&storage::setting("language").unwrap_or_default());
-        dom::set_root("lang", language.tag());
+        // `web/boot.js` has fetched the language that was chosen last.
+        let language = Tongue::of(&dom::root("lang").unwrap_or_default());
+        language.choose();
         let progress = storage::setting("progress").unwrap_or_default();
         let state = State {
             language,
@@ -60,14 +63,15 @@ impl Component for App {
             time: storage::setting("time").filter(|shown| shown == "true").map(|_| true),
             ..State::default()
         };
-        let (gate, mut actions) = Gate::new(dispatch.clone());
+        let (effects, mut actions) = Effects::new(dispatch.clone());
         if frame::is_held() {
             actions.push(Action::Tab(Tab::Terminal));
         }
         let drops = drop::listen(&dispatch);
         let mut app = Self {
             state,
-            gate,
+            owed_ms: 0,
+            effects,
             dispatch,
             frame: None,
             last_ms: 0.0,
@@ -80,12 +84,14 @@ impl Component for App {
     }
 
     fn update(&mut self, ctx: &Context<Self>, action: Action) -> bool {
-        let tick = matches!(action, Action::Tick(_));
-        let changed = self.apply(vec![action]);
-        if tick {
-            self.ask_for_picture(ctx);
+        let Action::Tick(ms) = action else { return self.apply(vec![action]) };
+        self.owed_ms = self.owed_ms.saturating_add(ms);
+        let mut actions: Vec<Action> = self.effects.watch().into_iter().collect();
+        if !self.effects.is_behind() {
+            actions.push(Action::Tick(std::mem::take(&mut self.owed_ms)));
         }
-        changed
+        self.ask_for_picture(ctx);
+        self.apply(actions)
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
@@ -95,9 +101,6 @@ impl Component for App {
         self.reveal.drain(..).for_each(dom::reveal);
         if first {
             self.ask_for_picture(ctx);
-            if self.state.rest != Rest::Here {
-                self.gate.run(Effect::Bring);
-            }
         }
     }
 
@@ -108,15 +111,16 @@ impl Component for App {
         html! {
             <div class="app" data-tab={state.tab.name()} data-ready="true"
                 data-writing={self.draft().map(|_| "true")} data-time={yes(state.shows_time())}
-                data-rest={rest::name(&state.rest, state.wait)} style={sizes(state.panes)}
+                data-simulator={loading::name(&state.simulator, state.frame.wait)}
+                style={sizes(state.panes)}
                 onclick={self.outside()} onkeydown={self.escape()}>
                 if !state.class { <a class="skip" href="#prompt">{ w.skip }</a> }
                 { self.bar(seconds) }
                 <Notices words={w} notices={state.notices.clone()} dropping={state.dropping}
                     past={state.frame.past.then_some(state.frame.now)}
-                    rest={state.rest.clone()} dispatch={self.dispatch.clone()} />
+                    simulator={state.simulator.clone()} dispatch={self.dispatch.clone()} />
                 if state.class {
-                    { later_class(w, &state.counted, &self.dispatch) }
+                    { class_pane(w, &state.counted, &self.dispatch) }
                 } else {
                     { self.panes(seconds) }
                 }
@@ -152,7 +156,7 @@ impl App {
         let mut queue = VecDeque::from(actions);
         let mut changed = false;
         while let Some(action) = queue.pop_front() {
-            changed |= !matches!(action, Action::Tick(_));
+            changed |= !matches!(action, Action::Tick(_) | Action::Heard(_));
             let (state, effects) = reduce(std::mem::take(&mut self.state), action);
             self.state = state;
             for effect in effects {
@@ -160,7 +164,7 @@ impl App {
                 if let Effect::Reveal(part) = effect {
                     self.reveal.push(part);
                 }
-                queue.extend(self.gate.run(effect));
+                queue.extend(self.effects.run(effect));
             }
         }
         changed
@@ -223,7 +227,7 @@ impl App {
                 { self.lesson() }
                 <Map words={w} picture={state.picture.clone()} view={state.frame.view.clone()}
                     mode={state.mode} size={state.map_size} menu={state.menu}
-                    coming={state.rest != Rest::Here} here={state.tab == Tab::Map}
+                    coming={state.frame.preview} here={state.tab == Tab::Map}
                     picked={state.picked.clone()} request={state.request.clone()}
                     burst={state.burst.clone()} why={state.frame.why.clone()}
                     pointed={state.pointed.clone()} cut={state.cut} speed={state.speed}
@@ -234,14 +238,14 @@ impl App {
                     meanings={state.frame.meanings.clone()} open={state.terminal.clone()}
                     beside={state.shown_beside()} signs={state.signs.clone()}
                     menu={state.menu} summary={state.summary.clone()} {coach}
-                    coming={state.rest != Rest::Here} here={state.tab == Tab::Terminal}
+                    here={state.tab == Tab::Terminal}
                     dispatch={self.dispatch.clone()} />
                 <Timeline words={w} marks={state.frame.marks.clone()} now={state.frame.shown_now()}
                     end={state.frame.shown_end()} past={state.frame.past}
                     others={state.frame.others.clone()} save={state.save}
-                    menu={state.menu} coming={state.rest != Rest::Here}
+                    menu={state.menu}
                     dispatch={self.dispatch.clone()} />
-                if state.rest == Rest::Here { { later_splits(w, state.panes, &self.dispatch) } }
+                { splits(w, state.panes, &self.dispatch) }
             </>
         }
     }
@@ -250,7 +254,7 @@ impl App {
         let state = &self.state;
         let here = state.tab == Tab::Lesson;
         if let Some(draft) = self.draft() {
-            return later_writer(state.words(), draft, here, &self.dispatch);
+            return writer_pane(state.words(), draft, here, &self.dispatch);
         }
         html! {
             <LessonPane context={self.prose()} lesson={state.frame.lesson.clone()}
@@ -278,7 +282,8 @@ impl App {
                 {seconds} time={state.shows_time()} menu={state.menu} {title}
                 file={lesson.map(|l| l.file.clone()).unwrap_or_default()}
                 progress={state.progress.clone()} undo={state.frame.undo} redo={state.frame.redo}
-                rest={state.rest.clone()} wait={state.wait} free_labs={state.free_labs.clone()}
+                simulator={state.simulator.clone()} wait={state.frame.wait} stuck={state.stuck}
+                free_labs={state.free_labs.clone()}
                 playing={state.frame.playing} held={frame::is_held()}
                 machine={state.terminal.clone()}
                 dispatch={self.dispatch.clone()} />

@@ -1,5 +1,4 @@
-//! A line across the map parts the network: which machines stand on which side of it. Pure. Comes
-//! with the program's second part.
+//! A line across the map parts the network: which machines stand on which side of it.
 
 use crate::layout;
 use crate::state::{Cut, State};
@@ -8,8 +7,7 @@ use crate::state::{Cut, State};
 const SHORTEST: i32 = 40;
 
 /// The machines on the line's right, if there are some on its left too.
-#[inline(never)]
-pub(crate) fn later_side(state: &State, cut: Cut) -> Option<Vec<String>> {
+pub(crate) fn side_of(state: &State, cut: Cut) -> Option<Vec<String>> {
     let (width, height) = state.map_size;
     let layout = layout::place(&state.picture, width, height);
     let (dx, dy) = (cut.to.0 - cut.from.0, cut.to.1 - cut.from.1);
@@ -43,8 +41,8 @@ mod tests {
         let state = state();
         let layout = layout::place(&state.picture, 1014, 306);
         let x = i32::try_from(layout.cards[1].right()).unwrap() + 5;
-        let side = later_side(&state, Cut { from: (x, 4), to: (x, 280) }).unwrap();
-        let other = later_side(&state, Cut { from: (x, 280), to: (x, 4) }).unwrap();
+        let side = side_of(&state, Cut { from: (x, 4), to: (x, 280) }).unwrap();
+        let other = side_of(&state, Cut { from: (x, 280), to: (x, 4) }).unwrap();
         let mut all = [side.as_slice(), other.as_slice()].concat();
         all.sort();
         assert_eq!(all, ["node1", "node2", "node3", "node4", "node5"]);
@@ -53,7 +51,7 @@ mod tests {
 
     #[test]
     fn a_click_or_a_line_beside_all_machines_parts_nothing() {
-        assert_eq!(later_side(&state(), Cut { from: (300, 10), to: (310, 12) }), None);
-        assert_eq!(later_side(&state(), Cut { from: (2, 0), to: (2, 300) }), None);
+        assert_eq!(side_of(&state(), Cut { from: (300, 10), to: (310, 12) }), None);
+        assert_eq!(side_of(&state(), Cut { from: (2, 0), to: (2, 300) }), None);
     }
 }

@@ -2,9 +2,11 @@
 //!
 //! **Invariant:** nothing here plays a lesson or touches the browser.
 
-use crate::action::{Effect, Order, another_lab};
+use crate::action::{Effect, Keeping, another_lab};
 use crate::state::State;
+use crate::wire::Order;
 use lesson::{Diagnostic, Lesson, Place};
+use serde::{Deserialize, Serialize};
 use share::Rc;
 use yew::AttrValue;
 
@@ -23,7 +25,7 @@ pub(crate) struct Draft {
 }
 
 /// How far the proof of this text is.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Proof {
     /// Not asked for since the text changed.
     #[default]
@@ -35,7 +37,7 @@ pub(crate) enum Proof {
 }
 
 /// Where a text comes from.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Origin {
     /// The last draft; else the open lesson, unless it is the course's; else a first one to change.
     Last,
@@ -56,8 +58,10 @@ pub(crate) enum Write {
     Text(String, AttrValue),
     /// The author changed the text.
     Typed(String),
-    /// The findings for this text, and whether the browser keeps the text.
-    Found(AttrValue, Rc<Vec<Diagnostic>>, bool),
+    /// The findings for this text.
+    Found(AttrValue, Rc<Vec<Diagnostic>>),
+    /// Whether the browser has kept the text.
+    Kept(bool),
     /// Show the text, or the lesson.
     Open(bool),
     /// Play it in the lab.
@@ -75,11 +79,10 @@ pub(crate) enum Write {
 }
 
 /// The effects for the page.
-#[inline(never)]
-pub(crate) fn later_write(state: &mut State, write: Write) -> Vec<Effect> {
+pub(crate) fn follow(state: &mut State, write: Write) -> Vec<Effect> {
     if let Write::From(origin) = write {
         state.menu = None;
-        return vec![Effect::Desk(Order::Draft(origin))];
+        return vec![Effect::Draft(origin)];
     }
     if let Write::Text(file, text) = write {
         state.tab = crate::state::Tab::Lesson;
@@ -91,7 +94,7 @@ pub(crate) fn later_write(state: &mut State, write: Write) -> Vec<Effect> {
             return vec![Effect::TypeOver(text)];
         }
         let draft = Draft { file, text, open: true, ..Draft::default() };
-        let look = Effect::Desk(Order::Look(draft.file.clone(), draft.text.clone()));
+        let look = Effect::Look(draft.file.clone(), draft.text.to_string());
         state.draft = Some(draft);
         return vec![look];
     }
@@ -100,13 +103,16 @@ pub(crate) fn later_write(state: &mut State, write: Write) -> Vec<Effect> {
         Write::Typed(text) => {
             draft.text = text.into();
             draft.proof = Proof::None;
-            vec![Effect::Desk(Order::Look(draft.file.clone(), draft.text.clone()))]
+            vec![Effect::Look(draft.file.clone(), draft.text.to_string())]
         }
-        Write::Found(text, findings, kept) => {
+        Write::Kept(kept) => {
+            draft.lost = !kept;
+            Vec::new()
+        }
+        Write::Found(text, findings) => {
             // A later text has been asked about meanwhile.
             if text == draft.text {
                 draft.findings = findings;
-                draft.lost = !kept;
             }
             Vec::new()
         }
@@ -117,9 +123,11 @@ pub(crate) fn later_write(state: &mut State, write: Write) -> Vec<Effect> {
         Write::Try => {
             draft.open = false;
             let (name, text) = (draft.file.clone(), draft.text.to_string());
-            another_lab(state, Effect::Desk(Order::ReadLesson { name, text }))
+            another_lab(state, Keeping::ReadLesson { name, text })
         }
-        Write::Prove => vec![Effect::Desk(Order::Prove(draft.file.clone(), draft.text.clone()))],
+        Write::Prove => {
+            vec![Effect::Desk(Order::Prove(draft.file.clone(), draft.text.to_string()))]
+        }
         Write::Proof(proof, findings) => {
             draft.proof = proof;
             draft.findings = findings;
@@ -223,10 +231,10 @@ mod tests {
     fn a_draft_is_saved_under_its_id_and_tried_at_its_own_machine() {
         let mut state = State { terminal: "node2".into(), ..State::default() };
         let text = author::skeleton("redes", "Redes");
-        later_write(&mut state, Write::Text("minha-licao.md".into(), text.clone().into()));
-        let saved = later_write(&mut state, Write::Download);
+        follow(&mut state, Write::Text("minha-licao.md".into(), text.clone().into()));
+        let saved = follow(&mut state, Write::Download);
         assert_eq!(saved, [Effect::Download { name: "redes.md".into(), text }]);
-        later_write(&mut state, Write::Try);
+        follow(&mut state, Write::Try);
         assert_eq!(state.terminal, "", "the next frame chooses the step's machine");
     }
 
@@ -243,13 +251,13 @@ mod tests {
     fn a_text_that_replaces_another_is_typed_over_it() {
         let mut state = State::default();
         let text = |text: &str| Write::Text("a.md".into(), text.into());
-        assert!(matches!(later_write(&mut state, text("um"))[..], [Effect::Desk(Order::Look(..))]));
-        assert_eq!(later_write(&mut state, text("dois")), [Effect::TypeOver("dois".into())]);
+        assert!(matches!(follow(&mut state, text("um"))[..], [Effect::Look(..)]));
+        assert_eq!(follow(&mut state, text("dois")), [Effect::TypeOver("dois".into())]);
         // the field tells of it as of any typing
         assert!(state.draft.as_ref().is_some_and(|draft| draft.text.as_str() == "um"));
-        later_write(&mut state, Write::Typed("dois".into()));
-        let late = Write::Found("um".into(), Rc::new(vec![at(1, 1)]), true);
-        later_write(&mut state, late);
+        follow(&mut state, Write::Typed("dois".into()));
+        let late = Write::Found("um".into(), Rc::new(vec![at(1, 1)]));
+        follow(&mut state, late);
         assert!(state.draft.is_some_and(|draft| draft.findings.is_empty()));
     }
 }

@@ -8,17 +8,18 @@ use crate::state::Notice;
 use author::class::{belongs, has_ending};
 use lesson::format::encoding::{decode, document};
 use lesson::format::saved::is_lesson;
+use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsValue;
 
 /// Bytes that go to a machine at once. They become part of the work, which the browser keeps.
 pub(crate) const FOR_MACHINE: usize = 100_000;
 
 /// A file that was read.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Read {
     /// Its name, behind those of the folders that came with it.
     pub(crate) path: String,
-    pub(crate) bytes: Result<Vec<u8>, &'static str>,
+    pub(crate) bytes: Result<Vec<u8>, String>,
 }
 
 /// The purpose for which files were handed in.
@@ -45,7 +46,7 @@ pub(crate) enum Files {
 
 impl Read {
     fn text(&self) -> Result<String, String> {
-        self.bytes.as_ref().map_err(|why| (*why).to_owned()).and_then(|bytes| decode(bytes))
+        self.bytes.as_ref().map_err(String::clone).and_then(|bytes| decode(bytes))
     }
 
     pub(crate) fn size(&self) -> usize {
@@ -83,8 +84,8 @@ impl Read {
 }
 
 /// A notice about a file that is not taken.
-pub(crate) fn refused(path: &str, why: &str) -> Action {
-    Action::Notice(Notice::Plain([path, ": ", why, "."].concat()))
+pub(crate) fn refused(path: &str, why: &str) -> Notice {
+    Notice::Plain([path, ": ", why, "."].concat())
 }
 
 /// The action for files that were read.
@@ -116,7 +117,7 @@ fn open_or_put(machine: String, files: Vec<Read>) -> Vec<Action> {
             continue;
         }
         actions.push(match file.text() {
-            Err(why) => refused(&file.path, &why),
+            Err(why) => Action::Notice(refused(&file.path, &why)),
             Ok(_) if opened => Action::Notice(Notice::Files(Told::OneLesson(file.path))),
             Ok(text) => {
                 opened = true;
@@ -131,7 +132,7 @@ fn open_or_put(machine: String, files: Vec<Read>) -> Vec<Action> {
 }
 
 /// The page's messages about files.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Told {
     /// These paths are on this machine.
     Put(String, String),

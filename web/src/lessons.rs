@@ -10,7 +10,7 @@ use lesson::format::transcript::{self, Entry, Verb};
 use lesson::work::{self, Head};
 use lesson::{Cluster, Lesson, StepView};
 use std::collections::BTreeMap;
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 use yew::Callback;
@@ -128,11 +128,6 @@ pub(crate) fn file_of(slot: &str) -> &str {
 /// Whether a file is one of ours that has to be fetched.
 pub(crate) fn beside(slot: &str) -> bool {
     known(slot) && embedded(slot).is_none()
-}
-
-/// Whether the work kept there may need a text that the lesson had before.
-pub(crate) fn may_be_former(slot: &str) -> bool {
-    is_rewritten(slot) && storage::is_kept(slot)
 }
 
 fn is_rewritten(slot: &str) -> bool {
@@ -256,7 +251,7 @@ pub(crate) fn bring_from(address: &str, dispatch: &Callback<Action>) {
         let action = match bytes_of(answer, &address).await {
             Ok(bytes) if bytes.len() <= MOST => match lesson::format::encoding::decode(&bytes) {
                 Ok(text) => Action::Dropped { name, text },
-                Err(why) => crate::files::refused(&address, &why),
+                Err(why) => Action::Notice(crate::files::refused(&address, &why)),
             },
             Ok(_) => elsewhere_failed(&address, "> 1 MB"),
             Err(error) => elsewhere_failed(&address, &reason(&error)),
@@ -294,8 +289,15 @@ fn file_name(address: &str) -> String {
     [own, name, ".md"].concat()
 }
 
+#[wasm_bindgen]
+extern "C" {
+    /// The page has this function, and so has the simulator's worker.
+    #[wasm_bindgen(js_name = fetch)]
+    fn fetch_beside(address: &str) -> js_sys::Promise;
+}
+
 async fn get(address: &str) -> Result<String, JsValue> {
-    let answer = answered(gloo::utils::window().fetch_with_str(address), address).await?;
+    let answer = answered(fetch_beside(address), address).await?;
     let text = JsFuture::from(answer.text()?).await?;
     text.as_string().ok_or_else(|| JsValue::from_str(address))
 }
@@ -333,6 +335,21 @@ pub(crate) fn first_command_in(body: &[Block]) -> Option<(String, String)> {
         let Block::Fence { info, text, .. } = block else { return None };
         let (machine, line, _) = prose::commands(text).into_iter().next()?;
         (info == "console").then_some((machine, line))
+    })
+}
+
+/// The machine that a step is about: the one of its first command, in the text or in the solution.
+pub(crate) fn about(step: &StepView, solution: &[Todo]) -> Option<String> {
+    let in_text = step.body.iter().find_map(|block| {
+        let Block::Fence { info, text, .. } = block else { return None };
+        let (machine, ..) = prose::commands(text).into_iter().next()?;
+        (info == "console").then_some(machine)
+    });
+    in_text.or_else(|| {
+        solution.iter().find_map(|todo| {
+            let Todo::Command { machine, .. } = todo else { return None };
+            Some(machine.clone())
+        })
     })
 }
 

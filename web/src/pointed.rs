@@ -1,5 +1,4 @@
 //! The same thing in two places: a task or machine on the map, its row in a table of a terminal.
-//! Pure. Comes with the program's second part.
 
 use crate::picture::{Card, Picture, TaskBox};
 use crate::state::Picked;
@@ -7,8 +6,7 @@ use shell::TerminalView;
 
 /// What a row of a terminal, or a mark on the map, speaks of: the first word that names a task or
 /// a machine.
-#[inline(never)]
-pub(crate) fn later_thing(picture: &Picture, text: &str) -> Option<Picked> {
+pub(crate) fn thing_of(picture: &Picture, text: &str) -> Option<Picked> {
     text.split_whitespace().find_map(|word| {
         let task = |t: &TaskBox| is_task(t, word).then_some(Picked::Task(t.id));
         let machine =
@@ -34,8 +32,7 @@ fn signs(card: &Card) -> impl Iterator<Item = String> {
 }
 
 /// Words by which a row speaks of a thing, the surest first.
-#[inline(never)]
-pub(crate) fn later_signs(picture: &Picture, thing: &Picked) -> Vec<String> {
+pub(crate) fn signs_of(picture: &Picture, thing: &Picked) -> Vec<String> {
     match thing {
         Picked::Machine(name) => {
             let card = picture.cards.iter().find(|c| c.name == *name);
@@ -52,8 +49,7 @@ pub(crate) fn later_signs(picture: &Picture, thing: &Picked) -> Vec<String> {
 }
 
 /// The last command whose output speaks of a thing, and the word by which it does.
-#[inline(never)]
-pub(crate) fn later_block<'s>(view: &TerminalView, signs: &'s [String]) -> Option<(u64, &'s str)> {
+pub(crate) fn block_of<'s>(view: &TerminalView, signs: &'s [String]) -> Option<(u64, &'s str)> {
     // Whoever looks for a row has a table before them, not what was printed an hour ago.
     view.blocks.iter().rev().take(12).find_map(|block| {
         let said = |sign: &&String| block.lines.iter().any(|line| speaks(&line.text, sign));
@@ -90,14 +86,14 @@ mod tests {
             format!("{container}   nginx   Up 2 seconds   web.2.{}", task.id),
             task.id.to_string(),
         ] {
-            assert_eq!(later_thing(&picture, &row), Some(thing.clone()), "{row}");
-            let signs = later_signs(&picture, &thing);
+            assert_eq!(thing_of(&picture, &row), Some(thing.clone()), "{row}");
+            let signs = signs_of(&picture, &thing);
             assert!(signs.iter().any(|sign| speaks(&row, sign)), "{row}");
         }
         let node = picture.cards[1].node.unwrap();
         let row = format!("{node}     node2      Ready     Active");
-        assert_eq!(later_thing(&picture, &row), Some(Picked::Machine("node2".into())));
-        assert_eq!(later_thing(&picture, "CONTAINER ID   IMAGE     COMMAND"), None);
+        assert_eq!(thing_of(&picture, &row), Some(Picked::Machine("node2".into())));
+        assert_eq!(thing_of(&picture, "CONTAINER ID   IMAGE     COMMAND"), None);
         assert!(!speaks("web.12  nginx", "web.1"));
     }
 }

@@ -13,9 +13,9 @@ use lesson::format::markdown::Block;
 use lesson::{Diagnostic, LessonView, Show, StepView};
 use litemap::LiteMap;
 use locale::Tongue;
+use serde::{Deserialize, Serialize};
 use share::Rc;
 use shell::{FinishedLine, TerminalView};
-use yew::AttrValue;
 
 /// The whole page.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -54,8 +54,9 @@ pub(crate) struct State {
     pub(crate) notices: Vec<Notice>,
     pub(crate) free_labs: Rc<Vec<FreeLab>>,
     pub(crate) save: Save,
-    pub(crate) rest: Rest,
-    pub(crate) wait: Wait,
+    pub(crate) simulator: Simulator,
+    /// The simulator has been computing for seconds without a word.
+    pub(crate) stuck: bool,
     /// A file hangs over the page.
     pub(crate) dropping: bool,
     /// Size of the map's pane, CSS pixels.
@@ -105,7 +106,7 @@ impl State {
 }
 
 /// How far the works of a class are counted.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Counted {
     #[default]
     Nothing,
@@ -115,14 +116,14 @@ pub(crate) enum Counted {
 }
 
 /// The present picture of the desk.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Frame {
     pub(crate) now: Timestamp,
     pub(crate) view: Rc<View>,
     /// In the lab's order.
     pub(crate) terminals: Rc<Vec<(String, Rc<TerminalView>)>>,
     /// Why a command hangs, where no step of a lesson tells it.
-    pub(crate) hang: Option<Texts>,
+    pub(crate) hang: Option<String>,
     /// The command that was just taken back; empty for an answer or a fault.
     pub(crate) undone: Option<String>,
     pub(crate) lesson: Option<Rc<LessonShown>>,
@@ -144,6 +145,10 @@ pub(crate) struct Frame {
     pub(crate) flights: Rc<Flights>,
     /// A kept lab is being played again: so many percent.
     pub(crate) playing: Option<u32>,
+    /// The page made this picture itself, because the simulator has not started the lab yet.
+    pub(crate) preview: bool,
+    /// What waits for the simulator to come.
+    pub(crate) wait: Wait,
 }
 
 impl Frame {
@@ -164,51 +169,36 @@ impl Frame {
 }
 
 /// Messages of raft as they were at an instant.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Flights {
     pub(crate) now: Timestamp,
     pub(crate) list: Vec<Flight>,
 }
 
-/// A text of the lab in each language: the page's language may change while it is shown.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Texts(pub(crate) Vec<String>);
-
-impl Texts {
-    pub(crate) fn of(text: &dyn Fn(Tongue) -> Option<String>) -> Option<Self> {
-        Tongue::ALL.iter().map(|tongue| text(*tongue)).collect::<Option<_>>().map(Self)
-    }
-
-    /// The text in the language of these words, or else the last one.
-    pub(crate) fn text(&self, words: &Words) -> &str {
-        self.0.get(words.tongue() as usize).or(self.0.last()).map_or("", String::as_str)
-    }
-}
-
 /// A line that ended, and the meaning of its error.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Ended {
     pub(crate) line: FinishedLine,
-    pub(crate) meaning: Option<Texts>,
+    pub(crate) meaning: Option<String>,
 }
 
 /// One decision of the model.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Because {
     pub(crate) at: Timestamp,
     /// The scheduler made it: it tells why a task has its node.
     pub(crate) places: bool,
-    pub(crate) text: Texts,
+    pub(crate) text: String,
 }
 
 /// The meaning of the error under a command.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Meaning {
     pub(crate) terminal: String,
     pub(crate) block: u64,
     /// As typed: after an undo another command may be that block.
     pub(crate) line: String,
-    pub(crate) text: Texts,
+    pub(crate) text: String,
 }
 
 /// Panes of a narrow screen.
@@ -281,7 +271,7 @@ pub(crate) enum Menu {
 }
 
 /// The clicked thing on the map.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Picked {
     Machine(String),
     Task(TaskId),
@@ -324,12 +314,12 @@ impl Burst {
 }
 
 /// Something to tell that stays until dismissed.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Notice {
     /// The storage held something unreadable; its text can be had as a file.
     Corrupt { text: String },
     /// A lesson with errors.
-    LessonErrors { file: String, text: AttrValue, findings: Vec<Diagnostic> },
+    LessonErrors { file: String, text: String, findings: Vec<Diagnostic> },
     /// A page of a course became a lesson, but for these things.
     Imported { file: String, left: Vec<Diagnostic> },
     /// A page of a course gave no step, for these reasons.
@@ -398,19 +388,23 @@ pub(crate) enum Save {
     Elsewhere,
 }
 
-/// The program's second part, without which nothing runs.
+/// Whether the simulator is there, without which nothing runs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Rest {
+pub(crate) enum Simulator {
     #[default]
     Here,
-    /// The second part is on its way: percent that have come.
+    /// It is on its way: percent that have come.
     Coming(u32),
-    /// The second part did not come; the browser's words.
+    /// It waits for a part of its program that a command needs.
+    Waiting,
+    /// A part did not come, and is asked for again; the browser's words.
     Failed(String),
+    /// The host no longer has a part, because it has a newer page.
+    Gone,
 }
 
-/// The thing that waits for the second part.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+/// The thing that waits for the simulator.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) enum Wait {
     /// Nothing but the lab as it begins.
     #[default]
@@ -422,7 +416,7 @@ pub(crate) enum Wait {
 }
 
 /// A point on the timeline.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Mark {
     pub(crate) at: Timestamp,
     pub(crate) kind: MarkKind,
@@ -430,7 +424,7 @@ pub(crate) struct Mark {
 }
 
 /// Kinds of marks, the gravest last.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) enum MarkKind {
     /// A request from the map.
     Request,
@@ -443,7 +437,7 @@ pub(crate) enum MarkKind {
 }
 
 /// A part of a solution.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Todo {
     AddMachine,
     Command {
@@ -463,7 +457,7 @@ pub(crate) enum Todo {
 }
 
 /// A lesson as the pane draws it.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct LessonShown {
     /// The file it came from.
     pub(crate) file: String,

@@ -324,22 +324,23 @@ words! {
         seu trabalho.",
         "The browser's storage is full: what comes now is not kept. Download your work.";
     download_work: "Baixar meu trabalho", "Download my work";
-    rest_coming: "Carregando o simulador…", "Loading the simulator…";
-    rest_asked: "Carregando o simulador; sua ação será executada em seguida…",
+    simulator_coming: "Carregando o simulador…", "Loading the simulator…";
+    simulator_asked: "Carregando o simulador; sua ação será executada em seguida…",
         "Loading the simulator; your action will run next…";
-    rest_work: "Carregando o simulador e o seu trabalho…",
+    simulator_work: "Carregando o simulador e o seu trabalho…",
         "Loading the simulator and your work…";
-    rest_failed: "O simulador não carregou ({}). Confira a conexão. O que você digitou continua \
-        nesta página.",
-        "The simulator did not load ({}). Check the connection: what you typed is still on this \
-         page.";
+    simulator_failed: "O simulador não carregou ({}). Confira a conexão: esta página continua tentando, e o que você digitou está esperando aqui.",
+        "The simulator did not load ({}). Check the connection: this page keeps trying, and what you typed is waiting here.";
+    simulator_gone: "Saiu uma versão nova do Enxame enquanto esta página carregava.", "A newer Enxame came out while this page was loading.";
+    stuck: "O simulador está demorando…", "The simulator is taking long…";
+    break_off: "Cancelar o último comando", "Cancel the last command";
     playing: "Refazendo o seu trabalho…", "Replaying your work…";
     stop_here: "Parar aqui", "Stop here";
     share: "Compartilhar", "Share";
     kept_elsewhere: "Aberto em outra aba: o que você faz aqui não fica guardado.",
         "Open in another tab: what you do here is not kept.";
     keep_here: "Guardar aqui", "Keep it here";
-    retry: "Tentar de novo", "Try again";
+    reload: "Recarregar", "Reload";
     corrupt: "O trabalho guardado não pôde ser lido. Ele foi posto de lado e o laboratório \
         começou de novo.",
         "The saved work could not be read. It was set aside and the lab has started over.";

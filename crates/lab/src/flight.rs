@@ -7,9 +7,10 @@ use crate::{Lab, Machine};
 use api::Timestamp;
 use node::wire::Wire;
 use raft::Body;
+use serde::{Deserialize, Serialize};
 
 /// One message between two managers.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Flight {
     /// The sender.
     pub from: Machine,
@@ -26,7 +27,7 @@ pub struct Flight {
 }
 
 /// The kind of a raft message, without the entries that it carries.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RaftSays {
     /// New entries of the log, by number; 0: only how far the log is committed.
     Append(usize),

@@ -26,6 +26,15 @@ pub fn read(catalogue: &str) -> Result<Vec<(&str, String)>, usize> {
     Ok(texts)
 }
 
+/// A text as one line of a catalogue.
+#[must_use]
+pub fn line(key: &str, text: &str) -> String {
+    let text = text.replace('\\', "\\\\").replace('\n', "\\n");
+    let text = text.strip_prefix(' ').map_or(text.clone(), |rest| format!("\\s{rest}"));
+    let text = text.strip_suffix(' ').map_or(text.clone(), |rest| format!("{rest}\\s"));
+    format!("{key} = {text}\n")
+}
+
 fn unescaped(text: &str) -> String {
     let plain = |piece: &str| piece.replace("\\n", "\n").replace("\\s", " ");
     text.split("\\\\").map(plain).collect::<Vec<_>>().join("\\")
@@ -66,6 +75,12 @@ mod tests {
         let texts = read("# a comment\na = one\n  two\\n\n  three\\s\n\nb =\n  C:\\\\new\n");
         let expected = vec![("a", "one two\nthree ".to_owned()), ("b", "C:\\new".to_owned())];
         assert_eq!(texts, Ok(expected));
+    }
+
+    #[test]
+    fn a_text_is_read_as_it_was_written() {
+        let text = "  one\n C:\\new  ";
+        assert_eq!(read(&line("a", text)), Ok(vec![("a", text.to_owned())]));
     }
 
     #[test]

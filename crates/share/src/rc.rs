@@ -174,6 +174,7 @@ impl<'de, T: Deserialize<'de> + 'static> Deserialize<'de> for Rc<T> {
 mod tests {
     use super::Rc;
     use crate::plainly;
+    use crate::scope::Lasting;
     use serde::{Deserialize, Serialize};
 
     #[derive(Debug, PartialEq, Serialize, Deserialize)]
@@ -204,6 +205,20 @@ mod tests {
         let [one, other, two] = again.values.as_slice() else { panic!("three") };
         assert!(Rc::ptr_eq(one, two) && !Rc::ptr_eq(one, other));
         assert!(Rc::ptr_eq(&one[0], &one[1]) && !Rc::ptr_eq(&one[0], &other[0]));
+    }
+
+    #[test]
+    fn a_lasting_scope_knows_the_values_of_earlier_messages() {
+        let (mut writer, mut reader) = (Lasting::default(), Lasting::default());
+        let word = Rc::new("ab".to_owned());
+        let mut send = || {
+            let text = writer.within(|| serde_json::to_string(&word)).unwrap();
+            let read: Rc<String> = reader.within(|| serde_json::from_str(&text)).unwrap();
+            (text, read)
+        };
+        let ((_, first), (text, second)) = (send(), send());
+        assert_eq!(text, r#"{"=":0}"#);
+        assert!(Rc::ptr_eq(&first, &second));
     }
 
     #[test]

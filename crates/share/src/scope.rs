@@ -66,6 +66,23 @@ fn open() -> Restore {
     Restore(Some(STATE.replace(State { open: met, plain })))
 }
 
+/// A scope that lasts over many messages, one at each end of a channel: a value that an earlier
+/// message held is not written again, and is read as the same allocation as then. It keeps all
+/// those values alive, so both ends begin a new one from time to time.
+#[derive(Default)]
+pub struct Lasting(Met);
+
+impl Lasting {
+    /// Does `work`, which writes or reads one message, within this scope.
+    pub fn within<R>(&mut self, work: impl FnOnce() -> R) -> R {
+        let open = Some(std::mem::take(&mut self.0));
+        let _restore = Restore(Some(STATE.replace(State { open, plain: false })));
+        let result = work();
+        self.0 = with(std::mem::take).unwrap_or_default();
+        result
+    }
+}
+
 /// Does `work` with no scope open, and opens none within: for those who look at values and not at
 /// how they are kept, such as a digest.
 pub fn plainly<R>(work: impl FnOnce() -> R) -> R {

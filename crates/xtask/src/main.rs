@@ -8,7 +8,6 @@
 mod bench;
 mod common;
 mod develop;
-mod everyday;
 mod figures;
 mod native;
 mod offline;
@@ -19,6 +18,7 @@ mod setup;
 mod size;
 mod split;
 mod test;
+mod texts;
 mod tidy;
 
 use std::process::ExitCode;
@@ -37,9 +37,9 @@ usage: cargo xtask CHORE
                                          one document that works from a disk
   size                                   what a student downloads, against the budget
   figures                                what the page costs in a browser: time, memory, frames
-  everyday                               lists the functions that first commands do not run
   film                                   makes the moving picture of the README
   walk [--quick] [LESSON...]             every lesson played in a browser, with pictures to look at
+  texts                                  lists the texts that each language still lacks
   tidy                                   dependencies and files against the project's rules
   bless                                  rewrites the expected output of tests/docker/transcripts
   bench [--wasm] NAME...                 measures the simulation; --write puts the figures into
@@ -65,7 +65,7 @@ fn chore(args: &[String]) -> Result<()> {
         "test" => test::command(rest),
         "dist" => page::command(rest),
         "size" => size::command(rest),
-        "everyday" => everyday::command(rest),
+        "texts" => texts::command(rest),
         "figures" | "film" | "walk" => figures::command(name, rest),
         "tidy" => tidy::command(rest),
         "bless" => native::bless(rest),

@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use serde_json::Value;
 
 use crate::common::root;
-use crate::page::{LATER, fingerprint};
+use crate::page::fingerprint;
 
 /// A published page looked at under the same address has a worker that would go on showing it.
 const FORGET: &str = "\
@@ -27,12 +27,7 @@ pub(crate) fn forget(out: &Path) -> Result<()> {
 pub(crate) fn write(out: &Path) -> Result<()> {
     let mut files = Vec::new();
     list(out, "", &mut files)?;
-    // In the order in which they are wanted: the program's later parts, which a person waits for,
-    // before the lessons.
-    files.sort_by_key(|(name, _)| {
-        let later = LATER.iter().position(|part| name.starts_with(&format!("{part}-")));
-        (name.starts_with("lessons/"), later.unwrap_or(LATER.len()), name.clone())
-    });
+    files.sort();
     let page = fs::read(out.join("index.html"))?;
     let holds: Vec<&str> = files.iter().map(|(_, holds)| holds.as_str()).collect();
     // The page's address is its folder: some hosts send `/index.html` there.
@@ -77,7 +72,7 @@ mod tests {
             "index.html",
             "sw.js",
             "icon.svg",
-            "rest-00000000000000aa.wasm",
+            "web-00000000000000aa.wasm",
             "lessons/é 100%.md",
         ];
         for name in there {
@@ -89,7 +84,7 @@ mod tests {
             worker.lines().take(2).map(str::to_owned).collect::<Vec<_>>()
         };
         let first = head();
-        let files = r#"["./","./rest-00000000000000aa.wasm","./icon.svg","./lessons/é 100%25.md"]"#;
+        let files = r#"["./","./icon.svg","./lessons/é 100%25.md","./web-00000000000000aa.wasm"]"#;
         assert_eq!(first[1], format!("const FILES = {files};"));
         assert_eq!(head(), first, "the same page is the same build");
         for name in ["index.html", "icon.svg", "lessons/é 100%.md"] {

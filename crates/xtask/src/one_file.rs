@@ -1,7 +1,8 @@
 //! `dist --single-file`: the whole page as one document that works from a disk, by a double click.
 //!
-//! It is made from the built page: style and script go into the document, the program and the
-//! lessons into the script (`web/one_file.js` hands them out). The policy names both by their hash.
+//! It is made from the built page: style and script go into the document, the programs, the
+//! texts and the lessons into the script (`web/one_file.js` hands them out).
+//! The policy names both by their hash.
 //!
 //! **Invariant:** the document asks for no file and no server.
 
@@ -28,19 +29,26 @@ pub(crate) fn pack(folder: &Path) -> Result<String> {
     let style = read(folder, &between(&index, "<link rel=\"stylesheet\" href=\"./", "\"")?)?;
     let own = between(&index, "<style>", "</style>")?;
     let style = as_parsed(&(style + &own));
-    let boot = read(folder, &between(&index, "<script src=\"./", "\"")?)?;
-    let bindings = read(folder, &between(&index, "<link rel=\"modulepreload\" href=\"./", "\"")?)?;
+    let named = |element: &str| read(folder, &between(&index, element, "\"")?);
+    let bindings = named("<link rel=\"modulepreload\" href=\"./")?;
+    let for_worker = |class| named(&format!("<link class=\"{class}\" rel=\"alternate\" href=\"./"));
+    let worker = Value::from([for_worker("bindings")?, for_worker("worker")?].join("\n"));
 
-    let script = [
+    let mut script = [
         &inside(folder)?,
+        &format!("const WORKER = {worker};\n"),
         &fs::read_to_string(root().join("web/one_file.js"))?,
         &change(&bindings, "export { initSync, __wbg_init as default };", "")?,
-        // a block: its names are its own
-        "{\n",
-        &change(&boot, "await import(script)", "{ initSync, default: __wbg_init }")?,
-        "\n}\n",
     ]
+    .map(String::as_str)
     .concat();
+    let mut page = change(&index, &format!("<style>{own}</style>"), "")?;
+    while let Ok(name) = between(&page, "<script src=\"./", "\"") {
+        // Each script stands in a block, where its names are its own.
+        script += &format!("{{\n{}\n}}\n", read(folder, &name)?);
+        page = change(&cut(&page, "<script src=")?, "</script>", "")?;
+    }
+    let script = change(&script, "await import(script)", "{ default: __wbg_init }")?;
     let script = as_parsed(&script);
     if script.contains("</script") || style.contains("</style") {
         bail!("the script or the style would end the element it stands in");
@@ -48,16 +56,13 @@ pub(crate) fn pack(folder: &Path) -> Result<String> {
     let policy = format!(
         "default-src 'none'; script-src '{}' 'wasm-unsafe-eval'; style-src '{}'; \
          style-src-attr 'unsafe-inline'; img-src data: blob:; connect-src https:; \
-         base-uri 'none'; form-action 'none'",
+         worker-src blob:; base-uri 'none'; form-action 'none'",
         hash(&script),
         hash(&style)
     );
 
-    let page = change(&index, &format!("<style>{own}</style>"), "")?;
     let page = cut(&page, "<link rel=\"manifest\"")?;
     let page = cut(&cut(&page, "<link rel=\"modulepreload\"")?, "<link rel=\"stylesheet\"")?;
-    let page = cut(&page, "<script src=")?;
-    let page = change(&page, "</script>", "")?;
     // by name only: whoever preloads would ask for the file
     let page = change(&page, "<link rel=\"preload\"", "<link rel=\"alternate\"")?;
     let page = change(&page, "<html ", "<html data-offline ")?;
@@ -71,10 +76,11 @@ fn read(folder: &Path, name: &str) -> Result<String> {
     fs::read_to_string(folder.join(name)).with_context(|| format!("the page has no {name}"))
 }
 
-/// The program's parts, the lessons and their former texts, if any, as an object by name.
+/// The programs, the catalogues, the lessons and their former texts, as an object by name.
 fn inside(folder: &Path) -> Result<String> {
     let mut text = String::from("const INSIDE = {\n");
-    for (prefix, ending) in [("", ".wasm"), ("lessons/", ".md"), ("lessons/edicoes/", ".md")] {
+    let lessons = [("lessons/", ".md"), ("lessons/edicoes/", ".md")];
+    for (prefix, ending) in [("", ".wasm"), ("texts/", ".txt")].into_iter().chain(lessons) {
         let mut names = Vec::new();
         for entry in fs::read_dir(folder.join(prefix)).into_iter().flatten() {
             names.push(entry?.file_name().to_string_lossy().into_owned());
@@ -124,7 +130,8 @@ mod tests {
     use super::*;
 
     /// A built page as small as `pack` takes it, with the line ends of Windows.
-    const PAGE: [(&str, &str); 5] = [
+    const PAGE: [(&str, &str); 6] = [
+        ("worker.js", "let b;\r\n"),
         ("style.css", "a {\r\n}\r\n"),
         ("boot.js", "await import(script);\r\n"),
         ("web.js", "let a;\r\nexport { initSync, __wbg_init as default };\r\n"),
@@ -136,6 +143,8 @@ mod tests {
              <link rel=\"manifest\" href=\"m\">\r\n\
              <link rel=\"modulepreload\" href=\"./web.js\">\r\n\
              <link rel=\"preload\" href=\"./web.wasm\">\r\n\
+             <link class=\"worker\" rel=\"alternate\" href=\"./worker.js\">\r\n\
+             <link class=\"bindings\" rel=\"alternate\" href=\"./worker.js\">\r\n\
              <link rel=\"stylesheet\" href=\"./style.css\">\r\n\
              <script src=\"./boot.js\" type=\"module\"></script>\r\n\
              <style>\r\nb {}\r\n</style>\r\n</head></html>\r\n",

@@ -45,16 +45,23 @@ fn bind_at(address: Ipv4Addr, port: u16) -> Result<TcpListener> {
 /// Answers until the process ends. The folder stands under `prefix`, which begins and ends with
 /// a slash; nothing else is found.
 pub fn serve(listener: &TcpListener, folder: &Path, prefix: &str) {
-    for stream in listener.incoming().flatten() {
-        let (folder, prefix) = (folder.to_path_buf(), prefix.to_owned());
-        thread::spawn(move || {
-            // A browser that goes away in the middle is nothing to report.
-            let _ = answer(&stream, &folder, &prefix);
-        });
-    }
+    serve_over(listener, folder, prefix, &|_, bytes, mut to| to.write_all(bytes));
 }
 
-fn answer(stream: &TcpStream, folder: &Path, prefix: &str) -> std::io::Result<()> {
+/// Sends an answer: it gets what was asked for, the answer's bytes and the connection.
+pub type Line = dyn Fn(&str, &[u8], &TcpStream) -> std::io::Result<()> + Sync;
+
+/// Like [`serve`], over a line that a test may slow down or cut.
+pub fn serve_over(listener: &TcpListener, folder: &Path, prefix: &str, line: &Line) {
+    thread::scope(|scope| {
+        for stream in listener.incoming().flatten() {
+            // A browser that goes away in the middle is nothing to report.
+            scope.spawn(move || drop(answer(&stream, folder, prefix, line)));
+        }
+    });
+}
+
+fn answer(stream: &TcpStream, folder: &Path, prefix: &str, line: &Line) -> std::io::Result<()> {
     stream.set_read_timeout(Some(Duration::from_secs(30)))?;
     let mut reader = BufReader::new(stream.take(64 * 1024));
     let mut first = String::new();
@@ -75,7 +82,7 @@ fn answer(stream: &TcpStream, folder: &Path, prefix: &str) -> std::io::Result<()
         },
         _ => ("405 Method Not Allowed", TEXT, "", b"only GET and HEAD\n".to_vec()),
     };
-    let mut out = stream;
+    let mut out = Vec::new();
     write!(
         out,
         "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\n{encoding}\
@@ -85,7 +92,7 @@ fn answer(stream: &TcpStream, folder: &Path, prefix: &str) -> std::io::Result<()
     if method != "HEAD" {
         out.write_all(&body)?;
     }
-    out.flush()
+    line(target, &out, stream)
 }
 
 const TEXT: &str = "text/plain; charset=utf-8";

@@ -1,9 +1,8 @@
 //! `size`: what a student downloads, raw and compressed, against the budget.
 //!
-//! The first load is the page itself (document, style, script, the program's first part, icons)
-//! and the first lesson: with it a person can read and type. The rest of the program follows by
-//! itself, and its second part answers the first commands. The other lessons come when they are
-//! opened.
+//! The first load is the page itself (document, style, scripts, its program, one language) and the
+//! first lesson: with it a person can read and type. The simulator follows by itself, and its first
+//! part answers the first commands. The other lessons come when they are opened.
 
 use std::fs;
 use std::io::Write;
@@ -15,20 +14,15 @@ use flate2::write::GzEncoder;
 
 use crate::{page, setup};
 
-/// The first load compressed with gzip, in bytes: about a second on a slow mobile network.
-const BUDGET: usize = 300_000;
+/// The first load compressed with gzip, in bytes. The page is one program that is never cut, and
+/// this budget is what notices when it begins to call the simulator's code.
+const BUDGET: usize = 550_000;
 
-/// What the answer of a first command needs may weigh at most: the first load and the program's
-/// second part.
-const ANSWER: usize = 845_000;
+/// The first load and the simulator's first part: 7 s at 1.6 Mbit/s.
+const ANSWER: usize = 1_400_000;
 
-/// The other parts together may weigh at most: the last figure reached, rounded up. It goes up only
-/// with what the lab learns.
-const ALL: usize = 1_730_000;
-
-/// The part with builds, Compose, the programs of images and the teachers' tools, which no first
-/// command waits for: the last figure reached, rounded up.
-const INSIDE: usize = 605_000;
+/// The beginnings of the names of what the worker needs to begin.
+const FOR_ANSWER: [&str; 3] = ["worker-", "enxame-simulator-", "simulator.0-"];
 
 /// What the browser asks for when the page is there, to keep and to install it.
 const OFFLINE: [&str; 4] = ["embed.js", "icon.svg", "manifest.webmanifest", "sw.js"];
@@ -49,8 +43,6 @@ enum When {
     Answer,
     /// By itself behind that.
     Next,
-    /// When it is first used, or behind all else.
-    Inside,
     Asked,
 }
 
@@ -66,28 +58,23 @@ pub(crate) fn command(args: &[String]) -> Result<()> {
 
 /// Prints the table and judges it; gives the figures in one line.
 pub(crate) fn hold(folder: &Path) -> Result<String> {
-    let [first, answer, next, inside] = report(folder)?;
-    let held = [
-        ("first load", first, BUDGET),
-        ("first answer", first + answer, ANSWER),
-        ("whole", first + answer + next, ALL),
-        ("part for the inside of containers", inside, INSIDE),
-    ];
+    let [first, answer, next] = report(folder)?;
+    let held = [("first load", first, BUDGET), ("first answer", first + answer, ANSWER)];
     for (what, bytes, limit) in held {
         if bytes > limit {
             bail!("the {what} is {} bytes over its {limit}", bytes - limit);
         }
     }
     Ok(format!(
-        "{first} bytes gzip of {BUDGET}, {} for an answer, {} with the last part, {inside} inside",
+        "{first} bytes gzip of {BUDGET}, {} for an answer, {} with the whole simulator",
         first + answer,
         first + answer + next
     ))
 }
 
-/// Prints the table and gives back the first load, what an answer needs beside it, the files
-/// that follow, and the fourth part.
-fn report(folder: &Path) -> Result<[usize; 4]> {
+/// Prints the table and gives back the first load, what an answer needs beside it, and the
+/// files that follow.
+fn report(folder: &Path) -> Result<[usize; 3]> {
     let mut files = Vec::new();
     walk(folder, folder, &mut files)?;
     files.sort();
@@ -101,9 +88,9 @@ fn report(folder: &Path) -> Result<[usize; 4]> {
         let bytes = fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?;
         let when = match name.strip_prefix("lessons/") {
             Some(_) if Some(&name) != lesson.as_ref() => When::Asked,
-            None if name.starts_with("rest-") => When::Answer,
-            None if name.starts_with("inside-") => When::Inside,
-            None if name.starts_with("last-") || OFFLINE.contains(&name.as_str()) => When::Next,
+            None if name.starts_with("texts/") && name != "texts/pt.txt" => When::Asked,
+            None if FOR_ANSWER.iter().any(|begin| name.starts_with(begin)) => When::Answer,
+            None if name.starts_with(page::PART) || OFFLINE.contains(&name.as_str()) => When::Next,
             _ => When::First,
         };
         let (gzip, brotli) = (gzip(&bytes)?, brotli(&bytes)?);
@@ -114,7 +101,7 @@ fn report(folder: &Path) -> Result<[usize; 4]> {
     }
     print(&weights);
     let sum = |when| weights.iter().filter(|w| w.when == when).map(|w| w.gzip).sum::<usize>();
-    Ok([When::First, When::Answer, When::Next, When::Inside].map(sum))
+    Ok([When::First, When::Answer, When::Next].map(sum))
 }
 
 /// Translations (`x.en.md`) are brought when they are asked for.
@@ -128,7 +115,7 @@ fn print(weights: &[Weight]) {
     for weight in weights {
         let mark = match weight.when {
             When::First => "*",
-            When::Answer | When::Next | When::Inside => "+",
+            When::Answer | When::Next => "+",
             When::Asked => " ",
         };
         println!("{:>9} {:>9} {:>9} {mark}{}", weight.raw, weight.gzip, weight.brotli, weight.name);

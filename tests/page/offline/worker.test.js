@@ -8,7 +8,7 @@ const vm = require("node:vm");
 
 const script = readFileSync(join(__dirname, "../../../web/sw.js"), "utf8");
 const SCOPE = "https://lab.example/x/";
-const PART = "./rest-00000000000000aa.wasm";
+const PART = "./web-00000000000000aa.wasm";
 const FILES = ["./", PART, "./lessons/a.md"];
 
 // A worker for a host whose page is this text; `before` is in the cache already.
@@ -56,7 +56,7 @@ test("every file is kept; one without a fingerprint in its name is asked for aga
 });
 
 test("an older build's page is not kept with new files", async () => {
-  const { install, kept } = worker('<link href="./rest-00000000000000ff.wasm">');
+  const { install, kept } = worker('<link href="./web-00000000000000ff.wasm">');
   await assert.rejects(install(), /not of this build/);
   assert.equal(kept.size, 0);
 });
@@ -81,6 +81,6 @@ test("an older page hears that its part is gone, and loads again as the newer on
   const page = `<link href="${PART}">`;
   const { install, visit } = worker(page);
   await install();
-  assert.equal((await visit("rest-00000000000000ff.wasm")).status, 404);
+  assert.equal((await visit("web-00000000000000ff.wasm")).status, 404);
   assert.equal(await visit(""), page);
 });

@@ -5,20 +5,20 @@ use crate::files::{Aim, Files};
 use crate::state::{Notice, State};
 
 /// Files without an aim go to what is open: the class, or the terminal's machine.
-pub(super) fn hand_on(state: &mut State, mut files: Files) -> Vec<Effect> {
-    if let Files::Handed(aim, _) = &mut files {
-        state.menu = None;
-        state.notices.retain(|notice| !matches!(notice, Notice::Files(_)));
-        if state.class && matches!(aim, Aim::Any(_)) {
-            *aim = Aim::Class;
+pub(super) fn hand_on(state: &mut State, files: Files) -> Vec<Effect> {
+    vec![match files {
+        Files::Handed(aim, handed) => {
+            state.menu = None;
+            state.notices.retain(|notice| !matches!(notice, Notice::Files(_)));
+            let for_class = state.class && matches!(aim, Aim::Any(_));
+            Effect::Read(if for_class { Aim::Class } else { aim }, handed)
         }
-    }
-    if let Files::Put(machine, _) = &mut files
-        && state.terminal_of(machine).is_none()
-    {
-        machine.clone_from(&state.terminal);
-    }
-    vec![Effect::Desk(Order::Files(files))]
+        Files::Put(machine, files) => {
+            let machine = Some(machine).filter(|machine| state.terminal_of(machine).is_some());
+            Effect::Desk(Order::Put(machine.unwrap_or_else(|| state.terminal.clone()), files))
+        }
+        Files::Count { files, new_class } => Effect::Desk(Order::Count { files, new_class }),
+    }]
 }
 
 pub(super) fn show_class(state: &mut State, shown: bool) -> Vec<Effect> {

@@ -77,7 +77,7 @@ fn heard(words: &Words, Ended { line, meaning }: &Ended) -> String {
         true => line.screen.trim().to_owned(),
         false => fill(words.long_answer, &[&lines.to_string()]),
     };
-    let meaning = meaning.as_ref().map_or("", |meaning| meaning.text(words));
+    let meaning = meaning.as_deref().unwrap_or_default();
     let answer = match &line.note {
         Some(note) => [answer.as_str(), note].join(" "),
         None => answer,

@@ -133,16 +133,16 @@ fn a_new_machine_takes_the_first_free_number() {
 }
 
 #[test]
-fn the_second_part_is_asked_for_again_only_after_it_failed_and_begins_once() {
-    let coming = State { rest: Rest::Coming(40), ..State::default() };
-    assert!(reduce(coming.clone(), Action::Retry).1.is_empty());
-    let (failed, effects) = reduce(coming, Action::Rest(Rest::Failed("404".into())));
-    assert!(effects.is_empty());
-    let (state, effects) = reduce(failed, Action::Retry);
-    assert_eq!((&state.rest, effects), (&Rest::Coming(0), vec![Effect::Bring]));
-    let (state, effects) = reduce(state, Action::Rest(Rest::Here));
-    assert_eq!(effects, [Effect::Begin]);
-    assert!(reduce(state, Action::Rest(Rest::Here)).1.is_empty());
+fn ctrl_c_ends_the_simulator_only_when_it_is_stuck_in_a_command() {
+    let interrupt = |stuck, busy| {
+        let mut state = State { stuck, ..with_terminal() };
+        let view = Rc::new(TerminalView { busy, ..TerminalView::default() });
+        state.frame.terminals = Rc::new(vec![("node1".into(), view)]);
+        reduce(state, Action::Interrupt).1.remove(0)
+    };
+    let typed = Effect::Desk(Order::Input(DeskInput::Interrupt { machine: "node1".into() }));
+    assert_eq!([interrupt(false, true), interrupt(true, false)], [typed.clone(), typed]);
+    assert_eq!(interrupt(true, true), Effect::Labs(Keeping::BreakOff));
 }
 
 #[test]

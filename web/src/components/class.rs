@@ -20,8 +20,7 @@ struct Props {
 }
 
 /// The pane. It is a component, so the lab's clock does not draw its tables again.
-#[inline(never)]
-pub(crate) fn later_class(
+pub(crate) fn class_pane(
     words: &'static Words,
     counted: &Counted,
     dispatch: &Callback<Action>,

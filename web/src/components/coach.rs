@@ -3,7 +3,7 @@
 use super::prose::{self, Context};
 use super::{coloured, icon, result, send};
 use crate::action::Action;
-use crate::state::{LessonShown, Texts};
+use crate::state::LessonShown;
 use crate::text::{Words, fill};
 use api::Timestamp;
 use lesson::{CheckView, State, StepView};
@@ -16,7 +16,7 @@ pub(crate) struct Props {
     pub(crate) lesson: Option<Rc<LessonShown>>,
     /// The lab's clock.
     pub(crate) seconds: u64,
-    pub(crate) hang: Option<Texts>,
+    pub(crate) hang: Option<String>,
     pub(crate) undone: Option<String>,
 }
 
@@ -36,7 +36,7 @@ pub(crate) fn Coach(props: &Props) -> Html {
                 </ul>
             }
             <div role="status" data-message="">
-                if let Some(step) = passed { { result::later_result(context, step) } }
+                if let Some(step) = passed { { result::step_result(context, step) } }
                 if let Some(text) = message(props) { <div class="note w prose">{ text }</div> }
             </div>
         </div>
@@ -51,7 +51,7 @@ fn message(props: &Props) -> Option<Html> {
     }
     let lesson = props.lesson.as_ref().filter(|lesson| !lesson.message.is_empty());
     let said = lesson.map(|lesson| prose::blocks(&props.context, &lesson.message));
-    said.or_else(|| props.hang.as_ref().map(|why| prose::sentence(why.text(w))))
+    said.or_else(|| props.hang.as_ref().map(|why| prose::sentence(why)))
 }
 
 /// Name, icon class, icon and spoken word of a state.

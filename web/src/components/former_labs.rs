@@ -8,10 +8,8 @@ use js_sys::Date;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-/// Rows for the menu of lessons. The splitter cuts the program at each `later_` function, so this
-/// one must not be inlined: the list would become part of the first load.
-#[inline(never)]
-pub(super) fn later_list(words: &Words, labs: &[FreeLab], dispatch: &Callback<Action>) -> Html {
+/// Rows for the menu of lessons.
+pub(super) fn former_labs(words: &Words, labs: &[FreeLab], dispatch: &Callback<Action>) -> Html {
     let w = words.more();
     let row = |lab: &FreeLab| {
         let shape = match lab.model {

@@ -10,8 +10,7 @@ use yew::prelude::*;
 
 const SAMPLE: Area = Area { x: 2, y: 1, w: 48, h: 26 };
 
-#[inline(never)]
-pub(super) fn later_legend(w: &'static Words) -> Html {
+pub(super) fn legend(w: &'static Words) -> Html {
     let task = |shape| body(shape, 1, false, SAMPLE);
     let machine = |class, sign: Html| html! { <>{ rect(class, SAMPLE, 6) }{ sign }</> };
     let tasks = vec![

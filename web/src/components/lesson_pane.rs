@@ -1,7 +1,7 @@
 //! The lesson: text, hints, questions.
 
 use super::question::Question;
-use super::writer::later_either;
+use super::writer::text_or_lesson;
 use super::{coloured, free_lab, icon, preface, prose, result, send, solution};
 use crate::action::Action;
 use crate::progress::Progress;
@@ -80,7 +80,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                 <p class="lz c-2 small">{ w.simulated }</p>
             </div>
             if let Some(step) = lesson.step().filter(|step| step.passed) {
-                { result::later_result(&props.context, step) }
+                { result::step_result(&props.context, step) }
             }
         </section>
     }
@@ -90,7 +90,7 @@ fn either(props: &Props) -> Html {
     if !props.writing {
         return html! {};
     }
-    later_either(props.words(), false, &props.context.dispatch)
+    text_or_lesson(props.words(), false, &props.context.dispatch)
 }
 
 fn free(props: &Props) -> Html {
@@ -140,7 +140,7 @@ fn passed(props: &Props, lesson: &LessonShown) -> Html {
                 <div class="old" data-step={step.id.clone()} data-step-state="passed">
                     <h3>{ &step.heading }</h3>
                     <div class="prose">{ prose::blocks(&props.context, &step.body) }</div>
-                    { result::later_learnt(&props.context, step) }
+                    { result::learnt(&props.context, step) }
                 </div>
             }) }
         </details>

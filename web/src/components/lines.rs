@@ -9,15 +9,8 @@ use share::Rc;
 use shell::Block;
 use yew::prelude::*;
 
-/// The rows of a command; those with the word `sign` are marked. Come with the program's second
-/// part.
-#[inline(never)]
-pub(super) fn later_lines(
-    w: &'static Words,
-    block: &Rc<Block>,
-    sign: Option<&str>,
-    width: u32,
-) -> Html {
+/// The rows of a command; those with the word `sign` are marked.
+pub(super) fn lines(w: &'static Words, block: &Rc<Block>, sign: Option<&str>, width: u32) -> Html {
     let heads: Vec<_> = block.lines.iter().map(|line| columns::headers(&line.text)).collect();
     // Only a table keeps its lines whole, and is moved sideways.
     let table = heads.iter().any(|heads| !heads.is_empty());
@@ -53,8 +46,7 @@ pub(super) fn later_lines(
 }
 
 /// The screen of a program that draws all of it.
-#[inline(never)]
-pub(super) fn later_screen(screen: &[String]) -> Html {
+pub(super) fn whole_screen(screen: &[String]) -> Html {
     html! { <>{ for screen.iter().map(|line| text_row("row whole", line)) }</> }
 }
 

@@ -1,9 +1,9 @@
 //! The map's pane: its bar, the picture in one of three forms, what was clicked, Raft in one line.
 
-use super::legend::later_legend;
-use super::raft::later_raft;
-use super::side::later_side;
-use super::table::later_table;
+use super::legend::legend;
+use super::raft::raft_pane;
+use super::side::side_sheet;
+use super::table::tables;
 use super::{icon, map_svg, send, service_class, use_size, yes};
 use crate::action::Action;
 use crate::picture::{Picture, manager_groups, managers_up};
@@ -51,11 +51,7 @@ pub(crate) fn Map(props: &Props) -> Html {
             dispatch.emit(Action::MapSize(size.0, size.1));
         }
     });
-    let side = if props.coming {
-        html! {}
-    } else {
-        later_side(props)
-    };
+    let side = side_sheet(props);
     let label = fill(
         w.map_label,
         &[&props.picture.cards.len().to_string(), &props.picture.services.len().to_string()],
@@ -72,8 +68,8 @@ pub(crate) fn Map(props: &Props) -> Html {
             html! { <map_svg::Canvas ..still /> }
         }
         Mode::Raft | Mode::Table if props.coming => super::to_come(w),
-        Mode::Raft => later_raft(props),
-        Mode::Table => later_table(w, &props.picture, &props.dispatch),
+        Mode::Raft => raft_pane(props),
+        Mode::Table => tables(w, &props.picture, &props.dispatch),
     };
     html! {
         <section class="map" role={props.here.then_some("main")} aria-label={w.map} data-pane="map">
@@ -121,7 +117,7 @@ fn bar(props: &Props) -> Html {
                     data-faults="" onclick={act(Action::Menu(Some(Menu::Faults)))}>
                     { icon("bolt", 14) }{ w.faults }{ icon("down", 10) }</button>
                 if props.menu == Some(Menu::Faults) {
-                    { if props.coming { super::to_come(w) } else { later_faults(props) } }
+                    { faults(props) }
                 }
             </div>
             <div class="hang wide">
@@ -129,7 +125,7 @@ fn bar(props: &Props) -> Html {
                     onclick={act(Action::Menu(Some(Menu::Legend)))}>
                     { icon("legend", 14) }{ w.legend }</button>
                 if legend_open {
-                    { if props.coming { super::to_come(w) } else { later_legend(w) } }
+                    { legend(w) }
                 }
             </div>
             <div class="seg sm" role="group" aria-label={w.view_as}>
@@ -142,8 +138,7 @@ fn bar(props: &Props) -> Html {
 }
 
 /// Faults that concern no single machine, and the machines to choose from.
-#[inline(never)]
-fn later_faults(props: &Props) -> Html {
+fn faults(props: &Props) -> Html {
     let w = props.words;
     let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
     html! {

@@ -26,8 +26,7 @@ pub(super) fn port_tab(card: &Card, a: Area, port: u16) -> Option<Area> {
 }
 
 /// Tabs of open ports: round where the mesh answers, square where one container does.
-#[inline(never)]
-pub(super) fn later_ports(props: &Props, card: &Card, a: Area) -> Html {
+pub(super) fn ports(props: &Props, card: &Card, a: Area) -> Html {
     let tab = |port: &u16| {
         let at = port_tab(card, a, *port)?;
         let mesh = card.mesh.contains(port);
@@ -75,8 +74,7 @@ struct Way {
 }
 
 /// The way of the last request. It fades when the cluster is no longer the one that it met.
-#[inline(never)]
-pub(super) fn later_flow(props: &Props, layout: &Layout, shown: &Shown) -> Html {
+pub(super) fn flow(props: &Props, layout: &Layout, shown: &Shown) -> Html {
     let Some(reply) = &shown.reply else { return html! {} };
     let Way { lines, stations, closed } = way(props, layout, reply).unwrap_or_default();
     let ended = !matches!(reply.outcome, HttpOutcome::Ok { .. });

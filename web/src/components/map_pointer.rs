@@ -19,8 +19,7 @@ pub(super) struct Pointer {
     pub(super) over: Option<Callback<MouseEvent>>,
 }
 
-#[inline(never)]
-pub(super) fn later_pointer(props: &Props) -> Pointer {
+pub(super) fn handlers(props: &Props) -> Pointer {
     let stroke = |make: fn(i32, i32) -> Stroke| {
         let dispatch = props.dispatch.clone();
         Callback::from(move |event: PointerEvent| {
@@ -65,8 +64,7 @@ fn speaks(event: &MouseEvent) -> String {
 }
 
 /// Where the network is split between two machines that stand side by side.
-#[inline(never)]
-pub(super) fn later_sides(picture: &Picture, layout: &Layout) -> Html {
+pub(super) fn sides(picture: &Picture, layout: &Layout) -> Html {
     let cards = || picture.cards.iter().zip(&layout.cards);
     let between = cards()
         .zip(cards().skip(1))

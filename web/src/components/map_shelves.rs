@@ -8,8 +8,7 @@ use crate::picture::{Card, Shelf, ShelfKind};
 use yew::prelude::*;
 
 /// The rows below the ingress band.
-#[inline(never)]
-pub(super) fn later_shelves(props: &Props, layout: &Layout) -> Html {
+pub(super) fn shelves(props: &Props, layout: &Layout) -> Html {
     let all = props.picture.shelves.iter().zip(&layout.shelves);
     html! { <>{ for all.map(|(one, area)| shelf(props, one, *area)) }</> }
 }
@@ -54,8 +53,7 @@ fn shelf(props: &Props, shelf: &Shelf, a: Area) -> Html {
 }
 
 /// The labels of a node, below its head. The second line holds all but the first label.
-#[inline(never)]
-pub(super) fn later_labels(props: &Props, card: &Card, a: Area) -> Html {
+pub(super) fn labels(props: &Props, card: &Card, a: Area) -> Html {
     let (x, y) = (a.x + 10, a.y + HEAD + LABEL);
     let Some((first, rest)) = card.labels.split_first() else {
         return text("t11 i2", x, y, props.words.more().no_labels);

@@ -1,12 +1,12 @@
 //! The picture of the cluster: machines and the ingress band. What only a lab that runs has stands
-//! in [`super::map_tasks`] and [`super::map_flow`], which come with the program's second part.
+//! in [`super::map_tasks`] and [`super::map_flow`].
 
 use super::map::Props;
-use super::map_flow::{later_flow, later_ports, port_tab};
-use super::map_pointer::{Pointer, cut_line, later_pointer, later_sides};
+use super::map_flow::{flow, port_tab, ports};
+use super::map_pointer::{cut_line, handlers, sides};
 use super::map_shapes::{hatch, patterns, rect, ring, text};
-use super::map_shelves::{later_labels, later_shelves};
-use super::map_tasks::{later_squares, later_tasks, later_waiting};
+use super::map_shelves::{labels, shelves};
+use super::map_tasks::{squares, task_rows, waiting_tasks};
 use super::standing::{role_name, spoken, standing_word, trouble};
 use super::{machine_class, service_class};
 use crate::action::Action;
@@ -27,7 +27,7 @@ pub(crate) fn Canvas(props: &Props) -> Html {
     }
     let layout = layout::place(picture, width, height);
     let view_box = format!("0 0 {} {}", layout.width, layout.height);
-    let pointer = if props.coming { Pointer::default() } else { later_pointer(props) };
+    let pointer = handlers(props);
     let scroll = (layout.height > height + 2).then_some("0");
     html! {
         <div class="canvas" tabindex={scroll}>
@@ -41,13 +41,13 @@ pub(crate) fn Canvas(props: &Props) -> Html {
                 { for picture.cards.iter().zip(&layout.cards).map(|(c, a)| card(props, &layout, c,
                     *a)) }
             </g>
-            if let Some(area) = layout.waiting { { later_waiting(props, area) } }
+            if let Some(area) = layout.waiting { { waiting_tasks(props, area) } }
             { band(props, &layout) }
             if !props.coming {
-                { later_shelves(props, &layout) }
-                if let Some(shown) = &props.request { { later_flow(props, &layout, shown) } }
+                { shelves(props, &layout) }
+                if let Some(shown) = &props.request { { flow(props, &layout, shown) } }
             }
-            if picture.cards.iter().any(|c| c.part > 0) { { later_sides(picture, &layout) } }
+            if picture.cards.iter().any(|c| c.part > 0) { { sides(picture, &layout) } }
             if let Some(cut) = props.cut { { cut_line(cut) } }
         </svg>
         </div>
@@ -92,17 +92,17 @@ fn card(props: &Props, layout: &Layout, card: &Card, a: Area) -> Html {
             if drain { <g opacity=".7">{ hatch(a) }</g> }
             if picked || pointed { { rect("mc sel", a, 8) } }
             { head(props, layout, card, a) }
-            if props.picture.label_lines > 0 && !layout.compact && !props.coming {
-                { later_labels(props, card, a) }
+            if props.picture.label_lines > 0 && !layout.compact {
+                { labels(props, card, a) }
             }
             if layout::wanted(card) == 0 {
                 if !layout.compact { { empty(w, card, layout.row(a, 0)) } }
             } else if layout.compact {
-                { later_squares(props, card, a) }
+                { squares(props, card, a) }
             } else {
-                { later_tasks(props, layout, card, a) }
+                { task_rows(props, layout, card, a) }
             }
-            if !(layout.compact || card.ports.is_empty()) { { later_ports(props, card, a) } }
+            if !(layout.compact || card.ports.is_empty()) { { ports(props, card, a) } }
         </g>
     }
 }

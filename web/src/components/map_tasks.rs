@@ -14,8 +14,7 @@ use api::TaskState;
 use yew::prelude::*;
 
 /// The tasks and containers of a machine, row by row.
-#[inline(never)]
-pub(super) fn later_tasks(props: &Props, layout: &Layout, card: &Card, a: Area) -> Html {
+pub(super) fn task_rows(props: &Props, layout: &Layout, card: &Card, a: Area) -> Html {
     let w = props.words;
     let all = layout::wanted(card);
     let mut shown: Vec<usize> = (0..all.min(layout.rows)).collect();
@@ -189,8 +188,7 @@ fn local(w: &'static Words, container: &crate::picture::ContainerBox, a: Area) -
 }
 
 /// Tasks as squares, in the compact form.
-#[inline(never)]
-pub(super) fn later_squares(props: &Props, card: &Card, a: Area) -> Html {
+pub(super) fn squares(props: &Props, card: &Card, a: Area) -> Html {
     let square = |(k, t): (usize, &TaskBox)| {
         let x = a.x + 9 + u32::try_from(k).unwrap_or(0) * 12;
         let at = Area { x, y: a.y + 30, w: 9, h: 9 };
@@ -211,8 +209,7 @@ pub(super) fn later_squares(props: &Props, card: &Card, a: Area) -> Html {
 }
 
 /// Tasks that no node was found for.
-#[inline(never)]
-pub(super) fn later_waiting(props: &Props, area: Area) -> Html {
+pub(super) fn waiting_tasks(props: &Props, area: Area) -> Html {
     let w = props.words;
     let left = area.x + 112;
     let each = 150;

@@ -9,6 +9,7 @@ mod keys;
 mod legend;
 pub(crate) mod lesson_pane;
 mod lines;
+pub(crate) mod loading;
 pub(crate) mod map;
 pub(crate) mod map_flow;
 mod map_pointer;
@@ -24,7 +25,6 @@ pub(crate) mod question;
 pub(crate) mod raft;
 mod raft_ring;
 pub(crate) mod request;
-pub(crate) mod rest;
 mod result;
 pub(crate) mod side;
 mod sight;
@@ -105,10 +105,9 @@ pub(crate) const fn service_class(hue: u8) -> &'static str {
     }
 }
 
-/// Stands for what comes with the program's second part. Functions named `later_…` belong to it
-/// and are called only when it is there.
+/// Stands for what only a running lab can show.
 pub(crate) fn to_come(w: &'static Words) -> Html {
-    html! { <p class="pop empty">{ w.rest_coming }</p> }
+    html! { <p class="pop empty">{ w.simulator_coming }</p> }
 }
 
 /// Looks at an element at first and whenever its size changes, while the component lives.

@@ -4,7 +4,7 @@ use super::{clock, coloured, icon, send};
 use crate::action::{Action, Form, Reopen};
 use crate::draft::{Origin, Write};
 use crate::files::{FOR_MACHINE, Told};
-use crate::state::{Notice, Rest};
+use crate::state::{Notice, Simulator};
 use crate::text::{Words, fill};
 use crate::{lessons, platform};
 use api::Timestamp;
@@ -18,30 +18,19 @@ pub(crate) struct Props {
     pub(crate) dropping: bool,
     /// The earlier instant that the page shows.
     pub(crate) past: Option<Timestamp>,
-    pub(crate) rest: Rest,
+    pub(crate) simulator: Simulator,
     pub(crate) dispatch: Callback<Action>,
 }
 
-/// The strips under the bar. What there is to tell is told when the program's second part is
-/// there; that it does not come is told at once.
+/// The strips under the bar.
 #[component]
 pub(crate) fn Notices(props: &Props) -> Html {
-    let w = props.words;
-    html! {
-        <div class="notices" role="status">
-            if props.dropping { <p class="banner">{ icon("book", 16) }{ w.lesson_drop }</p> }
-            { super::rest::failed(w, &props.rest, &props.dispatch) }
-            if props.rest == Rest::Here { { later_notices(props) } }
-        </div>
-    }
-}
-
-#[inline(never)]
-fn later_notices(props: &Props) -> Html {
     let w = props.words.more();
     let time = |at: Timestamp| clock(at.0 / 1_000_000);
     html! {
-        <>
+        <div class="notices" role="status">
+            if props.dropping { <p class="banner">{ icon("book", 16) }{ props.words.lesson_drop }</p> }
+            { super::loading::failed(props.words, &props.simulator, &props.dispatch) }
             if let Some(at) = props.past {
                 <div class="banner" data-past-notice="">
                     { coloured("c-2", "hist", 16) }
@@ -50,7 +39,7 @@ fn later_notices(props: &Props) -> Html {
                 </div>
             }
             { for props.notices.iter().enumerate().map(|(k, n)| notice(props, k, n)) }
-        </>
+        </div>
     }
 }
 
@@ -81,7 +70,7 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
                 <p>{ fill(w.lesson_errors, &[file]) }</p>
                 <ul class="findings">{ for findings.iter().map(finding) }</ul>
                 { button(props, more.mend_here, Action::Write(Write::Text(file.clone(),
-                    text.clone()))) }
+                    text.clone().into()))) }
             </div>
         },
         Notice::Imported { file, left } => html! {

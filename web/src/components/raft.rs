@@ -21,9 +21,8 @@ struct Props {
     dispatch: Callback<Action>,
 }
 
-/// Comes with the program's second part.
-#[inline(never)]
-pub(crate) fn later_raft(props: &map::Props) -> Html {
+/// The managers' part in raft, in the place of the map.
+pub(crate) fn raft_pane(props: &map::Props) -> Html {
     html! {
         <Raft words={props.words} view={props.view.clone()} flights={props.flights.clone()}
             slow={props.speed == Speed::Messages} dispatch={props.dispatch.clone()} />

@@ -7,13 +7,12 @@ use lesson::{Comparison, StepView};
 use yew::prelude::*;
 
 /// The result of a step that the learner has not left yet.
-#[inline(never)]
-pub(super) fn later_result(context: &Context, step: &StepView) -> Html {
+pub(super) fn step_result(context: &Context, step: &StepView) -> Html {
     let w = context.words.more();
     html! {
         <div class="result">
             <p class="pair">{ coloured("c-ok", "c-done", 16) }<b>{ w.step_passed }</b></p>
-            { later_learnt(context, step) }
+            { learnt(context, step) }
             <button type="button" class="btn p" data-continue=""
                 onclick={send::<MouseEvent>(&context.dispatch, Action::TurnPage)}>
                 { w.go_on }</button>
@@ -22,8 +21,7 @@ pub(super) fn later_result(context: &Context, step: &StepView) -> Html {
 }
 
 /// The comparisons and the conclusion of a passed step.
-#[inline(never)]
-pub(super) fn later_learnt(context: &Context, step: &StepView) -> Html {
+pub(super) fn learnt(context: &Context, step: &StepView) -> Html {
     let w = context.words.more();
     let compared = |c: &Comparison| {
         let right = c.said == c.happened;

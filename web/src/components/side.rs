@@ -8,9 +8,8 @@ use crate::state::Mode;
 use crate::text::Words;
 use yew::prelude::*;
 
-/// The sheet, if one is open. It comes with the program's second part.
-#[inline(never)]
-pub(crate) fn later_side(props: &map::Props) -> Html {
+/// The sheet, if one is open.
+pub(crate) fn side_sheet(props: &map::Props) -> Html {
     let (words, picture) = (props.words, props.picture.clone());
     let dispatch = props.dispatch.clone();
     match (&props.picked, &props.request) {

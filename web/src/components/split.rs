@@ -10,9 +10,8 @@ use yew::prelude::*;
 /// How far an arrow key moves a border, CSS pixels.
 const KEY: i32 = 24;
 
-/// Both borders. Come with the program's second part.
-#[inline(never)]
-pub(crate) fn later_splits(w: &'static Words, panes: Panes, dispatch: &Callback<Action>) -> Html {
+/// Both borders.
+pub(crate) fn splits(w: &'static Words, panes: Panes, dispatch: &Callback<Action>) -> Html {
     let lesson = move |at: (i32, i32)| Panes { lesson: whole(at.0), ..panes };
     // Asked for only when a border moves: the browser lays the page out to answer.
     let terminals =

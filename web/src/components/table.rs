@@ -16,9 +16,8 @@ struct Props {
     dispatch: Callback<Action>,
 }
 
-/// Comes with the program's second part.
-#[inline(never)]
-pub(crate) fn later_table(
+/// The cluster as tables, in the place of the map.
+pub(crate) fn tables(
     words: &'static Words,
     picture: &Rc<Picture>,
     dispatch: &Callback<Action>,

@@ -1,12 +1,12 @@
 //! One terminal: rows as text of the page, the prompt, a row of keys for touch.
 
-use super::lines::{later_lines, later_screen};
+use super::lines::{lines, whole_screen};
 use super::prompt::Prompt;
 use super::sight::use_end_in_sight;
 use super::{icon, machine_class, machine_icon, send, use_size};
 use crate::action::Action;
 use crate::platform::dom;
-use crate::pointed::later_block;
+use crate::pointed::block_of;
 use crate::state;
 use crate::text::{Words, fill};
 use share::Rc;
@@ -52,7 +52,7 @@ pub(crate) fn Terminal(props: &Props) -> Html {
     // An editor shows a cursor of its own.
     let edits = view.raw && view.screen.is_some();
     let rows =
-        view.screen.as_ref().map_or_else(|| blocks(props, whole), |screen| later_screen(screen));
+        view.screen.as_ref().map_or_else(|| blocks(props, whole), |screen| whole_screen(screen));
     html! {
         <div class={if edits { "tty edits" } else { "tty" }} data-terminal={props.machine.clone()}
             data-busy={super::yes(view.busy)} onclick={add_id(props)}>
@@ -106,10 +106,10 @@ fn blocks(props: &Props, whole: bool) -> Html {
         let of_it = |m: &&state::Meaning| {
             m.block == block.id && m.line == block.command && props.machine == m.terminal.as_str()
         };
-        props.meanings.iter().find(of_it).map(|m| m.text.text(props.words).to_owned())
+        props.meanings.iter().find(of_it).map(|m| m.text.clone())
     };
     // Signs are there only when something is pointed at, which needs a lab.
-    let of_it = if props.signs.is_empty() { None } else { later_block(&props.view, &props.signs) };
+    let of_it = if props.signs.is_empty() { None } else { block_of(&props.view, &props.signs) };
     let sign = |block: &Block| {
         of_it.filter(|(id, _)| *id == block.id).map(|(_, sign)| AttrValue::from(sign.to_owned()))
     };
@@ -161,7 +161,7 @@ fn Output(props: &OutputProps) -> Html {
                 <div class="row wrap">{ last }<span class="k">{ &block.command }</span></div>
             }
             if !(block.lines.is_empty() && block.dropped == 0) {
-                { later_lines(props.words, block, props.sign.as_deref(), props.columns) }
+                { lines(props.words, block, props.sign.as_deref(), props.columns) }
             }
             if let Some(note) = block.note() {
                 <div class="row wrap means" data-note="">{ note }</div>

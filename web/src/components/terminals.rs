@@ -30,8 +30,6 @@ pub(crate) struct Props {
     pub(crate) summary: AttrValue,
     /// The help that stands above the terminals.
     pub(crate) coach: Html,
-    /// The lab is still to begin.
-    pub(crate) coming: bool,
     /// A narrow screen shows this pane.
     pub(crate) here: bool,
     pub(crate) dispatch: Callback<Action>,
@@ -70,7 +68,7 @@ pub(crate) fn Terminals(props: &Props) -> Html {
                         onclick={act(Action::Menu(Some(Menu::Models)))}>
                         { w.models }{ icon("down", 10) }</button>
                     if models_open {
-                        { if props.coming { super::to_come(w) } else { later_models(props) } }
+                        { models(props) }
                     }
                 </div>
                 { ports(props) }
@@ -143,8 +141,7 @@ fn walk(props: &Props) -> Callback<KeyboardEvent> {
     })
 }
 
-#[inline(never)]
-fn later_models(props: &Props) -> Html {
+fn models(props: &Props) -> Html {
     let w = props.words;
     let all = [
         (w.model_3_2, Model::Swarm(3, 2)),

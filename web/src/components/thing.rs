@@ -44,7 +44,7 @@ pub(crate) fn ThingSide(props: &Props) -> Html {
                 if props.why.is_empty() { <p>{ w.why_none }</p> }
                 <ol class="trace">{ for why.map(|because| html! {
                     <li><span class="mono c-3">{ clock(because.at.0 / 1_000_000) }</span>
-                        <span>{ prose::sentence(because.text.text(w)) }</span></li>
+                        <span>{ prose::sentence(&because.text) }</span></li>
                 }) }</ol>
             </section>
             { close(w, &props.dispatch, Action::Pick(None)) }

@@ -1,6 +1,6 @@
 //! The foot of the page: commands and events along simulated time, and how the work is kept.
 
-use super::timeline_track::later_track;
+use super::timeline_track::marked_track;
 use super::{icon, send};
 use crate::action::{Action, Form};
 use crate::state::{Mark, Menu, Save};
@@ -22,8 +22,6 @@ pub(crate) struct Props {
     pub(crate) others: Rc<Vec<(Timestamp, String)>>,
     pub(crate) menu: Option<Menu>,
     pub(crate) save: Save,
-    /// The lab is still to begin.
-    pub(crate) coming: bool,
     pub(crate) dispatch: Callback<Action>,
 }
 
@@ -35,7 +33,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         <footer class={if props.save == Save::Kept { "time" } else { "time alarm" }}
             aria-label={w.timeline}>
             <h2 class="wide">{ w.timeline }</h2>
-            if props.coming { <div class="trk"></div> } else { { later_track(props) } }
+            { marked_track(props) }
             { kept(props) }
         </footer>
     }

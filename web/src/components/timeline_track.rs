@@ -41,9 +41,8 @@ impl Scale {
     }
 }
 
-/// Comes with the program's second part.
-#[inline(never)]
-pub(super) fn later_track(props: &Props) -> Html {
+/// The track with its marks.
+pub(super) fn marked_track(props: &Props) -> Html {
     let w = props.words;
     let scale = Scale::of(props.end);
     // The page hears of time once a second, of a command at once.

@@ -5,7 +5,7 @@ use crate::action::{Action, Form};
 use crate::files::Aim;
 use crate::lessons::{self, Listed};
 use crate::progress::Progress;
-use crate::state::{FreeLab, Menu, Rest, Speed, Wait};
+use crate::state::{FreeLab, Menu, Simulator, Speed, Wait};
 use crate::text::{Words, fill};
 use locale::Tongue;
 use share::Rc;
@@ -29,7 +29,8 @@ pub(crate) struct Props {
     pub(crate) free_labs: Rc<Vec<FreeLab>>,
     pub(crate) undo: bool,
     pub(crate) redo: bool,
-    pub(crate) rest: Rest,
+    pub(crate) simulator: Simulator,
+    pub(crate) stuck: bool,
     pub(crate) wait: Wait,
     pub(crate) playing: Option<u32>,
     /// Another page shows this one in a frame.
@@ -47,7 +48,6 @@ pub(crate) fn TopBar(props: &Props) -> Html {
     let lessons_open = props.menu == Some(Menu::Lessons);
     let help_open = props.menu == Some(Menu::Help);
     let share_open = props.menu == Some(Menu::Share);
-    let here = props.rest == Rest::Here;
     html! {
         <header class="bar">
             <div class="brand"><h1 class="vh">{ "Enxame" }</h1>{ icon("mark", 18) }
@@ -62,9 +62,8 @@ pub(crate) fn TopBar(props: &Props) -> Html {
                 if lessons_open { { lesson_list(props) } }
             </nav>
             <span class="grow"></span>
-            if here && props.held { { later_outside(props) } }
-            { super::rest::coming(w, &props.rest, props.wait, props.playing,
-                &props.dispatch) }
+            if props.held { { outside(props) } }
+            { super::loading::line(props) }
             { time_control(props) }
             <button type="button" class="btn i q" aria-label={w.show_time} title={w.show_time}
                 aria-expanded={yes(props.time)} data-show-time=""
@@ -80,7 +79,7 @@ pub(crate) fn TopBar(props: &Props) -> Html {
                     aria-expanded={yes(share_open)} data-share=""
                     onclick={act(Action::Menu(Some(Menu::Share)))}>{ icon("share", 16) }</button>
                 if share_open {
-                    { if here { later_share(props) } else { super::to_come(w) } }
+                    { share(props) }
                 }
             </div>
             <div class="seg sm wide" role="group" aria-label={w.language}>
@@ -93,7 +92,7 @@ pub(crate) fn TopBar(props: &Props) -> Html {
                 <button type="button" class="btn i q" aria-label={w.help} title={w.help}
                     aria-expanded={yes(help_open)}
                     onclick={act(Action::Menu(Some(Menu::Help)))}>{ icon("help", 16) }</button>
-                if help_open { { if here { later_help(props) } else { super::to_come(w) } } }
+                if help_open { { help(props) } }
             </div>
         </header>
     }
@@ -178,11 +177,9 @@ fn lesson_list(props: &Props) -> Html {
             <button type="button" class="item" data-free-lab=""
                 onclick={send::<MouseEvent>(&props.dispatch, Action::FreeLab)}>
                 { w.free_lab }</button>
-            if props.rest == Rest::Here {
-                { super::former_labs::later_list(w, &props.free_labs, &props.dispatch) }
-                { later_file(props) }
-                { super::writer::later_item(w, &props.dispatch) }
-            }
+            { super::former_labs::former_labs(w, &props.free_labs, &props.dispatch) }
+            { file_items(props) }
+            { super::writer::menu_item(w, &props.dispatch) }
             <button type="button" class="item" data-restart=""
                 onclick={send::<MouseEvent>(&props.dispatch, Action::Restart)}>{ w.restart
                     }</button>
@@ -191,8 +188,7 @@ fn lesson_list(props: &Props) -> Html {
 }
 
 /// Files of this device: a lesson or a work to open, files for a machine, the works of a class.
-#[inline(never)]
-fn later_file(props: &Props) -> Html {
+fn file_items(props: &Props) -> Html {
     let w = props.words.files();
     let item = |label: &str, folder, aim| chooser("item", label, folder, aim, &props.dispatch);
     let to_machine = |label, folder| {
@@ -234,8 +230,7 @@ fn how_far(props: &Props, lesson: &Listed) -> Html {
     html! { <small class="c-3 tn">{ fill(w.after_lessons, &[&before.join(", ")]) }</small> }
 }
 
-#[inline(never)]
-fn later_outside(props: &Props) -> Html {
+fn outside(props: &Props) -> Html {
     let w = props.words.more();
     html! {
         <button type="button" class="btn s" title={w.outside_title} data-outside=""
@@ -243,9 +238,8 @@ fn later_outside(props: &Props) -> Html {
     }
 }
 
-/// Ways to take the work along. The map's picture is made by `boot.js`, from what is drawn.
-#[inline(never)]
-fn later_share(props: &Props) -> Html {
+/// Ways to take the work along. The map's picture is made by `web/picture.js`, from what is drawn.
+fn share(props: &Props) -> Html {
     let w = props.words.more();
     let own = !lessons::known(&props.file);
     let item = |form: Form, label: &'static str| {
@@ -284,8 +278,7 @@ fn later_share(props: &Props) -> Html {
     }
 }
 
-#[inline(never)]
-fn later_help(props: &Props) -> Html {
+fn help(props: &Props) -> Html {
     let w = props.words;
     let keys = [
         ("Tab", w.help_tab),

@@ -12,8 +12,7 @@ use yew::prelude::*;
 pub(crate) const FIELD: &str = "draft";
 
 /// The pane in which a lesson is written, in the place of the one that is read.
-#[inline(never)]
-pub(crate) fn later_writer(
+pub(crate) fn writer_pane(
     w: &'static Words,
     draft: &Draft,
     here: bool,
@@ -33,7 +32,7 @@ pub(crate) fn later_writer(
             <div class="ph">
                 <h2 class="cut-text" title={draft.file.clone()}>{ &draft.file }</h2>
                 <span class="grow"></span>
-                { later_either(w, true, dispatch) }
+                { text_or_lesson(w, true, dispatch) }
                 <button type="button" class="btn q s i" aria-label={m.close_writer}
                     title={m.close_writer} data-write="close" onclick={act(Write::Close)}>
                     { icon("x", 12) }</button>
@@ -71,8 +70,7 @@ pub(crate) fn later_writer(
 }
 
 /// The menu's way into the editor.
-#[inline(never)]
-pub(crate) fn later_item(w: &'static Words, dispatch: &Callback<Action>) -> Html {
+pub(crate) fn menu_item(w: &'static Words, dispatch: &Callback<Action>) -> Html {
     let write = Action::Write(Write::From(Origin::Last));
     html! {
         <button type="button" class="item" data-write="open"
@@ -81,8 +79,7 @@ pub(crate) fn later_item(w: &'static Words, dispatch: &Callback<Action>) -> Html
 }
 
 /// Text or lesson: two ways to see what is written.
-#[inline(never)]
-pub(crate) fn later_either(w: &'static Words, text: bool, dispatch: &Callback<Action>) -> Html {
+pub(crate) fn text_or_lesson(w: &'static Words, text: bool, dispatch: &Callback<Action>) -> Html {
     let m = w.more();
     let side = |open: bool, name: &'static str, label: &'static str| {
         html! {

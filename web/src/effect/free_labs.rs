@@ -1,11 +1,11 @@
 //! Free labs: each new one has a place of its own, so the former ones stay and can be listed.
 
-use super::labs::seed;
-use super::{Model, Runner};
-use crate::action::Action;
+use super::Effects;
+use super::labs::{Open, seed};
+use crate::action::{Action, Model};
 use crate::lessons;
 use crate::platform::storage::{self, About, Journal};
-use crate::state::{FreeLab, MarkKind, Notice};
+use crate::state::{FreeLab, Notice};
 use lesson::Work;
 use lesson::work::{Act, Deed, Head};
 use share::Rc;
@@ -20,13 +20,36 @@ pub(super) fn is_own(slot: &str) -> bool {
     slot.is_empty() || slot.starts_with(OWN)
 }
 
-impl Runner {
+impl Open {
+    fn is_free(&self) -> bool {
+        self.exists() && self.work.head.text.is_none()
+    }
+
+    /// Whether something was done in the lab.
+    fn is_used(&self) -> bool {
+        let is_work = |act: &Act| !matches!(act.deed, Deed::Input(DeskInput::Resize { .. }));
+        self.work.acts.iter().any(is_work)
+    }
+
+    /// Keeps what the list says of the lab, if it is a free one.
+    pub(super) fn describe(&mut self) {
+        if self.is_free() {
+            self.journal.describe(self.is_used(), &self.command);
+        }
+    }
+}
+
+impl Effects {
     /// Begins a free lab of its own shape.
     pub(super) fn free(&mut self, model: Model) {
-        if self.is_free() && self.is_used() {
-            self.out.push(Action::Notice(Notice::Former { slot: self.slot.clone() }));
-        } else if self.is_free() && self.journal.is_writer() {
-            self.journal.forget();
+        // What the simulator has not answered yet is about to become work.
+        let unanswered = self.link.is_asked();
+        let open = self.open_lab();
+        if open.is_free() && (open.is_used() || unanswered) {
+            let slot = open.slot.clone();
+            self.out.push(Action::Notice(Notice::Former { slot }));
+        } else if open.is_free() && open.journal.is_writer() {
+            std::mem::take(&mut open.journal).forget();
         }
         let head = Head { seed: seed(), free: Some(model.machines()), ..Head::default() };
         let slot = format!("{OWN}{:x}", head.seed);
@@ -34,31 +57,10 @@ impl Runner {
         self.open(&slot);
     }
 
-    /// Whether a free lab is open.
-    fn is_free(&self) -> bool {
-        self.head.free.is_some() && self.player.is_none()
-    }
-
-    /// Whether something was done in the open lab, also if it is undone or still being played.
-    fn is_used(&self) -> bool {
-        let is_work = |act: &Act| !matches!(act.deed, Deed::Input(DeskInput::Resize { .. }));
-        self.all_acts().iter().any(is_work) || self.journal.count() > self.acts.len()
-    }
-
-    /// Keeps what the list says of the open lab, if that is a free one.
-    pub(super) fn describe(&mut self) {
-        if self.is_free() {
-            let commands = [MarkKind::Command, MarkKind::Failed];
-            let last = self.marks.iter().rfind(|mark| commands.contains(&mark.kind));
-            let line = last.and_then(|mark| mark.label.lines().next()).unwrap_or_default();
-            self.journal.describe(self.is_used(), line);
-        }
-    }
-
     /// Tells the page of the other free labs in which something was done, the latest first.
     pub(super) fn list_free_labs(&mut self) {
-        let slots = storage::slots().into_iter();
-        let others = slots.filter(|slot| lessons::file_of(slot).is_empty() && *slot != self.slot);
+        let (slots, open) = (storage::slots().into_iter(), self.open_lab().slot.clone());
+        let others = slots.filter(|slot| lessons::file_of(slot).is_empty() && *slot != open);
         let listed = |slot: String| {
             let journal = Journal::of(&slot);
             let About { used, command, changed_ms } = journal.about();

@@ -1,21 +1,44 @@
-//! Which lab: opened, read, started and played again from what was kept.
+//! Which lab is open: it is found in the storage or beside the page, and given to the simulator.
 
-use super::past::Past;
-use super::{Model, Order, Reopen, Runner, free_labs};
-use crate::action::Action;
+use super::{Effects, free_labs, preview};
+use crate::action::{Action, Keeping, Model, Reopen};
 use crate::lessons;
 use crate::platform::shelf::Pieces;
 use crate::platform::starting::{self, Starting};
 use crate::platform::storage::{self, Found, Journal, Kept};
-use crate::platform::{self, dom, frame};
-use crate::state::{Frame, Notice};
-use lesson::work::{self, Deed, Head};
-use lesson::{Lesson, Player, Work};
-use share::Rc;
+use crate::platform::{self, dom, frame, worker};
+use crate::state::{Frame, Notice, Save, Simulator};
+use crate::wire::{Keep, Order};
+use lesson::work::{self, Head};
+use lesson::{Lesson, Work};
 use shell::DeskInput;
 
+/// A lab that was given to the simulator, with all that the page keeps of it.
+#[derive(Default)]
+pub(super) struct Open {
+    /// Where it is kept: the lesson's file, and more for a work that came from elsewhere.
+    pub(super) slot: String,
+    pub(super) journal: Journal,
+    /// All that was done in it, whichever instant is shown.
+    pub(super) work: Work,
+    /// Its last command.
+    pub(super) command: String,
+}
+
+impl Open {
+    /// Whether this is a lab at all. Before the first one opens, it is not.
+    pub(super) const fn exists(&self) -> bool {
+        self.work.head.text.is_some() || self.work.head.free.is_some()
+    }
+
+    /// Another page writes into this lab: from now on this one does.
+    pub(super) fn take_back(&mut self) {
+        self.journal.take_back(&self.work.head, &self.work.acts);
+    }
+}
+
 /// The beginning of a lab.
-pub(super) struct Begin {
+struct Begin {
     /// Where it is kept ([`lessons::file_of`] is the lesson).
     slot: String,
     journal: Journal,
@@ -27,7 +50,13 @@ pub(super) struct Begin {
     foreign: bool,
 }
 
-impl Runner {
+impl Effects {
+    /// The lab that was opened last.
+    pub(super) fn open_lab(&mut self) -> &mut Open {
+        let last = self.labs.len() - 1;
+        &mut self.labs[last]
+    }
+
     /// The kept work of a slot, or the one that was just brought for it.
     fn find(&mut self, slot: &str) -> Begin {
         let mut journal = Journal::of(slot);
@@ -61,13 +90,19 @@ impl Runner {
         work
     }
 
-    /// Asks once for a lab's kept acts; `then` is done when they are there.
-    fn waits_for_pieces(&mut self, slot: &str, then: &Order) -> bool {
+    /// Asks once for a lab's kept acts; `then` is done when they are there. `today` is the
+    /// lesson's text.
+    fn waits_for_pieces(&mut self, slot: &str, then: Keeping, today: Option<&str>) -> bool {
         let brought = self.brought.as_ref().is_some_and(|(for_slot, _)| for_slot == slot);
         if self.pieces.is_some() || brought || !storage::is_kept(slot) {
             return false;
         }
-        self.opening = Some(then.clone());
+        self.opening = Some(then);
+        let mut head = Journal::of(slot).head().unwrap_or_default();
+        head.text = head.text.or(today.map(str::to_owned));
+        let (file, passed) = (lessons::file_of(slot), storage::passed(slot));
+        let shown = plan(slot, &mut head).map(|plan| preview::of(file, &plan, Some(passed)));
+        self.link.hold(shown.unwrap_or_else(|_| Frame::default()));
         if starting::never_ended(slot) {
             self.out.push(Action::Notice(Notice::NeverEnded { slot: slot.to_owned() }));
         } else {
@@ -89,18 +124,10 @@ impl Runner {
 
     /// Takes a lab's acts and opens the lab, unless another one was wanted meanwhile.
     pub(super) fn take_pieces(&mut self, slot: &str, pieces: Pieces) {
-        let wanted = self.opening.take_if(|order| {
-            matches!(order, Order::OpenLesson(name) | Order::ReadLesson { name, .. }
-                if name == slot)
-        });
-        let Some(order) = wanted else { return };
+        let Some(order) = self.opening.take_if(|order| order.opens(slot)) else { return };
         self.pieces = Some(pieces);
         self.carry_out(order);
         self.pieces = None;
-        if self.play.is_none() {
-            let waiting = std::mem::take(&mut self.waiting);
-            waiting.into_iter().for_each(|order| self.carry_out(order));
-        }
     }
 
     /// Opens a lesson by its slot; an empty one is the free lab.
@@ -111,7 +138,11 @@ impl Runner {
             self.fetch(slot);
             return;
         }
-        if self.waits_for_pieces(slot, &Order::OpenLesson(slot.to_owned())) {
+        if self.waits_for_pieces(
+            slot,
+            Keeping::OpenLesson(slot.to_owned()),
+            lessons::embedded(file),
+        ) {
             return;
         }
         let mut begin = self.find(slot);
@@ -141,11 +172,12 @@ impl Runner {
             return;
         }
         if !lessons::known(name) && !lesson::format::saved::is_lesson(&text) {
-            self.import(name, &text);
+            self.open_something();
+            self.link.give(Order::Import(name.to_owned(), text));
             return;
         }
-        let again = Order::ReadLesson { name: name.to_owned(), text: text.clone() };
-        if lessons::known(name) && self.waits_for_pieces(name, &again) {
+        let again = Keeping::ReadLesson { name: name.to_owned(), text: text.clone() };
+        if lessons::known(name) && self.waits_for_pieces(name, again, Some(&text)) {
             return;
         }
         let was_former = lessons::former(name, None).is_some();
@@ -177,120 +209,132 @@ impl Runner {
         Some(own)
     }
 
-    /// Starts a lab and plays what was done in it.
+    /// Has the simulator start a lab, and play what was done in it.
     fn start(&mut self, begin: Begin) {
-        let Begin { slot, journal, text, work, foreign } = begin;
+        let Begin { slot, mut journal, text, work, foreign } = begin;
         let file = lessons::file_of(&slot).to_owned();
         let fresh = work.is_none();
         let head = Head { seed: seed(), ..Head::default() };
         let mut work = work.unwrap_or_else(|| Work::new(&file, head, Vec::new(), 0, 0));
         // Works of form 1 have no text of our lessons.
         let untold = !fresh && work.head.text.is_none() && text.is_some();
-        (work.head.text, work.head.edition) = (text.clone(), None);
-        let lesson = match &text {
-            Some(text) => match Lesson::parse(&file, text) {
-                Ok(lesson) => lesson,
-                Err(findings) => {
-                    let text = text.clone().into();
-                    self.out.push(Action::Notice(Notice::LessonErrors { file, text, findings }));
-                    self.open_something();
-                    return;
-                }
-            },
-            None => {
-                let (managers, machines) =
-                    *work.head.free.get_or_insert_with(|| lessons::shape_of(&slot));
-                Lesson::free(managers, machines)
+        (work.head.text, work.head.edition) = (text, None);
+        work.lesson.clone_from(&file);
+        let lesson = match plan(&slot, &mut work.head) {
+            Ok(lesson) => lesson,
+            Err(findings) => {
+                let text = work.head.text.unwrap_or_default();
+                self.out.push(Action::Notice(Notice::LessonErrors { file, text, findings }));
+                self.open_something();
+                return;
             }
         };
-        let (desk, endless) = work.prepare(&lesson);
-        self.desk = desk;
-        if let Some(place) = endless {
-            let findings = vec![author::proof::endless_setup(&file, place)];
-            let (file, text) = (file.clone(), text.clone().unwrap_or_default().into());
-            self.out.push(Action::Notice(Notice::LessonErrors { file, text, findings }));
-        }
-        let first = lessons::first_command(&lesson);
-        dom::set_title(&lesson.title);
-        self.text = text.clone().map(Into::into);
-        self.player = text.is_some().then(|| Player::new(Rc::new(lesson)));
-        self.file = file;
-        self.head = work.head.clone();
-        self.journal = journal;
-        self.clear();
         if fresh || foreign {
-            self.journal.begin(&self.head);
-            self.journal.rewrite(&work.acts);
-            self.starting.get_or_insert_with(|| Starting::of(&slot));
+            journal.begin(&work.head);
+            journal.rewrite(&work.acts);
         } else if untold {
-            self.journal.keep_head(&self.head);
+            journal.keep_head(&work.head);
         }
-        if !frame::is_held() {
-            storage::set_setting("open", &slot);
-            if free_labs::is_own(&slot) {
-                storage::set_setting("free", &slot);
-            }
-            // a work from elsewhere has another place than the lesson's own
-            let own = Some(slot.as_str()).filter(|slot| *slot == self.file && lessons::known(slot));
-            dom::set_address(own);
+        let untouched = work.acts.is_empty();
+        if foreign && !untouched {
+            self.starting = None;
+            self.starting = Some(Starting::of(&slot));
         }
-        self.slot = slot;
-        self.course = None;
-        self.list_free_labs();
-        self.replay(&work);
+        remember_open(&slot, &lesson.title);
+        let kept = (!untouched).then(|| storage::passed(&slot));
+        self.link.hold(preview::of(&file, &lesson, kept));
+        self.link.give_first(Order::Start { work: work.clone(), foreign: slot != file });
         // Only the first lesson does that: later ones ask for more than Enter.
-        let first = first.filter(|_| fresh && lessons::is_entrance(&self.file));
-        if let Some((machine, text)) = first {
-            let input = DeskInput::Insert { machine: machine.clone(), text };
-            self.act(Deed::Input(input));
+        let first = lessons::first_command(&lesson);
+        if let Some((machine, text)) = first.filter(|_| untouched && lessons::is_entrance(&file)) {
+            self.link
+                .give_first(Order::Input(DeskInput::Insert { machine: machine.clone(), text }));
             self.out.push(Action::Terminal(machine));
         }
-        self.lesson_changed = true;
+        self.link.release();
+        let command = journal.about().command;
+        // The digest of the terminals is out of date with the next act.
+        work.seen = 0;
+        self.labs.push_back(Open { slot, journal, work, command });
+        self.list_free_labs();
     }
 
-    /// Keeps the instant reached, and how far the lesson is.
-    pub(super) fn keep_clock(&mut self) {
-        let passed = self.current();
-        self.journal.clock(self.desk.now().0, u32::try_from(passed).unwrap_or(0));
-        self.describe();
+    /// Keeps a change of the work in the lab that the simulator is in.
+    pub(super) fn keep_change(&mut self, change: Keep) {
+        let Open { journal, work, command, .. } = &mut self.labs[0];
+        match change {
+            Keep::Act(act) => {
+                if journal.state() == Save::Full && act.deed.runs() {
+                    // There may be room again.
+                    journal.rewrite(&work.acts);
+                }
+                journal.append(act.clone());
+                work.now = work.now.max(act.at);
+                work.acts.push(act);
+            }
+            Keep::Acts(acts) => {
+                journal.rewrite(&acts);
+                work.acts = acts;
+            }
+            Keep::Reached(now, passed, last) => {
+                journal.clock(now, passed);
+                (work.now, *command) = (now, last);
+            }
+            Keep::Beside => {
+                let whole = work.clone();
+                self.put_beside(&whole);
+            }
+        }
+        self.labs[0].describe();
     }
 
-    fn clear(&mut self) {
-        self.acts.clear();
-        self.marks.clear();
-        self.meanings = Rc::default();
-        self.passed_at.clear();
-        self.past = Past::default();
-        self.why_of = None;
-        (self.page, self.unmeant, self.undone) = (0, None, None);
-        self.forget_forecast();
-        self.ended = None;
-        self.shown = Frame::default();
-        self.observe();
-        self.out.retain(|a| !matches!(a, Action::Replies(_)));
+    /// Ends a simulator that is stuck. A new one plays the open lab without its last command.
+    pub(super) fn break_off(&mut self) {
+        worker::restart();
+        self.link = super::Link::new(worker::send);
+        self.out.extend([Action::Stuck(false), Action::Simulator(Simulator::Coming(0))]);
+        let Open { slot, journal, mut work, .. } = std::mem::take(self.open_lab());
+        (self.labs, self.opening) = ([Open::default()].into(), None);
+        if work.acts.iter().any(|act| act.deed.runs()) {
+            work = self.without_last(work);
+        }
+        let text = work.head.text.clone();
+        self.start(Begin { slot, journal, text, work: Some(work), foreign: true });
     }
 
     /// The same lab once more, from its start.
     pub(super) fn restart(&mut self) {
-        let slot = self.slot.clone();
-        let free = self.head.free;
-        if let Some((managers, machines)) = free.filter(|_| self.player.is_none()) {
-            self.free(Model::of(managers, machines));
-            return;
+        let Open { slot, work, .. } = self.open_lab();
+        let (slot, file, head) = (slot.clone(), work.lesson.clone(), work.head.clone());
+        if let (Some((managers, machines)), None) = (head.free, &head.text) {
+            return self.free(Model::of(managers, machines));
         }
         let mut journal = Journal::of(&slot);
         journal.forget();
-        let own = self.head.text.take().filter(|_| !lessons::known(&self.file));
-        match own.or_else(|| lessons::embedded(&self.file).map(str::to_owned)) {
+        let own = head.text.filter(|_| !lessons::known(&file));
+        match own.or_else(|| lessons::embedded(&file).map(str::to_owned)) {
             Some(text) => {
                 self.start(Begin { slot, journal, text: Some(text), work: None, foreign: false });
             }
-            None => self.fetch(&slot),
+            None => {
+                // The lab goes on until the text has come, and must keep nothing meanwhile.
+                self.open_lab().journal = Journal::default();
+                self.fetch(&slot);
+            }
         }
     }
 
-    fn fetch(&self, slot: &str) {
-        let nothing_open = self.desk.view().machines.is_empty();
+    /// After a lab did not open: the one before it goes on, or else the free lab opens.
+    pub(super) fn open_something(&mut self) {
+        if self.open_lab().exists() {
+            self.link.release();
+        } else {
+            self.open(&storage::free_lab());
+        }
+    }
+
+    fn fetch(&mut self, slot: &str) {
+        let nothing_open = !self.open_lab().exists();
         match lessons::former(slot, self.brought_head(slot)) {
             Some(wanted) => lessons::bring_former(slot, wanted, nothing_open, &self.dispatch),
             None => lessons::bring(slot, nothing_open, &self.dispatch),
@@ -303,9 +347,35 @@ impl Runner {
 
     /// Begins the lesson as it is today. What was done in its former text is kept beside it.
     pub(super) fn new_edition(&mut self) {
-        self.put_beside(&self.work());
+        let work = self.open_lab().work.clone();
+        self.put_beside(&work);
         self.restart();
     }
+}
+
+/// The lesson of a lab with this beginning. A free lab gets its shape here, if it has none yet.
+fn plan(slot: &str, head: &mut Head) -> Result<Lesson, Vec<lesson::Diagnostic>> {
+    if let Some(text) = &head.text {
+        return Lesson::parse(lessons::file_of(slot), text);
+    }
+    let (managers, machines) = *head.free.get_or_insert_with(|| lessons::shape_of(slot));
+    Ok(Lesson::free(managers, machines))
+}
+
+/// Lets the page's title and address name the open lab, and the next visit come back to it.
+fn remember_open(slot: &str, title: &str) {
+    dom::set_title(title);
+    if frame::is_held() {
+        return;
+    }
+    storage::set_setting("open", slot);
+    if free_labs::is_own(slot) {
+        storage::set_setting("free", slot);
+    }
+    // A work from elsewhere has another place than the lesson's own.
+    dom::set_address(
+        Some(slot).filter(|slot| *slot == lessons::file_of(slot) && lessons::known(slot)),
+    );
 }
 
 /// A seed for a lab whose lesson has none. The browser's randomness chooses among labs; each lab

@@ -1,28 +1,28 @@
 //! Everything a learner did, in one file: to go on at another computer, or to hand it in. And such
 //! a file again: what it holds is kept beside what is here, and replaces nothing.
 
-use super::{Runner, gate};
-use crate::action::{Action, Order};
+use super::{Effects, download};
+use crate::action::Action;
 use crate::lessons;
 use crate::platform::storage::{self, Journal, Kept, Unread};
 use crate::state::{Notice, Save};
 use gloo::timers::future::TimeoutFuture;
 use lesson::Work;
-use lesson::work;
+use lesson::work::{self, LESSON_LINK, WorkError};
 
 /// Real milliseconds after which a database that did not answer is asked again.
 const AGAIN_MS: u32 = 1000;
 
 /// A slot for a work that came from elsewhere. Two labs may show the same: their seeds and instants
 /// tell them apart. Where a work does not say what it showed, what was done in it counts.
-pub(super) fn slot_beside(work: &Work) -> String {
+fn slot_beside(work: &Work) -> String {
     let done = || serde_json::to_string(&(work.head.free, &work.acts)).unwrap_or_default();
-    let seen = if work.seen == 0 { storage::digest(&done()) } else { work.seen };
+    let seen = if work.seen == 0 { share::fnv(done().as_bytes()) } else { work.seen };
     format!("{}@{:x}-{:x}-{seen:x}", work.lesson, work.head.seed, work.now)
 }
 
 /// Keeps a work that is not open. Whether there was room.
-pub(super) fn keep(slot: &str, work: &Work) -> bool {
+fn keep(slot: &str, work: &Work) -> bool {
     let mut journal = Journal::of(slot);
     journal.begin(&work.head);
     journal.rewrite(&work.acts);
@@ -41,7 +41,7 @@ fn is_own(slot: &str) -> bool {
     slot.split_once(".md@").is_none_or(|(_, work)| !work.contains('-'))
 }
 
-impl Runner {
+impl Effects {
     /// Keeps a work whose own place is about to hold something else, and says where it is.
     pub(super) fn put_beside(&mut self, work: &Work) {
         let slot = slot_beside(work);
@@ -49,18 +49,14 @@ impl Runner {
             self.out.push(Action::Notice(Notice::Beside { slot }));
         } else {
             // Without room for both, the file is what is left.
-            self.out.extend(gate::download("enxame-trabalho.json", &work.to_text()));
+            self.out.extend(download("enxame-trabalho.json", &work.to_text()));
         }
     }
 
     /// The browser does not give out what is kept of a lab that shall be opened. It often does a
     /// moment later; until then nothing of it is touched.
     pub(super) fn ask_again(&mut self, slot: String) {
-        let waits = self.opening.as_ref().is_some_and(|order| {
-            matches!(order, Order::OpenLesson(name) | Order::ReadLesson { name, .. }
-                if *name == slot)
-        });
-        if !waits {
+        if !self.opening.as_ref().is_some_and(|order| order.opens(&slot)) {
             return;
         }
         self.out.push(Action::Notice(Notice::Unread { slot: slot.clone() }));
@@ -74,17 +70,19 @@ impl Runner {
 
     /// Another page wrote into this lab. What it did there is put beside it, and then this page
     /// keeps its own.
-    pub(super) fn keep_here(&self) {
-        if self.journal.state() != Save::Elsewhere {
+    pub(super) fn keep_here(&mut self) {
+        let open = self.open_lab();
+        if open.journal.state() != Save::Elsewhere {
             return;
         }
-        let (slot, dispatch) = (self.slot.clone(), self.dispatch.clone());
-        let own = self.all_acts().to_vec();
+        let (slot, own, dispatch) =
+            (open.slot.clone(), open.work.acts.clone(), self.dispatch.clone());
         wasm_bindgen_futures::spawn_local(async move {
             // Where there is no room for both, or theirs cannot be read, the file is what is left.
             let as_file = |text: &str| {
-                let offered = gate::download("enxame-outra-aba.json", text);
-                offered.into_iter().for_each(|action| dispatch.emit(action));
+                if let Some(action) = download("enxame-outra-aba.json", text) {
+                    dispatch.emit(action);
+                }
             };
             match storage::peek(&slot).await {
                 Ok(theirs) if own.starts_with(&theirs.acts) => {}
@@ -110,11 +108,11 @@ impl Runner {
         });
     }
 
-    /// Offers all own labs as a file under the learner's name.
-    pub(super) fn offer_all(&self, name: String) {
-        let passed = self.player.as_ref().map_or(0, lesson::Player::current);
-        let open = is_own(&self.slot).then(|| self.work().signed(&name, passed as u32));
-        let others = storage::slots().into_iter().filter(|s| is_own(s) && *s != self.slot);
+    /// Offers all own labs as a file under the learner's name. `open` is the simulator's work.
+    pub(super) fn offer_all(&self, name: String, open: Work) {
+        let slot = &self.labs[0].slot;
+        let open = is_own(slot).then_some(open);
+        let others = storage::slots().into_iter().filter(|other| is_own(other) && other != slot);
         let (others, dispatch) = (others.collect::<Vec<_>>(), self.dispatch.clone());
         wasm_bindgen_futures::spawn_local(async move {
             let mut works: Vec<Work> = open.into_iter().collect();
@@ -131,7 +129,7 @@ impl Runner {
             let letters = name.chars().filter(|c| c.is_alphanumeric() || *c == ' ');
             let name = letters.collect::<String>().trim().replace(' ', "-").to_lowercase();
             let file = ["enxame", if name.is_empty() { "" } else { "-" }, &name, ".json"].concat();
-            for action in gate::download(&file, &work::all_to_text(works)) {
+            if let Some(action) = download(&file, &work::all_to_text(works)) {
                 dispatch.emit(action);
             }
             if !missing.is_empty() {
@@ -140,12 +138,71 @@ impl Runner {
         });
     }
 
+    /// Opens a work from a link or a file, beside what is kept here of the same lesson.
+    pub(super) fn open_work(&mut self, text: &str) {
+        if text.starts_with(LESSON_LINK) {
+            self.open_linked_lesson(text);
+            return;
+        }
+        let read = if text.trim_start_matches('\u{feff}').trim_start().starts_with('{') {
+            work::all_from_text(text)
+        } else {
+            Work::from_link(text).map(|work| vec![work])
+        };
+        let read = match read {
+            Ok(works) => match <[Work; 1]>::try_from(works) {
+                Ok([work]) => Ok(work),
+                Err(works) => return self.keep_all(works),
+            },
+            Err(error) => Err(error),
+        };
+        match read {
+            Ok(work)
+                if work.head.text.is_none()
+                    && !(work.lesson.is_empty() || lessons::known(&work.lesson)) =>
+            {
+                self.out.push(Action::Notice(Notice::UnknownLesson { file: work.lesson }));
+                self.open_something();
+            }
+            Ok(work) => {
+                let slot = slot_beside(&work);
+                // Opened before: whoever went on with it there finds that.
+                if !storage::is_kept(&slot) {
+                    self.brought = Some((slot.clone(), work));
+                }
+                self.open(&slot);
+            }
+            Err(error) => self.bad_work(&error),
+        }
+    }
+
+    fn bad_work(&mut self, error: &WorkError) {
+        let newer = matches!(error, WorkError::Newer(_));
+        self.out.push(Action::Notice(Notice::BadWork { newer }));
+        self.open_something();
+    }
+
+    /// The same link leads to the same lab: a learner who follows it again finds the work there.
+    fn open_linked_lesson(&mut self, link: &str) {
+        match work::lesson_from_link(link) {
+            Ok(text) => {
+                let slot = format!("aula-{:x}.md", share::fnv(text.as_bytes()));
+                if storage::is_kept(&slot) {
+                    self.open(&slot);
+                } else {
+                    self.read(&slot, text);
+                }
+            }
+            Err(error) => self.bad_work(&error),
+        }
+    }
+
     /// Keeps the works of a file. Where there is work here already, it stays as it is.
-    pub(super) fn keep_all(&mut self, works: Vec<Work>) {
+    fn keep_all(&mut self, works: Vec<Work>) {
         let (mut kept, mut lost, mut beside, mut passed) = (0, 0, Vec::new(), Vec::new());
         for work in works {
             let mut slot = work.lesson.clone();
-            if storage::is_kept(&slot) || self.slot == slot {
+            if storage::is_kept(&slot) || self.open_lab().exists() && self.open_lab().slot == slot {
                 slot = slot_beside(&work);
                 let title = lessons::find(&slot).map_or(work.lesson.as_str(), |l| l.title);
                 beside.push((slot.clone(), title.to_owned()));

@@ -1,4 +1,4 @@
-//! When the simulator itself fails: its words, where the page's script finds them.
+//! When the page's program fails: its words, where the page's script finds them.
 //!
 //! The strip is drawn by `web/boot.js`, which needs no part of the program that failed. A program
 //! that is built without its own failure messages never comes here: the strip then has the

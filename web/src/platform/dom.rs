@@ -204,6 +204,20 @@ pub(crate) fn set_root(name: &str, value: &str) {
     }
 }
 
+/// Says whether the page still owes the answer to something that a person did. Programs that drive
+/// the page wait for that.
+pub(crate) fn set_busy(busy: bool) {
+    if let Some(root) = gloo::utils::document().document_element() {
+        let _ = root.toggle_attribute_with_force("data-unanswered", busy);
+    }
+}
+
+/// Loads the page anew.
+pub(crate) fn reload() {
+    // A browser that refuses leaves the page as it is.
+    let _ = gloo::utils::window().location().reload();
+}
+
 /// An attribute of the document's root.
 pub(crate) fn root(name: &str) -> Option<String> {
     gloo::utils::document().document_element()?.get_attribute(name)

@@ -3,6 +3,7 @@
 use crate::files::{FOR_MACHINE, Read};
 use author::class::belongs;
 use js_sys::{Array, Function, Promise, Uint8Array};
+use locale::{Text, text};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
@@ -59,12 +60,13 @@ pub(crate) async fn read(mut left: Vec<JsValue>) -> Option<Vec<Read>> {
             Some(true) => Err(UNREAD),
             Some(false) | None => bytes(entry, &path).await,
         };
+        let bytes = bytes.map_err(|why| why.to_string());
         files.insert(files.partition_point(|file| file.path < path), Read { path, bytes });
     }
     Some(files)
 }
 
-const UNREAD: &str = "não consegui ler o arquivo";
+const UNREAD: Text = text!("page.file-unread");
 
 /// A browser gives a folder's entries a hundred at a time.
 async fn list(folder: &Entry, into: &mut Vec<JsValue>) -> Result<(), JsValue> {
@@ -79,7 +81,7 @@ async fn list(folder: &Entry, into: &mut Vec<JsValue>) -> Result<(), JsValue> {
     }
 }
 
-async fn bytes(entry: Entry, path: &str) -> Result<Vec<u8>, &'static str> {
+async fn bytes(entry: Entry, path: &str) -> Result<Vec<u8>, Text> {
     let file: File = if entry.is_directory().is_some() {
         let file = Promise::new(&mut |done, failed| entry.file(&done, &failed));
         JsFuture::from(file).await.map_err(|_| UNREAD)?.unchecked_into()
@@ -87,7 +89,7 @@ async fn bytes(entry: Entry, path: &str) -> Result<Vec<u8>, &'static str> {
         entry.unchecked_into()
     };
     if belongs(path) && file.size() > LARGEST {
-        return Err("o arquivo tem mais de 32 MB");
+        return Err(text!("page.file-too-large"));
     }
     // The start of any other file tells what it is, and whether a machine takes it.
     let end = if belongs(path) { LARGEST } else { (FOR_MACHINE + 1) as f64 };

@@ -5,10 +5,11 @@ pub(crate) mod dom;
 pub(crate) mod drop;
 pub(crate) mod files;
 pub(crate) mod frame;
-pub(crate) mod rest;
 pub(crate) mod shelf;
 pub(crate) mod starting;
 pub(crate) mod storage;
+pub(crate) mod texts;
+pub(crate) mod worker;
 
 /// A number that chance alone gives.
 #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "it is below 2^32")]

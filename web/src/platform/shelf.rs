@@ -1,7 +1,7 @@
 //! The browser's database, for what is complete of a lab's acts: the small storage beside it, to
 //! which every act is written at once, has room for some lessons only.
 //!
-//! `web/boot.js` speaks with the database (`globalThis.shelf`). A piece leaves the small storage
+//! `web/shelf.js` speaks with the database (`globalThis.shelf`). A piece leaves the small storage
 //! when the database has it for sure; where there is no database, everything stays where it is.
 //! A database may fail for a moment: that is told apart from one that holds nothing.
 

@@ -146,25 +146,15 @@ fn all_text(head: String, pieces: Pieces) -> String {
     all.collect::<Vec<_>>().join("\n")
 }
 
-/// Tells pieces apart (FNV-1a).
-pub(crate) fn digest(text: &str) -> u64 {
-    text.bytes().fold(0xcbf2_9ce4_8422_2325, |digest, byte| {
-        (digest ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
-    })
-}
-
 /// Whether something is kept of a lesson's lab. What it is, only [`Journal::load`] says.
 pub(crate) fn is_kept(file: &str) -> bool {
     Journal::of(file).get("head").is_some()
 }
 
 /// Which text of a lesson the work kept there was done in ([`lesson::work::text_of`]), unless it
-/// holds the text itself. The program's first part asks, which has no reader of JSON.
+/// holds the text itself.
 pub(crate) fn edition(slot: &str) -> Option<Option<u64>> {
-    let head = Journal::of(slot).get("head").filter(|head| !head.contains("\"text\":"))?;
-    let number = head.split_once("\"edition\":").map(|(_, rest)| rest);
-    let digits = number.and_then(|rest| rest.split(|c: char| !c.is_ascii_digit()).next());
-    Some(digits.and_then(|digits| digits.parse().ok()))
+    Journal::of(slot).head().filter(|head| head.text.is_none()).map(|head| head.edition)
 }
 
 impl Journal {
@@ -215,11 +205,6 @@ impl Journal {
         {
             self.put("about", &text);
         }
-    }
-
-    /// The number of acts that are kept.
-    pub(crate) const fn count(&self) -> usize {
-        self.count
     }
 
     /// Whether no other page has opened this lab since this one did.
@@ -302,7 +287,7 @@ impl Journal {
     /// A piece is complete: the database shall have it.
     fn shelve(&mut self, k: usize, text: &str) {
         self.shelved.truncate(k);
-        self.shelved.push(digest(text));
+        self.shelved.push(share::fnv(text.as_bytes()));
         let key = self.key(&k.to_string());
         if self.get(&k.to_string()).is_some() {
             shelf::put(&self.file, k, &key, text);
@@ -370,7 +355,7 @@ impl Journal {
         for (k, chunk) in acts.chunks(CHUNK).enumerate() {
             let Ok(text) = serde_json::to_string(chunk) else { return };
             let whole = chunk.len() == CHUNK;
-            if whole && self.shelved.get(k) == Some(&digest(&text)) {
+            if whole && self.shelved.get(k) == Some(&share::fnv(text.as_bytes())) {
                 continue;
             }
             self.shelved.truncate(k);

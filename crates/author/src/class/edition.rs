@@ -5,10 +5,10 @@ use lesson::Lesson;
 use lesson::work::lesson_of;
 use lesson::work::{self, Work};
 use locale::say;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// How a work's text stands to the teacher's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Edition {
     /// The teacher's text, or a free lab.

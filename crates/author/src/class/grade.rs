@@ -5,10 +5,10 @@
 
 use lesson::work::Played;
 use lesson::work::{self, Deed, Work, in_lines};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// The grade of a work.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Graded {
     /// The steps of its lesson, in order.
     pub steps: Vec<StepGrade>,
@@ -23,7 +23,7 @@ pub struct Graded {
 }
 
 /// A step of a work.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StepGrade {
     /// Its id.
     pub id: String,
@@ -34,7 +34,7 @@ pub struct StepGrade {
 }
 
 /// Something that does not fit.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Remark {
     /// The file says that so many steps were passed.

@@ -4,9 +4,10 @@ use super::edition::{Edition, Plan};
 use crate::{Graded, Remark};
 use lesson::work::Work;
 use locale::{say, text};
+use serde::{Deserialize, Serialize};
 
 /// One work, or a file that holds none.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
     /// The file that was handed in.
     pub file: String,
@@ -168,7 +169,7 @@ impl Sheet<'_> {
 }
 
 /// A learner over all lessons that anybody of the class handed in.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Total {
     /// The learner.
     pub name: String,
@@ -180,7 +181,7 @@ pub struct Total {
 }
 
 /// A counted class.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
     /// In the order of the files.
     pub rows: Vec<Row>,

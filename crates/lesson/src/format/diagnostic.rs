@@ -30,6 +30,14 @@ impl Place {
     }
 }
 
+/// The code of a kind of finding.
+pub type Code = &'static str;
+
+/// Reads a code, for the page that hears of findings from its worker. The four bytes are never freed.
+fn code<'de, D: serde::Deserializer<'de>>(from: D) -> Result<Code, D::Error> {
+    Ok(String::deserialize(from)?.leak())
+}
+
 /// One finding.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Diagnostic {
@@ -40,7 +48,8 @@ pub struct Diagnostic {
     /// How bad.
     pub severity: Severity,
     /// `E…` or `W…`, stable.
-    pub code: &'static str,
+    #[serde(deserialize_with = "code")]
+    pub code: Code,
     /// The mistake, in the reader's language.
     pub message: String,
     /// The way out; may be empty.

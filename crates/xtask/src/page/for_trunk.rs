@@ -7,7 +7,7 @@ use std::path::Path;
 use anyhow::{Result, ensure};
 
 use super::marks::marks;
-use super::{LATER, named};
+use super::{PART, named};
 use crate::common::root;
 
 /// Trunk's page works without these: it needs a network, and is not meant for GitHub Pages.
@@ -28,6 +28,10 @@ fn differing(html: &str, built: &[String]) -> Vec<String> {
     let mut marked = BTreeSet::from(["index.html".to_owned()]);
     for mark in marks(html) {
         match mark.get("rel") {
+            // The worker's program is in parts here, and whole in Trunk's page.
+            "rust" if mark.get("data-type") == "worker" => {
+                marked.extend([[mark.get("data-bin"), ".js"].concat()]);
+            }
             "rust" => {
                 marked.extend([".js", ".wasm"].map(|end| [mark.get("data-bin"), end].concat()))
             }
@@ -39,9 +43,7 @@ fn differing(html: &str, built: &[String]) -> Vec<String> {
         Some(fingerprint) => name.replace(&format!("-{fingerprint}"), ""),
         None => name.clone(),
     };
-    // Trunk does not cut the program into parts.
-    let is_part = |name: &str| name.strip_suffix(".wasm").is_some_and(|stem| LATER.contains(&stem));
-    let shared = |name: &String| !ONLY_OURS.contains(&name.as_str()) && !is_part(name);
+    let shared = |name: &String| !ONLY_OURS.contains(&name.as_str()) && !name.starts_with(PART);
     let built: BTreeSet<String> = built.iter().map(plain).filter(shared).collect();
     built.symmetric_difference(&marked).cloned().collect()
 }

@@ -8,7 +8,6 @@ mod for_trunk;
 mod imports;
 mod marks;
 mod program;
-pub(crate) mod streams;
 
 use std::env;
 use std::fs;
@@ -19,13 +18,12 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use sha2::{Digest, Sha256, Sha384};
 
-use crate::common::{root, say, target_dir};
+use crate::common::{find, root, say, target_dir};
 use crate::setup::{self, PageTools};
-use crate::{offline, one_file, split};
+use crate::{offline, one_file, split, texts};
 pub(crate) use for_trunk::hold_marks;
 use marks::marks;
 use program::Program;
-use split::everyday;
 use xtask::folder;
 
 /// The purpose of a build.
@@ -35,7 +33,7 @@ pub(crate) enum Edition {
     Debug,
     /// Optimised, but neither shrunk nor split: for a browser on the same machine.
     Local,
-    /// As small as it can be, in four parts.
+    /// As small as it can be, and the simulator in parts.
     Published,
 }
 
@@ -102,8 +100,17 @@ fn bundle(tools: &PageTools, index: &Path, out: &Path, edition: Edition) -> Resu
     let mut files = Files::default();
     for mark in marks(&html) {
         let element = match mark.get("rel") {
+            "copy-file" if mark.get("href") == WORKER => {
+                let script = read(WORKER)?;
+                let script = if publish { slim(&script) } else { script };
+                alternate("worker", &files.named(WORKER, script.as_bytes()), 0)
+            }
             "copy-file" => {
                 files.plain(mark.get("href"), &read(mark.get("href"))?);
+                String::new()
+            }
+            "copy-dir" if mark.get("href").ends_with(texts::FOLDER) => {
+                texts::write(&out.join(texts::FOLDER))?;
                 String::new()
             }
             "copy-dir" => {
@@ -119,7 +126,10 @@ fn bundle(tools: &PageTools, index: &Path, out: &Path, edition: Edition) -> Resu
             }
             "rust" => {
                 let program = program::build(tools, index, &mark, edition)?;
-                files.program(mark.get("data-bin"), program, publish)?
+                match mark.get("data-type") {
+                    "worker" => files.simulator(mark.get("data-bin"), program, publish, out)?,
+                    _ => files.program(mark.get("data-bin"), program, publish),
+                }
             }
             "" => {
                 let script = read(mark.get("src"))?;
@@ -136,11 +146,11 @@ fn bundle(tools: &PageTools, index: &Path, out: &Path, edition: Edition) -> Resu
     files.write(out)
 }
 
-/// The program's later parts: their elements and the beginnings of their files' names.
-pub(crate) const LATER: [&str; 3] = ["rest", "last", "inside"];
+/// The script of the simulator's worker.
+const WORKER: &str = "web/worker.js";
 
-/// Lists the functions of the last two parts.
-pub(crate) const RARE: &str = "web/rare.txt";
+/// The name of each part of the simulator begins so, and goes on with its number.
+pub(crate) const PART: &str = "simulator.";
 
 /// The files of a page, beside each other in one folder.
 #[derive(Default)]
@@ -156,43 +166,44 @@ impl Files {
     /// A file with a fingerprint in its name, which is given back: a browser may keep it for ever.
     fn named(&mut self, path: &str, bytes: &[u8]) -> String {
         let name = path.rsplit('/').next().unwrap_or(path);
-        let (stem, ending) = name.split_once('.').unwrap_or((name, ""));
+        let (stem, ending) = name.rsplit_once('.').unwrap_or((name, ""));
         let name = format!("{stem}-{}.{ending}", fingerprint(bytes));
         self.0.push((name.clone(), bytes.to_vec()));
         name
     }
 
-    /// A program with its script; the elements that name them.
-    fn program(&mut self, name: &str, built: Program, publish: bool) -> Result<String> {
-        let mut script = if publish { slim(&built.script) } else { built.script };
-        let mut parts = vec![built.wasm];
-        if publish {
-            let why = env::var("ENXAME_WHY_FIRST").ok();
-            let rare = everyday::read(&fs::read_to_string(root().join(RARE)).context(RARE)?);
-            let split = split::split(&built.linked, &parts[0], Some(&rare), why.as_deref())?;
-            if let Some(split) = split {
-                parts = split;
-                script = with_later(&script)?;
-            }
-        }
+    /// The page's program with its script; the elements that name them.
+    fn program(&mut self, name: &str, built: Program, publish: bool) -> String {
+        let script = if publish { slim(&built.script) } else { built.script };
         let script = self.named(&format!("{name}.js"), script.as_bytes());
-        let program = self.named(&format!("{name}.wasm"), &parts[0]);
-        let mut elements = format!(
+        let program = self.named(&format!("{name}.wasm"), &built.wasm);
+        format!(
             "<link rel=\"modulepreload\" href=\"./{script}\" crossorigin=\"anonymous\">\
              <link rel=\"preload\" href=\"./{program}\" crossorigin=\"anonymous\" as=\"fetch\" \
              type=\"application/wasm\" data-bytes=\"{}\">",
-            parts[0].len()
-        );
-        // `web/src/platform/rest.rs` brings the second in once there is something to see, and
-        // `web/boot.js` the others behind it.
-        for (id, part) in LATER.into_iter().zip(&parts[1..]) {
-            let part = streams::sorted(part)?;
-            let name = self.named(&format!("{id}.wasm"), &part);
-            elements += &format!(
-                "<link id=\"{id}\" rel=\"alternate\" type=\"application/wasm\" href=\"./{name}\" \
-                 data-bytes=\"{}\">",
-                part.len()
-            );
+            built.wasm.len()
+        )
+    }
+
+    /// Like [`Self::program`], for the simulator. To publish it is to cut it into parts, for which
+    /// it plays the lessons that stand in `out` already.
+    fn simulator(
+        &mut self,
+        name: &str,
+        built: Program,
+        publish: bool,
+        out: &Path,
+    ) -> Result<String> {
+        let (script, parts) = if publish {
+            (waiting(&slim(&built.script))?, parts(&built, out)?)
+        } else {
+            (built.script, vec![built.wasm])
+        };
+        let script = self.named(&format!("{name}.js"), script.as_bytes());
+        let mut elements = alternate("bindings", &script, 0);
+        for (number, part) in parts.iter().enumerate() {
+            elements +=
+                &alternate("part", &self.named(&format!("{PART}{number}.wasm"), part), part.len());
         }
         Ok(elements)
     }
@@ -214,13 +225,30 @@ impl Files {
     }
 }
 
-/// A program's script that also gives the first part a way to the later ones (`web/boot.js`).
-fn with_later(script: &str) -> Result<String> {
+/// An element that tells `web/boot.js` of a file for the worker, and makes no browser fetch it.
+fn alternate(class: &str, name: &str, bytes: usize) -> String {
+    format!("<link class=\"{class}\" rel=\"alternate\" href=\"./{name}\" data-bytes=\"{bytes}\">")
+}
+
+/// The files of the simulator's parts.
+fn parts(built: &Program, page: &Path) -> Result<Vec<Vec<u8>>> {
+    let openings = if find("node").is_some() {
+        let folder = target_dir().join("rehearsal");
+        split::profile::rehearse(&built.wasm, &built.script, &folder, page)?
+    } else {
+        say("no node: the first answer will wait for the whole simulator");
+        Vec::new()
+    };
+    split::split(&built.linked, &built.wasm, &openings)
+}
+
+/// The simulator's script, which also gives its first part a way to wait for the later ones.
+fn waiting(script: &str) -> Result<String> {
     const IMPORTS: &str = "const imports = __wbg_get_imports();";
     if !script.contains(IMPORTS) {
         bail!("wasm-bindgen's script has another form: no {IMPORTS}");
     }
-    Ok(script.replace(IMPORTS, &format!("{IMPORTS}\nimports.a = globalThis.later;")))
+    Ok(script.replace(IMPORTS, &format!("{IMPORTS}\nimports.wait = host.wait;")))
 }
 
 /// A script or a style without indentation, empty lines and lines that only comment.

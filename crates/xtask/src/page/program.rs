@@ -1,4 +1,4 @@
-//! The page's program: compiled, given its script, made small.
+//! A program of the page: compiled, given its script, made small.
 //!
 //! The compiler is told to leave this machine's folders out of the program, so the same source
 //! gives the same page anywhere.
@@ -19,7 +19,7 @@ use crate::split;
 
 /// A program and the script that starts it in a browser.
 pub(super) struct Program {
-    /// The JavaScript module.
+    /// A JavaScript module, or a classic script for a worker.
     pub(super) script: String,
     /// The program as it is to be shipped, with its names.
     pub(super) wasm: Vec<u8>,
@@ -43,7 +43,7 @@ pub(super) fn build(
     };
     let debug = edition == Edition::Debug;
     let mut compile = cargo();
-    compile.args(["build", "--target", WASM, "--profile", profile, "--bin", name]);
+    compile.args(["rustc", "--target", WASM, "--profile", profile, "--bin", name]);
     compile.arg("--manifest-path").arg(manifest);
     if !debug {
         if tools.small_std.is_some() {
@@ -54,6 +54,10 @@ pub(super) fn build(
         // Cargo cuts its other variables at spaces, which folders may have in their names.
         compile.env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
     }
+    let is_worker = mark.get("data-type") == "worker";
+    if is_worker && edition == Edition::Published {
+        compile.arg("--").args(split::LINKER_FLAGS);
+    }
     run(&mut compile)?;
     let folder = if debug { "debug" } else { profile };
     let linked = target_dir().join(WASM).join(folder).join(format!("{name}.wasm"));
@@ -63,7 +67,7 @@ pub(super) fn build(
     let bound = target_dir().join("bound").join(name);
     let mut bindgen = Bindgen::new();
     bindgen.input_bytes(name, linked.clone()).out_name(name).typescript(false).debug(debug);
-    bindgen.web(true)?.generate(&bound)?;
+    if is_worker { bindgen.no_modules(true)? } else { bindgen.web(true)? }.generate(&bound)?;
     let mut script = fs::read_to_string(bound.join(format!("{name}.js")))?;
     let wasm = bound.join(format!("{name}_bg.wasm"));
     if edition == Edition::Published {
@@ -88,7 +92,7 @@ fn shrink(tools: &PageTools, wasm: &Path, mark: &Mark<'_>) -> Result<()> {
 fn flags(cargo_home: &Path, root: &Path, small_std: Option<&Path>) -> Vec<String> {
     let to_short = |from: &Path, to: &str| format!("--remap-path-prefix={}={to}", from.display());
     let mut flags = vec![to_short(cargo_home, "cargo"), to_short(root, "enxame")];
-    flags.extend(split::FLAGS.map(str::to_owned));
+    flags.extend(split::COMPILER_FLAGS.map(str::to_owned));
     if let Some(std) = small_std {
         flags.push(format!("--sysroot={}", std.display()));
         flags.extend(setup::SMALL.map(str::to_owned));

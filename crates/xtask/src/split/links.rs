@@ -1,4 +1,4 @@
-//! Who refers to whom in a module: the edges that `reach.rs` follows.
+//! Who refers to whom in a module.
 //!
 //! In the module as the linker wrote it every reference is listed (`--emit-relocs`), so also one
 //! to an address before the data it means, as compilers fold them. That list does not survive
@@ -53,30 +53,6 @@ impl Links {
             }
         }
         Ok(links)
-    }
-
-    /// From the code and the words of the data: a constant that is a place in the function table
-    /// counts as a reference, whatever it means. Data are not looked for.
-    pub(super) fn seen(module: &Module<'_>) -> Self {
-        let mut links = Self::default();
-        let places: HashMap<u32, u32> = module.places.iter().copied().collect();
-        for function in module.imported..module.count() {
-            let from = Part::Function(function);
-            let Some(uses) = module.used(function) else { continue };
-            let named = uses.numbers.iter().filter_map(|number| places.get(number));
-            for to in uses.functions.iter().chain(named) {
-                links.add(from, Part::Function(*to));
-            }
-        }
-        for (number, data) in module.data.iter().enumerate() {
-            let skip = data.at.wrapping_neg() as usize % 4;
-            for word in data.bytes.get(skip..).unwrap_or_default().as_chunks::<4>().0 {
-                if let Some(function) = places.get(&u32::from_le_bytes(*word)) {
-                    links.add(Part::Data(number), Part::Function(*function));
-                }
-            }
-        }
-        links
     }
 }
 

@@ -1,28 +1,21 @@
 //! Which part each function and each piece of data belongs to.
 
+use std::collections::HashMap;
 use std::collections::hash_map::Entry;
-use std::collections::{HashMap, HashSet};
 
 use anyhow::{Result, bail};
 use rustc_demangle::demangle;
+use wasmparser::ExternalKind;
 
 use super::links::{Links, Part};
-use super::reach::{self, Reach};
 use super::read::Module;
-use super::{everyday, inside, is_gate};
 
 /// A function of so many bytes weighs less than one that stands for it.
 const SMALL: usize = 20;
 /// Unless it names more bytes of data than this, as one does that returns a table.
 const LIGHT: usize = 64;
 
-/// The part of the functions that first commands do not run.
-pub(super) const LAST: usize = 2;
-
-/// The part of the rare functions that only the inside of containers needs, or a teacher.
-pub(super) const INSIDE: usize = 3;
-
-/// The parts by number: 0 starts the page, 1 answers first commands, then [`LAST`] and [`INSIDE`].
+/// The parts by number. They are brought in that order.
 pub(super) struct Plan {
     pub(super) parts: usize,
     /// By the function's number.
@@ -39,92 +32,49 @@ impl Plan {
         self.functions.get(function as usize).copied().unwrap_or_default()
     }
 
-    /// Plans the parts of `module`, which was `linked` before; nothing if it has no gate. Without a
-    /// list of rare functions the second part is all that the first does not need.
-    pub(super) fn new(
-        linked: &Module<'_>,
-        module: &Module<'_>,
-        rare: Option<&HashSet<u32>>,
-        why: Option<&str>,
-    ) -> Result<Option<Self>> {
-        let (before, gates) = (gates(linked), gates(module));
-        if gates.is_empty() || before.is_empty() {
-            return Ok(None);
-        }
+    /// Plans the parts of `module`, which was `linked` before. `wanted` has a part for each of its
+    /// own functions; exported and very small ones go into the first part all the same.
+    pub(super) fn new(linked: &Module<'_>, module: &Module<'_>, wanted: &[usize]) -> Result<Self> {
         let links = Links::listed(linked)?;
-        let needed = reach::follow(&links, reach::roots(linked)?, &before);
-        if let Some(why) = why {
-            explain(linked, &needed, why);
-        }
-        let twins = data_twins(linked, module)?;
-        let mut data = vec![1; module.data.len()];
-        let mut roots = reach::roots(module)?;
-        for (mine, theirs) in twins.iter().enumerate() {
-            if needed.has(Part::Data(*theirs)) {
-                data[mine] = 0;
-                roots.push(Part::Data(mine));
-            }
-        }
-        let first = reach::follow(&Links::seen(module), roots, &gates);
-        let mut plan = Self { parts: 2, functions: Vec::new(), data, stand_ins: HashMap::new() };
-        for function in 0..module.count() {
-            let own = !first.has(Part::Function(function)) && function >= module.imported;
-            plan.functions.push(usize::from(own));
-        }
-        if let Some(rare) = rare {
-            plan.leave_for_last(linked, module, &links, &twins, rare)?;
-        }
-        Ok(Some(plan))
-    }
-
-    /// Moves the rare functions to the last two parts, and the data that only they read.
-    fn leave_for_last(
-        &mut self,
-        linked: &Module<'_>,
-        module: &Module<'_>,
-        links: &Links,
-        twins: &[usize],
-        rare: &HashSet<u32>,
-    ) -> Result<()> {
-        self.parts = INSIDE + 1;
         let namesakes = namesakes(linked, module);
-        let inside = inside::functions(linked, module, links, &namesakes, rare)?;
-        let asked: HashSet<Part> = reach::roots(module)?.into_iter().collect();
-        let gated = self.functions.clone();
-        let mut referred: [Vec<Part>; INSIDE] = Default::default();
+        let exported = exported(module)?;
+        let parts = wanted.iter().max().map_or(1, |last| last + 1);
+        let mut functions = vec![0; module.count() as usize];
+        let mut referred = vec![Vec::new(); parts];
         for (function, name) in &module.names {
             let Some(body) = module.body(*function) else { continue };
-            let part = &mut self.functions[*function as usize];
-            let name = plain(name);
             let before = namesakes.get(function).map_or(&[][..], Vec::as_slice);
-            let light = body.range().len() <= SMALL && data_bytes(linked, links, before) <= LIGHT;
-            let stays = light || asked.contains(&Part::Function(*function));
-            if !stays && rare.contains(&everyday::mark(&name)) {
-                *part = if inside.contains(function) { INSIDE } else { LAST };
-            }
             // wasm-bindgen's own functions read no data.
             if before.is_empty() && !name.ends_with(" shim") && !name.starts_with("__wbindgen") {
                 bail!("no function {name} was linked: its data are not known");
             }
-            if let Some(referred) = referred.get_mut(*part) {
-                referred.extend(before.iter().flat_map(|it| links.of(*it)));
+            let light = body.range().len() <= SMALL && data_bytes(linked, &links, before) <= LIGHT;
+            let part = &mut functions[*function as usize];
+            if !light && !exported.contains(function) {
+                *part = wanted[(function - module.imported) as usize];
             }
+            referred[*part].extend(before.iter().flat_map(|it| links.of(*it)));
         }
-        let first = first_to_refer(links, referred);
-        let first = |part| first.get(&part).copied().unwrap_or(INSIDE);
-        for (mine, theirs) in twins.iter().enumerate() {
-            self.data[mine] = first(Part::Data(*theirs));
-        }
+        let first = first_to_refer(&links, referred);
+        let first = |thing| first.get(&thing).copied().unwrap_or(parts - 1);
+        let data = data_twins(linked, module)?.into_iter().map(Part::Data).map(first).collect();
         let before: HashMap<u32, u32> = linked.places.iter().copied().collect();
+        let mut stand_ins = HashMap::new();
         for (place, function) in &module.places {
             let refers = before.get(place).map_or(0, |it| first(Part::Function(*it)));
-            let part = refers.max(gated[*function as usize]);
-            if self.of(*function) >= LAST && part < self.of(*function) {
-                self.stand_ins.insert(*place, part);
+            if refers < functions[*function as usize] {
+                stand_ins.insert(*place, refers);
             }
         }
-        Ok(())
+        Ok(Self { parts, functions, data, stand_ins })
     }
+}
+
+/// The functions that the worker's script calls.
+fn exported(module: &Module<'_>) -> Result<Vec<u32>> {
+    let exports = module.exports.clone().into_iter().collect::<Result<Vec<_>, _>>()?;
+    let functions = exports.iter().filter(|export| export.kind == ExternalKind::Func);
+    Ok(functions.map(|export| export.index).chain(module.start).collect())
 }
 
 /// For each function of the module the linked ones of its name.
@@ -144,11 +94,11 @@ fn data_bytes(linked: &Module<'_>, links: &Links, functions: &[Part]) -> usize {
         Part::Data(number) => linked.data[*number].bytes.len(),
         Part::Function(_) => 0,
     };
-    first_to_refer(links, [named]).keys().map(bytes).sum()
+    first_to_refer(links, vec![named]).keys().map(bytes).sum()
 }
 
 /// For each thing that the parts' functions refer to, also through data, the first such part.
-fn first_to_refer<const N: usize>(links: &Links, referred: [Vec<Part>; N]) -> HashMap<Part, usize> {
+fn first_to_refer(links: &Links, referred: Vec<Vec<Part>>) -> HashMap<Part, usize> {
     let mut first = HashMap::new();
     for (part, mut next) in referred.into_iter().enumerate() {
         while let Some(thing) = next.pop() {
@@ -165,7 +115,7 @@ fn first_to_refer<const N: usize>(links: &Links, referred: [Vec<Part>; N]) -> Ha
 }
 
 /// A function's name without the numbers that differ from build to build.
-pub(super) fn plain(name: &str) -> String {
+fn plain(name: &str) -> String {
     let name = demangle(name).to_string();
     // wasm-bindgen counts functions of one name.
     let counted = name.strip_suffix(']').and_then(|name| name.rsplit_once('['));
@@ -187,11 +137,6 @@ pub(super) fn plain(name: &str) -> String {
     text
 }
 
-/// The gates' numbers.
-fn gates(module: &Module<'_>) -> Vec<u32> {
-    module.names.iter().filter(|(_, name)| is_gate(name)).map(|(number, _)| *number).collect()
-}
-
 /// For each piece of the module's data the linked one that stood there.
 fn data_twins(linked: &Module<'_>, module: &Module<'_>) -> Result<Vec<usize>> {
     let known: HashMap<u32, usize> =
@@ -207,19 +152,4 @@ fn data_twins(linked: &Module<'_>, module: &Module<'_>) -> Result<Vec<usize>> {
         }
     }
     Ok(twins)
-}
-
-fn explain(module: &Module<'_>, reach: &Reach, why: &str) {
-    let names: HashMap<u32, &str> = module.names.iter().copied().collect();
-    for (function, name) in &module.names {
-        if name.contains(why) && reach.has(Part::Function(*function)) {
-            println!("{name}");
-            for from in reach.chain(Part::Function(*function)) {
-                match from {
-                    Part::Function(f) => println!("  <- {}", names.get(&f).unwrap_or(&"?")),
-                    Part::Data(data) => println!("  <- data at {:#x}", module.data[data].at),
-                }
-            }
-        }
-    }
 }

@@ -27,8 +27,6 @@ pub(super) struct Uses {
     pub(super) functions: BTreeSet<u32>,
     pub(super) globals: BTreeSet<u32>,
     pub(super) tables: BTreeSet<u32>,
-    /// Constants: addresses of data and places in the function table are among them.
-    pub(super) numbers: BTreeSet<u32>,
 }
 
 /// A module's parts; functions are numbered with the imported ones first, as in the format.
@@ -245,19 +243,6 @@ impl Reencode for Note<'_> {
     fn table_index(&mut self, table: u32) -> Coded<u32> {
         self.0.tables.insert(table);
         Ok(table)
-    }
-
-    fn mem_arg(&mut self, argument: wasmparser::MemArg) -> Coded<wasm_encoder::MemArg> {
-        self.0.numbers.insert(u32::try_from(argument.offset).unwrap_or(u32::MAX));
-        reencode::utils::mem_arg(&mut wasm_encoder::reencode::RoundtripReencoder, argument)
-            .map_err(|error| unsplit(&error.to_string()))
-    }
-
-    fn instruction<'a>(&mut self, operator: Operator<'a>) -> Coded<wasm_encoder::Instruction<'a>> {
-        if let Operator::I32Const { value } = operator {
-            self.0.numbers.insert(value.cast_unsigned());
-        }
-        reencode::utils::instruction(self, operator)
     }
 
     fn data_index(&mut self, _: u32) -> Coded<u32> {

@@ -1,7 +1,5 @@
 //! A small program, written by hand as a linker would write it, and its parts.
 
-use std::collections::HashSet;
-
 use wasm_encoder::{
     CodeSection, ConstExpr, CustomSection, DataSection, Encode, ExportKind, ExportSection,
     Function, FunctionSection, MemorySection, MemoryType, NameMap, NameSection, RefType,
@@ -9,9 +7,8 @@ use wasm_encoder::{
 };
 use wasmparser::{DataKind, ElementKind, Operator, Parser, Payload};
 
-use super::everyday::mark;
+use super::cut;
 use super::read::{Module, constant};
-use super::split;
 
 /// Where the data stand; `LEFT`, `SMALL` and `RIGHT` are neighbours.
 const LEFT: u32 = 1024;
@@ -21,21 +18,13 @@ const DIGITS: u32 = 2048;
 /// The first part reads the digits from this far before them.
 const FOLDED: u32 = 200;
 
-const GATE: &str = "_ZN3web6effect12later_runner17h0123456789abcdefE";
-const BUILDER: &str = "engine::dockerfile::read";
-
-/// `run` reads `SMALL` and the digits and calls the gate. That one reads `LEFT` and calls `rare`,
+/// `run` reads `SMALL` and the digits and calls `second`. That one reads `LEFT` and calls `third`,
 /// which reads `RIGHT`. `listed`: with the linker's list of references.
 fn program(listed: bool) -> Vec<u8> {
-    program_with(listed, &["rare"])
-}
-
-/// The same with other names for `rare`: each is a function, and the gate calls the first.
-fn program_with(listed: bool, rare: &[&str]) -> Vec<u8> {
     let mut types = TypeSection::new();
     types.ty().function([], []);
     let mut functions = FunctionSection::new();
-    for _ in 0..2 + rare.len() {
+    for _ in 0..3 {
         functions.function(0);
     }
     let mut tables = TableSection::new();
@@ -72,10 +61,8 @@ fn program_with(listed: bool, rare: &[&str]) -> Vec<u8> {
     let rest = [LEFT, RIGHT];
     let mut code = CodeSection::new();
     code.function(&reads(&first, Some(1)));
-    code.function(&reads(&rest[..1], Some(2)));
-    for _ in rare {
-        code.function(&reads(&[RIGHT; 8], None));
-    }
+    code.function(&reads(&[LEFT; 8], Some(2)));
+    code.function(&reads(&[RIGHT; 8], None));
     let mut data = DataSection::new();
     for (at, bytes) in [(LEFT, "left"), (SMALL, "smal"), (RIGHT, "righ"), (DIGITS, "0001")] {
         data.active(0, &ConstExpr::i32_const(at.cast_signed()), bytes.bytes());
@@ -114,9 +101,7 @@ fn program_with(listed: bool, rare: &[&str]) -> Vec<u8> {
     }
     let mut names = NameSection::new();
     let mut of_functions = NameMap::new();
-    of_functions.append(0, "run");
-    of_functions.append(1, GATE);
-    for (function, name) in (2..).zip(rare) {
+    for (function, name) in (0..).zip(["run", "second", "third"]) {
         of_functions.append(function, name);
     }
     names.functions(&of_functions);
@@ -124,12 +109,9 @@ fn program_with(listed: bool, rare: &[&str]) -> Vec<u8> {
     module.finish()
 }
 
-/// The parts of a program that was linked with these rare functions and ships with one.
-fn parts_with(linked: &[&str], shipped: &str) -> Vec<Vec<u8>> {
-    let rare: HashSet<u32> = linked.iter().copied().map(mark).collect();
-    split(&program_with(true, linked), &program_with(false, &[shipped]), Some(&rare), None)
-        .expect("it can be split")
-        .expect("it has gates")
+/// The program with each of its functions in a part of its own.
+fn parts(listed: bool) -> anyhow::Result<Vec<Vec<u8>>> {
+    cut(&Module::read(&program(listed))?, &Module::read(&program(false))?, &[0, 1, 2])
 }
 
 /// The data of a part, by address.
@@ -163,7 +145,7 @@ fn filled(wasm: &[u8]) -> Vec<u32> {
     all
 }
 
-/// Whether a part calls `absent` (0) or `inside` (1), and then through the table.
+/// Whether a part calls this import, and then through the table.
 fn asks(wasm: &[u8], import: u32) -> bool {
     let mut called = false;
     for payload in Parser::new(0).parse_all(wasm) {
@@ -180,67 +162,24 @@ fn asks(wasm: &[u8], import: u32) -> bool {
 }
 
 #[test]
-fn the_first_part_has_the_data_it_reads_and_the_rest_does_not_write_over_them() {
-    let parts = split(&program(true), &program(false), None, None)
-        .expect("it can be split")
-        .expect("it has gates");
+fn each_part_has_the_data_that_it_reads_first_and_writes_over_no_others() {
+    let parts = parts(true).expect("it can be cut");
     assert_eq!(data(&parts[0]), [(SMALL, b"smal".to_vec()), (DIGITS, b"0001".to_vec())]);
-    assert_eq!(data(&parts[1]), [(LEFT, b"left".to_vec()), (RIGHT, b"righ".to_vec())]);
-}
-
-#[test]
-fn a_gate_leads_through_a_new_place_of_the_table_that_the_rest_fills() {
-    let parts = split(&program(true), &program(false), None, None)
-        .expect("it can be split")
-        .expect("it has gates");
-    let first = Module::read(&parts[0]).expect("a module");
-    assert_eq!(first.tables[0].ty.initial, 5);
-    assert!(first.uses.iter().any(|uses| uses.numbers.contains(&4)));
-    assert_eq!(filled(&parts[1]), [4]);
-}
-
-#[test]
-fn a_rare_function_comes_last_and_its_caller_asks_for_it() {
-    let parts = parts_with(&["rare"], "rare");
-    assert_eq!(data(&parts[3]), []);
     assert_eq!(data(&parts[1]), [(LEFT, b"left".to_vec())]);
     assert_eq!(data(&parts[2]), [(RIGHT, b"righ".to_vec())]);
+}
+
+#[test]
+fn a_call_of_a_later_function_waits_for_its_part_and_goes_through_the_table() {
+    let parts = parts(true).expect("it can be cut");
+    assert_eq!(Module::read(&parts[0]).expect("a module").tables[0].ty.initial, 6);
     assert_eq!((filled(&parts[1]), filled(&parts[2])), (vec![4], vec![5]));
-    assert!(asks(&parts[1], 0), "the second part calls it without asking for the last");
-    assert!(!asks(&parts[1], 1) && !asks(&parts[2], 0));
-}
-
-#[test]
-fn a_rare_function_of_the_builder_has_a_part_of_its_own() {
-    let parts = parts_with(&[BUILDER], BUILDER);
-    assert_eq!((data(&parts[2]), data(&parts[3])), (vec![], vec![(RIGHT, b"righ".to_vec())]));
-    assert_eq!(filled(&parts[3]), [5]);
-    assert!(asks(&parts[1], 1) && !asks(&parts[1], 0));
-}
-
-#[test]
-fn copies_drops_and_shared_functions_of_the_builder_stay_out_of_its_part() {
-    for name in [
-        "<engine::engine::build::Stage as core::clone::Clone>::clone",
-        "<engine::engine::build::Stage as core::ops::drop::Drop>::drop",
-        "core::ptr::drop_in_place::<engine::engine::build::Stage>",
-        "<alloc::vec::Vec<engine::engine::build::Stage>>::push",
-        "engine::dockerfile::read::{closure#0}",
-    ] {
-        let parts = parts_with(&[name], name);
-        assert_eq!((filled(&parts[2]), filled(&parts[3])), (vec![5], vec![]), "{name}");
-    }
-}
-
-#[test]
-fn a_function_that_was_merged_under_a_name_of_the_builder_stays_out_of_its_part() {
-    let parts = parts_with(&["shell::read", BUILDER], BUILDER);
-    assert_eq!((filled(&parts[2]), filled(&parts[3])), (vec![5], vec![]));
+    assert!(asks(&parts[0], 0) && !asks(&parts[0], 1), "the first part waits for the second alone");
+    assert!(asks(&parts[1], 0) && !asks(&parts[2], 0));
 }
 
 #[test]
 fn a_program_without_the_linkers_list_is_refused() {
-    let split = split(&program(false), &program(false), None, None);
-    let error = split.expect_err("no list");
+    let error = parts(false).expect_err("no list");
     assert!(error.to_string().contains("--emit-relocs"), "{error}");
 }

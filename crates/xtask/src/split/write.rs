@@ -1,10 +1,10 @@
 //! The modules of a split program: the first, and those that fill places of its function table and
 //! pieces of its memory when they are brought in.
 //!
-//! A call from an earlier part to a later one goes through a place of the table. Before one to the
-//! last two parts stands a call of `absent` or `inside`, which the page gives: they bring the
-//! missing parts in. A function of these parts may also be called by its place, as methods of `dyn`
-//! types are. Until its part comes a stand-in is there, which brings it and calls that place again.
+//! A call from an earlier part to a later one goes through a place of the table. Before it stands
+//! a call of an import that waits for the later part. A function may also be called by its place,
+//! as methods of `dyn` types are. Until its part comes a stand-in is there, which waits for the
+//! part and calls that place again.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,14 +17,12 @@ use wasm_encoder::{
 };
 use wasmparser::{FuncType, FunctionBody, GlobalType, MemoryType, Operator};
 
-use super::plan::{LAST, Plan};
+use super::plan::Plan;
 use super::read::{Coded, Data, Module, Unsplit, Uses, unsplit};
 
-/// The names under which a part imports what earlier parts export.
-const FROM: [&str; 3] = ["p", "q", "r"];
-
-/// The functions of the page that bring the last two parts.
-const BRINGS: [&str; 2] = ["absent", "inside"];
+/// A part imports what an earlier one exports under that part's number. Under this name it imports,
+/// also by number, the functions that wait for later parts (`web/worker.js`).
+const WAITS: &str = "wait";
 
 /// A function that earlier parts call.
 #[derive(Clone, Copy)]
@@ -46,8 +44,8 @@ struct Numbers<'w> {
     later: Option<&'w BTreeMap<u32, Later>>,
     /// The part that is written.
     part: usize,
-    /// The functions that bring later parts, by part.
-    brings: BTreeMap<usize, u32>,
+    /// The functions that wait for later parts, by part.
+    waits: BTreeMap<usize, u32>,
     /// Absent: the numbers stay.
     globals: Option<BTreeMap<u32, u32>>,
     tables: Option<BTreeMap<u32, u32>>,
@@ -91,8 +89,8 @@ impl Reencode for Numbers<'_> {
                 let table = self.table_index(0)?;
                 let mut code = function.instructions();
                 let asks = later.stands.is_none_or(|stands| stands > self.part);
-                if let Some(bring) = self.brings.get(&later.part).filter(|_| asks) {
-                    code.call(*bring);
+                if let Some(wait) = self.waits.get(&later.part).filter(|_| asks) {
+                    code.call(*wait);
                 }
                 code.i32_const(later.place.cast_signed()).call_indirect(table, later.ty);
             } else {
@@ -211,7 +209,7 @@ impl<'m, 'a> Writer<'m, 'a> {
         }
         numbers.functions.extend((0..module.imported).map(|function| (function, function)));
         let mut own = Own::new(module.imported);
-        numbers.brings = self.stand(0, 0, &mut imports, &mut own)?;
+        numbers.waits = self.stand(0, 0, &mut imports, &mut own)?;
         self.number(0, &mut numbers, &mut own);
         out.section(&imports).section(&own.functions);
 
@@ -272,7 +270,7 @@ impl<'m, 'a> Writer<'m, 'a> {
             for (k, old) in shared.iter().enumerate().filter(|(_, f)| used.contains(f)) {
                 numbers.functions.insert(*old, count);
                 let ty = EntityType::Function(module.functions[*old as usize]);
-                imports.import(FROM[from], &name('f', k), ty);
+                imports.import(&from.to_string(), &name('f', k), ty);
                 count += 1;
             }
         }
@@ -282,11 +280,11 @@ impl<'m, 'a> Writer<'m, 'a> {
             let table = module.tables.get(*old as usize).context("a table is missing")?;
             // The first part's is larger: it may be of any size.
             let ty = wasm_encoder::TableType { maximum: None, ..numbers.table_type(table.ty)? };
-            imports.import(FROM[0], &name('t', new), ty);
+            imports.import("0", &name('t', new), ty);
         }
         let memory: MemoryType =
             module.memories.clone().context("no memory")?.into_iter().next().context("none")??;
-        imports.import(FROM[0], &name('m', 0), numbers.memory_type(memory)?);
+        imports.import("0", &name('m', 0), numbers.memory_type(memory)?);
         let of_globals: Vec<GlobalType> = match &module.globals {
             Some(globals) => {
                 globals.clone().into_iter().map(|g| g.map(|g| g.ty)).collect::<Result<_, _>>()?
@@ -297,13 +295,13 @@ impl<'m, 'a> Writer<'m, 'a> {
         for (new, old) in self.shared.globals.iter().enumerate() {
             globals.insert(*old, u32::try_from(new)?);
             let ty = of_globals.get(*old as usize).context("a global is missing")?;
-            imports.import(FROM[0], &name('g', new), numbers.global_type(*ty)?);
+            imports.import("0", &name('g', new), numbers.global_type(*ty)?);
         }
         numbers.globals = Some(globals);
         numbers.tables = Some(tables);
 
         let mut own = Own::new(count);
-        numbers.brings = self.stand(part, numbers.table_index(0)?, &mut imports, &mut own)?;
+        numbers.waits = self.stand(part, numbers.table_index(0)?, &mut imports, &mut own)?;
         self.number(part, &mut numbers, &mut own);
         out.section(&imports).section(&own.functions);
         if !self.exported[part].is_empty() {
@@ -315,7 +313,7 @@ impl<'m, 'a> Writer<'m, 'a> {
         Ok(out.finish())
     }
 
-    /// Writes the functions that stand for those of the last two parts. Gives those that bring
+    /// Writes the functions that stand for those of later parts. Gives the imports that wait for
     /// these parts.
     fn stand(
         &self,
@@ -327,10 +325,10 @@ impl<'m, 'a> Writer<'m, 'a> {
         let all = self.func_types()?;
         let ty = all.iter().position(|ty| ty.params().is_empty() && ty.results().is_empty());
         let ty = u32::try_from(ty.context("the program has no function without arguments")?)?;
-        let mut brings = BTreeMap::new();
-        for (later, name) in (LAST..self.plan.parts).zip(BRINGS).filter(|(it, _)| *it > part) {
-            imports.import("a", name, EntityType::Function(ty));
-            brings.insert(later, own.next);
+        let mut waits = BTreeMap::new();
+        for later in part + 1..self.plan.parts {
+            imports.import(WAITS, &later.to_string(), EntityType::Function(ty));
+            waits.insert(later, own.next);
             own.next += 1;
         }
         let places = self.module.places.iter().copied();
@@ -339,7 +337,7 @@ impl<'m, 'a> Writer<'m, 'a> {
             let ty = self.module.functions[function as usize];
             let mut body = Function::new([]);
             let mut code = body.instructions();
-            code.call(*brings.get(&self.plan.of(function)).context("a stand-in without a part")?);
+            code.call(*waits.get(&self.plan.of(function)).context("a stand-in without a part")?);
             let parameters = all.get(ty as usize).context("a type is missing")?.params().len();
             for parameter in 0..parameters {
                 code.local_get(u32::try_from(parameter)?);
@@ -349,7 +347,7 @@ impl<'m, 'a> Writer<'m, 'a> {
             let number = own.add(ty);
             own.stand.insert(place, number);
         }
-        Ok(brings)
+        Ok(waits)
     }
 
     /// Gives a part's functions their numbers.

@@ -124,7 +124,7 @@ const OURS: &[(&str, &[&str])] = &[
             "enxame-api",
         ],
     ),
-    ("enxame-xtask", &[]),
+    ("enxame-xtask", &["enxame-locale"]),
     ("enxame-e2e", &["enxame-xtask"]),
     ("enxame-same", &["enxame-shell", "enxame-cases", "enxame-lab", "enxame-sim"]),
     ("enxame-floor", &[]),

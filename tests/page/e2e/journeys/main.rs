@@ -15,13 +15,13 @@ mod hostile;
 mod kept;
 mod keys;
 mod looked_at;
+mod never_waits;
 mod not_now;
 mod nothing_is_lost;
 mod one_file;
 mod phone;
 mod predict;
 mod quiet;
-mod second_part;
 mod settings;
 mod something_broke;
 mod time;
@@ -54,7 +54,7 @@ fn open_overlay_lesson(journey: &Journey) -> Result<&'static str> {
 fn open(journey: &Journey, rest: &str) -> Result<()> {
     journey.goto(rest)?;
     journey.wait_until("!!document.querySelector('[data-ready]')")?;
-    journey.wait_until("document.querySelector('[data-ready]').dataset.rest === 'here'")?;
+    journey.wait_until("document.querySelector('[data-ready]').dataset.simulator === 'here'")?;
     journey.wait_until("!!document.querySelector('[data-terminal-input]')")
 }
 

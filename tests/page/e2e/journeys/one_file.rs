@@ -10,7 +10,7 @@ fn one_document_from_a_disk_is_the_whole_laboratory() -> Result<()> {
     let journey = Journey::start()?;
     journey.open_one_file()?;
     journey.wait_until("!!document.querySelector('[data-ready]')")?;
-    journey.wait_until("document.querySelector('[data-ready]').dataset.rest === 'here'")?;
+    journey.wait_until("document.querySelector('[data-ready]').dataset.simulator === 'here'")?;
     let field = open_overlay_lesson(&journey)?;
     journey.type_into(field, &format!("docker node ls{ENTER}"))?;
     journey.wait_for_text("[role=log] .row:not(.wrap)", "Leader")?;

@@ -11,7 +11,7 @@ const ANOTHER: &str = "html[data-another-build]";
 fn open(journey: &Journey) -> Result<()> {
     journey.goto("")?;
     journey.wait_until("!!document.querySelector('[data-ready]')")?;
-    journey.wait_until("document.querySelector('[data-ready]').dataset.rest === 'here'")
+    journey.wait_until("document.querySelector('[data-ready]').dataset.simulator === 'here'")
 }
 
 fn at_node1(journey: &Journey) -> Result<()> {

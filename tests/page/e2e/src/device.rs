@@ -1,24 +1,94 @@
-//! A worse device or network than the test's own, as Chromium emulates them.
+//! A worse device or network than the test's own.
+//!
+//! The network is made worse in the test's server: Chromium's emulation does not reach a worker.
+
+use std::io::{self, Write};
+use std::net::TcpStream;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::thread::sleep;
+use std::time::{Duration, Instant};
 
 use anyhow::Result;
 use serde_json::json;
 
 use crate::Journey;
 
+/// Bytes that pass a slow line at once.
+const PIECE: usize = 4096;
+
+/// The line between the server and the browser, which all connections share.
+#[derive(Default)]
+pub(crate) struct Line(Mutex<Quality>);
+
+#[derive(Default)]
+struct Quality {
+    /// Answers for addresses with one of these in them are cut off.
+    blocked: Vec<String>,
+    /// Bytes a second, and the time until an answer begins.
+    slow: Option<(u32, Duration)>,
+    /// When the bytes that were given to the line will have passed.
+    free_at: Option<Instant>,
+}
+
+impl Line {
+    fn quality(&self) -> MutexGuard<'_, Quality> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Sends the answer for an address.
+    pub(crate) fn send(&self, address: &str, bytes: &[u8], mut to: &TcpStream) -> io::Result<()> {
+        if self.quality().blocked.iter().any(|piece| address.contains(piece)) {
+            return Ok(());
+        }
+        let latency = self.quality().slow.map(|(_, latency)| latency);
+        sleep(latency.unwrap_or_default());
+        for piece in bytes.chunks(PIECE) {
+            let passed = self.take_turn(piece.len());
+            sleep(passed.saturating_duration_since(Instant::now()));
+            to.write_all(piece)?;
+        }
+        Ok(())
+    }
+
+    /// When so many more bytes will have passed.
+    fn take_turn(&self, bytes: usize) -> Instant {
+        let mut quality = self.quality();
+        let Some((speed, _)) = quality.slow else { return Instant::now() };
+        // A thread that wakes a little late must not make the line slower.
+        let begin = Instant::now() - Duration::from_millis(20);
+        let begin = quality.free_at.map_or(begin, |free| free.max(begin));
+        let takes = Duration::from_secs_f64(bytes as f64 / f64::from(speed));
+        *quality.free_at.insert(begin + takes)
+    }
+}
+
 impl Journey {
-    /// Makes requests for these addresses fail. Each call replaces the list.
+    /// Makes requests fail whose address has one of these texts in it. Each call replaces the list.
+    pub fn block(&self, pieces: &[&str]) {
+        self.line.quality().blocked = pieces.iter().map(|piece| (*piece).to_owned()).collect();
+    }
+
+    /// Limits the line to so many bytes a second, with so many milliseconds before each answer.
+    /// With `None` it is as fast as it can be.
+    pub fn limit_line(&self, slow: Option<(u32, u64)>) {
+        self.line.quality().slow = slow.map(|(speed, ms)| (speed, Duration::from_millis(ms)));
+    }
+
+    /// From the next page on, the page notes in `window.longestPause` the most milliseconds for
+    /// which its thread was busy at a stretch, if that was above 50.
     ///
     /// # Errors
     /// When the browser is no Chromium.
-    pub fn block(&self, urls: &[&str]) -> Result<()> {
-        self.devtools("Network.enable", &json!({}))?;
-        // Files that an earlier visit kept would come all the same.
-        self.devtools("Network.setBypassServiceWorker", &json!({ "bypass": true }))?;
-        self.devtools("Network.setCacheDisabled", &json!({ "cacheDisabled": true }))?;
-        self.devtools("Network.setBlockedURLs", &json!({ "urls": urls })).map(drop)
+    pub fn watch_pauses(&self) -> Result<()> {
+        let source = "window.longestPause = 0; new PerformanceObserver((tasks) => { \
+            for (const task of tasks.getEntries()) \
+                window.longestPause = Math.max(window.longestPause, task.duration); \
+            }).observe({ type: 'longtask' })";
+        self.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }))
+            .map(drop)
     }
 
-    /// Makes the processor so many times slower; 1 is its own speed.
+    /// Makes the page's thread so many times slower; 1 is its own speed.
     ///
     /// # Errors
     /// When the browser is no Chromium.

@@ -3,6 +3,7 @@
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
 
@@ -13,6 +14,7 @@ use serde_json::{Value, json};
 use xtask::{folder, server};
 
 use crate::marionette;
+use crate::device::Line;
 use crate::webdriver::Session;
 
 /// How long a wait goes on before it fails. The same for every wait: how fast something comes is a
@@ -32,6 +34,7 @@ const PREFIX: &str = "/some/where/";
 pub struct Journey {
     session: Session,
     address: String,
+    pub(crate) line: Arc<Line>,
 }
 
 impl Journey {
@@ -84,8 +87,12 @@ impl Journey {
     fn begin(folder: PathBuf) -> Result<Self> {
         let listener = server::bind(8200)?;
         let address = format!("http://127.0.0.1:{}{PREFIX}", listener.local_addr()?.port());
-        thread::spawn(move || server::serve(&listener, &folder, PREFIX));
-        let journey = Self { session: Session::start()?, address };
+        let journey = Self { session: Session::start()?, address, line: Arc::default() };
+        let line = journey.line.clone();
+        thread::spawn(move || {
+            let send = move |address: &str, bytes: &[u8], to: &_| line.send(address, bytes, to);
+            server::serve_over(&listener, &folder, PREFIX, &send);
+        });
         journey.viewport(1280, 800)?;
         Ok(journey)
     }
@@ -203,9 +210,15 @@ impl Journey {
         Ok(())
     }
 
-    /// Yew leaves the rest of a slow drawing to a timer. Later timers run behind that one.
+    /// Waits for the simulator's answer, for some seconds at most, and then for the drawing. Yew
+    /// leaves the rest of a slow drawing to a timer, and later timers run behind that one.
     fn settle(&self) {
-        let timers = "return new Promise((done) => setTimeout(() => setTimeout(done)))";
+        let timers = "return (async () => { \
+            const pause = () => new Promise((done) => setTimeout(done)); \
+            const owed = '[data-unanswered] [data-simulator=here]:not(:has([data-break-off]))'; \
+            const until = performance.now() + 10000; \
+            do await pause(); while (document.querySelector(owed) && performance.now() < until); \
+            await pause(); await pause(); })()";
         // A page that is being left runs no timer, and has nothing more to draw.
         let _ = self.script(timers, &json!([]));
     }

@@ -15,23 +15,34 @@ const READY: &str = "new MutationObserver((_, watch) => { \
     window.readyAt = performance.now(); watch.disconnect(); \
     }).observe(document, { childList: true, subtree: true })";
 
-/// Runs the command that waits at the first lesson's prompt, and remembers when its answer began.
-const ANSWERED: &str = "(async () => { \
+/// Types a command as soon as there is a prompt, and remembers when it was answered.
+const ANSWERED: &str = "(async (line) => { \
     const next = () => new Promise(requestAnimationFrame); \
     const field = () => document.querySelector('#prompt'); \
-    while (!field()?.value.includes('docker node ls')) await next(); \
-    field().focus(); \
-    field().dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, \
-        cancelable: true })); \
-    const said = () => document.querySelector('[role=log]')?.textContent ?? ''; \
-    while (!said().includes('MANAGER STATUS')) await next(); \
-    window.answeredAt = performance.now(); })()";
+    const press = (key, ctrlKey) => field().dispatchEvent( \
+        new KeyboardEvent('keydown', { key, ctrlKey, bubbles: true, cancelable: true })); \
+    while (!field()) await next(); \
+    field().focus(); press('u', true); await next(); \
+    field().value = line; field().dispatchEvent(new InputEvent('input', { bubbles: true })); \
+    press('Enter'); \
+    while (!document.querySelector('[data-exit]')) await next(); \
+    window.answeredAt = performance.now(); })";
 
-/// Lines: what they are, bytes a second, milliseconds until an answer begins.
-const LINES: [(&str, u32, u32, &str); 2] = [
-    ("first answer, 1.6 Mbit/s with 150 ms", 200_000, 150, "5 s"),
-    ("first answer, 10 Mbit/s with 40 ms", 1_250_000, 40, ""),
+/// A slow mobile line: bytes a second, and milliseconds until an answer begins.
+const SLOW: (u32, u64) = (200_000, 150);
+
+/// Where somebody new arrives.
+const ARRIVALS: [&str; 6] = [
+    "",
+    "?licao=06-servico-e-convergencia",
+    "?licao=17-overlay-e-dns",
+    "?licao=24-unico-gerente",
+    "?cluster=3 managers, 2 workers",
+    "?licao=21-stack-votacao",
 ];
+
+/// What they type first.
+const FIRST_LINES: [&str; 2] = ["docker node ls", "docker service inspect --pretty web"];
 
 /// Types a command's Enter again and again; how long until its first row of output stands there.
 const ENTER_TO_TEXT: &str = "return (async () => { const took = []; \
@@ -64,9 +75,11 @@ const FRAMES: &str = "return (async () => { const took = []; const until = perfo
             port2.postMessage(0); })); } \
     return took; })()";
 
-/// Memory of the program, bytes.
-const MEMORY: &str = "return import(document.querySelector('link[rel=modulepreload]').href) \
-    .then((module) => module.default()).then((program) => program.memory.buffer.byteLength)";
+/// Memory of the page's program and of the simulator's, in bytes.
+const MEMORY: &str = "return Promise.all([ \
+    import(document.querySelector('link[rel=modulepreload]').href) \
+        .then((module) => module.default()).then((program) => program.memory.buffer.byteLength), \
+    simulator.memory()]).then(([page, worker]) => page + worker)";
 
 /// A click or a place on the timeline, until the page shows what follows.
 const UNTIL_SHOWN: &str = "return (async () => { const took = []; \
@@ -74,8 +87,9 @@ const UNTIL_SHOWN: &str = "return (async () => { const took = []; \
         if (arguments[0]) { document.querySelector(arguments[0]).click(); } else { \
             const line = document.querySelector('[data-travel]'); line.value = 100 + k * 70; \
             line.dispatchEvent(new InputEvent('input', { bubbles: true })); } \
-        const { port1, port2 } = new MessageChannel(); \
-        await new Promise((done) => { port1.onmessage = done; port2.postMessage(0); }); \
+        do { const { port1, port2 } = new MessageChannel(); \
+            await new Promise((done) => { port1.onmessage = done; port2.postMessage(0); }); \
+        } while ('unanswered' in document.documentElement.dataset); \
         took.push(performance.now() - start); \
         await new Promise((done) => setTimeout(done, 60)); } \
     return took; })()";
@@ -91,13 +105,31 @@ fn main() -> Result<()> {
 
     drop(journey);
     let packed = env::var_os("ENXAME_PACKED").map(PathBuf::from).context("no ENXAME_PACKED")?;
-    for (what, bytes, latency, budget) in LINES {
-        say(what, &first_answers(&packed, bytes, latency)?, budget);
+    println!("first answer at 1.6 Mbit/s with 150 ms, and the page's longest pause meanwhile");
+    for arrival in ARRIVALS {
+        for line in FIRST_LINES {
+            let (took, pause) = first_answers(&packed, arrival, line)?;
+            println!("  {arrival:<34} {line:<36} {:>5.0} ms, pause {pause:.0} ms", middle(&took));
+        }
     }
+    let endless = Journey::start()?;
+    endless.watch_pauses()?;
+    endless.goto("?cluster=1 machine")?;
+    endless.wait_until("document.querySelector('[data-offline] [data-simulator=here]')")?;
+    endless.script("window.longestPause = 0", &json!([]))?;
+    run(&endless, "while true; do :; done")?;
+    let waited =
+        "return new Promise((done) => setTimeout(() => done([window.longestPause]), 5000))";
+    say(
+        "longest pause in a loop without an end",
+        &figures(&endless, waited, &json!([]))?,
+        "200 ms",
+    );
+    drop(endless);
 
     let journey = Journey::start()?;
     journey.goto("?cluster=3 managers, 6 workers")?;
-    journey.wait_until("document.querySelector('[data-ready]')?.dataset.rest === 'here'")?;
+    journey.wait_until("document.querySelector('[data-ready]')?.dataset.simulator === 'here'")?;
     journey.wait_until("document.querySelectorAll('[role=tab][data-machine]').length === 9")?;
     run(&journey, "docker service create -d --name web --replicas 100 -p 80:80 nginx")?;
     press(&journey, "×100")?;
@@ -147,24 +179,23 @@ fn ready(journey: &Journey) -> Result<Vec<f64>> {
     Ok(took)
 }
 
-/// How long somebody new waits for the first answer, over a line. Five times.
-fn first_answers(page: &Path, bytes: u32, latency: u32) -> Result<Vec<f64>> {
-    let line = json!({
-        "offline": false, "latency": latency, "downloadThroughput": bytes,
-        "uploadThroughput": bytes / 2,
-    });
-    let mut took = Vec::new();
-    for _ in 0..5 {
+/// How long somebody new waits for the first answer over a slow line, three times, and the longest
+/// pause of the page in those visits.
+fn first_answers(page: &Path, arrival: &str, line: &str) -> Result<(Vec<f64>, f64)> {
+    let (mut took, mut pause) = (Vec::new(), 0.0_f64);
+    for _ in 0..3 {
         let journey = Journey::start_on(page)?;
-        journey
-            .devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": ANSWERED }))?;
-        journey.devtools("Network.enable", &json!({}))?;
-        journey.devtools("Network.emulateNetworkConditions", &line)?;
-        journey.goto("")?;
+        let source = json!({ "source": format!("{ANSWERED}({})", json!(line)) });
+        journey.devtools("Page.addScriptToEvaluateOnNewDocument", &source)?;
+        journey.watch_pauses()?;
+        journey.limit_line(Some(SLOW));
+        journey.goto(arrival)?;
         journey.wait_until("window.answeredAt > 0")?;
-        took.extend(journey.script("return window.answeredAt", &json!([]))?.as_f64());
+        let found = figures(&journey, "return [answeredAt, longestPause]", &json!([]))?;
+        took.push(found[0]);
+        pause = pause.max(found[1]);
     }
-    Ok(took)
+    Ok((took, pause))
 }
 
 fn run(journey: &Journey, line: &str) -> Result<()> {

@@ -17,7 +17,7 @@ fn main() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(1280, 700)?;
     journey.goto("?cluster=3 managers, 2 workers")?;
-    journey.wait_until("document.querySelector('[data-ready]')?.dataset.rest === 'here'")?;
+    journey.wait_until("document.querySelector('[data-ready]')?.dataset.simulator === 'here'")?;
     let mut film = Film::default();
     let mut shoot = |ms: u16| film.add(&journey.picture()?, ms);
 

@@ -52,7 +52,7 @@ fn main() -> Result<()> {
     let still = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
     journey.devtools("Emulation.setEmulatedMedia", &still)?;
     journey.goto("")?;
-    journey.wait_until("document.querySelector('[data-ready]')?.dataset.rest === 'here'")?;
+    journey.wait_until("document.querySelector('[data-ready]')?.dataset.simulator === 'here'")?;
     journey.click("[data-lesson-menu]")?;
     let all = "return [...document.querySelectorAll('.menu [data-open-lesson]')]\
         .map((item) => item.dataset.openLesson)";
@@ -77,7 +77,7 @@ fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<u
     journey.goto(&format!("?licao={file}"))?;
     let open = format!("document.querySelector('[data-pane=lesson]')?.dataset.lesson === '{file}'");
     journey.wait_until(&open)?;
-    journey.wait_until("document.querySelector('[data-ready]').dataset.rest === 'here'")?;
+    journey.wait_until("document.querySelector('[data-ready]').dataset.simulator === 'here'")?;
     journey.wait_until("!!document.querySelector('[data-terminal-input]')")?;
     let count = "return document.querySelectorAll('[data-step]').length";
     let count = journey.script(count, &json!([]))?.as_u64().context("no steps")?;

@@ -1,9 +1,10 @@
 //! What the page is told after each frame: terminals, lesson, decisions, only if they changed.
 
 use super::Runner;
-use crate::action::Action;
-use crate::state::{Because, Flights, Frame, Picked, Texts};
+use crate::state::{Because, Flights, Frame, Picked};
+use crate::wire::News;
 use api::Timestamp;
+use locale::Tongue;
 use share::Rc;
 use shell::TerminalView;
 
@@ -12,11 +13,7 @@ const WHY: usize = 40;
 
 impl Runner {
     /// The new frame, if anything one can see has changed.
-    pub(super) fn publish(&mut self) -> Option<Action> {
-        if self.opening.is_some() {
-            // What the page shows stays until there is more.
-            return None;
-        }
+    pub(super) fn publish(&mut self) -> Option<News> {
         let old = &self.shown;
         let view = self.desk.view();
         let view = if view.revision == old.view.revision && !old.terminals.is_empty() {
@@ -62,6 +59,8 @@ impl Runner {
             ended: self.ended.take(),
             why,
             view,
+            preview: false,
+            wait: crate::state::Wait::Nothing,
         };
         self.lesson_changed = false;
         self.ways_changed = false;
@@ -82,7 +81,7 @@ impl Runner {
             return None;
         }
         self.shown = frame.clone();
-        Some(Action::Frame(Box::new(frame)))
+        Some(News::Frame(Box::new(frame)))
     }
 
     /// The terminals, shared with the last frame where they are as they were.
@@ -130,7 +129,11 @@ impl Runner {
             about.then(|| Because {
                 at,
                 places: line.what.source() == "scheduler",
-                text: Texts(vec![lesson::why(&line.what, self.desk.view()), english]),
+                text: if Tongue::reader() == Tongue::default() {
+                    lesson::why(&line.what, self.desk.view())
+                } else {
+                    english
+                },
             })
         };
         lines.map(|(at, line)| (Timestamp(at.0), line)).filter_map(because).take(WHY).collect()

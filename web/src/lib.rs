@@ -1,7 +1,8 @@
 //! SCREEN: the page. The only crate that knows a browser.
 //!
-//! Elm-shaped: [`action::reduce`] is pure, [`effect`] alone owns the desk, the storage, the
-//! clock and the focus. Components draw the state and send actions.
+//! It makes two programs. The page is Elm-shaped: `action::reduce` is pure, `effect` alone touches
+//! the storage and the focus, and components draw the state and send actions. The [`simulator`]
+//! owns the desk, in a worker. `wire` has all that the two say to each other.
 //!
 //! **Invariant:** nothing that a lesson, a program or a container says becomes markup.
 
@@ -23,12 +24,16 @@ mod pointed;
 mod progress;
 #[cfg(test)]
 mod scene;
+pub mod simulator;
 mod state;
 mod stations;
 mod text;
+mod wire;
 
-fn main() {
+/// Draws the page.
+pub fn draw() {
     platform::crash::watch();
+    locale::fetch_with(platform::texts::file);
     let root = gloo::utils::document().get_element_by_id("app");
     if let Some(root) = root {
         root.set_text_content(None);

@@ -3,8 +3,8 @@
 //! A lab's history is its acts. Points along it are whole desks, so that an instant is reached by
 //! playing only what lies between it and the point before.
 
-use super::Runner;
-use crate::action::Action;
+use super::{Runner, host};
+use crate::wire::{Keep, News};
 use api::Timestamp;
 use lesson::Player;
 use lesson::work::{Act, Deed};
@@ -80,11 +80,6 @@ impl Runner {
 
     pub(super) const fn can_redo(&self) -> bool {
         self.past.present.is_none() && !self.past.redo.is_empty()
-    }
-
-    /// All acts up to the present, whatever instant is shown.
-    pub(super) fn all_acts(&self) -> &[Act] {
-        self.past.present.as_ref().map_or(&self.acts, |way| &way.acts)
     }
 
     fn here(&self) -> Kept {
@@ -173,7 +168,7 @@ impl Runner {
         let marked = marks.get(self.marks.len()).map(|mark| &mark.label);
         let undone = typed.filter(|line| !line.is_empty()).or(marked.filter(|_| typed.is_some()));
         self.undone = (self.acts.len() < acts).then(|| undone.cloned().unwrap_or_default());
-        self.out.extend(terminal.map(Action::Terminal));
+        self.out.extend(terminal.map(News::Terminal));
     }
 
     /// Takes back the last commands, so many of them.
@@ -278,8 +273,18 @@ impl Runner {
         self.catch_up();
     }
 
+    /// Lives through the lab's whole history once more, and is then where it was.
+    pub(super) fn live_again(&mut self) {
+        let way = self.whole();
+        let Some(first) = way.points.first() else { return };
+        self.back_to(first, &way);
+        way.acts.iter().for_each(|act| self.again(act.clone()));
+        self.pass(way.end().0);
+        self.settle(way);
+    }
+
     /// A terminal's size belongs to the present.
-    pub(super) fn later_size(&mut self, input: DeskInput) {
+    pub(super) fn put_off_size(&mut self, input: DeskInput) {
         self.past.sizes.push(input);
     }
 
@@ -342,8 +347,9 @@ impl Runner {
         self.shown.view = Rc::default();
     }
 
-    fn rewritten(&mut self) {
-        self.journal.rewrite(&self.acts);
+    /// Has the page keep these acts and no others.
+    pub(super) fn rewritten(&mut self) {
+        host::tell(News::Keep(Keep::Acts(self.acts.clone())));
         self.keep_clock();
     }
 }

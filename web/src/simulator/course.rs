@@ -2,7 +2,7 @@
 //! the one before it has ended, because it may name what that one creates.
 
 use super::Runner;
-use crate::action::Action;
+use crate::wire::News;
 use author::{Quoted, Translator, Typed, opens_shell};
 use lesson::work::Deed;
 use shell::DeskInput;
@@ -51,7 +51,7 @@ impl Runner {
                 let input = DeskInput::Line { machine: machine.clone(), line: line.to_owned() };
                 self.act(Deed::Input(input));
             }
-            self.out.push(Action::Terminal(machine.clone()));
+            self.out.push(News::Terminal(machine.clone()));
             course.terminal = machine;
         }
         self.course = Some(course);

@@ -1,11 +1,10 @@
-//! Files that a person handed in: read, put on a machine, or counted as a class.
+//! Files that a person handed in: put on a machine, or counted as a class.
 
-use super::Runner;
-use crate::action::Action;
-use crate::files::{FOR_MACHINE, Files, Read, Told, refused, sort_out};
+use super::{Runner, host};
+use crate::files::{FOR_MACHINE, Read, Told, refused};
 use crate::lessons;
-use crate::platform::{self, dom};
 use crate::state::{Counted, Notice};
+use crate::wire::News;
 use author::class::{Class, has_ending};
 use gloo::timers::future::TimeoutFuture;
 use lesson::work::Deed;
@@ -14,9 +13,8 @@ use shell::DeskInput;
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use wasm_bindgen_futures::spawn_local;
-use yew::Callback;
 
-/// Real milliseconds of counting after which the page may answer.
+/// Real milliseconds of counting after which the simulator takes other orders.
 const PIECE_MS: f64 = 40.0;
 
 /// The files of the class that is shown.
@@ -27,37 +25,24 @@ pub(super) struct Folder {
     outdated: Rc<Cell<bool>>,
 }
 
-const fn tell(told: Told) -> Action {
-    Action::Notice(Notice::Files(told))
+const fn tell(told: Told) -> News {
+    News::Notice(Notice::Files(told))
 }
 
 impl Runner {
-    pub(super) fn take_files(&mut self, files: Files) {
-        let dispatch = self.dispatch.clone();
-        match files {
-            Files::Handed(aim, handed) => spawn_local(async move {
-                match platform::files::read(handed).await {
-                    Some(files) if files.is_empty() => dispatch.emit(tell(Told::Empty)),
-                    Some(files) => sort_out(aim, files).into_iter().for_each(|a| dispatch.emit(a)),
-                    None => dispatch.emit(tell(Told::TooMany)),
-                }
-            }),
-            Files::Put(machine, files) => self.put_files(&machine, files),
-            Files::Count { files, new_class } => {
-                if new_class {
-                    self.folder.files.clear();
-                } else if files.is_empty() {
-                    self.out.push(tell(Told::Nothing));
-                }
-                self.folder.add(files);
-                std::mem::take(&mut self.folder.outdated).set(true);
-                let Folder { files, outdated } = &self.folder;
-                spawn_local(count(files.clone(), outdated.clone(), dispatch));
-            }
+    /// Counts works, with the class so far or as a new one.
+    pub(super) fn count(&mut self, files: Vec<Read>, new_class: bool) {
+        if new_class {
+            self.folder.files.clear();
+        } else if files.is_empty() {
+            self.out.push(tell(Told::Nothing));
         }
+        self.folder.add(files);
+        std::mem::take(&mut self.folder.outdated).set(true);
+        spawn_local(count(self.folder.files.clone(), self.folder.outdated.clone()));
     }
 
-    fn put_files(&mut self, machine: &str, files: Vec<Read>) {
+    pub(super) fn put_files(&mut self, machine: &str, files: Vec<Read>) {
         if files.iter().map(Read::size).sum::<usize>() > FOR_MACHINE {
             let largest = files.into_iter().max_by_key(Read::size).map(|file| file.path);
             return self.out.push(tell(Told::TooLarge(largest.unwrap_or_default())));
@@ -65,7 +50,7 @@ impl Runner {
         let dir = self.desk.directory(machine).unwrap_or("/root").trim_end_matches('/').to_owned();
         let mut there = Vec::new();
         for Read { path, bytes } in files {
-            let bytes = bytes.map_err(|why| self.out.push(refused(&path, why)));
+            let bytes = bytes.map_err(|why| self.out.push(News::Notice(refused(&path, &why))));
             let Ok(bytes) = bytes else { continue };
             // A folder is named once, without its files.
             let top = [&dir, "/", path.split_inclusive('/').next().unwrap_or_default()].concat();
@@ -106,35 +91,35 @@ impl Folder {
     }
 }
 
-async fn count(files: Vec<Read>, outdated: Rc<Cell<bool>>, dispatch: Callback<Action>) {
+async fn count(files: Vec<Read>, outdated: Rc<Cell<bool>>) {
     let show = |counted| {
         if !outdated.get() {
-            dispatch.emit(Action::Counted(counted));
+            host::tell(News::Counted(counted));
         }
     };
     show(Counted::Running(0, files.len()));
     let mut class = Class::default();
     for Read { path, bytes } in files {
-        class.add(&path, bytes.as_deref().map_err(|why| *why));
+        class.add(&path, bytes.as_deref().map_err(String::as_str));
         TimeoutFuture::new(0).await;
     }
     let mut texts = BTreeMap::new();
     for file in class.lessons().filter(|file| lessons::known(file)) {
         if let Err(reason) = lessons::fetch_editions(file, &mut texts).await {
-            dispatch.emit(Action::Notice(Notice::LessonFetch { file: file.into(), reason }));
+            host::tell(News::Notice(Notice::LessonFetch { file: file.into(), reason }));
         }
     }
     let course = |file: &str| texts.get(file).cloned();
     // Pauses do not count against a work: a hidden tab makes them long.
     let mut spent = 0;
     while !outdated.get() {
-        let start = dom::milliseconds();
-        while dom::milliseconds() - start < PIECE_MS {
+        let start = host::milliseconds();
+        while host::milliseconds() - start < PIECE_MS {
             if !class.step(&course, spent) {
                 return show(Counted::Done(Rc::new(class.report())));
             }
         }
-        spent += (dom::milliseconds() - start) as u64;
+        spent += (host::milliseconds() - start) as u64;
         let (done, all) = class.progress();
         show(Counted::Running(done, all));
         TimeoutFuture::new(0).await;

@@ -1,14 +1,14 @@
 //! The page's own part in a lesson: the step that the learner reads, the time that a line still
 //! needs, the meaning of errors. None of it is kept with a work.
 
-use super::{Runner, front};
-use crate::action::Action;
+use super::{Runner, host};
 use crate::lessons;
-use crate::platform::dom;
-use crate::state::{LessonShown, Meaning, Texts};
+use crate::state::{LessonShown, Meaning};
+use crate::wire::News;
 use lesson::coaching::waiting::hang;
 use lesson::format::markdown::blocks;
 use lesson::{Forecast, Message, MessageFrom, Player};
+use locale::Tongue;
 use share::Rc;
 use shell::{Finished, FinishedLine};
 
@@ -19,6 +19,21 @@ impl Runner {
     /// The step that the player judges.
     pub(super) fn current(&self) -> usize {
         self.player.as_ref().map_or(0, Player::current)
+    }
+
+    /// The number of steps passed.
+    pub(super) fn passed(&self) -> u32 {
+        u32::try_from(self.current()).unwrap_or(0)
+    }
+
+    /// The reader has chosen a language. Only the lab of each error's instant can explain that
+    /// error anew.
+    pub(super) fn speak(&mut self, language: Tongue) {
+        language.choose();
+        self.shown.why = Rc::default();
+        if !self.meanings.is_empty() {
+            self.live_again();
+        }
     }
 
     /// "Continuar": the learner leaves a finished step.
@@ -33,7 +48,7 @@ impl Runner {
         self.lesson_changed = true;
         let machine = self.lesson().and_then(|lesson| lesson.machine.clone());
         let machine = machine.filter(|machine| self.desk.terminal(machine).is_some());
-        self.out.extend(machine.map(Action::Terminal));
+        self.out.extend(machine.map(News::Terminal));
     }
 
     /// The lab has another future than the one that was looked at.
@@ -49,13 +64,13 @@ impl Runner {
             return;
         }
         let forecast = self.forecast.get_or_insert_with(|| Forecast::new(&self.desk, player));
-        let (start, before) = (dom::milliseconds(), forecast.met().last().copied());
-        while forecast.look_on() && dom::milliseconds() - start < FORECAST_MS {}
+        let (start, before) = (host::milliseconds(), forecast.met().last().copied());
+        while forecast.look_on() && host::milliseconds() - start < FORECAST_MS {}
         self.lesson_changed |= forecast.met().last().copied() != before;
     }
 
     /// Remembers what the error of a line means, if it is a known one.
-    pub(super) fn explain(&mut self, line: &FinishedLine, ended: &[Finished]) -> Option<Texts> {
+    pub(super) fn explain(&mut self, line: &FinishedLine, ended: &[Finished]) -> Option<String> {
         let block = self.desk.terminal(&line.terminal)?.blocks.last()?.id;
         // After an undo another line is that block.
         let other = |m: &Meaning| (&m.terminal, m.block) != (&line.terminal, block);
@@ -63,8 +78,9 @@ impl Runner {
             Rc::make_mut(&mut self.meanings).retain(other);
         }
         let last = ended.iter().rfind(|command| command.terminal == line.terminal);
-        let text =
-            Texts::of(&|tongue| lesson::coaching::common::of_line(&self.desk, line, last, tongue))?;
+        let meaning = |tongue| lesson::coaching::common::of_line(&self.desk, line, last, tongue);
+        let text = meaning(Tongue::reader())?;
+        self.meant = self.player.as_ref().and_then(|it| meaning(Tongue::of(&it.lesson().lang)));
         let (terminal, line) = (line.terminal.clone(), line.line.clone());
         Rc::make_mut(&mut self.meanings).push(Meaning {
             terminal,
@@ -76,17 +92,17 @@ impl Runner {
     }
 
     /// Why a command hangs, where no open step tells it.
-    pub(super) fn hang(&self) -> Option<Texts> {
+    pub(super) fn hang(&self) -> Option<String> {
         if self.player.as_ref().is_some_and(|player| player.current() <= self.page) {
             return None;
         }
         let mut machines = self.desk.view().machines.iter();
-        machines.find_map(|machine| Texts::of(&|tongue| hang(&self.desk, &machine.name, tongue)))
+        machines.find_map(|machine| hang(&self.desk, &machine.name, Tongue::reader()))
     }
 
     /// Whether a message stands below its command already.
     fn is_in_terminal(&self, message: &Message) -> bool {
-        self.meanings.last().is_some_and(|Meaning { text, .. }| text.0.contains(&message.text))
+        self.meant.as_ref() == Some(&message.text)
     }
 
     pub(super) fn lesson(&self) -> Option<Rc<LessonShown>> {
@@ -103,13 +119,13 @@ impl Runner {
         Some(Rc::new(LessonShown {
             file: self.file.clone(),
             next: lessons::after(&self.file),
-            foreign: self.slot != self.file,
+            foreign: self.foreign,
             lang: player.lesson().lang.clone(),
             page,
             message: message.map(|message| blocks(&message.text)).unwrap_or_default(),
             due: forecast.map(|forecast| forecast.met().to_vec()).unwrap_or_default(),
             showing: self.show.is_some(),
-            machine: step.and_then(|step| front::about(step, &solution)),
+            machine: step.and_then(|step| lessons::about(step, &solution)),
             solution,
             view,
         }))

@@ -1,8 +1,8 @@
 //! "Mostre-me": a step's first solution, typed before the learner's eyes. What it does are acts
 //! like the learner's own, kept and undone with them; whoever does something meanwhile takes over.
 
-use super::{Order, Runner};
-use crate::action::Action;
+use super::Runner;
+use crate::wire::{News, Order};
 use api::Timestamp;
 use lesson::player::script::{Next, Script};
 use lesson::work::Deed;
@@ -66,7 +66,7 @@ impl Runner {
             }
             match show.script.next(&self.desk, self.player.as_ref()) {
                 Next::Input(DeskInput::Line { machine, line }) if !line.contains('\n') => {
-                    self.out.push(Action::Terminal(machine.clone()));
+                    self.out.push(News::Terminal(machine.clone()));
                     let due = Timestamp(self.desk.now().0 + READ_US);
                     show.enter = Some((machine.clone(), due));
                     self.act(Deed::Input(DeskInput::Insert { machine, text: line }));
@@ -99,5 +99,5 @@ pub(super) fn takes_over(order: &Order) -> bool {
             | Order::Travel(_)
             | Order::Choose(_)
     );
-    own && !size || super::opens_another(order)
+    own && !size
 }

@@ -1,13 +1,13 @@
-//! Playing a lab again from what was kept of it or came from elsewhere, a piece for each picture:
-//! however long that takes, the page answers.
+//! Starts a lab, and plays the work that was done in it, a piece for each picture: however long
+//! that takes, the page shows how far it is and can stop it.
 
-use super::{Order, Runner};
-use crate::action::Action;
-use crate::platform::dom;
+use super::{Runner, host};
 use crate::state::Notice;
+use crate::wire::{Keep, News, Order};
 use api::Timestamp;
-use lesson::Work;
 use lesson::work::{self, Act, Again, Deed, Turn};
+use lesson::{Lesson, Player, Work};
+use share::Rc;
 use shell::DeskInput;
 
 /// The first piece may take longer: most labs are whole after it, and nothing flickers.
@@ -43,8 +43,34 @@ fn typed_at(act: &Act) -> Option<&str> {
 }
 
 impl Runner {
-    /// Plays what was done in the lab that just began.
-    pub(super) fn replay(&mut self, work: &Work) {
+    /// Starts another lab. The page has read its lesson already, and found no error.
+    pub(super) fn start(&mut self, work: &Work, foreign: bool) {
+        host::tell(News::Begun);
+        let (file, head) = (work.lesson.clone(), work.head.clone());
+        let (proofs, folder) = (self.proofs.clone(), std::mem::take(&mut self.folder));
+        *self = Self { file, foreign, head, proofs, folder, ..Self::new() };
+        let lesson = self.plan();
+        let (desk, endless) = work.prepare(&lesson);
+        self.desk = desk;
+        if let Some(place) = endless {
+            let (file, text) = (self.file.clone(), self.head.text.clone().unwrap_or_default());
+            let findings = vec![author::proof::endless_setup(&file, place)];
+            self.out.push(News::Notice(Notice::LessonErrors { file, text, findings }));
+        }
+        self.player = self.head.text.is_some().then(|| Player::new(Rc::new(lesson)));
+        self.observe();
+        self.out.retain(|news| !matches!(news, News::Replies(_)));
+        self.replay(work);
+    }
+
+    /// The lesson of the open lab. That of a free lab has only machines.
+    pub(super) fn plan(&self) -> Lesson {
+        let (managers, machines) = self.head.free.unwrap_or((0, 1));
+        let free = || Lesson::free(managers, machines);
+        self.head.text.as_ref().map_or_else(free, |text| Lesson::read(&self.file, text).0)
+    }
+
+    fn replay(&mut self, work: &Work) {
         if let Some(player) = &mut self.player {
             player.observe(&self.desk, &[]);
         }
@@ -58,7 +84,7 @@ impl Runner {
 
     /// Plays on for so many real milliseconds.
     pub(super) fn play_on(&mut self, ms: f64) {
-        let start = dom::milliseconds();
+        let start = host::milliseconds();
         self.replaying = true;
         let mut turns = 0_u32;
         while let Some(play) = &mut self.play {
@@ -75,7 +101,7 @@ impl Runner {
                 self.page = self.current();
             }
             turns += 1;
-            if turns.is_multiple_of(TURNS) && dom::milliseconds() - start > ms {
+            if turns.is_multiple_of(TURNS) && host::milliseconds() - start > ms {
                 self.worked(ms);
                 break;
             }
@@ -88,10 +114,10 @@ impl Runner {
         self.ended = None;
         if again.is_retold() {
             // These acts hold today's names: the next replay starts from them.
-            self.journal.rewrite(&self.acts);
+            self.rewritten();
         }
         if seen != 0 && seen != work::seen(&self.desk) {
-            self.out.push(Action::Notice(Notice::OtherEnd));
+            self.out.push(News::Notice(Notice::OtherEnd));
         }
         let waiting: Vec<Order> = std::mem::take(&mut self.waiting);
         let size = |order: &Order| matches!(order, Order::Input(DeskInput::Resize { .. }));
@@ -102,7 +128,7 @@ impl Runner {
         if let Some(machine) = machine
             && waiting.iter().all(size)
         {
-            self.out.push(Action::Terminal(machine));
+            self.out.push(News::Terminal(machine));
         }
         self.replaying = false;
         waiting.into_iter().for_each(|order| self.carry_out(order));
@@ -110,19 +136,12 @@ impl Runner {
 
     /// The lab goes on from here. All of the work is kept beside it.
     pub(super) fn stop_here(&mut self) {
-        let Some(Play { again, .. }) = self.play.take() else { return };
-        let acts = self.acts.iter().cloned().chain(again.rest()).collect();
-        self.put_beside(&Work::new(&self.file, self.head.clone(), acts, again.end(), 0));
-        self.journal.rewrite(&self.acts);
-        self.keep_clock();
+        if self.play.take().is_none() {
+            return;
+        }
+        host::tell(News::Keep(Keep::Beside));
+        self.rewritten();
         let waiting: Vec<Order> = std::mem::take(&mut self.waiting);
         waiting.into_iter().for_each(|order| self.carry_out(order));
-    }
-
-    /// Another lab is wanted.
-    pub(super) fn stop_playing(&mut self) {
-        self.play = None;
-        self.waiting.clear();
-        self.starting = None;
     }
 }

@@ -1,38 +1,26 @@
 //! What a lesson that is written in the page needs from the lab: a text to begin with, and proofs.
 
-use super::Runner;
-use crate::action::Action;
-use crate::draft::{Origin, Proof, Write};
+use super::{Runner, host};
+use crate::draft::{Origin, Proof};
 use crate::lessons;
-use crate::platform::storage;
 use crate::state::Notice;
+use crate::wire::News;
 use author::advice;
 use author::proof::Prover;
 use gloo::timers::future::TimeoutFuture;
-use lesson::Lesson;
 use share::Rc;
 use std::cell::Cell;
-use yew::AttrValue;
-
-/// Where the text is kept: its file, a line end, the text.
-const KEPT: &str = "draft";
 
 impl Runner {
     /// Brings a text to write on.
     pub(super) fn draft(&mut self, origin: Origin) {
-        let last = || {
-            let kept = storage::setting(KEPT)?;
-            kept.split_once('\n').map(|(file, text)| (file.to_owned(), text.to_owned()))
-        };
         let found = match origin {
-            Origin::Last => {
-                last().or_else(|| self.own_lesson().filter(|_| !lessons::known(&self.file)))
-            }
+            Origin::Last => self.own_lesson().filter(|_| !lessons::known(&self.file)),
             Origin::Lesson => self.own_lesson(),
             Origin::Work => match self.recorded() {
                 Ok(found) => Some(found),
                 Err(reason) => {
-                    self.out.push(Action::Notice(Notice::Plain(reason)));
+                    self.out.push(News::Notice(Notice::Plain(reason)));
                     return;
                 }
             },
@@ -42,56 +30,46 @@ impl Runner {
             let text = author::skeleton("minha-licao", "Minha lição");
             ("minha-licao.md".to_owned(), text)
         });
-        self.out.push(Action::Write(Write::Text(file, text.into())));
+        self.out.push(News::Draft(file, text));
     }
 
     /// The lesson that is open, under a name of its own: ours stay what they are.
     fn own_lesson(&self) -> Option<(String, String)> {
-        let text = self.text.as_deref()?.to_owned();
+        let text = self.head.text.clone()?;
         let own = if lessons::known(&self.file) { "minha-" } else { "" };
         Some(([own, &self.file].concat(), text))
     }
 
     /// A lesson made of what was done here.
     fn recorded(&self) -> Result<(String, String), String> {
-        let work = self.work();
-        let lesson = match &self.player {
-            Some(player) => player.lesson().clone(),
-            None => {
-                let (managers, machines) = self.head.free.unwrap_or((0, 1));
-                Lesson::free(managers, machines)
-            }
-        };
-        let made = author::record(&work, &lesson, "Gravada no laboratório");
+        let made = author::record(&self.work(), &self.plan(), "Gravada no laboratório");
         made.map(|made| ("gravada.md".to_owned(), made.text)).map_err(|error| error.to_string())
     }
 
-    /// Keeps the text and says what reading it finds.
-    pub(super) fn look(&mut self, file: &str, text: AttrValue) {
+    /// Says what reading a text finds.
+    pub(super) fn look(&mut self, file: &str, text: String) {
         self.stop_proving();
-        let kept = storage::set_setting(KEPT, &[file, "\n", &text].concat());
         let (_, findings) = advice::review(file, &text, &|_| true);
-        self.out.push(Action::Write(Write::Found(text, Rc::new(findings), kept)));
+        self.out.push(News::Found(text, findings));
     }
 
-    /// Plays the lesson's solutions and wrong ways, a step at a time: the page answers meanwhile.
-    pub(super) fn prove(&mut self, file: &str, text: AttrValue) {
+    /// Plays the lesson's solutions and wrong ways, a step at a time: the lab goes on meanwhile.
+    pub(super) fn prove(&mut self, file: &str, text: String) {
         let (lesson, findings) = advice::review(file, &text, &|_| true);
         if !advice::is_playable(&findings) {
-            self.out.push(Action::Write(Write::Found(text, Rc::new(findings), true)));
+            self.out.push(News::Found(text, findings));
             return;
         }
         let steps = lesson.steps.len();
         let mut prover = Prover::new(file, &lesson);
         let turns = self.stop_proving();
-        let (turn, dispatch) = (turns.get(), self.dispatch.clone());
+        let turn = turns.get();
         wasm_bindgen_futures::spawn_local(async move {
-            let all = |prover: &Prover| Rc::new(advice::with_proof(&findings, prover.found()));
+            let all = |prover: &Prover| advice::with_proof(&findings, prover.found());
             for step in 1.. {
                 let proof = Proof::Running(steps.min(step), steps);
-                dispatch.emit(Action::Write(Write::Proof(proof, all(&prover))));
-                // the picture that says so comes first
-                TimeoutFuture::new(20).await;
+                host::tell(News::Proof(proof, all(&prover)));
+                TimeoutFuture::new(0).await;
                 if turns.get() != turn {
                     return;
                 }
@@ -99,16 +77,15 @@ impl Runner {
                     break;
                 }
             }
-            dispatch.emit(Action::Write(Write::Proof(Proof::Done, all(&prover))));
+            host::tell(News::Proof(Proof::Done, all(&prover)));
         });
     }
 
     /// A page of a course becomes a lesson, a piece at a time, and opens then.
-    pub(super) fn import(&mut self, name: &str, text: &str) {
-        self.open_something();
-        let mut importer = author::Importer::new(name, text, None);
+    pub(super) fn import(&mut self, name: String, text: &str) {
+        let mut importer = author::Importer::new(&name, text, None);
         let turns = self.stop_proving();
-        let (turn, name, dispatch) = (turns.get(), name.to_owned(), self.dispatch.clone());
+        let turn = turns.get();
         wasm_bindgen_futures::spawn_local(async move {
             while importer.step() {
                 TimeoutFuture::new(0).await;
@@ -118,11 +95,11 @@ impl Runner {
             }
             let made = importer.finish();
             if made.steps == 0 {
-                dispatch.emit(Action::Notice(Notice::NoSteps { file: name, left: made.left }));
+                host::tell(News::Notice(Notice::NoSteps { file: name, left: made.left }));
                 return;
             }
-            dispatch.emit(Action::Dropped { name: name.clone(), text: made.text });
-            dispatch.emit(Action::Notice(Notice::Imported { file: name, left: made.left }));
+            host::tell(News::Imported(name.clone(), made.text));
+            host::tell(News::Notice(Notice::Imported { file: name, left: made.left }));
         });
     }
 

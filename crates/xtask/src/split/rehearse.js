@@ -1,0 +1,27 @@
+// Plays the course's openings in a simulator that notes each function as it runs, and prints the
+// numbers of those functions, a list for each opening. `node rehearse.cjs PAGE FUNCTIONS`
+const { existsSync, readFileSync } = require("node:fs");
+const { join } = require("node:path");
+
+const [page, functions] = process.argv.slice(2);
+const program = new WebAssembly.Module(readFileSync(join(__dirname, "noting.wasm")));
+const bindings = readFileSync(join(__dirname, "bindings.js"), "utf8");
+
+// The clock is no real one, so that the same source gives the same parts on every machine.
+let clock = 0;
+globalThis.host = {
+  post() {},
+  now: () => (clock += 0.25),
+  file: (path) => existsSync(join(page, path)) ? readFileSync(join(page, path), "utf8") : undefined,
+};
+
+const openings = [];
+for (;;) {
+  // Each opening gets a program of its own: what is done once only must be noted for each.
+  const simulator = new Function(bindings + "\nreturn wasm_bindgen;")();
+  const { memory } = simulator.initSync({ module: program });
+  if (!simulator.rehearse(openings.length)) break;
+  const notes = new Uint8Array(memory.buffer, 0, Number(functions));
+  openings.push([...notes.keys()].filter((number) => notes[number]));
+}
+console.log(JSON.stringify(openings));

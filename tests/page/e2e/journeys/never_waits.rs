@@ -1,0 +1,220 @@
+//! The page never waits for the simulator. One can type while that is on its way or computes, and
+//! nothing is lost, also when a part does not come at first. When not even the page comes, a
+//! sentence says so.
+
+use crate::{open, run, see};
+use anyhow::{Context, Result, ensure};
+use e2e::Journey;
+use e2e::key::{CONTROL, ENTER, LEFT};
+use serde_json::json;
+use std::{env, fs, process};
+
+const FIELD: &str = "[data-terminal-input=node1]";
+const ROWS: &str = "[role=log] .row:not(.wrap)";
+
+/// In the addresses of the simulator's first part, and of the one behind it.
+const FIRST: &str = "/simulator.0-";
+const SECOND: &str = "/simulator.1-";
+
+/// No opening of the course runs this, so it needs a later part.
+const RARE: &str = "echo '[6,7]' | jq -c 'map(. * 11)'";
+
+/// Opens the page, which was built in parts, at the terminal of node1.
+fn open_node1(journey: &Journey) -> Result<()> {
+    journey.goto("")?;
+    see(journey, "[data-ready]")?;
+    ensure!(journey.has(".part + .part")?, "this page's simulator is not in parts");
+    journey.click("[role=tab][data-machine=node1]")?;
+    see(journey, "[data-terminal=node1]")
+}
+
+fn field_holds(journey: &Journey, text: &str) -> Result<()> {
+    journey.wait_until(&format!("document.querySelector('{FIELD}').value === '{text}'"))
+}
+
+/// Typing and the menus work.
+fn still_answers(journey: &Journey) -> Result<()> {
+    journey.type_into(FIELD, &format!("echo um doiss{LEFT}{LEFT}"))?;
+    journey.chord(&[CONTROL, 'k'])?;
+    field_holds(journey, "echo um doi")?;
+    journey.click("[data-lesson-menu]")?;
+    see(journey, "[data-free-lab]")?;
+    journey.click("[data-lesson-menu]")?;
+    journey.click(FIELD)
+}
+
+#[test]
+fn a_page_whose_scripts_are_refused_says_so() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.block(&["/boot-"]);
+    journey.goto("")?;
+    // what is not shown has no text here
+    journey.wait_until("document.querySelector('#late').innerText.includes('Recarregue')")?;
+    journey.block(&[]);
+    open_node1(&journey)?;
+    ensure!(!journey.has("#late")?, "the sentence stays though the program is there");
+    Ok(())
+}
+
+#[test]
+fn each_lesson_opens_by_its_link_before_the_simulator_has_come() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.block(&[FIRST]);
+    let lessons = Journey::lessons()?;
+    ensure!(lessons.len() > 40, "only these lessons were found: {lessons:?}");
+    for lesson in lessons {
+        journey.goto(&format!("?licao={lesson}"))?;
+        see(&journey, ".crash, [data-step-state=current]")?;
+        ensure!(!journey.has(".crash")?, "{lesson}: {}", journey.text(".crash")?);
+    }
+    Ok(())
+}
+
+#[test]
+fn first_commands_need_only_the_first_part_and_a_rare_one_waits_for_its_own() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.block(&[SECOND]);
+    open(&journey, "?cluster=1 manager, 2 workers")?;
+    run(&journey, "docker node ls", "MANAGER STATUS")?;
+    journey.type_into(FIELD, &format!("{RARE}{ENTER}"))?;
+    journey.wait_for_text("[data-simulator-failed]", "O simulador não carregou")?;
+    still_answers(&journey)?;
+    journey.type_into(FIELD, &format!("s{ENTER}"))?;
+    journey.block(&[]);
+    journey.wait_for_text(ROWS, "[66,77]")?;
+    journey.wait_for_text(ROWS, "um dois")?;
+    ensure!(!journey.has("[data-simulator-failed], .crash")?);
+    Ok(())
+}
+
+#[test]
+fn a_part_that_did_not_come_is_asked_for_again_and_the_page_is_then_kept() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.block(&[SECOND]);
+    open(&journey, "")?;
+    journey.script("return new Promise((done) => setTimeout(done, 1000))", &json!([]))?;
+    ensure!(!journey.has("[data-offline], [data-simulator-failed]")?);
+    journey.block(&[]);
+    see(&journey, "html[data-offline]")
+}
+
+#[test]
+fn a_newer_page_that_came_during_the_first_visit_opens_by_a_reload() -> Result<()> {
+    let copy = env::temp_dir().join(format!("enxame-newer-{}", process::id()));
+    let journey = Journey::start_with_copy(&copy)?;
+    let files = fs::read_dir(&copy)?.flatten().map(|file| file.file_name());
+    let part = files
+        .filter_map(|name| name.into_string().ok())
+        .find(|name| name.starts_with(&FIRST[1..]))
+        .context("this page has no simulator")?;
+    fs::remove_file(copy.join(&part))?;
+    open_node1(&journey)?;
+    see(&journey, "[data-reload]")?;
+
+    // The newer page's part has another name.
+    let other = "simulator.0-00000000000000aa.wasm";
+    let built = env::var("ENXAME_PAGE").context("no page")?;
+    fs::copy(format!("{built}/{part}"), copy.join(other))?;
+    for file in ["index.html", "sw.js"] {
+        let text = fs::read_to_string(copy.join(file))?;
+        fs::write(copy.join(file), text.replace(&part, other))?;
+    }
+    journey.click("[data-reload]")?;
+    see(&journey, "[data-simulator=here]")?;
+    ensure!(journey.has(&format!(".part[href$='{other}']"))?, "the older page was left open");
+    fs::remove_dir_all(&copy).context("the copy of the page cannot be removed")
+}
+
+#[test]
+fn before_the_simulator_has_come_one_can_type_and_nothing_is_lost() -> Result<()> {
+    let journey = Journey::start()?;
+    // The service worker would bring the part all the same.
+    journey.block(&[FIRST, "/sw.js"]);
+    open_node1(&journey)?;
+    journey.wait_for_text("[data-simulator-failed]", "O simulador não carregou")?;
+    // The typed line takes the place of the command that waits at the prompt.
+    still_answers(&journey)?;
+    journey.type_into(FIELD, &format!("s{ENTER}"))?;
+    journey.wait_for_text("[role=log] .k", "echo um dois")?;
+    see(&journey, "[data-terminal=node1][data-busy=true]")?;
+    journey.type_into(FIELD, "hostname")?;
+    field_holds(&journey, "hostname")?;
+
+    journey.limit_line(Some((500_000, 0)));
+    journey.block(&["/sw.js"]);
+    journey.wait_for_text("[data-simulator-status]", "sua ação será executada")?;
+    journey.wait_until("parseInt(document.querySelector('.loading .tn')?.textContent) > 1")?;
+    journey.limit_line(None);
+    journey.wait_for_text(ROWS, "um dois")?;
+    field_holds(&journey, "hostname")?;
+    journey.type_into(FIELD, &ENTER.to_string())?;
+    journey.wait_until(
+        "[...document.querySelectorAll('[role=log] .row')].some(r => r.textContent === 'node1')",
+    )?;
+
+    // Kept work comes with the simulator, and is not mistaken for a new lab.
+    journey.block(&[FIRST, "/sw.js"]);
+    open_node1(&journey)?;
+    see(&journey, "[data-simulator-failed]")?;
+    ensure!(!journey.has("[data-step-state=current]")?, "a step is shown that may be another");
+    ensure!(!journey.has(".block")?, "the terminal shows what may be otherwise");
+    journey.type_into(FIELD, &format!("echo segunda{ENTER}"))?;
+    journey.block(&[]);
+    journey.wait_for_text(ROWS, "segunda")?;
+    journey.wait_for_text(ROWS, "um dois")?;
+    ensure!(journey.has("[data-step-state=current]")?);
+    Ok(())
+}
+
+#[test]
+fn a_loop_without_an_end_lets_one_type_and_is_stopped_by_ctrl_c() -> Result<()> {
+    let journey = Journey::start()?;
+    open(&journey, "?cluster=1 machine")?;
+    journey.type_into(FIELD, &format!("while true; do :; done{ENTER}"))?;
+    still_answers(&journey)?;
+    see(&journey, "[data-busy=true]")?;
+    journey.chord(&[CONTROL, 'c'])?;
+    run(&journey, "echo status $?", "status 130")
+}
+
+/// Makes the worker compute for ever once it has told of an act with `Enter`, as it would with a
+/// command that never yields.
+const SPIN: &str = "const post = host.post; host.post = (bytes) => { post(bytes); \
+    const told = new TextDecoder().decode(bytes); \
+    host.armed ||= told.includes('trava'); \
+    if (host.armed && told.includes('\"Enter\"')) for (;;); };";
+
+#[test]
+fn a_simulator_that_is_stuck_is_ended_and_the_work_goes_on_without_its_last_command() -> Result<()>
+{
+    let copy = env::temp_dir().join(format!("enxame-stuck-{}", process::id()));
+    let journey = Journey::start_with_copy(&copy)?;
+    let files = fs::read_dir(&copy)?.flatten().map(|file| file.path());
+    let script = files.into_iter().find(|path| path.to_string_lossy().contains("worker-"));
+    let script = script.context("this page has no worker")?;
+    fs::write(&script, fs::read_to_string(&script)? + SPIN)?;
+    open(&journey, "?cluster=1 machine")?;
+    run(&journey, "echo antes", "antes")?;
+    for by_key in [true, false] {
+        journey.chord(&[CONTROL, 'u'])?;
+        journey.type_into(FIELD, "echo ")?;
+        journey.script(
+            "const field = document.querySelector('#prompt'); field.value += 'trava'; \
+             field.dispatchEvent(new InputEvent('input', { bubbles: true }))",
+            &json!([]),
+        )?;
+        journey.type_into(FIELD, &ENTER.to_string())?;
+        see(&journey, "[data-break-off]")?;
+        still_answers(&journey)?;
+        if by_key {
+            journey.chord(&[CONTROL, 'c'])?
+        } else {
+            journey.click("[data-break-off]")?
+        }
+        journey.wait_for_text("[data-notice]", "ficou guardado à parte")?;
+        field_holds(&journey, "echo trava")?;
+        journey.wait_for_text(ROWS, "antes")?;
+        ensure!(!journey.has("[data-break-off], [data-busy=true]")?);
+    }
+    fs::remove_dir_all(&copy).context("the copy of the page cannot be removed")
+}

@@ -1,0 +1,84 @@
+// Where keys, pastes and the cursor go, whatever has the focus.
+const root = document.documentElement;
+
+// Where no field has the cursor, what is typed or pasted goes to the open terminal: a click on a
+// button or on a text does not take the cursor away from there.
+const FIELD = "input:not([type=radio], [type=checkbox], [type=range]), textarea, select";
+function type(event) {
+  const { key, target } = event;
+  if (!key) return; // A field that the browser fills in has such events too.
+  const field = document.getElementById("prompt");
+  const own = event.getModifierState("AltGraph");
+  const chord = (event.ctrlKey || event.metaKey) && !own ? key.toLowerCase() : "";
+  if (chord === "c" && event.shiftKey) {
+    // As terminals on Linux copy; the browser would open its inspector.
+    event.preventDefault();
+    document.execCommand("copy");
+    return;
+  }
+  if (!field || event.defaultPrevented || target.closest?.(FIELD)) return;
+  const text = chord ? chord === "v" : (own || !event.altKey) && (key.length === 1 || key === "Dead");
+  const works = key === "Enter" || key === "Backspace" || chord === "z" ||
+    chord === "c" && getSelection().isCollapsed;
+  // Buttons and what is drawn on the map want some of these themselves.
+  const wanted = !chord && (works || key === " ") &&
+    target.closest?.("button, a, summary, input, [tabindex]:not(.log)");
+  if (!text && !works || wanted) return;
+  // The prompt of a machine that is off takes no keys.
+  if (field.disabled && chord === "z") return document.querySelector("[data-undo]").click();
+  if (!field.offsetParent) {
+    document.querySelector("[data-open-tab=terminal]")?.click();
+    // A slow device draws the pane too late for this key.
+    field.closest(".app").dataset.tab = "terminal";
+  }
+  field.focus();
+  // The browser gives a text to the field that has the cursor by then; other keys are passed on.
+  const same = { key, ctrlKey: Boolean(chord), bubbles: true, cancelable: true };
+  if (works && !field.dispatchEvent(new KeyboardEvent("keydown", same))) event.preventDefault();
+}
+addEventListener("keydown", type);
+// So does what a menu pastes.
+addEventListener("paste", (event) => {
+  const field = document.getElementById("prompt");
+  if (!field || event.target.closest?.(FIELD)) return;
+  field.focus();
+  field.dispatchEvent(new ClipboardEvent("paste", event));
+});
+
+// F2 leads from the prompt to the thing that the lesson waits for, and back.
+const AWAITED = ["[data-continue]", "[data-answered=false] input", ".ask input", ".now h2", ".body"];
+function toLesson() {
+  document.querySelector("[data-open-tab=lesson]")?.click();
+  // A narrow screen shows the pane when the page is drawn again.
+  setTimeout(() =>
+    AWAITED.map((css) => document.querySelector(".lesson " + css)).find(Boolean)?.focus());
+}
+addEventListener("keydown", (event) => {
+  if (event.altKey || event.ctrlKey || event.key !== "F2" && event.key !== "F4") return;
+  event.preventDefault();
+  const terminal = document.getElementById("prompt")?.closest("[data-terminal]");
+  if (event.key === "F4") [...terminal?.querySelectorAll("[data-fold]") ?? []].at(-1)?.click();
+  else if (event.target.closest?.(".lesson")) document.querySelector("[data-open-tab=terminal]").click();
+  else if (!("embed" in root.dataset)) toLesson();
+});
+
+// Some phones' keyboards give their Enter no name: it shows as the line that it would begin.
+addEventListener("beforeinput", (event) => {
+  if (event.inputType !== "insertLineBreak" || !event.target.matches("[data-terminal-input]")) return;
+  event.preventDefault();
+  const enter = { key: "Enter", bubbles: true, cancelable: true };
+  event.target.dispatchEvent(new KeyboardEvent("keydown", enter));
+});
+
+// What was copied out of a terminal is safe: the cursor goes back to the open one.
+addEventListener("copy", () => {
+  const terminal = getSelection().anchorNode?.parentElement?.closest("[data-terminal]");
+  if (terminal) setTimeout(() => document.getElementById("prompt")?.focus());
+});
+
+addEventListener("click", (event) => {
+  if (event.target.closest?.("[data-to-lesson]")) toLesson();
+  // A table that was folded has another height.
+  const fold = event.target.closest?.("[data-fold]");
+  if (fold) setTimeout(() => fold.scrollIntoView({ block: "nearest" }));
+});

@@ -1,0 +1,87 @@
+// The browser's database, where the complete pieces of long work stand. The program asks for it by
+// this name (web/src/platform/shelf.rs). Every answer comes, and says when the database gave none.
+const root = document.documentElement;
+const done = (request) => new Promise((yes, no) => {
+  request.onsuccess = () => yes(request.result);
+  request.onerror = () => no(request.error);
+});
+let base;
+async function kept(mode, act, again = true) {
+  try {
+    base ??= done(Object.assign(indexedDB.open("enxame", 1), {
+      onupgradeneeded: (event) => event.target.result.createObjectStore("pieces"),
+    }));
+    const task = (await base).transaction("pieces", mode, { durability: "strict" });
+    const request = act(task.objectStore("pieces"));
+    await new Promise((yes, no) => {
+      task.oncomplete = yes;
+      task.onabort = () => no(task.error);
+    });
+    return request.result;
+  } catch (error) {
+    // Safari closes the database of a page that was in the background: another connection works.
+    base = undefined;
+    if (!again) throw error;
+    return kept(mode, act, false);
+  }
+}
+// There is work to lose: the browser is asked not to clear it when it needs room. Where it does not
+// promise that, the page says so beside the button that takes the work along. Firefox asks the person,
+// who should have done something that explains the question.
+const questions = CSS.supports("-moz-appearance", "none");
+let asked = false;
+async function persist() {
+  if (asked) return;
+  asked = true;
+  if (!await navigator.storage?.persist?.().catch(() => false)) root.dataset.loose = "";
+}
+const from = (slot, k) => IDBKeyRange.bound([slot, k], [slot, Infinity]);
+globalThis.shelf = {
+  async read(slot, place) {
+    const pieces = [];
+    try {
+      // First what stands in the small storage: it may be moving while the database answers.
+      for (const key of Object.keys(localStorage)) {
+        const k = key.startsWith(place) ? Number(key.slice(place.length)) : NaN;
+        if (k >= 0) pieces[k] = localStorage.getItem(key);
+      }
+      for (const [k, text] of await kept("readonly", (all) => all.getAll(from(slot, 0)))) {
+        pieces[k] ??= text;
+      }
+    } catch { pieces.failed = true; }
+    return pieces;
+  },
+  async put(slot, k, key, text) {
+    if (!questions) persist();
+    try {
+      await kept("readwrite", (all) => all.put([k, text], [slot, k]));
+      if (localStorage.getItem(key) === text) localStorage.removeItem(key);
+    } catch { /* it stays where it is */ }
+  },
+  async cut(slot, k) {
+    try {
+      await kept("readwrite", (all) => all.delete(from(slot, k)));
+    } catch { /* nothing was there */ }
+  },
+};
+
+// All that this page keeps in the browser, as text. What cannot be read now is said.
+shelf.everything = async () => {
+  let text = "";
+  try {
+    for (let k = 0; k < localStorage.length; k++) {
+      const key = localStorage.key(k);
+      if (key.startsWith("enxame")) text += key + "\t" + localStorage.getItem(key) + "\n";
+    }
+    for (const [, piece] of await kept("readonly", (all) => all.getAll())) text += piece + "\n";
+  } catch (error) { text += say("script.part-missing") + " " + error + "\n"; }
+  return text;
+};
+
+// Work that is not kept would be gone without a word. A lab in a course's page is tried, not kept.
+addEventListener("beforeunload", (event) => {
+  const lost = document.querySelector("[data-saved=false]") && document.querySelector("[data-exit]");
+  if (lost && !("embed" in root.dataset)) event.preventDefault();
+});
+
+addEventListener("click", (event) => event.target.closest?.("[data-share]") && persist());

@@ -1,0 +1,75 @@
+//! What the simulator is busy with: a calm line in the bar, and a strip if it did not come.
+
+use super::{coloured, send};
+use crate::action::Action;
+use crate::state::{Simulator, Wait};
+use crate::text::{Words, fill};
+use yew::prelude::*;
+
+/// The value of `data-simulator` on the page's root, for the style sheet.
+pub(crate) const fn name(simulator: &Simulator, wait: Wait) -> &'static str {
+    match (simulator, wait) {
+        (Simulator::Here, _) => "here",
+        (Simulator::Coming(_), Wait::Work) => "work",
+        (Simulator::Coming(_) | Simulator::Waiting, _) => "coming",
+        (Simulator::Failed(_) | Simulator::Gone, _) => "failed",
+    }
+}
+
+/// The line in the bar. Only its sentence is spoken, not every percent.
+pub(super) fn line(props: &super::topbar::Props) -> Html {
+    let w = props.words;
+    let (text, percent) = match (&props.simulator, props.wait) {
+        (Simulator::Here, _) if props.stuck => (w.stuck, None),
+        (Simulator::Here, _) if props.playing.is_some() => (w.playing, props.playing),
+        (Simulator::Here | Simulator::Failed(_) | Simulator::Gone, _) => ("", None),
+        (Simulator::Waiting, _) => (w.simulator_asked, None),
+        (Simulator::Coming(percent), Wait::Nothing) => (w.simulator_coming, Some(*percent)),
+        (Simulator::Coming(percent), Wait::Asked) => (w.simulator_asked, Some(*percent)),
+        (Simulator::Coming(percent), Wait::Work) => (w.simulator_work, Some(*percent)),
+    };
+    html! {
+        <div class={if text.is_empty() { "loading off" } else { "loading" }}>
+            <span class="say" role="status" data-simulator-status="">{ text }</span>
+            if let Some(percent) = percent {
+                <span class="tn" aria-hidden="true">{ format!("{percent} %") }</span>
+            } else if props.simulator == Simulator::Waiting {
+                <span class="tn" aria-hidden="true">{ "…" }</span>
+            }
+            if props.stuck {
+                <button type="button" class="btn s" data-break-off=""
+                    onclick={send::<MouseEvent>(&props.dispatch, Action::BreakOff)}>
+                    { w.break_off }</button>
+            } else if props.playing.is_some() {
+                <button type="button" class="btn s" data-stop-playing=""
+                    onclick={send::<MouseEvent>(&props.dispatch, Action::StopHere)}>
+                    { w.stop_here }</button>
+            }
+        </div>
+    }
+}
+
+/// The strip among the notices, while a part of the simulator does not come.
+pub(super) fn failed(
+    w: &'static Words,
+    simulator: &Simulator,
+    dispatch: &Callback<Action>,
+) -> Html {
+    let inside = match simulator {
+        Simulator::Here | Simulator::Coming(_) | Simulator::Waiting => return html! {},
+        Simulator::Failed(reason) => html! { <span>{ fill(w.simulator_failed, &[reason]) }</span> },
+        Simulator::Gone => html! {
+            <>
+                <span>{ w.simulator_gone }</span>
+                <button type="button" class="btn s" data-reload=""
+                    onclick={send::<MouseEvent>(dispatch, Action::Reload)}>{ w.reload }</button>
+            </>
+        },
+    };
+    html! {
+        <div class="banner" data-simulator-failed="">
+            { coloured("c-warn", "offline", 16) }
+            <div class="grow say-what">{ inside }</div>
+        </div>
+    }
+}

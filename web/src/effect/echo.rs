@@ -1,0 +1,213 @@
+//! Shows in the prompts what was typed and has not been answered, so that typing never waits.
+//!
+//! The keys go into the line editor that the desk uses. What a line leads to is not guessed: an
+//! entered one stands there as a command that runs. The desk gets every key and has the last word.
+
+use crate::state::Frame;
+use crate::wire::Order;
+use share::Rc;
+use shell::sh::{Edited, Editor};
+use shell::{Block, DeskInput, Key, TerminalView};
+
+/// Adds the effect of these orders on the prompts to a picture.
+pub(super) fn apply(frame: &mut Frame, orders: &[&Order]) {
+    for place in 0..frame.terminals.len() {
+        let (machine, view) = &frame.terminals[place];
+        let mut seat = None;
+        for order in orders {
+            let (Order::Input(input) | Order::Repeat(_, input)) = order else { continue };
+            let times = if let Order::Repeat(times, _) = order { *times } else { 1 };
+            if typed_at(input) == Some(machine) {
+                let seat = seat.get_or_insert_with(|| Seat::of(view));
+                (0..times).for_each(|_| seat.input(input));
+            }
+        }
+        if let Some(Seat { view, .. }) = seat {
+            Rc::make_mut(&mut frame.terminals)[place].1 = Rc::new(view);
+        }
+    }
+}
+
+/// Whether a person waits for more of an order than [`apply`] shows.
+pub(super) fn asks(order: &Order) -> bool {
+    let (Order::Input(input) | Order::Repeat(_, input)) = order else {
+        let unasked = matches!(order, Order::Why(_) | Order::TurnPage | Order::Language(_));
+        return !(unasked || order.is_time() || matches!(order, Order::Start { .. }));
+    };
+    let edits = matches!(input, DeskInput::Insert { .. } | DeskInput::Resize { .. })
+        || matches!(input, DeskInput::Key { key, .. } if !matches!(key, Key::Enter | Key::Tab))
+        || matches!(input, DeskInput::Text { text, .. } if !text.contains('\n'));
+    !edits
+}
+
+/// The machine at whose prompt an input edits.
+fn typed_at(input: &DeskInput) -> Option<&String> {
+    let (DeskInput::Key { machine, .. }
+    | DeskInput::Text { machine, .. }
+    | DeskInput::Insert { machine, .. }
+    | DeskInput::Interrupt { machine }) = input
+    else {
+        return None;
+    };
+    Some(machine)
+}
+
+/// One terminal.
+struct Seat {
+    view: TerminalView,
+    editor: Editor,
+    /// Only the desk knows what the line is now. Until the line ends, what is typed is not shown.
+    unknown: bool,
+}
+
+impl Seat {
+    fn of(view: &TerminalView) -> Self {
+        let mut editor = Editor::default();
+        editor.set(&view.line);
+        for _ in view.cursor as usize..view.line.chars().count() {
+            editor.key(Key::Left);
+        }
+        Self { view: view.clone(), editor, unknown: false }
+    }
+
+    fn input(&mut self, input: &DeskInput) {
+        // A program that takes keys or asks a question may be reading a password.
+        let view = &self.view;
+        if view.raw || view.off || view.searches() || view.busy && !view.prompt.is_empty() {
+            return;
+        }
+        if let DeskInput::Key { key, .. } = input {
+            self.key(*key);
+        } else if let DeskInput::Text { text, .. } = input {
+            self.text(text);
+        } else if let DeskInput::Insert { text, .. } = input {
+            self.editor.set(text);
+        } else {
+            self.key(Key::Ctrl('c'));
+        }
+        (self.view.line, self.view.cursor) = (self.editor.line(), self.editor.cursor());
+        self.view.revision += 1;
+    }
+
+    fn key(&mut self, key: Key) {
+        // The desk has the history, the names to complete, and what was cut or changed before.
+        let recalls = matches!(key, Key::Ctrl('p' | 'n' | 'r' | 'y' | '_') | Key::Alt('.'));
+        if matches!(key, Key::Up | Key::Down | Key::Tab) || recalls {
+            self.unknown = true;
+        } else if !self.unknown {
+            if let Edited::Enter(line) = self.editor.key(key) {
+                self.entered(line);
+            }
+        } else if matches!(key, Key::Enter | Key::Ctrl('c')) {
+            self.unknown = false;
+            self.editor.set("");
+            self.view.busy |= key == Key::Enter;
+        }
+    }
+
+    fn text(&mut self, text: &str) {
+        for (k, piece) in text.split('\n').enumerate() {
+            if k > 0 {
+                self.key(Key::Enter);
+            }
+            if !self.unknown {
+                self.editor.insert(&piece.replace('\t', " "));
+            }
+        }
+    }
+
+    /// The first line runs, and the others are typed ahead.
+    fn entered(&mut self, command: String) {
+        let view = &mut self.view;
+        if view.busy || command.trim().is_empty() {
+            return;
+        }
+        let id = view.blocks.last().map_or(1, |block| block.id + 1);
+        let mut prompt = std::mem::take(&mut view.prompt);
+        if prompt.is_empty() {
+            // The preview of kept work has no prompt, because its folder is not known.
+            prompt.extend(TerminalView::fresh("", "").prompt.pop());
+        }
+        view.blocks.push(Rc::new(Block { id, prompt, command, ..Block::default() }));
+        view.busy = true;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use shell::Desk;
+
+    fn key(key: Key) -> DeskInput {
+        DeskInput::Key { machine: "node1".into(), key }
+    }
+
+    fn text(text: &str) -> DeskInput {
+        DeskInput::Text { machine: "node1".into(), text: text.into() }
+    }
+
+    fn desk() -> Desk {
+        Desk::new(lab::LabConfig::with_names(1, ["node1"]))
+    }
+
+    fn echoed(desk: &Desk, inputs: &[DeskInput]) -> Rc<TerminalView> {
+        let view = Rc::new(desk.terminal("node1").unwrap().clone());
+        let mut frame =
+            Frame { terminals: Rc::new(vec![("node1".into(), view)]), ..Frame::default() };
+        let orders: Vec<Order> = inputs.iter().cloned().map(Order::Input).collect();
+        apply(&mut frame, &orders.iter().collect::<Vec<_>>());
+        frame.terminals[0].1.clone()
+    }
+
+    #[test]
+    fn the_echo_is_what_the_desk_then_shows_from_wherever_it_begins() {
+        let inputs = [
+            text("sleep 9z"),
+            key(Key::Left),
+            key(Key::Delete),
+            text(" #é\ta"),
+            key(Key::Enter),
+            text("ls"),
+        ];
+        for answered in 0..inputs.len() {
+            for typed in answered..=inputs.len() {
+                let mut desk = desk();
+                inputs[..answered].iter().for_each(|input| desk.input(input.clone()));
+                let echo = echoed(&desk, &inputs[answered..typed]);
+                inputs[answered..typed].iter().for_each(|input| desk.input(input.clone()));
+                let shown = |view: &TerminalView| {
+                    let last = view.blocks.last().map(|it| (it.id, it.command.clone()));
+                    (view.line.clone(), view.cursor, view.prompt.clone(), view.busy, last)
+                };
+                assert_eq!(shown(&echo), shown(desk.terminal("node1").unwrap()));
+            }
+        }
+    }
+
+    #[test]
+    fn after_tab_the_line_is_the_desks_until_it_ends() {
+        let inputs = [text("docker se"), key(Key::Tab), text("ls"), key(Key::Enter)];
+        assert_eq!(echoed(&desk(), &inputs[..3]).line, "docker se");
+        let entered = echoed(&desk(), &inputs);
+        assert!(entered.blocks.is_empty(), "a line that is not known was shown");
+        assert!(entered.line.is_empty());
+    }
+
+    #[test]
+    fn a_password_is_not_echoed() {
+        let mut desk = desk();
+        desk.input(text("docker login -u ana\n"));
+        desk.advance(2_000_000);
+        assert_eq!(desk.terminal("node1").unwrap().prompt, ["Password: "]);
+        assert_eq!(echoed(&desk, &[text("segredo")]).line, "");
+    }
+
+    #[test]
+    fn only_what_cannot_be_seen_yet_is_said_to_wait() {
+        let quiet = [Order::Input(text("docker")), Order::Input(key(Key::Left)), Order::Why(None)];
+        assert!(!quiet.iter().any(asks));
+        let fault = DeskInput::Fault(lab::Fault::RegistryOff);
+        let inputs = [text("docker ps\n"), key(Key::Enter), key(Key::Tab), fault].map(Order::Input);
+        assert!(inputs.iter().chain(&[Order::Hint, Order::Undo(1)]).all(asks));
+    }
+}

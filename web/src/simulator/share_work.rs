@@ -1,0 +1,67 @@
+//! The work to take along: as a link, a file or a script.
+
+use super::Runner;
+use crate::action::Form;
+use crate::lessons;
+use crate::wire::News;
+use lesson::{Work, work};
+
+impl Runner {
+    pub(super) fn work(&self) -> Work {
+        let (now, seen) = (self.desk.now().0, work::seen(&self.desk));
+        Work::new(&self.file, self.head.clone(), self.acts.clone(), now, seen)
+    }
+
+    pub(super) fn share(&mut self, form: Form) {
+        self.finish_instant();
+        match form {
+            Form::All(name) => {
+                let work = self.work().signed(&name, self.passed());
+                self.out.push(News::All(name, work));
+            }
+            Form::File => self.offer("enxame-trabalho.json", &self.work().to_text()),
+            Form::Script => {
+                let title = self.player.as_ref().map_or("Enxame", |p| &p.lesson().title);
+                self.offer("enxame.sh", &work::script(title, &self.lines()));
+            }
+            Form::Link => self.out.push(News::Link(self.link())),
+            Form::Lesson => {
+                let text = self.head.text.clone().unwrap_or_default();
+                self.out.push(News::Link(work::lesson_to_link(&text)));
+            }
+        }
+    }
+
+    /// The end of an address that holds the work. The page that opens it has our lessons.
+    fn link(&self) -> String {
+        let work = self.work();
+        let work = if lessons::known(&self.file) { work.without_text() } else { work };
+        work.to_link()
+    }
+
+    /// The same lab in a tab of its own: in a frame there may be no storage.
+    pub(super) fn outside(&mut self) {
+        self.finish_instant();
+        self.out.push(News::Outside(self.link()));
+    }
+
+    fn offer(&mut self, name: &str, text: &str) {
+        self.out.push(News::Download(name.to_owned(), text.to_owned()));
+    }
+
+    /// All lines that were typed, with what they showed: told by a copy that lives it again.
+    fn lines(&self) -> Vec<shell::FinishedLine> {
+        let Some(mut desk) = self.first_desk() else { return Vec::new() };
+        let mut lines = Vec::new();
+        for act in &self.acts {
+            desk.advance(act.at.saturating_sub(desk.now().0));
+            if let work::Deed::Input(input) = &act.deed {
+                desk.input(input.clone());
+            }
+            lines.extend(desk.take_lines());
+        }
+        desk.advance(self.desk.now().0.saturating_sub(desk.now().0));
+        lines.extend(desk.take_lines());
+        lines
+    }
+}

@@ -1,0 +1,262 @@
+//! What the page and the simulator say to each other: [`Order`]s go there, and [`News`] come back.
+//!
+//! Both programs are built from this source, so the bytes need no version. The simulator carries
+//! out orders one after the other, and ends each with an [`Answer`] that is `done`.
+
+use crate::action::Form;
+use crate::draft::{Origin, Proof};
+use crate::files::Read;
+use crate::state::{Counted, Frame, Notice, Picked};
+use api::Timestamp;
+use lab::HttpReply;
+use lesson::work::Act;
+use lesson::{Diagnostic, Work};
+use locale::Tongue;
+use serde::{Deserialize, Serialize};
+use share::scope::Lasting;
+use shell::DeskInput;
+
+/// Something that the simulator is to do.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) enum Order {
+    /// Another lab begins, and this work is played in it.
+    Start {
+        #[serde(with = "json")]
+        work: Work,
+        /// The work came from somebody else.
+        foreign: bool,
+    },
+    /// The reader's language is another one.
+    Language(Tongue),
+    /// Simulated microseconds go by.
+    Advance(u64),
+    /// Real milliseconds go by at the speed "auto".
+    Auto(u32),
+    /// Real milliseconds go by, and raft's messages are followed.
+    Follow(u32),
+    Skip(Timestamp),
+    TurnPage,
+    NextEvent,
+    Input(DeskInput),
+    /// The same input so often.
+    Repeat(u32, DeskInput),
+    StepStart,
+    Answer {
+        id: String,
+        value: String,
+    },
+    Hint,
+    ShowMe,
+    Undo(u32),
+    Redo,
+    Travel(Timestamp),
+    Choose(usize),
+    /// The trace is wanted for this (or no longer).
+    Why(Option<Picked>),
+    Share(Form),
+    Outside,
+    /// A message of a course page, and the open terminal.
+    Quote(String, String),
+    StopHere,
+    /// Files go into the working directory of a machine's terminal.
+    Put(String, Vec<Read>),
+    /// Works are counted: with the class so far, or as a new one.
+    Count {
+        files: Vec<Read>,
+        new_class: bool,
+    },
+    /// A text to write on is wanted.
+    Draft(Origin),
+    /// A lesson's text is to be read: its file, the text.
+    Look(String, String),
+    /// Its solutions and wrong ways are to be played.
+    Prove(String, String),
+    /// A page of a course is to become a lesson: its file, the text.
+    Import(String, String),
+}
+
+impl Order {
+    /// Whether the order only lets the time of one picture pass.
+    pub(crate) const fn is_time(&self) -> bool {
+        matches!(self, Self::Advance(_) | Self::Auto(_) | Self::Follow(_))
+    }
+
+    /// Whether the order must wait while a lab is being opened.
+    pub(crate) const fn needs_lab(&self) -> bool {
+        !matches!(self, Self::Language(_) | Self::Count { .. })
+    }
+
+    /// The order as it travels.
+    pub(crate) fn to_bytes(&self) -> Vec<u8> {
+        ours(postcard::to_allocvec(self))
+    }
+
+    /// The order that travelled as these bytes.
+    pub(crate) fn from_bytes(bytes: &[u8]) -> Self {
+        ours(postcard::from_bytes(bytes))
+    }
+}
+
+/// Something that the page is to know.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) enum News {
+    /// The lab of the next [`Order::Start`] has begun: what is kept from here on belongs to it.
+    Begun,
+    Keep(Keep),
+    Frame(Box<Frame>),
+    Replies(Vec<HttpReply>),
+    /// This machine's terminal is to be open.
+    Terminal(String),
+    /// A lab word was typed.
+    Word(Word),
+    Notice(Notice),
+    /// A text is offered as a file: its name, the text.
+    Download(String, String),
+    /// The end of an address that is offered.
+    Link(String),
+    /// The end of an address that opens in a tab of its own.
+    Outside(String),
+    /// The open work, which goes into a file with all others under this name.
+    All(String, #[serde(with = "json")] Work),
+    Counted(Counted),
+    /// A text to write on: its file, the text.
+    Draft(String, String),
+    /// The findings for this text.
+    Found(String, Vec<Diagnostic>),
+    Proof(Proof, Vec<Diagnostic>),
+    /// The lesson that a page of a course became: its file, the text.
+    Imported(String, String),
+}
+
+/// What a lab word asks of the page.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Word {
+    Help,
+    Hint,
+    Step,
+    Undo,
+    Redo,
+    Restart,
+    /// The solution of the step with this id.
+    Solution(String),
+    Share,
+}
+
+/// A change of the work, which the page keeps.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) enum Keep {
+    /// One more act. It is told before the desk hears of it.
+    Act(#[serde(with = "json")] Act),
+    /// These acts, and no others.
+    Acts(#[serde(with = "json")] Vec<Act>),
+    /// The instant reached, the steps passed and the last command.
+    Reached(u64, u32, String),
+    /// The work is about to lose its end, so all of it is to be kept beside it.
+    Beside,
+}
+
+/// One message of the simulator.
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Answer {
+    /// The oldest order that was still open is carried out.
+    pub(crate) done: bool,
+    pub(crate) news: Vec<News>,
+}
+
+/// Bytes of answers after which both ends forget the shared values that they know.
+const FORGET_BYTES: usize = 4 << 20;
+
+/// One end of the way that answers take. A frame shares most of its parts with the one before it,
+/// and only the new parts travel.
+#[derive(Default)]
+pub(crate) struct End {
+    known: Lasting,
+    /// Bytes since the values were forgotten, and the largest answer among them.
+    bytes: usize,
+    largest: usize,
+}
+
+impl End {
+    pub(crate) fn write(&mut self, answer: &Answer) -> Vec<u8> {
+        let bytes = ours(self.known.within(|| postcard::to_allocvec(answer)));
+        self.passed(bytes.len());
+        bytes
+    }
+
+    pub(crate) fn read(&mut self, bytes: &[u8]) -> Answer {
+        let answer = ours(self.known.within(|| postcard::from_bytes(bytes)));
+        self.passed(bytes.len());
+        answer
+    }
+
+    /// Both ends count alike, so they forget at the same message. A whole frame follows then,
+    /// which must not be a reason to forget again.
+    fn passed(&mut self, bytes: usize) {
+        self.bytes += bytes;
+        self.largest = self.largest.max(bytes);
+        if self.bytes > FORGET_BYTES.max(4 * self.largest) {
+            *self = Self::default();
+        }
+    }
+}
+
+#[expect(clippy::expect_used, reason = "both ends are ours, so an error is a bug")]
+fn ours<T>(result: postcard::Result<T>) -> T {
+    result.expect("a message between the page and the simulator")
+}
+
+/// Work leaves out its empty fields, which postcard cannot read. It travels as the JSON that it is
+/// kept in.
+mod json {
+    use serde::de::{DeserializeOwned, Error as _};
+    use serde::ser::Error as _;
+    use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+    pub(super) fn serialize<S: Serializer>(
+        value: &impl Serialize,
+        to: S,
+    ) -> Result<S::Ok, S::Error> {
+        serde_json::to_string(value).map_err(S::Error::custom)?.serialize(to)
+    }
+
+    pub(super) fn deserialize<'de, T: DeserializeOwned, D: Deserializer<'de>>(
+        from: D,
+    ) -> Result<T, D::Error> {
+        serde_json::from_str(&String::deserialize(from)?).map_err(D::Error::custom)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scene::Scene;
+    use share::Rc;
+
+    fn framed(frame: &Frame) -> Answer {
+        Answer { done: true, news: vec![News::Frame(Box::new(frame.clone()))] }
+    }
+
+    #[test]
+    fn a_frame_arrives_whole_and_only_its_new_parts_travel_again() {
+        let mut scene = Scene::swarm(3, 5);
+        scene.service("web", 10, 80);
+        scene.pass(20);
+        let frame = Frame { view: Rc::new(scene.lab.view().clone()), ..Frame::default() };
+        let (mut simulator, mut page) = (End::default(), End::default());
+        let first = simulator.write(&framed(&frame));
+        assert_eq!(page.read(&first), framed(&frame));
+        let second = simulator.write(&framed(&frame));
+        assert_eq!(page.read(&second), framed(&frame));
+        assert!(second.len() * 50 < first.len(), "{} after {}", second.len(), first.len());
+    }
+
+    #[test]
+    fn both_ends_forget_at_the_same_answer() {
+        let (mut simulator, mut page) = (End::default(), End::default());
+        let frame = Frame { undone: Some("x".repeat(FORGET_BYTES / 10)), ..Frame::default() };
+        for _ in 0..25 {
+            assert_eq!(page.read(&simulator.write(&framed(&frame))), framed(&frame));
+        }
+        assert!(page.bytes < FORGET_BYTES, "nothing was forgotten");
+    }
+}
