@@ -48,6 +48,7 @@ function hire() {
   worker.onmessage = ({ data }) => {
     if (data instanceof Uint8Array) listener.answer(data);
     else if (data[0] === "crash") crashed(data[1]);
+    else if (data[0] === "memory") listener.memory(Number(data[1]));
     else if (data[0] === "whole") stay().catch(() => { /* It goes on needing a network. */ });
     else tell(data);
   };
@@ -74,6 +75,11 @@ globalThis.simulator = {
     tell(status);
   },
   send: (order) => worker.postMessage(order),
+  // Bytes of the simulator's memory, for `cargo xtask figures`.
+  memory: () => new Promise((done) => {
+    listener.memory = done;
+    worker.postMessage("memory");
+  }),
   restart() {
     worker.onmessage = null;
     worker.terminate();

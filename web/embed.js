@@ -5,10 +5,20 @@
 // that. A command is sent with what the page shows around it: the laboratory translates the ids.
 (() => {
   const own = new URL(document.currentScript.src);
-  const english = document.documentElement.lang.startsWith("en");
-  const say = english
-    ? { run: "Run here", lab: "Docker Swarm laboratory", close: "Close the laboratory" }
-    : { run: "Executar aqui", lab: "Laboratório de Docker Swarm", close: "Fechar o laboratório" };
+  // This script loads nothing before a click, so `cargo xtask texts` copies its texts here.
+  const TEXTS = {
+    "pt": {
+      "embed.run": "Executar aqui",
+      "embed.lab": "Laboratório de Docker Swarm",
+      "embed.close": "Fechar o laboratório",
+    },
+    "en": {
+      "embed.run": "Run here",
+      "embed.lab": "Docker Swarm laboratory",
+      "embed.close": "Close the laboratory",
+    },
+  };
+  const say = (key) => TEXTS[document.documentElement.lang.split("-")[0]]?.[key] ?? TEXTS.pt[key];
   // `root@node1 $ …`, `[root@node1 ~]# …`, `node1$ …`, `~/loja $ …`, `$ …`: whose prompt, and the
   // command.
   const prompt = new RegExp("^(?:\\[?[\\w.-]+@(?<name>[\\w-]+)[^$#]*[$#]|" +
@@ -101,18 +111,18 @@
     // `origin`, as the messages will have it: a page from a disk has none, and says "null"
     address.search = "embed=map,terminal&from=" + origin + "&cluster=" + machines;
     const pane = document.createElement("section");
-    pane.setAttribute("aria-label", say.lab);
+    pane.setAttribute("aria-label", say("embed.lab"));
     pane.style.cssText = "position:fixed;inset:auto 0 0 0;height:min(60vh,34rem);z-index:9;" +
       "background:#fff;border-top:1px solid #8888;box-shadow:0 -4px 16px #0003";
     frame = document.createElement("iframe");
-    frame.title = say.lab;
+    frame.title = say("embed.lab");
     frame.src = address;
     frame.allow = "clipboard-write";
     frame.style.cssText = "width:100%;height:100%;border:0;display:block";
     const cross = document.createElement("button");
     cross.type = "button";
     cross.textContent = "×";
-    cross.title = cross.ariaLabel = say.close;
+    cross.title = cross.ariaLabel = say("embed.close");
     cross.style.cssText = "position:absolute;right:12px;top:-2.2rem;width:2.2rem;height:2.2rem;" +
       "border:1px solid #8888;border-bottom:0;border-radius:6px 6px 0 0;background:#fff;color:#222;" +
       "font-size:1.2rem;cursor:pointer";
@@ -173,7 +183,7 @@
       const button = document.createElement("button");
       button.type = "button";
       button.className = "enxame-run md-button";
-      button.textContent = say.run;
+      button.textContent = say("embed.run");
       button.style.cssText = "margin:.4em 0;padding:.2em .8em;font-size:.75em;cursor:pointer";
       button.onclick = () => run(found);
       code.parentElement.after(button);

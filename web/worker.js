@@ -117,7 +117,8 @@ async function start({ script, files, ...plan }) {
   const first = insist(() => bring(path, progress), (error) => { told = undefined; failed(error); });
   if (!globalThis.oneFile) await insist(() => importScripts(script), failed);
   placed.push(wasm_bindgen.initSync({ module: await WebAssembly.compile(woven(await first)) }));
-  onmessage = ({ data }) => wasm_bindgen.hear(data);
+  onmessage = ({ data }) =>
+    data === "memory" ? tell(data, placed[0].memory.buffer.byteLength) : wasm_bindgen.hear(data);
   tell("here");
   while (placed.length < parts.length) {
     await insist(async () => {

@@ -20,7 +20,7 @@ use crate::platform::{dom, drop, frame, storage};
 use crate::progress::Progress;
 use crate::state::{Panes, State, Tab};
 use gloo::render::{AnimationFrame, request_animation_frame};
-use locale::Tongue;
+use locale::{Tongue, text};
 use share::Rc;
 use std::collections::VecDeque;
 use wasm_bindgen::JsCast;
@@ -106,7 +106,7 @@ impl Component for App {
 
     fn view(&self, _ctx: &Context<Self>) -> Html {
         let state = &self.state;
-        let w = state.words();
+        let tongue = state.language;
         let seconds = state.frame.now.0 / 1_000_000;
         html! {
             <div class="app" data-tab={state.tab.name()} data-ready="true"
@@ -114,13 +114,14 @@ impl Component for App {
                 data-simulator={loading::name(&state.simulator, state.frame.wait)}
                 style={sizes(state.panes)}
                 onclick={self.outside()} onkeydown={self.escape()}>
-                if !state.class { <a class="skip" href="#prompt">{ w.skip }</a> }
+                if !state.class
+                    { <a class="skip" href="#prompt">{ text!(tongue => "page.skip") }</a> }
                 { self.bar(seconds) }
-                <Notices words={w} notices={state.notices.clone()} dropping={state.dropping}
+                <Notices {tongue} notices={state.notices.clone()} dropping={state.dropping}
                     past={state.frame.past.then_some(state.frame.now)}
                     simulator={state.simulator.clone()} dispatch={self.dispatch.clone()} />
                 if state.class {
-                    { class_pane(w, &state.counted, &self.dispatch) }
+                    { class_pane(tongue, &state.counted, &self.dispatch) }
                 } else {
                     { self.panes(seconds) }
                 }
@@ -216,7 +217,7 @@ impl App {
     /// The lab: lesson, map, terminals and timeline.
     fn panes(&self, seconds: u64) -> Html {
         let state = &self.state;
-        let w = state.words();
+        let tongue = state.language;
         let coach = html! {
             <Coach context={self.prose()} lesson={state.frame.lesson.clone()} {seconds}
                 hang={state.frame.hang.clone()} undone={state.frame.undone.clone()} />
@@ -225,7 +226,7 @@ impl App {
             <>
                 { self.tabs() }
                 { self.lesson() }
-                <Map words={w} picture={state.picture.clone()} view={state.frame.view.clone()}
+                <Map {tongue} picture={state.picture.clone()} view={state.frame.view.clone()}
                     mode={state.mode} size={state.map_size} menu={state.menu}
                     coming={state.frame.preview} here={state.tab == Tab::Map}
                     picked={state.picked.clone()} request={state.request.clone()}
@@ -233,19 +234,19 @@ impl App {
                     pointed={state.pointed.clone()} cut={state.cut} speed={state.speed}
                     flights={state.frame.flights.clone()}
                     dispatch={self.dispatch.clone()} />
-                <Terminals words={w} picture={state.picture.clone()}
+                <Terminals {tongue} picture={state.picture.clone()}
                     terminals={state.frame.terminals.clone()}
                     meanings={state.frame.meanings.clone()} open={state.terminal.clone()}
                     beside={state.shown_beside()} signs={state.signs.clone()}
                     menu={state.menu} summary={state.summary.clone()} {coach}
                     here={state.tab == Tab::Terminal}
                     dispatch={self.dispatch.clone()} />
-                <Timeline words={w} marks={state.frame.marks.clone()} now={state.frame.shown_now()}
+                <Timeline {tongue} marks={state.frame.marks.clone()} now={state.frame.shown_now()}
                     end={state.frame.shown_end()} past={state.frame.past}
                     others={state.frame.others.clone()} save={state.save}
                     menu={state.menu}
                     dispatch={self.dispatch.clone()} />
-                { splits(w, state.panes, &self.dispatch) }
+                { splits(tongue, state.panes, &self.dispatch) }
             </>
         }
     }
@@ -254,7 +255,7 @@ impl App {
         let state = &self.state;
         let here = state.tab == Tab::Lesson;
         if let Some(draft) = self.draft() {
-            return writer_pane(state.words(), draft, here, &self.dispatch);
+            return writer_pane(state.language, draft, here, &self.dispatch);
         }
         html! {
             <LessonPane context={self.prose()} lesson={state.frame.lesson.clone()}
@@ -266,7 +267,7 @@ impl App {
     fn prose(&self) -> ProseContext {
         ProseContext {
             held: false,
-            words: self.state.words(),
+            tongue: self.state.language,
             machines: self.state.picture.cards.iter().map(|c| c.name.clone()).collect(),
             dispatch: self.dispatch.clone(),
         }
@@ -274,11 +275,12 @@ impl App {
 
     fn bar(&self, seconds: u64) -> Html {
         let state = &self.state;
-        let w = state.words();
+        let tongue = state.language;
         let lesson = state.frame.lesson.as_ref();
-        let title = lesson.map_or(w.free_lab.to_owned(), |l| l.view.title.clone());
+        let title =
+            lesson.map_or(text!(tongue => "page.free-lab").to_owned(), |l| l.view.title.clone());
         html! {
-            <TopBar words={w} language={state.language} paused={state.paused} speed={state.speed}
+            <TopBar {tongue} paused={state.paused} speed={state.speed}
                 {seconds} time={state.shows_time()} menu={state.menu} {title}
                 file={lesson.map(|l| l.file.clone()).unwrap_or_default()}
                 progress={state.progress.clone()} undo={state.frame.undo} redo={state.frame.redo}
@@ -292,7 +294,7 @@ impl App {
 
     /// The panes' tabs of a narrow screen.
     fn tabs(&self) -> Html {
-        let w = self.state.words();
+        let tongue = self.state.language;
         let tab = |tab: Tab, icon_name: &'static str, label: &'static str| {
             html! {
                 <button type="button" role="tab" class="tab" aria-selected={yes(self.state.tab ==
@@ -303,10 +305,11 @@ impl App {
             }
         };
         html! {
-            <nav class="tabs panes" aria-label={w.panes}><div role="tablist" aria-label={w.panes}>
-                { tab(Tab::Lesson, "book", w.lesson) }
-                { tab(Tab::Map, "map", w.map) }
-                { tab(Tab::Terminal, "enter", w.terminal) }
+            <nav class="tabs panes" aria-label={text!(tongue => "page.panes")}><div role="tablist"
+                aria-label={text!(tongue => "page.panes")}>
+                { tab(Tab::Lesson, "book", text!(tongue => "page.lesson")) }
+                { tab(Tab::Map, "map", text!(tongue => "page.map")) }
+                { tab(Tab::Terminal, "enter", text!(tongue => "page.terminal")) }
             </div></nav>
         }
     }

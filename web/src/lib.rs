@@ -27,7 +27,6 @@ mod scene;
 pub mod simulator;
 mod state;
 mod stations;
-mod text;
 mod wire;
 
 /// Draws the page.

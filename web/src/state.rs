@@ -5,7 +5,6 @@ use crate::draft::Draft;
 use crate::files::Told;
 use crate::picture::{Hues, Picture};
 use crate::progress::Progress;
-use crate::text::Words;
 use api::{TaskId, Timestamp};
 use author::class::Report;
 use lab::{Flight, HttpReply, View};
@@ -82,11 +81,6 @@ pub(crate) struct State {
 }
 
 impl State {
-    /// The page's texts.
-    pub(crate) fn words(&self) -> &'static Words {
-        Words::of(self.language)
-    }
-
     /// Whether clock, speeds and timeline are shown. A clock that does not run as usual always is.
     pub(crate) fn shows_time(&self) -> bool {
         let needed = self.frame.shows().contains(&Show::Time) || !self.frame.others.is_empty();

@@ -30,8 +30,12 @@ macro_rules! say {
 }
 
 /// The [`Text`] of a key, for tables and constants. It can be said later, in any language.
+/// `text!(tongue => "key")` says it at once, as a `&'static str`.
 #[macro_export]
 macro_rules! text {
+    ($tongue:expr => $key:literal) => {
+        $crate::Text($key).of($tongue)
+    };
     ($key:literal) => {
         $crate::Text($key)
     };

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use serde::{Deserialize, Serialize};
 
 macro_rules! tongues {
-    ($($name:ident: $tag:literal, $file:literal;)*) => {
+    ($($name:ident: $tag:literal, $file:literal, $own:literal;)*) => {
         /// A language.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum Tongue {
@@ -24,6 +24,14 @@ macro_rules! tongues {
                 }
             }
 
+            /// What the language calls itself. The page shows it before it has the catalogue.
+            #[must_use]
+            pub const fn name(self) -> &'static str {
+                match self {
+                    $(Self::$name => $own,)*
+                }
+            }
+
             /// The text of the language's catalogue.
             #[must_use]
             pub fn catalogue(self) -> Option<&'static str> {
@@ -39,8 +47,8 @@ macro_rules! tongues {
 }
 
 tongues! {
-    Portuguese: "pt-BR", "pt.txt";
-    English: "en", "en.txt";
+    Portuguese: "pt-BR", "pt.txt", "Português";
+    English: "en", "en.txt", "English";
 }
 
 /// The place in [`Tongue::ALL`] of the language in which the person reads the program.

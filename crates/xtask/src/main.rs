@@ -39,7 +39,8 @@ usage: cargo xtask CHORE
   figures                                what the page costs in a browser: time, memory, frames
   film                                   makes the moving picture of the README
   walk [--quick] [LESSON...]             every lesson played in a browser, with pictures to look at
-  texts                                  lists the texts that each language still lacks
+  texts                                  lists the texts that each language still lacks, and
+                                         copies those of web/embed.js into it
   tidy                                   dependencies and files against the project's rules
   bless                                  rewrites the expected output of tests/docker/transcripts
   bench [--wasm] NAME...                 measures the simulation; --write puts the figures into

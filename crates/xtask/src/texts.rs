@@ -5,9 +5,15 @@ use std::path::Path;
 
 use anyhow::{Context, Result, anyhow, bail};
 use locale::Tongue;
+use serde_json::Value;
+
+use crate::common::root;
 
 /// The catalogues' folder beside the page.
 pub(crate) const FOLDER: &str = "texts";
+
+/// The script that runs in a course's page, and has a copy of its texts.
+const EMBED: &str = "web/embed.js";
 
 /// `cargo xtask texts`
 pub(crate) fn command(args: &[String]) -> Result<()> {
@@ -19,7 +25,26 @@ pub(crate) fn command(args: &[String]) -> Result<()> {
         println!("# {}.txt lacks {} texts", tongue.short(), lacking.len());
         print!("{}", written(&lacking));
     }
-    Ok(())
+    let script = fs::read_to_string(root().join(EMBED))?;
+    Ok(fs::write(root().join(EMBED), with_texts(&script)?)?)
+}
+
+/// The text of [`EMBED`] with the catalogues' present texts.
+fn with_texts(script: &str) -> Result<String> {
+    const BEGIN: &str = "  const TEXTS = {\n";
+    let script = script.replace("\r\n", "\n");
+    let (before, rest) = script.split_once(BEGIN).context("embed.js has no TEXTS")?;
+    let (_, after) = rest.split_once("\n  };").context("TEXTS in embed.js has no end")?;
+    let mut table = String::new();
+    for tongue in Tongue::ALL {
+        let own = texts(*tongue)?.into_iter().filter(|(key, _)| key.starts_with("embed."));
+        let rows: String =
+            own.map(|(key, text)| format!("      \"{key}\": {},\n", Value::from(text))).collect();
+        if !rows.is_empty() {
+            table += &format!("    \"{}\": {{\n{rows}    }},\n", tongue.short());
+        }
+    }
+    Ok(format!("{before}{BEGIN}{table}  }};{after}"))
 }
 
 /// Writes each language into a folder, with Portuguese in its gaps: a student downloads one file.
@@ -47,4 +72,30 @@ fn lacking(tongue: Tongue) -> Result<Vec<(&'static str, String)>> {
 
 fn written(texts: &[(&str, String)]) -> String {
     texts.iter().map(|(key, text)| locale::format::line(key, text)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn embed_js_has_the_texts_of_the_catalogues() {
+        let script = fs::read_to_string(root().join(EMBED)).unwrap().replace("\r\n", "\n");
+        assert!(with_texts(&script).unwrap() == script, "run `cargo xtask texts`");
+    }
+
+    #[test]
+    fn each_language_of_the_page_has_every_text_in_one_file() {
+        let folder = std::env::temp_dir().join(format!("enxame-texts-{}", std::process::id()));
+        write(&folder).unwrap();
+        for tongue in Tongue::ALL {
+            let file = fs::read_to_string(folder.join(format!("{}.txt", tongue.short()))).unwrap();
+            let has = locale::format::read(&file).unwrap();
+            let plural = texts(Tongue::default()).unwrap().into_iter().map(|(key, _)| key);
+            for key in plural.filter(|key| !key.ends_with(".one")) {
+                assert_eq!(has.iter().filter(|(own, _)| *own == key).count(), 1, "{key}");
+            }
+        }
+        fs::remove_dir_all(&folder).unwrap();
+    }
 }

@@ -6,8 +6,8 @@ use crate::lessons;
 use crate::picture::{self, Picture};
 use crate::progress::Progress;
 use crate::state::{Burst, Ended, Frame, Picked, Shown, State};
-use crate::text::{Words, fill};
 use lab::{HttpOutcome, HttpReply};
+use locale::{Tongue, say, text};
 use share::Rc;
 
 pub(super) fn take_frame(state: &mut State, frame: Frame) -> Vec<Effect> {
@@ -22,7 +22,7 @@ pub(super) fn take_frame(state: &mut State, frame: Frame) -> Vec<Effect> {
     }
     let mut effects = follow_step(state, &frame);
     if let Some(ended) = &frame.ended {
-        state.summary = heard(state.words(), ended);
+        state.summary = heard(state.language, ended);
         if state.request.as_ref().is_some_and(|shown| shown.is_stale(&state.picture)) {
             close_request(state);
         }
@@ -54,7 +54,10 @@ pub(super) fn take_frame(state: &mut State, frame: Frame) -> Vec<Effect> {
 fn follow_step(state: &mut State, frame: &Frame) -> Vec<Effect> {
     let (Some(old), Some(new)) = (&state.frame.lesson, &frame.lesson) else { return Vec::new() };
     if (&old.file, old.page) != (&new.file, new.page) {
-        state.summary = new.step().map_or(state.words().finished, |step| &step.heading).to_owned();
+        state.summary = new
+            .step()
+            .map_or(text!(state.language => "page.finished"), |step| &step.heading)
+            .to_owned();
         return vec![Effect::Reveal(Part::Title)];
     }
     let ends = old.view.current == old.page && new.view.current > new.page;
@@ -66,16 +69,16 @@ const SHORT: (usize, usize) = (3, 300);
 
 /// The words of a screen reader after a command: its end, its answer if short, the lab's note,
 /// and its explanation.
-fn heard(words: &Words, Ended { line, meaning }: &Ended) -> String {
+fn heard(tongue: Tongue, Ended { line, meaning }: &Ended) -> String {
     let typed = line.line.lines().next().unwrap_or_default();
     let end = match line.exit {
-        0 => fill(words.finished_ok, &[typed]),
-        exit => fill(words.finished_bad, &[typed, &exit.to_string()]),
+        0 => say!(tongue => "page.finished-ok", line = typed),
+        exit => say!(tongue => "page.finished-bad", line = typed, status = exit),
     };
     let lines = line.screen.lines().count();
     let answer = match lines <= SHORT.0 && line.screen.len() <= SHORT.1 {
         true => line.screen.trim().to_owned(),
-        false => fill(words.long_answer, &[&lines.to_string()]),
+        false => say!(tongue => "page.long-answer", count = lines),
     };
     let meaning = meaning.as_deref().unwrap_or_default();
     let answer = match &line.note {

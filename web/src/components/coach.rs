@@ -4,9 +4,9 @@ use super::prose::{self, Context};
 use super::{coloured, icon, result, send};
 use crate::action::Action;
 use crate::state::LessonShown;
-use crate::text::{Words, fill};
 use api::Timestamp;
 use lesson::{CheckView, State, StepView};
+use locale::{Tongue, say, text};
 use share::Rc;
 use yew::prelude::*;
 
@@ -23,7 +23,7 @@ pub(crate) struct Props {
 /// The strip above the terminals. A narrow screen shows it below the lesson and the map too.
 #[component]
 pub(crate) fn Coach(props: &Props) -> Html {
-    let (context, w) = (&props.context, props.context.words);
+    let (context, tongue) = (&props.context, props.context.tongue);
     let step = props.lesson.as_ref().and_then(|lesson| lesson.step());
     let (passed, open) = (step.filter(|step| step.passed), step.filter(|step| !step.passed));
     // A tick that is green from the start gives outcomes away.
@@ -31,7 +31,7 @@ pub(crate) fn Coach(props: &Props) -> Html {
     html! {
         <div class={if passed.is_some() { "coach passed" } else { "coach" }}>
             if let Some(step) = open {
-                <ul class="ticks" aria-label={w.check}>
+                <ul class="ticks" aria-label={text!(tongue => "page.check")}>
                     { for step.checks.iter().filter(shown).map(|check| tick(props, step, check)) }
                 </ul>
             }
@@ -44,10 +44,13 @@ pub(crate) fn Coach(props: &Props) -> Html {
 }
 
 fn message(props: &Props) -> Option<Html> {
-    let w = props.context.words;
+    let tongue = props.context.tongue;
     if let Some(line) = &props.undone {
         let line = line.lines().next();
-        return Some(prose::sentence(&line.map_or(w.undone.into(), |l| fill(w.undone_line, &[l]))));
+        return Some(prose::sentence(&line.map_or(
+            text!(tongue => "page.undone").into(),
+            |l| say!(tongue => "page.undone-line", line = l),
+        )));
     }
     let lesson = props.lesson.as_ref().filter(|lesson| !lesson.message.is_empty());
     let said = lesson.map(|lesson| prose::blocks(&props.context, &lesson.message));
@@ -55,17 +58,17 @@ fn message(props: &Props) -> Option<Html> {
 }
 
 /// Name, icon class, icon and spoken word of a state.
-const fn sign(w: &'static Words, state: State) -> [&'static str; 4] {
+fn sign(tongue: Tongue, state: State) -> [&'static str; 4] {
     match state {
-        State::Met => ["met", "c-ok", "c-done", w.met],
-        State::Waiting => ["waiting", "c-warn", "c-part", w.part],
-        State::Pending => ["pending", "c-3", "c-todo", w.waiting],
-        State::Broken => ["broken", "c-err", "err", w.broken],
+        State::Met => ["met", "c-ok", "c-done", text!(tongue => "page.met")],
+        State::Waiting => ["waiting", "c-warn", "c-part", text!(tongue => "page.part")],
+        State::Pending => ["pending", "c-3", "c-todo", text!(tongue => "page.waiting")],
+        State::Broken => ["broken", "c-err", "err", text!(tongue => "page.broken")],
     }
 }
 
 fn tick(props: &Props, step: &StepView, check: &CheckView) -> Html {
-    let w = props.context.words;
+    let tongue = props.context.tongue;
     let mut due = props.lesson.iter().flat_map(|lesson| &lesson.due);
     let due = due.find(|(line, _)| *line == check.line && check.state != State::Met);
     // The half circle promises that waiting is enough.
@@ -74,7 +77,7 @@ fn tick(props: &Props, step: &StepView, check: &CheckView) -> Html {
         State::Pending | State::Waiting => State::Pending,
         State::Met | State::Broken => check.state,
     };
-    let [name, class, shape, said] = sign(w, state);
+    let [name, class, shape, said] = sign(tongue, state);
     let mut open = step.checks.iter().filter(|other| other.state != State::Met);
     let before = check.later.then(|| {
         let above = open.clone().rfind(|other| other.line < check.line);
@@ -86,7 +89,8 @@ fn tick(props: &Props, step: &StepView, check: &CheckView) -> Html {
             <span>
                 <span class="vh">{ said }</span>{ prose::sentence(&check.text) }
                 if let Some(before) = before.flatten() {
-                    <small>{ prose::sentence(&fill(w.after_line, &[&before.text])) }</small>
+                    <small>{ prose::sentence(&say!(tongue => "page.after-line", line =
+                        before.text)) }</small>
                 } else if let Some((_, at)) = due {
                     { countdown(props, *at) }
                 }
@@ -96,14 +100,15 @@ fn tick(props: &Props, step: &StepView, check: &CheckView) -> Html {
 }
 
 fn countdown(props: &Props, at: Timestamp) -> Html {
-    let w = props.context.words;
+    let tongue = props.context.tongue;
     let left = (at.0 / 1_000_000).saturating_sub(props.seconds).max(1).to_string();
     html! {
         <>
-            <small class="tn" data-due={left.clone()}>{ fill(w.seconds_left, &[&left]) }</small>
+            <small class="tn" data-due={left.clone()}>
+                { say!(tongue => "page.seconds-left", seconds = left) }</small>
             <button type="button" class="btn s" data-skip-time=""
                 onclick={send::<MouseEvent>(&props.context.dispatch, Action::Skip(at))}>
-                { icon("next", 12) }{ w.skip_time }</button>
+                { icon("next", 12) }{ text!(tongue => "page.skip-time") }</button>
         </>
     }
 }

@@ -4,12 +4,13 @@ use super::{icon, send_to, terminal};
 use crate::action::Action;
 use crate::edit::Edit;
 use crate::platform::dom;
+use locale::text;
 use shell::Key;
 use yew::prelude::*;
 
 /// The row under a terminal; an editor that fills the screen has keys of its own.
 pub(super) fn keys(props: &terminal::Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let dispatch = send_to(&props.dispatch, &props.machine, props.active);
     let button = |class: &'static str, label: Html, name: &'static str, action: Action| {
         // The field keeps its focus, so that the soft keyboard stays.
@@ -33,18 +34,18 @@ pub(super) fn keys(props: &terminal::Props) -> Html {
     let edits = props.view.raw && props.view.screen.is_some();
     let run = Action::Edits(vec![Edit::Key(Key::Enter, 1)]);
     html! {
-        <div class="chips" role="group" aria-label={w.keys}>
+        <div class="chips" role="group" aria-label={text!(tongue => "page.keys")}>
             { if edits { key("Esc", "Esc", Key::Escape) } else { key("Tab", "Tab", Key::Tab) } }
-            { key("↑", w.key_up, Key::Up) }
-            { key("↓", w.key_down, Key::Down) }
+            { key("↑", text!(tongue => "page.key-up"), Key::Up) }
+            { key("↓", text!(tongue => "page.key-down"), Key::Down) }
             { button("", html! { "Ctrl+C" }, "Ctrl+C", Action::Interrupt) }
             if edits {
-                { key("Ctrl+O", w.key_save, Key::Ctrl('o')) }
-                { key("Ctrl+X", w.key_end, Key::Ctrl('x')) }
+                { key("Ctrl+O", text!(tongue => "page.key-save"), Key::Ctrl('o')) }
+                { key("Ctrl+X", text!(tongue => "page.key-end"), Key::Ctrl('x')) }
             } else {
                 { text("-") }{ text("|") }{ text("/") }
             }
-            { button("go", icon("enter", 16), w.key_run, run) }
+            { button("go", icon("enter", 16), text!(tongue => "page.key-run"), run) }
         </div>
     }
 }

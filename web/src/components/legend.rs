@@ -5,37 +5,38 @@ use super::map_svg::starred;
 use super::map_tasks::body;
 use crate::layout::Area;
 use crate::picture::Shape;
-use crate::text::Words;
+use locale::{Tongue, text};
 use yew::prelude::*;
 
 const SAMPLE: Area = Area { x: 2, y: 1, w: 48, h: 26 };
 
-pub(super) fn legend(w: &'static Words) -> Html {
+pub(super) fn legend(tongue: Tongue) -> Html {
     let task = |shape| body(shape, 1, false, SAMPLE);
     let machine = |class, sign: Html| html! { <>{ rect(class, SAMPLE, 6) }{ sign }</> };
     let tasks = vec![
         (task(Shape::Pending), "New, Pending, Assigned"),
         (task(Shape::Preparing), "Preparing"),
-        (task(Shape::Starting), w.more().legend_half),
+        (task(Shape::Starting), text!(tongue => "page.legend-half")),
         (task(Shape::Running), "Running"),
         (task(Shape::Failed), "Failed, Rejected"),
         (task(Shape::Done), "Shutdown, Complete"),
-        (task(Shape::Gone), w.more().legend_gone),
-        (rect("local", SAMPLE, 4), w.container_of),
+        (task(Shape::Gone), text!(tongue => "page.legend-gone")),
+        (rect("local", SAMPLE, 4), text!(tongue => "page.container-of")),
     ];
     let machines = vec![
-        (machine("mc", html! {}), w.worker),
-        (machine("mc mgr", html! {}), w.manager),
-        (machine("mc mgr", starred(20, 7)), w.leader),
+        (machine("mc", html! {}), text!(tongue => "page.worker")),
+        (machine("mc mgr", html! {}), text!(tongue => "page.manager")),
+        (machine("mc mgr", starred(20, 7)), text!(tongue => "page.leader")),
         (machine("mc drain", hatch(SAMPLE)), "drain"),
-        (machine("mc off", html! {}), w.off),
-        (machine("mc cut", html! {}), w.cut),
-        (rect("port", SAMPLE, 13), w.more().legend_mesh),
-        (rect("port own", SAMPLE, 0), w.more().legend_own),
+        (machine("mc off", html! {}), text!(tongue => "page.off")),
+        (machine("mc cut", html! {}), text!(tongue => "page.cut")),
+        (rect("port", SAMPLE, 13), text!(tongue => "page.legend-mesh")),
+        (rect("port own", SAMPLE, 0), text!(tongue => "page.legend-own")),
     ];
     html! {
-        <div class="pop menu shapes" role="region" aria-label={w.legend}>
-            { column(w.tasks, tasks) }{ column(w.machines, machines) }
+        <div class="pop menu shapes" role="region" aria-label={text!(tongue => "page.legend")}>
+            { column(text!(tongue => "page.tasks"), tasks) }
+                { column(text!(tongue => "page.machines"), machines) }
         </div>
     }
 }

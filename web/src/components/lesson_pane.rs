@@ -6,8 +6,8 @@ use super::{coloured, free_lab, icon, preface, prose, result, send, solution};
 use crate::action::Action;
 use crate::progress::Progress;
 use crate::state::LessonShown;
-use crate::text::{Words, fill};
 use lesson::StepView;
+use locale::{say, text};
 use prose::Context;
 use share::Rc;
 use yew::prelude::*;
@@ -26,27 +26,22 @@ pub(crate) struct Props {
     pub(crate) swarm: bool,
 }
 
-impl Props {
-    const fn words(&self) -> &'static Words {
-        self.context.words
-    }
-}
-
 /// The pane.
 #[component]
 pub(crate) fn LessonPane(props: &Props) -> Html {
-    let w = props.words();
+    let tongue = props.context.tongue;
     let Some(lesson) = &props.lesson else { return free(props) };
     let view = &lesson.view;
     let count = view.steps.len();
     let shown = (lesson.page + 1).min(count);
-    let of = fill(w.step_of, &[&shown.to_string(), &count.to_string()]);
+    let of = say!(tongue => "page.step-of", step = shown, steps = count);
     html! {
-        <section class="lesson" role={props.here.then_some("main")} aria-label={w.lesson}
+        <section class="lesson" role={props.here.then_some("main")}
+            aria-label={text!(tongue => "page.lesson")}
             data-pane="lesson" data-showing={super::yes(lesson.showing)}
             data-lesson={lesson.file.clone()} data-current-step={view.current.to_string()}>
             <div class="ph">
-                <h2>{ w.lesson }</h2>
+                <h2>{ text!(tongue => "page.lesson") }</h2>
                 { either(props) }
                 if count > 0 { <span class="c-3 tn small">{ of }</span> }
                 <span class="prog" aria-hidden="true">
@@ -59,7 +54,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                     <h1>{ &view.title }</h1>
                     <p class="meta">
                         if view.minutes > 0 {
-                            <span>{ fill(w.minutes, &[&view.minutes.to_string()]) }</span>
+                            <span>{ say!(tongue => "page.minutes", count = view.minutes) }</span>
                         }
                         { preface::other_languages(&props.context, &lesson.file) }
                     </p>
@@ -77,7 +72,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                     { end(props, lesson) }
                 }
                 { for view.steps.iter().skip(lesson.page + 1).map(|step| later(props, step)) }
-                <p class="lz c-2 small">{ w.simulated }</p>
+                <p class="lz c-2 small">{ text!(tongue => "page.simulated") }</p>
             </div>
             if let Some(step) = lesson.step().filter(|step| step.passed) {
                 { result::step_result(&props.context, step) }
@@ -90,21 +85,23 @@ fn either(props: &Props) -> Html {
     if !props.writing {
         return html! {};
     }
-    text_or_lesson(props.words(), false, &props.context.dispatch)
+    text_or_lesson(props.context.tongue, false, &props.context.dispatch)
 }
 
 fn free(props: &Props) -> Html {
-    let w = props.words();
+    let tongue = props.context.tongue;
     html! {
-        <section class="lesson" role={props.here.then_some("main")} aria-label={w.lesson}
+        <section class="lesson" role={props.here.then_some("main")}
+            aria-label={text!(tongue => "page.lesson")}
             data-pane="lesson">
-            <div class="ph"><h2>{ w.lesson }</h2>{ either(props) }</div>
-            <div class="body" tabindex="0" role="region" aria-label={w.free_lab}>
+            <div class="ph"><h2>{ text!(tongue => "page.lesson") }</h2>{ either(props) }</div>
+            <div class="body" tabindex="0" role="region"
+                aria-label={text!(tongue => "page.free-lab")}>
                 <div class="lz">
-                    <h1>{ w.free_lab }</h1>
+                    <h1>{ text!(tongue => "page.free-lab") }</h1>
                     { free_lab::suggestions(&props.context, props.swarm) }
                 </div>
-                <p class="lz c-2 small">{ w.simulated }</p>
+                <p class="lz c-2 small">{ text!(tongue => "page.simulated") }</p>
             </div>
         </section>
     }
@@ -121,15 +118,12 @@ fn progress(k: usize, current: usize) -> Html {
 
 /// The steps behind: one line, and what each was opens inside.
 fn passed(props: &Props, lesson: &LessonShown) -> Html {
-    let w = props.words();
+    let tongue = props.context.tongue;
     let done = lesson.view.steps.get(..lesson.page).unwrap_or_default();
     if done.is_empty() {
         return html! {};
     }
-    let title = match done.len() {
-        1 => w.step_done.to_owned(),
-        n => fill(w.steps_done, &[&n.to_string()]),
-    };
+    let title = say!(tongue => "page.steps-done", count = done.len());
     html! {
         // The key closes it at each turn of the page, so the new title is in view.
         <details class="step" key={done.len()} data-steps-done={done.len().to_string()}>
@@ -172,7 +166,7 @@ fn current(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
 
 /// Hints and the solution, with their buttons.
 fn help(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
-    let (context, w) = (&props.context, props.words());
+    let (context, tongue) = (&props.context, props.context.tongue);
     let opened = step.hints.len();
     let solved = props.solved.contains(&step.id);
     let act = |action: Action| send::<MouseEvent>(&context.dispatch, action);
@@ -186,16 +180,18 @@ fn help(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
                 if opened < step.hint_count as usize {
                     <button type="button" class="btn s" data-hint-button=""
                         onclick={act(Action::Hint)}>
-                        { icon("hint", 14) }{ fill(w.hint, &[&(opened + 1).to_string()]) }
+                        { icon("hint", 14) }{ say!(tongue => "page.hint", number = opened + 1) }
                     </button>
                 }
                 if !lesson.solution.is_empty() {
                     <button type="button" class="btn s q" aria-pressed={super::yes(solved)}
                         data-solution-button=""
-                        onclick={act(Action::Solution(step.id.clone()))}>{ w.solution }</button>
+                        onclick={act(Action::Solution(step.id.clone()))}>
+                            { text!(tongue => "page.solution") }</button>
                 }
                 <button type="button" class="btn s q" data-step-start=""
-                    onclick={act(Action::StepStart)}>{ icon("start", 14) }{ w.back_to_step
+                    onclick={act(Action::StepStart)}>{ icon("start", 14) }
+                        { text!(tongue => "page.back-to-step")
                         }</button>
             </div>
         </>
@@ -218,7 +214,7 @@ fn told(props: &Props, step: &StepView) -> Html {
         let to = ask.after.clamp(at, step.body.len().max(at));
         parts.push(text(&context, at, to));
         parts.push(html! {
-            <Question key={ask.id.clone()} words={props.words()} ask={ask.clone()}
+            <Question key={ask.id.clone()} tongue={props.context.tongue} ask={ask.clone()}
                 given={given.clone()} over={step.passed} dispatch={context.dispatch.clone()} />
         });
         context.held |= ask.guess && given.is_none() && !step.passed;
@@ -228,19 +224,20 @@ fn told(props: &Props, step: &StepView) -> Html {
 }
 
 fn end(props: &Props, lesson: &LessonShown) -> Html {
-    let w = props.words();
+    let tongue = props.context.tongue;
     let act = |action: Action| send::<MouseEvent>(&props.context.dispatch, action);
     html! {
         <section class="step now" data-lesson-finished=""><div class="in">
-            <h2 class="t" tabindex="-1">{ w.finished }</h2>
+            <h2 class="t" tabindex="-1">{ text!(tongue => "page.finished") }</h2>
             <div class="prose">{ prose::blocks(&props.context, &lesson.view.closing) }</div>
             <div class="acts">
                 if let Some(next) = &lesson.next {
                     <button type="button" class="btn p" data-next-lesson=""
-                        onclick={act(Action::OpenLesson(next.clone()))}>{ w.next_lesson }</button>
+                        onclick={act(Action::OpenLesson(next.clone()))}>
+                            { text!(tongue => "page.next-lesson") }</button>
                 }
                 <button type="button" class="btn \
-                    q" onclick={act(Action::Restart)}>{ w.restart }</button>
+                    q" onclick={act(Action::Restart)}>{ text!(tongue => "page.restart") }</button>
             </div>
         </div></section>
     }

@@ -4,13 +4,13 @@
 use super::wide_table::WideTable;
 use crate::columns;
 use crate::pointed::speaks;
-use crate::text::{Words, fill};
+use locale::{Tongue, say};
 use share::Rc;
 use shell::Block;
 use yew::prelude::*;
 
 /// The rows of a command; those with the word `sign` are marked.
-pub(super) fn lines(w: &'static Words, block: &Rc<Block>, sign: Option<&str>, width: u32) -> Html {
+pub(super) fn lines(tongue: Tongue, block: &Rc<Block>, sign: Option<&str>, width: u32) -> Html {
     let heads: Vec<_> = block.lines.iter().map(|line| columns::headers(&line.text)).collect();
     // Only a table keeps its lines whole, and is moved sideways.
     let table = heads.iter().any(|heads| !heads.is_empty());
@@ -26,7 +26,7 @@ pub(super) fn lines(w: &'static Words, block: &Rc<Block>, sign: Option<&str>, wi
         };
         match heads.as_slice() {
             [] => text_row(class, &line.text),
-            heads => header_row(&line.text, heads, w.tongue()),
+            heads => header_row(&line.text, heads, tongue),
         }
     };
     let rows = html! { <>{ for block.lines.iter().zip(&heads).map(row) }</> };
@@ -34,10 +34,11 @@ pub(super) fn lines(w: &'static Words, block: &Rc<Block>, sign: Option<&str>, wi
     html! {
         <>
             if block.dropped > 0 {
-                <div class="row d">{ fill(w.lines_dropped, &[&block.dropped.to_string()]) }</div>
+                <div class="row d">
+                    { say!(tongue => "page.lines-dropped", count = block.dropped) }</div>
             }
             if table && block.lines.iter().any(wide) {
-                <WideTable words={w} block={block.clone()} {rows} />
+                <WideTable {tongue} block={block.clone()} {rows} />
             } else {
                 { rows }
             }
@@ -50,7 +51,7 @@ pub(super) fn whole_screen(screen: &[String]) -> Html {
     html! { <>{ for screen.iter().map(|line| text_row("row whole", line)) }</> }
 }
 
-fn header_row(line: &str, headers: &[(usize, usize)], tongue: locale::Tongue) -> Html {
+fn header_row(line: &str, headers: &[(usize, usize)], tongue: Tongue) -> Html {
     let word = |(start, end): &(usize, usize)| line.get(*start..*end).unwrap_or_default();
     let first = headers.first().map(word).unwrap_or_default();
     let parts = pieces(line, headers, |header| {

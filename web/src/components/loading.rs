@@ -3,7 +3,7 @@
 use super::{coloured, send};
 use crate::action::Action;
 use crate::state::{Simulator, Wait};
-use crate::text::{Words, fill};
+use locale::{Tongue, say, text};
 use yew::prelude::*;
 
 /// The value of `data-simulator` on the page's root, for the style sheet.
@@ -18,15 +18,23 @@ pub(crate) const fn name(simulator: &Simulator, wait: Wait) -> &'static str {
 
 /// The line in the bar. Only its sentence is spoken, not every percent.
 pub(super) fn line(props: &super::topbar::Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let (text, percent) = match (&props.simulator, props.wait) {
-        (Simulator::Here, _) if props.stuck => (w.stuck, None),
-        (Simulator::Here, _) if props.playing.is_some() => (w.playing, props.playing),
+        (Simulator::Here, _) if props.stuck => (text!(tongue => "page.stuck"), None),
+        (Simulator::Here, _) if props.playing.is_some() => {
+            (text!(tongue => "page.playing"), props.playing)
+        }
         (Simulator::Here | Simulator::Failed(_) | Simulator::Gone, _) => ("", None),
-        (Simulator::Waiting, _) => (w.simulator_asked, None),
-        (Simulator::Coming(percent), Wait::Nothing) => (w.simulator_coming, Some(*percent)),
-        (Simulator::Coming(percent), Wait::Asked) => (w.simulator_asked, Some(*percent)),
-        (Simulator::Coming(percent), Wait::Work) => (w.simulator_work, Some(*percent)),
+        (Simulator::Waiting, _) => (text!(tongue => "page.simulator-asked"), None),
+        (Simulator::Coming(percent), Wait::Nothing) => {
+            (text!(tongue => "page.simulator-coming"), Some(*percent))
+        }
+        (Simulator::Coming(percent), Wait::Asked) => {
+            (text!(tongue => "page.simulator-asked"), Some(*percent))
+        }
+        (Simulator::Coming(percent), Wait::Work) => {
+            (text!(tongue => "page.simulator-work"), Some(*percent))
+        }
     };
     html! {
         <div class={if text.is_empty() { "loading off" } else { "loading" }}>
@@ -39,30 +47,29 @@ pub(super) fn line(props: &super::topbar::Props) -> Html {
             if props.stuck {
                 <button type="button" class="btn s" data-break-off=""
                     onclick={send::<MouseEvent>(&props.dispatch, Action::BreakOff)}>
-                    { w.break_off }</button>
+                    { text!(tongue => "page.break-off") }</button>
             } else if props.playing.is_some() {
                 <button type="button" class="btn s" data-stop-playing=""
                     onclick={send::<MouseEvent>(&props.dispatch, Action::StopHere)}>
-                    { w.stop_here }</button>
+                    { text!(tongue => "page.stop-here") }</button>
             }
         </div>
     }
 }
 
 /// The strip among the notices, while a part of the simulator does not come.
-pub(super) fn failed(
-    w: &'static Words,
-    simulator: &Simulator,
-    dispatch: &Callback<Action>,
-) -> Html {
+pub(super) fn failed(tongue: Tongue, simulator: &Simulator, dispatch: &Callback<Action>) -> Html {
     let inside = match simulator {
         Simulator::Here | Simulator::Coming(_) | Simulator::Waiting => return html! {},
-        Simulator::Failed(reason) => html! { <span>{ fill(w.simulator_failed, &[reason]) }</span> },
+        Simulator::Failed(reason) => {
+            html! { <span>{ say!(tongue => "page.simulator-failed", reason) }</span> }
+        }
         Simulator::Gone => html! {
             <>
-                <span>{ w.simulator_gone }</span>
+                <span>{ text!(tongue => "page.simulator-gone") }</span>
                 <button type="button" class="btn s" data-reload=""
-                    onclick={send::<MouseEvent>(dispatch, Action::Reload)}>{ w.reload }</button>
+                    onclick={send::<MouseEvent>(dispatch, Action::Reload)}>
+                        { text!(tongue => "page.reload") }</button>
             </>
         },
     };

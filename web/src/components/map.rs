@@ -9,14 +9,14 @@ use crate::action::Action;
 use crate::picture::{Picture, manager_groups, managers_up};
 use crate::platform::dom;
 use crate::state::{Because, Burst, Cut, Flights, Menu, Mode, Picked, Shown, Speed};
-use crate::text::{Words, fill};
 use lab::{Fault, SwarmView, View};
+use locale::{Tongue, say, text};
 use share::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
 pub(crate) struct Props {
-    pub(crate) words: &'static Words,
+    pub(crate) tongue: Tongue,
     pub(crate) picture: Rc<Picture>,
     pub(crate) view: Rc<View>,
     pub(crate) mode: Mode,
@@ -40,7 +40,7 @@ pub(crate) struct Props {
 /// The pane.
 #[component]
 pub(crate) fn Map(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let pane = use_node_ref();
     let dispatch = props.dispatch.clone();
     let mut last = (0, 0);
@@ -52,10 +52,8 @@ pub(crate) fn Map(props: &Props) -> Html {
         }
     });
     let side = side_sheet(props);
-    let label = fill(
-        w.map_label,
-        &[&props.picture.cards.len().to_string(), &props.picture.services.len().to_string()],
-    );
+    let label = say!(tongue => "page.map-label", machines = props.picture.cards.len(), services =
+        props.picture.services.len());
     let inside = match props.mode {
         Mode::Map => {
             // The view changes with every heartbeat, the picture only when there is news.
@@ -67,12 +65,13 @@ pub(crate) fn Map(props: &Props) -> Html {
             };
             html! { <map_svg::Canvas ..still /> }
         }
-        Mode::Raft | Mode::Table if props.coming => super::to_come(w),
+        Mode::Raft | Mode::Table if props.coming => super::to_come(tongue),
         Mode::Raft => raft_pane(props),
-        Mode::Table => tables(w, &props.picture, &props.dispatch),
+        Mode::Table => tables(tongue, &props.picture, &props.dispatch),
     };
     html! {
-        <section class="map" role={props.here.then_some("main")} aria-label={w.map} data-pane="map">
+        <section class="map" role={props.here.then_some("main")}
+            aria-label={text!(tongue => "page.map")} data-pane="map">
             { bar(props) }
             <div class="mapwrap" ref={pane}>
                 <figure aria-label={label}>{ inside }</figure>
@@ -84,7 +83,7 @@ pub(crate) fn Map(props: &Props) -> Html {
 }
 
 fn bar(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
     let mode = |mode: Mode, icon_name: &'static str, label: &'static str, id: &'static str| {
         html! {
@@ -96,8 +95,8 @@ fn bar(props: &Props) -> Html {
     let legend_open = props.menu == Some(Menu::Legend);
     html! {
         <div class="ph mapbar">
-            <h2>{ w.map }</h2>
-            <ul class="legend" aria-label={w.services}>
+            <h2>{ text!(tongue => "page.map") }</h2>
+            <ul class="legend" aria-label={text!(tongue => "page.services")}>
                 { for props.picture.services.iter().map(|s| html! {
                     <li data-service={s.name.clone()}>
                         <span class={["sw ", service_class(s.hue)].concat()}></span>
@@ -105,7 +104,7 @@ fn bar(props: &Props) -> Html {
                         { format!("{}/{}", s.running, s.desired) }
                         if !matches!(s.update, "" | "completed") { <b>{ s.update }</b> }
                         if s.counted != s.running {
-                            <i>{ fill(w.counted, &[&s.counted.to_string()]) }</i>
+                            <i>{ say!(tongue => "page.counted", count = s.counted) }</i>
                         }
                     </li>
                 }) }
@@ -115,7 +114,8 @@ fn bar(props: &Props) -> Html {
                 <button type="button" class="btn q \
                     s" aria-expanded={yes(props.menu == Some(Menu::Faults))}
                     data-faults="" onclick={act(Action::Menu(Some(Menu::Faults)))}>
-                    { icon("bolt", 14) }{ w.faults }{ icon("down", 10) }</button>
+                    { icon("bolt", 14) }{ text!(tongue => "page.faults") }
+                        { icon("down", 10) }</button>
                 if props.menu == Some(Menu::Faults) {
                     { faults(props) }
                 }
@@ -123,15 +123,15 @@ fn bar(props: &Props) -> Html {
             <div class="hang wide">
                 <button type="button" class="btn q s" aria-expanded={yes(legend_open)}
                     onclick={act(Action::Menu(Some(Menu::Legend)))}>
-                    { icon("legend", 14) }{ w.legend }</button>
+                    { icon("legend", 14) }{ text!(tongue => "page.legend") }</button>
                 if legend_open {
-                    { legend(w) }
+                    { legend(tongue) }
                 }
             </div>
-            <div class="seg sm" role="group" aria-label={w.view_as}>
-                { mode(Mode::Map, "map", w.map, "map") }
+            <div class="seg sm" role="group" aria-label={text!(tongue => "page.view-as")}>
+                { mode(Mode::Map, "map", text!(tongue => "page.map"), "map") }
                 { mode(Mode::Raft, "", "Raft", "raft") }
-                { mode(Mode::Table, "table", w.table, "table") }
+                { mode(Mode::Table, "table", text!(tongue => "page.table"), "table") }
             </div>
         </div>
     }
@@ -139,12 +139,13 @@ fn bar(props: &Props) -> Html {
 
 /// Faults that concern no single machine, and the machines to choose from.
 fn faults(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
     html! {
         <div class="pop menu">
-            <p>{ w.what_to_break }</p>
-            if props.picture.cards.len() > 1 { <p class="wide">{ w.more().split_note }</p> }
+            <p>{ text!(tongue => "page.what-to-break") }</p>
+            if props.picture.cards.len() > 1
+                { <p class="wide">{ text!(tongue => "page.split-note") }</p> }
             { for props.picture.cards.iter().map(|c| html! {
                 <button type="button" class="item"
                     onclick={act(Action::Pick(Some(Picked::Machine(c.name.clone()))))}>
@@ -152,12 +153,12 @@ fn faults(props: &Props) -> Html {
             }) }
             <hr />
             <button type="button" class="item" onclick={act(Action::Fault(Fault::RegistryOff))}>
-                { w.registry_off }</button>
+                { text!(tongue => "page.registry-off") }</button>
             <button type="button" class="item" onclick={act(Action::Fault(Fault::RegistryOn))}>
-                { w.registry_on }</button>
+                { text!(tongue => "page.registry-on") }</button>
             if props.picture.cards.iter().any(|c| c.part > 0) {
                 <button type="button" class="item" onclick={act(Action::Fault(Fault::Unsplit))}>
-                    { w.more().one_network }</button>
+                    { text!(tongue => "page.one-network") }</button>
             }
         </div>
     }
@@ -165,7 +166,7 @@ fn faults(props: &Props) -> Html {
 
 /// Raft in one line, where a lesson asks for it or a manager is missing.
 fn foot(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let Some(swarm) = &props.view.swarm else { return html! {} };
     let up = managers_up(&props.view);
     if up >= swarm.members && swarm.leader.is_some() && !props.picture.raft {
@@ -173,10 +174,10 @@ fn foot(props: &Props) -> Html {
     }
     let good = up >= swarm.quorum;
     let note = match (good, swarm.leader, swarm.members) {
-        (false, ..) => w.raft_lost.to_owned(),
-        (true, None, _) => w.raft_electing.to_owned(),
+        (false, ..) => text!(tongue => "page.raft-lost").to_owned(),
+        (true, None, _) => text!(tongue => "page.raft-electing").to_owned(),
         (true, ..) if up == swarm.members => String::new(),
-        (true, ..) => fill(w.raft_ok, &[&(up - swarm.quorum).to_string()]),
+        (true, ..) => say!(tongue => "page.raft-ok", count = up - swarm.quorum),
     };
     let (class, name) = if good { ("c-ok", "ok") } else { ("c-err", "no") };
     html! {
@@ -184,27 +185,27 @@ fn foot(props: &Props) -> Html {
             data-term={swarm.term.to_string()}>
             <span><b>{ "Raft" }</b></span>
             <span class="pair">{ super::coloured(class, name, 12) }
-                { quorum(w, &props.view, swarm) }</span>
+                { quorum(tongue, &props.view, swarm) }</span>
             <span class="c-3 cut-text wide">{ note }</span>
             <span class="grow"></span>
             <button type="button" class="link wide"
                 onclick={send::<MouseEvent>(&props.dispatch, Action::Mode(Mode::Raft))}>
-                { w.open_raft }</button>
+                { text!(tongue => "page.open-raft") }</button>
         </div>
     }
 }
 
 /// How many managers are up and how many are needed; in a split network, the managers of each side.
-pub(super) fn quorum(w: &'static Words, view: &View, swarm: &SwarmView) -> String {
+pub(super) fn quorum(tongue: Tongue, view: &View, swarm: &SwarmView) -> String {
     let [up, all, needed] = [managers_up(view), swarm.members, swarm.quorum].map(|n| n.to_string());
     let groups = manager_groups(view);
     if groups.len() < 2 {
-        return fill(w.quorum_of, &[&up, &all, &needed]);
+        return say!(tongue => "page.quorum-of", up, all, needed);
     }
     let side = |group: &Vec<lab::Machine>| {
         let members = view.machines.iter().filter(|machine| group.contains(&machine.machine));
         members.map(|machine| machine.name.as_str()).collect::<Vec<_>>().join(", ")
     };
     let sides = groups.iter().map(side).collect::<Vec<_>>().join(" | ");
-    fill(w.quorum_split, &[&sides, &up, &all, &needed])
+    say!(tongue => "page.quorum-split", sides, up, all, needed)
 }

@@ -10,8 +10,8 @@ use crate::layout::{Area, Layout};
 use crate::picture::Card;
 use crate::state::Shown;
 use crate::stations::stations;
-use crate::text::fill;
 use lab::{HttpOutcome, HttpReply};
+use locale::say;
 use yew::prelude::*;
 
 /// A port's tab with its gap.
@@ -34,7 +34,7 @@ pub(super) fn ports(props: &Props, card: &Card, a: Area) -> Html {
         Some(html! {
             <g role="button" tabindex="0" class="hit" onclick={act} onkeydown={key}
                 data-port={port.to_string()} data-host={card.name.clone()}
-                aria-label={fill(props.words.send_to, &[&port.to_string(), &card.name])}>
+                aria-label={say!(props.tongue => "page.send-to", port, machine = card.name)}>
                 { if mesh { rect("port", at, 10) } else { rect("port own", at, 0) } }
                 { text("mn t11 sb mid", at.middle(), at.y + 14, &format!(":{port}")) }
                 { ring(at) }

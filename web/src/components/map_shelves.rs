@@ -5,6 +5,7 @@ use super::map_shapes::{rect, text};
 use super::service_class;
 use crate::layout::{Area, HEAD, LABEL, Layout, fit, member_width, shelf_head};
 use crate::picture::{Card, Shelf, ShelfKind};
+use locale::text;
 use yew::prelude::*;
 
 /// The rows below the ingress band.
@@ -14,10 +15,10 @@ pub(super) fn shelves(props: &Props, layout: &Layout) -> Html {
 }
 
 fn shelf(props: &Props, shelf: &Shelf, a: Area) -> Html {
-    let w = props.words.more();
+    let tongue = props.tongue;
     let (kind, words) = match shelf.kind {
-        ShelfKind::Ghosts => ("ghosts", w.believed_up),
-        ShelfKind::NoAddress => ("addresses", w.no_address),
+        ShelfKind::Ghosts => ("ghosts", text!(tongue => "page.believed-up")),
+        ShelfKind::NoAddress => ("addresses", text!(tongue => "page.no-address")),
         ShelfKind::Object(word) => (word, word),
     };
     let object = matches!(shelf.kind, ShelfKind::Object(_));
@@ -45,7 +46,7 @@ fn shelf(props: &Props, shelf: &Shelf, a: Area) -> Html {
             if !shelf.name.is_empty() {
                 { text("mn t11 sb", a.x + 64, a.y + 17, &fit(&shelf.name, a.w - 72)) }
             } else if object {
-                { text("t11 i2", a.x + 64, a.y + 17, w.none_exists) }
+                { text("t11 i2", a.x + 64, a.y + 17, text!(tongue => "page.none-exists")) }
             }
             { for members }
         </g>
@@ -56,7 +57,7 @@ fn shelf(props: &Props, shelf: &Shelf, a: Area) -> Html {
 pub(super) fn labels(props: &Props, card: &Card, a: Area) -> Html {
     let (x, y) = (a.x + 10, a.y + HEAD + LABEL);
     let Some((first, rest)) = card.labels.split_first() else {
-        return text("t11 i2", x, y, props.words.more().no_labels);
+        return text("t11 i2", x, y, text!(props.tongue => "page.no-labels"));
     };
     html! {
         <g data-labels={card.labels.join(" ")}>

@@ -13,8 +13,8 @@ use crate::action::Action;
 use crate::layout::{self, Area, HEAD, Layout};
 use crate::picture::{Card, Picture, Standing, squeeze};
 use crate::state::Picked;
-use crate::text::Words;
 use api::Availability;
+use locale::{Tongue, text};
 use yew::prelude::*;
 
 /// The map.
@@ -32,12 +32,13 @@ pub(crate) fn Canvas(props: &Props) -> Html {
     html! {
         <div class="canvas" tabindex={scroll}>
         <svg class="g" viewBox={view_box} width={layout.width.to_string()}
-            height={layout.height.to_string()} role="group" aria-label={props.words.map}
+            height={layout.height.to_string()} role="group"
+                aria-label={text!(props.tongue => "page.map")}
             onpointerdown={pointer.down} onpointermove={pointer.moves}
             onpointerup={pointer.up} onmouseover={pointer.over}>
             { patterns() }
             if layout.wires { { wires(picture, &layout) } }
-            <g role="list" aria-label={props.words.machines}>
+            <g role="list" aria-label={text!(props.tongue => "page.machines")}>
                 { for picture.cards.iter().zip(&layout.cards).map(|(c, a)| card(props, &layout, c,
                     *a)) }
             </g>
@@ -72,7 +73,7 @@ fn wires(picture: &Picture, layout: &Layout) -> Html {
 }
 
 fn card(props: &Props, layout: &Layout, card: &Card, a: Area) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let drain = card.powered && card.availability == Some(Availability::Drain);
     let is =
         |thing: &Option<Picked>| matches!(thing, Some(Picked::Machine(name)) if *name == card.name);
@@ -85,7 +86,7 @@ fn card(props: &Props, layout: &Layout, card: &Card, a: Area) -> Html {
         (.., Standing::None | Standing::Locked | Standing::Worker) => "mc",
     };
     html! {
-        <g role="listitem" aria-label={spoken(w, card)} key={card.name.clone()}
+        <g role="listitem" aria-label={spoken(tongue, card)} key={card.name.clone()}
             data-machine={card.name.clone()} data-power={if card.powered { "on" } else { "off" }}
             data-role={role_name(card)}>
             { rect(class, a, 8) }
@@ -96,7 +97,7 @@ fn card(props: &Props, layout: &Layout, card: &Card, a: Area) -> Html {
                 { labels(props, card, a) }
             }
             if layout::wanted(card) == 0 {
-                if !layout.compact { { empty(w, card, layout.row(a, 0)) } }
+                if !layout.compact { { empty(tongue, card, layout.row(a, 0)) } }
             } else if layout.compact {
                 { squares(props, card, a) }
             } else {
@@ -123,20 +124,20 @@ fn glyph(class: &'static str, x: u32, y: u32, hue: u8) -> Html {
 }
 
 fn head(props: &Props, layout: &Layout, card: &Card, a: Area) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let pick = Action::Pick(Some(Picked::Machine(card.name.clone())));
     let (act, key) = activate(props, pick);
     let small = layout.compact;
     let (name_x, top) = (a.x + 30, a.y + if small { 17 } else { 19 });
     let star = card.standing == Standing::Leader;
-    let notes = trouble(w, card);
+    let notes = trouble(tongue, card);
     let note = notes.first().cloned();
     let wide = a.w >= 200;
     // No room for a note beside the name: it takes the address's place.
     let letters = |text: &str| u32::try_from(text.chars().count()).unwrap_or(0);
     let beside = note.as_ref().map_or(0, |note| chip_width(note) + 12);
     let tight = a.w < 34 + letters(&card.name) * 10 + beside;
-    let role = if star { 50 } else { layout::width_of(standing_word(w, card)) };
+    let role = if star { 50 } else { layout::width_of(standing_word(tongue, card)) };
     let roomy = !small && a.w >= 44 + letters(&card.name) * 9 + role;
     let star_at = match (small, wide) {
         (false, true) => (a.right() - 62, top - 11),
@@ -178,13 +179,13 @@ fn head(props: &Props, layout: &Layout, card: &Card, a: Area) -> Html {
             } else if star {
                 { starred(star_at.0, star_at.1) }
                 if wide {
-                    { text("t11 sb e", a.right() - 11, top, w.leader) }
-                    { text("t11 i2 e", a.right() - 11, top + 16, w.manager) }
+                    { text("t11 sb e", a.right() - 11, top, text!(tongue => "page.leader")) }
+                    { text("t11 i2 e", a.right() - 11, top + 16, text!(tongue => "page.manager")) }
                 } else if roomy {
-                    { text("t11 sb e", a.right() - 30, top, w.leader) }
+                    { text("t11 sb e", a.right() - 30, top, text!(tongue => "page.leader")) }
                 }
             } else if wide || roomy {
-                { text("t11 i2 e", a.right() - 11, top, standing_word(w, card)) }
+                { text("t11 i2 e", a.right() - 11, top, standing_word(tongue, card)) }
             }
             { ring(a) }
         </g>
@@ -232,9 +233,13 @@ pub(super) fn activate(
 }
 
 /// The text in the first row of a card without any container.
-fn empty(w: &'static Words, card: &Card, a: Area) -> Html {
+fn empty(tongue: Tongue, card: &Card, a: Area) -> Html {
     let idle = matches!(card.availability, Some(Availability::Drain | Availability::Pause));
-    let words = if idle && card.powered { w.takes_none } else { w.nothing_here };
+    let words = if idle && card.powered {
+        text!(tongue => "page.takes-none")
+    } else {
+        text!(tongue => "page.nothing-here")
+    };
     let y = a.y + 18;
     let plate = Area { x: a.middle() - 58, y: y - 12, w: 116, h: 20 };
     html! {
@@ -246,7 +251,7 @@ fn empty(w: &'static Words, card: &Card, a: Area) -> Html {
 }
 
 fn band(props: &Props, layout: &Layout) -> Html {
-    let (w, picture, a) = (props.words, &props.picture, layout.band);
+    let (tongue, picture, a) = (props.tongue, &props.picture, layout.band);
     if props.coming {
         return rect("net2", a, 6);
     }
@@ -254,18 +259,19 @@ fn band(props: &Props, layout: &Layout) -> Html {
         return html! {
             <g>
                 { rect("net2", a, 6) }
-                { text("t11 i2", a.x + 14, a.y + 21, w.ingress_none) }
+                { text("t11 i2", a.x + 14, a.y + 21, text!(tongue => "page.ingress-none")) }
                 if a.w > 660 && picture.shelves.is_empty() {
-                    { text("t11 i2", a.x + 2, a.bottom() + 22, w.not_yet_swarm) }
+                    { text("t11 i2", a.x + 2, a.bottom() + 22,
+                        text!(tongue => "page.not-yet-swarm")) }
                 }
             </g>
         };
     }
     let published = picture.services.iter().filter(|s| !s.ports.is_empty());
     html! {
-        <g aria-label={w.mesh}>
+        <g aria-label={text!(tongue => "page.mesh")}>
             { rect("net", a, 6) }
-            { text("sb t11", a.x + 12, a.y + 21, w.ingress) }
+            { text("sb t11", a.x + 12, a.y + 21, text!(tongue => "page.ingress")) }
             if a.w > 560 { { text("mn t11 i2", a.x + 64, a.y + 21, &picture.ingress) } }
             { for published.zip(&layout.chips).map(|(s, c)| {
                 html! {
@@ -277,9 +283,10 @@ fn band(props: &Props, layout: &Layout) -> Html {
                 }
             }) }
             if layout.chips.is_empty() {
-                { text("t11 i2 mid", a.middle(), a.y + 21, w.ingress_no_port) }
+                { text("t11 i2 mid", a.middle(), a.y + 21,
+                    text!(tongue => "page.ingress-no-port")) }
             } else if a.w > 900 {
-                { text("t11 i2 e", a.right() - 12, a.y + 21, w.mesh) }
+                { text("t11 i2 e", a.right() - 12, a.y + 21, text!(tongue => "page.mesh")) }
             }
         </g>
     }

@@ -9,13 +9,13 @@ use crate::action::Action;
 use crate::layout::{self, Area, Layout, fit, width_of};
 use crate::picture::{Card, Shape, TaskBox, shape, squeeze, word};
 use crate::state::Picked;
-use crate::text::{Words, fill};
 use api::TaskState;
+use locale::{Tongue, say, text};
 use yew::prelude::*;
 
 /// The tasks and containers of a machine, row by row.
 pub(super) fn task_rows(props: &Props, layout: &Layout, card: &Card, a: Area) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let all = layout::wanted(card);
     let mut shown: Vec<usize> = (0..all.min(layout.rows)).collect();
     // The container that answered a request is never folded away.
@@ -25,21 +25,22 @@ pub(super) fn task_rows(props: &Props, layout: &Layout, card: &Card, a: Area) ->
     let rows = || shown.iter().enumerate().map(|(row, k)| (*k, layout.row(a, row)));
     let tasks = rows().filter_map(|(k, row)| Some(task(props, card.tasks.get(k)?, row)));
     let containers = rows().filter_map(|(k, row)| {
-        Some(local(w, card.containers.get(k.checked_sub(card.tasks.len())?)?, row))
+        Some(local(tongue, card.containers.get(k.checked_sub(card.tasks.len())?)?, row))
     });
     let more = all - shown.len();
     html! {
         <>
-            <g role="list" aria-label={fill(w.tasks_on, &[&card.name])}>{ for tasks }</g>
+            <g role="list" aria-label={say!(tongue => "page.tasks-on", machine = card.name)}>
+                { for tasks }</g>
             { for containers }
             if more > 0 { { text("t11 sb e", a.right() - 4, a.bottom() - 5, &format!("+{more}")) } }
-            if all == 1 && layout.rows > 1 { { behind(w, card, layout.row(a, 1)) } }
+            if all == 1 && layout.rows > 1 { { behind(tongue, card, layout.row(a, 1)) } }
         </>
     }
 }
 
 /// The ended tasks of the slot, in words, where there is room.
-fn behind(w: &'static Words, card: &Card, at: Area) -> Html {
+fn behind(tongue: Tongue, card: &Card, at: Area) -> Html {
     let Some(task) = card.tasks.first().filter(|t| !t.behind.is_empty()) else { return html! {} };
     let mut counts: Vec<(TaskState, usize)> = Vec::new();
     for state in &task.behind {
@@ -49,8 +50,8 @@ fn behind(w: &'static Words, card: &Card, at: Area) -> Html {
         }
     }
     let list: Vec<String> = counts.iter().map(|(s, n)| format!("{n} {}", word(*s))).collect();
-    let whole = fill(w.behind, &[&list.join(", ")]);
-    let short = || fill(w.more().earlier_tasks, &[&task.behind.len().to_string()]);
+    let whole = say!(tongue => "page.behind", states = list.join(", "));
+    let short = || say!(tongue => "page.earlier-tasks", count = task.behind.len());
     text(
         "t11 i2",
         at.x,
@@ -63,8 +64,8 @@ fn task(props: &Props, task: &TaskBox, row: Area) -> Html {
     // The task before it stands behind, a little up and to the right.
     let a = Area { w: row.w - if task.behind.is_empty() { 0 } else { 3 }, ..row };
     let state = match (task.gone, task.leaves()) {
-        (true, _) => props.words.gone,
-        (false, true) => props.words.leaving,
+        (true, _) => text!(props.tongue => "page.gone"),
+        (false, true) => text!(props.tongue => "page.leaving"),
         (false, false) => word(task.state),
     };
     let on = task.shape() == Shape::Running;
@@ -79,7 +80,7 @@ fn task(props: &Props, task: &TaskBox, row: Area) -> Html {
     let name = fit(if cramped { &task.short } else { &task.inner }, room + 1);
     let this = Some(Picked::Task(task.id));
     let picked = props.picked == this || props.pointed == this;
-    let belief = if task.is_ghost() { props.words.still_counted } else { "" };
+    let belief = if task.is_ghost() { text!(props.tongue => "page.still-counted") } else { "" };
     let label = [task.name.as_str(), &tag, state, belief, task.error.as_str()].join(" ");
     let (act, key) = activate(props, Action::Pick(Some(Picked::Task(task.id))));
     html! {
@@ -172,11 +173,12 @@ pub(super) fn body(shape: Shape, hue: u8, complete: bool, a: Area) -> Html {
     }
 }
 
-fn local(w: &'static Words, container: &crate::picture::ContainerBox, a: Area) -> Html {
+fn local(tongue: Tongue, container: &crate::picture::ContainerBox, a: Area) -> Html {
     let port = container.port.map(|port| format!("Up :{port}"));
     let note = if container.running { port.as_deref().unwrap_or("Up") } else { container.state };
     let room = a.w.saturating_sub(20 + width_of(note));
-    let label = [w.container_of, ": ", &container.name, " ", container.state].concat();
+    let label = [text!(tongue => "page.container-of"), ": ", &container.name, " ", container.state]
+        .concat();
     html! {
         <g role="img" aria-label={label} data-container={container.name.clone()}
             data-container-state={container.state}>
@@ -210,13 +212,13 @@ pub(super) fn squares(props: &Props, card: &Card, a: Area) -> Html {
 
 /// Tasks that no node was found for.
 pub(super) fn waiting_tasks(props: &Props, area: Area) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let left = area.x + 112;
     let each = 150;
     let room = (area.w.saturating_sub(112) / (each + 8)) as usize;
     html! {
-        <g role="list" aria-label={w.waiting_node}>
-            { text("t11 i2 halo", area.x, area.y + 17, w.waiting_node) }
+        <g role="list" aria-label={text!(tongue => "page.waiting-node")}>
+            { text("t11 i2 halo", area.x, area.y + 17, text!(tongue => "page.waiting-node")) }
             { for props.picture.waiting.iter().take(room).enumerate().map(|(k, t)| {
                 let x = left + u32::try_from(k).unwrap_or(0) * (each + 8);
                 task(props, t, Area { x, y: area.y, w: each, h: 26 })

@@ -44,7 +44,7 @@ pub(crate) mod writer;
 use crate::action::Action;
 use crate::files::{Aim, Files};
 use crate::platform::{self, dom};
-use crate::text::Words;
+use locale::{Tongue, text};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -106,8 +106,8 @@ pub(crate) const fn service_class(hue: u8) -> &'static str {
 }
 
 /// Stands for what only a running lab can show.
-pub(crate) fn to_come(w: &'static Words) -> Html {
-    html! { <p class="pop empty">{ w.simulator_coming }</p> }
+pub(crate) fn to_come(tongue: Tongue) -> Html {
+    html! { <p class="pop empty">{ text!(tongue => "page.simulator-coming") }</p> }
 }
 
 /// Looks at an element at first and whenever its size changes, while the component lives.

@@ -5,15 +5,15 @@ use crate::action::{Action, Form, Reopen};
 use crate::draft::{Origin, Write};
 use crate::files::{FOR_MACHINE, Told};
 use crate::state::{Notice, Simulator};
-use crate::text::{Words, fill};
 use crate::{lessons, platform};
 use api::Timestamp;
 use lesson::Diagnostic;
+use locale::{Tongue, say, text};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) words: &'static Words,
+    pub(crate) tongue: Tongue,
     pub(crate) notices: Vec<Notice>,
     pub(crate) dropping: bool,
     /// The earlier instant that the page shows.
@@ -25,17 +25,18 @@ pub(crate) struct Props {
 /// The strips under the bar.
 #[component]
 pub(crate) fn Notices(props: &Props) -> Html {
-    let w = props.words.more();
+    let tongue = props.tongue;
     let time = |at: Timestamp| clock(at.0 / 1_000_000);
     html! {
         <div class="notices" role="status">
-            if props.dropping { <p class="banner">{ icon("book", 16) }{ props.words.lesson_drop }</p> }
-            { super::loading::failed(props.words, &props.simulator, &props.dispatch) }
+            if props.dropping { <p class="banner">{ icon("book", 16) }
+                { text!(props.tongue => "page.lesson-drop") }</p> }
+            { super::loading::failed(props.tongue, &props.simulator, &props.dispatch) }
             if let Some(at) = props.past {
                 <div class="banner" data-past-notice="">
                     { coloured("c-2", "hist", 16) }
-                    <div class="grow say-what">{ fill(w.past, &[&time(at)]) }
-                        { button(props, w.present, Action::Present) }</div>
+                    <div class="grow say-what">{ say!(tongue => "page.past", time = time(at)) }
+                        { button(props, text!(tongue => "page.present"), Action::Present) }</div>
                 </div>
             }
             { for props.notices.iter().enumerate().map(|(k, n)| notice(props, k, n)) }
@@ -51,84 +52,93 @@ fn button(props: &Props, label: &'static str, action: Action) -> Html {
 }
 
 fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
-    let (w, more) = (props.words, props.words.more());
+    let tongue = props.tongue;
     let say = |text: String| html! { <span>{ text }</span> };
     let kept_at = |text: &'static str, slot: &str| {
-        let open = button(props, more.open, Action::OpenLesson(slot.to_owned()));
+        let open = button(props, text!(tongue => "page.open"), Action::OpenLesson(slot.to_owned()));
         html! { <><span>{ text }</span>{ open }</> }
     };
     let inside = match notice {
         Notice::Corrupt { text } => html! {
             <>
-                <span>{ w.corrupt }</span>
-                { button(props, w.download_aside,
+                <span>{ text!(tongue => "page.corrupt") }</span>
+                { button(props, text!(tongue => "page.download-aside"),
                     Action::Download { name: "enxame-copia.txt", text: text.clone() }) }
             </>
         },
         Notice::LessonErrors { file, text, findings } => html! {
             <div>
-                <p>{ fill(w.lesson_errors, &[file]) }</p>
+                <p>{ say!(tongue => "page.lesson-errors", file) }</p>
                 <ul class="findings">{ for findings.iter().map(finding) }</ul>
-                { button(props, more.mend_here, Action::Write(Write::Text(file.clone(),
+                { button(props, text!(tongue => "page.mend-here"),
+                    Action::Write(Write::Text(file.clone(),
                     text.clone().into()))) }
             </div>
         },
         Notice::Imported { file, left } => html! {
             <div data-imported="">
-                <p>{ fill(more.imported, &[file]) }{ " " }
-                    if !left.is_empty() { { more.imported_left } }</p>
+                <p>{ say!(tongue => "page.imported", file) }{ " " }
+                    if !left.is_empty() { { text!(tongue => "page.imported-left") } }</p>
                 <ul class="findings">{ for left.iter().map(finding) }</ul>
-                { button(props, more.see_text, Action::Write(Write::From(Origin::Lesson))) }
+                { button(props, text!(tongue => "page.see-text"),
+                    Action::Write(Write::From(Origin::Lesson))) }
             </div>
         },
         Notice::NoSteps { file, left } => html! {
             <div data-no-steps="">
-                <p>{ fill(more.no_steps, &[file]) }</p>
+                <p>{ say!(tongue => "page.no-steps", file) }</p>
                 <ul class="findings">{ for left.iter().map(finding) }</ul>
             </div>
         },
-        Notice::LessonFetch { file, reason } => say(fill(w.lesson_fetch, &[file, reason])),
-        Notice::NotMarkdown { file } => say(fill(w.not_md, &[file])),
-        Notice::BadWork { newer: true } => say(more.newer_work.to_owned()),
-        Notice::BadWork { newer: false } => say(more.bad_work.to_owned()),
-        Notice::UnknownLesson { file } => say(fill(more.unknown_lesson, &[file])),
+        Notice::LessonFetch { file, reason } => {
+            say(say!(tongue => "page.lesson-fetch", file, reason))
+        }
+        Notice::NotMarkdown { file } => say(say!(tongue => "page.not-md", file)),
+        Notice::BadWork { newer: true } => say(text!(tongue => "page.newer-work").to_owned()),
+        Notice::BadWork { newer: false } => say(text!(tongue => "page.bad-work").to_owned()),
+        Notice::UnknownLesson { file } => say(say!(tongue => "page.unknown-lesson", file)),
         Notice::NewEdition => html! {
             <>
-                <span>{ more.new_edition }</span>
-                { button(props, more.begin_new_edition, Action::NewEdition) }
+                <span>{ text!(tongue => "page.new-edition") }</span>
+                { button(props, text!(tongue => "page.begin-new-edition"), Action::NewEdition) }
             </>
         },
-        Notice::Files(told) => say(about_files(w, told)),
-        Notice::OtherEnd => say(more.other_end.to_owned()),
+        Notice::Files(told) => say(about_files(tongue, told)),
+        Notice::OtherEnd => say(text!(tongue => "page.other-end").to_owned()),
         Notice::Elsewhere { address, reason } => {
-            say(fill(more.lesson_elsewhere, &[address, reason]))
+            say(say!(tongue => "page.lesson-elsewhere", address, reason))
         }
         Notice::AskLesson { address } => html! {
             <>
-                <span>{ fill(more.ask_lesson, &[host(address)]) }</span>
-                { button(props, more.open, Action::FetchLesson(address.clone())) }
+                <span>{ say!(tongue => "page.ask-lesson", host = host(address)) }</span>
+                { button(props, text!(tongue => "page.open"),
+                    Action::FetchLesson(address.clone())) }
             </>
         },
         Notice::Works { kept, lost, beside } => works(props, *kept, *lost, beside),
         Notice::Unread { slot } => html! {
             <>
-                <span data-unread="">{ fill(more.unread, &[&titles(w, &[slot])]) }</span>
-                { button(props, more.begin_beside,
+                <span data-unread="">
+                    { say!(tongue => "page.unread", lessons = titles(tongue, &[slot])) }</span>
+                { button(props, text!(tongue => "page.begin-beside"),
                     Action::OpenLesson([slot, "@", BESIDE].concat())) }
             </>
         },
         Notice::Missing { slots } => html! {
-            <span data-missing="">{ fill(more.missing, &[&titles(w, slots)]) }</span>
+            <span data-missing="">
+                { say!(tongue => "page.missing", lessons = titles(tongue, slots)) }</span>
         },
-        Notice::Aside { slot } => kept_at(more.aside, slot),
-        Notice::Beside { slot } => kept_at(more.beside, slot),
-        Notice::Former { slot } => kept_at(more.former_lab, slot),
+        Notice::Aside { slot } => kept_at(text!(tongue => "page.aside"), slot),
+        Notice::Beside { slot } => kept_at(text!(tongue => "page.beside"), slot),
+        Notice::Former { slot } => kept_at(text!(tongue => "page.former-lab"), slot),
         Notice::NeverEnded { slot } => html! {
             <>
-                <span data-never-ended="">{ fill(more.never_ended, &[&titles(w, &[slot])]) }</span>
-                { button(props, more.without_last,
+                <span data-never-ended="">
+                    { say!(tongue => "page.never-ended", lesson = titles(tongue, &[slot])) }</span>
+                { button(props, text!(tongue => "page.without-last"),
                     Action::Reopen(slot.clone(), Reopen::WithoutLast)) }
-                { button(props, more.open_whole, Action::Reopen(slot.clone(), Reopen::Whole)) }
+                { button(props, text!(tongue => "page.open-whole"),
+                    Action::Reopen(slot.clone(), Reopen::Whole)) }
             </>
         },
         Notice::Link { address } => link(props, address),
@@ -144,7 +154,8 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
             { coloured(class, sign, 16) }
             <div class="grow say-what">{ inside }</div>
             if !matches!(notice, Notice::NeverEnded { .. }) {
-                <button type="button" class="btn q s i" aria-label={w.dismiss} title={w.dismiss}
+                <button type="button" class="btn q s i" aria-label={text!(tongue => "page.dismiss")}
+                    title={text!(tongue => "page.dismiss")}
                     onclick={send::<MouseEvent>(&props.dispatch, Action::Dismiss(k))}>
                     { icon("x", 12) }</button>
             }
@@ -152,16 +163,15 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
     }
 }
 
-fn about_files(w: &Words, told: &Told) -> String {
-    let w = w.files();
+fn about_files(tongue: Tongue, told: &Told) -> String {
     match told {
-        Told::Put(machine, paths) => fill(w.put, &[machine, paths]),
-        Told::NotPut(machine, path) => fill(w.not_put, &[machine, path]),
-        Told::OneLesson(file) => fill(w.one_lesson, &[file]),
-        Told::TooLarge(file) => fill(w.too_large, &[&(FOR_MACHINE / 1000).to_string(), file]),
-        Told::Empty => w.no_file.to_owned(),
-        Told::TooMany => fill(w.too_many, &[&platform::files::MOST.to_string()]),
-        Told::Nothing => w.nothing.to_owned(),
+        Told::Put(machine, paths) => say!(tongue => "files.put", machine, paths),
+        Told::NotPut(machine, path) => say!(tongue => "files.not-put", machine, path),
+        Told::OneLesson(file) => say!(tongue => "files.one-lesson", file),
+        Told::TooLarge(file) => say!(tongue => "files.too-large", kb = FOR_MACHINE / 1000, file),
+        Told::Empty => text!(tongue => "files.no-file").to_owned(),
+        Told::TooMany => say!(tongue => "files.too-many", count = platform::files::MOST),
+        Told::Nothing => text!(tongue => "files.nothing").to_owned(),
     }
 }
 
@@ -169,27 +179,27 @@ fn about_files(w: &Words, told: &Told) -> String {
 const BESIDE: &str = "novo";
 
 /// Titles of the works in these places, as the list of lessons names them.
-fn titles(w: &Words, slots: &[impl AsRef<str>]) -> String {
+fn titles(tongue: Tongue, slots: &[impl AsRef<str>]) -> String {
     let title = |slot: &str| match lessons::find(slot) {
         Some(lesson) => lesson.title.to_owned(),
-        None if lessons::file_of(slot).is_empty() => w.free_lab.to_owned(),
+        None if lessons::file_of(slot).is_empty() => text!(tongue => "page.free-lab").to_owned(),
         None => lessons::file_of(slot).to_owned(),
     };
     slots.iter().map(|slot| title(slot.as_ref())).collect::<Vec<_>>().join("; ")
 }
 
 fn works(props: &Props, kept: usize, lost: usize, beside: &[(String, String)]) -> Html {
-    let w = props.words.more();
+    let tongue = props.tongue;
     let open = |(slot, title): &(String, String)| {
         let open = send::<MouseEvent>(&props.dispatch, Action::OpenLesson(slot.clone()));
         html! { <button type="button" class="btn s" onclick={open}>{ title.clone() }</button> }
     };
     html! {
         <div data-works={kept.to_string()}>
-            <p>{ fill(w.works_kept, &[&kept.to_string()]) }</p>
-            if lost > 0 { <p>{ fill(w.works_lost, &[&lost.to_string()]) }</p> }
+            <p>{ say!(tongue => "page.works-kept", count = kept) }</p>
+            if lost > 0 { <p>{ say!(tongue => "page.works-lost", count = lost) }</p> }
             if !beside.is_empty() {
-                <p>{ w.works_beside }</p>
+                <p>{ text!(tongue => "page.works-beside") }</p>
                 { for beside.iter().map(open) }
             }
         </div>
@@ -207,22 +217,23 @@ const SHORT: usize = 2000;
 const LONG: usize = 6000;
 
 fn link(props: &Props, address: &str) -> Html {
-    let w = props.words.more();
+    let tongue = props.tongue;
     let long = address.len() > SHORT;
-    let as_file = || button(props, w.share_file, Action::Share(Form::File));
+    let as_file = || button(props, text!(tongue => "page.share-file"), Action::Share(Form::File));
     if address.starts_with("file:") {
-        return html! { <><span>{ w.link_from_disk }</span>{ as_file() }</> };
+        return html! { <><span>{ text!(tongue => "page.link-from-disk") }</span>{ as_file() }</> };
     }
     if address.len() > LONG {
-        return html! { <><span>{ w.link_too_long }</span>{ as_file() }</> };
+        return html! { <><span>{ text!(tongue => "page.link-too-long") }</span>{ as_file() }</> };
     }
     html! {
         <>
-            <label class="field grow"><span>{ w.link }</span>
+            <label class="field grow"><span>{ text!(tongue => "page.link") }</span>
                 <input readonly=true value={address.to_owned()} data-link="" /></label>
-            { button(props, w.copy, Action::Copy(address.to_owned())) }
+            { button(props, text!(tongue => "page.copy"), Action::Copy(address.to_owned())) }
             if long {
-                <span>{ fill(w.link_long, &[&address.len().to_string()]) }</span>{ as_file() }
+                <span>{ say!(tongue => "page.link-long", count = address.len()) }</span>
+                    { as_file() }
             }
         </>
     }

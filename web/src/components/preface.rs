@@ -5,8 +5,7 @@ use super::send;
 use crate::action::Action;
 use crate::lessons;
 use crate::progress::Progress;
-use crate::text::Words;
-use locale::Tongue;
+use locale::{Tongue, text};
 use yew::prelude::*;
 
 fn open(context: &Context, file: String, title: &'static str) -> Html {
@@ -23,7 +22,7 @@ pub(super) fn other_languages(context: &Context, file: &str) -> Html {
     let way = |tag: &'static str| {
         let (file, title) = lesson.in_language(tag);
         let tag = if tag.is_empty() { Tongue::default().tag() } else { tag };
-        let label = Tongue::known(tag).map_or(title, |tongue| Words::of(tongue).this_in);
+        let label = Tongue::known(tag).map_or(title, Tongue::name);
         html! { <span lang={tag}>{ open(context, file, label) }</span> }
     };
     lesson.languages().filter(|tag| *tag != lessons::language(file)).map(way).collect()
@@ -38,7 +37,7 @@ pub(super) fn before(context: &Context, progress: &Progress, file: &str) -> Html
     let all = missing.into_iter().filter_map(|place| lessons::LIST.get(place));
     let all = all.map(|lesson| lesson.in_language(lessons::language(file)));
     html! {
-        <div class="c-2 small" data-before="">{ context.words.before }
+        <div class="c-2 small" data-before="">{ text!(context.tongue => "page.before") }
             { for all.map(|(file, title)| open(context, file, title)) }
         </div>
     }

@@ -4,8 +4,8 @@
 use crate::action::Action;
 use crate::edit::{self, Edit, Meaning, Press};
 use crate::platform::dom;
-use crate::text::{Words, fill};
 use gloo::events::EventListener;
+use locale::{Tongue, say, text};
 use share::Rc;
 use shell::TerminalView;
 use std::cell::RefCell;
@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) words: &'static Words,
+    pub(crate) tongue: Tongue,
     pub(crate) machine: AttrValue,
     pub(crate) view: Rc<TerminalView>,
     /// Its terminal takes what is typed; another one only shows what stands there.
@@ -29,7 +29,7 @@ type Seen = std::rc::Rc<RefCell<(String, u32)>>;
 /// The line being typed. The desk owns it; the field mirrors it.
 #[component]
 pub(crate) fn Prompt(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let view = &props.view;
     let field = use_node_ref();
     let composing = use_mut_ref(|| false);
@@ -39,9 +39,9 @@ pub(crate) fn Prompt(props: &Props) -> Html {
 
     let last = view.prompt.last().cloned().unwrap_or_default();
     let hint = if view.off {
-        fill(w.machine_off, &[&props.machine])
+        say!(tongue => "page.machine-off", machine = props.machine)
     } else if view.busy && view.prompt.is_empty() && !view.raw {
-        w.running_hint.to_owned()
+        text!(tongue => "page.running-hint").to_owned()
     } else {
         String::new()
     };
@@ -66,7 +66,8 @@ pub(crate) fn Prompt(props: &Props) -> Html {
     html! {
         <div class="prompt">
             <label for={id}>
-                <span class="vh">{ fill(w.command_on, &[&props.machine]) }</span>{ last }
+                <span class="vh">
+                    { say!(tongue => "page.command-on", machine = props.machine) }</span>{ last }
             </label>
             <input {id} ref={field} data-terminal-input={props.machine.clone()}
                 autocomplete="off" autocapitalize="none" autocorrect="off" spellcheck="false"

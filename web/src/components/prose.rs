@@ -2,15 +2,15 @@
 
 use super::{icon, machine_icon, send};
 use crate::action::Action;
-use crate::text::{Words, fill};
 use lesson::coaching::explain::UNKNOWN;
 use lesson::format::markdown::{Block, Inline};
+use locale::{Tongue, say, text};
 use yew::prelude::*;
 
 /// The context that makes prose clickable.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Context {
-    pub(crate) words: &'static Words,
+    pub(crate) tongue: Tongue,
     /// Machines in order: their place is their hue.
     pub(crate) machines: Vec<String>,
     /// Commands wait for a guess.
@@ -140,12 +140,13 @@ pub(crate) fn command(context: &Context, machine: &str, line: &str) -> Html {
     let place = context.machines.iter().position(|m| m == machine);
     let hue = place.map_or(6, |k| u8::try_from(k % 6).unwrap_or(0) + 1);
     let insert = Action::Insert { machine: machine.to_owned(), text: line.to_owned() };
-    let label = fill(context.words.to_prompt, &[machine, line]);
+    let label = say!(context.tongue => "page.to-prompt", machine, line);
     html! {
         <div class="cmd" data-command={line.to_owned()} data-machine={machine.to_owned()}>
             <code>
                 <span class="on">{ machine_icon(hue, 13) }{ machine }
-                    if context.held { <i>{ context.words.guess_first }</i> }</span>
+                    if context.held
+                        { <i>{ text!(context.tongue => "page.guess-first") }</i> }</span>
                 { line }
             </code>
             if place.is_some() && !line.contains(UNKNOWN) {

@@ -2,14 +2,14 @@
 
 use super::{prose, send, yes};
 use crate::action::Action;
-use crate::text::{Words, fill};
 use lesson::Ask;
+use locale::{Tongue, say, text};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) words: &'static Words,
+    pub(crate) tongue: Tongue,
     pub(crate) ask: Ask,
     /// The answer; empty if the question was passed over.
     pub(crate) given: Option<String>,
@@ -21,7 +21,7 @@ pub(crate) struct Props {
 /// A question: typed, one choice or several.
 #[component]
 pub(crate) fn Question(props: &Props) -> Html {
-    let (w, ask) = (props.words, &props.ask);
+    let (tongue, ask) = (props.tongue, &props.ask);
     let field = use_node_ref();
     // Ticks that are not handed in yet.
     let ticked = use_state(|| None::<String>);
@@ -58,21 +58,25 @@ pub(crate) fn Question(props: &Props) -> Html {
                 { for ask.choices.iter().map(|c| choice(ask, c, &chosen, &choose)) }
                 <div class="line">
                     if ask.choices.is_empty() {
-                        <label class="field grow"><span class="vh">{ w.your_answer }</span>
+                        <label class="field grow"><span class="vh">
+                            { text!(tongue => "page.your-answer") }</span>
                             <input ref={field} autocomplete="off" autocapitalize="off"
-                                spellcheck="false" placeholder={w.your_answer} /></label>
+                                spellcheck="false"
+                                    placeholder={text!(tongue => "page.your-answer")} /></label>
                     }
-                    if submits { <button type="submit" class="btn s">{ w.answer }</button> }
+                    if submits { <button type="submit" class="btn s">
+                        { text!(tongue => "page.answer") }</button> }
                     if ask.guess && props.given.is_none() {
                         <button type="button" class="btn s q" data-pass-over=""
                             onclick={send::<MouseEvent>(&props.dispatch, pass)}>
-                            { w.pass_over }</button>
+                            { text!(tongue => "page.pass-over") }</button>
                     }
                 </div>
             </fieldset>
             if submits && !given.is_empty() {
                 <p class="c-2 small" data-answer={given.clone()}>
-                    { prose::sentence(&fill(w.answered, &[&ask.worded(&given)])) }</p>
+                    { prose::sentence(&say!(tongue => "page.answered", answer =
+                        ask.worded(&given))) }</p>
             }
         </form>
     }

@@ -5,15 +5,15 @@ use super::{coloured, icon, machine_icon, map, send, yes};
 use crate::action::Action;
 use crate::picture::{manager_groups, managers_up};
 use crate::state::{Flights, Speed};
-use crate::text::{Words, fill};
 use api::NodeRole;
 use lab::{MachineView, RaftRole, RaftView, SwarmView, View};
+use locale::{Tongue, say, text};
 use share::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    words: &'static Words,
+    tongue: Tongue,
     view: Rc<View>,
     flights: Rc<Flights>,
     /// Time goes slowly, for the messages.
@@ -24,7 +24,7 @@ struct Props {
 /// The managers' part in raft, in the place of the map.
 pub(crate) fn raft_pane(props: &map::Props) -> Html {
     html! {
-        <Raft words={props.words} view={props.view.clone()} flights={props.flights.clone()}
+        <Raft tongue={props.tongue} view={props.view.clone()} flights={props.flights.clone()}
             slow={props.speed == Speed::Messages} dispatch={props.dispatch.clone()} />
     }
 }
@@ -32,7 +32,7 @@ pub(crate) fn raft_pane(props: &map::Props) -> Html {
 /// The managers, side by side.
 #[component]
 fn Raft(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let managers: Vec<(usize, &MachineView)> = props
         .view
         .machines
@@ -43,7 +43,7 @@ fn Raft(props: &Props) -> Html {
         .filter(|(_, m)| m.raft.is_some() || m.role == Some(NodeRole::Manager))
         .collect();
     if managers.is_empty() {
-        return html! { <p class="empty">{ "Raft: " }{ w.raft_later }</p> };
+        return html! { <p class="empty">{ "Raft: " }{ text!(tongue => "page.raft-later") }</p> };
     }
     let speed = if props.slow { Speed::Auto } else { Speed::Messages };
     html! {
@@ -52,9 +52,9 @@ fn Raft(props: &Props) -> Html {
             if managers.len() > 1 {
                 <p><button type="button" class="btn s" aria-pressed={yes(props.slow)} data-slow=""
                     onclick={send::<MouseEvent>(&props.dispatch, Action::Speed(speed))}>
-                    { icon("next", 13) }{ w.more().slow_motion }</button></p>
+                    { icon("next", 13) }{ text!(tongue => "page.slow-motion") }</button></p>
             }
-            if props.slow { { ring(w, &managers, &props.flights) } }
+            if props.slow { { ring(tongue, &managers, &props.flights) } }
             <ul class="managers">
                 { for managers.iter().map(|(k, m)| manager(props, *k, m)) }
             </ul>
@@ -65,17 +65,17 @@ fn Raft(props: &Props) -> Html {
     }
 }
 
-fn role(w: &'static Words, machine: &MachineView, raft: &RaftView) -> (&'static str, &'static str) {
+fn role(tongue: Tongue, machine: &MachineView, raft: &RaftView) -> (&'static str, &'static str) {
     if !machine.powered || !machine.daemon {
-        return (w.raft_off, "off");
+        return (text!(tongue => "page.raft-off"), "off");
     }
     if !machine.link.plugged {
-        return (w.raft_isolated, "cut");
+        return (text!(tongue => "page.raft-isolated"), "cut");
     }
     match raft.role {
-        RaftRole::Leader => (w.raft_leader, "leader"),
-        RaftRole::Candidate => (w.raft_candidate, "candidate"),
-        RaftRole::Follower => (w.raft_follower, "follower"),
+        RaftRole::Leader => (text!(tongue => "page.raft-leader"), "leader"),
+        RaftRole::Candidate => (text!(tongue => "page.raft-candidate"), "candidate"),
+        RaftRole::Follower => (text!(tongue => "page.raft-follower"), "follower"),
     }
 }
 
@@ -98,24 +98,24 @@ fn head(k: usize, machine: &MachineView, role: Html) -> Html {
 }
 
 fn manager(props: &Props, k: usize, machine: &MachineView) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let Some(raft) = &machine.raft else {
         return html! {
             <li class="rm off" data-raft-machine={machine.name.clone()} data-raft-role="off">
-                { head(k, machine, html! { { w.raft_off } }) }
+                { head(k, machine, html! { { text!(tongue => "page.raft-off") } }) }
             </li>
         };
     };
-    let (name, class) = role(w, machine, raft);
+    let (name, class) = role(tongue, machine, raft);
     let vote = match raft.voted_for {
-        Some(id) if id == raft.raft_id => w.itself.to_owned(),
+        Some(id) if id == raft.raft_id => text!(tongue => "page.itself").to_owned(),
         Some(id) => who(props, id),
         None => "—".to_owned(),
     };
     let live = matches!(class, "follower" | "candidate");
     let timeout = raft.timeout_ticks.max(1);
     let done = raft.elapsed_ticks.min(timeout);
-    let timer = fill(w.timer, &[&done.to_string(), &timeout.to_string()]);
+    let timer = say!(tongue => "page.timer", passed = done, seconds = timeout);
     html! {
         <li class={["rm ", class].concat()} data-raft-machine={machine.name.clone()}
             data-raft-role={class}>
@@ -127,9 +127,9 @@ fn manager(props: &Props, k: usize, machine: &MachineView) -> Html {
                 </>
             }) }
             <dl class="facts">
-                <dt>{ w.term }</dt><dd class="mono">{ raft.term }</dd>
-                <dt>{ w.vote }</dt><dd class="mono">{ vote }</dd>
-                <dt>{ w.index }</dt><dd class="mono">{ format!("{} / \
+                <dt>{ text!(tongue => "page.term") }</dt><dd class="mono">{ raft.term }</dd>
+                <dt>{ text!(tongue => "page.vote") }</dt><dd class="mono">{ vote }</dd>
+                <dt>{ text!(tongue => "page.index") }</dt><dd class="mono">{ format!("{} / \
                     {}", raft.commit, raft.last_index) }</dd>
             </dl>
             if live {
@@ -143,26 +143,26 @@ fn manager(props: &Props, k: usize, machine: &MachineView) -> Html {
 
 /// The managers in groups that hear each other, each group with its count.
 fn quorum(props: &Props, swarm: &SwarmView, managers: &[(usize, &MachineView)]) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let group = |group: &Vec<lab::Machine>| {
         let names = managers.iter().filter(|(_, m)| group.contains(&m.machine));
         let names = names.map(|(_, m)| m.name.as_str()).collect::<Vec<_>>().join(", ");
         let (class, verdict) = match group.len() >= swarm.quorum as usize {
-            true => ("qseg yes", w.more().has_majority),
-            false => ("qseg no", w.more().no_majority),
+            true => ("qseg yes", text!(tongue => "page.has-majority")),
+            false => ("qseg no", text!(tongue => "page.no-majority")),
         };
         html! { <li {class}>{ names }{ ": " }{ verdict }</li> }
     };
     html! {
         <div class="quorum">
-            <p><b>{ map::quorum(w, &props.view, swarm) }</b></p>
+            <p><b>{ map::quorum(tongue, &props.view, swarm) }</b></p>
             <ul class="segs">{ for manager_groups(&props.view).iter().map(group) }</ul>
         </div>
     }
 }
 
 fn works(props: &Props, swarm: &SwarmView) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let led = managers_up(&props.view) >= swarm.quorum && swarm.leader.is_some();
     let line = |good: bool, text: &'static str| {
         let (class, name) = if good { ("c-ok", "ok") } else { ("c-err", "no") };
@@ -170,12 +170,20 @@ fn works(props: &Props, swarm: &SwarmView) -> Html {
     };
     html! {
         <div class="now-works">
-            <h3>{ w.works_now }</h3>
+            <h3>{ text!(tongue => "page.works-now") }</h3>
             <ul class="works">
-                { line(true, w.works_tasks) }
-                { line(true, w.works_ports) }
-                { line(led, if led { w.works_commands } else { w.no_commands }) }
-                { line(led, if led { w.works_replace } else { w.no_replace }) }
+                { line(true, text!(tongue => "page.works-tasks")) }
+                { line(true, text!(tongue => "page.works-ports")) }
+                { line(led, if led {
+                    text!(tongue => "page.works-commands")
+                } else {
+                    text!(tongue => "page.no-commands")
+                }) }
+                { line(led, if led {
+                    text!(tongue => "page.works-replace")
+                } else {
+                    text!(tongue => "page.no-replace")
+                }) }
             </ul>
         </div>
     }

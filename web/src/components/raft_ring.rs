@@ -2,9 +2,9 @@
 
 use super::machine_class;
 use crate::state::Flights;
-use crate::text::{Words, fill};
 use api::Timestamp;
 use lab::{Flight, Machine, MachineView, RaftRole, RaftSays};
+use locale::{Tongue, say, text};
 use yew::prelude::*;
 
 /// Sizes of the drawing, in its own pixels.
@@ -21,11 +21,7 @@ fn place(k: usize, count: usize) -> (f64, f64) {
 }
 
 /// The ring, with what flies in words beneath it.
-pub(super) fn ring(
-    w: &'static Words,
-    managers: &[(usize, &MachineView)],
-    flights: &Flights,
-) -> Html {
+pub(super) fn ring(tongue: Tongue, managers: &[(usize, &MachineView)], flights: &Flights) -> Html {
     let at = |machine: Machine| {
         let k = managers.iter().position(|(_, m)| m.machine == machine)?;
         Some(place(k, managers.len()))
@@ -46,10 +42,10 @@ pub(super) fn ring(
                 }) }
             </svg>
             <div class="said">
-                if flights.list.is_empty() { <p>{ w.more().no_flight }</p> }
+                if flights.list.is_empty() { <p>{ text!(tongue => "page.no-flight") }</p> }
                 <ul>{ for list.map(|f| html! {
                     <li><span class="mono">{ [name(f.from), " → ", name(f.to)].concat() }</span>
-                        { ": " }{ says(w, f) }</li>
+                        { ": " }{ says(tongue, f) }</li>
                 }) }</ul>
             </div>
         </div>
@@ -97,20 +93,19 @@ fn flight(f: &Flight, now: Timestamp, from: (f64, f64), to: (f64, f64)) -> Html 
 }
 
 /// A message in words.
-fn says(w: &'static Words, flight: &Flight) -> String {
-    let m = w.more();
+fn says(tongue: Tongue, flight: &Flight) -> String {
     let term = flight.term.to_string();
     match flight.says {
-        RaftSays::Append(0) => m.says_commit.to_owned(),
-        RaftSays::Append(n) => fill(m.says_append, &[&n.to_string()]),
-        RaftSays::Appended => m.says_appended.to_owned(),
-        RaftSays::Gap => m.says_gap.to_owned(),
-        RaftSays::Heartbeat => m.says_heartbeat.to_owned(),
-        RaftSays::Heard => m.says_heard.to_owned(),
-        RaftSays::AskVote => fill(m.says_ask, &[&term]),
-        RaftSays::Vote(true) => fill(m.says_vote, &[&term]),
-        RaftSays::Vote(false) => fill(m.says_no_vote, &[&term]),
-        RaftSays::Snapshot => m.says_snapshot.to_owned(),
-        RaftSays::Campaign => m.says_campaign.to_owned(),
+        RaftSays::Append(0) => text!(tongue => "page.says-commit").to_owned(),
+        RaftSays::Append(n) => say!(tongue => "page.says-append", count = n),
+        RaftSays::Appended => text!(tongue => "page.says-appended").to_owned(),
+        RaftSays::Gap => text!(tongue => "page.says-gap").to_owned(),
+        RaftSays::Heartbeat => text!(tongue => "page.says-heartbeat").to_owned(),
+        RaftSays::Heard => text!(tongue => "page.says-heard").to_owned(),
+        RaftSays::AskVote => say!(tongue => "page.says-ask", term),
+        RaftSays::Vote(true) => say!(tongue => "page.says-vote", term),
+        RaftSays::Vote(false) => say!(tongue => "page.says-no-vote", term),
+        RaftSays::Snapshot => text!(tongue => "page.says-snapshot").to_owned(),
+        RaftSays::Campaign => text!(tongue => "page.says-campaign").to_owned(),
     }
 }

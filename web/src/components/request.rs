@@ -6,14 +6,14 @@ use crate::action::Action;
 use crate::picture::TaskBox;
 use crate::state::{Burst, Shown};
 use crate::stations::stations;
-use crate::text::{Words, fill};
 use api::TaskState;
 use lab::{Hop, HttpOutcome, HttpReply};
+use locale::{Tongue, say, text};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) words: &'static Words,
+    pub(crate) tongue: Tongue,
     /// The cluster has changed since the reply.
     pub(crate) stale: bool,
     pub(crate) shown: Shown,
@@ -24,13 +24,14 @@ pub(crate) struct Props {
 /// The page that a request brought, its way in words, a hundred requests.
 #[component]
 pub(crate) fn RequestSide(props: &Props) -> Html {
-    let (w, shown) = (props.words, &props.shown);
+    let (tongue, shown) = (props.tongue, &props.shown);
     let address = format!("{}:{}", shown.host, shown.port);
     let (host, port) = (shown.host.clone(), shown.port);
     let one = Action::Request { host: host.clone(), port };
     let many = Action::Burst { host, port };
     html! {
-        <aside class="side request" aria-label={w.request} data-request={address.clone()}>
+        <aside class="side request" aria-label={text!(tongue => "page.request")}
+            data-request={address.clone()}>
             <section class="page">
                 <div class="ad">
                     <span class="grow">{ ["http://", &address].concat() }</span>
@@ -39,9 +40,9 @@ pub(crate) fn RequestSide(props: &Props) -> Html {
                 { content(props) }
             </section>
             <section tabindex="0">
-                if props.stale { <p class="c-warn">{ w.more().stale_request }</p> }
+                if props.stale { <p class="c-warn">{ text!(tongue => "page.stale-request") }</p> }
                 if let Some(burst) = &props.burst {
-                    { bars(w, burst) }
+                    { bars(tongue, burst) }
                 } else if let Some(reply) = &shown.reply {
                     { way(props, reply) }
                 }
@@ -49,12 +50,14 @@ pub(crate) fn RequestSide(props: &Props) -> Html {
             <section>
                 <div class="acts">
                     <button type="button" class="btn s" data-send="1"
-                        onclick={send::<MouseEvent>(&props.dispatch, one)}>{ w.send_1 }</button>
+                        onclick={send::<MouseEvent>(&props.dispatch, one)}>
+                            { text!(tongue => "page.send-1") }</button>
                     <button type="button" class="btn s" data-send="100"
-                        onclick={send::<MouseEvent>(&props.dispatch, many)}>{ w.send_100 }</button>
+                        onclick={send::<MouseEvent>(&props.dispatch, many)}>
+                            { text!(tongue => "page.send-100") }</button>
                 </div>
             </section>
-            { close(w, &props.dispatch, Action::CloseRequest) }
+            { close(tongue, &props.dispatch, Action::CloseRequest) }
         </aside>
     }
 }
@@ -74,7 +77,7 @@ fn status(reply: Option<&HttpReply>) -> Html {
 
 /// The page as the client sees it, as text, or the reason why there is none.
 fn content(props: &Props) -> Html {
-    let (w, shown) = (props.words, &props.shown);
+    let (tongue, shown) = (props.tongue, &props.shown);
     let Some(reply) = &shown.reply else { return html! { <p>{ "…" }</p> } };
     let port = shown.port.to_string();
     let words = match &reply.outcome {
@@ -87,15 +90,16 @@ fn content(props: &Props) -> Html {
             return html! {
                 <>
                     <pre class="answer" tabindex="0" data-answer-page="">{ readable(body) }</pre>
-                    <p data-answered-by={on.to_owned()}>{ fill(w.answered_by, &[&who, on]) }</p>
+                    <p data-answered-by={on.to_owned()}>
+                        { say!(tongue => "page.answered-by", task = who, machine = on) }</p>
                 </>
             };
         }
-        HttpOutcome::Refused => fill(w.refused, &[&port, &shown.host]),
-        HttpOutcome::NoAnswer => w.no_answer.to_owned(),
-        HttpOutcome::Empty => w.empty_reply.to_owned(),
-        HttpOutcome::UnknownHost => fill(w.unknown_host, &[&shown.host]),
-        HttpOutcome::Unreachable => fill(w.unreachable, &[&shown.host]),
+        HttpOutcome::Refused => say!(tongue => "page.refused", port, host = shown.host),
+        HttpOutcome::NoAnswer => text!(tongue => "page.no-answer").to_owned(),
+        HttpOutcome::Empty => text!(tongue => "page.empty-reply").to_owned(),
+        HttpOutcome::UnknownHost => say!(tongue => "page.unknown-host", host = shown.host),
+        HttpOutcome::Unreachable => say!(tongue => "page.unreachable", host = shown.host),
     };
     html! { <p class="c-err" data-answer-page="">{ words }</p> }
 }
@@ -121,7 +125,7 @@ fn readable(body: &[u8]) -> String {
 
 /// The numbered stations in words.
 fn way(props: &Props, reply: &HttpReply) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let name =
         |m: lab::Machine| props.shown.picture.cards.get(m.0 as usize).map_or("", |c| &c.name);
     let went = stations(reply);
@@ -131,14 +135,14 @@ fn way(props: &Props, reply: &HttpReply) -> Html {
             Hop::From(_) => {}
             Hop::Port { machine, port } => {
                 let address = format!("{}:{port}", name(*machine));
-                let mut line = fill(w.hop_client, &[&address]);
+                let mut line = say!(tongue => "page.hop-client", address);
                 let here = went.end.is_some() && went.end == went.entry;
                 let tasks =
                     props.shown.picture.cards.get(machine.0 as usize).map(|c| c.tasks.as_slice());
                 if went.service.is_some() && !here && tasks.is_some_and(|t| !runs(t, reply, props))
                 {
                     line.push(' ');
-                    line.push_str(&fill(w.hop_no_task, &[name(*machine)]));
+                    line.push_str(&say!(tongue => "page.hop-no-task", machine = name(*machine)));
                 }
                 lines.push(line);
             }
@@ -146,10 +150,10 @@ fn way(props: &Props, reply: &HttpReply) -> Html {
                 let known = props.shown.picture.services.iter().find(|s| s.id == *service);
                 let known = known.and_then(|s| s.vip.as_deref()).unwrap_or_default();
                 let vip = if vip.is_empty() { known } else { vip };
-                lines.push(fill(w.hop_ingress, &[name(*machine), vip]));
+                lines.push(say!(tongue => "page.hop-ingress", machine = name(*machine), vip));
             }
             Hop::Task { machine, .. } if went.service.is_none() => {
-                lines.push(fill(w.hop_local, &[name(*machine)]));
+                lines.push(say!(tongue => "page.hop-local", machine = name(*machine)));
             }
             Hop::Task { machine, task, .. } => {
                 let found = props.shown.picture.task(*task).map(|(_, t)| t.name.clone());
@@ -158,9 +162,13 @@ fn way(props: &Props, reply: &HttpReply) -> Html {
                     .and_then(|k| props.shown.picture.cards.get(k))
                     .map_or("", |c| &c.name);
                 let who = found.unwrap_or_else(|| task.short().to_owned());
-                lines.push(fill(w.hop_ring, &[entry, &who, name(*machine)]));
+                lines.push(
+                    say!(tongue => "page.hop-ring", entry, task = who, machine = name(*machine)),
+                );
             }
-            Hop::Container { machine, .. } => lines.push(fill(w.hop_local, &[name(*machine)])),
+            Hop::Container { machine, .. } => {
+                lines.push(say!(tongue => "page.hop-local", machine = name(*machine)))
+            }
         }
     }
     html! { <ol class="path">{ for lines.into_iter().map(|l| html! { <li><span>{ l }</span></li>
@@ -174,7 +182,7 @@ fn runs(tasks: &[TaskBox], reply: &HttpReply, props: &Props) -> bool {
     tasks.iter().any(|t| Some(&t.service) == name && t.state == TaskState::Running)
 }
 
-fn bars(w: &'static Words, burst: &Burst) -> Html {
+fn bars(tongue: Tongue, burst: &Burst) -> Html {
     let most = burst.answers.iter().map(|a| a.2).chain([burst.failed, 1]).max().unwrap_or(1);
     let address = format!("{}:{}", burst.host, burst.port);
     let spoken: Vec<String> = burst.answers.iter().map(|a| format!("{}: {}", a.0, a.2)).collect();
@@ -190,11 +198,11 @@ fn bars(w: &'static Words, burst: &Burst) -> Html {
     };
     html! {
         <>
-            <h3>{ fill(w.requests_to, &[&burst.seen().to_string(), &address]) }</h3>
+            <h3>{ say!(tongue => "page.requests-to", count = burst.seen(), address) }</h3>
             <div class="bars" role="img" aria-label={spoken.join(", ")}
                 data-burst={burst.seen().to_string()}>
                 { for burst.answers.iter().map(|(l, hue, n)| bar(l, *hue, *n)) }
-                { bar(w.failures, 0, burst.failed) }
+                { bar(text!(tongue => "page.failures"), 0, burst.failed) }
             </div>
         </>
     }

@@ -4,34 +4,37 @@ use super::prose::{Context, sentence};
 use super::{coloured, send};
 use crate::action::Action;
 use lesson::{Comparison, StepView};
+use locale::text;
 use yew::prelude::*;
 
 /// The result of a step that the learner has not left yet.
 pub(super) fn step_result(context: &Context, step: &StepView) -> Html {
-    let w = context.words.more();
+    let tongue = context.tongue;
     html! {
         <div class="result">
-            <p class="pair">{ coloured("c-ok", "c-done", 16) }<b>{ w.step_passed }</b></p>
+            <p class="pair">{ coloured("c-ok", "c-done", 16) }<b>
+                { text!(tongue => "page.step-passed") }</b></p>
             { learnt(context, step) }
             <button type="button" class="btn p" data-continue=""
                 onclick={send::<MouseEvent>(&context.dispatch, Action::TurnPage)}>
-                { w.go_on }</button>
+                { text!(tongue => "page.go-on") }</button>
         </div>
     }
 }
 
 /// The comparisons and the conclusion of a passed step.
 pub(super) fn learnt(context: &Context, step: &StepView) -> Html {
-    let w = context.words.more();
+    let tongue = context.tongue;
     let compared = |c: &Comparison| {
         let right = c.said == c.happened;
         let class = if right || c.said.is_empty() { "compared right" } else { "compared" };
         html! {
             <div {class} data-compared="">
                 <p class="c-2">{ sentence(&c.question) }</p>
-                if !c.said.is_empty() { <p><b>{ w.you_said }</b>{ sentence(&c.said) }</p> }
-                <p><b>{ w.happened }</b>{ sentence(&c.happened) }</p>
-                if right { <p class="c-ok">{ w.guessed_right }</p> }
+                if !c.said.is_empty()
+                    { <p><b>{ text!(tongue => "page.you-said") }</b>{ sentence(&c.said) }</p> }
+                <p><b>{ text!(tongue => "page.happened") }</b>{ sentence(&c.happened) }</p>
+                if right { <p class="c-ok">{ text!(tongue => "page.guessed-right") }</p> }
             </div>
         }
     };

@@ -5,29 +5,30 @@ use super::thing::ThingSide;
 use super::{icon, map, send};
 use crate::action::Action;
 use crate::state::Mode;
-use crate::text::Words;
+use locale::{Tongue, text};
 use yew::prelude::*;
 
 /// The sheet, if one is open.
 pub(crate) fn side_sheet(props: &map::Props) -> Html {
-    let (words, picture) = (props.words, props.picture.clone());
+    let (tongue, picture) = (props.tongue, props.picture.clone());
     let dispatch = props.dispatch.clone();
     match (&props.picked, &props.request) {
         (Some(picked), _) => html! {
-            <ThingSide {words} {picture} {dispatch} picked={picked.clone()}
+            <ThingSide {tongue} {picture} {dispatch} picked={picked.clone()}
                 why={props.why.clone()} />
         },
         (None, Some(shown)) if props.mode == Mode::Map => html! {
-            <RequestSide {words} stale={shown.is_stale(&picture)} {dispatch} shown={shown.clone()}
+            <RequestSide {tongue} stale={shown.is_stale(&picture)} {dispatch} shown={shown.clone()}
                 burst={props.burst.clone()} />
         },
         (None, _) => html! {},
     }
 }
 
-pub(super) fn close(w: &'static Words, dispatch: &Callback<Action>, action: Action) -> Html {
+pub(super) fn close(tongue: Tongue, dispatch: &Callback<Action>, action: Action) -> Html {
     html! {
-        <button type="button" class="btn q s i shut" aria-label={w.close} title={w.close}
+        <button type="button" class="btn q s i shut" aria-label={text!(tongue => "page.close")}
+            title={text!(tongue => "page.close")}
             onclick={send::<MouseEvent>(dispatch, action)}>{ icon("x", 12) }</button>
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::action::Action;
 use crate::state::Panes;
-use crate::text::Words;
+use locale::{Tongue, text};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -11,17 +11,18 @@ use yew::prelude::*;
 const KEY: i32 = 24;
 
 /// Both borders.
-pub(crate) fn splits(w: &'static Words, panes: Panes, dispatch: &Callback<Action>) -> Html {
+pub(crate) fn splits(tongue: Tongue, panes: Panes, dispatch: &Callback<Action>) -> Html {
     let lesson = move |at: (i32, i32)| Panes { lesson: whole(at.0), ..panes };
     // Asked for only when a border moves: the browser lays the page out to answer.
     let terminals =
         move |at: (i32, i32)| Panes { terminals: whole(inner_height() - at.1), ..panes };
-    let m = w.more();
     html! {
-        <section class="splits" aria-label={m.sizes}>
-            { split("split v", m.resize_lesson, "vertical", panes.lesson, dispatch, lesson,
+        <section class="splits" aria-label={text!(tongue => "page.sizes")}>
+            { split("split v", text!(tongue => "page.resize-lesson"), "vertical", panes.lesson,
+                dispatch, lesson,
                 Panes { lesson: 0, ..panes }) }
-            { split("split h", m.resize_terminals, "horizontal", panes.terminals, dispatch,
+            { split("split h", text!(tongue => "page.resize-terminals"), "horizontal",
+                panes.terminals, dispatch,
                 terminals, Panes { terminals: 0, ..panes }) }
         </section>
     }

@@ -1,34 +1,37 @@
 //! A machine in words: its part in the swarm, what is out of the ordinary with it.
 
 use crate::picture::{Card, Standing};
-use crate::text::{Words, fill};
 use api::{Availability, NodeState};
+use locale::{Tongue, say, text};
 
-pub(super) fn standing_word(w: &'static Words, card: &Card) -> &'static str {
+pub(super) fn standing_word(tongue: Tongue, card: &Card) -> &'static str {
     match card.standing {
-        Standing::None => w.no_swarm,
-        Standing::Locked => w.locked,
-        Standing::Worker => w.worker,
-        Standing::Manager | Standing::Leader => w.manager,
+        Standing::None => text!(tongue => "page.no-swarm"),
+        Standing::Locked => text!(tongue => "page.locked"),
+        Standing::Worker => text!(tongue => "page.worker"),
+        Standing::Manager | Standing::Leader => text!(tongue => "page.manager"),
     }
 }
 
 /// The troubles of a machine, the gravest first.
-pub(super) fn trouble(w: &'static Words, card: &Card) -> Vec<String> {
+pub(super) fn trouble(tongue: Tongue, card: &Card) -> Vec<String> {
     let mut out = Vec::new();
     let mut add = |on: bool, text: &str| {
         if on {
             out.push(text.to_owned());
         }
     };
-    add(!card.powered, w.off);
-    add(card.powered && card.frozen, w.frozen);
-    add(!card.plugged, w.cut);
-    add(card.powered && !card.daemon, w.no_daemon);
-    add(card.slow_ms > 0, &fill(w.slow, &[&card.slow_ms.to_string()]));
-    add(card.part > 0, &fill(w.side, &[&card.part.to_string()]));
-    add(card.disk_full, w.disk_full);
-    add(!card.closed.is_empty(), &fill(w.port_closed, &[&lesson::closed_ports(&card.closed)]));
+    add(!card.powered, text!(tongue => "page.off"));
+    add(card.powered && card.frozen, text!(tongue => "page.frozen"));
+    add(!card.plugged, text!(tongue => "page.cut"));
+    add(card.powered && !card.daemon, text!(tongue => "page.no-daemon"));
+    add(card.slow_ms > 0, &say!(tongue => "page.slow", ms = card.slow_ms));
+    add(card.part > 0, &say!(tongue => "page.side", number = card.part));
+    add(card.disk_full, text!(tongue => "page.disk-full"));
+    add(
+        !card.closed.is_empty(),
+        &say!(tongue => "page.port-closed", ports = lesson::closed_ports(&card.closed)),
+    );
     match card.availability {
         Some(Availability::Drain) => add(true, "drain"),
         Some(Availability::Pause) => add(true, "pause"),
@@ -44,12 +47,13 @@ pub(super) fn trouble(w: &'static Words, card: &Card) -> Vec<String> {
 }
 
 /// A machine in words, for those who listen.
-pub(super) fn spoken(w: &'static Words, card: &Card) -> String {
-    let mut parts = vec![card.name.clone(), card.ip.clone(), standing_word(w, card).to_owned()];
+pub(super) fn spoken(tongue: Tongue, card: &Card) -> String {
+    let mut parts =
+        vec![card.name.clone(), card.ip.clone(), standing_word(tongue, card).to_owned()];
     if card.standing == Standing::Leader {
-        parts.push(w.leader.to_owned());
+        parts.push(text!(tongue => "page.leader").to_owned());
     }
-    parts.extend(trouble(w, card));
+    parts.extend(trouble(tongue, card));
     parts.join(", ")
 }
 

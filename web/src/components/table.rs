@@ -5,30 +5,26 @@ use super::{machine_icon, send, service_class};
 use crate::action::Action;
 use crate::picture::{Card, Picture, ServiceRow, Standing, TaskBox, word};
 use crate::state::Picked;
-use crate::text::Words;
+use locale::{Tongue, text};
 use share::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 struct Props {
-    words: &'static Words,
+    tongue: Tongue,
     picture: Rc<Picture>,
     dispatch: Callback<Action>,
 }
 
 /// The cluster as tables, in the place of the map.
-pub(crate) fn tables(
-    words: &'static Words,
-    picture: &Rc<Picture>,
-    dispatch: &Callback<Action>,
-) -> Html {
-    html! { <Table {words} picture={picture.clone()} dispatch={dispatch.clone()} /> }
+pub(crate) fn tables(tongue: Tongue, picture: &Rc<Picture>, dispatch: &Callback<Action>) -> Html {
+    html! { <Table {tongue} picture={picture.clone()} dispatch={dispatch.clone()} /> }
 }
 
 /// The tables.
 #[component]
 fn Table(props: &Props) -> Html {
-    let (w, picture) = (props.words, &props.picture);
+    let (tongue, picture) = (props.tongue, &props.picture);
     let tasks: Vec<(Option<&Card>, &TaskBox)> = picture
         .cards
         .iter()
@@ -36,19 +32,28 @@ fn Table(props: &Props) -> Html {
         .chain(picture.waiting.iter().map(|t| (None, t)))
         .collect();
     html! {
-        <div class="tables" tabindex="0" role="region" aria-label={w.table} data-tables="">
-            { table(w.machines, &[w.name, w.address, w.role, w.state, w.ports],
+        <div class="tables" tabindex="0" role="region" aria-label={text!(tongue => "page.table")}
+            data-tables="">
+            { table(text!(tongue => "page.machines"), &[text!(tongue => "page.name"),
+                text!(tongue => "page.address"), text!(tongue => "page.role"),
+                    text!(tongue => "page.state"), text!(tongue => "page.ports")],
                 picture.cards.iter().map(|c| machine(props, c)).collect()) }
             if !picture.services.is_empty() {
-                { table(w.services, &[w.name, w.replicas, w.image, "VIP", w.ports],
+                { table(text!(tongue => "page.services"), &[text!(tongue => "page.name"),
+                    text!(tongue => "page.replicas"), text!(tongue => "page.image"), "VIP",
+                        text!(tongue => "page.ports")],
                     picture.services.iter().map(service).collect()) }
             }
             if !tasks.is_empty() {
-                { table(w.tasks, &[w.name, w.state, w.desired, w.node, w.error],
+                { table(text!(tongue => "page.tasks"), &[text!(tongue => "page.name"),
+                    text!(tongue => "page.state"), text!(tongue => "page.desired"),
+                        text!(tongue => "page.node"), text!(tongue => "page.error")],
                     tasks.iter().map(|(c, t)| task(props, *c, t)).collect()) }
             }
             if picture.cards.iter().any(|c| !c.containers.is_empty()) {
-                { table(w.containers, &[w.machine, w.name, w.image, w.state], picture.cards.iter()
+                { table(text!(tongue => "page.containers"), &[text!(tongue => "page.machine"),
+                    text!(tongue => "page.name"), text!(tongue => "page.image"),
+                        text!(tongue => "page.state")], picture.cards.iter()
                     .flat_map(|c| c.containers.iter().map(|l| html! {
                         <tr><td>{ &c.name }</td><td class="mono">{ &l.name }</td>
                             <td class="mono">{ &l.image }</td><td>{ l.state }</td></tr>
@@ -70,15 +75,15 @@ fn table(caption: &'static str, heads: &[&'static str], rows: Vec<Html>) -> Html
 }
 
 fn machine(props: &Props, card: &Card) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let role = match card.standing {
-        Standing::None => w.no_swarm,
-        Standing::Locked => w.locked,
-        Standing::Worker => w.worker,
-        Standing::Manager => w.manager,
-        Standing::Leader => w.leader,
+        Standing::None => text!(tongue => "page.no-swarm"),
+        Standing::Locked => text!(tongue => "page.locked"),
+        Standing::Worker => text!(tongue => "page.worker"),
+        Standing::Manager => text!(tongue => "page.manager"),
+        Standing::Leader => text!(tongue => "page.leader"),
     };
-    let notes = trouble(w, card);
+    let notes = trouble(tongue, card);
     let ports: Vec<String> = card.ports.iter().map(u16::to_string).collect();
     let pick = Action::Pick(Some(Picked::Machine(card.name.clone())));
     html! {
@@ -88,7 +93,11 @@ fn machine(props: &Props, card: &Card) -> Html {
                 { machine_icon(card.hue, 12) }{ &card.name }</button></td>
             <td class="mono">{ &card.ip }</td>
             <td>{ role }</td>
-            <td>{ if notes.is_empty() { w.on.to_owned() } else { notes.join(", ") } }</td>
+            <td>{ if notes.is_empty() {
+                text!(tongue => "page.on").to_owned()
+            } else {
+                notes.join(", ")
+            } }</td>
             <td class="mono">{ ports.join(" ") }</td>
         </tr>
     }
@@ -120,7 +129,7 @@ fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
                     }</button></td>
             <td>{ word(task.state) }</td>
             <td>{ word(task.desired) }</td>
-            <td>{ card.map_or(props.words.waiting_node, |c| &c.name) }</td>
+            <td>{ card.map_or(text!(props.tongue => "page.waiting-node"), |c| &c.name) }</td>
             <td>{ &task.error }</td>
         </tr>
     }

@@ -8,7 +8,7 @@ use crate::action::Action;
 use crate::platform::dom;
 use crate::pointed::block_of;
 use crate::state;
-use crate::text::{Words, fill};
+use locale::{Tongue, say, text};
 use share::Rc;
 use shell::{Block, TerminalView};
 use wasm_bindgen::JsCast;
@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) words: &'static Words,
+    pub(crate) tongue: Tongue,
     pub(crate) machine: AttrValue,
     pub(crate) hue: u8,
     pub(crate) view: Rc<TerminalView>,
@@ -32,7 +32,7 @@ pub(crate) struct Props {
 /// A terminal with its prompt.
 #[component]
 pub(crate) fn Terminal(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let view = &props.view;
     let log = use_node_ref();
     let dispatch = props.dispatch.clone();
@@ -58,17 +58,17 @@ pub(crate) fn Terminal(props: &Props) -> Html {
             data-busy={super::yes(view.busy)} onclick={add_id(props)}>
             <div class={if full { "log full" } else { "log" }}
                 ref={log} role="log" aria-live="off" tabindex="0"
-                aria-label={fill(w.output_of, &[&props.machine])}
+                aria-label={say!(tongue => "page.output-of", machine = props.machine)}
                 onmouseover={props.dispatch.reform(|event| Action::Point(row(&event)))}
                 onmouseleave={send::<MouseEvent>(&props.dispatch, Action::Point(String::new()))}>
                 <span class="probe" aria-hidden="true">{ "0000000000" }</span>
                 if view.dropped > 0 {
-                    <div class="row d">{ w.commands_dropped }</div>
+                    <div class="row d">{ text!(tongue => "page.commands-dropped") }</div>
                 }
                 { rows }
                 if view.screen.is_none() { { above(props) } }
             </div>
-            <Prompt words={w} machine={props.machine.clone()} view={view.clone()}
+            <Prompt {tongue} machine={props.machine.clone()} view={view.clone()}
                 active={props.active}
                 dispatch={props.dispatch.clone()} />
             if !view.choices.is_empty() {
@@ -114,14 +114,14 @@ fn blocks(props: &Props, whole: bool) -> Html {
         of_it.filter(|(id, _)| *id == block.id).map(|(_, sign)| AttrValue::from(sign.to_owned()))
     };
     html! { <>{ for view.blocks.iter().skip(away).map(|block| html! {
-        <Output key={block.id} words={props.words} block={block.clone()} hue={props.hue}
+        <Output key={block.id} tongue={props.tongue} block={block.clone()} hue={props.hue}
             meaning={meaning(block)} sign={sign(block)} columns={view.columns} />
     }) }</> }
 }
 
 #[derive(Properties)]
 struct OutputProps {
-    words: &'static Words,
+    tongue: Tongue,
     block: Rc<Block>,
     hue: u8,
     /// The meaning of the command's error.
@@ -140,7 +140,7 @@ impl PartialEq for OutputProps {
             && self.meaning == other.meaning
             && self.sign == other.sign
             && self.columns == other.columns
-            && self.words == other.words
+            && self.tongue == other.tongue
     }
 }
 
@@ -161,7 +161,7 @@ fn Output(props: &OutputProps) -> Html {
                 <div class="row wrap">{ last }<span class="k">{ &block.command }</span></div>
             }
             if !(block.lines.is_empty() && block.dropped == 0) {
-                { lines(props.words, block, props.sign.as_deref(), props.columns) }
+                { lines(props.tongue, block, props.sign.as_deref(), props.columns) }
             }
             if let Some(note) = block.note() {
                 <div class="row wrap means" data-note="">{ note }</div>
@@ -222,8 +222,8 @@ fn above(props: &Props) -> Html {
 }
 
 /// The icon of a running command beside a tab's name.
-pub(crate) fn busy_mark(w: &'static Words) -> Html {
-    html! { <span class="busy" role="img" aria-label={w.busy}></span> }
+pub(crate) fn busy_mark(tongue: Tongue) -> Html {
+    html! { <span class="busy" role="img" aria-label={text!(tongue => "page.busy")}></span> }
 }
 
 /// The plus of `+ instance`.

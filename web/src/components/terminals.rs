@@ -6,7 +6,7 @@ use crate::action::{Action, Model};
 use crate::picture::Picture;
 use crate::platform::dom;
 use crate::state::{Meaning, Menu};
-use crate::text::{Words, fill};
+use locale::{Tongue, say, text};
 use share::Rc;
 use shell::TerminalView;
 use wasm_bindgen::JsCast;
@@ -18,7 +18,7 @@ const TWO: u32 = 1240;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) words: &'static Words,
+    pub(crate) tongue: Tongue,
     pub(crate) picture: Rc<Picture>,
     pub(crate) terminals: Rc<Vec<(String, Rc<TerminalView>)>>,
     pub(crate) meanings: Rc<Vec<Meaning>>,
@@ -38,7 +38,7 @@ pub(crate) struct Props {
 /// The pane.
 #[component]
 pub(crate) fn Terminals(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let pane = use_node_ref();
     let dispatch = props.dispatch.clone();
     let mut last = false;
@@ -54,19 +54,21 @@ pub(crate) fn Terminals(props: &Props) -> Html {
     let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
     html! {
         <section ref={pane} class="term" role={props.here.then_some("main")}
-            aria-label={w.terminals} data-pane="terminal">
+            aria-label={text!(tongue => "page.terminals")} data-pane="terminal">
             { props.coach.clone() }
             <div class="tabs">
-                <div role="tablist" aria-label={w.machines} onkeydown={walk(props)}>
+                <div role="tablist" aria-label={text!(tongue => "page.machines")}
+                    onkeydown={walk(props)}>
                     { for props.terminals.iter().enumerate().map(|(k, t)| tab(props, k, t)) }
                 </div>
                 <button type="button" class="btn q s" data-add-machine=""
-                    onclick={act(Action::AddMachine)}>{ plus() }{ w.add_machine }</button>
+                    onclick={act(Action::AddMachine)}>{ plus() }
+                        { text!(tongue => "page.add-machine") }</button>
                 <div class="hang">
                     <button type="button" class="btn q s" aria-expanded={yes(models_open)}
                         data-models=""
                         onclick={act(Action::Menu(Some(Menu::Models)))}>
-                        { w.models }{ icon("down", 10) }</button>
+                        { text!(tongue => "page.models") }{ icon("down", 10) }</button>
                     if models_open {
                         { models(props) }
                     }
@@ -76,7 +78,8 @@ pub(crate) fn Terminals(props: &Props) -> Html {
             <div class="panels">
                 { for shown(props).into_iter().map(|machine| panel(props, machine)) }
             </div>
-            <button type="button" class="skip" data-to-lesson="">{ w.to_lesson }</button>
+            <button type="button" class="skip" data-to-lesson="">
+                { text!(tongue => "page.to-lesson") }</button>
             <p class="vh" role="status" data-summary="">{ &props.summary }</p>
         </section>
     }
@@ -99,7 +102,7 @@ fn panel(props: &Props, machine: &str) -> Html {
     let active = props.open == machine;
     html! {
         <div key={name.clone()} role="tabpanel" class="panel" aria-label={name.clone()}>
-            <Terminal words={props.words} machine={name.clone()} hue={hue(k)} view={view.clone()}
+            <Terminal tongue={props.tongue} machine={name.clone()} hue={hue(k)} view={view.clone()}
                 meanings={props.meanings.clone()} signs={props.signs.clone()} {active}
                 dispatch={props.dispatch.clone()} />
         </div>
@@ -117,7 +120,7 @@ fn tab(props: &Props, k: usize, (name, view): &(String, Rc<TerminalView>)) -> Ht
             tabindex={if open { "0" } else { "-1" }} data-machine={name.clone()}
             onclick={send::<MouseEvent>(&props.dispatch, Action::Terminal(name.clone()))}>
             { machine_icon(hue(k), 13) }{ name }
-            if view.busy { { busy_mark(props.words) } }
+            if view.busy { { busy_mark(props.tongue) } }
         </button>
     }
 }
@@ -142,17 +145,17 @@ fn walk(props: &Props) -> Callback<KeyboardEvent> {
 }
 
 fn models(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let all = [
-        (w.model_3_2, Model::Swarm(3, 2)),
-        (w.model_5, Model::Swarm(5, 0)),
-        (w.model_1_1, Model::Swarm(1, 1)),
-        (w.model_5_loose, Model::Loose(5)),
-        (w.model_1, Model::Loose(1)),
+        (text!(tongue => "page.model-3-2"), Model::Swarm(3, 2)),
+        (text!(tongue => "page.model-5"), Model::Swarm(5, 0)),
+        (text!(tongue => "page.model-1-1"), Model::Swarm(1, 1)),
+        (text!(tongue => "page.model-5-loose"), Model::Loose(5)),
+        (text!(tongue => "page.model-1"), Model::Loose(1)),
     ];
     html! {
         <div class="pop menu up">
-            <p>{ w.model_note }</p>
+            <p>{ text!(tongue => "page.model-note") }</p>
             { for all.into_iter().map(|(name, model)| html! {
                 <button type="button" class="item"
                     onclick={send::<MouseEvent>(&props.dispatch, Action::Model(model))}>{ name
@@ -165,7 +168,7 @@ fn models(props: &Props) -> Html {
 
 /// Any number of managers and workers.
 fn own_shape(props: &Props) -> Html {
-    let w = props.words.more();
+    let tongue = props.tongue;
     let number = |name: &'static str, value: &'static str, label: &'static str| {
         html! {
             <label class="field">
@@ -185,11 +188,12 @@ fn own_shape(props: &Props) -> Html {
     });
     html! {
         <form class="shape" {onsubmit}>
-            <p>{ w.own_shape }</p>
+            <p>{ text!(tongue => "page.own-shape") }</p>
             <div class="line">
-                { number("managers", "3", w.managers) }
-                { number("workers", "4", w.workers) }
-                <button type="submit" class="btn s" data-create="">{ w.create }</button>
+                { number("managers", "3", text!(tongue => "page.managers")) }
+                { number("workers", "4", text!(tongue => "page.workers")) }
+                <button type="submit" class="btn s" data-create="">
+                    { text!(tongue => "page.create") }</button>
             </div>
         </form>
     }
@@ -197,15 +201,16 @@ fn own_shape(props: &Props) -> Html {
 
 /// OPEN PORT, as on Play with Docker: the ports that answer, asked at the open terminal's machine.
 fn ports(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let ports = props.picture.ports(&props.open);
     html! {
-        <div class="end" role="group" aria-label={w.open_port}>
-            <span class="lab">{ w.open_port }</span>
-            if ports.is_empty() { <span class="lab none">{ w.no_port }</span> }
+        <div class="end" role="group" aria-label={text!(tongue => "page.open-port")}>
+            <span class="lab">{ text!(tongue => "page.open-port") }</span>
+            if ports.is_empty()
+                { <span class="lab none">{ text!(tongue => "page.no-port") }</span> }
             { for ports.into_iter().map(|port| {
                 let ask = Action::Request { host: props.open.to_string(), port };
-                let label = fill(w.open_port_label, &[&port.to_string(), &props.open]);
+                let label = say!(tongue => "page.open-port-label", port, machine = props.open);
                 html! {
                     <button type="button" class="btn s mono" data-open-port={port.to_string()}
                         aria-label={label.clone()} title={label}

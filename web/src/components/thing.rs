@@ -7,15 +7,15 @@ use super::{clock, icon, machine_icon, prose, send, service_class};
 use crate::action::Action;
 use crate::picture::{Card, Picture, Standing, TaskBox, word};
 use crate::state::{Because, Picked};
-use crate::text::{Words, fill};
 use api::TaskState;
 use lab::Fault;
+use locale::{Tongue, say, text};
 use share::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) words: &'static Words,
+    pub(crate) tongue: Tongue,
     pub(crate) picture: Rc<Picture>,
     pub(crate) picked: Picked,
     pub(crate) why: Rc<Vec<Because>>,
@@ -25,7 +25,7 @@ pub(crate) struct Props {
 /// A machine or a task: its state, the command that shows it, why it is so, what can be broken.
 #[component]
 pub(crate) fn ThingSide(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let inside = match &props.picked {
         Picked::Machine(name) => {
             props.picture.cards.iter().find(|c| c.name == *name).map(|c| machine(props, c))
@@ -37,17 +37,17 @@ pub(crate) fn ThingSide(props: &Props) -> Html {
     let first = |because: &&Because| of_task && because.places;
     let why = props.why.iter().filter(first).chain(props.why.iter().filter(|b| !first(b)));
     html! {
-        <aside class="side" aria-label={w.why} data-picked="">
+        <aside class="side" aria-label={text!(tongue => "page.why")} data-picked="">
             { inside.unwrap_or_default() }
             <section tabindex="0">
-                <h3>{ w.why }</h3>
-                if props.why.is_empty() { <p>{ w.why_none }</p> }
+                <h3>{ text!(tongue => "page.why") }</h3>
+                if props.why.is_empty() { <p>{ text!(tongue => "page.why-none") }</p> }
                 <ol class="trace">{ for why.map(|because| html! {
                     <li><span class="mono c-3">{ clock(because.at.0 / 1_000_000) }</span>
                         <span>{ prose::sentence(&because.text) }</span></li>
                 }) }</ol>
             </section>
-            { close(w, &props.dispatch, Action::Pick(None)) }
+            { close(tongue, &props.dispatch, Action::Pick(None)) }
         </aside>
     }
 }
@@ -64,8 +64,8 @@ fn fact(name: &str, value: &str) -> Html {
 fn shows(props: &Props, machine: &str, line: String) -> Html {
     let text = Action::Insert { machine: machine.to_owned(), text: line.clone() };
     html! {
-        <div class="cmd" title={props.words.docker_command}><code>{ &line }</code>
-            <button type="button" aria-label={fill(props.words.to_prompt, &[machine, &line])}
+        <div class="cmd" title={text!(props.tongue => "page.docker-command")}><code>{ &line }</code>
+            <button type="button" aria-label={say!(props.tongue => "page.to-prompt", machine, line)}
                 onclick={send::<MouseEvent>(&props.dispatch, text)}>{ icon("enter", 14) }</button>
         </div>
     }
@@ -80,14 +80,14 @@ fn manager(picture: &Picture) -> &str {
 }
 
 fn machine(props: &Props, card: &Card) -> Html {
-    let w = props.words;
-    let notes = trouble(w, card);
+    let tongue = props.tongue;
+    let notes = trouble(tongue, card);
     let role = match card.standing {
-        Standing::None => w.no_swarm,
-        Standing::Locked => w.locked,
-        Standing::Worker => w.worker,
-        Standing::Manager => w.manager,
-        Standing::Leader => w.leader,
+        Standing::None => text!(tongue => "page.no-swarm"),
+        Standing::Locked => text!(tongue => "page.locked"),
+        Standing::Worker => text!(tongue => "page.worker"),
+        Standing::Manager => text!(tongue => "page.manager"),
+        Standing::Leader => text!(tongue => "page.leader"),
     };
     let line = match card.standing {
         Standing::None | Standing::Locked => "docker info".to_owned(),
@@ -102,20 +102,21 @@ fn machine(props: &Props, card: &Card) -> Html {
             <section data-picked-machine={card.name.clone()}>
                 { title(machine_icon(card.hue, 16), &card.name) }
                 <dl class="facts">
-                    { fact(w.address, &card.ip) }
-                    { fact(w.role, role) }
-                    { fact(w.state, &if notes.is_empty() { w.on.to_owned() } else {
+                    { fact(text!(tongue => "page.address"), &card.ip) }
+                    { fact(text!(tongue => "page.role"), role) }
+                    { fact(text!(tongue => "page.state"), &if notes.is_empty()
+                        { text!(tongue => "page.on").to_owned() } else {
                         notes.join(", ") }) }
                     if !card.labels.is_empty() { { fact("Labels", &card.labels.join(", ")) } }
                 </dl>
                 { shows(props, on, line) }
             </section>
             <section>
-                <h3>{ w.what_to_break }</h3>
-                <div class="acts">{ for breakable(w, card).into_iter()
-                    .chain(sides(w, &props.picture, card))
+                <h3>{ text!(tongue => "page.what-to-break") }</h3>
+                <div class="acts">{ for breakable(tongue, card).into_iter()
+                    .chain(sides(tongue, &props.picture, card))
                     .map(|(label, fault)| (label.to_owned(), fault))
-                    .chain(lab::SWARM_PORTS.map(|port| toggle_port(w, card, port)))
+                    .chain(lab::SWARM_PORTS.map(|port| toggle_port(tongue, card, port)))
                     .map(|(label, fault)| html! {
                     <button type="button" class="btn s" data-fault={label.clone()}
                         onclick={send::<MouseEvent>(&props.dispatch, Action::Fault(fault))}>{
@@ -127,44 +128,43 @@ fn machine(props: &Props, card: &Card) -> Html {
 }
 
 /// The faults that a machine can get or lose in its present state.
-fn breakable(w: &'static Words, card: &Card) -> Vec<(&'static str, Fault)> {
+fn breakable(tongue: Tongue, card: &Card) -> Vec<(&'static str, Fault)> {
     let name = || card.name.clone();
     if !card.powered {
-        return vec![(w.power_on, Fault::PowerOn(name()))];
+        return vec![(text!(tongue => "page.power-on"), Fault::PowerOn(name()))];
     }
-    let mut out = vec![(w.power_off, Fault::PowerOff(name()))];
+    let mut out = vec![(text!(tongue => "page.power-off"), Fault::PowerOff(name()))];
     if card.frozen {
-        out.push((w.thaw, Fault::Thaw(name())));
+        out.push((text!(tongue => "page.thaw"), Fault::Thaw(name())));
     } else {
-        out.push((w.freeze, Fault::Freeze(name())));
+        out.push((text!(tongue => "page.freeze"), Fault::Freeze(name())));
     }
     if card.plugged && card.slow_ms == 0 {
-        out.push((w.cut_cable, Fault::Cut(name())));
-        out.push((w.slow_cable, Fault::Slow(name(), 200)));
+        out.push((text!(tongue => "page.cut-cable"), Fault::Cut(name())));
+        out.push((text!(tongue => "page.slow-cable"), Fault::Slow(name(), 200)));
     } else {
-        out.push((w.mend_cable, Fault::Heal(name())));
+        out.push((text!(tongue => "page.mend-cable"), Fault::Heal(name())));
     }
     if card.daemon {
-        out.push((w.stop_docker, Fault::DaemonStop(name())));
-        out.push((w.kill_docker, Fault::DaemonKill(name())));
+        out.push((text!(tongue => "page.stop-docker"), Fault::DaemonStop(name())));
+        out.push((text!(tongue => "page.kill-docker"), Fault::DaemonKill(name())));
     } else {
-        out.push((w.start_docker, Fault::DaemonStart(name())));
+        out.push((text!(tongue => "page.start-docker"), Fault::DaemonStart(name())));
     }
     out
 }
 
 /// Closes an open port, or opens a closed one.
-fn toggle_port(w: &'static Words, card: &Card, port: u16) -> (String, Fault) {
-    let (label, fault) = if card.closed.contains(&port) {
-        (w.more().open_port, Fault::Open(card.name.clone(), port))
+fn toggle_port(tongue: Tongue, card: &Card, port: u16) -> (String, Fault) {
+    if card.closed.contains(&port) {
+        (say!(tongue => "page.reopen-port", port), Fault::Open(card.name.clone(), port))
     } else {
-        (w.more().close_port, Fault::Close(card.name.clone(), port))
-    };
-    (fill(label, &[&port.to_string()]), fault)
+        (say!(tongue => "page.close-port", port), Fault::Close(card.name.clone(), port))
+    }
 }
 
 /// The network in two: a machine changes its side.
-fn sides(w: &'static Words, picture: &Picture, card: &Card) -> Option<(&'static str, Fault)> {
+fn sides(tongue: Tongue, picture: &Picture, card: &Card) -> Option<(&'static str, Fault)> {
     let names = |side: &dyn Fn(&Card) -> bool| -> Vec<String> {
         picture.cards.iter().filter(|c| side(c)).map(|c| c.name.clone()).collect()
     };
@@ -175,12 +175,17 @@ fn sides(w: &'static Words, picture: &Picture, card: &Card) -> Option<(&'static 
     } else {
         Fault::Split(vec![apart])
     };
-    (!alone).then(|| (w.more().other_side, fault))
+    (!alone).then(|| (text!(tongue => "page.other-side"), fault))
 }
 
 fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
-    let w = props.words;
-    let state = format!("{} ({} {})", word(task.state), w.desired, word(task.desired));
+    let tongue = props.tongue;
+    let state = format!(
+        "{} ({} {})",
+        word(task.state),
+        text!(tongue => "page.desired"),
+        word(task.desired)
+    );
     let mark = html! { <span class={["sw ", service_class(task.hue)].concat()}></span> };
     let kill = Fault::KillContainer { service: task.service.clone(), slot: task.slot };
     html! {
@@ -189,12 +194,15 @@ fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
             { title(mark, &task.name) }
             <dl class="facts">
                 { fact("ID", task.id.short()) }
-                { fact(w.state, &state) }
-                if task.is_ghost() { { fact(w.gone, w.still_counted) } }
-                { fact(w.node, card.map_or(w.waiting_node, |c| &c.name)) }
-                if let Some(id) = task.container { { fact(w.container, &id.short()) } }
-                if !task.error.is_empty() { { fact(w.error, &task.error) } }
-                { fact(w.image, &task.image) }
+                { fact(text!(tongue => "page.state"), &state) }
+                if task.is_ghost() { { fact(text!(tongue => "page.gone"),
+                    text!(tongue => "page.still-counted")) } }
+                { fact(text!(tongue => "page.node"),
+                    card.map_or(text!(tongue => "page.waiting-node"), |c| &c.name)) }
+                if let Some(id) = task.container
+                    { { fact(text!(tongue => "page.container"), &id.short()) } }
+                if !task.error.is_empty() { { fact(text!(tongue => "page.error"), &task.error) } }
+                { fact(text!(tongue => "page.image"), &task.image) }
             </dl>
         </section>
         <section>
@@ -202,7 +210,7 @@ fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
             if task.state == TaskState::Running && !task.gone {
                 <div class="acts"><button type="button" class="btn s" data-fault="kill"
                     onclick={send::<MouseEvent>(&props.dispatch, Action::Fault(kill))}>
-                    { w.kill_task }</button></div>
+                    { text!(tongue => "page.kill-task") }</button></div>
             }
         </section>
         </>

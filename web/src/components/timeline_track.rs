@@ -4,8 +4,8 @@ use super::timeline::Props;
 use super::{clock, icon, send, yes};
 use crate::action::Action;
 use crate::state::{Mark, MarkKind, Menu};
-use crate::text::fill;
 use api::Timestamp;
+use locale::{say, text};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -43,7 +43,7 @@ impl Scale {
 
 /// The track with its marks.
 pub(super) fn marked_track(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let scale = Scale::of(props.end);
     // The page hears of time once a second, of a command at once.
     let last = props.marks.last().filter(|_| !props.past).map_or(props.now, |mark| mark.at);
@@ -51,7 +51,7 @@ pub(super) fn marked_track(props: &Props) -> Html {
     let (now, end) = (scale.place(props.now.max(last)), scale.place(reached));
     let near = |a: &Mark, b: &Mark| scale.step(a.at) / NEAR == scale.step(b.at) / NEAR;
     let signs = props.marks.chunk_by(near);
-    let label = fill(w.timeline_label, &[&props.marks.len().to_string()]);
+    let label = say!(tongue => "page.timeline-label", count = props.marks.len());
     let travel = {
         let unit = scale.0;
         props.dispatch.reform(move |event: InputEvent| {
@@ -65,7 +65,8 @@ pub(super) fn marked_track(props: &Props) -> Html {
     html! {
         <>
             <div class="trk" data-past={yes(props.past)}>
-                <input type="range" min="0" max="1000" data-travel="" aria-label={w.more().travel}
+                <input type="range" min="0" max="1000" data-travel=""
+                    aria-label={text!(tongue => "page.travel")}
                     value={scale.step(props.now).to_string()}
                     aria-valuetext={clock(props.now.0 / 1_000_000)} oninput={travel} />
                 <svg class="g" role="img" aria-label={label}>
@@ -103,7 +104,7 @@ fn sign(key: usize, marks: &[Mark], scale: &Scale) -> Html {
 
 /// The ways that were left by undoing or by typing in the past.
 fn ways(props: &Props) -> Html {
-    let w = props.words.more();
+    let tongue = props.tongue;
     let open = props.menu == Some(Menu::Ways);
     let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
     let others = props.others.iter().enumerate().rev();
@@ -111,10 +112,11 @@ fn ways(props: &Props) -> Html {
         <div class="hang">
             <button type="button" class="btn q s" aria-expanded={yes(open)} data-ways=""
                 onclick={act(Action::Menu(Some(Menu::Ways)))}>
-                { icon("hist", 14) }{ w.other_ways }{ icon("down", 10) }</button>
+                { icon("hist", 14) }{ text!(tongue => "page.other-ways") }
+                    { icon("down", 10) }</button>
             if open {
                 <div class="pop menu up">
-                    <p>{ w.ways_note }</p>
+                    <p>{ text!(tongue => "page.ways-note") }</p>
                     { for others.map(|(k, (end, label))| html! {
                         <button type="button" class="item" data-way={k.to_string()}
                             onclick={act(Action::Choose(k))}>

@@ -6,8 +6,7 @@ use crate::files::Aim;
 use crate::lessons::{self, Listed};
 use crate::progress::Progress;
 use crate::state::{FreeLab, Menu, Simulator, Speed, Wait};
-use crate::text::{Words, fill};
-use locale::Tongue;
+use locale::{Tongue, say, text};
 use share::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
@@ -15,8 +14,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) words: &'static Words,
-    pub(crate) language: Tongue,
+    pub(crate) tongue: Tongue,
     pub(crate) paused: bool,
     pub(crate) speed: Speed,
     pub(crate) seconds: u64,
@@ -43,7 +41,7 @@ pub(crate) struct Props {
 /// The bar.
 #[component]
 pub(crate) fn TopBar(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
     let lessons_open = props.menu == Some(Menu::Lessons);
     let help_open = props.menu == Some(Menu::Help);
@@ -53,7 +51,7 @@ pub(crate) fn TopBar(props: &Props) -> Html {
             <div class="brand"><h1 class="vh">{ "Enxame" }</h1>{ icon("mark", 18) }
                 <span class="wide" aria-hidden="true">{ "Enxame" }</span></div>
             <span class="sep wide" aria-hidden="true"></span>
-            <nav aria-label={w.lessons}>
+            <nav aria-label={text!(tongue => "page.lessons")}>
                 <button type="button" class="btn q" aria-expanded={yes(lessons_open)}
                     data-lesson-menu="" onclick={act(Action::Menu(Some(Menu::Lessons)))}>
                     { icon("book", 16) }<span class="lbl">{ &props.title }</span>{ icon("down",
@@ -65,31 +63,37 @@ pub(crate) fn TopBar(props: &Props) -> Html {
             if props.held { { outside(props) } }
             { super::loading::line(props) }
             { time_control(props) }
-            <button type="button" class="btn i q" aria-label={w.show_time} title={w.show_time}
+            <button type="button" class="btn i q" aria-label={text!(tongue => "page.show-time")}
+                title={text!(tongue => "page.show-time")}
                 aria-expanded={yes(props.time)} data-show-time=""
                 onclick={act(Action::ToggleTime)}>{ icon("clock", 16) }</button>
             <span class="sep wide" aria-hidden="true"></span>
-            <button type="button" class="btn i q \
-                wide" aria-label={w.undo} title={w.undo} data-undo=""
+            <button type="button" class="btn i q wide"
+                aria-label={text!(tongue => "page.undo")}
+                title={text!(tongue => "page.undo")} data-undo=""
                 disabled={!props.undo} onclick={act(Action::Undo(1))}>{ icon("undo", 16) }</button>
-            <button type="button" class="btn i q wide" aria-label={w.redo} title={w.redo}
+            <button type="button" class="btn i q wide" aria-label={text!(tongue => "page.redo")}
+                title={text!(tongue => "page.redo")}
                 disabled={!props.redo} onclick={act(Action::Redo)}>{ icon("redo", 16) }</button>
             <div class="hang">
-                <button type="button" class="btn i q" aria-label={w.share} title={w.share}
+                <button type="button" class="btn i q" aria-label={text!(tongue => "page.share")}
+                    title={text!(tongue => "page.share")}
                     aria-expanded={yes(share_open)} data-share=""
                     onclick={act(Action::Menu(Some(Menu::Share)))}>{ icon("share", 16) }</button>
                 if share_open {
                     { share(props) }
                 }
             </div>
-            <div class="seg sm wide" role="group" aria-label={w.language}>
+            <div class="seg sm wide" role="group" aria-label={text!(tongue => "page.language")}>
                 { languages(props, |tongue| tongue.short().to_ascii_uppercase()) }
             </div>
-            <button type="button" class="btn i q wide" aria-label={w.theme} title={w.theme}
+            <button type="button" class="btn i q wide" aria-label={text!(tongue => "page.theme")}
+                title={text!(tongue => "page.theme")}
                 data-theme-toggle="" onclick={act(Action::ToggleTheme)}>{ icon("theme", 16)
                     }</button>
             <div class="hang">
-                <button type="button" class="btn i q" aria-label={w.help} title={w.help}
+                <button type="button" class="btn i q" aria-label={text!(tongue => "page.help")}
+                    title={text!(tongue => "page.help")}
                     aria-expanded={yes(help_open)}
                     onclick={act(Action::Menu(Some(Menu::Help)))}>{ icon("help", 16) }</button>
                 if help_open { { help(props) } }
@@ -101,7 +105,7 @@ pub(crate) fn TopBar(props: &Props) -> Html {
 fn languages(props: &Props, label: fn(Tongue) -> String) -> Html {
     let button = |tongue: &Tongue| {
         html! {
-            <button type="button" aria-pressed={yes(props.language == *tongue)} lang={tongue.tag()}
+            <button type="button" aria-pressed={yes(props.tongue == *tongue)} lang={tongue.tag()}
                 onclick={send::<MouseEvent>(&props.dispatch, Action::Language(*tongue))}>
                 { label(*tongue) }</button>
         }
@@ -110,9 +114,13 @@ fn languages(props: &Props, label: fn(Tongue) -> String) -> Html {
 }
 
 fn time_control(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
-    let (pause, pause_icon) = if props.paused { (w.resume, "play") } else { (w.pause, "pause") };
+    let (pause, pause_icon) = if props.paused {
+        (text!(tongue => "page.resume"), "play")
+    } else {
+        (text!(tongue => "page.pause"), "pause")
+    };
     let speed = |speed: Speed, label: &'static str, name: &'static str| {
         html! {
             <button type="button" aria-pressed={yes(props.speed == speed)} aria-label={name}
@@ -124,20 +132,23 @@ fn time_control(props: &Props) -> Html {
     let (hours, rest) = (hours.to_owned(), rest.to_owned());
     // The clock is read by sight; a screen reader asks for it, it never announces itself.
     html! {
-        <div class="tc" role="group" aria-label={w.time}>
+        <div class="tc" role="group" aria-label={text!(tongue => "page.time")}>
             <button type="button" class="btn i q" aria-label={pause} title={pause} data-pause=""
                 aria-pressed={yes(props.paused)}
                 onclick={act(Action::TogglePause)}>{ icon(pause_icon, 16) }</button>
-            <button type="button" class="btn i q \
-                wide" aria-label={w.next_event} title={w.next_event}
+            <button type="button" class="btn i q wide"
+                aria-label={text!(tongue => "page.next-event")}
+                title={text!(tongue => "page.next-event")}
                 data-next-event="" onclick={act(Action::NextEvent)}>{ icon("next", 16) }</button>
-            <div class="seg speed" role="group" aria-label={w.speed}>
-                { speed(Speed::Auto, w.speed_auto, w.speed_auto_label) }
+            <div class="seg speed" role="group" aria-label={text!(tongue => "page.speed")}>
+                { speed(Speed::Auto, text!(tongue => "page.speed-auto"),
+                    text!(tongue => "page.speed-auto-label")) }
                 { speed(Speed::Times(1), "×1", "×1") }
                 { speed(Speed::Times(10), "×10", "×10") }
                 { speed(Speed::Times(100), "×100", "×100") }
             </div>
-            <time class="clock" role="timer" aria-live="off" aria-label={w.time}
+            <time class="clock" role="timer" aria-live="off"
+                aria-label={text!(tongue => "page.time")}
                 data-clock={props.seconds.to_string()}>
                 <span class="wide">{ hours }</span>{ rest }</time>
         </div>
@@ -145,14 +156,14 @@ fn time_control(props: &Props) -> Html {
 }
 
 fn lesson_list(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let open = lessons::find(&props.file);
     let listed = |lesson: &&Listed| {
         lesson.in_sequence || open == Some(lesson) || props.progress.passed(lesson) > 0
     };
     let item = |lesson: &'static Listed| {
-        let (file, title) = lesson.in_language(props.language.short());
-        let untranslated = props.language != Tongue::Portuguese && file == lesson.file;
+        let (file, title) = lesson.in_language(props.tongue.short());
+        let untranslated = props.tongue != Tongue::default() && file == lesson.file;
         html! {
             <li>
                 <button type="button" class="item"
@@ -161,7 +172,8 @@ fn lesson_list(props: &Props) -> Html {
                     onclick={send::<MouseEvent>(&props.dispatch, Action::OpenLesson(file))}>
                     <span class="c-3 tn">{ lesson.number() }</span>
                     <span class="grow">{ title }</span>
-                    if untranslated { <span class="pill">{ w.untranslated }</span> }
+                    if untranslated
+                        { <span class="pill">{ text!(tongue => "page.untranslated") }</span> }
                     { how_far(props, lesson) }
                 </button>
             </li>
@@ -173,15 +185,16 @@ fn lesson_list(props: &Props) -> Html {
             <hr />
             <button type="button" class="item narrow" disabled={!props.undo}
                 onclick={send::<MouseEvent>(&props.dispatch, Action::Undo(1))}>
-                { icon("undo", 14) }{ w.undo }</button>
+                { icon("undo", 14) }{ text!(tongue => "page.undo") }</button>
             <button type="button" class="item" data-free-lab=""
                 onclick={send::<MouseEvent>(&props.dispatch, Action::FreeLab)}>
-                { w.free_lab }</button>
-            { super::former_labs::former_labs(w, &props.free_labs, &props.dispatch) }
+                { text!(tongue => "page.free-lab") }</button>
+            { super::former_labs::former_labs(tongue, &props.free_labs, &props.dispatch) }
             { file_items(props) }
-            { super::writer::menu_item(w, &props.dispatch) }
+            { super::writer::menu_item(tongue, &props.dispatch) }
             <button type="button" class="item" data-restart=""
-                onclick={send::<MouseEvent>(&props.dispatch, Action::Restart)}>{ w.restart
+                onclick={send::<MouseEvent>(&props.dispatch, Action::Restart)}>
+                    { text!(tongue => "page.restart")
                     }</button>
         </div>
     }
@@ -189,32 +202,32 @@ fn lesson_list(props: &Props) -> Html {
 
 /// Files of this device: a lesson or a work to open, files for a machine, the works of a class.
 fn file_items(props: &Props) -> Html {
-    let w = props.words.files();
+    let tongue = props.tongue;
     let item = |label: &str, folder, aim| chooser("item", label, folder, aim, &props.dispatch);
-    let to_machine = |label, folder| {
-        item(&fill(label, &[&props.machine]), folder, Aim::Machine(props.machine.clone()))
-    };
+    let to_machine =
+        |label: String, folder| item(&label, folder, Aim::Machine(props.machine.clone()));
     html! {
         <>
-            { item(props.words.more().open_file, false, Aim::Any(String::new())) }
-            { to_machine(w.send, false) }
-            { to_machine(w.send_folder, true) }
+            { item(text!(props.tongue => "page.open-file"), false, Aim::Any(String::new())) }
+            { to_machine(say!(tongue => "files.send", machine = props.machine), false) }
+            { to_machine(say!(tongue => "files.send-folder", machine = props.machine), true) }
             <button type="button" class="item" data-class="open"
                 onclick={send::<MouseEvent>(&props.dispatch, Action::ShowClass(true))}>
-                { w.grade }</button>
+                { text!(tongue => "files.grade") }</button>
         </>
     }
 }
 
 /// Done, begun, or what is better done before.
 fn how_far(props: &Props, lesson: &Listed) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let passed = props.progress.passed(lesson);
     if props.progress.is_done(lesson) {
-        return html! { <><span class="vh">{ w.met }</span>{ coloured("c-ok", "c-done", 15) }</> };
+        return html! { <><span class="vh">{ text!(tongue => "page.met") }</span>
+        { coloured("c-ok", "c-done", 15) }</> };
     }
     if passed > 0 {
-        let of = fill(w.step_of, &[&passed.to_string(), &lesson.steps.to_string()]);
+        let of = say!(tongue => "page.step-of", step = passed, steps = lesson.steps);
         return html! { <small class="tn" title={of}>{ passed }{ "/" }{ lesson.steps }</small> };
     }
     let before: Vec<&str> = props
@@ -227,20 +240,23 @@ fn how_far(props: &Props, lesson: &Listed) -> Html {
     if before.is_empty() {
         return html! {};
     }
-    html! { <small class="c-3 tn">{ fill(w.after_lessons, &[&before.join(", ")]) }</small> }
+    html! { <small class="c-3 tn">
+    { say!(tongue => "page.after-lessons", lessons = before.join(", ")) }</small> }
 }
 
 fn outside(props: &Props) -> Html {
-    let w = props.words.more();
+    let tongue = props.tongue;
     html! {
-        <button type="button" class="btn s" title={w.outside_title} data-outside=""
-            onclick={send::<MouseEvent>(&props.dispatch, Action::Outside)}>{ w.outside }</button>
+        <button type="button" class="btn s" title={text!(tongue => "page.outside-title")}
+            data-outside=""
+            onclick={send::<MouseEvent>(&props.dispatch, Action::Outside)}>
+                { text!(tongue => "page.outside") }</button>
     }
 }
 
 /// Ways to take the work along. The map's picture is made by `web/picture.js`, from what is drawn.
 fn share(props: &Props) -> Html {
-    let w = props.words.more();
+    let tongue = props.tongue;
     let own = !lessons::known(&props.file);
     let item = |form: Form, label: &'static str| {
         html! {
@@ -258,52 +274,57 @@ fn share(props: &Props) -> Html {
     });
     html! {
         <div class="pop menu">
-            <p>{ w.share_note }</p>
-            <p class="offline c-ok">{ props.words.offline }</p>
-            { item(Form::Link, w.share_link) }
-            if own && !props.file.is_empty() { { item(Form::Lesson, w.share_lesson) } }
-            { item(Form::File, w.share_file) }
-            { item(Form::Script, w.share_script) }
-            <button type="button" class="item" data-picture="svg">{ w.share_svg }</button>
-            <button type="button" class="item" data-picture="png">{ w.share_png }</button>
+            <p>{ text!(tongue => "page.share-note") }</p>
+            <p class="offline c-ok">{ text!(props.tongue => "page.offline") }</p>
+            { item(Form::Link, text!(tongue => "page.share-link")) }
+            if own && !props.file.is_empty()
+                { { item(Form::Lesson, text!(tongue => "page.share-lesson")) } }
+            { item(Form::File, text!(tongue => "page.share-file")) }
+            { item(Form::Script, text!(tongue => "page.share-script")) }
+            <button type="button" class="item" data-picture="svg">
+                { text!(tongue => "page.share-svg") }</button>
+            <button type="button" class="item" data-picture="png">
+                { text!(tongue => "page.share-png") }</button>
             <hr />
             <form onsubmit={all} data-all-works="">
-                <p>{ w.all_note }</p>
-                <p data-how-long="">{ w.how_long }<span class="loose">{ w.loose }</span></p>
-                <label class="field grow"><span>{ w.your_name }</span>
+                <p>{ text!(tongue => "page.all-note") }</p>
+                <p data-how-long="">{ text!(tongue => "page.how-long") }<span class="loose">
+                    { text!(tongue => "page.loose") }</span></p>
+                <label class="field grow"><span>{ text!(tongue => "page.your-name") }</span>
                     <input name="name" autocomplete="name" /></label>
-                <button type="submit" class="btn s">{ w.all_download }</button>
+                <button type="submit" class="btn s">
+                    { text!(tongue => "page.all-download") }</button>
             </form>
         </div>
     }
 }
 
 fn help(props: &Props) -> Html {
-    let w = props.words;
+    let tongue = props.tongue;
     let keys = [
-        ("Tab", w.help_tab),
-        ("Ctrl+C", w.help_interrupt),
-        ("↑ ↓", w.help_history),
-        ("Ctrl+R", w.help_search),
-        ("Ctrl+Backspace", w.help_words),
-        ("Ctrl+Z", w.help_undo),
-        ("Ctrl+L", w.help_clear),
-        ("F2", w.more().help_lesson),
-        ("F4", w.more().help_columns),
+        ("Tab", text!(tongue => "page.help-tab")),
+        ("Ctrl+C", text!(tongue => "page.help-interrupt")),
+        ("↑ ↓", text!(tongue => "page.help-history")),
+        ("Ctrl+R", text!(tongue => "page.help-search")),
+        ("Ctrl+Backspace", text!(tongue => "page.help-words")),
+        ("Ctrl+Z", text!(tongue => "page.help-undo")),
+        ("Ctrl+L", text!(tongue => "page.help-clear")),
+        ("F2", text!(tongue => "page.help-lesson")),
+        ("F4", text!(tongue => "page.help-columns")),
     ];
     let row = |(key, text): (&'static str, &'static str)| {
         html! { <><dt><kbd>{ key }</kbd></dt><dd>{ text }</dd></> }
     };
     html! {
-        <div class="pop menu help" role="region" aria-label={w.help}>
-            <h3>{ w.help_title }</h3>
+        <div class="pop menu help" role="region" aria-label={text!(tongue => "page.help")}>
+            <h3>{ text!(tongue => "page.help-title") }</h3>
             <dl>{ for keys.into_iter().map(row) }</dl>
-            <p>{ w.help_words_lab }</p>
+            <p>{ text!(tongue => "page.help-words-lab") }</p>
             <button type="button" class="btn s narrow"
                 onclick={send::<MouseEvent>(&props.dispatch, Action::ToggleTheme)}>
-                { icon("theme", 14) }{ w.theme }</button>
-            <div class="seg narrow" role="group" aria-label={w.language}>
-                { languages(props, |tongue| Words::of(tongue).own_name.to_owned()) }
+                { icon("theme", 14) }{ text!(tongue => "page.theme") }</button>
+            <div class="seg narrow" role="group" aria-label={text!(tongue => "page.language")}>
+                { languages(props, |tongue| tongue.name().to_owned()) }
             </div>
         </div>
     }

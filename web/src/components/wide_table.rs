@@ -4,14 +4,14 @@
 use super::lines::text_row;
 use super::yes;
 use crate::columns;
-use crate::text::Words;
+use locale::{Tongue, text};
 use share::Rc;
 use shell::Block;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
-    pub(super) words: &'static Words,
+    pub(super) tongue: Tongue,
     pub(super) block: Rc<Block>,
     /// The lines as the terminal draws them.
     pub(super) rows: Html,
@@ -19,14 +19,15 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn WideTable(props: &Props) -> Html {
-    let w = props.words.more();
+    let tongue = props.tongue;
     let folded = use_state(|| false);
     let on = *folded;
     html! {
         <>
             { if on { fold(&props.block) } else { props.rows.clone() } }
             // The style sheet writes the label, which keeps it out of copied text.
-            <button type="button" class="fold" aria-pressed={yes(on)} aria-label={w.all_columns}
+            <button type="button" class="fold" aria-pressed={yes(on)}
+                aria-label={text!(tongue => "page.all-columns")}
                 data-fold="" onclick={Callback::from(move |_| folded.set(!on))} />
         </>
     }

@@ -3,8 +3,8 @@
 use super::{coloured, icon, send, yes};
 use crate::action::Action;
 use crate::draft::{Draft, Origin, Proof, Write, marked};
-use crate::text::{More, Words, fill};
 use lesson::{Diagnostic, Severity};
+use locale::{Tongue, say, text};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -13,12 +13,11 @@ pub(crate) const FIELD: &str = "draft";
 
 /// The pane in which a lesson is written, in the place of the one that is read.
 pub(crate) fn writer_pane(
-    w: &'static Words,
+    tongue: Tongue,
     draft: &Draft,
     here: bool,
     dispatch: &Callback<Action>,
 ) -> Html {
-    let m = w.more();
     let act = |write: Write| send::<MouseEvent>(dispatch, Action::Write(write));
     let button = |label: &'static str, name: &'static str, write: Write| {
         html! {
@@ -27,23 +26,30 @@ pub(crate) fn writer_pane(
         }
     };
     html! {
-        <section class="lesson writer" role={here.then_some("main")} aria-label={m.writing}
+        <section class="lesson writer" role={here.then_some("main")}
+            aria-label={text!(tongue => "page.writing")}
             data-pane="lesson">
             <div class="ph">
                 <h2 class="cut-text" title={draft.file.clone()}>{ &draft.file }</h2>
                 <span class="grow"></span>
-                { text_or_lesson(w, true, dispatch) }
-                <button type="button" class="btn q s i" aria-label={m.close_writer}
-                    title={m.close_writer} data-write="close" onclick={act(Write::Close)}>
+                { text_or_lesson(tongue, true, dispatch) }
+                <button type="button" class="btn q s i"
+                    aria-label={text!(tongue => "page.close-writer")}
+                    title={text!(tongue => "page.close-writer")} data-write="close"
+                        onclick={act(Write::Close)}>
                     { icon("x", 12) }</button>
             </div>
             <div class="acts tools">
-                <button type="button" class="btn s p" title={m.try_title} data-write="try"
-                    onclick={act(Write::Try)}>{ icon("play", 12) }{ m.try_lesson }</button>
-                <button type="button" class="btn s" title={m.prove_title} data-write="prove"
-                    onclick={act(Write::Prove)}>{ icon("ok", 12) }{ m.prove }</button>
-                { button(m.copy, "copy", Write::Copy) }
-                { button(m.save_lesson, "download", Write::Download) }
+                <button type="button" class="btn s p" title={text!(tongue => "page.try-title")}
+                    data-write="try"
+                    onclick={act(Write::Try)}>{ icon("play", 12) }
+                        { text!(tongue => "page.try-lesson") }</button>
+                <button type="button" class="btn s" title={text!(tongue => "page.prove-title")}
+                    data-write="prove"
+                    onclick={act(Write::Prove)}>{ icon("ok", 12) }
+                        { text!(tongue => "page.prove") }</button>
+                { button(text!(tongue => "page.copy"), "copy", Write::Copy) }
+                { button(text!(tongue => "page.save-lesson"), "download", Write::Download) }
             </div>
             <div class="draft">
                 <div class="sheet">
@@ -53,34 +59,36 @@ pub(crate) fn writer_pane(
                             false => html! { { text.to_owned() } },
                         }) }{ "\n" }</pre>
                     <textarea id={FIELD} spellcheck="true" autocapitalize="off" lang="pt-BR"
-                        aria-label={m.lesson_text} aria-describedby="found"
+                        aria-label={text!(tongue => "page.lesson-text")} aria-describedby="found"
                         defaultvalue={draft.text.to_string()} oninput={typed(dispatch)}
                         onkeydown={keys(dispatch)} />
                 </div>
             </div>
-            { found(m, draft, dispatch) }
+            { found(tongue, draft, dispatch) }
             <div class="acts tools from">
-                <span class="c-2">{ m.begin_from }</span>
-                { button(m.from_work, "from-work", Write::From(Origin::Work)) }
-                { button(m.from_lesson, "from-lesson", Write::From(Origin::Lesson)) }
-                { button(m.from_model, "from-model", Write::From(Origin::Model)) }
+                <span class="c-2">{ text!(tongue => "page.begin-from") }</span>
+                { button(text!(tongue => "page.from-work"), "from-work",
+                    Write::From(Origin::Work)) }
+                { button(text!(tongue => "page.from-lesson"), "from-lesson",
+                    Write::From(Origin::Lesson)) }
+                { button(text!(tongue => "page.from-model"), "from-model",
+                    Write::From(Origin::Model)) }
             </div>
         </section>
     }
 }
 
 /// The menu's way into the editor.
-pub(crate) fn menu_item(w: &'static Words, dispatch: &Callback<Action>) -> Html {
+pub(crate) fn menu_item(tongue: Tongue, dispatch: &Callback<Action>) -> Html {
     let write = Action::Write(Write::From(Origin::Last));
     html! {
         <button type="button" class="item" data-write="open"
-            onclick={send::<MouseEvent>(dispatch, write)}>{ w.more().write }</button>
+            onclick={send::<MouseEvent>(dispatch, write)}>{ text!(tongue => "page.write") }</button>
     }
 }
 
 /// Text or lesson: two ways to see what is written.
-pub(crate) fn text_or_lesson(w: &'static Words, text: bool, dispatch: &Callback<Action>) -> Html {
-    let m = w.more();
+pub(crate) fn text_or_lesson(tongue: Tongue, text: bool, dispatch: &Callback<Action>) -> Html {
     let side = |open: bool, name: &'static str, label: &'static str| {
         html! {
             <button type="button" aria-pressed={yes(text == open)} data-write={name}
@@ -89,8 +97,9 @@ pub(crate) fn text_or_lesson(w: &'static Words, text: bool, dispatch: &Callback<
         }
     };
     html! {
-        <div class="seg sm" role="group" aria-label={m.writing}>
-            { side(true, "text", m.as_text) }{ side(false, "lesson", m.as_lesson) }
+        <div class="seg sm" role="group" aria-label={text!(tongue => "page.writing")}>
+            { side(true, "text", text!(tongue => "page.as-text")) }
+                { side(false, "lesson", text!(tongue => "page.as-lesson")) }
         </div>
     }
 }
@@ -120,16 +129,15 @@ fn keys(dispatch: &Callback<Action>) -> Callback<KeyboardEvent> {
     })
 }
 
-fn found(m: &'static More, draft: &Draft, dispatch: &Callback<Action>) -> Html {
+fn found(tongue: Tongue, draft: &Draft, dispatch: &Callback<Action>) -> Html {
     let errors = draft.findings.iter().filter(|d| d.severity == Severity::Error).count();
     let state = match (draft.proof, errors) {
         (Proof::Running(step, steps), _) => {
-            fill(m.proving, &[&step.to_string(), &steps.to_string()])
+            say!(tongue => "page.proving", step, steps)
         }
-        (Proof::Done, 0) => m.proven.to_owned(),
-        (Proof::None, 0) => m.no_errors.to_owned(),
-        (_, 1) => m.one_error.to_owned(),
-        (_, errors) => fill(m.errors, &[&errors.to_string()]),
+        (Proof::Done, 0) => text!(tongue => "page.proven").to_owned(),
+        (Proof::None, 0) => text!(tongue => "page.no-errors").to_owned(),
+        (_, errors) => say!(tongue => "page.errors", count = errors),
     };
     let (class, name) = if errors == 0 { ("c-ok", "ok") } else { ("c-err", "err") };
     html! {
@@ -138,7 +146,7 @@ fn found(m: &'static More, draft: &Draft, dispatch: &Callback<Action>) -> Html {
                 Proof::None => "none", Proof::Running(..) => "running", Proof::Done => "done",
             }}>
             <p role="status">{ coloured(class, name, 14) }{ state }</p>
-            if draft.lost { <p class="c-err">{ m.draft_lost }</p> }
+            if draft.lost { <p class="c-err">{ text!(tongue => "page.draft-lost") }</p> }
             <ul>{ for draft.findings.iter().map(|d| finding(d, dispatch)) }</ul>
         </div>
     }

@@ -129,10 +129,11 @@ impl Runner {
             about.then(|| Because {
                 at,
                 places: line.what.source() == "scheduler",
-                text: if Tongue::reader() == Tongue::default() {
-                    lesson::why(&line.what, self.desk.view())
-                } else {
+                // The trace is written in English, and the catalogue has no second English for it.
+                text: if Tongue::reader() == Tongue::English {
                     english
+                } else {
+                    lesson::why(&line.what, self.desk.view())
                 },
             })
         };

@@ -65,7 +65,7 @@ fn give(order: &Order) {
 }
 
 fn start(file: &str, free: Option<(u32, u32)>) {
-    let text = host::file(&["lessons/", file].concat()).filter(|_| free.is_none());
+    let text = host::file(&["lessons/", file].concat());
     let head = Head { seed: share::fnv(file.as_bytes()), text, free, ..Head::default() };
     give(&Order::Start { work: Work::new(file, head, Vec::new(), 0, 0), foreign: false });
     give(&Order::Input(DeskInput::Resize { machine: "node1".into(), columns: 100, rows: 20 }));

@@ -8,6 +8,7 @@ use crate::wire::News;
 use author::advice;
 use author::proof::Prover;
 use gloo::timers::future::TimeoutFuture;
+use locale::text;
 use share::Rc;
 use std::cell::Cell;
 
@@ -27,7 +28,7 @@ impl Runner {
             Origin::Model => None,
         };
         let (file, text) = found.unwrap_or_else(|| {
-            let text = author::skeleton("minha-licao", "Minha lição");
+            let text = author::skeleton("minha-licao", text!("page.my-lesson").read());
             ("minha-licao.md".to_owned(), text)
         });
         self.out.push(News::Draft(file, text));
@@ -42,7 +43,7 @@ impl Runner {
 
     /// A lesson made of what was done here.
     fn recorded(&self) -> Result<(String, String), String> {
-        let made = author::record(&self.work(), &self.plan(), "Gravada no laboratório");
+        let made = author::record(&self.work(), &self.plan(), text!("page.recorded-lesson").read());
         made.map(|made| ("gravada.md".to_owned(), made.text)).map_err(|error| error.to_string())
     }
 

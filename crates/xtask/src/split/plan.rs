@@ -41,7 +41,10 @@ impl Plan {
         let parts = wanted.iter().max().map_or(1, |last| last + 1);
         let mut functions = vec![0; module.count() as usize];
         let mut referred = vec![Vec::new(); parts];
-        for (function, name) in &module.names {
+        // wasm-bindgen gives the exported functions other names.
+        let linked_exports = self::exported(linked)?.into_iter().map(Part::Function);
+        referred[0].extend(linked_exports.flat_map(|it| links.of(it)));
+        for (function, name) in module.names.iter().filter(|(it, _)| !exported.contains(it)) {
             let Some(body) = module.body(*function) else { continue };
             let before = namesakes.get(function).map_or(&[][..], Vec::as_slice);
             // wasm-bindgen's own functions read no data.
@@ -50,7 +53,7 @@ impl Plan {
             }
             let light = body.range().len() <= SMALL && data_bytes(linked, &links, before) <= LIGHT;
             let part = &mut functions[*function as usize];
-            if !light && !exported.contains(function) {
+            if !light {
                 *part = wanted[(function - module.imported) as usize];
             }
             referred[*part].extend(before.iter().flat_map(|it| links.of(*it)));

@@ -16,10 +16,10 @@ use wasmparser::{FunctionBody, Parser};
 use super::read::{Coded, Module, Unsplit};
 use crate::common::output;
 
-/// Bytes of code in the first part: about three seconds at 1.6 Mbit/s, once they are compressed.
-const FIRST: usize = 2_000_000;
+/// Bytes of code in the first part: about four seconds at 1.6 Mbit/s, once they are compressed.
+const FIRST: usize = 1_700_000;
 /// Bytes of code in each later part. A command that needs a part waits for all of it.
-const LATER: usize = 600_000;
+const LATER: usize = 400_000;
 
 /// The functions that ran in one opening, by their numbers among the program's own.
 pub(crate) type Ran = BTreeSet<u32>;

@@ -1,6 +1,6 @@
 // Plays the course's openings in a simulator that notes each function as it runs, and prints the
 // numbers of those functions, a list for each opening. `node rehearse.cjs PAGE FUNCTIONS`
-const { existsSync, readFileSync } = require("node:fs");
+const { readFileSync } = require("node:fs");
 const { join } = require("node:path");
 
 const [page, functions] = process.argv.slice(2);
@@ -12,7 +12,10 @@ let clock = 0;
 globalThis.host = {
   post() {},
   now: () => (clock += 0.25),
-  file: (path) => existsSync(join(page, path)) ? readFileSync(join(page, path), "utf8") : undefined,
+  file(path) {
+    try { return readFileSync(join(page, path), "utf8"); } catch { return undefined; }
+  },
+  failed: console.error,
 };
 
 const openings = [];

@@ -13,8 +13,8 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 use xtask::{folder, server};
 
-use crate::marionette;
 use crate::device::Line;
+use crate::marionette;
 use crate::webdriver::Session;
 
 /// How long a wait goes on before it fails. The same for every wait: how fast something comes is a
