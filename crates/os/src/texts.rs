@@ -15,7 +15,7 @@
 //! - `{0}` to `{9}` are the values that the code gives. `{word}` and `{%F}` are filled in by the
 //!   program, which mostly takes a word as the key of another text. Other braces are plain text.
 //!
-//! Code names a text through [`text!`](crate::text), always by a literal. So a test can hold the
+//! Code names a text through [`printed!`](crate::printed), always by a literal. So a test can hold the
 //! code against the files with [`faults`], which finds a key that no file has, a value that the
 //! code does not give, and a text that nothing names.
 
@@ -23,15 +23,15 @@ mod check;
 
 pub use check::faults;
 
-/// A [`Text`]: `text!("no-table", name)`. The values are anything that can be displayed.
+/// A [`Text`]: `printed!("no-table", name)`. The values are anything that can be displayed.
 #[macro_export]
-macro_rules! text {
+macro_rules! printed {
     ($key:literal $(, $value:expr)* $(,)?) => {
         $crate::texts::Text { key: $key, values: vec![$($value.to_string()),*] }
     };
 }
 
-/// The key of a text with the values for its placeholders. Make one with [`text!`](crate::text).
+/// The key of a text with the values for its placeholders. Make one with [`printed!`](crate::printed).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Text {
     /// The key, without a variant.
@@ -173,9 +173,9 @@ mod tests {
 
     #[test]
     fn values_are_filled_in_once_and_mistakes_show() {
-        assert_eq!(TEXTS.say(&text!("ready", "{0}")), "port {0}: *{0}*");
-        assert_eq!(TEXTS.say(&text!("gone", 1, 2)), "\n{\"a\":2} @@ b");
-        assert_eq!(TEXTS.say(&text!("gone", 1)), "\n{\"a\":{1}} @@ b");
-        assert_eq!(TEXTS.say(&text!("redy")), "redy");
+        assert_eq!(TEXTS.say(&printed!("ready", "{0}")), "port {0}: *{0}*");
+        assert_eq!(TEXTS.say(&printed!("gone", 1, 2)), "\n{\"a\":2} @@ b");
+        assert_eq!(TEXTS.say(&printed!("gone", 1)), "\n{\"a\":{1}} @@ b");
+        assert_eq!(TEXTS.say(&printed!("redy")), "redy");
     }
 }

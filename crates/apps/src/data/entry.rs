@@ -5,7 +5,7 @@
 
 use super::run::{End, Run};
 use super::{Kind, mongo, mysql, postgres};
-use os::text;
+use os::printed;
 
 const INIT_FILES: &str = "/docker-entrypoint-initdb.d";
 
@@ -30,10 +30,10 @@ pub(super) fn start(run: &mut Run<'_, '_>) -> Result<(), End> {
     let mut argv = run.cx.args().to_vec();
     let first = argv.first().map_or("", String::as_str);
     if first.starts_with('-') || run.kind == Kind::Redis && first.ends_with(".conf") {
-        argv.insert(0, run.text(text!("server")));
+        argv.insert(0, run.text(printed!("server")));
     }
     let Some((program, args)) = argv.split_first() else { return Err(End(String::new(), 0)) };
-    let is_server = program == run.kind.server() || *program == run.text(text!("server"));
+    let is_server = program == run.kind.server() || *program == run.text(printed!("server"));
     let fresh = match run.kind {
         _ if !is_server || run.version_or_help(args).is_err() => None,
         Kind::Postgres => postgres::set_up(run)?,
@@ -49,7 +49,7 @@ pub(super) fn start(run: &mut Run<'_, '_>) -> Result<(), End> {
     if let Some(fresh) = fresh {
         match script(run, &fresh) {
             Some(script) => {
-                let socket = run.raw(text!("socket"));
+                let socket = run.raw(printed!("socket"));
                 run.write(socket, &fresh.directory)
                     .map_err(|why| cannot_write(run, socket, why))?;
                 let shell = if run.cx.files.exists("/bin/bash") { "bash" } else { "sh" };
@@ -58,7 +58,7 @@ pub(super) fn start(run: &mut Run<'_, '_>) -> Result<(), End> {
                     [shell, "-c", &script, "docker-entrypoint.sh"].map(str::to_owned),
                 );
             }
-            None => run.say(text!("set-up")),
+            None => run.say(printed!("set-up")),
         }
     }
     run.cx.exec(argv);
@@ -66,7 +66,7 @@ pub(super) fn start(run: &mut Run<'_, '_>) -> Result<(), End> {
 }
 
 pub(super) fn cannot_write(run: &Run<'_, '_>, path: &str, why: os::Errno) -> End {
-    run.fail(text!("no-directory", path, why.text()), 1)
+    run.fail(printed!("no-directory", path, why.text()), 1)
 }
 
 fn quoted(text: &str) -> String {
@@ -92,21 +92,21 @@ fn script(run: &Run<'_, '_>, fresh: &Fresh) -> Option<String> {
         let file = quoted(&path);
         let (verb, command) = match name.trim_end_matches(".gz") {
             _ if name.ends_with(".sh") && run.kind == Kind::Mongo => {
-                ("running", Some(text!("source", file)))
+                ("running", Some(printed!("source", file)))
             }
-            _ if name.ends_with(".sh") && runs => ("running", Some(text!("run", file))),
-            _ if name.ends_with(".sh") => ("sourcing", Some(text!("source", file))),
-            plain if !plain.ends_with(run.raw(text!("ending"))) => ("ignoring", None),
-            plain if plain == name => ("running", Some(text!("load", file))),
+            _ if name.ends_with(".sh") && runs => ("running", Some(printed!("run", file))),
+            _ if name.ends_with(".sh") => ("sourcing", Some(printed!("source", file))),
+            plain if !plain.ends_with(run.raw(printed!("ending"))) => ("ignoring", None),
+            plain if plain == name => ("running", Some(printed!("load", file))),
             _ if run.kind == Kind::Mongo => ("ignoring", None),
-            _ => ("running", Some(text!("load-packed", file))),
+            _ => ("running", Some(printed!("load-packed", file))),
         };
         let note = ["/usr/local/bin/docker-entrypoint.sh:", verb, &path].join(" ");
-        let note = run.text(text!("note", note));
+        let note = run.text(printed!("note", note));
         let command = command.map(|it| run.text(it)).unwrap_or_default();
         script.extend(["echo ", &quoted(&note), "\n", &command, "\necho\n"]);
     }
-    script.extend(["echo ", &quoted(&run.text(text!("set-up"))), "\nexec \"$@\"\n"]);
+    script.extend(["echo ", &quoted(&run.text(printed!("set-up"))), "\nexec \"$@\"\n"]);
     Some(script)
 }
 
@@ -119,9 +119,9 @@ pub(super) fn variable(run: &Run<'_, '_>, name: &str) -> Result<String, End> {
         (value, "") => Ok(value.to_owned()),
         ("", file) => match run.read(file) {
             Ok(text) => Ok(text.trim_end_matches('\n').to_owned()),
-            Err(why) => Err(run.fail(text!("no-file", file, why.text()), 1)),
+            Err(why) => Err(run.fail(printed!("no-file", file, why.text()), 1)),
         },
-        _ => Err(run.fail(text!("both", name), 1)),
+        _ => Err(run.fail(printed!("both", name), 1)),
     }
 }
 
@@ -138,5 +138,5 @@ fn bitnami(run: &Run<'_, '_>, name: &str) -> Result<Option<String>, End> {
 /// Ends the time in which clients reach the data directory without a server.
 pub(super) fn close_socket(run: &mut Run<'_, '_>) {
     // it is there only after init files
-    let _gone = run.cx.files.remove_file(run.raw(text!("socket")), run.cx.now);
+    let _gone = run.cx.files.remove_file(run.raw(printed!("socket")), run.cx.now);
 }

@@ -30,7 +30,7 @@ use super::program::{Cx, Program};
 use super::{Input, Reaction};
 use api::Timestamp;
 use os::net::{Headers, HttpOutcome, HttpRequest};
-use os::text;
+use os::printed;
 use os::texts::Texts;
 use run::{End, Run};
 use serde::{Deserialize, Serialize};
@@ -229,7 +229,7 @@ impl Server {
     /// Listens on the port of its configuration, or on the usual one. Gives that port.
     fn listen(&mut self, run: &Run<'_, '_>) -> Result<String, End> {
         let port = run::or(self.config.get("port"), run.kind.port()).to_owned();
-        self.ports.push(port.parse().map_err(|_| run.fail(text!("bad-port", port), 1))?);
+        self.ports.push(port.parse().map_err(|_| run.fail(printed!("bad-port", port), 1))?);
         self.config.set("port", &port);
         Ok(port)
     }
@@ -244,7 +244,7 @@ impl Server {
             redis::resume(self, run, input);
         } else if let Input::Signal(_) | Input::Timer = input {
             // these servers set a timer only to stop after a client's wish
-            run.log(text!("stopped"));
+            run.log(printed!("stopped"));
             run.cx.exit(0);
         }
     }
@@ -263,11 +263,13 @@ impl Server {
             (Kind::Redis, true) => redis::serve(self, run, request, &text),
             (Kind::Postgres | Kind::Mysql, true) => sql::serve(self, run, request, &text),
             (Kind::Mongo, true) => mongo::serve(self, run, request, &text),
-            (Kind::Mongo, false) => wire::page(200, "text/plain", run.text(text!("page")) + "\n"),
+            (Kind::Mongo, false) => {
+                wire::page(200, "text/plain", run.text(printed!("page")) + "\n")
+            }
             (Kind::Rabbit, true) => rabbitmq::serve(self, run, request, &text),
             (Kind::Rabbit, false) if port == rabbitmq::MANAGEMENT => rabbitmq::page(run, request),
             _ => {
-                run.log(text!("stranger"));
+                run.log(printed!("stranger"));
                 return HttpOutcome::EmptyReply;
             }
         };

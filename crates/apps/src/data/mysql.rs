@@ -8,7 +8,7 @@ use super::run::{End, Run, all, among, or};
 use super::session::Session;
 use super::{Server, sql};
 use os::net::Headers;
-use os::text;
+use os::printed;
 use sha2::{Digest, Sha256};
 
 /// The server's options by the names of their variables; the error has the option that is unknown.
@@ -29,8 +29,8 @@ fn configuration(run: &Run<'_, '_>, args: &[String]) -> Result<Headers, String> 
             name == "default_authentication_plugin" && run.edition.is_empty() && run.since(8, 4);
         if is_gone || name != "dir" && !run.knows_setting(&name) {
             return Err(run.text(match value {
-                "" => text!("unknown-option", arg),
-                _ => text!("unknown-variable", arg, arg.trim_start_matches('-')),
+                "" => printed!("unknown-option", arg),
+                _ => printed!("unknown-variable", arg, arg.trim_start_matches('-')),
             }));
         }
         let next = args.next_if(|next| value.is_empty() && !next.starts_with('-'));
@@ -47,55 +47,55 @@ fn setting(run: &Run<'_, '_>, name: &str) -> Result<String, End> {
 }
 
 pub(super) fn set_up(run: &mut Run<'_, '_>, args: &[String]) -> Result<Option<Fresh>, End> {
-    run.say(text!("entry"));
+    run.say(printed!("entry"));
     let config = configuration(run, args);
-    let config = config.map_err(|why| run.fail(text!("bad-config", args.join(" "), why), 1))?;
+    let config = config.map_err(|why| run.fail(printed!("bad-config", args.join(" "), why), 1))?;
     let (mut root, database) = (setting(run, "ROOT_PASSWORD")?, setting(run, "DATABASE")?);
     let (user, password) = (setting(run, "USER")?, setting(run, "PASSWORD")?);
     let is_random = !setting(run, "RANDOM_ROOT_PASSWORD")?.is_empty();
     let is_hashed =
         !run.cx.env("MARIADB_ROOT_PASSWORD_HASH").is_empty() && run.edition == "mariadb";
     let directory = config.get("dir").to_owned();
-    run.say(text!("switching"));
+    run.say(printed!("switching"));
     if run.cx.files.is_dir(&run.path(&[&directory, "/mysql"].concat())) {
-        run.say(text!("set-up-before"));
+        run.say(printed!("set-up-before"));
         return Ok(None);
     } else if root.is_empty()
         && !is_random
         && !is_hashed
         && setting(run, "ALLOW_EMPTY_PASSWORD")?.is_empty()
     {
-        return Err(run.fail(text!("no-root-password"), 1));
+        return Err(run.fail(printed!("no-root-password"), 1));
     } else if user == "root" && run.edition != "mariadb" {
-        return Err(run.fail(text!("user-is-root"), 1));
+        return Err(run.fail(printed!("user-is-root"), 1));
     }
-    run.say(text!("initializing"));
+    run.say(printed!("initializing"));
     if is_hashed {
         run.lacks("MARIADB_ROOT_PASSWORD_HASH", "root recebe uma senha aleatória");
     }
     if is_random || is_hashed {
-        let drawn = Sha256::digest(run.text(text!("password-seed")));
+        let drawn = Sha256::digest(run.text(printed!("password-seed")));
         root = drawn
             .iter()
             .map(|byte| char::from(b"aA"[usize::from(byte & 1)] + byte / 2 % 26))
             .collect();
-        run.say(text!("generated", root));
+        run.say(printed!("generated", root));
     }
     let root_host = setting(run, "ROOT_HOST")?;
     let mut users = vec![["root", "localhost", &root, "*"]];
     users.extend((root_host != "localhost").then_some(["root", "%", &root, "*"]));
     if !database.is_empty() {
-        run.say(text!("creating-database", database));
+        run.say(printed!("creating-database", database));
     }
     match (user.is_empty(), password.is_empty()) {
         (false, false) => {
             users.push([&user, "%", &password, &database]);
-            run.say(text!("creating-user", user));
+            run.say(printed!("creating-user", user));
             if !database.is_empty() {
-                run.say(text!("giving", user, database));
+                run.say(printed!("giving", user, database));
             }
         }
-        (false, true) => run.warn(text!("user-alone")),
+        (false, true) => run.warn(printed!("user-alone")),
         (true, _) => {}
     }
     let databases = ["information_schema", "mysql", "performance_schema", "sys", &database];
@@ -117,10 +117,10 @@ pub(super) fn start(
     entry::close_socket(run);
     server.config = configuration(run, args).map_err(|why| End(why, 1))?;
     if !run.cx.files.is_dir(&run.path(&[server.config.get("dir"), "mysql"].join("/"))) {
-        return Err(run.fail(text!("not-initialized"), 1));
+        return Err(run.fail(printed!("not-initialized"), 1));
     }
     let port = server.listen(run)?;
-    run.log(text!("ready", port));
+    run.log(printed!("ready", port));
     Ok(())
 }
 
@@ -131,7 +131,7 @@ pub(super) fn open(
     options: &Headers,
 ) -> Result<Option<String>, End> {
     if session.has("password") {
-        run.warn(text!("password-warning"));
+        run.warn(printed!("password-warning"));
     } else if !all(options, "password").is_empty()
         && !run.cx.args().iter().any(|it| it == "--password=")
     {
@@ -161,10 +161,12 @@ pub(super) fn open(
             session.fall_back("database", options.get(""));
             return Ok(Some(all(options, "command").join(" ")).filter(|script| !script.is_empty()));
         }
-        ("mysql-health", _) if options.0.is_empty() => return Err(run.fail(text!("no-words"), 1)),
+        ("mysql-health", _) if options.0.is_empty() => {
+            return Err(run.fail(printed!("no-words"), 1));
+        }
         ("mysql-health", _) => String::new(),
         ("mysqldump", _) if session.has("all-databases") => "\\dump *".to_owned(),
-        (_, []) => return Err(run.fail(text!("no-words"), 1)),
+        (_, []) => return Err(run.fail(printed!("no-words"), 1)),
         ("mysqldump", _) if session.has("databases") => {
             ["\\dump ", &words.join("\n\\dump ")].concat()
         }
@@ -172,7 +174,7 @@ pub(super) fn open(
         (_, [verb, name]) if among("create drop", verb) => format!("{verb} DATABASE `{name}`"),
         (_, [verb, ..]) if among("ping status version shutdown", verb) => ["\\", verb].concat(),
         (_, [verb, ..]) => {
-            return Err(run.fail(text!("not-here", verb), 1));
+            return Err(run.fail(printed!("not-here", verb), 1));
         }
     };
     Ok(Some(script))

@@ -4,7 +4,7 @@ use super::Kind;
 use super::run::{End, Run};
 use os::getopt::{Args, Opt, Style, Takes};
 use os::net::Headers;
-use os::{options, text};
+use os::{options, printed};
 
 const REDIS_CLI: &[Opt] = options! {
     "-h": Value as "host", "-p": Value as "port", "-a" "--pass": Value as "password",
@@ -124,10 +124,10 @@ impl Run<'_, '_> {
             let value = match option.takes() {
                 // any setting of the server can be given as `--name=value`
                 None if is_long && self.name == "postgres" => option.text(),
-                None if is_long => return Err(self.fail(text!("bad-option", word, name), code)),
-                None => return Err(self.fail(text!("bad-letter", word, name), code)),
+                None if is_long => return Err(self.fail(printed!("bad-option", word, name), code)),
+                None => return Err(self.fail(printed!("bad-letter", word, name), code)),
                 Some(Takes::Value) if option.lacks_value() => {
-                    return Err(self.fail(text!("no-value", word, name), code));
+                    return Err(self.fail(printed!("no-value", word, name), code));
                 }
                 Some(Takes::Value | Takes::Attached) => option.text(),
                 Some(Takes::Nothing) => "1",
@@ -151,8 +151,8 @@ impl Run<'_, '_> {
             args.iter().find(|arg| *arg == long || short.contains(&arg.as_str()))
         };
         match (find("--version", version), find("--help", help)) {
-            (Some(_), _) => Err(self.fail(text!("version"), 0)),
-            (None, Some(flag)) => Err(self.fail(text!("help", flag), 0)),
+            (Some(_), _) => Err(self.fail(printed!("version"), 0)),
+            (None, Some(flag)) => Err(self.fail(printed!("help", flag), 0)),
             (None, None) => Ok(()),
         }
     }

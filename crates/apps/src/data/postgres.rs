@@ -8,7 +8,7 @@ use super::run::{End, Run, all, or};
 use super::session::Session;
 use super::{Server, sql};
 use os::net::Headers;
-use os::text;
+use os::printed;
 
 fn directory(run: &Run<'_, '_>) -> String {
     or(run.cx.env("PGDATA"), "/var/lib/postgresql/data").to_owned()
@@ -29,24 +29,26 @@ pub(super) fn set_up(run: &mut Run<'_, '_>) -> Result<Option<Fresh>, End> {
     let method = or(&method, "scram-sha-256");
     let file = |name| [directory.as_str(), name].join("/");
     if run.read(&file("PG_VERSION")).is_ok() {
-        run.say(text!("set-up-before"));
+        run.say(printed!("set-up-before"));
         return Ok(None);
     } else if method == "trust" {
-        run.warn(text!("trust"));
+        run.warn(printed!("trust"));
     } else if password.is_empty() {
-        return Err(run.fail(text!("no-superuser-password"), 1));
+        return Err(run.fail(printed!("no-superuser-password"), 1));
     }
     if run.cx.files.list(&run.path(&directory)).is_ok_and(|names| !names.is_empty()) {
-        return Err(run.fail(text!("not-empty", directory), 1));
+        return Err(run.fail(printed!("not-empty", directory), 1));
     }
     let databases = ["postgres", "template0", "template1", database];
     sql::set_up(run, &directory, &databases, &[[user, "%", &password, "*"]])
-        .and_then(|()| run.write(&file("pg_hba.conf"), &(run.text(text!("rules", method)) + "\n")))
+        .and_then(|()| {
+            run.write(&file("pg_hba.conf"), &(run.text(printed!("rules", method)) + "\n"))
+        })
         .and_then(|()| run.write(&file("PG_VERSION"), &[major(run), "\n"].concat()))
         .map_err(|why| cannot_write(run, &directory, why))?;
-    run.say(text!("initdb", directory));
+    run.say(printed!("initdb", directory));
     if database != "postgres" {
-        run.say(text!("database-made"));
+        run.say(printed!("database-made"));
     }
     let variables = vec![
         ("POSTGRES_USER", user.to_owned()),
@@ -67,28 +69,30 @@ pub(super) fn start(
     let options = run.options(args)?;
     for (name, value) in &options.0 {
         let (name, value) = match name.as_str() {
-            "" => return Err(run.fail(text!("bad-argument", value), 1)),
+            "" => return Err(run.fail(printed!("bad-argument", value), 1)),
             "c" => value
                 .split_once('=')
-                .ok_or_else(|| run.fail(text!("no-setting-value", "-c ", value), 1))?,
-            _ if value.is_empty() => return Err(run.fail(text!("no-setting-value", "--", name), 1)),
+                .ok_or_else(|| run.fail(printed!("no-setting-value", "-c ", value), 1))?,
+            _ if value.is_empty() => {
+                return Err(run.fail(printed!("no-setting-value", "--", name), 1));
+            }
             _ => (name.as_str(), value.as_str()),
         };
         if name.len() > 1 && name != "dir" && !name.contains('.') && !run.knows_setting(name) {
-            return Err(run.fail(text!("no-setting", name), 1));
+            return Err(run.fail(printed!("no-setting", name), 1));
         }
         server.config.set(&name.replace('-', "_"), value);
     }
     let directory = server.config.get("dir");
     let made_by = run.read(&[directory, "PG_VERSION"].join("/"));
-    let made_by = made_by.map_err(|_| run.fail(text!("no-data", directory), 2))?;
+    let made_by = made_by.map_err(|_| run.fail(printed!("no-data", directory), 2))?;
     if made_by.trim() != major(run) {
-        return Err(run.fail(text!("other-version", made_by.trim()), 1));
+        return Err(run.fail(printed!("other-version", made_by.trim()), 1));
     }
     let addresses = server.config.get("listen_addresses").to_owned();
     server.config.set("bind", &addresses);
     let port = server.listen(run)?;
-    run.log(text!("ready", port));
+    run.log(printed!("ready", port));
     Ok(())
 }
 
@@ -123,7 +127,7 @@ pub(super) fn open(
     let mut script = match run.name {
         "psql" if session.has("list") => "\\l".to_owned(),
         "psql" => String::new(),
-        _ => run.text(text!("statement", word(0))),
+        _ => run.text(printed!("statement", word(0))),
     };
     if is_maker || session.has("list") {
         session.fall_back("database", "postgres");
@@ -145,7 +149,7 @@ pub(super) fn open(
             session.settings.set("path", value);
             script += &run
                 .read(value)
-                .map_err(|why| run.fail(text!("no-script", value, why.text()), 1))?;
+                .map_err(|why| run.fail(printed!("no-script", value, why.text()), 1))?;
             script += "\n;\n";
         }
     }

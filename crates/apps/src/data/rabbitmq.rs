@@ -10,7 +10,7 @@ use super::run::{End, Run, all, or};
 use super::{Server, wire};
 use base64::Engine;
 use os::net::{Headers, HttpRequest, HttpResponse};
-use os::text;
+use os::printed;
 
 pub(super) const MANAGEMENT: u16 = 15672;
 const AMQP: u16 = 5672;
@@ -24,7 +24,7 @@ fn login<'a>(run: &'a Run<'_, '_>) -> [&'a str; 2] {
 pub(super) fn start(server: &mut Server, run: &mut Run<'_, '_>) -> Result<(), End> {
     for name in ["RABBITMQ_DEFAULT_PASS_FILE", "RABBITMQ_DEFAULT_USER_FILE"] {
         if !run.cx.env(name).is_empty() && run.since(3, 9) {
-            return Err(run.fail(text!("deprecated", name), 1));
+            return Err(run.fail(printed!("deprecated", name), 1));
         }
     }
     server.ports.push(AMQP);
@@ -32,11 +32,11 @@ pub(super) fn start(server: &mut Server, run: &mut Run<'_, '_>) -> Result<(), En
     let is_managed = run.edition == "management" || plugins.contains("rabbitmq_management");
     server.ports.extend(is_managed.then_some(MANAGEMENT));
     server.listen(run)?;
-    run.print(&run.text(text!("booting", login(run)[0])), false);
+    run.print(&run.text(printed!("booting", login(run)[0])), false);
     if is_managed {
-        run.log(text!("managed"));
+        run.log(printed!("managed"));
     }
-    run.log(text!("ready", if is_managed { "5" } else { "3" }));
+    run.log(printed!("ready", if is_managed { "5" } else { "3" }));
     Ok(())
 }
 
@@ -50,11 +50,11 @@ pub(super) fn open(run: &mut Run<'_, '_>, options: &Headers) -> Result<Option<St
             let list = [before, &words[1..].join(",")].join(",");
             let written = run.write(PLUGINS, &["[", list.trim_matches(','), "].\n"].concat());
             written.map_err(|why| cannot_write(run, PLUGINS, why))?;
-            Err(run.fail(text!("enabled", words[1..].join("\n")), 0))
+            Err(run.fail(printed!("enabled", words[1..].join("\n")), 0))
         }
-        None => Err(run.fail(text!("help", run.name), 64)),
-        Some(word) if run.text_for(word, text!("answer", "", "", "")).is_none() => {
-            Err(run.fail(text!("not-here", word), 64))
+        None => Err(run.fail(printed!("help", run.name), 64)),
+        Some(word) if run.text_for(word, printed!("answer", "", "", "")).is_none() => {
+            Err(run.fail(printed!("not-here", word), 64))
         }
         Some(word) => Ok(Some(word.clone())),
     }
@@ -68,9 +68,9 @@ pub(super) fn serve(
 ) -> HttpResponse {
     let seconds = run.cx.now.since_us(server.since) / 1_000_000;
     let is_managed = server.ports.contains(&MANAGEMENT);
-    let listener = if is_managed { run.raw(text!("http-listener")) } else { "" };
+    let listener = if is_managed { run.raw(printed!("http-listener")) } else { "" };
     let text = run
-        .text_for(command, text!("answer", seconds, login(run)[0], listener))
+        .text_for(command, printed!("answer", seconds, login(run)[0], listener))
         .unwrap_or_default();
     // the lines that announce a command end in dots
     let is_quiet = !request.headers.get("quiet").is_empty();
@@ -89,13 +89,13 @@ pub(super) fn page(run: &Run<'_, '_>, request: &HttpRequest) -> HttpResponse {
     let is_known = request.headers.get("Authorization").strip_prefix("Basic ") == Some(&basic);
     let path = request.path.split('?').next().unwrap_or_default();
     let (status, body) = match path.strip_prefix("/api/").and_then(|path| path.split('/').next()) {
-        None if path == "/" => return wire::page(200, "text/html", run.text(text!("page"))),
-        None => (404, text!("api-missing")),
-        Some(_) if !is_known => (401, text!("api-denied")),
-        Some("health" | "healthchecks" | "aliveness-test") => (200, text!("api-ok")),
-        Some("overview") => (200, text!("api-overview")),
-        Some("queues" | "connections" | "channels" | "consumers") => (200, text!("api-none")),
-        Some(_) => (501, text!("api-unmodelled", path)),
+        None if path == "/" => return wire::page(200, "text/html", run.text(printed!("page"))),
+        None => (404, printed!("api-missing")),
+        Some(_) if !is_known => (401, printed!("api-denied")),
+        Some("health" | "healthchecks" | "aliveness-test") => (200, printed!("api-ok")),
+        Some("overview") => (200, printed!("api-overview")),
+        Some("queues" | "connections" | "channels" | "consumers") => (200, printed!("api-none")),
+        Some(_) => (501, printed!("api-unmodelled", path)),
     };
     HttpResponse {
         server: "Cowboy".to_owned(),

@@ -9,7 +9,7 @@ use crate::program::Cx;
 use os::date::Civil;
 use os::files::{Errno, absolute};
 use os::net::Headers;
-use os::text;
+use os::printed;
 use os::texts::{Section, Text};
 use std::string::FromUtf8Error;
 
@@ -140,7 +140,7 @@ impl<'a, 'b> Run<'a, 'b> {
 
     /// The end of a client whose input is more than the lab takes.
     pub(super) fn too_long(&self) -> End {
-        self.fail(text!("not-here", "entrada de mais de 4 MB ou de mais de 200 arquivos"), 1)
+        self.fail(printed!("not-here", "entrada de mais de 4 MB ou de mais de 200 arquivos"), 1)
     }
 
     /// Prints a text where this server logs.
@@ -171,6 +171,6 @@ impl<'a, 'b> Run<'a, 'b> {
 
     /// Whether a server has a setting of that name. The text `settings` has their first words.
     pub(super) fn knows_setting(&self, name: &str) -> bool {
-        among(self.raw(text!("settings")), name.split(['-', '_']).next().unwrap_or_default())
+        among(self.raw(printed!("settings")), name.split(['-', '_']).next().unwrap_or_default())
     }
 }

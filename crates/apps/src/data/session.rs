@@ -10,7 +10,7 @@ use super::wire::{self, DONE, FAILED, NO_PASSWORD};
 use super::{Kind, Server, mongo, mysql, postgres, rabbitmq, redis, sql};
 use crate::{Input, Step};
 use os::net::{Headers, HttpResponse, NetAnswer, NetRequest};
-use os::text;
+use os::printed;
 use os::texts::Text;
 use serde::{Deserialize, Serialize};
 use sh::tty::TtyEvent;
@@ -64,7 +64,7 @@ impl Session {
         }?;
         session.fall_back("port", run.kind.port());
         let port = session.settings.get("port");
-        port.parse::<u16>().map_err(|_| run.fail(text!("bad-port", port), 1))?;
+        port.parse::<u16>().map_err(|_| run.fail(printed!("bad-port", port), 1))?;
         session.settings.set("client", run.name);
         if script.is_none() && run.cx.place.tty {
             session.settings.set("interactive", "1");
@@ -160,7 +160,7 @@ impl Session {
             TtyEvent::Eof => {
                 self.ended = true;
                 if self.has("interactive") {
-                    run.cx.out(run.text(text!("eof")) + "\n");
+                    run.cx.out(run.text(printed!("eof")) + "\n");
                 }
             }
             TtyEvent::Interrupt => {
@@ -178,7 +178,7 @@ impl Session {
 
     fn ask_password(&mut self, run: &mut Run<'_, '_>) {
         self.settings.set("no-password", "1");
-        let question = self.text(run, text!("ask-password"));
+        let question = self.text(run, printed!("ask-password"));
         if run.cx.place.tty {
             run.cx.out(question);
             self.wants_password = true;
@@ -191,7 +191,7 @@ impl Session {
     fn text(&self, run: &Run<'_, '_>, text: Text) -> String {
         let [host, port, user, database] =
             ["host", "port", "user", "database"].map(|name| self.settings.get(name));
-        let peer = or(host, run.raw(text!("no-host")));
+        let peer = or(host, run.raw(printed!("no-host")));
         run.text_with(
             text,
             &[("peer", peer), ("port", port), ("user", user), ("database", database)],
@@ -207,8 +207,9 @@ impl Session {
             let Some(statement) = &self.asked else { return };
             let request = wire::request(run.kind, self.settings.clone(), statement);
             // a server that is being set up is no process: its socket names its directory
-            let is_local = self.settings.get("host") == run.raw(text!("local-host"));
-            let Some(directory) = run.cx.read(run.raw(text!("socket"))).filter(|_| is_local) else {
+            let is_local = self.settings.get("host") == run.raw(printed!("local-host"));
+            let Some(directory) = run.cx.read(run.raw(printed!("socket"))).filter(|_| is_local)
+            else {
                 let host = or(self.settings.get("address"), self.settings.get("host"));
                 let host = or(host, "127.0.0.1").to_owned();
                 let port = self.settings.get("port").parse().unwrap_or(0);
@@ -258,18 +259,18 @@ impl Session {
             self.lines += count(&rest[..to]);
             self.read += to as u32;
             let word = statement.trim_end_matches([';', '(', ')']);
-            if among(run.raw(text!("exits")), word) {
+            if among(run.raw(printed!("exits")), word) {
                 self.script.truncate(self.read as usize);
                 self.ended = true;
                 if self.has("interactive") {
-                    run.say(text!("bye"));
+                    run.say(printed!("bye"));
                 }
             } else if let Some((verb, file)) = word.split_once(' ')
-                && among(run.raw(text!("includes")), verb)
+                && among(run.raw(printed!("includes")), verb)
             {
                 match run.read(file.trim()) {
                     Ok(text) => self.script.insert_str(self.read as usize, &(text + "\n;\n")),
-                    Err(why) => run.warn(text!("no-script", file, why.text())),
+                    Err(why) => run.warn(printed!("no-script", file, why.text())),
                 }
                 self.included += 1;
                 if self.script.len() > INPUT_LIMIT || self.included > INCLUDE_LIMIT {
@@ -291,10 +292,10 @@ impl Session {
         let database = self.settings.get("database");
         let sign = self.settings.get("sign");
         let prompt = match (self.logged_in, is_continued) {
-            (false, _) => text!("prompt-alone", sign),
-            (true, true) => text!("prompt-more", sign),
-            (true, false) if matches!(database, "" | "0") => text!("prompt-none", sign),
-            (true, false) => text!("prompt", sign),
+            (false, _) => printed!("prompt-alone", sign),
+            (true, true) => printed!("prompt-more", sign),
+            (true, false) if matches!(database, "" | "0") => printed!("prompt-none", sign),
+            (true, false) => printed!("prompt", sign),
         };
         self.text(run, prompt) + " "
     }
@@ -312,19 +313,19 @@ impl Session {
                 self.settings.set("reached", &addr);
                 return self.take(run, response);
             }
-            NetAnswer::Refused { .. } if !self.has("host") => text!("no-socket", self.shown("")),
-            NetAnswer::Refused { addr } => text!("refused", self.shown(&addr)),
-            NetAnswer::UnknownName { .. } => text!("unknown-host", self.shown("")),
+            NetAnswer::Refused { .. } if !self.has("host") => printed!("no-socket", self.shown("")),
+            NetAnswer::Refused { addr } => printed!("refused", self.shown(&addr)),
+            NetAnswer::UnknownName { .. } => printed!("unknown-host", self.shown("")),
             NetAnswer::NoAnswer { addr } | NetAnswer::Unreachable { addr } => {
-                text!("timeout", self.shown(&addr))
+                printed!("timeout", self.shown(&addr))
             }
             NetAnswer::EmptyReply { addr }
             | NetAnswer::Http { addr, .. }
-            | NetAnswer::Reached { addr, .. } => text!("lost", self.shown(&addr)),
+            | NetAnswer::Reached { addr, .. } => printed!("lost", self.shown(&addr)),
             NetAnswer::Addresses { .. } | NetAnswer::Name { .. } => return false,
         };
         let is_probe = run.name == "pg_isready";
-        let text = self.text(run, if is_probe { text!("no-response") } else { why });
+        let text = self.text(run, if is_probe { printed!("no-response") } else { why });
         if !(is_probe && self.has("quiet")) {
             run.print(&text, !is_probe);
         }
@@ -354,11 +355,11 @@ impl Session {
         if status != DONE && status != FAILED {
             let place = self.shown(self.settings.get("reached"));
             let lead = if self.has("host") {
-                text!("denied", place)
+                printed!("denied", place)
             } else {
-                text!("denied-socket", place)
+                printed!("denied-socket", place)
             };
-            let text = self.text(run, lead) + error + run.raw(text!("denied-end"));
+            let text = self.text(run, lead) + error + run.raw(printed!("denied-end"));
             run.print(&text, true);
             // a server that refuses a login is alive
             let is_ping = run.name == "mysqladmin" && self.asked.as_deref() == Some("\\ping");

@@ -5,7 +5,7 @@ use super::running::Running;
 use super::texts::{end, exit, not_modelled};
 use super::{Started, command_line, exists, joined, numbers, save, whole};
 use crate::program::{Cx, put};
-use os::{options, text};
+use os::{options, printed};
 
 pub(super) fn go(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
     let options = options! {
@@ -26,14 +26,14 @@ pub(super) fn go(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
             let name =
                 Some(words.operand(2)).filter(|it| !it.is_empty()).unwrap_or_else(|| stem(&cwd));
             save(cx, "go.mod", &format!("module {name}\n\ngo {version}\n"));
-            return end(cx, text!("go-made-module", name));
+            return end(cx, printed!("go-made-module", name));
         }
-        "mod" if module.is_none() => return end(cx, text!("go-lacks-module")),
+        "mod" if module.is_none() => return end(cx, printed!("go-lacks-module")),
         "get" | "install" if is_remote => return fetch(cx, command, target, &programs),
         "mod" | "clean" => return exit(cx, 0),
         "get" if words.has("-d") || module.is_some() => return exit(cx, 0),
         "test" | "vet" | "fmt" | "generate" => {
-            return end(cx, text!("passed-over", format!("go {command}")));
+            return end(cx, printed!("passed-over", format!("go {command}")));
         }
         "build" | "run" | "install" | "get" => {}
         _ => return not_modelled(cx),
@@ -43,11 +43,11 @@ pub(super) fn go(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
     let folder = whole(cx, target.trim_end_matches("..."));
     let mut name = stem(files.first().unwrap_or(&folder)).to_owned();
     if let Some(missing) = files.iter().find(|file| !exists(cx, file)) {
-        return end(cx, text!("go-lacks-file", missing));
+        return end(cx, printed!("go-lacks-file", missing));
     }
     if files.is_empty() {
         if module.is_none() && numbers(version) >= (1, 16) && cx.env("GO111MODULE") != "off" {
-            return end(cx, text!("go-lacks-module"));
+            return end(cx, printed!("go-lacks-module"));
         }
         files = cx.files.glob("/", &format!("{folder}/*.go"));
         files.retain(|file| !file.ends_with("_test.go"));
@@ -58,7 +58,7 @@ pub(super) fn go(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
         }
     }
     if files.is_empty() {
-        return end(cx, text!("go-lacks-sources", folder));
+        return end(cx, printed!("go-lacks-sources", folder));
     }
     let source = joined(cx, &files);
     let output = match (command, words.value("-o")) {
@@ -96,8 +96,8 @@ fn fetch(cx: &mut Cx<'_>, command: &str, address: &str, programs: &str) -> Start
             "built.go",
             &String::from_utf8_lossy(&source),
         ),
-        None if command == "get" => end(cx, text!("unknown-library", path)),
-        None => end(cx, text!("go-lacks-program", path)),
+        None if command == "get" => end(cx, printed!("unknown-library", path)),
+        None => end(cx, printed!("go-lacks-program", path)),
     }
 }
 
@@ -105,9 +105,9 @@ pub(super) fn gcc(cx: &mut Cx<'_>, args: &[String]) -> Started {
     let words = command_line(args, options! { "-o": Value, "-I": Value, "-L": Value, "-x": Value });
     let files = words.operands(0);
     if let Some(missing) = files.iter().find(|file| !exists(cx, file)) {
-        return end(cx, text!("gcc-lacks-file", missing));
+        return end(cx, printed!("gcc-lacks-file", missing));
     }
-    let Some(first) = files.first() else { return end(cx, text!("gcc-lacks-name")) };
+    let Some(first) = files.first() else { return end(cx, printed!("gcc-lacks-name")) };
     let source = joined(cx, files);
     if words.has("-c") {
         save(cx, words.value("-o").unwrap_or(&format!("{}.o", stem(first))), &source);
@@ -116,7 +116,7 @@ pub(super) fn gcc(cx: &mut Cx<'_>, args: &[String]) -> Started {
     if !source.is_empty()
         && !source.split(|c: char| !c.is_alphanumeric()).any(|word| word == "main")
     {
-        return end(cx, text!("gcc-lacks-main"));
+        return end(cx, printed!("gcc-lacks-main"));
     }
     make(cx, words.value("-o").unwrap_or("a.out"), "built.c", &source)
 }

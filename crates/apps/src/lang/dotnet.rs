@@ -6,7 +6,7 @@ use super::running::Running;
 use super::texts::{contents, end, not_modelled};
 use super::{Started, command_line, files_below, joined, minor, save, whole};
 use crate::program::{Cx, put};
-use os::{options, text};
+use os::{options, printed};
 
 pub(super) fn dotnet(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
     let options = options! {
@@ -22,7 +22,7 @@ pub(super) fn dotnet(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started
                 Running::of_text(Language::Sharp, command, &source, words.behind())
                     .of_version(version),
             ),
-            None => end(cx, text!("dotnet-lacks-file", command)),
+            None => end(cx, printed!("dotnet-lacks-file", command)),
         };
     }
     if command == "new" && has("console web", words.operand(1)) {
@@ -32,11 +32,12 @@ pub(super) fn dotnet(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started
         save(
             cx,
             &format!("{folder}/{name}.csproj"),
-            &contents("", text!("csproj", kind, minor(version)))?,
+            &contents("", printed!("csproj", kind, minor(version)))?,
         );
-        let program = if kind.is_empty() { text!("console-program") } else { text!("web-program") };
+        let program =
+            if kind.is_empty() { printed!("console-program") } else { printed!("web-program") };
         save(cx, &format!("{folder}/Program.cs"), &contents("", program)?);
-        return end(cx, text!("dotnet-made-project"));
+        return end(cx, printed!("dotnet-made-project"));
     }
     if !has("restore build publish run test", command) {
         return not_modelled(cx);
@@ -48,7 +49,7 @@ pub(super) fn dotnet(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started
         .map(|path| format!("{named}{path}"))
         .find(|path| path.ends_with(".csproj"))
     else {
-        return end(cx, text!("dotnet-lacks-project"));
+        return end(cx, printed!("dotnet-lacks-project"));
     };
     let (folder, xml) = (os::absolute(&project, ".."), source(cx, &project).unwrap_or_default());
     let name = tag(&xml, "AssemblyName").unwrap_or_else(|| stem(&project));
@@ -64,13 +65,13 @@ pub(super) fn dotnet(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started
     let usual = if command == "publish" { usual + "/publish" } else { usual };
     let output = output.map_or(usual, |folder| whole(cx, folder));
     match command {
-        "restore" => end(cx, text!("dotnet-restored", project)),
-        "test" => end(cx, text!("passed-over", "dotnet test")),
+        "restore" => end(cx, printed!("dotnet-restored", project)),
+        "test" => end(cx, printed!("passed-over", "dotnet test")),
         "run" => Some(Running::of_text(Language::Sharp, "Program.cs", &source, words.behind())),
         _ => {
             save(cx, &format!("{output}/{name}.dll"), &[BUILT, &source].concat());
             put(cx.files, &format!("{output}/{name}"), &format!("lang built.cs {source}"));
-            end(cx, text!("dotnet-built", name, output))
+            end(cx, printed!("dotnet-built", name, output))
         }
     }
 }

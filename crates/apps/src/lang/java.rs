@@ -5,7 +5,7 @@ use super::running::Running;
 use super::texts::{end, end_as, exit};
 use super::{Started, command_line, exists, files_below, joined, save};
 use crate::program::Cx;
-use os::{options, text};
+use os::{options, printed};
 
 /// The first line of a class, an archive or an assembly. It is a comment to the reader.
 pub(super) const BUILT: &str = "// built in this lab from the sources below\n";
@@ -26,11 +26,11 @@ pub(super) fn java(cx: &mut Cx<'_>, name: &str, version: &str, args: &[String]) 
     let first = words.operand(0);
     let found = match name {
         "jshell" => return Some(Running::of_input(Language::Java, version)),
-        _ if first.is_empty() => return end(cx, text!("java-lacks-name", name)),
+        _ if first.is_empty() => return end(cx, printed!("java-lacks-name", name)),
         "javac" => {
             for file in words.operands(0) {
                 if !exists(cx, file) {
-                    return end(cx, text!("javac-lacks-file", file));
+                    return end(cx, printed!("javac-lacks-file", file));
                 }
                 let beside = file.trim_end_matches(".java").to_owned();
                 let class =
@@ -44,7 +44,7 @@ pub(super) fn java(cx: &mut Cx<'_>, name: &str, version: &str, args: &[String]) 
             return exit(cx, 0);
         }
         _ if words.has("-jar") && !exists(cx, first) => {
-            return end(cx, text!("java-lacks-archive", first));
+            return end(cx, printed!("java-lacks-archive", first));
         }
         _ if words.has("-jar") => sources(cx, first).or(Some(String::new())),
         _ if first.ends_with(".java") => source(cx, first),
@@ -59,7 +59,7 @@ pub(super) fn java(cx: &mut Cx<'_>, name: &str, version: &str, args: &[String]) 
         Some(source) => Some(
             Running::of_text(Language::Java, first, &source, words.behind()).of_version(version),
         ),
-        None => end(cx, text!("java-lacks-class", first)),
+        None => end(cx, printed!("java-lacks-class", first)),
     }
 }
 
@@ -87,7 +87,7 @@ pub(super) fn build(cx: &mut Cx<'_>, tool: &str, args: &[String]) -> Started {
     let (name, archive);
     if tool == "mvn" {
         let Some(mut pom) = source(cx, &format!("{folder}/pom.xml")) else {
-            return end(cx, text!("mvn-lacks-project", folder));
+            return end(cx, printed!("mvn-lacks-project", folder));
         };
         for other in ["parent", "dependencies", "plugins"] {
             if let Some(inner) = tag(&pom, other).filter(|inner| !inner.is_empty()) {
@@ -111,7 +111,7 @@ pub(super) fn build(cx: &mut Cx<'_>, tool: &str, args: &[String]) -> Started {
             )
         };
         let Some(script) = read("build.gradle") else {
-            return end(cx, text!("gradle-lacks-project", folder));
+            return end(cx, printed!("gradle-lacks-project", folder));
         };
         let own = read("settings.gradle").and_then(|file| setting(&file, "rootProject.name"));
         let version = setting(&script, "version").map(|version| format!("-{version}"));
@@ -124,7 +124,7 @@ pub(super) fn build(cx: &mut Cx<'_>, tool: &str, args: &[String]) -> Started {
     }
     if goal("package install verify build assemble bootJar jar") {
         save(cx, &archive, &[BUILT, &sources].concat());
-        return end_as(cx, tool, text!("built", name, archive));
+        return end_as(cx, tool, printed!("built", name, archive));
     }
-    end(cx, text!("passed-over", format!("{tool} {}", words.operands(0).join(" "))))
+    end(cx, printed!("passed-over", format!("{tool} {}", words.operands(0).join(" "))))
 }

@@ -7,7 +7,7 @@
 use super::texts::{end, not_modelled};
 use super::{Started, command_line, exists, source};
 use crate::program::Cx;
-use os::{options, text};
+use os::{options, printed};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Bytes that variables may grow to, all recipes together.
@@ -56,7 +56,7 @@ pub(super) fn make(cx: &mut Cx<'_>, args: &[String]) -> Started {
         }
     }
     if goals.is_empty() {
-        let Some(first) = file.first.take() else { return end(cx, text!("make-lacks-goal")) };
+        let Some(first) = file.first.take() else { return end(cx, printed!("make-lacks-goal")) };
         goals.push(first);
     }
     if goals.iter().all(|goal| file.plan(cx, goal, 0).is_some()) {
@@ -64,7 +64,7 @@ pub(super) fn make(cx: &mut Cx<'_>, args: &[String]) -> Started {
         return None;
     }
     match file.lacks {
-        Some(target) => end(cx, text!("make-lacks-rule", target)),
+        Some(target) => end(cx, printed!("make-lacks-rule", target)),
         None => not_modelled(cx),
     }
 }

@@ -33,7 +33,7 @@ use super::launch::which;
 use super::program::{Cx, Program, mark};
 use super::{Input, Reaction};
 use os::getopt::{Args, Opt, Style};
-use os::text;
+use os::printed;
 use read::{Language, has, source};
 use running::Running;
 use serde::{Deserialize, Serialize};
@@ -65,7 +65,7 @@ impl Lang {
             return end_as(
                 cx,
                 name,
-                text!("version", about, minor(about), npm::own_version(about)),
+                printed!("version", about, minor(about), npm::own_version(about)),
             );
         }
         match name {
@@ -90,7 +90,7 @@ impl Lang {
             "java" | "javac" | "jshell" => java::java(cx, name, about, args),
             "mvn" | "gradle" => java::build(cx, name, args),
             "dotnet" => dotnet::dotnet(cx, about, args),
-            _ => end(cx, text!("passed-over", name)),
+            _ => end(cx, printed!("passed-over", name)),
         }
     }
 }

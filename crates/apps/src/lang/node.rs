@@ -7,7 +7,7 @@ use super::running::Running;
 use super::texts::{end, end_as, exit, say};
 use super::{Started, command_line, exists, files_below, npm, save, version_of, whole};
 use crate::program::Cx;
-use os::{options, text};
+use os::{options, printed};
 
 pub(super) fn node(cx: &mut Cx<'_>, name: &str, about: &str, args: &[String]) -> Started {
     let shared = options! {
@@ -23,7 +23,7 @@ pub(super) fn node(cx: &mut Cx<'_>, name: &str, about: &str, args: &[String]) ->
     let words = command_line(args, &[shared, own].concat());
     let own = command_line(args.get(..args.len() - words.tail.len())?, own);
     let version = if name == "node" { Some(about.to_owned()) } else { version_of(cx, "node") };
-    let Some(version) = version else { return end(cx, text!("lacks-interpreter", "node")) };
+    let Some(version) = version else { return end(cx, printed!("lacks-interpreter", "node")) };
     let first = words.operand(0);
     if name == "node" && (own.has("-e") || own.has("-p")) {
         let source =
@@ -40,9 +40,9 @@ pub(super) fn node(cx: &mut Cx<'_>, name: &str, about: &str, args: &[String]) ->
         .and_then(|it| npm::resolve(cx, &named, &format!("./{}", it["main"].as_str()?)));
     let path = main.or_else(|| npm::resolve(cx, "/", &named));
     if name == "nodemon" {
-        say(cx, text!("nodemon-starts", about, words.tail.join(" ")));
+        say(cx, printed!("nodemon-starts", about, words.tail.join(" ")));
     }
-    let Some(path) = path else { return end(cx, text!("node-lacks-file", named, version)) };
+    let Some(path) = path else { return end(cx, printed!("node-lacks-file", named, version)) };
     let mut script = Running::of_file(Node, &version, &path, words.behind());
     if name == "nodemon" {
         name.clone_into(&mut script.watcher);
@@ -84,12 +84,12 @@ pub(super) fn tool(cx: &mut Cx<'_>, name: &str, version: &str, args: &[String]) 
         }
         ("next", "build") => {
             save(cx, ".next/BUILD_ID", version);
-            return end(cx, text!("passed-over", "next build"));
+            return end(cx, printed!("passed-over", "next build"));
         }
         ("next", "" | "dev" | "start") => return Some(Running::default().serving(name, &address)),
         ("react-scripts", "start") => "public",
         ("react-scripts" | "vue-cli-service" | "ng" | "next" | "webpack", other) => {
-            return end(cx, text!("passed-over", format!("{name} {other}")));
+            return end(cx, printed!("passed-over", format!("{name} {other}")));
         }
         ("vite", "preview") => "dist",
         ("vite", _) => ".",
@@ -120,7 +120,7 @@ fn config(cx: &Cx<'_>, stem: &str) -> String {
 /// Makes a folder of the files in `public` and of the page.
 fn bundle(cx: &mut Cx<'_>, tool: &str, version: &str, page: &str, folder: &str) -> Started {
     let Some(page) = source(cx, page) else {
-        return end_as(cx, tool, text!("lacks-page", whole(cx, "public"), page));
+        return end_as(cx, tool, printed!("lacks-page", whole(cx, "public"), page));
     };
     let folder = &whole(cx, folder);
     let _made = cx.files.mkdir_all(folder, cx.now);
@@ -128,7 +128,7 @@ fn bundle(cx: &mut Cx<'_>, tool: &str, version: &str, page: &str, folder: &str) 
         let _copied = cx.files.put(folder, public, cx.now);
     }
     save(cx, &format!("{folder}/index.html"), &page.replace("%PUBLIC_URL%", ""));
-    end_as(cx, tool, text!("bundled", version))
+    end_as(cx, tool, printed!("bundled", version))
 }
 
 /// `tsc`: the reader passes over types, so a source is its own result.

@@ -11,7 +11,7 @@ use crate::launch::which;
 use crate::program::{Cx, put};
 use os::absolute;
 use os::getopt::Args;
-use os::{options, text};
+use os::{options, printed};
 use serde_json::Value as Json;
 
 /// Libraries of one command.
@@ -70,12 +70,12 @@ pub(super) fn manager(cx: &mut Cx<'_>, name: &str, args: &[String]) -> Started {
         let is_there = exists(cx, &format!("node_modules/.bin/{command}"))
             || which(cx.files, command, cx.place).is_some();
         if !is_there && place(cx, "/root/.npm/_npx", command, "").is_none() {
-            return end(cx, text!("npm-lacks-library", command));
+            return end(cx, printed!("npm-lacks-library", command));
         }
         return become_command(cx, &folder, words.tail.to_vec());
     }
     if manifest == Some(Json::Null) {
-        return end(cx, text!("npm-bad-manifest", folder));
+        return end(cx, printed!("npm-bad-manifest", folder));
     }
     match command {
         "install" | "i" | "ci" | "add" => {
@@ -84,9 +84,9 @@ pub(super) fn manager(cx: &mut Cx<'_>, name: &str, args: &[String]) -> Started {
         "" if name == "yarn" => add(cx, name, &words, (&folder, manifest), &[]),
         "global" if second == "add" => add(cx, name, &words, (&folder, None), words.operands(2)),
         "init" => {
-            let manifest = contents("", text!("package-json", folder.rsplit('/').next()?))?;
+            let manifest = contents("", printed!("package-json", folder.rsplit('/').next()?))?;
             save(cx, &format!("{folder}/package.json"), &manifest);
-            end(cx, text!("npm-wrote", folder, manifest))
+            end(cx, printed!("npm-wrote", folder, manifest))
         }
         "cache" | "config" | "set" | "prune" | "audit" | "rebuild" => exit(cx, 0),
         "run" | "run-script" if !second.is_empty() => {
@@ -120,7 +120,7 @@ fn place(cx: &mut Cx<'_>, folder: &str, name: &str, range: &str) -> Option<u32> 
         );
     }
     if known.is_none() && !name.starts_with("@types/") {
-        say(cx, text!("unknown-library", name));
+        say(cx, printed!("unknown-library", name));
     }
     Some(known.map_or(1, |it| it.packages))
 }
@@ -136,10 +136,10 @@ fn add(
     let lock =
         format!("{folder}/{}", if tool == "yarn" { "yarn.lock" } else { "package-lock.json" });
     if words.operand(0) == "ci" && !exists(cx, &lock) {
-        return end(cx, text!("npm-lacks-lock"));
+        return end(cx, printed!("npm-lacks-lock"));
     }
     if manifest.is_none() && named.is_empty() && tool == "npm" {
-        return end_as(cx, tool, text!("lacks-manifest", folder));
+        return end_as(cx, tool, printed!("lacks-manifest", folder));
     }
     let mut manifest =
         manifest.filter(|_| !is_global).unwrap_or_else(|| Json::Object(<_>::default()));
@@ -161,7 +161,7 @@ fn add(
         let (name, range) =
             wish.rsplit_once('@').filter(|it| !it.0.is_empty()).unwrap_or((wish, ""));
         let Some(packages) = place(cx, target, name, range) else {
-            return end(cx, text!("npm-lacks-library", name));
+            return end(cx, printed!("npm-lacks-library", name));
         };
         count += packages;
         let range = known(name)
@@ -176,12 +176,12 @@ fn add(
         save(cx, &format!("{folder}/package.json"), &format!("{manifest:#}\n"));
     }
     if !is_global && !exists(cx, &lock) {
-        save(cx, &lock, &contents(tool, text!("lock"))?);
+        save(cx, &lock, &contents(tool, printed!("lock"))?);
     }
     match count {
         _ if words.has("--silent") => exit(cx, 0),
-        0 if tool == "npm" => end(cx, text!("npm-has-all")),
-        _ => end_as(cx, tool, text!("installed", count, count + 1)),
+        0 if tool == "npm" => end(cx, printed!("npm-has-all")),
+        _ => end_as(cx, tool, printed!("installed", count, count + 1)),
     }
 }
 
@@ -193,19 +193,19 @@ fn run(
     args: &[String],
 ) -> Started {
     let Some(manifest) = manifest else {
-        return end_as(cx, tool, text!("lacks-manifest", folder));
+        return end_as(cx, tool, printed!("lacks-manifest", folder));
     };
     let usual =
         (name == "start" && exists(cx, &format!("{folder}/server.js"))).then_some("node server.js");
     let Some(script) = manifest["scripts"][name].as_str().or(usual) else {
-        return end_as(cx, tool, text!("lacks-script", name));
+        return end_as(cx, tool, printed!("lacks-script", name));
     };
     let passed =
         args.iter().skip_while(|word| tool == "npm" && *word != "--").filter(|word| *word != "--");
     let line = passed.fold(script.to_owned(), |line, word| format!("{line} {word}"));
     let project = manifest["name"].as_str().zip(manifest["version"].as_str());
     let project = project.map(|(name, version)| format!("{name}@{version} ")).unwrap_or_default();
-    say_as(cx, tool, text!("runs", project, name, line));
+    say_as(cx, tool, printed!("runs", project, name, line));
     become_command(cx, folder, vec!["sh".into(), "-c".into(), line])
 }
 

@@ -9,7 +9,7 @@ use crate::web::front::{file, log_line, path_of, response};
 use crate::web::page::answer;
 use os::date::Civil;
 use os::net::{HttpOutcome, HttpRequest, HttpResponse, reason};
-use os::{options, text};
+use os::{options, printed};
 
 const HTML: &str = "text/html; charset=utf-8";
 
@@ -149,7 +149,7 @@ pub(super) fn of_root(cx: &Cx<'_>, server: &Running, request: &HttpRequest) -> H
             response(
                 200,
                 HTML,
-                &contents("", text!("listing", escaped(&path), items)).unwrap_or_default(),
+                &contents("", printed!("listing", escaped(&path), items)).unwrap_or_default(),
             )
         }
         (None, _) => of_status(server, request, 404),
@@ -169,7 +169,7 @@ pub(super) fn of_reply(
             api::not_modelled_but("Esta rota", "só aparecem respostas que são um texto simples");
         let page = contents(
             "",
-            text!("page", escaped(path), cx.place.hostname, request.method, asked, why),
+            printed!("page", escaped(path), cx.place.hostname, request.method, asked, why),
         );
         return response(200, HTML, &page.unwrap_or_default());
     }
@@ -202,11 +202,11 @@ fn of_status(server: &Running, request: &HttpRequest, status: u16) -> HttpRespon
     let (framework, method, path) =
         (&server.framework, &request.method, escaped(&path_of(request)));
     let own = match status {
-        404 => contents(framework, text!("not-found", status, reason(status), method, path)),
-        500 => contents(framework, text!("server-error")),
+        404 => contents(framework, printed!("not-found", status, reason(status), method, path)),
+        500 => contents(framework, printed!("server-error")),
         _ => None,
     };
-    let usual = || contents(framework, text!("error", status, reason(status), method, path));
+    let usual = || contents(framework, printed!("error", status, reason(status), method, path));
     let page = own.or_else(usual).unwrap_or_default();
     if page.starts_with('{') {
         response(status, "application/json", page.trim_end())
@@ -229,7 +229,7 @@ pub(super) fn finished(
     response.server = about(&server.framework).1.replace("VERSION", &server.script.version);
     if !server.is_quiet {
         let (status, date) = (response.status, Civil::at(cx.now).format("%d/%b/%Y %T"));
-        let line = text!(
+        let line = printed!(
             "logs",
             request.from,
             request.method,

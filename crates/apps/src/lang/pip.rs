@@ -11,7 +11,7 @@ use crate::launch::which;
 use crate::program::{Cx, put};
 use os::absolute;
 use os::getopt::Args;
-use os::{options, text};
+use os::{options, printed};
 
 /// Libraries of one command.
 const MOST: usize = 500;
@@ -102,7 +102,7 @@ pub(super) fn pip(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
         }
         "cache" | "config" | "check" => {}
         "" if words.has("--version") => {
-            return end_as(cx, "pip", text!("version", version, minor(version), ""));
+            return end_as(cx, "pip", printed!("version", version, minor(version), ""));
         }
         _ => return not_modelled(cx),
     }
@@ -112,7 +112,7 @@ pub(super) fn pip(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
 fn add(cx: &mut Cx<'_>, version: &str, words: &Args, present: &[Library]) -> Started {
     let mut wanted = words.operands(1).to_vec();
     for file in words.values("-r") {
-        let Some(list) = source(cx, file) else { return end(cx, text!("pip-lacks-file", file)) };
+        let Some(list) = source(cx, file) else { return end(cx, printed!("pip-lacks-file", file)) };
         let lines = list.lines().map(|line| line.split('#').next().unwrap_or("").trim());
         wanted.extend(
             lines.filter(|line| !line.is_empty() && !line.starts_with('-')).map(Into::into),
@@ -120,7 +120,7 @@ fn add(cx: &mut Cx<'_>, version: &str, words: &Args, present: &[Library]) -> Sta
         wanted.truncate(MOST);
     }
     if wanted.is_empty() && !words.has("-r") {
-        return end(cx, text!("pip-lacks-name"));
+        return end(cx, printed!("pip-lacks-name"));
     }
     let quiet = words.has("-q");
     let (mut new, mut next): (Vec<Library>, _) = (Vec::new(), 0);
@@ -138,14 +138,14 @@ fn add(cx: &mut Cx<'_>, version: &str, words: &Args, present: &[Library]) -> Sta
         let library = match (known(name), pinned) {
             _ if new.iter().any(|it| same(&it)) => continue,
             _ if wish.starts_with(['.', '/']) && wheel.is_none() => {
-                say(cx, text!("passed-over", format!("pip install {wish}")));
+                say(cx, printed!("passed-over", format!("pip install {wish}")));
                 continue;
             }
             _ if has("pip setuptools wheel", name)
                 || (old.is_some() && words.operand(0) == "install") =>
             {
                 if !quiet {
-                    say(cx, text!("pip-has", wish, site(&prefix(cx), version)));
+                    say(cx, printed!("pip-has", wish, site(&prefix(cx), version)));
                 }
                 continue;
             }
@@ -154,13 +154,13 @@ fn add(cx: &mut Cx<'_>, version: &str, words: &Args, present: &[Library]) -> Sta
                 (known.name.to_owned(), pinned.unwrap_or(known.version).to_owned())
             }
             (_, Some(pinned)) if !name.is_empty() => {
-                say(cx, text!("unknown-library", name));
+                say(cx, printed!("unknown-library", name));
                 (name.to_owned(), pinned.to_owned())
             }
-            _ => return end(cx, text!("pip-lacks-library", wish)),
+            _ => return end(cx, printed!("pip-lacks-library", wish)),
         };
         if !quiet {
-            say(cx, text!("pip-collects", wish, plain(&library.0), library.1));
+            say(cx, printed!("pip-collects", wish, plain(&library.0), library.1));
         }
         new.push(library);
     }
@@ -192,7 +192,7 @@ fn add(cx: &mut Cx<'_>, version: &str, words: &Args, present: &[Library]) -> Sta
         sorted(new).iter().map(|(name, number)| format!("{name}-{number}")).collect();
     let tells = !quiet && !names.is_empty() && words.operand(0) == "install";
     if tells {
-        end(cx, text!("pip-installed", names.join(", "), both.join(" ")))
+        end(cx, printed!("pip-installed", names.join(", "), both.join(" ")))
     } else {
         exit(cx, 0)
     }

@@ -5,7 +5,7 @@ use super::running::Running;
 use super::texts::{contents, end, end_as, exit, not_modelled, say};
 use super::{Started, command_line, exists, minor, pip, save, version_of, whole};
 use crate::program::{Cx, put};
-use os::{options, text};
+use os::{options, printed};
 
 pub(super) fn python(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
     let words = command_line(args, options! { "-W": Value, "-X": Value });
@@ -25,7 +25,7 @@ pub(super) fn python(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started
     if first.is_empty() || first == "-" {
         Some(Running::of_input(Python, version))
     } else if !cx.files.exists(&path) {
-        end(cx, text!("python-lacks-file", cx.argv.first()?.clone(), path))
+        end(cx, printed!("python-lacks-file", cx.argv.first()?.clone(), path))
     } else if first.ends_with("manage.py") {
         django(cx, version, args)
     } else {
@@ -57,7 +57,11 @@ fn module(cx: &mut Cx<'_>, version: &str, name: &str, args: &[String]) -> Starte
                     &format!("lang {program} {version}"),
                 );
             }
-            save(cx, &format!("{folder}/bin/activate"), &contents("", text!("activate", folder))?);
+            save(
+                cx,
+                &format!("{folder}/bin/activate"),
+                &contents("", printed!("activate", folder))?,
+            );
             save(cx, &format!("{folder}/pyvenv.cfg"), &format!("version = {}\n", minor(version)));
             exit(cx, 0)
         }
@@ -65,10 +69,10 @@ fn module(cx: &mut Cx<'_>, version: &str, name: &str, args: &[String]) -> Starte
             Some(Running::of_file(Python, version, path, args))
         }
         _ if !pip::has_module(cx, version, name.split('.').next()?) => {
-            end(cx, text!("python-lacks-module", name))
+            end(cx, printed!("python-lacks-module", name))
         }
         _ if has("flask gunicorn uvicorn fastapi", name) => server(cx, name, args),
-        _ => end(cx, text!("passed-over", name)),
+        _ => end(cx, printed!("passed-over", name)),
     }
 }
 
@@ -78,7 +82,7 @@ fn django(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
     if !pip::has_module(cx, version, "django") {
         say(
             cx,
-            text!(
+            printed!(
                 "python-raises",
                 "manage.py",
                 "11",
@@ -88,7 +92,7 @@ fn django(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
         return exit(cx, 1);
     }
     if words.operand(0) != "runserver" {
-        return end(cx, text!("passed-over", format!("manage.py {}", words.operand(0))));
+        return end(cx, printed!("passed-over", format!("manage.py {}", words.operand(0))));
     }
     Some(
         Running::of_file(Python, version, "", &[])
@@ -113,7 +117,7 @@ pub(super) fn server(cx: &mut Cx<'_>, name: &str, args: &[String]) -> Started {
     };
     let words = command_line(args, options);
     let Some(version) = version_of(cx, "python3") else {
-        return end(cx, text!("lacks-interpreter", "python"));
+        return end(cx, printed!("lacks-interpreter", "python"));
     };
     let setting = |names, variable| {
         let value = words.value(names).unwrap_or_else(|| cx.env(variable));
@@ -157,13 +161,13 @@ pub(super) fn server(cx: &mut Cx<'_>, name: &str, args: &[String]) -> Started {
         || has("1 true True", cx.env("FLASK_DEBUG"));
     let is_asgi = name == "fastapi" || words.value("-k").is_some_and(|it| it.contains("uvicorn"));
     let framework = if is_asgi { "uvicorn" } else { name };
-    let Some(app) = app else { return end_as(cx, framework, text!("lacks-name", "")) };
+    let Some(app) = app else { return end_as(cx, framework, printed!("lacks-name", "")) };
     let module = app.split(':').next()?.trim_end_matches(".py");
     let folder = whole(cx, words.value("--chdir").unwrap_or("."));
     let dotted = if module.contains('/') { module.to_owned() } else { module.replace('.', "/") };
     let paths = [".py", "/__init__.py"].map(|end| os::absolute(&folder, &format!("{dotted}{end}")));
     let Some(path) = paths.iter().find(|path| cx.files.exists(path)) else {
-        return end_as(cx, framework, text!("lacks-app", module));
+        return end_as(cx, framework, printed!("lacks-app", module));
     };
     let mut server = Running::of_file(Python, &version, path, &[]).serving(framework, &address);
     server.script.imported = true;

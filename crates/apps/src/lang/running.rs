@@ -12,7 +12,7 @@ use crate::web::effort;
 use crate::{Input, Reaction};
 use api::Timestamp;
 use os::net::{HttpOutcome, HttpRequest, HttpResponse, NetRequest};
-use os::text;
+use os::printed;
 use serde::{Deserialize, Serialize};
 
 /// The servers that end in order at a signal.
@@ -149,7 +149,7 @@ impl Running {
 
     pub(super) fn resume(&mut self, cx: &mut Cx<'_>, input: Input) {
         match input {
-            Input::Start if self.reads_input && cx.place.tty => say(cx, text!("no-prompt")),
+            Input::Start if self.reads_input && cx.place.tty => say(cx, printed!("no-prompt")),
             // without a standard input only a shell's pipe can bring a source
             Input::Start if self.reads_input && !cx.place.stdin => cx.sleep(PIPE_US),
             Input::Timer if self.reads_input && self.script.text.is_none() => cx.exit(0),
@@ -158,7 +158,7 @@ impl Running {
             Input::Stdin(bytes) if self.reads_input && !cx.place.tty => {
                 let source = self.script.text.get_or_insert_default();
                 if source.len() + bytes.len() > read::LONGEST {
-                    end(cx, text!("not-run", "<stdin>", "1"));
+                    end(cx, printed!("not-run", "<stdin>", "1"));
                 } else {
                     source.push_str(&String::from_utf8_lossy(&bytes));
                 }
@@ -225,7 +225,7 @@ impl Running {
         let changed = self.watched.iter().find(|(path, then)| modified(cx, path) != *then);
         let Some((path, _)) = changed.filter(|_| !self.watcher.is_empty()) else { return false };
         let script = self.script.path.trim_start_matches(&format!("{}/", cx.place.cwd));
-        say_as(cx, &self.watcher, text!("reloads", path, script));
+        say_as(cx, &self.watcher, printed!("reloads", path, script));
         self.drop_jobs(cx);
         self.kept.clear();
         if self.watcher == "nodemon" {
@@ -347,7 +347,7 @@ impl Running {
                         if self.script.language == Language::Go { 2 } else { 1 },
                     );
                 } else {
-                    end_as(reader.cx, &self.framework, text!("fails"));
+                    end_as(reader.cx, &self.framework, printed!("fails"));
                 }
             }
             (result, cause) => {
@@ -401,7 +401,7 @@ impl Running {
         if let Some((file, line)) = reader.unread().or(unread).filter(|_| !waits || reader.loops())
             && !std::mem::replace(&mut self.has_noted, true)
         {
-            say(reader.cx, text!("not-run", file, line));
+            say(reader.cx, printed!("not-run", file, line));
         }
     }
 
@@ -413,27 +413,31 @@ impl Running {
         let (host, module, version) =
             (&self.host, read::stem(&self.script.path), &self.script.version);
         let place = match host.as_str() {
-            "0.0.0.0" => text!("is-open", host, port, module, debug, own),
-            _ => text!("is-inner", host, port),
+            "0.0.0.0" => printed!("is-open", host, port, module, debug, own),
+            _ => printed!("is-inner", host, port),
         };
-        say_as(cx, &self.framework, text!("starts", host, port, module, debug, own, date, version));
+        say_as(
+            cx,
+            &self.framework,
+            printed!("starts", host, port, module, debug, own, date, version),
+        );
         say_as(cx, &self.framework, place);
         if debug == "on" {
-            say_as(cx, &self.framework, text!("debugs"));
+            say_as(cx, &self.framework, printed!("debugs"));
         }
     }
 
     /// Prints an exception: file, line and text.
     fn complain(&self, cx: &mut Cx<'_>, [file, line, error]: [&str; 3]) {
         let text = match self.script.language {
-            Language::Python => text!("python-raises", file, line, error),
-            Language::Node => text!("node-raises", file, line, error),
+            Language::Python => printed!("python-raises", file, line, error),
+            Language::Node => printed!("node-raises", file, line, error),
             Language::Php
             | Language::Ruby
             | Language::Go
             | Language::Java
             | Language::Sharp
-            | Language::C => text!("raises", file, line, error),
+            | Language::C => printed!("raises", file, line, error),
         };
         say(cx, text);
     }
@@ -451,7 +455,10 @@ impl Running {
         self.is_listening = false;
         self.drop_jobs(cx);
         if self.watcher == "nodemon" {
-            say(cx, if status == 0 { text!("nodemon-waits") } else { text!("nodemon-crashed") });
+            say(
+                cx,
+                if status == 0 { printed!("nodemon-waits") } else { printed!("nodemon-crashed") },
+            );
             self.jobs.push(Job::after(Cause::Watch, cx.now, WATCH_US));
         } else {
             cx.exit(status);

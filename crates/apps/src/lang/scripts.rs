@@ -7,7 +7,7 @@ use super::running::Running;
 use super::texts::{end, exit, not_modelled, say};
 use super::{Started, command_line, exists, save, whole};
 use crate::program::Cx;
-use os::{options, text};
+use os::{options, printed};
 
 /// Where a gem is a folder with the file `version`.
 pub(super) const GEMS: &str = "/usr/local/bundle/gems";
@@ -47,7 +47,7 @@ pub(super) fn php(cx: &mut Cx<'_>, name: &str, version: &str, args: &[String]) -
         (_, file) if exists(cx, file) => {
             Some(Running::of_file(Php, version, &whole(cx, file), words.behind()))
         }
-        (_, file) => end(cx, text!("php-lacks-file", file)),
+        (_, file) => end(cx, printed!("php-lacks-file", file)),
     }
 }
 
@@ -62,17 +62,17 @@ pub(super) fn ruby(cx: &mut Cx<'_>, name: &str, version: &str, args: &[String]) 
         ("bundle", "config") => exit(cx, 0),
         ("bundle", "" | "install") => {
             let Some(list) = source(cx, "Gemfile") else {
-                return end(cx, text!("bundle-lacks-file"));
+                return end(cx, printed!("bundle-lacks-file"));
             };
             let gems = list
                 .lines()
                 .filter_map(|line| line.trim().strip_prefix("gem ")?.split(['"', '\'']).nth(1));
             let count = gems.take(500).map(|gem| add(cx, gem)).count();
-            end(cx, text!("bundle-installed", count))
+            end(cx, printed!("bundle-installed", count))
         }
         ("gem", "install") => {
             match words.operands(1).iter().find(|gem| !KNOWN.contains(&gem.as_str())) {
-                Some(unknown) => end(cx, text!("gem-lacks-library", unknown)),
+                Some(unknown) => end(cx, printed!("gem-lacks-library", unknown)),
                 None => {
                     words.operands(1).iter().for_each(|gem| add(cx, gem));
                     exit(cx, 0)
@@ -87,7 +87,7 @@ pub(super) fn ruby(cx: &mut Cx<'_>, name: &str, version: &str, args: &[String]) 
         (_, file) if exists(cx, file) => {
             Some(Running::of_file(Ruby, version, &whole(cx, file), words.behind()))
         }
-        (_, file) => end(cx, text!("ruby-lacks-file", file)),
+        (_, file) => end(cx, printed!("ruby-lacks-file", file)),
     }
 }
 
@@ -96,9 +96,9 @@ fn add(cx: &mut Cx<'_>, gem: &str) {
     say(
         cx,
         if KNOWN.contains(&gem) {
-            text!("gem-installed", gem)
+            printed!("gem-installed", gem)
         } else {
-            text!("unknown-library", gem)
+            printed!("unknown-library", gem)
         },
     );
 }

@@ -5,7 +5,7 @@
 
 use super::Started;
 use crate::program::Cx;
-use os::text;
+use os::printed;
 use os::texts::{Text, Texts};
 
 pub(super) const TEXTS: Texts = Texts(&[include_str!("texts.txt")]);
@@ -61,5 +61,5 @@ pub(super) fn exit(cx: &mut Cx<'_>, status: i32) -> Started {
 /// Ends with the word that the lab does not have this use of the program.
 pub(super) fn not_modelled(cx: &mut Cx<'_>) -> Started {
     let line = cx.argv.iter().take(3).map(String::as_str).collect::<Vec<_>>().join(" ");
-    end(cx, text!("not-modelled", line))
+    end(cx, printed!("not-modelled", line))
 }

@@ -28,7 +28,7 @@ fn sources(path: &Path) -> std::io::Result<String> {
 
 fn faults_of(code: &str, texts: Texts, words: &[&str]) -> Vec<String> {
     let (mut faults, mut named) = (BTreeSet::new(), BTreeSet::new());
-    let mut open: Vec<(&str, usize)> = code.split("text!(").skip(1).filter_map(call).collect();
+    let mut open: Vec<(&str, usize)> = code.split("printed!(").skip(1).filter_map(call).collect();
     let mut seen = BTreeSet::new();
     while let Some((key, given)) = open.pop() {
         named.insert(key);
@@ -107,7 +107,7 @@ mod tests {
     #[test]
     fn mistakes_of_code_and_files_are_found() {
         let file = "@@ a: {0} {b} {host} {%F}\n@@ b\n@@ b.old: {1} {c}\n@@ d\n@@ e: {1}\n@@ e\n";
-        let code = r#"text!("a", f(1, ")"), ) text!("x") text!("e", ',', [1, 2])"#;
+        let code = r#"printed!("a", f(1, ")"), ) printed!("x") printed!("e", ',', [1, 2])"#;
         let texts = Texts(Vec::leak(vec![file]));
         let expected = [
             "`b` has {1}, and gets 1 values",

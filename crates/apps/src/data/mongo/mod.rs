@@ -11,7 +11,7 @@ use super::session::Session;
 use super::wire::{self, DENIED};
 use super::{Kind, Server};
 use os::net::{Headers, HttpRequest, HttpResponse};
-use os::text;
+use os::printed;
 
 const DIRECTORY: &str = "/data/db";
 
@@ -25,7 +25,7 @@ pub(super) fn set_up(run: &mut Run<'_, '_>, argv: &mut Vec<String>) -> Result<Op
     let users = match (user.is_empty(), password.is_empty()) {
         (true, true) => String::new(),
         (false, false) => ["admin ", &user, " ", &password, "\n"].concat(),
-        _ => return Err(run.fail(text!("half-login"), 1)),
+        _ => return Err(run.fail(printed!("half-login"), 1)),
     };
     argv.extend((!users.is_empty()).then(|| "--auth".to_owned()));
     if !argv.iter().any(|arg| arg.starts_with("--bind_ip")) {
@@ -55,7 +55,7 @@ pub(super) fn start(
     server.config = run.options(args)?;
     let config = &mut server.config;
     if !config.get("").is_empty() {
-        return Err(run.fail(text!("bad-argument", config.get("")), 2));
+        return Err(run.fail(printed!("bad-argument", config.get("")), 2));
     }
     for (name, usual) in [
         ("dir", DIRECTORY),
@@ -67,7 +67,7 @@ pub(super) fn start(
         run.lacks("--replSet", "este servidor roda sozinho");
     }
     let port = server.listen(run)?;
-    run.log(text!("ready", port));
+    run.log(printed!("ready", port));
     Ok(())
 }
 
@@ -99,7 +99,8 @@ pub(super) fn open(
     for word in all(options, "").into_iter().chain(all(options, "file")) {
         if word.ends_with(".js") {
             scripts.push(
-                run.read(&word).map_err(|_| run.fail(text!("no-js-file", run.path(&word)), 1))?,
+                run.read(&word)
+                    .map_err(|_| run.fail(printed!("no-js-file", run.path(&word)), 1))?,
             );
         } else if word.contains("://") {
             session.take_address(&word);
@@ -113,13 +114,14 @@ pub(super) fn open(
         }
     }
     // mongosh logs in at `admin` unless a database is named
-    let source = or(session.settings.get("database"), run.raw(text!("login-database"))).to_owned();
+    let source =
+        or(session.settings.get("database"), run.raw(printed!("login-database"))).to_owned();
     let asks = session.has("user") && !session.has("password");
     let mark = |is_so| if is_so { "1" } else { "" };
     for (name, value) in [
         ("source", source.as_str()),
         ("database", "test"),
-        ("host", run.raw(text!("local-host"))),
+        ("host", run.raw(printed!("local-host"))),
         ("ask-password", mark(asks)),
         ("script", mark(!scripts.is_empty())),
         ("stop-code", mark(!scripts.is_empty())),
@@ -140,10 +142,10 @@ pub(super) fn serve(
     let users = run.read(&[server.config.get("dir"), USERS].join("/")).unwrap_or_default();
     let is_known = users.lines().any(|line| line == login);
     if !is_known && !headers.get("user").is_empty() {
-        return wire::error(DENIED, &run.text(text!("login-failed")));
+        return wire::error(DENIED, &run.text(printed!("login-failed")));
     } else if source.is_empty() && !headers.get("interactive").is_empty() {
         let greeting =
-            run.text(text!("connecting-to", headers.get("host"), headers.get("port"))) + "\n";
+            run.text(printed!("connecting-to", headers.get("host"), headers.get("port"))) + "\n";
         return wire::done(if headers.get("quiet").is_empty() { greeting } else { String::new() });
     }
     let is_allowed = is_known || server.config.get("auth").is_empty() || users.is_empty();

@@ -26,7 +26,7 @@ use crate::{Input, Step};
 use command::{Command, Effect, OnKeys, OnServer, Refusal};
 use os::Errno;
 use os::net::{Headers, HttpRequest, HttpResponse, NetRequest};
-use os::text;
+use os::printed;
 use value::Value;
 
 const SECOND: u64 = 1_000_000;
@@ -76,7 +76,7 @@ pub(super) fn start(
             && !line.starts_with('#')
             && let Err(why) = words.and_then(|words| configure(&mut server.config, run, &words))
         {
-            return Err(run.fail(text!("bad-directive", index + 1, line, why), 1));
+            return Err(run.fail(printed!("bad-directive", index + 1, line, why), 1));
         }
     }
     if server.config.get("daemonize") == "yes" {
@@ -84,19 +84,24 @@ pub(super) fn start(
         run.logs = false;
     }
     let port = server.listen(run)?;
-    run.log(text!("starting"));
-    run.log(if args.is_empty() { text!("no-config") } else { text!("config") });
-    run.log(text!("initialized", port));
+    run.log(printed!("starting"));
+    run.log(if args.is_empty() { printed!("no-config") } else { printed!("config") });
+    run.log(printed!("initialized", port));
     if let Ok(text) = run.read(&file(server, is_logged(server))) {
-        server.keys.load(&text, run.cx.now.0).ok_or_else(|| run.fail(text!("bad-file"), 1))?;
+        server.keys.load(&text, run.cx.now.0).ok_or_else(|| run.fail(printed!("bad-file"), 1))?;
         let count = server.keys.count();
-        run.log(if is_logged(server) { text!("loaded-changes") } else { text!("loaded", count) });
+        run.log(if is_logged(server) {
+            printed!("loaded-changes")
+        } else {
+            printed!("loaded", count)
+        });
     }
     if is_logged(server) {
-        save(server, run, true).map_err(|why| run.fail(text!("no-changes-file", why.text()), 1))?;
+        save(server, run, true)
+            .map_err(|why| run.fail(printed!("no-changes-file", why.text()), 1))?;
     }
     server.keys.mark_saved(run.cx.now.0);
-    run.log(text!("takes-connections"));
+    run.log(printed!("takes-connections"));
     if server.config.get("cluster-enabled") == "yes" {
         run.lacks("cluster-enabled", "este servidor roda sozinho");
     }
@@ -107,14 +112,14 @@ pub(super) fn start(
 /// The config file with the options behind it, as redis reads them.
 fn configuration(run: &Run<'_, '_>, args: &[String]) -> Result<String, End> {
     if args.iter().any(|arg| arg == "--sentinel") {
-        return Err(run.fail(text!("not-here", "--sentinel"), 1));
+        return Err(run.fail(printed!("not-here", "--sentinel"), 1));
     }
     let (mut text, options) = match args.split_first() {
         Some((file, options)) if !file.starts_with('-') => {
             let path = run.path(file);
             (
                 run.read(&path)
-                    .map_err(|why| run.fail(text!("no-config-file", path, why.text()), 1))?,
+                    .map_err(|why| run.fail(printed!("no-config-file", path, why.text()), 1))?,
                 options,
             )
         }
@@ -198,8 +203,8 @@ fn save(server: &mut Server, run: &mut Run<'_, '_>, of_changes: bool) -> Result<
 fn snapshot(server: &mut Server, run: &mut Run<'_, '_>) -> Result<(), Errno> {
     let saved = save(server, run, false);
     match saved {
-        Ok(()) => run.log(text!("saved")),
-        Err(why) => run.log(text!("not-saved", server.config.get("dir"), why.text())),
+        Ok(()) => run.log(printed!("saved")),
+        Err(why) => run.log(printed!("not-saved", server.config.get("dir"), why.text())),
     }
     saved
 }
@@ -216,7 +221,7 @@ fn save_point(server: &Server) -> Option<u64> {
 fn follow(server: &mut Server, run: &mut Run<'_, '_>) {
     server.config.set(":link", "");
     if let Some((host, port)) = server.config.get("replicaof").split_once(' ') {
-        run.log(text!("connecting", host, port));
+        run.log(printed!("connecting", host, port));
         run.cx.sleep(0);
     }
 }
@@ -224,7 +229,7 @@ fn follow(server: &mut Server, run: &mut Run<'_, '_>) {
 pub(super) fn resume(server: &mut Server, run: &mut Run<'_, '_>, input: &Input) {
     let master = server.config.get("replicaof").to_owned();
     if let Input::Signal(number) = input {
-        run.log(text!("signal", if *number == 2 { "SIGINT" } else { "SIGTERM" }));
+        run.log(printed!("signal", if *number == 2 { "SIGINT" } else { "SIGTERM" }));
         stop(server, run, !server.config.get("save").is_empty());
     } else if let (Input::Timer, how @ ("save" | "nosave")) = (input, server.config.get(":stop")) {
         let saves = how == "save";
@@ -248,7 +253,7 @@ pub(super) fn resume(server: &mut Server, run: &mut Run<'_, '_>, input: &Input) 
         let (state, dump) = reply.split_once('\n').unwrap_or((&reply, ""));
         let known = server.config.get(":link");
         if state.is_empty() != known.is_empty() {
-            run.log(if state.is_empty() { text!("master-lost") } else { text!("synced") });
+            run.log(if state.is_empty() { printed!("master-lost") } else { printed!("synced") });
         }
         if !state.is_empty() && state != known {
             server.keys.load(dump, run.cx.now.0);
@@ -259,14 +264,14 @@ pub(super) fn resume(server: &mut Server, run: &mut Run<'_, '_>, input: &Input) 
 }
 
 fn stop(server: &mut Server, run: &mut Run<'_, '_>, saves: bool) {
-    run.log(text!("stopping"));
+    run.log(printed!("stopping"));
     if saves {
-        run.log(text!("saving"));
+        run.log(printed!("saving"));
         if snapshot(server, run).is_err() {
-            return run.log(text!("cannot-stop"));
+            return run.log(printed!("cannot-stop"));
         }
     }
-    run.log(text!("stopped"));
+    run.log(printed!("stopped"));
     run.cx.exit(0);
 }
 
@@ -295,7 +300,7 @@ pub(super) fn serve(
     let is_exposed = wanted.is_empty() && server.config.get("protected-mode") == "yes";
     let is_stranger = !wanted.is_empty() && password != wanted;
     let result = match command::find(&words) {
-        _ if is_exposed && !wire::is_local(request) => Err(run.text(text!("protected"))),
+        _ if is_exposed && !wire::is_local(request) => Err(run.text(printed!("protected"))),
         Err(why) => Err(refusal(run, &why, &words)),
         Ok((command, _)) if is_stranger && command != Command::Server(OnServer::Auth) => {
             Err("NOAUTH Authentication required.".into())
@@ -325,16 +330,16 @@ pub(super) fn serve(
 
 fn log_in(run: &Run<'_, '_>, wanted: &str, given: &str) -> Result<(), String> {
     match wanted {
-        "" => Err(run.text(text!("no-password"))),
+        "" => Err(run.text(printed!("no-password"))),
         _ if given == wanted => Ok(()),
-        _ => Err(run.text(text!("wrong-pair"))),
+        _ => Err(run.text(printed!("wrong-pair"))),
     }
 }
 
 fn refusal(run: &Run<'_, '_>, why: &Refusal, words: &[String]) -> String {
     let name = words[0].to_lowercase();
     match why {
-        Refusal::Unknown if among(run.raw(text!("other-commands")), &name) => {
+        Refusal::Unknown if among(run.raw(printed!("other-commands")), &name) => {
             ["ERR ", &api::not_modelled(&name.to_uppercase())].concat()
         }
         Refusal::Unknown => {
@@ -361,7 +366,7 @@ fn on_server(
             let given = match args {
                 [given] => given,
                 [user, given] if user == "default" => given,
-                [_, _] => return Err(run.text(text!("wrong-pair"))),
+                [_, _] => return Err(run.text(printed!("wrong-pair"))),
                 _ => return Err("ERR syntax error".to_owned()),
             };
             log_in(run, server.config.get("requirepass"), given)?;
@@ -420,8 +425,8 @@ fn on_server(
             ("set", [_, name, _]) => {
                 configure(&mut server.config, run, &args[1..]).map_err(|why| {
                     run.text(match run.knows_setting(name) {
-                        true => text!("bad-value", name, why),
-                        false => text!("no-setting", name),
+                        true => printed!("bad-value", name, why),
+                        false => printed!("no-setting", name),
                     })
                 })?;
                 if is_logged(server) {
@@ -472,7 +477,7 @@ fn on_keys(
 fn info(server: &mut Server, run: &Run<'_, '_>, section: &str) -> String {
     let config = &server.config;
     let role = match config.get("replicaof").split_once(' ') {
-        Some((host, port)) => run.text(text!(
+        Some((host, port)) => run.text(printed!(
             "replica",
             host,
             port,
@@ -484,8 +489,16 @@ fn info(server: &mut Server, run: &Run<'_, '_>, section: &str) -> String {
     let numbers = [seconds, server.keys.unsaved().0, is_logged(server).into(), server.requests];
     let [seconds, unsaved, logged, requests] = numbers.map(|number| number.to_string());
     let keys = server.keys.overview(run.cx.now.0);
-    let text =
-        run.text(text!("info", config.get("port"), seconds, unsaved, logged, requests, role, keys));
+    let text = run.text(printed!(
+        "info",
+        config.get("port"),
+        seconds,
+        unsaved,
+        logged,
+        requests,
+        role,
+        keys
+    ));
     let is_wanted = |part: &&str| {
         among("all default everything", or(section, "all"))
             || among(part.lines().next().unwrap_or_default(), section)
@@ -507,7 +520,7 @@ pub(super) fn open(
         session.settings.set("password", &password);
     }
     if session.has("password") && !session.has("no-auth-warning") {
-        run.warn(text!("password-warning"));
+        run.warn(printed!("password-warning"));
     }
     session.fall_back("password", run.cx.env("REDISCLI_AUTH"));
     session.fall_back("host", "127.0.0.1");
@@ -515,7 +528,7 @@ pub(super) fn open(
         session.settings.set("no-raw", "1");
     }
     if let Some((name, _)) = options.0.iter().find(|(name, _)| LACKING.contains(&name.as_str())) {
-        return Err(run.fail(text!("not-here", ["opção ", name].concat()), 1));
+        return Err(run.fail(printed!("not-here", ["opção ", name].concat()), 1));
     }
     let words = all(options, "");
     if session.has("scan") {

@@ -5,7 +5,7 @@ use super::expr::Scope;
 use super::show::Done;
 use super::table::{Cell, Column, Row, Table, decode};
 use super::value::Type;
-use os::text;
+use os::printed;
 use std::collections::BTreeSet;
 
 /// A primary or unique key.
@@ -41,14 +41,14 @@ impl Sql<'_, '_, '_> {
             let mut given = vec![None; table.columns.len()];
             let mut next = targets.iter();
             while next.len() == targets.len() || self.eat(",") {
-                let too_many = || self.fail_at(self.at, text!("too-many-values", count));
+                let too_many = || self.fail_at(self.at, printed!("too-many-values", count));
                 let at = *next.next().ok_or_else(too_many)?;
                 if !self.eat("default") {
                     given[at] = Some(self.value(&Table::default(), &[], &table.columns[at])?);
                 }
             }
             if next.len() > 0 && (is_listed || self.is_mysql) {
-                return Err(self.fail(text!("too-few-values", count)));
+                return Err(self.fail(printed!("too-few-values", count)));
             }
             self.expect(")")?;
             self.add(&mut table, &mut keys, given, ignores)?;
@@ -100,7 +100,7 @@ impl Sql<'_, '_, '_> {
         let name = self.name()?;
         table
             .column(&name)
-            .ok_or_else(|| self.fail_at(self.at - 1, text!("no-target", name, table.name)))
+            .ok_or_else(|| self.fail_at(self.at - 1, printed!("no-target", name, table.name)))
     }
 
     fn value(&mut self, table: &Table, rows: &[&Row], column: &Column) -> Result<Cell, String> {
@@ -133,7 +133,7 @@ impl Sql<'_, '_, '_> {
                 Some(cell) => cell,
                 None if is_serial => Some(table.serial.to_string()),
                 None if self.is_mysql && column.null == "NO" && column.default.is_empty() => {
-                    return Err(self.fail(text!("no-default", column.name)));
+                    return Err(self.fail(printed!("no-default", column.name)));
                 }
                 None => self.default(column)?,
             };
@@ -155,7 +155,9 @@ impl Sql<'_, '_, '_> {
 
     fn check_nulls(&self, table: &Table, row: &Row) -> Result<(), String> {
         match table.columns.iter().zip(row).find(|(it, cell)| cell.is_none() && it.null == "NO") {
-            Some((column, _)) => Err(self.fail(text!("null", column.name, table.name, shown(row)))),
+            Some((column, _)) => {
+                Err(self.fail(printed!("null", column.name, table.name, shown(row))))
+            }
             None => Ok(()),
         }
     }
@@ -172,10 +174,10 @@ impl Sql<'_, '_, '_> {
                     key.columns.iter().map(|at| &*table.columns[*at].name).collect();
                 let is_primary = table.columns[key.columns[0]].key == "PRI";
                 let name = self.run.text(match is_primary {
-                    true => text!("primary", table.name),
-                    false => text!("unique", table.name, names[0]),
+                    true => printed!("primary", table.name),
+                    false => printed!("unique", table.name, names[0]),
                 });
-                return Err(self.fail(text!("duplicate", name, names.join(", "), shown(&own))));
+                return Err(self.fail(printed!("duplicate", name, names.join(", "), shown(&own))));
             }
         }
         for key in keys {

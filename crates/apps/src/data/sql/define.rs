@@ -5,7 +5,7 @@ use super::show::Done;
 use super::table::{Column, Table, is_name};
 use super::{COLUMN_LIMIT, GRANTS, HOST, NAME, PASSWORD, Sql};
 use crate::data::run::{among, or};
-use os::text;
+use os::printed;
 use os::texts::Text;
 
 /// Words that end the type of a column.
@@ -60,7 +60,7 @@ impl Sql<'_, '_, '_> {
         if !is_lenient {
             return Err(self.fail(text));
         }
-        self.notice(text!("skipping", self.run.text(text)));
+        self.notice(printed!("skipping", self.run.text(text)));
         Ok(())
     }
 
@@ -78,7 +78,7 @@ impl Sql<'_, '_, '_> {
         if self.eat_database() {
             let (is_lenient, name) = (self.eat("if not exists"), self.database_name()?);
             if self.databases().contains(&name) {
-                self.refuse(is_lenient, text!("database-exists", name))?;
+                self.refuse(is_lenient, printed!("database-exists", name))?;
             }
             let made = self.run.cx.files.mkdir_all(&self.database_path(&name), self.run.cx.now);
             self.on_disk(made)?;
@@ -102,7 +102,9 @@ impl Sql<'_, '_, '_> {
             let (mut user, known) = self.account(&users)?;
             self.user_options(&mut user)?;
             match known {
-                Some(_) => self.refuse(is_lenient, text!("user-exists", user[NAME], user[HOST]))?,
+                Some(_) => {
+                    self.refuse(is_lenient, printed!("user-exists", user[NAME], user[HOST]))?
+                }
                 None => users.push(user),
             }
             self.save_users(users).map(|()| tag("CREATE ROLE"))
@@ -123,7 +125,7 @@ impl Sql<'_, '_, '_> {
     pub(super) fn named_table(&mut self) -> Result<(), String> {
         let Table { name, database, .. } = self.table_name()?;
         let exists = self.tables(&database).contains(&name);
-        if exists { Ok(()) } else { Err(self.fail(text!("no-table", name, database))) }
+        if exists { Ok(()) } else { Err(self.fail(printed!("no-table", name, database))) }
     }
 
     /// Reads the name of a role of postgres that must exist.
@@ -133,7 +135,7 @@ impl Sql<'_, '_, '_> {
         if is_known || name.starts_with("pg_") || among("public current_user", &name) {
             return Ok(name);
         }
-        Err(self.fail(text!("no-role", name)))
+        Err(self.fail(printed!("no-role", name)))
     }
 
     /// Reads an owner. In the lab the first user owns everything.
@@ -151,7 +153,7 @@ impl Sql<'_, '_, '_> {
         if self.databases().contains(&name) {
             Ok(name)
         } else {
-            Err(self.fail(text!("drop-no-database", name)))
+            Err(self.fail(printed!("drop-no-database", name)))
         }
     }
 
@@ -172,7 +174,7 @@ impl Sql<'_, '_, '_> {
         }
         self.check_database(&table.database)?;
         if self.tables(&table.database).contains(&table.name) {
-            self.refuse(is_lenient, text!("table-exists", table.name))
+            self.refuse(is_lenient, printed!("table-exists", table.name))
         } else {
             self.save(table)
         }
@@ -313,7 +315,7 @@ impl Sql<'_, '_, '_> {
                     self.forget_settings(&|_, role| role == user[NAME])?;
                 }
                 (user, None) => {
-                    self.refuse(is_lenient, text!("no-user", user[NAME], user[HOST], "DROP"))?
+                    self.refuse(is_lenient, printed!("no-user", user[NAME], user[HOST], "DROP"))?
                 }
             }
             return self.save_users(users).map(|()| tag("DROP ROLE"));
@@ -329,13 +331,13 @@ impl Sql<'_, '_, '_> {
             let (path, missing) = if is_database {
                 let name = self.database_name()?;
                 if name == self.database && !self.is_mysql {
-                    return Err(self.fail(text!("database-open")));
+                    return Err(self.fail(printed!("database-open")));
                 }
                 self.forget_settings(&|database, _| database == name)?;
-                (self.database_path(&name), text!("drop-no-database", name))
+                (self.database_path(&name), printed!("drop-no-database", name))
             } else {
                 let Table { name, database, .. } = self.table_name()?;
-                (self.table_path(&database, &name), text!("drop-no-table", name, database))
+                (self.table_path(&database, &name), printed!("drop-no-table", name, database))
             };
             match self.run.cx.files.remove_all(&path, self.run.cx.now) {
                 Err(os::Errno::NoEnt) => self.refuse(is_lenient, missing)?,
@@ -355,7 +357,7 @@ impl Sql<'_, '_, '_> {
     /// one.
     fn account(&mut self, users: &[[String; 4]]) -> Result<([String; 4], Option<usize>), String> {
         if self.user[GRANTS] != "*" {
-            return Err(self.fail(text!("no-privilege")));
+            return Err(self.fail(printed!("no-privilege")));
         }
         let name = self.name()?;
         let host = if self.eat("@") { self.name()? } else { "%".to_owned() };
@@ -365,7 +367,7 @@ impl Sql<'_, '_, '_> {
 
     fn known_account(&mut self, users: &[[String; 4]], verb: &str) -> Result<usize, String> {
         let (user, known) = self.account(users)?;
-        known.ok_or_else(|| self.fail(text!("no-user", user[NAME], user[HOST], verb)))
+        known.ok_or_else(|| self.fail(printed!("no-user", user[NAME], user[HOST], verb)))
     }
 
     fn user_options(&mut self, user: &mut [String; 4]) -> Result<(), String> {
@@ -418,7 +420,7 @@ impl Sql<'_, '_, '_> {
                 users.push(user);
                 users.len() - 1
             }
-            None => return Err(self.fail(text!("no-grantee"))),
+            None => return Err(self.fail(printed!("no-grantee"))),
         };
         self.user_options(&mut users[at])?;
         let grants = &mut users[at][GRANTS];

@@ -5,7 +5,7 @@ use super::show::{Done, Rows};
 use super::table::{Cell, Column, Table, row};
 use super::{GRANTS, NAME, Sql};
 use crate::data::run::{among, or};
-use os::text;
+use os::printed;
 
 /// The databases that a server has of its own.
 const SYSTEM: &str = "information_schema mysql performance_schema sys template0 template1";
@@ -24,7 +24,7 @@ impl Sql<'_, '_, '_> {
         } else if self.eat("tables") {
             let database = if self.eat("from") { self.name()? } else { self.database.clone() };
             if database.is_empty() {
-                return Err(self.fail(text!("none-selected")));
+                return Err(self.fail(printed!("none-selected")));
             }
             self.check_database(&database)?;
             Rows::new("", &["Tables_in_", &database].concat(), names(self.tables(&database)))
@@ -66,7 +66,7 @@ impl Sql<'_, '_, '_> {
             ("ping" | "status" | "version" | "shutdown", _) if self.is_mysql => {
                 let seconds = self.run.cx.now.since_us(self.server.since) / 1_000_000;
                 let answer =
-                    self.run.text_for(command, text!("admin", seconds, self.server.requests));
+                    self.run.text_for(command, printed!("admin", seconds, self.server.requests));
                 if command == "shutdown" && self.user[GRANTS] == "*" {
                     self.run.cx.sleep(1000);
                 }
@@ -118,14 +118,14 @@ impl Sql<'_, '_, '_> {
                 let database = or(word, &self.database).to_owned();
                 self.enter(&database).map_err(|why| ["\\connect: ", &why].concat())?;
                 self.variables = self.first_variables();
-                Ok(Done::Lines(self.run.text(text!("connected", database, self.user[NAME]))))
+                Ok(Done::Lines(self.run.text(printed!("connected", database, self.user[NAME]))))
             }
             ("conninfo", _) => {
                 let (database, user) = (&self.database, &self.user[NAME]);
                 let (host, port) = (self.setting("host"), self.setting("port"));
                 Ok(Done::Lines(self.run.text(match host {
-                    "" => text!("connection-socket", database, user, host, port),
-                    _ => text!("connection", database, user, host, port),
+                    "" => printed!("connection-socket", database, user, host, port),
+                    _ => printed!("connection", database, user, host, port),
                 })))
             }
             ("x", _) => {
@@ -142,7 +142,7 @@ impl Sql<'_, '_, '_> {
     /// The statements that make these tables again, or all of a database, or with `*` all
     /// databases.
     fn dump(&mut self, database: &str, only: &[&str]) -> Result<Done, String> {
-        let (mut out, mut databases) = (self.run.text(text!("dump")), self.databases());
+        let (mut out, mut databases) = (self.run.text(printed!("dump")), self.databases());
         databases.retain(|name| !among(SYSTEM, name));
         if database != "*" {
             databases = vec![or(database, &self.database).to_owned()];
@@ -200,7 +200,7 @@ impl Sql<'_, '_, '_> {
         elements
             .extend((!primary.is_empty()).then(|| format!("PRIMARY KEY ({})", primary.join(", "))));
         let name = quoted(&table.name);
-        let mut out = self.run.text(text!("dump-table", name, elements.join(",\n  ")));
+        let mut out = self.run.text(printed!("dump-table", name, elements.join(",\n  ")));
         let literal = |(cell, column): (&Cell, &Column)| self.literal(cell, column.is_number());
         for row in &table.rows {
             let values: Vec<String> = row.iter().zip(&table.columns).map(literal).collect();

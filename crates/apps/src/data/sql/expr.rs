@@ -4,7 +4,7 @@ use super::table::{Column, Row, Table};
 use super::value::{Type, Value};
 use super::{HOST, NAME, SIZE_LIMIT, Sql};
 use crate::data::lex::{self, Class};
-use os::text;
+use os::printed;
 use std::cmp::Ordering;
 
 const DEPTH_LIMIT: u32 = 40;
@@ -203,7 +203,7 @@ impl Sql<'_, '_, '_> {
             "null" => Ok(Type::Text.of(None)),
             word @ ("true" | "false") => Ok(self.truth(Some(word == "true"))),
             word if word.starts_with("current_") || word == "user" => self.function(word, &[]),
-            _ => Err(self.fail_at(at, text!("no-column", name))),
+            _ => Err(self.fail_at(at, printed!("no-column", name))),
         }
     }
 
@@ -248,7 +248,7 @@ impl Sql<'_, '_, '_> {
         let text = |at: usize| args.get(at).and_then(|it| it.cell.as_deref());
         let first = text(0);
         Ok(Type::Text.of(match name {
-            "version" => Some(self.run.text(text!("sql-version"))),
+            "version" => Some(self.run.text(printed!("sql-version"))),
             "now" | "current_timestamp" => Some(self.now()),
             "current_date" | "curdate" => self.now().split(' ').next().map(str::to_owned),
             "user" | "current_user" if self.is_mysql => Some(self.user[NAME..=HOST].join("@")),

@@ -9,7 +9,7 @@ use super::Sql;
 use super::show::Done;
 use super::table::{Row, decode, encode, is_name, row};
 use crate::data::postgres::major;
-use os::text;
+use os::printed;
 
 /// The file in a database's directory, with a row of name and version for each extension.
 const CREATED: &str = "extensions";
@@ -130,24 +130,24 @@ impl Sql<'_, '_, '_> {
         let (cascades, mut created) = (self.eat("cascade"), self.extensions());
         self.expect_end()?;
         if has(&created, &name) {
-            self.refuse(is_lenient, text!("extension-exists", name))?;
+            self.refuse(is_lenient, printed!("extension-exists", name))?;
         }
         let (available, needed) =
             (self.available_extensions(), NEEDS.iter().find(|it| it.0 == name));
         if !is_name(&name) || !has(&available, &name) {
             let folder = self.control_folder();
             return Err(self.fail(match self.run.since(15, 0) {
-                true => text!("not-available", name, folder),
-                false => text!("no-control-file", name, folder),
+                true => printed!("not-available", name, folder),
+                false => printed!("no-control-file", name, folder),
             }));
         }
         for wanted in needed.map(|it| it.1).into_iter().chain([name.as_str()]) {
             if has(&created, wanted) {
                 continue;
             } else if wanted != name && !cascades {
-                return Err(self.fail(text!("needs-extension", wanted)));
+                return Err(self.fail(printed!("needs-extension", wanted)));
             } else if wanted != name {
-                self.notice(text!("installing", wanted));
+                self.notice(printed!("installing", wanted));
             }
             created.extend(available.iter().find(|it| it[0].as_deref() == Some(wanted)).cloned());
         }
@@ -165,9 +165,9 @@ impl Sql<'_, '_, '_> {
         }
         self.expect_end()?;
         if !has(&created, &name) {
-            self.refuse(is_lenient, text!("no-extension", name))?;
+            self.refuse(is_lenient, printed!("no-extension", name))?;
         } else if let Some((other, _)) = dependent {
-            return Err(self.fail(text!("extension-needed", name, other)));
+            return Err(self.fail(printed!("extension-needed", name, other)));
         }
         created.retain(|it| it[0].as_ref() != Some(&name));
         self.store(&self.extensions_path(), &encode(&created), created.len())?;
@@ -179,7 +179,7 @@ impl Sql<'_, '_, '_> {
         let word = kind.split('(').next().unwrap_or_default();
         match TYPES.iter().find(|it| it.0 == word && !self.is_mysql) {
             Some((_, extension)) if !has(&self.extensions(), extension) => {
-                return Err(self.fail_at(at, text!("no-type", word)));
+                return Err(self.fail_at(at, printed!("no-type", word)));
             }
             Some(_) => {
                 self.remark(&api::not_modelled_but(word, "os valores são guardados como texto"))

@@ -28,7 +28,7 @@ use super::wire::{self, DENIED, FAILED, NO_PASSWORD};
 use super::{Kind, Server};
 use os::Errno;
 use os::net::{HttpRequest, HttpResponse};
-use os::text;
+use os::printed;
 use os::texts::Text;
 use show::Done;
 use table::{Row, USERS};
@@ -100,7 +100,7 @@ pub(super) fn set_up(
     let rows: Vec<Row> = users.iter().map(|user| table::row(user)).collect();
     run.write(&[directory, USERS].join("/"), &table::encode(&rows))?;
     for name in databases.iter().filter(|name| table::is_name(name)) {
-        let path = run.path(&[directory, run.raw(text!("databases")), name].join("/"));
+        let path = run.path(&[directory, run.raw(printed!("databases")), name].join("/"));
         run.cx.files.mkdir_all(&path, run.cx.now)?;
     }
     Ok(())
@@ -130,7 +130,7 @@ pub(super) fn serve(
     };
     let login = sql.log_in();
     if let Err((DENIED, why)) = &login {
-        sql.log(text!(
+        sql.log(printed!(
             "log-denied",
             why.split_once("): ").map_or(why.as_str(), |(_, words)| words)
         ));
@@ -138,8 +138,8 @@ pub(super) fn serve(
     match (login, sql.setting("client")) {
         (_, "pg_isready") if sql.has("quiet") => wire::done(String::new()),
         (_, "pg_isready") => {
-            let host = or(sql.setting("host"), sql.run.raw(text!("no-host")));
-            wire::done(sql.run.text(text!("accepting", host, sql.setting("port"))) + "\n")
+            let host = or(sql.setting("host"), sql.run.raw(printed!("no-host")));
+            wire::done(sql.run.text(printed!("accepting", host, sql.setting("port"))) + "\n")
         }
         (Err((status, why)), "mysqladmin" | "mysqldump") => {
             wire::error(status, why.split_once("): ").map_or(&why, |(_, words)| words))
@@ -183,7 +183,7 @@ impl<'r> Sql<'r, '_, '_> {
             if self.setting("client") == "mysql-health" && is_local {
                 return Ok(());
             } else if !is_right {
-                return denied(text!(
+                return denied(printed!(
                     "wrong-password",
                     name,
                     from,
@@ -194,11 +194,11 @@ impl<'r> Sql<'r, '_, '_> {
             let rules = self.run.read(&self.file("pg_hba.conf")).unwrap_or_default();
             let is_trusted = is_local || rules.lines().any(|rule| rule == "host all all all trust");
             if !is_trusted && password.is_empty() {
-                return Err((NO_PASSWORD, self.run.text(text!("no-password"))));
+                return Err((NO_PASSWORD, self.run.text(printed!("no-password"))));
             } else if !is_trusted && !is_right {
-                return denied(text!("password-failed", name));
+                return denied(printed!("password-failed", name));
             } else if user.is_none() {
-                return denied(text!("no-login", name));
+                return denied(printed!("no-login", name));
             }
             self.database = or(&self.database, name).to_owned();
         }
@@ -220,14 +220,14 @@ impl<'r> Sql<'r, '_, '_> {
         if self.may_use(database) {
             return Ok(());
         }
-        Err(self.run.text(text!("no-access", self.user[NAME], self.user[HOST], database)))
+        Err(self.run.text(printed!("no-access", self.user[NAME], self.user[HOST], database)))
     }
 
     /// Checks that a database exists and that this user may use it.
     fn check_database(&self, database: &str) -> Result<(), String> {
         self.check_use(database)?;
         let exists = self.databases().iter().any(|own| own == database);
-        if exists { Ok(()) } else { Err(self.run.text(text!("no-database", database))) }
+        if exists { Ok(()) } else { Err(self.run.text(printed!("no-database", database))) }
     }
 
     /// Makes a database the current one.
@@ -251,11 +251,15 @@ impl<'r> Sql<'r, '_, '_> {
             Err(why) if self.is_unmodelled && self.is_set_up() => {
                 let why = why.split_once(": ").map_or("", |(_, why)| why.trim_start());
                 let skipped = format!("{why}; a linha {} foi pulada", self.setting("line"));
-                let notice = self.run.text(text!("remark", skipped));
+                let notice = self.run.text(printed!("remark", skipped));
                 self.reply.headers.set("error", &notice);
             }
             Err(why) => {
-                self.log(text!("log-error", why.lines().next().unwrap_or_default(), self.source));
+                self.log(printed!(
+                    "log-error",
+                    why.lines().next().unwrap_or_default(),
+                    self.source
+                ));
                 let (file, line) = (self.setting("path"), self.setting("line"));
                 let why = match self.setting("client") {
                     "mysql" if !self.has("interactive") => {
@@ -281,12 +285,12 @@ impl<'r> Sql<'r, '_, '_> {
         let tokens = lex::tokens(self.source, self.run.kind);
         self.tokens = tokens.take_while(|token| !token.is(";")).collect();
         if let Some(open) = self.tokens.iter().position(|token| token.class == Class::Open) {
-            return Err(self.fail_at(open, text!("open-quote", self.near(open))));
+            return Err(self.fail_at(open, printed!("open-quote", self.near(open))));
         }
         let Some(verb) = self.tokens.first().map(|token| token.text.to_lowercase()) else {
             let greets = self.has("interactive") && !self.has("quiet");
             let greeting =
-                greets.then(|| self.run.text(text!("greeting", self.server.requests + 7)));
+                greets.then(|| self.run.text(printed!("greeting", self.server.requests + 7)));
             return Ok(Done::Lines(greeting.unwrap_or_default()));
         };
         self.at = 1;
@@ -336,8 +340,10 @@ impl<'r> Sql<'r, '_, '_> {
                 }
                 self.skip_rest(&verb.to_uppercase())
             }
-            _ if among(self.run.raw(text!("other-verbs")), &verb) => return Err(self.stuck_at(0)),
-            _ => return Err(self.fail_at(0, text!("syntax", self.near(0)))),
+            _ if among(self.run.raw(printed!("other-verbs")), &verb) => {
+                return Err(self.stuck_at(0));
+            }
+            _ => return Err(self.fail_at(0, printed!("syntax", self.near(0)))),
         };
         self.expect_end().map(|()| done)
     }
@@ -418,7 +424,7 @@ impl<'r> Sql<'r, '_, '_> {
     }
 
     fn fail(&self, text: Text) -> String {
-        self.run.text(text!("error", self.run.text(text)))
+        self.run.text(printed!("error", self.run.text(text)))
     }
 
     /// An error about one token, at which psql points.
@@ -444,15 +450,15 @@ impl<'r> Sql<'r, '_, '_> {
         match self.tokens.get(at) {
             Some(token) => self.unmodelled(&format!("SQL perto de \"{}\"", token.text)),
             None if self.source.ends_with(';') && !self.is_mysql => {
-                self.fail_at(at, text!("syntax", ";"))
+                self.fail_at(at, printed!("syntax", ";"))
             }
-            None => self.fail_at(at, text!("early-end", "")),
+            None => self.fail_at(at, printed!("early-end", "")),
         }
     }
 
     fn unmodelled(&mut self, what: &str) -> String {
         self.is_unmodelled = true;
-        self.fail(text!("not-supported", what))
+        self.fail(printed!("not-supported", what))
     }
 
     /// A notice of postgres, unless the session wants none.
@@ -471,7 +477,7 @@ impl<'r> Sql<'r, '_, '_> {
     /// Adds a line, once, to what the client prints before the result.
     fn remark(&mut self, text: &str) {
         let (line, before) =
-            (self.run.text(text!("remark", text)), self.reply.headers.get("error"));
+            (self.run.text(printed!("remark", text)), self.reply.headers.get("error"));
         if !before.contains(&line) && before.len() < SIZE_LIMIT {
             let all = [before, &line].join("\n");
             self.reply.headers.set("error", all.trim_start());

@@ -3,7 +3,7 @@
 use super::Sql;
 use super::table::{Row, escaped};
 use crate::data::run::or;
-use os::text;
+use os::printed;
 
 /// What a statement has led to.
 pub(super) enum Done {
@@ -86,7 +86,7 @@ impl Sql<'_, '_, '_> {
                 let summary =
                     if count == 0 { "Empty set".to_owned() } else { counted(count) + " in set" };
                 if is_talking {
-                    table + &self.run.text(text!("took", summary)) + "\n\n"
+                    table + &self.run.text(printed!("took", summary)) + "\n\n"
                 } else {
                     table
                 }
@@ -95,12 +95,13 @@ impl Sql<'_, '_, '_> {
             Done::Returned(rows, tag) => self.as_psql(&rows) + &self.show(Done::Tag(tag, 0), false),
             Done::Tag(tag, count) if self.is_mysql && is_talking => {
                 let details = match tag.get(..6) {
-                    Some("UPDATE") => self.run.text(text!("matched", count)),
-                    Some("INSERT") if count > 1 => self.run.text(text!("records", count)),
+                    Some("UPDATE") => self.run.text(printed!("matched", count)),
+                    Some("INSERT") if count > 1 => self.run.text(printed!("records", count)),
                     _ => String::new(),
                 };
-                let summary =
-                    self.run.text(text!("took", format!("Query OK, {} affected", counted(count))));
+                let summary = self
+                    .run
+                    .text(printed!("took", format!("Query OK, {} affected", counted(count))));
                 summary + "\n" + &line(details) + "\n"
             }
             Done::Tag(..) if self.is_mysql || self.has("quiet") => String::new(),

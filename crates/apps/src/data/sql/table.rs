@@ -6,7 +6,7 @@
 use super::{COLUMN_LIMIT, GRANTS, SIZE_LIMIT, Sql};
 use crate::data::lex::unescaped;
 use os::Errno;
-use os::text;
+use os::printed;
 
 pub(super) const USERS: &str = "users.rows";
 const ENDING: &str = ".rows";
@@ -159,7 +159,7 @@ impl Sql<'_, '_, '_> {
     }
 
     pub(super) fn database_path(&self, database: &str) -> String {
-        self.file(&[self.run.raw(text!("databases")), database].join("/"))
+        self.file(&[self.run.raw(printed!("databases")), database].join("/"))
     }
 
     pub(super) fn table_path(&self, database: &str, name: &str) -> String {
@@ -198,7 +198,7 @@ impl Sql<'_, '_, '_> {
     }
 
     pub(super) fn on_disk(&self, result: Result<(), Errno>) -> Result<(), String> {
-        result.map_err(|why| self.fail(text!("disk", why.text())))
+        result.map_err(|why| self.fail(printed!("disk", why.text())))
     }
 
     /// Reads the name of a table, with its database or schema before it. The table is not loaded.
@@ -213,7 +213,7 @@ impl Sql<'_, '_, '_> {
             }
         }
         if database.is_empty() {
-            return Err(self.fail(text!("none-selected")));
+            return Err(self.fail(printed!("none-selected")));
         } else if !is_name(&name) || !is_name(&database) {
             return Err(self.stuck_at(self.at - 1));
         }
@@ -230,7 +230,7 @@ impl Sql<'_, '_, '_> {
     pub(super) fn table_to_add_to(&mut self) -> Result<Table, String> {
         let (at, table) = (self.at, self.table_name()?);
         let loaded = self.open(&table.database, &table.name);
-        loaded.ok_or_else(|| self.fail_at(at, text!("no-table", table.name, table.database)))
+        loaded.ok_or_else(|| self.fail_at(at, printed!("no-table", table.name, table.database)))
     }
 
     pub(super) fn load(&self, database: &str, name: &str) -> Option<Table> {

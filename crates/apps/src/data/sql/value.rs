@@ -8,7 +8,7 @@ use super::decimal::Decimal;
 use super::table::{Cell, Column};
 use super::zones::without_offset;
 use crate::data::run::among;
-use os::text;
+use os::printed;
 use std::cmp::Ordering;
 
 /// The result of an operation has the later type of its operands.
@@ -174,7 +174,11 @@ impl Sql<'_, '_, '_> {
         let (left, right) = (self.as_number(left)?, self.as_number(right)?);
         let kind = left.kind.max(right.kind);
         if matches!(operator, "/" | "%") && right.float() == Some(0.0) {
-            return if self.is_mysql { Ok(kind.of(None)) } else { Err(self.fail(text!("zero"))) };
+            return if self.is_mysql {
+                Ok(kind.of(None))
+            } else {
+                Err(self.fail(printed!("zero")))
+            };
         }
         let result = match kind >= Type::Real {
             true => self.calculate_floats(&left, operator, &right),
@@ -184,11 +188,11 @@ impl Sql<'_, '_, '_> {
         let text = result.cell.as_deref().unwrap_or_default();
         match result.kind {
             Type::Integer if text.parse::<i32>().is_err() => {
-                Err(self.fail(text!("range", "integer", "")))
+                Err(self.fail(printed!("range", "integer", "")))
             }
             Type::BigInt if text.parse::<i64>().is_err() && self.is_mysql => Err(self.too_fine()),
             Type::BigInt if text.parse::<i64>().is_err() => {
-                Err(self.fail(text!("range", "bigint", "")))
+                Err(self.fail(printed!("range", "bigint", "")))
             }
             Type::Text
             | Type::Integer
@@ -240,7 +244,7 @@ impl Sql<'_, '_, '_> {
         let rounded = match value.float() {
             None => return Ok(value),
             Some(_) if value.kind >= Type::Real && places != 0 && !self.is_mysql => {
-                return Err(self.fail(text!(
+                return Err(self.fail(printed!(
                     "no-round",
                     if value.kind == Type::Real { "real" } else { "double precision" }
                 )));
@@ -279,12 +283,12 @@ impl Sql<'_, '_, '_> {
         } else if kind.contains("char")
             && column.sizes().first().is_some_and(|most| text.chars().count() > usize::from(*most))
         {
-            return Err(self.fail(text!("too-long-value", kind, column.name)));
+            return Err(self.fail(printed!("too-long-value", kind, column.name)));
         }
         Ok(match kind {
             "boolean" => {
                 let is_on = switch(text).or((value.kind == Type::Integer).then_some(true));
-                let wrong = || self.fail_at(at, text!("no-number", text, kind, column.name));
+                let wrong = || self.fail_at(at, printed!("no-number", text, kind, column.name));
                 self.truth(Some(is_on.ok_or_else(wrong)?)).cell
             }
             "date" => text.split(' ').next().map(str::to_owned),
@@ -307,7 +311,7 @@ impl Sql<'_, '_, '_> {
             None if text.trim().parse::<f64>().is_ok() || among("t f", text) => {
                 return Err(self.unmodelled(&format!("'{text}' como {word}")));
             }
-            _ => return Err(self.fail_at(at, text!("no-number", text, word, column.name))),
+            _ => return Err(self.fail_at(at, printed!("no-number", text, word, column.name))),
         };
         if kind >= Type::Real {
             let number = value.float().and_then(|number| self.of_float(number, kind));
@@ -330,13 +334,13 @@ impl Sql<'_, '_, '_> {
         let number = number.ok_or_else(|| self.too_fine())?;
         if column.is_integer() && !column.range().contains(&number.units) {
             return Err(match needs_digits {
-                true => self.fail_at(at, text!("text-range", word, column.name, text)),
-                false => self.fail(text!("range", word, column.name)),
+                true => self.fail_at(at, printed!("text-range", word, column.name, text)),
+                false => self.fail(printed!("range", word, column.name)),
             });
         } else if number.units.unsigned_abs().checked_ilog10() >= Some(digits.into()) {
             let sizes = [digits, places, digits.saturating_sub(places)].map(|it| it.to_string());
             let bound = if digits == places { "1".to_owned() } else { format!("10^{}", sizes[2]) };
-            return Err(self.fail(text!("overflow", bound, column.name, sizes[0], sizes[1])));
+            return Err(self.fail(printed!("overflow", bound, column.name, sizes[0], sizes[1])));
         }
         Ok(Some(number.to_string()))
     }

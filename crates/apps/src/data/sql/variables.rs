@@ -14,7 +14,7 @@ use super::{GRANTS, NAME, Sql, zones};
 use crate::data::lex::Class;
 use crate::data::run::{among, or};
 use os::net::Headers;
-use os::text;
+use os::printed;
 use std::collections::BTreeMap;
 
 /// The file of `ALTER … SET`. A row has database, role, name and value; an empty one means all.
@@ -95,8 +95,8 @@ impl Sql<'_, '_, '_> {
                 ("max_connections", "151"),
                 ("port", "3306"),
                 ("server_id", "1"),
-                ("version", &self.run.text(text!("sql-version"))),
-                ("version_comment", &self.run.text(text!("comment"))),
+                ("version", &self.run.text(printed!("sql-version"))),
+                ("version_comment", &self.run.text(printed!("comment"))),
             ],
             false => &[
                 ("server_version", self.run.version),
@@ -136,7 +136,7 @@ impl Sql<'_, '_, '_> {
         if self.run.knows_setting(name) || name == "all" {
             return self.unmodelled(name);
         }
-        self.fail(text!("no-variable", name))
+        self.fail(printed!("no-variable", name))
     }
 
     /// A setting's value in this session.
@@ -176,7 +176,7 @@ impl Sql<'_, '_, '_> {
 
     pub(super) fn now(&mut self) -> String {
         let hours = self.zone_hours();
-        self.run.text(text!(
+        self.run.text(printed!(
             "local-time",
             zones::local(self.run.cx.now, hours),
             format!("{hours:+03}")
@@ -193,8 +193,8 @@ impl Sql<'_, '_, '_> {
         };
         let Some(shown) = setting.form.shown(value, self.is_mysql) else {
             let mut why = self.fail(match setting.form == Form::Switch {
-                true => text!("no-switch", setting.name, value),
-                false => text!("bad-value", setting.name, value),
+                true => printed!("no-switch", setting.name, value),
+                false => printed!("bad-value", setting.name, value),
             });
             if let Form::OneOf(words) = setting.form {
                 why += &format!("\nHINT:  Available values: {}.", words.join(", "));
@@ -212,14 +212,14 @@ impl Sql<'_, '_, '_> {
     /// Checks that a setting exists, and that a session can change it.
     fn check_name(&self, name: &str, is_global: bool) -> Result<(), String> {
         let why = match self.of_server().contains_key(name) {
-            true if !self.is_mysql && name == "server_version" => text!("constant", name),
-            true if !self.is_mysql => text!("needs-restart", name),
-            true if !among("max_connections server_id", name) => text!("constant", name),
-            true if !is_global => text!("only-global", name),
+            true if !self.is_mysql && name == "server_version" => printed!("constant", name),
+            true if !self.is_mysql => printed!("needs-restart", name),
+            true if !among("max_connections server_id", name) => printed!("constant", name),
+            true if !is_global => printed!("only-global", name),
             true => return Ok(()),
             false if self.session_setting(name).is_some() || name.contains('.') => return Ok(()),
             false if self.run.knows_setting(name) && name != "bind" => return Ok(()),
-            false => text!("no-variable", name),
+            false => printed!("no-variable", name),
         };
         Err(self.fail(why))
     }
@@ -411,13 +411,13 @@ impl Sql<'_, '_, '_> {
     fn set_global(&mut self, name: &str, value: Option<&str>) -> Result<(), String> {
         self.check_name(name, true)?;
         if self.user[GRANTS] != "*" {
-            return Err(self.fail(text!("not-super")));
+            return Err(self.fail(printed!("not-super")));
         } else if self.server.config.0.len() > MOST_GLOBAL {
             return Err(self.unmodelled("mais de 200 variáveis globais"));
         }
         let value = match value {
             Some(value) if self.of_server().contains_key(name) => {
-                value.parse::<u32>().map_err(|_| self.fail(text!("bad-type", name)))?.to_string()
+                value.parse::<u32>().map_err(|_| self.fail(printed!("bad-type", name)))?.to_string()
             }
             Some(value) => self.checked(name, value)?,
             None => String::new(),

@@ -9,7 +9,7 @@ use crate::data::lex::{self, Class, Token};
 use crate::data::run::{Run, among};
 use crate::data::{Kind, Server, wire};
 use os::net::{HttpRequest, HttpResponse};
-use os::text;
+use os::printed;
 use serde_json::{Map, Value};
 
 /// Bytes of a script or of a collection.
@@ -279,7 +279,7 @@ impl Script<'_, '_, '_> {
             "ObjectId" => return Ok(Thing::Data(object(&[("$ObjectId", first)]))),
             "Date" | "ISODate" => {
                 let date =
-                    if text.is_empty() { self.run.text(text!("date")).into() } else { first };
+                    if text.is_empty() { self.run.text(printed!("date")).into() } else { first };
                 return Ok(Thing::Data(object(&[("$ISODate", date)])));
             }
             _ => self.print(&Thing::Data(first)),

@@ -6,7 +6,7 @@
 //! projections, sorting, indexes.
 
 use super::{Failure, SIZE_LIMIT, Script, USERS, object, typed, unmodelled};
-use os::text;
+use os::printed;
 use serde_json::{Map, Value};
 
 /// Whether a name can be that of a file.
@@ -18,7 +18,7 @@ impl Script<'_, '_, '_> {
     /// The path of a collection or a database, for a command that needs a login.
     fn path(&self, names: &[&str], command: &str) -> Result<String, Failure> {
         if !self.is_allowed {
-            return Err(Failure::Thrown(self.run.text(text!("unauthorized", command))));
+            return Err(Failure::Thrown(self.run.text(printed!("unauthorized", command))));
         } else if !names.iter().all(|name| is_name(name)) {
             return Err(Failure::Thrown(
                 "MongoServerError: Invalid namespace specified".to_owned(),
@@ -187,7 +187,9 @@ impl Script<'_, '_, '_> {
         self.write(path, &text)?;
         let done = ("acknowledged", Value::from(true));
         match (twice, ids.get("0")) {
-            (Some(id), _) => Err(Failure::Thrown(self.run.text(text!("duplicate-id", space, id)))),
+            (Some(id), _) => {
+                Err(Failure::Thrown(self.run.text(printed!("duplicate-id", space, id))))
+            }
             (None, Some(id)) if name == "insertOne" => {
                 Ok(object(&[done, ("insertedId", id.clone())]))
             }
