@@ -66,8 +66,9 @@ let begun;
 function begin() {
   if (begun === worker) return;
   begun = worker;
-  const script = address(".bindings") ?? "enxame-simulator.js";
-  spoken.then(() => worker.postMessage({ script, parts, files: texts.files }), () => {});
+  const weaver = document.querySelector("script[src*=woven]")?.src;
+  const scripts = [weaver, address(".bindings") ?? "enxame-simulator.js"];
+  spoken.then(() => worker.postMessage({ scripts, parts, files: texts.files }), () => {});
 }
 globalThis.simulator = {
   listen(onAnswer, onStatus) {
@@ -93,7 +94,7 @@ async function start() {
   hire();
   const script = address('link[rel="modulepreload"]');
   const program = await fetch(address('link[as="fetch"]'));
-  const { status, headers } = program;
+  if (!program.ok) throw new Error(program.status + " " + program.url);
   // The simulator is asked for a little before the page's program is here: the line is never idle.
   let left = document.querySelector('link[as="fetch"]').dataset.bytes * 0.85;
   const transform = (chunk, to) => {
@@ -101,9 +102,10 @@ async function start() {
     if ((left -= chunk.length) < 0) begin();
   };
   const body = program.body.pipeThrough(new TransformStream({ transform, flush: begin }));
+  const file = new Uint8Array(await new Response(body).arrayBuffer());
   const bindings = await import(script);
   await spoken;
-  await bindings.default({ module_or_path: new Response(body, { status, headers }) });
+  await bindings.default({ module_or_path: woven(file) });
 }
 
 globalThis.download = (file, name) => {

@@ -12,18 +12,6 @@ const placed = [];
 // Ends the download that goes on in the background.
 let download;
 
-// A part comes with its code sorted into streams (crates/xtask/src/split/streams.rs).
-function woven(file) {
-  if (file[1] === 0x61) return file; // A plain module begins with "\0asm".
-  const streams = new Uint32Array(file.buffer, 256, 6);
-  const sorted = file.subarray(280), module = sorted.slice();
-  for (let at = streams[0], end = Math.min(streams[5], module.length), next = 0; at < end; at++) {
-    const byte = module[at] = sorted[streams[next < 8 ? next : 0]++];
-    next = !next ? file[byte] : next >= 8 ? next - 8 : byte < 128 ? 0 : next;
-  }
-  return module;
-}
-
 // A host that lacks a part has a newer page, which names other ones.
 const failed = (error) => tell(error.message.startsWith("404") ? "gone" : "failed", error.message);
 
@@ -105,7 +93,7 @@ globalThis.host = {
   wait: new Proxy({}, { get: (_, name) => { const number = Number(name); return () => need(number); } }),
 };
 
-async function start({ script, files, ...plan }) {
+async function start({ scripts, files, ...plan }) {
   parts = plan.parts;
   brought = { ...files, ...await globalThis.oneFile?.unpacked(parts) };
   const [{ path, bytes }] = parts;
@@ -115,7 +103,7 @@ async function start({ script, files, ...plan }) {
     if (percent !== told) tell("coming", told = percent);
   };
   const first = insist(() => bring(path, progress), (error) => { told = undefined; failed(error); });
-  if (!globalThis.oneFile) await insist(() => importScripts(script), failed);
+  if (!globalThis.oneFile) await insist(() => importScripts(...scripts), failed);
   placed.push(wasm_bindgen.initSync({ module: await WebAssembly.compile(woven(await first)) }));
   onmessage = ({ data }) =>
     data === "memory" ? tell(data, placed[0].memory.buffer.byteLength) : wasm_bindgen.hear(data);

@@ -32,7 +32,14 @@ pub(crate) fn pack(folder: &Path) -> Result<String> {
     let named = |element: &str| read(folder, &between(&index, element, "\"")?);
     let bindings = named("<link rel=\"modulepreload\" href=\"./")?;
     let for_worker = |class| named(&format!("<link class=\"{class}\" rel=\"alternate\" href=\"./"));
-    let worker = Value::from([for_worker("bindings")?, for_worker("worker")?].join("\n"));
+    let worker = Value::from(
+        [
+            fs::read_to_string(root().join("web/woven.js"))?,
+            for_worker("bindings")?,
+            for_worker("worker")?,
+        ]
+        .join("\n"),
+    );
 
     let mut script = [
         &inside(folder)?,

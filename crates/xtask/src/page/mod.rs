@@ -8,6 +8,7 @@ mod for_trunk;
 mod imports;
 mod marks;
 mod program;
+mod streams;
 
 use std::env;
 use std::fs;
@@ -125,7 +126,10 @@ fn bundle(tools: &PageTools, index: &Path, out: &Path, edition: Edition) -> Resu
                 format!("<link rel=\"stylesheet\" href=\"./{name}\" integrity=\"{hash}\">")
             }
             "rust" => {
-                let program = program::build(tools, index, &mark, edition)?;
+                let mut program = program::build(tools, index, &mark, edition)?;
+                if publish && mark.get("data-streams") == "true" {
+                    program.wasm = streams::sorted(&program.wasm)?;
+                }
                 match mark.get("data-type") {
                     "worker" => files.simulator(mark.get("data-bin"), program, publish, out)?,
                     _ => files.program(mark.get("data-bin"), program, publish),
@@ -239,7 +243,8 @@ fn parts(built: &Program, page: &Path) -> Result<Vec<Vec<u8>>> {
         say("no node: the first answer will wait for the whole simulator");
         Vec::new()
     };
-    split::split(&built.linked, &built.wasm, &openings)
+    let parts = split::split(&built.linked, &built.wasm, &openings)?;
+    parts.iter().map(|part| streams::sorted(part)).collect()
 }
 
 /// The simulator's script, which also gives its first part a way to wait for the later ones.

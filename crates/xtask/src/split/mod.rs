@@ -21,7 +21,6 @@ mod links;
 mod plan;
 pub(crate) mod profile;
 mod read;
-mod streams;
 #[cfg(test)]
 mod tests;
 mod write;
@@ -43,7 +42,7 @@ pub(crate) const COMPILER_FLAGS: [&str; 2] =
 pub(crate) const LINKER_FLAGS: [&str; 2] =
     ["-Clink-arg=--no-merge-data-segments", "-Clink-arg=--emit-relocs"];
 
-/// The files of a program's parts. The program is given as it was linked and as it is to be
+/// The modules of a program's parts. The program is given as it was linked and as it is to be
 /// shipped, both with their names.
 ///
 /// # Errors
@@ -54,8 +53,7 @@ pub(crate) fn split(linked: &[u8], wasm: &[u8], openings: &[profile::Ran]) -> Re
     // The functions of one module stand together, so a rare command needs few parts.
     let by_name = sorted(&module, |name| name.trim_start_matches('<'));
     let by_name: Vec<u32> = by_name.iter().map(|function| function - module.imported).collect();
-    let parts = cut(&Module::read(linked)?, &module, &profile::parts(&sizes, openings, &by_name))?;
-    parts.iter().map(|part| streams::sorted(part)).collect()
+    cut(&Module::read(linked)?, &module, &profile::parts(&sizes, openings, &by_name))
 }
 
 /// The modules of a program whose own functions are wanted in these parts.

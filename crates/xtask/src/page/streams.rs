@@ -1,7 +1,7 @@
-//! Sorts the code of the simulator's parts into streams, which makes their gzip 12 % smaller.
+//! Sorts the code of a program into streams, which makes their gzip 12 % smaller.
 //!
 //! Sequences of instructions repeat far more often without their operands. So each kind of operand
-//! goes into a stream of its own, and `web/worker.js` weaves the streams together again. Bytes are
+//! goes into a stream of its own, and `web/woven.js` weaves the streams together again. Bytes are
 //! sorted by the byte before them, without parsing: a wrong guess costs size and loses nothing.
 //!
 //! A file holds the route of each of the 256 bytes, the starts of the streams and their end (32
@@ -29,7 +29,7 @@ const fn route(instruction: u8) -> u8 {
     }
 }
 
-/// A module as the worker fetches it.
+/// A module as a browser fetches it.
 pub(super) fn sorted(module: &[u8]) -> Result<Vec<u8>> {
     let mut code = 0..0;
     for payload in Parser::new(0).parse_all(module) {
