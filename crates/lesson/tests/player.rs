@@ -51,8 +51,8 @@ fn play((desk, player): &mut (Desk, Player), transcript: &Transcript) {
     loop {
         match script.next(desk, Some(player)) {
             Next::Input(input) => desk.input(input),
-            Next::Answer { id, value } => _ = player.answer(&id, &value, desk),
-            Next::Event => _ = script::step(desk),
+            Next::Answer { id, value } => player.answer(&id, &value, desk),
+            Next::Event => script::step(desk),
             Next::Done => {
                 let until = *until.get_or_insert(Timestamp(desk.now().0 + 1_000_000));
                 if player.current() != before || desk.now() >= until {

@@ -55,7 +55,6 @@ const SOFTWARE: &[Software] = &[
         renamed: &[("valkey-server", "redis-server"), ("valkey-cli", "redis-cli")],
         entry: Some("redis-entry"),
         directories: &["/data"],
-        ..PLAIN
     },
     Software { names: &["redis-cli"], version: "7.0.15", programs: &["redis-cli"], ..PLAIN },
     Software {

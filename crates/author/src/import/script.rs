@@ -189,7 +189,7 @@ impl Reader {
 pub(super) fn edited(command: &str) -> Option<&str> {
     let words = split(command.trim_start_matches("sudo "));
     let [editor, .., path] = words.as_slice() else { return None };
-    ["vi", "vim", "nano", "code", "gedit", "emacs"].contains(&editor).then_some(*path)
+    ["vi", "vim", "nano", "code", "gedit", "emacs"].contains(editor).then_some(*path)
 }
 
 /// Whether a word is the name of a file that a page may show.

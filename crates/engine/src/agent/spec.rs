@@ -125,7 +125,7 @@ pub(super) fn container_config(
         entrypoint: (!command.is_empty()).then(|| command.clone()),
         env: env.iter().filter_map(variable).chain(resources(task)).collect(),
         labels,
-        hostname: expand(&hostname),
+        hostname: expand(hostname),
         working_dir: dir.clone(),
         user: user.clone(),
         tty: *tty,
