@@ -315,9 +315,10 @@ impl Keeping {
         named || matches!(self, Self::Model(_) | Self::FreeLab | Self::Restart)
     }
 
-    /// Whether the order opens the lab in this slot.
-    pub(crate) fn opens(&self, slot: &str) -> bool {
-        matches!(self, Self::OpenLesson(name) | Self::ReadLesson { name, .. } if name == slot)
+    /// The slot of the lab that the order opens, if it names one.
+    pub(crate) fn slot(&self) -> Option<&str> {
+        let (Self::OpenLesson(name) | Self::ReadLesson { name, .. }) = self else { return None };
+        Some(name)
     }
 }
 
@@ -484,6 +485,9 @@ fn break_off(state: &mut State) -> Vec<Effect> {
     let terminal = state.terminal.clone();
     let effects = another_lab(state, Keeping::BreakOff);
     state.terminal = terminal;
+    // A count or a proof that was under way ends with the worker.
+    state.counted = Counted::Nothing;
+    state.draft.iter_mut().for_each(|draft| draft.proof = draft::Proof::None);
     and(effects, Effect::Focus)
 }
 

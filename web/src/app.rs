@@ -40,7 +40,9 @@ pub(crate) struct App {
     /// The cursor goes to the prompt when the page is drawn: before that, the prompt may be
     /// another one, or hidden.
     aim: bool,
-    /// The parts of the lesson to bring into view when the page is drawn.
+    /// It goes there once more when the simulator has answered, unless something has it by then.
+    aim_again: bool,
+    /// The parts of the lesson to bring into view when the simulator's answer is drawn.
     reveal: Vec<Part>,
     _drops: drop::Drops,
 }
@@ -76,6 +78,7 @@ impl Component for App {
             frame: None,
             last_ms: 0.0,
             aim: true,
+            aim_again: false,
             reveal: Vec::new(),
             _drops: drops,
         };
@@ -97,8 +100,15 @@ impl Component for App {
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if std::mem::take(&mut self.aim) {
             dom::focus_prompt();
+            self.aim_again = true;
         }
-        self.reveal.drain(..).for_each(dom::reveal);
+        if !self.effects.is_answering() {
+            // The answer may have brought the hint, or a prompt that can take the cursor.
+            if std::mem::take(&mut self.aim_again) && !dom::has_focus() {
+                dom::focus_prompt();
+            }
+            self.reveal.drain(..).for_each(dom::reveal);
+        }
         if first {
             self.ask_for_picture(ctx);
         }

@@ -33,6 +33,7 @@ use lesson::Work;
 use link::Link;
 use locale::Tongue;
 use share::Rc;
+use shell::DeskInput;
 use std::collections::VecDeque;
 use yew::Callback;
 
@@ -54,6 +55,10 @@ pub(crate) struct Effects {
     reopen: Reopen,
     /// A work that was read and is not open yet, for its slot.
     brought: Option<(String, Work)>,
+    /// The slot of a lesson that starts anew when its text has come.
+    anew: Option<String>,
+    /// The slot and the inputs that were last noted as not kept yet.
+    unkept: (String, Vec<DeskInput>),
     /// How the work was kept when the page was told last.
     told: Save,
     out: Vec<Action>,
@@ -78,6 +83,8 @@ impl Effects {
             starting: None,
             reopen: Reopen::Whole,
             brought: None,
+            anew: None,
+            unkept: Default::default(),
             told: Save::default(),
             out: notice.map(Action::Notice).into_iter().collect(),
             _around: frame::listen(&dispatch),
@@ -93,6 +100,11 @@ impl Effects {
     /// Whether the simulator has not finished the time of the last picture.
     pub(crate) fn is_behind(&self) -> bool {
         self.link.is_behind()
+    }
+
+    /// Whether the simulator is about to answer something that a person did.
+    pub(crate) fn is_answering(&self) -> bool {
+        self.link.is_answering()
     }
 
     /// The action for a simulator that has begun or ceased to be stuck.
@@ -163,6 +175,7 @@ impl Effects {
         if self.opening.is_none() && !self.link.is_starting() {
             (self.starting, self.reopen) = (None, Reopen::Whole);
         }
+        self.note_unkept();
         let save = self.open_lab().journal.state();
         if std::mem::replace(&mut self.told, save) != save {
             self.out.push(Action::Saved(save));
@@ -208,11 +221,20 @@ impl Effects {
         self.out.push(action);
     }
 
-    fn keep(&mut self, order: Keeping) {
-        if order.opens_another() && self.opening.take().is_some() {
-            // What was typed for the lab that did not open is not meant for this one.
-            self.link.forget_held();
-            self.starting = None;
+    fn keep(&mut self, mut order: Keeping) {
+        if order.opens_another() {
+            self.anew.take_if(
+                |slot| !matches!(&order, Keeping::ReadLesson { name, .. } if name == slot),
+            );
+            if let Some(opening) = self.opening.take() {
+                // What was typed for the lab that did not open is not meant for this one.
+                self.link.forget_held();
+                self.starting = None;
+                if order == Keeping::Restart {
+                    // The lab on the screen has not started yet, and the one before it is not meant.
+                    order = opening;
+                }
+            }
         }
         self.carry_out(order);
     }

@@ -80,9 +80,8 @@ struct Runner {
     pace: pace::Pace,
     /// The command that was just taken back; empty for an answer or a fault.
     undone: Option<String>,
-    /// A lab that is being played again; what is asked for meanwhile waits.
+    /// A lab that is being played again. The page holds back what is meant for it.
     play: Option<Play>,
-    waiting: Vec<Order>,
     /// How far the lab was when the page was told last.
     told: Option<Keep>,
     why_of: Option<Picked>,
@@ -104,15 +103,10 @@ struct Runner {
 
 impl Runner {
     fn run(&mut self, order: Order) -> Vec<News> {
-        if self.play.is_none()
-            || !order.needs_lab()
-            || matches!(order, Order::Start { .. } | Order::StopHere)
-        {
-            self.carry_out(order);
-        } else if order.is_time() {
+        if self.play.is_some() && order.is_time() {
             self.play_on(PLAY_MS);
         } else {
-            self.waiting.push(order);
+            self.carry_out(order);
         }
         let mut news = std::mem::take(&mut self.out);
         news.extend(self.publish());
@@ -187,7 +181,6 @@ impl Runner {
             pace: pace::Pace::default(),
             undone: None,
             play: None,
-            waiting: Vec::new(),
             told: None,
             meant: None,
             why_of: None,

@@ -86,6 +86,19 @@ impl Order {
         !matches!(self, Self::Language(_) | Self::Count { .. })
     }
 
+    /// Whether the simulator takes the order while it plays work again. It gets no other one then.
+    pub(crate) const fn passes_a_replay(&self) -> bool {
+        self.is_time() || !self.needs_lab() || matches!(self, Self::Start { .. } | Self::StopHere)
+    }
+
+    /// The inputs that the order gives to the desk.
+    pub(crate) fn inputs(&self) -> impl Iterator<Item = &DeskInput> {
+        let times = if let Self::Repeat(times, _) = self { *times as usize } else { 1 };
+        let input =
+            if let Self::Input(input) | Self::Repeat(_, input) = self { Some(input) } else { None };
+        input.into_iter().cycle().take(times)
+    }
+
     /// The order as it travels.
     pub(crate) fn to_bytes(&self) -> Vec<u8> {
         ours(postcard::to_allocvec(self))

@@ -14,13 +14,9 @@ pub(super) fn apply(frame: &mut Frame, orders: &[&Order]) {
     for place in 0..frame.terminals.len() {
         let (machine, view) = &frame.terminals[place];
         let mut seat = None;
-        for order in orders {
-            let (Order::Input(input) | Order::Repeat(_, input)) = order else { continue };
-            let times = if let Order::Repeat(times, _) = order { *times } else { 1 };
-            if typed_at(input) == Some(machine) {
-                let seat = seat.get_or_insert_with(|| Seat::of(view));
-                (0..times).for_each(|_| seat.input(input));
-            }
+        let inputs = orders.iter().flat_map(|order| order.inputs());
+        for input in inputs.filter(|input| typed_at(input) == Some(machine)) {
+            seat.get_or_insert_with(|| Seat::of(view)).input(input);
         }
         if let Some(Seat { view, .. }) = seat {
             Rc::make_mut(&mut frame.terminals)[place].1 = Rc::new(view);
@@ -30,7 +26,7 @@ pub(super) fn apply(frame: &mut Frame, orders: &[&Order]) {
 
 /// Whether a person waits for more of an order than [`apply`] shows.
 pub(super) fn asks(order: &Order) -> bool {
-    let (Order::Input(input) | Order::Repeat(_, input)) = order else {
+    let Some(input) = order.inputs().next() else {
         let unasked = matches!(order, Order::Why(_) | Order::TurnPage | Order::Language(_));
         return !(unasked || order.is_time() || matches!(order, Order::Start { .. }));
     };

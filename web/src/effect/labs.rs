@@ -103,6 +103,9 @@ impl Effects {
         let (file, passed) = (lessons::file_of(slot), storage::passed(slot));
         let shown = plan(slot, &mut head).map(|plan| preview::of(file, &plan, Some(passed)));
         self.link.hold(shown.unwrap_or_else(|_| Frame::default()));
+        for input in storage::unkept(slot) {
+            self.link.give(Order::Input(input));
+        }
         if starting::never_ended(slot) {
             self.out.push(Action::Notice(Notice::NeverEnded { slot: slot.to_owned() }));
         } else {
@@ -124,7 +127,7 @@ impl Effects {
 
     /// Takes a lab's acts and opens the lab, unless another one was wanted meanwhile.
     pub(super) fn take_pieces(&mut self, slot: &str, pieces: Pieces) {
-        let Some(order) = self.opening.take_if(|order| order.opens(slot)) else { return };
+        let Some(order) = self.opening.take_if(|order| order.slot() == Some(slot)) else { return };
         self.pieces = Some(pieces);
         self.carry_out(order);
         self.pieces = None;
@@ -176,18 +179,16 @@ impl Effects {
             self.link.give(Order::Import(name.to_owned(), text));
             return;
         }
+        // A lesson of the learner's own starts anew each time it is dropped: it is being written.
+        if self.anew.take().is_some_and(|slot| slot == name) || !lessons::known(name) {
+            return self.start_anew(name.to_owned(), text);
+        }
         let again = Keeping::ReadLesson { name: name.to_owned(), text: text.clone() };
-        if lessons::known(name) && self.waits_for_pieces(name, again, Some(&text)) {
+        if self.waits_for_pieces(name, again, Some(&text)) {
             return;
         }
         let was_former = lessons::former(name, None).is_some();
-        // A lesson of the learner's own starts anew each time it is dropped: it is being written.
-        let begin = if lessons::known(name) {
-            self.find(name)
-        } else {
-            let (slot, journal) = (name.to_owned(), Journal::of(name));
-            Begin { slot, journal, text: None, work: None, foreign: false }
-        };
+        let begin = self.find(name);
         if was_former && lessons::former(name, None).is_none() {
             // The work that wanted a former text was unreadable and is set aside.
             self.open(name);
@@ -243,15 +244,14 @@ impl Effects {
         remember_open(&slot, &lesson.title);
         let kept = (!untouched).then(|| storage::passed(&slot));
         self.link.hold(preview::of(&file, &lesson, kept));
-        self.link.give_first(Order::Start { work: work.clone(), foreign: slot != file });
+        let mut orders = vec![Order::Start { work: work.clone(), foreign: slot != file }];
         // Only the first lesson does that: later ones ask for more than Enter.
         let first = lessons::first_command(&lesson);
         if let Some((machine, text)) = first.filter(|_| untouched && lessons::is_entrance(&file)) {
-            self.link
-                .give_first(Order::Input(DeskInput::Insert { machine: machine.clone(), text }));
+            orders.push(Order::Input(DeskInput::Insert { machine: machine.clone(), text }));
             self.out.push(Action::Terminal(machine));
         }
-        self.link.release();
+        self.link.release(orders);
         let command = journal.about().command;
         // The digest of the terminals is out of date with the next act.
         work.seen = 0;
@@ -288,6 +288,22 @@ impl Effects {
         self.labs[0].describe();
     }
 
+    /// Notes in the storage what a person did and the simulator has not made an act yet. It is
+    /// given again when the lab opens, so a reload loses nothing while the simulator is busy.
+    pub(super) fn note_unkept(&mut self) {
+        let opening = self.opening.as_ref().and_then(Keeping::slot).map(str::to_owned);
+        let open = Some(self.open_lab()).filter(|open| open.exists());
+        let Some(slot) = opening.or(open.map(|open| open.slot.clone())) else { return };
+        let now = (slot, self.link.unkept());
+        if now != self.unkept {
+            let (before, inputs) = std::mem::replace(&mut self.unkept, now);
+            if !inputs.is_empty() && before != self.unkept.0 {
+                storage::set_unkept(&before, &[]);
+            }
+            storage::set_unkept(&self.unkept.0, &self.unkept.1);
+        }
+    }
+
     /// Ends a simulator that is stuck. A new one plays the open lab without its last command.
     pub(super) fn break_off(&mut self) {
         worker::restart();
@@ -304,30 +320,34 @@ impl Effects {
 
     /// The same lab once more, from its start.
     pub(super) fn restart(&mut self) {
+        if !self.open_lab().exists() {
+            return;
+        }
         let Open { slot, work, .. } = self.open_lab();
         let (slot, file, head) = (slot.clone(), work.lesson.clone(), work.head.clone());
         if let (Some((managers, machines)), None) = (head.free, &head.text) {
             return self.free(Model::of(managers, machines));
         }
-        let mut journal = Journal::of(&slot);
-        journal.forget();
         let own = head.text.filter(|_| !lessons::known(&file));
         match own.or_else(|| lessons::embedded(&file).map(str::to_owned)) {
-            Some(text) => {
-                self.start(Begin { slot, journal, text: Some(text), work: None, foreign: false });
-            }
+            Some(text) => self.start_anew(slot, text),
+            // The lab goes on, and is kept, until the text has come.
             None => {
-                // The lab goes on until the text has come, and must keep nothing meanwhile.
-                self.open_lab().journal = Journal::default();
-                self.fetch(&slot);
+                lessons::bring(&slot, false, &self.dispatch);
+                self.anew = Some(slot);
             }
         }
+    }
+
+    fn start_anew(&mut self, slot: String, text: String) {
+        let journal = Journal::of(&slot);
+        self.start(Begin { slot, journal, text: Some(text), work: None, foreign: false });
     }
 
     /// After a lab did not open: the one before it goes on, or else the free lab opens.
     pub(super) fn open_something(&mut self) {
         if self.open_lab().exists() {
-            self.link.release();
+            self.link.release(Vec::new());
         } else {
             self.open(&storage::free_lab());
         }

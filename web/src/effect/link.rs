@@ -1,12 +1,14 @@
 //! The page's end of the way to the simulator: the orders that are not carried out yet, and the
 //! picture that is shown meanwhile.
 //!
-//! **Invariant:** the simulator gets every order but those of time, once and in its order.
+//! **Invariant:** a lab gets what a person does in it once and in its order, and only after the work
+//! that was kept of it has been played.
 
 use super::echo;
 use crate::state::{Frame, Wait};
-use crate::wire::{End, News, Order};
+use crate::wire::{Answer, End, Keep, News, Order};
 use locale::Tongue;
+use shell::DeskInput;
 use std::collections::VecDeque;
 
 /// Real milliseconds without a word after which a simulator that has an order counts as stuck.
@@ -16,17 +18,19 @@ const STUCK_MS: f64 = 2000.0;
 pub(super) struct Link {
     send: fn(Vec<u8>),
     end: End,
-    /// The orders that are not carried out yet. The worker has the first `sent` of them.
-    orders: VecDeque<Order>,
-    sent: usize,
-    /// Whether the worker takes orders now.
-    listens: bool,
+    /// The orders that the worker has and has not carried out, and those that it has not got yet.
+    sent: VecDeque<Order>,
+    unsent: VecDeque<Order>,
     /// While a lab is being opened: the orders that are meant for it.
     held: Option<Vec<Order>>,
+    /// The oldest order that was sent has become an act already.
+    acted: bool,
+    /// Whether the worker takes orders now.
+    listens: bool,
     /// The simulator's last picture.
     real: Frame,
     /// The lab that is being opened or started, as it will begin.
-    preview: Option<Frame>,
+    preview: Frame,
     changed: bool,
     /// A person may have chosen a terminal in the preview, because the simulator was slow to come.
     early: bool,
@@ -39,18 +43,23 @@ const fn is_start(order: &Order) -> bool {
     matches!(order, Order::Start { .. })
 }
 
+const fn is_size(order: &Order) -> bool {
+    matches!(order, Order::Input(DeskInput::Resize { .. }))
+}
+
 impl Link {
     /// A link to a worker that is still to come. No lab is open.
     pub(super) fn new(send: fn(Vec<u8>)) -> Self {
         Self {
             send,
             end: End::default(),
-            orders: VecDeque::from([Order::Language(Tongue::reader())]),
-            sent: 0,
-            listens: false,
+            sent: VecDeque::new(),
+            unsent: VecDeque::from([Order::Language(Tongue::reader())]),
             held: Some(Vec::new()),
+            acted: false,
+            listens: false,
             real: Frame::default(),
-            preview: None,
+            preview: Frame::default(),
             changed: false,
             early: false,
             silent_since: None,
@@ -58,24 +67,55 @@ impl Link {
         }
     }
 
-    /// Whether the simulator still owes the answer to something that a person did.
-    pub(super) fn is_open(&self) -> bool {
-        self.orders.iter().any(|order| !order.is_time())
+    fn orders(&self) -> impl Iterator<Item = &Order> {
+        self.sent.iter().chain(&self.unsent)
     }
 
-    /// Whether one of those is a command, or another thing whose result the person waits for.
+    /// The orders that the lab on the screen has not carried out.
+    fn open(&self) -> Vec<&Order> {
+        if let Some(held) = &self.held {
+            return held.iter().collect();
+        }
+        let mut open: Vec<&Order> = self.orders().collect();
+        open.split_off(open.iter().rposition(|order| is_start(order)).unwrap_or(0))
+    }
+
+    /// What was typed or done in that lab and is no act yet.
+    pub(super) fn unkept(&self) -> Vec<DeskInput> {
+        let kept = self.sent.front().filter(|_| self.acted);
+        let open = self.open().into_iter().filter(|order| !is_size(order));
+        let unkept = open.filter(|order| kept.is_none_or(|kept| !std::ptr::eq(kept, *order)));
+        unkept.flat_map(Order::inputs).cloned().collect()
+    }
+
+    /// Whether the simulator still owes the answer to something that a person did.
+    pub(super) fn is_open(&self) -> bool {
+        self.orders().any(|order| !order.is_time())
+    }
+
+    /// Whether that answer can be expected at once.
+    pub(super) fn is_answering(&self) -> bool {
+        self.listens && !self.stuck && self.sent.iter().any(|order| !order.is_time())
+    }
+
+    /// Whether a command is unanswered, or another thing whose result a person waits for.
     pub(super) fn is_asked(&self) -> bool {
-        self.orders.iter().any(echo::asks)
+        self.orders().any(echo::asks)
     }
 
     /// Whether the simulator has not finished the time of the last picture.
     pub(super) fn is_behind(&self) -> bool {
-        self.orders.iter().any(Order::is_time)
+        self.orders().any(Order::is_time)
     }
 
     /// Whether the simulator has not yet come to the end of the work in the open lab.
     pub(super) fn is_starting(&self) -> bool {
-        self.orders.iter().any(is_start) || self.real.playing.is_some()
+        self.orders().any(is_start) || self.real.playing.is_some()
+    }
+
+    /// Whether what the simulator shows is a lab that the person has left.
+    fn is_previewed(&self) -> bool {
+        self.held.is_some() || self.orders().any(is_start)
     }
 
     /// The worker has begun or ceased to take orders.
@@ -86,26 +126,21 @@ impl Link {
 
     /// Passes an order on, now or later. Time stands still until there is a lab to pass in.
     pub(super) fn give(&mut self, order: Order) {
-        if order.is_time() && (!self.listens || self.held.is_some()) {
+        if order.is_time() && (!self.listens || self.is_previewed()) {
             return;
         }
         self.changed |= !order.is_time();
         match &mut self.held {
             Some(held) if order.needs_lab() => held.push(order),
-            Some(_) | None => self.orders.push_back(order),
+            Some(_) | None => self.unsent.push_back(order),
         }
         self.flush();
-    }
-
-    /// Like [`Self::give`], but ahead of the orders that wait for the lab.
-    pub(super) fn give_first(&mut self, order: Order) {
-        self.orders.push_back(order);
     }
 
     /// A lab is being opened. It is shown as `preview`, and orders wait for it.
     pub(super) fn hold(&mut self, preview: Frame) {
         self.held.get_or_insert_default();
-        (self.preview, self.changed) = (Some(preview), true);
+        (self.preview, self.changed) = (preview, true);
     }
 
     /// Drops the orders that wait for a lab.
@@ -113,31 +148,48 @@ impl Link {
         self.held.iter_mut().for_each(Vec::clear);
     }
 
-    /// The orders that waited for a lab go on, to the lab that was started last.
-    pub(super) fn release(&mut self) {
+    /// Passes these orders on, and behind them those that waited for a lab.
+    pub(super) fn release(&mut self, first: Vec<Order>) {
         self.early = !self.listens;
-        self.orders.extend(self.held.take().into_iter().flatten());
+        self.unsent.extend(first.into_iter().chain(self.held.take().into_iter().flatten()));
         self.changed = true;
         self.flush();
     }
 
+    /// Sends what may be sent. What is meant for a lab waits until the work in it has been played.
     fn flush(&mut self) {
-        while let Some(order) = self.orders.get(self.sent).filter(|_| self.listens) {
+        while self.listens && !self.sent.iter().any(is_start) {
+            let mut next = Some(0);
+            if self.real.playing.is_some() {
+                if let Some(start) = self.unsent.iter().position(is_start) {
+                    // The person has left the lab that is being played, with all that waited for it.
+                    let left: Vec<Order> = self.unsent.drain(..start).collect();
+                    let others = left.into_iter().rev().filter(|order| !order.needs_lab());
+                    others.for_each(|order| self.unsent.push_front(order));
+                }
+                next = self.unsent.iter().position(Order::passes_a_replay);
+            }
+            let Some(order) = next.and_then(|next| self.unsent.remove(next)) else { return };
             (self.send)(order.to_bytes());
-            self.sent += 1;
+            self.sent.push_back(order);
         }
     }
 
     /// Takes a message of the simulator, and gives back all its news but the picture.
     pub(super) fn hear(&mut self, bytes: &[u8]) -> Vec<News> {
-        let mut answer = self.end.read(bytes);
+        let Answer { done, mut news } = self.end.read(bytes);
+        let done = if done { self.sent.pop_front() } else { None };
+        let acted = news.iter().any(|news| matches!(news, News::Keep(Keep::Act(_))));
+        self.acted = done.is_none() && (self.acted || acted);
         self.silent_since = None;
-        let done = if answer.done { self.orders.pop_front() } else { None };
-        self.sent -= usize::from(done.is_some());
         self.changed |= done.as_ref().is_some_and(|order| !order.is_time());
-        let chosen = self.early && done.as_ref().is_some_and(is_start);
+        // Work that was played ends in the terminal where it was done, unless the person has begun
+        // to use another one.
+        let started = done.as_ref().is_some_and(is_start);
+        let in_use = self.unsent.iter().any(|order| !is_size(order) && !order.is_time());
+        let chosen = started && self.early || (started || self.real.playing.is_some()) && in_use;
         let left = self.is_previewed();
-        answer.news.retain_mut(|news| {
+        news.retain_mut(|news| {
             if let News::Frame(frame) = news {
                 (self.real, self.changed) = (std::mem::take(&mut **frame), true);
                 return false;
@@ -145,12 +197,8 @@ impl Link {
             let is_terminal = matches!(news, News::Terminal(_));
             !(is_terminal && (chosen || left) || left && matches!(news, News::Replies(_)))
         });
-        answer.news
-    }
-
-    /// Whether what the simulator shows is a lab that the person has left.
-    fn is_previewed(&self) -> bool {
-        self.held.is_some() || self.orders.iter().any(is_start)
+        self.flush();
+        news
     }
 
     /// The picture to draw, if it has changed: the last one, with what was typed since.
@@ -159,15 +207,11 @@ impl Link {
             return None;
         }
         let ended = self.real.ended.take();
-        let mut frame = match &self.preview {
-            Some(preview) if self.is_previewed() => preview.clone(),
-            Some(_) | None => Frame { ended, ..self.real.clone() },
+        let mut frame = match self.is_previewed() {
+            true => self.preview.clone(),
+            false => Frame { ended, ..self.real.clone() },
         };
-        let begin = self.orders.iter().rposition(is_start).unwrap_or(0);
-        let open: Vec<&Order> = match &self.held {
-            Some(held) => held.iter().collect(),
-            None => self.orders.range(begin..).collect(),
-        };
+        let open = self.open();
         echo::apply(&mut frame, &open);
         if !self.listens && open.into_iter().any(echo::asks) {
             frame.wait = frame.wait.max(Wait::Asked);
@@ -177,7 +221,7 @@ impl Link {
 
     /// Looks at the clock. Says whether the simulator is stuck, when that has changed.
     pub(super) fn watch(&mut self, now_ms: f64) -> Option<bool> {
-        let silent = self.listens && self.sent > 0;
+        let silent = self.listens && !self.sent.is_empty();
         self.silent_since = silent.then(|| self.silent_since.unwrap_or(now_ms));
         let stuck = self.silent_since.is_some_and(|since| now_ms - since > STUCK_MS);
         (std::mem::replace(&mut self.stuck, stuck) != stuck).then_some(stuck)
@@ -187,10 +231,10 @@ impl Link {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::wire::Answer;
     use lesson::Work;
+    use lesson::work::{Act, Deed};
     use share::Rc;
-    use shell::{DeskInput, TerminalView};
+    use shell::TerminalView;
     use std::cell::RefCell;
 
     thread_local! {
@@ -215,8 +259,7 @@ mod tests {
         let mut link =
             Link::new(|bytes| SENT.with_borrow_mut(|s| s.push(Order::from_bytes(&bytes))));
         link.hold(lab("node1"));
-        link.give_first(start());
-        link.release();
+        link.release(vec![start()]);
         link
     }
 
@@ -235,7 +278,31 @@ mod tests {
         assert_eq!((frame.terminals[0].1.line.as_str(), frame.wait), ("ls", Wait::Asked));
         assert!(SENT.take().is_empty());
         link.listens(true);
+        let mut simulator = End::default();
+        (0..2).for_each(|_| drop(answer(&mut link, &mut simulator, Vec::new())));
         assert_eq!(SENT.take()[1..], [start(), typed("ls"), Order::Hint]);
+    }
+
+    #[test]
+    fn what_is_typed_waits_for_the_end_of_a_replay_and_is_unkept_until_it_is_an_act() {
+        let (mut link, mut simulator) = (link(), End::default());
+        let played = |playing| vec![News::Frame(Box::new(Frame { playing, ..lab("node1") }))];
+        link.listens(true);
+        link.give(typed("ls"));
+        answer(&mut link, &mut simulator, Vec::new());
+        answer(&mut link, &mut simulator, played(Some(40)));
+        link.give(Order::Auto(16));
+        assert_eq!(SENT.take()[2..], [Order::Auto(16)]);
+        assert_eq!(link.publish().unwrap().terminals[0].1.line, "ls");
+        answer(&mut link, &mut simulator, played(None));
+        assert_eq!(SENT.take(), [typed("ls")]);
+
+        let deed = Deed::Input(link.unkept().remove(0));
+        let act = Act { at: 0, deed, sense: None, continues: false };
+        link.hear(
+            &simulator.write(&Answer { done: false, news: vec![News::Keep(Keep::Act(act))] }),
+        );
+        assert_eq!(link.unkept(), []);
     }
 
     #[test]
@@ -248,10 +315,9 @@ mod tests {
         let late = vec![News::Frame(Box::new(lab("node1"))), News::Terminal("node1".into())];
         assert!(answer(&mut link, &mut simulator, late).is_empty());
         assert_eq!(link.publish().unwrap().terminals[0].0, "node2");
-        link.give_first(start());
-        link.release();
-        assert_eq!(SENT.take()[2..], [start(), typed("for the second lab")]);
+        link.release(vec![start()]);
         answer(&mut link, &mut simulator, vec![News::Frame(Box::new(lab("real")))]);
+        assert_eq!(SENT.take()[2..], [start(), typed("for the second lab")]);
         assert_eq!(link.publish().unwrap().terminals[0].0, "real");
     }
 

@@ -2,7 +2,7 @@
 //! a file again: what it holds is kept beside what is here, and replaces nothing.
 
 use super::{Effects, download};
-use crate::action::Action;
+use crate::action::{Action, Keeping};
 use crate::lessons;
 use crate::platform::storage::{self, Journal, Kept, Unread};
 use crate::state::{Notice, Save};
@@ -56,7 +56,7 @@ impl Effects {
     /// The browser does not give out what is kept of a lab that shall be opened. It often does a
     /// moment later; until then nothing of it is touched.
     pub(super) fn ask_again(&mut self, slot: String) {
-        if !self.opening.as_ref().is_some_and(|order| order.opens(&slot)) {
+        if self.opening.as_ref().and_then(Keeping::slot) != Some(&slot) {
             return;
         }
         self.out.push(Action::Notice(Notice::Unread { slot: slot.clone() }));

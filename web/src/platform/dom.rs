@@ -104,6 +104,11 @@ pub(crate) fn focus_prompt() {
     focus(gloo::utils::document().get_element_by_id("prompt"));
 }
 
+/// Whether a field or a button has the focus.
+pub(crate) fn has_focus() -> bool {
+    matches!(gloo::utils::document().query_selector(":focus"), Ok(Some(_)))
+}
+
 /// Brings the tab of the open terminal into view, where the tabs have no room.
 pub(crate) fn reveal_tab() {
     let tab = gloo::utils::document().query_selector(".term [aria-selected=true]").ok().flatten();

@@ -11,6 +11,7 @@ use super::shelf::{self, Pieces};
 use crate::state::Save;
 use lesson::work::{Act, Head};
 use serde::{Deserialize, Serialize};
+use shell::DeskInput;
 use web_sys::Storage;
 
 /// Acts in one chunk.
@@ -132,6 +133,23 @@ pub(crate) async fn peek(slot: &str) -> Result<Kept, Unread> {
     match journal.parse(&head, &chunks) {
         Ok(kept) if whole => Ok(kept),
         Ok(_) | Err(_) => Err(Unread::Damaged(all_text(head, pieces))),
+    }
+}
+
+/// The inputs of a lab that had not become acts when it was last open.
+pub(crate) fn unkept(slot: &str) -> Vec<DeskInput> {
+    let text = Journal::of(slot).get("unkept");
+    text.and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
+}
+
+/// Notes those inputs, if there is room.
+pub(crate) fn set_unkept(slot: &str, inputs: &[DeskInput]) {
+    let Some(storage) = storage() else { return };
+    let key = key(slot, "unkept");
+    let text = serde_json::to_string(inputs).ok().filter(|_| !inputs.is_empty());
+    if text.is_none_or(|text| storage.set_item(&key, &text).is_err()) {
+        // An older note would have its inputs done twice. Removing needs no room.
+        let _ = storage.remove_item(&key);
     }
 }
 

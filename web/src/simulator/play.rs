@@ -3,7 +3,7 @@
 
 use super::{Runner, host};
 use crate::state::Notice;
-use crate::wire::{Keep, News, Order};
+use crate::wire::{Keep, News};
 use api::Timestamp;
 use lesson::work::{self, Act, Again, Deed, Turn};
 use lesson::{Lesson, Player, Work};
@@ -119,19 +119,11 @@ impl Runner {
         if seen != 0 && seen != work::seen(&self.desk) {
             self.out.push(News::Notice(Notice::OtherEnd));
         }
-        let waiting: Vec<Order> = std::mem::take(&mut self.waiting);
-        let size = |order: &Order| matches!(order, Order::Input(DeskInput::Resize { .. }));
         // Where the learner was in this step, or where it begins.
         let begun = self.passed_at.last().map_or(0, |at| at.0);
         let here = self.acts.iter().rev().take_while(|act| act.at >= begun).find_map(typed_at);
         let machine = here.map(str::to_owned).or_else(|| self.lesson()?.machine.clone());
-        if let Some(machine) = machine
-            && waiting.iter().all(size)
-        {
-            self.out.push(News::Terminal(machine));
-        }
-        self.replaying = false;
-        waiting.into_iter().for_each(|order| self.carry_out(order));
+        self.out.extend(machine.map(News::Terminal));
     }
 
     /// The lab goes on from here. All of the work is kept beside it.
@@ -141,7 +133,5 @@ impl Runner {
         }
         host::tell(News::Keep(Keep::Beside));
         self.rewritten();
-        let waiting: Vec<Order> = std::mem::take(&mut self.waiting);
-        waiting.into_iter().for_each(|order| self.carry_out(order));
     }
 }

@@ -159,8 +159,14 @@ fn before_the_simulator_has_come_one_can_type_and_nothing_is_lost() -> Result<()
     ensure!(!journey.has("[data-step-state=current]")?, "a step is shown that may be another");
     ensure!(!journey.has(".block")?, "the terminal shows what may be otherwise");
     journey.type_into(FIELD, &format!("echo segunda{ENTER}"))?;
+    // A line that was never answered outlives a reload, and runs once.
+    open_node1(&journey)?;
+    journey.wait_for_text("[role=log] .k", "echo segunda")?;
     journey.block(&[]);
     journey.wait_for_text(ROWS, "segunda")?;
+    open_node1(&journey)?;
+    journey.wait_for_text(ROWS, "segunda")?;
+    ensure!(journey.text("[role=log]")?.matches("echo segunda").count() == 1);
     journey.wait_for_text(ROWS, "um dois")?;
     ensure!(journey.has("[data-step-state=current]")?);
     Ok(())
