@@ -231,7 +231,8 @@ impl Effects {
                 self.link.forget_held();
                 self.starting = None;
                 if order == Keeping::Restart {
-                    // The lab on the screen has not started yet, and the one before it is not meant.
+                    // The lab on the screen has not started yet, and the one before it is not
+                    // meant.
                     order = opening;
                 }
             }

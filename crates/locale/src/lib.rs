@@ -23,7 +23,8 @@ macro_rules! say {
         $crate::say!($crate::Tongue::reader() => $key $($values)*)
     };
     ($tongue:expr => $key:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {
-        $crate::Text($key).fill($tongue, &[$((stringify!($name), &$crate::say!(@ $name $($value)?))),*])
+        $crate::Text($key)
+            .fill($tongue, &[$((stringify!($name), &$crate::say!(@ $name $($value)?))),*])
     };
     (@ $name:ident) => { $name };
     (@ $name:ident $value:expr) => { $value };

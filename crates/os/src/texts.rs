@@ -15,8 +15,8 @@
 //! - `{0}` to `{9}` are the values that the code gives. `{word}` and `{%F}` are filled in by the
 //!   program, which mostly takes a word as the key of another text. Other braces are plain text.
 //!
-//! Code names a text through [`printed!`](crate::printed), always by a literal. So a test can hold the
-//! code against the files with [`faults`], which finds a key that no file has, a value that the
+//! Code names a text through [`printed!`](crate::printed), always by a literal. So a test can hold
+//! the code against the files with [`faults`], which finds a key that no file has, a value that the
 //! code does not give, and a text that nothing names.
 
 mod check;
@@ -31,7 +31,8 @@ macro_rules! printed {
     };
 }
 
-/// The key of a text with the values for its placeholders. Make one with [`printed!`](crate::printed).
+/// The key of a text with the values for its placeholders. Make one with
+/// [`printed!`](crate::printed).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Text {
     /// The key, without a variant.

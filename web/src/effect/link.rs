@@ -1,8 +1,8 @@
 //! The page's end of the way to the simulator: the orders that are not carried out yet, and the
 //! picture that is shown meanwhile.
 //!
-//! **Invariant:** a lab gets what a person does in it once and in its order, and only after the work
-//! that was kept of it has been played.
+//! **Invariant:** a lab gets what a person does in it once and in its order, and only after the
+//! work that was kept of it has been played.
 
 use super::echo;
 use crate::state::{Frame, Wait};
@@ -162,7 +162,8 @@ impl Link {
             let mut next = Some(0);
             if self.real.playing.is_some() {
                 if let Some(start) = self.unsent.iter().position(is_start) {
-                    // The person has left the lab that is being played, with all that waited for it.
+                    // The person has left the lab that is being played, with all that waited for
+                    // it.
                     let left: Vec<Order> = self.unsent.drain(..start).collect();
                     let others = left.into_iter().rev().filter(|order| !order.needs_lab());
                     others.for_each(|order| self.unsent.push_front(order));

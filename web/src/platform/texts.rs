@@ -1,4 +1,5 @@
-//! The catalogues of texts, which `web/boot.js` fetches: the reader's one before this program starts.
+//! The catalogues of texts, which `web/boot.js` fetches: the reader's one before this program
+//! starts.
 
 use crate::action::Action;
 use crate::state::Notice;

@@ -1,4 +1,5 @@
-//! All that the simulator has of the world: a way to the page, a clock and the files beside the page.
+//! All that the simulator has of the world: a way to the page, a clock and the files beside the
+//! page.
 //! `web/worker.js` gives them.
 
 use crate::wire::{Answer, End, News};

@@ -33,7 +33,8 @@ impl Place {
 /// The code of a kind of finding.
 pub type Code = &'static str;
 
-/// Reads a code, for the page that hears of findings from its worker. The four bytes are never freed.
+/// Reads a code, for the page that hears of findings from its worker. The four bytes are never
+/// freed.
 fn code<'de, D: serde::Deserializer<'de>>(from: D) -> Result<Code, D::Error> {
     Ok(String::deserialize(from)?.leak())
 }

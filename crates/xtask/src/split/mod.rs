@@ -10,7 +10,8 @@
 //! ([`LINKER_FLAGS`]). Functions are found there by name, so nothing after the linker may put one
 //! function into another, nor join or cut data.
 //!
-//! **Left out:** WebAssembly that neither the compiler nor wasm-bindgen writes (an error says what).
+//! **Left out:** WebAssembly that neither the compiler nor wasm-bindgen writes (an error says
+//! what).
 
 #![expect(
     clippy::wildcard_enum_match_arm,

@@ -85,7 +85,8 @@ fn has(directive: &Directive, word: &str) -> bool {
 
 fn server<'a>(http: &'a Directive, port: u16, host: &str) -> Option<&'a Directive> {
     let listening = || http.all("server").filter(|it| ports(it).contains(&port));
-    // An exact name wins, then the longest that begins with `*`, then the longest that ends with it.
+    // An exact name wins, then the longest that begins with `*`, then the longest that ends with
+    // it.
     let rank = |server: &Directive| {
         let names = server.all("server_name").flat_map(|it| &it.args);
         let fitting = names.filter(|name| os::files::matches(name, host));
