@@ -78,7 +78,8 @@ fn postgres_results_and_errors() {
             ),
             (
                 "insert into t values (9, 'x', 1), (1, 'y', 1)",
-                "ERROR:  duplicate key value violates unique constraint \"t_pkey\"\nDETAIL:  Key (id)=(1) already exists.",
+                "ERROR:  duplicate key value violates unique constraint \"t_pkey\"\n\
+                 DETAIL:  Key (id)=(1) already exists.",
             ),
             ("update t set n = n + 1", "UPDATE 3"),
             ("delete from t where n = 4", "DELETE 1"),
@@ -158,6 +159,9 @@ fn a_user_of_mysql_reaches_the_granted_database_only() {
         ("-uana shop", "3"),
         ("-uana mysql", "ERROR 1044 (42000): Access denied for user 'ana'@'%' to database 'mysql'"),
         ("-uana", "ERROR 1046 (3D000) at line 1: No database selected"),
-        ("-uroot", "ERROR 1045 (28000): Access denied for user 'root'@'localhost' (using password: YES)"),
+        (
+            "-uroot",
+            "ERROR 1045 (28000): Access denied for user 'root'@'localhost' (using password: YES)",
+        ),
     ]);
 }
