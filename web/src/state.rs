@@ -227,7 +227,7 @@ pub(crate) enum Mode {
 /// How fast simulated time runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Speed {
-    /// As quick as the lab allows without hiding anything (`effect/pace.rs`).
+    /// As quick as the lab allows without hiding anything (`simulator/pace.rs`).
     #[default]
     Auto,
     /// Chosen, and it stays.
