@@ -225,7 +225,15 @@ fn container(service: &Dict, stack: &str) -> ContainerSpec {
         capability_add,
         capability_drop,
         ulimits,
-        ..ContainerSpec::default()
+        // The caller fills these in, or a stack file has no key for them. They are all listed, so
+        // that the compiler names this place when the spec gets a field.
+        mounts: Vec::new(),
+        secrets: Vec::new(),
+        configs: Vec::new(),
+        healthcheck: None,
+        registry_auth: String::new(),
+        groups: Vec::new(),
+        pids_limit: 0,
     }
 }
 

@@ -13,6 +13,8 @@ pub(super) fn reason(line: &Line, mesh: &[String], options: &Options) -> Option<
     if options.skip.contains(&line.place.line) {
         return Some("--skip");
     }
+    // Real machines can show every subject below. One that only a desk can show must be skipped
+    // here with a reason of its own, or its line is reported as false.
     let needs = |claim: &Claim| match claim.subject() {
         Subject::Request(port) => mesh.contains(&port.to_string()),
         Subject::Command(_) => pattern(claim).is_some_and(|glob| asks_ingress(glob, mesh)),

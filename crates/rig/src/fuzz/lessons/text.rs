@@ -1,6 +1,7 @@
 //! The lessons themselves: one that holds everything, damaged in one to a dozen places.
 
 use super::super::Draws;
+use lesson::format::grammar::{FOLLOWERS, OPENERS};
 use serde_json::Value;
 use std::sync::LazyLock;
 
@@ -21,10 +22,13 @@ static HOSTILE: LazyLock<Vec<String>> = LazyLock::new(|| {
 });
 const MOST_HOSTILE: usize = 20_000;
 
-/// Words of the format, and what is no word of it.
+/// A word of the format, or something that is none.
+fn any_word(draws: &mut Draws) -> &'static str {
+    pick(draws, &[&OPENERS, FOLLOWERS.as_slice(), WORDS].concat())
+}
+
+/// Words of the format that neither begin nor follow a claim, and what is no word of it.
 const WORDS: &[&str] = &[
-    "step",
-    "let",
     "svc",
     "=",
     "==",
@@ -34,31 +38,14 @@ const WORDS: &[&str] = &[
     "~",
     "exists",
     "count",
-    "every",
-    "keep",
-    "never",
-    "within",
-    "stable",
-    "then",
-    "or",
-    "and",
-    "as",
     "\"x\"",
     "->",
-    "ran",
     "\"docker *\"",
-    "output",
-    "http",
     "GET",
     "every:8080",
     "node1:80",
     "refused",
-    "answer",
     "p0",
-    "commands",
-    "on",
-    "failing",
-    "at",
     "start",
     "any",
     "leader",
@@ -95,13 +82,8 @@ const WORDS: &[&str] = &[
     "running",
     "quorum",
     "ok",
-    "lost",
-    "asked",
-    "error",
-    "after",
     "attempts",
     "when",
-    "done",
     "20s",
     "0s",
     "24h",
@@ -223,7 +205,7 @@ fn damage(draws: &mut Draws, lines: &mut Vec<String>) {
         }
         4 => lines.insert(at, pick(draws, LINES).to_owned()),
         5 => {
-            let words: Vec<&str> = (0..=draws.below(9)).map(|_| pick(draws, WORDS)).collect();
+            let words: Vec<&str> = (0..=draws.below(9)).map(|_| any_word(draws)).collect();
             lines.insert(at, words.join(" "));
         }
         6 => {
@@ -238,7 +220,7 @@ fn damage(draws: &mut Draws, lines: &mut Vec<String>) {
             let mut words: Vec<&str> = line.split(' ').collect();
             let word = index(draws, words.len());
             if let Some(old) = words.get_mut(word) {
-                *old = pick(draws, WORDS);
+                *old = any_word(draws);
             }
             *line = words.join(" ");
         }
