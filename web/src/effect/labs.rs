@@ -141,11 +141,8 @@ impl Effects {
             self.fetch(slot);
             return;
         }
-        if self.waits_for_pieces(
-            slot,
-            Keeping::OpenLesson(slot.to_owned()),
-            lessons::embedded(file),
-        ) {
+        let again = Keeping::OpenLesson(slot.to_owned());
+        if self.waits_for_pieces(slot, again, lessons::embedded(file)) {
             return;
         }
         let mut begin = self.find(slot);
@@ -233,11 +230,13 @@ impl Effects {
         if fresh || foreign {
             journal.begin(&work.head);
             journal.rewrite(&work.acts);
+            journal.clock(work.now, work.passed.unwrap_or(0));
         } else if untold {
             journal.keep_head(&work.head);
         }
         let untouched = work.acts.is_empty();
         if foreign && !untouched {
+            // The former mark goes first: it may be the same one.
             self.starting = None;
             self.starting = Some(Starting::of(&slot));
         }
