@@ -116,6 +116,8 @@ pub(crate) struct Frame {
     pub(crate) view: Rc<View>,
     /// In the lab's order.
     pub(crate) terminals: Rc<Vec<(String, Rc<TerminalView>)>>,
+    /// The machines whose terminals are reading a password.
+    pub(crate) hiding: Vec<String>,
     /// Why a command hangs, where no step of a lesson tells it.
     pub(crate) hang: Option<String>,
     /// The command that was just taken back; empty for an answer or a fault.

@@ -58,8 +58,8 @@ pub struct TerminalView {
     pub blocks: Vec<Rc<Block>>,
     /// Blocks dropped at the front.
     pub dropped: u64,
-    /// The prompt now: the last line stands before the input, the others above it. While a
-    /// command runs: empty, or what it asks (`Password: `).
+    /// The prompt now: the last line stands before the input, the others above it. It is empty
+    /// while a command runs.
     pub prompt: Vec<String>,
     /// The input line, or type-ahead while a command runs. Hidden input is empty here.
     pub line: String,

@@ -280,6 +280,13 @@ impl Desk {
         terminal.top().map(|(_, session)| session.more.as_str()).filter(|more| !more.is_empty())
     }
 
+    /// Whether a machine's terminal reads a line that must not be shown, such as a password.
+    #[must_use]
+    pub fn hides_input(&self, machine: &str) -> bool {
+        let terminal = self.seat(machine).and_then(|m| self.terminals.get(&m));
+        terminal.and_then(|terminal| terminal.reading).is_some_and(|reading| !reading.echo)
+    }
+
     /// The working directory of a machine's terminal. Behind `ssh` it is the one that was left.
     #[must_use]
     pub fn directory(&self, machine: &str) -> Option<&str> {

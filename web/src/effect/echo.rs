@@ -13,6 +13,10 @@ use shell::{Block, DeskInput, Key, TerminalView};
 pub(super) fn apply(frame: &mut Frame, orders: &[&Order]) {
     for place in 0..frame.terminals.len() {
         let (machine, view) = &frame.terminals[place];
+        if view.raw || view.off || view.searches() || frame.hiding.contains(machine) {
+            // What a key does there is for a program to say, or must not be seen.
+            continue;
+        }
         let mut seat = None;
         let inputs = orders.iter().flat_map(|order| order.inputs());
         for input in inputs.filter(|input| typed_at(input) == Some(machine)) {
@@ -67,11 +71,6 @@ impl Seat {
     }
 
     fn input(&mut self, input: &DeskInput) {
-        // A program that takes keys or asks a question may be reading a password.
-        let view = &self.view;
-        if view.raw || view.off || view.searches() || view.busy && !view.prompt.is_empty() {
-            return;
-        }
         if let DeskInput::Key { key, .. } = input {
             self.key(*key);
         } else if let DeskInput::Text { text, .. } = input {
@@ -148,8 +147,9 @@ mod tests {
 
     fn echoed(desk: &Desk, inputs: &[DeskInput]) -> Rc<TerminalView> {
         let view = Rc::new(desk.terminal("node1").unwrap().clone());
-        let mut frame =
-            Frame { terminals: Rc::new(vec![("node1".into(), view)]), ..Frame::default() };
+        let terminals = Rc::new(vec![("node1".into(), view)]);
+        let hiding = desk.hides_input("node1").then(|| "node1".into()).into_iter().collect();
+        let mut frame = Frame { terminals, hiding, ..Frame::default() };
         let orders: Vec<Order> = inputs.iter().cloned().map(Order::Input).collect();
         apply(&mut frame, &orders.iter().collect::<Vec<_>>());
         frame.terminals[0].1.clone()
@@ -194,7 +194,7 @@ mod tests {
         let mut desk = desk();
         desk.input(text("docker login -u ana\n"));
         desk.advance(2_000_000);
-        assert_eq!(desk.terminal("node1").unwrap().prompt, ["Password: "]);
+        assert!(desk.screen("node1").contains("Password:"));
         assert_eq!(echoed(&desk, &[text("segredo")]).line, "");
     }
 

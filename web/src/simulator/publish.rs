@@ -37,9 +37,11 @@ impl Runner {
         let present = self.past.present.as_ref();
         let marks = present.map_or(&self.marks, |way| &way.marks);
         let others = &self.past.others;
+        let names = view.machines.iter().map(|machine| &machine.name);
         let frame = Frame {
             now: self.desk.now(),
             terminals: self.terminals(),
+            hiding: names.filter(|name| self.desk.hides_input(name)).cloned().collect(),
             hang: self.hang(),
             undone: self.undone.clone(),
             lesson: if self.lesson_changed { self.lesson() } else { old.lesson.clone() },
@@ -68,6 +70,7 @@ impl Runner {
             && Rc::ptr_eq(&frame.terminals, &old.terminals)
             && Rc::ptr_eq(&frame.marks, &old.marks)
             && Rc::ptr_eq(&frame.meanings, &old.meanings)
+            && frame.hiding == old.hiding
             && frame.why == old.why
             && frame.ended.is_none()
             && frame.lesson == old.lesson
