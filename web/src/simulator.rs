@@ -23,7 +23,7 @@ use lesson::work::{Act, Deed, Head};
 use lesson::{Forecast, Player};
 use past::Past;
 use play::Play;
-pub use rehearsal::rehearse;
+pub use rehearsal::{Opening, rehearse};
 use share::Rc;
 use shell::{Desk, DeskEvent, DeskInput};
 use std::cell::{Cell, RefCell};
@@ -39,6 +39,10 @@ const FLIGHT_MS: u64 = 1200;
 /// The next event is looked for among so many.
 const LOOK_AHEAD: u32 = 5000;
 
+thread_local! {
+    static RUNNER: RefCell<Runner> = RefCell::new(Runner::new());
+}
+
 /// Prepares the program for its first order.
 pub fn begin() {
     std::panic::set_hook(Box::new(|info| host::failed(&info.to_string())));
@@ -47,9 +51,6 @@ pub fn begin() {
 
 /// Carries out an order of the page, and answers it.
 pub fn hear(order: &[u8]) {
-    thread_local! {
-        static RUNNER: RefCell<Runner> = RefCell::new(Runner::new());
-    }
     let news = RUNNER.with_borrow_mut(|runner| runner.run(Order::from_bytes(order)));
     host::send(&Answer { done: true, news });
 }

@@ -81,7 +81,8 @@ impl Tongue {
         self.tag().split('-').next().unwrap_or_default()
     }
 
-    /// The language that was chosen in the page; `enxame` chooses none. The coach speaks the lesson's language instead.
+    /// The language that was chosen in the page; `enxame` chooses none. The coach speaks the
+    /// lesson's language instead.
     #[must_use]
     pub fn reader() -> Self {
         Self::ALL.get(READER.load(Ordering::Relaxed)).copied().unwrap_or_default()

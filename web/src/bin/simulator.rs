@@ -8,10 +8,11 @@ pub fn hear(order: &[u8]) {
     web::simulator::hear(order);
 }
 
-/// Plays one of the course's openings for `cargo xtask dist`. Whether there is one of this number.
+/// Plays one of the course's openings for `cargo xtask dist`, if there is one of this number. Says
+/// whether what it runs is needed only later.
 #[wasm_bindgen]
-pub fn rehearse(number: usize) -> bool {
-    web::simulator::rehearse(number)
+pub fn rehearse(number: usize) -> Option<bool> {
+    web::simulator::rehearse(number).map(|opening| opening == web::simulator::Opening::Later)
 }
 
 fn main() {

@@ -48,7 +48,11 @@ pub(crate) const LINKER_FLAGS: [&str; 2] =
 ///
 /// # Errors
 /// A module has something that cannot be split, or the data are not the ones that were linked.
-pub(crate) fn split(linked: &[u8], wasm: &[u8], openings: &[profile::Ran]) -> Result<Vec<Vec<u8>>> {
+pub(crate) fn split(
+    linked: &[u8],
+    wasm: &[u8],
+    openings: &[profile::Opening],
+) -> Result<Vec<Vec<u8>>> {
     let module = Module::read(wasm)?;
     let sizes: Vec<usize> = module.bodies.iter().map(|body| body.range().len()).collect();
     // The functions of one module stand together, so a rare command needs few parts.

@@ -1,5 +1,5 @@
 // Plays the course's openings in a simulator that notes each function as it runs, and prints the
-// numbers of those functions, a list for each opening. `node rehearse.cjs PAGE FUNCTIONS`
+// numbers of those functions for each opening. `node rehearse.cjs PAGE FUNCTIONS`
 const { readFileSync } = require("node:fs");
 const { join } = require("node:path");
 
@@ -23,8 +23,9 @@ for (;;) {
   // Each opening gets a program of its own: what is done once only must be noted for each.
   const simulator = new Function(bindings + "\nreturn wasm_bindgen;")();
   const { memory } = simulator.initSync({ module: program });
-  if (!simulator.rehearse(openings.length)) break;
+  const later = simulator.rehearse(openings.length);
+  if (later === undefined) break;
   const notes = new Uint8Array(memory.buffer, 0, Number(functions));
-  openings.push([...notes.keys()].filter((number) => notes[number]));
+  openings.push([later, [...notes.keys()].filter((number) => notes[number])]);
 }
 console.log(JSON.stringify(openings));

@@ -74,8 +74,9 @@ fn each_lesson_opens_by_its_link_before_the_simulator_has_come() -> Result<()> {
 fn first_commands_need_only_the_first_part_and_a_rare_one_waits_for_its_own() -> Result<()> {
     let journey = Journey::start()?;
     journey.block(&[SECOND]);
-    open(&journey, "?cluster=1 manager, 2 workers")?;
+    open(&journey, "")?;
     run(&journey, "docker node ls", "MANAGER STATUS")?;
+    run(&journey, "docker service inspect --pretty site", "Service Mode:")?;
     journey.type_into(FIELD, &format!("{RARE}{ENTER}"))?;
     journey.wait_for_text("[data-simulator-failed]", "O simulador não carregou")?;
     still_answers(&journey)?;
