@@ -9,8 +9,10 @@ use lesson::work::Head;
 use locale::Tongue;
 use shell::{DeskInput, Key};
 
-/// How people look around in any lab. The last two lines are mistakes.
-const LOOKS: [&str; 7] = [
+/// How people look around in any lab. `sleep` stands for a command that is still running when the
+/// next picture is due, as any command may be, and the last two lines are mistakes.
+const LOOKS: [&str; 8] = [
+    "sleep 1",
     "docker node ls",
     "docker service ls",
     "docker ps",
