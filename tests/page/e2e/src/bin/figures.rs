@@ -22,7 +22,7 @@ const ANSWERED: &str = "(async (line) => { \
     const press = (key, ctrlKey) => field().dispatchEvent( \
         new KeyboardEvent('keydown', { key, ctrlKey, bubbles: true, cancelable: true })); \
     while (!field()) await next(); \
-    field().focus(); press('u', true); await next(); \
+    field().focus(); press('u', true); await new Promise((done) => setTimeout(done, 300)); \
     field().value = line; field().dispatchEvent(new InputEvent('input', { bubbles: true })); \
     press('Enter'); \
     while (!document.querySelector('[data-exit]')) await next(); \
