@@ -18,7 +18,7 @@ use crate::{page, setup};
 /// this budget is what notices when it begins to call the simulator's code.
 const BUDGET: usize = 600_000;
 
-/// The first load and the simulator's first part: 7 s at 1.6 Mbit/s.
+/// The first load and the simulator's first part: they take 7 s at 1.6 Mbit/s.
 const ANSWER: usize = 1_400_000;
 
 /// The beginnings of the names of what the worker needs to begin.
