@@ -240,7 +240,7 @@ pub(crate) enum Effect {
     Listens(bool),
     /// A message of the simulator is to be read.
     Hear(Vec<u8>),
-    /// The page comes anew from its host.
+    /// The browser reloads the page.
     Reload,
     /// The cursor goes to the open prompt, when the page shows it.
     Focus,
