@@ -1,4 +1,4 @@
-//! PLATFORM: what every simulated program builds on, be it a shell, a server or Docker's client.
+//! PLATFORM: the files, archives and options that shells, servers and the client all need.
 //!
 //! | module | what it is |
 //! |---|---|
