@@ -27,12 +27,12 @@ impl fmt::Display for CanonicalLine {
 pub(crate) fn resolve(argv: &[String]) -> Option<(&'static Command, Parsed)> {
     // other programs have words like Docker's: `systemctl stop docker`
     let (_, words) = argv.split_first().filter(|(program, _)| *program == "docker")?;
-    let global = flags::parse(GLOBAL_FLAGS, words, false).ok()?;
+    let global = flags::parse_any(GLOBAL_FLAGS, words, false).ok()?;
     let words: Vec<&str> = global.args.iter().map(String::as_str).collect();
     for length in 1..=words.len().min(3) {
         let Some(found) = words.get(..length).and_then(command::find) else { continue };
         let rest = global.args.get(length..)?;
-        let parsed = flags::parse(found.flags, rest, found.interspersed).ok()?;
+        let parsed = flags::parse_any(found.flags, rest, found.interspersed).ok()?;
         return Some((found, parsed));
     }
     None
@@ -45,7 +45,7 @@ pub(crate) fn of_compose(argv: &[String]) -> Option<(&[String], Program)> {
         return (program == "docker-compose").then_some((words, Program::Standalone));
     }
     let at = words.iter().position(|word| word == "compose")?;
-    let before = flags::parse(GLOBAL_FLAGS, words.get(..at)?, false).ok()?;
+    let before = flags::parse_any(GLOBAL_FLAGS, words.get(..at)?, false).ok()?;
     before.args.is_empty().then_some((words.get(at + 1..)?, Program::Plugin))
 }
 

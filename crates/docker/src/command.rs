@@ -5,6 +5,7 @@
 use crate::flags::{Flag, Kind, Parsed, flag, short};
 use crate::script::{Cx, Flow, exit, fail};
 use crate::{endpoint, flags, help};
+use api::Releases;
 use compose::project::Program;
 
 /// How many arguments a command takes (docker/cli `cli/required.go`).
@@ -45,6 +46,8 @@ pub(crate) struct Command {
     /// Flags end at the first argument.
     pub(crate) interspersed: bool,
     pub(crate) state: State,
+    /// The releases that have it.
+    pub(crate) releases: Releases,
     pub(crate) start: fn(&mut Cx<'_>, &Parsed) -> Flow,
 }
 
@@ -74,6 +77,7 @@ pub(crate) const COMMAND: Command = Command {
     flags: &[],
     interspersed: true,
     state: State::Modelled,
+    releases: Releases::ALL,
     start: |_, _| Ok(()),
 };
 
@@ -136,7 +140,8 @@ pub(crate) fn find_group(words: &[&str]) -> Option<&'static Group> {
 
 /// The flags of `docker` itself on this command line.
 pub(crate) fn global(cx: &Cx<'_>) -> Parsed {
-    flags::parse(GLOBAL_FLAGS, cx.argv.get(1..).unwrap_or(&[]), false).unwrap_or_default()
+    flags::parse(cx.release(), GLOBAL_FLAGS, cx.argv.get(1..).unwrap_or(&[]), false)
+        .unwrap_or_default()
 }
 
 /// Runs what the words name, as cobra finds it.
@@ -145,7 +150,7 @@ pub(crate) fn main(cx: &mut Cx<'_>) -> Flow {
     if cx.argv.first().is_some_and(|name| name == "docker-compose") {
         return crate::compose::main(cx, words, Program::Standalone);
     }
-    let global = match flags::parse(GLOBAL_FLAGS, words, false) {
+    let global = match flags::parse(cx.release(), GLOBAL_FLAGS, words, false) {
         Ok(parsed) => parsed,
         Err(why) => {
             // flags before a command are told off as they are read
@@ -174,7 +179,8 @@ impl Cx<'_> {
     pub(crate) fn invoke(&mut self, words: &[String]) -> Flow {
         let (name, rest) = words.split_first().map_or(("", words), |(name, rest)| (name, rest));
         let Some(command) = find(&[name]) else { return not_modelled(name) };
-        let parsed = flags::parse(command.flags, rest, command.interspersed).or_else(fail)?;
+        let parsed = flags::parse(self.release(), command.flags, rest, command.interspersed)
+            .or_else(fail)?;
         command.carry_out(self, &parsed)
     }
 }
@@ -214,12 +220,14 @@ fn dispatch(cx: &mut Cx<'_>, global: &Parsed) -> Flow {
     let mut flags: &'static [Flag] = GLOBAL_FLAGS;
     while let Some((at, word)) = next_word(flags, rest) {
         path.push(word);
-        let (command, group) = (find(&path), find_group(&path));
+        let command = find(&path).filter(|command| command.releases.has(cx.release()));
+        let group = find_group(&path);
         if command.is_none() && group.is_none() {
             path.pop();
             break;
         }
-        let before = flags::parse(flags, rest.get(..at).unwrap_or(&[]), true).or_else(fail)?;
+        let before =
+            flags::parse(cx.release(), flags, rest.get(..at).unwrap_or(&[]), true).or_else(fail)?;
         wants_help |= before.help;
         rest = rest.get(at + 1..).unwrap_or(&[]);
         if let Some(command) = command {
@@ -259,7 +267,7 @@ fn next_word<'a>(flags: &[Flag], words: &'a [String]) -> Option<(usize, &'a str)
 
 /// `docker` alone, or with a word that is no command of it.
 fn run_root(cx: &mut Cx<'_>, global: &Parsed, rest: &[String]) -> Flow {
-    let parsed = match flags::parse(GLOBAL_FLAGS, rest, true) {
+    let parsed = match flags::parse(cx.release(), GLOBAL_FLAGS, rest, true) {
         Ok(parsed) => parsed,
         Err(why) => return flag_error(&why, "", help::root(cx, true).trim_start()),
     };
@@ -277,7 +285,7 @@ fn run_root(cx: &mut Cx<'_>, global: &Parsed, rest: &[String]) -> Flow {
 
 /// A bare group, or one with a word that is none of its commands.
 fn run_group(cx: &mut Cx<'_>, group: &Group, rest: &[String], wants_help: bool) -> Flow {
-    let parsed = match flags::parse(group.flags, rest, true) {
+    let parsed = match flags::parse(cx.release(), group.flags, rest, true) {
         Ok(parsed) => parsed,
         Err(why) => return flag_error(&why, group.path, &help::group_usage(cx, group, true)),
     };
@@ -296,7 +304,7 @@ fn run_group(cx: &mut Cx<'_>, group: &Group, rest: &[String], wants_help: bool) 
 
 fn run(cx: &mut Cx<'_>, command: &'static Command, words: &[String], wants_help: bool) -> Flow {
     let path = command.path;
-    let parsed = match flags::parse(command.flags, words, command.interspersed) {
+    let parsed = match flags::parse(cx.release(), command.flags, words, command.interspersed) {
         Ok(parsed) => parsed,
         Err(why) => return flag_error(&why, path, ""),
     };

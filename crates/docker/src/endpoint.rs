@@ -25,7 +25,7 @@ pub fn daemon_address(argv: &[String], vars: &Vars) -> String {
         Some((program, words)) if program == "docker-compose" => {
             crate::compose::words::Line::taken((words, Program::Standalone)).map(|line| line.global)
         }
-        _ => flags::parse(GLOBAL_FLAGS, argv.get(1..).unwrap_or(&[]), false).ok(),
+        _ => flags::parse_any(GLOBAL_FLAGS, argv.get(1..).unwrap_or(&[]), false).ok(),
     };
     let address = parsed.and_then(|parsed| address(&parsed, vars).ok());
     address.unwrap_or_else(|| LOCAL.to_owned())

@@ -5,6 +5,7 @@
 
 use crate::effect::{Effect, Rule};
 use crate::values;
+use api::{Release, Releases};
 
 /// The kind of a flag's value: its word in `--help` and its check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -115,11 +116,22 @@ pub(crate) struct Flag {
     spelling: bool,
     /// What the lab does with it.
     pub(crate) effect: Effect,
+    /// The releases that have it.
+    pub(crate) releases: Releases,
 }
 
 /// A flag without a short name.
 pub(crate) const fn flag(long: &'static str, kind: Kind, help: &'static str) -> Flag {
-    Flag { long, short: None, kind, help, hidden: false, spelling: false, effect: Effect::Modelled }
+    Flag {
+        long,
+        short: None,
+        kind,
+        help,
+        hidden: false,
+        spelling: false,
+        effect: Effect::Modelled,
+        releases: Releases::ALL,
+    }
 }
 
 /// A flag with a short name.
@@ -180,6 +192,16 @@ impl Flag {
     /// Help texts do not show the flag.
     pub(crate) const fn hidden(self) -> Self {
         Self { hidden: true, ..self }
+    }
+
+    /// Earlier releases do not have the flag.
+    pub(crate) const fn since(self, release: Release) -> Self {
+        Self { releases: Releases::since(release), ..self }
+    }
+
+    /// Later releases do not have the flag.
+    pub(crate) const fn until(self, release: Release) -> Self {
+        Self { releases: Releases::until(release), ..self }
     }
 
     /// The flag has no effect, and a real Docker would show none either.
@@ -299,39 +321,54 @@ impl Parsed {
     }
 }
 
-/// Reads a command line; the error is pflag's text.
+/// Reads a command line as a release does; the error is pflag's text.
 pub(crate) fn parse(
+    release: Release,
     flags: &'static [Flag],
     words: &[String],
     interspersed: bool,
 ) -> Result<Parsed, String> {
-    parse_by(named, flags, words, interspersed)
+    let known: Vec<_> = flags.iter().filter(|flag| flag.releases.has(release)).collect();
+    parse_by(named, &known, words, interspersed)
 }
 
-/// Like [`parse`], but as docopt does: flags stand first, and the beginning of a long name is
+/// Like [`parse`], with the flags of all releases. It serves those who ask what a line means,
+/// whichever Docker it was typed at.
+pub(crate) fn parse_any(
+    flags: &'static [Flag],
+    words: &[String],
+    interspersed: bool,
+) -> Result<Parsed, String> {
+    parse_by(named, &Vec::from_iter(flags), words, interspersed)
+}
+
+/// Like [`parse_any`], but as docopt does: flags stand first, and the beginning of a long name is
 /// enough if no other flag begins so.
 pub(crate) fn parse_abbreviated(
     flags: &'static [Flag],
     words: &[String],
 ) -> Result<Parsed, String> {
-    let find = |flags: &'static [Flag], name: &str| {
-        let shown = flags.iter().chain([&HELP]).filter(|flag| !flag.hidden);
+    let find = |flags: &Known, name: &str| {
+        let shown = flags.iter().copied().chain([&HELP]).filter(|flag| !flag.hidden);
         let mut begun = shown.filter(|flag| flag.long.starts_with(name));
         named(flags, name).or(begun.next().filter(|_| begun.next().is_none()))
     };
-    parse_by(find, flags, words, false)
+    parse_by(find, &Vec::from_iter(flags), words, false)
 }
 
-/// Finds the flag that the name behind `--` means.
-type Find = fn(&'static [Flag], &str) -> Option<&'static Flag>;
+/// The flags that a line may have.
+type Known = [&'static Flag];
 
-fn named(flags: &'static [Flag], name: &str) -> Option<&'static Flag> {
-    flags.iter().chain([&HELP]).find(|flag| flag.long == name)
+/// Finds the flag that the name behind `--` means.
+type Find = fn(&Known, &str) -> Option<&'static Flag>;
+
+fn named(flags: &Known, name: &str) -> Option<&'static Flag> {
+    flags.iter().copied().chain([&HELP]).find(|flag| flag.long == name)
 }
 
 fn parse_by(
     find: Find,
-    flags: &'static [Flag],
+    flags: &Known,
     words: &[String],
     interspersed: bool,
 ) -> Result<Parsed, String> {
@@ -360,7 +397,7 @@ type Words<'a> = std::slice::Iter<'a, String>;
 
 fn long_flag(
     find: Find,
-    flags: &'static [Flag],
+    flags: &Known,
     word: &str,
     long: &str,
     rest: &mut Words<'_>,
@@ -383,7 +420,7 @@ fn long_flag(
 }
 
 fn short_flags(
-    flags: &'static [Flag],
+    flags: &Known,
     word: &str,
     rest: &mut Words<'_>,
     parsed: &mut Parsed,
@@ -394,7 +431,7 @@ fn short_flags(
     let mut group = word.get(1..).unwrap_or("");
     // pflag goes byte by byte: of a letter beyond ASCII it names the first one
     while let Some(c) = group.bytes().next().map(char::from) {
-        let known = flags.iter().chain(common).find(|flag| flag.short == Some(c));
+        let known = flags.iter().copied().chain(common).find(|flag| flag.short == Some(c));
         let Some(flag) = known else {
             if c == 'h' {
                 parsed.help = true;

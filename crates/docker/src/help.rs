@@ -3,6 +3,7 @@
 use crate::command::{Command, GLOBAL_FLAGS, Group};
 use crate::flags::Flag;
 use crate::script::Cx;
+use api::Release;
 
 /// A path and its usage with one space between.
 pub(crate) fn join(path: &str, usage: &str) -> String {
@@ -40,7 +41,7 @@ pub(crate) fn group_usage(cx: &Cx<'_>, group: &Group, all: bool) -> String {
     if *path == "manifest" {
         text += EXPERIMENTAL;
     }
-    text += &subcommands(path);
+    text += &subcommands(cx.release(), path);
     text + &format!("\nRun 'docker {path} COMMAND --help' for more information on a command.\n")
 }
 
@@ -63,8 +64,8 @@ pub(crate) fn root(cx: &Cx<'_>, guides: bool) -> String {
     text += &options(cx, GLOBAL_FLAGS, false);
     // cobra adds its own command only once the flags were good
     text += &match guides {
-        true => subcommands(""),
-        false => subcommands("")
+        true => subcommands(cx.release(), ""),
+        false => subcommands(cx.release(), "")
             .lines()
             .filter(|line| !line.starts_with("  completion "))
             .map(|line| format!("{line}\n"))
@@ -77,7 +78,7 @@ pub(crate) fn root(cx: &Cx<'_>, guides: bool) -> String {
 }
 
 /// The lists of groups and commands directly below a path.
-fn subcommands(path: &str) -> String {
+fn subcommands(release: Release, path: &str) -> String {
     let below = |full: &'static str| -> Option<&'static str> {
         let rest =
             if path.is_empty() { full } else { full.strip_prefix(path)?.strip_prefix(' ')? };
@@ -87,6 +88,7 @@ fn subcommands(path: &str) -> String {
         crate::groups::GROUPS.iter().filter_map(|g| Some((below(g.path)?, g.short))).collect();
     groups.sort_unstable();
     let mut commands: Vec<(&str, &str)> = crate::table::all()
+        .filter(|command| command.releases.has(release))
         .filter_map(|c| Some((below(c.path)?, c.short.lines().next().unwrap_or(""))))
         .collect();
     commands.sort_unstable();
@@ -105,18 +107,19 @@ fn subcommands(path: &str) -> String {
 
 fn options(cx: &Cx<'_>, flags: &[Flag], all: bool) -> String {
     let columns = if cx.env.stdin_tty && cx.env.columns > 0 { cx.env.columns } else { 80 };
-    options_within(usize::try_from(columns).unwrap_or(80).saturating_sub(1), flags, all)
+    let columns = usize::try_from(columns).unwrap_or(80).saturating_sub(1);
+    options_within(columns, cx.release(), flags, all)
 }
 
 /// The options of a help text whose lines may be of any length.
-pub(crate) fn unwrapped_options(flags: &[Flag]) -> String {
-    options_within(usize::MAX, flags, false)
+pub(crate) fn unwrapped_options(release: Release, flags: &[Flag]) -> String {
+    options_within(usize::MAX, release, flags, false)
 }
 
-fn options_within(columns: usize, flags: &[Flag], all: bool) -> String {
+fn options_within(columns: usize, release: Release, flags: &[Flag], all: bool) -> String {
     let lines: Vec<(String, &str)> = flags
         .iter()
-        .filter(|flag| all || !flag.hidden)
+        .filter(|flag| flag.releases.has(release) && (all || !flag.hidden))
         .map(|flag| (left(flag), flag.help))
         .collect();
     if lines.is_empty() {

@@ -1,4 +1,4 @@
-//! CLIENT: the `docker` command line of 20.10 as declarations and resumable data.
+//! CLIENT: the `docker` command line of 20.10 and 29 as declarations and resumable data.
 //!
 //! [`start`] takes words and surroundings and gives a [`Process`]; [`Process::resume`] gives
 //! [`Step`]s. One declaration per command (`<noun>/<verb>.rs`, as in docker/cli) is parsed by
@@ -10,6 +10,7 @@
 //! | `script` | how straight-line code becomes data that waits |
 //! | `command`, `flags`, `values`, `help` | declarations, pflag's grammar, value checks, help |
 //! | `effect`, `keys` | what is accepted and has no effect, for the note under an answer |
+//! | `wording` | the texts that differ between the releases of Docker |
 //! | `endpoint` | which daemon is asked |
 //! | `format` | tables, units, templates, JSON as docker prints it |
 //! | `attach`, `logs`, `pull`, `service::progress` | streams and displays |
@@ -67,6 +68,7 @@ mod table;
 mod unmodelled;
 mod values;
 mod volume;
+mod wording;
 
 pub use crate::compose::check as check_project;
 pub use canonical::{CanonicalLine, canonical, changes_state, references};

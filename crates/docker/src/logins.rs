@@ -17,7 +17,7 @@ pub(crate) const HUB: &str = "https://index.docker.io/v1/";
 /// Where a client with these words and variables has its configuration.
 #[must_use]
 pub fn config_path(argv: &[String], vars: &BTreeMap<String, String>) -> String {
-    let global = crate::flags::parse(GLOBAL_FLAGS, argv.get(1..).unwrap_or(&[]), false);
+    let global = crate::flags::parse_any(GLOBAL_FLAGS, argv.get(1..).unwrap_or(&[]), false);
     let global = global.unwrap_or_default();
     let var = |name| vars.get(name).map(String::as_str).filter(|value| !value.is_empty());
     match global.get("config").or_else(|| var("DOCKER_CONFIG")) {

@@ -3,7 +3,7 @@
 //! A command is started with [`crate::start`] and resumed with [`Input`]s; each resumption gives
 //! the [`Step`]s its host (the shell) carries out in order. It never sees a lab, a clock or a file.
 
-use api::{ApiError, Item, Request, Response, Timestamp};
+use api::{ApiError, Item, Release, Request, Response, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -14,6 +14,8 @@ pub struct Call(pub u32);
 /// A command's surroundings when it starts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Env {
+    /// The Docker that is installed.
+    pub release: Release,
     /// Environment variables (`DOCKER_HOST`, `COLUMNS`, values for `-e NAME`).
     pub vars: BTreeMap<String, String>,
     /// The terminal's width in columns; commands redraw for it.

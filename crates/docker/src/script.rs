@@ -207,6 +207,11 @@ impl Cx<'_> {
         Ok(before.chain(now).cloned().collect())
     }
 
+    /// The Docker that this client answers as.
+    pub(crate) const fn release(&self) -> api::Release {
+        self.env.release
+    }
+
     /// The instant of the latest answer.
     pub(crate) fn now(&self) -> Timestamp {
         let at = match self.next.checked_sub(1).and_then(|k| self.record.get(k)) {

@@ -12,6 +12,7 @@ use std::collections::BTreeMap;
 
 fn env(tty: bool) -> Env {
     Env {
+        release: api::Release::V20_10,
         vars: BTreeMap::new(),
         columns: if tty { 200 } else { 0 },
         stdin_tty: tty,

@@ -49,6 +49,7 @@ impl Bench {
             ],
             cpus: 2,
             memory_bytes: 25_276_502_016,
+            release: api::Release::V20_10,
         };
         Self {
             engine: Engine::new(facts),

@@ -1,6 +1,7 @@
 //! How a lab is set up.
 
-use node::MachineConfig;
+use api::Release;
+use node::{Machine, MachineConfig, Node};
 use serde::{Deserialize, Serialize};
 
 /// Most machines in a person's lab, also where a link, a file or an address asks for more.
@@ -13,6 +14,9 @@ pub struct LabConfig {
     pub seed: u64,
     /// The machines, all on, with a running daemon, in no swarm.
     pub machines: Vec<MachineConfig>,
+    /// The Docker on all machines.
+    #[serde(default)]
+    pub release: Release,
     /// A work of form 1 will be played in it ([`Lab::present_name`](crate::Lab::present_name)).
     #[serde(default)]
     pub former: bool,
@@ -29,12 +33,18 @@ impl LabConfig {
     #[must_use]
     pub fn with_names<'a>(seed: u64, names: impl IntoIterator<Item = &'a str>) -> Self {
         let machines = (0..).zip(names).map(|(k, n)| MachineConfig::numbered(n, k)).collect();
-        Self { seed, machines, former: false, nameless: false, same_random: false }
+        Self { seed, machines, ..Self::default() }
+    }
+
+    /// A machine of this lab, as it is when first switched on.
+    pub(crate) fn node(&self, config: MachineConfig, machine: Machine) -> Node {
+        let shells = self.shell_seed(machine, 0);
+        Node::new(config, machine, self.release, self.seed, self.former, shells)
     }
 
     /// The seed of a terminal's shell by its number, from 1. That of 0 is for containers.
     #[must_use]
-    pub fn shell_seed(&self, machine: crate::Machine, shell: u32) -> Option<u64> {
+    pub fn shell_seed(&self, machine: Machine, shell: u32) -> Option<u64> {
         (!self.same_random).then(|| sim::digest(&("shell", self.seed, machine.0, shell)))
     }
 }

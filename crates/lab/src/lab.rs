@@ -104,14 +104,7 @@ impl Lab {
     #[must_use]
     pub fn new(config: LabConfig) -> Self {
         let make = |(k, machine): (u32, &MachineConfig)| {
-            let shells = config.shell_seed(Machine(k), 0);
-            Some(Rc::new(Node::new(
-                machine.clone(),
-                Machine(k),
-                config.seed,
-                config.former,
-                shells,
-            )))
+            Some(Rc::new(config.node(machine.clone(), Machine(k))))
         };
         let nodes = (0..).zip(&config.machines).map(make).collect();
         let mut lab = Self {
@@ -221,9 +214,7 @@ impl Lab {
         let config = MachineConfig::numbered(name, k);
         self.config.machines.push(config.clone());
         let machine = Machine(k);
-        let shells = self.config.shell_seed(machine, 0);
-        let node = Node::new(config, machine, self.config.seed, self.config.former, shells);
-        self.nodes.push(Some(Rc::new(node)));
+        self.nodes.push(Some(Rc::new(self.config.node(config, machine))));
         self.index_addresses();
         self.looked.touch_all();
         self.drain(machine);

@@ -69,6 +69,7 @@ impl Node {
     pub fn new(
         config: MachineConfig,
         machine: Machine,
+        release: api::Release,
         seed: u64,
         former: bool,
         shells: Option<u64>,
@@ -80,6 +81,7 @@ impl Node {
             addresses,
             cpus: CPUS,
             memory_bytes: MEMORY_BYTES,
+            release,
         });
         engine.seed_shells(shells);
         let mut rng = Streams::new(sim::digest(&("machine", seed, machine.0)));

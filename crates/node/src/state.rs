@@ -131,7 +131,11 @@ pub(crate) struct ConfWork {
 }
 
 /// A machine's description, as its agent reports it.
-pub(crate) fn description(config: &MachineConfig, certificate: &Certificate) -> NodeDescription {
+pub(crate) fn description(
+    config: &MachineConfig,
+    release: api::Release,
+    certificate: &Certificate,
+) -> NodeDescription {
     let plugin = |kind: &str, name: &str| (kind.to_owned(), name.to_owned());
     let mut plugins = Vec::new();
     for log in engine::engine::LOG_DRIVERS {
@@ -149,7 +153,7 @@ pub(crate) fn description(config: &MachineConfig, certificate: &Certificate) -> 
             memory_bytes: i64::try_from(MEMORY_BYTES).unwrap_or(i64::MAX),
             generic: Vec::new(),
         },
-        engine_version: engine::ENGINE_VERSION.to_owned(),
+        engine_version: release.engine().to_owned(),
         engine_labels: api::Labels::new(),
         plugins,
         tls: Some(certificate.tls.clone()),

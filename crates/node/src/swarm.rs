@@ -287,7 +287,7 @@ impl Node {
             {
                 let managers = vec![(me, swarm.addr.clone())];
                 swarm.managers.clone_from(&managers);
-                let description = description(&self.config, certificate);
+                let description = description(&self.config, self.engine.release(), certificate);
                 swarm.agent = Some(Agent::new(me, description, managers));
                 busy = true;
             }
@@ -423,7 +423,7 @@ impl Node {
             agent.restarted(now, &mut self.rng);
         } else {
             let managers = swarm.managers.clone();
-            let description = description(&self.config, certificate);
+            let description = description(&self.config, self.engine.release(), certificate);
             swarm.agent = Some(Agent::new(certificate.node, description, managers));
         }
         if let Some(manager) = swarm.manager.as_mut().filter(|manager| manager.removed) {

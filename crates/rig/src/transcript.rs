@@ -6,6 +6,7 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use anyhow::{Context, Result, bail};
+use api::Release;
 use lab::{Fault, LabConfig};
 use shell::{Desk, DeskInput, FinishedLine, Key};
 
@@ -39,9 +40,13 @@ struct Player {
     traced: u64,
 }
 
-/// `key=NUMBER` of a verb's words.
+/// The value of `key=VALUE` among a verb's words.
+fn value<'w>(words: &[&'w str], key: &str) -> Option<&'w str> {
+    words.iter().find_map(|word| word.strip_prefix(key)?.strip_prefix('='))
+}
+
 fn number(words: &[&str], key: &str) -> Option<u64> {
-    words.iter().find_map(|w| w.strip_prefix(key)?.strip_prefix('=')?.parse().ok())
+    value(words, key)?.parse().ok()
 }
 
 fn duration_us(text: &str) -> Option<u64> {
@@ -58,18 +63,19 @@ fn duration_us(text: &str) -> Option<u64> {
 }
 
 impl Player {
-    fn new(words: &[&str]) -> Self {
+    fn new(words: &[&str], release: Release) -> Self {
         let managers = number(words, "managers").unwrap_or(0);
         let workers = number(words, "workers").unwrap_or(0);
         let machines = number(words, "machines").unwrap_or(3).max(managers + workers);
         let count = if managers > 0 { managers + workers } else { machines };
-        let names: Vec<String> = match words.iter().find_map(|word| word.strip_prefix("names=")) {
+        let names: Vec<String> = match value(words, "names") {
             Some(names) => names.split(',').map(str::to_owned).collect(),
             None => (1..=count).map(|k| format!("node{k}")).collect(),
         };
         let seed = number(words, "seed").unwrap_or(1);
         let config = LabConfig::with_names(seed, names.iter().map(String::as_str));
-        let mut player = Self { desk: Desk::new(config), names, traced: 0 };
+        let mut player =
+            Self { desk: Desk::new(LabConfig { release, ..config }), names, traced: 0 };
         if managers > 0 {
             player.swarm(managers);
         }
@@ -278,6 +284,14 @@ fn key_named(name: &str) -> Option<Key> {
 /// # Errors
 /// When a verb is not known or lacks its words.
 pub fn play(text: &str) -> Result<String> {
+    play_as(Release::default(), text)
+}
+
+/// Like [`play`], with this release for the labs that name none.
+///
+/// # Errors
+/// Like [`play`].
+pub fn play_as(unnamed: Release, text: &str) -> Result<String> {
     let mut player: Option<Player> = None;
     let mut out: Vec<String> = Vec::new();
     let mut lines = text.lines().peekable();
@@ -292,10 +306,13 @@ pub fn play(text: &str) -> Result<String> {
             out.push(line.to_owned());
         } else if let Some(words) = line.strip_prefix("@lab") {
             out.push(line.to_owned());
-            player = Some(Player::new(&words.split_whitespace().collect::<Vec<_>>()));
+            let words: Vec<&str> = words.split_whitespace().collect();
+            let release = value(&words, "docker").map_or(Some(unnamed), Release::named);
+            let release = release.with_context(|| format!("{line}: docker is 20.10 or 29"))?;
+            player = Some(Player::new(&words, release));
         } else if line.starts_with('@') {
             out.push(line.to_owned());
-            let player = player.get_or_insert_with(|| Player::new(&[]));
+            let player = player.get_or_insert_with(|| Player::new(&[], unnamed));
             out.extend(player.verb(line)?);
         } else if let Some((machine, command)) = prompt(line, &player) {
             out.push(line.to_owned());
@@ -304,7 +321,7 @@ pub fn play(text: &str) -> Result<String> {
                 out.push(more.to_owned());
                 command += &format!("\n{}", more.get(2..).unwrap_or(""));
             }
-            let player = player.get_or_insert_with(|| Player::new(&[]));
+            let player = player.get_or_insert_with(|| Player::new(&[], unnamed));
             let (screen, exit) = player.run(machine, &command);
             out.extend(screen.lines().map(|l| l.trim_end().to_owned()));
             if exit != 0 {

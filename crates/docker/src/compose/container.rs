@@ -165,7 +165,7 @@ impl Run<'_> {
         if all.len() > MOST_WORDS {
             return Err(compose::too_many(MOST_WORDS, "opções num serviço"));
         }
-        flags::parse(crate::container::create::COMMAND.flags, &all, false)
+        flags::parse_any(crate::container::create::COMMAND.flags, &all, false)
     }
 
     /// What all containers of a service have in common.

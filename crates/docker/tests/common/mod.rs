@@ -14,6 +14,7 @@ pub const NOW: Timestamp = Timestamp(100_000_000_000_000);
 
 pub fn env(tty: bool, columns: u32) -> Env {
     Env {
+        release: api::Release::V20_10,
         vars: BTreeMap::new(),
         columns,
         stdin_tty: tty,

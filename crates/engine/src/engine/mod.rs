@@ -36,7 +36,6 @@ mod volume;
 
 pub use container::log::LOG_DRIVERS;
 pub use container::store::Bookmark;
-pub use daemon::system::ENGINE_VERSION;
 pub use network::subnet;
 pub use steer::{Chore, ChoreKind};
 pub use timing::{Pace, first_pace};
@@ -46,8 +45,8 @@ pub(crate) use network::attach::Attachment;
 
 use crate::registry::Question;
 use api::{
-    ApiError, ContainerId, ContainerSummary, Event, Item, Protocol, Request, Response, Timestamp,
-    VolumeResource,
+    ApiError, ContainerId, ContainerSummary, Event, Item, Protocol, Release, Request, Response,
+    Timestamp, VolumeResource,
 };
 use litemap::LiteMap;
 use os::files::FileTree;
@@ -75,6 +74,8 @@ pub struct MachineFacts {
     pub cpus: u32,
     /// Bytes of memory.
     pub memory_bytes: u64,
+    /// The Docker that is installed.
+    pub release: Release,
 }
 
 /// An answer to a call.
@@ -376,6 +377,12 @@ impl Engine {
     #[must_use]
     pub fn facts(&self) -> &MachineFacts {
         &self.facts
+    }
+
+    /// The Docker that this engine answers as.
+    #[must_use]
+    pub const fn release(&self) -> Release {
+        self.facts.release
     }
 
     /// Whether programs that write get `No space left on device`, and pulls and creates fail;

@@ -62,7 +62,7 @@ impl Engine {
     fn query(&mut self, req: Request, now: Timestamp) -> Result<Response, ApiError> {
         use Request as R;
         match req {
-            R::Version => Ok(Response::Version(Box::new(Self::version()))),
+            R::Version => Ok(Response::Version(Box::new(self.version()))),
             R::Info => Ok(Response::Info(Box::new(self.info()))),
             R::SystemDf => Ok(Response::DiskUsage(Box::new(self.disk_usage()))),
             R::ContainerList { all, limit, filters, .. } => {

@@ -190,7 +190,7 @@ impl Node {
         };
         let entering = |swarm: &&mut SwarmNode| swarm.entering.is_some();
         let Some(swarm) = self.swarm.as_mut().filter(entering) else { return };
-        let description = description(&self.config, &certificate);
+        let description = description(&self.config, self.engine.release(), &certificate);
         // The manager that was asked comes first in the list.
         let remote = swarm.entering.as_ref().map(|entering| entering.remote.as_str());
         managers.sort_by_key(|(_, addr)| Some(addr.as_str()) != remote);

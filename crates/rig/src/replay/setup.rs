@@ -37,7 +37,7 @@ pub(super) fn config(recording: &Recording, seed: u64) -> LabConfig {
                 .collect(),
         })
         .collect();
-    LabConfig { seed, machines, former: false, nameless: true, same_random: false }
+    LabConfig { seed, machines, nameless: true, ..LabConfig::default() }
 }
 
 impl Replay<'_> {

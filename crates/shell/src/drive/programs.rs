@@ -48,6 +48,7 @@ impl Desk {
             let path = os::absolute(&exec.cwd, &docker::config_path(&exec.argv, &exec.vars));
             let config = self.lab.files(on).and_then(|files| files.read(&path).ok());
             let env = docker::Env {
+                release: self.lab.config().release,
                 config: config.unwrap_or_default(),
                 vars: exec.vars.clone(),
                 columns,

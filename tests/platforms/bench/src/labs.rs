@@ -36,13 +36,7 @@ pub(super) fn swarm(machines: u32, managers: u32) -> Desk {
         extra_ips: Vec::new(),
     };
     let all = (0..machines).map(machine).collect();
-    let mut desk = Desk::new(LabConfig {
-        seed: 1,
-        machines: all,
-        former: false,
-        nameless: false,
-        same_random: false,
-    });
+    let mut desk = Desk::new(LabConfig { seed: 1, machines: all, ..LabConfig::default() });
     desk.advance(5 * SECOND_US);
     line(&mut desk, "node1", "docker swarm init --advertise-addr 172.20.0.13");
     desk.advance(5 * SECOND_US);

@@ -34,7 +34,7 @@ fn plugin(command: &Command) -> String {
     if let Some(alias) = command.alias {
         text += &format!("\nAliases:\n  {path}, docker compose {alias}\n");
     }
-    text + &crate::help::unwrapped_options(command.flags)
+    text + &crate::help::unwrapped_options(api::Release::V20_10, command.flags)
 }
 
 fn standalone(command: &Command) -> String {

@@ -90,7 +90,9 @@ pub(super) fn help(name: &str) -> Result<String, String> {
 fn parse(command: &Command, words: &[String], program: Program) -> Result<Parsed, String> {
     match program {
         Standalone => flags::parse_abbreviated(command.flags, words),
-        Plugin => flags::parse(command.flags, words, !matches!(command.name, "" | "exec" | "run")),
+        Plugin => {
+            flags::parse_any(command.flags, words, !matches!(command.name, "" | "exec" | "run"))
+        }
     }
 }
 

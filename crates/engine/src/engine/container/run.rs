@@ -226,7 +226,7 @@ impl Engine {
         calls: &[u64],
         now: Timestamp,
     ) {
-        self.release(id, now);
+        self.let_go(id, now);
         let mut auto_remove = false;
         let mut told = error.clone();
         if let Some(container) = self.containers.get_mut(&id) {
@@ -251,7 +251,7 @@ impl Engine {
     }
 
     /// Leaves its networks and gives its ports back.
-    pub(in crate::engine) fn release(&mut self, id: ContainerId, now: Timestamp) {
+    pub(in crate::engine) fn let_go(&mut self, id: ContainerId, now: Timestamp) {
         self.leave_networks(id, now);
         self.tell_mounts(id, "unmount", now);
         if let Some(container) = self.containers.get_mut(&id)
@@ -315,7 +315,7 @@ impl Engine {
         let waiters = std::mem::take(&mut container.waiters);
         let restart_asked = container.restart_asked.is_some();
         self.container_event(now, id, "die", &[("exitCode", code.to_string())]);
-        self.release(id, now);
+        self.let_go(id, now);
         self.end_streams_of(id);
         let restart = self.wants_restart(id, code);
         let (mut again, mut remove, mut with_volumes) = (Vec::new(), Vec::new(), false);

@@ -227,7 +227,7 @@ impl Engine {
             .map(|c| c.id)
             .collect();
         for id in dead {
-            self.release(id, now);
+            self.let_go(id, now);
         }
     }
 }

@@ -5,8 +5,6 @@ use api::{ContainerStatusWord, Digest, DiskUsage, SystemInfo, Timestamp, Version
 use os::files::FileTree;
 use std::collections::BTreeMap;
 
-/// The engine that is modelled.
-pub const ENGINE_VERSION: &str = "20.10.24";
 const KERNEL_VERSION: &str = "6.18.44";
 
 const RELEASE: &str = r#"PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
@@ -75,13 +73,13 @@ pub(in crate::engine) fn machine_files(hostname: &str) -> FileTree {
 }
 
 impl Engine {
-    pub(in crate::engine) fn version() -> VersionInfo {
+    pub(in crate::engine) fn version(&self) -> VersionInfo {
         let component = |name: &str, version: &str, commit: &str| {
             (name.to_owned(), version.to_owned(), commit.to_owned())
         };
         VersionInfo {
-            version: ENGINE_VERSION.to_owned(),
-            api_version: "1.41".to_owned(),
+            version: self.release().engine().to_owned(),
+            api_version: self.release().api().to_owned(),
             min_api_version: "1.12".to_owned(),
             go_version: "go1.19.8".to_owned(),
             git_commit: "5d6db84".to_owned(),
@@ -115,7 +113,7 @@ impl Engine {
             containers_paused: paused,
             containers_stopped: all - running - paused,
             images: u32::try_from(self.images.len()).unwrap_or(u32::MAX),
-            server_version: ENGINE_VERSION.to_owned(),
+            server_version: self.release().engine().to_owned(),
             name: self.facts.hostname.clone(),
             cpus: self.facts.cpus,
             memory_bytes: self.facts.memory_bytes,

@@ -192,7 +192,7 @@ impl Engine {
             container_config,
             layers: data.layers.iter().map(|layer| layer.diff).collect(),
             parent: image.parent,
-            docker_version: how.map_or("", |_| super::ENGINE_VERSION).to_owned(),
+            docker_version: how.map_or("", |_| self.release().engine()).to_owned(),
             author: how.map(|how| how.author.clone()).unwrap_or_default(),
             comment: data.steps().last().map(|step| step.comment.clone()).unwrap_or_default(),
             container: how.and_then(|how| how.container),

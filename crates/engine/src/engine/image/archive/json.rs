@@ -1,7 +1,6 @@
 //! An image's configuration as JSON: what `docker inspect` shows and what an archive holds (moby
 //! `image/image.go`, `api/types/container/config.go`).
 
-use crate::engine::ENGINE_VERSION;
 use crate::registry::{Committed, ImageConfig, ImageData};
 use api::{ContainerId, EPOCH_UNIX_S, HealthConfig, ImageHistoryItem, Protocol, Timestamp};
 use serde_json::{Map, Value};
@@ -174,7 +173,7 @@ pub(crate) fn describe(image: &ImageData, history: &[(ImageHistoryItem, bool)]) 
         ("container", how.and_then(|how| Some(how.container?.to_string())).into()),
         ("container_config", container_config),
         ("created", history.last().map(|(row, _)| created(row)).into()),
-        ("docker_version", how.map(|_| ENGINE_VERSION).into()),
+        ("docker_version", how.map(|_| api::Release::V20_10.engine()).into()),
         ("history", Value::Array(rows.collect())),
         ("os", "linux".into()),
         ("rootfs", object(vec![("type", "layers".into()), ("diff_ids", diffs.into())])),

@@ -1,0 +1,1 @@
+//! Help texts that 29 words otherwise than the declarations do.

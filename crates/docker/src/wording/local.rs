@@ -1,0 +1,1 @@
+//! Sentences about containers, images, networks and volumes.

@@ -1,0 +1,1 @@
+//! Sentences about swarms, nodes, services, stacks, secrets and configs.
