@@ -88,10 +88,16 @@ pub enum Request {
     ContainerStop {
         container: String,
         timeout_s: Option<i64>,
+        /// Empty: the container's own stop signal.
+        #[serde(default)]
+        signal: String,
     },
     ContainerRestart {
         container: String,
         timeout_s: Option<i64>,
+        /// Empty: the container's own stop signal.
+        #[serde(default)]
+        signal: String,
     },
     ContainerKill {
         container: String,

@@ -212,6 +212,9 @@ pub struct HealthConfig {
     pub interval_ns: i64,
     pub timeout_ns: i64,
     pub start_period_ns: i64,
+    /// The interval during the start period. Docker 20.10 does not have it.
+    #[serde(default)]
+    pub start_interval_ns: i64,
     pub retries: i64,
 }
 

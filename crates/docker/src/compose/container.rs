@@ -275,6 +275,7 @@ fn health(check: &Dict) -> Result<HealthConfig, String> {
         interval_ns: span("interval")?,
         timeout_ns: span("timeout")?,
         start_period_ns: span("start_period")?,
+        start_interval_ns: 0,
         retries: check.get("retries").and_then(Value::as_i64).unwrap_or(0),
     })
 }

@@ -26,7 +26,11 @@ pub(super) fn agreed(cx: &mut Cx<'_>) -> Flow<bool> {
 
 impl Run<'_> {
     pub(super) fn stopping(&self, member: &Member) -> Request {
-        Request::ContainerStop { container: member.id(), timeout_s: self.flags.i64("timeout") }
+        Request::ContainerStop {
+            container: member.id(),
+            timeout_s: self.flags.i64("timeout"),
+            signal: String::new(),
+        }
     }
 
     /// Jobs side by side, whose lines are shown at once.
@@ -87,7 +91,9 @@ impl Run<'_> {
             let (container, timeout_s) = (member.id(), self.flags.i64("timeout"));
             let signal = self.flags.get("signal").unwrap_or("SIGKILL").to_owned();
             let request = match command {
-                "restart" => Request::ContainerRestart { container, timeout_s },
+                "restart" => {
+                    Request::ContainerRestart { container, timeout_s, signal: String::new() }
+                }
                 "kill" => Request::ContainerKill { container, signal },
                 "pause" => Request::ContainerPause { container },
                 _ => Request::ContainerUnpause { container },

@@ -25,6 +25,10 @@ pub(crate) const LEGACY: Command = Command { path: "restart", aliases: &[], ..CO
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let timeout_s = parsed.i64("time");
-    let request = |name: &str| Request::ContainerRestart { container: name.to_owned(), timeout_s };
+    let request = |name: &str| Request::ContainerRestart {
+        container: name.to_owned(),
+        timeout_s,
+        signal: String::new(),
+    };
     objects::each_said_by_daemon(cx, &parsed.args, request)
 }

@@ -24,7 +24,11 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     objects::each_at_once(
         cx,
         &parsed.args,
-        |name| Request::ContainerStop { container: name.to_owned(), timeout_s },
+        |name| Request::ContainerStop {
+            container: name.to_owned(),
+            timeout_s,
+            signal: String::new(),
+        },
         |error, _| error_text(error),
     )
 }

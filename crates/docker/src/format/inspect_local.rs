@@ -21,6 +21,7 @@ fn health_check(check: &HealthConfig) -> Value {
         .opt("Interval", check.interval_ns)
         .opt("Timeout", check.timeout_ns)
         .opt("StartPeriod", check.start_period_ns)
+        .opt("StartInterval", check.start_interval_ns)
         .opt("Retries", check.retries)
         .done()
 }

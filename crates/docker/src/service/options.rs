@@ -180,6 +180,7 @@ pub(crate) fn healthcheck(
         "health-timeout",
         "health-retries",
         "health-start-period",
+        "health-start-interval",
     ];
     let given = parsed.any_changed(&flags);
     if parsed.bool("no-healthcheck") {
@@ -202,6 +203,8 @@ pub(crate) fn healthcheck(
     check.interval_ns = parsed.duration("health-interval").unwrap_or(check.interval_ns);
     check.timeout_ns = parsed.duration("health-timeout").unwrap_or(check.timeout_ns);
     check.start_period_ns = parsed.duration("health-start-period").unwrap_or(check.start_period_ns);
+    check.start_interval_ns =
+        parsed.duration("health-start-interval").unwrap_or(check.start_interval_ns);
     check.retries = parsed.i64("health-retries").unwrap_or(check.retries);
     Ok(Some(check))
 }

@@ -74,6 +74,7 @@ fn container() -> ContainerSpec {
             interval_ns: 1,
             timeout_ns: 1,
             start_period_ns: 1,
+            start_interval_ns: 0,
             retries: 1,
         }),
         isolation: text(),

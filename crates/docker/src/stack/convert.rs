@@ -278,6 +278,7 @@ fn health(check: &Dict) -> Result<HealthConfig, String> {
         interval_ns: number(check, "interval").unwrap_or(0),
         timeout_ns: number(check, "timeout").unwrap_or(0),
         start_period_ns: number(check, "start_period").unwrap_or(0),
+        start_interval_ns: 0,
         retries: number(check, "retries").unwrap_or(0),
     })
 }

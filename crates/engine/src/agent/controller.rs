@@ -348,6 +348,7 @@ impl Agent {
         let request = Request::ContainerStop {
             container: container.to_string(),
             timeout_s: grace.map(|ns| ns / api::SECOND_NS),
+            signal: String::new(),
         };
         let call = self.ask(Purpose::Task(id), request, engine, now, rng);
         self.set_doing(id, Doing::Stopping { call });

@@ -271,7 +271,15 @@ impl Instruction {
                 return Err(format!("strconv.ParseInt: parsing {}: invalid syntax", quote(text)));
             }
         };
-        Ok(HealthConfig { test, interval_ns, timeout_ns, start_period_ns, retries })
+        let start_interval_ns = 0;
+        Ok(HealthConfig {
+            test,
+            interval_ns,
+            timeout_ns,
+            start_period_ns,
+            start_interval_ns,
+            retries,
+        })
     }
 }
 

@@ -141,6 +141,7 @@ pub(crate) fn apply(
                 interval_ns: or(check.interval_ns, old.interval_ns),
                 timeout_ns: or(check.timeout_ns, old.timeout_ns),
                 start_period_ns: or(check.start_period_ns, old.start_period_ns),
+                start_interval_ns: or(check.start_interval_ns, old.start_interval_ns),
                 retries: or(check.retries, old.retries),
                 test: check.test,
             });

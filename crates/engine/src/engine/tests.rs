@@ -12,7 +12,7 @@ fn start(container: &str) -> Request {
 }
 
 fn stop(container: &str) -> Request {
-    Request::ContainerStop { container: container.into(), timeout_s: None }
+    Request::ContainerStop { container: container.into(), timeout_s: None, signal: String::new() }
 }
 
 fn remove(container: &str, force: bool) -> Request {

@@ -272,6 +272,7 @@ fn check_config(config: &ContainerConfig) -> Result<(), ApiError> {
             ("Interval", health.interval_ns),
             ("Timeout", health.timeout_ns),
             ("StartPeriod", health.start_period_ns),
+            ("StartInterval", health.start_interval_ns),
         ];
         if let Some((name, _)) = times.iter().find(|(_, ns)| *ns != 0 && *ns < 1_000_000) {
             return bad(format!("{name} in Healthcheck cannot be less than 1ms"));

@@ -13,6 +13,12 @@ use sim::Streams;
 
 type Answer = Option<Result<Response, ApiError>>;
 
+/// How a stop or a restart ends a program. What is absent or empty is the container's own choice.
+struct Stopping {
+    timeout_s: Option<i64>,
+    signal: String,
+}
+
 fn conflict(text: String) -> ApiError {
     ApiError::new(409, text)
 }
@@ -61,11 +67,11 @@ impl Engine {
                 self.create(create, now, rng).map(|()| None)
             }
             R::ContainerStart { container } => self.start(call, &container, now, rng),
-            R::ContainerStop { container, timeout_s } => {
-                self.stop(call, &container, timeout_s, now, rng)
+            R::ContainerStop { container, timeout_s, signal } => {
+                self.stop(call, &container, Stopping { timeout_s, signal }, now, rng)
             }
-            R::ContainerRestart { container, timeout_s } => {
-                self.restart(call, &container, timeout_s, now, rng)
+            R::ContainerRestart { container, timeout_s, signal } => {
+                self.restart(call, &container, Stopping { timeout_s, signal }, now, rng)
             }
             R::ContainerKill { container, signal } => {
                 self.kill(call, &container, &signal, now, rng)
@@ -129,7 +135,7 @@ impl Engine {
     fn begin_stop(
         &mut self,
         id: ContainerId,
-        timeout_s: Option<i64>,
+        Stopping { timeout_s, signal }: Stopping,
         now: Timestamp,
         rng: &mut Streams,
     ) {
@@ -138,7 +144,7 @@ impl Engine {
         };
         container.stop_asked = true;
         let run = container.run;
-        let signal = container.stop_signal().to_owned();
+        let signal = if signal.is_empty() { container.stop_signal().to_owned() } else { signal };
         let grace = timeout_s.or(container.config.stop_timeout_s).unwrap_or(timing::STOP_GRACE_S);
         self.send_signal(id, &signal, now, rng);
         match u64::try_from(grace) {
@@ -153,7 +159,7 @@ impl Engine {
         &mut self,
         call: u64,
         reference: &str,
-        timeout_s: Option<i64>,
+        how: Stopping,
         now: Timestamp,
         rng: &mut Streams,
     ) -> Result<Option<Response>, ApiError> {
@@ -168,7 +174,7 @@ impl Engine {
         }
         container.waiters.push(Waiter::Stopped(call));
         match container.busy {
-            Busy::No => self.begin_stop(id, timeout_s, now, rng),
+            Busy::No => self.begin_stop(id, how, now, rng),
             Busy::Starting => self.cut_start(id, now, rng),
             Busy::Reaping | Busy::Removing => {}
         }
@@ -200,7 +206,7 @@ impl Engine {
         &mut self,
         call: u64,
         reference: &str,
-        timeout_s: Option<i64>,
+        how: Stopping,
         now: Timestamp,
         rng: &mut Streams,
     ) -> Result<Option<Response>, ApiError> {
@@ -210,7 +216,7 @@ impl Engine {
         if container.is_running() || container.busy == Busy::Reaping {
             container.waiters.push(Waiter::Restart(call));
             if container.busy == Busy::No {
-                self.begin_stop(id, timeout_s, now, rng);
+                self.begin_stop(id, how, now, rng);
             }
         } else {
             self.begin_start(id, vec![call], now, rng);

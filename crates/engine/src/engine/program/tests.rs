@@ -72,7 +72,13 @@ fn sleep_takes_its_time_and_process_one_ignores_term() {
         let mut sleeper = config("alpine", &["sleep", "1000"]);
         sleeper.host.init = init;
         bench.run(name, sleeper);
-        bench.ask(Request::ContainerStop { container: name.into(), timeout_s: None }).unwrap();
+        bench
+            .ask(Request::ContainerStop {
+                container: name.into(),
+                timeout_s: None,
+                signal: String::new(),
+            })
+            .unwrap();
         assert_eq!(bench.inspect(name).summary.state.exit_code, code);
     }
 }

@@ -72,6 +72,7 @@ fn config(config: &ImageConfig, hostname: &str, base: &str) -> Value {
         ("Interval", health.interval_ns.into()),
         ("Timeout", health.timeout_ns.into()),
         ("StartPeriod", health.start_period_ns.into()),
+        ("StartInterval", health.start_interval_ns.into()),
         ("Retries", health.retries.into()),
     ]);
     let mut labels = Map::new();
@@ -222,6 +223,7 @@ pub(super) fn read_config(file: &Value) -> ImageConfig {
             interval_ns: number("Interval"),
             timeout_ns: number("Timeout"),
             start_period_ns: number("StartPeriod"),
+            start_interval_ns: number("StartInterval"),
             retries: number("Retries"),
         }),
         shell: texts(&config["Shell"]),
