@@ -298,11 +298,12 @@ pub fn play_as(unnamed: Release, text: &str) -> Result<String> {
     while let Some(line) = lines.next() {
         if line.is_empty() {
             // A blank line before a command is layout; elsewhere it is output.
-            let begins = |l: &&str| l.starts_with(['#', '@']) || prompt(l, &player).is_some();
+            let begins =
+                |l: &&str| is_comment(l) || l.starts_with('@') || prompt(l, &player).is_some();
             if lines.peek().is_none_or(begins) {
                 out.push(String::new());
             }
-        } else if line.starts_with('#') {
+        } else if is_comment(line) {
             out.push(line.to_owned());
         } else if let Some(words) = line.strip_prefix("@lab") {
             out.push(line.to_owned());
@@ -330,6 +331,11 @@ pub fn play_as(unnamed: Release, text: &str) -> Result<String> {
         }
     }
     Ok(out.join("\n") + "\n")
+}
+
+/// A `#` with a digit behind it begins a line of BuildKit's plain progress, which is output.
+fn is_comment(line: &str) -> bool {
+    line.strip_prefix('#').is_some_and(|rest| !rest.starts_with(|c: char| c.is_ascii_digit()))
 }
 
 /// A machine and what is typed there; other lines with a `$` are output.
