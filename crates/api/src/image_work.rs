@@ -9,8 +9,11 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "the API's own field names")]
 pub enum ImageWork {
-    /// *Stream* of [`crate::Item::Output`] and [`crate::Item::Pull`]; then the image's id.
+    /// *Stream* of [`crate::Item::Output`] and [`crate::Item::Pull`], or for BuildKit
+    /// [`crate::Item::Build`]; then the image's id.
     Build(Box<BuildOptions>),
+    /// Answered with the records that are gone.
+    PruneCache(crate::CachePrune),
     /// Answered with the archive's bytes.
     Save { images: Vec<String> },
     /// *Stream* of [`crate::Item::Pull`].
@@ -53,6 +56,8 @@ pub struct BuildOptions {
     pub host: HostConfig,
     /// The client's credentials, by registry.
     pub logins: Labels,
+    /// Absent for the classic builder.
+    pub buildkit: Option<crate::BuildKitOptions>,
 }
 
 /// Whether a source is an address to download.

@@ -5,6 +5,7 @@
 //!
 //! **Invariant:** nothing here decides; nothing here keeps time or draws at random.
 
+pub mod buildkit;
 pub mod container;
 pub mod defaults;
 pub mod dispatch;
@@ -22,6 +23,7 @@ pub mod task;
 pub mod time;
 pub mod unmodelled;
 
+pub use buildkit::*;
 pub use container::*;
 pub use error::{ApiError, Code};
 pub use id::*;

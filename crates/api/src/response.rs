@@ -47,6 +47,7 @@ pub enum Response {
     History(Vec<ImageHistoryItem>),
     /// `Untagged: …` and `Deleted: …` in order.
     ImageDeleted(Vec<ImageDeletion>),
+    BuildCache(Vec<crate::CacheRecord>),
     Distribution {
         digest: Digest,
         platforms: Vec<Platform>,
@@ -103,6 +104,7 @@ pub enum Item {
     },
     Event(Event),
     Stats(Box<Stats>),
+    Build(crate::BuildItem),
 }
 
 /// Progress of a pull, in the order the engine tells it.
@@ -241,6 +243,7 @@ pub struct DiskUsage {
     pub containers: Vec<ContainerSummary>,
     pub volumes: Vec<(VolumeResource, u64, u32)>,
     pub layers_size: u64,
+    pub build_cache: Vec<crate::CacheRecord>,
 }
 
 /// The leader's answer to a [`crate::ControlRequest`].

@@ -203,7 +203,7 @@ impl Bench {
                 Item::Event(event) => {
                     text.push_str(&format!("{} {}\n", event.kind, event.action));
                 }
-                Item::Stats(_) => {}
+                Item::Stats(_) | Item::Build(_) => {}
             }
         }
         text

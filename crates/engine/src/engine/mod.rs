@@ -200,6 +200,7 @@ pub struct Engine {
     execs: LiteMap<String, program::exec::Exec>,
     pulls: LiteMap<u64, image::pull::Pull>,
     builds: LiteMap<u64, build::Build>,
+    build_cache: build::cache::Cache,
     streams: LiteMap<u64, streams::Stream>,
     /// Input that came before the program it is for: the call and the bytes.
     early_input: Vec<(u64, Vec<u8>)>,
@@ -249,6 +250,7 @@ impl Engine {
             execs: LiteMap::new(),
             pulls: LiteMap::new(),
             builds: LiteMap::new(),
+            build_cache: build::cache::Cache::default(),
             early_input: Vec::new(),
             streams: LiteMap::new(),
             events: VecDeque::new(),

@@ -14,6 +14,7 @@
 //! layer's size is that of the lab's files, in which a program has a few bytes.
 
 mod arguments;
+pub(super) mod cache;
 mod copy;
 mod step;
 
@@ -231,7 +232,7 @@ impl Engine {
                 self.say(&mut build, &format!("{id}: {status}"));
             }
             Item::Pull(_) => self.item(build.call, item),
-            Item::Log(_) | Item::Event(_) | Item::Stats(_) => {}
+            Item::Log(_) | Item::Event(_) | Item::Stats(_) | Item::Build(_) => {}
         }
         self.builds.insert(number, build);
     }

@@ -179,6 +179,7 @@ impl Engine {
             containers: self.newest_first().map(Container::summary).collect(),
             volumes: self.volume_usage(),
             layers_size: layers.values().sum(),
+            build_cache: self.cache_records(),
         }
     }
 }

@@ -130,6 +130,7 @@ impl Engine {
         let refused = |why| ApiError::new(500, why);
         Some(match work {
             ImageWork::Build(options) => Err(refused(self.build(call, *options, now).err()?)),
+            ImageWork::PruneCache(wish) => self.prune_cache(&wish, now).map_err(refused),
             ImageWork::Save { images } => self.save(&images, now).map_err(refused),
             ImageWork::Load { archive, quiet } => Ok(match self.load(call, &archive, quiet, now) {
                 Ok(()) => Response::Done,
