@@ -141,6 +141,9 @@ pub struct ContainerSpec {
     pub capability_add: Vec<String>,
     pub capability_drop: Vec<String>,
     pub ulimits: Vec<Ulimit>,
+    /// Docker 20.10 does not have it.
+    #[serde(default)]
+    pub oom_score_adj: i64,
 }
 
 /// A resource limit of a process.

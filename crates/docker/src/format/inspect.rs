@@ -268,6 +268,7 @@ fn container_spec(spec: &ContainerSpec) -> Value {
             .opt("Interval", health.interval_ns)
             .opt("Timeout", health.timeout_ns)
             .opt("StartPeriod", health.start_period_ns)
+            .opt("StartInterval", health.start_interval_ns)
             .opt("Retries", health.retries);
         obj = obj.put("Healthcheck", check.done());
     }
@@ -284,6 +285,7 @@ fn container_spec(spec: &ContainerSpec) -> Value {
         .opt("CapabilityAdd", spec.capability_add.clone())
         .opt("CapabilityDrop", spec.capability_drop.clone())
         .opt("Ulimits", ulimits(&spec.ulimits))
+        .opt("OomScoreAdj", spec.oom_score_adj)
         .done()
 }
 

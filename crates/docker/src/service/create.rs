@@ -17,6 +17,7 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+    options::check_api(cx, parsed)?;
     let mut spec = options::to_service(cx, parsed)?;
     spec.task_mut().container.secrets =
         options::files(cx, &parsed.list("secret"), FileKind::Secret)?;

@@ -1,7 +1,8 @@
 //! Flags of `docker service create`, in the order of its help text.
 
 use crate::effect;
-use crate::flags::{Flag, Kind, flag, short};
+use crate::flags::{Flag, Kind, flag, hidden, short};
+use api::Release::V29;
 
 /// All of them.
 pub(crate) static FLAGS: &[Flag] = &[
@@ -36,6 +37,12 @@ pub(crate) static FLAGS: &[Flag] = &[
     flag("health-interval", Kind::Positive, "Time between running the check (ms|s|m|h)"),
     flag("health-retries", Kind::Int, "Consecutive failures needed to report unhealthy"),
     flag(
+        "health-start-interval",
+        Kind::Positive,
+        "Time between running the check during the start period (ms|s|m|h)",
+    )
+    .since(V29),
+    flag(
         "health-start-period",
         Kind::Positive,
         "Start period for the container to initialize before counting retries towards unstable \
@@ -62,6 +69,13 @@ pub(crate) static FLAGS: &[Flag] = &[
         Kind::Uint,
         "Number of job tasks to run concurrently (default equal to --replicas)",
     ),
+    hidden("memory-swap", Kind::Bytes, "Swap Bytes (-1 for unlimited)").since(V29),
+    hidden(
+        "memory-swappiness",
+        Kind::Int,
+        "Tune memory swappiness (0-100), -1 to reset to default",
+    )
+    .since(V29),
     flag(
         "mode",
         Kind::Str,
@@ -77,6 +91,9 @@ pub(crate) static FLAGS: &[Flag] = &[
         Kind::Bool,
         "Do not query the registry to resolve image digest and supported platforms",
     ),
+    flag("oom-score-adj", Kind::Int, "Tune host's OOM preferences (-1000 to 1000) ")
+        .since(V29)
+        .noted(effect::LIMIT),
     flag("placement-pref", Kind::Pref, "Add a placement preference"),
     short('p', "publish", Kind::Port, "Publish a port as a node port"),
     short('q', "quiet", Kind::Bool, "Suppress progress output"),

@@ -9,7 +9,7 @@ use crate::values;
 use api::{
     Annotations, ContainerSpec, DnsConfig, EndpointMode, EndpointSpec, FailureAction,
     FileReference, GenericResource, HealthConfig, LogDriver, Mount, NetworkAttachmentConfig,
-    Placement, PortConfig, Request, Resources, Response, RestartCondition, RestartPolicy,
+    Placement, PortConfig, Release, Request, Resources, Response, RestartCondition, RestartPolicy,
     ServiceMode, ServiceSpec, TaskSpec, Ulimit, UpdateConfig, UpdateOrder,
 };
 use share::Rc;
@@ -53,6 +53,17 @@ pub(crate) fn put_env(env: &mut Vec<String>, word: String) {
     let key = |word: &str| word.split('=').next().unwrap_or("").to_owned();
     env.retain(|old| *old == word || key(old) != key(&word));
     env.push(word);
+}
+
+/// Refuses the flags that the client has and the engine's API does not.
+pub(crate) fn check_api(cx: &Cx<'_>, parsed: &Parsed) -> Flow {
+    match ["memory-swap", "memory-swappiness"].into_iter().find(|flag| parsed.changed(flag)) {
+        Some(flag) => fail(format!(
+            "\"--{flag}\" requires API version 1.52, but the Docker daemon API version is {}",
+            cx.release().api()
+        )),
+        None => Ok(()),
+    }
 }
 
 /// `--mode` and what goes with it (`ToServiceMode`).
@@ -359,9 +370,9 @@ pub(crate) fn ok<T>(result: Result<T, String>) -> Flow<T> {
 /// The spec of `service create` but for secrets and configs (`ToService`).
 pub(crate) fn to_service(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow<ServiceSpec> {
     let env = given_environment(cx, parsed, "env")?;
-    // a start period alone is no check, and no contradiction either
+    // To 20.10 a start period alone is no check, and no contradiction either.
     let checks = ["health-cmd", "health-interval", "health-timeout", "health-retries"];
-    let healthcheck = if parsed.any_changed(&checks) {
+    let healthcheck = if cx.release() == Release::V29 || parsed.any_changed(&checks) {
         ok(healthcheck(parsed, None))?
     } else {
         parsed.bool("no-healthcheck").then(no_healthcheck)
@@ -466,6 +477,7 @@ fn container(
         capability_add,
         capability_drop,
         ulimits,
+        oom_score_adj: parsed.i64("oom-score-adj").unwrap_or(0),
     })
 }
 

@@ -8,6 +8,7 @@ use super::updaters::Updater;
 use crate::process::{Call, Input, Step};
 use crate::script::{Got, error_text};
 use crate::sub::{Io, answer_of};
+use crate::wording::swarm as wording;
 use api::{
     ApiError, Filters, NodeId, NodeState, Request, Response, Service, Task, Timestamp, UpdateState,
 };
@@ -161,7 +162,7 @@ impl Converge {
         };
         match (self.phase, response) {
             (Some(Phase::Service(_)), Response::Service(service)) => {
-                let end = self.on_service(&service, io.now);
+                let end = self.on_service(&service, io);
                 self.current = Some(service);
                 if end.is_some() {
                     return end;
@@ -198,7 +199,7 @@ impl Converge {
         u64::try_from(ns / 1000).unwrap_or(0)
     }
 
-    fn on_service(&mut self, service: &Service, now: Timestamp) -> Option<Got> {
+    fn on_service(&mut self, service: &Service, io: &Io<'_>) -> Option<Got> {
         if self.updater.is_none() {
             self.updater = Some(Updater::new(service));
         }
@@ -228,9 +229,9 @@ impl Converge {
                 }
             }
         }
-        let since = self.converged_at.map(|at| now.since_us(at));
+        let since = self.converged_at.map(|at| io.now.since_us(at));
         if self.converged && since.is_some_and(|us| us >= Self::monitor_us(service)) {
-            self.put(Line::new("verify", "Service converged"));
+            self.put(Line::new("verify", wording::converged(io.env.release, &self.service)));
             if let Some(line) = self.closing.take() {
                 self.put(line);
             }

@@ -74,7 +74,7 @@ fn container() -> ContainerSpec {
             interval_ns: 1,
             timeout_ns: 1,
             start_period_ns: 1,
-            start_interval_ns: 0,
+            start_interval_ns: 1,
             retries: 1,
         }),
         isolation: text(),
@@ -83,6 +83,7 @@ fn container() -> ContainerSpec {
         capability_add: vec![text()],
         capability_drop: vec![text()],
         ulimits: vec![Ulimit { name: text(), hard: 1, soft: 1 }],
+        oom_score_adj: 1,
     }
 }
 

@@ -17,6 +17,7 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+    options::check_api(cx, parsed)?;
     let name = parsed.arg(0);
     let service = options::find(cx, name)?;
     let mut spec = (*service.spec).clone();

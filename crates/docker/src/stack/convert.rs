@@ -234,6 +234,8 @@ fn container(service: &Dict, stack: &str) -> ContainerSpec {
         registry_auth: String::new(),
         groups: Vec::new(),
         pids_limit: 0,
+        // The schema has this key, but the client never reads it.
+        oom_score_adj: 0,
     }
 }
 

@@ -84,6 +84,7 @@ pub(super) fn container_config(
         capability_add,
         capability_drop,
         ulimits,
+        oom_score_adj,
         // The agent reads these elsewhere, or nothing here depends on them.
         registry_auth: _,
         privileges: _,
@@ -152,6 +153,7 @@ pub(super) fn container_config(
             dns_options: dns.options.clone(),
             group_add: groups.clone(),
             ulimits: ulimits.clone(),
+            oom_score_adj: *oom_score_adj,
             ..HostConfig::default()
         },
         ..ContainerConfig::default()
