@@ -4,8 +4,9 @@
 
 use crate::flags::{Flag, Kind, Parsed, flag, short};
 use crate::script::{Cx, Flow, exit, fail};
+use crate::wording::usage;
 use crate::{endpoint, flags, help};
-use api::Releases;
+use api::{Release, Releases};
 use compose::project::Program;
 
 /// How many arguments a command takes (docker/cli `cli/required.go`).
@@ -16,6 +17,18 @@ pub(crate) enum Args {
     AtLeast(usize),
     AtMost(usize),
     Between(usize, usize),
+}
+
+impl Args {
+    fn allows(self, given: usize) -> bool {
+        match self {
+            Self::None => given == 0,
+            Self::Exactly(n) => given == n,
+            Self::AtLeast(n) => given >= n,
+            Self::AtMost(n) => given <= n,
+            Self::Between(low, high) => (low..=high).contains(&given),
+        }
+    }
 }
 
 /// Whether the model carries a command out.
@@ -89,7 +102,14 @@ pub(crate) struct Group {
     /// The longer text of `--help` in place of `short`, if there is one.
     pub(crate) long: &'static str,
     pub(crate) flags: &'static [Flag],
+    /// The words behind the path in the usage line of a complaint.
+    pub(crate) usage: &'static str,
+    /// The releases that have it.
+    pub(crate) releases: Releases,
 }
+
+/// The words behind `docker` in the usage line of a complaint.
+const ROOT_USAGE: &str = "[OPTIONS] COMMAND [ARG...]";
 
 /// Flags of `docker` itself.
 pub(crate) static GLOBAL_FLAGS: &[Flag] = &[
@@ -122,10 +142,10 @@ pub(crate) static GLOBAL_FLAGS: &[Flag] = &[
     short('v', "version", Kind::Bool, "Print version information and quit"),
 ];
 
-/// Finds a command by its words or an alias of the last one.
-pub(crate) fn find(words: &[&str]) -> Option<&'static Command> {
-    let (last, group) = words.split_last()?;
-    crate::table::below(group.first().unwrap_or(&"")).into_iter().find(|command| {
+/// The commands of all releases that have these words, or an alias of the last one.
+fn named<'a>(words: &'a [&str]) -> impl Iterator<Item = &'static Command> + use<'a> {
+    let (last, group) = words.split_last().unwrap_or((&"", &[]));
+    crate::table::below(group.first().unwrap_or(&"")).into_iter().filter(move |command| {
         let mut path = command.path.split(' ');
         group.iter().all(|word| path.next() == Some(*word))
             && path.next().is_some_and(|name| name == *last || command.aliases.contains(last))
@@ -133,9 +153,20 @@ pub(crate) fn find(words: &[&str]) -> Option<&'static Command> {
     })
 }
 
-/// Finds a group by its words.
-pub(crate) fn find_group(words: &[&str]) -> Option<&'static Group> {
-    crate::groups::GROUPS.iter().find(|group| group.path.split(' ').eq(words.iter().copied()))
+/// Finds a command of any release by its words.
+pub(crate) fn find(words: &[&str]) -> Option<&'static Command> {
+    named(words).next()
+}
+
+/// Finds a release's command by its words.
+pub(crate) fn find_in(release: Release, words: &[&str]) -> Option<&'static Command> {
+    named(words).find(|command| command.releases.has(release))
+}
+
+/// Finds a release's group by its words.
+pub(crate) fn find_group(release: Release, words: &[&str]) -> Option<&'static Group> {
+    let mut groups = crate::groups::GROUPS.iter().filter(|group| group.releases.has(release));
+    groups.find(|group| group.path.split(' ').eq(words.iter().copied()))
 }
 
 /// The flags of `docker` itself on this command line.
@@ -155,13 +186,13 @@ pub(crate) fn main(cx: &mut Cx<'_>) -> Flow {
         Err(why) => {
             // flags before a command are told off as they are read
             if words.first().is_some_and(|word| word.starts_with("-h")) {
-                cx.err_line(SHORT_HELP);
+                cx.err_line(usage::short_help(cx.release()));
             }
-            return flag_error(&why, "", &help::root(cx, false));
+            return flag_error(cx, &why, "", ROOT_USAGE, &help::root(cx, false));
         }
     };
     if global.short_help {
-        cx.err_line(SHORT_HELP);
+        cx.err_line(usage::short_help(cx.release()));
     }
     crate::logins::check(cx);
     endpoint::check(cx, &global)?;
@@ -178,20 +209,15 @@ impl Cx<'_> {
     /// Runs another command as a part of this one: `["build", "-t", "app", "."]`.
     pub(crate) fn invoke(&mut self, words: &[String]) -> Flow {
         let (name, rest) = words.split_first().map_or(("", words), |(name, rest)| (name, rest));
-        let Some(command) = find(&[name]) else { return not_modelled(name) };
+        let Some(command) = find_in(self.release(), &[name]) else { return not_modelled(name) };
         let parsed = flags::parse(self.release(), command.flags, rest, command.interspersed)
             .or_else(fail)?;
         command.carry_out(self, &parsed)
     }
 }
 
-const SHORT_HELP: &str = "Flag shorthand -h has been deprecated, please use --help";
-
-/// `FlagErrorFunc`; only what has commands below it shows its usage.
-fn flag_error(why: &str, path: &str, usage: &str) -> Flow {
-    let docker = help::join("docker", path);
-    let usage = if usage.is_empty() { String::new() } else { format!("\n\n{usage}") };
-    exit(125, format!("{why}\nSee '{docker} --help'.{usage}"))
+fn flag_error(cx: &Cx<'_>, why: &str, path: &str, words: &str, help: &str) -> Flow {
+    exit(125, usage::bad_flag(cx.release(), why, path, words, help))
 }
 
 fn help_command(cx: &mut Cx<'_>, words: &[String]) -> Flow {
@@ -199,9 +225,9 @@ fn help_command(cx: &mut Cx<'_>, words: &[String]) -> Flow {
     let mut text = help::root(cx, true);
     for (at, word) in words.iter().enumerate() {
         path.push(word);
-        if let Some(command) = find(&path) {
+        if let Some(command) = find_in(cx.release(), &path) {
             text = help::command(cx, command);
-        } else if let Some(group) = find_group(&path) {
+        } else if let Some(group) = find_group(cx.release(), &path) {
             text = help::group(cx, group);
         } else {
             let rest = words.get(at..).unwrap_or(&[]).join(" ");
@@ -220,8 +246,8 @@ fn dispatch(cx: &mut Cx<'_>, global: &Parsed) -> Flow {
     let mut flags: &'static [Flag] = GLOBAL_FLAGS;
     while let Some((at, word)) = next_word(flags, rest) {
         path.push(word);
-        let command = find(&path).filter(|command| command.releases.has(cx.release()));
-        let group = find_group(&path);
+        let command = find_in(cx.release(), &path);
+        let group = find_group(cx.release(), &path);
         if command.is_none() && group.is_none() {
             path.pop();
             break;
@@ -235,7 +261,7 @@ fn dispatch(cx: &mut Cx<'_>, global: &Parsed) -> Flow {
         }
         flags = group.map_or(&[], |group| group.flags);
     }
-    match find_group(&path) {
+    match find_group(cx.release(), &path) {
         Some(group) => run_group(cx, group, rest, wants_help),
         None => run_root(cx, global, rest),
     }
@@ -269,14 +295,14 @@ fn next_word<'a>(flags: &[Flag], words: &'a [String]) -> Option<(usize, &'a str)
 fn run_root(cx: &mut Cx<'_>, global: &Parsed, rest: &[String]) -> Flow {
     let parsed = match flags::parse(cx.release(), GLOBAL_FLAGS, rest, true) {
         Ok(parsed) => parsed,
-        Err(why) => return flag_error(&why, "", help::root(cx, true).trim_start()),
+        Err(why) => return flag_error(cx, &why, "", ROOT_USAGE, help::root(cx, true).trim_start()),
     };
     if global.help || parsed.help {
         cx.out(help::root(cx, true));
     } else if global.bool("version") || parsed.bool("version") {
         cx.line(crate::system::version::line());
     } else if let Some(word) = parsed.args.first() {
-        return fail(format!("docker: '{word}' is not a docker command.\nSee 'docker --help'"));
+        return fail(usage::no_command(cx.release(), word));
     } else {
         cx.err(help::root(cx, true));
     }
@@ -285,19 +311,26 @@ fn run_root(cx: &mut Cx<'_>, global: &Parsed, rest: &[String]) -> Flow {
 
 /// A bare group, or one with a word that is none of its commands.
 fn run_group(cx: &mut Cx<'_>, group: &Group, rest: &[String], wants_help: bool) -> Flow {
+    let help = help::group_usage(cx, group, true);
     let parsed = match flags::parse(cx.release(), group.flags, rest, true) {
         Ok(parsed) => parsed,
-        Err(why) => return flag_error(&why, group.path, &help::group_usage(cx, group, true)),
+        Err(why) => return flag_error(cx, &why, group.path, group.usage, &help),
     };
     if parsed.short_help {
-        cx.line(SHORT_HELP);
+        cx.line(usage::short_help(cx.release()));
     }
     if wants_help || parsed.help {
         cx.out(help::group(cx, group));
     } else if parsed.args.is_empty() {
         cx.err(help::group(cx, group));
     } else {
-        return fail(format!("\n{}", help::group_usage(cx, group, true).trim_end()));
+        return fail(usage::not_of_group(
+            cx.release(),
+            parsed.arg(0),
+            group.path,
+            group.usage,
+            &help,
+        ));
     }
     Ok(())
 }
@@ -306,10 +339,10 @@ fn run(cx: &mut Cx<'_>, command: &'static Command, words: &[String], wants_help:
     let path = command.path;
     let parsed = match flags::parse(cx.release(), command.flags, words, command.interspersed) {
         Ok(parsed) => parsed,
-        Err(why) => return flag_error(&why, path, ""),
+        Err(why) => return flag_error(cx, &why, path, command.usage, ""),
     };
     if parsed.short_help {
-        cx.line(SHORT_HELP);
+        cx.line(usage::short_help(cx.release()));
     }
     // `run` and `create` have a `--help` of their own: `docker --help run` runs
     let own_help = command.flags.iter().any(|flag| flag.long == "help");
@@ -317,33 +350,15 @@ fn run(cx: &mut Cx<'_>, command: &'static Command, words: &[String], wants_help:
         cx.out(help::command(cx, command));
         return Ok(());
     }
-    if let Some(why) = arity(command.args, parsed.args.len()) {
-        return usage_error(command, &format!("\"docker {path}\" {why}."));
+    if !command.args.allows(parsed.args.len()) {
+        return fail(usage::arity(cx.release(), command));
     }
     cx.begin(command, parsed)
 }
 
 /// An error with the command's usage below it.
 pub(crate) fn usage_error(command: &Command, why: &str) -> Flow {
-    let Command { path, usage, short, .. } = command;
-    let usage = help::join(path, usage);
-    fail(format!("{why}\nSee 'docker {path} --help'.\n\nUsage:  docker {usage}\n\n{short}"))
-}
-
-/// The mistake in the number of arguments, in docker's words.
-fn arity(args: Args, given: usize) -> Option<String> {
-    let plural = |n: usize| if n == 1 { "argument" } else { "arguments" };
-    let (fits, why) = match args {
-        Args::None => (given == 0, "accepts no arguments".to_owned()),
-        Args::Exactly(n) => (given == n, format!("requires exactly {n} {}", plural(n))),
-        Args::AtLeast(n) => (given >= n, format!("requires at least {n} {}", plural(n))),
-        Args::AtMost(n) => (given <= n, format!("requires at most {n} {}", plural(n))),
-        Args::Between(low, high) => (
-            (low..=high).contains(&given),
-            format!("requires at least {low} and at most {high} {}", plural(high)),
-        ),
-    };
-    (!fits).then_some(why)
+    fail(usage::with_summary(command, why))
 }
 
 pub(crate) fn not_modelled(path: &str) -> Flow {

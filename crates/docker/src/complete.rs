@@ -71,7 +71,7 @@ pub fn complete(words: &[String]) -> Completion {
             at = Some((command, before.get(k + 1..).unwrap_or(&[])));
             break;
         }
-        if command::find_group(&path).is_none() {
+        if command::find_group(api::Release::V20_10, &path).is_none() {
             return Completion::default();
         }
     }

@@ -2,6 +2,7 @@
 
 use crate::command::Group;
 use crate::flags::{Flag, Kind, flag, hidden};
+use api::{Release, Releases};
 
 static STACK_FLAGS: &[Flag] = &[
     hidden("kubeconfig", Kind::Str, "Kubernetes config file"),
@@ -9,7 +10,11 @@ static STACK_FLAGS: &[Flag] = &[
 ];
 
 const fn group(path: &'static str, short: &'static str) -> Group {
-    Group { path, short, long: "", flags: &[] }
+    Group { path, short, long: "", flags: &[], usage: "", releases: Releases::ALL }
+}
+
+const fn until_20_10(path: &'static str, short: &'static str) -> Group {
+    Group { releases: Releases::until(Release::V20_10), ..group(path, short) }
 }
 
 /// All of them.
@@ -22,6 +27,7 @@ pub(crate) static GROUPS: &[Group] = &[
     group("image", "Manage images"),
     Group {
         long: MANIFEST,
+        usage: "COMMAND",
         ..group("manifest", "Manage Docker image manifests and manifest lists")
     },
     group("network", "Manage networks"),
@@ -29,13 +35,13 @@ pub(crate) static GROUPS: &[Group] = &[
     group("plugin", "Manage plugins"),
     group("secret", "Manage Docker secrets"),
     group("service", "Manage services"),
-    Group { flags: STACK_FLAGS, ..group("stack", "Manage Docker stacks") },
+    Group { flags: STACK_FLAGS, usage: "[OPTIONS]", ..group("stack", "Manage Docker stacks") },
     group("swarm", "Manage Swarm"),
     group("system", "Manage Docker"),
-    group("trust", "Manage trust on Docker images"),
-    group("trust key", "Manage keys for signing Docker images"),
-    group("trust signer", "Manage entities who can sign Docker images"),
-    group("volume", "Manage volumes"),
+    until_20_10("trust", "Manage trust on Docker images"),
+    until_20_10("trust key", "Manage keys for signing Docker images"),
+    until_20_10("trust signer", "Manage entities who can sign Docker images"),
+    Group { usage: "COMMAND", ..group("volume", "Manage volumes") },
 ];
 
 const MANIFEST: &str = "\

@@ -32,7 +32,7 @@ pub(crate) fn group(cx: &Cx<'_>, group: &Group) -> String {
 
 /// A group's usage; complaints show the flags that `--help` hides.
 pub(crate) fn group_usage(cx: &Cx<'_>, group: &Group, all: bool) -> String {
-    let Group { path, short, long, flags } = group;
+    let Group { path, short, long, flags, .. } = group;
     let about = if long.is_empty() { short } else { long };
     let has_options = flags.iter().any(|flag| all || !flag.hidden);
     let options_word = if has_options { " [OPTIONS]" } else { "" };

@@ -114,7 +114,7 @@ pub(crate) fn print(
     let wrap = |text: String, code: i32| {
         if how.wrapped { fail(format!("Status: {text}, Code: {code}")) } else { exit(code, text) }
     };
-    let errors = match render::render(found, format, how.raw) {
+    let errors = match render::render(cx.release(), found, format, how.raw) {
         Ok((text, errors)) => {
             cx.out(if text.is_empty() { "\n" } else { &text });
             errors

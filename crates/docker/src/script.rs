@@ -14,7 +14,7 @@ use crate::command::Command;
 use crate::flags::Parsed;
 use crate::process::{Call, Env, Input, Now, Step};
 use crate::sub::{Io, Sub};
-use api::{ApiError, Request, Response, Timestamp};
+use api::{ApiError, Release, Request, Response, Timestamp};
 use serde::{Deserialize, Serialize};
 use share::{Derived, Rc};
 use std::any::Any;
@@ -118,9 +118,14 @@ pub(crate) fn error_text(error: &ApiError) -> String {
     format!("{from}: {}", error.message)
 }
 
-/// The client's text for a 404 of an object whose kind it knows.
-pub(crate) fn not_found_text(error: &ApiError, kind: &str, reference: &str) -> String {
-    if error.is_not_found() {
+/// The client's text for a 404 of an object whose kind it knows. 29 passes on the daemon's words.
+pub(crate) fn not_found_text(
+    release: Release,
+    error: &ApiError,
+    kind: &str,
+    reference: &str,
+) -> String {
+    if error.is_not_found() && release == Release::V20_10 {
         return format!("Error: No such {kind}: {reference}");
     }
     error_text(error)
@@ -208,7 +213,7 @@ impl Cx<'_> {
     }
 
     /// The Docker that this client answers as.
-    pub(crate) const fn release(&self) -> api::Release {
+    pub(crate) const fn release(&self) -> Release {
         self.env.release
     }
 
@@ -331,11 +336,11 @@ impl Cx<'_> {
         }
     }
 
-    /// Like [`Self::ask`], but a 404 becomes `Error: No such KIND: NAME`.
+    /// Like [`Self::ask`], but a 404 is worded by [`not_found_text`].
     pub(crate) fn ask_for(&mut self, kind: &str, name: &str, request: Request) -> Flow<Response> {
         match self.try_ask(request)? {
             Ok(response) => Ok(response),
-            Err(error) => fail(not_found_text(&error, kind, name)),
+            Err(error) => fail(not_found_text(self.release(), &error, kind, name)),
         }
     }
 

@@ -142,6 +142,8 @@ fn copy_in(cx: &mut Cx<'_>, path: &str, container: &str, target: &str) -> Flow {
         Ok(_) => Ok(()),
         // what docker's client finds out itself
         Err(error) if error.status == 400 => fail(error.message),
-        Err(error) => fail(not_found_text(&error, PLACE, &format!("{container}:{above}"))),
+        Err(error) => {
+            fail(not_found_text(cx.release(), &error, PLACE, &format!("{container}:{above}")))
+        }
     }
 }

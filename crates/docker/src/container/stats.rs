@@ -45,7 +45,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         rows: names.into_iter().map(|name| (name, None, None)).collect(),
         once: parsed.bool("no-stream"),
         full: parsed.bool("no-trunc"),
-        format: parsed.str("format").to_owned(),
+        format: crate::format::listing::spelt_out(cx.release(), parsed.str("format")).to_owned(),
     };
     let (code, text) = cx.end_of(|| Sub::Top(Box::new(display)))?;
     if code == 0 { Ok(()) } else { fail(text) }

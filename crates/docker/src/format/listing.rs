@@ -2,6 +2,7 @@
 
 use super::table;
 use super::template::{self, Data, Template};
+use api::Release;
 use serde_json::Value;
 
 /// The fields of one row with their values; `{{json .}}` shows them in the order of their names.
@@ -107,6 +108,11 @@ static RAW: &[(&str, &str)] = &[
          error: {{.Error}}\nports: {{.Ports}}\n",
     ),
 ];
+
+/// The template that a `--format` stands for: 29 knows the word `json`, which 20.10 prints.
+pub(crate) fn spelt_out(release: Release, format: &str) -> &str {
+    if format == "json" { release.pick(format, "{{json .}}") } else { format }
+}
 
 /// Docker turns `\t` and `\n` in a format into the characters.
 pub(crate) fn unescape(format: &str) -> String {

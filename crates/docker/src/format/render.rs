@@ -2,6 +2,7 @@
 
 use super::template::{Data, Kind, Template};
 use crate::inspection::Found;
+use api::Release;
 use serde_json::Value;
 
 /// JSON as docker prints it: four blanks, Go's way with empty arrays and objects.
@@ -50,12 +51,14 @@ fn write_indented(value: &Value, depth: usize, out: &mut String) {
 /// What `inspect` prints for the objects found, and the errors in their order, with those of the
 /// template; else why it is no template.
 pub(crate) fn render(
+    release: Release,
     found: Vec<Result<Found, String>>,
     format: &str,
     raw: bool,
 ) -> Result<(String, Vec<String>), String> {
     let told = |why| format!("template parsing error: {why}");
     let template = Template::parse(format).map_err(told)?;
+    let compact = format == "json" && release >= Release::V29;
     let (mut text, mut all, mut errors) = (String::new(), Vec::new(), Vec::new());
     for one in found {
         let (value, of) = match one {
@@ -65,7 +68,7 @@ pub(crate) fn render(
                 continue;
             }
         };
-        if format.is_empty() {
+        if format.is_empty() || compact {
             all.push(value);
             continue;
         }
@@ -84,7 +87,9 @@ pub(crate) fn render(
             Err(why) => errors.push(told(why)),
         }
     }
-    if format.is_empty() {
+    if compact {
+        text = format!("{}\n", Value::Array(all));
+    } else if format.is_empty() {
         text = indent(&Value::Array(all)) + "\n";
     }
     Ok((text, errors))

@@ -27,7 +27,8 @@ pub(crate) const LEGACY: Command = Command { path: "rmi", aliases: &[], ..COMMAN
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let (force, no_prune) = (parsed.bool("force"), parsed.bool("no-prune"));
     let request = |image: &str| Request::ImageRemove { image: image.to_owned(), force, no_prune };
-    let word = |error: &ApiError, image: &str| not_found_text(error, "image", image);
+    let release = cx.release();
+    let word = |error: &ApiError, image: &str| not_found_text(release, error, "image", image);
     let removed = objects::one_by_one(cx, &parsed.args, &request, &word, &|cx, _, answer| {
         let Response::ImageDeleted(deletions) = answer else { return confused() };
         for deletion in deletions {

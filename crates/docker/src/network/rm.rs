@@ -31,7 +31,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         let answer = cx.try_ask(Request::NetworkRemove { network: name.to_owned() })?;
         match &answer {
             Ok(_) => cx.line(name),
-            Err(error) => cx.err_line(not_found_text(error, "network", name)),
+            Err(error) => cx.err_line(not_found_text(cx.release(), error, "network", name)),
         }
         Ok(answer.map(|_| None).map_err(|_| String::new()))
     })?;

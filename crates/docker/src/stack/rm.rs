@@ -44,7 +44,7 @@ pub(crate) fn remove(cx: &mut Cx<'_>, parts: Vec<Part>) -> Flow<bool> {
     for part in parts {
         cx.err_line(format!("Removing {} {}", part.kind, part.name));
         if let Err(error) = cx.try_ask(part.request)? {
-            let why = not_found_text(&error, part.kind, &part.id);
+            let why = not_found_text(cx.release(), &error, part.kind, &part.id);
             cx.err(format!("Failed to remove {} {}: {why}", part.kind, part.id));
             well = false;
         }
