@@ -25,6 +25,7 @@ pub(crate) static SERVICE: &Keys = &[
     ("dns", DNS),
     ("dns_search", DNS_SEARCH),
     ("logging.driver", LOG_DRIVER),
+    ("networks.*.driver_opts", OPTION),
     ("sysctls", ANY),
     ("ulimits", ANY),
     ("user", USER),

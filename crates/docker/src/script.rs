@@ -270,6 +270,11 @@ impl Cx<'_> {
         if self.env.stderr_tty {
             return self.err_line(format!("WARN[0000] {text:<44} "));
         }
+        self.long_warning(text);
+    }
+
+    /// Logs a warning with the time.
+    pub(crate) fn long_warning(&mut self, text: &str) {
         let time = crate::format::units::rfc3339_s(crate::format::units::unix_s(self.now()));
         let text = crate::values::quote(text);
         self.err_line(format!("time=\"{time}\" level=warning msg={text}"));

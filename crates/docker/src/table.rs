@@ -194,6 +194,7 @@ table! {
         service::update::COMMAND,
     ]
     "stack" stacks => [
+        stack::config::COMMAND,
         stack::deploy::COMMAND,
         stack::ls::COMMAND,
         stack::ps::COMMAND,

@@ -1,4 +1,4 @@
-//! What a Compose file may hold, versions 3.0 to 3.9, as one table.
+//! What a Compose file may hold, versions 3.0 to 3.13, as one table.
 //!
 //! Docker has a JSON schema for each version; they only ever grew, so each entry here says from
 //! which version on it is there (and, where its shape changed, until which). `validate` reads the
@@ -9,13 +9,19 @@ pub(crate) mod objections;
 pub(crate) mod validate;
 
 /// The latest version of the format, `3.LATEST`.
-pub const LATEST: u8 = 9;
+pub const LATEST: u8 = 13;
+
+/// The latest version that `docker stack` of a release reads.
+#[must_use]
+pub fn latest(release: api::Release) -> u8 {
+    release.pick(9, LATEST)
+}
 
 /// The Compose Specification as `docker-compose` 1.29 knows it.
-pub const STANDALONE: u8 = 10;
+pub const STANDALONE: u8 = LATEST + 1;
 
 /// The Compose Specification as `docker compose` knows it.
-pub const PLUGIN: u8 = 11;
+pub const PLUGIN: u8 = STANDALONE + 1;
 
 /// JSON's kinds of values, named as docker's errors name them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,6 +55,8 @@ pub enum Also {
     Positive,
     /// What `depends_on` can wait for.
     Condition,
+    /// The short form of a port. Only `docker stack` of 29 checks it here.
+    Port,
 }
 
 impl Also {
@@ -60,7 +68,7 @@ impl Also {
             Self::Condition => {
                 &["service_started", "service_healthy", "service_completed_successfully"]
             }
-            Self::Nothing | Self::Duration | Self::Positive => &[],
+            Self::Nothing | Self::Duration | Self::Positive | Self::Port => &[],
         }
     }
 }
@@ -158,6 +166,8 @@ static NULL: Schema = of(&[Kind::Null]);
 static DURATION: Schema = Schema { also: Also::Duration, ..of(&[Kind::Text]) };
 static ORDER: Schema = Schema { also: Also::Order, ..of(&[Kind::Text]) };
 static SIZE: Schema = Schema { also: Also::Positive, ..of(&[Kind::Integer]) };
+static PORT_NUMBER: Schema = Schema { also: Also::Port, ..of(&[Kind::Number]) };
+static PORT_TEXT: Schema = Schema { also: Also::Port, ..of(&[Kind::Text]) };
 static TEXTS: Schema = list(&TEXT, false);
 static SET: Schema = list(&TEXT, true);
 static TEXT_OR_SET: Schema = one_of(&[&TEXT, &SET]);
@@ -201,7 +211,9 @@ static SERVICE: Schema = Schema {
     extras: 7,
     ..map(&[
         ("deploy", 0, NEVER, &DEPLOY),
-        ("build", 0, NEVER, &one_of(&[&TEXT, &BUILD])),
+        ("build", 0, 10, &one_of(&[&TEXT, &BUILD])),
+        ("build", 11, LATEST, &one_of(&[&TEXT, &Schema { closed: false, ..map(BUILD_FIELDS) }])),
+        ("build", STANDALONE, NEVER, &one_of(&[&TEXT, &BUILD])),
         ("cap_add", 0, NEVER, &SET),
         ("cap_drop", 0, NEVER, &SET),
         ("cgroupns_mode", 9, NEVER, &TEXT),
@@ -237,8 +249,13 @@ static SERVICE: Schema = Schema {
         ("network_mode", 0, NEVER, &TEXT),
         ("networks", 0, NEVER, &one_of(&[&SET, &names(Names::Word, &ATTACHMENT, true)])),
         ("pid", 0, NEVER, &of(&[Kind::Text, Kind::Null])),
-        ("ports", 0, 1, &list(&of(&[Kind::Text, Kind::Number]), true)),
-        ("ports", 2, NEVER, &list(&one_of(&[&NUMBER, &TEXT, &PORT]), true)),
+        (
+            "ports",
+            0,
+            1,
+            &list(&Schema { also: Also::Port, ..of(&[Kind::Text, Kind::Number]) }, true),
+        ),
+        ("ports", 2, NEVER, &list(&one_of(&[&PORT_NUMBER, &PORT_TEXT, &PORT]), true)),
         ("privileged", 0, NEVER, &BOOLEAN),
         ("read_only", 0, NEVER, &BOOLEAN),
         ("restart", 0, NEVER, &TEXT),
@@ -262,7 +279,7 @@ static SERVICE: Schema = Schema {
         ("cpu_count", STANDALONE, NEVER, &INTEGER),
         ("cpu_percent", STANDALONE, NEVER, &INTEGER),
         ("mem_swappiness", STANDALONE, NEVER, &INTEGER),
-        ("oom_score_adj", STANDALONE, NEVER, &INTEGER),
+        ("oom_score_adj", 13, NEVER, &INTEGER),
         ("scale", STANDALONE, NEVER, &INTEGER),
         ("cpu_period", STANDALONE, NEVER, &AMOUNT),
         ("cpu_quota", STANDALONE, NEVER, &AMOUNT),
@@ -293,7 +310,9 @@ static SERVICE: Schema = Schema {
     ])
 };
 
-static BUILD: Schema = map(&[
+static BUILD: Schema = map(BUILD_FIELDS);
+
+static BUILD_FIELDS: &[Field] = &[
     ("context", 0, NEVER, &TEXT),
     ("dockerfile", 0, NEVER, &TEXT),
     ("args", 0, STANDALONE, &LABELS),
@@ -309,7 +328,7 @@ static BUILD: Schema = map(&[
     ("pull", PLUGIN, NEVER, &BOOLEAN),
     ("tags", PLUGIN, NEVER, &TEXTS),
     ("platforms", PLUGIN, NEVER, &TEXTS),
-]);
+];
 
 static DEPENDENCY: Schema = Schema {
     required: &["condition"],
@@ -353,6 +372,7 @@ static LOGGING: Schema = map(&[
 static ATTACHMENT: Schema = one_of(&[
     &map(&[
         ("aliases", 0, NEVER, &SET),
+        ("driver_opts", 13, LATEST, &DRIVER_OPTS),
         ("ipv4_address", 0, NEVER, &TEXT),
         ("ipv6_address", 0, NEVER, &TEXT),
         ("link_local_ips", STANDALONE, NEVER, &SET),
@@ -398,6 +418,7 @@ static HEALTHCHECK: Schema = map(&[
     ("timeout", 0, 3, &TEXT),
     ("timeout", 4, NEVER, &DURATION),
     ("start_period", 4, NEVER, &DURATION),
+    ("start_interval", 12, LATEST, &DURATION),
     ("start_interval", PLUGIN, NEVER, &DURATION),
 ]);
 

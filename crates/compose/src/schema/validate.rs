@@ -3,34 +3,36 @@
 //! Docker: `cli/compose/schema` over gojsonschema. Where one of several shapes may stand, the one
 //! that fits best is the one whose mistakes are told; "best" is gojsonschema's count of points.
 
-use super::{Also, FILE, Kind, LATEST, Names, STANDALONE, Schema};
+use super::{Also, FILE, Kind, LATEST, Names, STANDALONE, Schema, latest};
+use api::Release;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
-/// The first mistake worth telling.
-pub(crate) fn validate(file: &Map<String, Value>, version: &str) -> Result<(), String> {
-    let minor = version.strip_prefix("3.").filter(|minor| minor.len() == 1);
-    let Some(version) = minor.and_then(|minor| minor.parse().ok()).filter(|v| *v <= LATEST) else {
+/// The number of a stack file's version in the schema's table, or the first mistake worth telling.
+pub(crate) fn validate(
+    file: &Map<String, Value>,
+    version: &str,
+    release: Release,
+) -> Result<u8, String> {
+    let Some(version) = (0..=latest(release)).find(|minor| format!("3.{minor}") == version) else {
         return Err(format!("unsupported Compose file version: {version}"));
     };
-    against(file, version)
+    let checks_ports = release == Release::V29;
+    Outcome { version, checks_ports, errors: Vec::new(), score: 0 }.file(file).map(|()| version)
 }
 
 /// Like [`validate`], for a version by its number in the schema's table.
 pub(crate) fn against(file: &Map<String, Value>, version: u8) -> Result<(), String> {
-    let mut outcome = Outcome { version, errors: Vec::new(), score: 0 };
-    outcome.mapping(&FILE, file, None);
-    outcome.worst()
+    Outcome { version, checks_ports: false, errors: Vec::new(), score: 0 }.file(file)
 }
 
-/// The version a file says it has.
-pub(crate) fn version(file: &Map<String, Value>) -> String {
-    match file.get("version") {
-        None => "1.0".to_owned(),
-        Some(value) => match crate::value::go_text(value) {
-            text if text == "3" => "3.0".to_owned(),
-            text => text,
-        },
+/// The version of a stack's file. 20.10 takes the oldest that fits its words, and 29 the newest.
+pub(crate) fn version(file: &Map<String, Value>, release: Release) -> String {
+    match (release, file.get("version").map(crate::value::go_text).as_deref()) {
+        (Release::V20_10, None) => "1.0".to_owned(),
+        (Release::V20_10, Some("3")) => "3.0".to_owned(),
+        (Release::V29, None | Some("" | "3")) => format!("3.{LATEST}"),
+        (_, Some(text)) => text.to_owned(),
     }
 }
 
@@ -73,6 +75,7 @@ enum Problem {
 /// The mistakes found, and how well the value fitted.
 struct Outcome {
     version: u8,
+    checks_ports: bool,
     errors: Vec<Error>,
     score: i64,
 }
@@ -91,6 +94,12 @@ pub(crate) fn fits(kind: Kind, value: &Value) -> bool {
         }
         _ => false,
     }
+}
+
+/// A fraction is left to the loader, and so is a range that is only too wide for the lab.
+fn is_port(value: &Value) -> bool {
+    let Err(why) = crate::syntax::port_spec(&crate::value::go_text(value)) else { return true };
+    value.is_f64() || crate::syntax::few_ports(usize::MAX) == Err(why)
 }
 
 /// Docker's word for a kind.
@@ -119,6 +128,11 @@ impl Names {
 }
 
 impl Outcome {
+    fn file(mut self, file: &Map<String, Value>) -> Result<(), String> {
+        self.mapping(&FILE, file, None);
+        self.worst()
+    }
+
     fn add(&mut self, place: Option<&Place<'_>>, problem: Problem) {
         let mut field = String::new();
         match place {
@@ -143,6 +157,9 @@ impl Outcome {
         }
         // one point each for the schema, for what all kinds have in common, and for the end
         self.score += 3;
+        if schema.also == Also::Port && self.checks_ports && !is_port(value) {
+            self.say(Some(place), "Does not match format 'ports'");
+        }
         match value {
             Value::Null | Value::Bool(_) => {}
             Value::Number(number) => {
@@ -161,7 +178,7 @@ impl Outcome {
         let mut best: Option<Self> = None;
         let mut valid = 0;
         for shape in shapes {
-            let mut outcome = Self { version: self.version, errors: Vec::new(), score: 0 };
+            let mut outcome = Self { errors: Vec::new(), score: 0, ..*self };
             outcome.value(shape, value, place);
             if outcome.errors.is_empty() {
                 valid += 1;

@@ -3,12 +3,14 @@
 //! Docker: `cli/compose/loader/loader.go`. Its decoder goes on after a mistake and tells all of a
 //! service's; so do the tables here.
 
+use super::wording::{Fault, Faults, report};
 use super::{Host, Place, Project, short};
 use crate::Dict;
 use crate::absolute;
 use crate::syntax::{parse_bytes, shell_words};
-use crate::value::go_text;
-use serde_json::Value;
+use crate::value::{go_text, text};
+use api::Release;
+use serde_json::{Value, json};
 use template::parse_duration;
 
 /// The type that a value is turned into.
@@ -18,6 +20,10 @@ enum Form {
     Words,
     /// One text or a list of them.
     List,
+    /// A mapping, for which the text of its `context` may stand.
+    Build,
+    /// Like `Labels`, but a name may lack a value.
+    Variables,
     /// Names and values; a list's items are split at `=`.
     Labels,
     /// `name:address` words.
@@ -36,11 +42,16 @@ enum Form {
 
 /// Where in a service, under which name Docker tells of it, and what it becomes.
 static FORMS: &[(&str, &str, Form)] = &[
+    ("build", "", Form::Build),
+    ("build.args", "", Form::Variables),
+    ("build.labels", "", Form::Labels),
+    ("build.extra_hosts", "", Form::Hosts),
     ("command", "Command", Form::Words),
     ("entrypoint", "Entrypoint", Form::Words),
     ("dns", "", Form::List),
     ("dns_search", "", Form::List),
     ("env_file", "", Form::List),
+    ("tmpfs", "", Form::List),
     ("labels", "", Form::Labels),
     ("sysctls", "", Form::Labels),
     ("logging.options", "", Form::Labels),
@@ -52,6 +63,7 @@ static FORMS: &[(&str, &str, Form)] = &[
     ("healthcheck.interval", "HealthCheck.Interval", Form::Span),
     ("healthcheck.timeout", "HealthCheck.Timeout", Form::Span),
     ("healthcheck.start_period", "HealthCheck.start_period", Form::Span),
+    ("healthcheck.start_interval", "HealthCheck.start_interval", Form::Span),
     ("deploy.labels", "", Form::Labels),
     ("deploy.replicas", "Deploy.Replicas", Form::Count),
     ("deploy.update_config.parallelism", "Deploy.update_config.Parallelism", Form::Count),
@@ -73,36 +85,25 @@ static FORMS: &[(&str, &str, Form)] = &[
 ];
 
 /// The value at a path of names.
-fn at<'a>(service: &'a mut Dict, path: &str) -> Option<&'a mut Value> {
+pub(super) fn at<'a>(service: &'a mut Dict, path: &str) -> Option<&'a mut Value> {
     match path.split_once('.') {
         None => service.get_mut(path),
         Some((name, rest)) => at(service.get_mut(name)?.as_object_mut()?, rest),
     }
 }
 
-/// `error decoding 'PLACE': why`.
-fn decoding(place: &str, why: &str) -> String {
-    format!("error decoding '{place}': {why}")
-}
-
-/// A mistake list as Docker's decoder prints it.
-fn report(mut errors: Vec<String>) -> Result<(), String> {
-    if errors.is_empty() {
-        return Ok(());
-    }
-    errors.sort();
-    let list: Vec<String> = errors.iter().map(|why| format!("* {why}")).collect();
-    Err(format!("{} error(s) decoding:\n\n{}", errors.len(), list.join("\n")))
-}
-
-fn form(value: Value, form: Form, place: &str) -> Result<Value, String> {
-    let decoding = |why: String| decoding(place, &why);
+fn form(value: Value, form: Form, release: Release) -> Result<Value, Fault> {
     let list = |words: Vec<String>| Value::Array(words.into_iter().map(Value::String).collect());
     Ok(match (form, value) {
-        (Form::Words, Value::String(text)) => list(shell_words(&text).map_err(decoding)?),
+        (Form::Words, Value::String(text)) => list(shell_words(&text).map_err(Fault::Said)?),
         (Form::List, Value::String(text)) => list(vec![text]),
         (Form::Test, Value::String(text)) => list(vec!["CMD-SHELL".to_owned(), text]),
         (Form::Labels, value) => Value::Object(short::mapping(value, "")),
+        (Form::Build, Value::String(context)) => json!({"context": context}),
+        (Form::Variables, value) => Value::Object(short::environment(value)),
+        (Form::Hosts, Value::Array(hosts)) if release == Release::V29 => {
+            list(hosts.iter().filter_map(|host| host_of_29(host.as_str()?)).collect())
+        }
         (Form::Hosts, Value::Object(map)) => {
             let mut hosts: Vec<String> = map
                 .iter()
@@ -116,25 +117,31 @@ fn form(value: Value, form: Form, place: &str) -> Result<Value, String> {
                 })
                 .collect();
             hosts.sort();
-            list(hosts)
+            return match release {
+                Release::V20_10 => Ok(list(hosts)),
+                Release::V29 => self::form(list(hosts), form, release),
+            };
         }
-        (Form::Count, value) => count(&value, place)?,
-        (Form::Size, Value::String(text)) => parse_bytes(&text).map_err(decoding)?.into(),
-        (Form::Span, Value::String(text)) => parse_duration(&text).map_err(decoding)?.into(),
-        (Form::Text, Value::Number(number)) => {
-            let kind = if number.is_f64() { "float64" } else { "int" };
-            return Err(format!(
-                "'{place}' expected type 'string', got unconvertible type '{kind}', value: \
-                 '{number}'"
-            ));
+        (Form::Count, value) => count(&value)?,
+        (Form::Size, Value::String(text)) => parse_bytes(&text).map_err(Fault::Said)?.into(),
+        (Form::Span, Value::String(text)) => parse_duration(&text).map_err(Fault::Said)?.into(),
+        (Form::Text, value @ Value::Number(_)) => {
+            return Err(Fault::NoText(go_kind(&value), value.to_string()));
         }
         (_, value) => value,
     })
 }
 
+/// `name:address` from that form or from `name=address`; the address may stand in brackets.
+fn host_of_29(entry: &str) -> Option<String> {
+    let (name, address) = entry.split_once('=').or_else(|| entry.split_once(':'))?;
+    let bare = address.strip_prefix('[').and_then(|address| address.strip_suffix(']'));
+    Some(format!("{name}:{}", bare.unwrap_or(address)))
+}
+
 /// A whole number from 0; what stands behind a point is dropped.
-pub(super) fn count(value: &Value, place: &str) -> Result<Value, String> {
-    let overflows = |text: String| Err(format!("cannot parse '{place}', {text} overflows uint"));
+pub(super) fn count(value: &Value) -> Result<Value, Fault> {
+    let overflows = |text: String| Err(Fault::Negative(text));
     match value {
         Value::Number(number) => match (number.as_u64(), number.as_i64(), number.as_f64()) {
             (None, Some(number), _) => overflows(number.to_string()),
@@ -152,7 +159,7 @@ pub(super) fn count(value: &Value, place: &str) -> Result<Value, String> {
 /// The sections of a file that was found valid.
 pub(super) fn sections<H: Host>(
     mut file: Dict,
-    version: &str,
+    version: u8,
     place: &Place<'_>,
     host: &mut H,
 ) -> Result<Project, H::Error> {
@@ -166,6 +173,8 @@ pub(super) fn sections<H: Host>(
         volumes: section("volumes"),
         secrets: section("secrets"),
         configs: section("configs"),
+        version,
+        extras: file.into_iter().filter(|(key, _)| key.starts_with("x-")).collect(),
     };
     for service in project.services.values_mut().filter_map(Value::as_object_mut) {
         self::service(service, place, host)?;
@@ -178,17 +187,17 @@ pub(super) fn sections<H: Host>(
 }
 
 fn service<H: Host>(service: &mut Dict, place: &Place<'_>, host: &mut H) -> Result<(), H::Error> {
-    let mut errors = Vec::new();
+    let mut faults = Faults::new();
     for (path, name, kind) in FORMS {
         if let Some(value) = at(service, path) {
-            match form(value.take(), *kind, name) {
+            match form(value.take(), *kind, place.release) {
                 Ok(new) => *value = new,
-                Err(why) => errors.push(why),
+                Err(fault) => faults.push(((*name).to_owned(), fault)),
             }
         }
     }
-    short::lists(service, &mut errors, host);
-    report(errors)?;
+    short::lists(service, &mut faults, host);
+    report(place.release, &faults)?;
     environment(service, place, host)?;
     let Some(Value::Array(volumes)) = service.get_mut("volumes") else { return Ok(()) };
     for volume in volumes.iter_mut().filter_map(Value::as_object_mut) {
@@ -199,6 +208,10 @@ fn service<H: Host>(service: &mut Dict, place: &Place<'_>, host: &mut H) -> Resu
         if source.is_empty() {
             let why = "invalid mount config for type \"bind\": field Source must not be empty";
             return Err(why.to_owned().into());
+        }
+        let drive = source.get(1..3).is_some_and(|rest| matches!(rest, ":/" | ":\\"));
+        if drive && place.release == Release::V29 {
+            continue;
         }
         let source = match (source.strip_prefix('~'), place.vars.get("HOME")) {
             (Some(rest), Some(home)) => format!("{home}{rest}"),
@@ -233,7 +246,7 @@ fn environment<H: Host>(
         for file in files.iter().filter_map(Value::as_str) {
             let path = absolute(place.dir, file);
             let bytes = host.read(&path)?.map_err(|why| format!("open {path}: {why}"))?;
-            for line in crate::env_file::lines(&bytes, &path)? {
+            for line in crate::env_file::lines(&bytes, &path, place.release)? {
                 if line.contains('=') {
                     lines.push(line.into());
                 } else if let Some(value) = place.vars.get(&line) {
@@ -253,22 +266,19 @@ fn environment<H: Host>(
 fn objects(
     section: &mut Dict,
     kind: &str,
-    version: &str,
+    version: u8,
     place: &Place<'_>,
     host: &mut impl Host,
 ) -> Result<(), String> {
-    let mut errors = Vec::new();
+    let mut faults = Faults::new();
     for (name, object) in section.iter_mut() {
         match object {
             Value::Null => *object = Value::Object(Dict::new()),
             Value::Object(_) => {}
-            other => {
-                let kind = go_kind(other);
-                errors.push(format!("'[{name}]' expected a map, got '{kind}'"));
-            }
+            other => faults.push((format!("[{name}]"), Fault::NoMap(go_kind(other)))),
         }
     }
-    report(errors)?;
+    report(place.release, &faults)?;
     for (name, object) in section.iter_mut() {
         let Value::Object(object) = object else { continue };
         for key in ["labels", "driver_opts"] {
@@ -278,9 +288,17 @@ fn objects(
         }
         let external = object.remove("external").unwrap_or(Value::Null);
         if matches!(external, Value::Null | Value::Bool(false)) {
-            if matches!(kind, "secret" | "config") {
-                let file = object.get("file").and_then(Value::as_str).unwrap_or("");
-                object.insert("file".to_owned(), absolute(place.dir, file).into());
+            let file = text(object, "file");
+            if matches!(kind, "network" | "volume") {
+                // Docker keeps the extensions of these only if they are external.
+                object.retain(|key, _| !key.starts_with("x-") || key == "x-cluster-spec");
+            } else if text(object, "driver").is_empty() {
+                let file = absolute(place.dir, file);
+                object.insert("file".to_owned(), file.into());
+            } else if !file.is_empty() && place.release == Release::V29 {
+                return Err(format!(
+                    "{kind} {name}: {kind}.driver and {kind}.file conflict; only use {kind}.driver"
+                ));
             }
             continue;
         }
@@ -305,7 +323,7 @@ fn objects(
                 ));
             }
             Some(old) => {
-                if version >= if kind == "volume" { "3.4" } else { "3.5" } {
+                if version >= if kind == "volume" { 4 } else { 5 } {
                     host.warn(format!(
                         "{kind} {name}: {kind}.external.name is deprecated in favor of \
                          {kind}.name"

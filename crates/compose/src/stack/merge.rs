@@ -4,28 +4,59 @@
 //! Docker: `cli/compose/loader/merge.go` over mergo.
 
 use super::Project;
+use super::loader::at;
 use crate::Dict;
 use crate::value::is_empty;
+use api::Release;
 use serde_json::Value;
 
-pub(super) fn merge(base: &mut Project, over: Project) {
+pub(super) fn merge(base: &mut Project, over: Project, release: Release) {
     base.networks.extend(over.networks);
     base.volumes.extend(over.volumes);
     base.secrets.extend(over.secrets);
     base.configs.extend(over.configs);
     for (name, service) in over.services {
         match (base.services.get_mut(&name), service) {
-            (Some(Value::Object(old)), Value::Object(new)) => self::service(old, new),
+            (Some(Value::Object(old)), Value::Object(new)) => self::service(old, new, release),
             (_, service) => drop(base.services.insert(name, service)),
         }
     }
 }
 
-fn service(old: &mut Dict, mut new: Dict) {
+/// Lists in which a later item replaces the earlier one that has the same value under this key.
+const KEYED: [(&str, &str, Release); 4] = [
+    ("secrets", "source", Release::V20_10),
+    ("configs", "source", Release::V20_10),
+    ("ports", "published", Release::V20_10),
+    ("volumes", "target", Release::V29),
+];
+
+/// Values that 29 replaces whole, even by a 0.
+const REPLACED: [&str; 7] = [
+    "command",
+    "entrypoint",
+    "deploy.replicas",
+    "deploy.restart_policy.max_attempts",
+    "deploy.rollback_config.parallelism",
+    "deploy.update_config.parallelism",
+    "healthcheck.retries",
+];
+
+fn service(old: &mut Dict, mut new: Dict, release: Release) {
+    for path in REPLACED.into_iter().filter(|_| release == Release::V29) {
+        let given = at(&mut new, path).filter(|value| value.is_number() || !is_empty(value));
+        if let (Some(old), Some(new)) = (at(old, path), given) {
+            *old = new.take();
+        }
+    }
     if let Some(Value::Object(new)) = new.remove("logging") {
         logging(old, new);
     }
-    for (name, key) in [("secrets", "source"), ("configs", "source"), ("ports", "published")] {
+    for (name, key, since) in KEYED {
+        // 29 takes a list as it is if the earlier file has none.
+        if release < since || (release == Release::V29 && !old.contains_key(name)) {
+            continue;
+        }
         let mut list: Vec<Value> = Vec::new();
         for item in items(old.remove(name)).into_iter().chain(items(new.remove(name))) {
             // The last one of a key is kept. Ports that are not published have one key together.

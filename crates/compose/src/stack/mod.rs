@@ -1,22 +1,29 @@
-//! Compose files, versions 3.0 to 3.9, as `docker stack deploy` reads them.
+//! Compose files, versions 3.0 to 3.13, as `docker stack deploy` reads them.
 //!
 //! | module | what it does | docker/cli |
 //! |---|---|---|
 //! | `template` | `${VARIABLES}` | `cli/compose/{interpolation,template}` |
 //! | `loader`, `short` | the short ways to write things made long | `cli/compose/loader` |
 //! | `merge` | several files as one | `cli/compose/loader/merge.go` |
+//! | `config` | the result written as a file again | `cli/compose/types` |
+//! | `wording` | complaints in 20.10 and in 29 | |
 //!
 //! Where Docker goes through its maps in an order of chance, here it is the file's.
 //!
 //! **Left out:** credential specs (Windows only).
 
+mod config;
 mod loader;
 mod merge;
 pub(crate) mod short;
 pub(crate) mod template;
+mod wording;
+
+pub use config::config;
 
 use crate::schema::validate;
 use crate::{Dict, Vars, yaml};
+use api::Release;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
@@ -28,6 +35,8 @@ pub trait Host {
     fn read(&mut self, path: &str) -> Result<Result<Vec<u8>, String>, Self::Error>;
     /// A warning of the loader.
     fn warn(&mut self, text: String);
+    /// The refusal of options that no stack may have; `list` has a paragraph for each.
+    fn forbidden(&self, list: &str) -> String;
 }
 
 /// The files of a stack, laid together.
@@ -43,27 +52,36 @@ pub struct Project {
     pub secrets: Dict,
     /// The configs, by their names in the file.
     pub configs: Dict,
+    /// The files' version is `3.version`.
+    pub version: u8,
+    /// The first file's own entries whose names begin with `x-`.
+    pub extras: Dict,
 }
 
-/// Where a stack's files are, and the variables they may name.
+/// Where a stack's files are, the variables they may name, and who reads them.
 pub struct Place<'a> {
     /// The folder of the first file.
     pub dir: &'a str,
     /// The client's variables.
     pub vars: &'a Vars,
+    /// Whether variables are replaced in the files' texts.
+    pub interpolates: bool,
+    /// The client's release.
+    pub release: Release,
 }
 
 /// One file's text as a mapping.
-pub fn parse(bytes: &[u8]) -> Result<Dict, String> {
-    yaml::parse(bytes)
+pub fn parse(bytes: &[u8], release: Release) -> Result<Dict, String> {
+    yaml::parse(bytes, release)
 }
 
 /// Loads parsed files; later ones are laid over earlier ones.
 pub fn load<H: Host>(files: &[Dict], place: &Place<'_>, host: &mut H) -> Result<Project, H::Error> {
     let mut project: Option<Project> = None;
-    let version = files.first().map(validate::version).unwrap_or_default();
+    let release = place.release;
+    let version = files.first().map(|file| validate::version(file, release)).unwrap_or_default();
     for file in files {
-        let own = validate::version(file);
+        let own = validate::version(file, release);
         if own != version {
             return Err(format!(
                 "version mismatched between two composefiles : {version} and {own}"
@@ -72,16 +90,18 @@ pub fn load<H: Host>(files: &[Dict], place: &Place<'_>, host: &mut H) -> Result<
         }
         let forbidden = used(file, FORBIDDEN);
         if !forbidden.is_empty() {
-            let list = forbidden.join("\n\n");
-            return Err(format!("Compose file contains unsupported options:\n\n{list}\n").into());
+            return Err(host.forbidden(&forbidden.join("\n\n")).into());
         }
         let mut file = file.clone();
-        template::interpolate(&mut file, place.vars)?;
-        validate::validate(&file, &version)?;
-        let next = loader::sections(file, &version, place, host)?;
+        file.entry("version").or_insert_with(|| own.into());
+        if place.interpolates {
+            template::interpolate(&mut file, place.vars)?;
+        }
+        let minor = validate::validate(&file, &version, release)?;
+        let next = loader::sections(file, minor, place, host)?;
         match &mut project {
             None => project = Some(next),
-            Some(project) => merge::merge(project, next),
+            Some(project) => merge::merge(project, next, release),
         }
     }
     Ok(project.unwrap_or_default())

@@ -4,6 +4,7 @@
 
 use super::Host;
 use super::loader::{count, go_kind};
+use super::wording::{Fault, Faults};
 use crate::Dict;
 use crate::syntax::{few_ports, port_range, port_spec};
 use crate::value::go_text;
@@ -47,20 +48,20 @@ pub(crate) fn split(value: Value, nothing: &Value) -> Dict {
 }
 
 /// Makes all the lists long; mistakes are added to the others.
-pub(super) fn lists(service: &mut Dict, errors: &mut Vec<String>, host: &mut impl Host) {
+pub(super) fn lists(service: &mut Dict, faults: &mut Faults, host: &mut impl Host) {
     if let Some(Value::Array(list)) = service.get_mut("ports") {
         match ports(list, host) {
             Ok(ports) => *list = ports,
-            Err(why) => errors.push(format!("error decoding 'Ports': {why}")),
+            Err(why) => faults.push(("Ports".to_owned(), Fault::Said(why))),
         }
-        counts(list, "Ports", &[("target", "Target"), ("published", "Published")], errors);
+        counts(list, "Ports", &[("target", "Target"), ("published", "Published")], faults);
     }
     if let Some(Value::Array(list)) = service.get_mut("volumes") {
         for (index, value) in list.iter_mut().enumerate() {
             if let Value::String(text) = value {
                 match volume(text) {
                     Ok(volume) => *value = volume,
-                    Err(why) => errors.push(format!("error decoding 'Volumes[{index}]': {why}")),
+                    Err(why) => faults.push((format!("Volumes[{index}]"), Fault::Said(why))),
                 }
             }
         }
@@ -70,7 +71,7 @@ pub(super) fn lists(service: &mut Dict, errors: &mut Vec<String>, host: &mut imp
         for value in list.iter_mut().filter(|value| value.is_string()) {
             *value = json!({"source": value.take()});
         }
-        counts(list, name, &[("mode", "Mode")], errors);
+        counts(list, name, &[("mode", "Mode")], faults);
     }
     if let Some(networks) = service.get_mut("networks")
         && let Value::Array(list) = networks
@@ -79,30 +80,31 @@ pub(super) fn lists(service: &mut Dict, errors: &mut Vec<String>, host: &mut imp
         let map: Dict = names.map(|name| (name.to_owned(), Value::Null)).collect();
         *networks = Value::Object(map);
     }
+    let networks = service.get_mut("networks").and_then(Value::as_object_mut);
+    let networks = networks.into_iter().flat_map(Dict::values_mut);
+    for options in networks.filter_map(|network| network.get_mut("driver_opts")) {
+        *options = Value::Object(mapping(options.take(), ""));
+    }
     if let Some(Value::Object(ulimits)) = service.get_mut("ulimits") {
         for (name, value) in ulimits {
             let limits = value.as_object();
             let numbers = limits.map_or_else(|| vec![&*value], |map| map.values().collect());
             if let Some(odd) = numbers.iter().find(|value| !value.is_i64()) {
-                let kind = go_kind(odd);
-                errors.push(format!(
-                    "error decoding 'Ulimits[{name}]': invalid type {kind} for ulimits"
-                ));
-            } else if limits.is_none() {
-                *value = json!({"soft": value, "hard": value});
+                let why = format!("invalid type {} for ulimits", go_kind(odd));
+                faults.push((format!("Ulimits[{name}]"), Fault::Said(why)));
             }
         }
     }
 }
 
 /// Numbers from 0 in a list's items.
-fn counts(list: &mut [Value], name: &str, keys: &[(&str, &str)], errors: &mut Vec<String>) {
+fn counts(list: &mut [Value], name: &str, keys: &[(&str, &str)], faults: &mut Faults) {
     for (index, item) in list.iter_mut().enumerate() {
         for (key, place) in keys {
             let Some(value) = item.get_mut(*key) else { continue };
-            match count(value, &format!("{name}[{index}].{place}")) {
+            match count(value) {
                 Ok(new) => *value = new,
-                Err(why) => errors.push(why),
+                Err(fault) => faults.push((format!("{name}[{index}].{place}"), fault)),
             }
         }
     }

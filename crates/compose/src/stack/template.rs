@@ -158,6 +158,7 @@ static CASTS: &[(&str, Cast)] = &[
     ("services.*.ulimits.*", Cast::Int),
     ("services.*.ulimits.*.hard", Cast::Int),
     ("services.*.ulimits.*.soft", Cast::Int),
+    ("services.*.oom_score_adj", Cast::Int),
     ("services.*.scale", Cast::Int),
     ("services.*.privileged", Cast::Bool),
     ("services.*.read_only", Cast::Bool),

@@ -1,26 +1,34 @@
 //! A YAML text as a value, read as Docker reads it (yaml.v2): YAML 1.1's words for true and false,
 //! octal numbers, anchors, `<<`, the first document only, of two equal keys the last one.
 //!
-//! The two programs of Compose have other readers: [`Dialect`] names what differs.
+//! Docker 29 and the two programs of Compose have other readers: [`Dialect`] names what differs.
 //!
-//! **Left out:** `!!binary`; the plugin's refusal of two equal keys.
+//! **Left out:** `!!binary`; the plugin's refusal of two equal keys; dates with a time of day,
+//! which Docker 29 spells anew.
 
+mod go_scalar;
+mod keys;
 mod pyyaml;
 mod resolve;
 mod scan;
 pub mod write;
 
+use api::Release;
+use keys::Keys;
 use resolve::resolve;
 use scan::{Mark, Scanner, Token};
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
-/// Whose reader it is. They know different words for true and false, and Compose's let a
+/// Whose reader it is. They know different words for true and false, and all but the first let a
 /// mapping's own keys win over `<<`.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Dialect {
-    /// `docker stack`: yaml.v2.
+    /// `docker stack` of 20.10: yaml.v2.
     Stack,
+    /// `docker stack` of 29: yaml.v3. It refuses two equal keys, and its errors name the line
+    /// where the faulty collection or scalar began.
+    Stack29,
     /// `docker-compose`: PyYAML.
     Python,
     /// `docker compose`: yaml.v3.
@@ -28,8 +36,8 @@ pub(crate) enum Dialect {
 }
 
 /// Parses a stack's file.
-pub(crate) fn parse(bytes: &[u8]) -> Result<Map<String, Value>, String> {
-    read(bytes, Dialect::Stack, "")
+pub(crate) fn parse(bytes: &[u8], release: Release) -> Result<Map<String, Value>, String> {
+    read(bytes, release.pick(Dialect::Stack, Dialect::Stack29), "")
 }
 
 /// Parses a file whose top must be a mapping.
@@ -38,7 +46,7 @@ pub(crate) fn read(bytes: &[u8], dialect: Dialect, file: &str) -> Read<Map<Strin
     let python = dialect == Dialect::Python;
     let text = decode(bytes)?;
     let mut reader = Reader {
-        scanner: Scanner::new(&text, python.then(|| file.to_owned())),
+        scanner: Scanner::new(&text, dialect, file),
         dialect,
         within: Mark::default(),
         weight: 0,
@@ -50,6 +58,7 @@ pub(crate) fn read(bytes: &[u8], dialect: Dialect, file: &str) -> Read<Map<Strin
         path: String::new(),
         later: None,
         bad_key: None,
+        keys: Keys::default(),
         counted: 0,
         copied: 0,
     };
@@ -57,9 +66,11 @@ pub(crate) fn read(bytes: &[u8], dialect: Dialect, file: &str) -> Read<Map<Strin
     if let Some(why) = reader.later {
         return Err(why);
     }
+    reader.keys.report()?;
     match value {
         Value::Object(map) => reader.bad_key.filter(|_| !python).map_or(Ok(map), Err),
         other if python => Err(pyyaml::no_mapping(file, &other)),
+        _ if dialect == Dialect::Stack29 => Err(NO_MAPPING.to_owned()),
         _ => Err("Top-level object must be a mapping".to_owned()),
     }
 }
@@ -67,6 +78,8 @@ pub(crate) fn read(bytes: &[u8], dialect: Dialect, file: &str) -> Read<Map<Strin
 /// What a value weighs beside its text, and what all values of a file may weigh.
 const NODE_WEIGHT: usize = 24;
 const MOST_WEIGHT: usize = 3 * crate::MOST_BYTES;
+
+const NO_MAPPING: &str = "top-level object must be a mapping";
 
 const LONG: &str = "tag:yaml.org,2002:";
 
@@ -154,6 +167,7 @@ struct Reader {
     /// The first mistake of meaning; mistakes of form anywhere in the file come before it.
     later: Option<String>,
     bad_key: Option<String>,
+    keys: Keys,
     /// Nodes read, and how many of them through aliases.
     counted: u64,
     copied: u64,
@@ -177,7 +191,8 @@ impl Reader {
             let marks = [self.within, mark];
             return Err(pyyaml::of_parser(&file, problem, marks, self.peek()?.1));
         }
-        match mark.line {
+        let began = self.dialect == Dialect::Stack29 && self.within.line > 0;
+        match if began { self.within.line } else { mark.line } {
             0 => Err(format!("yaml: {problem}")),
             line => Err(format!("yaml: line {line}: {problem}")),
         }
@@ -272,7 +287,9 @@ impl Reader {
         }
         let (before, light, outer) = (self.counted, self.weight, self.within);
         self.within = self.peek()?.0;
+        let begun = self.keys.begin();
         let value = self.content(block, flat, &tag, anchor.is_some())?;
+        self.keys.end(begun, value.is_object());
         self.within = outer;
         self.weigh(value.as_str().map_or(0, str::len) + NODE_WEIGHT)?;
         if let Some(name) = anchor {
@@ -514,7 +531,11 @@ impl Reader {
     /// A key, and whether it is the merge key `<<`.
     fn key(&mut self, empty: bool, block: bool) -> Read<(Value, bool)> {
         let merge = matches!(self.peek()?.1, Token::Scalar(text, true) if text == "<<") && !empty;
+        let line = self.peek()?.0.line + 1;
         let key = self.value(empty, block, block)?;
+        if self.dialect == Dialect::Stack29 {
+            self.keys.add(crate::value::word(&key), line);
+        }
         if matches!(key, Value::Array(_) | Value::Object(_)) {
             self.later(format!("yaml: invalid map key: {}", go_syntax(&key)));
         }
@@ -535,7 +556,13 @@ impl Reader {
                     0 => "at top level".to_owned(),
                     _ => format!("in {}", self.path),
                 };
-                let why = format!("Non-string key {place}: {}", go_syntax(&other));
+                let why = match (self.dialect, length) {
+                    (Dialect::Stack29, 0) => NO_MAPPING.to_owned(),
+                    (Dialect::Stack29, _) => {
+                        "json: unsupported type: map[interface {}]interface {}".to_owned()
+                    }
+                    _ => format!("Non-string key {place}: {}", go_syntax(&other)),
+                };
                 self.bad_key.get_or_insert(why);
                 other.to_string()
             }
@@ -557,7 +584,7 @@ impl Reader {
         };
         let own = if self.dialect == Dialect::Stack { Map::new() } else { std::mem::take(map) };
         self.weigh(own.len() * NODE_WEIGHT)?;
-        // earlier ones win, so they come last; in a stack's file they win over keys written before
+        // earlier ones win, so they come last; with yaml.v2 they win over keys written before
         for value in maps.into_iter().rev().chain([Value::Object(own)]) {
             match value {
                 Value::Object(other) => map.extend(other),

@@ -45,7 +45,7 @@ pub(super) fn plain(text: &str, dialect: Dialect) -> Value {
     let known = match dialect {
         Dialect::Stack => 4,
         Dialect::Python => 3,
-        Dialect::Plugin => 1,
+        Dialect::Plugin | Dialect::Stack29 => 1,
     };
     for (truth, words) in [(true, ["true", "yes", "on", "y"]), (false, ["false", "no", "off", "n"])]
     {
@@ -56,6 +56,9 @@ pub(super) fn plain(text: &str, dialect: Dialect) -> Value {
     if !text.starts_with(|c: char| c.is_ascii_digit() || matches!(c, '+' | '-' | '.')) {
         return Value::String(text.to_owned());
     }
+    if let Some([year, month, day]) = date(text).filter(|_| dialect == Dialect::Stack29) {
+        return format!("{year:04}-{month:02}-{day:02} 00:00:00 +0000 UTC").into();
+    }
     let number = match dialect {
         Dialect::Python if text.contains(':') => base_60(text),
         // PyYAML takes an exponent only behind a point
@@ -63,6 +66,23 @@ pub(super) fn plain(text: &str, dialect: Dialect) -> Value {
         _ => number(text),
     };
     number.map_or_else(|| Value::String(text.to_owned()), Value::Number)
+}
+
+/// The year, month and day of `2024-1-31`, which yaml.v3 reads as an instant.
+pub(super) fn date(text: &str) -> Option<[u32; 3]> {
+    let parts: Vec<&str> = text.splitn(3, '-').collect();
+    let [year, month, day] = parts.as_slice() else { return None };
+    if year.len() != 4 || month.len() > 2 || day.len() > 2 || text.contains('+') {
+        return None;
+    }
+    let [year, month, day]: [u32; 3] = [year.parse().ok()?, month.parse().ok()?, day.parse().ok()?];
+    let leap = year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
+    let days = match month {
+        2 => 28 + u32::from(leap),
+        4 | 6 | 9 | 11 => 30,
+        _ => 31,
+    };
+    ((1..=12).contains(&month) && (1..=days).contains(&day)).then_some([year, month, day])
 }
 
 /// `22:22` is 1342 to PyYAML, which is why ports are quoted.

@@ -6,6 +6,7 @@
 
 mod scalar;
 
+use super::Dialect;
 use std::collections::VecDeque;
 
 /// A place in the text: characters from its start, lines and columns from 0.
@@ -76,7 +77,10 @@ pub(super) struct Scanner {
     begun: Mark,
     /// The name of the file, if PyYAML is the reader: it names the file in its errors.
     pub(super) python: Option<String>,
+    dialect: Dialect,
 }
+
+const NO_COLON: &str = "could not find expected ':'";
 
 type Scan<T = ()> = Result<T, String>;
 
@@ -98,7 +102,7 @@ const fn is_word(c: char) -> bool {
 }
 
 impl Scanner {
-    pub(super) fn new(text: &str, python: Option<String>) -> Self {
+    pub(super) fn new(text: &str, dialect: Dialect, file: &str) -> Self {
         Self {
             text: text.chars().collect(),
             mark: Mark::default(),
@@ -109,7 +113,8 @@ impl Scanner {
             keys: vec![SimpleKey::default()],
             key_allowed: true,
             begun: Mark::default(),
-            python,
+            python: (dialect == Dialect::Python).then(|| file.to_owned()),
+            dialect,
         }
     }
 
@@ -119,7 +124,7 @@ impl Scanner {
             let next = self.taken;
             let key = self.keys.iter().position(|key| key.possible && key.token == next);
             let wanted = match key {
-                _ if self.tokens.is_empty() => true,
+                _ if self.tokens.is_empty() || self.looks_ahead() => true,
                 Some(at) => self.key_is_valid(at)?,
                 None => false,
             };
@@ -134,6 +139,13 @@ impl Scanner {
         }
     }
 
+    /// Whether yaml.v3 reads on: it keeps two tokens ahead, so their mistakes are told first.
+    fn looks_ahead(&self) -> bool {
+        self.dialect == Dialect::Stack29
+            && self.tokens.len() <= 2
+            && !matches!(self.tokens.back(), Some((_, Token::StreamEnd)))
+    }
+
     /// Takes the token last seen.
     pub(super) fn skip(&mut self) -> Option<Token> {
         if matches!(self.tokens.front(), None | Some((_, Token::StreamEnd))) {
@@ -144,12 +156,13 @@ impl Scanner {
     }
 
     fn error<T>(&self, problem: &str) -> Scan<T> {
+        let key = self.keys.first().map_or(self.begun, |key| key.mark);
         if let Some(file) = &self.python {
-            let key = self.keys.first().map_or(self.begun, |key| key.mark);
             let marks = [key, self.begun, self.mark];
             return Err(super::pyyaml::of_scanner(file, problem, marks, self.see(0)));
         }
-        match self.mark.line {
+        let began = if problem == NO_COLON { key.line } else { self.begun.line };
+        match if self.dialect == Dialect::Stack29 && began > 0 { began } else { self.mark.line } {
             0 => Err(format!("yaml: {problem}")),
             line => Err(format!("yaml: line {}: {problem}", line + 1)),
         }
@@ -194,7 +207,7 @@ impl Scanner {
         let Some(key) = self.keys.get_mut(at) else { return Ok(false) };
         if key.possible && (key.mark.line < now.line || key.mark.at + 1024 < now.at) {
             if key.required {
-                return self.error("could not find expected ':'");
+                return self.error(NO_COLON);
             }
             key.possible = false;
         }
@@ -217,7 +230,7 @@ impl Scanner {
     fn remove_key(&mut self) -> Scan {
         let Some(last) = self.keys.last_mut() else { return Ok(()) };
         if last.possible && last.required {
-            return self.error("could not find expected ':'");
+            return self.error(NO_COLON);
         }
         last.possible = false;
         Ok(())

@@ -1,9 +1,10 @@
-//! A value as YAML, laid out as PyYAML does for `docker-compose`, or yaml.v3 for the plugin.
+//! A value as YAML, laid out as PyYAML does for `docker-compose`, or yaml.v3 for the plugin and
+//! for `docker stack config`.
 //!
 //! **Left out:** PyYAML's anchors for what `extends` shares, and its folding of texts with escapes.
 
-use super::Dialect;
 use super::resolve::plain;
+use super::{Dialect, go_scalar};
 use crate::project::Program::{self, Plugin, Standalone};
 use serde_json::Value;
 
@@ -21,17 +22,26 @@ const FIRST: &[&str] = &[
 /// The text of a value, with a last line break.
 #[must_use]
 pub fn yaml(value: &Value, program: Program) -> String {
-    let mut writer = Writer { text: String::new(), program };
-    writer.value(value, 0, true);
-    writer.text + "\n"
+    Writer { text: String::new(), program, sorts: true }.document(value)
+}
+
+/// Like [`yaml`] for the plugin, but the keys of each mapping stay in their order.
+pub(crate) fn in_order(value: &Value) -> String {
+    Writer { text: String::new(), program: Plugin, sorts: false }.document(value)
 }
 
 struct Writer {
     text: String,
     program: Program,
+    sorts: bool,
 }
 
 impl Writer {
+    fn document(mut self, value: &Value) -> String {
+        self.value(value, 0, true);
+        self.text + "\n"
+    }
+
     fn line(&mut self, indent: usize) {
         self.text.push('\n');
         self.text.push_str(&" ".repeat(indent));
@@ -49,7 +59,9 @@ impl Writer {
                 };
                 let rank = |key: &str| FIRST.iter().position(|first| *first == key && ranked(key));
                 let mut keys: Vec<&String> = map.keys().collect();
-                keys.sort_by_cached_key(|key| (rank(key).unwrap_or(usize::MAX), *key));
+                if self.sorts {
+                    keys.sort_by_cached_key(|key| (rank(key).unwrap_or(usize::MAX), *key));
+                }
                 for (key, value) in keys.into_iter().filter_map(|key| Some((key, map.get(key)?))) {
                     if !std::mem::take(&mut here) {
                         self.line(indent);
@@ -75,6 +87,9 @@ impl Writer {
                 }
                 match scalar {
                     Value::String(text) => self.scalar(text, Some(indent)),
+                    Value::Number(number) if self.program == Plugin => {
+                        self.text.push_str(&crate::value::go_number(number));
+                    }
                     other => self.text.push_str(&other.to_string()),
                 }
             }
@@ -83,29 +98,20 @@ impl Writer {
 
     /// A text, quoted if it has to be. Only a value has an `indent` for further lines.
     fn scalar(&mut self, text: &str, indent: Option<usize>) {
+        if self.program == Plugin {
+            return self.text.push_str(&go_scalar::write(text, indent));
+        }
         let truth = plain(&text.to_lowercase(), Dialect::Stack).is_boolean();
         let other = !plain(text, Dialect::Python).is_string();
         let odd = text.contains(|c: char| c.is_control() && c != '\n')
             || text.contains(" \n")
-            || (self.program == Standalone && text.contains("\n "));
-        if truth || odd || (other && self.program == Plugin) {
+            || text.contains("\n ");
+        if truth || odd {
             return self.text.push_str(&Value::from(text).to_string());
         }
-        if let Some(indent) = indent.filter(|_| self.program == Plugin && text.contains('\n')) {
-            self.text.push_str(if text.ends_with('\n') { "|" } else { "|-" });
-            for line in text.lines() {
-                self.line(if line.is_empty() { 0 } else { indent });
-                self.text.push_str(line);
-            }
-            return;
-        }
-        let quoted = other
-            || text.starts_with(|c| " #,[]{}&*!|>'\"%@`".contains(c))
-            || ["-", "?"].contains(&text.split(' ').next().unwrap_or(""))
-            || text.ends_with([' ', ':'])
-            || [": ", " #", "\n"].iter().any(|mark| text.contains(mark));
+        let quoted = other || go_scalar::has_marks(text);
         let text = if quoted { format!("'{}'", text.replace('\'', "''")) } else { text.to_owned() };
-        let Some(indent) = indent.filter(|_| self.program == Standalone) else {
+        let Some(indent) = indent else {
             return self.text.push_str(&text);
         };
         let mut column = self.text.rsplit('\n').next().map_or(0, |line| line.chars().count());

@@ -4,8 +4,9 @@
 use super::parse;
 use crate::flags::Parsed;
 use crate::objects::labels_from;
-use crate::script::{Cx, Flow, confused, error_text, fail};
+use crate::script::{Cx, Flow, confused, exit, fail, not_found_text};
 use crate::values;
+use crate::wording::swarm as wording;
 use api::{
     Annotations, ContainerSpec, DnsConfig, EndpointMode, EndpointSpec, FailureAction,
     FileReference, GenericResource, HealthConfig, LogDriver, Mount, NetworkAttachmentConfig,
@@ -44,7 +45,7 @@ pub(crate) fn given_environment(cx: &mut Cx<'_>, parsed: &Parsed, flag: &str) ->
 /// Lines of `--env-file` and `--label-file`, comments and blank lines left out (`opts/file.go`).
 pub(crate) fn env_file(cx: &mut Cx<'_>, file: &str) -> Flow<Vec<String>> {
     let bytes = crate::objects::read_file(cx, file)?;
-    ok(compose::env_file::lines(&bytes, file))
+    ok(compose::env_file::lines(&bytes, file, cx.release()))
 }
 
 /// Adds a variable in place of what it was before; the same word may stand there twice
@@ -67,7 +68,7 @@ pub(crate) fn check_api(cx: &Cx<'_>, parsed: &Parsed) -> Flow {
 }
 
 /// `--mode` and what goes with it (`ToServiceMode`).
-fn mode(parsed: &Parsed) -> Result<ServiceMode, String> {
+fn mode(release: Release, parsed: &Parsed) -> Result<ServiceMode, String> {
     let replicas = parsed.u64("replicas");
     let concurrent = parsed.u64("max-concurrent");
     let name = parsed.get("mode").unwrap_or("replicated");
@@ -94,7 +95,8 @@ fn mode(parsed: &Parsed) -> Result<ServiceMode, String> {
             ServiceMode::ReplicatedJob { max_concurrent, total_completions }
         }
         other => {
-            return Err(format!("Unknown mode: {other}, only replicated and global supported"));
+            let why = format!("Unknown mode: {other}, only replicated and global supported");
+            return Err(wording::sentence(release, &why));
         }
     })
 }
@@ -377,7 +379,7 @@ pub(crate) fn to_service(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow<ServiceSpec> 
     } else {
         parsed.bool("no-healthcheck").then(no_healthcheck)
     };
-    let mode = ok(mode(parsed))?;
+    let mode = ok(mode(cx.release(), parsed))?;
     let update = ok(rollout(parsed, "update", None))?;
     let rollback = ok(rollout(parsed, "rollback", None))?;
     let is_job = matches!(mode, ServiceMode::ReplicatedJob { .. } | ServiceMode::GlobalJob);
@@ -539,7 +541,7 @@ pub(crate) fn wait(cx: &mut Cx<'_>, parsed: &Parsed, service: &str) -> Flow {
     }
     let quiet = parsed.bool("quiet");
     let (code, text) = converge(cx, service, quiet)?;
-    if code == 0 { Ok(()) } else { fail(text) }
+    if code == 0 { Ok(()) } else { exit(code, text) }
 }
 
 /// Waits for convergence; gives status and error text.
@@ -567,7 +569,6 @@ pub(crate) fn try_find(
     match cx.try_ask(request)? {
         Ok(Response::Service(service)) => Ok(Ok(service)),
         Ok(_) => confused(),
-        Err(error) if error.is_not_found() => Ok(Err(format!("Error: No such service: {name}"))),
-        Err(error) => Ok(Err(error_text(&error))),
+        Err(error) => Ok(Err(not_found_text(cx.release(), &error, "service", name))),
     }
 }

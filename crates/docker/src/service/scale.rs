@@ -2,10 +2,11 @@
 //!
 //! Docker: `cli/command/service/scale.go`.
 
-use super::options;
+use super::{options, progress};
 use crate::command::usage_error;
 use crate::prelude::*;
 use crate::values;
+use crate::wording::swarm as wording;
 use api::ServiceMode;
 
 static FLAGS: &[Flag] = &[short(
@@ -27,7 +28,8 @@ pub(crate) const COMMAND: Command = Command {
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if let Some(word) = parsed.args.iter().find(|word| !word.contains('=')) {
-        return usage_error(&COMMAND, &format!("Invalid scale specifier '{word}'."));
+        let why = format!("Invalid scale specifier '{word}'.");
+        return usage_error(&COMMAND, &wording::sentence(cx.release(), &why));
     }
     let mut parts = cx.each(&parsed.args, |cx, word| {
         let (name, replicas) = word.split_once('=').unwrap_or((word, ""));
@@ -41,9 +43,10 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         let name = |word: &String| word.split('=').next().unwrap_or_default().to_owned();
         let scaled = parsed.args.iter().zip(&parts).filter(|(_, part)| part.is_ok());
         let scaled: Vec<String> = scaled.map(|(word, _)| name(word)).collect();
-        parts.extend(cx.each(&scaled, |cx, name| {
-            let (code, text) = options::converge(cx, name, false)?;
-            Ok(if code == 0 { Ok(None) } else { Err(format!("{name}: {text}")) })
+        parts.extend(cx.each(&scaled, |cx, name| match options::converge(cx, name, false)? {
+            (0, _) => Ok(Ok(None)),
+            (progress::CANCELED, _) => fail(format!("{name}: context canceled")),
+            (_, why) => Ok(Err(format!("{name}: {why}"))),
         })?);
     }
     objects::end_parts(parts)

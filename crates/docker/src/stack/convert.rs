@@ -3,15 +3,17 @@
 //! Docker: `cli/compose/convert`.
 
 use crate::container::config::restart_policy;
+use crate::format::inspect::publish_mode;
 use crate::service::options::{capabilities, names};
 use crate::stack::NAMESPACE;
 use crate::values::{parse_cpus, quote};
+use crate::wording::swarm as wording;
 use api::{
     Annotations, ContainerSpec, DnsConfig, EndpointMode, EndpointSpec, FailureAction,
     FileReference, GenericResource, HealthConfig, IpamConfig, Labels, LogDriver, Mount, MountKind,
-    NetworkAttachmentConfig, NetworkSpec, Placement, PortConfig, Protocol, PublishMode, Resources,
-    RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, TaskSpec, Ulimit, UpdateConfig,
-    UpdateOrder,
+    NetworkAttachmentConfig, NetworkSpec, Placement, PortConfig, Protocol, PublishMode, Reference,
+    Release, Resources, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, TaskSpec,
+    Ulimit, UpdateConfig, UpdateOrder,
 };
 use compose::Dict;
 use compose::stack::Project;
@@ -105,6 +107,7 @@ pub(crate) fn files(
 
 /// A service but for its secrets and configs.
 pub(crate) fn service(
+    release: Release,
     stack: &str,
     name: &str,
     service: &Dict,
@@ -112,9 +115,9 @@ pub(crate) fn service(
 ) -> Result<Service, String> {
     let none = Dict::new();
     let deploy = sub(service, "deploy").unwrap_or(&none);
-    let mode = mode(deploy)?;
+    let mode = mode(release, deploy)?;
     let mounts = maps(service, "volumes")
-        .map(|volume| mount(stack, volume, &project.volumes))
+        .map(|volume| mount(release, stack, volume, &project.volumes))
         .collect::<Result<_, _>>()?;
     let resources = sub(deploy, "resources").unwrap_or(&none);
     let limits = amounts(sub(resources, "limits").unwrap_or(&none))?;
@@ -127,17 +130,20 @@ pub(crate) fn service(
     let mut refused = None;
     let restart = match sub(deploy, "restart_policy") {
         Some(policy) => Some(restart(policy, &mut refused)),
-        None => restart_of_word(text(service, "restart"))?,
+        None => restart_of_word(release, text(service, "restart"))?,
     };
     let update = sub(deploy, "update_config").map(|config| rollout(config, &mut refused));
     let rollback = sub(deploy, "rollback_config").map(|config| rollout(config, &mut refused));
-    let endpoint = endpoint(service, deploy, &mut refused);
+    let endpoint = endpoint(release, service, deploy, &mut refused);
     let placement = sub(deploy, "placement").unwrap_or(&none);
     let mut annotations =
         Annotations { name: format!("{stack}_{name}"), labels: stack_labels(stack, deploy) };
     annotations.labels.insert(IMAGE.to_owned(), text(service, "image").to_owned());
     let mut container = container(service, stack);
     container.mounts = mounts;
+    if release == Release::V29 {
+        container.dns.nameservers.retain(|server| server.parse::<std::net::IpAddr>().is_ok());
+    }
     container.healthcheck = healthcheck;
     container.pids_limit =
         sub(resources, "limits").and_then(|limits| number(limits, "pids")).unwrap_or(0);
@@ -188,8 +194,8 @@ fn container(service: &Dict, stack: &str) -> ContainerSpec {
         .into_iter()
         .flatten()
         .filter_map(|(name, limits)| {
-            let limits = limits.as_object()?;
-            let (soft, hard) = (number(limits, "soft")?, number(limits, "hard")?);
+            let limit = |key: &str| limits.get(key).unwrap_or(limits).as_i64();
+            let (soft, hard) = (limit("soft")?, limit("hard")?);
             Some(Ulimit { name: name.clone(), hard, soft })
         })
         .collect();
@@ -239,16 +245,22 @@ fn container(service: &Dict, stack: &str) -> ContainerSpec {
     }
 }
 
-fn mode(deploy: &Dict) -> Result<ServiceMode, String> {
-    let replicas = count(deploy, "replicas");
-    match text(deploy, "mode") {
-        "global" if replicas.is_some() => {
-            Err("replicas can only be used with replicated mode".to_owned())
+fn mode(release: Release, deploy: &Dict) -> Result<ServiceMode, String> {
+    let given = count(deploy, "replicas");
+    let replicas = given.unwrap_or(1);
+    let mode = match (text(deploy, "mode"), release) {
+        ("replicated" | "", _) => return Ok(ServiceMode::Replicated { replicas }),
+        ("replicated-job", Release::V29) => {
+            return Ok(ServiceMode::ReplicatedJob {
+                max_concurrent: replicas,
+                total_completions: replicas,
+            });
         }
-        "global" => Ok(ServiceMode::Global),
-        "replicated" | "" => Ok(ServiceMode::Replicated { replicas: replicas.unwrap_or(1) }),
-        other => Err(format!("Unknown mode: {other}")),
-    }
+        ("global", _) => ServiceMode::Global,
+        ("global-job", Release::V29) => ServiceMode::GlobalJob,
+        (other, _) => return Err(wording::sentence(release, &format!("Unknown mode: {other}"))),
+    };
+    if given.is_some() { Err(wording::no_replicas(release).to_owned()) } else { Ok(mode) }
 }
 
 fn amounts(resources: &Dict) -> Result<Resources, String> {
@@ -280,7 +292,7 @@ fn health(check: &Dict) -> Result<HealthConfig, String> {
         interval_ns: number(check, "interval").unwrap_or(0),
         timeout_ns: number(check, "timeout").unwrap_or(0),
         start_period_ns: number(check, "start_period").unwrap_or(0),
-        start_interval_ns: 0,
+        start_interval_ns: number(check, "start_interval").unwrap_or(0),
         retries: number(check, "retries").unwrap_or(0),
     })
 }
@@ -304,14 +316,15 @@ fn networks(
             return Err(format!("undefined network {}", quote(network)));
         }
         let target = scoped(stack, network, object);
-        let mut aliases =
-            config.and_then(Value::as_object).map_or_else(Vec::new, |c| words(c, "aliases"));
+        let config = config.and_then(Value::as_object);
+        let mut aliases = config.map_or_else(Vec::new, |config| words(config, "aliases"));
         if is_user_defined(&target) {
             aliases.push(name.to_owned());
         }
         networks.push(NetworkAttachmentConfig {
             target,
             aliases,
+            driver_opts: config.map_or_else(Labels::new, |config| labels(config, "driver_opts")),
             ..NetworkAttachmentConfig::default()
         });
     }
@@ -368,13 +381,13 @@ fn restart(policy: &Dict, refused: &mut Option<String>) -> RestartPolicy {
 
 /// The policy of a service that has only `restart`, which the client says to ignore (docker/cli
 /// `convertRestartPolicy`).
-fn restart_of_word(word: &str) -> Result<Option<RestartPolicy>, String> {
+fn restart_of_word(release: Release, word: &str) -> Result<Option<RestartPolicy>, String> {
     let (name, retries) = restart_policy(word)?;
     let (condition, max_attempts) = match name.as_str() {
         "" | "no" => return Ok(None),
         "always" | "unless-stopped" => (RestartCondition::Any, None),
         "on-failure" => (RestartCondition::OnFailure, Some(u64::from(retries))),
-        _ => return Err(format!("unknown restart policy: {word}")),
+        _ => return Err(wording::unknown_restart(release, word, &name)),
     };
     Ok(Some(RestartPolicy { condition, delay_ns: None, max_attempts, window_ns: None }))
 }
@@ -404,7 +417,12 @@ fn rollout(config: &Dict, refused: &mut Option<String>) -> UpdateConfig {
     }
 }
 
-fn endpoint(service: &Dict, deploy: &Dict, refused: &mut Option<String>) -> EndpointSpec {
+fn endpoint(
+    release: Release,
+    service: &Dict,
+    deploy: &Dict,
+    refused: &mut Option<String>,
+) -> EndpointSpec {
     let port = |map: &Dict, key: &str| {
         count(map, key).map_or(0, |port| u16::try_from(port).unwrap_or(u16::MAX))
     };
@@ -424,7 +442,10 @@ fn endpoint(service: &Dict, deploy: &Dict, refused: &mut Option<String>) -> Endp
             },
         })
         .collect();
-    ports.sort_by_key(|port| port.published_port);
+    ports.sort_by_key(|port| {
+        let ties = (port.target_port, port.protocol.as_str(), publish_mode(port.publish_mode));
+        (port.published_port, release.pick(None, Some(ties)))
+    });
     let mode = match text(deploy, "endpoint_mode").to_lowercase().as_str() {
         "vip" | "" => EndpointMode::Vip,
         "dnsrr" => EndpointMode::Dnsrr,
@@ -436,15 +457,22 @@ fn endpoint(service: &Dict, deploy: &Dict, refused: &mut Option<String>) -> Endp
     EndpointSpec { mode, ports }
 }
 
-fn mount(stack: &str, volume: &Dict, volumes: &Dict) -> Result<Mount, String> {
+fn mount(release: Release, stack: &str, volume: &Dict, volumes: &Dict) -> Result<Mount, String> {
     let source = text(volume, "source");
     let (name, kind) = match text(volume, "type") {
         "volume" | "" => ("volume", MountKind::Volume),
         "bind" => ("bind", MountKind::Bind),
         "tmpfs" => ("tmpfs", MountKind::Tmpfs),
         "npipe" => ("npipe", MountKind::NamedPipe),
-        _ => return Err("volume type must be volume, bind, tmpfs or npipe".to_owned()),
+        kind @ ("cluster" | "image") if release == Release::V29 => {
+            return Err(api::not_modelled(&format!("type: {kind}")));
+        }
+        _ => return Err(wording::unknown_volume_type(release).to_owned()),
     };
+    let subpath = sub(volume, "volume").map_or("", |options| text(options, "subpath"));
+    if release == Release::V29 && !subpath.is_empty() {
+        return Err(api::not_modelled("volume.subpath"));
+    }
     let wants_source = matches!(kind, MountKind::Bind | MountKind::NamedPipe);
     if wants_source && source.is_empty() {
         return Err(format!("invalid {name} source, source cannot be empty"));
@@ -488,12 +516,27 @@ fn mount(stack: &str, volume: &Dict, volumes: &Dict) -> Result<Mount, String> {
     Ok(mount)
 }
 
-/// A file loaded and converted with nothing around it, for the fuzzer: how many services it has.
+/// Refuses a service without a well-formed image, as 29 does before it asks the daemon anything.
+pub(crate) fn check_images(project: &Project) -> Result<(), String> {
+    for (name, service) in &project.services {
+        let why = match service.get("image").and_then(Value::as_str).unwrap_or("") {
+            "" => Some("no image specified".to_owned()),
+            image if api::reference::image_id(image).is_some() => None,
+            image => Reference::parse(image).err(),
+        };
+        if let Some(why) = why {
+            return Err(format!("invalid image reference for service {name}: {why}"));
+        }
+    }
+    Ok(())
+}
+
+/// A file loaded, printed and converted with nothing around it, for the fuzzer: how many services it has.
 ///
 /// # Errors
 ///
-/// The text that `docker stack deploy` ends with.
-pub fn check(text: &[u8]) -> Result<usize, String> {
+/// Why `docker stack deploy` refuses the file.
+pub fn check(text: &[u8], release: Release) -> Result<usize, String> {
     struct Alone;
     impl Host for Alone {
         type Error = String;
@@ -501,14 +544,19 @@ pub fn check(text: &[u8]) -> Result<usize, String> {
             Ok(Ok(Vec::new()))
         }
         fn warn(&mut self, _: String) {}
+        fn forbidden(&self, list: &str) -> String {
+            list.to_owned()
+        }
     }
-    let files = [compose::stack::parse(text)?];
+    let files = [compose::stack::parse(text, release)?];
     let vars = compose::Vars::from([("TAG".to_owned(), "latest".to_owned())]);
-    let project = compose::stack::load(&files, &Place { dir: "/root", vars: &vars }, &mut Alone)?;
+    let place = Place { dir: "/root", vars: &vars, interpolates: true, release };
+    let project = compose::stack::load(&files, &place, &mut Alone)?;
+    drop(compose::stack::config(&project));
     drop(compose::stack::ignored(&files));
     for (name, spec) in &project.services {
         if let Value::Object(spec) = spec {
-            service("stack", name, spec, &project)?;
+            service(release, "stack", name, spec, &project)?;
         }
     }
     Ok(project.services.len())

@@ -4,24 +4,31 @@
 //! Networks are made before secrets, configs and services are looked at, so a mistake in those
 //! leaves the networks behind, as with Docker.
 
-use super::{NAMESPACE, check, convert, rm};
+use super::files::{self, Purpose};
+use super::{NAMESPACE, NO_ORCHESTRATOR, ORCHESTRATOR, check, convert, rm};
 use crate::prelude::*;
-use crate::service::options;
-use crate::service::options::FileKind;
+use crate::service::options::{self, FileKind};
+use crate::service::progress;
+use crate::wording::swarm as wording;
 use api::{Annotations, ApiError, ConfigSpec, FileReference, Labels, SecretSpec, ServiceSpec};
-use compose::stack::{Host, Place, Project};
+use compose::stack::Project;
 use compose::{Dict, value};
 use serde_json::Value;
 
 static FLAGS: &[Flag] = &[
+    files::FLAG,
     short(
-        'c',
-        "compose-file",
-        Kind::Strings,
-        "Path to a Compose file, or \"-\" to read from stdin",
-    ),
-    flag("orchestrator", Kind::Str, "Orchestrator to use (swarm|kubernetes|all)"),
+        'd',
+        "detach",
+        Kind::Bool,
+        "Exit immediately instead of waiting for the stack services to converge \
+         (default true)",
+    )
+    .since(Release::V29),
+    ORCHESTRATOR,
+    NO_ORCHESTRATOR,
     flag("prune", Kind::Bool, "Prune services that are no longer referenced"),
+    short('q', "quiet", Kind::Bool, "Suppress progress output").since(Release::V29),
     flag(
         "resolve-image",
         Kind::Str,
@@ -42,28 +49,17 @@ pub(crate) const COMMAND: Command = Command {
     ..COMMAND_DEFAULTS
 };
 
-/// The machine's files for the loader; its warnings are printed as they come.
-struct Machine<'a, 'b>(&'a mut Cx<'b>);
-
-impl Host for Machine<'_, '_> {
-    type Error = crate::script::Stop;
-
-    fn read(&mut self, path: &str) -> Flow<Result<Vec<u8>, String>> {
-        self.0.read_file(path)
-    }
-
-    fn warn(&mut self, text: String) {
-        self.0.warning(&text);
-    }
-}
-
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let stack = parsed.arg(0).to_owned();
     check(cx, parsed, std::slice::from_ref(&stack))?;
-    let project = cx.once(|cx| load(cx, &parsed.strings("compose-file")))?;
+    let project = cx.once(|cx| load(cx, parsed))?;
     let resolve = parsed.get("resolve-image").unwrap_or("always");
     if !matches!(resolve, "always" | "changed" | "never") {
-        return fail(format!("Invalid option {resolve} for flag --resolve-image"));
+        let why = format!("Invalid option {resolve} for flag --resolve-image");
+        return fail(wording::sentence(cx.release(), &why));
+    }
+    if !parsed.changed("detach") {
+        cx.err(wording::in_background(cx.release()));
     }
     if !objects::info(cx)?.swarm.control_available {
         return fail(
@@ -84,12 +80,20 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     }
     let prepared = cx.once(|cx| prepare(cx, parsed, &stack, &project))?;
     let Prepared { names, specs, old } = &*prepared;
-    cx.each(names, |cx, name| {
+    let deployed = cx.each(names, |cx, name| {
         let found = names.iter().zip(specs).find(|(own, _)| *own == name);
         let Some((_, service)) = found else { return confused() };
-        deploy(cx, old, service, resolve).map(|()| Ok(None))
+        let id = deploy(cx, old, service, resolve)?;
+        Ok(Ok(Some(Response::Created { id, warnings: Vec::new() })))
     })?;
-    Ok(())
+    if super::detaches(parsed) {
+        return Ok(());
+    }
+    let ids = deployed.into_iter().filter_map(|part| match part {
+        Ok(Some(Response::Created { id, .. })) => Some(id),
+        _ => None,
+    });
+    wait(cx, &ids.collect::<Vec<_>>(), parsed.bool("quiet"))
 }
 
 /// The services of a deployment.
@@ -121,23 +125,25 @@ fn prepare(cx: &mut Cx<'_>, parsed: &Parsed, stack: &str, project: &Project) -> 
 }
 
 /// Reads the files and says which of their options do nothing.
-fn load(cx: &mut Cx<'_>, files: &[String]) -> Flow<Project> {
-    let Some(first) = files.first() else {
-        return fail("Please specify a Compose file (with --compose-file)");
-    };
-    let path = compose::absolute(&cx.env.cwd, first);
-    let dir = path.rsplit_once('/').map_or("/", |(dir, _)| if dir.is_empty() { "/" } else { dir });
-    let mut dicts: Vec<Dict> = Vec::new();
-    for file in files {
-        dicts.push(Dict::clone(
-            &*cx.once(|cx| Ok(compose::stack::parse(&objects::read(cx, file)?)?))?,
-        ));
+fn load(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow<Project> {
+    let (files, project) = files::load(cx, parsed, Purpose::Deploy)?;
+    cx.err(compose::stack::ignored(&files));
+    if cx.release() == Release::V29 {
+        convert::check_images(&project)?;
     }
-    let vars = &cx.env.vars;
-    let project = compose::stack::load(&dicts, &Place { dir, vars }, &mut Machine(cx))?;
-    cx.err(compose::stack::ignored(&dicts));
     cx.no_effect(|| crate::keys::of_stack(&project));
     Ok(project)
+}
+
+/// Waits for one service after the other.
+fn wait(cx: &mut Cx<'_>, ids: &[String], quiet: bool) -> Flow {
+    cx.taken();
+    let parts = cx.each(ids, |cx, id| match options::converge(cx, id, quiet)? {
+        (0, _) => Ok(Ok(None)),
+        (progress::CANCELED, _) => exit(progress::CANCELED, ""),
+        (_, why) => Ok(Err(format!("{id}: {why}"))),
+    })?;
+    objects::end_parts(parts)
 }
 
 /// Fails with `failed to VERB KIND NAME: why`.
@@ -321,7 +327,8 @@ fn spec(
         files.sort_by(|a, b| a.name.cmp(&b.name));
         found.push(files);
     }
-    let mut service = of_service(name, convert::service(stack, name, service, project))?;
+    let mut service =
+        of_service(name, convert::service(cx.release(), stack, name, service, project))?;
     let container = &mut service.spec.task_mut().container;
     container.configs = found.pop().unwrap_or_default();
     container.secrets = found.pop().unwrap_or_default();
@@ -332,13 +339,13 @@ fn of_service<T>(name: &str, result: Result<T, String>) -> Flow<T> {
     result.or_else(|why| fail(format!("service {name}: {why}")))
 }
 
-/// Creates a service or updates the one of its name.
+/// Creates a service or updates the one of its name, and gives its id.
 fn deploy(
     cx: &mut Cx<'_>,
     old: &[share::Rc<api::Service>],
     service: &convert::Service,
     resolve: &str,
-) -> Flow {
+) -> Flow<String> {
     let (mut spec, refused) = (service.spec.clone(), &service.refused);
     let name = spec.annotations.name.clone();
     let old = old.iter().find(|old| old.spec.annotations.name == name);
@@ -364,15 +371,15 @@ fn deploy(
     if let Some(why) = refused {
         return fail(format!("failed to {verb} {name}: Error response from daemon: {why}"));
     }
-    match cx.try_ask(request)? {
-        Ok(response) => {
-            // of a new service nobody hears them
-            if old.is_some() {
-                options::warn(cx, &response);
-            }
-            Ok(())
+    match (cx.try_ask(request)?, old) {
+        (Ok(response), Some(old)) => {
+            options::warn(cx, &response);
+            Ok(old.id.to_string())
         }
-        Err(error) => failed(verb, &name, &error),
+        // Docker does not print the warnings about a new service.
+        (Ok(Response::Created { id, .. }), None) => Ok(id),
+        (Ok(_), None) => confused(),
+        (Err(error), _) => failed(verb, &name, &error),
     }
 }
 

@@ -2,13 +2,14 @@
 //!
 //! Docker: `cli/command/stack/ls.go`.
 
-use super::{NAMESPACE, check};
+use super::{NAMESPACE, NO_ORCHESTRATOR, ORCHESTRATOR, check};
 use crate::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
 
 static FLAGS: &[Flag] = &[
     flag("format", Kind::Str, "Pretty-print stacks using a Go template"),
-    flag("orchestrator", Kind::Str, "Orchestrator to use (swarm|kubernetes|all)"),
+    ORCHESTRATOR,
+    NO_ORCHESTRATOR,
 ];
 
 pub(crate) const COMMAND: Command = Command {
@@ -19,6 +20,27 @@ pub(crate) const COMMAND: Command = Command {
     flags: FLAGS,
     start,
     ..COMMAND_DEFAULTS
+};
+
+const PLAIN: Listing = Listing {
+    type_name: "*stack.stackContext",
+    table: "{{.Name}}\t{{.Services}}",
+    quiet: "{{.Name}}",
+    headers: &[("Name", "NAME"), ("Services", "SERVICES")],
+    rows: Vec::new(),
+};
+
+const WITH_ORCHESTRATOR: Listing = Listing {
+    type_name: "*formatter.stackContext",
+    table: "{{.Name}}\t{{.Services}}\t{{.Orchestrator}}",
+    quiet: "{{.Name}}",
+    headers: &[
+        ("Name", "NAME"),
+        ("Services", "SERVICES"),
+        ("Orchestrator", "ORCHESTRATOR"),
+        ("Namespace", "NAMESPACE"),
+    ],
+    rows: Vec::new(),
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
@@ -40,28 +62,11 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     }
     let mut stacks: Vec<(String, u64)> = stacks.into_iter().collect();
     stacks.sort_by(|a, b| units::natural_cmp(&a.0, &b.0));
-    let rows = stacks
-        .into_iter()
-        .map(|(name, services)| {
-            Row::from([
-                ("Name", name.into()),
-                ("Services", services.to_string().into()),
-                ("Orchestrator", "Swarm".into()),
-                ("Namespace", "".into()),
-            ])
-        })
-        .collect();
-    let listing = Listing {
-        type_name: "*formatter.stackContext",
-        table: "{{.Name}}\t{{.Services}}\t{{.Orchestrator}}",
-        quiet: "{{.Name}}",
-        headers: &[
-            ("Name", "NAME"),
-            ("Services", "SERVICES"),
-            ("Orchestrator", "ORCHESTRATOR"),
-            ("Namespace", "NAMESPACE"),
-        ],
-        rows,
-    };
+    let mut listing = cx.release().pick(WITH_ORCHESTRATOR, PLAIN);
+    for (name, services) in stacks {
+        let values = [name, services.to_string(), "Swarm".to_owned(), String::new()];
+        let fields = listing.headers.iter().map(|(field, _)| *field);
+        listing.rows.push(fields.zip(values.map(Into::into)).collect());
+    }
     objects::show(cx, parsed, &listing)
 }

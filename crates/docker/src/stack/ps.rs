@@ -2,7 +2,7 @@
 //!
 //! Docker: `cli/command/stack/ps.go`.
 
-use super::{check, filters};
+use super::{NO_ORCHESTRATOR, ORCHESTRATOR, check, filters};
 use crate::prelude::*;
 use crate::service::tasks;
 
@@ -11,7 +11,8 @@ static FLAGS: &[Flag] = &[
     flag("format", Kind::Str, "Pretty-print tasks using a Go template"),
     flag("no-resolve", Kind::Bool, "Do not map IDs to Names"),
     flag("no-trunc", Kind::Bool, "Do not truncate output"),
-    flag("orchestrator", Kind::Str, "Orchestrator to use (swarm|kubernetes|all)"),
+    ORCHESTRATOR,
+    NO_ORCHESTRATOR,
     short('q', "quiet", Kind::Bool, "Only display task IDs"),
 ];
 

@@ -2,12 +2,18 @@
 //!
 //! Docker: `cli/command/stack/rm.go`.
 
-use super::{check, filters};
+use super::{NO_ORCHESTRATOR, ORCHESTRATOR, check, filters};
 use crate::prelude::*;
-use api::ApiError;
+use crate::sub::Sub;
+use crate::wording::swarm as wording;
+use api::TaskState;
 
-static FLAGS: &[Flag] =
-    &[flag("orchestrator", Kind::Str, "Orchestrator to use (swarm|kubernetes|all)")];
+static FLAGS: &[Flag] = &[
+    short('d', "detach", Kind::Bool, "Do not wait for stack removal (default true)")
+        .since(Release::V29),
+    ORCHESTRATOR,
+    NO_ORCHESTRATOR,
+];
 
 pub(crate) const COMMAND: Command = Command {
     path: "stack rm",
@@ -42,7 +48,11 @@ pub(crate) fn service(service: &api::Service) -> Part {
 pub(crate) fn remove(cx: &mut Cx<'_>, parts: Vec<Part>) -> Flow<bool> {
     let mut well = true;
     for part in parts {
-        cx.err_line(format!("Removing {} {}", part.kind, part.name));
+        let line = format!("Removing {} {}", part.kind, part.name);
+        match cx.release() {
+            Release::V20_10 => cx.err_line(line),
+            Release::V29 => cx.line(line),
+        }
         if let Err(error) = cx.try_ask(part.request)? {
             let why = not_found_text(cx.release(), &error, part.kind, &part.id);
             cx.err(format!("Failed to remove {} {}: {why}", part.kind, part.id));
@@ -59,11 +69,35 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         if parts.is_empty() {
             cx.err_line(format!("Nothing found in stack: {stack}"));
         } else if !remove(cx, parts)? {
-            return Ok(Err(format!("Failed to remove some resources from stack: {stack}")));
+            let why = format!("Failed to remove some resources from stack: {stack}");
+            return Ok(Err(wording::sentence(cx.release(), &why)));
+        } else if !super::detaches(parsed) {
+            return wait(cx, parsed, stack);
         }
         Ok(Ok(None))
     })?;
     objects::end_parts(stacks)
+}
+
+/// Waits until a stack has no tasks. Docker also stops waiting as soon as one of them has ended.
+fn wait(cx: &mut Cx<'_>, parsed: &Parsed, stack: &str) -> Flow<crate::script::Part> {
+    let mut pause_ms = 50;
+    loop {
+        let tasks = match cx.try_ask(Request::TaskList { filters: filters(parsed, stack) })? {
+            Ok(Response::Tasks(tasks)) => tasks,
+            Ok(_) => return confused(),
+            Err(error) => {
+                let why = format!("failed to get tasks: {}", error_text(&error));
+                return Ok(Err(format!("failed to wait on tasks of stack: {stack}: {why}")));
+            }
+        };
+        if tasks.is_empty() || tasks.iter().any(|task| task.status.state > TaskState::Running) {
+            return Ok(Ok(None));
+        }
+        cx.run(|| Sub::Sleep(pause_ms))?;
+        // Docker never pauses. Here every answer is kept, so a wait without end must ask seldom.
+        pause_ms += pause_ms / 16;
+    }
 }
 
 /// Services by name, then secrets, configs and networks.

@@ -2,14 +2,15 @@
 //!
 //! Docker: `cli/command/stack/services.go`.
 
-use super::{check, filters};
+use super::{NO_ORCHESTRATOR, ORCHESTRATOR, check, filters};
 use crate::prelude::*;
 use crate::service::ls;
 
 static FLAGS: &[Flag] = &[
     short('f', "filter", Kind::Filter, "Filter output based on conditions provided"),
     flag("format", Kind::Str, "Pretty-print services using a Go template"),
-    flag("orchestrator", Kind::Str, "Orchestrator to use (swarm|kubernetes|all)"),
+    ORCHESTRATOR,
+    NO_ORCHESTRATOR,
     short('q', "quiet", Kind::Bool, "Only display IDs"),
 ];
 

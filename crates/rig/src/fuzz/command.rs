@@ -109,9 +109,7 @@ pub(crate) fn run(out: &mut impl Write, command: Command) -> Result<bool> {
     match command {
         Command::Fuzz { seeds, from, jobs, trace } => fuzzes(out, from..from + seeds, jobs, trace),
         Command::FuzzCompose { seeds, from, show: false } => {
-            let files = try_files(from..from + seeds, |own| {
-                fuzz::compose::run(own, &fuzz::compose::desk())
-            });
+            let files = try_files(from..from + seeds, |own| fuzz::compose::run(own));
             writeln!(out, "{files}")?;
             Ok(files.wrong.is_empty())
         }

@@ -8,7 +8,7 @@ pub use files::file;
 
 use super::SECOND;
 use super::clock::Clock;
-use api::{ClusterSpec, Timestamp};
+use api::{ClusterSpec, Release, Timestamp};
 use compose::project::Program;
 use files::Sort;
 use shell::{Desk, DeskInput};
@@ -56,7 +56,7 @@ impl Files {
     fn try_one(&mut self, seed: u64, desk: &Desk) -> Result<(), String> {
         let (sort, text) = (Sort::of(seed), file(seed));
         let clock = Clock::start();
-        let loaded = catch_unwind(|| docker::check_stack(&text));
+        let loaded = catch_unwind(|| docker::check_stack(&text, files::release(seed)));
         let mut us = clock.elapsed().as_micros();
         for program in [Program::Standalone, Program::Plugin] {
             let clock = Clock::start();
@@ -111,18 +111,19 @@ impl fmt::Display for Files {
 }
 
 /// A desk with a swarm of two, to deploy to.
-#[must_use]
-pub fn desk() -> Desk {
-    let mut desk = Desk::new(cases::selftest::config(1));
+fn desk(release: Release) -> Desk {
+    let mut desk = Desk::new(lab::LabConfig { release, ..cases::selftest::config(1) });
     cases::selftest::form(desk.lab_mut(), 1, ClusterSpec::default());
     desk.advance(SECOND);
     desk
 }
 
 /// Tries the files of some seeds.
-pub fn run(seeds: impl Iterator<Item = u64>, desk: &Desk) -> Files {
+pub fn run(seeds: impl Iterator<Item = u64>) -> Files {
+    let [old, new] = Release::ALL.map(desk);
     let mut files = Files::default();
     for seed in seeds {
+        let desk = files::release(seed).pick(&old, &new);
         if let Err(why) = files.try_one(seed, desk) {
             files.wrong.push((seed, why));
         }

@@ -4,7 +4,8 @@
 //! part of the file, or what docker checks after the schema.
 
 use super::super::Draws;
-use compose::schema::{Also, FILE, Kind, LATEST, Names, Schema};
+use api::Release;
+use compose::schema::{Also, FILE, Kind, Names, Schema, latest};
 use serde_json::{Map, Value};
 
 /// What a file is made for.
@@ -28,6 +29,11 @@ impl Sort {
     }
 }
 
+/// The release that reads the file of a seed; each reads files of all three sorts.
+pub(super) const fn release(seed: u64) -> Release {
+    if (seed / 3).is_multiple_of(2) { Release::V20_10 } else { Release::V29 }
+}
+
 /// The file of a seed.
 #[must_use]
 pub fn file(seed: u64) -> Vec<u8> {
@@ -36,7 +42,8 @@ pub fn file(seed: u64) -> Vec<u8> {
     if sort == Sort::Hostile {
         return maker.hostile();
     }
-    maker.version = u8::try_from(maker.draws.below(u64::from(LATEST) + 1)).unwrap_or(0);
+    maker.version =
+        u8::try_from(maker.draws.below(u64::from(latest(release(seed))) + 1)).unwrap_or(0);
     maker.odd = sort == Sort::Mutated && maker.one_in(2);
     let mut file = maker.mapping(&FILE, 0);
     if !maker.odd(20) {
@@ -226,6 +233,7 @@ impl Maker {
                 let words: &[&str] = match schema.also {
                     Also::Duration => &["5s", "1m30s", "100ms"],
                     Also::Order | Also::Condition => schema.also.choices(),
+                    Also::Port => &["80", "8080:80"],
                     Also::Nothing | Also::Positive => &["a", "b", "web", "x1", "front"],
                 };
                 self.pick(words).copied().unwrap_or("").into()
