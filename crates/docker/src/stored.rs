@@ -2,6 +2,7 @@
 
 use crate::inspection::{self, How, Inspect};
 use crate::prelude::*;
+use crate::script::Stop;
 use api::{Annotations, Meta};
 
 pub(crate) static INSPECT_FLAGS: &[Flag] = &[
@@ -13,6 +14,19 @@ pub(crate) static INSPECT_FLAGS: &[Flag] = &[
 pub(crate) fn annotations(parsed: &Parsed) -> Annotations {
     let labels = objects::labels_from(&parsed.list("label"));
     Annotations { name: parsed.arg(0).to_owned(), labels }
+}
+
+/// The contents of a new secret or config as 29 reads them: it refuses none and empty ones itself.
+pub(crate) fn data(cx: &mut Cx<'_>, kind: &str, file: &str) -> Flow<Result<Vec<u8>, String>> {
+    if file.is_empty() {
+        return Ok(Err(format!("{kind} file is required")));
+    }
+    let why = match objects::read(cx, file) {
+        Ok(data) if data.is_empty() => "data is empty".to_owned(),
+        Err(Stop::Fail { text, .. }) => text,
+        read => return read.map(Ok),
+    };
+    Ok(Err(format!("error reading from {}: {why}", if file == "-" { "STDIN" } else { file })))
 }
 
 /// Asks for the new object and prints its id.

@@ -4,6 +4,7 @@
 
 use crate::prelude::*;
 use crate::stored;
+use crate::values::quote;
 use api::ConfigSpec;
 
 static FLAGS: &[Flag] = &[
@@ -22,7 +23,12 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    let data = objects::content(cx, parsed.arg(1), "read ")?;
+    let file = parsed.arg(1);
+    let data = match cx.release() {
+        Release::V20_10 => objects::content(cx, file, "read ")?,
+        Release::V29 => stored::data(cx, "config", file)?
+            .map_err(|why| format!("error reading content from {}: {why}", quote(file)))?,
+    };
     let spec = ConfigSpec {
         annotations: stored::annotations(parsed),
         data,

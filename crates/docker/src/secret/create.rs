@@ -4,6 +4,7 @@
 
 use crate::prelude::*;
 use crate::stored;
+use crate::wording::swarm as wording;
 use api::SecretSpec;
 
 static FLAGS: &[Flag] = &[
@@ -25,11 +26,13 @@ pub(crate) const COMMAND: Command = Command {
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let driver = parsed.str("driver");
     if !driver.is_empty() && parsed.args.len() > 1 {
-        return fail("When using secret driver secret data must be empty");
+        let why = "When using secret driver secret data must be empty";
+        return fail(wording::sentence(cx.release(), why));
     }
-    let data = match parsed.args.get(1) {
-        Some(file) => objects::content(cx, file, "")?,
-        None => Vec::new(),
+    let data = match (cx.release(), parsed.args.get(1)) {
+        (Release::V29, _) if driver.is_empty() => stored::data(cx, "secret", parsed.arg(1))??,
+        (_, Some(file)) => objects::content(cx, file, "")?,
+        (_, None) => Vec::new(),
     };
     let spec = SecretSpec {
         annotations: stored::annotations(parsed),

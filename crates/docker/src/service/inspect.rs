@@ -5,6 +5,7 @@
 use super::pretty;
 use crate::inspection::{self, How, Inspect};
 use crate::prelude::*;
+use crate::wording::swarm as wording;
 use std::collections::BTreeMap;
 
 static FLAGS: &[Flag] = &[
@@ -31,14 +32,15 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             service: service.to_owned(),
             insert_defaults: true,
         },
-        missing: "Error: no such service: ",
+        missing: wording::no_service(cx.release()),
         size: false,
         how: How { raw: false, wrapped: true },
     };
     inspection::inspect_pretty(cx, parsed, &what, &|cx, response| {
         let Response::Service(service) = response else { return confused() };
         let mut names = BTreeMap::new();
-        for network in &service.spec.task.networks {
+        // The client of 29 asks for the networks' names too, but fails to use the answers.
+        for network in cx.release().pick(service.spec.task.networks.as_slice(), &[]) {
             let id = network.target.clone();
             let request = Request::NetworkInspect {
                 network: id.clone(),

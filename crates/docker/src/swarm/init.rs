@@ -4,6 +4,7 @@
 
 use crate::prelude::*;
 use crate::swarm;
+use crate::wording::swarm as wording;
 use api::{ClusterSpec, SwarmInit};
 
 static FLAGS: &[Flag] = &[
@@ -103,8 +104,9 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     swarm::print_join_command(cx, &node, true)?;
     cx.out(
         "To add a manager to this swarm, run 'docker swarm join-token manager' and follow the \
-         instructions.\n\n",
+         instructions.",
     );
+    cx.out(wording::paragraph_end(cx.release()));
     if autolock {
         let key = swarm::unlock_key(cx)?;
         swarm::print_unlock_command(cx, &key);

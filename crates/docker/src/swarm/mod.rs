@@ -11,6 +11,7 @@ pub(crate) mod update;
 
 use crate::flags::Parsed;
 use crate::script::{Cx, Flow, confused, fail};
+use crate::wording::swarm as wording;
 use api::{Availability, Cluster, ClusterSpec, Request, Response};
 use share::Rc;
 
@@ -94,11 +95,7 @@ pub(crate) fn print_unlock_command(cx: &mut Cx<'_>, key: &str) {
     if key.is_empty() {
         return;
     }
-    cx.out(format!(
-        "To unlock a swarm manager after it restarts, run the `docker swarm unlock`\ncommand and \
-         provide the following key:\n\n    {key}\n\nPlease remember to store this key in a \
-         password manager, since without it you\nwill not be able to restart the manager.\n"
-    ));
+    cx.out(wording::unlock_advice(cx.release(), key));
 }
 
 /// The unlock key, with the words docker puts before a refusal.

@@ -3,6 +3,7 @@
 //! Docker: `cli/command/swarm/unlock.go`.
 
 use crate::prelude::*;
+use crate::wording::swarm as wording;
 use api::LocalNodeState;
 
 pub(crate) const COMMAND: Command =
@@ -10,15 +11,15 @@ pub(crate) const COMMAND: Command =
 
 fn start(cx: &mut Cx<'_>, _: &Parsed) -> Flow {
     match objects::info(cx)?.swarm.local_node_state {
-        LocalNodeState::Inactive => return fail("Error: This node is not part of a swarm"),
+        LocalNodeState::Inactive => return fail(wording::no_swarm_to_unlock(cx.release())),
         LocalNodeState::Locked => {}
         LocalNodeState::Pending | LocalNodeState::Active | LocalNodeState::Error => {
-            return fail("Error: swarm is not locked");
+            return fail(wording::sentence(cx.release(), "Error: swarm is not locked"));
         }
     }
     let terminal = cx.env.stdin_tty;
     if terminal {
-        cx.out("Please enter unlock key: ");
+        cx.out(wording::unlock_prompt(cx.release()));
     }
     let key = cx.stdin_line(false)?;
     if terminal {

@@ -4,6 +4,7 @@
 
 use crate::prelude::*;
 use crate::swarm;
+use crate::wording::swarm as wording;
 
 static FLAGS: &[Flag] = &[
     short('q', "quiet", Kind::Bool, "Only display token"),
@@ -34,7 +35,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             rotate_manager_unlock_key: true,
         })?;
         if !quiet {
-            cx.out("Successfully rotated manager unlock key.\n\n");
+            cx.out("Successfully rotated manager unlock key.");
+            cx.out(wording::paragraph_end(cx.release()));
         }
     }
     let key = swarm::unlock_key(cx)?;
