@@ -31,6 +31,14 @@ impl Reference {
     /// # Errors
     /// Docker's text.
     pub fn parse(text: &str) -> Result<Self, String> {
+        Self::parse_as(crate::Release::V20_10, text)
+    }
+
+    /// Like [`Self::parse`], for those who show the error: 29 names the repository in it.
+    ///
+    /// # Errors
+    /// That release's text.
+    pub fn parse_as(release: crate::Release, text: &str) -> Result<Self, String> {
         if text.len() == 64 && Digest::parse(text).is_some() {
             return Err(format!(
                 "invalid repository name ({text}), cannot specify 64-byte hexadecimal strings"
@@ -39,7 +47,10 @@ impl Reference {
         let (host, rest) = split_host(text);
         let before_colon = rest.split(':').next().unwrap_or_default();
         if before_colon.chars().any(|c| c.is_ascii_uppercase()) {
-            return Err(format!("{INVALID}: repository name must be lowercase"));
+            let official = host == DEFAULT_HOST && !before_colon.contains('/');
+            let library = if official { "library/" } else { "" };
+            let name = release.pick(String::new(), format!(" ({library}{before_colon})"));
+            return Err(format!("{INVALID}: repository name{name} must be lowercase"));
         }
         let (name, digest) = rest.split_once('@').map_or((rest, None), |(n, d)| (n, Some(d)));
         let (path, tag) = name.split_once(':').map_or((name, None), |(p, t)| (p, Some(t)));

@@ -7,6 +7,7 @@
 //! | `requests` | which module answers a request |
 //! | `streams` | calls that stay open: logs, attach, events, stats |
 //! | `filters` | what `--filter` means for all kinds of objects |
+//! | `wording` | what 20.10 and 29 say otherwise |
 //! | `swarm` | what the agent needs beyond the API |
 //! | `timing`, `steer` | how long things take; what a replay supplies |
 //!
@@ -33,6 +34,7 @@ mod swarm;
 mod tests;
 mod timing;
 mod volume;
+mod wording;
 
 pub use container::log::LOG_DRIVERS;
 pub use container::store::Bookmark;
@@ -410,6 +412,7 @@ impl Engine {
 
     fn done(&mut self, call: u64, result: Result<Response, ApiError>) {
         self.streams.remove(&call);
+        let result = result.map_err(|error| wording::reworded(self.release(), error));
         if build::owner(call).is_some() {
             return self.build_answered(call, result);
         }

@@ -149,6 +149,7 @@ impl Engine {
                 id,
                 name,
                 created: now,
+                release: self.release(),
                 config: Rc::new(config),
                 image,
                 path,
@@ -239,6 +240,8 @@ fn check_shared_network(config: &ContainerConfig) -> Result<(), String> {
         return Ok(());
     } else if !config.hostname.is_empty() {
         "hostname and the network mode"
+    } else if !host.links.is_empty() {
+        "container type network can't be used with links. This would result in undefined behavior"
     } else if !host.dns.is_empty() {
         "dns and the network mode"
     } else if !host.extra_hosts.is_empty() {

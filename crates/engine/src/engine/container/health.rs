@@ -7,6 +7,7 @@ use sim::Streams;
 /// Defaults where the configuration says 0, microseconds.
 const INTERVAL_US: u64 = 30_000_000;
 const TIMEOUT_US: u64 = 30_000_000;
+const START_INTERVAL_US: u64 = 5_000_000;
 const RETRIES: i64 = 3;
 /// Results kept.
 const LOG: usize = 5;
@@ -32,20 +33,33 @@ fn command(config: &HealthConfig) -> Option<Vec<String>> {
 }
 
 impl Engine {
+    /// Plans the next probe. 29 probes more often while the start period lasts and no probe has
+    /// succeeded.
+    pub(super) fn plan_probe(&mut self, id: ContainerId, now: Timestamp) {
+        let Some(container) = self.containers.get(&id) else { return };
+        let (Some(config), Some(health)) = (&container.config.healthcheck, &container.state.health)
+        else {
+            return;
+        };
+        let age_us = now.since_us(container.state.started_at.unwrap_or_default());
+        let starting = health.status == "starting" && age_us < us(config.start_period_ns, 0);
+        let wait_us = match self.release().pick(false, starting) {
+            true => us(config.start_interval_ns, START_INTERVAL_US),
+            false => us(config.interval_ns, INTERVAL_US),
+        };
+        let run = container.run;
+        self.after(now, wait_us, Job::Probe { id, run });
+    }
+
     /// The container runs: the first probe comes after one interval.
     pub(super) fn start_health(&mut self, id: ContainerId, now: Timestamp) {
         let Some(container) = self.containers.get_mut(&id) else {
             return;
         };
-        let config = container.config.healthcheck.clone();
-        let Some(config) = config.filter(|config| command(config).is_some()) else {
-            container.state.health = None;
-            return;
-        };
+        let probed = container.config.healthcheck.as_ref().and_then(command).is_some();
         container.state.health =
-            Some(Health { status: "starting".to_owned(), ..Health::default() });
-        let run = container.run;
-        self.after(now, us(config.interval_ns, INTERVAL_US), Job::Probe { id, run });
+            probed.then(|| Health { status: "starting".to_owned(), ..Health::default() });
+        self.plan_probe(id, now);
     }
 
     /// The monitor of a container that is paused or has ended stops, and its last word is that
@@ -54,16 +68,6 @@ impl Engine {
         if let Some(health) = self.containers.get_mut(&id).and_then(|c| c.state.health.as_mut()) {
             "unhealthy".clone_into(&mut health.status);
         }
-    }
-
-    /// Starts the health monitor of an unpaused container again.
-    pub(super) fn resume_health(&mut self, id: ContainerId, now: Timestamp) {
-        let Some(container) = self.containers.get(&id).filter(|c| c.state.health.is_some()) else {
-            return;
-        };
-        let interval = container.config.healthcheck.as_ref().map_or(0, |check| check.interval_ns);
-        let run = container.run;
-        self.after(now, us(interval, INTERVAL_US), Job::Probe { id, run });
     }
 
     pub(in crate::engine) fn probe(
@@ -139,7 +143,6 @@ impl Engine {
             return;
         };
         let started = container.state.started_at.unwrap_or_default();
-        let run = container.run;
         let Some(health) = container.state.health.as_mut() else {
             return;
         };
@@ -168,6 +171,6 @@ impl Engine {
         if before != after {
             self.container_event(now, id, &format!("health_status: {after}"), &[]);
         }
-        self.after(now, us(config.interval_ns, INTERVAL_US), Job::Probe { id, run });
+        self.plan_probe(id, now);
     }
 }

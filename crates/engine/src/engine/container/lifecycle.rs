@@ -2,9 +2,10 @@
 
 use super::create::Create;
 use super::{Busy, Waiter};
-use crate::engine::{Container, Engine, Job, no_such, timing};
+use crate::engine::{Container, Engine, Job, no_such, timing, wording};
 use api::{
-    ApiError, ContainerId, ContainerStatusWord, Filters, HostConfig, Request, Response, Timestamp,
+    ApiError, ContainerId, ContainerStatusWord, Filters, HostConfig, Release, Request, Response,
+    Timestamp,
 };
 use apps::{Input, Reaction};
 use os::signal;
@@ -13,10 +14,29 @@ use sim::Streams;
 
 type Answer = Option<Result<Response, ApiError>>;
 
+/// The number of a signal that somebody names.
+fn signal_number(name: &str) -> Result<i32, ApiError> {
+    let why = || match name.parse::<i32>() {
+        Ok(1..) => format!("The linux daemon does not support signal {name}"),
+        Ok(_) | Err(_) => format!("Invalid signal: {name}"),
+    };
+    signal::number(name).ok_or_else(|| ApiError::new(400, why()))
+}
+
 /// How a stop or a restart ends a program. What is absent or empty is the container's own choice.
 struct Stopping {
     timeout_s: Option<i64>,
     signal: String,
+}
+
+impl Stopping {
+    /// Refuses a signal that does not exist; `what` says what fails by that.
+    fn check(&self, release: Release, what: &str) -> Result<(), ApiError> {
+        if self.signal.is_empty() {
+            return Ok(());
+        }
+        signal_number(&self.signal).map(drop).map_err(|error| wording::within(release, what, error))
+    }
 }
 
 fn conflict(text: String) -> ApiError {
@@ -60,7 +80,7 @@ impl Engine {
         use Request as R;
         let result = match req {
             R::ContainerCreate { name, config } => {
-                if let Err(why) = crate::engine::network::endpoints::check_wishes(&config) {
+                if let Err(why) = self.check_wishes(&config) {
                     return Some(Err(ApiError::new(400, why)));
                 }
                 let create = Create { call, name, config, secrets: Vec::new() };
@@ -172,6 +192,7 @@ impl Engine {
         if !container.is_running() && container.busy != Busy::Starting {
             return Ok(Some(Response::Done));
         }
+        how.check(container.release, &format!("cannot stop container: {reference}"))?;
         container.waiters.push(Waiter::Stopped(call));
         match container.busy {
             Busy::No => self.begin_stop(id, how, now, rng),
@@ -212,6 +233,9 @@ impl Engine {
     ) -> Result<Option<Response>, ApiError> {
         let container = self.get(reference)?;
         let id = container.id;
+        if container.is_running() {
+            how.check(container.release, &format!("Cannot restart container {reference}"))?;
+        }
         container.restart_asked = Some(reference.to_owned());
         if container.is_running() || container.busy == Busy::Reaping {
             container.waiters.push(Waiter::Restart(call));
@@ -233,24 +257,11 @@ impl Engine {
         rng: &mut Streams,
     ) -> Result<Option<Response>, ApiError> {
         let signal = if signal.is_empty() { "SIGKILL" } else { signal };
-        let told = signal.parse::<i32>().is_ok_and(|number| number > 0);
-        let Some(number) = signal::number(signal) else {
-            let why = if told {
-                format!(
-                    "Cannot kill container: {reference}: The linux daemon does not support signal \
-                     {signal}"
-                )
-            } else {
-                format!("Invalid signal: {signal}")
-            };
-            return Err(ApiError::new(400, why));
-        };
-        let wrap = |error: ApiError| {
-            ApiError::new(
-                error.status,
-                format!("Cannot kill container: {reference}: {}", error.message),
-            )
-        };
+        let release = self.release();
+        let wrap = |error| wording::cannot_kill(release, reference, error);
+        // 20.10 refuses a name that is no signal before it looks at the container.
+        let early = release.pick(!signal.parse::<i32>().is_ok_and(|number| number > 0), false);
+        let number = signal_number(signal).map_err(|why| if early { why } else { wrap(why) })?;
         let container = self.get(reference).map_err(wrap)?;
         let id = container.id;
         if container.stops_restarting() {
@@ -336,7 +347,7 @@ impl Engine {
                 container.state.status = ContainerStatusWord::Running;
                 let us = timing::draw(timing::PAUSE, &self.facts.hostname, rng);
                 self.make_up_wakes(id, Timestamp(now.0 + us));
-                self.resume_health(id, now);
+                self.plan_probe(id, now);
                 self.container_event(now, id, "unpause", &[]);
             }
             (ContainerStatusWord::Paused, true) => {
@@ -365,14 +376,8 @@ impl Engine {
         }
         let restarting = container.state.status == ContainerStatusWord::Restarting;
         if (container.is_running() || restarting) && !force {
-            let paused = container.state.status == ContainerStatusWord::Paused;
-            let word = container.state.status.as_str();
-            let procedure =
-                if paused { "Unpause and then stop the container" } else { "Stop the container" };
-            return Err(conflict(format!(
-                "You cannot remove a {word} container {id}. {procedure} before attempting \
-                 removal or force remove"
-            )));
+            let (release, status) = (container.release, container.state.status);
+            return Err(conflict(wording::cannot_remove(release, reference, id, status)));
         }
         container.stop_asked = true;
         match container.busy {

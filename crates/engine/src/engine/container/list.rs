@@ -1,8 +1,8 @@
 //! `docker ps` and its filters (moby `daemon/list.go`).
 
 use crate::engine::filters::{check_keys, check_truth, has_labels, matches};
-use crate::engine::{Container, Engine};
-use api::{ApiError, ContainerStatusWord, ContainerSummary, Filters, Protocol};
+use crate::engine::{Container, Engine, wording};
+use api::{ApiError, ContainerStatusWord, ContainerSummary, Filters, Protocol, Release};
 
 /// `80`, `80/udp` or `8000-8010` of an `expose` or `publish` filter.
 fn ports(key: &str, value: &str) -> Result<(u16, u16, String), ApiError> {
@@ -31,25 +31,17 @@ fn ports(key: &str, value: &str) -> Result<(u16, u16, String), ApiError> {
 }
 
 /// Refuses values that the filters of `docker ps` do not know.
-fn check_values(filters: &Filters) -> Result<(), ApiError> {
+fn check_values(release: Release, filters: &Filters) -> Result<(), ApiError> {
     for (key, value) in filters.iter().flat_map(|(key, all)| all.iter().map(move |v| (key, v))) {
         let good = match key.as_str() {
             "status" => STATUSES.contains(&value.as_str()),
             "expose" | "publish" => ports(key, value).map(|_| true)?,
-            "health"
-                if !matches!(value.as_str(), "starting" | "healthy" | "unhealthy" | "none") =>
-            {
-                let why = format!("Unrecognised filter value for health: {value}");
-                return Err(ApiError::new(400, why));
-            }
-            "exited" if value.parse::<i64>().is_err() => {
-                let why = format!("strconv.Atoi: parsing \"{value}\": invalid syntax");
-                return Err(ApiError::new(400, why));
-            }
+            "health" => matches!(value.as_str(), "starting" | "healthy" | "unhealthy" | "none"),
+            "exited" => value.parse::<i64>().is_ok(),
             _ => true,
         };
         if !good {
-            return Err(ApiError::new(400, format!("Invalid filter '{key}={value}'")));
+            return Err(ApiError::new(400, wording::odd_filter(release, key, value)));
         }
     }
     Ok(())
@@ -84,7 +76,7 @@ impl Engine {
         filters: &Filters,
     ) -> Result<Vec<ContainerSummary>, ApiError> {
         check_keys(filters, KEYS)?;
-        check_values(filters)?;
+        check_values(self.release(), filters)?;
         check_truth(filters, "is-task", &["true", "false"])?;
         let bounds = (self.bound(filters, "before")?, self.bound(filters, "since")?);
         // a status asked for, or a number of rows, shows those that do not run too

@@ -10,6 +10,7 @@ pub(super) mod log;
 pub(super) mod run;
 pub(super) mod store;
 
+use crate::engine::wording;
 use crate::registry::ImageData;
 use api::dispatch::LogLine;
 use api::{
@@ -94,6 +95,8 @@ pub(crate) struct Container {
     pub(crate) id: ContainerId,
     pub(crate) name: String,
     pub(crate) created: Timestamp,
+    /// That of its engine, which words the files in `/etc`.
+    pub(crate) release: api::Release,
     pub(crate) config: Rc<ContainerConfig>,
     pub(crate) image: Rc<ImageData>,
     pub(crate) path: String,
@@ -334,11 +337,7 @@ impl Container {
     /// `/etc/hosts`, `/etc/hostname`, `/etc/resolv.conf` as they are for the present run.
     pub(crate) fn write_etc(&self, tree: &mut FileTree) {
         let at = self.created;
-        let mut hosts = String::from(
-            "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n\
-             fe00::0\tip6-localnet\nff00::0\tip6-mcastprefix\nff02::1\tip6-allnodes\n\
-             ff02::2\tip6-allrouters\n",
-        );
+        let mut hosts = wording::hosts(self.release);
         for entry in &self.config.host.extra_hosts {
             if let Some((name, addr)) = entry.split_once(':') {
                 hosts.push_str(&format!("{addr}\t{name}\n"));
@@ -355,23 +354,7 @@ impl Container {
             hosts.push_str(&format!("{}\t{name}\n", endpoint.ip_address));
         }
         let user = self.endpoints.keys().any(|name| !is_predefined(name));
-        let asked = &self.config.host;
-        let mut resolv = String::new();
-        let search: Vec<&str> = asked.dns_search.iter().map(String::as_str).collect();
-        if !matches!(search.as_slice(), [] | ["."]) {
-            resolv += &format!("search {}\n", search.join(" "));
-        }
-        if user {
-            resolv += "nameserver 127.0.0.11\noptions ndots:0\n";
-        } else if asked.dns.is_empty() {
-            resolv += "nameserver 192.168.0.1\n";
-        }
-        for server in asked.dns.iter().filter(|_| !user) {
-            resolv += &format!("nameserver {server}\n");
-        }
-        if !asked.dns_options.is_empty() && !user {
-            resolv += &format!("options {}\n", asked.dns_options.join(" "));
-        }
+        let resolv = wording::resolv_conf(self.release, &self.config.host, user);
         let files = [
             ("/etc/hosts", hosts),
             ("/etc/hostname", format!("{}\n", self.config.hostname)),

@@ -2,8 +2,10 @@
 
 use super::{Busy, Process, Waiter};
 use crate::engine::network::attach::Then;
-use crate::engine::{Engine, Job, Key, timing};
-use api::{ApiError, ContainerId, ContainerState, ContainerStatusWord, Item, Response, Timestamp};
+use crate::engine::{Engine, Job, Key, timing, wording};
+use api::{
+    ApiError, ContainerId, ContainerState, ContainerStatusWord, Item, Release, Response, Timestamp,
+};
 use apps::{App, Input, LaunchError, Place};
 use sim::Streams;
 
@@ -77,9 +79,16 @@ impl Engine {
             let then = Then::Start { run, calls };
             return self.ask_attachment(id, target, &wish, then);
         }
+        // 29 mounts the volumes before it joins the networks.
+        let mounts_first = self.release().pick(false, true);
+        if mounts_first {
+            self.tell_mounts(id, "mount", now);
+        }
         match self.join_networks(id, now, rng).and_then(|()| self.bind_ports(id, rng)) {
             Ok(()) => {
-                self.tell_mounts(id, "mount", now);
+                if !mounts_first {
+                    self.tell_mounts(id, "mount", now);
+                }
                 let overlays = self.overlays_of(id);
                 let mut us = timing::draw(timing::RUN, &self.facts.hostname, rng);
                 for _ in 0..overlays {
@@ -88,8 +97,22 @@ impl Engine {
                 let us = us.saturating_add_signed(self.pace.start_us).max(timing::RUN_LEAST);
                 self.after(now, us, Job::Run { id, run, calls });
             }
-            Err(error) => self.start_failed(id, 128, error, &calls, now),
+            Err(error) => self.connect_failed(id, error, &calls, now),
         }
+    }
+
+    /// A start ends because the container does not get its networks or its ports.
+    pub(in crate::engine) fn connect_failed(
+        &mut self,
+        id: ContainerId,
+        error: ApiError,
+        calls: &[u64],
+        now: Timestamp,
+    ) {
+        let mode = self.container(id).map_or("", |c| &c.config.host.network_mode);
+        let own = !mode.starts_with("container:");
+        let error = if own { wording::no_networking(self.release(), error) } else { error };
+        self.start_failed(id, 128, error, calls, now);
     }
 
     pub(in crate::engine) fn run_now(
@@ -218,7 +241,7 @@ impl Engine {
         self.next_pid
     }
 
-    pub(in crate::engine) fn start_failed(
+    fn start_failed(
         &mut self,
         id: ContainerId,
         code: i32,
@@ -228,6 +251,7 @@ impl Engine {
     ) {
         self.let_go(id, now);
         let mut auto_remove = false;
+        let error = wording::reworded(self.release(), error);
         let mut told = error.clone();
         if let Some(container) = self.containers.get_mut(&id) {
             container.busy = Busy::No;
@@ -313,14 +337,23 @@ impl Engine {
             container.restart_us = timing::RESTART_US;
         }
         let waiters = std::mem::take(&mut container.waiters);
-        let restart_asked = container.restart_asked.is_some();
-        self.container_event(now, id, "die", &[("exitCode", code.to_string())]);
+        let stopped = container.restart_asked.is_some()
+            || waiters.iter().any(|waiter| matches!(waiter, Waiter::Stopped(_)));
+        // 20.10 tells of the end first. 29 does so last, and says how long the run was.
+        let mut told = vec![("exitCode", code.to_string())];
+        if self.release() == Release::V20_10 {
+            self.container_event(now, id, "die", &told);
+        }
         self.let_go(id, now);
         self.end_streams_of(id);
         let restart = self.wants_restart(id, code);
         let (mut again, mut remove, mut with_volumes) = (Vec::new(), Vec::new(), false);
-        if restart_asked || waiters.iter().any(|waiter| matches!(waiter, Waiter::Stopped(_))) {
+        if stopped {
             self.container_event(now, id, "stop", &[]);
+        }
+        if self.release() >= Release::V29 {
+            told.push(("execDuration", (ran_us / 1_000_000).to_string()));
+            self.container_event(now, id, "die", &told);
         }
         for waiter in waiters {
             match waiter {

@@ -5,7 +5,7 @@
 use super::layers::Making;
 use crate::engine::Engine;
 use crate::registry::{Committed, ImageConfig, Reference};
-use api::{ApiError, ContainerStatusWord, Response, Timestamp};
+use api::{ApiError, ContainerStatusWord, Release, Response, Timestamp};
 use share::Rc;
 
 impl Engine {
@@ -53,8 +53,11 @@ impl Engine {
         if pauses {
             self.container_event(now, id, "pause", &[]);
         }
-        let name = name.map(|name| self.name_image(digest, &name, now)).unwrap_or_default();
-        let digest = format!("sha256:{digest}");
+        let (image, digest) = (digest, format!("sha256:{digest}"));
+        if self.release() >= Release::V29 {
+            self.image_event(now, "create", &digest, &digest);
+        }
+        let name = name.map(|name| self.name_image(image, &name, now)).unwrap_or_default();
         let told = [("comment", comment), ("imageID", digest.clone()), ("imageRef", name)];
         self.container_event(now, id, "commit", &told);
         if pauses {

@@ -69,7 +69,7 @@ impl Engine {
             let image = self.images.get(&id).map(|image| (image, None));
             return image.ok_or_else(|| no_such_image(&format!("sha256:{id}")));
         }
-        let parsed = Reference::parse(text);
+        let parsed = Reference::parse_as(self.release(), text);
         if let Ok(reference) = &parsed {
             let reference = reference.clone().with_default_tag();
             let name = reference.familiar_name();
@@ -131,10 +131,11 @@ impl Engine {
         steps: bool,
         filters: &Filters,
     ) -> Result<Vec<ImageSummary>, ApiError> {
-        super::filters::check_keys(
-            filters,
-            &["before", "dangling", "label", "reference", "since"],
-        )?;
+        let keys = self.release().pick(
+            &["before", "dangling", "label", "reference", "since"][..],
+            &["before", "dangling", "label", "reference", "since", "until"],
+        );
+        super::filters::check_keys(filters, keys)?;
         super::filters::check_truth(filters, "dangling", &["true", "false"])?;
         let mut bounds = Vec::new();
         for key in ["before", "since"] {
@@ -146,8 +147,9 @@ impl Engine {
         let dangling = filters.get("dangling").is_some_and(|values| values.contains("true"));
         for image in self.listed(steps && !dangling) {
             let age = age(&image.data);
-            let in_time =
-                bounds.iter().all(|(before, b)| if *before { age > *b } else { age < *b });
+            let (created, before_s) = built(&image.data);
+            let in_time = super::filters::is_before(filters, created, before_s)
+                && bounds.iter().all(|(before, b)| if *before { age > *b } else { age < *b });
             let dangling = image.tags.is_empty();
             let wants = filters.get("dangling");
             let fits = wants

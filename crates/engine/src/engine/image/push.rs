@@ -43,8 +43,8 @@ fn packed_size(layer: &Layer) -> u64 {
 }
 
 /// The image's configuration as its blob holds it.
-fn configuration(image: &ImageData) -> Vec<u8> {
-    let mut all = super::archive::describe(image, &super::history(image));
+fn configuration(release: api::Release, image: &ImageData) -> Vec<u8> {
+    let mut all = super::archive::describe(release, image, &super::history(image));
     // the builders of public images write no container and no empty field
     if let (None, Some(fields)) = (&image.committed, all.as_object_mut()) {
         fields.shift_remove("container_config");
@@ -55,13 +55,13 @@ fn configuration(image: &ImageData) -> Vec<u8> {
     all.to_string().into_bytes()
 }
 
-fn manifest(image: &ImageData) -> Vec<u8> {
+fn manifest(release: api::Release, image: &ImageData) -> Vec<u8> {
     let blob = |kind: &str, size: u64, digest: Digest| {
         let kind = format!("application/vnd.docker.{kind}");
         json!({ "mediaType": kind, "size": size, "digest": format!("sha256:{digest}") })
     };
     let layer = |layer| blob("image.rootfs.diff.tar.gzip", packed_size(layer), layer.blob);
-    let size = configuration(image).len() as u64;
+    let size = configuration(release, image).len() as u64;
     indented(&json!({
         "schemaVersion": 2,
         "mediaType": MANIFEST,
@@ -84,7 +84,8 @@ impl Talk {
         }
         let Reference { path, tag, .. } = &self.reference;
         let path = format!("/v2/{path}/manifests/{}", tag.as_deref().unwrap_or_default());
-        let body = self.image.as_deref().map(manifest).unwrap_or_default();
+        let body =
+            self.image.as_deref().map(|image| manifest(self.release, image)).unwrap_or_default();
         self.send(talk::Step::Push(Step::Manifest), "PUT", path, body)
     }
 }
@@ -212,7 +213,11 @@ impl Engine {
         let blob = talk.blobs.last().copied().unwrap_or_default();
         let body = match talk.layer() {
             Some(layer) => format!("{}\n", layer.created_by).into_bytes(),
-            None => talk.image.as_deref().map(configuration).unwrap_or_default(),
+            None => talk
+                .image
+                .as_deref()
+                .map(|image| configuration(talk.release, image))
+                .unwrap_or_default(),
         };
         let path = format!("{place}&digest=sha256%3A{blob}");
         talk.send(talk::Step::Push(Step::Upload), "PUT", path, body)
@@ -220,7 +225,7 @@ impl Engine {
 
     fn tag_is_there(&mut self, talk: &Talk, digest: Digest, now: Timestamp) {
         let (Some(image), Some(tag)) = (&talk.image, &talk.reference.tag) else { return };
-        let (name, size) = (talk.reference.familiar_name(), manifest(image).len());
+        let (name, size) = (talk.reference.familiar_name(), manifest(talk.release, image).len());
         self.line(talk.call, format!("{tag}: digest: sha256:{digest} size: {size}"));
         self.images.add_digest(image.id, name.clone(), digest);
         self.visit(name);

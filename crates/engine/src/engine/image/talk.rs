@@ -19,7 +19,6 @@ use serde_json::Value;
 use share::Rc;
 use sim::Streams;
 
-const USER_AGENT: &str = "docker/20.10.24 go/go1.19.8 git-commit/5d6db84 os/linux arch/amd64";
 /// The most results of a search.
 const MOST_HITS: u32 = 100;
 
@@ -51,6 +50,8 @@ pub(in crate::engine) enum Step {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Talk {
     pub(in crate::engine) call: u64,
+    /// That of the engine which talks.
+    pub(super) release: api::Release,
     pub(super) purpose: Purpose,
     /// With the tag whose turn it is.
     pub(in crate::engine) reference: Reference,
@@ -95,6 +96,7 @@ impl Talk {
     fn new(call: u64, purpose: Purpose, reference: Reference, auth: String, all: bool) -> Self {
         Self {
             call,
+            release: api::Release::default(),
             purpose,
             reference,
             auth,
@@ -143,7 +145,7 @@ impl Talk {
         let method = method.to_owned();
         let mut request = HttpRequest { method, path, body, ..HttpRequest::default() };
         request.headers.set("Host", self.endpoint());
-        request.headers.set("User-Agent", USER_AGENT);
+        request.headers.set("User-Agent", &crate::engine::wording::user_agent(self.release));
         request.headers.set("Accept", MANIFEST);
         if self.tls {
             request.headers.set(SCHEME, scheme);
@@ -291,7 +293,8 @@ impl Engine {
         call: u64,
         request: Request,
     ) -> Option<Result<Response, ApiError>> {
-        let begun = talk_for(call, request).and_then(|mut talk| {
+        let begun = talk_for(call, request).and_then(|talk| {
+            let mut talk = Talk { release: self.release(), ..talk };
             if talk.purpose == Purpose::Push {
                 self.find_tags(&mut talk)?;
             }

@@ -174,7 +174,7 @@ impl Engine {
             match (then, result) {
                 (Then::Start { run, calls }, Ok(_)) => self.connect_now(id, run, calls, now, rng),
                 (Then::Start { run, calls }, Err(error)) if self.is_run(id, run) => {
-                    self.start_failed(id, 128, error.clone(), &calls, now);
+                    self.connect_failed(id, error.clone(), &calls, now);
                 }
                 (Then::Start { calls, .. }, Err(_)) => self.void_start(id, &calls),
                 (Then::Connect { call, endpoint }, Ok(_)) => {

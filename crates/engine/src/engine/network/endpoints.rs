@@ -1,8 +1,8 @@
 //! Containers on networks: they join, get addresses, leave, and are found by name.
 
 use super::{attach, cidr, ip_number, ip_text, mac_of, mask};
-use crate::engine::Engine;
-use api::{ApiError, ContainerConfig, ContainerId, EndpointSettings, Timestamp};
+use crate::engine::{Engine, wording};
+use api::{ApiError, ContainerConfig, ContainerId, EndpointSettings, Release, Timestamp};
 use sim::Streams;
 use std::collections::BTreeSet;
 
@@ -10,6 +10,37 @@ use std::collections::BTreeSet;
 pub(in crate::engine) const GATEWAYS: &str = "docker_gwbridge";
 
 impl Engine {
+    /// Checks what a new container asks of networks (moby `verifyNetworkingConfig`). 20.10 allows
+    /// one network at first. 29 allows several, and refuses at once what it could not give later.
+    pub(in crate::engine) fn check_wishes(&self, config: &ContainerConfig) -> Result<(), String> {
+        if matches!(config.host.network_mode.as_str(), "container" | "container:") {
+            let why = "invalid container format container:<name|id>";
+            return Err(format!("Invalid network mode: {why}"));
+        }
+        if config.endpoints.len() > 1 && self.release() == Release::V20_10 {
+            let names: Vec<&str> = config.endpoints.keys().map(String::as_str).collect();
+            return Err(format!(
+                "Container cannot be connected to network endpoints: {}",
+                names.join(", ")
+            ));
+        }
+        for (name, wish) in &config.endpoints {
+            if !wish.fixed_ip.is_empty() && ip_number(&wish.fixed_ip).is_none() {
+                return Err(format!("invalid IPv4 address: {}", wish.fixed_ip));
+            }
+            let network = self.find_network(name).filter(|_| self.release() >= Release::V29);
+            let refusal = |network: &super::Network| {
+                let range = network.resource.ipam.first().and_then(|config| cidr(&config.subnet));
+                network.refuses(wish).map(str::to_owned).or_else(|| outside(&wish.fixed_ip, range?))
+            };
+            if let Some(why) = network.and_then(refusal) {
+                let why = wording::message(self.release(), why);
+                return Err(format!("invalid config for network {name}: {why}"));
+            }
+        }
+        Ok(())
+    }
+
     /// Joins every network that a starting container names.
     pub(in crate::engine) fn join_networks(
         &mut self,
@@ -135,7 +166,11 @@ impl Engine {
             endpoint.ip_prefix_len = bits;
             let host = self.containers.get(&id).map(|c| &c.config.host);
             let mac = host.map(|host| &host.mac_address).filter(|mac| !mac.is_empty());
-            endpoint.mac_address = mac.cloned().unwrap_or_else(|| mac_of(&addr));
+            let made = match self.release().pick(false, resource.scope == "local") {
+                true => random_mac(&endpoint.endpoint_id),
+                false => mac_of(&addr),
+            };
+            endpoint.mac_address = mac.cloned().unwrap_or(made);
             endpoint.ip_address = addr;
             if resource.scope == "local" {
                 endpoint.gateway = ip_text(gateway);
@@ -161,10 +196,7 @@ impl Engine {
         let boxes = self.networks.get(network).into_iter().flat_map(|n| n.sandboxes.values());
         let boxes: BTreeSet<u32> = boxes.filter_map(|(_, e)| ip_number(&e.ip_address)).collect();
         if let Some(number) = ip_number(wish) {
-            if number & mask(bits) != first & mask(bits) {
-                let why = format!(
-                    "Invalid address {wish}: It does not belong to any of this network's subnets"
-                );
+            if let Some(why) = outside(wish, (first, bits)) {
                 return Err(ApiError::new(400, why));
             }
             if used.contains(&number) {
@@ -340,31 +372,23 @@ impl Engine {
     }
 }
 
+/// The complaint about an address that does not lie in a network's range.
+fn outside(wish: &str, (first, bits): (u32, u8)) -> Option<String> {
+    (ip_number(wish)? & mask(bits) != first & mask(bits)).then(|| {
+        format!("Invalid address {wish}: It does not belong to any of this network's subnets")
+    })
+}
+
+/// The hardware address that a bridge of 29 gives. It takes its chance from the endpoint's id.
+fn random_mac(endpoint_id: &str) -> String {
+    let [a, b, c, d, e, f, ..] = sim::digest(&endpoint_id).to_le_bytes();
+    format!("{:02x}:{b:02x}:{c:02x}:{d:02x}:{e:02x}:{f:02x}", a & 0xfc | 2)
+}
+
 /// `CONTAINER:ALIAS`, or the container alone.
 fn link(wish: &str) -> (&str, &str) {
     let (name, alias) = wish.split_once(':').unwrap_or((wish, wish));
     (name, alias.strip_prefix('/').unwrap_or(alias))
-}
-
-/// One network is asked for at first, and an address that is one (moby
-/// `daemon/container_operations.go`, `verifyNetworkingConfig`).
-pub(in crate::engine) fn check_wishes(config: &ContainerConfig) -> Result<(), String> {
-    if matches!(config.host.network_mode.as_str(), "container" | "container:") {
-        let why = "invalid container format container:<name|id>";
-        return Err(format!("Invalid network mode: {why}"));
-    }
-    if config.endpoints.len() > 1 {
-        let names: Vec<&str> = config.endpoints.keys().map(String::as_str).collect();
-        return Err(format!(
-            "Container cannot be connected to network endpoints: {}",
-            names.join(", ")
-        ));
-    }
-    let odd = |addr: &&String| !addr.is_empty() && ip_number(addr).is_none();
-    match config.endpoints.values().map(|endpoint| &endpoint.fixed_ip).find(odd) {
-        Some(addr) => Err(format!("invalid IPv4 address: {addr}")),
-        None => Ok(()),
-    }
 }
 
 /// Networks that a starting container is to join, by name, the main one first; none of its own if

@@ -8,10 +8,10 @@ pub(super) mod endpoints;
 mod ports;
 pub(super) mod shared;
 
-use super::{Engine, no_such};
+use super::{Engine, no_such, wording};
 use api::{
     ApiError, ContainerId, EndpointSettings, Filters, IpamConfig, Labels, NetworkResource,
-    NetworkSpec, Response, Timestamp,
+    NetworkSpec, Release, Response, Timestamp,
 };
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
@@ -108,7 +108,9 @@ impl Engine {
         for (name, driver) in [("bridge", "bridge"), ("host", "host"), ("none", "null")] {
             let is_bridge = name == "bridge";
             let id = crate::registry::made_up(&format!("{} {name}", self.facts.hostname));
-            let subnet = IpamConfig { subnet: "172.17.0.0/16".into(), ..IpamConfig::default() };
+            let gateway = self.release().pick("", "172.17.0.1").to_owned();
+            let subnet =
+                IpamConfig { subnet: "172.17.0.0/16".into(), range: String::new(), gateway };
             let resource = NetworkResource {
                 id: id.to_string(),
                 name: name.to_owned(),
@@ -270,7 +272,9 @@ impl Engine {
         if spec.ingress {
             return bad(400, "Ingress network can only be global scope network".to_owned());
         }
-        if spec.ipv6 && !spec.ipam.iter().any(|config| config.subnet.contains("::")) {
+        // 29 has ranges of its own for IPv6.
+        let needs_range = self.release().pick(spec.ipv6, false);
+        if needs_range && !spec.ipam.iter().any(|config| config.subnet.contains("::")) {
             let why = "could not find an available, non-overlapping IPv6 address pool among the \
                        defaults to assign to the network";
             return bad(404, why.to_owned());
@@ -278,6 +282,11 @@ impl Engine {
         let mut ipam = Vec::new();
         for config in &spec.ipam {
             let (first, bits) = subnet(&config.subnet)?;
+            let (given, right) = (&config.subnet, format!("{}/{bits}", ip_text(first)));
+            if *given != right && self.release() >= Release::V29 {
+                let why = format!("invalid subnet {given}: it should be {right}");
+                return bad(400, format!("invalid network config:\n{why}"));
+            }
             if self.used_ranges().iter().any(|other| overlap((first, bits), *other)) {
                 return bad(403, "Pool overlaps with other one on this address space".to_owned());
             }
@@ -331,13 +340,9 @@ impl Engine {
                 format!("{name} is a pre-defined network and cannot be removed"),
             ));
         }
-        if !self.shown(network).containers.is_empty() {
-            return Err(ApiError::new(
-                403,
-                format!(
-                    "error while removing network: network {name} id {id} has active endpoints"
-                ),
-            ));
+        let shown = self.shown(network);
+        if !shown.containers.is_empty() {
+            return Err(ApiError::new(403, wording::network_in_use(self.release(), &shown)));
         }
         self.network_event(now, &id, "destroy", None);
         self.networks.remove(&id);
@@ -450,10 +455,9 @@ impl Engine {
             if planned {
                 return Ok(Response::Done);
             }
-            return Err(ApiError::new(
-                403,
-                format!("container {id} is not connected to network {name}"),
-            ));
+            let the = if target.is_running() { "" } else { target.release.pick("", "the ") };
+            let why = format!("container {id} is not connected to {the}network {name}");
+            return Err(ApiError::new(403, why));
         };
         self.network_event(now, &endpoint.network_id, "disconnect", Some(id));
         self.changed();

@@ -1,6 +1,6 @@
 //! Ports of the machine that containers publish (libnetwork `portallocator`, `drivers/bridge`).
 
-use crate::engine::{Container, Engine, EngineEffect};
+use crate::engine::{Container, Engine, EngineEffect, wording};
 use api::{ApiError, BoundPort, ContainerId, PortBinding, Protocol};
 use sim::Streams;
 use std::collections::BTreeMap;
@@ -47,18 +47,21 @@ impl Engine {
         let endpoint = container.endpoints.values().next().map(|e| e.endpoint_id.clone());
         let endpoint = endpoint.unwrap_or_else(|| self.new_hex(rng).to_string());
         let name = container.name.clone();
+        let own = self.bridge_address(id).map(|(own, _)| own).unwrap_or_default();
         let mut taken = Taken::of(self.containers.values());
         let mut ports: Vec<BoundPort> = Vec::new();
         for (private_port, protocol, binding) in wanted(container) {
-            let bound = self.bind_one(&mut taken, protocol, &binding).map_err(|reason| {
-                ApiError::new(
-                    500,
-                    format!(
-                        "driver failed programming external connectivity on endpoint {name} \
+            let inside = format!("{own}:{private_port}");
+            let bound =
+                self.bind_one(&mut taken, protocol, &binding, &inside).map_err(|reason| {
+                    ApiError::new(
+                        500,
+                        format!(
+                            "driver failed programming external connectivity on endpoint {name} \
                          ({endpoint}): {reason}"
-                    ),
-                )
-            })?;
+                        ),
+                    )
+                })?;
             let same =
                 |p: &&mut BoundPort| (p.private_port, p.protocol) == (private_port, protocol);
             // bindings of one port stand side by side
@@ -79,17 +82,18 @@ impl Engine {
         taken: &mut Taken,
         protocol: Protocol,
         binding: &PortBinding,
+        inside: &str,
     ) -> Result<Vec<(String, u16)>, String> {
         let addr = if binding.host_ip.is_empty() { "0.0.0.0" } else { binding.host_ip.as_str() };
         let (low, high) = range(&binding.host_port);
+        let release = self.release();
+        let refused = |number: u16, why| {
+            wording::cannot_bind(release, [&format!("{addr}:{number}"), inside], protocol, why)
+        };
         let own = |(_, known): &(String, String)| known == addr;
         let local = addr == "0.0.0.0" || addr.starts_with("127.") || addr.contains(':');
         if !local && !self.facts.addresses.iter().any(own) && !self.is_bridge_address(addr) {
-            let word = protocol.as_str();
-            return Err(format!(
-                "Error starting userland proxy: listen {word}4 {addr}:{low}: bind: cannot assign \
-                 requested address"
-            ));
+            return Err(refused(low, "cannot assign requested address"));
         }
         let number = if low == 0 {
             self.dynamic(taken, addr, protocol).ok_or("all ports are allocated")?
@@ -105,11 +109,7 @@ impl Engine {
                 }
             })?;
             if self.ingress_ports.contains(&(number, protocol)) {
-                let word = protocol.as_str();
-                return Err(format!(
-                    "Error starting userland proxy: listen {word}4 {addr}:{number}: bind: \
-                     address already in use"
-                ));
+                return Err(refused(number, "address already in use"));
             }
             number
         };

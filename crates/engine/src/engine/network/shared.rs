@@ -6,7 +6,7 @@
 //!
 //! **Left out:** two programs that listen on one port do not clash; one of them gets the requests.
 
-use crate::engine::{Container, Engine};
+use crate::engine::{Container, Engine, wording};
 use api::{ApiError, ContainerConfig, ContainerId};
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -54,7 +54,8 @@ impl Engine {
 
     /// A starting container enters the namespace of another one, and takes its host name.
     pub(super) fn join_container(&mut self, id: ContainerId, other: &str) -> Result<(), ApiError> {
-        let Some(target) = self.container(self.find(other)?) else { return Ok(()) };
+        let owner = self.find(other).map_err(|why| wording::no_network_owner(self.release(), why));
+        let Some(target) = self.container(owner?) else { return Ok(()) };
         if target.id == id {
             return Err(ApiError::new(500, "cannot join own network"));
         }
@@ -62,7 +63,7 @@ impl Engine {
             return Err(target.not_running());
         }
         if target.process.is_none() {
-            let text = format!("cannot join network of a non running container: {}", target.id);
+            let text = wording::no_network_to_join(self.release(), target);
             return Err(ApiError::new(409, text));
         }
         let (namespace, names) = (target.namespace(), Rc::clone(&target.config));

@@ -1,8 +1,10 @@
 //! `docker exec`: further programs in a running container. Health probes are made of the same.
 
 use crate::engine::container::{Process, run};
-use crate::engine::{Engine, Job, Key, no_such, timing};
-use api::{ApiError, ContainerId, ContainerStatusWord, ExecConfig, Request, Response, Timestamp};
+use crate::engine::{Engine, Job, Key, no_such, timing, wording};
+use api::{
+    ApiError, ContainerId, ContainerStatusWord, ExecConfig, Release, Request, Response, Timestamp,
+};
 use apps::Input;
 use os::files::Errno;
 use serde::{Deserialize, Serialize};
@@ -23,6 +25,18 @@ pub(crate) struct Exec {
     pub(crate) probe: Option<(Timestamp, Vec<u8>)>,
     pub(crate) started: bool,
     pub(crate) exit: Option<i32>,
+}
+
+/// The status that 29 gives an exec whose program did not start (moby `setExitCodeFromError`).
+fn status_of(why: &str) -> i32 {
+    let missing = ["executable file not found", "no such file or directory", "not a directory"];
+    if why.contains("permission denied") {
+        126
+    } else if missing.iter().any(|words| why.contains(words)) {
+        127
+    } else {
+        128
+    }
 }
 
 impl Engine {
@@ -63,6 +77,10 @@ impl Engine {
             return conflict(format!(
                 "Container {reference} is paused, unpause the container before exec"
             ));
+        }
+        // 20.10 looks for the user only when the program starts.
+        if self.release() >= Release::V29 {
+            self.check_user(id, &config.user).map_err(|why| ApiError::new(400, why))?;
         }
         let name = self.new_exec(id, config, now, rng);
         Ok(Response::Created { id: name, warnings: Vec::new() })
@@ -173,12 +191,13 @@ impl Engine {
                 self.send_early(&key, now, rng);
             }
             Err(text) => {
+                let text = wording::message(self.release(), text);
                 self.exec_output(name, false, format!("{text}\r\n").as_bytes());
                 // what never ran does not die
                 if let Some(exec) = self.execs.get_mut(name) {
                     exec.started = false;
                 }
-                self.exec_ended(name, 126, now);
+                self.exec_ended(name, self.release().pick(126, status_of(&text)), now);
             }
         }
     }

@@ -8,12 +8,16 @@ mod view;
 
 use super::{Container, Engine};
 use api::{
-    ApiError, ContainerId, Filters, Labels, MountPoint, Response, Timestamp, VolumeResource,
+    ApiError, ContainerId, Filters, Labels, MountPoint, Release, Response, Timestamp,
+    VolumeResource,
 };
 use os::files::{FileTree, Node};
 use serde::{Deserialize, Serialize};
 use sim::Streams;
 use view::Source;
+
+/// The label by which 29 marks a volume whose name nobody chose.
+const ANONYMOUS: &str = "com.docker.volume.anonymous";
 
 /// A volume with its files.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -54,14 +58,16 @@ impl Engine {
         for_container: bool,
         name: &str,
         driver: &str,
-        (options, labels): (Labels, Labels),
+        (options, mut labels): (Labels, Labels),
         now: Timestamp,
         rng: &mut Streams,
     ) -> Result<VolumeResource, ApiError> {
         let known = self.volumes.get(name).filter(|_| matches!(driver, "" | "local"));
         if let Some(resource) = known.map(|volume| volume.resource.clone()) {
-            // The daemon reports each request for a volume, also for one that exists.
-            self.volume_event(now, name, "create");
+            // The daemon reports a request for a volume that exists too, but 29 not a container's.
+            if self.release().pick(true, !for_container) {
+                self.volume_event(now, name, "create");
+            }
             return Ok(resource);
         }
         let anonymous = name.is_empty();
@@ -91,6 +97,9 @@ impl Engine {
         }
         check_options(&options)
             .map_err(|why| ApiError::new(400, format!("create {name}: {why}")))?;
+        if anonymous && self.release() >= Release::V29 {
+            labels.insert(ANONYMOUS.to_owned(), String::new());
+        }
         let resource = VolumeResource {
             mountpoint: format!("/var/lib/docker/volumes/{name}/_data"),
             name: name.clone(),
@@ -212,10 +221,22 @@ impl Engine {
         filters: &Filters,
         now: Timestamp,
     ) -> Result<Response, ApiError> {
-        super::filters::check_keys(filters, &["label", "label!"])?;
+        let keys = self.release().pick(&["label", "label!"][..], &["all", "label", "label!"]);
+        super::filters::check_keys(filters, keys)?;
+        // 29 keeps named volumes unless all are asked for.
+        let all = match filters.get("all").and_then(|values| values.first()).map(String::as_str) {
+            None => self.release().pick(true, false),
+            Some("1" | "t" | "T" | "true" | "True" | "TRUE") => true,
+            Some("0" | "f" | "F" | "false" | "False" | "FALSE") => false,
+            Some(odd) => {
+                let why = format!("strconv.ParseBool: parsing {odd:?}: invalid syntax");
+                return Err(ApiError::new(400, format!("invalid filter 'all': {why}")));
+            }
+        };
         let gone: Vec<(String, u64)> = self
             .volumes
             .values()
+            .filter(|volume| all || volume.resource.labels.contains_key(ANONYMOUS))
             // one made with options may be a place elsewhere: it is not touched
             .filter(|volume| volume.resource.options.is_empty())
             .filter(|volume| super::filters::has_labels(filters, &volume.resource.labels))

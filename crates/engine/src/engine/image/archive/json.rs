@@ -153,7 +153,11 @@ pub(super) fn instant(date: &Value) -> Result<Timestamp, u64> {
 
 /// The file that describes an image. `history` has its steps, oldest first, and whether each has
 /// a layer.
-pub(crate) fn describe(image: &ImageData, history: &[(ImageHistoryItem, bool)]) -> Value {
+pub(crate) fn describe(
+    release: api::Release,
+    image: &ImageData,
+    history: &[(ImageHistoryItem, bool)],
+) -> Value {
     let [config, container_config] = configs(image);
     let how = image.committed.as_deref();
     let created = |row: &ImageHistoryItem| date(row.created, row.created_before_s);
@@ -174,7 +178,7 @@ pub(crate) fn describe(image: &ImageData, history: &[(ImageHistoryItem, bool)]) 
         ("container", how.and_then(|how| Some(how.container?.to_string())).into()),
         ("container_config", container_config),
         ("created", history.last().map(|(row, _)| created(row)).into()),
-        ("docker_version", how.map(|_| api::Release::V20_10.engine()).into()),
+        ("docker_version", how.map(|_| release.engine()).into()),
         ("history", Value::Array(rows.collect())),
         ("os", "linux".into()),
         ("rootfs", object(vec![("type", "layers".into()), ("diff_ids", diffs.into())])),

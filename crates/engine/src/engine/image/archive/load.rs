@@ -2,7 +2,7 @@
 //! `image/tarexport/load.go`).
 
 use super::json::{text, texts};
-use super::{Archive, damaged, json, unpack};
+use super::{Archive, about_path, damaged, json, oci, unpack};
 use crate::engine::Engine;
 use crate::engine::image::layers;
 use crate::engine::image::layers::WHITEOUT;
@@ -67,7 +67,7 @@ impl Archive {
                 "invalid manifest, layers length mismatch: expected {expected}, got {found}"
             ));
         }
-        let id = Digest::parse(name.trim_end_matches(".json"));
+        let id = Digest::parse(name.trim_start_matches(oci::BLOBS).trim_end_matches(".json"));
         let id = id.unwrap_or_else(|| made_up(&file.to_string()));
         let (manifest, config) = (made_up(&format!("{id} manifest")), json::read_config(&file));
         let mut image = ImageData { id, manifest, config, ..ImageData::default() };
@@ -81,7 +81,7 @@ impl Archive {
             {
                 below = Some(image.files.clone());
                 let (size, packed) = self.lay(path, &mut image.files)?;
-                let about = self.json(&path.replace("layer.tar", "json")).unwrap_or_default();
+                let about = self.json(&about_path(path)).unwrap_or_default();
                 let diff = api::image_id(diff).unwrap_or_else(|| made_up(diff));
                 let known = |key: &str| Digest::parse(&text(&about[key])).unwrap_or(diff);
                 let size = about["Size"].as_u64().filter(|size| *size < 1 << 40).unwrap_or(size);

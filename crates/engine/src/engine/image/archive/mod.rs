@@ -3,13 +3,16 @@
 //!
 //! A saved image has Docker's files: `manifest.json`, its configuration, and a `layer.tar` for each
 //! layer. An image of a registry has one tree for all its layers, which its top layer holds. The
-//! file `json` beside a layer has the size and the digests by which the lab knows it.
+//! file `json` beside a layer has the size and the digests by which the lab knows it. 29 keeps these
+//! files as blobs of the OCI layout, and adds that layout's index and manifests.
 //!
-//! **Left out:** archives of more than 16 MiB, of Docker before 1.10, of the OCI layout, and packed
-//! with bzip2 or xz. Programs from a real Docker's archive do not run.
+//! **Left out:** archives of more than 16 MiB, of Docker before 1.10, without `manifest.json`, and
+//! packed with bzip2 or xz. Programs from a real Docker's archive do not run. A blob's name is not
+//! the hash of its bytes.
 
 mod json;
 mod load;
+mod oci;
 
 pub(in crate::engine) use json::{configs, describe};
 
@@ -17,7 +20,7 @@ use super::layers;
 use super::layers::{Making, Members};
 use crate::engine::Engine;
 use crate::registry::{Committed, ImageConfig, ImageData, Reference, made_up};
-use api::{ApiError, ImageWork, Response, Timestamp};
+use api::{ApiError, ImageWork, Release, Response, Timestamp};
 use json::object;
 use os::files::{Entry, FileTree};
 use os::tar::{self, Damage};
@@ -70,6 +73,19 @@ fn trees(image: &ImageData) -> Vec<FileTree> {
     trees
 }
 
+/// Where an archive has the layer of that name.
+fn layer_path(release: Release, name: &str) -> String {
+    release.pick(format!("{name}/layer.tar"), format!("{}{name}", oci::BLOBS))
+}
+
+/// Where an archive has the file about the layer at `path`.
+fn about_path(path: &str) -> String {
+    match path.strip_prefix(oci::BLOBS) {
+        Some(name) => format!("{}{}", oci::BLOBS, made_up(name)),
+        None => path.replace("layer.tar", "json"),
+    }
+}
+
 impl Archive {
     fn count(&mut self, bytes: u64) -> Result<(), String> {
         self.work += bytes + 4096;
@@ -85,8 +101,8 @@ impl Archive {
         tar::extract(&mut self.files, "/", &member, self.now).map_err(|why| why.go_text())
     }
 
-    /// Writes an image's layers. Gives their folders.
-    fn put_layers(&mut self, image: &ImageData) -> Result<Vec<String>, String> {
+    /// Writes an image's layers. Gives their names.
+    fn put_layers(&mut self, release: Release, image: &ImageData) -> Result<Vec<String>, String> {
         let (mut folders, mut below) = (Vec::<String>::new(), FileTree::new());
         for (layer, tree) in image.layers.iter().zip(trees(image)) {
             let bytes = pack(&layers::between(&below, &tree)?)?;
@@ -102,11 +118,12 @@ impl Archive {
                 ("os", "linux".into()),
             ]);
             let about = about.to_string().into_bytes();
-            for (name, bytes) in
-                [("VERSION", b"1.0".to_vec()), ("json", about), ("layer.tar", bytes)]
-            {
-                self.put(&format!("{id}/{name}"), bytes)?;
+            if release == Release::V20_10 {
+                self.put(&format!("{id}/VERSION"), b"1.0".to_vec())?;
             }
+            let path = layer_path(release, &id.to_string());
+            self.put(&about_path(&path), about)?;
+            self.put(&path, bytes)?;
             folders.push(id.to_string());
             below = tree;
         }
@@ -216,16 +233,21 @@ impl Engine {
     fn save(&mut self, words: &[String], now: Timestamp) -> Result<Response, String> {
         let mut archive = Archive { files: FileTree::new(), work: 0, now };
         let (mut manifest, mut repositories) = (Vec::new(), Map::new());
+        let (release, mut index) = (self.release(), Vec::new());
         for (image, tags) in self.to_save(words)? {
-            let folders = archive.put_layers(&image)?;
-            let name = format!("{}.json", image.id);
-            let described = json::describe(&image, &super::history(&image));
+            let folders = archive.put_layers(release, &image)?;
+            let name = release
+                .pick(format!("{}.json", image.id), layer_path(release, &image.id.to_string()));
+            let described = json::describe(release, &image, &super::history(&image));
             archive.put(&name, described.to_string().into_bytes())?;
             for (repository, tag) in tags.iter().filter_map(|tag| tag.rsplit_once(':')) {
                 let known = repositories.entry(repository).or_insert(Value::Null);
                 known[tag] = folders.last().cloned().into();
             }
-            let layers: Vec<String> = folders.iter().map(|id| format!("{id}/layer.tar")).collect();
+            let layers: Vec<String> = folders.iter().map(|id| layer_path(release, id)).collect();
+            if release >= Release::V29 {
+                index.extend(archive.put_manifest(&name, &layers, &tags)?);
+            }
             let mut entry = object(vec![("Config", name.into())]);
             entry["RepoTags"] = if tags.is_empty() { Value::Null } else { tags.into() };
             entry["Layers"] = layers.into();
@@ -234,6 +256,9 @@ impl Engine {
             self.image_event(now, "save", &id, &id);
         }
         archive.put("manifest.json", format!("{}\n", Value::Array(manifest)).into())?;
+        if release >= Release::V29 {
+            archive.put_index(index)?;
+        }
         if !repositories.is_empty() {
             archive.put("repositories", format!("{}\n", Value::from(repositories)).into())?;
         }
