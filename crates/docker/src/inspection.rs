@@ -4,9 +4,9 @@
 //! Docker: `cli/command/inspect/inspector.go`.
 
 use crate::flags::Parsed;
-use crate::format::{inspect, inspect_local, render};
+use crate::format::{inspect, inspect_29, inspect_local, render};
 use crate::script::{Cx, Flow, Part, confused, error_text, exit, fail};
-use api::{Request, Response};
+use api::{Release, Request, Response};
 use serde_json::Value;
 use template::types::{Type, engine, swarm};
 
@@ -16,10 +16,19 @@ pub(crate) type Found = (Value, Type);
 /// An inspection's request about one reference, and its use of the answer.
 pub(crate) struct Inspect<'a> {
     pub(crate) request: &'a dyn Fn(&str) -> Request,
-    /// Words for a 404, with the reference behind them.
+    /// Words for a 404, with the reference behind them. Without any, the daemon's are passed on.
     pub(crate) missing: &'a str,
     pub(crate) size: bool,
     pub(crate) how: How,
+}
+
+impl Inspect<'_> {
+    fn refusal(&self, error: &api::ApiError, reference: &str) -> String {
+        match error.is_not_found() && !self.missing.is_empty() {
+            true => format!("{}{reference}", self.missing),
+            false => error_text(error),
+        }
+    }
 }
 
 /// How templates see what was found, and how their errors are said.
@@ -41,8 +50,7 @@ pub(crate) fn inspect(cx: &mut Cx<'_>, parsed: &Parsed, what: &Inspect<'_>) -> F
     let parts = cx.each(&parsed.args, |cx, reference| {
         Ok(match cx.try_ask((what.request)(reference))? {
             Ok(response) => Ok(Some(response)),
-            Err(error) if error.is_not_found() => Err(format!("{}{reference}", what.missing)),
-            Err(error) => Err(error_text(&error)),
+            Err(error) => Err(what.refusal(&error, reference)),
         })
     })?;
     finish(cx, parts, what.size, parsed.str("format"), what.how)
@@ -72,8 +80,7 @@ pub(crate) fn inspect_pretty(
     let parts =
         cx.each(&parsed.args, |cx, reference| match cx.try_ask((what.request)(reference))? {
             Ok(response) => Ok(Ok(Some(response))),
-            Err(error) if error.is_not_found() => fail(format!("{}{reference}", what.missing)),
-            Err(error) => fail(error_text(&error)),
+            Err(error) => fail(what.refusal(&error, reference)),
         })?;
     let mut all = String::new();
     for response in parts.into_iter().flatten().flatten() {
@@ -94,10 +101,12 @@ pub(crate) fn finish(
     let mut found = Vec::new();
     for part in parts {
         found.push(match part {
-            Ok(response) => match response.as_ref().and_then(|response| shown(response, size)) {
-                Some(value) => Ok(value),
-                None => return confused(),
-            },
+            Ok(response) => {
+                match response.as_ref().and_then(|response| shown(cx.release(), response, size)) {
+                    Some(value) => Ok(value),
+                    None => return confused(),
+                }
+            }
             Err(text) => Err(text),
         });
     }
@@ -124,18 +133,27 @@ pub(crate) fn print(
     if errors.is_empty() { Ok(()) } else { wrap(errors.join("\n"), 1) }
 }
 
-fn shown(response: &Response, size: bool) -> Option<Found> {
-    if let Response::Container(container) = response {
-        return Some((inspect_local::container(container, size), engine::CONTAINER));
-    }
-    if let Response::Image(image) = response {
-        return Some((inspect_local::image(image), engine::IMAGE));
-    }
-    if let Response::Network(network) = response {
-        return Some((inspect_local::network(network), engine::NETWORK_RESOURCE));
-    }
-    if let Response::Volume(volume) = response {
-        return Some((inspect_local::volume(volume), engine::VOLUME));
+/// An object of one engine, in the JSON of that release.
+fn shown_local(release: Release, response: &Response, size: bool) -> Option<Found> {
+    let (json, of) = match response {
+        Response::Container(one) => (inspect_local::container(one, size), engine::CONTAINER),
+        Response::Image(image) => (inspect_local::image(image), engine::IMAGE),
+        Response::Network(network) => (inspect_local::network(network), engine::NETWORK_RESOURCE),
+        Response::Volume(volume) => (inspect_local::volume(volume), engine::VOLUME),
+        _ => return None,
+    };
+    Some(match response {
+        _ if release == Release::V20_10 => (json, of),
+        Response::Container(container) => inspect_29::container(json, container),
+        Response::Image(_) => inspect_29::image(json),
+        Response::Network(_) => inspect_29::network(json),
+        _ => inspect_29::volume(json),
+    })
+}
+
+fn shown(release: Release, response: &Response, size: bool) -> Option<Found> {
+    if let Some(found) = shown_local(release, response, size) {
+        return Some(found);
     }
     if let Response::Service(service) = response {
         return Some((inspect::service(service), swarm::SERVICE));

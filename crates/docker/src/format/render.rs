@@ -72,7 +72,8 @@ pub(crate) fn render(
             all.push(value);
             continue;
         }
-        let typed = template.execute(&Data { root: &value, kind: Kind::Struct(of) });
+        let read = super::inspect_29::as_read(&value, of);
+        let typed = template.execute(&Data { root: &read, kind: Kind::Struct(of) });
         let done = typed.or_else(|why| match raw {
             // Go reads the answer again, into maps
             true => {

@@ -66,7 +66,7 @@ const ENDPOINT_RESOURCE: Type = whole("types.EndpointResource", &[
     field("IPv4Address", Str), field("IPv6Address", Str),
 ]);
 
-const PEER_INFO: Type = whole("network.PeerInfo", &[field("Name", Str), field("IP", Str)]);
+pub(super) const PEER_INFO: Type = whole("network.PeerInfo", &[field("Name", Str), field("IP", Str)]);
 
 /// A volume.
 pub const VOLUME: Type = whole("types.Volume", &[
@@ -84,7 +84,7 @@ pub const CONTAINER: Type = partial("types.ContainerJSON", &[
     field("NetworkSettings", Pointer(&NETWORK_SETTINGS)),
 ]);
 
-const CONTAINER_STATE: Type = whole("types.ContainerState", &[
+pub(super) const CONTAINER_STATE: Type = whole("types.ContainerState", &[
     field("Status", Str), field("Running", Bool), field("Paused", Bool), field("Restarting", Bool),
     field("OOMKilled", Bool), field("Dead", Bool), field("Pid", Int), field("ExitCode", Int),
     field("Error", Str), field("StartedAt", Str), field("FinishedAt", Str),
@@ -96,12 +96,12 @@ const HEALTH: Type = whole("types.Health", &[
     field("Log", List(&opaque("types.HealthcheckResult"))),
 ]);
 
-const MOUNT_POINT: Type = whole("types.MountPoint", &[
+pub(super) const MOUNT_POINT: Type = whole("types.MountPoint", &[
     field("Type", Str), field("Name", Str), field("Source", Str), field("Destination", Str),
     field("Driver", Str), field("Mode", Str), field("RW", Bool), field("Propagation", Str),
 ]);
 
-const HOST_CONFIG: Type = partial("container.HostConfig", &[
+pub(super) const HOST_CONFIG: Type = partial("container.HostConfig", &[
     field("Binds", List(&Str)), field("PortBindings", Map(&List(&PORT_BINDING))),
     field("VolumesFrom", List(&Str)), field("CapAdd", List(&Str)), field("CapDrop", List(&Str)),
     keyed("DNS", "Dns", List(&Str)), keyed("DNSOptions", "DnsOptions", List(&Str)),
@@ -143,7 +143,7 @@ const CONTAINER_CONFIG: Type = whole("container.Config", &[
 
 pub(super) const NAT_PORT: Type = whole("nat.Port", &[]);
 
-const VOLUME_PLACE: Type = whole("volume.Place", &[]);
+pub(super) const VOLUME_PLACE: Type = whole("volume.Place", &[]);
 
 const NETWORK_SETTINGS: Type = partial("types.NetworkSettings", &[
     field("Ports", Map(&List(&PORT_BINDING))), field("SecondaryIPAddresses", List(&Str)),

@@ -4,6 +4,8 @@
 #[rustfmt::skip]
 pub mod engine;
 #[rustfmt::skip]
+pub mod engine_29;
+#[rustfmt::skip]
 pub mod swarm;
 
 use crate::text::go_duration;
@@ -37,6 +39,10 @@ pub enum Type {
     Time,
     /// `[]uint8`, which JSON has in base64.
     Bytes,
+    /// `netip.Addr`, which JSON has as a text.
+    Addr,
+    /// `netip.Prefix`, likewise.
+    Prefix,
     /// A pointer.
     Pointer(&'static Self),
     /// A slice.
@@ -62,6 +68,8 @@ pub struct Field {
     pub key: Option<&'static str>,
     /// Its type.
     pub of: Type,
+    /// Go leaves it out when it writes JSON and the field is empty. Only [`written`] asks.
+    optional: bool,
 }
 
 const fn field(name: &'static str, of: Type) -> Field {
@@ -70,11 +78,15 @@ const fn field(name: &'static str, of: Type) -> Field {
 
 /// A field that JSON calls by another name than Go.
 const fn keyed(name: &'static str, key: &'static str, of: Type) -> Field {
-    Field { name, key: Some(key), of }
+    Field { name, key: Some(key), of, optional: false }
+}
+
+const fn optional(name: &'static str, of: Type) -> Field {
+    Field { optional: true, ..field(name, of) }
 }
 
 const fn embedded(name: &'static str, of: Type) -> Field {
-    Field { name, key: None, of }
+    Field { name, key: None, of, optional: false }
 }
 
 const fn whole(name: &'static str, fields: &'static [Field]) -> Type {
@@ -152,6 +164,7 @@ impl Type {
     /// Whether it is a map whose keys are `nat.Port`, which no string can index.
     pub(crate) fn is_by_port(self) -> bool {
         self == Self::Map(&Self::List(&engine::PORT_BINDING))
+            || self == engine_29::PORTS
             || self == Self::Map(&engine::NAT_PORT)
     }
 
@@ -167,6 +180,8 @@ impl Type {
             Self::FileMode => "fs.FileMode".to_owned(),
             Self::Duration => "time.Duration".to_owned(),
             Self::Time => "time.Time".to_owned(),
+            Self::Addr => "netip.Addr".to_owned(),
+            Self::Prefix => "netip.Prefix".to_owned(),
             Self::Bytes => "[]uint8".to_owned(),
             Self::Pointer(of) => format!("*{}", of.name()),
             Self::List(of) => format!("[]{}", of.name()),
@@ -185,7 +200,7 @@ impl Type {
     /// What is there when JSON leaves it out.
     pub(crate) fn zero(self) -> Value {
         match self {
-            Self::Str => Value::from(""),
+            Self::Str | Self::Addr | Self::Prefix => Value::from(""),
             Self::Uint | Self::Int | Self::Duration | Self::Float | Self::FileMode => {
                 Value::from(0)
             }
@@ -207,6 +222,25 @@ pub(crate) fn part(value: &Value, of: Type) -> Value {
     let keys = of.fields().iter().filter_map(|field| field.key);
     let found = keys.filter_map(|key| Some((key.to_owned(), value.get(key)?.clone())));
     Value::Object(found.collect())
+}
+
+/// The JSON that Go writes after it has read `value` into this type. A whole structure has its own
+/// order of fields, and loses those that it does not know.
+#[must_use]
+pub fn written(value: &Value, of: Type) -> Value {
+    let (Value::Object(map), of) = (value, of.behind()) else { return value.clone() };
+    let inner = |key: &str, value| {
+        let known = of.fields().iter().find(|field| field.key == Some(key));
+        (key.to_owned(), written(value, known.map_or(of.element(), |field| field.of)))
+    };
+    if !matches!(of, Type::Struct { whole: true, .. }) {
+        return Value::Object(map.iter().map(|(key, value)| inner(key, value)).collect());
+    }
+    let kept = of.fields().iter().filter_map(|field| {
+        let (key, value) = map.get_key_value(field.key?)?;
+        (!field.optional || *value != field.of.zero()).then(|| inner(key, value))
+    });
+    Value::Object(kept.collect())
 }
 
 /// Go's `%v`; a pointer in something else is printed as its address.
@@ -234,6 +268,8 @@ pub(crate) fn show(value: &Value, of: Type, inside: bool) -> String {
             let mut bytes = unbase64(text).into_iter().map(|byte| byte.to_string());
             format!("[{}]", all(&mut bytes))
         }
+        (Value::String(text), Type::Addr) if text.is_empty() => "invalid IP".to_owned(),
+        (Value::String(text), Type::Prefix) if text.is_empty() => "invalid Prefix".to_owned(),
         (Value::String(text), _) => text.clone(),
         (Value::Number(number), _) if number.is_f64() => {
             let text = number.to_string();
