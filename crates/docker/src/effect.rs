@@ -46,6 +46,7 @@ pub(crate) const USER: &Rule =
     &Rule::Part("permissões de arquivos", &["root", "0", "root:root", "0:0"]);
 pub(crate) const DNS: &Rule = &Rule::Part("consultas a esse servidor", &[]);
 pub(crate) const DNS_SEARCH: &Rule = &Rule::Part("busca por nomes curtos", &["."]);
+pub(crate) const API_SOCKET: &Rule = &Rule::Part("cópia das credenciais", &["false"]);
 pub(crate) const DOMAIN: &Rule = &Rule::Part("resposta de hostname -f", &[]);
 pub(crate) const ENDPOINT: &Rule = &Rule::Options(&["driver-opt"]);
 pub(crate) const INTERNAL: &Rule = &Rule::Part("bloqueio da saída", &["false"]);
@@ -57,7 +58,7 @@ pub(crate) const PLATFORM: &Rule =
 pub(crate) const NOT_DEFAULT: &Rule = &Rule::Unless(&["default"]);
 pub(crate) const NOT_PRIVATE: &Rule = &Rule::Unless(&["private", "shareable"]);
 pub(crate) const DETACH_KEYS: &Rule = &Rule::Unless(&["ctrl-p,ctrl-q"]);
-/// `--disable-content-trust` asks for something only when it is switched off.
+/// `--disable-content-trust` and `--ipv4` ask for something only when they are switched off.
 pub(crate) const TRUST: &Rule = &Rule::Unless(&["true"]);
 
 impl Rule {

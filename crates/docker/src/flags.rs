@@ -46,7 +46,13 @@ pub(crate) enum Kind {
     Env,
     Label,
     IpAddr,
+    /// One address, as pflag reads it.
+    Ip,
+    /// Addresses; commas separate.
+    Ips,
     Host,
+    /// Like `Host`, also with `=` between the name and the address.
+    HostPair,
     Domain,
     Generic,
     GpuRequest,
@@ -70,9 +76,12 @@ impl Kind {
             | Self::Label
             | Self::IpAddr
             | Self::Host
+            | Self::HostPair
             | Self::Domain
             | Self::Generic => "list",
             Self::Strings => "strings",
+            Self::Ip => "ip",
+            Self::Ips => "ipSlice",
             Self::Map | Self::Sysctl => "map",
             Self::StringMap => "stringToString",
             Self::Filter => "filter",

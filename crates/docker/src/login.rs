@@ -28,17 +28,26 @@ pub(crate) const LOGIN: Command = Command {
 fn login(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let mut password = parsed.str("password").to_owned();
     let user = parsed.str("username").trim();
-    if !password.is_empty() {
+    let (release, words) = (cx.release(), local::login(cx.release()));
+    let from_stdin = parsed.bool("password-stdin");
+    if !password.is_empty() && release.pick(true, !from_stdin) {
         cx.err_line("WARNING! Using --password via the CLI is insecure. Use --password-stdin.");
     }
-    if parsed.bool("password-stdin") {
+    if from_stdin {
         if !password.is_empty() {
-            return fail("--password and --password-stdin are mutually exclusive");
+            return fail(words.two_passwords);
         }
         if user.is_empty() {
-            return fail("Must provide --username with --password-stdin");
+            return fail(words.no_user_for_stdin);
         }
         password = String::from_utf8_lossy(&cx.stdin_all()?).trim_end().to_owned();
+    }
+    let blank = [
+        ("username", parsed.changed("username") && user.is_empty()),
+        ("password", (parsed.changed("password") || from_stdin) && password.is_empty()),
+    ];
+    if let Some((what, _)) = blank.iter().find(|(_, blank)| *blank && release >= Release::V29) {
+        return fail(format!("{what} is empty"));
     }
     let server = match parsed.arg(0) {
         "" | "docker.io" | HUB => HUB,
@@ -53,7 +62,7 @@ fn login(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     kept.take_if(|_| !user.is_empty() || !password.is_empty());
     let before = kept.as_deref().and_then(logins::user);
     if let Some(auth) = &kept {
-        cx.line("Authenticating with existing credentials...");
+        local::tell_kept_login(cx, before.as_deref().unwrap_or_default());
         if let Err(error) = cx.try_ask(attempt(auth))? {
             cx.err_line(format!("Login did not succeed, error: {}", error_text(&error)));
             kept = None;
@@ -68,13 +77,13 @@ fn login(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         }
     };
     let mut entries = logins::entries(cx.env);
-    entries.insert(server.to_owned(), serde_json::json!({ "auth": auth }));
-    let path = logins::save(cx, entries)?;
-    cx.err_line(format!(
-        "WARNING! Your password will be stored unencrypted in {path}.\n\
-         Configure a credential helper to remove this warning. See\n\
-         https://docs.docker.com/engine/reference/commandline/login/#credentials-store\n",
-    ));
+    let entry = serde_json::json!({ "auth": auth });
+    let is_new = entries.insert(server.to_owned(), entry.clone()) != Some(entry);
+    // 29 does not store again what it has.
+    if release.pick(true, is_new) {
+        let path = logins::save(cx, entries)?;
+        cx.err_line(local::unencrypted(release, &path));
+    }
     cx.line("Login Succeeded");
     Ok(())
 }
@@ -82,30 +91,33 @@ fn login(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
 /// Asks for what the flags have not said; `before` is the user of the last login.
 fn complete(cx: &mut Cx<'_>, given: [&str; 2], before: Option<String>, hub: bool) -> Flow<String> {
     let [mut user, mut password] = given.map(str::to_owned);
-    if password.is_empty() && !cx.env.stdin_tty {
-        return fail("Error: Cannot perform an interactive login from a non TTY device");
+    let (release, words) = (cx.release(), local::login(cx.release()));
+    if (password.is_empty() || release.pick(false, user.is_empty())) && !cx.env.stdin_tty {
+        return fail(words.no_terminal);
     }
     if user.is_empty() {
         if hub {
-            cx.line(
-                "Login with your Docker ID to push and pull images from Docker Hub. If you don't \
-                 have a Docker ID, head over to https://hub.docker.com to create one.",
-            );
+            cx.line(words.hub);
         }
         let offered = before.as_ref().map(|user| format!(" ({user})")).unwrap_or_default();
         cx.out(format!("Username{offered}: "));
         user = match (cx.stdin_line(true)?.trim(), before) {
-            ("", None) => return fail("Error: Non-null Username Required"),
+            ("", None) => return fail(words.no_user),
             ("", Some(before)) => before,
             (typed, _) => typed.to_owned(),
         };
     }
     if password.is_empty() {
+        if hub && release >= Release::V29 {
+            let token = "A Personal Access Token (PAT) can be used instead.\n\
+                         To create a PAT, visit https://app.docker.com/settings\n\n";
+            cx.err(local::info(cx.env.stderr_tty, token));
+        }
         cx.out("Password: ");
         password = cx.stdin_line(false)?;
         cx.out("\n");
         if password.is_empty() {
-            return fail("Error: Password Required");
+            return fail(words.no_password);
         }
     }
     Ok(STANDARD.encode(format!("{user}:{password}")))

@@ -191,6 +191,25 @@ pub(crate) fn labels_from(words: &[String]) -> api::Labels {
         .collect()
 }
 
+/// Asks whether the user is `sure`, prunes, and prints what went under `title`. After a no, 20.10
+/// still says that no space came back.
+pub(crate) fn prune(
+    cx: &mut Cx<'_>,
+    parsed: &Parsed,
+    sure: &str,
+    title: &str,
+    request: impl FnOnce(&Cx<'_>) -> Flow<Request>,
+) -> Flow {
+    if !parsed.bool("force") && !cx.confirm(sure)? {
+        pruned(cx, title, &[], cx.release().pick(Some(0), None));
+        return Ok(());
+    }
+    let request = request(cx)?;
+    let Response::Pruned { deleted, reclaimed } = cx.ask(request)? else { return confused() };
+    pruned(cx, title, &deleted, Some(reclaimed));
+    Ok(())
+}
+
 /// Prints the objects that a prune removed, and the space that came back.
 pub(crate) fn pruned(cx: &mut Cx<'_>, title: &str, deleted: &[String], space: Option<u64>) {
     if !deleted.is_empty() {

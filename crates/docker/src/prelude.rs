@@ -7,4 +7,5 @@ pub(crate) use crate::format::listing::{Listing, Row};
 pub(crate) use crate::format::units;
 pub(crate) use crate::objects;
 pub(crate) use crate::script::{Cx, Flow, confused, error_text, exit, fail, not_found_text};
+pub(crate) use crate::wording::local;
 pub(crate) use api::{ApiError, Release, Request, Response};

@@ -112,7 +112,16 @@ pub(crate) fn check(kind: Kind, text: &str) -> Result<(), String> {
             Ok(_) => Ok(()),
             Err(_) => Err(format!("{text} is not an ip address")),
         },
+        Kind::Ip => match text.trim().parse::<std::net::IpAddr>() {
+            Err(_) if !text.is_empty() => Err(format!("failed to parse IP: {}", quote(text))),
+            Ok(_) | Err(_) => Ok(()),
+        },
+        Kind::Ips => text.split(',').try_for_each(|ip| {
+            check(Kind::Ip, ip)
+                .map_err(|_| format!("invalid string being converted to IP address: {ip}"))
+        }),
         Kind::Host => host(text),
+        Kind::HostPair => host(&text.replacen('=', ":", 1)),
         Kind::Domain => domain(text.trim_matches(' ')),
         Kind::Map => Ok(()),
         Kind::Sysctl => sysctl(text),

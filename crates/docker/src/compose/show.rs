@@ -144,7 +144,7 @@ impl Run<'_> {
         } else {
             let row = |member: &Member| {
                 let state = &member.0.summary.state;
-                let mut row = ls::row(&member.0.summary, cx.now(), false);
+                let mut row = ls::row(cx.release(), &member.0.summary, cx.now(), false);
                 row.extend([
                     ("Name", json!(member.name())),
                     ("Service", json!(member.service())),

@@ -30,8 +30,10 @@ pub(crate) const LEGACY: Command = Command { path: "attach", aliases: &[], ..COM
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let name = parsed.arg(0);
     let container = super::find(cx, name)?;
-    let refuse =
-        |state: &str, how: &str| fail(format!("You cannot attach to a {state} container, {how}"));
+    let release = cx.release();
+    let refuse = |state: &str, how: &str| {
+        fail(local::plain(release, "You ", &format!("cannot attach to a {state} container, {how}")))
+    };
     match container.summary.state.status {
         Word::Running => {}
         Word::Paused => return refuse("paused", "unpause it first"),
@@ -43,7 +45,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let stdin = container.config.open_stdin && !parsed.bool("no-stdin");
     let tty = container.config.tty;
     if stdin && tty && !cx.env.stdin_tty {
-        return fail("the input device is not a TTY");
+        return local::no_terminal(release);
     }
     let proxy = parsed.get("sig-proxy").is_none() || parsed.bool("sig-proxy");
     let (code, text) = cx.end_of(|| {

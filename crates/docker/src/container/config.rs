@@ -6,11 +6,15 @@ use crate::objects::labels_from;
 use crate::script::{Cx, Flow, fail};
 use crate::service::{options, parse};
 use crate::values;
-use api::{ContainerConfig, EndpointSettings, HostConfig, Mount, MountKind, PortBinding, Protocol};
+use crate::wording::local;
+use api::{
+    ContainerConfig, EndpointSettings, HostConfig, Mount, MountKind, PortBinding, Protocol, Release,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The configuration; errors are the client's own.
 pub(crate) fn config(cx: &mut Cx<'_>, parsed: &Parsed, detach: bool) -> Flow<ContainerConfig> {
+    let release = cx.release();
     let env = options::environment(cx, parsed, "env")?;
     let mut labels = Vec::new();
     for file in parsed.list("label-file") {
@@ -38,18 +42,11 @@ pub(crate) fn config(cx: &mut Cx<'_>, parsed: &Parsed, detach: bool) -> Flow<Con
             attach.insert("stdin".to_owned());
         }
     }
-    let (mode, endpoints) = options::ok(networks(parsed))?;
-    let host = host(parsed, bindings, mode)?;
-    if parsed.bool("oom-kill-disable") && host.memory_bytes <= 0 {
-        cx.err_line(
-            "WARNING: Disabling the OOM killer on containers without setting a '-m/--memory' limit \
-             may be dangerous.",
-        );
-    }
-    if let Some(local) = host.dns.iter().find(|server| server.starts_with("127.")) {
-        cx.err_line(format!(
-            "WARNING: Localhost DNS setting (--dns={local}) may fail in containers."
-        ));
+    let (mode, endpoints) = options::ok(networks(release, parsed))?;
+    let mut host = host(release, parsed, bindings, mode)?;
+    match release {
+        Release::V20_10 => warn(cx, &host),
+        Release::V29 => spell_out(&cx.env.cwd, parsed, &mut host),
     }
     Ok(ContainerConfig {
         image: parsed.arg(0).to_owned(),
@@ -73,6 +70,42 @@ pub(crate) fn config(cx: &mut Cx<'_>, parsed: &Parsed, detach: bool) -> Flow<Con
         host,
         endpoints,
     })
+}
+
+/// The warnings of 20.10's client.
+fn warn(cx: &mut Cx<'_>, host: &HostConfig) {
+    if host.oom_kill_disable && host.memory_bytes <= 0 {
+        cx.err_line(
+            "WARNING: Disabling the OOM killer on containers without setting a '-m/--memory' limit \
+             may be dangerous.",
+        );
+    }
+    if let Some(local) = host.dns.iter().find(|server| server.starts_with("127.")) {
+        cx.err_line(format!(
+            "WARNING: Localhost DNS setting (--dns={local}) may fail in containers."
+        ));
+    }
+}
+
+/// Puts what only 29's client understands into the daemon's terms: paths that begin with a dot,
+/// `NAME=ADDRESS`, and the socket. The limit of the kernel's memory is dropped.
+fn spell_out(cwd: &str, parsed: &Parsed, host: &mut HostConfig) {
+    for bind in host.binds.iter_mut().filter(|bind| bind.starts_with('.')) {
+        let (source, rest) = bind.split_once(':').unwrap_or_default();
+        *bind = format!("{}:{rest}", compose::absolute(cwd, source));
+    }
+    for mount in host.mounts.iter_mut().filter(|mount| mount.source.starts_with('.')) {
+        mount.source = compose::absolute(cwd, &mount.source);
+    }
+    for entry in &mut host.extra_hosts {
+        *entry = entry.replacen('=', ":", 1);
+    }
+    if parsed.bool("use-api-socket") {
+        let socket = crate::endpoint::LOCAL.trim_start_matches("unix://");
+        let (source, target) = (socket.to_owned(), socket.to_owned());
+        host.mounts.push(Mount { kind: MountKind::Bind, source, target, ..Mount::default() });
+    }
+    host.kernel_memory_bytes = 0;
 }
 
 type Bindings = BTreeMap<(u16, Protocol), Vec<PortBinding>>;
@@ -102,11 +135,20 @@ fn ports(parsed: &Parsed) -> Result<(Bindings, Exposed), String> {
     Ok((bindings, exposed))
 }
 
-fn networks(parsed: &Parsed) -> Result<(String, BTreeMap<String, EndpointSettings>), String> {
+fn networks(
+    release: Release,
+    parsed: &Parsed,
+) -> Result<(String, BTreeMap<String, EndpointSettings>), String> {
     let mut endpoints = BTreeMap::new();
     let mut mode = "default".to_owned();
     let wanted = parsed.list("network");
-    // without `--network`, what is asked of it is not looked at
+    // Without `--network`, 20.10 does not look at what is asked of it. 29 asks it of the bridge.
+    if wanted.is_empty() && release >= Release::V29 && parsed.any_changed(&["ip", "network-alias"])
+    {
+        let (aliases, fixed_ip) = (parsed.list("network-alias"), parsed.str("ip").to_owned());
+        let settings = EndpointSettings { aliases, fixed_ip, ..Default::default() };
+        endpoints.insert("bridge".to_owned(), settings);
+    }
     for (k, value) in wanted.iter().enumerate() {
         let Ok(network) = parse::network(value) else { continue };
         let own = !is_predefined(&network.target);
@@ -114,7 +156,8 @@ fn networks(parsed: &Parsed) -> Result<(String, BTreeMap<String, EndpointSetting
             let why = "network-scoped aliases are only supported for user-defined networks";
             return Err(why.to_owned());
         }
-        if network.target.starts_with("container:") && parsed.changed("link") {
+        let shared = network.target.starts_with("container:");
+        if shared && parsed.changed("link") && release == Release::V20_10 {
             return Err("links are only supported for user-defined networks".to_owned());
         }
         if k == 0 {
@@ -160,23 +203,27 @@ pub(crate) fn limits(parsed: &Parsed) -> HostConfig {
 }
 
 /// `on-failure:3` → (`on-failure`, 3).
-pub(crate) fn restart_policy(text: &str) -> Result<(String, u32), String> {
+pub(crate) fn restart_policy(release: Release, text: &str) -> Result<(String, u32), String> {
     match text.split_once(':') {
         None => Ok((text.to_owned(), 0)),
-        Some((_, count)) if count.contains(':') => Err("invalid restart policy format".to_owned()),
         Some((name, count)) => match count.parse() {
             Ok(count) => Ok((name.to_owned(), count)),
-            Err(_) => Err("maximum retry count must be an integer".to_owned()),
+            Err(_) => Err(local::odd_retries(release, count)),
         },
     }
 }
 
-fn host(parsed: &Parsed, port_bindings: Bindings, network_mode: String) -> Flow<HostConfig> {
+fn host(
+    release: Release,
+    parsed: &Parsed,
+    port_bindings: Bindings,
+    network_mode: String,
+) -> Flow<HostConfig> {
     let (restart_policy, restart_max_retries) =
-        options::ok(restart_policy(parsed.get("restart").unwrap_or("no")))?;
+        options::ok(restart_policy(release, parsed.get("restart").unwrap_or("no")))?;
     let auto_remove = parsed.bool("rm");
     if auto_remove && !matches!(restart_policy.as_str(), "" | "no") {
-        return fail("Conflicting options: --restart and --rm");
+        return fail(local::restart_and_rm(release));
     }
     // namespaces are the container's own or the host's; the first also another container's
     for (flag, word) in [("pid", "PID"), ("uts", "UTS"), ("userns", "USER"), ("cgroupns", "CGROUP")]
@@ -254,7 +301,7 @@ fn host(parsed: &Parsed, port_bindings: Bindings, network_mode: String) -> Flow<
         devices: parsed.list("device").iter().map(|word| device(word)).collect(),
         gpus: parsed.changed("gpus"),
         runtime: parsed.str("runtime").to_owned(),
-        security_opt: options::ok(security_opt(parsed))?,
+        security_opt: options::ok(security_opt(release, parsed))?,
         blkio_weight: parsed.u64("blkio-weight").unwrap_or(0),
         kernel_memory_bytes: parsed.bytes("kernel-memory").unwrap_or(0),
         oom_kill_disable: parsed.bool("oom-kill-disable"),
@@ -286,11 +333,13 @@ fn device(word: &str) -> [String; 3] {
 }
 
 /// Options come as `key=value`, but for one (docker `opts.go`, `parseSecurityOpts`).
-fn security_opt(parsed: &Parsed) -> Result<Vec<String>, String> {
+fn security_opt(release: Release, parsed: &Parsed) -> Result<Vec<String>, String> {
     let options = parsed.list("security-opt");
     let bad = |option: &&String| !option.contains(['=', ':']) && *option != "no-new-privileges";
     match options.iter().find(bad) {
-        Some(option) => Err(format!("Invalid --security-opt: {option:?}")),
+        Some(option) => {
+            Err(format!("{} --security-opt: {option:?}", release.pick("Invalid", "invalid")))
+        }
         None => Ok(options),
     }
 }

@@ -8,11 +8,20 @@
 use crate::prelude::*;
 use os::files::{Entry, Node};
 use os::tar;
+use std::collections::BTreeSet;
 
 static FLAGS: &[Flag] = &[
     short('a', "archive", Kind::Bool, "Archive mode (copy all uid/gid information)")
         .noted(effect::ANY),
     short('L', "follow-link", Kind::Bool, "Always follow symbol link in SRC_PATH").unseen(),
+    short(
+        'q',
+        "quiet",
+        Kind::Bool,
+        "Suppress progress output during copy. Progress output is automatically suppressed if no \
+         terminal is attached",
+    )
+    .since(Release::V29),
 ];
 
 pub(crate) const COMMAND: Command = Command {
@@ -51,11 +60,13 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if parsed.args.iter().any(|arg| arg == "-") {
         return fail(api::not_modelled("docker cp -"));
     }
+    let quiet = if parsed.changed("quiet") { parsed.bool("quiet") } else { !cx.env.stdout_tty };
+    let told = cx.release().pick(false, !quiet);
     match (from, to) {
         ((Some(_), _), (Some(_), _)) => fail("copying between containers is not supported"),
         ((None, _), (None, _)) => fail("must specify at least one container source"),
-        ((Some(container), path), (None, target)) => copy_out(cx, container, path, target),
-        ((None, path), (Some(container), target)) => copy_in(cx, path, container, target),
+        ((Some(container), path), (None, target)) => copy_out(cx, container, path, target, told),
+        ((None, path), (Some(container), target)) => copy_in(cx, path, container, target, told),
     }
 }
 
@@ -67,7 +78,15 @@ fn name_of(path: &str) -> &str {
 /// Docker's name for a missing container or a missing place in it.
 const PLACE: &str = "container:path";
 
-fn copy_out(cx: &mut Cx<'_>, container: &str, path: &str, target: &str) -> Flow {
+/// The bytes of files with these sizes, and those of their tar archive. A directory has none.
+fn sizes(files: impl Iterator<Item = usize>) -> (u64, u64) {
+    let add =
+        |(content, packed), size| (content + size, packed + 512 + u64::next_multiple_of(size, 512));
+    files.map(|size| size as u64).fold((0, 1024), add)
+}
+
+/// `told` asks for a last line about the sizes.
+fn copy_out(cx: &mut Cx<'_>, container: &str, path: &str, target: &str, told: bool) -> Flow {
     const DIRECTORY: &str = "is a directory";
     let trimmed = match target.trim_end_matches('/') {
         "" => target,
@@ -101,9 +120,28 @@ fn copy_out(cx: &mut Cx<'_>, container: &str, path: &str, target: &str) -> Flow 
         Ok(_) | Err(_) => trimmed.to_owned(),
     };
     let into = into.trim_end_matches('/');
-    if !directory {
-        return files.into_iter().try_for_each(|(_, content)| cx.write_file(into, content));
+    let folders: BTreeSet<&str> = files
+        .iter()
+        .flat_map(|(name, _)| name.match_indices('/').filter_map(|(at, _)| name.get(..at)))
+        .filter(|folder| folder.len() >= path.trim_end_matches(['/', '.']).len())
+        .collect();
+    let folders = std::iter::repeat_n(0, if directory { folders.len().max(1) } else { 0 });
+    let (content, packed) = sizes(files.iter().map(|(_, content)| content.len()).chain(folders));
+    if directory {
+        write_folder(cx, path, files, into)?;
+    } else {
+        files.into_iter().try_for_each(|(_, content)| cx.write_file(into, content))?;
     }
+    if told {
+        let slash = if trimmed == target { "" } else { "/" };
+        let place = compose::absolute(&cx.env.cwd, target) + slash;
+        cx.err_line(local::copied(if directory { packed } else { content }, packed, &place));
+    }
+    Ok(())
+}
+
+/// Writes the files below a container's `path` into a folder of the machine.
+fn write_folder(cx: &mut Cx<'_>, path: &str, files: Vec<(String, Vec<u8>)>, into: &str) -> Flow {
     // a command is played again at each answer, so all files go in one question
     let member = |(name, content): (String, Vec<u8>)| {
         let below = name.strip_prefix(path).unwrap_or("").trim_start_matches('/');
@@ -113,7 +151,7 @@ fn copy_out(cx: &mut Cx<'_>, container: &str, path: &str, target: &str) -> Flow 
     cx.write_file(&format!("{into}/"), tar::pack(&members))
 }
 
-fn copy_in(cx: &mut Cx<'_>, path: &str, container: &str, target: &str) -> Flow {
+fn copy_in(cx: &mut Cx<'_>, path: &str, container: &str, target: &str, told: bool) -> Flow {
     let source = compose::absolute(&cx.env.cwd, path);
     let files = match cx.read_file(&source)? {
         Ok(_) if path.ends_with('/') => return fail("not a directory"),
@@ -129,6 +167,7 @@ fn copy_in(cx: &mut Cx<'_>, path: &str, container: &str, target: &str) -> Flow {
         }
         Err(why) => return fail(format!("lstat {source}: {why}")),
     };
+    let (content, packed) = sizes(files.iter().map(|(_, file)| file.as_ref().map_or(0, Vec::len)));
     let request = Request::ContainerWriteFiles {
         container: container.to_owned(),
         path: target.to_owned(),
@@ -138,7 +177,12 @@ fn copy_in(cx: &mut Cx<'_>, path: &str, container: &str, target: &str) -> Flow {
     // the client puts things into the directory above
     let above = target.trim_end_matches('/').rsplit_once('/').map_or("", |(above, _)| above);
     let above = if above.is_empty() { "/" } else { above };
-    match cx.try_ask(request)? {
+    let answer = cx.try_ask(request)?;
+    // The client says so as soon as it has sent the files, also if the daemon then misses the place.
+    if told && answer.as_ref().err().is_none_or(ApiError::is_not_found) {
+        cx.err_line(local::copied(content, packed, &format!("{container}:{target}")));
+    }
+    match answer {
         Ok(_) => Ok(()),
         // what docker's client finds out itself
         Err(error) if error.status == 400 => fail(error.message),

@@ -22,25 +22,31 @@ pub(crate) const COMMAND: Command = Command {
 
 pub(crate) const LEGACY: Command = Command { path: "create", aliases: &[], ..COMMAND };
 
-/// The client's complaint: `docker: … .`, with a hint at the help or without
-/// (`reportError`).
-pub(crate) fn report(name: &str, text: &str, with_help: bool) -> String {
-    let text = text.strip_suffix('.').unwrap_or(text);
-    let help = if with_help { format!("\nSee 'docker {name} --help'.") } else { String::new() };
-    format!("docker: {text}.{help}")
-}
-
-/// An inner failure in the form of [`report`], with status 125.
-pub(crate) fn reported<T>(name: &str, result: Flow<T>) -> Flow<T> {
+/// An inner failure in the form of [`local::report`], with status 125.
+pub(crate) fn reported<T>(release: Release, name: &str, result: Flow<T>) -> Flow<T> {
     match result {
-        Err(Stop::Fail { text, .. }) => exit(125, report(name, &text, true)),
+        Err(Stop::Fail { text, .. }) => exit(125, local::report(release, name, &text, true)),
         other => other,
     }
 }
 
+/// What 29 says of the flags of `docker NAME` before it makes anything of them.
+pub(crate) fn check_flags(cx: &mut Cx<'_>, name: &str, parsed: &Parsed) -> Flow {
+    local::warn_of_deprecated(cx, parsed);
+    local::refuse_foreign(parsed)?;
+    let when = parsed.str("pull");
+    if cx.release() == Release::V20_10 || matches!(when, "" | "always" | "missing" | "never") {
+        return Ok(());
+    }
+    let why = format!(
+        "invalid pull option: '{when}': must be one of \"always\", \"missing\" or \"never\""
+    );
+    reported(cx.release(), name, fail(why))
+}
+
 /// Creates a container; a missing image is pulled first (`createContainer`).
 pub(crate) fn create(cx: &mut Cx<'_>, parsed: &Parsed, config: &ContainerConfig) -> Flow<String> {
-    let name = match Reference::parse(&config.image) {
+    let name = match Reference::parse_as(cx.release(), &config.image) {
         // An id is an image, but no name that could be pulled.
         _ if api::image_id(&config.image).is_some() => None,
         Ok(reference) => Some(reference.with_default_tag().familiar()),
@@ -53,11 +59,11 @@ pub(crate) fn create(cx: &mut Cx<'_>, parsed: &Parsed, config: &ContainerConfig)
             "container ID file found, make sure the other container isn't running or delete {path}"
         ));
     }
-    let when = parsed.get("pull").unwrap_or("missing");
+    let (when, quiet) = (parsed.get("pull").unwrap_or("missing"), parsed.bool("quiet"));
     if when == "always"
         && let Some(name) = &name
     {
-        pull(cx, name)?;
+        pull(cx, name, quiet)?;
     }
     let request = Request::ContainerCreate {
         name: parsed.str("name").to_owned(),
@@ -65,8 +71,10 @@ pub(crate) fn create(cx: &mut Cx<'_>, parsed: &Parsed, config: &ContainerConfig)
     };
     let response = match (cx.try_ask(request.clone())?, name) {
         (Err(error), Some(name)) if error.is_not_found() && when == "missing" => {
-            cx.err_line(format!("Unable to find image '{name}' locally"));
-            pull(cx, &name)?;
+            if !quiet {
+                cx.err_line(format!("Unable to find image '{name}' locally"));
+            }
+            pull(cx, &name, quiet)?;
             cx.ask(request)?
         }
         (Err(error), _) => return fail(error_text(&error)),
@@ -82,16 +90,17 @@ pub(crate) fn create(cx: &mut Cx<'_>, parsed: &Parsed, config: &ContainerConfig)
     Ok(id)
 }
 
-fn pull(cx: &mut Cx<'_>, image: &str) -> Flow {
-    let (code, text) = cx.end_of(|| Sub::Pull(Box::new(Pull::new(image, false, false, true))))?;
+fn pull(cx: &mut Cx<'_>, image: &str, quiet: bool) -> Flow {
+    let (code, text) = cx.end_of(|| Sub::Pull(Box::new(Pull::new(image, false, quiet, true))))?;
     if code == 0 { Ok(()) } else { fail(text) }
 }
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+    check_flags(cx, "create", parsed)?;
     // Mistakes in options are reported the way `run` does, the daemon's and later ones plainly.
     let mut config = match config::config(cx, parsed, true) {
         Err(Stop::Fail { text, .. }) if text.starts_with("Error response") => return fail(text),
-        config => reported("create", config)?,
+        config => reported(cx.release(), "create", config)?,
     };
     config.attach_stdout = true;
     config.attach_stderr = true;

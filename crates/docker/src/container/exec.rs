@@ -53,7 +53,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     };
     super::find(cx, name)?;
     if stdin && tty && !cx.env.stdin_tty {
-        return fail("the input device is not a TTY");
+        return local::no_terminal(cx.release());
     }
     let request = Request::ExecCreate { container: name.to_owned(), exec };
     let Response::Created { id, .. } = cx.ask_for("container", name, request)? else {
@@ -66,8 +66,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     }
     let (code, text) =
         cx.end_of(|| Sub::Attach(Box::new(Attach::new(name, open).with(tty, stdin, false))))?;
-    // With these two statuses the runtime refuses a user or a program in the stream itself.
-    if text.is_empty() && !matches!(code, 126 | 127) {
+    // With these statuses the runtime refuses a user or a program in the stream itself.
+    if text.is_empty() && !(126..=cx.release().pick(127, 128)).contains(&code) {
         cx.taken();
     }
     match (code, text.as_str()) {

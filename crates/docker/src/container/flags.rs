@@ -1,11 +1,22 @@
 //! Flags of `docker container run` and `docker container create`, in the order of their help texts.
 
 use crate::effect;
-use crate::flags::{Flag, Kind, flag, merged, short, spelling};
+use crate::flags::{Flag, Kind, flag, hidden, merged, short, spelling};
+use api::Release;
 
 /// Those of both commands (docker/cli: `addFlags`).
 const SHARED: &[Flag] = &[
-    flag("add-host", Kind::Host, "Add a custom host-to-IP mapping (host:ip)"),
+    flag("add-host", Kind::Host, "Add a custom host-to-IP mapping (host:ip)")
+        .until(Release::V20_10),
+    flag("add-host", Kind::HostPair, "Add a custom host-to-IP mapping (host:ip)")
+        .since(Release::V29),
+    flag(
+        "annotation",
+        Kind::Map,
+        "Add an annotation to the container (passed through to the OCI runtime) (default map[])",
+    )
+    .noted(effect::ANY)
+    .since(Release::V29),
     short('a', "attach", Kind::List, "Attach to STDIN, STDOUT or STDERR"),
     flag(
         "blkio-weight",
@@ -32,6 +43,8 @@ const SHARED: &[Flag] = &[
     )
     .noted(effect::ANY),
     flag("cidfile", Kind::Str, "Write the container ID to the file"),
+    hidden("cpu-count", Kind::Int, "CPU count (Windows only)").unseen().since(Release::V29),
+    hidden("cpu-percent", Kind::Int, "CPU percent (Windows only)").unseen().since(Release::V29),
     flag("cpu-period", Kind::Int, "Limit CPU CFS (Completely Fair Scheduler) period")
         .noted(effect::LIMIT),
     flag("cpu-quota", Kind::Int, "Limit CPU CFS (Completely Fair Scheduler) quota")
@@ -74,7 +87,9 @@ const SHARED: &[Flag] = &[
     )
     .noted(effect::ANY),
     flag("disable-content-trust", Kind::Bool, "Skip image verification (default true)")
-        .noted(effect::TRUST),
+        .noted(effect::TRUST)
+        .until(Release::V20_10),
+    hidden("disable-content-trust", Kind::Bool, "").unseen().since(Release::V29),
     flag("dns", Kind::IpAddr, "Set custom DNS servers").noted(effect::DNS),
     spelling("dns-opt", "dns-option", Kind::List),
     flag("dns-option", Kind::List, "Set DNS options"),
@@ -94,6 +109,12 @@ const SHARED: &[Flag] = &[
     ),
     flag("health-retries", Kind::Int, "Consecutive failures needed to report unhealthy"),
     flag(
+        "health-start-interval",
+        Kind::Positive,
+        "Time between running the check during the start period (ms|s|m|h) (default 0s)",
+    )
+    .since(Release::V29),
+    flag(
         "health-start-period",
         Kind::Positive,
         "Start period for the container to initialize before starting health-retries countdown \
@@ -112,11 +133,26 @@ const SHARED: &[Flag] = &[
         "Run an init inside the container that forwards signals and reaps processes",
     ),
     short('i', "interactive", Kind::Bool, "Keep STDIN open even if not attached"),
-    flag("ip", Kind::Str, "IPv4 address (e.g., 172.30.100.104)"),
-    flag("ip6", Kind::Str, "IPv6 address (e.g., 2001:db8::33)").noted(effect::ANY),
+    hidden("io-maxbandwidth", Kind::Bytes, "Maximum IO bandwidth limit (Windows only)")
+        .unseen()
+        .since(Release::V29),
+    hidden("io-maxiops", Kind::Uint, "Maximum IOps limit (Windows only)")
+        .unseen()
+        .since(Release::V29),
+    flag("ip", Kind::Str, "IPv4 address (e.g., 172.30.100.104)").until(Release::V20_10),
+    flag("ip", Kind::Ip, "IPv4 address (e.g., 172.30.100.104)").since(Release::V29),
+    flag("ip6", Kind::Str, "IPv6 address (e.g., 2001:db8::33)")
+        .noted(effect::ANY)
+        .until(Release::V20_10),
+    flag("ip6", Kind::Ip, "IPv6 address (e.g., 2001:db8::33)")
+        .noted(effect::ANY)
+        .since(Release::V29),
     flag("ipc", Kind::Str, "IPC mode to use").noted(effect::NOT_PRIVATE),
     flag("isolation", Kind::Str, "Container isolation technology").noted(effect::NOT_DEFAULT),
-    flag("kernel-memory", Kind::Bytes, "Kernel memory limit").noted(effect::LIMIT),
+    flag("kernel-memory", Kind::Bytes, "Kernel memory limit")
+        .noted(effect::LIMIT)
+        .until(Release::V20_10),
+    hidden("kernel-memory", Kind::Bytes, "").unseen().since(Release::V29),
     short('l', "label", Kind::Label, "Set meta data on a container"),
     flag("label-file", Kind::List, "Read in a line delimited file of labels"),
     flag("link", Kind::List, "Add link to another container"),
@@ -157,6 +193,7 @@ const SHARED: &[Flag] = &[
     flag("privileged", Kind::Bool, "Give extended privileges to this container").noted(effect::ANY),
     short('p', "publish", Kind::List, "Publish a container's port(s) to the host"),
     short('P', "publish-all", Kind::Bool, "Publish all exposed ports to random ports"),
+    short('q', "quiet", Kind::Bool, "Suppress the pull output").since(Release::V29),
     flag("read-only", Kind::Bool, "Mount the container's root filesystem as read only"),
     flag("restart", Kind::Str, "Restart policy to apply when a container exits (default \"no\")"),
     flag("rm", Kind::Bool, "Automatically remove the container when it exits"),
@@ -170,6 +207,9 @@ const SHARED: &[Flag] = &[
     flag("tmpfs", Kind::List, "Mount a tmpfs directory"),
     short('t', "tty", Kind::Bool, "Allocate a pseudo-TTY"),
     flag("ulimit", Kind::Ulimit, "Ulimit options (default [])").noted(effect::ANY),
+    flag("use-api-socket", Kind::Bool, "Bind mount Docker API socket and required auth")
+        .noted(effect::API_SOCKET)
+        .since(Release::V29),
     short('u', "user", Kind::Str, "Username or UID (format: <name|uid>[:<group|gid>])")
         .noted(effect::USER),
     flag("userns", Kind::Str, "User namespace to use").unseen(),

@@ -54,17 +54,24 @@ static HEADERS: &[(&str, &str)] = &[
     ("LocalVolumes", "LOCAL VOLUMES"),
     ("Networks", "NETWORKS"),
     ("Label", ""),
+    ("Platform", "PLATFORM"),
+    ("HealthStatus", "HEALTH STATUS"),
 ];
 
+/// The last two fields are new in 29.
+fn headers(release: Release) -> &'static [(&'static str, &'static str)] {
+    HEADERS.get(..HEADERS.len() - release.pick(2, 0)).unwrap_or(HEADERS)
+}
+
 /// Docker tries a format on no container first, to see whether it wants sizes.
-fn tried(format: &str) -> Result<(), String> {
+fn tried(format: &str, headers: &[(&str, &str)]) -> Result<(), String> {
     let template =
         Template::parse(format).map_err(|why| format!("failed to parse template: {why}"))?;
     let empty = |(field, _): &(&str, &str)| match *field {
         "Label" => ("Label".to_owned(), Value::Object(Map::new())),
         field => (field.to_owned(), Value::from("")),
     };
-    let root = Value::Object(HEADERS.iter().map(empty).collect());
+    let root = Value::Object(headers.iter().map(empty).collect());
     let tried = template.execute(&Data { root: &root, kind: RowKind::Row(ROW) });
     tried.map_or_else(|why| Err(format!("failed to execute template: {why}")), |_| Ok(()))
 }
@@ -73,9 +80,14 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let last = parsed.i64("last").unwrap_or(-1);
     let limit = if parsed.bool("latest") && last < 0 { 1 } else { last };
     let size = parsed.bool("size");
-    let format = parsed.str("format");
-    if !format.is_empty() && !size && !parsed.bool("quiet") {
-        tried(format).or_else(fail)?;
+    let (release, quiet) = (cx.release(), parsed.bool("quiet"));
+    let mut format = parsed.str("format");
+    if !format.is_empty() && release.pick(!size && !quiet, true) {
+        tried(format, headers(release)).or_else(fail)?;
+    }
+    if !format.is_empty() && quiet && release >= Release::V29 {
+        cx.err_line("WARNING: Ignoring custom format, because both --format and --quiet are set.");
+        format = "";
     }
     let request = Request::ContainerList {
         all: parsed.bool("all") || limit > 0,
@@ -83,7 +95,11 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         size,
         filters: parsed.filters(),
     };
-    let Response::Containers(containers) = cx.ask(request)? else { return confused() };
+    let Response::Containers(mut containers) = cx.ask(request)? else { return confused() };
+    // The word `json` is no template that names the sizes, so nobody has counted them.
+    for container in containers.iter_mut().filter(|_| format == "json" && !size) {
+        (container.size_rw, container.size_root) = (0, 0);
+    }
     let (now, full) = (cx.now(), parsed.bool("no-trunc"));
     let listing = Listing {
         type_name: ROW,
@@ -95,13 +111,18 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
              {{.Names}}"
         },
         quiet: "{{.ID}}",
-        headers: HEADERS,
-        rows: containers.iter().map(|c| row(c, now, full)).collect(),
+        headers: headers(release),
+        rows: containers.iter().map(|c| row(release, c, now, full)).collect(),
     };
-    objects::show(cx, parsed, &listing)
+    objects::show_as(cx, &listing, format, quiet)
 }
 
-pub(crate) fn row(container: &ContainerSummary, now: Timestamp, full: bool) -> Row {
+pub(crate) fn row(
+    release: Release,
+    container: &ContainerSummary,
+    now: Timestamp,
+    full: bool,
+) -> Row {
     let id = container.id.to_string();
     let command =
         if full { container.command.clone() } else { units::ellipsis(&container.command, 20) };
@@ -127,7 +148,7 @@ pub(crate) fn row(container: &ContainerSummary, now: Timestamp, full: bool) -> R
     let root = units::human_size(container.size_root);
     let rw = units::human_size(container.size_rw);
     let size = if container.size_root > 0 { format!("{rw} (virtual {root})") } else { rw };
-    Row::from([
+    let mut row = Row::from([
         ("ID", (if full { id.clone() } else { units::short_id(&id) }).into()),
         ("Image", image.into()),
         ("Command", crate::values::quote(&command).into()),
@@ -135,7 +156,7 @@ pub(crate) fn row(container: &ContainerSummary, now: Timestamp, full: bool) -> R
         ("RunningFor", format!("{} ago", units::age(now, created_s)).into()),
         ("State", container.state.status.as_str().into()),
         ("Status", status(&container.state, now).into()),
-        ("Ports", ports(&container.ports).into()),
+        ("Ports", ports_of(release, &container.ports).into()),
         ("Names", container.names.join(",").into()),
         ("Size", size.into()),
         ("Labels", labels.join(",").into()),
@@ -143,7 +164,14 @@ pub(crate) fn row(container: &ContainerSummary, now: Timestamp, full: bool) -> R
         ("Mounts", mounts.join(",").into()),
         ("LocalVolumes", local.to_string().into()),
         ("Networks", container.networks.join(",").into()),
-    ])
+    ]);
+    if release >= Release::V29 {
+        let probed =
+            container.state.health.as_ref().filter(|_| container.state.status == Word::Running);
+        row.push(("HealthStatus", probed.map_or("", |health| &health.status).into()));
+        row.push(("Platform", Value::Null));
+    }
+    row
 }
 
 /// `Up 3 seconds`, `Exited (0) 2 minutes ago` (moby `container/state.go`).
@@ -172,9 +200,14 @@ pub fn status(state: &ContainerState, now: Timestamp) -> String {
     }
 }
 
-/// docker's `DisplayablePorts`: neighbours joined, then the mapped ones.
+/// The column `PORTS` as 20.10 has it, which is how the checks of lessons see it in every release.
 #[must_use]
 pub fn ports(ports: &[BoundPort]) -> String {
+    ports_of(Release::V20_10, ports)
+}
+
+/// docker's `DisplayablePorts`: neighbours joined, then the mapped ones.
+fn ports_of(release: Release, ports: &[BoundPort]) -> String {
     let mut all: Vec<(u16, String, u16, &str)> = Vec::new();
     for port in ports {
         let protocol = port.protocol.as_str();
@@ -191,7 +224,8 @@ pub fn ports(ports: &[BoundPort]) -> String {
     let mut groups: BTreeMap<String, (u16, u16)> = BTreeMap::new();
     for (private, ip, public, protocol) in all {
         if !ip.is_empty() && public != private {
-            mapped.push(format!("{ip}:{public}->{private}/{protocol}"));
+            mapped
+                .push(format!("{}->{private}/{protocol}", local::host_port(release, &ip, public)));
             continue;
         }
         let key = if ip.is_empty() { protocol.to_owned() } else { format!("{ip}/{protocol}") };
@@ -202,20 +236,22 @@ pub fn ports(ports: &[BoundPort]) -> String {
             }
             Some((_, last)) if private == *last + 1 => *last = private,
             Some(group) => {
-                shown.push(port_group(&key, *group));
+                shown.push(port_group(release, &key, *group));
                 *group = (private, private);
             }
         }
     }
-    shown.extend(order.iter().filter_map(|key| Some(port_group(key, *groups.get(key)?))));
+    shown.extend(order.iter().filter_map(|key| Some(port_group(release, key, *groups.get(key)?))));
     shown.extend(mapped);
     shown.join(", ")
 }
 
-fn port_group(key: &str, (first, last): (u16, u16)) -> String {
+fn port_group(release: Release, key: &str, (first, last): (u16, u16)) -> String {
     let range = if first == last { first.to_string() } else { format!("{first}-{last}") };
     match key.rsplit_once('/') {
-        Some((ip, protocol)) => format!("{ip}:{range}->{range}/{protocol}"),
+        Some((ip, protocol)) => {
+            format!("{}->{range}/{protocol}", local::host_port(release, ip, &range))
+        }
         None => format!("{range}/{key}"),
     }
 }

@@ -27,16 +27,18 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if let Some((port, _)) = &asked
         && let Err(why) = values::parse_uint(port)
     {
-        return fail(why);
+        let reason = why.rsplit(": ").next().unwrap_or_default();
+        return fail(cx.release().pick(why.clone(), format!("invalid port '{port}': {reason}")));
     }
     let mut found = false;
     for port in &container.summary.ports {
         let (number, protocol) = (port.private_port.to_string(), port.protocol.as_str());
         for (ip, public) in &port.bindings {
+            let outside = local::host_port(cx.release(), ip, public);
             match &asked {
-                None => cx.line(format!("{number}/{protocol} -> {ip}:{public}")),
+                None => cx.line(format!("{number}/{protocol} -> {outside}")),
                 Some((p, proto)) if *p == number && proto == protocol => {
-                    cx.line(format!("{ip}:{public}"));
+                    cx.line(outside);
                     found = true;
                 }
                 Some(_) => {}
@@ -44,9 +46,12 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         }
     }
     match asked {
-        Some((port, protocol)) if !found => {
-            fail(format!("Error: No public port '{port}/{protocol}' published for {name}"))
-        }
+        Some((port, protocol)) if !found => fail(local::not_published(
+            cx.release(),
+            parsed.arg(1),
+            &format!("{port}/{protocol}"),
+            name,
+        )),
         Some(_) | None => Ok(()),
     }
 }

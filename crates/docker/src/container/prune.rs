@@ -21,14 +21,7 @@ pub(crate) const COMMAND: Command = Command {
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let sure = "WARNING! This will remove all stopped containers.\nAre you sure you want to \
                 continue?";
-    let (mut deleted, mut space) = (Vec::new(), 0);
-    if parsed.bool("force") || cx.confirm(sure)? {
-        let request = Request::ContainerPrune { filters: objects::prune_filters(cx, parsed)? };
-        let Response::Pruned { deleted: gone, reclaimed } = cx.ask(request)? else {
-            return confused();
-        };
-        (deleted, space) = (gone, reclaimed);
-    }
-    objects::pruned(cx, "Deleted Containers:", &deleted, Some(space));
-    Ok(())
+    objects::prune(cx, parsed, sure, "Deleted Containers:", |cx| {
+        Ok(Request::ContainerPrune { filters: objects::prune_filters(cx, parsed)? })
+    })
 }

@@ -18,11 +18,10 @@ pub(crate) const LEGACY: Command = Command { path: "rename", aliases: &[], ..COM
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let (container, name) = (parsed.arg(0).to_owned(), parsed.arg(1).to_owned());
     if container.is_empty() || name.is_empty() {
-        return fail("Error: Neither old nor new names may be empty");
+        return fail(local::blank_name(cx.release(), &container));
     }
-    let failed = format!("Error: failed to rename container named {container}");
     match cx.try_ask(Request::ContainerRename { container, name })? {
         Ok(_) => Ok(()),
-        Err(error) => fail(format!("{}\n{failed}", error_text(&error))),
+        Err(error) => fail(local::not_renamed(cx.release(), parsed.arg(0), &error_text(&error))),
     }
 }

@@ -2,14 +2,21 @@
 //!
 //! Docker: `cli/command/container/restart.go`.
 
+use super::stop::{OLD_TIMEOUT, SIGNAL, TIMEOUT, how};
 use crate::prelude::*;
 
-static FLAGS: &[Flag] = &[short(
-    't',
-    "time",
-    Kind::Int,
-    "Seconds to wait for stop before killing the container (default 10)",
-)];
+static FLAGS: &[Flag] = &[
+    SIGNAL,
+    short(
+        't',
+        "time",
+        Kind::Int,
+        "Seconds to wait for stop before killing the container (default 10)",
+    )
+    .until(Release::V20_10),
+    OLD_TIMEOUT,
+    TIMEOUT,
+];
 
 pub(crate) const COMMAND: Command = Command {
     path: "container restart",
@@ -24,11 +31,11 @@ pub(crate) const COMMAND: Command = Command {
 pub(crate) const LEGACY: Command = Command { path: "restart", aliases: &[], ..COMMAND };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    let timeout_s = parsed.i64("time");
+    let (timeout_s, signal) = how(cx, parsed)?;
     let request = |name: &str| Request::ContainerRestart {
         container: name.to_owned(),
         timeout_s,
-        signal: String::new(),
+        signal: signal.clone(),
     };
     objects::each_said_by_daemon(cx, &parsed.args, request)
 }

@@ -25,9 +25,10 @@ pub(crate) const LEGACY: Command = Command { path: "rm", aliases: &[], ..COMMAND
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if parsed.bool("link") {
         // there are no links here, only the name that a container has anyway
-        return fail(
-            "Error response from daemon: Conflict, cannot remove the default name of the container",
-        );
+        let name = cx.release().pick("name", "link name");
+        return fail(format!(
+            "Error response from daemon: Conflict, cannot remove the default {name} of the container"
+        ));
     }
     let (force, volumes) = (parsed.bool("force"), parsed.bool("volumes"));
     let request = |name: &String| Request::ContainerRemove {

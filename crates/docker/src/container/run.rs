@@ -3,9 +3,10 @@
 //! Docker: `cli/command/container/run.go`.
 
 use super::config;
-use super::create::{create, report, reported};
+use super::create::{check_flags, create, reported};
 use crate::attach::{Attach, start_status};
 use crate::prelude::*;
+use crate::script::Stop;
 use crate::sub::Sub;
 
 pub(crate) const COMMAND: Command = Command {
@@ -24,13 +25,24 @@ pub(crate) const LEGACY: Command = Command { path: "run", aliases: &[], ..COMMAN
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let began = cx.now();
     let detach = parsed.bool("detach");
-    let config = config::config(cx, parsed, detach);
-    let config = reported("run", config)?;
-    if config.attach_stdin && config.tty && !cx.env.stdin_tty {
-        return fail("the input device is not a TTY");
+    let release = cx.release();
+    check_flags(cx, "run", parsed)?;
+    if detach && parsed.changed("attach") && release >= Release::V29 {
+        return fail("conflicting options: cannot specify both --attach and --detach");
     }
-    let created = create(cx, parsed, &config);
-    let id = reported("run", created)?;
+    let config = reported(release, "run", config::config(cx, parsed, detach))?;
+    if config.attach_stdin && config.tty && !cx.env.stdin_tty {
+        return local::no_terminal(release);
+    }
+    // `more` is what the client logs besides.
+    let start_failed = |text: &str, more: &str| {
+        exit(start_status(text), local::report(release, "run", text, false) + more)
+    };
+    let id = match create(cx, parsed, &config) {
+        // 29 tells by the status of any error whether something is missing or forbidden.
+        Err(Stop::Fail { text, .. }) if release >= Release::V29 => return start_failed(&text, ""),
+        created => reported(release, "run", created)?,
+    };
     if !config.attach_stdout && !config.attach_stderr {
         cx.line(&id);
         let request = Request::ContainerStart { container: id };
@@ -61,8 +73,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     match (code, text.as_str()) {
         (0, "") => Ok(()),
         (code, "") => exit(code, ""),
-        // with --rm the client waits for the removal, which comes
-        (_, text) if auto_remove => start_failed(text, ""),
+        // With --rm the client waits for the removal, which comes. 29 never complains of its wait.
+        (_, text) if auto_remove || release >= Release::V29 => start_failed(text, ""),
         (_, text) => {
             let s = cx.now().since_us(began) / 1_000_000;
             let head = if cx.env.stderr_tty {
@@ -76,9 +88,4 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             start_failed(text, &format!("\n{head}{quote}{why}{quote}"))
         }
     }
-}
-
-/// `more`: what the client logs besides.
-fn start_failed(text: &str, more: &str) -> Flow {
-    exit(start_status(text), report("run", text, false) + more)
 }

@@ -3,11 +3,16 @@
 //! Docker: `cli/command/container/start.go`.
 
 use crate::attach::Attach;
+use crate::flags::hidden;
 use crate::prelude::*;
 use crate::sub::Sub;
 
 static FLAGS: &[Flag] = &[
     short('a', "attach", Kind::Bool, "Attach STDOUT/STDERR and forward signals"),
+    hidden("checkpoint", Kind::Str, "Restore from this checkpoint").unseen().since(Release::V29),
+    hidden("checkpoint-dir", Kind::Str, "Use a custom checkpoint storage directory")
+        .unseen()
+        .since(Release::V29),
     flag("detach-keys", Kind::Str, "Override the key sequence for detaching a container")
         .noted(effect::DETACH_KEYS),
     short('i', "interactive", Kind::Bool, "Attach container's STDIN"),
@@ -26,6 +31,7 @@ pub(crate) const COMMAND: Command = Command {
 pub(crate) const LEGACY: Command = Command { path: "start", aliases: &[], ..COMMAND };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+    local::refuse_foreign(parsed)?;
     if parsed.any_changed(&["attach", "interactive"]) {
         return attached(cx, parsed);
     }
@@ -41,7 +47,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if failed.is_empty() {
         return Ok(());
     }
-    fail(format!("Error: failed to start containers: {}", failed.join(", ")))
+    let why = format!("failed to start containers: {}", failed.join(", "));
+    fail(local::plain(cx.release(), "Error: ", &why))
 }
 
 fn attached(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {

@@ -3,6 +3,7 @@
 //! Docker: `cli/command/container/update.go`.
 
 use super::config::restart_policy;
+use crate::flags::hidden;
 use crate::prelude::*;
 use crate::values;
 use api::HostUpdate;
@@ -28,7 +29,10 @@ static FLAGS: &[Flag] = &[
         .noted(effect::ANY),
     flag("cpuset-mems", Kind::Str, "MEMs in which to allow execution (0-3, 0,1)")
         .noted(effect::ANY),
-    flag("kernel-memory", Kind::Bytes, "Kernel memory limit").noted(effect::LIMIT),
+    flag("kernel-memory", Kind::Bytes, "Kernel memory limit")
+        .noted(effect::LIMIT)
+        .until(Release::V20_10),
+    hidden("kernel-memory", Kind::Bytes, "").unseen().since(Release::V29),
     short('m', "memory", Kind::Bytes, "Memory limit").noted(effect::MEMORY),
     flag("memory-reservation", Kind::Bytes, "Memory soft limit").unseen(),
     flag(
@@ -55,15 +59,19 @@ pub(crate) const COMMAND: Command = Command {
 pub(crate) const LEGACY: Command = Command { path: "update", aliases: &[], ..COMMAND };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+    local::warn_of_deprecated(cx, parsed);
     if parsed.values.is_empty() {
         return fail("you must provide one or more flags when using this command");
     }
     let update = Box::new(HostUpdate {
-        restart: parsed.get("restart").map(restart_policy).transpose()?,
+        restart: parsed
+            .get("restart")
+            .map(|text| restart_policy(cx.release(), text))
+            .transpose()?,
         memory_bytes: parsed.bytes("memory"),
         memory_reservation_bytes: parsed.bytes("memory-reservation"),
         memory_swap_bytes: parsed.get("memory-swap").and_then(|text| values::parse_swap(text).ok()),
-        kernel_memory_bytes: parsed.bytes("kernel-memory"),
+        kernel_memory_bytes: cx.release().pick(parsed.bytes("kernel-memory"), None),
         nano_cpus: parsed.get("cpus").and_then(|text| values::parse_cpus(text).ok()),
         cpu_shares: parsed.i64("cpu-shares"),
         cpu_period_us: parsed.i64("cpu-period"),

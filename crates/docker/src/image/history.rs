@@ -13,6 +13,14 @@ static FLAGS: &[Flag] = &[
         "Print sizes and dates in human readable format (default true)",
     ),
     flag("no-trunc", Kind::Bool, "Don't truncate output"),
+    flag(
+        "platform",
+        Kind::Str,
+        "Show history for the given platform. Formatted as \
+         \"os[/arch[/variant]]\" (e.g., \"linux/amd64\")",
+    )
+    .noted(effect::PLATFORM)
+    .since(Release::V29),
     short('q', "quiet", Kind::Bool, "Only show image IDs"),
 ];
 

@@ -26,7 +26,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let (source, reference) = (parsed.arg(0), parsed.args.get(1).cloned().unwrap_or_default());
     let archive = if api::is_url(source) { Vec::new() } else { objects::read(cx, source)? };
     if !reference.is_empty() {
-        Reference::parse(&reference).or_else(fail)?;
+        Reference::parse_as(cx.release(), &reference).or_else(fail)?;
     }
     let work = ImageWork::Import {
         source: source.to_owned(),

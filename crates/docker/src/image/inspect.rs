@@ -5,8 +5,19 @@
 use crate::inspection::{self, How, Inspect};
 use crate::prelude::*;
 
-static FLAGS: &[Flag] =
-    &[short('f', "format", Kind::Str, "Format the output using the given Go template")];
+static FLAGS: &[Flag] = &[
+    short('f', "format", Kind::Str, "Format the output using the given Go template"),
+    flag(
+        "platform",
+        Kind::Str,
+        "Inspect a specific platform of the multi-platform image.\nIf the image or the server is \
+         not multi-platform capable, the command will error out if the platform does not \
+         match.\n'os[/arch[/variant]]': \
+         Explicit platform (eg. linux/amd64)",
+    )
+    .noted(effect::PLATFORM)
+    .since(Release::V29),
+];
 
 pub(crate) const COMMAND: Command = Command {
     path: "image inspect",
@@ -19,12 +30,13 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+    let missing = local::missing(cx.release(), "image");
     inspection::inspect(
         cx,
         parsed,
         &Inspect {
             request: &|name| Request::ImageInspect { image: name.to_owned() },
-            missing: "Error: No such image: ",
+            missing: &missing,
             size: false,
             how: How::LOCAL,
         },

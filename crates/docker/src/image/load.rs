@@ -9,6 +9,14 @@ use api::ImageWork;
 
 static FLAGS: &[Flag] = &[
     short('i', "input", Kind::Str, "Read from tar archive file, instead of STDIN"),
+    flag(
+        "platform",
+        Kind::Strings,
+        "Load only the given platform(s). Formatted as a comma-separated list of \
+         \"os[/arch[/variant]]\" (e.g., \"linux/amd64,linux/arm64/v8\").",
+    )
+    .noted(effect::PLATFORM)
+    .since(Release::V29),
     short('q', "quiet", Kind::Bool, "Suppress the load output"),
 ];
 pub(crate) const COMMAND: Command = Command {

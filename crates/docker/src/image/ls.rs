@@ -12,6 +12,8 @@ static FLAGS: &[Flag] = &[
     flag("format", Kind::Str, "Pretty-print images using a Go template"),
     flag("no-trunc", Kind::Bool, "Don't truncate output"),
     short('q', "quiet", Kind::Bool, "Only show image IDs"),
+    flag("tree", Kind::Bool, "List multi-platform images as a tree (EXPERIMENTAL)")
+        .since(Release::V29),
 ];
 
 pub(crate) const COMMAND: Command = Command {
@@ -28,15 +30,53 @@ pub(crate) const COMMAND: Command = Command {
 pub(crate) const LEGACY: Command = Command { path: "images", aliases: &[], ..COMMAND };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    let mut filters = parsed.filters();
+    let release = cx.release();
+    let is_tree = release >= Release::V29 && wants_tree(parsed)?;
+    // 20.10 does not know the filter `until`, whatever its value.
+    let mut filters = release.pick(Ok(parsed.filters()), objects::prune_filters(cx, parsed))?;
     if let Some(name) = parsed.args.first() {
         filters.entry("reference".to_owned()).or_default().insert(name.clone());
     }
-    let request = Request::ImageList { all: parsed.bool("all"), filters };
-    let Response::Images(images) = cx.ask(request)? else { return confused() };
-    let digests = parsed.bool("digests");
-    let listing = listing(&images, cx.now(), parsed.bool("no-trunc"), digests);
-    objects::show(cx, parsed, &listing)
+    let all = parsed.bool("all");
+    // 29 shows images without a tag only to those who ask for them.
+    let asked = filters.get("dangling").is_some_and(|values| !values.contains("false"));
+    let untagged = release.pick(true, all || asked);
+    let request = Request::ImageList { all, filters };
+    let Response::Images(mut images) = cx.ask(request)? else { return confused() };
+    images.retain(|image| untagged || !image.repo_tags.is_empty());
+    if is_tree {
+        let columns = if cx.env.stdout_tty { cx.env.columns } else { 0 };
+        cx.out(super::tree::text(&images, parsed.bool("tree"), columns));
+    } else {
+        let digests = parsed.bool("digests");
+        let listing = listing(release, &images, cx.now(), parsed.bool("no-trunc"), digests);
+        objects::show(cx, parsed, &listing)?;
+    }
+    let word = parsed.arg(0);
+    let mistaken = cx.argv.iter().any(|word| word == "images")
+        && crate::command::find(&["image", word]).is_some();
+    if images.is_empty() && mistaken && release >= Release::V29 {
+        cx.err_line(format!(
+            "No images found matching {word:?}: did you mean \"docker image {word}\"?"
+        ));
+    }
+    Ok(())
+}
+
+/// Whether 29 prints its own table. Each of these flags brings back the one of 20.10.
+fn wants_tree(parsed: &Parsed) -> Flow<bool> {
+    let old = [
+        ("quiet", parsed.bool("quiet")),
+        ("no-trunc", parsed.bool("no-trunc")),
+        ("show-digest", parsed.bool("digests")),
+        ("format", !parsed.str("format").is_empty()),
+    ];
+    match old.into_iter().find(|(_, given)| *given) {
+        Some((name, _)) if parsed.bool("tree") => {
+            fail(format!("--{name} is not yet supported with --tree"))
+        }
+        found => Ok(found.is_none()),
+    }
 }
 
 /// Seconds since an image was built.
@@ -74,14 +114,20 @@ fn names(image: &ImageSummary, digests: bool) -> Vec<(String, String, String)> {
     rows
 }
 
-fn listing(images: &[ImageSummary], now: Timestamp, full: bool, digests: bool) -> Listing {
+fn listing(
+    release: Release,
+    images: &[ImageSummary],
+    now: Timestamp,
+    full: bool,
+    digests: bool,
+) -> Listing {
     let mut rows = Vec::new();
     for image in images {
         let id = format!("sha256:{}", image.id);
         let shown = if full { id } else { units::short_id(&id) };
         let ago = format!("{} ago", units::human_duration(age_s(image, now)));
         for (repository, tag, digest) in names(image, digests) {
-            rows.push(Row::from([
+            let mut row = Row::from([
                 ("ID", shown.clone().into()),
                 ("Repository", repository.into()),
                 ("Tag", tag.into()),
@@ -89,11 +135,13 @@ fn listing(images: &[ImageSummary], now: Timestamp, full: bool, digests: bool) -
                 ("CreatedSince", ago.clone().into()),
                 ("CreatedAt", units::go_time_s(built_s(image)).into()),
                 ("Size", units::human_size(image.size).into()),
-                ("Containers", "N/A".into()),
-                ("VirtualSize", units::human_size_4(image.size).into()),
+                ("Containers", release.pick("N/A".to_owned(), image.containers.to_string()).into()),
                 ("SharedSize", "N/A".into()),
                 ("UniqueSize", "N/A".into()),
-            ]));
+            ]);
+            let size = ("VirtualSize", units::human_size_4(image.size).into());
+            row.extend(release.pick(Some(size), None));
+            rows.push(row);
         }
     }
     Listing {

@@ -26,18 +26,11 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     } else {
         "WARNING! This will remove all dangling images."
     };
-    let (mut deleted, mut space) = (Vec::new(), 0);
-    if parsed.bool("force") || cx.confirm(&format!("{what}\nAre you sure you want to continue?"))? {
+    let sure = format!("{what}\nAre you sure you want to continue?");
+    objects::prune(cx, parsed, &sure, "Deleted Images:", |cx| {
         let mut filters = objects::prune_filters(cx, parsed)?;
         let dangling = if all { "false" } else { "true" };
         filters.entry("dangling".to_owned()).or_default().insert(dangling.to_owned());
-        let Response::Pruned { deleted: gone, reclaimed } =
-            cx.ask(Request::ImagePrune { filters })?
-        else {
-            return confused();
-        };
-        (deleted, space) = (gone, reclaimed);
-    }
-    objects::pruned(cx, "Deleted Images:", &deleted, Some(space));
-    Ok(())
+        Ok(Request::ImagePrune { filters })
+    })
 }

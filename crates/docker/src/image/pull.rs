@@ -2,6 +2,7 @@
 //!
 //! Docker: `cli/command/image/pull.go`.
 
+use crate::flags::hidden;
 use crate::prelude::*;
 use crate::pull::Pull;
 use crate::sub::Sub;
@@ -10,7 +11,9 @@ use api::Reference;
 static FLAGS: &[Flag] = &[
     short('a', "all-tags", Kind::Bool, "Download all tagged images in the repository"),
     flag("disable-content-trust", Kind::Bool, "Skip image verification (default true)")
-        .noted(effect::TRUST),
+        .noted(effect::TRUST)
+        .until(Release::V20_10),
+    hidden("disable-content-trust", Kind::Bool, "").unseen().since(Release::V29),
     flag("platform", Kind::Str, "Set platform if server is multi-platform capable")
         .noted(effect::PLATFORM),
     short('q', "quiet", Kind::Bool, "Suppress verbose output"),
@@ -29,9 +32,10 @@ pub(crate) const COMMAND: Command = Command {
 pub(crate) const LEGACY: Command = Command { path: "pull", aliases: &[], ..COMMAND };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+    local::warn_of_deprecated(cx, parsed);
     let all = parsed.bool("all-tags");
     let quiet = parsed.bool("quiet");
-    let reference = match Reference::parse(parsed.arg(0)) {
+    let reference = match Reference::parse_as(cx.release(), parsed.arg(0)) {
         Ok(reference) => reference,
         Err(why) => return fail(why),
     };

@@ -9,6 +9,14 @@ use api::ImageDeletion;
 static FLAGS: &[Flag] = &[
     short('f', "force", Kind::Bool, "Force removal of the image"),
     flag("no-prune", Kind::Bool, "Do not delete untagged parents"),
+    flag(
+        "platform",
+        Kind::Strings,
+        "Remove only the given platform variant. Formatted as \
+         \"os[/arch[/variant]]\" (e.g., \"linux/amd64\")",
+    )
+    .noted(effect::PLATFORM)
+    .since(Release::V29),
 ];
 
 pub(crate) const COMMAND: Command = Command {
@@ -42,7 +50,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     match removed {
         // who forces does not mind images that are not there
         Err(Stop::Fail { text, .. })
-            if force && text.lines().all(|line| line.starts_with("Error: No such image")) =>
+            if force && text.lines().all(|line| line.contains(": No such image: ")) =>
         {
             exit(0, text)
         }

@@ -5,7 +5,17 @@
 use crate::prelude::*;
 use api::ImageWork;
 
-static FLAGS: &[Flag] = &[short('o', "output", Kind::Str, "Write to a file, instead of STDOUT")];
+static FLAGS: &[Flag] = &[
+    short('o', "output", Kind::Str, "Write to a file, instead of STDOUT"),
+    flag(
+        "platform",
+        Kind::Strings,
+        "Save only the given platform(s). Formatted as a comma-separated list of \
+         \"os[/arch[/variant]]\" (e.g., \"linux/amd64,linux/arm64/v8\")",
+    )
+    .noted(effect::PLATFORM)
+    .since(Release::V29),
+];
 pub(crate) const COMMAND: Command = Command {
     path: "image save",
     usage: "[OPTIONS] IMAGE [IMAGE...]",
@@ -30,9 +40,7 @@ pub(crate) fn write(cx: &mut Cx<'_>, parsed: &Parsed, what: &str, work: ImageWor
     if let Some((dir, _)) = file.rsplit_once('/')
         && cx.read_file(&format!("{dir}/."))?.is_err_and(|why| why != "is a directory")
     {
-        return fail(format!(
-            "failed to {what}: invalid output path: directory {dir:?} does not exist"
-        ));
+        return fail(format!("failed to {what}: {}", local::no_output_folder(cx.release(), dir)));
     }
     let Response::Bytes(archive) = cx.ask(Request::ImageWork(Box::new(work)))? else {
         return confused();

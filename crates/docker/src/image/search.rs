@@ -27,19 +27,24 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let Response::Search(hits) = cx.ask(Request::Registry(Box::new(search)))? else {
         return confused();
     };
+    let release = cx.release();
     let whole = parsed.bool("no-trunc");
     let row = |(name, about, stars, official): (String, String, u32, bool)| {
-        Row::from([
+        let mut row = Row::from([
             ("Name", name.into()),
             ("Description", if whole { about } else { units::ellipsis(&about, 45) }.into()),
             ("StarCount", stars.to_string().into()),
             ("IsOfficial", if official { "[OK]" } else { "" }.into()),
-            ("IsAutomated", "".into()),
-        ])
+        ]);
+        row.extend(release.pick(Some(("IsAutomated", "".into())), None));
+        row
     };
     let listing = Listing {
         type_name: "*registry.searchContext",
-        table: "{{.Name}}\t{{.Description}}\t{{.StarCount}}\t{{.IsOfficial}}\t{{.IsAutomated}}",
+        table: release.pick(
+            "{{.Name}}\t{{.Description}}\t{{.StarCount}}\t{{.IsOfficial}}\t{{.IsAutomated}}",
+            "{{.Name}}\t{{.Description}}\t{{.StarCount}}\t{{.IsOfficial}}",
+        ),
         quiet: "",
         headers: &[
             ("Name", "NAME"),

@@ -22,10 +22,11 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     // The source may be an id too.
     let source = Some(&image).filter(|image| api::image_id(image).is_none());
     for name in source.into_iter().chain([&target]) {
-        if let Err(why) = Reference::parse(name) {
+        if let Err(why) = Reference::parse_as(cx.release(), name) {
             let quoted = crate::values::quote(name);
+            let error = cx.release().pick("Error", "error");
             return fail(format!(
-                "Error parsing reference: {quoted} is not a valid repository/tag: {why}"
+                "{error} parsing reference: {quoted} is not a valid repository/tag: {why}"
             ));
         }
     }

@@ -8,11 +8,28 @@ use api::EndpointSettings;
 static FLAGS: &[Flag] = &[
     flag("alias", Kind::Strings, "Add network-scoped alias for the container"),
     flag("driver-opt", Kind::Strings, "driver options for the network").noted(effect::ANY),
-    flag("ip", Kind::Str, "IPv4 address (e.g., 172.30.100.104)"),
-    flag("ip6", Kind::Str, "IPv6 address (e.g., 2001:db8::33)").noted(effect::ANY),
+    flag(
+        "gw-priority",
+        Kind::Int,
+        "Highest gw-priority provides the default gateway. Accepts positive and negative values.",
+    )
+    .noted(effect::ANY)
+    .since(Release::V29),
+    flag("ip", Kind::Str, "IPv4 address (e.g., 172.30.100.104)").until(Release::V20_10),
+    flag("ip", Kind::Ip, "IPv4 address (e.g., \"172.30.100.104\")").since(Release::V29),
+    flag("ip6", Kind::Str, "IPv6 address (e.g., 2001:db8::33)")
+        .noted(effect::ANY)
+        .until(Release::V20_10),
+    flag("ip6", Kind::Ip, "IPv6 address (e.g., \"2001:db8::33\")")
+        .noted(effect::ANY)
+        .since(Release::V29),
     flag("link", Kind::List, "Add link to another container"),
     flag("link-local-ip", Kind::Strings, "Add a link-local address for the container")
-        .noted(effect::ANY),
+        .noted(effect::ANY)
+        .until(Release::V20_10),
+    flag("link-local-ip", Kind::Ips, "Add a link-local address for the container (default [])")
+        .noted(effect::ANY)
+        .since(Release::V29),
 ];
 
 pub(crate) const COMMAND: Command = Command {

@@ -20,14 +20,23 @@ static FLAGS: &[Flag] = &[
     flag("config-only", Kind::Bool, "Create a configuration only network").noted(effect::ANY),
     short('d', "driver", Kind::Str, "Driver to manage the Network (default \"bridge\")")
         .noted(effect::NETWORK_DRIVER),
-    flag("gateway", Kind::Strings, "IPv4 or IPv6 Gateway for the master subnet"),
+    flag("gateway", Kind::Strings, "IPv4 or IPv6 Gateway for the master subnet")
+        .until(Release::V20_10),
+    flag("gateway", Kind::Ips, "IPv4 or IPv6 Gateway for the master subnet (default [])")
+        .since(Release::V29),
     flag("ingress", Kind::Bool, "Create swarm routing-mesh network"),
     flag("internal", Kind::Bool, "Restrict external access to the network").noted(effect::INTERNAL),
-    flag("ip-range", Kind::Strings, "Allocate container ip from a sub-range"),
+    flag("ip-range", Kind::Strings, "Allocate container ip from a sub-range")
+        .until(Release::V20_10),
+    flag("ip-range", Kind::Pools, "Allocate container ip from a sub-range (default [])")
+        .since(Release::V29),
     flag("ipam-driver", Kind::Str, "IP Address Management Driver (default \"default\")")
         .noted(effect::NOT_DEFAULT),
     flag("ipam-opt", Kind::Map, "Set IPAM driver specific options (default map[])")
         .noted(effect::ANY),
+    flag("ipv4", Kind::Bool, "Enable or disable IPv4 address assignment (default true)")
+        .noted(effect::TRUST)
+        .since(Release::V29),
     flag("ipv6", Kind::Bool, "Enable IPv6 networking").noted(effect::ANY),
     flag("label", Kind::Label, "Set metadata on a network"),
     short('o', "opt", Kind::Map, "Set driver specific options (default map[])")
@@ -114,6 +123,13 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         Ok(ipam) => ipam,
         Err(why) => return fail(why),
     };
+    let bare = ipam.iter().find(|pool| !pool.subnet.contains('/'));
+    if let Some(pool) = bare.filter(|_| cx.release() >= Release::V29) {
+        return fail(format!("netip.ParsePrefix({}): no '/'", crate::values::quote(&pool.subnet)));
+    }
+    if parsed.changed("ipv4") && !parsed.bool("ipv4") && !parsed.bool("ipv6") {
+        return fail("Error response from daemon: IPv4 or IPv6 must be enabled");
+    }
     let spec = NetworkSpec {
         annotations: Annotations {
             name: parsed.arg(0).to_owned(),

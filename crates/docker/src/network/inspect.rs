@@ -22,6 +22,7 @@ pub(crate) const COMMAND: Command = Command {
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let verbose = parsed.bool("verbose");
+    let missing = local::missing(cx.release(), "network");
     inspection::inspect(
         cx,
         parsed,
@@ -31,7 +32,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
                 scope: String::new(),
                 verbose,
             },
-            missing: "Error: No such network: ",
+            missing: &missing,
             size: false,
             how: How::LOCAL,
         },

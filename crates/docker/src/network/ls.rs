@@ -29,10 +29,10 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         return confused();
     };
     networks.sort_by(|a, b| units::natural_cmp(&a.name, &b.name));
-    let full = parsed.bool("no-trunc");
+    let (release, full) = (cx.release(), parsed.bool("no-trunc"));
     let row = |network: &NetworkResource| {
         let id = if full { network.id.clone() } else { units::short_id(&network.id) };
-        Row::from([
+        let mut row = Row::from([
             ("ID", id.into()),
             ("Name", network.name.clone().into()),
             ("Driver", network.driver.clone().into()),
@@ -42,7 +42,9 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             ("Labels", objects::join_labels(&network.labels).into()),
             ("Label", crate::format::inspect::labels(&network.labels)),
             ("CreatedAt", units::go_time(network.created).into()),
-        ])
+        ]);
+        row.extend(release.pick(None, Some(("IPv4", "true".into()))));
+        row
     };
     let listing = Listing {
         type_name: "*network.networkContext",
@@ -53,6 +55,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             ("Name", "NAME"),
             ("Driver", "DRIVER"),
             ("Scope", "SCOPE"),
+            ("IPv4", "IPV4"),
             ("IPv6", "IPV6"),
             ("Internal", "INTERNAL"),
             ("Labels", "LABELS"),

@@ -4,18 +4,24 @@
 
 use crate::prelude::*;
 
+static FLAGS: &[Flag] =
+    &[short('f', "force", Kind::Bool, "Do not error if the network does not exist")
+        .since(Release::V29)];
+
 pub(crate) const COMMAND: Command = Command {
     path: "network rm",
     usage: "NETWORK [NETWORK...]",
     short: "Remove one or more networks",
     aliases: &["remove"],
     args: Args::AtLeast(1),
+    flags: FLAGS,
     start,
     ..COMMAND_DEFAULTS
 };
 
 /// Errors come as they occur, between the names of what went (`runRemove`).
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+    let force = parsed.bool("force");
     let parts = cx.each(&parsed.args, |cx, name| {
         let network = name.to_owned();
         let looked = Request::NetworkInspect { network, scope: String::new(), verbose: false };
@@ -31,9 +37,14 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         let answer = cx.try_ask(Request::NetworkRemove { network: name.to_owned() })?;
         match &answer {
             Ok(_) => cx.line(name),
+            Err(error) if force && error.is_not_found() => return Ok(Ok(None)),
             Err(error) => cx.err_line(not_found_text(cx.release(), error, "network", name)),
         }
         Ok(answer.map(|_| None).map_err(|_| String::new()))
     })?;
-    if parts.iter().all(Result::is_ok) { Ok(()) } else { exit(1, "") }
+    if parts.iter().all(Result::is_ok) {
+        Ok(())
+    } else {
+        fail(cx.release().pick("", "exit status 1"))
+    }
 }

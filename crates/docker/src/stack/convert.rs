@@ -382,7 +382,7 @@ fn restart(policy: &Dict, refused: &mut Option<String>) -> RestartPolicy {
 /// The policy of a service that has only `restart`, which the client says to ignore (docker/cli
 /// `convertRestartPolicy`).
 fn restart_of_word(release: Release, word: &str) -> Result<Option<RestartPolicy>, String> {
-    let (name, retries) = restart_policy(word)?;
+    let (name, retries) = restart_policy(release, word)?;
     let (condition, max_attempts) = match name.as_str() {
         "" | "no" => return Ok(None),
         "always" | "unless-stopped" => (RestartCondition::Any, None),

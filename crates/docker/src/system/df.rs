@@ -31,16 +31,18 @@ fn row(kind: &str, total: usize, active: usize, size: u64, free: u64) -> Row {
     ])
 }
 
-fn rows(usage: &DiskUsage) -> Vec<Row> {
+fn rows(release: Release, usage: &DiskUsage) -> Vec<Row> {
     let used = |containers: u32| containers > 0;
     let active: Vec<_> = usage.images.iter().filter(|image| used(image.containers)).collect();
     let in_use: u64 = active.iter().map(|image| image.size - image.shared_size).sum();
+    let unused = usage.images.iter().filter(|image| !used(image.containers));
+    let unused = unused.map(|image| image.size - image.shared_size).sum();
     let images = row(
         "Images",
         usage.images.len(),
         active.len(),
         usage.layers_size,
-        usage.layers_size.saturating_sub(in_use),
+        release.pick(usage.layers_size.saturating_sub(in_use), unused),
     );
     let lives = |word: Word| matches!(word, Word::Running | Word::Paused | Word::Restarting);
     let containers = &usage.containers;
@@ -56,7 +58,7 @@ fn rows(usage: &DiskUsage) -> Vec<Row> {
     vec![images, containers, volumes, row("Build Cache", 0, 0, 0, 0)]
 }
 
-fn image_row(image: &ImageSummary, now: Timestamp) -> Row {
+fn image_row(release: Release, image: &ImageSummary, now: Timestamp) -> Row {
     let none = || ("<none>".to_owned(), "<none>".to_owned());
     let named = image.repo_tags.first().and_then(|tag| tag.rsplit_once(':'));
     let (repository, tag) = named.map_or_else(none, |(r, t)| (r.to_owned(), t.to_owned()));
@@ -66,7 +68,10 @@ fn image_row(image: &ImageSummary, now: Timestamp) -> Row {
         ("Repository", repository.into()),
         ("Tag", tag.into()),
         ("CreatedSince", format!("{age} ago").into()),
-        ("VirtualSize", units::human_size_4(image.size).into()),
+        (
+            "VirtualSize",
+            release.pick(units::human_size_4(image.size), units::human_size(image.size)).into(),
+        ),
         ("SharedSize", units::human_size_4(image.shared_size).into()),
         ("UniqueSize", units::human_size_4(image.size - image.shared_size).into()),
         ("Containers", image.containers.to_string().into()),
@@ -75,7 +80,7 @@ fn image_row(image: &ImageSummary, now: Timestamp) -> Row {
 
 /// A table for each kind of thing.
 fn verbose(cx: &mut Cx<'_>, usage: &DiskUsage) -> Flow {
-    let now = cx.now();
+    let (release, now) = (cx.release(), cx.now());
     let table = |title: &str, table, headers, rows| {
         let listing = Listing { type_name: "", table, quiet: "", headers, rows };
         listing.render("", false).map(|text| format!("{title}\n\n{text}"))
@@ -94,10 +99,10 @@ fn verbose(cx: &mut Cx<'_>, usage: &DiskUsage) -> Flow {
             ("UniqueSize", "UNIQUE SIZE"),
             ("Containers", "CONTAINERS"),
         ],
-        usage.images.iter().map(|image| image_row(image, now)).collect(),
+        usage.images.iter().map(|image| image_row(release, image, now)).collect(),
     )?;
     let container = |container: &api::ContainerSummary| {
-        let mut row = crate::container::ls::row(container, now, false);
+        let mut row = crate::container::ls::row(release, container, now, false);
         row.push(("Size", units::human_size(container.size_rw).into()));
         row
     };
@@ -168,7 +173,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             ("Size", "SIZE"),
             ("Reclaimable", "RECLAIMABLE"),
         ],
-        rows: rows(&usage),
+        rows: rows(cx.release(), &usage),
     };
     objects::show(cx, parsed, &listing)
 }

@@ -2,7 +2,7 @@
 //!
 //! Docker: `cli/command/system/events.go`.
 
-use crate::format::listing::unescape;
+use crate::format::listing::{spelt_out, unescape};
 use crate::format::template::{Data, Kind as DataKind, Template};
 use crate::logs::instant;
 use crate::prelude::*;
@@ -43,9 +43,9 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         (Ok(since), Ok(until)) => (since, until),
         (Err(why), _) | (_, Err(why)) => return fail(why),
     };
-    let format = unescape(parsed.str("format"));
+    let format = unescape(spelt_out(cx.release(), parsed.str("format")));
     // docker tries the format on an empty event first
-    if let Err(why) = text(&Event::default(), &format, Type::Pointer(&EVENT)) {
+    if let Err(why) = text(cx.release(), &Event::default(), &format, Type::Pointer(&EVENT)) {
         return exit(64, format!("Error parsing format: {why}"));
     }
     let request = Request::Events { since, until, filters: parsed.filters() };
@@ -75,7 +75,7 @@ impl Events {
     pub(crate) fn resume(&mut self, input: &Input, io: &mut Io<'_>) -> Option<Got> {
         if let Input::Item(call, Item::Event(event)) = input {
             if Some(*call) == self.call {
-                match text(event, &self.format, EVENT) {
+                match text(io.env.release, event, &self.format, EVENT) {
                     Ok(text) => io.out(text + "\n"),
                     Err(why) => return Some(Got::End(1, why)),
                 }
@@ -94,7 +94,7 @@ impl Events {
     }
 }
 
-fn text(event: &Event, format: &str, of: Type) -> Result<String, String> {
+fn text(release: Release, event: &Event, format: &str, of: Type) -> Result<String, String> {
     if format.is_empty() {
         let mut text = format!(
             "{} {} {} {}",
@@ -111,16 +111,20 @@ fn text(event: &Event, format: &str, of: Type) -> Result<String, String> {
         return Ok(text);
     }
     if format == "{{json .}}" {
-        return Ok(as_json(event).to_string());
+        return Ok(as_json(release, event).to_string());
     }
     let template = Template::parse(format)?;
-    let root = json!({
-        "Type": event.kind, "Action": event.action, "Status": event.action,
-        "ID": event.actor_id, "From": event.attributes.get("image").map_or("", String::as_str),
+    let mut root = json!({
+        "Type": event.kind, "Action": event.action,
         "Actor": { "ID": event.actor_id,
                    "Attributes": crate::format::inspect::labels(&event.attributes) },
         "Scope": event.scope, "Time": units::unix_s(event.at), "TimeNano": nanos(event),
     });
+    if release == Release::V20_10 {
+        root["Status"] = event.action.clone().into();
+        root["ID"] = event.actor_id.clone().into();
+        root["From"] = event.attributes.get("image").map_or("", String::as_str).into();
+    }
     template.execute(&Data { root: &root, kind: DataKind::Struct(of) })
 }
 
@@ -129,9 +133,9 @@ fn nanos(event: &Event) -> i64 {
     units::unix_s(event.at) * 1_000_000_000 + micros * 1000
 }
 
-fn as_json(event: &Event) -> Value {
+fn as_json(release: Release, event: &Event) -> Value {
     let mut obj = crate::format::inspect::Obj::new();
-    if matches!(event.kind.as_str(), "container" | "image") {
+    if release == Release::V20_10 && matches!(event.kind.as_str(), "container" | "image") {
         obj = obj
             .put("status", event.action.clone())
             .put("id", event.actor_id.clone())

@@ -24,7 +24,7 @@ pub(crate) const COMMAND: Command = Command {
 /// Kinds in the order docker tries them; the later ones need a manager.
 const KINDS: [&str; 9] =
     ["container", "image", "network", "volume", "service", "task", "node", "plugin", "secret"];
-const SWARM_KINDS: [&str; 4] = ["service", "task", "node", "secret"];
+const SWARM_KINDS: [&str; 5] = ["service", "task", "node", "secret", "config"];
 
 fn request(kind: &str, name: &str, size: bool) -> Option<Request> {
     let name = name.to_owned();
@@ -39,6 +39,7 @@ fn request(kind: &str, name: &str, size: bool) -> Option<Request> {
         "task" => Request::TaskInspect { task: name },
         "node" => Request::NodeInspect { node: name },
         "secret" => Request::SecretInspect { secret: name },
+        "config" => Request::ConfigInspect { config: name },
         _ => return None,
     })
 }
@@ -46,10 +47,13 @@ fn request(kind: &str, name: &str, size: bool) -> Option<Request> {
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let only = parsed.str("type");
     let size = parsed.bool("size");
-    if !only.is_empty() && !KINDS.contains(&only) {
-        return fail(format!("{} is not a valid value for --type", crate::values::quote(only)));
+    let release = cx.release();
+    let mut kinds: Vec<&str> =
+        KINDS.into_iter().chain(release.pick(None, Some("config"))).collect();
+    if !only.is_empty() && !kinds.contains(&only) {
+        return fail(local::odd_type(release, only, kinds));
     }
-    let kinds: Vec<&str> = if only.is_empty() { KINDS.to_vec() } else { vec![only] };
+    kinds.retain(|kind| only.is_empty() || *kind == only);
     let parts = cx.each(&parsed.args, |cx, name| {
         let mut manager: Option<bool> = None;
         for kind in &kinds {
@@ -66,14 +70,15 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             let Some(request) = request(kind, name, size) else { continue };
             match cx.try_ask(request)? {
                 Ok(response) => return Ok(Ok(Some(response))),
-                Err(error) if error.is_not_found() => {}
+                // 29 passes on the daemon's words about the one kind that was named.
+                Err(error) if error.is_not_found() && release.pick(true, only.is_empty()) => {}
                 // The client takes any "no such image" for an answer of that kind.
                 Err(_) if only.is_empty() && *kind == "image" => {}
                 Err(error) => return Ok(Err(error_text(&error))),
             }
         }
         let kind = if only.is_empty() { "object" } else { only };
-        Ok(Err(format!("Error: No such {kind}: {name}")))
+        Ok(Err(format!("{} such {kind}: {name}", release.pick("Error: No", "error: no"))))
     })?;
     inspection::finish(cx, parts, size, parsed.str("format"), How::LOCAL)
 }

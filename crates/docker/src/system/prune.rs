@@ -30,12 +30,16 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
                        not used by at least one container\n"
         .to_owned();
     if volumes {
-        warning += "  - all volumes not used by at least one container\n";
+        let which = cx.release().pick("all", "all anonymous");
+        warning += &format!("  - {which} volumes not used by at least one container\n");
     }
     warning += if all {
         "  - all images without at least one container associated to them\n  - all build cache\n"
     } else {
-        "  - all dangling images\n  - all dangling build cache\n"
+        cx.release().pick(
+            "  - all dangling images\n  - all dangling build cache\n",
+            "  - all dangling images\n  - unused build cache\n",
+        )
     };
     if !filters.is_empty() {
         warning += "\n  Items to be pruned will be filtered with:\n";

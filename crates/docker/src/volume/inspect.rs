@@ -19,14 +19,16 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+    let raw = cx.release().pick(false, true);
+    let missing = local::missing(cx.release(), "volume");
     inspection::inspect(
         cx,
         parsed,
         &Inspect {
             request: &|name| Request::VolumeInspect { volume: name.to_owned() },
-            missing: "Error: No such volume: ",
+            missing: &missing,
             size: false,
-            how: How { raw: false, ..How::LOCAL },
+            how: How { raw, ..How::LOCAL },
         },
     )
 }

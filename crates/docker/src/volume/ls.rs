@@ -6,6 +6,12 @@ use crate::prelude::*;
 use api::VolumeResource;
 
 static FLAGS: &[Flag] = &[
+    flag(
+        "cluster",
+        Kind::Bool,
+        "Display only cluster volumes, and use cluster volume list formatting",
+    )
+    .since(Release::V29),
     short('f', "filter", Kind::Filter, "Provide filter values (e.g. 'dangling=true')"),
     flag("format", Kind::Str, "Pretty-print volumes using a Go template"),
     short('q', "quiet", Kind::Bool, "Only display volume names"),
@@ -28,8 +34,12 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         return confused();
     };
     volumes.sort_by(|a, b| units::natural_cmp(&a.name, &b.name));
+    // No volume of the lab is one of the cluster.
+    let cluster = parsed.bool("cluster");
+    volumes.retain(|_| !cluster);
+    let of_cluster = cx.release().pick(&[][..], &["Availability", "Group", "Status"]);
     let row = |volume: &VolumeResource| {
-        Row::from([
+        let mut row = Row::from([
             ("Driver", volume.driver.clone().into()),
             ("Name", volume.name.clone().into()),
             ("Scope", "local".into()),
@@ -38,11 +48,16 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             ("Label", crate::format::inspect::labels(&volume.labels)),
             ("Links", "N/A".into()),
             ("Size", "N/A".into()),
-        ])
+        ]);
+        row.extend(of_cluster.iter().map(|field| (*field, "N/A".into())));
+        row
     };
     let listing = Listing {
         type_name: "*formatter.volumeContext",
-        table: "{{.Driver}}\t{{.Name}}",
+        table: match cluster {
+            true => "{{.Name}}\t{{.Group}}\t{{.Driver}}\t{{.Availability}}\t{{.Status}}",
+            false => "{{.Driver}}\t{{.Name}}",
+        },
         quiet: "{{.Name}}",
         headers: &[
             ("Driver", "DRIVER"),
@@ -53,6 +68,9 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             ("Label", ""),
             ("Links", "LINKS"),
             ("Size", "SIZE"),
+            ("Availability", "AVAILABILITY"),
+            ("Group", "GROUP"),
+            ("Status", "STATUS"),
         ],
         rows: volumes.iter().map(row).collect(),
     };

@@ -1,10 +1,12 @@
-//! `docker volume prune`: remove all unused local volumes.
+//! `docker volume prune`: remove unused local volumes.
 //!
 //! Docker: `cli/command/volume/prune.go`.
 
 use crate::prelude::*;
 
 static FLAGS: &[Flag] = &[
+    short('a', "all", Kind::Bool, "Remove all unused volumes, not just anonymous ones")
+        .since(Release::V29),
     flag("filter", Kind::Filter, "Provide filter values (e.g. 'label=<label>')"),
     short('f', "force", Kind::Bool, "Do not prompt for confirmation"),
 ];
@@ -19,16 +21,14 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    let sure = "WARNING! This will remove all local volumes not used by at least one \
-                container.\nAre you sure you want to continue?";
-    let (mut deleted, mut space) = (Vec::new(), 0);
-    if parsed.bool("force") || cx.confirm(sure)? {
-        let request = Request::VolumePrune { filters: parsed.filters() };
-        let Response::Pruned { deleted: gone, reclaimed } = cx.ask(request)? else {
-            return confused();
-        };
-        (deleted, space) = (gone, reclaimed);
+    let (all, mut filters) = (parsed.bool("all"), parsed.filters());
+    if all && filters.insert("all".to_owned(), ["true".to_owned()].into()).is_some() {
+        return fail("conflicting options: cannot specify both --all and --filter all=1");
     }
-    objects::pruned(cx, "Deleted Volumes:", &deleted, Some(space));
-    Ok(())
+    let which = if all { "all" } else { cx.release().pick("all", "anonymous") };
+    let sure = format!(
+        "WARNING! This will remove {which} local volumes not used by at least one container.\n\
+         Are you sure you want to continue?"
+    );
+    objects::prune(cx, parsed, &sure, "Deleted Volumes:", |_| Ok(Request::VolumePrune { filters }))
 }
