@@ -42,7 +42,7 @@ fn read(env: &Env) -> Result<Map<String, Value>, String> {
 pub(crate) fn check(cx: &mut Cx<'_>) {
     if let Err(why) = read(cx.env) {
         let path = config_path(cx.argv, &cx.env.vars);
-        cx.err_line(format!("WARNING: Error loading config file: {path}: {why}"));
+        cx.err_line(crate::wording::local::damaged_config(cx.release(), &path, &why));
     }
 }
 

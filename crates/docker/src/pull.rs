@@ -90,8 +90,9 @@ impl Pull {
     }
 
     fn show(&mut self, item: &PullItem, io: &mut Io<'_>) {
-        // Docker looks at standard output, also where the progress goes to standard error
-        let terminal = io.env.stdout_tty;
+        // 20.10 looks at standard output, also where the progress goes to standard error.
+        let own = if self.to_stderr { io.env.stderr_tty } else { io.env.stdout_tty };
+        let terminal = io.env.release.pick(io.env.stdout_tty, own);
         match item {
             PullItem::Line(line) => {
                 self.settle(io);

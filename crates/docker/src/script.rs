@@ -522,7 +522,11 @@ impl Process {
                     let standalone = self.argv.first().is_some_and(|name| name == "docker-compose");
                     let aborted = (standalone && name == "SIGINT")
                         .then(|| crate::compose::aborted(&self.env));
-                    let (status, text) = aborted.unwrap_or((status, String::new()));
+                    let (mut status, text) = aborted.unwrap_or((status, String::new()));
+                    // 29 takes Ctrl+C at a question for a no.
+                    if matches!(sub, Sub::StdinLine { echo: true }) && name == "SIGINT" {
+                        status = self.env.release.pick(status, 0);
+                    }
                     tell(&mut self.ignored, &mut steps);
                     self.end(status, &text, &mut steps);
                     return steps;

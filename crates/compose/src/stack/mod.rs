@@ -20,6 +20,7 @@ pub(crate) mod template;
 mod wording;
 
 pub use config::config;
+pub use short::volume as volume_spec;
 
 use crate::schema::validate;
 use crate::{Dict, Vars, yaml};

@@ -149,7 +149,10 @@ fn ports(list: &[Value], host: &mut impl Host) -> Result<Vec<Value>, String> {
 }
 
 /// `[source:]target[:options]`; a single letter before a colon is a drive of Windows.
-fn volume(spec: &str) -> Result<Value, String> {
+///
+/// # Errors
+/// The client's words for a text of another form.
+pub fn volume(spec: &str) -> Result<Value, String> {
     if spec.is_empty() {
         return Err("invalid empty volume spec".to_owned());
     }

@@ -3,10 +3,10 @@
 
 use crate::flags::Parsed;
 use crate::objects::labels_from;
-use crate::script::{Cx, Flow, fail};
+use crate::script::{Cx, Flow, Stop, fail};
 use crate::service::{options, parse};
 use crate::values;
-use crate::wording::local;
+use crate::wording::{local, swarm::sentence};
 use api::{
     ContainerConfig, EndpointSettings, HostConfig, Mount, MountKind, PortBinding, Protocol, Release,
 };
@@ -15,14 +15,19 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The configuration; errors are the client's own.
 pub(crate) fn config(cx: &mut Cx<'_>, parsed: &Parsed, detach: bool) -> Flow<ContainerConfig> {
     let release = cx.release();
-    let env = options::environment(cx, parsed, "env")?;
+    // 29 names the flag whose file is at fault.
+    let of_flag = |flag: &str, stop| match stop {
+        Stop::Fail { text, .. } if release >= Release::V29 => format!("--{flag}: {text}").into(),
+        stop => stop,
+    };
+    let env = options::environment(cx, parsed, "env").map_err(|stop| of_flag("env-file", stop))?;
     let mut labels = Vec::new();
     for file in parsed.list("label-file") {
-        let lines = options::env_file(cx, &file)?;
+        let lines = options::env_file(cx, &file).map_err(|stop| of_flag("label-file", stop))?;
         labels.extend(lines.into_iter().filter(|line| line.contains('=')));
     }
     labels.extend(parsed.list("label"));
-    let (bindings, exposed) = options::ok(ports(parsed))?;
+    let (bindings, exposed) = ports(parsed).map_err(|why| sentence(release, &why))?;
     let mut attach: BTreeSet<String> =
         parsed.list("attach").iter().map(|stream| stream.to_lowercase()).collect();
     if let Some(bad) = attach.iter().find(|s| !matches!(s.as_str(), "stdin" | "stdout" | "stderr"))
@@ -141,13 +146,11 @@ fn networks(
 ) -> Result<(String, BTreeMap<String, EndpointSettings>), String> {
     let mut endpoints = BTreeMap::new();
     let mut mode = "default".to_owned();
-    let wanted = parsed.list("network");
+    let mut wanted = parsed.list("network");
     // Without `--network`, 20.10 does not look at what is asked of it. 29 asks it of the bridge.
     if wanted.is_empty() && release >= Release::V29 && parsed.any_changed(&["ip", "network-alias"])
     {
-        let (aliases, fixed_ip) = (parsed.list("network-alias"), parsed.str("ip").to_owned());
-        let settings = EndpointSettings { aliases, fixed_ip, ..Default::default() };
-        endpoints.insert("bridge".to_owned(), settings);
+        wanted.push("bridge".to_owned());
     }
     for (k, value) in wanted.iter().enumerate() {
         let Ok(network) = parse::network(value) else { continue };
@@ -251,6 +254,9 @@ fn host(
     }
     let mut binds = Vec::new();
     for volume in parsed.list("volume") {
+        if release >= Release::V29 {
+            compose::stack::volume_spec(&volume)?;
+        }
         // a letter and a colon are read as a Windows drive: a:b is one place
         let drive = volume.starts_with(|c: char| c.is_alphabetic())
             && volume.get(1..).is_some_and(|rest| rest.starts_with(':'));
@@ -337,9 +343,7 @@ fn security_opt(release: Release, parsed: &Parsed) -> Result<Vec<String>, String
     let options = parsed.list("security-opt");
     let bad = |option: &&String| !option.contains(['=', ':']) && *option != "no-new-privileges";
     match options.iter().find(bad) {
-        Some(option) => {
-            Err(format!("{} --security-opt: {option:?}", release.pick("Invalid", "invalid")))
-        }
+        Some(option) => Err(sentence(release, &format!("Invalid --security-opt: {option:?}"))),
         None => Ok(options),
     }
 }

@@ -38,6 +38,7 @@ fn host_config(host: &mut Map<String, Value>) {
     for (key, value) in host.iter_mut() {
         match key.as_str() {
             "NetworkMode" if *value == "default" => *value = "bridge".into(),
+            "RestartPolicy" if value["Name"] == "" => value["Name"] = "no".into(),
             "Dns" if *value == json!([]) => *value = Value::Null,
             "Ulimits" if value.is_null() => *value = json!([]),
             key if key.starts_with("BlkioDevice") => value.clone_from(&none),

@@ -24,10 +24,9 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     for name in source.into_iter().chain([&target]) {
         if let Err(why) = Reference::parse_as(cx.release(), name) {
             let quoted = crate::values::quote(name);
-            let error = cx.release().pick("Error", "error");
-            return fail(format!(
-                "{error} parsing reference: {quoted} is not a valid repository/tag: {why}"
-            ));
+            let why =
+                format!("Error parsing reference: {quoted} is not a valid repository/tag: {why}");
+            return fail(crate::wording::swarm::sentence(cx.release(), &why));
         }
     }
     cx.ask(Request::ImageTag { image, target })?;

@@ -208,6 +208,13 @@ pub(crate) fn tell_kept_login(cx: &mut Cx<'_>, user: &str) {
     }
 }
 
+pub(crate) fn damaged_config(release: Release, path: &str, why: &str) -> String {
+    release.pick(
+        format!("WARNING: Error loading config file: {path}: {why}"),
+        format!("WARNING: Error parsing config file ({path}): {why}"),
+    )
+}
+
 pub(crate) fn unencrypted(release: Release, path: &str) -> String {
     let helper = "Configure a credential helper to remove this warning. See";
     release.pick(

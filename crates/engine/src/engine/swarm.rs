@@ -3,7 +3,7 @@
 
 use super::container::create::Create;
 use super::network::endpoints::GATEWAYS;
-use super::network::{Network, cidr, ip_text, labels, mac_of};
+use super::network::{Network, bridge_mac, cidr, ip_text, labels, mac_of};
 use super::{Busy, Container, Engine, Job, TaskFile, timing};
 use api::{
     ContainerConfig, ContainerId, ContainerState, EndpointSettings, IpamConfig, NetworkResource,
@@ -100,8 +100,8 @@ impl Engine {
             let addr = ip_text(first + 2);
             let endpoint = EndpointSettings {
                 network_id: network.resource.id.clone(),
+                mac_address: bridge_mac(self.facts.release, &addr, &endpoint_id),
                 endpoint_id,
-                mac_address: mac_of(&addr),
                 ip_address: addr,
                 ip_prefix_len: bits,
                 ..EndpointSettings::default()

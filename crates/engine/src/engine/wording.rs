@@ -41,6 +41,7 @@ const REWORDED: &[(&str, &str)] = &[
         "failed to create task for container: failed to initialize logging driver: {}",
     ),
     ("OCI runtime exec failed: {}: unknown", "OCI runtime exec failed: {}"),
+    ("invalid tmpfs option [\"{}\"{}", "invalid tmpfs option \"{}\""),
     // Filters.
     ("Invalid filter '{}", "invalid filter '{}"),
     ("no such container {}", "No such container: {}"),
@@ -69,6 +70,9 @@ const REWORDED: &[(&str, &str)] = &[
         "Invalid address {}: It does not belong {}",
         "invalid endpoint settings:\nno configured subnet or ip-range contain the IP address {}",
     ),
+    // Registries.
+    ("Limit {} is outside {}", "limit {} is outside {}"),
+    ("Get {}: x509: {}", "Get {}: tls: failed to verify certificate: x509: {}"),
 ];
 
 /// The texts that stand for each `{}`, if the message has this form.
@@ -202,6 +206,13 @@ pub(super) fn odd_filter(release: Release, key: &str, value: &str) -> String {
         }
     };
     release.pick(old, format!("invalid filter '{key}={value}': {why}"))
+}
+
+/// The result of a probe that took too long. 29 adds what the probe has printed.
+pub(super) fn probe_timeout(release: Release, timeout: &str, output: &[u8]) -> String {
+    let output = release.pick("".into(), String::from_utf8_lossy(output));
+    let colon = if output.is_empty() { "" } else { ": " };
+    format!("Health check exceeded timeout ({timeout}){colon}{output}")
 }
 
 /// How the daemon introduces itself to a registry.

@@ -254,7 +254,12 @@ impl Node {
             (Some(Call::Engine | Call::Swarm(_)), EngineAnswer::Item(item)) => {
                 cx.answer(call, Answer::Item(item));
             }
-            (Some(Call::Engine), EngineAnswer::Done(result)) => self.finish(cx, call, result),
+            (Some(Call::Engine), EngineAnswer::Done(result)) => {
+                let asks_cluster = self.engine.release().pick(false, self.is_active_manager());
+                let told =
+                    |error| if asks_cluster { texts::no_cluster_volume(error) } else { error };
+                self.finish(cx, call, result.map_err(told));
+            }
             (Some(Call::Swarm(work)), EngineAnswer::Done(result)) => {
                 let Learned { asks_registry, digest, local, .. } = &mut work.learned;
                 *if std::mem::take(asks_registry) { digest } else { local } =

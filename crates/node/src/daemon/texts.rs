@@ -4,6 +4,14 @@ use api::dispatch::Certificate;
 use api::{ApiError, Code, Timestamp};
 use os::date::Civil;
 
+/// A manager of 29 looks among the cluster's volumes for one that its engine lacks, and says in
+/// other words that it is not there either. Any other error stays as it is.
+pub(crate) fn no_cluster_volume(error: ApiError) -> ApiError {
+    let name =
+        error.message.strip_prefix("get ").and_then(|rest| rest.strip_suffix(": no such volume"));
+    name.map(|name| ApiError::new(404, format!("volume {name} not found"))).unwrap_or(error)
+}
+
 /// The machine is in no swarm (503).
 pub(crate) const NO_SWARM: &str = "This node is not a swarm manager. Use \"docker swarm init\" or \
 \"docker swarm join\" to connect this node to swarm and try again.";

@@ -1,6 +1,6 @@
 //! Health probes (moby `daemon/health.go`).
 
-use crate::engine::{Engine, Job};
+use crate::engine::{Engine, Job, wording};
 use api::{ContainerId, ContainerStatusWord, ExecConfig, Health, HealthConfig, Timestamp};
 use sim::Streams;
 
@@ -115,14 +115,12 @@ impl Engine {
         }) else {
             return;
         };
-        let id = self.execs.get_mut(exec).map(|exec| {
-            exec.probe = None;
-            exec.container
-        });
+        let taken =
+            self.execs.get_mut(exec).and_then(|exec| Some((exec.container, exec.probe.take()?)));
         self.exec_ended(exec, 137, now);
-        if let Some(id) = id {
+        if let Some((id, (_, output))) = taken {
             let timeout = template::go_duration(i64::try_from(timeout * 1_000).unwrap_or(i64::MAX));
-            let text = format!("Health check exceeded timeout ({timeout})");
+            let text = wording::probe_timeout(self.release(), &timeout, &output);
             self.probe_done(id, began, -1, text.as_bytes(), now);
         }
     }

@@ -2,7 +2,7 @@
 
 use super::create::Create;
 use super::{Busy, Waiter};
-use crate::engine::{Container, Engine, Job, no_such, timing, wording};
+use crate::engine::{AGENT_CALLS, Container, Engine, Job, no_such, timing, wording};
 use api::{
     ApiError, ContainerId, ContainerStatusWord, Filters, HostConfig, Release, Request, Response,
     Timestamp,
@@ -370,7 +370,10 @@ impl Engine {
     ) -> Result<Option<Response>, ApiError> {
         let container = self.get(reference)?;
         let id = container.id;
-        if container.busy == Busy::Removing {
+        // 29 counts the time in which a client's `rm -f` waits for the program's end.
+        let by_client = |waiter: &Waiter| matches!(waiter, Waiter::Remove { call: first, .. } if (first | call) & AGENT_CALLS == 0);
+        let awaited = container.release.pick(false, container.waiters.iter().any(by_client));
+        if container.busy == Busy::Removing || awaited {
             let text = format!("removal of container {reference} is already in progress");
             return Err(conflict(text));
         }

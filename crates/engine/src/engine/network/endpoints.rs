@@ -1,6 +1,6 @@
 //! Containers on networks: they join, get addresses, leave, and are found by name.
 
-use super::{attach, cidr, ip_number, ip_text, mac_of, mask};
+use super::{attach, bridge_mac, cidr, ip_number, ip_text, mac_of, mask};
 use crate::engine::{Engine, wording};
 use api::{ApiError, ContainerConfig, ContainerId, EndpointSettings, Release, Timestamp};
 use sim::Streams;
@@ -109,7 +109,7 @@ impl Engine {
             network_id: network_id.clone(),
             // as random as the sandbox's own id
             endpoint_id: sandbox.chars().rev().collect(),
-            mac_address: mac_of(&addr),
+            mac_address: bridge_mac(self.release(), &addr, sandbox),
             ip_address: addr,
             ip_prefix_len: bits,
             ..EndpointSettings::default()
@@ -166,8 +166,8 @@ impl Engine {
             endpoint.ip_prefix_len = bits;
             let host = self.containers.get(&id).map(|c| &c.config.host);
             let mac = host.map(|host| &host.mac_address).filter(|mac| !mac.is_empty());
-            let made = match self.release().pick(false, resource.scope == "local") {
-                true => random_mac(&endpoint.endpoint_id),
+            let made = match resource.scope == "local" {
+                true => bridge_mac(self.release(), &addr, &endpoint.endpoint_id),
                 false => mac_of(&addr),
             };
             endpoint.mac_address = mac.cloned().unwrap_or(made);
@@ -377,12 +377,6 @@ fn outside(wish: &str, (first, bits): (u32, u8)) -> Option<String> {
     (ip_number(wish)? & mask(bits) != first & mask(bits)).then(|| {
         format!("Invalid address {wish}: It does not belong to any of this network's subnets")
     })
-}
-
-/// The hardware address that a bridge of 29 gives. It takes its chance from the endpoint's id.
-fn random_mac(endpoint_id: &str) -> String {
-    let [a, b, c, d, e, f, ..] = sim::digest(&endpoint_id).to_le_bytes();
-    format!("{:02x}:{b:02x}:{c:02x}:{d:02x}:{e:02x}:{f:02x}", a & 0xfc | 2)
 }
 
 /// `CONTAINER:ALIAS`, or the container alone.

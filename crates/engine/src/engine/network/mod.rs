@@ -88,6 +88,14 @@ pub(super) const fn mask(bits: u8) -> u32 {
     if bits == 0 { 0 } else { u32::MAX << (32 - bits as u32) }
 }
 
+/// The hardware address of an endpoint on a bridge. That of 29 is random, and takes its chance from
+/// the endpoint's id.
+pub(super) fn bridge_mac(release: Release, ip: &str, endpoint_id: &str) -> String {
+    let [a, b, c, d, e, f, ..] = sim::digest(&endpoint_id).to_le_bytes();
+    release
+        .pick(mac_of(ip), format!("{:02x}:{b:02x}:{c:02x}:{d:02x}:{e:02x}:{f:02x}", a & 0xfc | 2))
+}
+
 /// `02:42:ac:11:00:02` from 172.17.0.2 (libnetwork `netutils.GenerateMACFromIP`).
 pub(crate) fn mac_of(ip: &str) -> String {
     let [a, b, c, d] = ip_number(ip).unwrap_or_default().to_be_bytes();
@@ -394,6 +402,10 @@ impl Engine {
             None => return Err(ApiError::new(404, format!("network {network} not found"))),
         };
         if target.endpoints.contains_key(&name) {
+            // 29 only notes the wish of a container that does not run.
+            if !running && self.release() >= Release::V29 {
+                return Ok(Response::Done);
+            }
             let container = &target.name;
             let text = if found.is_some_and(|network| network.resource.scope == "local") {
                 format!("endpoint with name {container} already exists in network {name}")

@@ -167,8 +167,8 @@ fn on_bridge(container: &Container) -> bool {
     !matches!(mode, "host" | "none") && !mode.starts_with("container:")
 }
 
-/// In the order in which ports are given out (go-connections `nat/sort.go`, `SortPortMap`): Go
-/// sorts so few by insertion, with a comparison that is no order.
+/// In the order in which ports are given out. 29 begins with the lowest. In 20.10 Go sorts so few by
+/// insertion, with a comparison that is no order (go-connections `nat/sort.go`, `SortPortMap`).
 fn wanted(container: &Container) -> Vec<(u16, Protocol, PortBinding)> {
     let host = &container.config.host;
     let mut all = Vec::new();
@@ -183,6 +183,10 @@ fn wanted(container: &Container) -> Vec<(u16, Protocol, PortBinding)> {
                 all.push((*port, *protocol, PortBinding::default()));
             }
         }
+    }
+    if container.release >= api::Release::V29 {
+        all.sort_by_key(|(port, protocol, _)| (*port, *protocol));
+        return all;
     }
     let less = |one: &(u16, Protocol, PortBinding), other: &(u16, Protocol, PortBinding)| {
         let number = |binding: &PortBinding| binding.host_port.parse::<u16>().unwrap_or(0);

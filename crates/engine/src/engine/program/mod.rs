@@ -400,10 +400,13 @@ impl Engine {
         });
         match done.and_then(|done| done) {
             Ok(()) => Ok(Response::Done),
-            Err(Errno::NoEnt) => Err(ApiError::new(
-                404,
-                format!("Could not find the file {path} in container {reference}"),
-            )),
+            Err(Errno::NoEnt) => {
+                // The client has asked for the directory above.
+                let above =
+                    path.trim_end_matches('/').rsplit_once('/').map_or(path, |(above, _)| above);
+                let why = format!("Could not find the file {above} in container {reference}");
+                Err(ApiError::new(404, why))
+            }
             Err(other) => Err(error(other.go_text())),
         }
     }
