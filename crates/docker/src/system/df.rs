@@ -3,7 +3,7 @@
 //! Docker: `cli/command/system/df.go`, `cli/command/formatter/disk_usage.go`.
 
 use crate::prelude::*;
-use api::{ContainerStatusWord as Word, DiskUsage, ImageSummary, Timestamp};
+use api::{CacheRecord, ContainerStatusWord as Word, DiskUsage, ImageSummary, Timestamp};
 
 static FLAGS: &[Flag] = &[
     flag("format", Kind::Str, "Pretty-print images using a Go template"),
@@ -55,7 +55,29 @@ fn rows(release: Release, usage: &DiskUsage) -> Vec<Row> {
     let free =
         usage.volumes.iter().filter(|(_, _, refs)| !used(*refs)).map(|(_, size, _)| size).sum();
     let volumes = row("Local Volumes", usage.volumes.len(), in_use, size, free);
-    vec![images, containers, volumes, row("Build Cache", 0, 0, 0, 0)]
+    let size = units::human_size_4(cache_size(usage));
+    let mut cache = row("Build Cache", usage.build_cache.len(), 0, cache_size(usage), 0);
+    // All of it can go, and its row has no percentage.
+    cache.push(("Reclaimable", size.into()));
+    vec![images, containers, volumes, cache]
+}
+
+/// The bytes of the build cache that no image has too.
+fn cache_size(usage: &DiskUsage) -> u64 {
+    usage.build_cache.iter().filter(|record| !record.shared).map(|record| record.size).sum()
+}
+
+fn cache_row(record: &CacheRecord, now: Timestamp) -> Row {
+    let ago = |then| format!("{} ago", units::age(now, then)).into();
+    Row::from([
+        ("ID", units::short_id(&record.id).into()),
+        ("CacheType", record.kind.as_str().into()),
+        ("Size", units::human_size(record.size).into()),
+        ("CreatedSince", ago(record.created)),
+        ("LastUsedSince", ago(record.last_used)),
+        ("UsageCount", record.usage_count.to_string().into()),
+        ("Shared", record.shared.to_string().into()),
+    ])
 }
 
 fn image_row(release: Release, image: &ImageSummary, now: Timestamp) -> Row {
@@ -139,7 +161,7 @@ fn verbose(cx: &mut Cx<'_>, usage: &DiskUsage) -> Flow {
             .collect(),
     )?;
     let cache = table(
-        "\nBuild cache usage: 0B",
+        &format!("\nBuild cache usage: {}", units::human_size_4(cache_size(usage))),
         "{{.ID}}\t{{.CacheType}}\t{{.Size}}\t{{.CreatedSince}}\t{{.LastUsedSince}}\t\
          {{.UsageCount}}\t{{.Shared}}",
         &[
@@ -151,7 +173,7 @@ fn verbose(cx: &mut Cx<'_>, usage: &DiskUsage) -> Flow {
             ("UsageCount", "USAGE"),
             ("Shared", "SHARED"),
         ],
-        Vec::new(),
+        usage.build_cache.iter().map(|record| cache_row(record, now)).collect(),
     )?;
     cx.out(images + &containers + &volumes + &cache);
     Ok(())

@@ -3,6 +3,7 @@
 //! Docker: `cli/command/system/prune.go`.
 
 use crate::prelude::*;
+use api::{CachePrune, ImageWork};
 
 static FLAGS: &[Flag] = &[
     short('a', "all", Kind::Bool, "Remove all unused images not just dangling ones"),
@@ -65,9 +66,21 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let dangling = if all { "false" } else { "true" };
     filters.entry("dangling".to_owned()).or_default().insert(dangling.to_owned());
     steps.push(("Deleted Images:", Request::ImagePrune { filters }));
+    // The classic builder of 20.10 keeps nothing but images. BuildKit's records have no labels.
+    if cx.release() >= Release::V29 {
+        let mut filters = parsed.filters();
+        filters.retain(|key, _| key == "until");
+        let work = ImageWork::PruneCache(CachePrune { all, filters, keep_bytes: 0 });
+        steps.push(("Deleted build cache objects:", Request::ImageWork(Box::new(work))));
+    }
     for (title, request) in steps {
-        let Response::Pruned { deleted, reclaimed } = cx.ask(request)? else {
-            return confused();
+        let (deleted, reclaimed) = match cx.ask(request)? {
+            Response::Pruned { deleted, reclaimed } => (deleted, reclaimed),
+            Response::BuildCache(gone) => {
+                let bytes = gone.iter().map(|record| record.size).sum();
+                (gone.into_iter().map(|record| record.id).collect(), bytes)
+            }
+            _ => return confused(),
         };
         space += reclaimed;
         objects::pruned(cx, title, &deleted, None);
