@@ -6,7 +6,7 @@
 //! | `engine/container` | a container as data; how it is made, run, probed, stopped and listed |
 //! | `engine/program` | programs in containers: `exec`, and what they ask, write and answer |
 //! | `engine/image` | images: kept, pulled, pushed, committed, saved, loaded and removed |
-//! | `engine/build` | the classic builder |
+//! | `engine/build` | the builder, classic or in BuildKit's manner |
 //! | `engine/network` | networks, endpoints and published ports |
 //! | `engine/volume` | volumes, mounts, and the files that a container sees through them |
 //! | `engine/daemon` | start and end of dockerd, `daemon.json`, events, `info` and `df` |

@@ -37,7 +37,7 @@ pub use call::{Hop, HttpOutcome, HttpReply, Origin, RequestId};
 pub use config::{LabConfig, MOST_MACHINES};
 pub use engine::apps::packages;
 pub use engine::apps::program;
-pub use engine::dockerfile::check as check_dockerfile;
+pub use engine::dockerfile::{check as check_dockerfile, only_buildkit};
 pub use engine::names::is_generated;
 /// The parts of a registry, for callers that bring one of their own.
 pub use engine::registry;

@@ -52,6 +52,7 @@ pub use shell::{CROWDED_US, Mode, Options, Shell, invoked};
 pub use step::{
     Answer, Ask, Child, Exec, FOREVER, Facts, Input, Interface, Listener, Ran, Step, Ticket,
 };
+pub use tool::files::new_mode;
 pub use tool::regex::Regex;
 pub use tty::Tty;
 

@@ -1,18 +1,31 @@
 //! One instruction: its flags and arguments, and what is wrong with them (BuildKit
 //! `parser/line_parsers.go`, `instructions/parse.go`).
 
-use api::HealthConfig;
+use super::{Document, suggest, truth};
+use api::{HealthConfig, Lines, Release};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use template::quote;
 
 const MOST_ARGUMENTS: usize = 1_000;
+const NAMES: &str = "ADD ARG CMD COPY ENTRYPOINT ENV EXPOSE FROM HEALTHCHECK LABEL MAINTAINER \
+                     ONBUILD RUN SHELL STOPSIGNAL USER VOLUME WORKDIR";
+/// Flags that need no value.
+const SWITCHES: [&str; 3] = ["keep-git-dir", "link", "unpack"];
+/// The flags that the classic builder of 20.10 carries out.
+pub(super) const OF_THE_CLASSIC_BUILDER: [&str; 7] =
+    ["chown", "from", "interval", "platform", "retries", "start-period", "timeout"];
 
 /// An instruction as written: its words still have their quotes and variables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Instruction {
     /// The line on which it begins; 0 for a trigger of a base image.
     pub(crate) line: u32,
+    pub(crate) last_line: u32,
+    /// An empty line stands among its continuation lines.
+    pub(crate) has_gap: bool,
+    /// The release that has read it, and whose words tell of it.
+    pub(crate) release: Release,
     /// Its text, as a step shows it.
     pub(crate) text: String,
     /// In capitals.
@@ -23,6 +36,7 @@ pub(crate) struct Instruction {
     pub(crate) args: Vec<String>,
     /// The arguments were a JSON list.
     pub(crate) listed: bool,
+    pub(crate) documents: Vec<Document>,
 }
 
 /// The first word and what follows the blanks behind it.
@@ -49,7 +63,7 @@ fn quoted_word(text: &str, escape: char) -> (&str, &str) {
     (text, "")
 }
 
-fn quoted_words(mut text: &str, escape: char) -> Vec<String> {
+pub(super) fn quoted_words(mut text: &str, escape: char) -> Vec<String> {
     let mut all = Vec::new();
     while !text.is_empty() {
         let (word, rest) = quoted_word(text, escape);
@@ -90,7 +104,12 @@ fn pairs(name: &str, text: &str, escape: char) -> Result<Vec<String>, String> {
 
 impl Instruction {
     /// Takes a whole line apart.
-    pub(crate) fn read(line: u32, text: &str, escape: char) -> Result<Self, String> {
+    pub(crate) fn read(
+        line: u32,
+        text: &str,
+        escape: char,
+        release: Release,
+    ) -> Result<Self, String> {
         let (name, mut rest) = first_word(text);
         let name = name.to_ascii_uppercase();
         let (mut flags, mut args) = (Vec::new(), Vec::new());
@@ -129,23 +148,40 @@ impl Instruction {
         if name == "EXPOSE" {
             args.sort();
         }
+        let mut documents = Vec::new();
         if name == "ONBUILD" && !first_word(rest).0.eq_ignore_ascii_case("ONBUILD") {
-            Self::read(line, rest, escape)?;
+            documents = Self::read(line, rest, escape, release)?.documents;
+        } else if release == Release::V29 && !listed && ["ADD", "COPY", "RUN"].contains(&&*name) {
+            documents = Document::begun(rest);
         }
-        Ok(Self { line, text: text.to_owned(), name, flags, args, listed })
+        let (last_line, text, has_gap) = (line, text.to_owned(), false);
+        Ok(Self { line, last_line, has_gap, release, text, name, flags, args, listed, documents })
     }
 
     /// The instruction for a `--label`, whose words are not expanded.
     pub(crate) fn label(key: &str, value: &str) -> Self {
         let (text, args) = (format!("LABEL {key}={value}"), vec![key.to_owned(), value.to_owned()]);
-        Self {
-            line: u32::MAX,
-            text,
-            name: "LABEL".to_owned(),
-            args,
-            listed: true,
-            flags: Vec::new(),
-        }
+        let name = "LABEL".to_owned();
+        Self { line: u32::MAX, text, name, args, listed: true, ..Self::default() }
+    }
+
+    pub(crate) const fn lines(&self) -> Lines {
+        (self.line, self.last_line)
+    }
+
+    /// Its name as it is written.
+    pub(crate) fn keyword(&self) -> &str {
+        first_word(&self.text).0
+    }
+
+    /// Whether an `ENV` or a `LABEL` has a blank in place of its `=`.
+    pub(super) fn is_legacy_pair(&self) -> bool {
+        !quoted_word(first_word(&self.text).1, '\\').0.contains('=')
+    }
+
+    /// All values of a flag.
+    pub(crate) fn values<'i>(&'i self, name: &'i str) -> impl Iterator<Item = &'i str> {
+        self.flags.iter().filter_map(move |flag| flag.strip_prefix(name)?.strip_prefix('='))
     }
 
     /// An argument; empty if it is not there.
@@ -167,6 +203,7 @@ impl Instruction {
     /// Refuses what is wrong whatever the variables hold.
     pub(crate) fn check(&self) -> Result<(), String> {
         let (name, count) = (self.name.as_str(), self.args.len());
+        let today = self.release == Release::V29;
         let needs = |what: &str| Err(format!("{name} requires {what}"));
         let flags: &[&str] = match name {
             "ADD" | "COPY" if count < 2 => {
@@ -188,6 +225,13 @@ impl Instruction {
             }
             "SHELL" if !self.listed => return needs("the arguments to be in JSON form"),
             "ARG" | "STOPSIGNAL" => return self.check_words(),
+            "ADD" if today => {
+                &["checksum", "chmod", "chown", "exclude", "keep-git-dir", "link", "unpack"]
+            }
+            "COPY" if today => &["chmod", "chown", "exclude", "from", "link"],
+            "HEALTHCHECK" if today => {
+                &["interval", "retries", "start-interval", "start-period", "timeout"]
+            }
             "ADD" => &["chmod", "chown"],
             "COPY" => &["chmod", "chown", "from"],
             "FROM" => &["platform"],
@@ -195,24 +239,48 @@ impl Instruction {
             "RUN" => &["mount", "network"],
             "CMD" | "ENTRYPOINT" | "ENV" | "EXPOSE" | "LABEL" | "MAINTAINER" | "ONBUILD"
             | "SHELL" | "USER" | "VOLUME" | "WORKDIR" => &[],
+            _ if today => {
+                let (word, hint) = (self.keyword(), suggest(name, NAMES.split(' '), ""));
+                let hint = if word == word.to_lowercase() { hint.to_lowercase() } else { hint };
+                return Err(format!("unknown instruction: {word}{hint}"));
+            }
             _ => return Err(format!("unknown instruction: {name}")),
         };
-        let mut seen = Vec::new();
-        for flag in &self.flags {
-            let key = flag.split('=').next().unwrap_or_default();
-            let why = if !flags.contains(&key) {
-                "Unknown flag"
-            } else if seen.contains(&key) && key != "mount" {
-                "Duplicate flag specified"
-            } else if key == flag {
-                "Missing a value on flag"
-            } else {
-                seen.push(key);
-                continue;
-            };
-            return Err(format!("{why}: {key}"));
-        }
+        self.check_flags(flags)?;
         self.check_words()
+    }
+
+    fn check_flags(&self, known: &[&str]) -> Result<(), String> {
+        let (release, mut seen) = (self.release, Vec::new());
+        for flag in &self.flags {
+            let (key, value) = flag.split_once('=').unzip();
+            let key = key.unwrap_or(flag);
+            if !known.contains(&key) {
+                let hint = suggest(key, known.iter().copied(), "");
+                let today = format!("unknown flag: --{key}{hint}");
+                return Err(release.pick(format!("Unknown flag: {key}"), today));
+            }
+            let why = match value {
+                _ if seen.contains(&key) && !matches!(key, "mount" | "exclude") => {
+                    release.pick("Duplicate flag specified: ", "duplicate flag specified: --")
+                }
+                None if !SWITCHES.contains(&key) => {
+                    release.pick("Missing a value on flag: ", "missing a value on flag: --")
+                }
+                Some(value) if SWITCHES.contains(&key) && truth(value).is_none() => {
+                    return Err(format!("expecting boolean value for flag --{key}, not: {value}"));
+                }
+                Some(_) | None => {
+                    seen.push(key);
+                    continue;
+                }
+            };
+            return Err(format!("{why}{key}"));
+        }
+        match self.flag("network") {
+            "" | "default" | "host" | "none" => Ok(()),
+            other => release.pick(Ok(()), Err(format!("invalid network mode {}", quote(other)))),
+        }
     }
 
     fn check_words(&self) -> Result<(), String> {
@@ -257,6 +325,7 @@ impl Instruction {
         let time = |name: &str| match self.flag(name) {
             "" => Ok(0),
             text => match template::parse_duration(text)? {
+                0 if self.release == Release::V29 => Ok(0),
                 ..1_000_000 => Err(format!("Interval \"{name}\" cannot be less than 1ms")),
                 ns => Ok(ns),
             },
@@ -266,12 +335,16 @@ impl Instruction {
         let retries = match (self.flag("retries"), self.flag("retries").parse::<i32>()) {
             ("", _) => 0,
             (_, Ok(count @ 1..)) => count.into(),
+            (_, Ok(0)) if self.release == Release::V29 => 0,
+            (_, Ok(count)) if self.release == Release::V29 => {
+                return Err(format!("--retries cannot be negative ({count})"));
+            }
             (_, Ok(count)) => return Err(format!("--retries must be at least 1 (not {count})")),
             (text, Err(_)) => {
                 return Err(format!("strconv.ParseInt: parsing {}: invalid syntax", quote(text)));
             }
         };
-        let start_interval_ns = 0;
+        let start_interval_ns = time("start-interval")?;
         Ok(HealthConfig {
             test,
             interval_ns,

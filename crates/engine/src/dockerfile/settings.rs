@@ -3,7 +3,7 @@
 
 use super::Instruction;
 use crate::registry::ImageConfig;
-use api::{HealthConfig, Protocol};
+use api::{HealthConfig, Protocol, Release};
 use std::collections::BTreeSet;
 use template::{go_duration, quote};
 
@@ -31,37 +31,42 @@ fn quoted(words: &[String]) -> String {
 }
 
 /// Go's `%q` of a health check, which takes the number of retries for a character.
-fn health_text(check: &HealthConfig) -> String {
-    let [interval, timeout, start] =
-        [check.interval_ns, check.timeout_ns, check.start_period_ns].map(go_duration);
+fn health_text(check: &HealthConfig, release: Release) -> String {
+    let times =
+        [check.interval_ns, check.timeout_ns, check.start_period_ns, check.start_interval_ns];
+    let times = times.into_iter().take(release.pick(3, 4));
+    let times: String = times.map(|ns| format!("\"{}\" ", go_duration(ns))).collect();
     let retries = u32::try_from(check.retries).ok().and_then(char::from_u32);
     let retries = template::quote_char(retries.unwrap_or(char::REPLACEMENT_CHARACTER));
-    format!("&{{{} \"{interval}\" \"{timeout}\" \"{start}\" {retries}}}", quoted(&check.test))
+    format!("&{{{} {times}{retries}}}", quoted(&check.test))
 }
 
 /// `80`, `80/udp`, `8000-8010`. A port of the host in front is dropped.
-fn ports(word: &str) -> Result<impl Iterator<Item = (u16, Protocol)>, String> {
+fn ports(word: &str, release: Release) -> Result<impl Iterator<Item = (u16, Protocol)>, String> {
     let own = word.rsplit(':').next().unwrap_or(word);
     let (range, protocol) = own.split_once('/').unwrap_or((own, "tcp"));
     let (first, last) = range.split_once('-').unwrap_or((range, range));
     let numbers = match (first.parse::<u16>(), last.parse::<u16>()) {
         (Ok(first), Ok(last)) if first <= last => first..=last,
         _ if range.is_empty() => return Err(format!("No port specified: {word}<empty>")),
-        _ => return Err(format!("Invalid containerPort: {range}")),
+        _ => return Err(format!("{} containerPort: {range}", release.pick("Invalid", "invalid"))),
     };
     let protocol = [Protocol::Tcp, Protocol::Udp, Protocol::Sctp]
         .into_iter()
         .find(|known| protocol.is_empty() || known.as_str().eq_ignore_ascii_case(protocol))
-        .ok_or_else(|| format!("Invalid proto: {protocol}"))?;
+        .ok_or_else(|| {
+            let today = format!("invalid port: {}: invalid proto: {protocol}", quote(word));
+            release.pick(format!("Invalid proto: {protocol}"), today)
+        })?;
     Ok(numbers.map(move |port| (port, protocol)))
 }
 
-fn expose(words: &str, config: &mut ImageConfig) -> Result<(), String> {
+fn expose(words: &str, release: Release, config: &mut ImageConfig) -> Result<(), String> {
     let mut all = BTreeSet::new();
     all.extend(config.ports.iter().copied());
     let mut named = all.len();
     for word in words.split_whitespace() {
-        for port in ports(word)? {
+        for port in ports(word, release)? {
             named += 1;
             if named > MOST_CONFIG / 4 {
                 return Err(api::not_modelled("uma imagem com mais de 16.384 portas"));
@@ -100,7 +105,7 @@ pub(crate) fn apply(
     config: &mut ImageConfig,
     has_cmd: &mut bool,
 ) -> Result<String, String> {
-    let Instruction { name, args, .. } = instruction;
+    let Instruction { name, args, release, .. } = instruction;
     let mut told = args.join(" ");
     match name.as_str() {
         "CMD" => {
@@ -130,10 +135,10 @@ pub(crate) fn apply(
             }
             told = entries.join(" ");
         }
-        "EXPOSE" => expose(&told, config)?,
+        "EXPOSE" => expose(&told, *release, config)?,
         "HEALTHCHECK" => {
             let check = instruction.health()?;
-            told = health_text(&check);
+            told = health_text(&check, *release);
             // what is not said stays as an earlier check had it
             let old = config.healthcheck.take().unwrap_or_default();
             let or = |own, old| if own == 0 { old } else { own };
@@ -146,13 +151,13 @@ pub(crate) fn apply(
                 test: check.test,
             });
         }
-        "ONBUILD" => config.on_build.push(told.clone()),
+        "ONBUILD" => config.on_build.push(instruction.with_documents()),
         "SHELL" => {
             config.shell.clone_from(args);
             told = format!("[{told}]");
         }
         "STOPSIGNAL" if os::signal::number(&told).is_none() => {
-            return Err(format!("Invalid signal: {told}"));
+            return Err(format!("{} signal: {told}", release.pick("Invalid", "invalid")));
         }
         "STOPSIGNAL" => config.stop_signal.clone_from(&told),
         "USER" => config.user.clone_from(&told),
@@ -176,4 +181,24 @@ pub(crate) fn apply(
     }
     check_weight(config)?;
     Ok(format!("{name} {told}"))
+}
+
+/// BuildKit's row of the history, where it is not the text that [`apply`] gave.
+pub(crate) fn told_by_buildkit(instruction: &Instruction) -> Option<String> {
+    let Instruction { name, args, release, .. } = instruction;
+    match name.as_str() {
+        "EXPOSE" => {
+            let words = args.iter().flat_map(|arg| arg.split_whitespace());
+            let all = words.flat_map(|word| ports(word, *release)).flatten();
+            let all = all.map(|(port, protocol)| format!("{port}/{}", protocol.as_str()));
+            Some(format!("EXPOSE [{}]", all.collect::<Vec<_>>().join(" ")))
+        }
+        "ADD" | "COPY" => {
+            let flags = ["chown", "chmod"].map(|flag| (flag, instruction.flag(flag)));
+            let flags = flags.iter().filter(|(_, value)| !value.is_empty());
+            let flags: String = flags.map(|(flag, value)| format!(" --{flag}={value}")).collect();
+            Some(format!("{name}{flags} {} # buildkit", args.join(" ")))
+        }
+        _ => None,
+    }
 }

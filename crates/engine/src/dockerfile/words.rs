@@ -1,15 +1,31 @@
 //! Quotes and variables in an instruction's words (BuildKit `shell/lex.go`).
 
 use super::{Instruction, MOST_CONFIG};
+use api::Release;
 use std::collections::BTreeMap;
 use std::iter::Peekable;
 use std::str::Chars;
 
 /// Depth of `${A:-${B:-…}}`.
 const DEEPEST: u32 = 32;
+/// Bytes of a value from which a pattern takes a part.
+const LONGEST_TRIMMED: usize = 256;
+/// Unset variables of one instruction that are remembered.
+const MOST_UNSET: usize = 20;
 const NO_BRACE: &str = "syntax error: missing '}'";
 
 type Text<'t> = Peekable<Chars<'t>>;
+
+/// What becomes of quotes, and of variables that are not set.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Reading {
+    /// Quotes go, and so do such variables.
+    Word,
+    /// Both stay, as in the title of a `RUN`.
+    Command,
+    /// Quotes are letters like others, as in a here-document.
+    Document,
+}
 
 /// Fills the variables of one instruction in.
 pub(crate) struct Expander<'v> {
@@ -18,6 +34,10 @@ pub(crate) struct Expander<'v> {
     /// Bytes that variables may still bring: `ENV A=$A$A` doubles with each line.
     room: usize,
     depth: u32,
+    release: Release,
+    reading: Reading,
+    /// The variables that were asked for and are not set.
+    pub(crate) unset: Vec<String>,
 }
 
 impl<'v> Expander<'v> {
@@ -26,7 +46,15 @@ impl<'v> Expander<'v> {
         let pairs = variables.iter().map(|entry| entry.split_once('=').unwrap_or((entry, "")));
         let mut variables = BTreeMap::new();
         variables.extend(pairs);
-        Self { variables, escape, room: MOST_CONFIG, depth: 0 }
+        let (release, reading, unset) = (Release::NEWEST, Reading::Word, Vec::new());
+        Self { variables, escape, room: MOST_CONFIG, depth: 0, release, reading, unset }
+    }
+
+    /// A text with its variables filled in.
+    pub(crate) fn text(&mut self, text: &str, reading: Reading) -> Result<String, String> {
+        (self.reading, self.depth) = (reading, 0);
+        self.until(&mut text.chars().peekable(), None)
+            .map_err(|why| format!("failed to process {}: {why}", template::quote(text)))
     }
 
     /// The instruction with its words as they count. Commands are left to their shell.
@@ -39,12 +67,18 @@ impl<'v> Expander<'v> {
             | "VOLUME" | "WORKDIR" => written.args.len(),
             _ => 0,
         };
-        let expands = |flag: &&mut String| flag.starts_with("chown=") || written.name == "FROM";
+        self.release = written.release;
+        let filled = self.release.pick(&["chown="][..], &["chown=", "chmod=", "mount="]);
+        let expands = |flag: &&mut String| {
+            written.name == "FROM" || filled.iter().any(|name| flag.starts_with(name))
+        };
         let flags = instruction.flags.iter_mut().filter(expands);
         for word in flags.chain(instruction.args.iter_mut().take(words)) {
-            *word = self
-                .until(&mut word.chars().peekable(), None)
-                .map_err(|why| format!("failed to process {}: {why}", template::quote(word)))?;
+            *word = self.text(word, Reading::Word)?;
+        }
+        let copied = instruction.documents.iter_mut().filter(|_| words > 0);
+        for document in copied.filter(|document| document.expands) {
+            document.text = self.text(&document.text, Reading::Document)?;
         }
         Ok(instruction)
     }
@@ -53,11 +87,18 @@ impl<'v> Expander<'v> {
     fn until(&mut self, text: &mut Text<'_>, end: Option<char>) -> Result<String, String> {
         let (mut word, mut quote) = (String::new(), None);
         while let Some(c) = text.next() {
+            let kept = (self.reading == Reading::Command).then_some(c);
             match (c, quote) {
-                _ if quote == Some(c) => quote = None,
+                _ if quote == Some(c) => {
+                    quote = None;
+                    word.extend(kept);
+                }
                 (_, Some('\'')) => word.push(c),
                 (_, None) if end == Some(c) => return Ok(word),
-                ('"' | '\'', None) => quote = Some(c),
+                ('"' | '\'', None) if self.reading != Reading::Document => {
+                    quote = Some(c);
+                    word.extend(kept);
+                }
                 ('$', _) => word += &self.variable(text)?,
                 (_, None) if c == self.escape => word.extend(text.next()),
                 _ if c == self.escape => {
@@ -88,34 +129,93 @@ impl<'v> Expander<'v> {
         let name = name(text);
         let found = self.variables.get(name.as_str()).copied();
         let value = found.unwrap_or_default();
-        let too_long = || api::not_modelled("mais de 64 KiB de variáveis numa instrução");
-        self.room = self.room.checked_sub(value.len()).ok_or_else(too_long)?;
-        if !braces {
-            return Ok(if name.is_empty() { "$" } else { value }.to_owned());
+        self.spend(value.len())?;
+        if !braces && name.is_empty() {
+            return Ok("$".to_owned());
         }
-        let (colon, modifier) = match text.next() {
-            Some('}') => return Ok(value.to_owned()),
-            Some('?') => (false, '?'),
-            Some(':') => (true, text.next().unwrap_or_default()),
-            _ => return Err("missing ':' in substitution".to_owned()),
-        };
-        if self.depth == DEEPEST {
-            return Err(api::not_modelled("mais de 32 variáveis uma dentro da outra"));
+        let modifier = if braces { self.modifier(text)? } else { String::new() };
+        let mut word = String::new();
+        if !modifier.is_empty() {
+            if self.depth == DEEPEST {
+                return Err(api::not_modelled("mais de 32 variáveis uma dentro da outra"));
+            }
+            self.depth += 1;
+            word = self.until(text, Some('}'))?;
+            self.depth -= 1;
         }
-        self.depth += 1;
-        let word = self.until(text, Some('}'))?;
-        self.depth -= 1;
-        match modifier {
-            '+' if !value.is_empty() => Ok(word),
-            '-' if value.is_empty() => Ok(word),
-            '?' if found.is_none() || (colon && value.is_empty()) => {
+        if found.is_none() && self.reading == Reading::Command {
+            let (open, close) = if braces { ("{", "}") } else { ("", "") };
+            return Ok(format!("${open}{name}{modifier}{word}{close}"));
+        }
+        if found.is_none() && self.unset.len() < MOST_UNSET && !self.unset.contains(&name) {
+            self.unset.push(name.clone());
+        }
+        let missing = found.is_none() || (modifier.starts_with(':') && value.is_empty());
+        match modifier.as_str() {
+            "+" | ":+" if !missing => Ok(word),
+            "-" | ":-" if missing => Ok(word),
+            "?" | ":?" if missing => {
                 let state = if found.is_none() { "unset" } else { "empty" };
                 let usual = format!("is not allowed to be {state}");
                 Err(format!("{name}: {}", if word.is_empty() { usual } else { word }))
             }
-            '+' | '-' | '?' => Ok(value.to_owned()),
-            other => Err(format!("unsupported modifier ({other}) in substitution")),
+            "" | "+" | ":+" | "-" | ":-" | "?" | ":?" => Ok(value.to_owned()),
+            "#" | "##" | "%" | "%%" => self.trimmed(value, &modifier, &word),
+            "/" | "//" => self.replaced(value, &word, modifier == "//"),
+            other => {
+                let other = other.get(self.release.pick(1, 0)..).unwrap_or(other);
+                Err(format!("unsupported modifier ({other}) in substitution"))
+            }
         }
+    }
+
+    fn spend(&mut self, bytes: usize) -> Result<(), String> {
+        let too_long = || api::not_modelled("mais de 64 KiB de variáveis numa instrução");
+        self.room = self.room.checked_sub(bytes).ok_or_else(too_long)?;
+        Ok(())
+    }
+
+    /// The signs behind a name in braces; none if the braces end there.
+    fn modifier(&self, text: &mut Text<'_>) -> Result<String, String> {
+        let sign = text.next().unwrap_or(char::REPLACEMENT_CHARACTER);
+        let second = match (sign, self.release) {
+            ('}', _) => return Ok(String::new()),
+            (':', _) => Some(text.next().unwrap_or_default()),
+            ('?', _) | ('+' | '-', Release::V29) => None,
+            ('#' | '%' | '/', Release::V29) => text.next_if_eq(&sign),
+            (_, Release::V29) => {
+                return Err(format!("unsupported modifier ({sign}) in substitution"));
+            }
+            (_, Release::V20_10) => return Err("missing ':' in substitution".to_owned()),
+        };
+        Ok(std::iter::once(sign).chain(second).collect())
+    }
+
+    /// `${A#pattern}` and its siblings: the value without its beginning, or for `%` its end.
+    fn trimmed(&mut self, value: &str, modifier: &str, pattern: &str) -> Result<String, String> {
+        if value.len() > LONGEST_TRIMMED {
+            return Err(api::not_modelled("um padrão sobre uma variável com mais de 256 bytes"));
+        }
+        self.spend(value.len() * pattern.len())?;
+        let parts = (0..=value.len()).filter_map(|at| value.split_at_checked(at));
+        let parts = parts.map(|(a, b)| if modifier.starts_with('#') { (a, b) } else { (b, a) });
+        let rests = parts.filter(|(cut, _)| os::files::matches(pattern, cut)).map(|(_, rest)| rest);
+        let rest = match modifier.len() {
+            1 => rests.max_by_key(|rest| rest.len()),
+            _ => rests.min_by_key(|rest| rest.len()),
+        };
+        Ok(rest.unwrap_or(value).to_owned())
+    }
+
+    /// `${A/old/new}`, or with `all` `${A//old/new}`.
+    fn replaced(&mut self, value: &str, word: &str, all: bool) -> Result<String, String> {
+        let (old, new) = word.split_once('/').ok_or("syntax error: missing '/' in ${}")?;
+        if old.contains(['*', '?']) {
+            return Err(api::not_modelled("${VAR/a/b} com * ou ?"));
+        }
+        let count = if all { value.matches(old).count() } else { 1 };
+        self.spend(count.saturating_mul(new.len()))?;
+        Ok(value.replacen(old, new, count))
     }
 }
 

@@ -347,7 +347,7 @@ impl Engine {
     /// One container as a `docker ps -a` row; its size is not counted.
     #[must_use]
     pub fn summary(&self, id: ContainerId) -> Option<ContainerSummary> {
-        self.container(id).map(Container::unsized_summary)
+        self.container(id).filter(|it| !it.hidden).map(Container::unsized_summary)
     }
 
     /// Grows with every change a view could show.

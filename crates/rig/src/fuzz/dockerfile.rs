@@ -140,7 +140,9 @@ fn type_line(desk: &mut Desk, line: &str) -> Option<(String, i32)> {
 fn try_one(files: &mut Files, seed: u64, desk: &Desk) -> Result<(), String> {
     let (content, clock) = (file(seed), Clock::start());
     files.ran += 1;
-    match catch_unwind(|| lab::check_dockerfile(&content)).map_err(|_| "broke the reader")? {
+    let check = |release| lab::check_dockerfile(release, &content);
+    let checked = catch_unwind(|| api::Release::ALL.map(check).into_iter().collect());
+    match checked.map_err(|_| "broke the reader")? {
         Ok(()) => files.accepted += 1,
         Err(why) if is_sound(seed) => return Err(format!("is refused: {why}")),
         Err(_) => {}

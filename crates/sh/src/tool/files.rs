@@ -343,8 +343,9 @@ impl Job<'_> {
     }
 }
 
-/// By octal digits or `u+x,go-w`.
-fn new_mode(old: u32, text: &str) -> Option<u32> {
+/// The mode that `chmod` makes of `old`, by octal digits or `u+x,go-w`.
+#[must_use]
+pub fn new_mode(old: u32, text: &str) -> Option<u32> {
     if text.chars().all(|c| c.is_digit(8)) {
         return u32::from_str_radix(text, 8).ok().filter(|m| *m <= 0o7777);
     }

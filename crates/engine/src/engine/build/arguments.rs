@@ -7,11 +7,20 @@ use serde::{Deserialize, Serialize};
 /// Programs get these without an `ARG`, also in small letters. They are no part of the history.
 const PROXIES: [&str; 4] = ["FTP_PROXY", "HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY"];
 
+/// The arguments that BuildKit declares by itself, behind `BUILD` and behind `TARGET`.
+const PLATFORM: [(&str, &str); 5] = [
+    ("PLATFORM", "linux/amd64"),
+    ("OS", "linux"),
+    ("OSVERSION", ""),
+    ("ARCH", "amd64"),
+    ("VARIANT", ""),
+];
+
 fn is_proxy(name: &str) -> bool {
     PROXIES.iter().any(|proxy| name == *proxy || name == proxy.to_ascii_lowercase())
 }
 
-/// The variables of a build.
+/// The variables of a classic build, and the proxies of any.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Arguments {
     /// Values from the command line.
@@ -84,7 +93,84 @@ impl Arguments {
         all.iter().map(|(name, value)| format!("{name}={value}")).collect()
     }
 
+    /// The values from the command line.
+    pub(super) const fn given(&self) -> &Labels {
+        &self.given
+    }
+
     pub(super) fn unused(&self) -> &[String] {
         &self.unused
+    }
+}
+
+/// The variables of one of BuildKit's stages. Of an `ARG` and an `ENV` the later one counts.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Variables {
+    /// `NAME=value`.
+    pub(super) env: Vec<String>,
+    /// The names that `ARG` has declared, with a value or without.
+    pub(super) declared: Vec<String>,
+}
+
+impl Variables {
+    /// The arguments that a file has before its first line.
+    pub(super) fn automatic(given: &Labels) -> Self {
+        let mut all = Self::default();
+        for (name, value) in PLATFORM {
+            for name in ["BUILD", "TARGET"].map(|side| format!("{side}{name}")) {
+                all.env.push(format!("{name}={}", given.get(&name).map_or(value, String::as_str)));
+                all.declared.push(name);
+            }
+        }
+        all
+    }
+
+    fn get(&self, name: &str) -> Option<&str> {
+        self.env.iter().find_map(|entry| entry.strip_prefix(name)?.strip_prefix('='))
+    }
+
+    pub(super) fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
+        self.env.retain(|entry| entry.split('=').next() != Some(name));
+        self.env.push(format!("{name}={value}"));
+        self.check_weight()
+    }
+
+    fn check_weight(&self) -> Result<(), String> {
+        match weight(&mut self.env.iter().chain(&self.declared)) > MOST_CONFIG {
+            true => Err(api::not_modelled("um build com mais de 64 KiB de argumentos")),
+            false => Ok(()),
+        }
+    }
+
+    /// Takes the words of an `ARG`, and gives its row of the history.
+    pub(super) fn declare(
+        &mut self,
+        words: &[String],
+        given: &Labels,
+        globals: Option<&Self>,
+    ) -> Result<String, String> {
+        let mut told = "ARG".to_owned();
+        for word in words {
+            let (name, default) = word.split_once('=').unzip();
+            let name = name.unwrap_or(word);
+            let global = globals.and_then(|globals| globals.get(name));
+            let value = given.get(name).map(String::as_str).or(default).or(global);
+            if !self.declared.iter().any(|known| known == name) {
+                self.declared.push(name.to_owned());
+            }
+            told += &format!(" {name}{}", value.map(|it| format!("={it}")).unwrap_or_default());
+            value.map_or(Ok(()), |value| self.set(name, value))?;
+            self.check_weight()?;
+        }
+        Ok(told)
+    }
+
+    /// The arguments as they stand in front of a `RUN` in the history: `|2 A=1 B=2 `.
+    pub(super) fn told(&self) -> String {
+        let pair = |name: &String| format!("{name}={} ", self.get(name).unwrap_or_default());
+        match self.declared.len() {
+            0 => String::new(),
+            count => format!("|{count} {}", self.declared.iter().map(pair).collect::<String>()),
+        }
     }
 }

@@ -4,13 +4,22 @@
 use crate::dockerfile::Instruction;
 use crate::engine::image::layers;
 use crate::engine::image::layers::{HEADER, Members};
+use crate::registry::ImageConfig;
 use api::{Digest, Timestamp};
 use os::files::{Entry, Errno, FileTree, Node, absolute, matches};
 use sha2::{Digest as _, Sha256};
+use std::collections::BTreeMap;
 
 /// Bytes that the copies of one build look at. The page stands still meanwhile.
 const MOST_COPIED: u64 = 64 << 20;
-const NO_URL: &str = "source can't be a URL for COPY";
+pub(super) const NO_URL: &str = "source can't be a URL for COPY";
+
+/// Whose rules a copy follows. BuildKit refuses less, and has words of its own.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Builder {
+    Classic,
+    BuildKit,
+}
 
 /// Counts work against [`MOST_COPIED`].
 fn charge(copied: &mut u64, bytes: u64) -> Result<(), String> {
@@ -84,6 +93,65 @@ fn number(files: &FileTree, name: &str, [id, kind, list]: [&str; 3]) -> Result<u
     })
 }
 
+/// The numbers of `user` or `user:group`. BuildKit takes root for a name that it does not find.
+fn owner_named(files: &FileTree, wish: &str, builder: Builder) -> Result<(u32, u32), String> {
+    let (user, group) = wish.split_once(':').unwrap_or((wish, wish));
+    let user = number(files, user, ["uid", "user", "/etc/passwd"]);
+    let group = number(files, group, ["gid", "group", "/etc/group"]);
+    match builder {
+        Builder::Classic => Ok((user?, group?)),
+        Builder::BuildKit => Ok((user.unwrap_or(0), group.unwrap_or(0))),
+    }
+}
+
+/// BuildKit's words for a source that is not there. They name its worker and a record.
+fn not_found(path: &str) -> String {
+    let hex = sum(&[path.as_bytes()]);
+    let [a, b, c, d, e, record] =
+        [0..8, 8..12, 12..16, 16..20, 20..32, 32..57].map(|at| hex.get(at).unwrap_or_default());
+    let path = template::quote(&format!("/{path}"));
+    format!("failed to calculate checksum of ref {a}-{b}-{c}-{d}-{e}::{record}: {path}: not found")
+}
+
+/// Bytes of the files that these paths mean in a context, and bytes that BuildKit's client sends
+/// for them: their names, and the contents that differ from those of the time `before`.
+pub(super) fn transferred(context: &FileTree, before: &FileTree, paths: &[String]) -> (u64, u64) {
+    let (mut all, mut work) = (BTreeMap::new(), 0);
+    for path in paths {
+        let args = vec![path.clone(), String::new()];
+        let copy = Instruction { args, ..Instruction::default() };
+        // A path that is not there is the error of its own step.
+        if let Ok(sources) = Sources::find(&copy, context, Builder::BuildKit, &mut work) {
+            all.extend(sources.found.into_iter().flat_map(|source| source.members));
+        }
+    }
+    let (mut size, mut sent) = (0, 0);
+    for path in all.keys() {
+        let content = context.content(path).ok();
+        let bytes = content.map_or(0, |content| content.len() as u64);
+        size += bytes;
+        sent +=
+            21 + path.len() as u64 + if content == before.content(path).ok() { 0 } else { bytes };
+    }
+    (size, sent)
+}
+
+/// BuildKit's `WORKDIR`: the folders that are new belong to the stage's user.
+pub(super) fn make_working_dir(
+    files: &mut FileTree,
+    config: &ImageConfig,
+    now: Timestamp,
+) -> Result<(), String> {
+    let owner = owner_named(files, &config.user, Builder::BuildKit)?;
+    let dir = absolute("/", &config.working_dir);
+    make_owned(files, &dir, owner, now).map_err(|why| no_folder(&dir, why))
+}
+
+fn no_folder(dir: &str, why: Errno) -> String {
+    let why = if why == Errno::Exist { Errno::NotDir } else { why };
+    format!("mkdir {dir}: {}", why.go_text())
+}
+
 /// A file or a directory to copy.
 struct Source {
     /// From the root of its tree.
@@ -99,6 +167,7 @@ pub(super) struct Sources<'i> {
     instruction: &'i Instruction,
     found: Vec<Source>,
     destination: &'i str,
+    builder: Builder,
 }
 
 impl<'i> Sources<'i> {
@@ -106,11 +175,23 @@ impl<'i> Sources<'i> {
     pub(super) fn find(
         instruction: &'i Instruction,
         tree: &FileTree,
+        builder: Builder,
         copied: &mut u64,
     ) -> Result<Self, String> {
-        let Instruction { name, args, .. } = instruction;
+        let Instruction { name, args, documents, .. } = instruction;
         let last = args.len().saturating_sub(1);
-        let mut all = Self { instruction, found: Vec::new(), destination: instruction.arg(last) };
+        let destination = instruction.arg(last);
+        let mut all = Self { instruction, found: Vec::new(), destination, builder };
+        if builder == Builder::BuildKit {
+            for word in args.iter().take(last).filter(|word| !word.starts_with("<<")) {
+                all.add(word, tree, copied)?;
+            }
+            for document in documents {
+                let entry = Entry::file(document.content().into_bytes(), Timestamp(0));
+                all.take(document.name.clone(), entry, copied)?;
+            }
+            return Ok(all);
+        }
         for word in args.iter().take(last) {
             all.add(word, tree, copied).map_err(|why| format!("{name} failed: {why}"))?;
         }
@@ -133,7 +214,7 @@ impl<'i> Sources<'i> {
         }
         let word = word.strip_prefix('/').unwrap_or(word);
         let word = word.strip_prefix("./").unwrap_or(word);
-        if !of_image && leaves_the_root(word) {
+        if !of_image && self.builder == Builder::Classic && leaves_the_root(word) {
             return Err(format!("forbidden path outside the build context: {word} ()"));
         }
         let paths = match word.contains(['*', '?', '[']) {
@@ -142,19 +223,28 @@ impl<'i> Sources<'i> {
         };
         for path in paths {
             let entry = tree.get(&path).map_err(|_| {
+                if self.builder == Builder::BuildKit {
+                    return not_found(&path);
+                }
                 let hint = "file not found in build context or excluded by .dockerignore: ";
                 format!("{}stat {word}: file does not exist", if of_image { "" } else { hint })
             })?;
-            let members = layers::changes(&path, None, &entry)?;
-            charge(copied, weight(&members))?;
-            let mut sums: Vec<_> = members.iter().map(|one| checksum(one, of_image)).collect();
-            sums.sort();
-            let checksum = match entry.node {
-                Node::File(_) => format!("file:{}", sums.concat()),
-                Node::Dir(_) => format!("dir:{}", sum(&[sums.join(",").as_bytes()])),
-            };
-            self.found.push(Source { path, entry, members, checksum });
+            self.take(path, entry, copied)?;
         }
+        Ok(())
+    }
+
+    fn take(&mut self, path: String, entry: Entry, copied: &mut u64) -> Result<(), String> {
+        let of_image = !self.instruction.flag("from").is_empty();
+        let members = layers::changes(&path, None, &entry)?;
+        charge(copied, weight(&members))?;
+        let mut sums: Vec<_> = members.iter().map(|one| checksum(one, of_image)).collect();
+        sums.sort();
+        let checksum = match entry.node {
+            Node::File(_) => format!("file:{}", sums.concat()),
+            Node::Dir(_) => format!("dir:{}", sum(&[sums.join(",").as_bytes()])),
+        };
+        self.found.push(Source { path, entry, members, checksum });
         Ok(())
     }
 
@@ -176,9 +266,7 @@ impl<'i> Sources<'i> {
         if wish.is_empty() {
             return Ok(self.instruction.flag("from").is_empty().then_some((0, 0)));
         }
-        let (user, group) = wish.split_once(':').unwrap_or((wish, wish));
-        let user = number(files, user, ["uid", "user", "/etc/passwd"])?;
-        Ok(Some((user, number(files, group, ["gid", "group", "/etc/group"])?)))
+        owner_named(files, wish, self.builder).map(Some)
     }
 
     /// Copies into `files`. A file that `alike` has at the same place shares its memory.
@@ -191,17 +279,19 @@ impl<'i> Sources<'i> {
         now: Timestamp,
     ) -> Result<(), String> {
         let owner = self.owner(files)?;
+        let (by_kit, mode) = (self.builder == Builder::BuildKit, self.instruction.flag("chmod"));
+        let unpacks = self.instruction.name == "ADD" && self.instruction.flag("unpack") != "false";
         let to = absolute(working_dir, self.destination);
         for Source { path, entry, mut members, .. } in self.found {
             let (mut dir, mut owner) = (to.clone(), owner);
             let packed = match &entry.node {
-                Node::File(content) if self.instruction.name == "ADD" => {
+                Node::File(content) if unpacks => {
                     os::tar::unpack(&content.to_vec()).ok().filter(|all| !all.is_empty())
                 }
                 Node::File(_) | Node::Dir(_) => None,
             };
             let mut what = "failed to copy directory";
-            let mut inner = path.len();
+            let (mut inner, whole) = (path.len(), matches!(entry.node, Node::Dir(_)));
             if let Some(packed) = packed {
                 charge(copied, weight(&packed))?;
                 (members, owner, inner) = (packed, None, 0);
@@ -214,13 +304,25 @@ impl<'i> Sources<'i> {
             }
             let failed = |why: Errno| {
                 let root = format!("/var/lib/docker/overlay2/{}/merged", sum(&[dir.as_bytes()]));
-                format!("failed to copy files: {what}: mkdir {root}{dir}: {}", why.go_text())
+                match (by_kit, why) {
+                    (true, Errno::Exist | Errno::NotDir) if whole => {
+                        format!("cannot copy to non-directory: {root}{dir}")
+                    }
+                    (true, _) => no_folder(&dir, why),
+                    (false, _) => {
+                        format!(
+                            "failed to copy files: {what}: mkdir {root}{dir}: {}",
+                            why.go_text()
+                        )
+                    }
+                }
             };
             charge(copied, (dir.len() * (dir.len() / 2 + 8 * members.len())) as u64)?;
             make_owned(files, &dir, owner.unwrap_or_default(), now).map_err(failed)?;
             for (path, mut entry) in members {
                 let path = path.get(inner..).unwrap_or_default().to_owned();
                 entry.owner = owner.unwrap_or(entry.owner);
+                entry.mode = sh::new_mode(entry.mode, mode).unwrap_or(entry.mode);
                 if let (Node::File(own), Ok(Entry { node: Node::File(other), .. })) =
                     (&mut entry.node, alike.get(&format!("{dir}/{path}")))
                     && *own == other

@@ -1,28 +1,39 @@
-//! `docker build`: the classic builder (moby `builder/dockerfile`).
+//! `docker build` (moby `builder/dockerfile`), in the classic manner or in BuildKit's.
 //!
 //! | module | what it does |
 //! |---|---|
 //! | here | a build from its request to its end, and the requests that it makes itself |
-//! | `step` | what each instruction does; stages and the cache |
 //! | `copy` | `COPY` and `ADD` |
 //! | `arguments` | `ARG` and `--build-arg` |
+//! | `step` | classic: what each instruction does; each step leaves an image |
+//! | `outline`, `plan` | BuildKit: the stages that are needed, and their operations |
+//! | `kit`, `operation` | BuildKit: its tasks and the steps that it reports; one operation |
+//! | `cache` | BuildKit: what steps have left |
 //!
 //! A build pulls, and makes, starts and removes containers, through the same requests as a
 //! person, with numbers of its own ([`BUILD_CALLS`]). Each answer gives it its next turn.
 //!
-//! **Left out:** BuildKit, `--squash`, `--cache-from`, other platforms, `ADD` of an address. A
-//! layer's size is that of the lab's files, in which a program has a few bytes.
+//! **Left out:** `--squash`, `--cache-from`, other platforms, `ADD` of an address. A layer's size
+//! is that of the lab's files, in which a program has a few bytes.
 
 mod arguments;
 pub(super) mod cache;
 mod copy;
+pub(super) mod kit;
+mod operation;
+mod outline;
+mod plan;
 mod step;
 
 use super::{Engine, Job};
 use crate::dockerfile::{Dockerfile, Instruction};
 use crate::registry::{ImageConfig, ImageData, Reference};
-use api::{ApiError, BuildOptions, ContainerId, Item, PullItem, Request, Response, Timestamp};
+use api::{
+    ApiError, BuildItem, BuildOptions, ContainerId, Item, PullItem, Release, Request, Response,
+    StepEnd, Timestamp,
+};
 use arguments::Arguments;
+use kit::Kit;
 use os::files::{Errno, FileTree};
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -47,6 +58,8 @@ enum Wait {
     #[default]
     Turn,
     Pull,
+    /// A registry tells BuildKit of an image.
+    Resolve,
     Create,
     Start,
     Exit,
@@ -112,6 +125,8 @@ pub(crate) struct Build {
     wait: Wait,
     /// Output that `--quiet` holds back.
     held: Vec<u8>,
+    /// Absent for the classic builder.
+    kit: Option<Box<Kit>>,
 }
 
 /// The build that a call of its own belongs to.
@@ -123,9 +138,18 @@ const fn call_of(build: u64) -> u64 {
     BUILD_CALLS | build << 1
 }
 
-/// The context's files, and the Dockerfile among them.
-fn unpack(options: &mut BuildOptions, now: Timestamp) -> Result<(FileTree, Dockerfile), String> {
-    let mut context = super::image::archive::unpack(&std::mem::take(&mut options.context), now)?;
+/// The classic builder's Dockerfile, which is among the context's files.
+fn definition(
+    context: &mut FileTree,
+    options: &BuildOptions,
+    release: Release,
+    now: Timestamp,
+) -> Result<Dockerfile, String> {
+    for tag in &options.tags {
+        if Reference::parse(tag)?.digest.is_some() {
+            return Err("build tag cannot contain a digest".to_owned());
+        }
+    }
     let name = &options.dockerfile;
     let small = name == "Dockerfile" && !context.exists(name);
     let text = match context.read(if small { "dockerfile" } else { name }) {
@@ -144,10 +168,10 @@ fn unpack(options: &mut BuildOptions, now: Timestamp) -> Result<(FileTree, Docke
     for path in &options.ignored {
         let _absent = context.remove_file(path, now);
     }
-    let file =
-        Dockerfile::read(&text).map_err(|why| format!("failed to parse Dockerfile: {why}"))?;
+    let file = Dockerfile::read(&text, release);
+    let file = file.map_err(|why| format!("failed to parse Dockerfile: {}", why.text))?;
     file.check()?;
-    Ok((context, file))
+    Ok(file)
 }
 
 /// The instructions up to the end of the target's stage, and one for each `--label`.
@@ -174,13 +198,14 @@ impl Engine {
         mut options: BuildOptions,
         now: Timestamp,
     ) -> Result<(), String> {
-        for tag in &options.tags {
-            if Reference::parse(tag)?.digest.is_some() {
-                return Err("build tag cannot contain a digest".to_owned());
-            }
+        let mut context =
+            super::image::archive::unpack(&std::mem::take(&mut options.context), now)?;
+        let kit = options.buildkit.take().map(|asked| Box::new(Kit::new(asked)));
+        let (mut file, mut todo) = (Dockerfile::default(), Vec::new());
+        if kit.is_none() {
+            file = definition(&mut context, &options, self.release(), now)?;
+            todo = plan(file.instructions, &options)?;
         }
-        let (context, file) = unpack(&mut options, now)?;
-        let todo = plan(file.instructions, &options)?;
         let mut build = Build {
             call,
             arguments: Arguments::new(std::mem::take(&mut options.arguments)),
@@ -189,6 +214,7 @@ impl Engine {
             escape: file.escape,
             shown: (0, u32::try_from(todo.len()).unwrap_or(u32::MAX)),
             todo,
+            kit,
             ..Build::default()
         };
         self.write(&mut build, true, file.warnings.into_bytes());
@@ -203,6 +229,9 @@ impl Engine {
         if bytes.is_empty() {
             return;
         }
+        if build.kit.is_some() {
+            return self.item(build.call, Item::Output { stderr, bytes });
+        }
         if stderr {
             bytes = [b"\x1b[91m", bytes.as_slice(), b"\x1b[0m"].concat();
         }
@@ -216,8 +245,11 @@ impl Engine {
         }
     }
 
+    /// A line of the classic builder.
     fn say(&mut self, build: &mut Build, line: &str) {
-        self.write(build, false, format!("{line}\n").into_bytes());
+        if build.kit.is_none() {
+            self.write(build, false, format!("{line}\n").into_bytes());
+        }
     }
 
     /// A piece of a stream that a build has asked for goes on to its client.
@@ -280,7 +312,9 @@ impl Engine {
             return;
         };
         let next = match answer {
-            None => self.begin_step(&mut build, now),
+            None => build
+                .with_kit(|build, kit| self.next_task(build, kit, now))
+                .unwrap_or_else(|| self.begin_step(&mut build, now)),
             Some(answer) => self.go_on(&mut build, *answer, now),
         };
         match next.unwrap_or_else(|why| build.fail(1, why)) {
@@ -294,12 +328,18 @@ impl Engine {
                     self.handle(call_of(number) | OUTPUT, attach, now, rng);
                 }
                 self.handle(call_of(number), request, now, rng);
+                if let Some(id) = container {
+                    self.fill_mounts(number, id, now);
+                }
             }
             Next::Later(us) => {
                 self.builds.insert(number, build);
                 self.after(now, us, Job::Build { number, answer: None });
             }
             Next::End(response) => {
+                if let Some(lines) = build.kit.as_ref().and_then(|kit| kit.lines) {
+                    self.report(&build, BuildItem::Blame(lines));
+                }
                 self.streams.remove(&(call_of(number) | OUTPUT));
                 self.done(build.call, Ok(response));
             }
@@ -309,11 +349,22 @@ impl Engine {
     /// What follows the answer that a build has waited for.
     fn go_on(&mut self, build: &mut Build, answer: Answer, now: Timestamp) -> Result<Next, String> {
         let container = build.current.container.map(|id| id.to_string()).unwrap_or_default();
+        let by_kit = build.kit.is_some();
+        if build.wait == Wait::Exit {
+            self.keep_mounts(build, now);
+        }
         match (build.wait, answer) {
+            (Wait::Resolve, answer) => self.base_resolved(build, answer),
+            (Wait::Create | Wait::Start, Err(why)) if by_kit => {
+                Err(self.not_started(build, &why.message))
+            }
             (Wait::Remove, removed) => {
                 let id = build.current.container.take().map(|id| id.short()).unwrap_or_default();
                 let line = match removed {
-                    Ok(_) => format!("Removing intermediate container {id}"),
+                    Ok(_) => {
+                        let removed = self.release().pick("Removing", " ---> Removed");
+                        format!("{removed} intermediate container {id}")
+                    }
                     Err(why) => {
                         format!("Error removing intermediate container {id}: {}", why.message)
                     }
@@ -344,6 +395,9 @@ impl Engine {
                 Ok(Next::Ask(Wait::Exit, Request::ContainerWait { container, condition }))
             }
             (Wait::Exit, Ok(Response::Exit { code: 0, .. })) => self.keep_container(build, now),
+            (Wait::Exit, Ok(Response::Exit { code, .. })) if by_kit => {
+                Err(operation::failed(build, &format!("exit code: {code}")))
+            }
             (Wait::Exit, Ok(Response::Exit { code, .. })) => {
                 let config = build.stage.as_ref().map(|stage| stage.config.clone());
                 let words = crate::dockerfile::command(
@@ -387,7 +441,9 @@ impl Engine {
 
     /// Shows the image that a step has led to. Triggers are a part of their `FROM`.
     fn end_step(&mut self, build: &mut Build, us: u64) -> Next {
-        if let Some(stage) = &build.stage
+        if build.kit.is_some() {
+            self.report(build, BuildItem::End(StepEnd::Done));
+        } else if let Some(stage) = &build.stage
             && build.todo.last().is_none_or(|next| next.line != 0)
         {
             let id = stage.image.as_ref().map(|image| image.id.short()).unwrap_or_default();
@@ -426,6 +482,14 @@ fn removal(id: ContainerId) -> Request {
 }
 
 impl Build {
+    /// Lends BuildKit's part beside the build, if it has one.
+    fn with_kit<R>(&mut self, work: impl FnOnce(&mut Self, &mut Kit) -> R) -> Option<R> {
+        let mut kit = self.kit.take()?;
+        let result = work(self, &mut kit);
+        self.kit = Some(kit);
+        Some(result)
+    }
+
     /// Ends the build. The container of its last step stays, unless `--force-rm` was given.
     fn fail(&mut self, code: i32, why: String) -> Next {
         if let (Some(id), true) = (self.current.container, self.options.force_remove) {

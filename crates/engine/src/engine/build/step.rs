@@ -1,19 +1,19 @@
-//! What each instruction does in a build (moby `builder/dockerfile/dispatchers.go`,
+//! What each instruction does in a classic build (moby `builder/dockerfile/dispatchers.go`,
 //! `internals.go`, `image/cache`).
 
-use super::copy::Sources;
+use super::copy::{Builder, Sources};
 use super::{Build, Next, STEP_US, Stage, Wait, removal};
 use crate::dockerfile;
 use crate::dockerfile::{Dockerfile, Expander, Instruction, MOST_INSTRUCTIONS};
 use crate::engine::Engine;
 use crate::engine::image::SCRATCH;
 use crate::engine::image::layers::Making;
-use crate::registry::{Committed, ImageData, Reference};
-use api::{ContainerConfig, HealthConfig, Request, Timestamp};
+use crate::registry::{Committed, ImageConfig, ImageData, Reference};
+use api::{ContainerConfig, HealthConfig, Release, Request, Timestamp};
 use os::files::FileTree;
 use share::Rc;
 
-const PATH: &str = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+pub(super) const PATH: &str = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 const NO_PLATFORM: &str = "failed to parse platform : \"\" is an invalid component of \"\": \
                            platform specifier component must match \"^[A-Za-z0-9_-]+$\": invalid \
                            argument";
@@ -34,11 +34,34 @@ fn needs_buildkit(flag: &str) -> String {
     )
 }
 
-fn check_platform(platform: &str) -> Result<(), String> {
+pub(super) fn check_platform(platform: &str) -> Result<(), String> {
     match platform {
         "" | "linux" | "amd64" | "x86_64" | "linux/amd64" | "linux/x86_64" => Ok(()),
         other => Err(api::not_modelled_but(other, "as imagens daqui são para linux/amd64")),
     }
+}
+
+/// The instructions that a base image's `ONBUILD`s stand for. `count` is that of the whole build.
+pub(super) fn triggers(
+    texts: &[String],
+    count: &mut u32,
+    release: Release,
+) -> Result<Vec<Instruction>, String> {
+    let mut all = Vec::new();
+    for text in texts.iter().rev() {
+        *count += 1;
+        if *count as usize > MOST_INSTRUCTIONS {
+            return Err(api::not_modelled("um build com mais de 500 ONBUILD"));
+        }
+        let mut file = Dockerfile::read(text.as_bytes(), release)?;
+        let trigger = file.instructions.pop().unwrap_or_default();
+        trigger.check()?;
+        if trigger.name == "FROM" {
+            return Err("FROM isn't allowed as an ONBUILD trigger".to_owned());
+        }
+        all.insert(0, Instruction { line: 0, ..trigger });
+    }
+    Ok(all)
 }
 
 /// An image that an instruction names.
@@ -49,7 +72,7 @@ enum Named {
 }
 
 impl Build {
-    fn stage(&mut self) -> &mut Stage {
+    pub(super) fn stage(&mut self) -> &mut Stage {
         self.stage.get_or_insert_default()
     }
 
@@ -67,12 +90,23 @@ impl Build {
 
     /// Asks for the container of a step.
     fn create(&mut self, cmd: Vec<String>, runs: bool) -> Next {
-        let (base, stage) = (self.base(), self.stage.get_or_insert_default());
-        let config = &stage.config;
+        let image = self.stage().config.clone();
+        let config = self.container(&image, cmd, runs);
+        Next::Ask(Wait::Create, Request::ContainerCreate { name: String::new(), config })
+    }
+
+    /// The container of a step, which `runs` its command or only stands for it.
+    pub(super) fn container(
+        &mut self,
+        config: &ImageConfig,
+        cmd: Vec<String>,
+        runs: bool,
+    ) -> Box<ContainerConfig> {
+        let base = self.base();
         let mut env = config.env.clone();
         env.extend(self.arguments.beside(&config.env, true).into_iter().filter(|_| runs));
         let unchecked = HealthConfig { test: vec!["NONE".to_owned()], ..HealthConfig::default() };
-        let config = Box::new(ContainerConfig {
+        Box::new(ContainerConfig {
             image: if base.is_empty() { SCRATCH.to_owned() } else { base },
             cmd,
             entrypoint: Some(if runs { Vec::new() } else { config.entrypoint.clone() }),
@@ -83,8 +117,7 @@ impl Build {
             healthcheck: Some(unchecked),
             host: self.options.host.clone(),
             ..ContainerConfig::default()
-        });
-        Next::Ask(Wait::Create, Request::ContainerCreate { name: String::new(), config })
+        })
     }
 }
 
@@ -178,18 +211,9 @@ impl Engine {
             let (count, plural) = (triggers.len(), if triggers.len() > 1 { "s" } else { "" });
             self.say(build, &format!("# Executing {count} build trigger{plural}"));
         }
-        for text in triggers.iter().rev() {
-            build.triggers += 1;
-            if build.triggers as usize > MOST_INSTRUCTIONS {
-                return Err(api::not_modelled("um build com mais de 500 ONBUILD"));
-            }
-            let trigger = Dockerfile::read(text.as_bytes())?.instructions.pop().unwrap_or_default();
-            trigger.check()?;
-            if trigger.name == "FROM" {
-                return Err("FROM isn't allowed as an ONBUILD trigger".to_owned());
-            }
-            build.todo.push(Instruction { line: 0, ..trigger });
-        }
+        build.todo.extend(
+            self::triggers(&triggers, &mut build.triggers, self.release())?.into_iter().rev(),
+        );
         build.arguments.begin_stage();
         let missed = build.options.no_cache;
         build.stage = Some(Stage { name: from.stage(), image, config, missed, ..Stage::default() });
@@ -220,6 +244,9 @@ impl Engine {
         if !copy.flag("chmod").is_empty() {
             return Err(needs_buildkit("chmod"));
         }
+        if !copy.flag("exclude").is_empty() {
+            return Err(needs_buildkit("exclude"));
+        }
         let (from, stages) = (copy.flag("from"), build.earlier.len());
         let named = match from.parse::<usize>() {
             _ if from.is_empty() => Ok(None),
@@ -235,7 +262,7 @@ impl Engine {
             Some(Named::Here(image)) => image.map(|image| image.files.clone()).unwrap_or_default(),
             Some(Named::ToPull(pull)) => return Ok(Next::Ask(Wait::Pull, *pull)),
         };
-        let sources = Sources::find(copy, &source, &mut build.copied)?;
+        let sources = Sources::find(copy, &source, Builder::Classic, &mut build.copied)?;
         let command = build.no_operation(&[&format!("#(nop) {}", sources.told())]);
         if let Some(next) = self.cached(build, command) {
             return Ok(next);
@@ -250,7 +277,7 @@ impl Engine {
 
     /// The files of the image that got a name last, one of `tags` if there is one. A new build
     /// copies mostly the same files.
-    fn last_named(&self, tags: &[String]) -> FileTree {
+    pub(super) fn last_named(&self, tags: &[String]) -> FileTree {
         let same = tags.iter().find_map(|tag| self.find_image(tag).ok());
         let last = || self.images.last_tagged().map(|i| Rc::clone(&i.data));
         same.or_else(last).map(|image| image.files.clone()).unwrap_or_default()
@@ -295,7 +322,8 @@ impl Engine {
         let id = build.current.container.filter(|id| self.containers.contains_key(id));
         let id = id.ok_or("the container of this step has been removed")?;
         let files = self.files_to_keep(id);
-        self.keep(build, files, now)?;
+        let kept = build.with_kit(|build, kit| self.keep_layer(build, kit, files.clone(), now));
+        kept.unwrap_or_else(|| self.keep(build, files, now))?;
         Ok(match build.options.remove || build.options.force_remove {
             true => Next::Ask(Wait::Remove, removal(id)),
             false => self.end_step(build, STEP_US.1),

@@ -50,7 +50,8 @@ impl Engine {
         for dir in config.host.tmpfs.keys() {
             mounts::check_target(dir).map_err(|why| ApiError::new(400, why))?;
         }
-        let image = self.find_image(&config.image)?;
+        let sandbox = self.sandbox_image(create.call);
+        let image = sandbox.map_or_else(|| self.find_image(&config.image), Ok)?;
         let place = &config.working_dir;
         if !place.is_empty() && image.files.read(place).is_ok() {
             let why = format!("Cannot mkdir: {place} is not a directory");
@@ -120,6 +121,7 @@ impl Engine {
         rng: &mut Streams,
     ) {
         let call = create.call;
+        let hidden = self.sandbox_image(call).is_some();
         let result = self.check_create(&create).and_then(|image| {
             let id = self.new_id(rng);
             let name = match bare(&create.name) {
@@ -178,9 +180,10 @@ impl Engine {
                 waiters: Vec::new(),
                 secrets: create.secrets,
                 requests_served: 0,
+                hidden,
             };
             self.containers.insert(container);
-            self.order.push(id);
+            self.order.extend((!hidden).then_some(id));
             self.container_event(now, id, "create", &[]);
             Ok(Response::Created { id: id.to_string(), warnings })
         });

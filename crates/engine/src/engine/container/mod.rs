@@ -138,6 +138,8 @@ pub(crate) struct Container {
     /// A task's secrets and configs.
     pub(crate) secrets: Vec<TaskFile>,
     pub(crate) requests_served: u64,
+    /// It runs a step of BuildKit, so no list and no event tells of it.
+    pub(crate) hidden: bool,
 }
 
 /// A secret or config as a file of its container.

@@ -65,7 +65,7 @@ impl Engine {
         action: &str,
         more: &[(&str, String)],
     ) {
-        let Some(container) = self.containers.get(&id) else {
+        let Some(container) = self.containers.get(&id).filter(|it| !it.hidden) else {
             return;
         };
         let mut attributes = container.config.labels.clone();

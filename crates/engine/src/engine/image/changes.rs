@@ -20,6 +20,7 @@ const ALLOWED: [&str; 10] = [
 
 /// Carries the instructions out, in their order.
 pub(in crate::engine) fn apply(
+    release: api::Release,
     changes: &[String],
     config: &mut ImageConfig,
 ) -> Result<(), ApiError> {
@@ -27,7 +28,8 @@ pub(in crate::engine) fn apply(
         return Ok(());
     }
     let bad = |why| ApiError::new(400, why);
-    let file = Dockerfile::read(changes.join("\n").as_bytes()).map_err(bad)?;
+    let file = Dockerfile::read(changes.join("\n").as_bytes(), release);
+    let file = file.map_err(|why| bad(why.text))?;
     let mut has_cmd = false;
     for written in &file.instructions {
         if !ALLOWED.contains(&written.name.as_str()) {

@@ -38,7 +38,7 @@ impl Engine {
             on_build: Vec::new(),
             ..parent.config.clone()
         };
-        super::changes::apply(changes, &mut config)?;
+        super::changes::apply(self.release(), changes, &mut config)?;
         let pauses = pause && found.state.status == ContainerStatusWord::Running;
         let how = Committed {
             container: Some(id),

@@ -20,7 +20,7 @@ pub(in crate::engine) const HEADER: usize = 512;
 /// small tree can have countless paths.
 const MOST_WEIGHT: usize = 16 << 20;
 /// Layers of an image (moby `layer/layer_store.go`).
-const MOST_LAYERS: usize = 125;
+pub(in crate::engine) const MOST_LAYERS: usize = 125;
 /// The engine writes them for each container.
 const OF_THE_ENGINE: [&str; 3] = ["/etc/hostname", "/etc/hosts", "/etc/resolv.conf"];
 

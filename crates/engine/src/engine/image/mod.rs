@@ -265,11 +265,12 @@ impl Engine {
         self.event(now, "image", action, actor, attributes);
     }
 
-    /// Whether an image or a container here has that layer (with the same ones below it).
+    /// Whether an image, a container or the build cache has that layer, with the same ones below.
     pub(super) fn has_layer(&self, chain: Digest) -> bool {
         let images = self.images.values().map(|image| &image.data);
         let mut used = images.chain(self.containers.values().map(|container| &container.image));
         used.any(|image| image.layers.iter().any(|layer| layer.chain == chain))
+            || self.build_cache.has_layer(chain)
     }
 
     /// An image is on this machine from now on, under that name.

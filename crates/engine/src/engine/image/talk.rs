@@ -337,6 +337,7 @@ impl Engine {
                 self.registry_tickets.insert(ticket, talk);
                 self.after(now, us, Job::Pull { pull: ticket });
             }
+            Ok(Next::Layers(image, us)) if self.takes_base(talk.call, &image, us) => {}
             Ok(Next::Layers(image, layer_us)) => self.begin_pull(talk, image, layer_us, now, rng),
             Ok(Next::Done(response)) => self.done(talk.call, Ok(response)),
             Err(error) => self.done(talk.call, Err(error)),

@@ -483,7 +483,8 @@ impl Engine {
         action: &str,
         container: Option<ContainerId>,
     ) {
-        let Some(network) = self.networks.get(id) else {
+        let hidden = container.and_then(|id| self.container(id)).is_some_and(|it| it.hidden);
+        let Some(network) = self.networks.get(id).filter(|_| !hidden) else {
             return;
         };
         let resource = &network.resource;

@@ -169,7 +169,7 @@ impl Engine {
                     },
                     how: Committed::default(),
                 };
-                super::changes::apply(&changes, &mut making.config).and_then(|()| {
+                super::changes::apply(self.release(), &changes, &mut making.config).and_then(|()| {
                     if api::is_url(&source) {
                         return Err(refused(api::no_download(&source)));
                     }
