@@ -20,7 +20,7 @@ pub(crate) enum Args {
 }
 
 impl Args {
-    fn allows(self, given: usize) -> bool {
+    pub(crate) fn allows(self, given: usize) -> bool {
         match self {
             Self::None => given == 0,
             Self::Exactly(n) => given == n,
@@ -196,6 +196,9 @@ pub(crate) fn main(cx: &mut Cx<'_>) -> Flow {
     }
     crate::logins::check(cx);
     endpoint::check(cx, &global)?;
+    if let Some(flow) = crate::buildx::takes(cx, &global) {
+        return flow;
+    }
     if global.args.first().is_some_and(|word| word == "help") {
         return help_command(cx, global.args.get(1..).unwrap_or(&[]));
     }

@@ -20,6 +20,7 @@ const fn until_20_10(path: &'static str, short: &'static str) -> Group {
 /// All of them.
 pub(crate) static GROUPS: &[Group] = &[
     group("builder", "Manage builds"),
+    Group { releases: Releases::since(Release::V29), ..group("buildx", "Docker Buildx") },
     group("completion", "Generate the autocompletion script for the specified shell"),
     group("config", "Manage Docker configs"),
     group("container", "Manage containers"),

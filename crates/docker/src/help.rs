@@ -105,7 +105,7 @@ fn subcommands(release: Release, path: &str) -> String {
     text
 }
 
-fn options(cx: &Cx<'_>, flags: &[Flag], all: bool) -> String {
+pub(crate) fn options(cx: &Cx<'_>, flags: &[Flag], all: bool) -> String {
     let columns = if cx.env.stdin_tty && cx.env.columns > 0 { cx.env.columns } else { 80 };
     let columns = usize::try_from(columns).unwrap_or(80).saturating_sub(1);
     options_within(columns, cx.release(), flags, all)

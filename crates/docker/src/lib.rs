@@ -28,6 +28,7 @@
 pub mod asked;
 mod attach;
 mod builder;
+mod buildx;
 mod canonical;
 mod command;
 mod complete;

@@ -67,6 +67,7 @@ pub(crate) enum Sub {
     StdinLine { echo: bool },
     Sleep(u64),
     Pull(Box<Pull>),
+    Build(Box<crate::image::build::Progress>),
     Logs(Box<Logs>),
     Attach(Box<Attach>),
     Events(Box<Events>),
@@ -138,6 +139,7 @@ impl Sub {
                 None
             }
             Self::Pull(pull) => pull.start(io),
+            Self::Build(build) => build.start(io),
             Self::Logs(logs) => logs.start(io),
             Self::Attach(attach) => attach.start(io),
             Self::Events(events) => events.start(io),
@@ -165,6 +167,7 @@ impl Sub {
             Self::StdinLine { .. } => stdin_line(io),
             Self::Sleep(_) => matches!(input, Input::Timer).then_some(Got::Timer),
             Self::Pull(pull) => pull.resume(input, io),
+            Self::Build(build) => build.resume(input, io),
             Self::Logs(logs) => logs.resume(input, io),
             Self::Attach(attach) => attach.resume(input, io),
             Self::Events(events) => events.resume(input, io),
@@ -179,6 +182,7 @@ impl Sub {
     pub(crate) fn on_signal(&mut self, name: &str, io: &mut Io<'_>) -> bool {
         match self {
             Self::Converge(_) | Self::CaRotation(_) => name == "SIGINT",
+            Self::Build(_) => true,
             Self::Attach(attach) => attach.on_signal(name, io),
             Self::Compose(work) => work.catches(),
             Self::Ask(_)
@@ -206,6 +210,7 @@ impl Sub {
                 })
                 .collect(),
             Self::Pull(pull) => pull.open_calls(),
+            Self::Build(build) => build.open_calls(),
             Self::Logs(logs) => logs.open_calls(),
             Self::Attach(attach) => attach.open_calls(),
             Self::Events(events) => events.open_calls(),

@@ -82,6 +82,13 @@ table! {
         image::build::OF_BUILDER,
         builder::PRUNE,
     ]
+    "buildx" plugin_of_builds => [
+        image::build::OF_BUILDX,
+        builder::DU,
+        builder::PRUNE_OF_BUILDX,
+        crate::buildx::LS,
+        crate::buildx::VERSION,
+    ]
     "config" configs => [
         config::create::COMMAND,
         config::inspect::COMMAND,

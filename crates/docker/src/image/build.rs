@@ -1,95 +1,77 @@
 //! `docker image build`, `docker build`: build an image from a Dockerfile.
 //!
-//! Docker: `cli/command/image/build.go`.
+//! Docker: `cli/command/image/build.go`. In 29 the plugin buildx does the work (`buildkit`), unless
+//! `DOCKER_BUILDKIT=0` asks for the classic builder.
 
+mod buildkit;
 mod context;
+mod display;
+mod flags;
 mod ignore;
+mod progress;
+
+pub(crate) use buildkit::refuse;
+pub(crate) use progress::Progress;
 
 use crate::container::config;
-use crate::flags::hidden;
 use crate::prelude::*;
 use crate::pull::Pull;
 use crate::sub::Sub;
 use crate::values;
 use api::{BuildOptions, HostConfig, ImageWork};
 
-static FLAGS: &[Flag] = &[
-    flag("add-host", Kind::Host, "Add a custom host-to-IP mapping (host:ip)"),
-    flag("build-arg", Kind::Env, "Set build-time variables"),
-    flag("cache-from", Kind::Strings, "Images to consider as cache sources").noted(effect::ANY),
-    flag("cgroup-parent", Kind::Str, "Optional parent cgroup for the container").noted(effect::ANY),
-    flag("compress", Kind::Bool, "Compress the build context using gzip"),
-    flag("cpu-period", Kind::Int, "Limit the CPU CFS (Completely Fair Scheduler) period")
-        .noted(effect::LIMIT),
-    flag("cpu-quota", Kind::Int, "Limit the CPU CFS (Completely Fair Scheduler) quota")
-        .noted(effect::LIMIT),
-    short('c', "cpu-shares", Kind::Int, "CPU shares (relative weight)").noted(effect::LIMIT),
-    flag("cpuset-cpus", Kind::Str, "CPUs in which to allow execution (0-3, 0,1)")
-        .noted(effect::ANY),
-    flag("cpuset-mems", Kind::Str, "MEMs in which to allow execution (0-3, 0,1)")
-        .noted(effect::ANY),
-    flag("disable-content-trust", Kind::Bool, "Skip image verification (default true)")
-        .noted(effect::TRUST),
-    short('f', "file", Kind::Str, "Name of the Dockerfile (Default is 'PATH/Dockerfile')"),
-    flag("force-rm", Kind::Bool, "Always remove intermediate containers"),
-    flag("iidfile", Kind::Str, "Write the image ID to the file"),
-    flag("isolation", Kind::Str, "Container isolation technology").noted(effect::NOT_DEFAULT),
-    flag("label", Kind::Label, "Set metadata for an image"),
-    short('m', "memory", Kind::Bytes, "Memory limit").noted(effect::MEMORY),
-    flag(
-        "memory-swap",
-        Kind::Swap,
-        "Swap limit equal to memory plus swap: '-1' to enable unlimited swap",
-    )
-    .noted(effect::MEMORY),
-    flag(
-        "network",
-        Kind::Str,
-        "Set the networking mode for the RUN instructions during build (default \"default\")",
-    ),
-    flag("no-cache", Kind::Bool, "Do not use cache when building the image"),
-    hidden("platform", Kind::Str, "Set platform if server is multi-platform capable"),
-    hidden("progress", Kind::Str, "Set type of progress output").unseen(),
-    flag("pull", Kind::Bool, "Always attempt to pull a newer version of the image"),
-    short('q', "quiet", Kind::Bool, "Suppress the build output and print image ID on success"),
-    flag(
-        "rm",
-        Kind::Bool,
-        "Remove intermediate containers after a successful build (default true)",
-    ),
-    hidden("secret", Kind::List, "Secret file to expose to the build").unseen(),
-    flag("security-opt", Kind::Strings, "Security options").noted(effect::ANY),
-    flag("shm-size", Kind::Bytes, "Size of /dev/shm").noted(effect::LIMIT),
-    hidden("squash", Kind::Bool, "Squash newly built layers into a single new layer"),
-    hidden("ssh", Kind::List, "SSH agent socket or keys to expose to the build").unseen(),
-    short('t', "tag", Kind::Tag, "Name and optionally a tag in the 'name:tag' format"),
-    flag("target", Kind::Str, "Set the target build stage to build."),
-    flag("ulimit", Kind::Ulimit, "Ulimit options (default [])").noted(effect::ANY),
-];
 pub(crate) const COMMAND: Command = Command {
     path: "image build",
     usage: "[OPTIONS] PATH | URL | -",
     short: "Build an image from a Dockerfile",
     args: Args::Exactly(1),
-    flags: FLAGS,
+    flags: flags::FLAGS,
     start,
     ..COMMAND_DEFAULTS
 };
 pub(crate) const LEGACY: Command = Command { path: "build", aliases: &[], ..COMMAND };
 
 pub(crate) const OF_BUILDER: Command = Command { path: "builder build", ..COMMAND };
+pub(crate) const OF_BUILDX: Command = Command {
+    path: "buildx build",
+    aliases: &["b"],
+    releases: crate::buildx::OWN.releases,
+    ..COMMAND
+};
 
-/// What the containers of the steps get.
-fn host(parsed: &Parsed) -> HostConfig {
-    HostConfig {
-        network_mode: parsed.str("network").to_owned(),
-        extra_hosts: parsed.list("add-host"),
-        log_driver: "none".to_owned(),
-        ..config::limits(parsed)
+/// The options with what both builders read of the flags.
+fn completed(cx: &Cx<'_>, parsed: &Parsed, options: BuildOptions) -> BuildOptions {
+    // a name alone takes its value from the environment
+    let argument = |word: String| match cx.env.vars.get(&word) {
+        Some(value) => format!("{word}={value}"),
+        None => word,
+    };
+    let network_mode = parsed.str("network").to_owned();
+    BuildOptions {
+        tags: parsed.list("tag"),
+        arguments: parsed.list("build-arg").into_iter().map(argument).collect(),
+        labels: objects::labels_from(&parsed.list("label")),
+        target: parsed.str("target").to_owned(),
+        platform: parsed.str("platform").to_owned(),
+        no_cache: parsed.bool("no-cache"),
+        pull: parsed.bool("pull"),
+        host: HostConfig { network_mode, log_driver: "none".to_owned(), ..options.host },
+        logins: crate::logins::logins(cx.env),
+        ..options
+    }
+}
+
+fn write_id(cx: &mut Cx<'_>, parsed: &Parsed, id: String) -> Flow {
+    match parsed.str("iidfile") {
+        "" => Ok(()),
+        file => cx.write_file(file, id.into_bytes()),
     }
 }
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+    if crate::buildx::answers(cx) {
+        return buildkit::start(cx, parsed);
+    }
     if parsed.bool("squash") {
         return fail(
             "\"--squash\" is only supported on a Docker daemon with experimental features enabled",
@@ -107,26 +89,14 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if !quiet {
         cx.line(&sending);
     }
-    // a name alone takes its value from the environment
-    let argument = |word: String| match cx.env.vars.get(&word) {
-        Some(value) => format!("{word}={value}"),
-        None => word,
-    };
     let options = BuildOptions {
-        tags: parsed.list("tag"),
-        arguments: parsed.list("build-arg").into_iter().map(argument).collect(),
-        labels: objects::labels_from(&parsed.list("label")),
-        target: parsed.str("target").to_owned(),
-        platform: parsed.str("platform").to_owned(),
         quiet,
-        no_cache: parsed.bool("no-cache"),
-        pull: parsed.bool("pull"),
         remove: !parsed.changed("rm") || parsed.bool("rm"),
         force_remove: parsed.bool("force-rm"),
-        host: host(parsed),
-        logins: crate::logins::logins(cx.env),
+        host: HostConfig { extra_hosts: parsed.list("add-host"), ..config::limits(parsed) },
         ..options
     };
+    let options = completed(cx, parsed, options);
     let request = Request::ImageWork(Box::new(ImageWork::Build(Box::new(options))));
     let id = match cx.end_of(|| Sub::Pull(Box::new(Pull::follow(request))))? {
         (0, id) => id,
@@ -136,8 +106,5 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if quiet {
         cx.line(&id);
     }
-    match parsed.str("iidfile") {
-        "" => Ok(()),
-        file => cx.write_file(file, id.into_bytes()),
-    }
+    write_id(cx, parsed, id)
 }

@@ -3,7 +3,7 @@
 
 use super::ignore::Ignore;
 use crate::prelude::*;
-use api::{BuildOptions, Timestamp};
+use api::{BuildKitOptions, BuildOptions, BuildSource, Timestamp};
 use compose::absolute;
 use os::files::{Entry, Node};
 use os::tar;
@@ -13,6 +13,8 @@ const IGNORE: &str = ".dockerignore";
 /// The name of a Dockerfile that comes from outside the context.
 const GUEST: &str = ".dockerfile.0";
 const DIRECTORY: &str = "is a directory";
+const BOTH_FROM_STDIN: &str =
+    "invalid argument: can't use stdin for both build context and dockerfile";
 
 type Members = Vec<(String, Entry)>;
 
@@ -26,6 +28,18 @@ fn no_dockerfile<T>(path: &str, why: &str) -> Flow<T> {
 
 fn file(name: &str, bytes: Vec<u8>) -> (String, Entry) {
     (name.to_owned(), Entry::file(bytes, Timestamp(0)))
+}
+
+fn is_archive(bytes: &[u8]) -> bool {
+    os::gzip::is_gzip(bytes) || bytes.get(257..262) == Some(b"ustar")
+}
+
+/// The contents of the member at this path, if it is a file.
+fn content(members: &Members, wanted: &str) -> Option<Vec<u8>> {
+    members.iter().find_map(|(path, entry)| match &entry.node {
+        Node::File(content) if path.trim_start_matches("./") == wanted => Some(content.to_vec()),
+        Node::File(_) | Node::Dir(_) => None,
+    })
 }
 
 fn is_git(source: &str) -> bool {
@@ -56,6 +70,9 @@ fn folder(cx: &mut Cx<'_>, source: &str, place: &str) -> Flow<Members> {
     match cx.read_file(place)? {
         Err(why) if why == DIRECTORY => {}
         Err(_) => return unprepared(&format!("path {source:?} not found")),
+        Ok(_) if crate::buildx::answers(cx) => {
+            return unprepared(&format!("path {source:?} not found"));
+        }
         Ok(_) => return unprepared(&format!("context must be a directory: {place}")),
     }
     let packed = cx.read_tree(place)?.or_else(|why| unprepared(&why))?;
@@ -82,10 +99,10 @@ pub(super) fn prepare(cx: &mut Cx<'_>, source: &str, wish: &str) -> Flow<BuildOp
     let mut dockerfile = if wish.is_empty() { DOCKERFILE } else { wish }.to_owned();
     if source == "-" {
         if wish == "-" {
-            return fail("invalid argument: can't use stdin for both build context and dockerfile");
+            return fail(BOTH_FROM_STDIN);
         }
         let mut context = cx.stdin_all()?;
-        if !os::gzip::is_gzip(&context) && context.get(257..262) != Some(b"ustar") {
+        if !is_archive(&context) {
             context = tar::pack(&[file(DOCKERFILE, context)]);
             DOCKERFILE.clone_into(&mut dockerfile);
         }
@@ -121,10 +138,7 @@ pub(super) fn prepare(cx: &mut Cx<'_>, source: &str, wish: &str) -> Flow<BuildOp
         members.push(file(GUEST, text));
         GUEST.clone_into(&mut dockerfile);
     }
-    let patterns = members.iter().find_map(|(path, entry)| match &entry.node {
-        Node::File(content) if path == IGNORE => Some(content.to_vec()),
-        Node::File(_) | Node::Dir(_) => None,
-    });
+    let patterns = content(&members, IGNORE);
     let patterns = String::from_utf8_lossy(&patterns.unwrap_or_default()).into_owned();
     let mut ignored = vec![dockerfile.clone(), IGNORE.to_owned()];
     let ignore = Ignore::read(&patterns);
@@ -136,5 +150,74 @@ pub(super) fn prepare(cx: &mut Cx<'_>, source: &str, wish: &str) -> Flow<BuildOp
         dockerfile,
         ignored,
         ..BuildOptions::default()
+    })
+}
+
+/// Like [`prepare`], for BuildKit. It gets the Dockerfile beside the context, and tells itself
+/// what is wrong with that or with `.dockerignore`, each behind its step.
+pub(super) fn for_buildkit(cx: &mut Cx<'_>, source: &str, wish: &str) -> Flow<BuildOptions> {
+    let mut path = if matches!(wish, "" | "-") { DOCKERFILE } else { wish }.to_owned();
+    let folder_at = |path| BuildSource::Folder { path, ignore: Ok(0) };
+    let mut given = None;
+    let (mut members, mut origin) = if source == "-" {
+        if wish == "-" {
+            return fail(BOTH_FROM_STDIN);
+        }
+        let bytes = cx.stdin_all()?;
+        if is_archive(&bytes) {
+            (tar::unpack(&bytes).or_else(|why| fail(why.go_text()))?, BuildSource::Archive)
+        } else if wish.is_empty() {
+            let empty = || "no local sources enabled".to_owned();
+            given = Some(Some(bytes).filter(|text| !text.is_empty()).ok_or_else(empty));
+            (Members::new(), folder_at(String::new()))
+        } else {
+            return fail(
+                "ambiguous Dockerfile source: both stdin and flag correspond to Dockerfiles",
+            );
+        }
+    } else if is_git(source) {
+        (repository(source)?, BuildSource::Git(source.to_owned()))
+    } else if api::is_url(source) {
+        let why = api::no_download(source);
+        return fail(format!("failed to solve: failed to load cache key: {why}"));
+    } else {
+        let place = absolute(&cx.env.cwd, source);
+        (folder(cx, source, &place)?, folder_at(place))
+    };
+    let is_here = matches!(origin, BuildSource::Folder { .. }) && !matches!(wish, "" | "-");
+    let read = |cx: &mut Cx<'_>, members: &Members, path: &str| match is_here {
+        true => cx.read_file(path),
+        false => Ok(content(members, path).ok_or_else(|| "no such file or directory".to_owned())),
+    };
+    let has = |name| content(&members, name).is_some();
+    if wish.is_empty() && !has(DOCKERFILE) && has("dockerfile") {
+        path.make_ascii_lowercase();
+    }
+    let name = path.rsplit('/').next().unwrap_or_default().to_owned();
+    let definition = match given {
+        Some(definition) => definition,
+        None if wish == "-" => Ok(cx.stdin_all()?),
+        None => read(cx, &members, &path)?.map_err(|why| format!("open {name}: {why}")),
+    };
+    let own = read(cx, &members, &format!("{path}{IGNORE}"))?.ok();
+    let patterns = own.or_else(|| content(&members, IGNORE)).unwrap_or_default();
+    let applied = Ignore::read(&String::from_utf8_lossy(&patterns))
+        .and_then(|ignore| ignore.for_buildkit().apply(&mut members, &[]));
+    match &mut origin {
+        BuildSource::Folder { ignore, .. } => *ignore = applied.map(|()| patterns.len() as u64),
+        BuildSource::Archive | BuildSource::Git(_) => applied?,
+    }
+    let buildkit = Some(BuildKitOptions {
+        definition,
+        source: origin,
+        secrets: std::collections::BTreeMap::new(),
+        uncached_stages: Vec::new(),
+        check: false,
+    });
+    Ok(BuildOptions {
+        context: tar::pack(&members),
+        dockerfile: name,
+        buildkit,
+        ..Default::default()
     })
 }

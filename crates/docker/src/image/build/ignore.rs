@@ -41,11 +41,13 @@ impl Pattern<'_> {
 pub(super) struct Ignore<'t> {
     patterns: Vec<Pattern<'t>>,
     weight: usize,
+    /// Each hidden folder is entered, for any exception.
+    thorough: bool,
 }
 
 impl<'t> Ignore<'t> {
     pub(super) fn read(text: &'t str) -> Result<Self, String> {
-        let mut all = Self { patterns: Vec::new(), weight: 0 };
+        let mut all = Self { patterns: Vec::new(), weight: 0, thorough: false };
         let lines = text.trim_start_matches('\u{feff}').lines().filter(|l| !l.starts_with('#'));
         for line in lines.map(str::trim).filter(|line| !line.is_empty()) {
             let pattern = line.strip_prefix('!').map_or(line, str::trim_start);
@@ -60,6 +62,11 @@ impl<'t> Ignore<'t> {
             all.patterns.extend((!pattern.parts.is_empty()).then_some(pattern));
         }
         Ok(all)
+    }
+
+    /// The patterns as BuildKit applies them: `!*/keep.md` also counts in a hidden folder.
+    pub(super) fn for_buildkit(self) -> Self {
+        Self { thorough: true, ..self }
     }
 
     /// The last pattern that means a path decides.
@@ -86,9 +93,10 @@ impl<'t> Ignore<'t> {
             if work > MOST_WORK || !self.hides(path) {
                 return true;
             }
-            // a hidden folder is entered only for an exception that names it letter by letter
+            // The classic builder enters a hidden folder only for an exception that names it.
             let own = parts(path);
-            if !self.patterns.iter().any(|one| one.exception && one.parts.starts_with(&own)) {
+            let leads_in = |one: &Pattern<'_>| self.thorough || one.parts.starts_with(&own);
+            if !self.patterns.iter().any(|one| one.exception && leads_in(one)) {
                 skipped = format!("{path}/");
             }
             false
