@@ -56,7 +56,7 @@ pub struct Coverage {
 #[must_use]
 pub fn complete(words: &[String]) -> Completion {
     if let Some(words) = of_compose(words).filter(|(words, _)| !words.is_empty()) {
-        return words::complete(words);
+        return words::complete(api::Release::V20_10, words);
     }
     let Some((last, before)) = words.split_last() else { return Completion::default() };
     let before = before.get(1..).unwrap_or(&[]);

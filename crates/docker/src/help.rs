@@ -111,9 +111,9 @@ pub(crate) fn options(cx: &Cx<'_>, flags: &[Flag], all: bool) -> String {
     options_within(columns, cx.release(), flags, all)
 }
 
-/// The options of a help text whose lines may be of any length.
-pub(crate) fn unwrapped_options(release: Release, flags: &[Flag]) -> String {
-    options_within(usize::MAX, release, flags, false)
+/// The options of a help text whose lines may have this length.
+pub(crate) fn options_at(columns: usize, release: Release, flags: &[Flag]) -> String {
+    options_within(columns, release, flags, false)
 }
 
 fn options_within(columns: usize, release: Release, flags: &[Flag], all: bool) -> String {

@@ -68,6 +68,8 @@ pub(crate) enum Got {
     End(i32, String),
     /// The result of one item of [`Cx::each`]; it replaces that item's recorded answers.
     Part(Part),
+    /// A work of Compose has ended.
+    Composed(Box<crate::compose::Outcome>),
 }
 
 /// The result of one item of [`Cx::each`]: the daemon's answer if the command needs it later, or
@@ -321,7 +323,12 @@ impl Cx<'_> {
     ) -> Flow<Vec<Result<Response, ApiError>>> {
         match self.run(|| Sub::ask(requests))? {
             Got::Answers(answers) => Ok(answers),
-            Got::File(_) | Got::Bytes(_) | Got::Timer | Got::End(..) | Got::Part(_) => confused(),
+            Got::File(_)
+            | Got::Bytes(_)
+            | Got::Timer
+            | Got::End(..)
+            | Got::Part(_)
+            | Got::Composed(_) => confused(),
         }
     }
 
@@ -362,9 +369,12 @@ impl Cx<'_> {
     fn read(&mut self, sub: Sub) -> Flow<Result<Vec<u8>, String>> {
         match self.run(|| sub)? {
             Got::File(result) => Ok(result),
-            Got::Answers(_) | Got::Bytes(_) | Got::Timer | Got::End(..) | Got::Part(_) => {
-                confused()
-            }
+            Got::Answers(_)
+            | Got::Bytes(_)
+            | Got::Timer
+            | Got::End(..)
+            | Got::Part(_)
+            | Got::Composed(_) => confused(),
         }
     }
 
@@ -373,9 +383,12 @@ impl Cx<'_> {
         match self.run(|| Sub::WriteFile(path.to_owned(), bytes))? {
             Got::File(Ok(_)) => Ok(()),
             Got::File(Err(why)) => fail(format!("open {path}: {why}")),
-            Got::Answers(_) | Got::Bytes(_) | Got::Timer | Got::End(..) | Got::Part(_) => {
-                confused()
-            }
+            Got::Answers(_)
+            | Got::Bytes(_)
+            | Got::Timer
+            | Got::End(..)
+            | Got::Part(_)
+            | Got::Composed(_) => confused(),
         }
     }
 
@@ -394,7 +407,12 @@ impl Cx<'_> {
     fn bytes(&mut self, sub: impl FnOnce() -> Sub) -> Flow<Vec<u8>> {
         match self.run(sub)? {
             Got::Bytes(bytes) => Ok(bytes),
-            Got::Answers(_) | Got::File(_) | Got::Timer | Got::End(..) | Got::Part(_) => confused(),
+            Got::Answers(_)
+            | Got::File(_)
+            | Got::Timer
+            | Got::End(..)
+            | Got::Part(_)
+            | Got::Composed(_) => confused(),
         }
     }
 
@@ -402,9 +420,12 @@ impl Cx<'_> {
     pub(crate) fn end_of(&mut self, sub: impl FnOnce() -> Sub) -> Flow<(i32, String)> {
         match self.run(sub)? {
             Got::End(code, text) => Ok((code, text)),
-            Got::Answers(_) | Got::File(_) | Got::Bytes(_) | Got::Timer | Got::Part(_) => {
-                confused()
-            }
+            Got::Answers(_)
+            | Got::File(_)
+            | Got::Bytes(_)
+            | Got::Timer
+            | Got::Part(_)
+            | Got::Composed(_) => confused(),
         }
     }
 

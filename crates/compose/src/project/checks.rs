@@ -5,6 +5,7 @@ use super::form::Volume;
 use super::model::{Project, Service, Sources};
 use crate::Dict;
 use crate::value::{entries, flag, items, maps, sub, text, words};
+use api::Release::V29;
 use std::collections::BTreeMap;
 
 /// `docker-compose` refuses settings for what is external.
@@ -33,7 +34,7 @@ pub(super) fn service(
     service: &Service,
     program: Program,
 ) -> Result<(), String> {
-    let Service { name, spec, .. } = service;
+    let (Service { name, spec, .. }, of_5) = (service, project.release == V29);
     let wrong = |standalone: String, plugin: String| {
         Err(program
             .pick(standalone, format!("service \"{name}\" {plugin}: invalid compose project")))
@@ -50,14 +51,20 @@ pub(super) fn service(
         );
     }
     if spec.contains_key("network_mode") && spec.contains_key("networks") {
+        let why = "declares mutually exclusive `network_mode` and `networks`";
+        if of_5 {
+            return Err(format!("service {name} {why}: invalid compose project"));
+        }
         return wrong(
             "'network_mode' and 'networks' cannot be combined".to_owned(),
-            "declares mutually exclusive `network_mode` and `networks`".to_owned(),
+            why.to_owned(),
         );
     }
-    if let Some((other, condition)) =
-        service.needs.iter().find(|(n, _)| project.service(n).is_none())
-    {
+    // For Compose 5 a service that no profile switches on does not exist.
+    let on = |service: &Service| service.is_enabled(&project.profiles);
+    let there =
+        |other: &str| project.service(other).is_some_and(|it| !of_5 || on(it) || !on(service));
+    if let Some((other, condition)) = service.needs.iter().find(|(other, _)| !there(other)) {
         let how = match condition.as_str() {
             "" if text(spec, "network_mode").ends_with(other) => "uses the network stack of",
             "" => "has a link to",
@@ -65,8 +72,24 @@ pub(super) fn service(
         };
         return wrong(
             format!("Service '{name}' {how} service '{other}' which is undefined."),
-            format!("depends on undefined service {other}"),
+            format!("depends on undefined service {0}{other}{0}", project.release.pick("", "\"")),
         );
+    }
+    let own = text(spec, "container_name");
+    if of_5 && !own.is_empty() && on(service) {
+        let mut earlier = project.services.iter().take_while(|other| other.name != *name);
+        if earlier.any(|other| on(other) && text(&other.spec, "container_name") == own) {
+            return Err(format!(
+                "services.{name}: container name \"{own}\" is already in use by service {{}}\""
+            ));
+        }
+        if service.scale() > 1 {
+            let key = if spec.contains_key("scale") { "scale" } else { "deploy.replicas" };
+            return Err(format!(
+                "services.{key}: can't set container_name and {name} as container name must be \
+             unique: invalid compose project"
+            ));
+        }
     }
     let test = sub(spec, "healthcheck").map(|check| words(check, "test")).unwrap_or_default();
     if test.first().is_some_and(|first| !matches!(first.as_str(), "NONE" | "CMD" | "CMD-SHELL")) {

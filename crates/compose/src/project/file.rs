@@ -2,11 +2,13 @@
 
 use super::Program::{Plugin, Standalone};
 use super::form::{self, Place};
+use super::strict;
 use super::variables::Expander;
 use crate::schema::{self, objections, validate};
 use crate::value::{items, sub};
 use crate::yaml::{self, Dialect};
 use crate::{Dict, too_many};
+use api::Release::{self, V29};
 use serde_json::{Value, json};
 
 /// One file, valid and in long form.
@@ -15,6 +17,8 @@ pub struct File {
     pub path: String,
     /// Its sections.
     pub top: Dict,
+    /// Whether it has the key `version`.
+    pub versioned: bool,
 }
 
 impl File {
@@ -27,24 +31,25 @@ impl File {
         expander: &mut Expander,
         interpolate: bool,
     ) -> Result<Self, String> {
-        let mut top = valid(bytes, name, expander, interpolate)?;
+        let (mut top, versioned) = valid(bytes, name, expander, interpolate)?;
         let home = expander.vars.get("HOME").map_or("/root", String::as_str);
-        lengthen(&mut top, &Place { dir, home })?;
-        Ok(Self { path: path.to_owned(), top })
+        lengthen(&mut top, &Place { dir, home }, expander.release)
+            .map_err(|why| expander.release.pick(why.clone(), strict::respelt(&why)))?;
+        Ok(Self { path: path.to_owned(), top, versioned })
     }
 }
 
-/// A file's values, if the schema takes them.
+/// A file's values, if the schema takes them, and whether it names a version.
 fn valid(
     bytes: &[u8],
     name: &str,
     expander: &mut Expander,
     interpolate: bool,
-) -> Result<Dict, String> {
-    let program = expander.program;
-    let dialect = program.pick(Dialect::Python, Dialect::Plugin);
+) -> Result<(Dict, bool), String> {
+    let (program, release) = (expander.program, expander.release);
+    let dialect = program.pick(Dialect::Python, release.pick(Dialect::Plugin, Dialect::Plugin5));
     let mut top = yaml::read(bytes, dialect, name).map_err(|why| match why {
-        _ if program == Standalone => why,
+        _ if program == Standalone || release == V29 => why,
         _ if bytes.trim_ascii().is_empty() => "empty compose file".to_owned(),
         _ => format!("parsing {name}: {why}"),
     })?;
@@ -52,6 +57,10 @@ fn valid(
     if first_format {
         top = first_to_latest(top);
     }
+    if release == V29 && top.is_empty() {
+        return Err("empty compose file".to_owned());
+    }
+    let versioned = top.contains_key("version");
     // the schema asks for a version, and only stacks need one
     if top.get("version").is_none_or(Value::is_null) {
         top.insert("version".to_owned(), "3.9".into());
@@ -59,16 +68,19 @@ fn valid(
     if interpolate {
         expander.interpolate(&mut top)?;
     }
+    if release == V29 {
+        return Ok((strict::check(top, name)?, versioned));
+    }
     if program == Plugin {
         validate::against(&top, schema::PLUGIN)
             .map_err(|why| format!("validating {name}: {why}"))?;
-        return Ok(top);
+        return Ok((top, versioned));
     }
     let entries = top.values_mut().filter_map(Value::as_object_mut).flat_map(Dict::values_mut);
     entries.filter(|entry| entry.is_null()).for_each(|entry| *entry = json!({}));
     let mut top = Value::Object(top);
     objections::validate(&top, name, first_format)?;
-    Ok(top.as_object_mut().map(std::mem::take).unwrap_or_default())
+    Ok((top.as_object_mut().map(std::mem::take).unwrap_or_default(), versioned))
 }
 
 /// A file of the first format as a later one would say it.
@@ -84,7 +96,7 @@ fn first_to_latest(mut services: Dict) -> Dict {
     Dict::from_iter([("version".to_owned(), "1".into()), ("services".to_owned(), services.into())])
 }
 
-fn lengthen(top: &mut Dict, place: &Place<'_>) -> Result<(), String> {
+fn lengthen(top: &mut Dict, place: &Place<'_>, release: Release) -> Result<(), String> {
     let mut ports = 0;
     for (section, entries) in top.iter_mut().filter(|(section, _)| !section.starts_with("x-")) {
         let Value::Object(entries) = entries else { continue };
@@ -98,6 +110,9 @@ fn lengthen(top: &mut Dict, place: &Place<'_>) -> Result<(), String> {
             match entry {
                 Value::Object(spec) if section == "services" => {
                     form::service(spec, place)?;
+                    if release == V29 {
+                        form::tidy(spec, place);
+                    }
                     ports += items(spec, "ports").count();
                     crate::syntax::few_ports(ports)?;
                 }

@@ -8,6 +8,7 @@ use crate::stack::short;
 use crate::syntax::{few_ports, port_spec};
 use crate::value::{flag, go_text, text, word};
 use crate::{Dict, absolute};
+use api::Release;
 use serde_json::{Value, json};
 
 /// Where a file's relative paths begin.
@@ -81,7 +82,9 @@ pub fn service(spec: &mut Dict, place: &Place<'_>) -> Result<(), String> {
             }
             ("extends", extends) => place.resolve(extends.get_mut("file")),
             ("env_file", Value::Array(list)) => {
-                list.iter_mut().for_each(|file| place.resolve(Some(file)));
+                for file in list {
+                    place.resolve(if file.is_object() { file.get_mut("path") } else { Some(file) });
+                }
             }
             ("secrets" | "configs", Value::Array(list)) => {
                 for file in list.iter_mut().filter(|file| file.is_string()) {
@@ -96,6 +99,48 @@ pub fn service(spec: &mut Dict, place: &Place<'_>) -> Result<(), String> {
         }
     }
     Ok(())
+}
+
+/// What Compose 5 does to a service in its long form: of two items for one place the later stays.
+pub(super) fn tidy(spec: &mut Dict, place: &Place<'_>) {
+    spec.retain(|key, value| {
+        !(value.is_null() && matches!(key.as_str(), "command" | "entrypoint"))
+    });
+    for (key, value) in spec {
+        match (key.as_str(), value) {
+            ("extra_hosts", Value::Array(hosts)) => {
+                for host in hosts.iter_mut().filter(|host| !word(host).contains('=')) {
+                    *host = word(host).replacen(':', "=", 1).into();
+                }
+            }
+            ("ports" | "volumes" | "expose" | "cap_add" | "cap_drop", Value::Array(list)) => {
+                *list = by_place(key, list.drain(..)).into_values().collect();
+            }
+            ("deploy", Value::Object(deploy)) => to_mapping(deploy.get_mut("labels"), &"".into()),
+            ("build", Value::Object(build)) => {
+                let secrets = build.get_mut("secrets").and_then(Value::as_array_mut);
+                for secret in secrets.into_iter().flatten().filter(|secret| secret.is_string()) {
+                    *secret = json!({"source": secret.take()});
+                }
+            }
+            ("develop", Value::Object(develop)) => {
+                let rules = develop.get_mut("watch").and_then(Value::as_array_mut);
+                rules.into_iter().flatten().for_each(|rule| place.resolve(rule.get_mut("path")));
+            }
+            _ => {}
+        }
+    }
+}
+
+/// The items of the list under `key`, each by the place that it is for.
+fn by_place(key: &str, items: impl Iterator<Item = Value>) -> Dict {
+    let place = |item: &Value| match key {
+        "volumes" => Volume::of(item).target.to_owned(),
+        "ports" => format!("{:>5} {}", word(&item["target"]), port_word(item)),
+        "secrets" | "configs" => word(&item["source"]),
+        _ => item.to_string(),
+    };
+    items.map(|item| (place(&item), item)).collect()
 }
 
 /// A network, a volume, a secret or a config in its long form.
@@ -217,23 +262,17 @@ impl<'a> Volume<'a> {
 
 /// Lays one mapping over another. Lists grow, but for command lines; an item for the same place
 /// replaces the earlier one.
-pub fn merge(base: &mut Dict, over: Dict) {
+pub fn merge(base: &mut Dict, over: Dict, release: Release) {
     for (key, value) in over {
         match (base.get_mut(&key), value) {
-            (Some(Value::Object(old)), Value::Object(new)) => merge(old, new),
+            (Some(Value::Object(old)), Value::Object(new)) => merge(old, new, release),
             (Some(Value::Object(_)), Value::Null) => {}
             (Some(Value::Array(old)), Value::Array(new))
                 if !matches!(key.as_str(), "command" | "entrypoint" | "test") =>
             {
-                let place = |item: &Value| match key.as_str() {
-                    "volumes" => Volume::of(item).target.to_owned(),
-                    "ports" => format!("{:>5} {}", word(&item["target"]), port_word(item)),
-                    "secrets" | "configs" => word(&item["source"]),
-                    _ => item.to_string(),
-                };
-                let mut items: Dict = old.drain(..).chain(new).map(|i| (place(&i), i)).collect();
-                // later files of variables win, so their order stays
-                if key != "env_file" {
+                let mut items = by_place(&key, old.drain(..).chain(new));
+                // later files of variables win, so their order stays; Compose 5 sorts nothing
+                if key != "env_file" && release == Release::V20_10 {
                     items.sort_keys();
                 }
                 old.extend(items.into_values());

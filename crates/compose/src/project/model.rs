@@ -4,8 +4,9 @@ use super::Program::{Plugin, Standalone};
 use super::file::File;
 use super::variables::Expander;
 use super::{Program, form};
-use crate::value::{entries, items, scoped, sub, text, word, words};
+use crate::value::{entries, items, maps, scoped, sub, text, word, words};
 use crate::{Dict, MOST_BYTES, Vars, too_many};
+use api::Release::{self, V29};
 use serde_json::{Value, json};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,6 +14,11 @@ use std::rc::Rc;
 
 /// The longest chain of `extends`.
 const DEEPEST: usize = 20;
+
+/// A service's files of variables, each with whether it must exist.
+fn env_files(spec: &Dict) -> impl Iterator<Item = (String, bool)> {
+    items(spec, "env_file").map(|it| (word(it.get("path").unwrap_or(it)), it["required"] != false))
+}
 
 /// What was read for a project.
 #[derive(Default)]
@@ -32,7 +38,7 @@ impl Sources {
         let mut paths = BTreeSet::new();
         for file in &self.known {
             for (_, spec) in entries(&file.top, "services") {
-                paths.extend(words(spec, "env_file").into_iter().take(super::MOST));
+                paths.extend(env_files(spec).map(|(path, _)| path).take(super::MOST));
                 paths.extend(sub(spec, "build").map(|build| text(build, "context").to_owned()));
             }
             paths.extend(entries(&file.top, "secrets").map(|(_, s)| text(s, "file").to_owned()));
@@ -51,10 +57,23 @@ impl Sources {
     }
 
     /// A service of a file with what it extends. `trail` has the services that led here.
-    fn extended(&self, path: &str, name: &str, trail: &mut Vec<String>) -> Result<Dict, String> {
+    fn extended(
+        &self,
+        [path, name]: [&str; 2],
+        release: Release,
+        trail: &mut Vec<String>,
+    ) -> Result<Dict, String> {
         let file = self.known.iter().find(|file| file.path == path);
         let spec = file.and_then(|file| sub(sub(&file.top, "services")?, name));
-        let missing = || format!("Cannot extend service '{name}' in {path}: Service not found");
+        let missing = || {
+            release.pick(
+                format!("Cannot extend service '{name}' in {path}: Service not found"),
+                format!(
+                    "cannot extend service \"{}\" in {path}: service \"{name}\" not found",
+                    trail.last().and_then(|it| it.split(' ').next()).unwrap_or(name)
+                ),
+            )
+        };
         let mut spec = spec.ok_or_else(missing)?.clone();
         let Some(extends) = spec.shift_remove("extends") else { return Ok(spec) };
         let here = format!("{name} in {path}");
@@ -67,8 +86,8 @@ impl Sources {
             return Err(too_many(DEEPEST, "níveis de extends"));
         }
         let from = extends["file"].as_str().unwrap_or(path);
-        let mut base = self.extended(from, &word(&extends["service"]), trail)?;
-        form::merge(&mut base, spec);
+        let mut base = self.extended([from, &word(&extends["service"])], release, trail)?;
+        form::merge(&mut base, spec, release);
         Ok(base)
     }
 }
@@ -113,6 +132,27 @@ impl Service {
         }
     }
 
+    /// The services whose namespaces or volumes it shares.
+    #[must_use]
+    pub fn shares(&self) -> Vec<String> {
+        let modes = ["network_mode", "pid", "ipc"].map(|key| text(&self.spec, key));
+        let modes = modes.into_iter().filter_map(|mode| mode.strip_prefix("service:"));
+        let from =
+            items(&self.spec, "volumes_from").filter_map(|it| it.as_str()?.split(':').next());
+        modes.chain(from).map(str::to_owned).collect()
+    }
+
+    /// Whether it names the entry `key` of a section such as `volumes`.
+    #[must_use]
+    pub fn uses(&self, section: &str, key: &str) -> bool {
+        let names = |spec: &Dict| maps(spec, section).any(|file| text(file, "source") == key);
+        match section {
+            "networks" => self.networks().contains_key(key),
+            "volumes" => items(&self.spec, section).any(|it| form::Volume::of(it).source == key),
+            _ => names(&self.spec) || sub(&self.spec, "build").is_some_and(names),
+        }
+    }
+
     /// How many containers the file asks for.
     #[must_use]
     pub fn scale(&self) -> u64 {
@@ -145,20 +185,22 @@ pub struct Project {
     pub vars: Vars,
     /// Those that are switched on.
     pub profiles: Vec<String>,
+    /// The release of the lab, which decides between the plugins 2.21 and 5.5.
+    pub release: Release,
 }
 
 impl Project {
     /// The project of one file with nothing around it; the files that it names are empty.
-    pub fn alone(text: &[u8], program: Program) -> Result<Self, String> {
+    pub fn alone(text: &[u8], program: Program, release: Release) -> Result<Self, String> {
         let vars = Vars::from([("TAG".to_owned(), "latest".to_owned())]);
-        let expander = &mut Expander::new(program, vars);
+        let expander = &mut Expander::new(program, release, vars);
         let file =
             File::parse(text, "compose.yaml", "/root/compose.yaml", "/root", expander, true)?;
         let files = vec![Rc::new(file)];
         let mut sources = Sources { laid: files.clone(), known: files, read: BTreeMap::new() };
         sources.read =
             sources.paths().into_iter().map(|path| (path, Rc::new(Ok(Vec::new())))).collect();
-        let mut project = Self { name: "root".to_owned(), ..Self::default() };
+        let mut project = Self { name: "root".to_owned(), release, ..Self::default() };
         project.fill(program, &sources, true, &mut Vec::new())?;
         Ok(project)
     }
@@ -203,6 +245,12 @@ impl Project {
         builds: bool,
         warnings: &mut Vec<String>,
     ) -> Result<(), String> {
+        let release = self.release;
+        if release == V29
+            && sources.laid.iter().all(|file| file.top.keys().all(|key| key == "version"))
+        {
+            return Err("empty compose file".to_owned());
+        }
         let mut specs = Dict::new();
         let mut size = 0;
         let mut weigh = |spec: Dict| {
@@ -213,12 +261,13 @@ impl Project {
         };
         for file in &sources.laid {
             for (name, _) in entries(&file.top, "services") {
-                let spec = weigh(sources.extended(&file.path, name, &mut Vec::new())?)?;
-                form::merge(&mut specs, Dict::from_iter([(name.clone(), spec)]));
+                let spec =
+                    weigh(sources.extended([&file.path, name], release, &mut Vec::new())?)?;
+                form::merge(&mut specs, Dict::from_iter([(name.clone(), spec)]), release);
             }
             for (key, value) in &file.top {
                 match (self.top.get_mut(key), value) {
-                    _ if key == "services" || key.starts_with("x-") => {}
+                    _ if key == "services" || (key.starts_with("x-") && release != V29) => {}
                     (Some(Value::Object(old)), Value::Object(new)) => old.extend(new.clone()),
                     (Some(_), _) => {}
                     (None, value) => drop(self.top.insert(key.clone(), value.clone())),
@@ -231,16 +280,26 @@ impl Project {
         if program == Standalone {
             super::checks::externals(self)?;
         }
-        let mut expander = Expander::new(program, self.vars.clone());
+        let mut expander = Expander::new(program, release, self.vars.clone());
         let mut files: BTreeMap<String, Dict> = BTreeMap::new();
         for (name, spec) in specs {
             let Value::Object(mut spec) = spec else { continue };
             let mut all = Dict::new();
-            for path in words(&spec, "env_file") {
+            for (path, required) in env_files(&spec) {
+                if !required && sources.bytes(&path).is_none() {
+                    continue;
+                }
                 if !files.contains_key(&path) {
                     let missing = program.pick(
                         format!("Couldn't find env file: {path}"),
-                        format!("Failed to load {path}: open {path}: no such file or directory"),
+                        release.pick(
+                            format!(
+                                "Failed to load {path}: open {path}: no such file or directory"
+                            ),
+                            format!(
+                                "env file {path} not found: stat {path}: no such file or directory"
+                            ),
+                        ),
                     );
                     let bytes = sources.bytes(&path).ok_or(missing)?;
                     files.insert(path.clone(), expander.dotenv(bytes, &path, false)?);
@@ -253,6 +312,9 @@ impl Project {
                 weigh(Dict::from_iter([(String::new(), text.into())])).map(drop)
             })?;
             self.services.push(Service::new(name, spec));
+        }
+        if release == V29 {
+            self.drop_optional_needs();
         }
         for service in &self.services {
             let context = sub(&service.spec, "build").map_or("", |build| text(build, "context"));
@@ -277,6 +339,19 @@ impl Project {
             ));
         }
         Ok(())
+    }
+
+    /// Forgets the dependencies with `required: false` whose services are missing or switched off.
+    fn drop_optional_needs(&mut self) {
+        let on = self.services.iter().filter(|service| service.is_enabled(&self.profiles));
+        let on: BTreeSet<String> = on.map(|service| service.name.clone()).collect();
+        for Service { spec, needs, .. } in &mut self.services {
+            let optional = entries(spec, "depends_on")
+                .filter(|(_, it)| it.get("required") == Some(&false.into()));
+            optional
+                .filter(|(name, _)| !on.contains(*name))
+                .for_each(|(name, _)| drop(needs.remove(name)));
+        }
     }
 
     /// Puts a service's own variables over those of its files. One without a value takes the
@@ -328,8 +403,13 @@ impl Project {
         if program == Plugin {
             self.services.sort_by(|a, b| a.name.cmp(&b.name));
         }
-        let mut walk =
-            Walk { program, needed_by: BTreeMap::new(), trail: Vec::new(), left: BTreeMap::new() };
+        let mut walk = Walk {
+            program,
+            release: self.release,
+            needed_by: BTreeMap::new(),
+            trail: Vec::new(),
+            left: BTreeMap::new(),
+        };
         for service in &self.services {
             for name in service.needs.keys() {
                 walk.needed_by.entry(name).or_default().push(&service.name);
@@ -347,6 +427,7 @@ impl Project {
 /// A walk from services to those that need them.
 struct Walk<'a> {
     program: Program,
+    release: Release,
     needed_by: BTreeMap<&'a str, Vec<&'a str>>,
     /// The services that led here.
     trail: Vec<&'a str>,
@@ -362,6 +443,17 @@ impl<'a> Walk<'a> {
         let trail = &self.trail;
         if trail.contains(&name) {
             return Err(match trail.last() {
+                _ if self.release == V29 => {
+                    // The walk goes against the dependencies, and Compose begins at the first name.
+                    let mut cycle: Vec<&str> =
+                        trail.iter().copied().skip_while(|it| *it != name).collect();
+                    cycle.reverse();
+                    let first =
+                        cycle.iter().enumerate().min_by_key(|(_, it)| **it).map_or(0, |(at, _)| at);
+                    cycle.rotate_left(first);
+                    cycle.extend(cycle.first().copied());
+                    format!("dependency cycle detected: {}", cycle.join(" -> "))
+                }
                 _ if self.program == Plugin => {
                     format!("cycle found: {} -> {name}", trail.join(" -> "))
                 }

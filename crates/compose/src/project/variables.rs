@@ -6,6 +6,7 @@
 use super::Program::{self, Plugin, Standalone};
 use crate::stack::template::{cast, each_scalar, not_cast};
 use crate::{Dict, MOST_BYTES, Vars, too_many};
+use api::Release;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use template::quote;
@@ -19,9 +20,10 @@ const MOST_ENTRIES: usize = 5000;
 /// Replaces variables, and remembers those that are not set.
 pub struct Expander {
     pub(super) program: Program,
+    pub(super) release: Release,
     /// The variables that are set.
     pub vars: Vars,
-    /// In the order in which they were met.
+    /// In the order in which they were met. Compose 5 names a variable each time.
     pub unset: Vec<String>,
     seen: BTreeSet<String>,
     /// Bytes that variables have added.
@@ -39,8 +41,8 @@ enum Trouble {
 impl Expander {
     /// An expander that has replaced nothing yet.
     #[must_use]
-    pub fn new(program: Program, vars: Vars) -> Self {
-        Self { program, vars, unset: Vec::new(), seen: BTreeSet::new(), added: 0 }
+    pub fn new(program: Program, release: Release, vars: Vars) -> Self {
+        Self { program, release, vars, unset: Vec::new(), seen: BTreeSet::new(), added: 0 }
     }
 
     fn expand(&mut self, text: &str, depth: usize) -> Result<String, Trouble> {
@@ -90,7 +92,8 @@ impl Expander {
     fn value(&mut self, name: &str, rule: &str, depth: usize) -> Result<String, Trouble> {
         let value = self.vars.get(name).filter(|value| !value.is_empty() || !rule.starts_with(':'));
         if rule.is_empty() {
-            if value.is_none() && self.seen.insert(name.to_owned()) {
+            let again = self.release == Release::V29 && self.unset.len() < MOST_ENTRIES;
+            if value.is_none() && (self.seen.insert(name.to_owned()) || again) {
                 self.unset.push(name.to_owned());
             }
             return Ok(value.cloned().unwrap_or_default());
@@ -152,7 +155,7 @@ impl Expander {
         }
         let text = String::from_utf8_lossy(bytes);
         let mut entries = Dict::new();
-        let mut own = Self::new(Plugin, self.vars.clone());
+        let mut own = Self::new(Plugin, self.release, self.vars.clone());
         own.added = self.added;
         for line in text.lines().map(str::trim) {
             let line = line.strip_prefix("export ").unwrap_or(line);

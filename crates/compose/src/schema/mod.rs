@@ -2,9 +2,10 @@
 //!
 //! Docker has a JSON schema for each version; they only ever grew, so each entry here says from
 //! which version on it is there (and, where its shape changed, until which). `validate` reads the
-//! table as a JSON schema is read. The schemas of Compose's two programs count as two more
+//! table as a JSON schema is read. The schemas of Compose's two programs count as three more
 //! versions.
 
+pub(crate) mod cause;
 pub(crate) mod objections;
 pub(crate) mod validate;
 
@@ -20,8 +21,11 @@ pub fn latest(release: api::Release) -> u8 {
 /// The Compose Specification as `docker-compose` 1.29 knows it.
 pub const STANDALONE: u8 = LATEST + 1;
 
-/// The Compose Specification as `docker compose` knows it.
+/// The Compose Specification as `docker compose` 2.21 knows it.
 pub const PLUGIN: u8 = STANDALONE + 1;
+
+/// The Compose Specification as `docker compose` 5.5 knows it.
+pub const PLUGIN_5: u8 = PLUGIN + 1;
 
 /// JSON's kinds of values, named as docker's errors name them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -179,6 +183,7 @@ static FREE_LABELS: Schema = one_of(&[
     &SET,
 ]);
 static AMOUNT: Schema = of(&[Kind::Number, Kind::Text]);
+static COMMAND: Schema = one_of(&[&NULL, &TEXT, &TEXTS]);
 static ANY_MAP: Schema = of(&[Kind::Mapping]);
 static DRIVER_OPTS: Schema = names(Names::Any, &of(&[Kind::Text, Kind::Number]), false);
 
@@ -199,6 +204,7 @@ pub static FILE: Schema = Schema {
         ("version", 0, NEVER, &TEXT),
         ("name", PLUGIN, NEVER, &TEXT),
         ("include", PLUGIN, NEVER, &of(&[Kind::List])),
+        ("models", PLUGIN_5, NEVER, &ANY_MAP),
         ("services", 0, NEVER, &names(Names::Word, &SERVICE, true)),
         ("networks", 0, NEVER, &names(Names::Word, &NETWORK, false)),
         ("volumes", 0, NEVER, &names(Names::Word, &VOLUME, true)),
@@ -218,18 +224,27 @@ static SERVICE: Schema = Schema {
         ("cap_drop", 0, NEVER, &SET),
         ("cgroupns_mode", 9, NEVER, &TEXT),
         ("cgroup_parent", 0, NEVER, &TEXT),
-        ("command", 0, NEVER, &WORDS),
+        ("command", 0, PLUGIN, &WORDS),
+        ("command", PLUGIN_5, NEVER, &COMMAND),
         ("configs", 3, NEVER, &FILES),
         ("container_name", 0, NEVER, &TEXT),
         ("credential_spec", 3, NEVER, &CREDENTIAL_SPEC),
         ("depends_on", 0, LATEST, &SET),
         ("depends_on", STANDALONE, NEVER, &one_of(&[&SET, &names(Names::Word, &DEPENDENCY, true)])),
-        ("devices", 0, NEVER, &SET),
+        ("devices", 0, PLUGIN, &SET),
+        ("devices", PLUGIN_5, NEVER, &list(&one_of(&[&TEXT, &ANY_MAP]), false)),
         ("dns", 0, NEVER, &TEXT_OR_SET),
         ("dns_search", 0, NEVER, &TEXT_OR_SET),
         ("domainname", 0, NEVER, &TEXT),
-        ("entrypoint", 0, NEVER, &WORDS),
-        ("env_file", 0, NEVER, &TEXT_OR_SET),
+        ("entrypoint", 0, PLUGIN, &WORDS),
+        ("entrypoint", PLUGIN_5, NEVER, &COMMAND),
+        ("env_file", 0, PLUGIN, &TEXT_OR_SET),
+        (
+            "env_file",
+            PLUGIN_5,
+            NEVER,
+            &one_of(&[&TEXT, &list(&one_of(&[&TEXT, &ENV_FILE]), false)]),
+        ),
         ("environment", 0, STANDALONE, &LABELS),
         ("environment", PLUGIN, NEVER, &FREE_LABELS),
         ("expose", 0, NEVER, &list(&of(&[Kind::Text, Kind::Number]), true)),
@@ -307,6 +322,15 @@ static SERVICE: Schema = Schema {
         ("cgroup", PLUGIN, NEVER, &TEXT),
         ("uts", PLUGIN, NEVER, &TEXT),
         ("annotations", PLUGIN, NEVER, &FREE_LABELS),
+        ("gpus", PLUGIN_5, NEVER, &ANY),
+        ("label_file", PLUGIN_5, NEVER, &ANY),
+        ("models", PLUGIN_5, NEVER, &ANY),
+        ("provider", PLUGIN_5, NEVER, &ANY_MAP),
+        ("post_start", PLUGIN_5, NEVER, &list(&ANY_MAP, false)),
+        ("pre_start", PLUGIN_5, NEVER, &list(&ANY_MAP, false)),
+        ("pre_stop", PLUGIN_5, NEVER, &list(&ANY_MAP, false)),
+        ("pull_refresh_after", PLUGIN_5, NEVER, &TEXT),
+        ("use_api_socket", PLUGIN_5, NEVER, &BOOLEAN),
     ])
 };
 
@@ -328,6 +352,17 @@ static BUILD_FIELDS: &[Field] = &[
     ("pull", PLUGIN, NEVER, &BOOLEAN),
     ("tags", PLUGIN, NEVER, &TEXTS),
     ("platforms", PLUGIN, NEVER, &TEXTS),
+    ("dockerfile_inline", PLUGIN_5, NEVER, &TEXT),
+    ("secrets", PLUGIN_5, NEVER, &FILES),
+    ("additional_contexts", PLUGIN_5, NEVER, &FREE_LABELS),
+    ("ssh", PLUGIN_5, NEVER, &FREE_LABELS),
+    ("cache_to", PLUGIN_5, NEVER, &TEXTS),
+    ("entitlements", PLUGIN_5, NEVER, &TEXTS),
+    ("no_cache_filter", PLUGIN_5, NEVER, &ANY),
+    ("privileged", PLUGIN_5, NEVER, &ANY),
+    ("provenance", PLUGIN_5, NEVER, &ANY),
+    ("sbom", PLUGIN_5, NEVER, &ANY),
+    ("ulimits", PLUGIN_5, NEVER, &ANY),
 ];
 
 static DEPENDENCY: Schema = Schema {
@@ -336,6 +371,15 @@ static DEPENDENCY: Schema = Schema {
         ("condition", 0, NEVER, &Schema { also: Also::Condition, ..of(&[Kind::Text]) }),
         ("restart", PLUGIN, NEVER, &BOOLEAN),
         ("required", PLUGIN, NEVER, &BOOLEAN),
+    ])
+};
+
+static ENV_FILE: Schema = Schema {
+    required: &["path"],
+    ..map(&[
+        ("path", 0, NEVER, &TEXT),
+        ("format", 0, NEVER, &TEXT),
+        ("required", 0, NEVER, &BOOLEAN),
     ])
 };
 
@@ -377,6 +421,10 @@ static ATTACHMENT: Schema = one_of(&[
         ("ipv6_address", 0, NEVER, &TEXT),
         ("link_local_ips", STANDALONE, NEVER, &SET),
         ("priority", STANDALONE, NEVER, &NUMBER),
+        ("driver_opts", PLUGIN_5, NEVER, &DRIVER_OPTS),
+        ("gw_priority", PLUGIN_5, NEVER, &NUMBER),
+        ("interface_name", PLUGIN_5, NEVER, &TEXT),
+        ("mac_address", PLUGIN_5, NEVER, &TEXT),
     ]),
     &NULL,
 ]);
@@ -387,6 +435,8 @@ static PORT: Schema = map(&[
     ("published", 0, STANDALONE, &INTEGER),
     ("published", PLUGIN, NEVER, &of(&[Kind::Text, Kind::Integer])),
     ("host_ip", PLUGIN, NEVER, &TEXT),
+    ("name", PLUGIN_5, NEVER, &TEXT),
+    ("app_protocol", PLUGIN_5, NEVER, &TEXT),
     ("protocol", 0, NEVER, &TEXT),
 ]);
 
@@ -503,6 +553,7 @@ static NETWORK: Schema = Schema {
         ("external", 0, NEVER, &EXTERNAL),
         ("internal", 0, NEVER, &BOOLEAN),
         ("enable_ipv6", STANDALONE, NEVER, &BOOLEAN),
+        ("enable_ipv4", PLUGIN_5, NEVER, &BOOLEAN),
         ("attachable", 2, NEVER, &BOOLEAN),
         ("labels", 0, NEVER, &LABELS),
     ])
@@ -541,6 +592,7 @@ static SECRET: Schema = Schema {
         ("external", 0, NEVER, &EXTERNAL_FILE),
         ("labels", 0, NEVER, &LABELS),
         ("driver", 8, NEVER, &TEXT),
+        ("environment", PLUGIN_5, NEVER, &TEXT),
         ("driver_opts", 8, NEVER, &DRIVER_OPTS),
         ("template_driver", 8, NEVER, &TEXT),
     ])
@@ -554,5 +606,7 @@ static CONFIG: Schema = Schema {
         ("external", 0, NEVER, &EXTERNAL_FILE),
         ("labels", 0, NEVER, &LABELS),
         ("template_driver", 8, NEVER, &TEXT),
+        ("content", PLUGIN_5, NEVER, &TEXT),
+        ("environment", PLUGIN_5, NEVER, &TEXT),
     ])
 };

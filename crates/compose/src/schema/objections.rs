@@ -1,6 +1,7 @@
 //! A file's mistakes in the words of `docker-compose`, which tells all that jsonschema finds.
 //!
-//! The plugin's words are those of a stack (`validate`).
+//! The words of the plugin 2.21 are those of a stack (`validate`); 5.5 tells one of these
+//! mistakes (`cause`).
 
 use super::validate::fits;
 use super::{FILE, Kind, STANDALONE, Schema};
@@ -88,14 +89,14 @@ const fn yaml_kind(value: &Value) -> &'static str {
 }
 
 /// One mistake: where, in which value, and which.
-struct Fault<'a> {
+pub(super) struct Fault<'a> {
     /// An item of a list has an empty name.
-    path: Vec<&'a str>,
+    pub(super) path: Vec<&'a str>,
     value: &'a Value,
-    what: What<'a>,
+    pub(super) what: What<'a>,
 }
 
-enum What<'a> {
+pub(super) enum What<'a> {
     Kinds(&'static [Kind]),
     Choices(&'static [&'static str]),
     Required(&'static str),
@@ -109,7 +110,7 @@ enum What<'a> {
 /// Holds a file against the schema.
 pub(crate) fn validate(file: &Value, name: &str, first_format: bool) -> Result<(), String> {
     let mut faults = Vec::new();
-    walk(&FILE, file, &mut Vec::new(), &mut faults);
+    walk((&FILE, STANDALONE), file, &mut Vec::new(), &mut faults);
     // they are sorted by jsonschema's messages, which begin with what they are about
     let mut lines: Vec<String> = faults
         .iter()
@@ -128,7 +129,13 @@ pub(crate) fn validate(file: &Value, name: &str, first_format: bool) -> Result<(
     }
 }
 
-fn walk<'a>(schema: &Schema, value: &'a Value, path: &mut Vec<&'a str>, all: &mut Vec<Fault<'a>>) {
+/// Collects the mistakes of a value against a version's schema.
+pub(super) fn walk<'a>(
+    (schema, version): (&Schema, u8),
+    value: &'a Value,
+    path: &mut Vec<&'a str>,
+    all: &mut Vec<Fault<'a>>,
+) {
     if all.len() >= MOST_TOLD {
         return;
     }
@@ -139,8 +146,9 @@ fn walk<'a>(schema: &Schema, value: &'a Value, path: &mut Vec<&'a str>, all: &mu
     let mut against = Vec::new();
     for shape in schema.one_of {
         let mut own = Vec::new();
-        walk(shape, value, &mut Vec::new(), &mut own);
-        let port = value.as_str().filter(|_| path.ends_with(&["ports", ""]));
+        walk((shape, version), value, &mut Vec::new(), &mut own);
+        let port =
+            value.as_str().filter(|_| version == STANDALONE && path.ends_with(&["ports", ""]));
         if own.is_empty() && port.is_some_and(|port| !is_port(port)) {
             own.push(Fault { path: Vec::new(), value, what: What::Format });
         }
@@ -155,7 +163,10 @@ fn walk<'a>(schema: &Schema, value: &'a Value, path: &mut Vec<&'a str>, all: &mu
     let mut below = Vec::new();
     match value {
         Value::String(text) => {
-            if path.ends_with(&["expose", ""]) && (text.contains(':') || !is_port(text)) {
+            if version == STANDALONE
+                && path.ends_with(&["expose", ""])
+                && (text.contains(':') || !is_port(text))
+            {
                 fault(What::Format);
             }
             let choices = schema.also.choices();
@@ -165,7 +176,11 @@ fn walk<'a>(schema: &Schema, value: &'a Value, path: &mut Vec<&'a str>, all: &mu
         }
         Value::Array(list) => {
             let mut seen = std::collections::BTreeSet::new();
-            if schema.unique && !list.iter().all(|item| seen.insert(item.to_string())) {
+            // Compose 5 has dropped equal items by now.
+            if version == STANDALONE
+                && schema.unique
+                && !list.iter().all(|item| seen.insert(item.to_string()))
+            {
                 fault(What::Twice);
             }
             below.extend(list.iter().filter_map(|item| Some(("", item, schema.items?))));
@@ -177,7 +192,7 @@ fn walk<'a>(schema: &Schema, value: &'a Value, path: &mut Vec<&'a str>, all: &mu
             let mut unknown = Vec::new();
             for (name, value) in map {
                 let free = schema.entries.filter(|(names, _)| names.allow(name));
-                match schema.field(name, STANDALONE).or(free.map(|(_, entry)| entry)) {
+                match schema.field(name, version).or(free.map(|(_, entry)| entry)) {
                     Some(field) => below.push((name, value, field)),
                     None if schema.closed && !name.starts_with("x-") => unknown.push(name.as_str()),
                     None => {}
@@ -192,7 +207,7 @@ fn walk<'a>(schema: &Schema, value: &'a Value, path: &mut Vec<&'a str>, all: &mu
     }
     for (name, value, schema) in below {
         path.push(name);
-        walk(schema, value, path, all);
+        walk((schema, version), value, path, all);
         path.pop();
     }
 }

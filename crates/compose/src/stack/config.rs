@@ -11,11 +11,11 @@ use Shape::{Bytes, Each, Given, GivenSpan, Items, Limit, Plain, Span, Struct, Te
 use serde_json::Value;
 
 /// Fields in their order. Neighbours of one shape share a row, and `x-` stands for all extensions.
-type Fields = &'static [(&'static str, Shape)];
+pub(crate) type Fields = &'static [(&'static str, Shape)];
 
 /// How a field is printed. An empty one is left out, unless its shape says otherwise.
 #[derive(Clone, Copy)]
-enum Shape {
+pub(crate) enum Shape {
     /// As it was loaded.
     Plain,
     /// As it was loaded, also if it is 0 or false.
@@ -74,9 +74,9 @@ static SERVICE: Fields = &[
     ("working_dir x-", Plain),
 ];
 
-const FILE_REFERENCE: Fields = &[("source target uid gid", Plain), ("mode", Given)];
+pub(crate) const FILE_REFERENCE: Fields = &[("source target uid gid", Plain), ("mode", Given)];
 
-const DEPLOY: Fields = &[
+pub(crate) const DEPLOY: Fields = &[
     ("mode", Plain),
     ("replicas", Given),
     ("labels", Plain),
@@ -100,7 +100,7 @@ const RESOURCES: Fields = &[("cpus", Plain), ("memory", Bytes), ("pids generic_r
 const RESTART_POLICY: Fields =
     &[("condition", Plain), ("delay", GivenSpan), ("max_attempts", Given), ("window", GivenSpan)];
 
-const HEALTHCHECK: Fields = &[
+pub(crate) const HEALTHCHECK: Fields = &[
     ("test", Plain),
     ("timeout interval", GivenSpan),
     ("retries", Given),
@@ -149,6 +149,8 @@ fn shaped(value: &Value, shape: Shape) -> Value {
         (Span | GivenSpan, Value::Number(ns)) => {
             template::go_duration(ns.as_i64().unwrap_or(0)).into()
         }
+        (Span | GivenSpan, Value::String(text)) => template::parse_duration(text)
+            .map_or_else(|_| value.clone(), |ns| template::go_duration(ns).into()),
         (Bytes, value) => go_text(value).into(),
         (Texts, Value::Array(list)) => items(list, Bytes),
         (Limit, Value::Object(map)) => structure(map, &[("soft hard", Plain)]).into(),
@@ -162,7 +164,8 @@ fn shaped(value: &Value, shape: Shape) -> Value {
     }
 }
 
-fn structure(map: &Dict, fields: Fields) -> Dict {
+/// The fields of a mapping that are printed, in their order.
+pub(crate) fn structure(map: &Dict, fields: Fields) -> Dict {
     let mut printed = Dict::new();
     for (names, shape) in fields {
         for name in names.split(' ') {
@@ -182,7 +185,8 @@ fn structure(map: &Dict, fields: Fields) -> Dict {
     printed
 }
 
-fn each(map: &Dict, shape: Shape) -> Dict {
+/// A mapping in the order of its names, each value in that shape.
+pub(crate) fn each(map: &Dict, shape: Shape) -> Dict {
     let mut entries: Vec<(&String, &Value)> = map.iter().collect();
     entries.sort_by_cached_key(|(name, _)| rank(name));
     entries.into_iter().map(|(name, value)| (name.clone(), shaped(value, shape))).collect()

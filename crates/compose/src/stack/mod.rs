@@ -12,7 +12,7 @@
 //!
 //! **Left out:** credential specs (Windows only).
 
-mod config;
+pub(crate) mod config;
 mod loader;
 mod merge;
 pub(crate) mod short;

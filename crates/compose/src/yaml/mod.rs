@@ -3,14 +3,15 @@
 //!
 //! Docker 29 and the two programs of Compose have other readers: [`Dialect`] names what differs.
 //!
-//! **Left out:** `!!binary`; the plugin's refusal of two equal keys; dates with a time of day,
-//! which Docker 29 spells anew.
+//! **Left out:** `!!binary`; the refusal of two equal keys by the plugin 2.21; dates with a time of
+//! day, which Docker 29 spells anew.
 
 mod go_scalar;
 mod keys;
 mod pyyaml;
 mod resolve;
 mod scan;
+mod v4;
 pub mod write;
 
 use api::Release;
@@ -31,8 +32,10 @@ pub(crate) enum Dialect {
     Stack29,
     /// `docker-compose`: PyYAML.
     Python,
-    /// `docker compose`: yaml.v3.
+    /// `docker compose` 2.21: yaml.v3.
     Plugin,
+    /// `docker compose` 5.5: yaml.v4. It refuses two equal keys, and its errors name columns.
+    Plugin5,
 }
 
 /// Parses a stack's file.
@@ -66,10 +69,12 @@ pub(crate) fn read(bytes: &[u8], dialect: Dialect, file: &str) -> Read<Map<Strin
     if let Some(why) = reader.later {
         return Err(why);
     }
-    reader.keys.report()?;
+    let report = reader.keys.report();
+    report.map_err(|why| if dialect == Dialect::Plugin5 { v4::twice(file, &why) } else { why })?;
     match value {
         Value::Object(map) => reader.bad_key.filter(|_| !python).map_or(Ok(map), Err),
         other if python => Err(pyyaml::no_mapping(file, &other)),
+        other if dialect == Dialect::Plugin5 => Err(v4::no_mapping(&other)),
         _ if dialect == Dialect::Stack29 => Err(NO_MAPPING.to_owned()),
         _ => Err("Top-level object must be a mapping".to_owned()),
     }
@@ -191,6 +196,9 @@ impl Reader {
             let marks = [self.within, mark];
             return Err(pyyaml::of_parser(&file, problem, marks, self.peek()?.1));
         }
+        if self.dialect == Dialect::Plugin5 {
+            return Err(v4::of_parser(problem, [self.within, mark]));
+        }
         let began = self.dialect == Dialect::Stack29 && self.within.line > 0;
         match if began { self.within.line } else { mark.line } {
             0 => Err(format!("yaml: {problem}")),
@@ -252,6 +260,12 @@ impl Reader {
         if let Some(file) = self.scanner.python.as_ref().filter(|_| another) {
             return Err(pyyaml::second_document(file, [first, mark]));
         }
+        if another && self.dialect == Dialect::Plugin5 {
+            self.scanner.skip();
+            if !self.sees(&[Token::StreamEnd])? {
+                self.later(api::not_modelled("vários documentos (---) num arquivo do Compose"));
+            }
+        }
         Ok(value)
     }
 
@@ -282,6 +296,9 @@ impl Reader {
                 None => return self.error(mark, "found undefined tag handle"),
             },
         };
+        if self.dialect == Dialect::Plugin5 && matches!(tag.as_str(), "!reset" | "!override") {
+            self.later(api::not_modelled(&tag));
+        }
         if let Some(name) = &anchor {
             self.anchors.insert(name.clone(), Anchor::Open);
         }
@@ -343,6 +360,7 @@ impl Reader {
         match self.anchors.get(name) {
             None => Err(match &self.scanner.python {
                 Some(file) => pyyaml::no_anchor(file, name, mark),
+                None if self.dialect == Dialect::Plugin5 => v4::no_anchor(name, mark),
                 None => format!("yaml: unknown anchor '{name}' referenced"),
             }),
             Some(Anchor::Open) => {
@@ -533,7 +551,7 @@ impl Reader {
         let merge = matches!(self.peek()?.1, Token::Scalar(text, true) if text == "<<") && !empty;
         let line = self.peek()?.0.line + 1;
         let key = self.value(empty, block, block)?;
-        if self.dialect == Dialect::Stack29 {
+        if matches!(self.dialect, Dialect::Stack29 | Dialect::Plugin5) {
             self.keys.add(crate::value::word(&key), line);
         }
         if matches!(key, Value::Array(_) | Value::Object(_)) {

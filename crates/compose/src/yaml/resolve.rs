@@ -45,7 +45,7 @@ pub(super) fn plain(text: &str, dialect: Dialect) -> Value {
     let known = match dialect {
         Dialect::Stack => 4,
         Dialect::Python => 3,
-        Dialect::Plugin | Dialect::Stack29 => 1,
+        Dialect::Plugin | Dialect::Plugin5 | Dialect::Stack29 => 1,
     };
     for (truth, words) in [(true, ["true", "yes", "on", "y"]), (false, ["false", "no", "off", "n"])]
     {

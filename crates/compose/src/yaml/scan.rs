@@ -161,6 +161,9 @@ impl Scanner {
             let marks = [key, self.begun, self.mark];
             return Err(super::pyyaml::of_scanner(file, problem, marks, self.see(0)));
         }
+        if self.dialect == Dialect::Plugin5 {
+            return Err(super::v4::of_scanner(problem, [key, self.begun, self.mark]));
+        }
         let began = if problem == NO_COLON { key.line } else { self.begun.line };
         match if self.dialect == Dialect::Stack29 && began > 0 { began } else { self.mark.line } {
             0 => Err(format!("yaml: {problem}")),

@@ -22,18 +22,24 @@ const FIRST: &[&str] = &[
 /// The text of a value, with a last line break.
 #[must_use]
 pub fn yaml(value: &Value, program: Program) -> String {
-    Writer { text: String::new(), program, sorts: true }.document(value)
+    Writer { text: String::new(), program, sorts: true, v4: false }.document(value)
 }
 
 /// Like [`yaml`] for the plugin, but the keys of each mapping stay in their order.
 pub(crate) fn in_order(value: &Value) -> String {
-    Writer { text: String::new(), program: Plugin, sorts: false }.document(value)
+    Writer { text: String::new(), program: Plugin, sorts: false, v4: false }.document(value)
+}
+
+/// Like [`in_order`], as yaml.v4 writes for Compose 5: long texts are folded.
+pub(crate) fn folded(value: &Value) -> String {
+    Writer { text: String::new(), program: Plugin, sorts: false, v4: true }.document(value)
 }
 
 struct Writer {
     text: String,
     program: Program,
     sorts: bool,
+    v4: bool,
 }
 
 impl Writer {
@@ -99,7 +105,10 @@ impl Writer {
     /// A text, quoted if it has to be. Only a value has an `indent` for further lines.
     fn scalar(&mut self, text: &str, indent: Option<usize>) {
         if self.program == Plugin {
-            return self.text.push_str(&go_scalar::write(text, indent));
+            return match go_scalar::write(text, indent) {
+                written if self.v4 => self.of_v4(text, &written, indent),
+                written => self.text.push_str(&written),
+            };
         }
         let truth = plain(&text.to_lowercase(), Dialect::Stack).is_boolean();
         let other = !plain(text, Dialect::Python).is_string();
@@ -111,8 +120,29 @@ impl Writer {
         }
         let quoted = other || go_scalar::has_marks(text);
         let text = if quoted { format!("'{}'", text.replace('\'', "''")) } else { text.to_owned() };
+        self.fold(&text, indent);
+    }
+
+    /// yaml.v4 differs from what v3 has `written` where only YAML 1.1 would misread the bare text.
+    fn of_v4(&mut self, text: &str, written: &str, indent: Option<usize>) {
+        let only_quoted =
+            written.strip_prefix('"').and_then(|it| it.strip_suffix('"')) == Some(text);
+        let is_text = plain(text, Dialect::Plugin5).is_string()
+            && !text.starts_with('.')
+            && !text.contains('-');
+        if only_quoted && is_text {
+            self.text.push_str(&format!("'{text}'"));
+        } else if written.starts_with(['"', '|']) {
+            self.text.push_str(written);
+        } else {
+            self.fold(written, indent);
+        }
+    }
+
+    /// Writes a bare text or one in single quotes, and breaks its lines where they grow too long.
+    fn fold(&mut self, text: &str, indent: Option<usize>) {
         let Some(indent) = indent else {
-            return self.text.push_str(&text);
+            return self.text.push_str(text);
         };
         let mut column = self.text.rsplit('\n').next().map_or(0, |line| line.chars().count());
         let (mut letters, mut before) = (text.chars().peekable(), ' ');

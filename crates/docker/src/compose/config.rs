@@ -1,7 +1,7 @@
 //! `config`: the project as Compose has understood it.
 
 use super::Run;
-use crate::script::{Cx, Flow};
+use crate::script::{Cx, Flow, fail};
 use crate::values::parse_duration;
 use compose::Dict;
 use compose::project::Program::{Plugin, Standalone};
@@ -30,7 +30,13 @@ impl Run<'_> {
         } else if flags.bool("services") {
             services.iter().map(|service| service.name.clone()).collect()
         } else if flags.bool("volumes") {
-            sub(&project.top, "volumes").into_iter().flat_map(Dict::keys).cloned().collect()
+            let all = sub(&project.top, "volumes").into_iter().flat_map(Dict::keys);
+            all.filter(|key| self.counts("volumes", key, &services)).cloned().collect()
+        } else if flags.bool("networks") {
+            let used = services.iter().flat_map(|service| service.networks()).map(|(key, _)| key);
+            used.collect::<BTreeSet<_>>().into_iter().collect()
+        } else if flags.bool("environment") {
+            project.vars.iter().map(|(name, value)| format!("{name}={value}")).collect()
         } else if flags.bool("images") {
             services.iter().map(|service| self.image(service)).collect()
         } else if flags.changed("hash") {
@@ -42,8 +48,14 @@ impl Run<'_> {
         } else {
             let shown = self.shown(&services);
             let text = match flags.str("format") {
+                "json" if self.voice.is_5() => {
+                    format!("{:#}\n", compose::project::config::laid_out(&shown))
+                }
                 "json" => format!("{shown:#}\n"),
-                _ => write::yaml(&shown, program) + self.voice.pick("\n", ""),
+                other if self.voice.is_5() && !matches!(other, "" | "yaml") => {
+                    return fail(format!("unsupported format \"{other}\""));
+                }
+                _ => self.as_yaml(&shown),
             };
             let text = if flags.bool("no-interpolate") { text } else { text.replace('$', "$$") };
             return match flags.get("output") {
@@ -58,6 +70,13 @@ impl Run<'_> {
         Ok(())
     }
 
+    pub(super) fn as_yaml(&self, shown: &Value) -> String {
+        match self.voice.is_5() {
+            true => compose::project::config::yaml(shown),
+            false => write::yaml(shown, self.voice.program) + self.voice.pick("\n", ""),
+        }
+    }
+
     /// The project with these services, as it is printed.
     pub(super) fn shown(&self, services: &[&Service]) -> Value {
         let project = self.project;
@@ -70,7 +89,12 @@ impl Run<'_> {
             let used =
                 used.map(|(name, _)| (name.clone(), json!(project.object("networks", &name))));
             top.insert("networks".to_owned(), used.collect::<Dict>().into());
-            for (section, objects) in &mut top {
+            for (section, objects) in
+                top.iter_mut().filter(|(section, _)| !section.starts_with("x-"))
+            {
+                if let Value::Object(objects) = objects {
+                    objects.retain(|key, _| self.counts(section, key, services));
+                }
                 let objects = objects.as_object_mut().into_iter().flatten();
                 for (name, object) in objects.filter(|(_, o)| o.is_object() || o.is_null()) {
                     object["name"] = project.scoped(section, name).into();
@@ -83,7 +107,10 @@ impl Run<'_> {
                 if self.voice.is(Standalone) {
                     self.as_standalone(key, value)
                 } else {
-                    as_plugin(key, value)
+                    as_plugin(key, value);
+                    if self.voice.is_5() {
+                        as_5(key, value);
+                    }
                 }
             }
             if self.voice.is(Plugin) && !spec.contains_key("network_mode") {
@@ -171,6 +198,34 @@ fn as_plugin(key: &str, value: &mut Value) {
                 long[kind] =
                     if kind == "bind" { json!({"create_host_path": true}) } else { json!({}) };
                 *item = long;
+            }
+        }
+        _ => {}
+    }
+}
+
+/// What 5.5 adds to the forms of [`as_plugin`].
+fn as_5(key: &str, value: &mut Value) {
+    match (key, &mut *value) {
+        ("cpus", Value::String(text)) => *value = json!(template::float(text)),
+        ("memory" | "memswap_limit", size) => {
+            *size = parse_bytes(&word(size)).map_or_else(|_| word(size), |n| n.to_string()).into();
+        }
+        ("deploy" | "resources" | "limits" | "reservations", Value::Object(map)) => {
+            map.iter_mut().for_each(|(key, value)| as_5(key, value));
+        }
+        ("build", Value::Object(build)) => {
+            if let Some(Value::Object(args)) = build.get_mut("args") {
+                args.retain(|_, value| !value.is_null());
+            }
+        }
+        ("extra_hosts", Value::Object(hosts)) => {
+            *value = hosts.iter().map(|(name, ip)| format!("{name}={}", word(ip))).collect();
+        }
+        ("secrets", Value::Array(secrets)) => {
+            for secret in secrets.iter_mut().filter_map(Value::as_object_mut) {
+                let usual = format!("/run/secrets/{}", text(secret, "source"));
+                secret.entry("target").or_insert(usual.into());
             }
         }
         _ => {}

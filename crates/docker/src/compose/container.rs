@@ -56,6 +56,13 @@ pub(super) fn digest(text: &str) -> String {
     (0..4).map(&mut round).collect()
 }
 
+/// An item of a list as a flag takes it. Only a device may be a mapping.
+fn item_word(item: &Value) -> String {
+    let Value::Object(device) = item else { return word(item) };
+    let parts = ["source", "target", "permissions"].map(|key| text(device, key));
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(":")
+}
+
 /// A command line, given as a text or as a list.
 fn line(spec: &Dict, key: &str) -> Flow<Option<Vec<String>>> {
     match spec.get(key) {
@@ -114,7 +121,10 @@ impl Run<'_> {
             let first = path.next().and_then(|key| spec.get(key));
             match path.fold(first, |value, key| value?.get(key)) {
                 None | Some(Value::Null) => {}
-                Some(Value::Array(list)) => list.iter().for_each(|item| add(flag, word(item))),
+                Some(Value::Array(list)) => list.iter().for_each(|item| match flag {
+                    "add-host" if self.voice.is_5() => add(flag, word(item).replacen('=', ":", 1)),
+                    _ => add(flag, item_word(item)),
+                }),
                 Some(Value::Object(map)) => {
                     for (name, value) in map.iter().filter(|(_, value)| !value.is_null()) {
                         let between = if flag == "add-host" { ':' } else { '=' };
@@ -171,7 +181,8 @@ impl Run<'_> {
     /// What all containers of a service have in common.
     pub(super) fn configure(&self, cx: &mut Cx<'_>, service: &Service) -> Flow<ContainerConfig> {
         let (spec, project) = (&service.spec, self.project);
-        for table in [keys::SERVICE, keys::CONTAINER] {
+        for table in [keys::SERVICE, keys::CONTAINER, self.voice.release.pick(&[][..], keys::OF_5)]
+        {
             cx.no_effect(|| keys::without_effect(table, spec));
         }
         let parsed = self.create_words(spec).or_else(fail)?;
@@ -182,7 +193,7 @@ impl Run<'_> {
             |words: Vec<String>| if words.is_empty() { vec![String::new()] } else { words };
         config.entrypoint = line(spec, "entrypoint")?.map(cleared);
         config.healthcheck = sub(spec, "healthcheck").map(health).transpose().or_else(fail)?;
-        if !parsed.changed("restart") {
+        if !parsed.changed("restart") && !self.voice.is_5() {
             config.host.restart_policy.clear();
         }
         for item in items(spec, "volumes") {
@@ -191,7 +202,11 @@ impl Run<'_> {
             if volume.is_named() && project.object("volumes", volume.source).is_some() {
                 volume.source = &scoped;
             }
-            if item.is_string() && !volume.source.is_empty() {
+            // 5.5 has a missing folder made for the long form too, unless the file forbids it.
+            let made = self.voice.is_5()
+                && volume.kind == "bind"
+                && item["bind"]["create_host_path"] != false;
+            if (item.is_string() || made) && !volume.source.is_empty() {
                 config.host.binds.push(volume.word());
             } else {
                 config.host.mounts.push(Mount {
@@ -209,6 +224,9 @@ impl Run<'_> {
                 let Some(object) = project.object(&section, name) else { continue };
                 let target = Some(text(file, "target")).filter(|t| !t.is_empty()).unwrap_or(name);
                 let target = &compose::absolute(folder, target);
+                if self.content(object).is_some() {
+                    continue;
+                }
                 if !flag(object, "external") {
                     let source = text(object, "file");
                     config.host.mounts.push(mount(Volume {
@@ -232,6 +250,19 @@ impl Run<'_> {
         if let Some(first) = config.endpoints.keys().next() {
             config.host.network_mode.clone_from(first);
         }
+        if self.voice.is_5() {
+            let restarts = |name: &String| {
+                spec.get("depends_on").is_some_and(|all| all[name]["restart"] == true)
+            };
+            let need = |(name, condition): (&String, &String)| match condition.as_str() {
+                "" => format!("{name}:service_started:true"),
+                condition => format!("{name}:{condition}:{}", restarts(name)),
+            };
+            let needs = service.needs.iter().map(need).collect::<Vec<_>>().join(",");
+            let image = self.image_ids(cx, &[service])?.into_iter().flatten();
+            let image: String = image.map(|id| format!("sha256:{id}")).collect();
+            config.labels.extend(self.labels(&[("depends_on", &needs), ("image", &image)]));
+        }
         config.labels.extend(self.labels(&[
             ("service", &service.name),
             ("oneoff", "False"),
@@ -239,6 +270,40 @@ impl Run<'_> {
             ("project.config_files", &project.files),
         ]));
         Ok(config)
+    }
+
+    /// The text of a secret or a config that is no file of the machine.
+    fn content<'a>(&'a self, object: &'a Dict) -> Option<&'a str> {
+        let named = object.get("environment").and_then(Value::as_str);
+        let variable = named.map(|name| self.project.vars.get(name).map_or("", String::as_str));
+        object.get("content").and_then(Value::as_str).or(variable)
+    }
+
+    /// The requests that write such texts into a new container.
+    pub(super) fn injections(&self, service: &Service, container: &str) -> Vec<Request> {
+        let mut files = Vec::new();
+        for (section, folder) in [("secrets", "/run/secrets/"), ("configs", "/")] {
+            for file in maps(&service.spec, section) {
+                let object = self.project.object(section, text(file, "source"));
+                let Some(content) = object.and_then(|object| self.content(object)) else {
+                    continue;
+                };
+                let target =
+                    file.get("target").or(file.get("source")).map(word).unwrap_or_default();
+                let target = compose::absolute(folder, &target);
+                let above =
+                    target.match_indices('/').skip(1).filter_map(|(at, _)| target.get(1..at));
+                files.extend(above.map(|folder| (folder.to_owned(), None)));
+                files.push((target.trim_start_matches('/').to_owned(), Some(content.into())));
+            }
+        }
+        let (container, path, name) = (container.to_owned(), "/".to_owned(), String::new());
+        Vec::from_iter((!files.is_empty()).then_some(Request::ContainerWriteFiles {
+            container,
+            path,
+            name,
+            files,
+        }))
     }
 
     /// Compose's labels: these, the project's and the version's.

@@ -16,9 +16,12 @@ use std::rc::Rc;
 /// The most files that are read for one project.
 const MOST_FILES: usize = 100;
 
-/// The plugin's statuses for a file that is not there, and for one that is wrong.
+/// The statuses of the plugin 2.21 for a file that is not there, and for one that is wrong.
 const NOT_FOUND: i32 = 14;
 const WRONG: i32 = 15;
+
+const OBSOLETE: &str = "the attribute `version` is obsolete, it will be ignored, please remove it \
+                        to avoid potential confusion";
 
 const NO_FILE: &str = "
         Can't find a suitable configuration file in this directory or any
@@ -34,8 +37,37 @@ const OF_CONTAINERS: &[&str] = &[
     "unpause",
 ];
 
+/// More commands for which the plugin does without a file if the project is named.
+const OF_LABELS: &[&str] =
+    &["attach", "commit", "cp", "down", "export", "images", "port", "stats", "volumes", "wait"];
+
+/// Commands for which 5.5 reads the files only to learn the project's name.
+pub(super) const BY_NAME: &[&str] =
+    &["attach", "commit", "cp", "exec", "export", "images", "port", "stats", "top"];
+
+fn needs_no_file(command: &str) -> bool {
+    OF_CONTAINERS.contains(&command) || OF_LABELS.contains(&command)
+}
+
+/// A project that is known by its containers alone.
+fn of_containers(cx: &mut Cx<'_>, name: &str) -> Flow<Project> {
+    Ok(Project::of_services(name, Member::all(cx, name)?.iter().map(Member::service)))
+}
+
 /// The project that a command line means.
 pub(super) fn project(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Project> {
+    let global = &line.global;
+    let without_file = !global.changed("file") || BY_NAME.contains(&line.command);
+    match global.get("project-name").filter(|name| !name.is_empty()) {
+        // 5.5 does not even look for a file.
+        Some(name) if voice.is_5() && without_file && needs_no_file(line.command) => {
+            of_containers(cx, &name.to_lowercase())
+        }
+        _ => of_files(cx, voice, line),
+    }
+}
+
+fn of_files(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Project> {
     let (global, cwd) = (&line.global, &cx.env.cwd.clone());
     let simple = OF_CONTAINERS.contains(&line.command);
     let mut names = global.list("file");
@@ -64,8 +96,11 @@ pub(super) fn project(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Projec
     let given = given.filter(|name| !name.is_empty());
     match given {
         Some(name) if voice.is(Plugin) && normal(name, Plugin) != name => {
+            if voice.is_5() && needs_no_file(line.command) {
+                return of_containers(cx, &name.to_lowercase());
+            }
             return exit(
-                WRONG,
+                voice.status(WRONG),
                 format!(
                     "invalid project name \"{name}\": must consist only of lowercase alphanumeric \
                  characters, hyphens, and underscores as well as start with a letter or number"
@@ -73,14 +108,11 @@ pub(super) fn project(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Projec
             );
         }
         _ if !names.is_empty() => {}
-        Some(name) if voice.is(Plugin) && (simple || line.command == "down") => {
-            return Ok(Project::of_services(
-                name,
-                Member::all(cx, name)?.iter().map(Member::service),
-            ));
+        Some(name) if voice.is(Plugin) && needs_no_file(line.command) => {
+            return of_containers(cx, name);
         }
         _ if voice.is(Standalone) => return fail(NO_FILE),
-        _ => return exit(NOT_FOUND, "no configuration file provided: not found"),
+        _ => return exit(voice.status(NOT_FOUND), "no configuration file provided: not found"),
     }
     let dir = first_dir(&names);
     let mut reader = Reader {
@@ -102,9 +134,14 @@ pub(super) fn project(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Projec
             );
         }
     }
+    for file in reader.sources.known.iter().filter(|file| file.versioned && voice.is_5()) {
+        if read != Err(Stop::Pending) {
+            voice.warn(cx, &format!("{}: {OBSOLETE}", file.path));
+        }
+    }
     read?;
     let mut sources = reader.sources;
-    let wrong = |why| Stop::Fail { code: voice.pick(1, WRONG), text: why };
+    let wrong = |why| Stop::Fail { code: voice.status(WRONG), text: why };
     for path in cx.once(|_| Ok(sources.paths()))?.iter() {
         if sources.read.len() >= MOST_FILES {
             return fail(too_many(MOST_FILES, "arquivos num projeto"));
@@ -126,7 +163,7 @@ pub(super) fn project(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Projec
     if let Some(list) = vars.get("COMPOSE_PROFILES").filter(|_| project.profiles.is_empty()) {
         project.profiles = list.split(',').map(str::to_owned).collect();
     }
-    project.vars = (*vars).clone();
+    (project.vars, project.release) = ((*vars).clone(), voice.release);
     let builds = line.command != "pull" && !line.flags.bool("no-build");
     let mut warnings = Vec::new();
     let mut filled = project.fill(voice.program, &sources, builds, &mut warnings);
@@ -152,14 +189,17 @@ fn normal(name: &str, program: Program) -> String {
 /// The client's variables over those of `.env`, or of the files that `--env-file` names.
 fn environment(cx: &mut Cx<'_>, voice: Voice, files: Vec<String>, dir: &str) -> Flow<Rc<Vars>> {
     cx.once(|cx| {
-        let mut expander = Expander::new(voice.program, cx.env.vars.clone());
+        let mut expander = Expander::new(voice.program, voice.release, cx.env.vars.clone());
         let usual = files.is_empty().then(|| format!("{dir}/.env"));
         for file in files.iter().rev().chain(&usual) {
             let path = absolute(&cx.env.cwd, file);
             match cx.read_file(&path)? {
                 Ok(bytes) => drop(expander.dotenv(&bytes, &path, true).or_else(fail)?),
                 Err(_) if usual.is_some() => {}
-                Err(_) => return fail(format!("Couldn't find env file: {path}")),
+                Err(_) => {
+                    let could_not = voice.release.pick("Couldn't", "couldn't");
+                    return fail(format!("{could_not} find env file: {path}"));
+                }
             }
         }
         Ok(expander.vars)
@@ -258,6 +298,10 @@ impl Reader<'_> {
                     let told = voice.pick(if name == "-" { "None" } else { name }, &path);
                     Ok(self.parse(&bytes, told, &path, dir))
                 }
+                Err(why) if voice.is_5() => fail(match why.as_str() {
+                    "is a directory" => format!("compose file \"{path}\" is invalid: {path} {why}"),
+                    _ => format!("compose file \"{path}\" is invalid: open {path}: {why}"),
+                }),
                 Err(why) if voice.is(Plugin) => exit(NOT_FOUND, format!("stat {path}: {why}")),
                 Err(why) => fail(match why.as_str() {
                     "is a directory" => {
@@ -272,18 +316,18 @@ impl Reader<'_> {
         let (file, unset, bytes) = &*outcome;
         self.bytes += bytes;
         for name in unset.iter().take(MOST_FILES) {
-            if !self.unset.contains(name) {
+            if voice.is_5() || !self.unset.contains(name) {
                 self.unset.push(name.clone());
             }
         }
-        let file = file.clone().or_else(|why| exit(voice.pick(1, WRONG), why))?;
+        let file = file.clone().or_else(|why| exit(voice.status(WRONG), why))?;
         self.sources.known.push(Rc::clone(&file));
         Ok(file)
     }
 
     /// `name` is the file's name in errors.
     fn parse(&self, bytes: &[u8], name: &str, path: &str, dir: &str) -> Outcome {
-        let mut expander = Expander::new(self.voice.program, self.vars.clone());
+        let mut expander = Expander::new(self.voice.program, self.voice.release, self.vars.clone());
         let file = File::parse(bytes, name, path, dir, &mut expander, self.interpolate);
         (file.map(Rc::new), expander.unset, bytes.len())
     }
@@ -295,18 +339,12 @@ impl Reader<'_> {
 /// # Errors
 ///
 /// The text that `docker-compose` or `docker compose` ends with.
-pub fn check(text: &[u8], program: Program) -> Result<usize, String> {
-    let (voice, project) = (Voice { program, ansi: false }, Project::alone(text, program)?);
-    let run = super::Run {
-        voice,
-        command: "up",
-        flags: &crate::flags::Parsed::default(),
-        project: &project,
-    };
-    drop(compose::yaml::write::yaml(
-        &run.shown(&project.services.iter().collect::<Vec<_>>()),
-        program,
-    ));
+pub fn check(text: &[u8], program: Program, release: api::Release) -> Result<usize, String> {
+    let voice = Voice::of(program, release);
+    let project = Project::alone(text, voice.program, release)?;
+    let flags = &crate::flags::Parsed::default();
+    let run = super::Run { voice, command: "up", flags, project: &project, all_resources: true };
+    drop(run.as_yaml(&run.shown(&project.services.iter().collect::<Vec<_>>())));
     for service in &project.services {
         run.create_words(&service.spec)?;
     }

@@ -3,25 +3,26 @@
 //! **Left out:** `docker-compose run` builds without the client, so it does not tell the size of
 //! the context.
 
-use super::work::Job;
-use super::{Run, bare, docker, owned};
+use super::board::BUILDING;
+use super::work::{Job, Work};
+use super::{Progress, Run, bare, docker, owned};
 use crate::keys;
 use crate::pull::Pull;
 use crate::script::{Cx, Flow, Stop, exit, fail};
 use crate::sub::Sub;
-use api::{Request, Response};
+use api::{Reference, RegistryCall, Request, Response};
 use compose::absolute;
 use compose::project::Program::{Plugin, Standalone};
 use compose::project::form::is_address;
 use compose::project::model::Service;
-use compose::value::{flag, sub, text, word, words};
+use compose::value::{flag, maps, sub, text, word, words};
 
-/// The plugin's statuses for a build and a pull that failed.
+/// The statuses of the plugin 2.21 for a build and a pull that failed.
 const BUILD_FAILED: i32 = 17;
 const PULL_FAILED: i32 = 18;
 
 /// An image's name with its tag, or with `:` and `usual` if it has none.
-fn tagged(image: &str, usual: &str) -> String {
+pub(super) fn tagged(image: &str, usual: &str) -> String {
     let has_tag = image.rsplit('/').next().is_some_and(|last| last.contains(':'));
     if has_tag { image.to_owned() } else { format!("{image}:{usual}") }
 }
@@ -41,18 +42,34 @@ impl Run<'_> {
         services: &[&Service],
     ) -> Flow<Vec<Option<String>>> {
         let inspect = |service: &&Service| Request::ImageInspect { image: self.image(service) };
-        let id = |answer| match answer {
+        let id = |(answer, service): (_, &&Service)| match answer {
             Ok(Response::Image(image)) => Ok(Some(image.summary.id.to_string())),
             Err(error) if !api::ApiError::is_not_found(&error) => {
-                fail(crate::script::error_text(&error))
+                let why = crate::script::error_text(&error);
+                let wrapped = self.voice.is_5() && error.status != crate::script::NO_DAEMON;
+                fail(if wrapped {
+                    format!("unable to get image '{}': {why}", self.image(service))
+                } else {
+                    why
+                })
             }
             _ => Ok(None),
         };
-        cx.ask_all(services.iter().map(inspect).collect())?.into_iter().map(id).collect()
+        cx.ask_all(services.iter().map(inspect).collect())?
+            .into_iter()
+            .zip(services)
+            .map(id)
+            .collect()
     }
 
-    /// Pulls and builds what is missing, and what `--pull` and `--build` ask for.
-    pub(super) fn ensure_images(&self, cx: &mut Cx<'_>, services: &[&Service]) -> Flow {
+    /// Pulls and builds what is missing, and what `--pull` and `--build` ask for. 5.5 shows that
+    /// in the block of `work`.
+    pub(super) fn ensure_images(
+        &self,
+        cx: &mut Cx<'_>,
+        services: &[&Service],
+        work: &mut Work,
+    ) -> Flow {
         let (flags, program) = (self.flags, self.voice.program);
         let policy = |service: &Service| match program {
             Standalone => String::new(),
@@ -63,20 +80,29 @@ impl Run<'_> {
             let wanted =
                 services.iter().zip(ids).filter(|(service, id)| match policy(service).as_str() {
                     "never" | "build" => false,
-                    policy => policy == "always" || (id.is_none() && !service.builds()),
+                    // 5.5 tries the registry before it builds an image that has a name.
+                    _ if self.voice.is_5() && !service.spec.contains_key("image") => false,
+                    "always" => true,
+                    _ => {
+                        id.is_none()
+                            && (!service.builds() || (self.voice.is_5() && !flags.bool("build")))
+                    }
                 });
             let wanted: Vec<&Service> = wanted.map(|(service, _)| *service).collect();
-            self.pull_together(cx, &wanted, flags.bool("quiet-pull"))?;
+            match self.voice.is_5() {
+                true => self.pull_ahead(cx, &wanted, work)?,
+                false => self.pull_together(cx, &wanted, flags.bool("quiet-pull"))?,
+            }
         }
         for service in services.iter().filter(|service| program == Standalone || service.builds()) {
             let name = &service.name;
             if service.builds() && (flags.bool("build") || policy(service) == "build") {
-                self.build_one(cx, service)?;
+                self.build_one(cx, service, work)?;
             } else if self.image_ids(cx, &[service])?.iter().all(Option::is_some) {
             } else if !service.builds() {
                 self.pull_missing(cx, service)?;
             } else if !flags.bool("no-build") {
-                self.build_one(cx, service)?;
+                self.build_one(cx, service, work)?;
                 if program == Standalone {
                     self.voice.warn(cx, &format!(
                         "Image for service {name} was built because it did not already exist. To \
@@ -127,7 +153,7 @@ impl Run<'_> {
 
     fn pull_together(&self, cx: &mut Cx<'_>, services: &[&Service], quiet: bool) -> Flow {
         let program = self.voice.program;
-        let mut work = self.work(if self.command == "pull" { "Pulling" } else { "Running" });
+        let mut work = self.work([if self.command == "pull" { "Pulling" } else { "Running" }, ""]);
         work.upfront = true;
         let mut pulled: Vec<(String, &str)> = Vec::new();
         for service in services {
@@ -158,26 +184,83 @@ impl Run<'_> {
         let (_, mut errors) = self.attempt(cx, work)?;
         errors.truncate(self.voice.pick(errors.len(), 1));
         if !errors.is_empty() {
-            return exit(self.voice.pick(1, PULL_FAILED), errors.join("\n"));
+            return exit(self.voice.status(PULL_FAILED), errors.join("\n"));
         }
+        self.must_be_built(cx, services)
+    }
+
+    /// Warns of the images that no pull has brought and that a build can make.
+    fn must_be_built(&self, cx: &mut Cx<'_>, services: &[&Service]) -> Flow {
+        let warns = self.voice.is(Standalone)
+            || (self.voice.is_5() && !self.flags.bool("ignore-buildable"));
         let mut built: Vec<&Service> = services.to_vec();
-        built.retain(|service| {
-            program == Standalone && service.builds() && service.spec.contains_key("image")
-        });
+        built.retain(|service| warns && service.builds() && service.spec.contains_key("image"));
         let missing = built.iter().zip(self.image_ids(cx, &built)?).filter(|(_, id)| id.is_none());
         let missing: String = missing.flat_map(|(service, _)| [" ", &service.name]).collect();
-        if !missing.is_empty() {
-            self.voice.warn(cx, &format!(
-                "Some service image(s) must be built from source by running:\n    docker-compose \
-                 build{missing}"
-            ));
+        if missing.is_empty() {
+            return Ok(());
         }
+        let (level, program) =
+            self.voice.pick(("", "docker-compose"), ("WARNING: ", "docker compose"));
+        self.voice.warn(
+            cx,
+            &format!(
+                "{level}Some service image(s) must be built from source by running:\n    {program} \
+             build{missing}"
+            ),
+        );
         Ok(())
+    }
+
+    /// The pulls of 5.5, whose rows are those of images.
+    fn pull_ahead(&self, cx: &mut Cx<'_>, services: &[&Service], work: &mut Work) -> Flow {
+        let (flags, asked) = (self.flags, self.command == "pull");
+        let mut jobs: Vec<Job> = Vec::new();
+        for (service, id) in services.iter().zip(self.image_ids(cx, services)?) {
+            let (name, image) =
+                (text(&service.spec, "image"), tagged(&self.image(service), "latest"));
+            let policy = flags.get("policy").unwrap_or(text(&service.spec, "pull_policy"));
+            let present = id.is_some() && !image.ends_with(":latest");
+            let skipped = match policy {
+                _ if name.is_empty() => Some("No image to be pulled"),
+                _ if !asked => None,
+                "never" | "build" => Some(""),
+                "missing" | "if_not_present" if present => Some("Image is already present locally"),
+                _ if service.builds() && flags.bool("ignore-buildable") => {
+                    Some("Image can be built")
+                }
+                _ => None,
+            };
+            let (kind, name) =
+                if name.is_empty() { ("", service.name.as_str()) } else { ("Image ", name) };
+            let verb =
+                if skipped.is_some() { ["", "", "Skipped"] } else { ["", "Pulling", "Pulled"] };
+            let mut job = self.job(verb, kind, name, Vec::new());
+            job.details = skipped.unwrap_or("").to_owned();
+            job.pull = skipped.is_none().then(|| Pull::new(&image, false, true, false));
+            (job.soft, job.layers) =
+                (service.builds(), !flags.any_changed(&["quiet", "quiet-pull"]));
+            if jobs.iter().all(|other| other.name != job.name) {
+                jobs.push(job);
+            }
+        }
+        let errors = self.ahead(cx, work, jobs)?;
+        errors.first().filter(|_| !flags.bool("ignore-pull-failures")).map_or(Ok(()), fail)
     }
 
     pub(super) fn pull(&self, cx: &mut Cx<'_>) -> Flow {
         let services = self.chosen(&self.flags.args, self.flags.bool("include-deps"))?;
         let quiet = self.flags.bool("quiet");
+        if self.voice.is_5() {
+            if self.flags.bool("no-parallel") {
+                cx.err_line("option '--no-parallel' is DEPRECATED and will be ignored.");
+            }
+            let pulled = self.pull_ahead(cx, &services, &mut self.work(["", "pull"]));
+            if pulled != Err(Stop::Pending) {
+                self.must_be_built(cx, &services)?;
+            }
+            return pulled;
+        }
         if self.voice.is(Plugin) || !self.flags.bool("no-parallel") {
             return self.pull_together(cx, &services, quiet);
         }
@@ -200,20 +283,32 @@ impl Run<'_> {
     }
 
     pub(super) fn build(&self, cx: &mut Cx<'_>) -> Flow {
-        let services = self.chosen(&self.flags.args, false)?;
+        let services = self.chosen(&self.flags.args, self.flags.bool("with-dependencies"))?;
+        let mut work = self.work(["", "build"]);
+        if self.voice.is_5() && !services.iter().any(|service| service.builds()) {
+            cx.warning("No services to build");
+        }
         let told = self.voice.is(Standalone) && !self.flags.bool("quiet");
         for service in services.iter().filter(|service| told && !service.builds()) {
             cx.err_line(format!("{} uses an image, skipping", service.name));
         }
         for service in services.iter().filter(|service| service.builds()) {
-            self.build_one(cx, service)?;
+            self.build_one(cx, service, &mut work)?;
         }
         if self.flags.bool("push") { self.push(cx) } else { Ok(()) }
     }
 
-    fn build_one(&self, cx: &mut Cx<'_>, service: &Service) -> Flow {
-        let Some(build) = sub(&service.spec, "build") else { return Ok(()) };
-        cx.no_effect(|| keys::without_effect(keys::BUILD, &service.spec));
+    fn builds_quietly(&self) -> bool {
+        let flags = self.flags;
+        flags.bool("quiet")
+            || flags.bool("quiet-build")
+            || flags.str("progress") == "quiet"
+            || matches!(self.voice.progress, Progress::Quiet | Progress::Json)
+    }
+
+    /// The words of `docker` that build a service's image. `plain`: BuildKit is to print lines,
+    /// although it has a terminal.
+    fn build_words(&self, service: &Service, build: &compose::Dict, plain: bool) -> Vec<String> {
         let (flags, context) = (self.flags, text(build, "context"));
         let mut line = owned(&["build", "--tag", &self.image(service)]);
         let mut add = |flag: &str, value: &str| line.push(format!("--{flag}={value}"));
@@ -234,8 +329,60 @@ impl Run<'_> {
                 add(name, "true");
             }
         }
+        if self.voice.is_5() {
+            for (key, value) in self.labels(&[("service", &service.name)]) {
+                add("label", &format!("{key}={value}"));
+            }
+            for secret in maps(build, "secrets") {
+                let Some(object) = self.project.object("secrets", text(secret, "source")) else {
+                    continue;
+                };
+                let id =
+                    secret.get("target").or(secret.get("source")).map(word).unwrap_or_default();
+                add(
+                    "secret",
+                    &match text(object, "file") {
+                        "" => format!("id={id},env={}", text(object, "environment")),
+                        file => format!("id={id},src={file}"),
+                    },
+                );
+            }
+            if self.builds_quietly() {
+                add("quiet", "true");
+            } else if plain {
+                add("progress", "plain");
+            }
+        }
         line.push(context.to_owned());
-        cx.muted = flags.bool("quiet");
+        line
+    }
+
+    /// Builds a service's image. 5.5 gives it a row in the block of `work`.
+    fn build_one(&self, cx: &mut Cx<'_>, service: &Service, work: &mut Work) -> Flow {
+        let Some(build) = sub(&service.spec, "build") else { return Ok(()) };
+        if build.contains_key("dockerfile_inline") {
+            return fail(api::not_modelled_but(
+                "build.dockerfile_inline",
+                "use um arquivo Dockerfile",
+            ));
+        }
+        cx.no_effect(|| keys::without_effect(keys::BUILD, &service.spec));
+        let plain = self.voice.progress == Progress::Plain || self.flags.str("progress") == "plain";
+        let line = self.build_words(service, build, plain && cx.env.stderr_tty);
+        if self.voice.is_5() {
+            let row = |verb| vec![self.job(verb, "Image ", &self.image(service), Vec::new())];
+            self.ahead(cx, work, row(["", BUILDING, ""]))?;
+            cx.muted = self.builds_quietly();
+            cx.invoke(&line).map_err(|stop| match stop {
+                Stop::Fail { text, .. } => text.replace("ERROR: failed to build: ", "").into(),
+                Stop::Pending => Stop::Pending,
+            })?;
+            cx.muted = false;
+            // BuildKit's lines stay, and the block is drawn below them.
+            cx.out_bytes(Vec::new());
+            return self.ahead(cx, work, row(["", "", "Built"])).map(drop);
+        }
+        cx.muted = self.flags.bool("quiet");
         if self.voice.is(Standalone) && !cx.muted {
             cx.err_line(format!("Building {}", service.name));
         }
@@ -252,12 +399,22 @@ impl Run<'_> {
 
     pub(super) fn push(&self, cx: &mut Cx<'_>) -> Flow {
         let mut pushed = Vec::new();
-        let mut work = self.work("Pushing");
+        let mut work = self.work(["Pushing", "push"]);
         for service in self.chosen(&self.flags.args, self.flags.bool("include-deps"))? {
             let image = tagged(&self.image(service), "latest");
             if !service.builds() || !service.spec.contains_key("image") {
                 let skipped = self.job(["", "", "Skipped"], "", &service.name, Vec::new());
                 work.stage("", Vec::new(), vec![self.voice.pick(Job::default(), skipped)]);
+            } else if self.voice.is_5() {
+                let mut job =
+                    self.job(["", "Pushing", "Pushed"], "", &self.image(service), Vec::new());
+                let image = Reference::parse(&image).or_else(fail)?.to_string();
+                let auth = crate::logins::for_image(cx.env, &image);
+                let push = RegistryCall::Push { image, all_tags: false, auth };
+                job.pull = Some(Pull::follow(Request::Registry(Box::new(push))).quiet(true));
+                (job.soft, job.layers) =
+                    (self.flags.bool("ignore-push-failures"), !self.flags.bool("quiet"));
+                work.stage("", Vec::new(), vec![job]);
             } else if !pushed.contains(&image) {
                 if self.voice.is(Standalone) {
                     cx.err_line(format!("Pushing {} ({image})...", service.name));
@@ -270,6 +427,9 @@ impl Run<'_> {
                 cx.muted = false;
                 pushed.push(image);
             }
+        }
+        if self.voice.is_5() && self.flags.bool("quiet") {
+            work.hush();
         }
         self.finish(cx, work).map(drop)
     }

@@ -2,10 +2,13 @@
 
 use super::plan::{Planned, Plans};
 use super::work::{Job, Verb, Work};
-use super::{Member, Run, names};
+use super::{Member, Run, Voice, names};
+use crate::flags::Parsed;
 use crate::script::{Cx, Flow, confused, exit, fail};
 use api::{Request, Response};
 use compose::project::Program::{Plugin, Standalone};
+use compose::project::model::Service;
+use std::collections::BTreeSet;
 
 pub(super) const START: Verb = ["Starting", "Starting", "Started"];
 pub(super) const STOP: Verb = ["Stopping", "Stopping", "Stopped"];
@@ -17,6 +20,21 @@ pub(super) fn starting(container: &str) -> Request {
 
 pub(super) fn removal(container: &str, volumes: bool) -> Request {
     Request::ContainerRemove { container: container.to_owned(), force: true, volumes }
+}
+
+fn unload(image: &str) -> Request {
+    Request::ImageRemove { image: image.to_owned(), force: false, no_prune: false }
+}
+
+/// The value of `--rmi`.
+pub(super) fn images_to_remove(voice: Voice, flags: &Parsed) -> Flow<&str> {
+    match flags.str("rmi") {
+        which @ ("" | "all" | "local") => Ok(which),
+        which => fail(voice.pick(
+            "--rmi flag must be one of: all, local".to_owned(),
+            format!("invalid value for --rmi: \"{which}\""),
+        )),
+    }
 }
 
 /// Reads the answer to a question that has been asked.
@@ -34,8 +52,8 @@ impl Run<'_> {
     }
 
     /// Jobs side by side, whose lines are shown at once.
-    fn at_once(&self, title: &str, jobs: Vec<Job>) -> Work {
-        let mut work = self.work(title);
+    fn at_once(&self, titles: [&str; 2], jobs: Vec<Job>) -> Work {
+        let mut work = self.work(titles);
         work.upfront = true;
         for job in jobs {
             work.stage(&job.name.clone(), Vec::new(), vec![job]);
@@ -45,10 +63,17 @@ impl Run<'_> {
 
     /// Stops containers, each after those that need it. `removes`: the plugin's `down`.
     pub(super) fn stops(&self, members: &[Member], removes: bool) -> Work {
-        let mut work = self.work(if removes { "Running" } else { "Stopping" });
+        let mut work = self.work(if removes { ["Running", "down"] } else { ["Stopping", "stop"] });
         work.upfront = self.voice.is(Standalone);
-        let members: Vec<&Member> =
+        let mut members: Vec<&Member> =
             members.iter().filter(|m| m.running() || self.voice.is(Plugin)).collect();
+        if self.voice.is_5() {
+            // A stage waits for earlier ones only, so those that depend on others come first.
+            let services = &self.project.services;
+            members.sort_by_cached_key(|m| {
+                services.iter().rev().position(|it| it.name == m.service())
+            });
+        }
         for member in &members {
             let needs = |other: &Member| {
                 let service = self.project.service(other.service());
@@ -102,9 +127,13 @@ impl Run<'_> {
         };
         match (members.is_empty(), self.voice.program, command == "kill") {
             (true, Standalone, false) => self.none_to(cx, command),
-            (true, Plugin, true) => exit(0, "no container to kill"),
+            (true, Plugin, true) => {
+                exit(0, self.voice.release.pick("no container to kill", "No container to kill"))
+            }
             _ => {
-                self.finish(cx, self.at_once(verb[0], members.iter().map(job).collect())).map(drop)
+                let work = self.at_once([verb[0], command], members.iter().map(job).collect());
+                // A second Ctrl+C in `up` kills without a heading.
+                self.finish(cx, if self.command == "up" { work.headless() } else { work }).map(drop)
             }
         }
     }
@@ -113,7 +142,7 @@ impl Run<'_> {
         let program = self.voice.program;
         let services = self.chosen(&self.flags.args, program == Plugin)?;
         let members = self.members(cx, &[], false)?;
-        let (mut work, mut plans) = (self.work("Running"), Plans::new());
+        let (mut work, mut plans) = (self.work(["Running", "start"]), Plans::new());
         work.upfront = program == Standalone;
         for service in &services {
             let own = members.iter().filter(|member| member.service() == service.name);
@@ -136,7 +165,8 @@ impl Run<'_> {
         }
         if program == Plugin {
             self.plan_starts(&mut work, &services, &mut plans);
-            return self.finish(cx, work).map(drop);
+            self.plan_wait(&mut work, &services, &plans);
+            return self.bring_up(cx, work).map(drop);
         }
         let (_, errors) = self.attempt(cx, work)?;
         let tried = plans.values().filter(|plan| !plan.containers.is_empty()).count();
@@ -146,7 +176,7 @@ impl Run<'_> {
     fn removes(&self, members: &[Member]) -> Work {
         let volumes = self.flags.bool("volumes");
         let job = |m: &Member| self.on(REMOVE, m.name(), vec![removal(&m.id(), volumes)]);
-        self.at_once("Removing", members.iter().map(job).collect())
+        self.at_once(["Removing", "remove"], members.iter().map(job).collect())
     }
 
     pub(super) fn remove(&self, cx: &mut Cx<'_>) -> Flow {
@@ -157,17 +187,21 @@ impl Run<'_> {
         let mut members = self.members(cx, &flags.args, program == Standalone)?;
         members.retain(|member| !member.running());
         if members.is_empty() {
-            cx.line("No stopped containers");
+            self.voice.inform(cx, "No stopped containers");
             return Ok(());
+        }
+        if self.voice.is_5() {
+            members.sort_by(|a, b| a.name().cmp(b.name()));
         }
         let going = format!("Going to remove {}", names(&members));
         if flags.bool("force") {
             cx.line(going);
         } else {
-            cx.out(
-                self.voice
-                    .pick(format!("{going}\nAre you sure? [yN] "), format!("? {going} (y/N) ")),
-            );
+            cx.out(match self.voice.program {
+                Standalone => format!("{going}\nAre you sure? [yN] "),
+                Plugin if self.voice.is_5() && !cx.env.stdin_tty => going,
+                Plugin => format!("? {going} (y/N) "),
+            });
             if !agreed(cx)? {
                 return Ok(());
             }
@@ -175,38 +209,58 @@ impl Run<'_> {
         self.finish(cx, self.removes(&members)).map(drop)
     }
 
-    pub(super) fn down(&self, cx: &mut Cx<'_>) -> Flow {
-        let (flags, which) = (self.flags, self.flags.str("rmi"));
-        if !matches!(which, "" | "all" | "local") {
-            return fail(self.voice.pick(
-                "--rmi flag must be one of: all, local".to_owned(),
-                format!("invalid value for --rmi: \"{which}\""),
-            ));
+    /// The named services with all that depend on them, or all that profiles switch on.
+    fn with_dependents(&self, names: &[String]) -> Flow<Vec<&Service>> {
+        let mut gone = self.chosen(names, false)?;
+        // a service comes after the services that it depends on
+        for service in self.project.services.iter().filter(|it| !names.contains(&it.name)) {
+            if !names.is_empty()
+                && service.is_enabled(&self.project.profiles)
+                && gone.iter().any(|other| service.needs.contains_key(&other.name))
+            {
+                gone.push(service);
+            }
         }
+        Ok(gone)
+    }
+
+    /// The plugin's `down`, which removes the images of these services too.
+    fn down_at_once(&self, cx: &mut Cx<'_>, unloaded: &[&Service]) -> Flow {
+        let (flags, of_5) = (self.flags, self.voice.is_5());
+        let mut members = self.members(cx, &[], flags.bool("remove-orphans") && !of_5)?;
+        let services = self.with_dependents(&flags.args)?;
+        members.retain(|member| services.iter().any(|service| service.name == member.service()));
+        let mut work = self.stops(&members, true);
+        if flags.bool("remove-orphans") {
+            self.orphans(cx, &mut work)?;
+        }
+        let mut images: BTreeSet<String> = unloaded.iter().map(|it| self.image(it)).collect();
+        if of_5 {
+            let there = unloaded.iter().zip(self.image_ids(cx, unloaded)?);
+            let there = there.filter(|(_, id)| id.is_some()).map(|(it, _)| self.image(it));
+            // Without a file, the containers tell which images the services have.
+            let blind = self.project.files.is_empty() && flags.str("rmi") == "all";
+            let used = members.iter().filter(|_| blind).map(|it| it.0.config.image.clone());
+            images =
+                there.chain(used).map(|image| super::images::tagged(&image, "latest")).collect();
+        }
+        let job = |image: &String| self.job(REMOVE, "Image ", image, vec![unload(image)]);
+        let mut jobs: Vec<Job> = images.iter().map(job).collect();
+        if of_5 && flags.changed("rmi") {
+            let prune = Request::ImagePrune { filters: super::of_project(&self.project.name) };
+            jobs.push(self.job(REMOVE, "", "Dangling images", vec![prune]));
+        }
+        self.plan_down(cx, &mut work, jobs)?;
+        self.finish(cx, work).map(drop)
+    }
+
+    pub(super) fn down(&self, cx: &mut Cx<'_>) -> Flow {
+        let which = images_to_remove(self.voice, self.flags)?;
         let services = self.project.services.iter();
         let services = services
             .filter(|s| which == "all" || (which == "local" && !s.spec.contains_key("image")));
-        let unload = |image: &str| Request::ImageRemove {
-            image: image.to_owned(),
-            force: false,
-            no_prune: false,
-        };
         if self.voice.is(Plugin) {
-            let mut members = self.members(cx, &flags.args, flags.bool("remove-orphans"))?;
-            let services_on = self.chosen(&flags.args, false)?;
-            members.retain(|member| {
-                services_on.iter().any(|service| service.name == member.service())
-            });
-            let mut work = self.stops(&members, true);
-            if flags.bool("remove-orphans") {
-                self.orphans(cx, &mut work)?;
-            }
-            let images: std::collections::BTreeSet<String> =
-                services.map(|s| self.image(s)).collect();
-            let jobs =
-                images.iter().map(|image| self.job(REMOVE, "Image ", image, vec![unload(image)]));
-            self.plan_down(cx, &mut work, jobs.collect())?;
-            return self.finish(cx, work).map(drop);
+            return self.down_at_once(cx, &services.collect::<Vec<_>>());
         }
         self.stop(cx, &[], true)?;
         self.orphans(cx, &mut Work::default())?;
@@ -251,7 +305,7 @@ impl Run<'_> {
             return fail(format!("no containers for project \"{}\"", self.project.name));
         };
         if self.flags.bool("down-project") {
-            Run { flags: &crate::flags::Parsed::default(), ..*self }.down(cx)?;
+            Run { flags: &Parsed::default(), ..*self }.down(cx)?;
         }
         self.voice.leave(code)
     }

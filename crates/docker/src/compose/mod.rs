@@ -1,6 +1,7 @@
-//! Compose on one machine: `docker-compose` 1.29.2 and the plugin `docker compose` 2.21.0.
+//! Compose on one machine: `docker-compose` 1.29.2, and the plugin `docker compose` 2.21 or 5.5.
 //!
-//! They are one implementation with two voices: [`Program`] says which one speaks.
+//! They are one implementation: [`Voice`] says which one speaks. In a lab of 29 both names call the
+//! plugin 5.5.1.
 //!
 //! | module | what it does |
 //! |---|---|
@@ -8,21 +9,24 @@
 //! | `find` | which files the crate `compose` is to read |
 //! | `config` | the project as YAML |
 //! | `container`, `resources`, `images`, `plan` | what a service needs from the daemon |
-//! | `up`, `life`, `once`, `show` | the commands |
+//! | `up`, `attend`, `life`, `once`, `show`, `lists` | the commands |
 //! | `work`, `board`, `watch` | requests side by side, their progress, the containers' logs |
 //!
 //! **Left out:** colours; tables folded to a narrow terminal; Python's tracebacks, of which the
 //! last line is shown; `--resolve-image-digests`; the flags that `words` notes. Of the plugin:
-//! `--dry-run`, the layers of a pull, and BuildKit, so that it builds as `docker build` does
-//! here. More than 200 services or containers in a project, more than 100 files, and a file of more
-//! than 100,000 lines or 4 MB are refused.
+//! `--dry-run`. Of 2.21: the layers of a pull, and BuildKit. Of 5.5: the menu below an attached
+//! `up`, the commands and flags in [`LACKING`], and one display for several builds. More than 200
+//! services or containers in a project, more than 100 files, and a file of more than 100,000 lines
+//! or 4 MB are refused.
 
+mod attend;
 mod board;
 mod config;
 mod container;
 mod find;
 mod images;
 mod life;
+mod lists;
 mod once;
 mod plan;
 mod resources;
@@ -33,13 +37,14 @@ pub(crate) mod words;
 mod work;
 
 pub use find::check;
-pub(crate) use work::Work;
+pub(crate) use work::{Outcome, Work};
 
 use crate::flags::Parsed;
 use crate::process::Env;
 use crate::script::{Cx, Flow, Stop, confused, exit, fail};
+use api::Release::{self, V29};
 use api::{ContainerInspect, ContainerStatusWord as Status, Filters, Request, Response};
-use compose::project::Program::{self, Standalone};
+use compose::project::Program::{self, Plugin, Standalone};
 use compose::project::model::{Project, Service};
 use compose::project::variables::UNDECODABLE;
 use serde::{Deserialize, Serialize};
@@ -50,14 +55,77 @@ const PYTHON_MS: u64 = 400;
 /// How Compose's labels begin.
 const LABEL: &str = "com.docker.compose.";
 
-/// Which of the two programs speaks, and whether it may move the cursor.
+/// Commands and flags of the plugin that are refused, because their whole point is missing here.
+#[rustfmt::skip]
+const LACKING: &[&str] = &[
+    "bridge", "publish", "watch", "--check", "--dry-run", "--lock-image-digests", "--models",
+    "--print", "--resolve-image-digests", "--variables",
+];
+
+/// Which program speaks, and how it shows its progress.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 struct Voice {
     program: Program,
-    ansi: bool,
+    release: Release,
+    progress: Progress,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+enum Progress {
+    /// A line for each event.
+    #[default]
+    Plain,
+    /// The cursor may move.
+    Terminal,
+    Json,
+    Quiet,
 }
 
 impl Voice {
+    /// The program that answers in a release when `called` is typed.
+    fn of(called: Program, release: Release) -> Self {
+        Self { program: release.pick(called, Plugin), release, progress: Progress::Plain }
+    }
+
+    /// Whether the plugin 5.5 speaks.
+    fn is_5(self) -> bool {
+        self.release == V29
+    }
+
+    /// The status of a kind of failure: only the plugin 2.21 has its own for each.
+    fn status(self, of_2: i32) -> i32 {
+        self.pick(1, self.release.pick(of_2, 1))
+    }
+
+    /// Takes the manner of progress from the flags before the command.
+    fn showing(self, cx: &Cx<'_>, global: &Parsed) -> Flow<Self> {
+        let usual = cx.env.vars.get("COMPOSE_PROGRESS").filter(|_| self.is_5());
+        let asked = global.get("progress").or(usual.map(String::as_str)).unwrap_or("");
+        let progress = match (asked, global.str("ansi")) {
+            ("quiet" | "none", _) if self.is_5() => Progress::Quiet,
+            ("json", _) if self.is_5() => Progress::Json,
+            (other, _) if self.is_5() && !matches!(other, "" | "auto" | "tty" | "plain") => {
+                return fail(format!("unsupported --progress value \"{other}\""));
+            }
+            (_, "always") if !self.is_5() => Progress::Terminal,
+            ("plain", _) | (_, "never") => Progress::Plain,
+            _ if cx.env.stderr_tty && !global.bool("no-ansi") => Progress::Terminal,
+            _ => Progress::Plain,
+        };
+        Ok(Self { progress, ..self })
+    }
+
+    /// Tells how the command is getting on. The plugin does that on standard error.
+    fn inform(self, cx: &mut Cx<'_>, text: &str) {
+        if self.is(Standalone) { cx.line(text) } else { cx.err_line(text) }
+    }
+
+    /// Like [`Self::inform`], for why `up` stops. Off a terminal, 5.5 prints that as an event.
+    fn stopping(self, cx: &mut Cx<'_>, text: &str) {
+        let event = self.is_5() && self.progress != Progress::Terminal;
+        self.inform(cx, &format!("{}{text}", if event { " Compose Stopping " } else { "" }));
+    }
+
     fn is(self, program: Program) -> bool {
         self.program == program
     }
@@ -68,7 +136,11 @@ impl Voice {
 
     /// `docker-compose` names the level of a message on a terminal only.
     fn logged(self, level: &str, text: &str) -> String {
-        if self.is(Standalone) && self.ansi { format!("{level}: {text}") } else { text.to_owned() }
+        if self.is(Standalone) && self.progress == Progress::Terminal {
+            format!("{level}: {text}")
+        } else {
+            text.to_owned()
+        }
     }
 
     fn warn(self, cx: &mut Cx<'_>, text: &str) {
@@ -80,7 +152,7 @@ impl Voice {
     }
 
     fn version(self) -> &'static str {
-        self.pick("1.29.2", "2.21.0")
+        self.pick("1.29.2", self.release.pick("2.21.0", "5.5.1"))
     }
 
     /// Ends with a container's status; `docker-compose` logs one that is not 0 as an error.
@@ -95,11 +167,16 @@ struct Run<'a> {
     command: &'a str,
     flags: &'a Parsed,
     project: &'a Project,
+    /// Volumes and other objects count even if no service uses them.
+    all_resources: bool,
 }
 
 /// Runs the words behind `compose`, or behind the program `docker-compose`.
-pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], program: Program) -> Flow {
-    let line = match words::read(words, program) {
+pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], called: Program) -> Flow {
+    let voice = Voice::of(called, cx.release());
+    let columns =
+        if cx.env.stdin_tty && cx.env.columns > 0 { cx.env.columns as usize - 1 } else { 79 };
+    let line = match words::read(words, voice, columns) {
         Ok(line) => line,
         Err(words::Instead::Help(text)) => {
             cx.out(text);
@@ -107,13 +184,16 @@ pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], program: Program) -> Flow 
         }
         Err(words::Instead::Refusal(code, text)) => return exit(code, text.trim_end()),
     };
-    let global = &line.global;
-    let ansi = match global.str("ansi") {
-        "always" => true,
-        "never" => false,
-        _ => cx.env.stderr_tty && !global.bool("no-ansi") && global.str("progress") != "plain",
-    };
-    let voice = Voice { program, ansi };
+    if let Some(flag) = ["context", "host"].iter().find(|flag| line.global.changed(flag))
+        && called == Plugin
+    {
+        return fail(format!("unknown flag: --{flag}"));
+    }
+    // Only under the name `docker-compose` does 5.5 obey `--version`.
+    if voice.is_5() && called == Plugin && line.global.bool("version") {
+        return words::help("", voice, columns).map(|text| cx.out(text)).or_else(fail);
+    }
+    let voice = voice.showing(cx, &line.global)?;
     match carry_out(cx, voice, &line) {
         // `docker-compose` 1.29 loses the errors of `exec`
         Err(Stop::Fail { code, .. }) if voice.is(Standalone) && line.command == "exec" => {
@@ -144,29 +224,41 @@ fn carry_out(cx: &mut Cx<'_>, voice: Voice, line: &words::Line) -> Flow {
                     `--ansi never` instead.";
         cx.err_line(text);
     }
-    for flag in ["dry-run", "resolve-image-digests"] {
-        if global.bool(flag) || flags.bool(flag) {
-            return crate::command::not_modelled(&format!("compose --{flag}"));
-        }
+    if voice.is_5() && global.bool("no-ansi") {
+        cx.err_line("option '--no-ansi' is DEPRECATED ! Please use '--ansi' instead.");
+    }
+    let asked = |name: &&&str| match name.strip_prefix("--") {
+        Some(flag) => global.bool(flag) || flags.bool(flag),
+        None => **name == line.command,
+    };
+    if let Some(name) = LACKING.iter().find(asked) {
+        return crate::command::not_modelled(&format!("compose {name}"));
     }
     cx.no_effect(|| line.without_effect.clone());
     match line.command {
         "version" => return show::version(cx, voice, flags),
         "help" => {
-            return words::help(flags.arg(0)).map(|text| cx.out(text)).or_else(fail);
+            return words::help(flags.arg(0), voice, 0).map(|text| cx.out(text)).or_else(fail);
         }
-        "ls" => return show::projects(cx, flags),
+        "ls" => return lists::projects(cx, flags),
         _ => {}
+    }
+    if voice.is_5() {
+        // These refusals come before the files are read, and so without their warnings.
+        up::no_conflict(voice, flags)?;
+        life::images_to_remove(voice, flags)?;
     }
     if voice.is(Standalone) {
         cx.run(|| crate::sub::Sub::Sleep(PYTHON_MS))?;
     }
     let project = cx.once(|cx| find::project(cx, voice, line))?;
-    let run = Run { voice, command: line.command, flags, project: &project };
+    let all_resources = !voice.is_5() || global.bool("all-resources");
+    let run = Run { voice, command: line.command, flags, project: &project, all_resources };
     if !flags.str("timeout").is_empty() && flags.i64("timeout").is_none() {
         return fail(format!("invalid timeout: {}", flags.str("timeout")));
     }
     match line.command {
+        "attach" | "commit" | "export" => run.pass_on(cx),
         "build" => run.build(cx),
         "config" => run.config(cx),
         "cp" => run.copy(cx),
@@ -182,11 +274,14 @@ fn carry_out(cx: &mut Cx<'_>, voice: Voice, line: &words::Line) -> Flow {
         "push" => run.push(cx),
         "rm" => run.remove(cx),
         "run" => run.one_off(cx),
-        "scale" => run.scale(cx),
+        "scale" if voice.is(Standalone) => run.scale(cx),
+        "scale" => run.rescale(cx),
         "start" => run.start(cx),
+        "stats" => run.stats(cx),
         "stop" => run.stop(cx, &flags.args, false).map(drop),
         "top" => run.top(cx),
         "up" => run.up(cx),
+        "volumes" => run.volumes(cx),
         "wait" => run.wait(cx),
         verb => run.to_each(cx, verb),
     }
@@ -194,7 +289,11 @@ fn carry_out(cx: &mut Cx<'_>, voice: Voice, line: &words::Line) -> Flow {
 
 /// The status and the last words of `docker-compose` when Ctrl+C ends it.
 pub(crate) fn aborted(env: &Env) -> (i32, String) {
-    (1, Voice { program: Standalone, ansi: env.stderr_tty }.logged("ERROR", "Aborting."))
+    if env.release == V29 {
+        return (130, String::new());
+    }
+    let progress = if env.stderr_tty { Progress::Terminal } else { Progress::Plain };
+    (1, Voice { progress, ..Voice::of(Standalone, env.release) }.logged("ERROR", "Aborting."))
 }
 
 /// A daemon's error without the words that Docker's own client puts before it.
@@ -297,7 +396,9 @@ impl Run<'_> {
 
     /// The containers of these services; without names, of all that the file has.
     fn members(&self, cx: &mut Cx<'_>, services: &[String], one_off: bool) -> Flow<Vec<Member>> {
-        for name in services {
+        // 5.5 looks for these commands' containers by their labels alone.
+        let by_labels = self.project.files.is_empty() || find::BY_NAME.contains(&self.command);
+        for name in services.iter().filter(|_| !(self.voice.is_5() && by_labels)) {
             self.service(name)?;
         }
         let mut members = Member::all(cx, &self.project.name)?;

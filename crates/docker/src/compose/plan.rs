@@ -85,11 +85,17 @@ impl Run<'_> {
                 mine.into_iter().partition(|member| numbers.insert(member.number()));
             surplus.extend(mine.split_off(count.min(mine.len())));
 
-            let renewed = service.needs.keys().any(|n| plans.get(n).is_some_and(|p| p.renewed));
+            // 5.5 follows only a service whose namespaces or volumes this one shares.
+            let followed = |need: &&String| !self.voice.is_5() || service.shares().contains(need);
+            let renewed = service
+                .needs
+                .keys()
+                .filter(followed)
+                .any(|n| plans.get(n).is_some_and(|p| p.renewed));
             let named = flags.args.is_empty() || flags.args.contains(name);
             let stopped = mine.iter().any(|member| !member.running());
             let recreates = !flags.bool("no-recreate")
-                && !matches!(self.command, "run" | "scale")
+                && (self.voice.is_5() || !matches!(self.command, "run" | "scale"))
                 && (mine.iter().any(|member| member.label("config-hash") != hash)
                     || ((flags.bool("force-recreate") || flags.bool("renew-anon-volumes"))
                         && (program == Standalone || named))
@@ -125,7 +131,7 @@ impl Run<'_> {
                 plan.containers.push((kept.to_owned(), member.running()));
                 if starts && !member.running() {
                     jobs.push(self.on(START, kept, vec![starting(kept)]));
-                } else if program == Plugin {
+                } else if program == Plugin && (member.running() || !self.voice.is_5()) {
                     let done = if member.running() { "Running" } else { "Created" };
                     jobs.push(self.on(["", "", done], kept, Vec::new()));
                 }
@@ -142,7 +148,7 @@ impl Run<'_> {
                 jobs.push(self.on(
                     CREATE,
                     &name,
-                    self.making(&name, number, config.clone(), starts),
+                    self.making(service, number, config.clone(), starts),
                 ));
                 plan.containers.push((name, false));
             }
@@ -160,13 +166,18 @@ impl Run<'_> {
 
     fn making(
         &self,
-        name: &str,
+        service: &Service,
         number: u32,
         mut config: ContainerConfig,
         starts: bool,
     ) -> Vec<Request> {
         config.labels.insert(format!("{LABEL}container-number"), number.to_string());
+        let name = &self.name(service, number);
+        for endpoint in config.endpoints.values_mut().filter(|_| self.voice.is_5()) {
+            endpoint.aliases.insert(0, name.clone());
+        }
         let mut asks = creation(name, config);
+        asks.extend(self.injections(service, name));
         asks.extend(starts.then(|| starting(name)));
         asks
     }
@@ -179,7 +190,7 @@ impl Run<'_> {
         config: &ContainerConfig,
         starts: bool,
     ) -> Job {
-        let (name, short) = (self.name(service, old.number()), old.0.summary.id.short());
+        let short = old.0.summary.id.short();
         let mut config = config.clone();
         if !self.flags.bool("renew-anon-volumes") {
             inherit(&mut config, old);
@@ -189,7 +200,7 @@ impl Run<'_> {
             let name = format!("{short}_{}", old.name());
             asks.push(Request::ContainerRename { container: old.id(), name });
         }
-        asks.extend(self.making(&name, old.number(), config, starts));
+        asks.extend(self.making(service, old.number(), config, starts));
         asks.push(removal(&old.id(), false));
         self.on(RECREATE, old.name(), asks)
     }
@@ -203,6 +214,7 @@ impl Run<'_> {
                  the service."
             );
             if self.voice.is(Plugin) {
+                let text = self.voice.release.pick(text.as_str(), text.trim_end_matches('.'));
                 return fail(format!("WARNING: {text}"));
             }
             work.says(&self.voice.logged("WARNING", &text));
@@ -230,7 +242,9 @@ impl Run<'_> {
             let Some(plan) = plans.get(name) else { continue };
             after.push(plan.stage);
             if conditions && !matches!(condition.as_str(), "" | "service_started") {
-                jobs.extend(plan.containers.iter().map(|(name, _)| self.awaiting(name, condition)));
+                jobs.extend(
+                    plan.containers.iter().map(|(it, _)| self.awaiting(name, it, condition)),
+                );
             }
         }
         if jobs.is_empty() { after } else { vec![work.stage(&service.name, after, jobs)] }

@@ -11,6 +11,7 @@ use crate::script::{Cx, Flow, confused, error_text, fail};
 use api::{Annotations, IpamConfig, Labels, NetworkSpec, Request, Response};
 use compose::Dict;
 use compose::project::Program::{Plugin, Standalone};
+use compose::project::model::Service;
 use compose::value::{entries, flag, maps, sub, text, word};
 
 fn texts(object: &Dict, key: &str) -> Labels {
@@ -38,7 +39,13 @@ impl Resource {
 }
 
 impl Run<'_> {
-    fn resources(&self, with_volumes: bool) -> Vec<Resource> {
+    /// Whether an entry of a section such as `volumes` matters to a command for these services.
+    pub(super) fn counts(&self, section: &str, key: &str, of: &[&Service]) -> bool {
+        self.all_resources || of.iter().any(|service| service.uses(section, key))
+    }
+
+    /// The networks and volumes of the project. For 5.5 those that these services use.
+    fn resources(&self, with_volumes: bool, of: &[&Service]) -> Vec<Resource> {
         let project = self.project;
         let one = |kind: &'static str, section: &str, key: &str| Resource {
             kind,
@@ -49,12 +56,14 @@ impl Run<'_> {
         let networks = project.networks();
         let networks = networks.keys().map(|key| one("Network", "networks", key));
         let volumes = entries(&project.top, "volumes").filter(|_| with_volumes);
-        networks.chain(volumes.map(|(key, _)| one("Volume", "volumes", key))).collect()
+        let all = networks.chain(volumes.map(|(key, _)| one("Volume", "volumes", key)));
+        let section = |it: &Resource| if it.is_network() { "networks" } else { "volumes" };
+        all.filter(|it| self.counts(section(it), &it.key, of)).collect()
     }
 
     /// Makes those that are missing. Gives the plugin's jobs.
-    pub(super) fn provide(&self, cx: &mut Cx<'_>) -> Flow<Vec<Job>> {
-        let resources = self.resources(true);
+    pub(super) fn provide(&self, cx: &mut Cx<'_>, of: &[&Service]) -> Flow<Vec<Job>> {
+        let resources = self.resources(true, of);
         let inspect = |resource: &Resource| match (resource.is_network(), resource.name.clone()) {
             (true, network) => {
                 Request::NetworkInspect { network, scope: String::new(), verbose: false }
@@ -101,7 +110,8 @@ impl Run<'_> {
             }
             let request = self.creation_of(resource);
             if self.voice.is(Plugin) {
-                let name = if resource.is_network() { name.clone() } else { format!("\"{name}\"") };
+                let plain = resource.is_network() || self.voice.is_5();
+                let name = if plain { name.clone() } else { format!("\"{name}\"") };
                 jobs.push(self.job(super::plan::CREATE, &format!("{kind} "), &name, vec![request]));
                 continue;
             }
@@ -130,6 +140,13 @@ impl Run<'_> {
         let Resource { kind, key, name, object } = resource;
         let mut labels = texts(object, "labels");
         labels.extend(self.labels(&[(&kind.to_lowercase(), key)]));
+        if self.voice.is_5() {
+            let hash = super::container::digest(&format!(
+                "{name}{}",
+                serde_json::Value::from(object.clone())
+            ));
+            labels.extend(self.labels(&[("config-hash", &hash)]));
+        }
         let (name, options) = (name.clone(), texts(object, "driver_opts"));
         let or =
             |given: &str, usual: &str| (if given.is_empty() { usual } else { given }).to_owned();
@@ -159,7 +176,7 @@ impl Run<'_> {
 
     /// Removes the networks, and with `--volumes` the volumes, as `docker-compose` does.
     pub(super) fn take_down(&self, cx: &mut Cx<'_>) -> Flow {
-        for Resource { kind, name, object, .. } in self.resources(self.flags.bool("volumes")) {
+        for Resource { kind, name, object, .. } in self.resources(self.flags.bool("volumes"), &[]) {
             if flag(&object, "external") {
                 cx.err_line(format!("{kind} {name} is external, skipping"));
                 continue;
@@ -183,6 +200,9 @@ impl Run<'_> {
             Request::VolumeList { filters: filters.clone() },
             Request::NetworkList { filters },
         ];
+        // 5.5 leaves alone what the file no longer names.
+        let any = !self.voice.is_5() || self.project.files.is_empty();
+        let named = self.resources(true, &self.chosen(&[], false)?);
         for answer in cx.ask_all(lists)? {
             let (kind, names): (_, Vec<String>) = match answer {
                 Ok(Response::Volumes(_)) if !self.flags.bool("volumes") => continue,
@@ -196,11 +216,14 @@ impl Run<'_> {
             let job = |name: &String| {
                 self.job(super::life::REMOVE, &format!("{kind} "), name, vec![removal(kind, name)])
             };
-            jobs.extend(names.iter().map(job));
+            let known =
+                |name: &&String| any || named.iter().any(|it| it.name == **name && it.kind == kind);
+            jobs.extend(names.iter().filter(known).map(job));
         }
-        if jobs.is_empty() && work.count() == 0 {
+        if jobs.is_empty() && work.count() == 0 && any {
             let name = &self.project.name;
-            cx.err_line(format!("Warning: No resource found to remove for project \"{name}\"."));
+            let text = format!("Warning: No resource found to remove for project \"{name}\".");
+            if self.voice.is_5() { cx.warning(&text) } else { cx.err_line(text) }
         }
         jobs.iter_mut().for_each(|job| job.soft = true);
         work.stage("", (0..work.count()).collect(), jobs);

@@ -1,44 +1,69 @@
-//! `up`, `create` and `scale`, and the terminal that stays attached to a project.
+//! `up`, `create` and `scale`, and what comes before the containers of a project.
 
 use super::life::removal;
 use super::plan::{Planned, Plans};
 use super::work::{INTERRUPTED, Job, Work};
-use super::{Member, Run, names};
-use crate::script::{Cx, Flow, exit, fail};
-use api::{LocalNodeState, Timestamp};
+use super::{Member, Run, Voice, names};
+use crate::flags::Parsed;
+use crate::script::{Cx, Flow, fail};
+use api::LocalNodeState;
 use compose::project::Program::{Plugin, Standalone};
 use compose::project::model::Service;
 use compose::value::words;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Flags that exclude each other, and the words of both programs for that.
-const CONFLICTS: &[[&str; 4]] = &[
-    ["detach", "abort-on-container-exit", DETACHED, ATTACHED],
-    ["detach", "exit-code-from", DETACHED, ATTACHED],
-    ["detach", "attach-dependencies", DETACHED, ATTACHED],
-    ["no-start", "detach", "--no-start and --detach cannot be combined.", ""],
-    [
-        "force-recreate",
-        "no-recreate",
-        "--force-recreate and --no-recreate cannot be combined.",
-        "--force-recreate and --no-recreate are incompatible",
-    ],
-    [
-        "build",
-        "no-build",
-        "--build and --no-build can not be combined.",
-        "--build and --no-build are incompatible",
-    ],
+/// A flag, the flags that it excludes, and the words of `docker-compose`, 2.21 and 5.5 for that.
+/// A program without words takes both flags.
+#[rustfmt::skip]
+const CONFLICTS: &[(&str, &[&str], [&str; 3])] = &[
+    ("abort-on-container-failure", &["abort-on-container-exit"],
+        ["", "", "--abort-on-container-failure cannot be combined with --abort-on-container-exit"]),
+    ("wait", ATTACHING, ["", WAITING, WAITING]),
+    ("wait", &["abort-on-container-failure", "watch"], ["", "", WAITING_5]),
+    ("detach", ATTACHING, [DETACHED, DETACHED_2, DETACHED_5]),
+    ("detach", &["abort-on-container-failure", "watch"], ["", "", DETACHED_5]),
+    ("no-start", &["detach"], ["--no-start and --detach cannot be combined.", "", ""]),
+    ("no-recreate", &["renew-anon-volumes"],
+        ["", "", "--no-recreate and --renew-anon-volumes are incompatible"]),
+    ("force-recreate", &["no-recreate"],
+        ["--force-recreate and --no-recreate cannot be combined.", FORCED, FORCED]),
+    ("always-recreate-deps", &["no-recreate"], ["", ALWAYS, ALWAYS]),
+    ("build", &["no-build"], ["--build and --no-build can not be combined.", BUILT, BUILT]),
 ];
+const ATTACHING: &[&str] =
+    &["abort-on-container-exit", "exit-code-from", "attach", "attach-dependencies"];
+const WAITING: &str =
+    "--wait cannot be combined with --abort-on-container-exit, --attach or --attach-dependencies";
+const WAITING_5: &str = "--wait cannot be combined with --abort-on-container-exit, \
+    --abort-on-container-failure, --attach, --attach-dependencies or --watch";
 const DETACHED: &str =
     "-d cannot be combined with --abort-on-container-exit or --attach-dependencies.";
-const ATTACHED: &str = "--detach cannot be combined with --abort-on-container-exit, --attach or \
-                        --attach-dependencies";
+const DETACHED_2: &str =
+    "--detach cannot be combined with --abort-on-container-exit, --attach or --attach-dependencies";
+const DETACHED_5: &str = "--detach cannot be combined with --abort-on-container-exit, \
+    --abort-on-container-failure, --attach, --attach-dependencies or --watch";
+const FORCED: &str = "--force-recreate and --no-recreate are incompatible";
+const ALWAYS: &str = "--always-recreate-deps and --no-recreate are incompatible";
+const BUILT: &str = "--build and --no-build are incompatible";
+
+const NOTHING_TO_WATCH: &str = "none of the selected services is configured for watch, see \
+                                https://docs.docker.com/compose/how-tos/file-watch/";
 
 const SWARM: &str = "The Docker Engine you're using is running in swarm mode.\n\nCompose does not \
     use swarm mode to deploy services to multiple nodes in a swarm. All containers will be \
     scheduled on the current node.\n\nTo deploy your application across the swarm, use `docker \
     stack deploy`.\n";
+
+/// Refuses flags that exclude each other.
+pub(super) fn no_conflict(voice: Voice, flags: &Parsed) -> Flow {
+    for (one, others, [standalone, of_2, of_5]) in CONFLICTS {
+        let text = voice.pick(standalone, voice.release.pick(of_2, of_5));
+        if flags.changed(one) && flags.any_changed(others) && !text.is_empty() {
+            return fail(*text);
+        }
+    }
+    Ok(())
+}
 
 impl Run<'_> {
     /// The named services, or all that profiles switch on; `deps`: with those that they need.
@@ -85,7 +110,10 @@ impl Run<'_> {
                 ));
             };
             if self.voice.is(Plugin) && self.service(name).is_err() {
-                return fail(format!("unknown service \"{name}\""));
+                return fail(self.voice.release.pick(
+                    format!("unknown service \"{name}\""),
+                    format!("no such service: {name}: not found"),
+                ));
             }
             let wrong = self.voice.pick(
                 format!("Number of containers for service \"{name}\" is not a number"),
@@ -94,16 +122,6 @@ impl Run<'_> {
             count.parse().map_or_else(|_| fail(wrong), |count| Ok((name.to_owned(), count)))
         };
         words.iter().map(one).collect()
-    }
-
-    fn no_conflict(&self) -> Flow {
-        for [one, other, standalone, plugin] in CONFLICTS {
-            let text = self.voice.pick(standalone, plugin);
-            if self.flags.changed(one) && self.flags.changed(other) && !text.is_empty() {
-                return fail(*text);
-            }
-        }
-        Ok(())
     }
 
     pub(super) fn up(&self, cx: &mut Cx<'_>) -> Flow {
@@ -117,7 +135,7 @@ impl Run<'_> {
         if let Some(name) = flags.get("exit-code-from") {
             self.service(name)?;
         }
-        self.no_conflict()?;
+        no_conflict(self.voice, self.flags)?;
         let scales = self.scales(&flags.list("scale"))?;
         if program == Standalone
             && crate::objects::info(cx)?.swarm.local_node_state == LocalNodeState::Active
@@ -136,93 +154,31 @@ impl Run<'_> {
         if starts && !attached && program == Plugin {
             self.plan_starts(&mut work, &services, &mut plans);
         }
-        if flags.bool("wait") {
-            let awaited = |(name, plan): (&String, &Planned)| -> Vec<Job> {
-                let mut conditions = services.iter().filter_map(|other| other.needs.get(name));
-                let ends = conditions.find(|condition| condition.ends_with("successfully"));
-                let condition = ends.map_or("running_or_healthy", String::as_str);
-                plan.containers.iter().map(|(name, _)| self.awaiting(name, condition)).collect()
-            };
-            work.stage("", (0..work.count()).collect(), plans.iter().flat_map(awaited).collect());
-            work.patience =
-                flags.u64("wait-timeout").filter(|s| *s > 0).map(|s| s.saturating_mul(2));
-        }
-        work.catches = attached;
+        self.plan_wait(&mut work, &services, &plans);
+        work.catches = attached && !self.voice.is_5();
+        let watchable = services.iter().any(|service| service.spec.contains_key("develop"));
         match self.bring_up(cx, work)? {
-            INTERRUPTED => self.interrupted(cx),
+            INTERRUPTED => self.interrupted(cx, None),
+            _ if self.voice.is_5() && flags.bool("watch") && !watchable => fail(NOTHING_TO_WATCH),
             _ if attached => self.attend(cx, &services, plans, began),
             _ => Ok(()),
         }
     }
 
-    /// Shows the logs until all containers have ended. The plugin starts them meanwhile.
-    fn attend(
-        &self,
-        cx: &mut Cx<'_>,
-        services: &[&Service],
-        mut plans: Plans,
-        began: Timestamp,
-    ) -> Flow {
-        let (flags, program) = (self.flags, self.voice.program);
-        let only = [flags.args.clone(), flags.list("attach")].concat();
-        let all = only.is_empty() || flags.bool("attach-dependencies");
-        let shown =
-            services.iter().filter(|service| service.spec.get("attach") != Some(&false.into()));
-        let mut shown: Vec<String> = shown.map(|service| service.name.clone()).collect();
-        shown
-            .retain(|name| (all || only.contains(name)) && !flags.list("no-attach").contains(name));
-        let containers =
-            shown.iter().filter_map(|name| plans.get(name)).flat_map(|p| &p.containers);
-        let mut names: Vec<&str> = containers.clone().map(|(name, _)| name.as_str()).collect();
-        if program == Plugin {
-            names.sort_unstable();
+    /// Plans what `--wait` asks for, behind all that the work has so far.
+    pub(super) fn plan_wait(&self, work: &mut Work, services: &[&Service], plans: &Plans) {
+        if !self.flags.bool("wait") {
+            return;
         }
-        cx.line(format!("Attaching to {}", names.join(", ")));
-        let mut watch = self.watch(shown.clone(), &names);
-        watch.aborts = flags.any_changed(&["abort-on-container-exit", "exit-code-from"]);
-        let aborts = watch.aborts;
-        for (name, ran) in containers.filter(|(_, ran)| program == Standalone || *ran) {
-            // `docker-compose` shows the whole log of a container that was running
-            watch.add(name, (program == Plugin || !ran).then_some(began));
-        }
-        let mut work = self.work("");
-        if program == Plugin {
-            self.plan_starts(&mut work, services, &mut plans);
-            work.hush();
-        }
-        (work.watch, work.catches) = (Some(watch), true);
-        let mut code = self.bring_up(cx, work)?;
-        cx.taken();
-        if code == INTERRUPTED {
-            return self.interrupted(cx);
-        }
-        if !aborts {
-            return Ok(());
-        }
-        cx.line("Aborting on container exit...");
-        self.stop(cx, &flags.args, false)?;
-        if let Some(name) = flags.get("exit-code-from") {
-            let members = self.members(cx, &super::owned(&[name]), false)?;
-            code = members.first().map_or(code, |member| member.0.summary.state.exit_code);
-        }
-        self.voice.leave(code)
-    }
-
-    /// Ctrl+C stops the containers, and a second one kills them.
-    fn interrupted(&self, cx: &mut Cx<'_>) -> Flow {
-        cx.taken();
-        cx.line("Gracefully stopping... (press Ctrl+C again to force)");
-        let mut work = self.stops(&self.members(cx, &self.flags.args, false)?, false);
-        work.catches = true;
-        let forced = self.finish(cx, work)? == INTERRUPTED;
-        if forced {
-            self.to_each(cx, "kill")?;
-        }
-        if self.voice.is(Standalone) {
-            self.voice.leave(if forced { 2 } else { 0 })
-        } else {
-            exit(130, "canceled")
-        }
+        let awaited = |(name, plan): (&String, &Planned)| -> Vec<Job> {
+            let mut conditions = services.iter().filter_map(|other| other.needs.get(name));
+            let ends = conditions.find(|condition| condition.ends_with("successfully"));
+            let condition = ends.map_or("running_or_healthy", String::as_str);
+            plan.containers.iter().map(|(it, _)| self.awaiting(name, it, condition)).collect()
+        };
+        work.stage("", (0..work.count()).collect(), plans.iter().flat_map(awaited).collect());
+        let seconds = self.flags.u64("wait-timeout").filter(|seconds| *seconds > 0);
+        work.patience = seconds.map(|seconds| seconds.saturating_mul(2));
     }
 
     /// Does a work whose errors end the command.
@@ -247,15 +203,22 @@ impl Run<'_> {
         names: &[String],
         deps: bool,
     ) -> Flow<(Vec<&Service>, Work)> {
-        let mut work = self.work(if matches!(self.command, "up") { "Running" } else { "Creating" });
+        let mut work = self.work([
+            if self.command == "up" { "Running" } else { "Creating" },
+            if self.flags.bool("no-start") { "create" } else { self.command },
+        ]);
         if self.voice.is(Standalone) && self.command != "create" {
-            self.provide(cx)?;
+            self.provide(cx, &[])?;
             self.orphans(cx, &mut work)?;
         }
         let services = self.chosen(names, deps)?;
-        self.ensure_images(cx, &services)?;
+        // 5.5 looks for the image of `run` when the other services are up.
+        let later =
+            |it: &&Service| self.voice.is_5() && self.command == "run" && names.contains(&it.name);
+        let now: Vec<&Service> = services.iter().copied().filter(|it| !later(it)).collect();
+        self.ensure_images(cx, &now, &mut work)?;
         if self.voice.is(Plugin) {
-            let jobs = self.provide(cx)?;
+            let jobs = self.provide(cx, &services)?;
             work.stage("", Vec::new(), jobs);
             self.orphans(cx, &mut work)?;
         }
@@ -265,14 +228,21 @@ impl Run<'_> {
     /// Warns of containers whose services the file no longer has, or removes them.
     pub(super) fn orphans(&self, cx: &mut Cx<'_>, work: &mut Work) -> Flow {
         let mut orphans = Member::all(cx, &self.project.name)?;
-        orphans.retain(|member| !member.one_off() && self.service(member.service()).is_err());
+        orphans.retain(|member| match member.one_off() {
+            true => self.voice.is_5() && member.status() == api::ContainerStatusWord::Exited,
+            false => self.service(member.service()).is_err(),
+        });
+        if self.voice.is_5() {
+            orphans.sort_by(|a, b| a.name().cmp(b.name()));
+        }
         let ignored = self.project.vars.get("COMPOSE_IGNORE_ORPHANS");
         if !self.flags.bool("remove-orphans") {
             if !orphans.is_empty()
                 && ignored.is_none_or(|value| ["", "0", "false"].contains(&value.as_str()))
             {
                 let names = names(&orphans);
-                let names = self.voice.pick(names.clone(), format!("[{}]", names.replace(',', "")));
+                let as_list = self.voice.is(Plugin) && !self.voice.is_5();
+                let names = if as_list { format!("[{}]", names.replace(',', "")) } else { names };
                 self.voice.warn(cx, &format!(
                     "Found orphan containers ({names}) for this project. If you removed or renamed \
                      this service in your compose file, you can run this command with the \
@@ -298,11 +268,33 @@ impl Run<'_> {
                         flag instead.";
             self.voice.warn(cx, text);
         }
-        self.no_conflict()?;
+        no_conflict(self.voice, self.flags)?;
         let scales = self.scales(&self.flags.list("scale"))?;
         let (services, mut work) = self.prepare(cx, &self.flags.args, true)?;
         self.converge(cx, &mut work, &services, &scales, false)?;
         self.attempt(cx, work)?.1.first().map_or(Ok(()), fail)
+    }
+
+    /// The `scale` of 5.5, which is an `up` of the services that it names.
+    pub(super) fn rescale(&self, cx: &mut Cx<'_>) -> Flow {
+        let mut scales = BTreeMap::new();
+        for word in &self.flags.args {
+            let given = word.split_once('=').filter(|(name, n)| !name.is_empty() && !n.is_empty());
+            let Some((name, count)) = given else {
+                return fail(format!("invalid scale specifier: {word}"));
+            };
+            let Ok(count) = count.parse() else {
+                return fail(format!(
+                    "invalid scale specifier: can't parse replica value as int: {word}"
+                ));
+            };
+            scales.insert(name.to_owned(), count);
+        }
+        let names = Vec::from_iter(scales.keys().cloned());
+        let (services, mut work) = self.prepare(cx, &names, !self.flags.bool("no-deps"))?;
+        let mut plans = self.converge(cx, &mut work, &services, &scales, false)?;
+        self.plan_starts(&mut work, &services, &mut plans);
+        self.bring_up(cx, work).map(drop)
     }
 
     pub(super) fn scale(&self, cx: &mut Cx<'_>) -> Flow {
@@ -316,8 +308,8 @@ impl Run<'_> {
                 cx.err_line("Desired container number already achieved");
                 continue;
             }
-            let (services, mut work) = ([self.service(name)?], self.work(""));
-            self.ensure_images(cx, &services)?;
+            let (services, mut work) = ([self.service(name)?], self.work(["", ""]));
+            self.ensure_images(cx, &services, &mut work)?;
             self.converge(cx, &mut work, &services, &scales, true)?;
             self.attempt(cx, work)?.1.first().map_or(Ok(()), fail)?;
         }

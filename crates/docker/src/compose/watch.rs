@@ -2,12 +2,12 @@
 //!
 //! A container that starts meanwhile, for the first time or again, is followed from its start.
 
-use super::{LABEL, Run, inspect, of_project};
+use super::{LABEL, Run, Voice, inspect, of_project};
 use crate::format::units;
 use crate::process::{Call, Input};
 use crate::sub::{Io, answer_of};
 use api::{ContainerStatusWord as Status, Event, Item, LogOptions, Request, Response, Timestamp};
-use compose::project::Program::{self, Standalone};
+use compose::project::Program::Standalone;
 use compose::value::python;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -25,17 +25,28 @@ struct Tail {
     ended: bool,
 }
 
+/// Which container ends an attached `up`.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) enum Abort {
+    FirstExit,
+    FirstFailure,
+}
+
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Watch {
-    program: Program,
+    voice: Voice,
     project: String,
     services: Vec<String>,
     pub(super) options: LogOptions,
     /// The width of the name before each line; `None` prints no name.
     width: Option<u32>,
     stamps: bool,
-    /// The first container that ends also ends the watch, with its status.
-    pub(super) aborts: bool,
+    /// A container that ends also ends the watch, with its status.
+    pub(super) aborts: Option<Abort>,
+    /// Containers that did not run when the watch began. 5.5 waits for them to start and end.
+    pub(super) resting: BTreeSet<String>,
+    /// The times between which events are wanted.
+    pub(super) span: (Option<Timestamp>, Option<Timestamp>),
     /// Events are shown in place of logs: as JSON, or as lines.
     pub(super) events: Option<bool>,
     listening: Option<Call>,
@@ -49,9 +60,10 @@ impl Run<'_> {
     pub(super) fn watch(&self, services: Vec<String>, names: &[&str]) -> Watch {
         let own = self.project.services.iter().map(|service| service.name.len() + 3).max();
         let width = self.voice.pick(own, names.iter().map(|name| name.len() + 1).max());
-        let width = u32::try_from(width.unwrap_or(0).min(200)).ok();
+        // 5.5 widens the column whenever a longer name speaks.
+        let width = u32::try_from(self.voice.release.pick(width, None).unwrap_or(0).min(200)).ok();
         Watch {
-            program: self.voice.program,
+            voice: self.voice,
             project: self.project.name.clone(),
             services,
             options: LogOptions {
@@ -68,17 +80,26 @@ impl Run<'_> {
 }
 
 impl Watch {
+    /// A container's name before its lines. Only the plugin 2.21 keeps the project's name in it.
+    pub(super) fn short<'a>(&self, name: &'a str) -> &'a str {
+        let project = format!("{}{}", self.project, self.voice.pick('_', '-'));
+        let short = name.strip_prefix(&project);
+        short.filter(|_| self.voice.is(Standalone) || self.voice.is_5()).unwrap_or(name)
+    }
+
+    pub(super) fn follows(&self, service: &str) -> bool {
+        self.services.iter().any(|own| own == service)
+    }
+
     pub(super) fn add(&mut self, name: &str, since: Option<Timestamp>) {
-        let short =
-            name.strip_prefix(&format!("{}_", self.project)).filter(|_| self.program == Standalone);
-        let short = short.unwrap_or(name).to_owned();
+        let short = self.short(name).to_owned();
         self.tails.push(Tail { name: name.to_owned(), short, since, call: None, ended: false });
     }
 
     pub(super) fn start(&mut self, io: &mut Io<'_>) {
         if self.options.follow {
-            let filters = of_project(&self.project);
-            self.listening = Some(io.follow(Request::Events { since: None, until: None, filters }));
+            let (filters, (since, until)) = (of_project(&self.project), self.span);
+            self.listening = Some(io.follow(Request::Events { since, until, filters }));
         }
         self.open(io);
     }
@@ -96,7 +117,8 @@ impl Watch {
     }
 
     pub(super) fn is_over(&self) -> bool {
-        let expects = self.events.is_some() || !self.restarting.is_empty();
+        let expects =
+            self.events.is_some() || !self.restarting.is_empty() || !self.resting.is_empty();
         self.tails.is_empty() && !(expects && self.listening.is_some())
     }
 
@@ -120,18 +142,29 @@ impl Watch {
             (tail.ended, tail.call) = (true, Some(io.ask(inspect(&tail.name))));
             return None;
         }
-        let name = self.tails.remove(at).name;
+        let Tail { name, short, .. } = self.tails.remove(at);
         let Ok(Response::Container(container)) = answer else { return None };
+        if self.resting.contains(&name) {
+            return None;
+        }
         let state = &container.summary.state;
-        io.out(format!("{name} exited with code {}\n", state.exit_code));
-        if state.status == Status::Restarting {
+        let (code, again) = (state.exit_code, state.status == Status::Restarting);
+        let (told, more) = self
+            .voice
+            .release
+            .pick((&name, ""), (&short, if again { " (restarting)" } else { "" }));
+        io.out(format!("{told} exited with code {code}{more}\n"));
+        if again {
             self.restarting.insert(name);
         }
-        self.aborts.then_some(state.exit_code)
+        self.aborts.filter(|abort| *abort == Abort::FirstExit || code != 0).map(|_| code)
     }
 
-    fn show(&self, call: Call, at: Timestamp, text: &str, io: &mut Io<'_>) {
+    fn show(&mut self, call: Call, at: Timestamp, text: &str, io: &mut Io<'_>) {
         let Some(tail) = self.tails.iter().find(|tail| tail.call == Some(call)) else { return };
+        if let Some(width) = self.width.as_mut().filter(|_| self.voice.is_5()) {
+            *width = u32::try_from(tail.short.len().min(200) + 1).unwrap_or(0).max(*width);
+        }
         let prefix = self.width.map(|width| format!("{:1$} | ", tail.short, width as usize));
         let time = if self.stamps { units::rfc3339_nano(at) + " " } else { String::new() };
         io.out(format!("{}{time}{text}\n", prefix.unwrap_or_default()));
@@ -140,15 +173,19 @@ impl Watch {
     fn hear(&mut self, event: &Event, io: &mut Io<'_>) {
         let get = |key: &str| event.attributes.get(key).map_or("", String::as_str);
         let (name, service) = (get("name"), get("com.docker.compose.service"));
-        let ours = self.services.iter().any(|own| own == service);
-        if !ours || event.kind != "container" || get("com.docker.compose.oneoff") == "True" {
+        if !self.follows(service)
+            || event.kind != "container"
+            || get("com.docker.compose.oneoff") == "True"
+        {
             return;
         }
         if let Some(json) = self.events {
-            return io.out(told(event, service, json) + "\n");
+            let end = if self.voice.is_5() && !json { "\n\n" } else { "\n" };
+            return io.out(told(event, service, json, self.voice) + end);
         }
         if matches!(event.action.as_str(), "start" | "stop" | "destroy") {
             self.restarting.remove(name);
+            self.resting.remove(name);
         }
         if event.action == "start" {
             self.add(name, Some(event.at));
@@ -158,17 +195,21 @@ impl Watch {
 }
 
 /// An event as `events` prints it.
-fn told(event: &Event, service: &str, json: bool) -> String {
+fn told(event: &Event, service: &str, json: bool, voice: Voice) -> String {
     let time = units::rfc3339_nano(event.at);
     let time = time.get(..26).unwrap_or(&time);
     let Event { action, actor_id: id, .. } = event;
     let own = event.attributes.iter().filter(|(key, _)| !key.starts_with(LABEL));
     if json {
         let own: compose::Dict = own.map(|(k, v)| (k.clone(), v.as_str().into())).collect();
-        let event = json!({
+        let mut event = json!({
             "time": time, "type": "container", "action": action, "id": id, "service": service,
             "attributes": own,
         });
+        if voice.is_5() {
+            event.sort_all_objects();
+            return event.to_string();
+        }
         return python(&event, '"');
     }
     let own: Vec<String> = own.map(|(key, value)| format!("{key}={value}")).collect();

@@ -3,13 +3,14 @@
 //! A command plans all its requests ahead. It can, because it names the containers itself.
 
 use super::board::{BUSY, Board, DONE, FAILED, WARNED};
+use super::life::{REMOVE, STOP};
 use super::watch::Watch;
-use super::{Run, bare};
+use super::{LABEL, Run, bare};
 use crate::process::{Call, Input, Step};
 use crate::pull::Pull;
-use crate::script::{Cx, Flow, Got, error_text, fail};
+use crate::script::{Cx, Flow, Got, confused, error_text, fail};
 use crate::sub::{Io, Sub, answer_of};
-use api::{ContainerStatusWord as Status, ContainerSummary, Request, Response};
+use api::{ContainerStatusWord as Status, ContainerSummary, Item, Request, Response};
 use compose::project::Program::{self, Plugin, Standalone};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -19,6 +20,9 @@ const POLL_MS: u64 = 500;
 
 /// The status of a work that a signal has ended.
 pub(super) const INTERRUPTED: i32 = -1;
+
+/// Like [`INTERRUPTED`], for SIGTERM, which only 5.5 tells from Ctrl+C.
+pub(super) const TERMINATED: i32 = -2;
 
 /// The words for a deed: that of `docker-compose`, and the plugin's for its beginning and its end.
 pub(super) type Verb = [&'static str; 3];
@@ -31,11 +35,18 @@ pub(super) struct Job {
     pub(super) name: String,
     busy: String,
     pub(super) done: String,
+    /// What 5.5 shows behind `done`.
+    pub(super) details: String,
     /// Those that are not answered yet.
     asks: Vec<Request>,
+    /// A pull, or a push.
     pub(super) pull: Option<Pull>,
+    /// The layers of that stream are shown.
+    pub(super) layers: bool,
     /// A condition of `depends_on`: the job looks at its container until it holds.
     until: String,
+    /// The service of that container.
+    service: String,
     /// A refusal is a warning only.
     pub(super) soft: bool,
     call: Option<Call>,
@@ -93,14 +104,44 @@ pub(crate) struct Work {
     /// Rounds of waiting that are left; without it there is no end to them.
     pub(super) patience: Option<u64>,
     sleeping: bool,
+    /// It is a part of a longer work, which draws its block over this one's.
+    part: bool,
+}
+
+/// How a work has ended.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Outcome {
+    code: i32,
+    /// The first error of each stage, with the stage's owner.
+    errors: Vec<(String, String)>,
+    /// The board of a part.
+    board: Option<Board>,
 }
 
 impl Run<'_> {
-    /// `title` is the plugin's heading.
-    pub(super) fn work(&self, title: &str) -> Work {
+    /// A work under the heading of 2.21 or that of 5.5.
+    pub(super) fn work(&self, [of_2, of_5]: [&str; 2]) -> Work {
         let mut work = Work::default();
-        (work.board.voice, work.board.title) = (self.voice, title.to_owned());
+        work.board.voice = self.voice;
+        self.voice.release.pick(of_2, of_5).clone_into(&mut work.board.title);
+        work.board.shows_starts = self.command == "start" || self.flags.bool("detach");
         work
+    }
+
+    /// Does jobs side by side ahead of a work, in whose block 5.5 shows them. Gives their errors.
+    pub(super) fn ahead(
+        &self,
+        cx: &mut Cx<'_>,
+        of: &mut Work,
+        jobs: Vec<Job>,
+    ) -> Flow<Vec<String>> {
+        let mut part = Work { board: of.board.clone(), part: true, ..Work::default() };
+        for job in jobs {
+            part.stage("", Vec::new(), vec![job]);
+        }
+        let Outcome { errors, board, .. } = outcome(cx, part)?;
+        of.board = board.unwrap_or_default();
+        Ok(errors.into_iter().map(|(_, why)| why).collect())
     }
 
     /// A job on an object; `kind` is the plugin's word before its name, with a blank.
@@ -121,23 +162,23 @@ impl Run<'_> {
     }
 
     /// A job that waits until a container meets a condition.
-    pub(super) fn awaiting(&self, name: &str, condition: &str) -> Job {
+    pub(super) fn awaiting(&self, service: &str, name: &str, condition: &str) -> Job {
         let done = if condition.ends_with("successfully") { "Exited" } else { "Healthy" };
         let job = self.on(["", "Waiting", done], name, vec![super::inspect(name)]);
         let label = self.voice.pick(String::new(), job.label.clone());
-        Job { label, until: condition.to_owned(), ..job }
+        Job { label, until: condition.to_owned(), service: service.to_owned(), ..job }
     }
 
     /// Does a work. Gives its status and its errors; `docker-compose` has told them by then.
     pub(super) fn attempt(&self, cx: &mut Cx<'_>, work: Work) -> Flow<(i32, Vec<String>)> {
-        let (code, text) = cx.end_of(|| Sub::Compose(Box::new(work)))?;
+        let Outcome { code, errors: all, .. } = outcome(cx, work)?;
         let mut errors = Vec::new();
-        for (owner, why) in text.split('\0').filter_map(|error| error.split_once('\t')) {
+        for (owner, why) in all {
             // these two commands end with the error itself
             if self.voice.is(Standalone) && !matches!(self.command, "create" | "scale") {
                 cx.err_line(format!("\nERROR: for {owner}  {why}"));
             }
-            errors.push(why.to_owned());
+            errors.push(why);
         }
         Ok((code, errors))
     }
@@ -146,6 +187,13 @@ impl Run<'_> {
     pub(super) fn finish(&self, cx: &mut Cx<'_>, work: Work) -> Flow<i32> {
         let (code, errors) = self.attempt(cx, work)?;
         errors.first().filter(|_| self.voice.is(Plugin)).map_or(Ok(code), fail)
+    }
+}
+
+fn outcome(cx: &mut Cx<'_>, work: Work) -> Flow<Outcome> {
+    match cx.run(|| Sub::Compose(Box::new(work)))? {
+        Got::Composed(outcome) => Ok(*outcome),
+        _ => confused(),
     }
 }
 
@@ -184,6 +232,14 @@ impl Work {
         }
     }
 
+    /// Takes the heading away, so that 5.5 prints a line for each event.
+    pub(super) fn headless(mut self) -> Self {
+        if self.board.voice.is_5() {
+            self.board.title.clear();
+        }
+        self
+    }
+
     /// Takes the lines of progress away.
     pub(super) fn hush(&mut self) {
         self.stages.iter_mut().flat_map(|stage| &mut stage.jobs).for_each(|job| job.label.clear());
@@ -215,6 +271,7 @@ impl Work {
 
     pub(crate) fn resume(&mut self, input: &Input, io: &mut Io<'_>) -> Option<Got> {
         match input {
+            Input::Terminate if self.board.voice.is_5() => return self.end(TERMINATED, io),
             Input::Interrupt | Input::Terminate => return self.end(INTERRUPTED, io),
             Input::Timer => {
                 self.sleeping = false;
@@ -229,6 +286,12 @@ impl Work {
         for at in &self.active {
             let Some(stage) = self.stages.get_mut(*at as usize) else { continue };
             for job in stage.jobs.iter_mut().filter(|job| !job.is_over()) {
+                if let (Input::Item(call, Item::Pull(item)), Some(pull)) = (input, &job.pull)
+                    && job.layers
+                    && pull.open_calls().contains(call)
+                {
+                    self.board.layer(&job.label, item, io);
+                }
                 let outcome = match (&mut job.pull, &answer) {
                     (Some(pull), _) => match pull.resume(input, io) {
                         Some(Got::End(0, _)) => Ok(()),
@@ -259,11 +322,26 @@ impl Work {
                         continue;
                     }
                 };
+                let outcome = match outcome {
+                    Err(why) if voice.is_5() => Err(failed(job, why, &mut self.board, io)),
+                    outcome => outcome,
+                };
                 job.pull = None;
                 job.asks
                     .drain(..if outcome.is_ok() { job.asks.len().min(1) } else { job.asks.len() });
                 match outcome {
-                    Ok(()) => go_on(job, &mut self.board, io),
+                    Ok(()) => {
+                        // 5.5 tells where a container has stopped and its removal begins.
+                        if voice.is_5() && job.busy == STOP[1] && !job.asks.is_empty() {
+                            self.board.set(&job.label, DONE, STOP[2], io);
+                            self.board.set(&job.label, BUSY, REMOVE[1], io);
+                        }
+                        go_on(job, &mut self.board, io);
+                    }
+                    // `pull` fails in the end even for an image that could be built.
+                    Err(why) if voice.is_5() => {
+                        job.error = (!job.soft || self.board.title == "pull").then_some(why);
+                    }
                     Err(why) if job.soft => {
                         self.board.set(&job.label, WARNED, voice.pick("done", warning(&why)), io);
                     }
@@ -312,7 +390,7 @@ impl Work {
             io.err(&stage.says);
             self.board.add(stage.jobs.iter().map(|job| job.label.clone()).collect(), io);
             for job in &mut stage.jobs {
-                self.board.set(&job.label, BUSY, &job.busy, io);
+                self.board.tell(&job.label, BUSY, [&job.busy, &job.details], io);
                 go_on(job, &mut self.board, io);
             }
         }
@@ -346,13 +424,17 @@ impl Work {
 
     fn end(&self, code: i32, io: &mut Io<'_>) -> Option<Got> {
         io.steps.extend(self.open_calls().into_iter().map(Step::Cancel));
-        // the next block of lines is drawn below this one
-        io.steps.push(Step::Err(Vec::new()));
+        if !self.part {
+            // the next block of lines is drawn below this one
+            io.steps.push(Step::Err(Vec::new()));
+        }
         let error = |stage: &Stage| {
-            let why = stage.jobs.iter().find_map(|job| job.error.as_ref())?;
-            Some(format!("{}\t{why}\0", stage.owner))
+            let why = stage.jobs.iter().find_map(|job| job.error.clone())?;
+            Some((stage.owner.clone(), why))
         };
-        Some(Got::End(code, self.stages.iter().filter_map(error).collect()))
+        let errors = self.stages.iter().filter_map(error).collect();
+        let board = self.part.then(|| self.board.clone());
+        Some(Got::Composed(Box::new(Outcome { code, errors, board })))
     }
 }
 
@@ -361,7 +443,7 @@ fn go_on(job: &mut Job, board: &mut Board, io: &mut Io<'_>) {
     match (&mut job.pull, job.asks.first()) {
         (Some(pull), _) => drop(pull.start(io)),
         (None, Some(request)) => job.call = Some(io.ask(request.clone())),
-        (None, None) => board.set(&job.label, DONE, &job.done, io),
+        (None, None) => board.tell(&job.label, DONE, [&job.done, &job.details], io),
     }
 }
 
@@ -380,6 +462,48 @@ fn refused(job: &Job, service: &str, why: &str, board: &Board, io: &mut Io<'_>) 
         }
         _ => why.to_owned(),
     }
+}
+
+/// Shows a failure as 5.5 does, and gives the words that the command ends with.
+fn failed(job: &Job, why: String, board: &mut Board, io: &mut Io<'_>) -> String {
+    let (label, sign) = (&job.label, if job.soft { WARNED } else { FAILED });
+    match job.asks.first() {
+        None if job.busy == "Pushing" => {
+            board.set(label, sign, bare(&why), io);
+            return bare(&why).to_owned();
+        }
+        None if job.soft => board.set(label, sign, bare(&why), io),
+        None => board.tell(label, sign, ["Error", bare(&why)], io),
+        Some(_) if job.soft => board.set(label, sign, warning(&why), io),
+        Some(Request::ContainerCreate { config, .. }) => {
+            let own = |key: &str| config.labels.get(&format!("{LABEL}{key}"));
+            match own("service").zip(own("container-number")).filter(|_| job.busy == "Creating") {
+                Some((service, n)) => board.set(&format!("service:{service}:{n}"), sign, &why, io),
+                None => board.set(label, sign, &why, io),
+            }
+        }
+        Some(Request::NetworkCreate { .. }) => {
+            board.tell(label, sign, ["Error", &why], io);
+            return format!("failed to create network {}: {why}", job.name);
+        }
+        Some(Request::ContainerInspect { .. }) if job.until == "service_healthy" => {
+            board.tell(
+                label,
+                sign,
+                ["Error", &format!("dependency {} failed to start", job.service)],
+                io,
+            );
+        }
+        Some(Request::ContainerInspect { .. }) if job.until.ends_with("successfully") => {
+            board.tell(label, sign, ["Error", &why], io);
+        }
+        Some(Request::ContainerKill { .. } | Request::ContainerStop { .. }) => {
+            board.tell(label, sign, ["Error", &format!("Error while {}", job.busy)], io);
+        }
+        // The row stays as it was, with its spinner.
+        Some(_) => {}
+    }
+    why
 }
 
 /// The plugin's word for a removal or a pull that may fail.

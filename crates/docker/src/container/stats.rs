@@ -41,6 +41,11 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         let Response::Containers(containers) = cx.ask(request)? else { return confused() };
         names = containers.iter().map(|c| units::short_id(&c.id.to_string())).collect();
     }
+    show(cx, parsed, names)
+}
+
+/// Shows the table for these containers.
+pub(crate) fn show(cx: &mut Cx<'_>, parsed: &Parsed, names: Vec<String>) -> Flow {
     let display = Display {
         rows: names.into_iter().map(|name| (name, None, None)).collect(),
         once: parsed.bool("no-stream"),

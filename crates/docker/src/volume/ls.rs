@@ -28,11 +28,15 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    let Response::Volumes(mut volumes) =
-        cx.ask(Request::VolumeList { filters: parsed.filters() })?
+    let Response::Volumes(volumes) = cx.ask(Request::VolumeList { filters: parsed.filters() })?
     else {
         return confused();
     };
+    show(cx, parsed, volumes)
+}
+
+/// Prints the list of these volumes.
+pub(crate) fn show(cx: &mut Cx<'_>, parsed: &Parsed, mut volumes: Vec<VolumeResource>) -> Flow {
     volumes.sort_by(|a, b| units::natural_cmp(&a.name, &b.name));
     // No volume of the lab is one of the cluster.
     let cluster = parsed.bool("cluster");

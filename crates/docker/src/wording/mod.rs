@@ -2,6 +2,7 @@
 //!
 //! A command asks here for its sentence, so that the command itself is written once.
 
+pub(crate) mod compose;
 pub(crate) mod help;
 pub(crate) mod local;
 pub(crate) mod swarm;

@@ -58,9 +58,13 @@ impl Files {
         let clock = Clock::start();
         let loaded = catch_unwind(|| docker::check_stack(&text, files::release(seed)));
         let mut us = clock.elapsed().as_micros();
-        for program in [Program::Standalone, Program::Plugin] {
+        for (program, release) in [
+            (Program::Standalone, Release::V20_10),
+            (Program::Plugin, Release::V20_10),
+            (Program::Plugin, Release::V29),
+        ] {
             let clock = Clock::start();
-            let read = catch_unwind(|| docker::check_project(&text, program));
+            let read = catch_unwind(|| docker::check_project(&text, program, release));
             us = us.max(clock.elapsed().as_micros());
             self.composed += u64::from(read.map_err(|_| "broke Compose's loader")?.is_ok());
         }

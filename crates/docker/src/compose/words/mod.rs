@@ -4,10 +4,13 @@ mod help;
 mod plugin;
 mod standalone;
 
+use super::Voice;
 use crate::canonical::CanonicalLine;
 use crate::complete::{Completion, Names};
 use crate::effect;
 use crate::flags::{self, Flag, Parsed};
+use api::Release::{self, V20_10, V29};
+use api::Releases;
 use compose::project::Program::{self, Plugin, Standalone};
 use std::ops::RangeInclusive;
 
@@ -26,6 +29,8 @@ struct Command {
     /// How many arguments it takes.
     args: RangeInclusive<usize>,
     flags: &'static [Flag],
+    /// The releases that have it.
+    releases: Releases,
 }
 
 const MANY: usize = usize::MAX;
@@ -39,6 +44,7 @@ const COMMAND: Command = Command {
     margins: (0, 0),
     args: 0..=MANY,
     flags: &[],
+    releases: Releases::ALL,
 };
 
 /// A command line taken apart.
@@ -57,56 +63,59 @@ pub(super) enum Instead {
     Refusal(i32, String),
 }
 
-/// The plugin's status for a wrong command line.
+/// The status of the plugin 2.21 for a wrong command line.
 const SYNTAX: i32 = 16;
 
 fn root(program: Program) -> &'static Command {
     program.pick(&standalone::ROOT, &plugin::ROOT)
 }
 
-fn commands(program: Program) -> &'static [Command] {
-    program.pick(standalone::COMMANDS, plugin::COMMANDS)
+/// A program's commands, in no particular order.
+fn commands(voice: Voice) -> impl Iterator<Item = &'static Command> {
+    let lists: &[&[Command]] =
+        voice.pick(std::slice::from_ref(&standalone::COMMANDS), &plugin::COMMANDS);
+    lists.iter().copied().flatten().filter(move |command| command.releases.has(voice.release))
 }
 
-fn find(name: &str, program: Program) -> Result<&'static Command, String> {
-    let mut all = commands(program).iter().chain([root(program)]);
-    let found = all.find(|command| command.name == name || command.alias == Some(name));
-    found.ok_or_else(|| match program {
-        Standalone => format!("No such command: {name}\n\n{}", help::list(program).trim_end()),
-        Plugin => {
-            format!(
-                "{}unknown docker command: \"compose {name}\"",
-                help::of(root(program), program)
-            )
-        }
-    })
+fn find(name: &str, voice: Voice) -> Option<&'static Command> {
+    let mut all = commands(voice).chain([root(voice.program)]);
+    all.find(|command| command.name == name || command.alias == Some(name))
 }
 
-/// The answer of `docker-compose help NAME`.
-pub(super) fn help(name: &str) -> Result<String, String> {
-    find(name, Standalone).map(|command| help::of(command, Standalone))
+fn unknown(name: &str, voice: Voice, columns: usize) -> String {
+    if voice.is(Standalone) {
+        return format!("No such command: {name}\n\n{}", help::list(voice).trim_end());
+    }
+    format!("{}unknown docker command: \"compose {name}\"", help::of(&plugin::ROOT, voice, columns))
 }
 
-fn parse(command: &Command, words: &[String], program: Program) -> Result<Parsed, String> {
-    match program {
+/// The help of a command; without a name, of the program.
+pub(super) fn help(name: &str, voice: Voice, columns: usize) -> Result<String, String> {
+    let command = find(name, voice).ok_or_else(|| unknown(name, voice, columns))?;
+    Ok(help::of(command, voice, columns))
+}
+
+fn parse(command: &Command, words: &[String], voice: Voice) -> Result<Parsed, String> {
+    let interspersed = !matches!(command.name, "" | "exec" | "run");
+    match voice.program {
         Standalone => flags::parse_abbreviated(command.flags, words),
-        Plugin => {
-            flags::parse_any(command.flags, words, !matches!(command.name, "" | "exec" | "run"))
-        }
+        Plugin => flags::parse(voice.release, command.flags, words, interspersed),
     }
 }
 
-/// Reads the words behind `compose` or `docker-compose`.
-pub(super) fn read(words: &[String], program: Program) -> Result<Line, Instead> {
+/// Reads the words behind `compose` or `docker-compose`. The help of 5.5 fills `columns`.
+pub(super) fn read(words: &[String], voice: Voice, columns: usize) -> Result<Line, Instead> {
+    let (program, syntax) = (voice.program, voice.status(SYNTAX));
+    let help = |command: &Command| help::of(command, voice, columns);
     let refusal = |command: &Command, code: i32, why: String| match program {
         // `docker-compose` 1.29 loses whatever it has to say about `exec`.
         Standalone if command.name == "exec" => Instead::Refusal(0, String::new()),
         // It answers any other wrong line with the help, and with status 0.
-        Standalone => Instead::Refusal(0, help::of(command, program)),
+        Standalone => Instead::Refusal(0, help(command)),
         Plugin => Instead::Refusal(code, why),
     };
     let root = root(program);
-    let global = parse(root, words, program).map_err(|why| refusal(root, SYNTAX, why))?;
+    let global = parse(root, words, voice).map_err(|why| refusal(root, syntax, why))?;
     let (name, rest) = match global.args.split_first() {
         _ if global.bool("version") && program == Standalone => {
             return Err(Instead::Help("docker-compose version 1.29.2, build unknown\n".to_owned()));
@@ -116,13 +125,17 @@ pub(super) fn read(words: &[String], program: Program) -> Result<Line, Instead> 
         None if program == Standalone && !global.help => {
             return Err(refusal(root, 0, String::new()));
         }
-        _ => return Err(Instead::Help(help::of(root, program))),
+        _ => return Err(Instead::Help(help(root))),
     };
     let command =
-        find(name, program).map_err(|why| Instead::Refusal(program.pick(1, SYNTAX), why))?;
-    let flags = parse(command, rest, program).map_err(|why| refusal(command, SYNTAX, why))?;
+        find(name, voice).ok_or_else(|| Instead::Refusal(syntax, unknown(name, voice, columns)))?;
+    let flags = parse(command, rest, voice).map_err(|why| refusal(command, syntax, why))?;
     if flags.help {
-        return Err(Instead::Help(help::of(command, program)));
+        return Err(Instead::Help(help(command)));
+    }
+    if let ("ls" | "version", Some(word), true) = (name, flags.args.first(), voice.is_5()) {
+        let why = format!("unknown command \"{word}\" for \"docker compose {name}\"");
+        return Err(Instead::Refusal(1, why));
     }
     let (given, least, most) = (flags.args.len(), *command.args.start(), *command.args.end());
     if !command.args.contains(&given) {
@@ -138,9 +151,18 @@ pub(super) fn read(words: &[String], program: Program) -> Result<Line, Instead> 
 }
 
 impl Line {
-    /// A line that Compose takes, from what [`crate::canonical::of_compose`] gives.
+    /// A line that Compose takes in some release, from what [`crate::canonical::of_compose`] gives.
     pub(crate) fn taken((words, program): (&[String], Program)) -> Option<Self> {
-        read(words, program).ok()
+        let by = |release| read(words, Voice::of(program, release), 0).ok();
+        // `docker-compose` 1.29 takes a flag behind a service for another service.
+        let misread = |line: &Self| {
+            !matches!(line.command, "exec" | "run")
+                && line.flags.args.iter().any(|word| word.starts_with('-'))
+        };
+        match by(V20_10) {
+            Some(line) if misread(&line) => by(V29).or(Some(line)),
+            line => line.or_else(|| by(V29)),
+        }
     }
 
     /// Both programs have the plugin's spelling. Flags before the command keep their order, which
@@ -160,34 +182,37 @@ impl Line {
     }
 
     pub(crate) fn changes_state(&self) -> bool {
-        const READERS: [&str; 11] = [
-            "config", "events", "help", "images", "logs", "ls", "port", "ps", "top", "version",
-            "wait",
+        #[rustfmt::skip]
+        const READERS: &[&str] = &[
+            "attach", "config", "events", "export", "help", "images", "logs", "ls", "port", "ps",
+            "stats", "top", "version", "volumes", "wait",
         ];
         !READERS.contains(&self.command)
     }
 
     pub(crate) fn reads_lines(&self) -> bool {
-        let attached = matches!(self.command, "exec" | "run") && !self.flags.bool("detach");
+        let attached =
+            matches!(self.command, "attach" | "exec" | "run") && !self.flags.bool("detach");
         attached || self.global.str("file") == "-"
     }
 }
 
 /// Completes the last of the words that [`crate::canonical::of_compose`] gives.
-pub(crate) fn complete((words, program): (&[String], Program)) -> Completion {
+pub(crate) fn complete(release: Release, (words, program): (&[String], Program)) -> Completion {
     let Some((last, before)) = words.split_last() else { return Completion::default() };
-    let root = root(program);
+    let voice = Voice::of(program, release);
+    let root = root(voice.program);
     let named = |names| Completion { words: Vec::new(), names };
     // A line that ends where a value is due does not parse.
-    let Ok(global) = parse(root, before, program) else { return named(Some(Names::Files)) };
-    let command = global.args.first().and_then(|name| find(name, program).ok());
+    let Ok(global) = parse(root, before, voice) else { return named(Some(Names::Files)) };
+    let command = global.args.first().and_then(|name| find(name, voice));
     let mut words: Vec<String> = match command.map(|command| command.name) {
         _ if last.starts_with('-') => {
-            let shown = command.unwrap_or(root).flags.iter().filter(|flag| !flag.hidden);
+            let shown = help::flags(command.unwrap_or(root), release).into_iter();
             shown.map(|flag| flag.long).chain(["help"]).map(|long| format!("--{long}")).collect()
         }
         Some("ls" | "version") => Vec::new(),
-        Some("help") | None => commands(program).iter().map(|it| it.name.to_owned()).collect(),
+        Some("help") | None => commands(voice).map(|it| it.name.to_owned()).collect(),
         Some(_) => return named(Some(Names::ComposeServices)),
     };
     words.retain(|word| word.starts_with(last));
@@ -216,21 +241,24 @@ mod tests {
     }
 
     /// Flags that a command of Compose, or the command of `docker` that it runs, obeys.
-    const MODELLED: &str = "abort-on-container-exit all always-recreate-deps ansi attach \
-        attach-dependencies build build-arg cap-add cap-drop context detach down-project dry-run \
-        entrypoint env env-file exit-code-from file filter follow force force-recreate force-rm \
-        format hash host ignore-buildable ignore-pull-failures ignore-push-failures images \
-        include-deps index json label name no-TTY no-ansi no-attach no-build no-cache no-deps \
-        no-interpolate no-log-prefix no-parallel no-recreate no-start output privileged profile \
-        profiles progress project-directory project-name protocol publish pull push quiet \
-        quiet-pull remove-orphans renew-anon-volumes resolve-image-digests rm rmi scale \
-        service-ports services short signal since status stop tail timeout timestamps until \
-        use-aliases user version volume volumes wait wait-timeout workdir";
+    const MODELLED: &str = "abort-on-container-exit abort-on-container-failure all all-resources \
+        always-recreate-deps ansi attach attach-dependencies author build build-arg cap-add \
+        cap-drop change check context detach detach-keys down-project dry-run entrypoint env \
+        env-file env-from-file environment exit-code-from file filter follow force force-recreate \
+        force-rm format hash host ignore-buildable ignore-pull-failures ignore-push-failures \
+        images include-deps index json label lock-image-digests message models name networks \
+        no-TTY no-ansi no-attach no-build no-cache no-deps no-interpolate no-log-prefix \
+        no-parallel no-recreate no-start no-stdin no-stream no-trunc no-tty orphans output policy \
+        print privileged profile profiles progress project-directory project-name protocol publish \
+        pull push quiet quiet-build quiet-pull remove-orphans renew-anon-volumes \
+        resolve-image-digests rm rmi scale service-ports services short sig-proxy signal since \
+        status stop tail timeout timestamps until use-aliases user variables version volume \
+        volumes wait wait-timeout with-dependencies workdir";
 
     #[test]
     fn each_flag_has_a_decision() {
-        for program in [Standalone, Plugin] {
-            let all = commands(program).iter().chain([root(program)]);
+        for (program, release) in [(Standalone, V20_10), (Plugin, V29)] {
+            let all = commands(Voice::of(program, release)).chain([root(program)]);
             for flag in all.flat_map(|command| command.flags) {
                 let obeyed = MODELLED.split(' ').any(|name| name == flag.long);
                 assert_eq!(flag.effect == effect::Effect::Modelled, obeyed, "{}", flag.long);
@@ -244,6 +272,23 @@ mod tests {
         assert_eq!(line.to_string(), "docker compose run --entrypoint=sh --no-deps web");
         assert_eq!(crate::canonical(&words("docker-compose up --no")), None);
         assert_eq!(crate::canonical(&words("docker compose up --det")), None);
+    }
+
+    #[test]
+    fn the_lines_of_29_have_that_spelling_too() {
+        for (typed, spelt) in [
+            ("docker-compose up web -d", "docker compose up --detach web"),
+            ("docker-compose up -y --wait", "docker compose up --wait --yes"),
+            (
+                "docker compose run -P --no-tty web",
+                "docker compose run --no-TTY --service-ports web",
+            ),
+            ("docker compose scale web=2", "docker compose scale web=2"),
+        ] {
+            assert_eq!(crate::canonical(&words(typed)).unwrap().to_string(), spelt);
+        }
+        assert!(crate::changes_state(&words("docker compose scale web=2")));
+        assert!(!crate::changes_state(&words("docker-compose volumes")));
     }
 
     #[test]
