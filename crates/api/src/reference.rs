@@ -44,7 +44,11 @@ impl Reference {
                 "invalid repository name ({text}), cannot specify 64-byte hexadecimal strings"
             ));
         }
-        let (host, rest) = split_host(text);
+        let (host, rest) = match text.split_once('/') {
+            // No repository has capitals, so 29 takes such a first part for a host.
+            Some(parts) if release.pick(false, parts.0.contains(char::is_uppercase)) => parts,
+            Some(_) | None => split_host(text),
+        };
         let before_colon = rest.split(':').next().unwrap_or_default();
         if before_colon.chars().any(|c| c.is_ascii_uppercase()) {
             let official = host == DEFAULT_HOST && !before_colon.contains('/');

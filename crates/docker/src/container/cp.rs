@@ -178,7 +178,7 @@ fn copy_in(cx: &mut Cx<'_>, path: &str, container: &str, target: &str, told: boo
     let above = target.trim_end_matches('/').rsplit_once('/').map_or("", |(above, _)| above);
     let above = if above.is_empty() { "/" } else { above };
     let answer = cx.try_ask(request)?;
-    // The client says so as soon as it has sent the files, also if the daemon then misses the place.
+    // The client says so once it has sent the files, also if the daemon then misses the place.
     if told && answer.as_ref().err().is_none_or(ApiError::is_not_found) {
         cx.err_line(local::copied(content, packed, &format!("{container}:{target}")));
     }

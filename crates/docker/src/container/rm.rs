@@ -26,9 +26,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if parsed.bool("link") {
         // there are no links here, only the name that a container has anyway
         let name = cx.release().pick("name", "link name");
-        return fail(format!(
-            "Error response from daemon: Conflict, cannot remove the default {name} of the container"
-        ));
+        let why = format!("Conflict, cannot remove the default {name} of the container");
+        return fail(format!("Error response from daemon: {why}"));
     }
     let (force, volumes) = (parsed.bool("force"), parsed.bool("volumes"));
     let request = |name: &String| Request::ContainerRemove {

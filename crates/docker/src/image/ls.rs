@@ -30,7 +30,7 @@ pub(crate) const COMMAND: Command = Command {
 pub(crate) const LEGACY: Command = Command { path: "images", aliases: &[], ..COMMAND };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    let release = cx.release();
+    let (release, joined) = (cx.release(), parsed.bool("tree"));
     let is_tree = release >= Release::V29 && wants_tree(parsed)?;
     // 20.10 does not know the filter `until`, whatever its value.
     let mut filters = release.pick(Ok(parsed.filters()), objects::prune_filters(cx, parsed))?;
@@ -46,7 +46,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     images.retain(|image| untagged || !image.repo_tags.is_empty());
     if is_tree {
         let columns = if cx.env.stdout_tty { cx.env.columns } else { 0 };
-        cx.out(super::tree::text(&images, parsed.bool("tree"), columns));
+        cx.out(super::tree::text(&images, joined, columns));
     } else {
         let digests = parsed.bool("digests");
         let listing = listing(release, &images, cx.now(), parsed.bool("no-trunc"), digests);

@@ -11,12 +11,19 @@ use api::{Reference, RegistryCall};
 static FLAGS: &[Flag] = &[
     short('a', "all-tags", Kind::Bool, "Push all tagged images in the repository"),
     flag("disable-content-trust", Kind::Bool, "Skip image signing (default true)")
-        .noted(effect::TRUST).until(Release::V20_10),
+        .noted(effect::TRUST)
+        .until(Release::V20_10),
     hidden("disable-content-trust", Kind::Bool, "").unseen().since(Release::V29),
-    flag("platform", Kind::Str, "Push a platform-specific manifest as a single-platform image to the registry.\nImage index \
-         won't be pushed, meaning that other manifests, including attestations won't be \
-         preserved.\n'os[/arch[/variant]]': \
-         Explicit platform (eg. linux/amd64)").noted(effect::PLATFORM).since(Release::V29),
+    flag(
+        "platform",
+        Kind::Str,
+        "Push a platform-specific manifest as a single-platform image to the registry.\n\
+         Image index won't be pushed, meaning that other manifests, including attestations \
+         won't be preserved.\n'os[/arch[/variant]]': \
+         Explicit platform (eg. linux/amd64)",
+    )
+    .noted(effect::PLATFORM)
+    .since(Release::V29),
     short('q', "quiet", Kind::Bool, "Suppress verbose output"),
 ];
 pub(crate) const COMMAND: Command = Command {
@@ -33,9 +40,10 @@ pub(crate) const LEGACY: Command = Command { path: "push", aliases: &[], ..COMMA
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     local::warn_of_deprecated(cx, parsed);
     if !parsed.str("platform").is_empty() {
-        let only = "Using --platform pushes only the specified platform manifest of a multi-platform \
-                    image index.\nOther components, like attestations, will not be included.\nTo push \
-                    the complete multi-platform image, remove the --platform flag.\n";
+        let only = "Using --platform pushes only the specified platform manifest of a \
+                    multi-platform image index.\n\
+                    Other components, like attestations, will not be included.\n\
+                    To push the complete multi-platform image, remove the --platform flag.\n";
         cx.out(local::info(cx.env.stdout_tty, only));
     }
     let (all_tags, quiet) = (parsed.bool("all-tags"), parsed.bool("quiet"));

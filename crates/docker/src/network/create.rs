@@ -4,6 +4,7 @@
 
 use crate::prelude::*;
 use crate::swarm::parse_cidr;
+use crate::values::quote;
 use api::{Annotations, IpamConfig, NetworkSpec};
 use std::net::IpAddr;
 
@@ -118,14 +119,27 @@ fn ipam(parsed: &Parsed) -> Result<Vec<IpamConfig>, String> {
     Ok(pools)
 }
 
+/// 29 reads a subnet itself, where 20.10 leaves that to the daemon (Go's `netip.ParsePrefix`).
+fn check_prefix(subnet: &str) -> Result<(), String> {
+    let why = match subnet.rsplit_once('/') {
+        _ if parse_cidr(subnet).is_some() => return Ok(()),
+        None => "no '/'".to_owned(),
+        Some((address, _)) if address.parse::<IpAddr>().is_err() => {
+            format!("ParseAddr({}): unable to parse IP", quote(address))
+        }
+        Some((_, bits)) if bits.parse::<u64>().is_ok() => "prefix length out of range".to_owned(),
+        Some((_, bits)) => format!("bad bits after slash: {}", quote(bits)),
+    };
+    Err(format!("netip.ParsePrefix({}): {why}", quote(subnet)))
+}
+
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let ipam = match ipam(parsed) {
         Ok(ipam) => ipam,
         Err(why) => return fail(why),
     };
-    let bare = ipam.iter().find(|pool| !pool.subnet.contains('/'));
-    if let Some(pool) = bare.filter(|_| cx.release() >= Release::V29) {
-        return fail(format!("netip.ParsePrefix({}): no '/'", crate::values::quote(&pool.subnet)));
+    if cx.release() >= Release::V29 {
+        ipam.iter().try_for_each(|pool| check_prefix(&pool.subnet))?;
     }
     if parsed.changed("ipv4") && !parsed.bool("ipv4") && !parsed.bool("ipv6") {
         return fail("Error response from daemon: IPv4 or IPv6 must be enabled");

@@ -221,6 +221,18 @@ pub(super) fn user_agent(release: Release) -> String {
     format!("docker/{} go/{built} os/linux arch/amd64", release.engine())
 }
 
+/// The complaint about a web page that came in place of a registry's error.
+pub(super) fn no_registry(release: Release, status: u16, page: &str) -> String {
+    let why = match page.trim_start().chars().next() {
+        Some(first) => format!("invalid character '{first}' looking for beginning of value"),
+        None => "unexpected end of JSON input".to_owned(),
+    };
+    release.pick(
+        format!("error parsing HTTP {status} response body: {why}: {page:?}"),
+        format!("unknown: {}", page.trim_end()),
+    )
+}
+
 /// The lines with which each container's `/etc/hosts` begins.
 pub(super) fn hosts(release: Release) -> String {
     let zero = release.pick("0", "");

@@ -66,7 +66,9 @@ const ENDPOINT_RESOURCE: Type = whole("types.EndpointResource", &[
     field("IPv4Address", Str), field("IPv6Address", Str),
 ]);
 
-pub(super) const PEER_INFO: Type = whole("network.PeerInfo", &[field("Name", Str), field("IP", Str)]);
+pub(super) const PEER_INFO: Type = whole("network.PeerInfo", &[
+    field("Name", Str), field("IP", Str),
+]);
 
 /// A volume.
 pub const VOLUME: Type = whole("types.Volume", &[

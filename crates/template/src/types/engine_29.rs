@@ -44,8 +44,12 @@ pub const CONTAINER: Type = partial("container.InspectResponse", &[
     field("NetworkSettings", Pointer(&NETWORK_SETTINGS)),
 ]);
 
+/// It has the other fields of 20.10's too.
 const HOST: Type = partial("container.HostConfig", &[
-    field("PortBindings", PORTS), embedded("", HOST_CONFIG),
+    field("PortBindings", PORTS), keyed("DNS", "Dns", List(&Addr)),
+    keyed("DNSOptions", "DnsOptions", List(&Str)), keyed("DNSSearch", "DnsSearch", List(&Str)),
+    keyed("CPUShares", "CpuShares", Int), keyed("NanoCPUs", "NanoCpus", Int),
+    embedded("", HOST_CONFIG),
 ]);
 
 pub(super) const PORTS: Type = Map(&List(&whole("network.PortBinding", &[

@@ -371,8 +371,10 @@ impl Engine {
         let container = self.get(reference)?;
         let id = container.id;
         // 29 counts the time in which a client's `rm -f` waits for the program's end.
-        let by_client = |waiter: &Waiter| matches!(waiter, Waiter::Remove { call: first, .. } if (first | call) & AGENT_CALLS == 0);
-        let awaited = container.release.pick(false, container.waiters.iter().any(by_client));
+        let by_client = |call: u64| call & AGENT_CALLS == 0;
+        let removes = |w: &Waiter| matches!(w, Waiter::Remove { call, .. } if by_client(*call));
+        let again = by_client(call) && container.waiters.iter().any(removes);
+        let awaited = container.release.pick(false, again);
         if container.busy == Busy::Removing || awaited {
             let text = format!("removal of container {reference} is already in progress");
             return Err(conflict(text));

@@ -178,7 +178,8 @@ impl Engine {
     }
 
     pub(super) fn image_inspect(&self, text: &str) -> Result<Response, ApiError> {
-        let (image, _) = self.lookup(text).map_err(|error| match error.is_not_found() {
+        let as_it_is = |error: &ApiError| self.release().pick(error.is_not_found(), true);
+        let (image, _) = self.lookup(text).map_err(|error| match as_it_is(&error) {
             true => error,
             false => {
                 let why = format!("no such image: {text}: {}", error.message);

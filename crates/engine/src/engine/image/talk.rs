@@ -8,7 +8,7 @@
 //! **Left out:** tokens (a password goes with each request), names and dates in certificates,
 //! mirrors.
 
-use crate::engine::{Engine, EngineEffect, Job, filters};
+use crate::engine::{Engine, EngineEffect, Job, filters, wording};
 use crate::registry::{FetchReply, ImageData, Question, Reference, is_public, search};
 use api::{ApiError, Digest, Filters, RegistryCall, Request, Response, Timestamp};
 use apps::distribution::{CERTIFICATE, MANIFEST, SCHEME, fingerprint};
@@ -145,7 +145,7 @@ impl Talk {
         let method = method.to_owned();
         let mut request = HttpRequest { method, path, body, ..HttpRequest::default() };
         request.headers.set("Host", self.endpoint());
-        request.headers.set("User-Agent", &crate::engine::wording::user_agent(self.release));
+        request.headers.set("User-Agent", &wording::user_agent(self.release));
         request.headers.set("Accept", MANIFEST);
         if self.tls {
             request.headers.set(SCHEME, scheme);
@@ -215,14 +215,7 @@ impl Talk {
         let error = &body["errors"][0];
         let Some(code) = error["code"].as_str() else {
             let page: String = String::from_utf8_lossy(&response.body).chars().take(999).collect();
-            let why = match page.trim_start().chars().next() {
-                Some(first) => {
-                    format!("invalid character '{first}' looking for beginning of value")
-                }
-                None => "unexpected end of JSON input".to_owned(),
-            };
-            let text = format!("error parsing HTTP {status} response body: {why}: {page:?}");
-            return ("UNSUPPORTED".to_owned(), text);
+            return ("UNSUPPORTED".to_owned(), wording::no_registry(self.release, status, &page));
         };
         let mut text = code.to_lowercase().replace('_', " ");
         if let (Some(message), Some(_)) = (error["message"].as_str(), error.get("detail")) {

@@ -167,8 +167,8 @@ fn on_bridge(container: &Container) -> bool {
     !matches!(mode, "host" | "none") && !mode.starts_with("container:")
 }
 
-/// In the order in which ports are given out. 29 begins with the lowest. In 20.10 Go sorts so few by
-/// insertion, with a comparison that is no order (go-connections `nat/sort.go`, `SortPortMap`).
+/// In the order in which ports are given out. 29 begins with the lowest. In 20.10 Go sorts so few
+/// by insertion, with a comparison that is no order (go-connections `nat/sort.go`, `SortPortMap`).
 fn wanted(container: &Container) -> Vec<(u16, Protocol, PortBinding)> {
     let host = &container.config.host;
     let mut all = Vec::new();

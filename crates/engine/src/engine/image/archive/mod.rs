@@ -3,8 +3,8 @@
 //!
 //! A saved image has Docker's files: `manifest.json`, its configuration, and a `layer.tar` for each
 //! layer. An image of a registry has one tree for all its layers, which its top layer holds. The
-//! file `json` beside a layer has the size and the digests by which the lab knows it. 29 keeps these
-//! files as blobs of the OCI layout, and adds that layout's index and manifests.
+//! file `json` beside a layer has the size and the digests by which the lab knows it. 29 keeps
+//! these files as blobs of the OCI layout, and adds that layout's index and manifests.
 //!
 //! **Left out:** archives of more than 16 MiB, of Docker before 1.10, without `manifest.json`, and
 //! packed with bzip2 or xz. Programs from a real Docker's archive do not run. A blob's name is not
