@@ -30,7 +30,9 @@ fn login(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let user = parsed.str("username").trim();
     let (release, words) = (cx.release(), local::login(cx.release()));
     let from_stdin = parsed.bool("password-stdin");
-    if !password.is_empty() && release.pick(true, !from_stdin) {
+    let no_user = parsed.changed("username") && user.is_empty();
+    // 29 refuses what is wrong with the flags before it warns.
+    if !password.is_empty() && release.pick(true, !from_stdin && !no_user) {
         cx.err_line("WARNING! Using --password via the CLI is insecure. Use --password-stdin.");
     }
     if from_stdin {
@@ -43,7 +45,7 @@ fn login(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         password = String::from_utf8_lossy(&cx.stdin_all()?).trim_end().to_owned();
     }
     let blank = [
-        ("username", parsed.changed("username") && user.is_empty()),
+        ("username", no_user),
         ("password", (parsed.changed("password") || from_stdin) && password.is_empty()),
     ];
     if let Some((what, _)) = blank.iter().find(|(_, blank)| *blank && release >= Release::V29) {

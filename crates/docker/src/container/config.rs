@@ -27,7 +27,7 @@ pub(crate) fn config(cx: &mut Cx<'_>, parsed: &Parsed, detach: bool) -> Flow<Con
         labels.extend(lines.into_iter().filter(|line| line.contains('=')));
     }
     labels.extend(parsed.list("label"));
-    let (bindings, exposed) = ports(parsed).map_err(|why| sentence(release, &why))?;
+    let (bindings, exposed) = ports(parsed).map_err(|why| local::bad_port(release, &why))?;
     let mut attach: BTreeSet<String> =
         parsed.list("attach").iter().map(|stream| stream.to_lowercase()).collect();
     if let Some(bad) = attach.iter().find(|s| !matches!(s.as_str(), "stdin" | "stdout" | "stderr"))
@@ -162,6 +162,9 @@ fn networks(
         let shared = network.target.starts_with("container:");
         if shared && parsed.changed("link") && release == Release::V20_10 {
             return Err("links are only supported for user-defined networks".to_owned());
+        }
+        if endpoints.contains_key(&network.target) && release >= Release::V29 {
+            return Err(format!("network {:?} is specified multiple times", network.target));
         }
         if k == 0 {
             mode.clone_from(&network.target);

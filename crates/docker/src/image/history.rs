@@ -72,7 +72,10 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         .collect();
     let listing = Listing {
         type_name: "*image.historyContext",
-        table: "{{.ID}}\t{{.CreatedSince}}\t{{.CreatedBy}}\t{{.Size}}\t{{.Comment}}",
+        table: match cx.release().pick(true, human) {
+            true => "{{.ID}}\t{{.CreatedSince}}\t{{.CreatedBy}}\t{{.Size}}\t{{.Comment}}",
+            false => "{{.ID}}\t{{.CreatedAt}}\t{{.CreatedBy}}\t{{.Size}}\t{{.Comment}}",
+        },
         quiet: "{{.ID}}",
         headers: &[
             ("ID", "IMAGE"),

@@ -182,6 +182,9 @@ fn verbose(cx: &mut Cx<'_>, usage: &DiskUsage) -> Flow {
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let Response::DiskUsage(usage) = cx.ask(Request::SystemDf)? else { return confused() };
     if parsed.bool("verbose") {
+        if cx.release() >= Release::V29 && !matches!(parsed.str("format"), "" | "table") {
+            return fail(api::not_modelled("docker system df --verbose --format"));
+        }
         return verbose(cx, &usage);
     }
     let listing = Listing {

@@ -47,6 +47,7 @@ const REWORDED: &[(&str, &str)] = &[
     ("no such container {}", "No such container: {}"),
     // Networks.
     ("Invalid network mode: {}", "invalid network mode: {}"),
+    ("network with name  already exists", "invalid name: name is empty"),
     ("Pool overlaps with {}", "invalid pool request: Pool overlaps with {}"),
     (
         "could not find an available, non-overlapping IPv4 {}",
