@@ -71,7 +71,8 @@ const REWORDED: &[(&str, &str)] = &[
         "Invalid address {}: It does not belong {}",
         "invalid endpoint settings:\nno configured subnet or ip-range contain the IP address {}",
     ),
-    // Registries.
+    // Images and registries.
+    ("Error processing tar file(exit status 1): {}", "{}"),
     ("Limit {} is outside {}", "limit {} is outside {}"),
     ("Get {}: x509: {}", "Get {}: tls: failed to verify certificate: x509: {}"),
 ];

@@ -33,7 +33,7 @@ pub(in crate::engine) fn apply(
     let mut has_cmd = false;
     for written in &file.instructions {
         if !ALLOWED.contains(&written.name.as_str()) {
-            let name = written.name.to_ascii_lowercase();
+            let name = release.pick(written.name.to_ascii_lowercase(), written.name.clone());
             return Err(bad(format!("{name} is not a valid change command")));
         }
         written.check().map_err(bad)?;

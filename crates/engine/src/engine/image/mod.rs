@@ -195,7 +195,7 @@ impl Engine {
             container_config,
             layers: data.layers.iter().map(|layer| layer.diff).collect(),
             parent: image.parent,
-            docker_version: how.map_or("", |_| self.release().engine()).to_owned(),
+            docker_version: archive::docker_version(self.release(), data).to_owned(),
             author: how.map(|how| how.author.clone()).unwrap_or_default(),
             comment: data.steps().last().map(|step| step.comment.clone()).unwrap_or_default(),
             container: how.and_then(|how| how.container),

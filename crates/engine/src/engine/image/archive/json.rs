@@ -1,6 +1,7 @@
 //! An image's configuration as JSON: what `docker inspect` shows and what an archive holds (moby
 //! `image/image.go`, `api/types/container/config.go`).
 
+use crate::engine::build::kit;
 use crate::registry::{Committed, ImageConfig, ImageData};
 use api::{ContainerId, EPOCH_UNIX_S, HealthConfig, ImageHistoryItem, Protocol, Timestamp};
 use serde_json::{Map, Value};
@@ -108,7 +109,12 @@ pub(crate) fn configs(image: &ImageData) -> [Value; 2] {
     let Some(how) = &image.committed else {
         return [config(&image.config, "", ""), nothing];
     };
-    let own = config(&image.config, "", &how.base);
+    let mut own = config(&image.config, "", &how.base);
+    // BuildKit sets this mark, which matters on Windows alone, with each `CMD`.
+    let mut steps = image.steps().iter();
+    if steps.any(|step| step.comment == kit::COMMENT && step.created_by.starts_with("CMD ")) {
+        own["ArgsEscaped"] = true.into();
+    }
     if how.command.is_empty() {
         return [own, nothing];
     }
@@ -151,6 +157,12 @@ pub(super) fn instant(date: &Value) -> Result<Timestamp, u64> {
     }
 }
 
+/// The engine that made an image here. BuildKit does not name it.
+pub(crate) fn docker_version(release: api::Release, image: &ImageData) -> &'static str {
+    let by_engine = image.steps().last().is_some_and(|step| step.comment != kit::COMMENT);
+    if by_engine { release.engine() } else { "" }
+}
+
 /// The file that describes an image. `history` has its steps, oldest first, and whether each has
 /// a layer.
 pub(crate) fn describe(
@@ -178,7 +190,7 @@ pub(crate) fn describe(
         ("container", how.and_then(|how| Some(how.container?.to_string())).into()),
         ("container_config", container_config),
         ("created", history.last().map(|(row, _)| created(row)).into()),
-        ("docker_version", how.map(|_| release.engine()).into()),
+        ("docker_version", docker_version(release, image).into()),
         ("history", Value::Array(rows.collect())),
         ("os", "linux".into()),
         ("rootfs", object(vec![("type", "layers".into()), ("diff_ids", diffs.into())])),

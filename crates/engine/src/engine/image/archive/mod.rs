@@ -14,11 +14,11 @@ mod json;
 mod load;
 mod oci;
 
-pub(in crate::engine) use json::{configs, describe};
+pub(in crate::engine) use json::{configs, describe, docker_version};
 
 use super::layers;
 use super::layers::{Making, Members};
-use crate::engine::Engine;
+use crate::engine::{Engine, wording};
 use crate::registry::{Committed, ImageConfig, ImageData, Reference, made_up};
 use api::{ApiError, ImageWork, Release, Response, Timestamp};
 use json::object;
@@ -151,7 +151,9 @@ impl Engine {
             ImageWork::Save { images } => self.save(&images, now).map_err(refused),
             ImageWork::Load { archive, quiet } => Ok(match self.load(call, &archive, quiet, now) {
                 Ok(()) => Response::Done,
-                Err(error) => Response::Exit { code: 1, error },
+                Err(why) => {
+                    Response::Exit { code: 1, error: wording::message(self.release(), why) }
+                }
             }),
             ImageWork::Export { container } => self.find(&container).and_then(|id| {
                 let archive = pack_tree(&self.files_to_keep(id)).map_err(refused)?;
