@@ -34,9 +34,10 @@ impl Inspect<'_> {
 /// How templates see what was found, and how their errors are said.
 #[derive(Clone, Copy)]
 pub(crate) struct How {
-    /// Whether a template that fails on the structure is tried on the plain JSON.
+    /// Whether a template that fails on the structure is tried on the plain JSON in 20.10. In 29
+    /// it always is.
     pub(crate) raw: bool,
-    /// Whether docker wraps the error in `Status: …, Code: 1`.
+    /// Whether every error has status 1; 20.10 then wraps it in `Status: …, Code: 1`.
     pub(crate) wrapped: bool,
 }
 
@@ -57,11 +58,12 @@ pub(crate) fn inspect(cx: &mut Cx<'_>, parsed: &Parsed, what: &Inspect<'_>) -> F
 }
 
 /// Whether people want the text for people; `--format pretty` is another word for `--pretty`.
-pub(crate) fn is_pretty(parsed: &Parsed) -> Flow<bool> {
+pub(crate) fn is_pretty(release: Release, parsed: &Parsed) -> Flow<bool> {
     let format = parsed.str("format");
     let pretty = parsed.bool("pretty") || format == "pretty";
     if !pretty && format.starts_with("pretty") {
-        return fail("Cannot supply extra formatting options to the pretty template");
+        let why = "Cannot supply extra formatting options to the pretty template";
+        return fail(crate::wording::swarm::sentence(release, why));
     }
     Ok(pretty)
 }
@@ -74,7 +76,7 @@ pub(crate) fn inspect_pretty(
     what: &Inspect<'_>,
     text: &dyn Fn(&mut Cx<'_>, Response) -> Flow<String>,
 ) -> Flow {
-    if !is_pretty(parsed)? {
+    if !is_pretty(cx.release(), parsed)? {
         return inspect(cx, parsed, what);
     }
     let parts =
@@ -120,10 +122,12 @@ pub(crate) fn print(
     format: &str,
     how: How,
 ) -> Flow {
-    let wrap = |text: String, code: i32| {
-        if how.wrapped { fail(format!("Status: {text}, Code: {code}")) } else { exit(code, text) }
+    let release = cx.release();
+    let wrap = |text: String, code: i32| match how.wrapped {
+        true => fail(release.pick(format!("Status: {text}, Code: {code}"), text)),
+        false => exit(code, text),
     };
-    let errors = match render::render(cx.release(), found, format, how.raw) {
+    let errors = match render::render(release, found, format, release.pick(how.raw, true)) {
         Ok((text, errors)) => {
             cx.out(if text.is_empty() { "\n" } else { &text });
             errors
@@ -156,10 +160,18 @@ fn shown(release: Release, response: &Response, size: bool) -> Option<Found> {
         return Some(found);
     }
     if let Response::Service(service) = response {
-        return Some((inspect::service(service), swarm::SERVICE));
+        let json = inspect::service(service);
+        return Some(match release {
+            Release::V20_10 => (json, swarm::SERVICE),
+            Release::V29 => inspect_29::service(json),
+        });
     }
     if let Response::Task(task, networks) = response {
-        return Some((inspect::task(task, networks), swarm::TASK));
+        let json = inspect::task(task, networks);
+        return Some(match release {
+            Release::V20_10 => (json, swarm::TASK),
+            Release::V29 => inspect_29::task(json),
+        });
     }
     if let Response::Node(node) = response {
         return Some((inspect::node(node), swarm::NODE));

@@ -46,7 +46,7 @@ pub(crate) fn inspect(
 ) -> Flow {
     let what = Inspect {
         request: &|name| request(name.to_owned()),
-        missing: &format!("Error: No such {kind}: "),
+        missing: &cx.release().pick(format!("Error: No such {kind}: "), String::new()),
         size: false,
         how: How { raw: true, wrapped: true },
     };

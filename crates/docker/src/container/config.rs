@@ -70,7 +70,11 @@ pub(crate) fn config(cx: &mut Cx<'_>, parsed: &Parsed, detach: bool) -> Flow<Con
         attach_stderr: attach.contains("stderr"),
         stop_signal: parsed.str("stop-signal").to_owned(),
         stop_timeout_s: parsed.i64("stop-timeout"),
-        healthcheck: options::ok(options::healthcheck(parsed, None))?,
+        healthcheck: options::ok(options::healthcheck(
+            parsed,
+            None,
+            parsed.duration("health-start-interval"),
+        ))?,
         exposed_ports: exposed,
         host,
         endpoints,

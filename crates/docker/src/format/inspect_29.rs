@@ -1,10 +1,10 @@
-//! What the engine 28.5 has otherwise in the JSON of a container, an image, a network or a volume.
+//! What the engine 28.5 has otherwise in the JSON of the objects that `inspect` shows.
 //!
-//! Each function takes the JSON that `inspect_local` makes for 20.10, and changes it.
+//! Each function takes the JSON that `inspect` or `inspect_local` makes for 20.10, and changes it.
 
 use api::{ContainerInspect, ContainerStatusWord};
 use serde_json::{Map, Value, json};
-use template::types::{self, Type, engine_29};
+use template::types::{self, Type, engine_29, swarm_29};
 
 /// What a template sees first: the answer as the client has read it into its own structure.
 pub(crate) fn as_read(answer: &Value, of: Type) -> Value {
@@ -120,4 +120,28 @@ pub(crate) fn volume(mut json: Value) -> (Value, Type) {
         }
     }
     (json, types::engine::VOLUME)
+}
+
+fn task_spec(json: &mut Value, pointer: &str) {
+    edit(json, &format!("{pointer}/ContainerSpec/Privileges"), |privileges| {
+        privileges.insert("NoNewPrivileges".to_owned(), false.into());
+    });
+}
+
+pub(crate) fn service(mut json: Value) -> (Value, Type) {
+    task_spec(&mut json, "/Spec/TaskTemplate");
+    task_spec(&mut json, "/PreviousSpec/TaskTemplate");
+    (json, swarm_29::SERVICE)
+}
+
+pub(crate) fn task(mut json: Value) -> (Value, Type) {
+    task_spec(&mut json, "/Spec");
+    // The ingress network that a swarm makes itself names no driver, and no subnet either.
+    edit(&mut json, "/NetworksAttachments/0/Network/Spec", |spec| {
+        if spec.contains_key("Ingress") && spec.get("DriverConfiguration") == Some(&json!({})) {
+            spec.insert("IPAMOptions".to_owned(), json!({ "Driver": {} }));
+        }
+    });
+    edit(&mut json, "", |task| drop(task.insert("Volumes".to_owned(), Value::Null)));
+    (json, swarm_29::TASK)
 }

@@ -25,7 +25,7 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    let pretty = inspection::is_pretty(parsed)?;
+    let pretty = inspection::is_pretty(cx.release(), parsed)?;
     let parts = cx.each(&parsed.args, |cx, word| {
         let node = match reference(cx, word) {
             Err(Stop::Fail { text, .. }) if !pretty => return Ok(Err(text)),

@@ -4,7 +4,7 @@
 use super::parse;
 use crate::flags::Parsed;
 use crate::objects::labels_from;
-use crate::script::{Cx, Flow, confused, exit, fail, not_found_text};
+use crate::script::{Cx, Flow, Part, confused, fail, not_found_text};
 use crate::values;
 use crate::wording::swarm as wording;
 use api::{
@@ -182,10 +182,12 @@ fn no_healthcheck() -> HealthConfig {
     HealthConfig { test: vec!["NONE".to_owned()], ..HealthConfig::default() }
 }
 
-/// `--health-…` laid over a check (`toHealthConfig`, `updateHealthcheck`).
+/// `--health-…` laid over a check (`toHealthConfig`, `updateHealthcheck`). The caller reads the
+/// start interval, because `service update` passes over that flag.
 pub(crate) fn healthcheck(
     parsed: &Parsed,
     before: Option<&HealthConfig>,
+    start_interval_ns: Option<i64>,
 ) -> Result<Option<HealthConfig>, String> {
     let flags = [
         "health-cmd",
@@ -193,9 +195,8 @@ pub(crate) fn healthcheck(
         "health-timeout",
         "health-retries",
         "health-start-period",
-        "health-start-interval",
     ];
-    let given = parsed.any_changed(&flags);
+    let given = parsed.any_changed(&flags) || start_interval_ns.is_some();
     if parsed.bool("no-healthcheck") {
         if given {
             return Err("--no-healthcheck conflicts with --health-* options".to_owned());
@@ -216,8 +217,7 @@ pub(crate) fn healthcheck(
     check.interval_ns = parsed.duration("health-interval").unwrap_or(check.interval_ns);
     check.timeout_ns = parsed.duration("health-timeout").unwrap_or(check.timeout_ns);
     check.start_period_ns = parsed.duration("health-start-period").unwrap_or(check.start_period_ns);
-    check.start_interval_ns =
-        parsed.duration("health-start-interval").unwrap_or(check.start_interval_ns);
+    check.start_interval_ns = start_interval_ns.unwrap_or(check.start_interval_ns);
     check.retries = parsed.i64("health-retries").unwrap_or(check.retries);
     Ok(Some(check))
 }
@@ -375,7 +375,7 @@ pub(crate) fn to_service(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow<ServiceSpec> 
     // To 20.10 a start period alone is no check, and no contradiction either.
     let checks = ["health-cmd", "health-interval", "health-timeout", "health-retries"];
     let healthcheck = if cx.release() == Release::V29 || parsed.any_changed(&checks) {
-        ok(healthcheck(parsed, None))?
+        ok(healthcheck(parsed, None, parsed.duration("health-start-interval")))?
     } else {
         parsed.bool("no-healthcheck").then(no_healthcheck)
     };
@@ -541,11 +541,17 @@ pub(crate) fn wait(cx: &mut Cx<'_>, parsed: &Parsed, service: &str) -> Flow {
     }
     let quiet = parsed.bool("quiet");
     let (code, text) = converge(cx, service, quiet)?;
-    if code == 0 { Ok(()) } else { exit(code, text) }
+    if code == 0 { Ok(()) } else { fail(text) }
+}
+
+/// Waits for one of several services; its failure is told after the others have had their turn.
+pub(crate) fn converge_as_part(cx: &mut Cx<'_>, service: &str, quiet: bool) -> Flow<Part> {
+    let (code, text) = converge(cx, service, quiet)?;
+    Ok(if code == 0 { Ok(None) } else { Err(format!("{service}: {text}")) })
 }
 
 /// Waits for convergence; gives status and error text.
-pub(crate) fn converge(cx: &mut Cx<'_>, service: &str, quiet: bool) -> Flow<(i32, String)> {
+fn converge(cx: &mut Cx<'_>, service: &str, quiet: bool) -> Flow<(i32, String)> {
     cx.end_of(|| {
         crate::sub::Sub::Converge(Box::new(super::progress::Converge::new(service, quiet)))
     })

@@ -21,9 +21,6 @@ const POLL_MS: u64 = 200;
 /// The time that a poll's three questions take (the recorded repaints are 203 ms apart).
 const ASKED_MS: u64 = 3;
 
-/// The status with which Ctrl+C ends a wait in 29. In 20.10 it is 0.
-pub(crate) const CANCELED: i32 = 130;
-
 /// One line of the display.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Line {
@@ -155,7 +152,7 @@ impl Converge {
             io.out("Operation continuing in background.\n");
             io.out(format!("Use `docker service ps {}` to check progress.\n", self.service));
         }
-        Some(Got::End(io.env.release.pick(0, CANCELED), String::new()))
+        Some(Got::End(0, String::new()))
     }
 
     fn answered(&mut self, answer: Result<Response, ApiError>, io: &mut Io<'_>) -> Option<Got> {

@@ -2,7 +2,7 @@
 //!
 //! Docker: `cli/command/service/scale.go`.
 
-use super::{options, progress};
+use super::options;
 use crate::command::usage_error;
 use crate::prelude::*;
 use crate::values;
@@ -43,11 +43,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         let name = |word: &String| word.split('=').next().unwrap_or_default().to_owned();
         let scaled = parsed.args.iter().zip(&parts).filter(|(_, part)| part.is_ok());
         let scaled: Vec<String> = scaled.map(|(word, _)| name(word)).collect();
-        parts.extend(cx.each(&scaled, |cx, name| match options::converge(cx, name, false)? {
-            (0, _) => Ok(Ok(None)),
-            (progress::CANCELED, _) => fail(format!("{name}: context canceled")),
-            (_, why) => Ok(Err(format!("{name}: {why}"))),
-        })?);
+        parts.extend(cx.each(&scaled, |cx, name| options::converge_as_part(cx, name, false))?);
     }
     objects::end_parts(parts)
 }

@@ -10,7 +10,7 @@ use api::{
 };
 use serde_json::Value;
 use share::Rc;
-use template::types::{Field, Type, swarm};
+use template::types::{Field, Type, swarm_29};
 
 fn text() -> String {
     "a".to_owned()
@@ -203,13 +203,13 @@ fn misfits(value: &Value, of: Type, path: &str) -> Vec<String> {
 
 #[test]
 fn format_knows_each_field_that_inspect_shows() {
-    let of = by_key(swarm::SERVICE, "Spec").unwrap();
+    let of = by_key(swarm_29::SERVICE, "Spec").unwrap();
     let mut shown = inspect::service_spec(&service());
     let wrong = misfits(&shown, of, ".Spec");
     assert!(
         wrong.is_empty(),
         "--format would fail on {wrong:?} while they are empty: add them with their types in \
-         crates/template/src/types/swarm.rs"
+         crates/template/src/types/swarm_29.rs"
     );
     shown["TaskTemplate"]["ContainerSpec"]["Other"] = 1.into();
     assert_eq!(misfits(&shown, of, ""), [".TaskTemplate.ContainerSpec.Other"]);

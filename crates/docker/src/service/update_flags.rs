@@ -56,7 +56,8 @@ pub(crate) static FLAGS: &[Flag] = &[
         Kind::Positive,
         "Time between running the check during the start period (ms|s|m|h)",
     )
-    .since(V29),
+    .since(V29)
+    .unseen(),
     flag(
         "health-start-period",
         Kind::Positive,

@@ -127,7 +127,7 @@ fn container(cx: &mut Cx<'_>, parsed: &Parsed, spec: &mut ServiceSpec) -> Flow {
         parsed.duration("stop-grace-period").or(container.stop_grace_period_ns);
     container.pids_limit = parsed.i64("limit-pids").unwrap_or(container.pids_limit);
     container.oom_score_adj = parsed.i64("oom-score-adj").unwrap_or(container.oom_score_adj);
-    container.healthcheck = ok(options::healthcheck(parsed, container.healthcheck.as_ref()))?;
+    container.healthcheck = ok(options::healthcheck(parsed, container.healthcheck.as_ref(), None))?;
     let removed = parsed.list("ulimit-rm");
     container.ulimits.retain(|limit| !removed.contains(&limit.name));
     for value in parsed.list("ulimit-add") {

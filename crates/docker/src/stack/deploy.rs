@@ -8,7 +8,6 @@ use super::files::{self, Purpose};
 use super::{NAMESPACE, NO_ORCHESTRATOR, ORCHESTRATOR, check, convert, rm};
 use crate::prelude::*;
 use crate::service::options::{self, FileKind};
-use crate::service::progress;
 use crate::wording::swarm as wording;
 use api::{Annotations, ApiError, ConfigSpec, FileReference, Labels, SecretSpec, ServiceSpec};
 use compose::stack::Project;
@@ -138,11 +137,7 @@ fn load(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow<Project> {
 /// Waits for one service after the other.
 fn wait(cx: &mut Cx<'_>, ids: &[String], quiet: bool) -> Flow {
     cx.taken();
-    let parts = cx.each(ids, |cx, id| match options::converge(cx, id, quiet)? {
-        (0, _) => Ok(Ok(None)),
-        (progress::CANCELED, _) => exit(progress::CANCELED, ""),
-        (_, why) => Ok(Err(format!("{id}: {why}"))),
-    })?;
+    let parts = cx.each(ids, |cx, id| options::converge_as_part(cx, id, quiet))?;
     objects::end_parts(parts)
 }
 

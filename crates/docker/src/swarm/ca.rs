@@ -10,6 +10,7 @@ use crate::process::{Call, Input, Step};
 use crate::script::Got;
 use crate::sub::{Io, Sub, answer_of};
 use crate::swarm;
+use crate::wording::usage;
 use serde::{Deserialize, Serialize};
 
 static FLAGS: &[Flag] = &[
@@ -65,13 +66,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             Ok(_) => "file contents must be in PEM format".to_owned(),
         };
         let quoted = crate::values::quote(path);
-        return exit(
-            125,
-            format!(
-                "invalid argument {quoted} for \"--{flag}\" flag: {why}\n\
-                 See 'docker swarm ca --help'."
-            ),
-        );
+        let why = format!("invalid argument {quoted} for \"--{flag}\" flag: {why}");
+        return exit(125, usage::bad_flag(cx.release(), &why, COMMAND.path, COMMAND.usage, ""));
     }
     let cluster = swarm::cluster(cx)?;
     if !parsed.bool("rotate") {

@@ -56,7 +56,7 @@ pub(super) const PORTS: Type = Map(&List(&whole("network.PortBinding", &[
     keyed("HostIP", "HostIp", Addr), field("HostPort", Str),
 ])));
 
-const HEALTH_CONFIG: Type = whole("v1.HealthcheckConfig", &[
+pub(super) const HEALTH_CONFIG: Type = whole("v1.HealthcheckConfig", &[
     field("Test", List(&Str)), field("Interval", Duration), field("Timeout", Duration),
     field("StartPeriod", Duration), field("StartInterval", Duration), field("Retries", Int),
 ]);

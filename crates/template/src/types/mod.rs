@@ -7,6 +7,8 @@ pub mod engine;
 pub mod engine_29;
 #[rustfmt::skip]
 pub mod swarm;
+#[rustfmt::skip]
+pub mod swarm_29;
 
 use crate::text::go_duration;
 use base64::Engine as _;

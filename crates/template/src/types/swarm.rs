@@ -24,7 +24,7 @@ const ANNOTATIONS: Type = whole("swarm.Annotations", &[
     field("Name", Str), field("Labels", Map(&Str)),
 ]);
 
-const SERVICE_SPEC: Type = whole("swarm.ServiceSpec", &[
+pub(super) const SERVICE_SPEC: Type = whole("swarm.ServiceSpec", &[
     embedded("Annotations", ANNOTATIONS), field("TaskTemplate", TASK_SPEC),
     field("Mode", SERVICE_MODE), field("UpdateConfig", Pointer(&UPDATE_CONFIG)),
     field("RollbackConfig", Pointer(&UPDATE_CONFIG)),
@@ -32,7 +32,7 @@ const SERVICE_SPEC: Type = whole("swarm.ServiceSpec", &[
     field("EndpointSpec", Pointer(&ENDPOINT_SPEC)),
 ]);
 
-const TASK_SPEC: Type = whole("swarm.TaskSpec", &[
+pub(super) const TASK_SPEC: Type = whole("swarm.TaskSpec", &[
     field("ContainerSpec", Pointer(&CONTAINER_SPEC)),
     field("PluginSpec", Pointer(&opaque("runtime.PluginSpec"))),
     field("NetworkAttachmentSpec", Pointer(&opaque("swarm.NetworkAttachmentSpec"))),
@@ -42,7 +42,7 @@ const TASK_SPEC: Type = whole("swarm.TaskSpec", &[
     field("ForceUpdate", Uint), field("Runtime", Str),
 ]);
 
-const CONTAINER_SPEC: Type = whole("swarm.ContainerSpec", &[
+pub(super) const CONTAINER_SPEC: Type = whole("swarm.ContainerSpec", &[
     field("Image", Str), field("Labels", Map(&Str)), field("Command", List(&Str)),
     field("Args", List(&Str)), field("Hostname", Str), field("Env", List(&Str)), field("Dir", Str),
     field("User", Str), field("Groups", List(&Str)), field("Privileges", Pointer(&PRIVILEGES)),
@@ -56,7 +56,7 @@ const CONTAINER_SPEC: Type = whole("swarm.ContainerSpec", &[
     field("CapabilityDrop", List(&Str)), field("Ulimits", List(&Pointer(&ULIMIT))),
 ]);
 
-const PRIVILEGES: Type = whole("swarm.Privileges", &[
+pub(super) const PRIVILEGES: Type = whole("swarm.Privileges", &[
     field("CredentialSpec", Pointer(&CREDENTIAL_SPEC)),
     field("SELinuxContext", Pointer(&opaque("swarm.SELinuxContext"))),
 ]);
