@@ -138,7 +138,7 @@ pub(crate) fn description(
 ) -> NodeDescription {
     let plugin = |kind: &str, name: &str| (kind.to_owned(), name.to_owned());
     let mut plugins = Vec::new();
-    for log in engine::engine::LOG_DRIVERS {
+    for log in engine::engine::log_drivers(release) {
         plugins.push(plugin("Log", log));
     }
     for net in ["bridge", "host", "ipvlan", "macvlan", "null", "overlay"] {

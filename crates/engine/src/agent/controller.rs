@@ -103,7 +103,7 @@ impl Agent {
             }
             Err(err) => {
                 self.calls.remove(&call);
-                self.fatal(id, err, now);
+                self.fatal(id, engine.reworded(ApiError::new(400, err)).message, now);
             }
         }
     }

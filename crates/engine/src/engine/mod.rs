@@ -36,7 +36,7 @@ mod timing;
 mod volume;
 mod wording;
 
-pub use container::log::LOG_DRIVERS;
+pub use container::log::log_drivers;
 pub use container::store::Bookmark;
 pub use network::subnet;
 pub use steer::{Chore, ChoreKind};
@@ -387,6 +387,12 @@ impl Engine {
     #[must_use]
     pub const fn release(&self) -> Release {
         self.facts.release
+    }
+
+    /// An error that was raised in the words of 20.10, as this engine says it.
+    #[must_use]
+    pub fn reworded(&self, error: ApiError) -> ApiError {
+        wording::reworded(self.release(), error)
     }
 
     /// Whether programs that write get `No space left on device`, and pulls and creates fail;

@@ -236,6 +236,7 @@ impl Node {
             Next::Stream => {}
             Next::Answer(result) => {
                 let result = result.map(|response| self.fill_in(cx, call, response));
+                let result = result.map_err(|error| self.engine.reworded(error));
                 self.finish(cx, call, result);
             }
         }

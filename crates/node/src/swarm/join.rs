@@ -148,8 +148,9 @@ impl Node {
         match why {
             Broken::Refused | Broken::NotLeader => {
                 let text = format!(
-                    "connection error: desc = \"transport: Error while dialing dial tcp {remote}: \
-                     connect: connection refused\""
+                    "connection error: desc = \"transport: Error while dialing{} dial tcp \
+                     {remote}: connect: connection refused\"",
+                    self.engine.release().pick("", ":")
                 );
                 self.certificate_refused(cx, ApiError::rpc(Code::Unavailable, text));
             }

@@ -65,7 +65,7 @@ impl Engine {
             check_name(name)?;
             self.check_free(bare(name))?;
         }
-        super::log::check(&config.host).map_err(|why| ApiError::new(400, why))?;
+        super::log::check(self.release(), &config.host).map_err(|why| ApiError::new(400, why))?;
         self.check_others(&config.host)?;
         if self.disk_full {
             return Err(ApiError::new(

@@ -4,18 +4,14 @@ use api::HostConfig;
 use api::dispatch::LogLine;
 
 /// Log drivers of the engine, beside `none` (moby `daemon/logdrivers_linux.go`).
-pub const LOG_DRIVERS: [&str; 10] = [
-    "awslogs",
-    "fluentd",
-    "gcplogs",
-    "gelf",
-    "journald",
-    "json-file",
-    "local",
-    "logentries",
-    "splunk",
-    "syslog",
-];
+pub fn log_drivers(release: api::Release) -> impl Iterator<Item = &'static str> {
+    let names = release.pick(
+        "awslogs fluentd gcplogs gelf journald json-file local logentries splunk syslog",
+        "awslogs fluentd gelf journald json-file local splunk syslog",
+    );
+    names.split(' ')
+}
+
 /// Options of `json-file`, and those of every driver (moby `daemon/logger/factory.go`).
 const LOG_OPTIONS: [&str; 10] = [
     "compress",
@@ -31,9 +27,9 @@ const LOG_OPTIONS: [&str; 10] = [
 ];
 
 /// What is refused before the container exists.
-pub(in crate::engine) fn check(host: &HostConfig) -> Result<(), String> {
+pub(in crate::engine) fn check(release: api::Release, host: &HostConfig) -> Result<(), String> {
     let driver = host.log_driver.as_str();
-    if !matches!(driver, "" | "none") && !LOG_DRIVERS.contains(&driver) {
+    if !matches!(driver, "" | "none") && !log_drivers(release).any(|known| known == driver) {
         return Err(format!(
             "error looking up logging plugin {driver}: plugin \"{driver}\" not found"
         ));
