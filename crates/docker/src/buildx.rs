@@ -167,7 +167,7 @@ fn plugin(cx: &mut Cx<'_>, group: Option<&str>, words: &[String], help: bool) ->
             return command::not_modelled(&format!("buildx {name}"));
         }
         let flags = if group == Some("buildx") { FLAGS } else { &[BUILDER, DEBUG] };
-        let options = help::options(cx, flags, false);
+        let options = help::plugin_options(cx, flags);
         let about = "Extended build capabilities with BuildKit";
         cx.out(format!("Usage:  docker buildx {USAGE}\n\n{about}\n{options}{COMMANDS}"));
         return if name.is_empty() { Ok(()) } else { refuse(format!("unknown command: {name:?}")) };
@@ -207,12 +207,12 @@ fn run(
             };
         let flags = command.flags.iter().filter(|flag| flag.releases.has(of_flags));
         let flags: Vec<Flag> = flags.map(|flag| flag.since(Release::V20_10)).collect();
-        let (usage, options) = (help::join(path, usage), help::options(cx, &flags, false));
+        let (usage, options) = (help::join(path, usage), help::plugin_options(cx, &flags));
         cx.out(format!("Usage:  docker {usage}\n\n{short}\n{aliases}{options}"));
         return Ok(());
     }
     if !command.args.allows(parsed.args.len()) {
-        let why = usage::arity(release, shown);
+        let why = usage::arity(release, shown, parsed.args.len());
         return if by_plugin { refuse(why) } else { fail(why) };
     }
     cx.begin(command, parsed)

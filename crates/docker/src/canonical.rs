@@ -1,11 +1,11 @@
 //! The one spelling of a command line that lessons compare, and whether it changes anything.
 
-use crate::command::{Command, GLOBAL_FLAGS};
+use crate::command::{Command, GLOBAL_FLAGS, State};
 use crate::compose::words;
 use crate::flags::{Flag, Kind, Parsed};
 use crate::service::parse;
 use crate::{command, flags, table, values};
-use api::{PortConfig, Protocol, PublishMode};
+use api::{PortConfig, Protocol, PublishMode, Release};
 use compose::project::Program;
 use std::fmt;
 
@@ -29,13 +29,16 @@ pub(crate) fn resolve(argv: &[String]) -> Option<(&'static Command, Parsed)> {
     let (_, words) = argv.split_first().filter(|(program, _)| *program == "docker")?;
     let global = flags::parse_any(GLOBAL_FLAGS, words, false).ok()?;
     let words: Vec<&str> = global.args.iter().map(String::as_str).collect();
-    for length in 1..=words.len().min(3) {
-        let Some(found) = words.get(..length).and_then(command::find) else { continue };
-        let rest = global.args.get(length..)?;
-        let parsed = flags::parse_any(found.flags, rest, found.interspersed).ok()?;
-        return Some((found, parsed));
-    }
-    None
+    Release::ALL.into_iter().find_map(|release| {
+        let (length, found) = first_command(release, &words)?;
+        let rest = global.args.get(length..).filter(|_| found.state != State::Unread)?;
+        Some((found, flags::parse_any(found.flags, rest, found.interspersed).ok()?))
+    })
+}
+
+/// A release's command with which the words begin, and the number of its words.
+pub(crate) fn first_command(release: Release, words: &[&str]) -> Option<(usize, &'static Command)> {
+    (1..=3).find_map(|length| Some((length, command::find_in(release, words.get(..length)?)?)))
 }
 
 /// The words that Compose gets of a line, if it is Compose's, and whether that is `docker-compose`.
@@ -49,20 +52,25 @@ pub(crate) fn of_compose(argv: &[String]) -> Option<(&[String], Program)> {
     before.args.is_empty().then_some((words.get(at + 1..)?, Program::Plugin))
 }
 
-/// The shortest path of a command: `ps` for `container ls`.
+/// The shortest path of a command: `ps` for `container ls`. Those of buildx count as `builder`.
 fn shortest(command: &'static Command) -> &'static str {
     let group = command.path.split_once(' ').map_or("", |(group, _)| group);
+    let group = if group == "buildx" { "builder" } else { group };
     let names = table::below("").into_iter().chain(table::below(group));
     names
-        .filter(|other| std::ptr::eq(other.flags, command.flags) && same_start(other, command))
+        .filter(|other| other.is_twin(command))
         .map(|other| other.path)
         .min_by_key(|path| (path.len(), *path))
         .unwrap_or(command.path)
 }
 
-/// Two names of one command share what they run; those not modelled share their summary.
-fn same_start(a: &Command, b: &Command) -> bool {
-    std::ptr::fn_addr_eq(a.start, b.start) && a.state == b.state && a.short == b.short
+/// The oldest form of a flag, so that a line is spelt alike in all releases. A flag that was
+/// renamed has kept its short name.
+fn oldest(command: &'static Command, long: &str) -> Option<&'static Flag> {
+    let flag = command.flags.iter().find(|flag| flag.long == long)?;
+    let forms =
+        command.flags.iter().filter(|form| form.short.is_some() && form.short == flag.short);
+    [flag].into_iter().chain(forms).min_by_key(|form| form.releases.since)
 }
 
 /// The canonical line of a command that the parser takes.
@@ -76,7 +84,7 @@ pub fn canonical(argv: &[String]) -> Option<CanonicalLine> {
     words.extend(shortest(command).split(' ').map(str::to_owned));
     let mut given: Vec<String> = Vec::new();
     for (name, value) in &parsed.values {
-        let Some(flag) = command.flags.iter().find(|flag| flag.long == *name) else { continue };
+        let Some(flag) = oldest(command, name) else { continue };
         given.extend(spelt(flag, value));
     }
     given.sort();
@@ -151,11 +159,14 @@ const READERS: &[&str] = &[
     "history",
     "wait",
     "df",
+    "du",
     "services",
     "unlock-key",
     "join-token",
     "search",
     "attach",
+    "config",
+    "show",
 ];
 
 /// Whether a command line may change a container, an image or the swarm.

@@ -5,7 +5,7 @@
 use crate::flags::{Flag, Kind, Parsed, flag, short};
 use crate::script::{Cx, Flow, exit, fail};
 use crate::wording::usage;
-use crate::{endpoint, flags, help};
+use crate::{endpoint, flags, help, wording};
 use api::{Release, Releases};
 use compose::project::Program;
 
@@ -38,6 +38,8 @@ pub(crate) enum State {
     /// Its `start` does what docker does first, refusals above all; then it says in plain words
     /// that the rest is not modelled.
     NotModelled,
+    /// Like `NotModelled`, but its flags and its help are left out too: all words are arguments.
+    Unread,
 }
 
 /// One command of the client.
@@ -74,7 +76,15 @@ impl Command {
         #[cfg(feature = "asked")]
         crate::asked::running("");
         flow?;
-        if self.state == State::NotModelled { not_modelled(self.path) } else { Ok(()) }
+        if self.state == State::Modelled { Ok(()) } else { not_modelled(self.path) }
+    }
+
+    /// Whether both are one command under two paths. They share what they run; those not modelled
+    /// share their summary.
+    pub(crate) fn is_twin(&self, other: &Self) -> bool {
+        std::ptr::eq(self.flags, other.flags)
+            && std::ptr::fn_addr_eq(self.start, other.start)
+            && (self.state, self.short) == (other.state, other.short)
     }
 }
 
@@ -109,7 +119,7 @@ pub(crate) struct Group {
 }
 
 /// The words behind `docker` in the usage line of a complaint.
-const ROOT_USAGE: &str = "[OPTIONS] COMMAND [ARG...]";
+pub(crate) const ROOT_USAGE: &str = "[OPTIONS] COMMAND [ARG...]";
 
 /// Flags of `docker` itself.
 pub(crate) static GLOBAL_FLAGS: &[Flag] = &[
@@ -122,7 +132,8 @@ pub(crate) static GLOBAL_FLAGS: &[Flag] = &[
          default context set with \"docker context use\")",
     ),
     short('D', "debug", Kind::Bool, "Enable debug mode"),
-    short('H', "host", Kind::List, "Daemon socket(s) to connect to"),
+    short('H', "host", Kind::List, "Daemon socket(s) to connect to").until(Release::V20_10),
+    short('H', "host", Kind::Str, "Daemon socket to connect to").since(Release::V29),
     short(
         'l',
         "log-level",
@@ -142,25 +153,17 @@ pub(crate) static GLOBAL_FLAGS: &[Flag] = &[
     short('v', "version", Kind::Bool, "Print version information and quit"),
 ];
 
-/// The commands of all releases that have these words, or an alias of the last one.
-fn named<'a>(words: &'a [&str]) -> impl Iterator<Item = &'static Command> + use<'a> {
-    let (last, group) = words.split_last().unwrap_or((&"", &[]));
-    crate::table::below(group.first().unwrap_or(&"")).into_iter().filter(move |command| {
+/// Finds a release's command by its words, or an alias of the last one.
+pub(crate) fn find_in(release: Release, words: &[&str]) -> Option<&'static Command> {
+    let (last, group) = words.split_last()?;
+    crate::table::below(group.first().unwrap_or(&"")).into_iter().find(|command| {
         let mut path = command.path.split(' ');
-        group.iter().all(|word| path.next() == Some(*word))
-            && path.next().is_some_and(|name| name == *last || command.aliases.contains(last))
+        let mut aliases = command.aliases.iter().chain(wording::help::aliases(release, command));
+        command.releases.has(release)
+            && group.iter().all(|word| path.next() == Some(*word))
+            && path.next().is_some_and(|name| name == *last || aliases.any(|alias| alias == last))
             && path.next().is_none()
     })
-}
-
-/// Finds a command of any release by its words.
-pub(crate) fn find(words: &[&str]) -> Option<&'static Command> {
-    named(words).next()
-}
-
-/// Finds a release's command by its words.
-pub(crate) fn find_in(release: Release, words: &[&str]) -> Option<&'static Command> {
-    named(words).find(|command| command.releases.has(release))
 }
 
 /// Finds a release's group by its words.
@@ -188,7 +191,7 @@ pub(crate) fn main(cx: &mut Cx<'_>) -> Flow {
             if words.first().is_some_and(|word| word.starts_with("-h")) {
                 cx.err_line(usage::short_help(cx.release()));
             }
-            return flag_error(cx, &why, "", ROOT_USAGE, &help::root(cx, false));
+            return flag_error(cx, &why, "", ROOT_USAGE, &help::complaint(cx, false));
         }
     };
     if global.short_help {
@@ -224,21 +227,30 @@ fn flag_error(cx: &Cx<'_>, why: &str, path: &str, words: &str, help: &str) -> Fl
 }
 
 fn help_command(cx: &mut Cx<'_>, words: &[String]) -> Flow {
-    let mut path: Vec<&str> = Vec::new();
-    let mut text = help::root(cx, true);
-    for (at, word) in words.iter().enumerate() {
-        path.push(word);
-        if let Some(command) = find_in(cx.release(), &path) {
-            text = help::command(cx, command);
-        } else if let Some(group) = find_group(cx.release(), &path) {
-            text = help::group(cx, group);
-        } else {
-            let rest = words.get(at..).unwrap_or(&[]).join(" ");
-            return fail(format!("unknown help topic: {rest}"));
-        }
+    let release = cx.release();
+    let path: Vec<&str> = words.iter().map(String::as_str).collect();
+    let known =
+        |words: &[&str]| find_in(release, words).is_some() || find_group(release, words).is_some();
+    if let Some(at) = (0..path.len()).find(|at| !path.get(..=*at).is_some_and(known)) {
+        let rest = words.get(at..).unwrap_or(&[]).join(" ");
+        return fail(format!("unknown help topic: {rest}"));
     }
+    let text = match (find_in(release, &path), find_group(release, &path)) {
+        (Some(command), _) if command.state == State::Unread => return not_modelled(command.path),
+        (Some(command), _) => help::command(cx, command)?,
+        (None, Some(group)) => help::group(cx, group)?,
+        (None, None) => help::root(cx)?,
+    };
     cx.out(text);
     Ok(())
+}
+
+/// Says which flags of a line the release advises against.
+fn advise(cx: &mut Cx<'_>, parsed: &Parsed) {
+    let release = cx.release();
+    for line in parsed.typed.iter().filter_map(|(flag, _)| usage::deprecated(release, flag.long)) {
+        cx.line(line);
+    }
 }
 
 /// Goes from group to group until a command runs, or a group is left with the words.
@@ -257,6 +269,7 @@ fn dispatch(cx: &mut Cx<'_>, global: &Parsed) -> Flow {
         }
         let before =
             flags::parse(cx.release(), flags, rest.get(..at).unwrap_or(&[]), true).or_else(fail)?;
+        advise(cx, &before);
         wants_help |= before.help;
         rest = rest.get(at + 1..).unwrap_or(&[]);
         if let Some(command) = command {
@@ -298,34 +311,39 @@ fn next_word<'a>(flags: &[Flag], words: &'a [String]) -> Option<(usize, &'a str)
 fn run_root(cx: &mut Cx<'_>, global: &Parsed, rest: &[String]) -> Flow {
     let parsed = match flags::parse(cx.release(), GLOBAL_FLAGS, rest, true) {
         Ok(parsed) => parsed,
-        Err(why) => return flag_error(cx, &why, "", ROOT_USAGE, help::root(cx, true).trim_start()),
+        Err(why) => return flag_error(cx, &why, "", ROOT_USAGE, &help::complaint(cx, true)),
     };
     if global.help || parsed.help {
-        cx.out(help::root(cx, true));
+        let text = help::root(cx)?;
+        cx.out(text);
     } else if global.bool("version") || parsed.bool("version") {
-        cx.line(crate::system::version::line());
+        cx.line(crate::system::version::line(cx.release()));
     } else if let Some(word) = parsed.args.first() {
         return fail(usage::no_command(cx.release(), word));
     } else {
-        cx.err(help::root(cx, true));
+        let text = help::root(cx)?;
+        cx.err(text);
     }
     Ok(())
 }
 
 /// A bare group, or one with a word that is none of its commands.
 fn run_group(cx: &mut Cx<'_>, group: &Group, rest: &[String], wants_help: bool) -> Flow {
-    let help = help::group_usage(cx, group, true);
+    let help = help::group_complaint(cx, group);
     let parsed = match flags::parse(cx.release(), group.flags, rest, true) {
         Ok(parsed) => parsed,
         Err(why) => return flag_error(cx, &why, group.path, group.usage, &help),
     };
+    advise(cx, &parsed);
     if parsed.short_help {
         cx.line(usage::short_help(cx.release()));
     }
     if wants_help || parsed.help {
-        cx.out(help::group(cx, group));
+        let text = help::group(cx, group)?;
+        cx.out(text);
     } else if parsed.args.is_empty() {
-        cx.err(help::group(cx, group));
+        let text = help::group(cx, group)?;
+        cx.err(text);
     } else {
         return fail(usage::not_of_group(
             cx.release(),
@@ -340,21 +358,26 @@ fn run_group(cx: &mut Cx<'_>, group: &Group, rest: &[String], wants_help: bool) 
 
 fn run(cx: &mut Cx<'_>, command: &'static Command, words: &[String], wants_help: bool) -> Flow {
     let path = command.path;
+    if command.state == State::Unread {
+        return cx.begin(command, Parsed { args: words.to_vec(), ..Parsed::default() });
+    }
     let parsed = match flags::parse(cx.release(), command.flags, words, command.interspersed) {
         Ok(parsed) => parsed,
         Err(why) => return flag_error(cx, &why, path, command.usage, ""),
     };
+    advise(cx, &parsed);
     if parsed.short_help {
         cx.line(usage::short_help(cx.release()));
     }
     // `run` and `create` have a `--help` of their own: `docker --help run` runs
     let own_help = command.flags.iter().any(|flag| flag.long == "help");
     if parsed.help || (wants_help && !own_help) {
-        cx.out(help::command(cx, command));
+        let text = help::command(cx, command)?;
+        cx.out(text);
         return Ok(());
     }
     if !command.args.allows(parsed.args.len()) {
-        return fail(usage::arity(cx.release(), command));
+        return fail(usage::arity(cx.release(), command, parsed.args.len()));
     }
     cx.begin(command, parsed)
 }

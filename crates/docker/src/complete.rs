@@ -6,6 +6,7 @@ use crate::command::{Command, GLOBAL_FLAGS, State};
 use crate::compose::words;
 use crate::effect::Effect;
 use crate::flags::{Flag, Kind};
+use api::{Release, Releases};
 
 /// Names that only a daemon knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,13 +51,16 @@ pub struct Coverage {
     /// `modelled`, `accepted` (without an effect that could be seen), `noted` (without effect, and
     /// a note says so) or `not-modelled`.
     pub state: &'static str,
+    /// The releases whose help shows it. A flag that changed has a row for each of its forms.
+    pub releases: Releases,
 }
 
-/// Completes the last of the words (the first is `docker` or `docker-compose`).
+/// Completes the last of the words (the first is `docker` or `docker-compose`) with what the
+/// release has.
 #[must_use]
-pub fn complete(words: &[String]) -> Completion {
+pub fn complete(release: Release, words: &[String]) -> Completion {
     if let Some(words) = of_compose(words).filter(|(words, _)| !words.is_empty()) {
-        return words::complete(api::Release::V20_10, words);
+        return words::complete(release, words);
     }
     let Some((last, before)) = words.split_last() else { return Completion::default() };
     let before = before.get(1..).unwrap_or(&[]);
@@ -67,17 +71,17 @@ pub fn complete(words: &[String]) -> Completion {
             continue;
         }
         path.push(word);
-        if let Some(command) = command::find(&path) {
+        if let Some(command) = command::find_in(release, &path) {
             at = Some((command, before.get(k + 1..).unwrap_or(&[])));
             break;
         }
-        if command::find_group(api::Release::V20_10, &path).is_none() {
+        if command::find_group(release, &path).is_none() {
             return Completion::default();
         }
     }
     match at {
-        Some((command, rest)) => of_command(command, rest, last),
-        None => of_group(&path, last),
+        Some((command, rest)) => of_command(release, command, rest, last),
+        None => of_group(release, &path, last),
     }
 }
 
@@ -88,18 +92,22 @@ fn begin(all: impl Iterator<Item = String>, last: &str) -> Vec<String> {
     words
 }
 
-fn long_flags(flags: &'static [Flag]) -> impl Iterator<Item = String> {
-    let own = flags.iter().filter(|flag| !flag.hidden).map(|flag| format!("--{}", flag.long));
+fn long_flags(release: Release, flags: &'static [Flag]) -> impl Iterator<Item = String> {
+    let own = flags
+        .iter()
+        .filter(move |flag| flag.is_shown(release))
+        .map(|flag| format!("--{}", flag.long));
     own.chain(["--help".to_owned()])
 }
 
-fn of_group(path: &[&str], last: &str) -> Completion {
+fn of_group(release: Release, path: &[&str], last: &str) -> Completion {
     if last.starts_with('-') {
         let flags = if path.is_empty() { GLOBAL_FLAGS } else { &[] };
-        return Completion { words: begin(long_flags(flags), last), names: None };
+        return Completion { words: begin(long_flags(release, flags), last), names: None };
     }
-    let groups = crate::groups::GROUPS.iter().map(|group| group.path);
-    let paths = crate::table::PATHS.iter().copied().chain(groups).chain(["compose"]);
+    let groups = crate::groups::GROUPS.iter().filter(|group| group.releases.has(release));
+    let paths =
+        paths_of(release).into_iter().chain(groups.map(|group| group.path)).chain(["compose"]);
     let below = paths.filter_map(|full| {
         let mut words = full.split(' ');
         let inside = path.iter().all(|word| words.next() == Some(*word));
@@ -109,7 +117,12 @@ fn of_group(path: &[&str], last: &str) -> Completion {
     Completion { words: begin(below, last), names: None }
 }
 
-fn of_command(command: &'static Command, rest: &[String], last: &str) -> Completion {
+fn of_command(
+    release: Release,
+    command: &'static Command,
+    rest: &[String],
+    last: &str,
+) -> Completion {
     let mut args = 0_usize;
     let mut pending: Option<&'static Flag> = None;
     for word in rest {
@@ -119,14 +132,14 @@ fn of_command(command: &'static Command, rest: &[String], last: &str) -> Complet
         if !word.starts_with('-') || word == "-" {
             args += 1;
         } else if !word.contains('=') {
-            pending = find_flag(command, word).filter(|flag| flag.kind != Kind::Bool);
+            pending = find_flag(release, command, word).filter(|flag| flag.kind != Kind::Bool);
         }
     }
     if let Some(flag) = pending {
         return Completion { words: values(flag, last), names: flag_names(flag) };
     }
     if last.starts_with('-') && (command.interspersed || args == 0) {
-        return Completion { words: begin(long_flags(command.flags), last), names: None };
+        return Completion { words: begin(long_flags(release, command.flags), last), names: None };
     }
     if command.path == "swarm join-token" {
         let roles = ["manager", "worker"].map(str::to_owned).into_iter();
@@ -135,12 +148,13 @@ fn of_command(command: &'static Command, rest: &[String], last: &str) -> Complet
     Completion { words: Vec::new(), names: arg_names(command, args) }
 }
 
-fn find_flag(command: &'static Command, word: &str) -> Option<&'static Flag> {
+fn find_flag(release: Release, command: &'static Command, word: &str) -> Option<&'static Flag> {
+    let mut flags = command.flags.iter().filter(|flag| flag.releases.has(release));
     match word.strip_prefix("--") {
-        Some(long) => command.flags.iter().find(|flag| flag.long == long),
+        Some(long) => flags.find(|flag| flag.long == long),
         None => {
             let short = word.chars().next_back();
-            command.flags.iter().find(|flag| flag.short == short && short.is_some())
+            flags.find(|flag| flag.short == short && short.is_some())
         }
     }
 }
@@ -213,11 +227,23 @@ fn arg_names(command: &'static Command, args: usize) -> Option<Names> {
     .map(|(_, names)| names)
 }
 
-/// The words of every command, in order.
+/// The words of every command of any release, in order.
 #[must_use]
 pub fn paths() -> Vec<&'static str> {
-    let mut paths = crate::table::PATHS.to_vec();
+    paths_where(|_| true)
+}
+
+/// The words of every command of a release, in order.
+#[must_use]
+pub fn paths_of(release: Release) -> Vec<&'static str> {
+    paths_where(|releases| releases.has(release))
+}
+
+fn paths_where(wanted: impl Fn(Releases) -> bool) -> Vec<&'static str> {
+    let rows = crate::table::PATHS.iter().filter(|(_, releases)| wanted(*releases));
+    let mut paths: Vec<_> = rows.map(|(path, _)| *path).collect();
     paths.sort_unstable();
+    paths.dedup();
     paths
 }
 
@@ -225,23 +251,29 @@ pub fn paths() -> Vec<&'static str> {
 #[must_use]
 pub fn commands() -> Vec<Coverage> {
     let mut rows = Vec::new();
-    for Command { path, usage, flags, state, .. } in crate::table::all() {
-        let unknown = *state == State::NotModelled;
-        let row = |flag: Option<&Flag>| Coverage {
-            command: path,
-            usage,
-            flag: flag.map_or_else(String::new, |flag| format!("--{}", flag.long)),
-            short: flag.and_then(|flag| flag.short),
-            value: flag.map_or("", |flag| flag.kind.word()),
-            state: match flag.map(|flag| flag.effect) {
-                _ if unknown => "not-modelled",
-                Some(Effect::Unseen) => "accepted",
-                Some(Effect::Noted(_)) => "noted",
-                Some(Effect::Modelled) | None => "modelled",
-            },
+    for Command { path, usage, flags, state, releases, .. } in crate::table::all() {
+        let row = |flag: Option<&Flag>| {
+            let shown = |release: &Release| {
+                releases.has(*release) && flag.is_none_or(|flag| flag.is_shown(*release))
+            };
+            let all = || Release::ALL.into_iter().filter(shown);
+            Some(Coverage {
+                command: path,
+                usage,
+                flag: flag.map_or_else(String::new, |flag| format!("--{}", flag.long)),
+                short: flag.and_then(|flag| flag.short),
+                value: flag.map_or("", |flag| flag.kind.word()),
+                state: match flag.map(|flag| flag.effect) {
+                    _ if *state != State::Modelled => "not-modelled",
+                    Some(Effect::Unseen) => "accepted",
+                    Some(Effect::Noted(_)) => "noted",
+                    Some(Effect::Modelled) | None => "modelled",
+                },
+                releases: Releases { since: all().min()?, until: all().max()? },
+            })
         };
-        rows.push(row(None));
-        rows.extend(flags.iter().filter(|flag| !flag.hidden).map(|flag| row(Some(flag))));
+        rows.extend(row(None));
+        rows.extend(flags.iter().filter_map(|flag| row(Some(flag))));
     }
     rows.sort_by(|a, b| (a.command, &a.flag).cmp(&(b.command, &b.flag)));
     rows

@@ -4,12 +4,13 @@
 //!
 //! **Left out:** contexts other than `default`, certificates.
 
-use crate::command::GLOBAL_FLAGS;
+use crate::command::{GLOBAL_FLAGS, ROOT_USAGE};
 use crate::flags;
 use crate::flags::Parsed;
-use crate::script::{Cx, Flow, fail};
+use crate::script::{Cx, Flow, exit, fail};
 use crate::values::quote;
-use api::Request;
+use crate::wording::usage;
+use api::{Release, Request};
 use compose::project::Program;
 use std::collections::BTreeMap;
 
@@ -34,14 +35,9 @@ pub fn daemon_address(argv: &[String], vars: &Vars) -> String {
 /// The client's words for a machine that it cannot reach (`client/request.go`): `why` is what the
 /// system or `ssh` says.
 #[must_use]
-pub fn unreached(address: &str, request: &Request, why: &str) -> String {
-    let place = match address.split_once("://") {
-        Some(("tcp", place)) => place,
-        // only the other end of `ssh` would know
-        _ => "docker.example.com",
-    };
+pub fn unreached(release: Release, address: &str, request: &Request, why: &str) -> String {
     let (method, path) = call(request);
-    format!("error during connect: {method} \"http://{place}/v1.24/{path}\": {why}")
+    usage::unreached(release, address, (method, &path), why)
 }
 
 /// The HTTP call behind a command's first request.
@@ -75,7 +71,7 @@ fn call(request: &Request) -> (&'static str, String) {
     ("Get", path.to_owned())
 }
 
-/// The client's checks before any command, also before `--version`.
+/// The client's checks before any command.
 pub(crate) fn check(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     const LEVELS: &[&str] =
         &["panic", "fatal", "error", "warn", "warning", "info", "debug", "trace"];
@@ -83,18 +79,29 @@ pub(crate) fn check(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if !level.is_empty() && !LEVELS.contains(&level.to_lowercase().as_str()) {
         return fail(format!("Unable to parse logging level: {level}"));
     }
+    let release = cx.release();
     let hosts = parsed.list("host");
-    let context = parsed.str("context");
-    if !context.is_empty() && !hosts.is_empty() {
-        return fail("Conflicting options: either specify --host or --context, not both");
+    if let Some(second) = hosts.get(1).filter(|_| release >= Release::V29) {
+        let why = format!(
+            "invalid argument {} for \"-H, --host\" flag: specify only one -H",
+            quote(second)
+        );
+        return exit(125, usage::bad_flag(release, &why, "", ROOT_USAGE, ""));
     }
-    let unresolved = |why: &str| fail::<()>(format!("unable to resolve docker endpoint: {why}"));
-    let by_variable = cx.env.vars.get("DOCKER_CONTEXT").map(String::as_str);
-    let by_variable =
-        by_variable.filter(|_| hosts.is_empty() && !cx.env.vars.contains_key("DOCKER_HOST"));
-    let context = if context.is_empty() { by_variable.unwrap_or("default") } else { context };
+    if !parsed.str("context").is_empty() && !hosts.is_empty() {
+        return fail(usage::host_and_context(release));
+    }
+    // 29 looks for the daemon only when a command needs it
+    let asks = !matches!(parsed.arg(0), "" | "context" | "help")
+        && !parsed.help
+        && parsed.args.last().is_none_or(|word| word != "--help");
+    if !asks && release >= Release::V29 {
+        return Ok(());
+    }
+    let unresolved = |why: &str| fail::<()>(usage::unresolved(release, why));
+    let context = context(parsed, &cx.env.vars);
     if context != "default" {
-        return unresolved(&format!("context {} does not exist", quote(context)));
+        return unresolved(&usage::no_context(release, context));
     }
     if let Err(why) = address(parsed, &cx.env.vars) {
         return unresolved(&why);
@@ -109,6 +116,13 @@ pub(crate) fn check(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         }
     }
     Ok(())
+}
+
+/// The name of the context that a line's flags or the variables choose.
+pub(crate) fn context<'a>(parsed: &'a Parsed, vars: &'a Vars) -> &'a str {
+    let by_host = parsed.changed("host") || vars.contains_key("DOCKER_HOST");
+    let by_variable = vars.get("DOCKER_CONTEXT").filter(|_| !by_host).map(String::as_str);
+    parsed.get("context").filter(|name| !name.is_empty()).or(by_variable).unwrap_or("default")
 }
 
 /// `getServerHost`

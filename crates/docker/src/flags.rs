@@ -5,6 +5,7 @@
 
 use crate::effect::{Effect, Rule};
 use crate::values;
+use crate::wording::usage::{bad_value, deprecated};
 use api::{Release, Releases};
 
 /// The kind of a flag's value: its word in `--help` and its check.
@@ -51,8 +52,6 @@ pub(crate) enum Kind {
     /// Addresses; commas separate.
     Ips,
     Host,
-    /// Like `Host`, also with `=` between the name and the address.
-    HostPair,
     Domain,
     Generic,
     GpuRequest,
@@ -76,7 +75,6 @@ impl Kind {
             | Self::Label
             | Self::IpAddr
             | Self::Host
-            | Self::HostPair
             | Self::Domain
             | Self::Generic => "list",
             Self::Strings => "strings",
@@ -213,6 +211,11 @@ impl Flag {
         Self { releases: Releases::until(release), ..self }
     }
 
+    /// Whether a release's help and completion show the flag.
+    pub(crate) fn is_shown(&self, release: Release) -> bool {
+        self.releases.has(release) && !self.hidden && deprecated(release, self.long).is_none()
+    }
+
     /// The flag has no effect, and a real Docker would show none either.
     pub(crate) const fn unseen(self) -> Self {
         Self { effect: Effect::Unseen, ..self }
@@ -242,6 +245,8 @@ const fn note(_: &str) {}
 pub(crate) struct Parsed {
     /// (flag, value) in the order given.
     pub(crate) values: Vec<(&'static str, String)>,
+    /// For each value its flag as it was spelt, and whether that was by the short name.
+    pub(crate) typed: Vec<(&'static Flag, bool)>,
     /// The words that are no flags.
     pub(crate) args: Vec<String>,
     /// `--help` was among the flags.
@@ -337,8 +342,8 @@ pub(crate) fn parse(
     words: &[String],
     interspersed: bool,
 ) -> Result<Parsed, String> {
-    let known: Vec<_> = flags.iter().filter(|flag| flag.releases.has(release)).collect();
-    parse_by(named, &known, words, interspersed)
+    let flags = flags.iter().filter(|flag| flag.releases.has(release)).collect();
+    parse_by(named, &Known { flags, release }, words, interspersed)
 }
 
 /// Like [`parse`], with the flags of all releases. It serves those who ask what a line means,
@@ -348,7 +353,10 @@ pub(crate) fn parse_any(
     words: &[String],
     interspersed: bool,
 ) -> Result<Parsed, String> {
-    parse_by(named, &Vec::from_iter(flags), words, interspersed)
+    let of = |release| {
+        parse_by(named, &Known { flags: flags.iter().collect(), release }, words, interspersed)
+    };
+    of(Release::V20_10).or_else(|why| of(Release::NEWEST).map_err(|_| why))
 }
 
 /// Like [`parse_any`], but as docopt does: flags stand first, and the beginning of a long name is
@@ -358,21 +366,30 @@ pub(crate) fn parse_abbreviated(
     words: &[String],
 ) -> Result<Parsed, String> {
     let find = |flags: &Known, name: &str| {
-        let shown = flags.iter().copied().chain([&HELP]).filter(|flag| !flag.hidden);
+        let shown = flags.iter().chain([&HELP]).filter(|flag| !flag.hidden);
         let mut begun = shown.filter(|flag| flag.long.starts_with(name));
         named(flags, name).or(begun.next().filter(|_| begun.next().is_none()))
     };
-    parse_by(find, &Vec::from_iter(flags), words, false)
+    parse_by(find, &Known { flags: flags.iter().collect(), release: Release::V20_10 }, words, false)
 }
 
-/// The flags that a line may have.
-type Known = [&'static Flag];
+/// The flags that a line may have, and the release that judges their values.
+struct Known {
+    flags: Vec<&'static Flag>,
+    release: Release,
+}
+
+impl Known {
+    fn iter(&self) -> impl Iterator<Item = &'static Flag> {
+        self.flags.iter().copied()
+    }
+}
 
 /// Finds the flag that the name behind `--` means.
 type Find = fn(&Known, &str) -> Option<&'static Flag>;
 
 fn named(flags: &Known, name: &str) -> Option<&'static Flag> {
-    flags.iter().copied().chain([&HELP]).find(|flag| flag.long == name)
+    flags.iter().chain([&HELP]).find(|flag| flag.long == name)
 }
 
 fn parse_by(
@@ -425,7 +442,7 @@ fn long_flag(
         None if flag.kind == Kind::Bool => "true".to_owned(),
         None => rest.next().cloned().ok_or_else(|| format!("flag needs an argument: {word}"))?,
     };
-    set(flag, value, parsed)
+    set(flags.release, (flag, false), value, parsed)
 }
 
 fn short_flags(
@@ -440,7 +457,7 @@ fn short_flags(
     let mut group = word.get(1..).unwrap_or("");
     // pflag goes byte by byte: of a letter beyond ASCII it names the first one
     while let Some(c) = group.bytes().next().map(char::from) {
-        let known = flags.iter().copied().chain(common).find(|flag| flag.short == Some(c));
+        let known = flags.iter().chain(common).find(|flag| flag.short == Some(c));
         let Some(flag) = known else {
             if c == 'h' {
                 parsed.help = true;
@@ -451,28 +468,37 @@ fn short_flags(
         parsed.short_help |= flag.long == "help";
         let after = group.get(1..).unwrap_or("");
         match after.strip_prefix('=') {
-            Some(value) if !value.is_empty() => return set(flag, value.to_owned(), parsed),
+            Some(value) if !value.is_empty() => {
+                return set(flags.release, (flag, true), value.to_owned(), parsed);
+            }
             Some(_) | None => {}
         }
         if flag.kind == Kind::Bool {
-            set(flag, "true".to_owned(), parsed)?;
+            set(flags.release, (flag, true), "true".to_owned(), parsed)?;
             group = after;
             continue;
         }
         if !after.is_empty() {
-            return set(flag, after.to_owned(), parsed);
+            return set(flags.release, (flag, true), after.to_owned(), parsed);
         }
         let Some(value) = rest.next() else {
             let c = values::quote_char(c);
             return Err(format!("flag needs an argument: {c} in -{group}"));
         };
-        return set(flag, value.clone(), parsed);
+        return set(flags.release, (flag, true), value.clone(), parsed);
     }
     Ok(())
 }
 
-fn set(flag: &'static Flag, value: String, parsed: &mut Parsed) -> Result<(), String> {
-    values::check(flag.kind, &value).map_err(|why| {
+fn set(
+    release: Release,
+    typed: (&'static Flag, bool),
+    value: String,
+    parsed: &mut Parsed,
+) -> Result<(), String> {
+    let (flag, _) = typed;
+    values::check(release, flag.kind, &value).map_err(|why| {
+        let why = bad_value(release, flag.kind, &value, why);
         let quoted = values::quote(&value);
         format!("invalid argument {quoted} for {:?} flag: {why}", flag.names())
     })?;
@@ -480,6 +506,8 @@ fn set(flag: &'static Flag, value: String, parsed: &mut Parsed) -> Result<(), St
         parsed.help = values::parse_bool(&value).unwrap_or(false);
         return Ok(());
     }
+    let value = values::plain(release, flag.kind, value);
+    parsed.typed.push(typed);
     parsed.values.push((if flag.spelling { flag.help } else { flag.long }, value));
     Ok(())
 }

@@ -5,7 +5,7 @@ use crate::flags::{Flag, Kind, flag, hidden};
 use api::{Release, Releases};
 
 static STACK_FLAGS: &[Flag] = &[
-    hidden("kubeconfig", Kind::Str, "Kubernetes config file"),
+    hidden("kubeconfig", Kind::Str, "Kubernetes config file").until(Release::V20_10),
     flag("orchestrator", Kind::Str, "Orchestrator to use (swarm|kubernetes|all)"),
 ];
 
@@ -21,7 +21,7 @@ const fn until_20_10(path: &'static str, short: &'static str) -> Group {
 pub(crate) static GROUPS: &[Group] = &[
     group("builder", "Manage builds"),
     Group { releases: Releases::since(Release::V29), ..group("buildx", "Docker Buildx") },
-    group("completion", "Generate the autocompletion script for the specified shell"),
+    until_20_10("completion", "Generate the autocompletion script for the specified shell"),
     group("config", "Manage Docker configs"),
     group("container", "Manage containers"),
     group("context", "Manage contexts"),

@@ -15,7 +15,7 @@
 //! | `format` | tables, units, templates, JSON as docker prints it |
 //! | `attach`, `logs`, `pull`, `service::progress` | streams and displays |
 //! | `stack`, `compose` | stacks and Compose; the crate `compose` reads their files |
-//! | `complete`, `canonical` | what the shell and the lessons ask of a command line |
+//! | `complete`, `canonical`, `newer` | what the shell and the lessons ask of a command line |
 //!
 //! **Invariant:** this crate knows no lab and no store: requests out, answers in.
 
@@ -50,6 +50,7 @@ mod login;
 mod logins;
 mod logs;
 mod network;
+mod newer;
 mod node;
 mod objects;
 mod plugin;
@@ -73,17 +74,15 @@ mod wording;
 
 pub use crate::compose::check as check_project;
 pub use canonical::{CanonicalLine, canonical, changes_state, references};
-pub use complete::{Completion, Coverage, Names, commands, complete, paths};
+pub use complete::{Completion, Coverage, Names, commands, complete, paths, paths_of};
 pub use container::ls::{ports as container_ports, status as container_status};
 pub use endpoint::{LOCAL, daemon_address, unreached};
 pub use format::units::{age, human_size};
 pub use inspected::{Inspected, inspected_at};
 pub use logins::config_path;
+pub use newer::only_newer;
 pub use process::{Call, Env, Input, Now, Step};
 pub use script::{Process, start};
 pub use service::tasks::ports as task_ports;
 pub use stack::convert::check as check_stack;
 pub use stdin::reads_lines;
-
-/// The client's version, as `docker -v` prints it.
-pub const CLIENT_VERSION: &str = "20.10.24+dfsg1";

@@ -1,7 +1,7 @@
 //! What commands of several nouns do alike: print a list, remove one by one, resolve ids to names.
 
 use crate::flags::Parsed;
-use crate::format::listing::{Listing, spelt_out};
+use crate::format::listing::Listing;
 use crate::script::{Cx, Flow, Part, Stop, confused, error_text, fail, not_found_text};
 use api::{ApiError, Request, Response};
 use serde::{Deserialize, Serialize};
@@ -30,7 +30,7 @@ pub(crate) fn prune_filters(cx: &Cx<'_>, parsed: &Parsed) -> Flow<api::Filters> 
 
 /// Prints a list in a given format.
 pub(crate) fn show_as(cx: &mut Cx<'_>, listing: &Listing, format: &str, quiet: bool) -> Flow {
-    match listing.render(spelt_out(cx.release(), format), quiet) {
+    match listing.render_typed(cx.release(), format, quiet) {
         Ok(text) => {
             cx.out(text);
             Ok(())

@@ -494,9 +494,7 @@ impl Process {
         }
         if let Input::NoDaemon(call) = input {
             let address = crate::endpoint::daemon_address(&self.argv, &self.env.vars);
-            let text = format!(
-                "Cannot connect to the Docker daemon at {address}. Is the docker daemon running?"
-            );
+            let text = crate::wording::usage::no_daemon(self.env.release, &address);
             input = Input::Answer(call, Err(ApiError::new(NO_DAEMON, text)));
         }
         if let Input::Unreached(call, text) = input {

@@ -12,8 +12,9 @@ macro_rules! table {
     ($($word:literal $list:ident => [$($command:expr),* $(,)?])*) => {
         const WORDS: &[&str] = &[$($word),*];
 
-        /// The words of all commands.
-        pub(crate) static PATHS: &[&str] = &[$($($command.path),*),*];
+        /// The words of all commands, and the releases that have them.
+        pub(crate) static PATHS: &[(&str, api::Releases)] =
+            &[$($(($command.path, $command.releases)),*),*];
 
         /// The commands behind a first word; for "", those of one word.
         pub(crate) fn below(word: &str) -> Vec<&'static Command> {
@@ -77,6 +78,9 @@ table! {
         image::push::LEGACY,
         image::save::LEGACY,
         image::search::COMMAND,
+        unmodelled::BAKE,
+        unmodelled::CHECKPOINT,
+        unmodelled::COMPLETION,
     ]
     "builder" builders => [
         image::build::OF_BUILDER,
@@ -125,6 +129,7 @@ table! {
     "context" contexts => [
         context::INSPECT,
         context::LS,
+        context::SHOW,
         context::USE,
         unmodelled::CONTEXT_CREATE,
         unmodelled::CONTEXT_EXPORT,
@@ -235,5 +240,6 @@ table! {
         volume::ls::COMMAND,
         volume::prune::COMMAND,
         volume::rm::COMMAND,
+        unmodelled::VOLUME_UPDATE,
     ]
 }

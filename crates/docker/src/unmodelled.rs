@@ -1,7 +1,9 @@
 //! Commands this model does not carry out, with their real help and usage errors.
 
 use crate::command::{Args, COMMAND as COMMAND_DEFAULTS, Command, State};
-use crate::flags::{Flag, Kind, flag, short};
+use crate::flags::{Flag, Kind, Parsed, flag, short};
+use crate::script::{Cx, Flow, exit, fail};
+use api::{Release, Releases, Request};
 
 static CONTEXT_CREATE_FLAGS: &[Flag] = &[
     flag(
@@ -9,11 +11,13 @@ static CONTEXT_CREATE_FLAGS: &[Flag] = &[
         Kind::Str,
         "Default orchestrator for stack operations to use with this context \
          (swarm|kubernetes|all)",
-    ),
+    )
+    .until(Release::V20_10),
     flag("description", Kind::Str, "Description of the context"),
     flag("docker", Kind::StringMap, "set the docker endpoint (default [])"),
     flag("from", Kind::Str, "create context from a named context"),
-    flag("kubernetes", Kind::StringMap, "set the kubernetes endpoint (default [])"),
+    flag("kubernetes", Kind::StringMap, "set the kubernetes endpoint (default [])")
+        .until(Release::V20_10),
 ];
 pub(crate) const CONTEXT_CREATE: Command = Command {
     path: "context create",
@@ -40,7 +44,7 @@ pub(crate) const CONTEXT_CREATE: Command = Command {
 };
 
 static CONTEXT_EXPORT_FLAGS: &[Flag] =
-    &[flag("kubeconfig", Kind::Bool, "Export as a kubeconfig file")];
+    &[flag("kubeconfig", Kind::Bool, "Export as a kubeconfig file").until(Release::V20_10)];
 pub(crate) const CONTEXT_EXPORT: Command = Command {
     path: "context export",
     usage: "[OPTIONS] CONTEXT [FILE|-]",
@@ -79,10 +83,12 @@ static CONTEXT_UPDATE_FLAGS: &[Flag] = &[
         Kind::Str,
         "Default orchestrator for stack operations to use with this context \
          (swarm|kubernetes|all)",
-    ),
+    )
+    .until(Release::V20_10),
     flag("description", Kind::Str, "Description of the context"),
     flag("docker", Kind::StringMap, "set the docker endpoint (default [])"),
-    flag("kubernetes", Kind::StringMap, "set the kubernetes endpoint (default [])"),
+    flag("kubernetes", Kind::StringMap, "set the kubernetes endpoint (default [])")
+        .until(Release::V20_10),
 ];
 pub(crate) const CONTEXT_UPDATE: Command = Command {
     path: "context update",
@@ -226,7 +232,7 @@ pub(crate) const PLUGIN_UPGRADE: Command = Command {
     ..COMMAND_DEFAULTS
 };
 
-/// A command whose own help no recording has: its flags are left out.
+/// A command that takes any number of arguments, and no flags in 20.10.
 const fn bare(path: &'static str, usage: &'static str, short: &'static str) -> Command {
     Command {
         path,
@@ -238,33 +244,100 @@ const fn bare(path: &'static str, usage: &'static str, short: &'static str) -> C
     }
 }
 
-pub(crate) const MANIFEST_ANNOTATE: Command = bare(
-    "manifest annotate",
-    "[OPTIONS] MANIFEST_LIST MANIFEST",
-    "Add additional information to a local image manifest",
-);
-pub(crate) const MANIFEST_CREATE: Command = bare(
-    "manifest create",
-    "MANIFEST_LIST MANIFEST [MANIFEST...]",
-    "Create a local manifest list for annotating and pushing to a registry",
-);
-pub(crate) const MANIFEST_INSPECT: Command = bare(
-    "manifest inspect",
-    "[OPTIONS] [MANIFEST_LIST] MANIFEST",
-    "Display an image manifest, or manifest list",
-);
-pub(crate) const MANIFEST_PUSH: Command =
-    bare("manifest push", "[OPTIONS] MANIFEST_LIST", "Push a manifest list to a repository");
+const INSECURE: Flag =
+    flag("insecure", Kind::Bool, "Allow communication with an insecure registry")
+        .since(Release::V29);
+
+pub(crate) const MANIFEST_ANNOTATE: Command = Command {
+    flags: &[
+        flag("arch", Kind::Str, "Set architecture").since(Release::V29),
+        flag("os", Kind::Str, "Set operating system").since(Release::V29),
+        flag("os-features", Kind::Strings, "Set operating system feature").since(Release::V29),
+        flag("os-version", Kind::Str, "Set operating system version").since(Release::V29),
+        flag("variant", Kind::Str, "Set architecture variant").since(Release::V29),
+    ],
+    ..bare(
+        "manifest annotate",
+        "[OPTIONS] MANIFEST_LIST MANIFEST",
+        "Add additional information to a local image manifest",
+    )
+};
+pub(crate) const MANIFEST_CREATE: Command = Command {
+    flags: &[
+        short('a', "amend", Kind::Bool, "Amend an existing manifest list").since(Release::V29),
+        INSECURE,
+    ],
+    ..bare(
+        "manifest create",
+        "MANIFEST_LIST MANIFEST [MANIFEST...]",
+        "Create a local manifest list for annotating and pushing to a registry",
+    )
+};
+pub(crate) const MANIFEST_INSPECT: Command = Command {
+    flags: &[
+        INSECURE,
+        short('v', "verbose", Kind::Bool, "Output additional info including layers and platform")
+            .since(Release::V29),
+    ],
+    ..bare(
+        "manifest inspect",
+        "[OPTIONS] [MANIFEST_LIST] MANIFEST",
+        "Display an image manifest, or manifest list",
+    )
+};
+pub(crate) const MANIFEST_PUSH: Command = Command {
+    flags: &[
+        flag("insecure", Kind::Bool, "Allow push to an insecure registry").since(Release::V29),
+        short('p', "purge", Kind::Bool, "Remove the local manifest list after push")
+            .since(Release::V29),
+    ],
+    ..bare("manifest push", "[OPTIONS] MANIFEST_LIST", "Push a manifest list to a repository")
+};
 pub(crate) const MANIFEST_RM: Command = bare(
     "manifest rm",
     "MANIFEST_LIST [MANIFEST_LIST...]",
     "Delete one or more manifest lists from local storage",
 );
-pub(crate) const TRUST_INSPECT: Command = bare(
+
+const fn of_trust(path: &'static str, usage: &'static str, short: &'static str) -> Command {
+    Command { releases: Releases::until(Release::V20_10), ..bare(path, usage, short) }
+}
+
+pub(crate) const TRUST_INSPECT: Command = of_trust(
     "trust inspect",
     "IMAGE[:TAG] [IMAGE[:TAG]...]",
     "Return low-level information about keys and signatures",
 );
 pub(crate) const TRUST_REVOKE: Command =
-    bare("trust revoke", "[OPTIONS] IMAGE[:TAG]", "Remove trust for an image");
-pub(crate) const TRUST_SIGN: Command = bare("trust sign", "IMAGE:TAG", "Sign an image");
+    of_trust("trust revoke", "[OPTIONS] IMAGE[:TAG]", "Remove trust for an image");
+pub(crate) const TRUST_SIGN: Command = of_trust("trust sign", "IMAGE:TAG", "Sign an image");
+
+/// A command of 29 of which the lab knows only the name.
+const fn unread(path: &'static str, short: &'static str) -> Command {
+    Command {
+        state: State::Unread,
+        releases: Releases::since(Release::V29),
+        ..bare(path, "", short)
+    }
+}
+
+pub(crate) const BAKE: Command = unread("bake", "Build from a file");
+pub(crate) const COMPLETION: Command =
+    unread("completion", "Generate the autocompletion script for the specified shell");
+pub(crate) const VOLUME_UPDATE: Command =
+    unread("volume update", "Update a volume (cluster volumes only)");
+pub(crate) const CHECKPOINT: Command =
+    Command { start: checkpoint, ..unread("checkpoint", "Manage checkpoints") };
+
+fn checkpoint(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+    cx.ask(Request::Version)?;
+    let verb = Some(parsed.arg(0)).filter(|word| matches!(*word, "create" | "ls" | "rm"));
+    let path = crate::help::join("docker checkpoint", verb.unwrap_or(""));
+    let text =
+        format!("{path} is only supported on a Docker daemon with experimental features enabled");
+    if parsed.args.iter().any(|word| word == "--help") {
+        cx.line(text);
+        return exit(0, "");
+    }
+    fail(text)
+}

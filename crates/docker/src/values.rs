@@ -1,6 +1,8 @@
 //! What flag values may be: Go's and docker's parsers with their words of complaint.
 
 use crate::flags::Kind;
+use crate::wording::usage;
+use api::Release;
 use compose::syntax::parse_bytes;
 use template::scaled;
 pub(crate) use template::{parse_duration, quote, quote_char};
@@ -83,8 +85,14 @@ pub(crate) fn parse_float(text: &str) -> Result<f32, String> {
 }
 
 /// Checks a value for its flag.
-pub(crate) fn check(kind: Kind, text: &str) -> Result<(), String> {
+pub(crate) fn check(release: Release, kind: Kind, text: &str) -> Result<(), String> {
     match kind {
+        Kind::Ip if text.is_empty() || is_address(text) => Ok(()),
+        Kind::Ip => Err(format!("failed to parse IP: {}", quote(text))),
+        Kind::Ips => match text.split(',').find(|one| !text.is_empty() && !is_address(one)) {
+            Some(one) => Err(format!("invalid string being converted to IP address: {one}")),
+            None => Ok(()),
+        },
         Kind::Bool => parse_bool(text).map(drop),
         Kind::Int => parse_int(text).map(drop),
         Kind::Uint => parse_uint(text).map(drop),
@@ -108,23 +116,12 @@ pub(crate) fn check(kind: Kind, text: &str) -> Result<(), String> {
             Some(_) => Ok(()),
         },
         Kind::Label => label(text),
-        Kind::IpAddr => match text.trim().parse::<std::net::IpAddr>() {
-            Ok(_) => Ok(()),
-            Err(_) => Err(format!("{text} is not an ip address")),
-        },
-        Kind::Ip => match text.trim().parse::<std::net::IpAddr>() {
-            Err(_) if !text.is_empty() => Err(format!("failed to parse IP: {}", quote(text))),
-            Ok(_) | Err(_) => Ok(()),
-        },
-        Kind::Ips => text.split(',').try_for_each(|ip| {
-            check(Kind::Ip, ip)
-                .map_err(|_| format!("invalid string being converted to IP address: {ip}"))
-        }),
-        Kind::Host => host(text),
-        Kind::HostPair => host(&text.replacen('=', ":", 1)),
+        Kind::IpAddr if is_address(text) => Ok(()),
+        Kind::IpAddr => Err(usage::no_address(release, text)),
+        Kind::Host => host(release, text),
         Kind::Domain => domain(text.trim_matches(' ')),
         Kind::Map => Ok(()),
-        Kind::Sysctl => sysctl(text),
+        Kind::Sysctl => sysctl(release, text),
         Kind::StringMap => {
             let fits = text.contains('=');
             fits.then_some(()).ok_or_else(|| format!("{text} must be formatted as key=value"))
@@ -166,6 +163,10 @@ pub(crate) fn check(kind: Kind, text: &str) -> Result<(), String> {
     }
 }
 
+fn is_address(text: &str) -> bool {
+    text.trim().parse::<std::net::IpAddr>().is_ok()
+}
+
 fn narrow(text: &str, max: u64) -> Result<(), String> {
     match parse_uint(text)? {
         value if value > max => {
@@ -175,8 +176,16 @@ fn narrow(text: &str, max: u64) -> Result<(), String> {
     }
 }
 
+/// A good value as commands read it: a host is `name:address`, however it was typed.
+pub(crate) fn plain(release: Release, kind: Kind, text: String) -> String {
+    match split_host(release, &text).filter(|_| kind == Kind::Host) {
+        Some((name, ip)) => format!("{name}:{ip}"),
+        None => text,
+    }
+}
+
 /// Kernel parameters that a container has of its own (docker `opts.ValidateSysctl`).
-fn sysctl(text: &str) -> Result<(), String> {
+fn sysctl(release: Release, text: &str) -> Result<(), String> {
     const OF_IPC: &[&str] =
         &["msgmax", "msgmnb", "msgmni", "sem", "shmall", "shmmax", "shmmni", "shm_rmid_forced"];
     let own = text.split_once('=').is_some_and(|(name, _)| {
@@ -185,7 +194,8 @@ fn sysctl(text: &str) -> Result<(), String> {
             || name.starts_with("fs.mqueue.")
             || ipc.is_some_and(|name| OF_IPC.contains(&name))
     });
-    own.then_some(()).ok_or_else(|| format!("sysctl '{text}' is not whitelisted"))
+    let word = release.pick("whitelisted", "allowed");
+    own.then_some(()).ok_or_else(|| format!("sysctl '{text}' is not {word}"))
 }
 
 fn label(text: &str) -> Result<(), String> {
@@ -199,9 +209,17 @@ fn label(text: &str) -> Result<(), String> {
     Ok(())
 }
 
-fn host(text: &str) -> Result<(), String> {
-    match text.split_once(':') {
-        Some((name, ip)) if !name.is_empty() => {
+/// The name and the address of a host. 29 also takes `name=address` and `[address]`.
+fn split_host(release: Release, text: &str) -> Option<(&str, &str)> {
+    let newer = text.split_once('=').or(text.split_once(':')).map(|(name, ip)| {
+        (name, ip.strip_prefix('[').and_then(|ip| ip.strip_suffix(']')).unwrap_or(ip))
+    });
+    release.pick(text.split_once(':'), newer)
+}
+
+fn host(release: Release, text: &str) -> Result<(), String> {
+    match split_host(release, text) {
+        Some((name, ip)) if !name.is_empty() && !name.contains(':') => {
             let fits = ip == "host-gateway" || ip.parse::<std::net::IpAddr>().is_ok();
             fits.then_some(())
                 .ok_or_else(|| format!("invalid IP address in add-host: {}", quote(ip)))

@@ -7,12 +7,13 @@
     reason = "a test that cannot go on should stop"
 )]
 
+use api::{LocalNodeState, Release, Request, Response, SwarmInfo, SystemInfo};
 use docker::{Env, Input, Now, Step, start};
 use std::collections::BTreeMap;
 
 fn env(tty: bool) -> Env {
     Env {
-        release: api::Release::V20_10,
+        release: Release::V20_10,
         vars: BTreeMap::new(),
         columns: if tty { 200 } else { 0 },
         stdin_tty: tty,
@@ -31,6 +32,11 @@ fn run(words: &[String], tty: bool) -> (String, String, Option<i32>) {
 }
 
 fn run_in(words: &[String], env: Env) -> (String, String, Option<i32>) {
+    run_at(words, env, None)
+}
+
+/// Like [`run_in`]; a daemon with this part in a swarm answers `info`, and nothing else.
+fn run_at(words: &[String], env: Env, swarm: Option<&SwarmInfo>) -> (String, String, Option<i32>) {
     let mut process = start(words, env);
     let (mut out, mut err, mut code) = (String::new(), String::new(), None);
     let mut inputs = vec![Input::Start];
@@ -40,6 +46,11 @@ fn run_in(words: &[String], env: Env) -> (String, String, Option<i32>) {
                 Step::Out(bytes) => out += &String::from_utf8_lossy(&bytes),
                 Step::Err(bytes) => err += &String::from_utf8_lossy(&bytes),
                 Step::Exit(c) => code = Some(c),
+                Step::Ask(call, Request::Info) if swarm.is_some() => {
+                    let swarm = swarm.cloned().expect("a daemon");
+                    let info = Box::new(SystemInfo { swarm, ..SystemInfo::default() });
+                    inputs.push(Input::Answer(call, Ok(Response::Info(info))));
+                }
                 Step::Ask(call, _) | Step::Follow(call, _) => inputs.push(Input::NoDaemon(call)),
                 Step::ReadFile(_) => {
                     inputs.push(Input::File(Err("no such file or directory".into())));
@@ -120,6 +131,51 @@ fn recorded_help_and_usage_errors() {
         wrong.len(),
         wrong.join("\n=====\n")
     );
+}
+
+#[test]
+fn help_and_usage_errors_of_29() {
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/docker/cli-golden/help-29.jsonl");
+    let text = std::fs::read_to_string(path).expect("golden");
+    let (mut wrong, mut typed) = (Vec::new(), Vec::new());
+    for line in text.lines() {
+        let step: serde_json::Value = serde_json::from_str(line).expect("json");
+        let field = |name: &str| step[name].as_str().expect("a text");
+        let words = compose::syntax::shell_words(field("cmd")).expect("words");
+        let swarm = match field("daemon") {
+            "none" => None,
+            "inactive" => Some(SwarmInfo::default()),
+            _manager => Some(SwarmInfo {
+                local_node_state: LocalNodeState::Active,
+                control_available: true,
+                ..SwarmInfo::default()
+            }),
+        };
+        let env = Env { release: Release::V29, ..env(false) };
+        let (out, err, code) = run_at(&words, env, swarm.as_ref());
+        let (stdout, stderr) = (field("stdout"), field("stderr"));
+        if out != stdout || err != stderr || code.map(i64::from) != step["exit"].as_i64() {
+            let (got, wanted) = (format!("{out}{err}"), format!("{stdout}{stderr}"));
+            let only = |these: &str, not: &str| -> Vec<String> {
+                let lines = these.lines().filter(|line| not.lines().all(|other| other != *line));
+                lines.map(str::to_owned).collect()
+            };
+            wrong.push(format!(
+                "{} (exit {code:?})\n--- only got\n{}\n--- only wanted\n{}",
+                field("cmd"),
+                only(&got, &wanted).join("\n"),
+                only(&wanted, &got).join("\n")
+            ));
+        }
+        typed.push(field("cmd").to_owned());
+    }
+    assert!(wrong.is_empty(), "{} differ:\n{}", wrong.len(), wrong.join("\n=====\n"));
+    // the help of buildx has its own tests, and of some commands the lab knows only the name
+    let apart = ["build", "image build", "bake", "checkpoint", "completion", "volume update"];
+    let mut paths = docker::paths_of(Release::V29);
+    paths.retain(|path| !apart.iter().any(|start| path.starts_with(start)));
+    paths.retain(|path| !typed.contains(&format!("docker {path} --help")));
+    assert!(paths.is_empty(), "no real help of {paths:?}");
 }
 
 const NO_DAEMON: &str = "Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is";

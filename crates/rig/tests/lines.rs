@@ -39,12 +39,13 @@ fn lines_that_found_something_are_well_now() {
 /// learner could see the difference: `unseen`, or `noted`.
 #[test]
 fn the_table_of_what_is_modelled_is_true() {
-    let start = lines::desk();
+    let starts = api::Release::ALL.map(|release| (release, lines::desk_of(release)));
     let mut writer = Writer::new(7);
     let _from_before = docker::asked::take();
-    for line in writer.each_flag(4) {
-        let mut desk = start.clone();
-        lines::type_line(&mut desk, &line);
+    for (release, start) in starts {
+        for line in writer.each_flag(release, 4) {
+            lines::type_line(&mut start.clone(), &line);
+        }
     }
     let asked = docker::asked::take();
     // the parser itself answers `--help`

@@ -8,7 +8,7 @@ use docker::Names;
 impl Desk {
     /// Completions for the last word of a docker command.
     pub(crate) fn docker_choices(&self, place: Machine, words: &[String]) -> Vec<String> {
-        let completion = docker::complete(words);
+        let completion = docker::complete(self.lab.config().release, words);
         let mut out = completion.words;
         let current = words.last().map_or("", String::as_str);
         if let Some(names) = completion.names {

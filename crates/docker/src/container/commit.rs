@@ -28,7 +28,6 @@ pub(crate) const COMMAND: Command = Command {
 pub(crate) const LEGACY: Command = Command { path: "commit", aliases: &[], ..COMMAND };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    local::warn_of_deprecated(cx, parsed);
     if parsed.changed("no-pause") && parsed.changed("pause") {
         return fail("conflicting options: --no-pause and --pause cannot be used together");
     }

@@ -32,7 +32,6 @@ pub(crate) fn reported<T>(release: Release, name: &str, result: Flow<T>) -> Flow
 
 /// What 29 says of the flags of `docker NAME` before it makes anything of them.
 pub(crate) fn check_flags(cx: &mut Cx<'_>, name: &str, parsed: &Parsed) -> Flow {
-    local::warn_of_deprecated(cx, parsed);
     local::refuse_foreign(parsed)?;
     let when = parsed.str("pull");
     if cx.release() == Release::V20_10 || matches!(when, "" | "always" | "missing" | "never") {

@@ -6,10 +6,7 @@ use api::Release;
 
 /// Those of both commands (docker/cli: `addFlags`).
 const SHARED: &[Flag] = &[
-    flag("add-host", Kind::Host, "Add a custom host-to-IP mapping (host:ip)")
-        .until(Release::V20_10),
-    flag("add-host", Kind::HostPair, "Add a custom host-to-IP mapping (host:ip)")
-        .since(Release::V29),
+    flag("add-host", Kind::Host, "Add a custom host-to-IP mapping (host:ip)"),
     flag(
         "annotation",
         Kind::Map,

@@ -31,7 +31,7 @@ pub(crate) const COMMAND: Command = Command {
 pub(crate) const LEGACY: Command = Command { path: "restart", aliases: &[], ..COMMAND };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    let (timeout_s, signal) = how(cx, parsed)?;
+    let (timeout_s, signal) = how(parsed)?;
     let request = |name: &str| Request::ContainerRestart {
         container: name.to_owned(),
         timeout_s,

@@ -33,8 +33,7 @@ pub(crate) const COMMAND: Command = Command {
 pub(crate) const LEGACY: Command = Command { path: "stop", aliases: &[], ..COMMAND };
 
 /// The seconds that a program gets to end, and the signal that asks it to.
-pub(super) fn how(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow<(Option<i64>, String)> {
-    local::warn_of_deprecated(cx, parsed);
+pub(super) fn how(parsed: &Parsed) -> Flow<(Option<i64>, String)> {
     match (parsed.i64("time"), parsed.i64("timeout")) {
         (Some(_), Some(_)) => fail("conflicting options: cannot specify both --timeout and --time"),
         (old, new) => Ok((old.or(new), parsed.str("signal").to_owned())),
@@ -42,7 +41,7 @@ pub(super) fn how(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow<(Option<i64>, String
 }
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    let (timeout_s, signal) = how(cx, parsed)?;
+    let (timeout_s, signal) = how(parsed)?;
     objects::each_at_once(
         cx,
         &parsed.args,

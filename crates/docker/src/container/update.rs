@@ -59,7 +59,6 @@ pub(crate) const COMMAND: Command = Command {
 pub(crate) const LEGACY: Command = Command { path: "update", aliases: &[], ..COMMAND };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    local::warn_of_deprecated(cx, parsed);
     if parsed.values.is_empty() {
         return fail("you must provide one or more flags when using this command");
     }

@@ -35,6 +35,18 @@ impl Listing {
         }
     }
 
+    /// Like [`Self::render`], for a `--format` that was typed. In 29 `-q` leaves a table with a
+    /// template alone.
+    pub(crate) fn render_typed(
+        &self,
+        release: Release,
+        format: &str,
+        quiet: bool,
+    ) -> Result<String, String> {
+        let own_table = release >= Release::V29 && format.starts_with("table ");
+        self.render(spelt_out(release, format), quiet && !own_table)
+    }
+
     /// The whole output; the error is docker's text.
     pub(crate) fn render(&self, format: &str, quiet: bool) -> Result<String, String> {
         let raw = RAW.iter().find(|(name, _)| *name == self.type_name).map(|(_, raw)| *raw);

@@ -54,7 +54,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     }
     let word = parsed.arg(0);
     let mistaken = cx.argv.iter().any(|word| word == "images")
-        && crate::command::find(&["image", word]).is_some();
+        && crate::command::find_in(cx.release(), &["image", word]).is_some();
     if images.is_empty() && mistaken && release >= Release::V29 {
         cx.err_line(format!(
             "No images found matching {word:?}: did you mean \"docker image {word}\"?"

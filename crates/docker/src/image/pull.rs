@@ -32,7 +32,6 @@ pub(crate) const COMMAND: Command = Command {
 pub(crate) const LEGACY: Command = Command { path: "pull", aliases: &[], ..COMMAND };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    local::warn_of_deprecated(cx, parsed);
     let all = parsed.bool("all-tags");
     let quiet = parsed.bool("quiet");
     let reference = match Reference::parse_as(cx.release(), parsed.arg(0)) {

@@ -38,7 +38,6 @@ pub(crate) const COMMAND: Command = Command {
 pub(crate) const LEGACY: Command = Command { path: "push", aliases: &[], ..COMMAND };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    local::warn_of_deprecated(cx, parsed);
     if !parsed.str("platform").is_empty() {
         let only = "Using --platform pushes only the specified platform manifest of a \
                     multi-platform image index.\n\

@@ -43,7 +43,7 @@ pub(crate) const COMMAND: Command = Command {
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if parsed.values.is_empty() {
-        let text = help::command(cx, &COMMAND);
+        let text = help::command(cx, &COMMAND)?;
         cx.out(text);
         return Ok(());
     }

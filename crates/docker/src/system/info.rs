@@ -2,12 +2,13 @@
 //!
 //! Docker: `cli/command/system/info.go`.
 
+use super::version;
 use crate::command;
 use crate::format::inspect;
-use crate::format::listing::unescape;
 use crate::format::template::{Data, Kind as DataKind, Template};
 use crate::logins;
 use crate::prelude::*;
+use crate::wording::system::{Facts, facts, with_types};
 use api::{Cluster, LocalNodeState, SystemInfo};
 use serde_json::{Value, json};
 
@@ -31,39 +32,20 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         Ok(_other) => return confused(),
         Err(error) => Err(error_text(&error)),
     };
+    let (release, debug) = (cx.release(), command::global(cx).bool("debug"));
     if let Some(format) = parsed.get("format").filter(|format| !format.is_empty()) {
-        let template = match Template::parse(&unescape(format)) {
-            Ok(template) => template,
-            Err(why) => return exit(64, format!("template parsing error: {why}")),
-        };
-        let info = match info {
-            Ok(info) => info,
-            Err(why) => return fail(why),
-        };
-        let root = data(&info);
-        let data =
-            Data { root: &root, kind: DataKind::Struct(template::types::engine::SYSTEM_INFO) };
-        return match template.execute(&data) {
-            Ok(text) => {
-                cx.line(text);
-                Ok(())
-            }
-            Err(why) => {
-                cx.line("");
-                fail(why)
-            }
-        };
+        return formatted(cx, format, info, debug);
     }
-    let debug = command::global(cx).bool("debug");
-    cx.out(format!("Client:\n Context:    default\n Debug Mode: {debug}\n\nServer:\n"));
+    cx.out(format!("Client:\n{}\nServer:\n", client_text(release, debug)));
     match info {
         Ok(info) => {
             let login = logins::logins(cx.env).remove("docker.io");
-            cx.out(text(&info, login.as_deref().and_then(logins::user)));
+            cx.out(text(release, &info, login.as_deref().and_then(logins::user)));
             let warning = warnings(&info);
             cx.err(warning);
             Ok(())
         }
+        Err(why) if release >= Release::V29 => fail(why),
         Err(why) => {
             cx.line(format!("ERROR: {why}"));
             fail("errors pretty printing info")
@@ -71,26 +53,76 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     }
 }
 
-const LOG_DRIVERS: &[&str] = &[
-    "awslogs",
-    "fluentd",
-    "gcplogs",
-    "gelf",
-    "journald",
-    "json-file",
-    "local",
-    "logentries",
-    "splunk",
-    "syslog",
-];
+fn formatted(
+    cx: &mut Cx<'_>,
+    format: &str,
+    info: Result<Box<SystemInfo>, String>,
+    debug: bool,
+) -> Flow {
+    let release = cx.release();
+    let template = match Template::parse(&version::source(release, format)) {
+        Ok(template) => template,
+        Err(why) => return exit(64, format!("template parsing error: {why}")),
+    };
+    let info = match info {
+        Ok(info) => info,
+        Err(why) => {
+            cx.out(release.pick("", "\n"));
+            return fail(why);
+        }
+    };
+    let mut root = data(release, &info);
+    if let Some(fields) = root.as_object_mut().filter(|_| release >= Release::V29) {
+        fields.extend([
+            ("FirewallBackend".to_owned(), json!({ "Driver": "iptables" })),
+            ("CDISpecDirs".to_owned(), json!(["/etc/cdi", "/var/run/cdi"])),
+            ("ClientInfo".to_owned(), client_data(release, debug)),
+        ]);
+    }
+    let data = Data { root: &root, kind: DataKind::Struct(template::types::engine::SYSTEM_INFO) };
+    let text = template.execute(&data);
+    cx.line(text.as_deref().unwrap_or(""));
+    text.map(drop).or_else(|why| fail(with_types(release, why)))
+}
 
-fn text(info: &SystemInfo, user: Option<String>) -> String {
-    let log_drivers = LOG_DRIVERS.join(" ");
+/// Where the client's plugins lie, up to their names.
+const PLUGINS: &str = "/usr/libexec/docker/cli-plugins/docker-";
+
+fn client_text(release: Release, debug: bool) -> String {
+    let mut text = release.pick(String::new(), format!(" Version:    {}\n", release.client()));
+    text += &format!(" Context:    default\n Debug Mode: {debug}\n");
+    text += release.pick("", " Plugins:\n");
+    for (name, about, version) in facts(release).plugins {
+        text += &format!(
+            "  {name}: {about} (Docker Inc.)\n    Version:  {version}\n    \
+             Path:     {PLUGINS}{name}\n"
+        );
+    }
+    text
+}
+
+fn client_data(release: Release, debug: bool) -> Value {
+    let plugin = |(name, about, version): &(&str, &str, &str)| {
+        json!({
+            "SchemaVersion": "0.1.0", "Vendor": "Docker Inc.", "Version": version,
+            "ShortDescription": about, "Name": name, "Path": format!("{PLUGINS}{name}"),
+        })
+    };
+    let plugins: Vec<Value> = facts(release).plugins.iter().map(plugin).collect();
+    let client = version::client(release, None).put("Debug", debug).put("Plugins", plugins);
+    client.put("Warnings", Value::Null).done()
+}
+
+fn text(release: Release, info: &SystemInfo, user: Option<String>) -> String {
+    let Facts { log_drivers, runtimes, containerd, seccomp, .. } = facts(release);
+    let metacopy = release.pick("", "  Using metacopy: false\n");
+    let registry = release.pick(" Registry: https://index.docker.io/v1/\n", "");
+    let labels = if info.labels.is_empty() && release >= Release::V29 { "" } else { " Labels:\n" };
     let user = user.map(|user| format!(" Username: {user}\n")).unwrap_or_default();
     let mut text = format!(
         " Containers: {}\n  Running: {}\n  Paused: {}\n  Stopped: {}\n Images: {}\n \
          Server Version: {}\n Storage Driver: overlay2\n  Backing Filesystem: extfs\n  \
-         Supports d_type: true\n  Native Overlay Diff: true\n  userxattr: false\n \
+         Supports d_type: true\n{metacopy}  Native Overlay Diff: true\n  userxattr: false\n \
          Logging Driver: json-file\n Cgroup Driver: cgroupfs\n Cgroup Version: 1\n \
          Plugins:\n  Volume: local\n  Network: bridge host ipvlan macvlan null overlay\n  \
          Log: {log_drivers}\n",
@@ -101,15 +133,16 @@ fn text(info: &SystemInfo, user: Option<String>) -> String {
         info.images,
         info.server_version
     );
-    text += &swarm(info);
+    text += release.pick("", " CDI spec directories:\n  /etc/cdi\n  /var/run/cdi\n");
+    text += &swarm(release, info);
     text += &format!(
-        " Runtimes: io.containerd.runc.v2 io.containerd.runtime.v1.linux runc\n \
+        " Runtimes: {runtimes}\n \
          Default Runtime: runc\n Init Binary: docker-init\n \
-         containerd version: 1.6.20~ds1-1+deb12u3\n runc version: 1.1.5+ds1-1+deb12u1\n \
-         init version: \n Security Options:\n  seccomp\n   Profile: default\n \
+         containerd version: {containerd}\n runc version: 1.1.5+ds1-1+deb12u1\n \
+         init version: \n Security Options:\n  seccomp\n   Profile: {seccomp}\n \
          Kernel Version: {}\n Operating System: {}\n OSType: linux\n Architecture: x86_64\n \
          CPUs: {}\n Total Memory: {}\n Name: {}\n ID: {}\n Docker Root Dir: /var/lib/docker\n \
-         Debug Mode: false\n{user} Registry: https://index.docker.io/v1/\n Labels:\n",
+         Debug Mode: false\n{user}{registry}{labels}",
         info.kernel_version,
         info.operating_system,
         info.cpus,
@@ -127,11 +160,11 @@ fn text(info: &SystemInfo, user: Option<String>) -> String {
     if !info.mirrors.is_empty() {
         text += &format!(" Registry Mirrors:\n{}", list(&info.mirrors));
     }
-    text + " Live Restore Enabled: false\n\n"
+    text + " Live Restore Enabled: false\n" + release.pick("\n", " Firewall Backend: iptables\n\n")
 }
 
 /// The swarm's part (`printSwarmInfo`).
-pub(crate) fn swarm(info: &SystemInfo) -> String {
+fn swarm(release: Release, info: &SystemInfo) -> String {
     let swarm = &info.swarm;
     let state = swarm.local_node_state;
     let mut text = format!(" Swarm: {}\n", state.as_str());
@@ -148,7 +181,7 @@ pub(crate) fn swarm(info: &SystemInfo) -> String {
         && swarm.error.is_empty()
         && state != LocalNodeState::Error
     {
-        text += &cluster_text(cluster, swarm.managers, swarm.nodes);
+        text += &cluster_text(release, cluster, swarm.managers, swarm.nodes);
     }
     text += &format!("  Node Address: {}\n", swarm.node_addr);
     let mut managers: Vec<&str> =
@@ -163,21 +196,26 @@ pub(crate) fn swarm(info: &SystemInfo) -> String {
     text
 }
 
-fn cluster_text(cluster: &Cluster, managers: u32, nodes: u32) -> String {
+fn cluster_text(release: Release, cluster: &Cluster, managers: u32, nodes: u32) -> String {
+    // the engine of 29 names no pool unless one was chosen
+    let pool = match cluster.default_addr_pool.join("  ") {
+        pool if pool == "10.0.0.0/8" && release >= Release::V29 => String::new(),
+        pool => {
+            format!("  Default Address Pool: {pool}  \n  SubnetSize: {}\n", cluster.subnet_size)
+        }
+    };
     let spec = &cluster.spec;
     let heartbeat = u64::try_from(spec.heartbeat_period_ns / 1_000_000_000).unwrap_or(0);
     let expiry = u64::try_from(spec.node_cert_expiry_ns / 1_000_000_000).unwrap_or(0);
     format!(
-        "  ClusterID: {}\n  Managers: {managers}\n  Nodes: {nodes}\n  \
-         Default Address Pool: {}  \n  SubnetSize: {}\n  Data Path Port: {}\n  \
+        "  ClusterID: {}\n  Managers: {managers}\n  Nodes: {nodes}\n\
+         {pool}  Data Path Port: {}\n  \
          Orchestration:\n   Task History Retention Limit: {}\n  Raft:\n   \
          Snapshot Interval: {}\n   Number of Old Snapshots to Retain: {}\n   \
          Heartbeat Tick: {}\n   Election Tick: {}\n  Dispatcher:\n   Heartbeat Period: {}\n  \
          CA Configuration:\n   Expiry Duration: {}\n   Force Rotate: {}\n  \
          Autolock Managers: {}\n  Root Rotation In Progress: {}\n",
         cluster.id,
-        cluster.default_addr_pool.join("  "),
-        cluster.subnet_size,
         cluster.data_path_port,
         spec.task_history_retention_limit,
         spec.snapshot_interval,
@@ -229,7 +267,7 @@ fn registries(info: &SystemInfo) -> Value {
     })
 }
 
-fn data(info: &SystemInfo) -> Value {
+fn data(release: Release, info: &SystemInfo) -> Value {
     let swarm = &info.swarm;
     let managers: Vec<Value> = swarm
         .remote_managers
@@ -249,7 +287,7 @@ fn data(info: &SystemInfo) -> Value {
             "Volume": ["local"],
             "Network": ["bridge", "host", "ipvlan", "macvlan", "null", "overlay"],
             "Authorization": null,
-            "Log": LOG_DRIVERS,
+            "Log": Vec::from_iter(facts(release).log_drivers.split(' ')),
         },
         "Debug": false,
         "LoggingDriver": "json-file",
@@ -283,7 +321,7 @@ fn data(info: &SystemInfo) -> Value {
             .done(),
         "LiveRestoreEnabled": false,
         "InitBinary": "docker-init",
-        "SecurityOptions": ["name=seccomp,profile=default"],
+        "SecurityOptions": [format!("name=seccomp,profile={}", facts(release).seccomp)],
         "Warnings": null,
     })
 }

@@ -2,16 +2,17 @@
 //!
 //! Docker: `cli/command/system/version.go`.
 
-use crate::CLIENT_VERSION;
-use crate::format::listing::unescape;
+use crate::format::inspect::Obj;
+use crate::format::listing::{spelt_out, unescape};
 use crate::format::template::{Data, Kind as DataKind, Template, named};
 use crate::prelude::*;
+use crate::wording::system::{Facts, facts, with_types};
 use api::VersionInfo;
 use serde_json::{Value, json};
 
 static FLAGS: &[Flag] = &[
     short('f', "format", Kind::Str, "Format the output using the given Go template"),
-    flag("kubeconfig", Kind::Str, "Kubernetes config file").unseen(),
+    flag("kubeconfig", Kind::Str, "Kubernetes config file").unseen().until(Release::V20_10),
 ];
 
 pub(crate) const COMMAND: Command = Command {
@@ -23,41 +24,43 @@ pub(crate) const COMMAND: Command = Command {
     ..COMMAND_DEFAULTS
 };
 
-const GIT_COMMIT: &str = "297e128";
-const GO_VERSION: &str = "go1.19.8";
-const API_VERSION: &str = "1.41";
-const BUILT: &str = "Thu May  7 21:09:36 2026";
-
 /// `docker -v`.
-pub(crate) fn line() -> String {
-    format!("Docker version {CLIENT_VERSION}, build {GIT_COMMIT}")
+pub(crate) fn line(release: Release) -> String {
+    format!("Docker version {}, build {}", release.client(), facts(release).commit)
+}
+
+/// The template of `version` and `info`. Only 20.10 turns `\t` into a tab there.
+pub(super) fn source(release: Release, format: &str) -> String {
+    release.pick(unescape(format), spelt_out(release, format).to_owned())
 }
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
+    let release = cx.release();
     let server = match cx.try_ask(Request::Version)? {
         Ok(Response::Version(server)) => Ok(server),
         Ok(_other) => return confused(),
         Err(error) => Err(error_text(&error)),
     };
     if let Some(format) = parsed.get("format").filter(|format| !format.is_empty()) {
-        let template = match Template::parse(&unescape(format)) {
+        let template = match Template::parse(&source(release, format)) {
             Ok(template) => template,
             Err(why) => {
                 return exit(64, named(&format!("template parsing error: {why}"), "version"));
             }
         };
-        let root = data(server.as_deref().ok(), format.contains("json"));
+        let root = data(release, server.as_deref().ok(), format.contains("json"));
         let data =
             Data { root: &root, kind: DataKind::Struct(template::types::engine::VERSION_INFO) };
         match template.execute(&data) {
             Ok(text) => cx.line(text),
             Err(why) => {
                 cx.line("");
-                return fail(named(&why, "version"));
+                let why = with_types(release, named(&why, "version"));
+                return fail(release.pick(None, server.err()).unwrap_or(why));
             }
         }
     } else {
-        cx.out(client_text());
+        cx.out(client_text(release, server.is_ok()));
         if let Ok(server) = &server {
             cx.out(server_text(server));
         }
@@ -68,12 +71,19 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     }
 }
 
-fn client_text() -> String {
+fn client_text(release: Release, answered: bool) -> String {
+    let Facts { commit, go, built, api, .. } = facts(release);
+    let api = match release.api() {
+        agreed if answered && agreed != *api => format!("{agreed} (downgraded from {api})"),
+        _ => (*api).to_owned(),
+    };
     format!(
-        "Client:\n Version:           {CLIENT_VERSION}\n API version:       {API_VERSION}\n \
-         Go version:        {GO_VERSION}\n Git commit:        {GIT_COMMIT}\n \
-         Built:             {BUILT}\n OS/Arch:           linux/amd64\n \
-         Context:           default\n Experimental:      true\n"
+        "Client:\n Version:           {}\n API version:       {api}\n \
+         Go version:        {go}\n Git commit:        {commit}\n \
+         Built:             {built}\n OS/Arch:           linux/amd64\n \
+         Context:           default\n{}",
+        release.client(),
+        release.pick(" Experimental:      true\n", "")
     )
 }
 
@@ -99,14 +109,31 @@ fn server_text(server: &VersionInfo) -> String {
     text
 }
 
+/// What templates see of the client; `api` is the version that it has agreed on with a daemon.
+pub(super) fn client(release: Release, api: Option<&str>) -> Obj {
+    let facts = facts(release);
+    Obj::new()
+        .opt("Platform", release.pick(json!({ "Name": "" }), Value::Null))
+        .put("Version", release.client())
+        .opt("ApiVersion", api.unwrap_or(""))
+        .put("DefaultAPIVersion", facts.api)
+        .put("GitCommit", facts.commit)
+        .put("GoVersion", facts.go)
+        .put("Os", "linux")
+        .put("Arch", "amd64")
+        .put("BuildTime", facts.built)
+        .put("Context", "default")
+        .opt("Experimental", release.pick(true, false))
+}
+
+/// The fields of the server in the order of 29.
+const SERVER_29: [&str; 7] =
+    ["Platform", "Version", "ApiVersion", "MinAPIVersion", "Os", "Arch", "Components"];
+
 /// The values for templates; for `json` Go leaves out the false ones.
-fn data(server: Option<&VersionInfo>, for_json: bool) -> Value {
-    let client = json!({
-        "Platform": { "Name": "" }, "Version": CLIENT_VERSION, "ApiVersion": API_VERSION,
-        "DefaultAPIVersion": API_VERSION, "GitCommit": GIT_COMMIT, "GoVersion": GO_VERSION,
-        "Os": "linux", "Arch": "amd64", "BuildTime": BUILT, "Context": "default",
-        "Experimental": true,
-    });
+fn data(release: Release, server: Option<&VersionInfo>, for_json: bool) -> Value {
+    let api = server.map_or(facts(release).api, |server| &server.api_version);
+    let client = client(release, Some(api)).done();
     let server = server.map_or(Value::Null, |server| {
         let engine = json!({
             "ApiVersion": server.api_version, "Arch": server.arch,
@@ -136,6 +163,12 @@ fn data(server: Option<&VersionInfo>, for_json: bool) -> Value {
             && fields.get("Experimental") == Some(&Value::Bool(false))
         {
             fields.shift_remove("Experimental");
+        }
+        if let Value::Object(fields) = &mut server {
+            for (at, key) in release.pick(&[][..], &SERVER_29).iter().enumerate() {
+                let value = fields.shift_remove(*key).unwrap_or_default();
+                fields.shift_insert(at, (*key).to_owned(), value);
+            }
         }
         server
     });

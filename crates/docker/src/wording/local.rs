@@ -4,24 +4,6 @@ use crate::flags::Parsed;
 use crate::script::{Cx, Flow, fail};
 use api::Release;
 
-/// Flags that 29 still takes, each with the end of its warning.
-const DEPRECATED: &[(&str, &str)] = &[
-    ("disable-content-trust", "support for docker content trust was removed"),
-    ("kernel-memory", "and no longer supported by the kernel"),
-    ("pause", "and enabled by default. Use --no-pause to disable pausing during commit."),
-    ("time", "use --timeout instead"),
-];
-
-/// Warns of the deprecated flags of a line, in the order in which they were typed.
-pub(crate) fn warn_of_deprecated(cx: &mut Cx<'_>, parsed: &Parsed) {
-    let known = cx.release().pick(&[][..], DEPRECATED);
-    for (given, _) in &parsed.values {
-        if let Some((long, why)) = known.iter().find(|(long, _)| long == given) {
-            cx.line(format!("Flag --{long} has been deprecated, {why}"));
-        }
-    }
-}
-
 /// A sentence that 29 has without its first word, such as `Error:` or `You`.
 pub(crate) fn plain(release: Release, old_start: &str, rest: &str) -> String {
     format!("{}{rest}", release.pick(old_start, ""))

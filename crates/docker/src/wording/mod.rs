@@ -6,4 +6,5 @@ pub(crate) mod compose;
 pub(crate) mod help;
 pub(crate) mod local;
 pub(crate) mod swarm;
+pub(crate) mod system;
 pub(crate) mod usage;

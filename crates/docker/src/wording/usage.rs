@@ -1,8 +1,11 @@
 //! Complaints about a command line, and about a daemon that does not answer.
 
 use crate::command::{Args, Command};
+use crate::flags::Kind;
 use crate::help::join;
+use crate::values::quote;
 use api::Release;
+use sha2::{Digest, Sha256};
 
 /// What `-h` gets before the help.
 pub(crate) fn short_help(release: Release) -> &'static str {
@@ -10,6 +13,21 @@ pub(crate) fn short_help(release: Release) -> &'static str {
         "Flag shorthand -h has been deprecated, please use --help",
         "Flag shorthand -h has been deprecated, use --help",
     )
+}
+
+/// Flags that 29 still takes and no longer shows, each with the end of its warning.
+const DEPRECATED: &[(&str, &str)] = &[
+    ("disable-content-trust", "support for docker content trust was removed"),
+    ("kernel-memory", "and no longer supported by the kernel"),
+    ("orchestrator", "option will be ignored"),
+    ("pause", "and enabled by default. Use --no-pause to disable pausing during commit."),
+    ("time", "use --timeout instead"),
+];
+
+/// The line with which a release advises against a flag, if it does.
+pub(crate) fn deprecated(release: Release, long: &str) -> Option<String> {
+    let (_, why) = release.pick(&[][..], DEPRECATED).iter().find(|(name, _)| *name == long)?;
+    Some(format!("Flag --{long} has been deprecated, {why}"))
 }
 
 /// The lines with which 29 ends a complaint about `docker PATH`.
@@ -60,7 +78,7 @@ pub(crate) fn with_summary(command: &Command, why: &str) -> String {
 }
 
 /// A wrong number of arguments.
-pub(crate) fn arity(release: Release, command: &Command) -> String {
+pub(crate) fn arity(release: Release, command: &Command, given: usize) -> String {
     let count = |n: usize| format!("{n} argument{}", if n == 1 { "" } else { "s" });
     let why = match command.args {
         Args::None => "accepts no arguments".to_owned(),
@@ -71,8 +89,136 @@ pub(crate) fn arity(release: Release, command: &Command) -> String {
     };
     let verb = if matches!(command.args, Args::AtLeast(_)) { "See" } else { "Run" };
     let path = command.path;
+    if path == "context use" && release >= Release::V29 {
+        // this command alone leaves the counting to cobra
+        return format!("accepts 1 arg(s), received {given}");
+    }
     release.pick(
         with_summary(command, &format!("\"docker {path}\" {why}.")),
         format!("docker: 'docker {path}' {why}{}", footer(verb, path, command.usage)),
     )
+}
+
+/// Nobody listens at a daemon's address.
+pub(crate) fn no_daemon(release: Release, address: &str) -> String {
+    match address.strip_prefix("unix://").filter(|_| release >= Release::V29) {
+        Some(path) => format!(
+            "failed to connect to the docker API at {address}; check if the path is correct and \
+             if the daemon is running: dial unix {path}: connect: no such file or directory"
+        ),
+        None => format!(
+            "Cannot connect to the Docker daemon at {address}. Is the docker daemon running?"
+        ),
+    }
+}
+
+/// The machine at `address` was not reached by the call `METHOD /path`; `why` is what the system
+/// or `ssh` says.
+pub(crate) fn unreached(
+    release: Release,
+    address: &str,
+    (method, path): (&str, &str),
+    why: &str,
+) -> String {
+    // only the other end of `ssh` would know the place
+    let place = address.strip_prefix("tcp://").unwrap_or("docker.example.com");
+    if release == Release::V20_10 {
+        return format!("error during connect: {method} \"http://{place}/v1.24/{path}\": {why}");
+    }
+    if let Some(lookup) = why.strip_prefix("dial tcp: lookup ") {
+        return format!("failed to connect to the docker API at {address}: lookup {lookup}");
+    }
+    let why = why.replace("[ssh --", "[ssh -o ConnectTimeout=30 -T --").replace("please ", "");
+    let call = match path {
+        // these commands first ask what the daemon can do
+        "images/json" | "containers/create" => format!("Get \"http://{place}/_ping\""),
+        _ => format!("{method} \"http://{place}/v{}/{path}\"", super::system::NEWEST_API),
+    };
+    format!("error during connect: {call}: {why}")
+}
+
+/// The flags and variables name no daemon.
+pub(crate) fn unresolved(release: Release, why: &str) -> String {
+    let why = release.pick(why.to_owned(), why.replacen("Invalid ", "invalid ", 1));
+    format!(
+        "{}unable to resolve docker endpoint: {why}",
+        release.pick("", "Failed to initialize: ")
+    )
+}
+
+/// `--host` beside `--context`.
+pub(crate) fn host_and_context(release: Release) -> &'static str {
+    release.pick(
+        "Conflicting options: either specify --host or --context, not both",
+        "conflicting options: cannot specify both --host and --context",
+    )
+}
+
+/// No context has this name. 29 tells where it has looked.
+pub(crate) fn no_context(release: Release, name: &str) -> String {
+    let folder: String = Sha256::digest(name).iter().map(|byte| format!("{byte:02x}")).collect();
+    let name = quote(name);
+    release.pick(
+        format!("context {name} does not exist"),
+        format!(
+            "context {name}: context not found: open /root/.docker/contexts/meta/{folder}/\
+             meta.json: no such file or directory"
+        ),
+    )
+}
+
+/// A flag's value is no address.
+pub(crate) fn no_address(release: Release, text: &str) -> String {
+    release.pick(
+        format!("{text} is not an ip address"),
+        format!("IP address is not correctly formatted: {text}"),
+    )
+}
+
+/// Complaints about a port or a mount: how that of 20.10 begins, and what 29 puts before and behind
+/// the rest.
+const VALUES: &[(Kind, &str, &str, &str)] = &[
+    (Kind::Port, "Invalid ip address", "invalid IP address", ""),
+    (Kind::Port, "Invalid ", "invalid ", ""),
+    (Kind::Port, "No port", "no port", ""),
+    (Kind::Port, "invalid field key ", "invalid field key: ", ""),
+    (Kind::Port, "invalid field ", "invalid field: ", ""),
+    (Kind::Port, "invalid protocol value ", "invalid protocol value '", "'"),
+    (
+        Kind::Port,
+        "invalid publish mode value ",
+        "invalid publish mode value (",
+        "): must be either 'ingress' or 'host'",
+    ),
+    (Kind::Port, "missing mandatory field \"target\"", "missing mandatory field 'target'", ""),
+    (Kind::Mount, "unexpected key ", "unknown option ", ""),
+];
+
+/// Options of `--mount` that only 29 has.
+const NEWER_MOUNTS: [&str; 4] =
+    ["bind-create-src", "bind-recursive", "image-subpath", "volume-subpath"];
+
+/// The complaint `why` about the value `text`, which is in the words of 20.10, in a release's.
+pub(crate) fn bad_value(release: Release, kind: Kind, text: &str, why: String) -> String {
+    if release == Release::V20_10 {
+        return why;
+    }
+    let named = |key: &&&str| kind == Kind::Mount && why.contains(&format!("'{key}'"));
+    if let Some(key) = NEWER_MOUNTS.iter().find(named) {
+        return api::not_modelled(&format!("--mount {key}"));
+    }
+    if kind == Kind::Port && why.starts_with("strconv.") {
+        let is_odd = |(key, value): &(&str, &str)| {
+            matches!(*key, "target" | "published") && value.parse::<u16>().is_err()
+        };
+        let text = text.to_ascii_lowercase();
+        let odd = text.split(',').filter_map(|field| field.split_once('=')).find(is_odd);
+        if let Some(((key, value), (_, cause))) = odd.zip(why.rsplit_once(": ")) {
+            return format!("invalid {key} port ({value}): value must be an integer: {cause}");
+        }
+    }
+    let newer = VALUES.iter().filter(|row| row.0 == kind).find_map(|(_, old, before, behind)| {
+        Some(format!("{before}{}{behind}", why.strip_prefix(old)?))
+    });
+    newer.unwrap_or(why)
 }

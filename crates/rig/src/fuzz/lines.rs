@@ -117,8 +117,14 @@ fn ms(time: Duration) -> f64 {
 /// A swarm of two with one object of each kind, for lines to act upon.
 #[must_use]
 pub fn desk() -> Desk {
+    desk_of(api::Release::default())
+}
+
+/// Like [`desk`], with the Docker of a release.
+#[must_use]
+pub fn desk_of(release: api::Release) -> Desk {
     let names = ["node1", "node2"];
-    let mut desk = Desk::new(lab::LabConfig::with_names(1, names));
+    let mut desk = Desk::new(lab::LabConfig { release, ..lab::LabConfig::with_names(1, names) });
     for line in [
         "docker swarm init --advertise-addr 192.168.0.13",
         "$(docker swarm join-token worker | grep join | sed 's/docker/docker -H node2/')",

@@ -250,12 +250,13 @@ impl Writer {
         self.command(at, &flags)
     }
 
-    /// For each flag of each modelled command a few lines that have it.
-    pub fn each_flag(&mut self, times: usize) -> Vec<String> {
+    /// For each flag that came with this release, a few lines that have it.
+    pub fn each_flag(&mut self, release: api::Release, times: usize) -> Vec<String> {
         let mut lines = Vec::new();
-        for at in 0..self.commands.len() {
-            let rows = self.commands.get(at).map_or(0, Vec::len);
-            for flag in 0..rows {
+        for (at, rows) in self.commands.clone().iter().enumerate() {
+            for (flag, _) in
+                rows.iter().enumerate().filter(|(_, row)| row.releases.since == release)
+            {
                 lines.extend((0..times).map(|_| self.command(at, &[flag])));
             }
         }

@@ -58,7 +58,8 @@ impl Desk {
                     Target::Machine(to) => world::call(&mut self.lab, on, to, request),
                     Target::Nobody => None,
                     Target::Unreached(address, why) => {
-                        let text = docker::unreached(&address, &request, &why);
+                        let text =
+                            docker::unreached(self.lab.config().release, &address, &request, &why);
                         let input = In::Unreached(call, text);
                         return self.actions.push_back(Action::Program(at, input));
                     }

@@ -1,7 +1,7 @@
 //! `docker version`, `docker info`, `docker system df`, and the machine's own files.
 
 use crate::engine::{Container, Engine};
-use api::{ContainerStatusWord, Digest, DiskUsage, SystemInfo, Timestamp, VersionInfo};
+use api::{ContainerStatusWord, Digest, DiskUsage, Release, SystemInfo, Timestamp, VersionInfo};
 use os::files::FileTree;
 use std::collections::BTreeMap;
 
@@ -77,20 +77,28 @@ impl Engine {
         let component = |name: &str, version: &str, commit: &str| {
             (name.to_owned(), version.to_owned(), commit.to_owned())
         };
+        let of = |old: &str, new: &str| self.release().pick(old, new).to_owned();
         VersionInfo {
             version: self.release().engine().to_owned(),
             api_version: self.release().api().to_owned(),
-            min_api_version: "1.12".to_owned(),
-            go_version: "go1.19.8".to_owned(),
-            git_commit: "5d6db84".to_owned(),
-            build_time: "Thu May  7 21:09:36 2026".to_owned(),
-            built_at: "2026-05-07T21:09:36.000000000+00:00".to_owned(),
+            min_api_version: of("1.12", "1.24"),
+            go_version: of("go1.19.8", "go1.27.1"),
+            git_commit: of("5d6db84", "3ef3c07"),
+            build_time: of("Thu May  7 21:09:36 2026", "Tue Sep 15 11:02:57 2026"),
+            built_at: of(
+                "2026-05-07T21:09:36.000000000+00:00",
+                "2026-09-15T11:02:57.000000000+00:00",
+            ),
             kernel_version: KERNEL_VERSION.to_owned(),
             os: "linux".to_owned(),
             arch: "amd64".to_owned(),
             experimental: false,
             components: vec![
-                component("containerd", "1.6.20~ds1", "1.6.20~ds1-1+deb12u3"),
+                component(
+                    "containerd",
+                    &of("1.6.20~ds1", "2.1.9"),
+                    &of("1.6.20~ds1-1+deb12u3", ""),
+                ),
                 component("runc", "1.1.5+ds1", "1.1.5+ds1-1+deb12u1"),
                 component("docker-init", "0.19.0", ""),
             ],
@@ -106,6 +114,12 @@ impl Engine {
         let running = count(&|c| c.state.status == ContainerStatusWord::Running);
         let paused = count(&|c| c.state.status == ContainerStatusWord::Paused);
         let all = count(&|_| true);
+        let mut insecure_registries = self.settings.insecure();
+        if self.release() >= Release::V29 {
+            // the loopback of IPv6 stands before that of IPv4, which is the last
+            insecure_registries
+                .insert(insecure_registries.len().saturating_sub(1), "::1/128".to_owned());
+        }
         SystemInfo {
             id: self.engine_id(),
             containers: all,
@@ -121,7 +135,7 @@ impl Engine {
             operating_system: "Debian GNU/Linux 12 (bookworm)".to_owned(),
             labels: self.settings.labels.clone(),
             generic_resources: self.generic_resources(),
-            insecure_registries: self.settings.insecure(),
+            insecure_registries,
             mirrors: self.settings.mirrors.clone(),
             swarm: api::SwarmInfo::default(),
         }
@@ -149,12 +163,19 @@ impl Engine {
         found.unwrap_or(name).to_owned()
     }
 
-    /// Twelve groups of four letters of base 32, one for each machine.
+    /// Twelve groups of four letters of base 32 in 20.10, a UUID in 29; one for each machine.
     fn engine_id(&self) -> String {
         const LETTERS: &[u8] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
         let mut text = String::new();
         let Digest(one) = crate::registry::made_up(&format!("{} engine", self.facts.hostname));
         let Digest(two) = crate::registry::made_up(&format!("{} engine id", self.facts.hostname));
+        if self.release() >= Release::V29 {
+            let mut bytes = one.iter();
+            let groups = [4, 2, 2, 2, 6].map(|length| {
+                bytes.by_ref().take(length).map(|byte| format!("{byte:02x}")).collect::<String>()
+            });
+            return groups.join("-");
+        }
         for (k, byte) in one.iter().chain(&two).take(48).enumerate() {
             if k > 0 && k % 4 == 0 {
                 text.push(':');
