@@ -19,6 +19,8 @@ pub struct File {
     pub top: Dict,
     /// Whether it has the key `version`.
     pub versioned: bool,
+    /// The places, such as `services.web.ports`, at which nothing of earlier files is kept.
+    pub replaced: Vec<String>,
 }
 
 impl File {
@@ -31,36 +33,39 @@ impl File {
         expander: &mut Expander,
         interpolate: bool,
     ) -> Result<Self, String> {
-        let (mut top, versioned) = valid(bytes, name, expander, interpolate)?;
+        let (top, replaced) = read(bytes, name, expander)?;
+        let versioned = top.contains_key("version");
+        let mut top = valid(top, name, expander, interpolate)?;
         let home = expander.vars.get("HOME").map_or("/root", String::as_str);
         lengthen(&mut top, &Place { dir, home }, expander.release)
             .map_err(|why| expander.release.pick(why.clone(), strict::respelt(&why)))?;
-        Ok(Self { path: path.to_owned(), top, versioned })
+        Ok(Self { path: path.to_owned(), top, versioned, replaced })
     }
 }
 
-/// A file's values, if the schema takes them, and whether it names a version.
-fn valid(
-    bytes: &[u8],
-    name: &str,
-    expander: &mut Expander,
-    interpolate: bool,
-) -> Result<(Dict, bool), String> {
+/// A file's values, and the places that it replaces.
+fn read(bytes: &[u8], name: &str, expander: &Expander) -> Result<(Dict, Vec<String>), String> {
     let (program, release) = (expander.program, expander.release);
     let dialect = program.pick(Dialect::Python, release.pick(Dialect::Plugin, Dialect::Plugin5));
-    let mut top = yaml::read(bytes, dialect, name).map_err(|why| match why {
+    yaml::read_tagged(bytes, dialect, name).map_err(|why| match why {
         _ if program == Standalone || release == V29 => why,
         _ if bytes.trim_ascii().is_empty() => "empty compose file".to_owned(),
         _ => format!("parsing {name}: {why}"),
-    })?;
+    })
+}
+
+/// A file's values, if the schema takes them.
+fn valid(
+    mut top: Dict,
+    name: &str,
+    expander: &mut Expander,
+    interpolate: bool,
+) -> Result<Dict, String> {
+    let (program, release) = (expander.program, expander.release);
     let first_format = program == Standalone && objections::outline(&top, name)?;
     if first_format {
         top = first_to_latest(top);
     }
-    if release == V29 && top.is_empty() {
-        return Err("empty compose file".to_owned());
-    }
-    let versioned = top.contains_key("version");
     // the schema asks for a version, and only stacks need one
     if top.get("version").is_none_or(Value::is_null) {
         top.insert("version".to_owned(), "3.9".into());
@@ -69,18 +74,18 @@ fn valid(
         expander.interpolate(&mut top)?;
     }
     if release == V29 {
-        return Ok((strict::check(top, name)?, versioned));
+        return strict::check(top, name);
     }
     if program == Plugin {
         validate::against(&top, schema::PLUGIN)
             .map_err(|why| format!("validating {name}: {why}"))?;
-        return Ok((top, versioned));
+        return Ok(top);
     }
     let entries = top.values_mut().filter_map(Value::as_object_mut).flat_map(Dict::values_mut);
     entries.filter(|entry| entry.is_null()).for_each(|entry| *entry = json!({}));
     let mut top = Value::Object(top);
     objections::validate(&top, name, first_format)?;
-    Ok((top.as_object_mut().map(std::mem::take).unwrap_or_default(), versioned))
+    Ok(top.as_object_mut().map(std::mem::take).unwrap_or_default())
 }
 
 /// A file of the first format as a later one would say it.

@@ -260,6 +260,22 @@ impl<'a> Volume<'a> {
     }
 }
 
+/// Removes the entries at those of these places that begin with `prefix`. Names may have dots.
+pub(super) fn forget(map: &mut Dict, places: &[String], prefix: &str) {
+    fn remove(map: &mut Dict, place: &str) {
+        if map.shift_remove(place).is_some() {
+            return;
+        }
+        for (at, _) in place.match_indices('.') {
+            let (name, rest) = place.split_at(at);
+            if let Some(Value::Object(inner)) = map.get_mut(name) {
+                return remove(inner, rest.trim_start_matches('.'));
+            }
+        }
+    }
+    places.iter().filter_map(|place| place.strip_prefix(prefix)).for_each(|it| remove(map, it));
+}
+
 /// Lays one mapping over another. Lists grow, but for command lines; an item for the same place
 /// replaces the earlier one.
 pub fn merge(base: &mut Dict, over: Dict, release: Release) {

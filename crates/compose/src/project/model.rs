@@ -87,6 +87,8 @@ impl Sources {
         }
         let from = extends["file"].as_str().unwrap_or(path);
         let mut base = self.extended([from, &word(&extends["service"])], release, trail)?;
+        let replaced = file.map_or(&[][..], |file| &file.replaced);
+        form::forget(&mut base, replaced, &format!("services.{name}."));
         form::merge(&mut base, spec, release);
         Ok(base)
     }
@@ -147,7 +149,10 @@ impl Service {
     pub fn uses(&self, section: &str, key: &str) -> bool {
         let names = |spec: &Dict| maps(spec, section).any(|file| text(file, "source") == key);
         match section {
-            "networks" => self.networks().contains_key(key),
+            "networks" => match sub(&self.spec, section).filter(|own| !own.is_empty()) {
+                Some(own) => own.contains_key(key),
+                None => key == "default" && !self.spec.contains_key("network_mode"),
+            },
             "volumes" => items(&self.spec, section).any(|it| form::Volume::of(it).source == key),
             _ => names(&self.spec) || sub(&self.spec, "build").is_some_and(names),
         }
@@ -260,6 +265,8 @@ impl Project {
             fits.then_some(spec).ok_or_else(|| too_many(2 * MOST_BYTES, "bytes num projeto"))
         };
         for file in &sources.laid {
+            form::forget(&mut specs, &file.replaced, "services.");
+            form::forget(&mut self.top, &file.replaced, "");
             for (name, _) in entries(&file.top, "services") {
                 let spec =
                     weigh(sources.extended([&file.path, name], release, &mut Vec::new())?)?;

@@ -49,6 +49,12 @@ fn outline(top: &Dict) -> Result<(), String> {
                 ));
             }
         }
+        let portless = |item: &Value| item.is_object() && item["target"].is_null();
+        if let Some(at) = items(spec, "ports").position(portless) {
+            return Err(format!(
+                "service ports services.{name}.ports.[{at}] is missing a target port"
+            ));
+        }
         let aimless = |item: &Value| item.is_object() && !item["target"].is_string();
         if let Some(at) = items(spec, "volumes").position(aimless) {
             return Err(format!(

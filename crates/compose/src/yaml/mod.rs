@@ -45,6 +45,16 @@ pub(crate) fn parse(bytes: &[u8], release: Release) -> Result<Map<String, Value>
 
 /// Parses a file whose top must be a mapping.
 pub(crate) fn read(bytes: &[u8], dialect: Dialect, file: &str) -> Read<Map<String, Value>> {
+    read_tagged(bytes, dialect, file).map(|(top, _)| top)
+}
+
+/// Like [`read`], with the places that have one of Compose's tags `!reset` and `!override`. The
+/// entries with `!reset` are left out of the value.
+pub(crate) fn read_tagged(
+    bytes: &[u8],
+    dialect: Dialect,
+    file: &str,
+) -> Read<(Map<String, Value>, Vec<String>)> {
     crate::short_enough(bytes)?;
     let python = dialect == Dialect::Python;
     let text = decode(bytes)?;
@@ -62,6 +72,8 @@ pub(crate) fn read(bytes: &[u8], dialect: Dialect, file: &str) -> Read<Map<Strin
         later: None,
         bad_key: None,
         keys: Keys::default(),
+        replaced: Vec::new(),
+        reset: None,
         counted: 0,
         copied: 0,
     };
@@ -72,7 +84,9 @@ pub(crate) fn read(bytes: &[u8], dialect: Dialect, file: &str) -> Read<Map<Strin
     let report = reader.keys.report();
     report.map_err(|why| if dialect == Dialect::Plugin5 { v4::twice(file, &why) } else { why })?;
     match value {
-        Value::Object(map) => reader.bad_key.filter(|_| !python).map_or(Ok(map), Err),
+        Value::Object(map) => {
+            reader.bad_key.filter(|_| !python).map_or(Ok((map, reader.replaced)), Err)
+        }
         other if python => Err(pyyaml::no_mapping(file, &other)),
         other if dialect == Dialect::Plugin5 => Err(v4::no_mapping(&other)),
         _ if dialect == Dialect::Stack29 => Err(NO_MAPPING.to_owned()),
@@ -173,6 +187,9 @@ struct Reader {
     later: Option<String>,
     bad_key: Option<String>,
     keys: Keys,
+    /// The places with `!reset` or `!override`, and the last one with `!reset`.
+    replaced: Vec<String>,
+    reset: Option<String>,
     /// Nodes read, and how many of them through aliases.
     counted: u64,
     copied: u64,
@@ -288,7 +305,7 @@ impl Reader {
             }
             self.scanner.skip();
         }
-        let tag = match tag {
+        let mut tag = match tag {
             None => String::new(),
             Some((_, handle, suffix)) if handle.is_empty() => suffix,
             Some((mark, handle, suffix)) => match self.handles.get(&handle) {
@@ -296,8 +313,21 @@ impl Reader {
                 None => return self.error(mark, "found undefined tag handle"),
             },
         };
+        let tagged = !tag.is_empty();
         if self.dialect == Dialect::Plugin5 && matches!(tag.as_str(), "!reset" | "!override") {
-            self.later(api::not_modelled(&tag));
+            if self.path.contains('[') || anchor.is_some() {
+                self.later(api::not_modelled(&format!("{tag} numa lista ou com uma âncora")));
+            }
+            if self.replaced.len() >= crate::project::MOST {
+                return Err(crate::too_many(
+                    crate::project::MOST,
+                    "marcas !reset e !override num arquivo",
+                ));
+            }
+            self.replaced.push(self.path.clone());
+            if std::mem::take(&mut tag) == "!reset" {
+                self.reset = Some(self.path.clone());
+            }
         }
         if let Some(name) = &anchor {
             self.anchors.insert(name.clone(), Anchor::Open);
@@ -305,7 +335,7 @@ impl Reader {
         let (before, light, outer) = (self.counted, self.weight, self.within);
         self.within = self.peek()?.0;
         let begun = self.keys.begin();
-        let value = self.content(block, flat, &tag, anchor.is_some())?;
+        let value = self.content(block, flat, &tag, anchor.is_some() || tagged)?;
         self.keys.end(begun, value.is_object());
         self.within = outer;
         self.weigh(value.as_str().map_or(0, str::len) + NODE_WEIGHT)?;
@@ -590,8 +620,12 @@ impl Reader {
         }
         self.path.push_str(&name);
         let value = read(self);
+        let reset = self.reset.take_if(|place| *place == self.path).is_some();
         self.path.truncate(length);
         let value = value?;
+        if reset {
+            return Ok(());
+        }
         if !merge {
             map.insert(name, value);
             return Ok(());

@@ -43,7 +43,7 @@ impl Run<'_> {
             let mut names = flags.strings("hash");
             names.retain(|name| name != "*");
             let services = self.chosen(&names, false)?;
-            let hashes = self.hashes(cx, &services)?;
+            let hashes = self.hashes(&services, &self.image_ids(cx, &services)?);
             services.iter().zip(hashes).map(|(s, hash)| format!("{} {hash}", s.name)).collect()
         } else {
             let shown = self.shown(&services);

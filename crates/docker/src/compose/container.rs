@@ -92,10 +92,9 @@ impl Run<'_> {
         self.project.service(name).map_or_else(|| name.to_owned(), |service| self.name(service, 1))
     }
 
-    /// For each service what changes with its configuration and with its image.
-    pub(super) fn hashes(&self, cx: &mut Cx<'_>, services: &[&Service]) -> Flow<Vec<String>> {
-        let images = self.image_ids(cx, services)?;
-        let hash = |(service, image): (&&Service, Option<String>)| {
+    /// For each service what changes with its configuration and with the id of its image.
+    pub(super) fn hashes(&self, services: &[&Service], images: &[Option<String>]) -> Vec<String> {
+        let hash = |(service, image): (&&Service, &Option<String>)| {
             let mut spec = service.spec.clone();
             spec.retain(|key, _| !matches!(key.as_str(), "build" | "profiles" | "scale"));
             if let Some(Value::Object(deploy)) = spec.get_mut("deploy") {
@@ -107,9 +106,9 @@ impl Run<'_> {
             let networks = service.networks().into_iter();
             let networks: String =
                 networks.map(|(n, _)| self.project.scoped("networks", &n)).collect();
-            digest(&format!("{spec}{networks}{}", image.unwrap_or_default()))
+            digest(&format!("{spec}{networks}{}", image.as_deref().unwrap_or("")))
         };
-        Ok(services.iter().zip(images).map(hash).collect())
+        services.iter().zip(images).map(hash).collect()
     }
 
     /// What a service says, as flags of `docker create`.
@@ -259,9 +258,7 @@ impl Run<'_> {
                 condition => format!("{name}:{condition}:{}", restarts(name)),
             };
             let needs = service.needs.iter().map(need).collect::<Vec<_>>().join(",");
-            let image = self.image_ids(cx, &[service])?.into_iter().flatten();
-            let image: String = image.map(|id| format!("sha256:{id}")).collect();
-            config.labels.extend(self.labels(&[("depends_on", &needs), ("image", &image)]));
+            config.labels.extend(self.labels(&[("depends_on", &needs)]));
         }
         config.labels.extend(self.labels(&[
             ("service", &service.name),

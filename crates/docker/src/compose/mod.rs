@@ -15,9 +15,9 @@
 //! **Left out:** colours; tables folded to a narrow terminal; Python's tracebacks, of which the
 //! last line is shown; `--resolve-image-digests`; the flags that `words` notes. Of the plugin:
 //! `--dry-run`. Of 2.21: the layers of a pull, and BuildKit. Of 5.5: the menu below an attached
-//! `up`, the commands and flags in [`LACKING`], and one display for several builds. More than 200
-//! services or containers in a project, more than 100 files, and a file of more than 100,000 lines
-//! or 4 MB are refused.
+//! `up`, the commands and flags in [`LACKING`], and `buildx bake`: images are built one after
+//! the other by `docker build`. More than 200 services or containers in a project, more than 100
+//! files, and a file of more than 100,000 lines or 4 MB are refused.
 
 mod attend;
 mod board;

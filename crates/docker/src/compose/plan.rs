@@ -69,14 +69,18 @@ impl Run<'_> {
                 "bytes de configuração nos contêineres de um projeto",
             ));
         }
-        let hashes = self.hashes(cx, services)?;
+        let images = self.image_ids(cx, services)?;
+        let hashes = self.hashes(services, &images);
         let all = self.members(cx, &[], false)?;
         let first: Vec<u32> = (0..work.count()).collect();
         let mut plans = Plans::new();
-        for (service, hash) in services.iter().zip(hashes) {
+        for ((service, hash), image) in services.iter().zip(hashes).zip(images) {
             let (name, count) = (&service.name, usize::try_from(scale(service)).unwrap_or(MOST));
             let mut config = self.configure(cx, service)?;
             config.labels.insert(format!("{LABEL}config-hash"), hash.clone());
+            if let Some(id) = image.filter(|_| self.voice.is_5()) {
+                config.labels.insert(format!("{LABEL}image"), format!("sha256:{id}"));
+            }
             let mut mine: Vec<&Member> = all.iter().rev().filter(|m| m.service() == name).collect();
             mine.sort_by_key(|member| member.number());
             // a container whose replacement did not start is still there, under another name
