@@ -1,10 +1,11 @@
 //! Dockerfiles by the million: a third sound, a third damaged, a third hostile. Each is read and
-//! its configuration worked out. Some are built on a living lab, where sound ones must succeed.
+//! its configuration worked out. Some are built on a living lab of either release, where sound
+//! ones must succeed.
 
 use super::clock::Clock;
 use super::compose::Files;
 use super::{Draws, SECOND};
-use api::Timestamp;
+use api::{Release, Timestamp};
 use shell::{Desk, DeskInput};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -73,6 +74,12 @@ const CRUMBS: &[&str] = &[
     " AS ",
     "# escape=`\n",
     "99999",
+    " <<EOF\n",
+    "\nEOF\n",
+    "%%*",
+    "//",
+    " --mount=type=cache,target=",
+    " --chmod=",
 ];
 
 /// Behind a `FROM`: a beginning, what is repeated, and an end.
@@ -95,6 +102,11 @@ const HOSTILE: &[[&str; 3]] = &[
     ["RUN true", " \\\n", ""],
     ["", "FROM base AS b\nCOPY --from=base / /a\nCOPY --from=base / /b\n", ""],
     ["ONBUILD COPY --from=0 / /a\nONBUILD ENV A=$A$A.\n", "FROM base\n", ""],
+    ["", "ENV A=$B$C$D\n", ""],
+    ["", "RUN --mount=from=base,target=/m --mount=type=cache,target=/m/tmp true\n", ""],
+    ["COPY ", "<<A ", "/\nA\n"],
+    ["COPY <<EOF /a\n", "$PATH${PATH//:/$PATH}${PATH##*:}\n", "EOF"],
+    ["RUN ", "--mount=type=secret,id=a ", "true"],
 ];
 
 const fn is_sound(seed: u64) -> bool {
@@ -137,18 +149,18 @@ fn type_line(desk: &mut Desk, line: &str) -> Option<(String, i32)> {
     }
 }
 
-fn try_one(files: &mut Files, seed: u64, desk: &Desk) -> Result<(), String> {
+fn try_one(files: &mut Files, seed: u64, [old, new]: &[Desk; 2]) -> Result<(), String> {
     let (content, clock) = (file(seed), Clock::start());
     files.ran += 1;
     let check = |release| lab::check_dockerfile(release, &content);
-    let checked = catch_unwind(|| api::Release::ALL.map(check).into_iter().collect());
+    let checked = catch_unwind(|| Release::ALL.map(check).into_iter().collect());
     match checked.map_err(|_| "broke the reader")? {
         Ok(()) => files.accepted += 1,
         Err(why) if is_sound(seed) => return Err(format!("is refused: {why}")),
         Err(_) => {}
     }
     if seed.is_multiple_of(BUILT_EVERY) {
-        let mut desk = desk.clone();
+        let mut desk = if seed.is_multiple_of(2 * BUILT_EVERY) { old } else { new }.clone();
         let (machine, path) = ("node1".to_owned(), "/root/Dockerfile".to_owned());
         desk.input(DeskInput::PutFile { machine, path, content });
         let build = AssertUnwindSafe(|| type_line(&mut desk, "docker build -t f ."));
@@ -165,13 +177,16 @@ fn try_one(files: &mut Files, seed: u64, desk: &Desk) -> Result<(), String> {
 
 /// Tries the files of some seeds. Those that were built count as deployed.
 pub fn run(seeds: impl Iterator<Item = u64>) -> Files {
-    let mut desk = Desk::new(cases::selftest::config(1));
     let context = "docker pull alpine; mkdir sub; echo a > a.txt; echo b > sub/b; tar cf a.tar sub";
+    let desks = Release::ALL.map(|release| {
+        let mut desk = Desk::new(lab::LabConfig { release, ..cases::selftest::config(1) });
+        let ready = type_line(&mut desk, context);
+        assert!(matches!(ready, Some((_, 0))), "no context to build in: {ready:?}");
+        desk
+    });
     let mut files = Files::default();
-    let ready = type_line(&mut desk, context);
-    assert!(matches!(ready, Some((_, 0))), "no context to build in: {ready:?}");
     for seed in seeds {
-        if let Err(why) = try_one(&mut files, seed, &desk) {
+        if let Err(why) = try_one(&mut files, seed, &desks) {
             files.wrong.push((seed, why));
         }
     }
