@@ -5,7 +5,6 @@
 
 use crate::buildx::{self, BUILDER, DEBUG, OWN, TIMEOUT};
 use crate::flags::spelling;
-use crate::image::build::refuse;
 use crate::prelude::*;
 use api::{CacheKind, CachePrune, CacheRecord, ImageWork, Timestamp};
 
@@ -34,7 +33,7 @@ static FLAGS: &[Flag] = &[
     flag("verbose", Kind::Bool, "Provide a more verbose output").since(NEW).noted(effect::ANY),
 ];
 static DU_FLAGS: &[Flag] = &[
-    BUILDER,
+    buildx::ANY_BUILDER,
     DEBUG.unseen(),
     flag("filter", Kind::Filter, "Provide filter values").noted(effect::ANY),
     flag("format", Kind::Str, "Format the output").noted(effect::ANY),
@@ -80,8 +79,7 @@ fn table(records: &[CacheRecord], now: Timestamp) -> String {
 
 fn du(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     buildx::check_builder(parsed)?;
-    let answer = cx.try_ask(Request::SystemDf)?.or_else(|error| refuse(error_text(&error)))?;
-    let Response::DiskUsage(usage) = answer else { return confused() };
+    let Response::DiskUsage(usage) = buildx::ask(cx, Request::SystemDf)? else { return confused() };
     let records = &usage.build_cache;
     cx.out(table(records, cx.now()));
     let sums = [("Shared:", Some(true)), ("Private:", Some(false))];
@@ -106,7 +104,8 @@ fn prune(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         let kept = ["keep-storage", "max-used-space", "reserved-space"].map(|it| parsed.bytes(it));
         let keep_bytes = kept.into_iter().flatten().max().map_or(0, i64::unsigned_abs);
         let work = ImageWork::PruneCache(CachePrune { all, filters, keep_bytes });
-        let Response::BuildCache(records) = cx.ask(Request::ImageWork(Box::new(work)))? else {
+        let Response::BuildCache(records) = buildx::ask(cx, Request::ImageWork(Box::new(work)))?
+        else {
             return confused();
         };
         gone = records;

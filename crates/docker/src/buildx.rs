@@ -5,7 +5,7 @@
 
 use crate::command::{self, find_in};
 use crate::flags::{self, hidden};
-use crate::image::build::{self, refuse};
+use crate::image::build::refuse;
 use crate::prelude::*;
 use crate::wording::usage;
 use crate::{help, values};
@@ -51,6 +51,9 @@ const CLASSIC_ALIASES: &str =
 
 pub(crate) const BUILDER: Flag =
     flag("builder", Kind::Str, "Override the configured builder instance (default \"default\")");
+/// Like [`BUILDER`], where the plugin is called by its own name and so has no default.
+pub(crate) const ANY_BUILDER: Flag =
+    flag("builder", Kind::Str, "Override the configured builder instance");
 pub(crate) const DEBUG: Flag = short('D', "debug", Kind::Bool, "Enable debug logging");
 pub(crate) const TIMEOUT: Flag = flag(
     "timeout",
@@ -62,8 +65,7 @@ pub(crate) const TIMEOUT: Flag = flag(
 pub(crate) const OWN: Command =
     Command { releases: Releases::since(Release::V29), ..COMMAND_DEFAULTS };
 
-static FLAGS: &[Flag] =
-    &[flag("builder", Kind::Str, "Override the configured builder instance"), DEBUG];
+static FLAGS: &[Flag] = &[ANY_BUILDER, DEBUG];
 static VERSION_FLAGS: &[Flag] = &[hidden("builder", Kind::Str, "").unseen(), DEBUG.unseen()];
 static LS_FLAGS: &[Flag] = &[
     hidden("builder", Kind::Str, "").unseen(),
@@ -99,11 +101,20 @@ fn ls(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         true => "linux/amd64, linux/amd64/v2, linux/amd64/v3, linux/386",
         false => "linux/amd64 (+3), linux/386",
     };
-    cx.try_ask(Request::Version)?.or_else(|error| refuse(error_text(&error)))?;
+    ask(cx, Request::Version)?;
     cx.line("NAME/NODE     DRIVER/ENDPOINT   STATUS    BUILDKIT   PLATFORMS");
     cx.line("default*      docker");
     cx.line(format!(" \\_ default    \\_ default       running   {:11}{platforms}", VERSIONS.1));
     Ok(())
+}
+
+/// Like [`Cx::ask`], with buildx's word in front of a refusal.
+pub(crate) fn ask(cx: &mut Cx<'_>, request: Request) -> Flow<Response> {
+    match cx.try_ask(request)? {
+        Ok(response) => Ok(response),
+        Err(error) if answers(cx) => refuse(error_text(&error)),
+        Err(error) => fail(error_text(&error)),
+    }
 }
 
 /// Refuses every builder but the daemon's own.
@@ -198,13 +209,15 @@ fn run(
     });
     let parsed =
         parsed.or_else(|why| exit(125, usage::bad_flag(release, &why, path, usage, "")))?;
+    if parsed.short_help {
+        cx.line(usage::short_help(release));
+    }
     if help || parsed.help {
-        let (short, aliases) =
-            match (shown.flags.as_ptr() == build::COMMAND.flags.as_ptr(), by_plugin) {
-                (true, true) => ("Start a build", ALIASES),
-                (true, false) => (short, CLASSIC_ALIASES),
-                (false, _) => (short, ""),
-            };
+        let (short, aliases) = match (path.ends_with("build"), by_plugin) {
+            (true, true) => ("Start a build", ALIASES),
+            (true, false) => (short, CLASSIC_ALIASES),
+            (false, _) => (short, ""),
+        };
         let flags = command.flags.iter().filter(|flag| flag.releases.has(of_flags));
         let flags: Vec<Flag> = flags.map(|flag| flag.since(Release::V20_10)).collect();
         let (usage, options) = (help::join(path, usage), help::plugin_options(cx, &flags));

@@ -25,7 +25,7 @@ pub(crate) const COMMAND: Command = Command {
     usage: "[OPTIONS] PATH | URL | -",
     short: "Build an image from a Dockerfile",
     args: Args::Exactly(1),
-    flags: flags::FLAGS,
+    flags: &flags::FLAGS,
     start,
     ..COMMAND_DEFAULTS
 };

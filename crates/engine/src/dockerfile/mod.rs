@@ -39,6 +39,8 @@ const LONGEST_INSTRUCTION: usize = 128 << 10;
 
 /// Characters of a word for which another is suggested.
 const LONGEST_GUESS: usize = 40;
+/// Words that are tried for one suggestion.
+const MOST_GUESSES: usize = 200;
 
 /// What is wrong with a file.
 #[derive(Debug)]
@@ -118,9 +120,10 @@ pub(crate) fn suggest<'k>(
     known: impl IntoIterator<Item = &'k str>,
     sign: &str,
 ) -> String {
-    let alike = |other: &&str| word.len() <= LONGEST_GUESS && other.len().abs_diff(word.len()) < 3;
+    let alike = |other: &&str| !other.is_empty() && other.len().abs_diff(word.len()) < 3;
+    let known = known.into_iter().take(if word.len() > LONGEST_GUESS { 0 } else { MOST_GUESSES });
     let far = |other: &'k str| (distance(word.as_bytes(), other.as_bytes()), other);
-    match known.into_iter().filter(alike).map(far).min_by_key(|(far, _)| *far) {
+    match known.filter(alike).map(far).min_by_key(|(far, _)| *far) {
         Some((1 | 2, other)) => format!(" (did you mean {sign}{other}?)"),
         Some(_) | None => String::new(),
     }

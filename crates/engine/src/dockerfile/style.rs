@@ -120,10 +120,15 @@ impl Style {
         Ok(style)
     }
 
-    fn warn(&mut self, (rule, about): Rule, text: &str, lines: Lines) {
+    /// Whether a remark by this rule would be kept.
+    fn listens(&self, (rule, _): Rule) -> bool {
         let skipped = self.skipped.iter().any(|name| name == rule || name == "all");
+        !skipped && self.broken.len() < MOST_INSTRUCTIONS
+    }
+
+    fn warn(&mut self, (rule, about): Rule, text: &str, lines: Lines) {
         // A trigger of a base image has no line.
-        if !skipped && lines.0 != 0 && self.broken.len() < MOST_INSTRUCTIONS {
+        if self.listens((rule, about)) && lines.0 != 0 {
             let [rule, about, text] = [rule, about, text].map(str::to_owned);
             self.broken.push(rule.clone());
             self.untold.push(BuildWarning { rule, about, text, lines });
@@ -215,7 +220,8 @@ impl Style {
             );
             self.warn(DEFAULT_IN_FROM, &text, from.lines());
         }
-        for name in unset.iter().filter(|name| !declared.contains(name)) {
+        let listens = self.listens(ARG_IN_FROM);
+        for name in unset.iter().filter(|name| listens && !declared.contains(name)) {
             let hint = suggest(name, declared.iter().map(String::as_str), "");
             let text = format!("FROM argument '{name}' is not declared{hint}");
             self.warn(ARG_IN_FROM, &text, from.lines());
@@ -235,7 +241,7 @@ impl Style {
     pub(crate) fn unset(&mut self, lines: Lines, unset: &[String], known: [&[String]; 2]) {
         let [env, declared] = known;
         for name in unset.iter().filter(|name| !declared.contains(name)) {
-            if self.broken.len() < MOST_INSTRUCTIONS {
+            if self.listens(UNDEFINED) && lines.0 != 0 {
                 let names = env.iter().filter_map(|entry| entry.split('=').next());
                 let hint = suggest(name, names.chain(declared.iter().map(String::as_str)), "$");
                 let text = format!("Usage of undefined variable '${name}'{hint}");
@@ -283,7 +289,7 @@ impl Style {
     }
 
     /// Checks the names that an `ARG` or an `ENV` gives.
-    pub(crate) fn secrets(&mut self, one: &Instruction) {
+    fn secrets(&mut self, one: &Instruction) {
         let words = one.args.iter().step_by(if one.name == "ENV" { 2 } else { 1 });
         for key in words.filter_map(|word| word.split('=').next()) {
             let has = |word: &str| key.split('_').any(|part| part.eq_ignore_ascii_case(word));

@@ -9,9 +9,6 @@ use crate::sub::Sub;
 use api::{BuildOptions, ImageWork, Reference, RegistryCall};
 use std::collections::BTreeMap;
 
-const NO_PLATFORMS: &str = "Multi-platform build is not supported for the docker driver.\nSwitch to \
-                            a different driver, or turn on the containerd image store, and try \
-                            again.\nLearn more at https://docs.docker.com/go/build-multi-platform/";
 /// Flags of the classic builder against which buildx warns.
 const DEPRECATED: [(&str, &str); 3] = [
     ("isolation", "isolation flag is deprecated with BuildKit."),
@@ -118,6 +115,15 @@ fn checks(parsed: &Parsed) -> Flow<bool> {
     }
 }
 
+/// Refuses what needs containerd's store of images.
+fn not_for_this_driver(what: &str, page: &str) -> Flow {
+    fail(format!(
+        "{what} is not supported for the docker driver.\nSwitch to a different driver, or turn on \
+         the containerd image store, and try again.\nLearn more at \
+         https://docs.docker.com/go/{page}/"
+    ))
+}
+
 /// Refuses what buildx finds wrong once its display is up.
 fn check_request(parsed: &Parsed, push: bool) -> Flow {
     for tag in parsed.list("tag") {
@@ -129,9 +135,17 @@ fn check_request(parsed: &Parsed, push: bool) -> Flow {
     if let Some(host) = parsed.strings("add-host").iter().find(|it| !it.contains([':', '='])) {
         return fail(format!("invalid host {host}"));
     }
+    let is_off = |value: &String| {
+        crate::values::parse_bool(value) == Ok(false) || value.contains("disabled=true")
+    };
+    let attested = ["attest", "provenance", "sbom"].map(|flag| parsed.list(flag));
+    let attests = !attested.iter().flatten().all(is_off);
     match parsed.str("network") {
         _ if push && !parsed.changed("tag") => fail("tag is needed when pushing to registry"),
-        _ if parsed.strings("platform").len() > 1 => fail(NO_PLATFORMS),
+        _ if parsed.strings("platform").len() > 1 => {
+            not_for_this_driver("Multi-platform build", "build-multi-platform")
+        }
+        _ if attests => not_for_this_driver("Attestation", "attestations"),
         "" | "default" | "host" | "none" => Ok(()),
         other => fail(format!(
             "network mode {other:?} not supported by buildkit - you can define a custom network \
@@ -156,14 +170,13 @@ pub(super) fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let (manner, push, check) = (manner(cx, parsed)?, pushes(parsed)?, checks(parsed)?);
     crate::buildx::check_builder(parsed)?;
     let prepare = |cx: &mut Cx<'_>| -> Flow<BuildOptions> {
-        let mut options = context::for_buildkit(cx, parsed.arg(0), parsed.str("file"))?;
         let secrets = secrets(cx, &asked)?;
         check_request(parsed, push)?;
+        let mut options = context::for_buildkit(cx, parsed.arg(0), parsed.str("file"))?;
         if let Some(kit) = &mut options.buildkit {
             (kit.secrets, kit.check) = (secrets, check);
             kit.uncached_stages = parsed.strings("no-cache-filter");
         }
-        // BuildKit's containers have no limits, and none of them stays.
         options.host.extra_hosts = parsed.strings("add-host");
         options.host.extra_hosts.iter_mut().for_each(|host| *host = host.replacen('=', ":", 1));
         Ok(BuildOptions { force_remove: true, ..super::completed(cx, parsed, options) })

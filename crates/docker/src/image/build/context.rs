@@ -194,6 +194,13 @@ pub(super) fn for_buildkit(cx: &mut Cx<'_>, source: &str, wish: &str) -> Flow<Bu
         path.make_ascii_lowercase();
     }
     let name = path.rsplit('/').next().unwrap_or_default().to_owned();
+    if let Some((above, _)) =
+        path.rsplit_once('/').filter(|(above, _)| is_here && !above.is_empty())
+        && let Err(why) = cx.read_file(above)?
+        && why != DIRECTORY
+    {
+        return fail(format!("resolve : lstat {above}: {why}"));
+    }
     let definition = match given {
         Some(definition) => definition,
         None if wish == "-" => Ok(cx.stdin_all()?),

@@ -203,3 +203,25 @@ pub(super) fn checked(build: &Progress) -> String {
     }
     text
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_row_fills_its_terminal_and_never_wraps() {
+        let title = "[2/3] RUN apk add --no-cache ação curl";
+        for columns in 1..130 {
+            let (time, width) = (123_400_000, width(columns));
+            assert!(heading(time, (10, 12), true, width).chars().count() <= columns as usize);
+            let line = row(title, " 1.04MB / 1.04MB", time, width);
+            assert_eq!(line.map(|line| line.chars().count()), (columns >= 25).then_some(width));
+        }
+    }
+
+    #[test]
+    fn a_phone_cuts_the_title_and_keeps_the_time() {
+        let line = row("[2/3] RUN apk add --no-cache curl", "", 1_250_000, width(36));
+        assert_eq!(line.as_deref(), Some(" => [2/3] RUN apk add --no-ca  1.3s"));
+    }
+}

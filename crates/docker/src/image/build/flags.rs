@@ -72,8 +72,7 @@ const BUILDX: &[Flag] = &[
     )
     .noted(effect::ANY),
     flag("annotation", ARRAY, "Add annotation to the image").noted(effect::ANY),
-    flag("attest", ARRAY, "Attestation parameters (format: \"type=sbom,generator=image\")")
-        .noted(effect::ANY),
+    flag("attest", ARRAY, "Attestation parameters (format: \"type=sbom,generator=image\")"),
     flag("build-arg", ARRAY, "Set build-time variables"),
     flag("build-context", ARRAY, "Additional build contexts (e.g., name=path)"),
     BUILDER,
@@ -140,12 +139,12 @@ const BUILDX: &[Flag] = &[
         "Set type of progress output (\"auto\", \"none\",  \"plain\", \"quiet\", \"rawjson\", \
          \"tty\"). Use plain to show container output (default \"auto\")",
     ),
-    flag("provenance", Kind::Str, "Shorthand for \"--attest=type=provenance\"").noted(effect::ANY),
+    flag("provenance", Kind::Str, "Shorthand for \"--attest=type=provenance\""),
     flag("pull", Kind::Bool, "Always attempt to pull all referenced images"),
     flag("push", Kind::Bool, "Shorthand for \"--output=type=registry,unpack=false\""),
     short('q', "quiet", Kind::Bool, "Suppress the build output and print image ID on success"),
     hidden("rm", Kind::Bool, "").unseen(),
-    flag("sbom", Kind::Str, "Shorthand for \"--attest=type=sbom\"").noted(effect::ANY),
+    flag("sbom", Kind::Str, "Shorthand for \"--attest=type=sbom\""),
     flag(
         "secret",
         ARRAY,
@@ -165,7 +164,7 @@ const BUILDX: &[Flag] = &[
     flag("ulimit", Kind::Ulimit, "Ulimit options (default [])").noted(effect::ANY),
 ];
 
-pub(super) static FLAGS: &[Flag] = &merged::<{ CLASSIC.len() + BUILDX.len() }>(
+pub(super) static FLAGS: [Flag; CLASSIC.len() + BUILDX.len()] = merged(
     &only::<{ CLASSIC.len() }>(CLASSIC, Releases::until(Release::V20_10)),
     &only::<{ BUILDX.len() }>(BUILDX, Releases::since(Release::V29)),
 );

@@ -12,6 +12,9 @@ use std::collections::BTreeSet;
 
 /// What the daemon can choose records by.
 const FILTERS: [&str; 4] = ["id", "type", "until", "unused-for"];
+/// What the real one can also choose them by. No record fits any other key.
+const NOT_MODELLED: [&str; 8] =
+    ["description", "immutable", "inuse", "mutable", "parent", "parents", "private", "shared"];
 
 /// Something that a build has made or fetched.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -61,6 +64,10 @@ pub(in crate::engine) struct Cache {
 impl Cache {
     fn all(&self) -> impl Iterator<Item = &Record> {
         self.records.values().flatten()
+    }
+
+    pub(super) fn has(&self, key: Digest) -> bool {
+        self.records.contains_key(&key)
     }
 
     /// The newest record with that key, which counts as used.
@@ -118,7 +125,7 @@ impl Engine {
         wish: &CachePrune,
         now: Timestamp,
     ) -> Result<Response, String> {
-        if let Some(key) = wish.filters.keys().find(|key| !FILTERS.contains(&key.as_str())) {
+        if let Some(key) = wish.filters.keys().find(|key| NOT_MODELLED.contains(&key.as_str())) {
             return Err(api::not_modelled(&format!("--filter {key}")));
         }
         let values = |key: &str| wish.filters.get(key).into_iter().flatten();
@@ -128,6 +135,7 @@ impl Engine {
         }
         let chosen = |record: &CacheRecord| {
             (wish.all || !record.shared)
+                && wish.filters.keys().all(|key| FILTERS.contains(&key.as_str()))
                 && now.0.saturating_sub(record.last_used.0) >= unused_us
                 && values("id").all(|id| record.id.contains(id.as_str()))
                 && values("type").all(|kind| kind == record.kind.as_str())

@@ -13,6 +13,7 @@ use std::collections::BTreeMap;
 /// Bytes that the copies of one build look at. The page stands still meanwhile.
 const MOST_COPIED: u64 = 64 << 20;
 pub(super) const NO_URL: &str = "source can't be a URL for COPY";
+pub(super) const NO_CHECKSUM: &str = "failed to calculate checksum";
 
 /// Whose rules a copy follows. BuildKit refuses less, and has words of its own.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -110,7 +111,7 @@ fn not_found(path: &str) -> String {
     let [a, b, c, d, e, record] =
         [0..8, 8..12, 12..16, 16..20, 20..32, 32..57].map(|at| hex.get(at).unwrap_or_default());
     let path = template::quote(&format!("/{path}"));
-    format!("failed to calculate checksum of ref {a}-{b}-{c}-{d}-{e}::{record}: {path}: not found")
+    format!("{NO_CHECKSUM} of ref {a}-{b}-{c}-{d}-{e}::{record}: {path}: not found")
 }
 
 /// Bytes of the files that these paths mean in a context, and bytes that BuildKit's client sends
@@ -118,6 +119,9 @@ fn not_found(path: &str) -> String {
 pub(super) fn transferred(context: &FileTree, before: &FileTree, paths: &[String]) -> (u64, u64) {
     let (mut all, mut work) = (BTreeMap::new(), 0);
     for path in paths {
+        if work > MOST_COPIED {
+            break;
+        }
         let args = vec![path.clone(), String::new()];
         let copy = Instruction { args, ..Instruction::default() };
         // A path that is not there is the error of its own step.
@@ -182,8 +186,10 @@ impl<'i> Sources<'i> {
         let last = args.len().saturating_sub(1);
         let destination = instruction.arg(last);
         let mut all = Self { instruction, found: Vec::new(), destination, builder };
+        let words = args.iter().take(last);
+        let words = words.filter(|word| documents.is_empty() || !word.starts_with("<<"));
         if builder == Builder::BuildKit {
-            for word in args.iter().take(last).filter(|word| !word.starts_with("<<")) {
+            for word in words {
                 all.add(word, tree, copied)?;
             }
             for document in documents {
@@ -192,7 +198,7 @@ impl<'i> Sources<'i> {
             }
             return Ok(all);
         }
-        for word in args.iter().take(last) {
+        for word in words {
             all.add(word, tree, copied).map_err(|why| format!("{name} failed: {why}"))?;
         }
         // only a slash at its end makes the destination a directory: `.` is none
@@ -217,7 +223,13 @@ impl<'i> Sources<'i> {
         if !of_image && self.builder == Builder::Classic && leaves_the_root(word) {
             return Err(format!("forbidden path outside the build context: {word} ()"));
         }
-        let paths = match word.contains(['*', '?', '[']) {
+        let above = word.find(['*', '?', '[']).and_then(|at| word.get(..at)).map(|it| split(it).0);
+        if let Some(above) =
+            above.filter(|it| self.builder == Builder::BuildKit && !tree.exists(it))
+        {
+            return Err(format!("lstat {}: no such file or directory", absolute("/", above)));
+        }
+        let paths = match above.is_some() {
             true => matching(tree, word, copied)?,
             false => vec![os::files::parts(word).join("/")],
         };
@@ -322,7 +334,10 @@ impl<'i> Sources<'i> {
             for (path, mut entry) in members {
                 let path = path.get(inner..).unwrap_or_default().to_owned();
                 entry.owner = owner.unwrap_or(entry.owner);
-                entry.mode = sh::new_mode(entry.mode, mode).unwrap_or(entry.mode);
+                entry.mode = changed_mode(&entry, mode);
+                if !self.instruction.documents.is_empty() {
+                    entry.modified = now;
+                }
                 if let (Node::File(own), Ok(Entry { node: Node::File(other), .. })) =
                     (&mut entry.node, alike.get(&format!("{dir}/{path}")))
                     && *own == other
@@ -334,6 +349,13 @@ impl<'i> Sources<'i> {
         }
         Ok(())
     }
+}
+
+/// An entry's mode after `--chmod`, whose `X` is for folders and for what is a program already.
+fn changed_mode(entry: &Entry, wish: &str) -> u32 {
+    let plain = matches!(entry.node, Node::File(_)) && entry.mode & 0o111 == 0;
+    let wish = if plain { wish.replace('X', "") } else { wish.to_owned() };
+    sh::new_mode(entry.mode, &wish).unwrap_or(entry.mode)
 }
 
 fn split(path: &str) -> (&str, &str) {

@@ -16,7 +16,6 @@ use api::{
     BuildItem, BuildKitOptions, BuildSource, CacheKind, Digest, Item, Lines, Request, Response,
     StepEnd, Timestamp,
 };
-use os::files::FileTree;
 use serde::{Deserialize, Serialize};
 use share::Rc;
 use std::collections::{BTreeMap, BTreeSet};
@@ -182,9 +181,12 @@ impl Engine {
             Task::Plan => self.make_plan(build, kit, now)?,
             Task::Transfer(paths) => {
                 self.report(build, BuildItem::Begin("[internal] load build context".to_owned()));
-                let before = self.sent(kit, "context", 0, &build.context, now);
+                let mut record = self.sent(kit, "context", 0, now);
+                let before = record.as_ref().map(|it| it.files.clone()).unwrap_or_default();
                 let (size, new) = copy::transferred(&build.context, &before, &paths);
-                self.sent(kit, "context", size, &build.context, now);
+                if let Some(record) = &mut record {
+                    (record.told.size, record.files) = (size, build.context.clone());
+                }
                 self.transferred(build, "context", new);
             }
             Task::Stage { index, base } => {
@@ -200,32 +202,25 @@ impl Engine {
                 return Ok(self.download(build, kit, name, [coming, waiting], now)?);
             }
             Task::Do(operation) => return Ok(self.operate(build, kit, operation, now)?),
-            Task::Export => return Ok(self.export(build, kit, now)),
+            Task::Export => return Ok(self.export(build, kit)),
             Task::Name(id) => return Ok(self.name_built(build, id, now)?),
         }
         Ok(Next::Later(STEP_US.0))
     }
 
-    /// Keeps a record of files that the client has sent, and gives those of the last time.
-    fn sent(
-        &mut self,
-        kit: &Kit,
-        what: &str,
-        size: u64,
-        files: &FileTree,
-        now: Timestamp,
-    ) -> FileTree {
-        let BuildSource::Folder { path, .. } = &kit.options.source else { return FileTree::new() };
+    /// The record of so many bytes that the client has sent from its folder.
+    fn sent(&mut self, kit: &Kit, what: &str, size: u64, now: Timestamp) -> Option<&mut Record> {
+        let BuildSource::Folder { path, .. } = &kit.options.source else { return None };
         let key = key(&(&self.facts.hostname, what, path));
-        if let Some(record) = self.build_cache.find(key, now) {
-            record.told.size = size;
-            return std::mem::replace(&mut record.files, files.clone());
+        if !self.build_cache.has(key) {
+            let description = format!("local source for {what}");
+            let mut record = Record::new(key, key, CacheKind::Local, description);
+            record.told.usage_count = 0;
+            self.build_cache.keep(record, now);
         }
-        let mut record =
-            Record::new(key, key, CacheKind::Local, format!("local source for {what}"));
-        (record.told.size, record.files) = (size, files.clone());
-        self.build_cache.keep(record, now);
-        FileTree::new()
+        let record = self.build_cache.find(key, now)?;
+        record.told.size = size;
+        Some(record)
     }
 
     /// Ends a step in which the client has sent so many bytes.
@@ -246,7 +241,7 @@ impl Engine {
                 let name = &build.options.dockerfile;
                 let title = format!("[internal] load build definition from {name}");
                 self.report(build, BuildItem::Begin(title));
-                self.sent(kit, "dockerfile", size.unwrap_or(0), &FileTree::new(), now);
+                self.sent(kit, "dockerfile", size.unwrap_or(0), now);
                 self.transferred(build, "dockerfile", size.map_or(0, |size| size + ENVELOPE.0));
             }
             BuildSource::Archive => {
@@ -326,11 +321,16 @@ impl Engine {
             self.report(build, BuildItem::End(StepEnd::Done));
             return Ok(Next::Later(STEP_US.0));
         };
-        let Reference { path, tag, .. } = Reference::parse(name)?;
-        let manifest = format!("/v2/{path}/manifests/{}\"", tag.unwrap_or_default());
-        let why = match error.message.strip_prefix("Get ") {
-            Some(rest) => {
-                format!("failed to do request: Head {}", rest.replace("/v2/\"", &manifest))
+        let Reference { host, path, tag, .. } = Reference::parse(name)?;
+        let host = if host == "docker.io" { "registry-1.docker.io" } else { &host };
+        let tag = tag.unwrap_or_default();
+        let page = format!("{host}/v2/{path}/manifests/{tag}");
+        let unreached = error.message.strip_prefix("Get ").and_then(|rest| rest.split_once("\": "));
+        let why = match unreached {
+            Some((_, why)) => format!("failed to do request: Head \"https://{page}\": {why}"),
+            None if error.message.ends_with("no basic auth credentials") => {
+                let url = error.message.split('"').nth(1).unwrap_or(&page);
+                format!("unexpected status from HEAD request to {url}: 401 Unauthorized")
             }
             None if error.message.starts_with("pull access denied") => DENIED.to_owned(),
             None if error.is_not_found() => format!("{name}: not found"),
@@ -354,7 +354,7 @@ impl Engine {
         if let BuildSource::Folder { ignore, .. } = &kit.options.source {
             self.report(build, BuildItem::Begin("[internal] load .dockerignore".to_owned()));
             let size = ignore.clone().unwrap_or(1);
-            self.sent(kit, "dockerignore", size, &FileTree::new(), now);
+            self.sent(kit, "dockerignore", size, now);
             self.transferred(build, "context", if size == 0 { 0 } else { size + ENVELOPE.0 });
             has_folder = ignore.clone().map(|_| true)?;
         }
@@ -455,15 +455,16 @@ impl Engine {
     }
 
     /// Stores the last stage as an image. The same layers and rows make the same image again.
-    fn export(&mut self, build: &mut Build, kit: &mut Kit, now: Timestamp) -> Next {
+    fn export(&mut self, build: &mut Build, kit: &mut Kit) -> Next {
         self.show_bases(build, kit, true);
         self.report(build, BuildItem::Begin("exporting to image".to_owned()));
         let Stage { image, mut config, author, .. } = build.stage.take().unwrap_or_default();
         let image = image.unwrap_or_default();
         config.labels.extend(build.options.labels.clone());
-        // A row without a layer has no time of its own, and takes that of the next layer.
+        // A row without a layer has no time of its own, and takes that of the next layer. An image
+        // without a layer of its own is as old as its base.
         let made = |step: &Step| step.at != Timestamp(0);
-        let at = image.steps().iter().rfind(|step| made(step)).map_or(now, |step| step.at);
+        let at = image.steps().iter().rfind(|step| made(step)).map_or(Timestamp(0), |step| step.at);
         let (mut steps, mut next) = (image.steps().to_vec(), at);
         for step in steps.iter_mut().rev() {
             match made(step) {

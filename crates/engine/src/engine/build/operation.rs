@@ -48,7 +48,8 @@ impl Build {
         image.layers.extend(layer.map(|layer| Layer { created_by: told.clone(), ..layer }));
         let at = record.map_or(Timestamp(0), |record| record.told.created);
         let step = Step { at, created_by: told, comment: COMMENT.to_owned(), below };
-        image.committed.get_or_insert_default().steps.push(Rc::new(step));
+        let steps = &mut image.committed.get_or_insert_default().steps;
+        steps.extend((!step.created_by.is_empty()).then(|| Rc::new(step)));
         image.config.clone_from(&self.stage().config);
         self.stage().image = Some(Rc::new(image));
     }
@@ -73,7 +74,7 @@ impl Build {
             let files = self.files_of(kit, &operation.from);
             let sources = Sources::find(instruction, &files, Builder::BuildKit, &mut self.copied)?;
             let flags = [instruction.flag("chmod"), instruction.flag("unpack")];
-            return Ok((key(&(place, sources.told(), flags)), Some(sources)));
+            return Ok((key(&(place, &instruction.args, sources.told(), flags)), Some(sources)));
         }
         let mut mounts = Vec::new();
         for (mount, origin) in &operation.mounts {
@@ -126,6 +127,9 @@ impl Engine {
             if instruction.args.iter().any(|word| api::is_url(word)) {
                 kit.lines = None;
                 return format!("failed to load cache key: {why}");
+            }
+            if !why.starts_with(copy::NO_CHECKSUM) {
+                return why;
             }
             self.report(build, BuildItem::End(StepEnd::Error(why.clone())));
             format!("failed to compute cache key: {why}")

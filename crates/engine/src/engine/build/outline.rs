@@ -88,7 +88,6 @@ impl Outline {
                 let mut expander = Expander::new(&globals.env, escape);
                 let argument = expander.instruction(&one).map_err(here)?;
                 style.unset(one.lines(), &expander.unset, [&globals.env, &globals.declared]);
-                style.secrets(&argument);
                 globals.declare(&argument.args, given, None).map_err(here)?;
                 if let Ok(argument) = Expander::new(&defaults.env, escape).instruction(&one) {
                     defaults.declare(&argument.args, &none, None).map_err(here)?;
@@ -157,9 +156,9 @@ impl Outline {
                 self.name(own)
             ),
             Origin::Image(_) if from.contains('$') => {
-                "variable expansion is not supported for --from, define a new stage with FROM \
-                 using ARG from global scope as a workaround"
-                    .to_owned()
+                let why = "variable expansion is not supported for --from, define a new stage with \
+                           FROM using ARG from global scope as a workaround";
+                return Err(why.to_owned().into());
             }
             Origin::Context | Origin::Scratch | Origin::Stage(_) | Origin::Image(_) => {
                 return Ok(origin);

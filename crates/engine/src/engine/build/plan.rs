@@ -24,7 +24,7 @@ pub(super) struct Operation {
     pub(super) instruction: Instruction,
     /// Empty if it changes no file, and so is no step.
     pub(super) title: String,
-    /// Its row of the history.
+    /// Its row of the history; empty if it leaves none.
     pub(super) told: String,
     /// The configuration behind it.
     pub(super) config: ImageConfig,
@@ -137,9 +137,9 @@ impl Planner<'_> {
                 *origin = self.outline.origin(&mount.from, index, lines)?;
                 self.fetch(origin, "").map_err(here)?;
             }
-            step += usize::from(is_step(written));
-            // The root is always there, so `WORKDIR /` has a number and no step.
+            // The root is always there, so `WORKDIR /` counts among the steps and is none.
             if is_step(written) && operation.told != "WORKDIR /" {
+                step += 1;
                 let trigger = if written.line == 0 { "ONBUILD " } else { "" };
                 let text = title(written, &operation, &stage.variables, self.outline.escape);
                 operation.title = format!("{}{trigger}{text}", prefix(step, all));
@@ -186,12 +186,13 @@ impl Planner<'_> {
                     variables.set(name, value)?;
                 }
             }
+            "ONBUILD" => told.clear(),
             "ADD" | "COPY" => check_copy(&instruction)?,
             "RUN" => {
                 if let Some(script) = instruction.script() {
                     let path = program(&instruction).map(|(path, _)| path);
                     instruction.args = vec![path.unwrap_or_else(|| script.content())];
-                } else if !instruction.documents.is_empty() {
+                } else if !instruction.listed {
                     instruction.args = vec![instruction.with_documents()];
                 }
                 for mount in instruction.values("mount") {
@@ -230,6 +231,10 @@ fn check_copy(copy: &Instruction) -> Result<(), String> {
         Err(super::copy::NO_URL.to_owned())
     } else if copy.args.last().is_some_and(|word| word.starts_with("<<")) {
         Err(format!("{} cannot accept a heredoc as a destination", copy.name))
+    } else if let Some(open) =
+        copy.args.iter().rev().skip(1).find(|it| it.rfind('[') > it.rfind(']'))
+    {
+        Err(format!("invalid includepatterns: [{open}]: syntax error in pattern"))
     } else if !copy.flag("exclude").is_empty() {
         Err(api::not_modelled_but(&format!("{} --exclude", copy.name), "use um .dockerignore"))
     } else if !copy.flag("checksum").is_empty() && !api::is_url(copy.arg(0)) {

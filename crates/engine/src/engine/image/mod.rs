@@ -309,8 +309,8 @@ impl Engine {
 /// (instant, seconds before it) when an image was built.
 pub(super) fn built(data: &ImageData) -> (Timestamp, u64) {
     match &data.committed {
-        Some(committed) => (committed.at, 0),
-        None => (Timestamp(0), data.created_before_s),
+        Some(committed) if committed.at != Timestamp(0) => (committed.at, 0),
+        Some(_) | None => (Timestamp(0), data.created_before_s),
     }
 }
 
@@ -337,6 +337,7 @@ pub(super) fn history(data: &ImageData) -> Vec<(ImageHistoryItem, bool)> {
         let layer = step.below.as_ref().and_then(|_| layers.next());
         let row = ImageHistoryItem {
             created: step.at,
+            created_before_s: if step.at == Timestamp(0) { data.created_before_s } else { 0 },
             created_by: step.created_by.clone(),
             size: layer.map_or(0, |layer| layer.size),
             comment: step.comment.clone(),
