@@ -101,7 +101,7 @@ fn spelt(flag: &Flag, value: &str) -> Vec<String> {
             Ok(true) => vec![format!("--{long}")],
             Ok(false) | Err(_) => vec![format!("--{long}=false")],
         },
-        Kind::Port => match parse::ports(value) {
+        Kind::Port => match parse::ports(api::Release::NEWEST, value) {
             Ok(ports) => ports.iter().map(|p| format!("--{long}={}", port(p))).collect(),
             Err(_) => vec![format!("--{long}={value}")],
         },

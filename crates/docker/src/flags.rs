@@ -5,7 +5,7 @@
 
 use crate::effect::{Effect, Rule};
 use crate::values;
-use crate::wording::usage::{bad_value, deprecated};
+use crate::wording::usage::deprecated;
 use api::{Release, Releases};
 
 /// The kind of a flag's value: its word in `--help` and its check.
@@ -498,7 +498,6 @@ fn set(
 ) -> Result<(), String> {
     let (flag, _) = typed;
     values::check(release, flag.kind, &value).map_err(|why| {
-        let why = bad_value(release, flag.kind, &value, why);
         let quoted = values::quote(&value);
         format!("invalid argument {quoted} for {:?} flag: {why}", flag.names())
     })?;

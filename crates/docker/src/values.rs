@@ -130,8 +130,8 @@ pub(crate) fn check(release: Release, kind: Kind, text: &str) -> Result<(), Stri
         Kind::Pref => pref(text),
         Kind::Tag => api::Reference::parse(text).map(drop),
         Kind::Ulimit => crate::service::parse::ulimit(text).map(drop),
-        Kind::Port => crate::service::parse::ports(text).map(drop),
-        Kind::Mount => match crate::service::parse::mount(text) {
+        Kind::Port => crate::service::parse::ports(release, text).map(drop),
+        Kind::Mount => match crate::service::parse::mount(release, text) {
             Err(why) if !why.starts_with(crate::service::parse::BAD_MOUNT_TYPE) => Err(why),
             Ok(_) | Err(_) => Ok(()),
         },

@@ -247,7 +247,15 @@ fn host(
     }
     let mut mounts = Vec::new();
     for value in parsed.list("mount") {
-        match parse::mount(&value) {
+        match parse::mount(release, &value) {
+            // Only 29 leaves this to the daemon.
+            Ok(mount) if mount.target.is_empty() => {
+                return fail(format!(
+                    "Error response from daemon: invalid mount config for type \"{}\": field \
+                     Target must not be empty",
+                    crate::format::inspect::mount_kind(mount.kind)
+                ));
+            }
             Ok(mount) => mounts.push(mount),
             // a type that only the daemon refuses
             Err(why) => {

@@ -195,7 +195,7 @@ pub(crate) fn mount(mount: &Mount) -> Value {
     let mut obj = Obj::new()
         .put("Type", mount_kind(mount.kind))
         .opt("Source", mount.source.clone())
-        .put("Target", mount.target.clone())
+        .opt("Target", mount.target.clone())
         .opt("ReadOnly", mount.read_only)
         .opt("Consistency", mount.consistency.clone());
     if !mount.bind_propagation.is_empty() {

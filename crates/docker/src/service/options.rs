@@ -245,10 +245,14 @@ pub(crate) fn resources(parsed: &Parsed, what: &str, into: &mut Resources) {
 }
 
 /// Every `--mount` value; a type only the daemon refuses gets its words.
-pub(crate) fn mounts(parsed: &Parsed, flag: &str) -> Flow<Vec<Mount>> {
+pub(crate) fn mounts(cx: &Cx<'_>, parsed: &Parsed, flag: &str) -> Flow<Vec<Mount>> {
     let mut mounts = Vec::new();
     for value in parsed.list(flag) {
-        match parse::mount(&value) {
+        match parse::mount(cx.release(), &value) {
+            Ok(mount) if cx.release() == Release::V29 && mount.source.starts_with('.') => {
+                mounts
+                    .push(Mount { source: compose::absolute(&cx.env.cwd, &mount.source), ..mount });
+            }
             Ok(mount) => mounts.push(mount),
             Err(why) => return fail(format!("Error response from daemon: {why}")),
         }
@@ -256,9 +260,14 @@ pub(crate) fn mounts(parsed: &Parsed, flag: &str) -> Flow<Vec<Mount>> {
     Ok(mounts)
 }
 
-/// Every `--publish` value.
+/// Every `--publish` value; the releases take the same ones.
 pub(crate) fn ports(parsed: &Parsed, flag: &str) -> Vec<PortConfig> {
-    parsed.list(flag).iter().filter_map(|v| parse::ports(v).ok()).flatten().collect()
+    parsed
+        .list(flag)
+        .iter()
+        .filter_map(|v| parse::ports(Release::NEWEST, v).ok())
+        .flatten()
+        .collect()
 }
 
 /// `--endpoint-mode`.
@@ -392,7 +401,7 @@ pub(crate) fn to_service(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow<ServiceSpec> 
     resources(parsed, "limit", &mut limits);
     resources(parsed, "reserve", &mut reservations);
     reservations.generic = generic_resources(&parsed.list("generic-resource"))?;
-    let container = container(parsed, env, healthcheck)?;
+    let container = container(cx, parsed, env, healthcheck)?;
     let preferences = parsed.list("placement-pref");
     let log_driver = parsed.get("log-driver").filter(|name| !name.is_empty()).map(|name| {
         let options = labels_from(&parsed.list("log-opt"));
@@ -434,6 +443,7 @@ pub(crate) fn spread(text: &str) -> Option<String> {
 }
 
 fn container(
+    cx: &Cx<'_>,
     parsed: &Parsed,
     env: Vec<String>,
     healthcheck: Option<HealthConfig>,
@@ -462,7 +472,7 @@ fn container(
         open_stdin: false,
         read_only: parsed.bool("read-only"),
         stop_signal: parsed.str("stop-signal").to_owned(),
-        mounts: mounts(parsed, "mount")?,
+        mounts: mounts(cx, parsed, "mount")?,
         stop_grace_period_ns: parsed.duration("stop-grace-period"),
         secrets: Vec::new(),
         configs: Vec::new(),

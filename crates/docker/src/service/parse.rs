@@ -2,9 +2,10 @@
 //! (docker/cli `opts/`, go-connections `nat`).
 
 use crate::values::{parse_bool, parse_uint, quote};
+use crate::wording::swarm::{self as wording, BadPort};
 use api::{
     FileReference, Labels, Mount, MountKind, NetworkAttachmentConfig, PortConfig, PublishMode,
-    Ulimit,
+    Release, Ulimit,
 };
 use compose::syntax::{few_ports, parse_bytes, port_range, port_spec, protocol};
 
@@ -19,12 +20,12 @@ fn is_long_syntax(text: &str) -> bool {
 }
 
 /// `--publish` of services, short or long.
-pub(crate) fn ports(text: &str) -> Result<Vec<PortConfig>, String> {
+pub(crate) fn ports(release: Release, text: &str) -> Result<Vec<PortConfig>, String> {
     if is_long_syntax(text) {
-        return Ok(vec![long_port(text)?]);
+        return Ok(vec![long_port(text).map_err(|bad| wording::bad_port(release, bad))?]);
     }
     let mut ports = Vec::new();
-    for mapping in port_spec(text)? {
+    for mapping in port_spec(text).map_err(|why| crate::wording::local::bad_port(release, &why))? {
         if !mapping.ip.is_empty() {
             return Err("hostip is not supported".to_owned());
         }
@@ -42,40 +43,39 @@ pub(crate) fn ports(text: &str) -> Result<Vec<PortConfig>, String> {
     Ok(ports)
 }
 
-fn long_port(text: &str) -> Result<PortConfig, String> {
+fn long_port(text: &str) -> Result<PortConfig, BadPort> {
     let mut port = PortConfig::default();
     for field in text.split(',') {
-        let (key, value) = field.split_once('=').ok_or_else(|| format!("invalid field {field}"))?;
+        let (key, value) = field.split_once('=').ok_or_else(|| BadPort::Field(field.to_owned()))?;
         let value = value.to_ascii_lowercase();
-        let number = || -> Result<u16, String> {
+        let number = |key: &'static str| -> Result<u16, BadPort> {
             value.parse().map_err(|_| {
                 let why = if value.parse::<u64>().is_ok() {
                     "value out of range"
                 } else {
                     "invalid syntax"
                 };
-                format!("strconv.ParseUint: parsing {}: {why}", quote(&value))
+                BadPort::Number { key, value: value.clone(), why }
             })
         };
         match key.to_ascii_lowercase().as_str() {
             "protocol" => {
-                port.protocol =
-                    protocol(&value).ok_or_else(|| format!("invalid protocol value {value}"))?;
+                port.protocol = protocol(&value).ok_or(BadPort::Protocol(value))?;
             }
             "mode" => {
                 port.publish_mode = match value.as_str() {
                     "ingress" => PublishMode::Ingress,
                     "host" => PublishMode::Host,
-                    _ => return Err(format!("invalid publish mode value {value}")),
+                    _ => return Err(BadPort::Mode(value)),
                 }
             }
-            "target" => port.target_port = number()?,
-            "published" => port.published_port = number()?,
-            key => return Err(format!("invalid field key {key}")),
+            "target" => port.target_port = number("target")?,
+            "published" => port.published_port = number("published")?,
+            key => return Err(BadPort::Key(key.to_owned())),
         }
     }
     if port.target_port == 0 {
-        return Err("missing mandatory field \"target\"".to_owned());
+        return Err(BadPort::NoTarget);
     }
     Ok(port)
 }
@@ -89,11 +89,18 @@ fn put(map: &mut Labels, text: &str) {
 pub(crate) const BAD_MOUNT_TYPE: &str = "invalid MountType";
 
 /// `--mount` (opts/mount.go). A `type` that docker does not know is an error here already.
-pub(crate) fn mount(text: &str) -> Result<Mount, String> {
+pub(crate) fn mount(release: Release, text: &str) -> Result<Mount, String> {
+    let text = release.pick(text, text.trim());
+    if release == Release::V29 && text.is_empty() {
+        return Err("value is empty".to_owned());
+    }
     let mut mount = Mount::default();
     let mut kind = "volume".to_owned();
     let mut groups: Vec<&str> = Vec::new();
     for field in csv(text) {
+        if release == Release::V29 && is_settled_in_29(&field)? {
+            continue;
+        }
         let (key, value) = match field.split_once('=') {
             Some((key, value)) => (key.to_ascii_lowercase(), Some(value)),
             None => (field.to_ascii_lowercase(), None),
@@ -110,7 +117,7 @@ pub(crate) fn mount(text: &str) -> Result<Mount, String> {
             ("source" | "src", Some(value)) => mount.source = value.to_owned(),
             ("target" | "dst" | "destination", Some(value)) => mount.target = value.to_owned(),
             (key, Some(value)) => {
-                groups.extend(mount_field(&mut mount, key, value, &field)?);
+                groups.extend(mount_field(release, &mut mount, key, value, &field)?);
             }
         }
     }
@@ -119,9 +126,12 @@ pub(crate) fn mount(text: &str) -> Result<Mount, String> {
         "bind" => MountKind::Bind,
         "tmpfs" => MountKind::Tmpfs,
         "npipe" => MountKind::NamedPipe,
+        "cluster" | "image" if release == Release::V29 => {
+            return Err(api::not_modelled(&format!("type={kind}")));
+        }
         other => return Err(format!("{BAD_MOUNT_TYPE}: {}", quote(other))),
     };
-    if mount.target.is_empty() {
+    if mount.target.is_empty() && release == Release::V20_10 {
         return Err("target is required".to_owned());
     }
     for group in ["volume", "bind", "tmpfs"] {
@@ -132,7 +142,44 @@ pub(crate) fn mount(text: &str) -> Result<Mount, String> {
     Ok(mount)
 }
 
+/// Makes the checks of a mount's field that only 29 has. A field that asks for what happens anyway
+/// is settled by them.
+fn is_settled_in_29(field: &str) -> Result<bool, String> {
+    let (key, value) = field.split_once('=').unwrap_or((field, "true"));
+    let invalid = format!("invalid value for '{key}'");
+    Err(match (key.to_ascii_lowercase().as_str(), value) {
+        _ if key != key.trim() => {
+            format!(
+                "invalid option '{}' in '{field}': option should not have whitespace",
+                key.trim()
+            )
+        }
+        _ if value.trim().is_empty() => format!("{invalid}: value is empty"),
+        _ if value != value.trim() => {
+            format!("{invalid} in '{field}': value should not have whitespace")
+        }
+        ("readonly" | "ro" | "volume-nocopy", "1" | "true" | "0" | "false") => return Ok(false),
+        ("readonly" | "ro" | "volume-nocopy", _) => format!(
+            "{invalid}: invalid boolean value ({}): must be one of \"true\", \"1\", \"false\", or \
+             \"0\" (default \"true\")",
+            quote(value)
+        ),
+        ("bind-nonrecursive", _) => {
+            "bind-nonrecursive is deprecated, use bind-recursive=disabled instead".to_owned()
+        }
+        ("bind-recursive", "enabled") => return Ok(true),
+        ("bind-recursive", "disabled" | "writable" | "readonly")
+        | ("bind-create-src" | "image-subpath" | "volume-subpath", _) => api::not_modelled(field),
+        ("bind-recursive", _) => format!(
+            "invalid value for {key}: {value} (must be \"enabled\", \"disabled\", \"writable\", or \
+             \"readonly\")"
+        ),
+        _ => return Ok(false),
+    })
+}
+
 fn mount_field(
+    release: Release,
     mount: &mut Mount,
     key: &str,
     value: &str,
@@ -180,7 +227,7 @@ fn mount_field(
             mount.tmpfs_mode = u32::from_str_radix(value, 8).map_err(|_| invalid())?;
             Some("tmpfs")
         }
-        _ => return Err(format!("unexpected key '{key}' in '{field}'")),
+        _ => return Err(wording::unknown_mount_key(release, key, field)),
     })
 }
 

@@ -138,7 +138,7 @@ fn container(cx: &mut Cx<'_>, parsed: &Parsed, spec: &mut ServiceSpec) -> Flow {
     }
     container.ulimits.sort_by(|a, b| a.name.cmp(&b.name));
     capabilities(parsed, container);
-    mounts(parsed, spec)
+    mounts(cx, parsed, spec)
 }
 
 /// What is added after it was dropped, or the other way round, is as before both
@@ -168,8 +168,8 @@ fn capabilities(parsed: &Parsed, container: &mut api::ContainerSpec) {
     (container.capability_add, container.capability_drop) = options::capabilities(add, drop);
 }
 
-fn mounts(parsed: &Parsed, spec: &mut ServiceSpec) -> Flow {
-    let added = options::mounts(parsed, "mount-add")?;
+fn mounts(cx: &Cx<'_>, parsed: &Parsed, spec: &mut ServiceSpec) -> Flow {
+    let added = options::mounts(cx, parsed, "mount-add")?;
     let mounts = &mut spec.task_mut().container.mounts;
     for (k, mount) in added.iter().enumerate() {
         if added.iter().skip(k + 1).any(|other| other.target == mount.target) {

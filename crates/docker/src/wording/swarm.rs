@@ -84,3 +84,45 @@ pub(crate) fn no_swarm_to_unlock(release: Release) -> &'static str {
     release
         .pick("Error: This node is not part of a swarm", "error: this node is not part of a swarm")
 }
+
+/// What is wrong with the long form of `--publish`.
+pub(crate) enum BadPort {
+    /// A field has no `=`.
+    Field(String),
+    Key(String),
+    /// A value is no port's number; `why` is what Go says of it.
+    Number {
+        key: &'static str,
+        value: String,
+        why: &'static str,
+    },
+    Protocol(String),
+    Mode(String),
+    NoTarget,
+}
+
+pub(crate) fn bad_port(release: Release, bad: BadPort) -> String {
+    let colon = release.pick("", ":");
+    match bad {
+        BadPort::Field(field) => format!("invalid field{colon} {field}"),
+        BadPort::Key(key) => format!("invalid field key{colon} {key}"),
+        BadPort::Number { key, value, why } => release.pick(
+            format!("strconv.ParseUint: parsing {}: {why}", crate::values::quote(&value)),
+            format!("invalid {key} port ({value}): value must be an integer: {why}"),
+        ),
+        BadPort::Protocol(value) => {
+            format!("invalid protocol value {}", release.pick(&value, &format!("'{value}'")))
+        }
+        BadPort::Mode(value) => release.pick(
+            format!("invalid publish mode value {value}"),
+            format!("invalid publish mode value ({value}): must be either 'ingress' or 'host'"),
+        ),
+        BadPort::NoTarget => {
+            format!("missing mandatory field {}", release.pick("\"target\"", "'target'"))
+        }
+    }
+}
+
+pub(crate) fn unknown_mount_key(release: Release, key: &str, field: &str) -> String {
+    format!("{} '{key}' in '{field}'", release.pick("unexpected key", "unknown option"))
+}

@@ -1,7 +1,6 @@
 //! Complaints about a command line, and about a daemon that does not answer.
 
 use crate::command::{Args, Command};
-use crate::flags::Kind;
 use crate::help::join;
 use crate::values::quote;
 use api::Release;
@@ -173,52 +172,4 @@ pub(crate) fn no_address(release: Release, text: &str) -> String {
         format!("{text} is not an ip address"),
         format!("IP address is not correctly formatted: {text}"),
     )
-}
-
-/// Complaints about a port or a mount: how that of 20.10 begins, and what 29 puts before and behind
-/// the rest.
-const VALUES: &[(Kind, &str, &str, &str)] = &[
-    (Kind::Port, "Invalid ip address", "invalid IP address", ""),
-    (Kind::Port, "Invalid ", "invalid ", ""),
-    (Kind::Port, "No port", "no port", ""),
-    (Kind::Port, "invalid field key ", "invalid field key: ", ""),
-    (Kind::Port, "invalid field ", "invalid field: ", ""),
-    (Kind::Port, "invalid protocol value ", "invalid protocol value '", "'"),
-    (
-        Kind::Port,
-        "invalid publish mode value ",
-        "invalid publish mode value (",
-        "): must be either 'ingress' or 'host'",
-    ),
-    (Kind::Port, "missing mandatory field \"target\"", "missing mandatory field 'target'", ""),
-    (Kind::Mount, "unexpected key ", "unknown option ", ""),
-];
-
-/// Options of `--mount` that only 29 has.
-const NEWER_MOUNTS: [&str; 4] =
-    ["bind-create-src", "bind-recursive", "image-subpath", "volume-subpath"];
-
-/// The complaint `why` about the value `text`, which is in the words of 20.10, in a release's.
-pub(crate) fn bad_value(release: Release, kind: Kind, text: &str, why: String) -> String {
-    if release == Release::V20_10 {
-        return why;
-    }
-    let named = |key: &&&str| kind == Kind::Mount && why.contains(&format!("'{key}'"));
-    if let Some(key) = NEWER_MOUNTS.iter().find(named) {
-        return api::not_modelled(&format!("--mount {key}"));
-    }
-    if kind == Kind::Port && why.starts_with("strconv.") {
-        let is_odd = |(key, value): &(&str, &str)| {
-            matches!(*key, "target" | "published") && value.parse::<u16>().is_err()
-        };
-        let text = text.to_ascii_lowercase();
-        let odd = text.split(',').filter_map(|field| field.split_once('=')).find(is_odd);
-        if let Some(((key, value), (_, cause))) = odd.zip(why.rsplit_once(": ")) {
-            return format!("invalid {key} port ({value}): value must be an integer: {cause}");
-        }
-    }
-    let newer = VALUES.iter().filter(|row| row.0 == kind).find_map(|(_, old, before, behind)| {
-        Some(format!("{before}{}{behind}", why.strip_prefix(old)?))
-    });
-    newer.unwrap_or(why)
 }
