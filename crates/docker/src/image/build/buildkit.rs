@@ -14,7 +14,8 @@ const DEPRECATED: [(&str, &str); 3] = [
     ("isolation", "isolation flag is deprecated with BuildKit."),
     (
         "security-opt",
-        "security-opt flag is deprecated. \"RUN --security=insecure\" should be used with BuildKit.",
+        "security-opt flag is deprecated. \"RUN --security=insecure\" should be used with \
+         BuildKit.",
     ),
     (
         "squash",

@@ -164,9 +164,10 @@ const BUILDX: &[Flag] = &[
     flag("ulimit", Kind::Ulimit, "Ulimit options (default [])").noted(effect::ANY),
 ];
 
+/// Of two flags with one name the classic builder's stands first, so its note counts in both.
 pub(super) static FLAGS: [Flag; CLASSIC.len() + BUILDX.len()] = merged(
-    &only::<{ CLASSIC.len() }>(CLASSIC, Releases::until(Release::V20_10)),
     &only::<{ BUILDX.len() }>(BUILDX, Releases::since(Release::V29)),
+    &only::<{ CLASSIC.len() }>(CLASSIC, Releases::until(Release::V20_10)),
 );
 
 /// The flags, which only these releases have.
