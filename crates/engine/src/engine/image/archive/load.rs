@@ -4,6 +4,7 @@
 use super::json::{text, texts};
 use super::{Archive, about_path, damaged, json, oci, unpack};
 use crate::engine::Engine;
+use crate::engine::build::kit;
 use crate::engine::image::layers;
 use crate::engine::image::layers::WHITEOUT;
 use crate::registry::{ImageData, Layer, Reference, Step, made_up};
@@ -90,7 +91,9 @@ impl Archive {
                 image.layers.push(Layer { blob, diff, chain, size, created_by });
             }
             match json::instant(&row["created"]) {
-                Err(before_s) if how.steps.is_empty() => image.created_before_s = before_s,
+                Err(before_s) if how.steps.is_empty() && row["comment"] != kit::COMMENT => {
+                    image.created_before_s = before_s
+                }
                 at => {
                     how.at = at.unwrap_or(how.at).min(self.now);
                     let comment = text(&row["comment"]);
