@@ -40,7 +40,11 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     };
     let id = match create(cx, parsed, &config) {
         // 29 tells by the status of any error whether something is missing or forbidden.
-        Err(Stop::Fail { text, .. }) if release >= Release::V29 => return start_failed(&text, ""),
+        Err(Stop::Fail { text, .. }) if release >= Release::V29 => {
+            // It looks for the daemon before all else, and says plainly that there is none.
+            let is_there = cx.try_ask(Request::Version)?.is_ok();
+            return if is_there { start_failed(&text, "") } else { fail(text) };
+        }
         created => reported(release, "run", created)?,
     };
     if !config.attach_stdout && !config.attach_stderr {
