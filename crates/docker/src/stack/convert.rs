@@ -531,7 +531,7 @@ pub(crate) fn check_images(project: &Project) -> Result<(), String> {
     Ok(())
 }
 
-/// A file loaded, printed and converted with nothing around it, for the fuzzer: how many services it has.
+/// A file loaded, printed and converted on its own, for the fuzzer: how many services it has.
 ///
 /// # Errors
 ///
