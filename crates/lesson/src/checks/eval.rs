@@ -2,6 +2,7 @@
 
 use crate::checks::claim::{Claim, Cmp, Kind, Loss, Object, Reference, Select, Value, Where};
 use crate::checks::facts::{Fact, facts};
+use crate::checks::wording::wordings;
 use crate::checks::world::{Reply, World};
 use crate::format::lesson::fill;
 use lab::MachineView;
@@ -166,7 +167,7 @@ impl<'a> Scene<'a> {
             Claim::Output { glob: pattern, cmp, value } => {
                 let (pattern, wanted) = (self.value(pattern)?, self.value(value)?);
                 Some(self.done.iter().any(|d| {
-                    typed(&d.finished, &pattern) && compare(&d.finished.screen, *cmp, &wanted)
+                    typed(&d.finished, &pattern) && printed(&d.finished.screen, *cmp, &wanted)
                 }))
             }
             Claim::Http { at, port, cmp, status, .. } => self.http(at, *port, *cmp, *status),
@@ -181,7 +182,7 @@ impl<'a> Scene<'a> {
                 let wanted = self.value(value)?;
                 Some(self.done.last().is_some_and(|d| {
                     let text = d.finished.stderr.trim_end();
-                    !text.is_empty() && compare(text, *cmp, &wanted)
+                    !text.is_empty() && printed(text, *cmp, &wanted)
                 }))
             }
             Claim::After(n) => Some(self.attempts >= *n),
@@ -309,6 +310,12 @@ fn ordered(a: i64, cmp: Cmp, b: i64) -> bool {
 }
 
 /// Text without case; `<` and its kin only between whole numbers.
+/// Like [`compare`], for what a command printed, in the words of either release of Docker.
+fn printed(text: &str, cmp: Cmp, wanted: &str) -> bool {
+    let mut each = wordings(text).map(|text| compare(&text, cmp, wanted));
+    if cmp == Cmp::Ne { each.all(|holds| holds) } else { each.any(|holds| holds) }
+}
+
 fn compare(actual: &str, cmp: Cmp, wanted: &str) -> bool {
     let (a, b) = (actual.to_lowercase(), wanted.to_lowercase());
     match cmp {

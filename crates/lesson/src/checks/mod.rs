@@ -6,4 +6,5 @@ pub mod columns;
 pub mod eval;
 pub mod facts;
 pub mod subject;
+pub(crate) mod wording;
 pub mod world;

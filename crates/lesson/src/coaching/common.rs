@@ -5,6 +5,7 @@
 
 use crate::checks::capture::fits;
 use crate::checks::claim::{Claim, Cmp, Reference, Rule, Value};
+use crate::checks::wording::wordings;
 use crate::coaching::slip::slip;
 use crate::coaching::waiting::{INTERRUPTED, unanswered};
 use crate::format::diagnostic::{Diagnostic, Findings};
@@ -83,11 +84,12 @@ pub fn of_line(
 /// rules about nothing but an error tell that.
 #[must_use]
 pub fn meaning(tongue: Tongue, machine: &str, text: &str) -> Option<String> {
+    let texts = Vec::from_iter(wordings(text));
     rules(tongue).iter().find_map(|rule| {
         let [Claim::Error(Cmp::Glob, Value::Text(pattern))] = rule.when.as_slice() else {
             return None;
         };
-        let words = fits(pattern, text)?;
+        let words = texts.iter().find_map(|text| fits(pattern, text))?;
         let look_up = |reference: &Reference| match reference.var.as_str() {
             "machine" => Some(machine.to_owned()),
             var => Some(words.iter().find(|(name, _)| name == var)?.1.clone()),

@@ -3,6 +3,7 @@
 //!
 //! Docker's answer to most of them is a usage text.
 
+use crate::checks::wording::says;
 use crate::format::diagnostic::distance;
 use docker::Coverage;
 use locale::{Tongue, say, text};
@@ -394,8 +395,7 @@ fn of_another(path: &str, name: &str, tongue: Tongue) -> Option<String> {
 }
 
 fn wants_more(last: &Finished) -> bool {
-    last.failed()
-        && ["requires exactly", "requires at least"].iter().any(|t| last.stderr.contains(t))
+    last.failed() && ["requires exactly", "requires at least"].iter().any(|t| says(&last.stderr, t))
 }
 
 /// An argument that a command cannot do without.

@@ -7,6 +7,7 @@ use crate::checks::capture::{Words, fits, opened};
 use crate::checks::claim::{Claim, Cmp, Kind, Line, Loss, Rule, Value, Wanted};
 use crate::checks::eval::{Done, Scene, glob};
 use crate::checks::subject::Subject;
+use crate::checks::wording::{says, wordings};
 use crate::checks::world::World;
 use crate::coaching::common;
 use crate::coaching::contrast::{Contrast, Weight};
@@ -17,6 +18,7 @@ use crate::coaching::waiting::{INTERRUPTED, unanswered};
 use crate::format::lesson::{Step, fill};
 use locale::{Tongue, say};
 use shell::{Finished, Refusal};
+use std::borrow::Cow;
 use std::cell::Cell;
 
 /// The effects of a change come within this time.
@@ -225,7 +227,7 @@ impl Player {
         }
         let missing = missing(last, tongue);
         // a name that nothing has is what went wrong, whatever the command was for
-        if missing.is_some() || last.stderr.to_ascii_lowercase().contains("no such service") {
+        if missing.is_some() || says(&last.stderr, "no such service") {
             if let Some(text) = self.rule(own().filter(|(_, rule)| errs(rule)), world, by) {
                 return Some((MessageFrom::Rule, text));
             }
@@ -365,7 +367,7 @@ impl Player {
                 }
                 Claim::Error(Cmp::Glob, Value::Text(pattern)) => last.and_then(|done| {
                     let pattern = scene.fill(pattern);
-                    errors(&done.finished).find_map(|text| fits(&pattern, text))
+                    errors(&done.finished).find_map(|text| fits(&pattern, &text))
                 }),
                 Claim::Output { .. } | Claim::Error(..) | Claim::Ran { .. } => {
                     let just = Scene { done: last.map_or(&[], std::slice::from_ref), ..scene };
@@ -475,10 +477,10 @@ fn ran(claim: &Claim, done: &Done, scene: &Scene<'_>) -> bool {
 }
 
 /// A command's lines on standard error; some commands write them to the screen when they fail.
-fn errors(finished: &Finished) -> impl Iterator<Item = &str> {
+fn errors(finished: &Finished) -> impl Iterator<Item = Cow<'_, str>> {
     let screen = finished.failed().then_some(finished.screen.as_str());
     let texts = std::iter::once(finished.stderr.as_str()).chain(screen);
-    texts.map(str::trim_end).filter(|text| !text.is_empty())
+    texts.map(str::trim_end).filter(|text| !text.is_empty()).flat_map(wordings)
 }
 
 /// Whether a rule of the step names this wrong option.
