@@ -95,9 +95,14 @@
   let machines = "";
   let waiting = null;
 
-  // The machines that this page asks for.
-  const wanted = () => document.querySelector("[data-enxame]")?.dataset.enxame ||
-    own.searchParams.get("cluster") || "1 manager, 4 workers";
+  // The machines and the Docker that this page asks for, as the end of an address.
+  function wanted() {
+    const cluster = document.querySelector("[data-enxame]")?.dataset.enxame ||
+      own.searchParams.get("cluster") || "1 manager, 4 workers";
+    const docker = document.querySelector("[data-enxame-docker]")?.dataset.enxameDocker ||
+      own.searchParams.get("docker");
+    return "&cluster=" + cluster + (docker ? "&docker=" + docker : "");
+  }
 
   function close() {
     frame?.parentElement.remove();
@@ -109,7 +114,7 @@
     machines = wanted();
     const address = new URL(".", own);
     // `origin`, as the messages will have it: a page from a disk has none, and says "null"
-    address.search = "embed=map,terminal&from=" + origin + "&cluster=" + machines;
+    address.search = "embed=map,terminal&from=" + origin + machines;
     const pane = document.createElement("section");
     pane.setAttribute("aria-label", say("embed.lab"));
     pane.style.cssText = "position:fixed;inset:auto 0 0 0;height:min(60vh,34rem);z-index:9;" +

@@ -19,6 +19,7 @@ use crate::state::{
 };
 use crate::wire::Order;
 use crate::{cut, draft, pointed};
+use api::Release;
 use api::Timestamp;
 use lab::{Fault, HttpReply};
 use locale::Tongue;
@@ -101,7 +102,7 @@ pub(crate) enum Action {
     },
     Fault(Fault),
     AddMachine,
-    Model(Model),
+    Model(Model, Release),
     /// The free lab that was open last.
     FreeLab,
     /// The other free labs that are kept.
@@ -285,7 +286,9 @@ pub(crate) enum Part {
 /// Orders about which lab is open, and about what is kept.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Keeping {
-    Model(Model),
+    Model(Model, Release),
+    /// The free lab of an address that names its machines and its Docker.
+    FreeWith(String, Release),
     /// The free lab that was open last.
     FreeLab,
     OpenLesson(String),
@@ -312,7 +315,8 @@ impl Keeping {
     pub(crate) const fn opens_another(&self) -> bool {
         let named =
             matches!(self, Self::OpenLesson(_) | Self::ReadLesson { .. } | Self::OpenWork(_));
-        named || matches!(self, Self::Model(_) | Self::FreeLab | Self::Restart)
+        named
+            || matches!(self, Self::Model(..) | Self::FreeWith(..) | Self::FreeLab | Self::Restart)
     }
 
     /// The slot of the lab that the order opens, if it names one.
@@ -375,7 +379,7 @@ fn follow(state: &mut State, action: Action) -> Vec<Effect> {
         Action::Burst { host, port } => burst(state, host, port),
         Action::Fault(fault) => and(set(&mut state.menu, None), fault_input(fault)),
         Action::AddMachine => add_machine(state),
-        Action::Model(model) => another_lab(state, Keeping::Model(model)),
+        Action::Model(model, docker) => another_lab(state, Keeping::Model(model, docker)),
         Action::FreeLab => another_lab(state, Keeping::FreeLab),
         Action::FreeLabs(labs) => set(&mut state.free_labs, labs),
         Action::DeleteLab(slot) => vec![Effect::Labs(Keeping::DeleteLab(slot))],

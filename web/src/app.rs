@@ -245,6 +245,7 @@ impl App {
                     flights={state.frame.flights.clone()}
                     dispatch={self.dispatch.clone()} />
                 <Terminals {tongue} picture={state.picture.clone()}
+                    release={state.frame.view.release}
                     terminals={state.frame.terminals.clone()}
                     meanings={state.frame.meanings.clone()} open={state.terminal.clone()}
                     beside={state.shown_beside()} signs={state.signs.clone()}

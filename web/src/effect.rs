@@ -242,7 +242,8 @@ impl Effects {
 
     fn carry_out(&mut self, order: Keeping) {
         match order {
-            Keeping::Model(model) => self.free(model),
+            Keeping::Model(model, docker) => self.free(model, docker),
+            Keeping::FreeWith(shape, docker) => self.free_with(&shape, docker),
             Keeping::FreeLab => self.open(&storage::free_lab()),
             Keeping::OpenLesson(slot) => self.open(&lessons::place(slot)),
             Keeping::ReadLesson { name, text } => self.read(&name, text),

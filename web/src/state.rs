@@ -355,6 +355,8 @@ pub(crate) enum Notice {
     NeverEnded { slot: String },
     /// The work as an address.
     Link { address: String },
+    /// The address names a Docker that the lab does not have.
+    UnknownDocker { docker: String },
     /// Something the lab says, as it says it.
     Plain(String),
 }
@@ -364,6 +366,7 @@ pub(crate) enum Notice {
 pub(crate) struct FreeLab {
     pub(crate) slot: String,
     pub(crate) model: Model,
+    pub(crate) docker: api::Release,
     /// Its last command.
     pub(crate) command: String,
     /// When that was typed, in milliseconds since 1970.

@@ -83,7 +83,7 @@ impl Looked {
 impl Lab {
     /// Brings [`Lab::view`] up to date.
     pub(crate) fn refresh_view(&mut self) {
-        self.view.now = self.now;
+        (self.view.now, self.view.release) = (self.now, self.config.release);
         let (mut changed, mut shares) = (false, false);
         if self.looked.shares.len() == self.nodes.len() {
             let mut touched = take(&mut self.looked.touched);

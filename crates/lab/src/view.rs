@@ -6,7 +6,7 @@
 use crate::{LabConfig, Machine, MachineConfig};
 use api::{
     Cluster, Config, ContainerId, ContainerStatusWord, LocalNodeState, Network, Node, NodeId,
-    NodeRole, Protocol, Secret, Service, ServiceId, Task, TaskId, Timestamp,
+    NodeRole, Protocol, Release, Secret, Service, ServiceId, Task, TaskId, Timestamp,
 };
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -18,6 +18,8 @@ pub struct View {
     pub revision: u64,
     /// The instant.
     pub now: Timestamp,
+    /// The Docker on all machines.
+    pub release: Release,
     /// In the order of the lab's machines.
     pub machines: Vec<Rc<MachineView>>,
     /// Present as soon as one machine that runs has a swarm's store.
@@ -31,7 +33,11 @@ impl View {
     pub fn planned(config: &LabConfig) -> Self {
         let machines = (0..).map(Machine).zip(&config.machines);
         let planned = |(machine, config)| Rc::new(MachineView::planned(machine, config));
-        Self { machines: machines.map(planned).collect(), ..Self::default() }
+        Self {
+            release: config.release,
+            machines: machines.map(planned).collect(),
+            ..Self::default()
+        }
     }
 
     /// A machine by host name.

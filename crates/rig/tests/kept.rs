@@ -72,9 +72,13 @@ fn opens(work: &Work, outcome: &Outcome, passing: Option<&str>) -> Result<(), St
     let (now, seen) = (played.desk.now().0, seen(&played.desk));
     let saved = Work::new(&work.lesson, work.head.clone(), played.acts, now, seen);
     let saved = Work::from_text(&saved.to_text()).map_err(|error| error.to_string())?;
-    let again =
-        play(&saved, &lesson, outcome, passing).map_err(|lines| format!("in form 2:\n{lines}"))?;
-    if again.acts == saved.acts { Ok(()) } else { Err("form 2 changes when replayed".to_owned()) }
+    let again = play(&saved, &lesson, outcome, passing)
+        .map_err(|lines| format!("saved again:\n{lines}"))?;
+    if again.acts == saved.acts {
+        Ok(())
+    } else {
+        Err("saved again, it changes when replayed".to_owned())
+    }
 }
 
 fn play(

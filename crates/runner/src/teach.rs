@@ -3,6 +3,7 @@
 use crate::report::Format;
 use crate::{check, grade, play, real};
 use anyhow::{Context, Result, bail};
+use api::Release;
 use clap::{Subcommand, ValueEnum};
 use lesson::{Cluster, Lesson, Severity, Work};
 use locale::say;
@@ -57,6 +58,9 @@ pub enum Teach {
         #[arg(long, default_value = "1 manager, 4 workers", conflicts_with = "work")]
         #[arg(help = say!("enxame.help.record.cluster"))]
         cluster: String,
+        #[arg(long, default_value_t = Release::NEWEST, value_parser = parse_release)]
+        #[arg(conflicts_with = "work", help = say!("enxame.help.record.docker"))]
+        docker: Release,
         #[arg(long, default_value = "lessons", help = say!("enxame.help.record.lessons"))]
         lessons: PathBuf,
         #[arg(short, long, help = say!("enxame.help.record.output"))]
@@ -68,6 +72,8 @@ pub enum Teach {
         page: PathBuf,
         #[arg(long, help = say!("enxame.help.import.cluster"))]
         cluster: Option<String>,
+        #[arg(long, value_parser = parse_release, help = say!("enxame.help.import.docker"))]
+        docker: Option<Release>,
         #[arg(short, long, help = say!("enxame.help.import.output"))]
         output: Option<PathBuf>,
     },
@@ -143,22 +149,23 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
         Teach::Play { lesson, save, speed, .. } => {
             play::lesson(out, &lesson, save.as_deref(), speed)?
         }
-        Teach::Record { work, title, cluster, lessons, output } => {
+        Teach::Record { work, title, cluster, docker, lessons, output } => {
             let work = match work {
                 Some(file) => read_work(&file)?,
-                None => play::free(out, &cluster)?,
+                None => play::free(out, &cluster, docker)?,
             };
             let recorded = author::record(&work, &lesson_of(&work, &lessons)?, &title)?;
             deliver(out, output.as_deref(), &recorded.text)?;
             return tell(&recorded.found);
         }
-        Teach::Import { page, cluster, output } => {
+        Teach::Import { page, cluster, docker, output } => {
             let text = read(&page)?;
             let cluster = match cluster {
                 Some(text) => Some(parse_cluster(&text)?),
                 None => None,
             };
-            let imported = author::import(&page.display().to_string(), &text, cluster.as_ref());
+            let imported =
+                author::import(&page.display().to_string(), &text, cluster.as_ref(), docker);
             if imported.steps > 0 {
                 deliver(out, output.as_deref(), &imported.text)?;
             }
@@ -198,6 +205,10 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
 /// The words of `cluster:` as machines.
 pub(crate) fn parse_cluster(text: &str) -> Result<Cluster> {
     Cluster::parse(text).with_context(|| say!("enxame.error.no-cluster", text))
+}
+
+fn parse_release(name: &str) -> Result<Release, String> {
+    Release::named(name).ok_or_else(|| say!("finding.header.bad-docker", docker = name))
 }
 
 /// The text of a file, in whatever encoding a person saved it.

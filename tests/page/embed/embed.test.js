@@ -42,7 +42,7 @@ function page(blocks, { origin = "https://course.example", asks = "", notes = []
     currentScript: { src: `${LAB}/x/embed.js?cluster=2%20managers` },
     documentElement: { lang: "pt-BR" }, readyState: "complete", body,
     createElement: element, querySelectorAll: () => codes,
-    querySelector: () => (state.asks ? { dataset: { enxame: state.asks } } : null),
+    querySelector: () => (state.asks ? { dataset: { enxame: state.asks, ...state.more } } : null),
   };
   const addEventListener = (kind, listener) => listeners.push(listener);
   vm.runInNewContext(script, { document, origin, addEventListener, URL });
@@ -158,6 +158,7 @@ test("the laboratory has the machines that the page asks for", () => {
   course.buttons[0].onclick();
   assert.equal(address().get("cluster"), "2 managers");
   assert.equal(address().get("from"), "https://course.example");
+  assert.equal(address().get("docker"), null);
   course.answer();
   const first = course.frame();
   course.buttons[1].onclick();
@@ -165,7 +166,9 @@ test("the laboratory has the machines that the page asks for", () => {
   assert.deepEqual(course.sent.map(({ run }) => run), ["docker ps", "docker node ls"]);
   // the theme puts another page's text under the open laboratory
   course.state.asks = "3 managers";
+  course.state.more = { enxameDocker: "29" };
   course.buttons[0].onclick();
+  assert.equal(address().get("docker"), "29");
   assert.equal(address().get("cluster"), "3 managers");
   assert.equal(course.body.children.length, 1);
   course.answer();

@@ -21,7 +21,8 @@ pub(super) fn former_labs(tongue: Tongue, labs: &[FreeLab], dispatch: &Callback<
             <li key={lab.slot.clone()}>
                 <button type="button" class="item" data-former-lab=""
                     onclick={send::<MouseEvent>(dispatch, Action::OpenLesson(lab.slot.clone()))}>
-                    <span class="grow">{ shape }<code>{ &lab.command }</code></span>
+                    <span class="grow">{ shape }{ " · Docker " }{ lab.docker.name() }
+                        <code>{ &lab.command }</code></span>
                     <small class="c-3 tn">{ lab.changed_ms.map(|ms| date(ms, tongue)) }</small>
                 </button>
                 <details>

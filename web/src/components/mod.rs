@@ -17,6 +17,7 @@ mod map_shapes;
 mod map_shelves;
 pub(crate) mod map_svg;
 pub(crate) mod map_tasks;
+mod models;
 pub(crate) mod notices;
 mod preface;
 pub(crate) mod prompt;

@@ -96,6 +96,7 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         Notice::NotMarkdown { file } => say(say!(tongue => "page.not-md", file)),
         Notice::BadWork { newer: true } => say(text!(tongue => "page.newer-work").to_owned()),
         Notice::BadWork { newer: false } => say(text!(tongue => "page.bad-work").to_owned()),
+        Notice::UnknownDocker { docker } => say(say!(tongue => "page.unknown-docker", docker)),
         Notice::UnknownLesson { file } => say(say!(tongue => "page.unknown-lesson", file)),
         Notice::NewEdition => html! {
             <>

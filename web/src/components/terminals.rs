@@ -1,16 +1,15 @@
 //! The terminals' pane: a tab for each machine, templates, published ports.
 
+use super::models::Models;
 use super::terminal::{Terminal, busy_mark, plus};
 use super::{icon, machine_icon, send, use_size, yes};
-use crate::action::{Action, Model};
+use crate::action::Action;
 use crate::picture::Picture;
 use crate::platform::dom;
 use crate::state::{Meaning, Menu};
 use locale::{Tongue, say, text};
 use share::Rc;
 use shell::TerminalView;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 /// CSS pixels from which two terminals stand side by side: each keeps its 80 columns.
@@ -20,6 +19,7 @@ const TWO: u32 = 1240;
 pub(crate) struct Props {
     pub(crate) tongue: Tongue,
     pub(crate) picture: Rc<Picture>,
+    pub(crate) release: api::Release,
     pub(crate) terminals: Rc<Vec<(String, Rc<TerminalView>)>>,
     pub(crate) meanings: Rc<Vec<Meaning>>,
     pub(crate) open: AttrValue,
@@ -70,9 +70,12 @@ pub(crate) fn Terminals(props: &Props) -> Html {
                         onclick={act(Action::Menu(Some(Menu::Models)))}>
                         { text!(tongue => "page.models") }{ icon("down", 10) }</button>
                     if models_open {
-                        { models(props) }
+                        <Models {tongue} dispatch={props.dispatch.clone()} />
                     }
                 </div>
+                <span class="release" data-release={props.release.name()}
+                    title={say!(tongue => "page.docker-here", release = props.release)}>
+                    { "Docker " }{ props.release.name() }</span>
                 { ports(props) }
             </div>
             <div class="panels">
@@ -142,61 +145,6 @@ fn walk(props: &Props) -> Callback<KeyboardEvent> {
             dispatch.emit(Action::Terminal(name.clone()));
         }
     })
-}
-
-fn models(props: &Props) -> Html {
-    let tongue = props.tongue;
-    let all = [
-        (text!(tongue => "page.model-3-2"), Model::Swarm(3, 2)),
-        (text!(tongue => "page.model-5"), Model::Swarm(5, 0)),
-        (text!(tongue => "page.model-1-1"), Model::Swarm(1, 1)),
-        (text!(tongue => "page.model-5-loose"), Model::Loose(5)),
-        (text!(tongue => "page.model-1"), Model::Loose(1)),
-    ];
-    html! {
-        <div class="pop menu up">
-            <p>{ text!(tongue => "page.model-note") }</p>
-            { for all.into_iter().map(|(name, model)| html! {
-                <button type="button" class="item"
-                    onclick={send::<MouseEvent>(&props.dispatch, Action::Model(model))}>{ name
-                        }</button>
-            }) }
-            { own_shape(props) }
-        </div>
-    }
-}
-
-/// Any number of managers and workers.
-fn own_shape(props: &Props) -> Html {
-    let tongue = props.tongue;
-    let number = |name: &'static str, value: &'static str, label: &'static str| {
-        html! {
-            <label class="field">
-                <input type="number" min="0" max="50" {name} {value} />{ label }</label>
-        }
-    };
-    let onsubmit = props.dispatch.reform(|event: SubmitEvent| {
-        event.prevent_default();
-        let form: Element = event.target_unchecked_into();
-        let read = |name: &str| {
-            let field = form.query_selector(&["[name=", name, "]"].concat()).ok()??;
-            field.dyn_into::<HtmlInputElement>().ok()?.value().parse().ok()
-        };
-        let (managers, workers) = (read("managers").unwrap_or(0), read("workers").unwrap_or(0));
-        let managers = managers.min(50);
-        Action::Model(Model::of(managers, managers.saturating_add(workers).clamp(1, 50)))
-    });
-    html! {
-        <form class="shape" {onsubmit}>
-            <p>{ text!(tongue => "page.own-shape") }</p>
-            <div class="line">
-                { number("managers", "3", text!(tongue => "page.managers")) }
-                { number("workers", "4", text!(tongue => "page.workers")) }
-                <button type="submit" class="btn s" data-create="">
-                    { text!(tongue => "page.create") }</button>
-            </div>
-        </form>
-    }
 }
 
 /// OPEN PORT, as on Play with Docker: the ports that answer, asked at the open terminal's machine.

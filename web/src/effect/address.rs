@@ -4,25 +4,29 @@ use crate::action::Keeping;
 use crate::lessons;
 use crate::platform::{dom, frame, storage};
 use crate::state::Notice;
+use api::Release;
 use lesson::work::{LESSON_LINK, LINK};
 
 /// Behind the page's address: a lesson's name or address.
 const LESSON: &str = "?licao=";
 /// A free lab's machines, as lessons write them.
 const CLUSTER: &str = "?cluster=";
+/// A free lab's Docker: alone, or before or behind its machines.
+const DOCKER: &str = "?docker=";
 /// The panes that a course's page wants of this one in its frame, then `&cluster=…` or `&licao=…`,
-/// and `&from=` its origin (`web/embed.js`).
+/// perhaps `&docker=…`, and `&from=` its origin (`web/embed.js`).
 const EMBED: &str = "?embed=";
 
 /// The order that opens the first lab, and the question that goes with it, if any.
 pub(super) fn asked() -> (Keeping, Option<Notice>) {
-    let asked = dom::take_address(&[LINK, LESSON_LINK, LESSON, CLUSTER, EMBED]);
-    let asked = asked.map(|asked| own_part(&held(asked))).unwrap_or_default();
+    let asked = dom::take_address(&[LINK, LESSON_LINK, LESSON, CLUSTER, DOCKER, EMBED]);
+    let asked = asked.map(held).unwrap_or_default();
+    if let Some(free) = free_lab(&asked) {
+        return free;
+    }
+    let asked = own_part(&asked);
     if asked.starts_with(LINK) || asked.starts_with(LESSON_LINK) {
         return (Keeping::OpenWork(asked), None);
-    }
-    if let Some(shape) = asked.strip_prefix(CLUSTER) {
-        return (Keeping::OpenLesson(["@", shape].concat()), None);
     }
     let first = || lessons::LIST.first().map(|lesson| lesson.file.to_owned());
     let file = |name: &str| [name.trim_end_matches(".md"), ".md"].concat();
@@ -35,18 +39,39 @@ pub(super) fn asked() -> (Keeping, Option<Notice>) {
     }
 }
 
-/// The request of a page around this one, in the form of an address.
+/// The free lab that an address asks for, if it asks for one.
+fn free_lab(asked: &str) -> Option<(Keeping, Option<Notice>)> {
+    let value = |key: &str| {
+        let key = key.trim_start_matches('?');
+        asked.strip_prefix('?')?.split('&').find_map(|part| part.strip_prefix(key))
+    };
+    if !asked.starts_with(CLUSTER) && !asked.starts_with(DOCKER) {
+        return None;
+    }
+    let (shape, docker) = (value(CLUSTER).unwrap_or("1 machine"), value(DOCKER));
+    Some(match docker.and_then(Release::named) {
+        Some(release) => (Keeping::FreeWith(shape.to_owned(), release), None),
+        None => {
+            let unknown = docker.map(|docker| Notice::UnknownDocker { docker: docker.to_owned() });
+            (Keeping::OpenLesson(["@", shape].concat()), unknown)
+        }
+    })
+}
+
+/// The request of a page around this one, in the form of an address. Courses that name no Docker
+/// were written for 20.10.
 fn held(asked: String) -> String {
     let Some(wanted) = asked.strip_prefix(EMBED) else { return asked };
-    let mut lab = String::new();
+    let (mut lab, mut docker) = (String::new(), Release::default().name());
     for (k, part) in wanted.split('&').enumerate() {
-        match part.strip_prefix("from=") {
-            Some(origin) => dom::set_root(frame::FROM, origin),
-            None if k == 0 => dom::set_root(frame::PANES, part),
-            None => lab = ["?", part].concat(),
+        match part.split_once('=') {
+            Some(("from", origin)) => dom::set_root(frame::FROM, origin),
+            Some(("docker", name)) => docker = name,
+            Some(_) | None if k == 0 => dom::set_root(frame::PANES, part),
+            Some(_) | None => lab = ["?", part].concat(),
         }
     }
-    lab
+    if lab.starts_with(CLUSTER) { [&lab, "&docker=", docker].concat() } else { lab }
 }
 
 /// What other sites put behind an address that they pass on, as far as it could belong to an
@@ -67,6 +92,19 @@ fn own_part(asked: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_address_names_machines_and_docker_in_either_order() {
+        let with = |shape: &str| Some((Keeping::FreeWith(shape.into(), Release::V20_10), None));
+        assert_eq!(free_lab("?docker=20.10"), with("1 machine"));
+        assert_eq!(free_lab("?docker=20.10&cluster=2 machines"), with("2 machines"));
+        assert_eq!(free_lab("?cluster=2 machines&docker=20.10&fbclid=x"), with("2 machines"));
+        let plain = Keeping::OpenLesson("@2 machines".into());
+        assert_eq!(free_lab("?cluster=2 machines"), Some((plain.clone(), None)));
+        let unknown = Notice::UnknownDocker { docker: "25".into() };
+        assert_eq!(free_lab("?cluster=2 machines&docker=25"), Some((plain, Some(unknown))));
+        assert_eq!(free_lab("?licao=a&docker=29"), None);
+    }
 
     #[test]
     fn what_other_sites_put_behind_an_address_is_left_out() {

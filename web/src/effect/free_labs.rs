@@ -6,6 +6,7 @@ use crate::action::{Action, Model};
 use crate::lessons;
 use crate::platform::storage::{self, About, Journal};
 use crate::state::{FreeLab, Notice};
+use api::Release;
 use lesson::Work;
 use lesson::work::{Act, Deed, Head};
 use share::Rc;
@@ -41,7 +42,7 @@ impl Open {
 
 impl Effects {
     /// Begins a free lab of its own shape.
-    pub(super) fn free(&mut self, model: Model) {
+    pub(super) fn free(&mut self, model: Model, docker: Release) {
         // What the simulator has not answered yet is about to become work.
         let unanswered = self.link.is_asked();
         let open = self.open_lab();
@@ -51,10 +52,23 @@ impl Effects {
         } else if open.is_free() && open.journal.is_writer() {
             std::mem::take(&mut open.journal).forget();
         }
-        let head = Head { seed: seed(), free: Some(model.machines()), ..Head::default() };
+        let head = Head::free(seed(), model.machines(), docker);
         let slot = format!("{OWN}{:x}", head.seed);
         self.brought = Some((slot.clone(), Work::new("", head, Vec::new(), 0, 0)));
         self.open(&slot);
+    }
+
+    /// Opens the free lab of an address that names a Docker. Each Docker has its own place, but a
+    /// lab that an address without one began goes on if it has that Docker.
+    pub(super) fn free_with(&mut self, shape: &str, docker: Release) {
+        let (own, plain) = (format!("@{shape} ({docker})"), format!("@{shape}"));
+        let is_it = |slot: &&String| Journal::of(slot).head().is_some_and(|h| h.docker == docker);
+        let kept = [&own, &plain].into_iter().find(is_it);
+        if kept.is_none() {
+            let head = Head::free(seed(), lessons::shape_of(&plain), docker);
+            self.brought = Some((own.clone(), Work::new("", head, Vec::new(), 0, 0)));
+        }
+        self.open(kept.unwrap_or(&own));
     }
 
     /// Tells the page of the other free labs in which something was done, the latest first.
@@ -64,9 +78,10 @@ impl Effects {
         let listed = |slot: String| {
             let journal = Journal::of(&slot);
             let About { used, command, changed_ms } = journal.about();
-            let (managers, machines) = journal.head()?.free?;
+            let Head { free, docker, .. } = journal.head()?;
+            let (managers, machines) = free?;
             let model = Model::of(managers, machines);
-            used.then_some(FreeLab { slot, model, command, changed_ms })
+            used.then_some(FreeLab { slot, model, docker, command, changed_ms })
         };
         let mut labs: Vec<FreeLab> = others.filter_map(listed).collect();
         labs.sort_by_key(|lab| std::cmp::Reverse(lab.changed_ms));

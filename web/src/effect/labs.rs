@@ -9,6 +9,7 @@ use crate::platform::storage::{self, Found, Journal, Kept};
 use crate::platform::{self, dom, frame, worker};
 use crate::state::{Frame, Notice, Save, Simulator};
 use crate::wire::{Keep, Order};
+use api::Release;
 use lesson::work::{self, Head};
 use lesson::{Lesson, Work};
 use shell::DeskInput;
@@ -212,7 +213,10 @@ impl Effects {
         let Begin { slot, mut journal, text, work, foreign } = begin;
         let file = lessons::file_of(&slot).to_owned();
         let fresh = work.is_none();
-        let head = Head { seed: seed(), ..Head::default() };
+        let head = match text {
+            Some(_) => Head { seed: seed(), ..Head::default() },
+            None => Head::free(seed(), lessons::shape_of(&slot), Release::NEWEST),
+        };
         let mut work = work.unwrap_or_else(|| Work::new(&file, head, Vec::new(), 0, 0));
         // Works of form 1 have no text of our lessons.
         let untold = !fresh && work.head.text.is_none() && text.is_some();
@@ -325,7 +329,7 @@ impl Effects {
         let Open { slot, work, .. } = self.open_lab();
         let (slot, file, head) = (slot.clone(), work.lesson.clone(), work.head.clone());
         if let (Some((managers, machines)), None) = (head.free, &head.text) {
-            return self.free(Model::of(managers, machines));
+            return self.free(Model::of(managers, machines), head.docker);
         }
         let own = head.text.filter(|_| !lessons::known(&file));
         match own.or_else(|| lessons::embedded(&file).map(str::to_owned)) {
@@ -377,8 +381,8 @@ fn plan(slot: &str, head: &mut Head) -> Result<Lesson, Vec<lesson::Diagnostic>> 
     if let Some(text) = &head.text {
         return Lesson::parse(lessons::file_of(slot), text);
     }
-    let (managers, machines) = *head.free.get_or_insert_with(|| lessons::shape_of(slot));
-    Ok(Lesson::free(managers, machines))
+    head.free.get_or_insert_with(|| lessons::shape_of(slot));
+    Ok(head.free_lab())
 }
 
 /// Lets the page's title and address name the open lab, and the next visit come back to it.

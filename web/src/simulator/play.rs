@@ -65,8 +65,7 @@ impl Runner {
 
     /// The lesson of the open lab. That of a free lab has only machines.
     pub(super) fn plan(&self) -> Lesson {
-        let (managers, machines) = self.head.free.unwrap_or((0, 1));
-        let free = || Lesson::free(managers, machines);
+        let free = || self.head.free_lab();
         self.head.text.as_ref().map_or_else(free, |text| Lesson::read(&self.file, text).0)
     }
 

@@ -93,7 +93,13 @@ fn machine() -> String {
 
 fn start(file: &str, free: Option<(u32, u32)>) {
     let text = host::file(&["lessons/", file].concat());
-    let head = Head { seed: share::fnv(file.as_bytes()), text, free, ..Head::default() };
+    let head = Head {
+        seed: share::fnv(file.as_bytes()),
+        text,
+        free,
+        docker: api::Release::NEWEST,
+        ..Head::default()
+    };
     give(&Order::Start { work: Work::new(file, head, Vec::new(), 0, 0), foreign: false });
     give(&Order::Input(DeskInput::Resize { machine: machine(), columns: 100, rows: 20 }));
 }

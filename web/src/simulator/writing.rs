@@ -84,7 +84,7 @@ impl Runner {
 
     /// A page of a course becomes a lesson, a piece at a time, and opens then.
     pub(super) fn import(&mut self, name: String, text: &str) {
-        let mut importer = author::Importer::new(&name, text, None);
+        let mut importer = author::Importer::new(&name, text, None, None);
         let turns = self.stop_proving();
         let turn = turns.get();
         wasm_bindgen_futures::spawn_local(async move {

@@ -9,6 +9,7 @@ pub(crate) mod stage;
 pub(crate) mod write;
 
 use crate::proof;
+use api::Release;
 use lesson::Lesson;
 use lesson::format::diagnostic::{Diagnostic, Severity};
 use lesson::format::transcript::{Entry, Transcript};
@@ -32,6 +33,7 @@ pub(crate) struct Draft {
     pub(crate) title: String,
     /// As `cluster:` has it.
     pub(crate) cluster: String,
+    pub(crate) release: Release,
     pub(crate) seed: u64,
     pub(crate) minutes: u32,
     /// Markdown before the first step.
@@ -79,11 +81,11 @@ impl Draft {
 
     /// The lesson's file.
     pub(crate) fn text(&self) -> String {
-        let Self { id, title, cluster, seed, minutes, .. } = self;
+        let Self { id, title, cluster, release, seed, minutes, .. } = self;
         let (title, lang) = (title.replace('\n', " "), text!("draft.lang"));
         let mut out = format!(
-            "---\nid: {id}\ntitle: {title}\nlang: {lang}\ncluster: {cluster}\nseed: {seed}\n\
-             minutes: {minutes}\n---\n\n# {title}\n\n"
+            "---\nid: {id}\ntitle: {title}\nlang: {lang}\ncluster: {cluster}\ndocker: {release}\n\
+             seed: {seed}\nminutes: {minutes}\n---\n\n# {title}\n\n"
         );
         let mut part = |text: &str| {
             if !text.trim().is_empty() {

@@ -115,6 +115,7 @@ fn begin(work: &Work, lesson: &Lesson, played: &Played, title: &str) -> Draft {
         id: write::id(title),
         title: title.to_owned(),
         cluster: cluster.unwrap_or_else(|| "1 manager, 4 workers".into()),
+        release: lesson.release,
         seed: lesson.seed.unwrap_or(work.head.seed),
         minutes: 5,
         intro: format!("<!-- {} -->", text!("draft.intro-note")),

@@ -3,6 +3,7 @@
 
 mod attempt;
 mod page;
+mod release;
 mod script;
 mod terminal;
 
@@ -13,6 +14,7 @@ use crate::draft::stage::Stage;
 use crate::draft::write::{self, fence};
 use crate::draft::{Draft, Step, proven};
 use crate::foreign::{Quoted, Translator, words};
+use api::Release;
 use lesson::format::diagnostic::{Diagnostic, Place, Severity};
 use lesson::format::transcript::{Action, Entry, matches};
 use lesson::{Cluster, Lesson};
@@ -32,10 +34,15 @@ pub struct Imported {
 }
 
 /// Makes a lesson of a page. `file` names it in what is left; without a `cluster` the page's own
-/// words decide which machines there are.
+/// words decide which machines there are, and without a `release` its outputs decide which Docker.
 #[must_use]
-pub fn import(file: &str, text: &str, cluster: Option<&Cluster>) -> Imported {
-    let mut importer = Importer::new(file, text, cluster);
+pub fn import(
+    file: &str,
+    text: &str,
+    cluster: Option<&Cluster>,
+    release: Option<Release>,
+) -> Imported {
+    let mut importer = Importer::new(file, text, cluster, release);
     while importer.step() {}
     importer.finish()
 }
@@ -49,8 +56,14 @@ pub struct Importer {
 impl Importer {
     /// Reads the page.
     #[must_use]
-    pub fn new(file: &str, text: &str, cluster: Option<&Cluster>) -> Self {
-        let (maker, items) = begin(file, text, cluster);
+    pub fn new(
+        file: &str,
+        text: &str,
+        cluster: Option<&Cluster>,
+        release: Option<Release>,
+    ) -> Self {
+        let release = release.unwrap_or_else(|| release::of_page(text));
+        let (maker, items) = begin(file, text, cluster, release);
         Self { maker, items: items.into_iter() }
     }
 
@@ -68,7 +81,12 @@ impl Importer {
     }
 }
 
-fn begin(file: &str, text: &str, cluster: Option<&Cluster>) -> (Maker, Vec<Item>) {
+fn begin(
+    file: &str,
+    text: &str,
+    cluster: Option<&Cluster>,
+    release: Release,
+) -> (Maker, Vec<Item>) {
     let (title, items) = script::items(&page::read(text));
     let cluster =
         cluster.and_then(write::cluster).unwrap_or_else(|| guess(text, &items).to_owned());
@@ -80,6 +98,7 @@ fn begin(file: &str, text: &str, cluster: Option<&Cluster>) -> (Maker, Vec<Item>
         id: if id.is_empty() { "licao".into() } else { id },
         title,
         cluster,
+        release,
         seed: 2026,
         minutes: 10,
         ..Draft::default()

@@ -20,6 +20,7 @@ const HEADER: &[Word] = &[
     ("title:", "title: Três réplicas", text!("reference.header.title")),
     ("lang:", "lang: pt-BR", text!("reference.header.lang")),
     ("cluster:", "cluster: 1 manager, 2 workers", text!("reference.header.cluster")),
+    ("docker:", "docker: 29", text!("reference.header.docker")),
     ("seed:", "seed: 2026", text!("reference.header.seed")),
     ("requires:", "requires: [outra-licao]", text!("reference.header.requires")),
     ("minutes:", "minutes: 10", text!("reference.header.minutes")),

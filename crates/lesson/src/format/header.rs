@@ -5,6 +5,7 @@ use crate::format::diagnostic::{Findings, Place, meant_or_all, nearest};
 use crate::format::lesson::Lesson;
 use crate::format::lines::is_rule;
 use crate::format::show::Show;
+use api::Release;
 use locale::say;
 
 /// Keys that note-taking programs and site generators add.
@@ -106,11 +107,12 @@ fn unquoted(value: &str) -> &str {
 }
 
 /// The keys that a header may have.
-pub const KEYS: [&str; 12] = [
+pub const KEYS: [&str; 13] = [
     "id",
     "title",
     "lang",
     "cluster",
+    "docker",
     "seed",
     "requires",
     "minutes",
@@ -133,6 +135,15 @@ fn set_key(key: &str, value: &str, place: Place, lesson: &mut Lesson, found: &mu
                 "E004",
                 say!("finding.header.bad-cluster", cluster = value),
                 help,
+            ),
+        },
+        "docker" => match Release::named(value) {
+            Some(release) => lesson.release = release,
+            None => found.error(
+                place,
+                "E004",
+                say!("finding.header.bad-docker", docker = value),
+                say!("finding.header.bad-docker.help"),
             ),
         },
         "seed" if value == "livre" => lesson.seed = None,

@@ -14,6 +14,7 @@ use crate::format::saved::as_meant;
 use crate::format::show::Show;
 use crate::format::token::parse_reference;
 use crate::format::transcript::{Action, Entry, Transcript, Verb, transcript};
+use api::Release;
 use locale::say;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -31,6 +32,8 @@ pub struct Lesson {
     pub cluster: Cluster,
     /// The line of the `cluster` key.
     pub cluster_line: u32,
+    /// The Docker on those machines.
+    pub release: Release,
     /// The seed; absent (`livre`): a new one per learner.
     pub seed: Option<u64>,
     /// Lessons recommended before.

@@ -273,7 +273,8 @@ fn fault(
 #[must_use]
 pub fn lab_config(lesson: &Lesson, seed: u64) -> LabConfig {
     let names = lesson.cluster.machines.iter().map(String::as_str);
-    LabConfig::with_names(lesson.seed.unwrap_or(seed), names)
+    let config = LabConfig::with_names(lesson.seed.unwrap_or(seed), names);
+    LabConfig { release: lesson.release, ..config }
 }
 
 /// A lesson's desk, ready for its first step: machines, files, swarm, `setup`; terminals clean.

@@ -14,6 +14,7 @@ pub use sense::Sense;
 
 use crate::player::script::{lab_config, prepare_for};
 use crate::{Lesson, Place};
+use api::Release;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lab::LabConfig;
@@ -22,7 +23,7 @@ use serde::{Deserialize, Serialize};
 use shell::{Desk, DeskInput, FinishedLine, Key};
 
 /// Form of the text. A change that older pages cannot read gets the next number.
-const FORM: u32 = 2;
+const FORM: u32 = 3;
 /// The beginning of a link of this form, behind the page's address.
 pub const LINK: &str = "#v1.";
 /// The same for a lesson without any work.
@@ -115,10 +116,32 @@ pub struct Head {
     /// A free lab: managers, and machines in all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub free: Option<(u32, u32)>,
+    /// The Docker of a free lab. A lesson names its own in its text.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub docker: Release,
     /// `$RANDOM` ignores the seed ([`LabConfig::same_random`]). A work that does not say was done
     /// in such a lab, and what its person typed may depend on those numbers.
     #[serde(default = "when_unsaid")]
     pub same_random: bool,
+}
+
+impl Head {
+    /// The beginning of a free lab with so many managers, and machines in all.
+    #[must_use]
+    pub fn free(seed: u64, shape: (u32, u32), docker: Release) -> Self {
+        Self { seed, free: Some(shape), docker, ..Self::default() }
+    }
+
+    /// A free lab as a lesson that has only machines.
+    #[must_use]
+    pub fn free_lab(&self) -> Lesson {
+        let (managers, machines) = self.free.unwrap_or((0, 1));
+        Lesson { release: self.docker, ..Lesson::free(managers, machines) }
+    }
+}
+
+fn is_default(release: &Release) -> bool {
+    *release == Release::default()
 }
 
 const fn when_unsaid() -> bool {

@@ -53,8 +53,7 @@ pub fn lesson_of(
     ours: &dyn Fn(&str) -> Option<String>,
 ) -> Result<Lesson, ReplayError> {
     if work.lesson.is_empty() {
-        let (managers, machines) = work.head.free.unwrap_or((0, 1));
-        return Ok(Lesson::free(managers, machines));
+        return Ok(work.head.free_lab());
     }
     let text = work.head.text.clone().or_else(|| text_of(work.head.edition, &work.lesson, ours));
     let text = text.ok_or_else(|| ReplayError::UnknownLesson(work.lesson.clone()))?;

@@ -44,7 +44,11 @@ pub fn lesson(out: &mut impl Write, file: &Path, save: Option<&Path>, speed: u32
         Some(work) if work.lesson != name => {
             bail!(say!("enxame.error.work-of-another-lesson", name, saved = work.lesson))
         }
-        Some(work) => Session::resume(work, lesson)?,
+        Some(work) => {
+            // The lesson may have changed its Docker since; the work goes on with its own.
+            let own = work.head.text.as_ref().map(|text| Lesson::read(&name, text).0.release);
+            Session::resume(work, Lesson { release: own.unwrap_or_default(), ..lesson })?
+        }
         None => {
             let head = Head { seed: seed(), text: Some(text), ..Head::default() };
             Session::new(Work::new(&name, head, Vec::new(), 0, 0), lesson)
@@ -58,11 +62,11 @@ pub fn lesson(out: &mut impl Write, file: &Path, save: Option<&Path>, speed: u32
 ///
 /// # Errors
 /// When the terminal fails.
-pub fn free(out: &mut impl Write, cluster: &str) -> Result<Work> {
+pub fn free(out: &mut impl Write, cluster: &str, docker: api::Release) -> Result<Work> {
     let cluster = parse_cluster(cluster)?;
     let machines = u32::try_from(cluster.machines.len())?;
-    let head = Head { seed: seed(), free: Some((cluster.managers, machines)), ..Head::default() };
-    let lesson = Lesson::free(cluster.managers, machines);
+    let head = Head::free(seed(), (cluster.managers, machines), docker);
+    let lesson = head.free_lab();
     let session = Session::new(Work::new("", head, Vec::new(), 0, 0), lesson);
     // the lesson that is made of it may go to standard output
     let session = match std::io::stdin().is_terminal() {

@@ -1,0 +1,85 @@
+//! The menu of templates, which begins a new free lab: its machines and its Docker.
+
+use super::{send, yes};
+use crate::action::{Action, Model};
+use api::Release;
+use locale::{Tongue, text};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlInputElement};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) tongue: Tongue,
+    pub(super) dispatch: Callback<Action>,
+}
+
+/// The menu.
+#[component]
+pub(super) fn Models(props: &Props) -> Html {
+    let tongue = props.tongue;
+    let chosen = use_state(|| Release::NEWEST);
+    let docker = *chosen;
+    let choice = |release: Release| {
+        let chosen = chosen.clone();
+        html! {
+            <button type="button" aria-pressed={yes(release == docker)}
+                data-choose-docker={release.name()}
+                onclick={Callback::from(move |_| chosen.set(release))}>
+                { "Docker " }{ release.name() }</button>
+        }
+    };
+    let all = [
+        (text!(tongue => "page.model-3-2"), Model::Swarm(3, 2)),
+        (text!(tongue => "page.model-5"), Model::Swarm(5, 0)),
+        (text!(tongue => "page.model-1-1"), Model::Swarm(1, 1)),
+        (text!(tongue => "page.model-5-loose"), Model::Loose(5)),
+        (text!(tongue => "page.model-1"), Model::Loose(1)),
+    ];
+    html! {
+        <div class="pop menu up">
+            <p>{ text!(tongue => "page.model-note") }</p>
+            <div class="seg" role="group" aria-label={text!(tongue => "page.model-docker")}>
+                { for Release::ALL.into_iter().rev().map(choice) }</div>
+            { for all.into_iter().map(|(name, model)| html! {
+                <button type="button" class="item"
+                    onclick={send::<MouseEvent>(&props.dispatch, Action::Model(model, docker))}>
+                    { name }</button>
+            }) }
+            { own_shape(props, docker) }
+        </div>
+    }
+}
+
+/// Any number of managers and workers.
+fn own_shape(props: &Props, docker: Release) -> Html {
+    let tongue = props.tongue;
+    let number = |name: &'static str, value: &'static str, label: &'static str| {
+        html! {
+            <label class="field">
+                <input type="number" min="0" max="50" {name} {value} />{ label }</label>
+        }
+    };
+    let onsubmit = props.dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        let form: Element = event.target_unchecked_into();
+        let read = |name: &str| {
+            let field = form.query_selector(&["[name=", name, "]"].concat()).ok()??;
+            field.dyn_into::<HtmlInputElement>().ok()?.value().parse().ok()
+        };
+        let (managers, workers) = (read("managers").unwrap_or(0), read("workers").unwrap_or(0));
+        let managers = managers.min(50);
+        Action::Model(Model::of(managers, managers.saturating_add(workers).clamp(1, 50)), docker)
+    });
+    html! {
+        <form class="shape" {onsubmit}>
+            <p>{ text!(tongue => "page.own-shape") }</p>
+            <div class="line">
+                { number("managers", "3", text!(tongue => "page.managers")) }
+                { number("workers", "4", text!(tongue => "page.workers")) }
+                <button type="submit" class="btn s" data-create="">
+                    { text!(tongue => "page.create") }</button>
+            </div>
+        </form>
+    }
+}
