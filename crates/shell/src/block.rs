@@ -32,6 +32,9 @@ pub struct Block {
     /// Flags and keys of the line that were accepted and have no effect, each once.
     #[serde(default)]
     pub without_effect: Vec<String>,
+    /// The first thing in the line that only a later Docker knows.
+    #[serde(default)]
+    pub only_newer: Option<String>,
     /// Exit status, once it ended. Absent for an empty line too.
     pub status: Option<i32>,
     /// When Enter was pressed.
@@ -45,7 +48,9 @@ impl Block {
     #[must_use]
     pub fn note(&self) -> Option<String> {
         let things = &self.without_effect;
-        (!things.is_empty()).then(|| api::without_effect(&things.join(", ")))
+        let ignored = (!things.is_empty()).then(|| api::without_effect(&things.join(", ")));
+        let notes = self.only_newer.as_deref().map(only_newer).into_iter().chain(ignored);
+        notes.reduce(|one, other| [one, other].join(". "))
     }
 }
 
@@ -105,4 +110,10 @@ pub(crate) const MARK: &str = "$ ";
 /// The prompt's upper line, as on Play with Docker.
 pub(crate) fn place(machine: &str, address: &str, dir: &str) -> String {
     format!("[{machine}] (local) root@{address} {dir}")
+}
+
+fn only_newer(what: &str) -> String {
+    format!(
+        "{what}: isto só existe no Docker 29, e este laboratório roda o 20.10 (only in Docker 29)"
+    )
 }

@@ -2,6 +2,7 @@
 //! nothing left to do.
 
 mod client;
+mod newer;
 mod programs;
 mod records;
 mod sessions;
@@ -287,6 +288,8 @@ impl Desk {
         self.actions.push_back(Action::Settle(at.terminal));
         let input = sh::Input::Child(at.ticket, sh::Child::Exit(status));
         self.actions.push_back(Action::Shell(at.terminal, at.session, input));
+        let stderr = String::from_utf8_lossy(&child.stderr).into_owned();
+        self.note_newer_line(at, &child.words, &stderr);
         let canonical = docker::canonical(&child.words).map(|line| line.to_string());
         let changes_state = docker::changes_state(&child.words);
         self.finished_count += 1;
@@ -299,7 +302,7 @@ impl Desk {
             canonical,
             exit: status,
             stdout: String::from_utf8_lossy(&child.stdout).into_owned(),
-            stderr: String::from_utf8_lossy(&child.stderr).into_owned(),
+            stderr,
             screen: child.display.text(),
             typed,
             started: child.started,

@@ -197,6 +197,16 @@ impl Terminal {
         self.touch();
     }
 
+    /// Like [`Self::note`], for a thing that only a later Docker knows.
+    pub(crate) fn note_newer(&mut self, what: String, now: Timestamp) {
+        self.reach_block(now);
+        let Some(block) = self.view.blocks.last_mut() else { return };
+        let block = Rc::make_mut(block);
+        block.only_newer.get_or_insert(what);
+        block.revision += 1;
+        self.touch();
+    }
+
     /// The note of the last block.
     pub(crate) fn last_note(&self) -> Option<String> {
         self.view.blocks.last()?.note()

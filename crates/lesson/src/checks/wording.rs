@@ -23,6 +23,10 @@ const LINES: &[(&str, &str)] = &[
     ("docker: '{object}' requires {count} argument*", REQUIRES_EXACTLY),
     ("docker: '{object}' accepts no arguments", "\"{object}\" accepts no arguments."),
     ("Run '{object} --help' for more information", "See '{object} --help'."),
+    (
+        "*failed to connect to the docker API at unix:{object}; *",
+        "Cannot connect to the Docker daemon at unix:{object}. Is the docker daemon running?",
+    ),
     // containers and images
     (
         "*cannot remove container \"{object}\": container is running*",

@@ -75,7 +75,7 @@ pub fn of_line(
     let own = match line.exit {
         0 => return None,
         INTERRUPTED => unanswered(desk, &line.machine, &line.line, tongue),
-        _ => last.and_then(|last| slip(last, tongue)),
+        _ => last.and_then(|last| slip(last, desk.view().release, tongue)),
     };
     own.or_else(|| meaning(tongue, &line.machine, &line.screen))
 }

@@ -5,14 +5,20 @@
 
 use crate::checks::wording::says;
 use crate::format::diagnostic::distance;
+use api::Release;
 use docker::Coverage;
 use locale::{Tongue, say, text};
 use shell::Finished;
 use std::sync::LazyLock;
 
-/// Docker's commands, with a row for each of their options.
+/// The commands of all releases, with a row for each of their options.
 pub static TABLE: LazyLock<Vec<Coverage>> = LazyLock::new(docker::commands);
 pub(crate) static PATHS: LazyLock<Vec<&str>> = LazyLock::new(docker::paths);
+
+/// The rows of the commands and options that a release has.
+fn rows(release: Release) -> impl Iterator<Item = &'static Coverage> {
+    TABLE.iter().filter(move |row| row.releases.has(release))
+}
 
 /// Verbs as people call them, and Docker's own words.
 const VERBS: &[(&str, &str)] = &[
@@ -132,7 +138,7 @@ const VALUES: &[(&str, &str)] = &[
 ];
 
 /// The slip in a command's words, if they tell one.
-pub(crate) fn slip(last: &Finished, tongue: Tongue) -> Option<String> {
+pub(crate) fn slip(last: &Finished, release: Release, tongue: Tongue) -> Option<String> {
     let mut words: Vec<&str> = last.words.iter().map(String::as_str).collect();
     if words.first() == Some(&"sudo") {
         words.remove(0);
@@ -154,8 +160,11 @@ pub(crate) fn slip(last: &Finished, tongue: Tongue) -> Option<String> {
         let machine = &last.machine;
         return Some(say!(tongue => "coach.slip.empty-substitution-of-container", machine));
     }
-    if *program == "docker" {
-        refused(rest, &last.stderr, tongue)
+    if docker::only_newer(&last.words, release).is_some() {
+        // The line is no slip, and the terminal's note says which Docker knows it.
+        None
+    } else if *program == "docker" {
+        refused(rest, &last.stderr, release, tongue)
     } else {
         no_docker(program, rest, &last.stderr, tongue)
     }
@@ -186,7 +195,7 @@ fn no_docker(program: &str, rest: &[&str], stderr: &str, tongue: Tongue) -> Opti
 }
 
 /// A line that Docker's parser refuses.
-fn refused(words: &[&str], stderr: &str, tongue: Tongue) -> Option<String> {
+fn refused(words: &[&str], stderr: &str, release: Release, tongue: Tongue) -> Option<String> {
     if let Some(word) = words.iter().find(|word| word.starts_with(['–', '—'])) {
         return Some(say!(tongue => "coach.slip.long-dash", word));
     }
@@ -203,8 +212,9 @@ fn refused(words: &[&str], stderr: &str, tongue: Tongue) -> Option<String> {
         return Some(say!(tongue => "coach.slip.linux-command", word));
     }
     match path_of(words) {
-        Some(path) => glued(path, stderr, tongue).or_else(|| flag(path, words, stderr, tongue)),
-        None => path(words, tongue),
+        Some(path) => glued(path, stderr, release, tongue)
+            .or_else(|| flag(path, words, stderr, release, tongue)),
+        None => path(words, release, tongue),
     }
 }
 
@@ -216,7 +226,7 @@ pub fn path_of(words: &[&str]) -> Option<&'static str> {
 }
 
 /// Words that are no command.
-fn path(words: &[&str], tongue: Tongue) -> Option<String> {
+fn path(words: &[&str], release: Release, tongue: Tongue) -> Option<String> {
     let typed: Vec<&str> = words.iter().copied().take_while(|w| !w.starts_with('-')).collect();
     let (first, second) = (*typed.first()?, typed.get(1).copied().unwrap_or_default());
     let group = PATHS.iter().any(|path| path.split(' ').next() == Some(first));
@@ -230,7 +240,7 @@ fn path(words: &[&str], tongue: Tongue) -> Option<String> {
     {
         return Some(say!(tongue => "coach.slip.no-service-verb", verb = second));
     }
-    let right = nearest(first, second)?;
+    let right = nearest(first, second, release)?;
     Some(say!(tongue => "coach.slip.no-such-command", wrong, right))
 }
 
@@ -239,8 +249,9 @@ pub(crate) fn swapped(right: &str, tongue: Tongue) -> String {
 }
 
 /// The command that was most likely meant.
-fn nearest(first: &str, second: &str) -> Option<&'static str> {
-    let paths = || PATHS.iter().copied();
+fn nearest(first: &str, second: &str, release: Release) -> Option<&'static str> {
+    let own_paths = docker::paths_of(release);
+    let paths = || own_paths.iter().copied();
     let verb = VERBS.iter().find(|(called, _)| *called == second).map_or(second, |(_, verb)| verb);
     let full = format!("{first} {verb}");
     let elsewhere = ELSEWHERE.iter().find(|(called, _)| *called == full);
@@ -271,9 +282,9 @@ fn nearest(first: &str, second: &str) -> Option<&'static str> {
 }
 
 /// An option with its value right behind it.
-fn glued(path: &str, stderr: &str, tongue: Tongue) -> Option<String> {
+fn glued(path: &str, stderr: &str, release: Release, tongue: Tongue) -> Option<String> {
     let wrong = stderr.split_once("unknown flag: ")?.1.split_whitespace().next()?;
-    let own = TABLE.iter().filter(|row| row.command == path && !row.flag.is_empty());
+    let own = rows(release).filter(|row| row.command == path && !row.flag.is_empty());
     let cuts = own.filter_map(|row| Some((&row.flag, wrong.strip_prefix(&row.flag)?)));
     let (flag, value) = cuts.max_by_key(|cut| cut.0.len())?;
     let value = value.trim_start_matches(':');
@@ -284,8 +295,14 @@ fn glued(path: &str, stderr: &str, tongue: Tongue) -> Option<String> {
 }
 
 /// An option that the command does not know.
-fn flag(path: &str, words: &[&str], stderr: &str, tongue: Tongue) -> Option<String> {
-    let own = || TABLE.iter().filter(|row| row.command == path && !row.flag.is_empty());
+fn flag(
+    path: &str,
+    words: &[&str],
+    stderr: &str,
+    release: Release,
+    tongue: Tongue,
+) -> Option<String> {
+    let own = || rows(release).filter(|row| row.command == path && !row.flag.is_empty());
     let (wrong, name) = if let Some((_, rest)) = stderr.split_once("unknown flag: ") {
         let wrong = rest.split_whitespace().next()?;
         (wrong, wrong.to_owned())
@@ -299,7 +316,7 @@ fn flag(path: &str, words: &[&str], stderr: &str, tongue: Tongue) -> Option<Stri
             letter => letter,
         };
         // what a letter stands for where the object is made
-        let made = TABLE.iter().find(|row| {
+        let made = rows(release).find(|row| {
             row.short.is_some_and(|short| letter == short.to_string())
                 && row.command.split(' ').next() == path.split(' ').next()
         });
@@ -307,7 +324,7 @@ fn flag(path: &str, words: &[&str], stderr: &str, tongue: Tongue) -> Option<Stri
         // or what it is where a container is made
         let run = || {
             let short = letter.chars().next();
-            TABLE.iter().find(|row| row.command == "run" && row.short == short)
+            rows(release).find(|row| row.command == "run" && row.short == short)
         };
         let name = if letter.chars().count() > 1 {
             format!("--{letter}")
@@ -345,7 +362,7 @@ fn flag(path: &str, words: &[&str], stderr: &str, tongue: Tongue) -> Option<Stri
             };
             let near = own().min_by_key(|row| cost(&row.flag))?;
             if cost(&near.flag) > 2 {
-                return of_another(path, &name, tongue);
+                return of_another(path, &name, release, tongue);
             }
             format!("`{}`", near.flag)
         }
@@ -366,11 +383,11 @@ fn flag(path: &str, words: &[&str], stderr: &str, tongue: Tongue) -> Option<Stri
 }
 
 /// An option that belongs to another command.
-fn of_another(path: &str, name: &str, tongue: Tongue) -> Option<String> {
+fn of_another(path: &str, name: &str, release: Release, tongue: Tongue) -> Option<String> {
     if name == "--image" {
         return Some(say!(tongue => "coach.slip.image-option", command = path));
     }
-    let has = |other: &&str| TABLE.iter().any(|row| row.command == *other && row.flag == name);
+    let has = |other: &&str| rows(release).any(|row| row.command == *other && row.flag == name);
     let others = [
         "service create",
         "service update",
@@ -460,7 +477,7 @@ mod tests {
 
     fn right(line: &str) -> String {
         let words: Vec<&str> = line.split(' ').collect();
-        path(&words, Tongue::English).unwrap_or_default()
+        path(&words, Release::V29, Tongue::English).unwrap_or_default()
     }
 
     #[test]

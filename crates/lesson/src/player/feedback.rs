@@ -213,7 +213,7 @@ impl Player {
         world: &dyn World,
         by: Attempt<'_>,
     ) -> Option<(MessageFrom, String)> {
-        let tongue = self.scene(world, 0).tongue;
+        let (tongue, release) = (self.scene(world, 0).tongue, self.lesson.release);
         let errs = |rule: &Rule| rule.when.iter().any(|c| c.subject() == Subject::Error);
         let about = |rule: &Rule| rule.when.iter().any(Claim::explains_refusal);
         let own = || step.feedback.iter().enumerate();
@@ -254,12 +254,12 @@ impl Player {
         if let Some(text) = self.rule(told, world, by) {
             // A rule for any unknown option knows less than Docker's table of options.
             let vague = option.as_ref().is_some_and(|option| !foresees(step, option));
-            let more = slip(last, tongue).filter(|_| vague);
+            let more = slip(last, release, tongue).filter(|_| vague);
             let text = more.map_or_else(|| text.clone(), |more| format!("{text} {more}"));
             return Some((MessageFrom::Rule, text));
         }
         let other = || self.rule(common().filter(|(_, rule)| about(rule)), world, by);
-        slip(last, tongue).or_else(other).map(|text| (MessageFrom::Common, text))
+        slip(last, release, tongue).or_else(other).map(|text| (MessageFrom::Common, text))
     }
 
     /// The message of the first open line, now or when its patience is over.

@@ -48,6 +48,7 @@ impl Desk {
     pub(super) fn docker_step(&mut self, at: At, step: Do) {
         match step {
             Do::Ask(call, request) | Do::Follow(call, request) => {
+                self.note_newer_build(at, &request);
                 let on = self.session(at.terminal, at.session).map(|s| s.machine);
                 let target = match self.child_mut(at).map(|c| &c.program) {
                     Some(Program::Docker { target, .. }) => target.clone(),

@@ -1,0 +1,47 @@
+//! The note under a line that only a later Docker would take.
+
+use super::Desk;
+use crate::session::At;
+use api::{ImageWork, Release, Request};
+
+/// Versions of stack files that only 29 reads. The client calls a file without one `1.0`.
+const NEWER_FILES: [(&str, &str); 5] = [
+    ("1.0", "um arquivo de stack sem version"),
+    ("3.10", "version 3.10"),
+    ("3.11", "version 3.11"),
+    ("3.12", "version 3.12"),
+    ("3.13", "version 3.13"),
+];
+
+impl Desk {
+    /// Looks at the words of a command that has ended, and at its complaint.
+    pub(super) fn note_newer_line(&mut self, at: At, words: &[String], stderr: &str) {
+        self.note_newer(at, |release| {
+            let refused = stderr.trim_end().strip_prefix("unsupported Compose file version: ");
+            let file = NEWER_FILES.iter().find(|(version, _)| refused == Some(version));
+            docker::only_newer(words, release).or(file.map(|(_, what)| (*what).to_owned()))
+        });
+    }
+
+    /// Looks at the Dockerfile of a build on its way to the daemon.
+    pub(super) fn note_newer_build(&mut self, at: At, request: &Request) {
+        let Request::ImageWork(work) = request else { return };
+        let ImageWork::Build(build) = &**work else { return };
+        self.note_newer(at, |_| {
+            let members = os::tar::unpack(&build.context).ok()?;
+            let (_, file) = members.iter().find(|(path, _)| *path == build.dockerfile)?;
+            let os::files::Node::File(content) = &file.node else { return None };
+            lab::only_buildkit(&content.to_vec())
+        });
+    }
+
+    fn note_newer(&mut self, at: At, find: impl FnOnce(Release) -> Option<String>) {
+        let (release, now) = (self.lab.config().release, self.now());
+        if release < Release::NEWEST
+            && let Some(what) = find(release)
+            && let Some(terminal) = self.terminals.get_mut(&at.terminal)
+        {
+            terminal.note_newer(what, now);
+        }
+    }
+}
