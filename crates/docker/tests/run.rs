@@ -133,8 +133,8 @@ fn one_spelling_for_lessons() {
     assert!(changes_state(&words("docker service scale web=3")));
     assert!(!changes_state(&words("docker service ps web")));
     assert!(!changes_state(&words("docker swarm join-token worker")));
-    let completion = complete(&words("docker service up"));
+    let completion = complete(api::Release::V20_10, &words("docker service up"));
     assert_eq!(completion.words, ["update"]);
-    let completion = complete(&words("docker node update --availability d"));
+    let completion = complete(api::Release::V20_10, &words("docker node update --availability d"));
     assert_eq!(completion.words, ["drain"]);
 }

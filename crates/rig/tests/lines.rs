@@ -14,10 +14,11 @@ const SLOW_MS: u128 = 500;
 
 #[test]
 fn random_lines_end_with_a_status() {
-    let start = lines::desk();
+    let [older, newer] = api::Release::ALL.map(lines::desk_of);
     let mut sum = lines::Report::default();
-    for seed in SEEDS.chain(FAILED) {
-        sum.add(lines::batch(&start, seed, lines::BATCH, &Default::default()));
+    let of_older = SEEDS.chain(FAILED).map(|seed| (&older, seed));
+    for (start, seed) in of_older.chain(SEEDS.step_by(2).map(|seed| (&newer, seed))) {
+        sum.add(lines::batch(start, seed, lines::BATCH, &Default::default()));
     }
     println!("{sum}");
     assert!(sum.failures.is_empty() && sum.slowest.as_millis() < SLOW_MS, "{sum}");

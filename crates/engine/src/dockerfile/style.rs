@@ -275,7 +275,8 @@ impl Style {
             }
             "ARG" | "ENV" => self.secrets(one),
             "WORKDIR" => {
-                if !std::mem::replace(&mut seen.workdir, true) && !one.arg(0).starts_with('/') {
+                let is_first = !std::mem::replace(&mut seen.workdir, true);
+                if is_first && !one.arg(0).starts_with('/') {
                     let text = format!(
                         "Relative workdir {} can have unexpected results if the base image changes",
                         quote(one.arg(0))
