@@ -153,6 +153,17 @@ fn has_all(text: &str, parts: &[&str]) {
 }
 
 #[test]
+fn a_page_is_imported_for_the_docker_that_it_shows() {
+    let page =
+        |last: &str| format!("# A\n\n```\n$ docker service create --name a nginx\n{last}\n```\n");
+    has_all(&imported("of-20", &page("verify: Service converged")).0, &["docker: 20.10"]);
+    has_all(&imported("of-29", &page("verify: Service a converged")).0, &["docker: 29"]);
+    let folder = folder("chosen");
+    fs::write(folder.join("p.md"), page("")).unwrap();
+    has_all(&good(&folder, &["import", "p.md", "--docker", "29"], ""), &["docker: 29"]);
+}
+
+#[test]
 fn every_form_of_a_page_gives_steps() {
     let (text, said) = imported("forms", &input("lessons/import/formas.md"));
     has_all(
@@ -205,7 +216,7 @@ fn a_lesson_goes_on_paper_and_its_errors_to_a_scanner() {
     let folder = folder("export");
     good(&folder, &["new", "aula"], "");
     let page = good(&folder, &["export", "aula.md", "--html"], "");
-    assert!(page.starts_with("<!doctype html>") && page.contains("Service converged"), "{page}");
+    assert!(page.starts_with("<!doctype html>") && page.contains(" converged"), "{page}");
     let text = fs::read_to_string(folder.join("aula.md")).unwrap();
     fs::write(folder.join("má.md"), text.replace("service site replicas", "servce site replicas"))
         .unwrap();

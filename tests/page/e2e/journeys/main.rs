@@ -22,6 +22,7 @@ mod one_file;
 mod phone;
 mod predict;
 mod quiet;
+mod releases;
 mod settings;
 mod something_broke;
 mod time;
