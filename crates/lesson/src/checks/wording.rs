@@ -6,7 +6,7 @@
 use crate::checks::capture::fits;
 use std::borrow::Cow;
 
-/// A line of 29 as a glob with placeholders, and that line in 20.10. The first row that fits counts.
+/// A line of 29 as a glob, and that line in 20.10. The first row that fits counts.
 const LINES: &[(&str, &str)] = &[
     // names that do not exist
     ("*from daemon: service {object} not found", "Error: No such service: {object}"),
