@@ -65,7 +65,7 @@ fn mistakes_are_explained_alike() {
         SETUP.into_iter().for_each(|line| assert_eq!(explained(&mut desk, line), None));
         desk
     });
-    // The words of 29 lack the list of commands, and YAML's lines are counted otherwise.
+    // Only the beginning counts, because 29 names another line of a broken YAML file.
     let beginning = |text: Option<String>| Some(text?.chars().take(40).collect::<String>());
     for line in MISTAKES {
         let wanted = beginning(explained(&mut old, line));

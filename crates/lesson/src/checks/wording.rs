@@ -17,6 +17,8 @@ const LINES: &[(&str, &str)] = &[
     ("*from daemon: volume {object} not found", "Error: No such volume: {object}"),
     ("*from daemon: get {object}: no such volume", "Error: No such volume: {object}"),
     // command lines
+    ("docker: unknown command: docker {object} {reason}", NOT_OF_THE_GROUP),
+    ("Usage:  docker {object}", NOT_OF_THE_GROUP),
     ("docker: unknown command: docker {object}", "docker: '{object}' is not a docker command."),
     ("*docker: 'docker buildx build' requires {count} argument", BUILD_REQUIRES),
     ("docker: '{object}' requires at {reason} argument*", REQUIRES_AT),
@@ -27,6 +29,12 @@ const LINES: &[(&str, &str)] = &[
         "*failed to connect to the docker API at unix:{object}; *",
         "Cannot connect to the Docker daemon at unix:{object}. Is the docker daemon running?",
     ),
+    ("*missing mandatory field '{object}'", "missing mandatory field \"{object}\""),
+    (
+        "*--publish\" flag: invalid field: {object}",
+        "\"-p, --publish\" flag: invalid field {object}",
+    ),
+    ("*invalid field key: {object}", "invalid field key {object}"),
     // containers and images
     (
         "*cannot remove container \"{object}\": container is running*",
@@ -47,6 +55,8 @@ const LINES: &[(&str, &str)] = &[
         "service {object}: ContainerSpec: image reference must be provided",
     ),
 ];
+
+const NOT_OF_THE_GROUP: &str = "Run 'docker {object} COMMAND --help' for more information.";
 
 // The plural lets a rule match whether it ends in `argument*` or in `arguments*`.
 const BUILD_REQUIRES: &str = "\"docker build\" requires exactly {count} argument.";
