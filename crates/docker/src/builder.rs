@@ -92,6 +92,10 @@ fn du(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
 
 fn prune(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let (all, filters) = (parsed.bool("all"), parsed.filters());
+    let kept = ["keep-storage", "max-used-space", "reserved-space"].map(|it| parsed.bytes(it));
+    let keep_bytes = kept.into_iter().flatten().max().map_or(0, i64::unsigned_abs);
+    // An unknown builder is refused only after the question.
+    let builder = buildx::check_builder(parsed);
     let what = if all { "build cache" } else { "dangling build cache" };
     let question =
         format!("WARNING! This will remove all {what}. Are you sure you want to continue?");
@@ -100,9 +104,7 @@ fn prune(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     }
     let mut gone = Vec::new();
     if cx.release() >= NEW {
-        buildx::check_builder(parsed)?;
-        let kept = ["keep-storage", "max-used-space", "reserved-space"].map(|it| parsed.bytes(it));
-        let keep_bytes = kept.into_iter().flatten().max().map_or(0, i64::unsigned_abs);
+        builder?;
         let work = ImageWork::PruneCache(CachePrune { all, filters, keep_bytes });
         let Response::BuildCache(records) = buildx::ask(cx, Request::ImageWork(Box::new(work)))?
         else {

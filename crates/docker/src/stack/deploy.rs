@@ -49,7 +49,7 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    let stack = parsed.arg(0).to_owned();
+    let (stack, quiet) = (parsed.arg(0).to_owned(), parsed.bool("quiet"));
     check(cx, parsed, std::slice::from_ref(&stack))?;
     let project = cx.once(|cx| load(cx, parsed))?;
     let resolve = parsed.get("resolve-image").unwrap_or("always");
@@ -92,7 +92,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         Ok(Some(Response::Created { id, .. })) => Some(id),
         _ => None,
     });
-    wait(cx, &ids.collect::<Vec<_>>(), parsed.bool("quiet"))
+    wait(cx, &ids.collect::<Vec<_>>(), quiet)
 }
 
 /// The services of a deployment.
