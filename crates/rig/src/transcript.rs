@@ -294,6 +294,8 @@ pub fn play(text: &str) -> Result<String> {
 pub fn play_as(unnamed: Release, text: &str) -> Result<String> {
     let mut player: Option<Player> = None;
     let mut out: Vec<String> = Vec::new();
+    // The lines of the last answer that look like comments, such as those of `resolv.conf`.
+    let mut printed: Vec<String> = Vec::new();
     let mut lines = text.lines().peekable();
     while let Some(line) = lines.next() {
         if line.is_empty() {
@@ -303,6 +305,8 @@ pub fn play_as(unnamed: Release, text: &str) -> Result<String> {
             if lines.peek().is_none_or(begins) {
                 out.push(String::new());
             }
+        } else if let Some(at) = printed.iter().position(|output| output == line) {
+            printed.remove(at);
         } else if is_comment(line) {
             out.push(line.to_owned());
         } else if let Some(words) = line.strip_prefix("@lab") {
@@ -324,7 +328,9 @@ pub fn play_as(unnamed: Release, text: &str) -> Result<String> {
             }
             let player = player.get_or_insert_with(|| Player::new(&[], unnamed));
             let (screen, exit) = player.run(machine, &command);
-            out.extend(screen.lines().map(|l| l.trim_end().to_owned()));
+            let answer = screen.lines().map(|l| l.trim_end().to_owned());
+            printed = answer.clone().filter(|l| is_comment(l)).collect();
+            out.extend(answer);
             if exit != 0 {
                 out.push(format!("[exit {exit}]"));
             }
