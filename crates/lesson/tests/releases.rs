@@ -11,7 +11,7 @@ use locale::Tongue;
 use shell::{Desk, DeskInput};
 
 const SETUP: [&str; 3] = [
-    "docker service create -d --name web -p 8080:80 nginx",
+    "docker service create -q --name web -p 8080:80 nginx",
     "docker run -d --name um -p 8085:80 nginx",
     "printf 'version: \"3.8\"\\nservices:\\n  a: [\\n' > a.yml",
 ];
