@@ -64,6 +64,8 @@ fn the_work_travels_by_link_and_by_file() -> Result<()> {
     run(&journey, "docker node ls", "Leader")?;
     let before = journey.text("[role=log]")?;
     crate::keep_downloads(&journey)?;
+    // The menu gains a line when the page is ready to work offline, which would move its items.
+    journey.wait_until("'offline' in document.documentElement.dataset")?;
     journey.click("[data-share]")?;
     journey.click(".pop .item:nth-of-type(2)")?;
     let file = crate::offered(&journey)?;
