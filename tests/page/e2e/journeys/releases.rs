@@ -33,9 +33,8 @@ fn a_free_lab_runs_the_docker_that_was_chosen() -> Result<()> {
 #[test]
 fn the_images_of_29_are_a_table_with_explained_columns() -> Result<()> {
     let journey = Journey::start()?;
-    journey.viewport(390, 844)?;
+    journey.viewport(1366, 768)?;
     open(&journey, "?docker=29")?;
     run(&journey, "docker pull -q sposigor/app-flask-teste:1 && docker images", "DISK USAGE")?;
-    journey.click("[data-fold]")?;
-    see(&journey, "td[data-column='DISK USAGE']")
+    journey.wait_for_text(".col[data-help*='descompactada']", "DISK USAGE")
 }
