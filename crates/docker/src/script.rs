@@ -323,12 +323,7 @@ impl Cx<'_> {
     ) -> Flow<Vec<Result<Response, ApiError>>> {
         match self.run(|| Sub::ask(requests))? {
             Got::Answers(answers) => Ok(answers),
-            Got::File(_)
-            | Got::Bytes(_)
-            | Got::Timer
-            | Got::End(..)
-            | Got::Part(_)
-            | Got::Composed(_) => confused(),
+            _ => confused(),
         }
     }
 
@@ -369,12 +364,7 @@ impl Cx<'_> {
     fn read(&mut self, sub: Sub) -> Flow<Result<Vec<u8>, String>> {
         match self.run(|| sub)? {
             Got::File(result) => Ok(result),
-            Got::Answers(_)
-            | Got::Bytes(_)
-            | Got::Timer
-            | Got::End(..)
-            | Got::Part(_)
-            | Got::Composed(_) => confused(),
+            _ => confused(),
         }
     }
 
@@ -383,12 +373,7 @@ impl Cx<'_> {
         match self.run(|| Sub::WriteFile(path.to_owned(), bytes))? {
             Got::File(Ok(_)) => Ok(()),
             Got::File(Err(why)) => fail(format!("open {path}: {why}")),
-            Got::Answers(_)
-            | Got::Bytes(_)
-            | Got::Timer
-            | Got::End(..)
-            | Got::Part(_)
-            | Got::Composed(_) => confused(),
+            _ => confused(),
         }
     }
 
@@ -407,12 +392,7 @@ impl Cx<'_> {
     fn bytes(&mut self, sub: impl FnOnce() -> Sub) -> Flow<Vec<u8>> {
         match self.run(sub)? {
             Got::Bytes(bytes) => Ok(bytes),
-            Got::Answers(_)
-            | Got::File(_)
-            | Got::Timer
-            | Got::End(..)
-            | Got::Part(_)
-            | Got::Composed(_) => confused(),
+            _ => confused(),
         }
     }
 
@@ -420,12 +400,7 @@ impl Cx<'_> {
     pub(crate) fn end_of(&mut self, sub: impl FnOnce() -> Sub) -> Flow<(i32, String)> {
         match self.run(sub)? {
             Got::End(code, text) => Ok((code, text)),
-            Got::Answers(_)
-            | Got::File(_)
-            | Got::Bytes(_)
-            | Got::Timer
-            | Got::Part(_)
-            | Got::Composed(_) => confused(),
+            _ => confused(),
         }
     }
 
