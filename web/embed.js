@@ -90,9 +90,9 @@
     return found.filter(({ run }) => run && !goesOn(run));
   }
 
-  // The laboratory that is open, the machines it has, and commands that wait until it answers.
+  // The laboratory that is open, what was asked of it, and commands that wait until it answers.
   let frame = null;
-  let machines = "";
+  let asked = "";
   let waiting = null;
 
   // The machines and the Docker that this page asks for, as the end of an address.
@@ -111,10 +111,10 @@
   }
 
   function open() {
-    machines = wanted();
+    asked = wanted();
     const address = new URL(".", own);
     // `origin`, as the messages will have it: a page from a disk has none, and says "null"
-    address.search = "embed=map,terminal&from=" + origin + machines;
+    address.search = "embed=map,terminal&from=" + origin + asked;
     const pane = document.createElement("section");
     pane.setAttribute("aria-label", say("embed.lab"));
     pane.style.cssText = "position:fixed;inset:auto 0 0 0;height:min(60vh,34rem);z-index:9;" +
@@ -141,7 +141,7 @@
 
   function run(commands) {
     // The page may have changed under an open laboratory. Its work is kept for when it comes back.
-    if (frame && machines !== wanted()) close();
+    if (frame && asked !== wanted()) close();
     if (!frame) open();
     if (waiting) waiting.push(...commands);
     else for (const command of commands) send(command);

@@ -3,8 +3,8 @@
 //!
 //! Docker 29 and the two programs of Compose have other readers: [`Dialect`] names what differs.
 //!
-//! **Left out:** `!!binary`; the refusal of two equal keys by the plugin 2.21; dates with a time of
-//! day, which Docker 29 spells anew.
+//! **Left out:** `!!binary`; the refusal of two equal keys by the plugin 2.21. An unquoted date
+//! with a time of day stays text here, while Docker 29 reads it as a timestamp.
 
 mod go_scalar;
 mod keys;
