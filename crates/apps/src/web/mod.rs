@@ -4,7 +4,8 @@
 //! |---|---|
 //! | `web page PORTS\|LOG\|PAGE` | any server: it writes LOG, and has PAGE at `/` of each port |
 //! | `web worker LOG` | writes LOG and runs until it is killed |
-//! | `web flask GREETING`, `web visualizer` | the images of the course |
+//! | `web flask GREETING`, `web visualizer [PAGE]` | the images of the course |
+//! | `web voting vote`, and likewise `result` and `worker` | the voting app |
 //! | `web nginx VERSION`, and likewise `httpd`, `haproxy`, `traefik`, `whoami` | these servers |
 //! | `web stand-in NAME ABOUT` | what the recordings' images hold in place of a server |
 //!
@@ -13,11 +14,14 @@
 pub(super) mod effort;
 pub(super) mod front;
 mod haproxy;
+mod html;
 mod httpd;
 mod nginx;
 pub(super) mod page;
 mod stand_in;
 mod traefik;
+mod visualizer;
+mod voting;
 mod whoami;
 
 use super::program::{Cx, Program, put, write};
@@ -33,22 +37,31 @@ pub(super) enum Web {
     Page(page::Page),
     Front(Rc<Front>),
     StandIn(stand_in::StandIn),
+    Visualizer(visualizer::Visualizer),
+    Voting(voting::Site),
+    VoteWorker(voting::Worker),
 }
 
 impl Web {
     pub(super) fn new(name: &str, about: &str) -> Option<Self> {
-        if name == "stand-in" {
-            return stand_in::StandIn::new(about).map(Self::StandIn);
+        match (name, about) {
+            ("stand-in", _) => stand_in::StandIn::new(about).map(Self::StandIn),
+            ("visualizer", _) => visualizer::Visualizer::new(about).map(Self::Visualizer),
+            ("voting", "worker") => Some(Self::VoteWorker(voting::Worker::default())),
+            ("voting", _) => voting::Site::new(about).map(Self::Voting),
+            _ => page::Page::new(name, about)
+                .map(Self::Page)
+                .or_else(|| Front::new(name, about).map(Self::Front)),
         }
-        page::Page::new(name, about)
-            .map(Self::Page)
-            .or_else(|| Front::new(name, about).map(Self::Front))
     }
 
     fn program(&self) -> &dyn Program {
         match self {
             Self::Page(it) => it,
             Self::StandIn(it) => it,
+            Self::Visualizer(it) => it,
+            Self::Voting(it) => it,
+            Self::VoteWorker(it) => it,
             Self::Front(it) => &**it,
         }
     }
@@ -59,6 +72,9 @@ impl Program for Web {
         match self {
             Self::Page(it) => it.resume(cx, input),
             Self::StandIn(it) => it.resume(cx, input),
+            Self::Visualizer(it) => it.resume(cx, input),
+            Self::Voting(it) => it.resume(cx, input),
+            Self::VoteWorker(it) => it.resume(cx, input),
             Self::Front(it) => super::own(it).resume(cx, input),
         }
     }
@@ -76,6 +92,14 @@ impl Program for Web {
     }
 }
 
+/// Docker's sample apps: the software, its program and the mark of that.
+const SAMPLES: [(&str, &str, &str); 4] = [
+    ("voting-vote", "gunicorn", "web voting vote"),
+    ("voting-result", "node", "web voting result"),
+    ("voting-worker", "worker", "web voting worker"),
+    ("visualizer", "node", "web visualizer <title>Visualizer</title>"),
+];
+
 /// Software, with the entry point and command of its image:
 ///
 /// - `nginx`: `/docker-entrypoint.sh`, `nginx -g 'daemon off;'`
@@ -83,7 +107,13 @@ impl Program for Web {
 /// - `haproxy`: `docker-entrypoint.sh`, `haproxy -f /usr/local/etc/haproxy/haproxy.cfg`
 /// - `traefik`: `/entrypoint.sh`, `traefik`
 /// - `whoami`: `/whoami`, none
+///
+/// The programs of [`SAMPLES`] have no entry point.
 pub(super) fn install(software: &str, version: &str, tree: &mut FileTree) -> bool {
+    if let Some((_, program, mark)) = SAMPLES.iter().find(|(name, ..)| *name == software) {
+        put(tree, &format!("/usr/local/bin/{program}"), mark);
+        return true;
+    }
     let (program, entry, server) = match software {
         "nginx" => {
             nginx::write_files(tree);

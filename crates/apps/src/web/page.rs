@@ -1,5 +1,6 @@
 //! Servers that have one page, and workers that have none.
 
+use super::html::{document, escaped, is_wanted};
 use crate::program::{Cx, Program, ends_in_order};
 use crate::{Input, Reaction};
 use os::date::Civil;
@@ -38,10 +39,11 @@ impl Page {
                 let log = " * Serving Flask app 'app'\n * Debug mode: off";
                 ("5000", log, format!("{about} {OWN_PAGE}"))
             }
-            "visualizer" => {
+            "visualizer" if about.is_empty() => {
                 let log = "> node server.js\nrequest.uri=http://localhost/...";
                 ("8080", log, format!("Visualizer {OWN_PAGE}"))
             }
+            "visualizer" => ("8080", "", about.to_owned()),
             _ => return None,
         };
         let ports = ports.split(' ').filter_map(|port| port.parse().ok()).collect();
@@ -62,9 +64,11 @@ impl Page {
         found: bool,
     ) -> HttpResponse {
         let (status, body) = if found {
-            (200, fill(&self.page, cx, request) + "\n")
+            let line = fill(&self.page, cx, request) + "\n";
+            let drawn = is_wanted(request).then(|| drawn(&line)).flatten();
+            (200, drawn.map_or_else(|| line.into_bytes(), |page| page.body))
         } else {
-            (404, NOT_FOUND.to_owned())
+            (404, NOT_FOUND.into())
         };
         if self.flask {
             let HttpRequest { method, path, from, .. } = request;
@@ -75,11 +79,33 @@ impl Page {
             status,
             content_type: "text/html; charset=utf-8".to_owned(),
             server: if self.flask { "Werkzeug/2.3.6 Python/3.11.4" } else { "" }.to_owned(),
-            body: body.into_bytes(),
+            body,
             ..HttpResponse::default()
         }
     }
 }
+
+const CARD: &str = "\
+    body{background:#eef3f6;color:#14202a}\
+    main{max-width:30rem;margin:2rem auto;padding:1rem 1.5rem;border-radius:8px;background:#fff}\
+    p{overflow-wrap:anywhere}";
+
+/// The page that a browser gets in place of a greeting or a bare title. Any other line is a page
+/// already.
+fn drawn(line: &str) -> Option<HttpResponse> {
+    let title = line.trim_end().strip_prefix("<title>").and_then(|it| it.strip_suffix("</title>"));
+    let (title, text) = match title {
+        Some(title) => (escaped(title), format!("<p lang=pt-BR>{ONLY_A_TITLE}</p>")),
+        None => {
+            let (greeting, facts) = line.split_once(" host=")?;
+            (escaped(greeting), format!("<p><code>host={}</code></p>", escaped(facts.trim_end())))
+        }
+    };
+    Some(document(&title, CARD, &format!("<h1>{title}</h1>{text}")))
+}
+
+const ONLY_A_TITLE: &str = "O servidor está no ar. No laboratório, esta imagem tem só esta página, \
+    no lugar do programa de verdade.";
 
 pub(super) const NOT_FOUND: &str =
     "<html><head><title>404 Not Found</title></head><body><h1>404 Not Found</h1></body></html>\n";

@@ -343,7 +343,7 @@ fn visualizer(debian: &FileTree) -> Named {
 
 /// The voting app of Docker's samples: pages, a worker, a data base.
 fn voting(debian: &FileTree) -> Vec<Named> {
-    let server = |names: &[&'static str], program: &str, port: u16, banner: &str| {
+    let server = |names: &[&'static str], program: &str, port: u16, part: &str| {
         let text = names.first().copied().unwrap_or_default();
         let mut image = small("", "", program, 2000 * DAY);
         image.id = made_up(&format!("{text} id"));
@@ -351,15 +351,12 @@ fn voting(debian: &FileTree) -> Vec<Named> {
         image.layers.push(layer("", "", "", 210, text));
         image.config.ports = vec![(port, Protocol::Tcp)];
         image.files = with_tools(&["curl"], debian);
-        let mark = match banner {
-            "" => "web worker".to_owned(),
-            page => format!("web page {port}||{page}"),
-        };
+        let mark = format!("web voting {part}");
         put(&mut image.files, &format!("/usr/local/bin/{program}"), &mark);
         (names.to_vec(), image)
     };
     let (names, mut worker) =
-        server(&["dockersamples/examplevotingapp_worker:latest"], "worker", 1, "");
+        server(&["dockersamples/examplevotingapp_worker:latest"], "worker", 1, "worker");
     worker.config.ports.clear();
     vec![
         server(
@@ -370,7 +367,7 @@ fn voting(debian: &FileTree) -> Vec<Named> {
             ],
             "gunicorn",
             80,
-            "Cats vs Dogs! host={host} from={from} to={to}",
+            "vote",
         ),
         server(
             &[
@@ -380,7 +377,7 @@ fn voting(debian: &FileTree) -> Vec<Named> {
             ],
             "node",
             80,
-            "Cats vs Dogs -- Result host={host} from={from} to={to}",
+            "result",
         ),
         (names, worker),
     ]
