@@ -26,6 +26,9 @@ pub struct LabConfig {
     /// `$RANDOM` and `/dev/urandom` ignore the seed, as they did when older work was done.
     #[serde(default)]
     pub same_random: bool,
+    /// nano and vi have none of their aids, as when older work was typed into them.
+    #[serde(default)]
+    pub plain_editors: bool,
 }
 
 impl LabConfig {

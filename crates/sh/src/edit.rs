@@ -35,6 +35,8 @@ pub enum Key {
     CtrlRight,
     CtrlBackspace,
     CtrlDelete,
+    /// A click or a tap on a screen that a program draws: its row and column, from 0.
+    Click(u16, u16),
     AltBackspace,
 }
 
@@ -221,7 +223,9 @@ impl Editor {
             }
             Key::Ctrl('t') => self.swap(),
             Key::Alt(c @ ('u' | 'l' | 'c')) => self.change_case(c),
-            Key::BackTab | Key::Escape | Key::Ctrl(_) | Key::Alt(_) => Edited::Nothing,
+            Key::BackTab | Key::Escape | Key::Ctrl(_) | Key::Alt(_) | Key::Click(..) => {
+                Edited::Nothing
+            }
         }
     }
 
@@ -506,6 +510,8 @@ pub fn bytes(key: Key) -> Vec<u8> {
         Key::CtrlBackspace => b"\x08",
         Key::CtrlDelete => b"\x1b[3;5~",
         Key::AltBackspace => b"\x1b\x7f",
+        // No program in a container has asked its terminal for the mouse.
+        Key::Click(..) => b"",
     };
     text.to_vec()
 }

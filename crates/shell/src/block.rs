@@ -89,6 +89,19 @@ pub struct TerminalView {
 }
 
 impl TerminalView {
+    /// Whether nano or vi fills the terminal.
+    #[must_use]
+    pub const fn edits(&self) -> bool {
+        self.raw && self.screen.is_some()
+    }
+
+    /// The line in which nano or vi asks and reports.
+    #[must_use]
+    pub fn status_line(&self) -> Option<&str> {
+        let mut rows = self.screen.as_ref().filter(|_| self.raw)?.iter().rev();
+        rows.find(|row| *row != crate::editor_program::SHORTCUTS).map(|row| row.trim())
+    }
+
     /// The terminal of a machine where nothing has been typed yet. For those who have no desk
     /// yet; its size is unknown.
     #[must_use]

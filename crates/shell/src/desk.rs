@@ -5,6 +5,7 @@
 //! at this instant ([`crate::drive`]).
 
 use crate::block::TerminalView;
+use crate::browser::Browser;
 use crate::drive::{Action, Asker, Timer};
 use crate::finished::{DeskEvent, Finished, FinishedLine};
 use crate::input::{DeskInput, InputLog, Key, Logged};
@@ -43,6 +44,7 @@ pub struct Desk {
     pub(crate) events: Vec<DeskEvent>,
     pub(crate) replies: Vec<(RequestId, HttpReply)>,
     pub(crate) pending: Option<Pending>,
+    pub(crate) browser: Browser,
     log: InputLog,
     /// See [`Desk::set_client_order`].
     #[serde(skip)]
@@ -68,6 +70,7 @@ impl Desk {
             events: Vec::new(),
             replies: Vec::new(),
             pending: None,
+            browser: Browser::default(),
             log: InputLog { config, inputs: Vec::new() },
             client_order: Vec::new(),
         };
@@ -193,6 +196,8 @@ impl Desk {
                     let _ = tree.mkdir_all(dir, now).and_then(|()| tree.write(&path, content, now));
                 }
             }
+            DeskInput::SaveFile { machine, path, text } => self.save_file(&machine, &path, text),
+            DeskInput::Browse(browse) => self.browse(browse),
         }
     }
 

@@ -55,6 +55,8 @@ pub(crate) enum Asker {
     Tool { at: At, connect: bool },
     /// The map, from a machine or from outside.
     Map { at: Timestamp, from: Option<Machine> },
+    /// The small browser.
+    Browser { at: Timestamp },
 }
 
 /// How much of a program's output is remembered.
@@ -413,7 +415,9 @@ impl Desk {
                 self.actions.push_back(Action::Shell(at.terminal, at.session, input));
             }
             Some(Asker::Map { at, from }) => self.map_request(&reply, at, from),
-            None => {}
+            // The map draws the way of a document, and not those of its parts.
+            Some(Asker::Browser { at }) if !self.browsed(id, &reply, at) => return,
+            Some(Asker::Browser { .. }) | None => {}
         }
         self.replies.push((id, reply));
     }

@@ -1,4 +1,8 @@
 //! `nano` and `vi` as far as a lesson's file needs them: typing, moving, cutting, undo, saving.
+//!
+//! Both are set up for YAML, as a `.nanorc` would do it: lines have numbers, Tab is two blanks, and
+//! Enter keeps the indentation. Older work was typed without these aids, and is played without
+//! them.
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "a key without a meaning here does nothing")]
 
@@ -7,6 +11,13 @@ mod vi;
 
 use serde::{Deserialize, Serialize};
 use sh::Key;
+
+/// The sign that stands before the cursor's character on an editor's screen.
+pub const CARET: char = '▏';
+/// The last row of nano's screen.
+pub(crate) const SHORTCUTS: &str = "^O Write Out   ^K Cut   ^U Paste   ^X Exit";
+/// The end of a pasted line. It is Enter, but brings no indentation of its own.
+pub(crate) const LINE_FEED: Key = Key::Ctrl('j');
 
 /// The effect of a key in nano.
 pub(crate) enum Asked {
@@ -34,6 +45,11 @@ pub(crate) struct Nano {
     changes: undo::Changes,
     /// Present in vi, absent in nano.
     vi: Option<vi::Vi>,
+    aids: bool,
+    /// Each line has its number before it.
+    numbers: bool,
+    /// The text that vi looked for last.
+    sought: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -46,7 +62,7 @@ enum Ask {
 }
 
 impl Nano {
-    pub(crate) fn new(program: &str, name: &str, text: &str, known: bool) -> Self {
+    pub(crate) fn new(program: &str, name: &str, text: &str, known: bool, aids: bool) -> Self {
         let vi = (program != "nano").then_some(vi::Vi::Normal(None));
         let mut lines: Vec<String> = text.split('\n').map(str::to_owned).collect();
         if lines.len() > 1 && lines.last().is_some_and(String::is_empty) {
@@ -68,6 +84,9 @@ impl Nano {
             quit_after: false,
             changes: undo::Changes::default(),
             vi,
+            aids,
+            numbers: aids,
+            sought: String::new(),
         }
     }
 
@@ -100,7 +119,21 @@ impl Nano {
         self.ask == Ask::Nothing && matches!(self.vi, None | Some(vi::Vi::Insert))
     }
 
+    /// The blanks with which Enter begins the next line.
+    pub(crate) fn indentation(&self) -> String {
+        let line = self.lines.get(self.row as usize).filter(|_| self.aids);
+        let before = line.into_iter().flat_map(|line| line.chars().take(self.column as usize));
+        before.take_while(|c| *c == ' ').collect()
+    }
+
+    /// Puts the cursor at the start of a line, counted from 1.
+    pub(crate) fn go_to(&mut self, line: u32) {
+        (self.row, self.column) = (line.saturating_sub(1), 0);
+        self.clamp();
+    }
+
     pub(crate) fn key(&mut self, key: Key) -> Asked {
+        let key = if key == LINE_FEED && !self.writes() { Key::Enter } else { key };
         if let Some(vi) = self.vi.take() {
             return self.vi_key(vi, key);
         }
@@ -122,6 +155,10 @@ impl Nano {
                 }
             },
             Ask::Name(mut name) => match key {
+                Key::Ctrl('x') if self.aids => {
+                    (self.quit_after, self.ask) = (true, Ask::Save);
+                    Asked::Draw
+                }
                 Key::Enter if !name.is_empty() => {
                     self.name.clone_from(&name);
                     Asked::Save(name, self.text())
@@ -153,6 +190,9 @@ impl Nano {
                 self.ask = Ask::Save;
             }
             Key::Ctrl('x') => return Asked::Quit,
+            Key::Ctrl('s') if self.aids && !self.name.is_empty() => {
+                return Asked::Save(self.name.clone(), self.text());
+            }
             Key::Ctrl('o' | 's') => self.ask = Ask::Name(self.name.clone()),
             Key::Ctrl('z') => self.undo(),
             Key::Ctrl('Z') => self.redo(),
@@ -194,7 +234,17 @@ impl Nano {
                 self.lines.splice(at..at, cut);
                 self.changed = true;
             }
-            Key::Enter => self.split(),
+            Key::Click(row, column) => {
+                let title = u32::from(self.vi.is_none());
+                self.row = self.top + u32::from(row).saturating_sub(title);
+                self.column = u32::from(column).saturating_sub(self.gutter());
+            }
+            Key::Enter => {
+                let indentation = self.indentation();
+                self.split();
+                indentation.chars().for_each(|blank| self.insert(blank));
+            }
+            LINE_FEED => self.split(),
             Key::Backspace => self.backspace(),
             Key::Delete | Key::Ctrl('d') => {
                 if self.column < self.width() {
@@ -206,7 +256,7 @@ impl Nano {
                     self.backspace();
                 }
             }
-            Key::Tab => (0..8).for_each(|_| self.insert(' ')),
+            Key::Tab => (0..if self.aids { 2 } else { 8 }).for_each(|_| self.insert(' ')),
             Key::Char(c) => self.insert(c),
             _ => {}
         }
@@ -215,6 +265,11 @@ impl Nano {
 
     fn count(&self) -> u32 {
         u32::try_from(self.lines.len()).unwrap_or(u32::MAX)
+    }
+
+    /// The columns that the numbers of lines take.
+    fn gutter(&self) -> u32 {
+        if self.numbers { self.count().max(10).ilog10() + 2 } else { 0 }
     }
 
     fn width(&self) -> u32 {
@@ -281,7 +336,7 @@ impl Nano {
         }
     }
 
-    /// The whole screen; the cursor's character stands between `▏`.
+    /// The whole screen; [`CARET`] stands before the cursor's character.
     pub(crate) fn screen(&mut self, columns: u32, rows: u32) -> Vec<String> {
         let height = rows.saturating_sub(4).max(3);
         if self.row < self.top {
@@ -302,7 +357,11 @@ impl Nano {
             let mut line = line.unwrap_or_else(|| beyond.to_owned());
             if row == self.row && self.ask == Ask::Nothing {
                 let at = self.byte().min(line.len());
-                line.insert(at, '▏');
+                line.insert(at, CARET);
+            }
+            if self.numbers && row < self.count() {
+                let digits = self.gutter() as usize - 1;
+                line = format!("{:>digits$} {line}", row + 1);
             }
             out.push(line);
         }
@@ -314,9 +373,9 @@ impl Nano {
         out.push(match &self.ask {
             Ask::Nothing => format!("{:^width$}", self.message).trim_end().to_owned(),
             Ask::Save => "Save modified buffer?  Y Yes   N No   ^C Cancel".to_owned(),
-            Ask::Name(name) => format!("File Name to Write: {name}▏"),
+            Ask::Name(name) => format!("File Name to Write: {name}{CARET}"),
         });
-        out.push("^O Write Out   ^K Cut   ^U Paste   ^X Exit".to_owned());
+        out.push(SHORTCUTS.to_owned());
         out
     }
 }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 /// One simple command that ended: each command of a pipe or of a loop gives one. A line that the
 /// shell itself refused gives one without words.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Finished {
     /// Counts up over the whole desk, from 1, in the order of ending.
     pub number: u64,
@@ -40,7 +40,7 @@ pub struct Finished {
     pub changes_state: bool,
     /// Whether the command changed a file of a machine.
     pub changed_files: bool,
-    /// The request was made on the map, not typed.
+    /// It was done on the page, and not typed: on the map, in the browser or in the editor.
     pub from_map: bool,
 }
 

@@ -292,7 +292,13 @@ impl Desk {
             Some(Ok(bytes)) => (String::from_utf8_lossy(&bytes).into_owned(), true),
             _ => (String::new(), false),
         };
-        Start::Runs(Program::Nano(Box::new(Nano::new(program, name, &text, known))))
+        let aids = !self.log().config.plain_editors;
+        let mut nano = Nano::new(program, name, &text, known, aids);
+        let line = args.iter().find_map(|arg| arg.strip_prefix('+')?.parse().ok());
+        if let Some(line) = line.filter(|_| aids) {
+            nano.go_to(line);
+        }
+        Start::Runs(Program::Nano(Box::new(nano)))
     }
 }
 

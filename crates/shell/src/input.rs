@@ -1,5 +1,6 @@
 //! What a person does to a desk, and the log of it.
 
+use crate::browser::Browse;
 use crate::world::{Fault, LabConfig};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -49,7 +50,7 @@ pub enum DeskInput {
     },
     /// Something breaks, or is mended.
     Fault(Fault),
-    /// A request made on the map (OPEN PORT), from outside unless `from` names a machine.
+    /// A request made on the map, from outside unless `from` names a machine.
     Request {
         /// Machine name or address.
         host: String,
@@ -86,6 +87,17 @@ pub enum DeskInput {
         /// New contents.
         content: Vec<u8>,
     },
+    /// The page's editor saves a file. A lesson sees it as it sees `nano PATH`.
+    SaveFile {
+        /// Which machine.
+        machine: String,
+        /// Absolute path; missing directories are made.
+        path: String,
+        /// New contents.
+        text: String,
+    },
+    /// Something is done in the small browser.
+    Browse(Browse),
 }
 
 /// An input and when it came.

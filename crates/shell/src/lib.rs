@@ -11,6 +11,7 @@
 //! | `typing`, `history`, `complete` | from keys to lines |
 //! | `pending` | which keys a link may join |
 //! | `host`, `editor_program`, `words` | the host's programs and the lab words |
+//! | [`browser`] | the learner's small browser |
 //! | `terminals`, `terminal`, `session`, `display` | all of them, and what one holds |
 //! | `save` | the desk as bytes |
 //! | `steer` | what only a replay of a recording does |
@@ -23,6 +24,7 @@
 //! same desk, byte for byte.
 
 pub mod block;
+pub mod browser;
 mod complete;
 pub mod desk;
 mod display;
@@ -47,8 +49,11 @@ mod words;
 pub mod world;
 
 pub use block::{Block, Line, TerminalView};
+pub use browser::Browse;
 pub use desk::Desk;
+pub use editor_program::CARET;
 pub use finished::{DeskEvent, Finished, FinishedLine};
 pub use input::{DeskInput, InputLog, Key, Logged};
+pub use os::absolute;
 pub use sh;
 pub use words::{Refusal, is_fault, lesson_word, port_number, typed_fault};

@@ -71,7 +71,8 @@ impl Desk {
             // because the Backspace makes the next Tab a first one again.
             (matches!(look, Look::Line(_)) && !seat.tabbed).then_some(machine)
         } else if let DeskInput::Key { machine, key: Key::Enter } = input {
-            Some(machine)
+            // The end of a line in a text is a pasted one, which an editor does not indent.
+            seat.nano().is_none_or(|nano| nano.indentation().is_empty()).then_some(machine)
         } else if let DeskInput::Text { machine, text } = input {
             // A paste of several lines stops at the first one that is given up.
             (!text.contains(['\r', '\n'])).then_some(machine)

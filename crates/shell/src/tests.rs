@@ -413,6 +413,35 @@ fn nano_changes_a_file() {
 }
 
 #[test]
+fn the_editors_aid_a_typist_but_neither_a_paste_nor_older_work() {
+    let written = |plain_editors| {
+        let mut seat = Seat::new(&["node1"]);
+        seat.desk = Desk::new(LabConfig { plain_editors, ..LabConfig::with_names(1, ["node1"]) });
+        seat.text("node1", "nano a.yml\n");
+        seat.wait(10_000);
+        seat.keys("node1", &[Key::Tab, Key::Char('a'), Key::Enter]);
+        seat.text("node1", "b\nc");
+        seat.keys("node1", &[Key::Ctrl('x'), Key::Char('y'), Key::Enter]);
+        seat.settle("node1");
+        seat.line("node1", "tr ' \\n' '.,' < a.yml")
+    };
+    assert_eq!(written(false), "..a,..b,c,");
+    assert_eq!(written(true), "........a,b,c,");
+}
+
+#[test]
+fn a_click_a_number_and_a_search_move_the_cursor_in_vi() {
+    let mut seat = Seat::new(&["node1"]);
+    seat.line("node1", "printf 'um\\ndois\\ndeploy\\n' > a");
+    seat.text("node1", "vi a\n");
+    seat.wait(10_000);
+    seat.key("node1", Key::Click(1, 5));
+    seat.text("node1", "x/ploy\nx:1\nx:wq\n");
+    seat.settle("node1");
+    assert_eq!(seat.line("node1", "cat a"), "m\ndos\ndeloy");
+}
+
+#[test]
 fn a_nested_prompt_takes_keys() {
     let mut seat = Seat::new(&["node1"]);
     seat.line("node1", "docker run -d --name box alpine sleep 1000");

@@ -4,6 +4,7 @@ use crate::block;
 use crate::desk::Desk;
 use crate::display::Display;
 use crate::drive::Action;
+use crate::editor_program;
 use crate::finished::Finished;
 use crate::history;
 use crate::input::Key;
@@ -71,7 +72,8 @@ impl Desk {
                     // A key has ended the editor, and the rest is for whatever comes next.
                     return self.text(machine, &text[at..]);
                 }
-                self.key(machine, if c == '\n' { Key::Enter } else { Key::Char(c) });
+                let line_end = if in_editor { editor_program::LINE_FEED } else { Key::Enter };
+                self.key(machine, if c == '\n' { line_end } else { Key::Char(c) });
                 if in_editor {
                     self.drive();
                 }

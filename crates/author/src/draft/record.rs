@@ -173,8 +173,13 @@ fn edited(line: &FinishedLine, desk: &Desk) -> Option<String> {
         })?,
     };
     let text = String::from_utf8(files.read(&path).ok()?.to_vec()).ok()?;
+    Some(written(&path, &text))
+}
+
+/// The command that writes a file.
+fn written(path: &str, text: &str) -> String {
     let end = if text.contains("FIM") { "FIM_DO_ARQUIVO" } else { "FIM" };
-    Some(format!("cat > {path} <<'{end}'\n{}\n{end}", text.trim_end_matches('\n')))
+    format!("cat > {path} <<'{end}'\n{}\n{end}", text.trim_end_matches('\n'))
 }
 
 /// An act on the map.
@@ -212,7 +217,12 @@ fn other(act: &Act) -> Option<Done> {
             let path = if path == "/" { "" } else { path };
             Some(command("{swarm.leader}", &format!("curl -s {host}:{port}{path}")))
         }
-        DeskInput::Key { .. }
+        DeskInput::SaveFile { machine, path, text } => Some(command(machine, &written(path, text))),
+        DeskInput::Browse(shell::Browse::Open(address)) => {
+            Some(command("{swarm.leader}", &format!("curl -s '{}'", address.replace('\'', ""))))
+        }
+        DeskInput::Browse(_)
+        | DeskInput::Key { .. }
         | DeskInput::Text { .. }
         | DeskInput::Line { .. }
         | DeskInput::Insert { .. }

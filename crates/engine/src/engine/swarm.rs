@@ -55,8 +55,8 @@ impl Engine {
     }
 
     /// The lines a container has logged.
-    #[cfg(test)]
-    pub(crate) fn log_of(&self, id: ContainerId) -> share::Rc<Vec<api::dispatch::LogLine>> {
+    #[must_use]
+    pub fn log_of(&self, id: ContainerId) -> share::Rc<Vec<api::dispatch::LogLine>> {
         self.containers.get(&id).map(|c| share::Rc::clone(&c.log)).unwrap_or_default()
     }
 

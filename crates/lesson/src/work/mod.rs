@@ -86,7 +86,11 @@ impl Deed {
             Self::Input(input) => match input {
                 DeskInput::Key { key, .. } => *key == Key::Enter,
                 DeskInput::Text { text, .. } => text.contains('\n'),
-                DeskInput::Line { .. } | DeskInput::Fault(_) | DeskInput::AddMachine { .. } => true,
+                DeskInput::Line { .. }
+                | DeskInput::Fault(_)
+                | DeskInput::AddMachine { .. }
+                | DeskInput::SaveFile { .. }
+                | DeskInput::Browse(_) => true,
                 DeskInput::Insert { .. }
                 | DeskInput::Interrupt { .. }
                 | DeskInput::Eof { .. }
@@ -123,6 +127,10 @@ pub struct Head {
     /// in such a lab, and what its person typed may depend on those numbers.
     #[serde(default = "when_unsaid")]
     pub same_random: bool,
+    /// nano and vi have no aids ([`LabConfig::plain_editors`]). A work that does not say was typed
+    /// into such editors, with its own indentation after each Enter.
+    #[serde(default = "when_unsaid")]
+    pub plain_editors: bool,
 }
 
 impl Head {
@@ -207,8 +215,9 @@ impl Work {
     #[must_use]
     pub fn prepare(&self, lesson: &Lesson) -> (Desk, Option<Place>) {
         let config = lab_config(lesson, self.head.seed);
-        let (former, same_random) = (self.is_former(), self.head.same_random);
-        prepare_for(lesson, LabConfig { former, same_random, ..config })
+        let Head { same_random, plain_editors, .. } = self.head;
+        let former = self.is_former();
+        prepare_for(lesson, LabConfig { former, same_random, plain_editors, ..config })
     }
 
     /// The same, to be handed in: under a name, with the number of steps passed.

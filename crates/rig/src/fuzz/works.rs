@@ -8,7 +8,7 @@ use lab::Fault;
 use lesson::work::replay;
 use lesson::work::{Act, Deed, Head, seen};
 use lesson::{Lesson, Work};
-use shell::{Desk, DeskInput, Key};
+use shell::{Browse, Desk, DeskInput, Key};
 
 const MACHINES: [&str; 2] = ["node1", "node2"];
 /// Things done in one work.
@@ -118,6 +118,26 @@ impl Person {
         self.wait(us);
     }
 
+    /// Uses the page's editor or its browser, whatever the terminals are doing.
+    fn use_the_page(&mut self) {
+        let (machine, path) = (self.machine.clone(), "/root/a.txt".to_owned());
+        let serve = "docker run -d -p 80:80 nginx:alpine\n".to_owned();
+        let inputs = [
+            DeskInput::Text { machine: machine.clone(), text: serve },
+            DeskInput::Browse(Browse::Open(machine.clone())),
+            DeskInput::Browse(Browse::Follow("outra.html".to_owned())),
+            DeskInput::Browse(Browse::Post { to: "/".to_owned(), form: "a=b".to_owned() }),
+            DeskInput::Browse(Browse::Reload),
+            DeskInput::Browse(Browse::Back),
+            DeskInput::Key { machine: machine.clone(), key: Key::Click(1, 3) },
+            DeskInput::SaveFile { machine, path, text: "a:\n  b: ç\n".to_owned() },
+        ];
+        let input = self.draws.pick(&inputs).clone();
+        self.act(input);
+        let us = self.draws.below(3 * SECOND);
+        self.wait(us);
+    }
+
     /// Presses a key. A letter comes as text, as it does from the page.
     fn press(&mut self, key: Key) {
         let machine = self.machine.clone();
@@ -151,7 +171,8 @@ impl Person {
     }
 }
 
-/// Plays the work of one seed, and opens it in the three ways.
+/// Plays the work of one seed, and opens it in the three ways. With an odd seed the person keeps to
+/// the terminals.
 ///
 /// # Errors
 /// Which way leads to another lab, the first difference, and the work's file.
@@ -161,7 +182,12 @@ pub fn run(seed: u64) -> Result<(), String> {
     let machine = MACHINES[0].to_owned();
     let mut person =
         Person { draws: Draws(seed), desk, acts: Vec::new(), points: Vec::new(), machine };
-    (0..TURNS).for_each(|_| person.turn());
+    for _ in 0..TURNS {
+        person.turn();
+        if seed.is_multiple_of(2) {
+            person.use_the_page();
+        }
+    }
     let Person { mut desk, acts, .. } = person;
     desk.advance(0);
     let work = Work::new("", head.clone(), acts, desk.now().0, seen(&desk));
@@ -202,7 +228,7 @@ fn told(mut desk: Desk) -> Vec<String> {
 /// Terminals, files and the view, without the counters that only tell the page what to draw again.
 fn looks(desk: &Desk) -> Vec<String> {
     let view = desk.view();
-    let mut all = vec![format!("{:?}", desk.now()), format!("{:?}", view.swarm)];
+    let mut all = vec![format!("{:?}", (desk.now(), desk.page())), format!("{:?}", view.swarm)];
     for (name, machine) in MACHINES.into_iter().zip(&view.machines) {
         assert_eq!(name, machine.name, "what is typed reaches no machine");
         let Some(terminal) = desk.terminal(name) else { continue };

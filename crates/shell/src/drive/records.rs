@@ -83,7 +83,7 @@ impl Desk {
     }
 
     /// A request made on the map counts like a `curl`.
-    pub(super) fn map_request(
+    pub(crate) fn map_request(
         &mut self,
         reply: &HttpReply,
         started: Timestamp,
@@ -118,6 +118,32 @@ impl Desk {
             changes_state: false,
             changed_files: false,
             from_map: true,
+        });
+    }
+
+    /// Writes a file for the page's editor, and records that as a run of nano.
+    pub(crate) fn save_file(&mut self, machine: &str, path: &str, text: String) {
+        let runs = self.view().machine(machine).filter(|it| it.powered && !it.frozen);
+        let Some(on) = runs.map(|it| it.machine) else { return };
+        let (now, path) = (self.now(), os::absolute("/", path));
+        let folder = path.rsplit_once('/').map_or("", |(folder, _)| folder);
+        // Without its folder the file cannot be written, and that is the failure which counts.
+        let _made = self.lab.files_mut(on).map(|tree| tree.mkdir_all(folder, now));
+        let write = os::FileAsk::Write { path: path.clone(), bytes: text.into(), append: false };
+        let saved = matches!(self.lab.serve_files(on, &write), Some(os::FileAnswer::Done));
+        self.finished_count += 1;
+        self.finished.push(Finished {
+            number: self.finished_count,
+            terminal: machine.to_owned(),
+            machine: machine.to_owned(),
+            words: vec!["nano".into(), path],
+            exit: i32::from(!saved),
+            typed: now,
+            started: now,
+            ended: now,
+            changed_files: saved,
+            from_map: true,
+            ..Finished::default()
         });
     }
 }

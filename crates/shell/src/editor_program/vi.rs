@@ -1,8 +1,8 @@
 //! `vi` over the same text: the keys that people remember.
 //!
-//! **Left out:** counts, registers, searches, and `u`: Ctrl+Z undoes, as in nano.
+//! **Left out:** counts, registers, and patterns in searches.
 
-use super::{Asked, Nano};
+use super::{Asked, CARET, Nano};
 use serde::{Deserialize, Serialize};
 use sh::Key;
 
@@ -14,11 +14,15 @@ pub(super) enum Vi {
     Insert,
     /// Behind the colon.
     Command(String),
+    /// Behind the slash.
+    Search(String),
 }
 
 impl Nano {
     /// One key for vi.
     pub(super) fn vi_key(&mut self, vi: Vi, key: Key) -> Asked {
+        // A click asks whether there is a title, so the editor must be vi meanwhile.
+        self.vi = Some(Vi::Insert);
         let (next, asked) = match (vi, key) {
             (Vi::Insert, Key::Escape) => {
                 self.edit(Key::Left);
@@ -31,7 +35,18 @@ impl Nano {
                 (Vi::Command(head), Asked::Draw)
             }
             (Vi::Command(text), Key::Char(c)) => (Vi::Command(format!("{text}{c}")), Asked::Draw),
-            (Vi::Command(_), _) => (Vi::Normal(None), Asked::Draw),
+            (Vi::Search(text), Key::Enter) => {
+                if !text.is_empty() {
+                    self.sought = text;
+                }
+                (Vi::Normal(None), self.search())
+            }
+            (Vi::Search(mut text), Key::Backspace) if !text.is_empty() => {
+                text.pop();
+                (Vi::Search(text), Asked::Draw)
+            }
+            (Vi::Search(text), Key::Char(c)) => (Vi::Search(format!("{text}{c}")), Asked::Draw),
+            (Vi::Command(_) | Vi::Search(_), _) => (Vi::Normal(None), Asked::Draw),
             (Vi::Normal(first), Key::Char(c)) => self.normal(first, c),
             (Vi::Normal(_), Key::Enter) => (Vi::Normal(None), self.edit(Key::Down)),
             (Vi::Normal(_), Key::Backspace) => (Vi::Normal(None), self.edit(Key::Left)),
@@ -51,6 +66,9 @@ impl Nano {
             (Some('Z'), 'Z') => return (Vi::Normal(None), self.command("wq")),
             (None, 'd' | 'g' | 'Z') => return (Vi::Normal(Some(c)), Asked::Draw),
             (_, ':') => return (Vi::Command(String::new()), Asked::Draw),
+            (_, '/') if self.aids => return (Vi::Search(String::new()), Asked::Draw),
+            (_, 'n') if self.aids => return (Vi::Normal(None), self.search()),
+            (_, 'u') if self.aids => &[Key::Ctrl('z')],
             (_, 'h') => &[Key::Left],
             (_, 'j') => &[Key::Down],
             (_, 'k') => &[Key::Up],
@@ -77,9 +95,38 @@ impl Nano {
         (if inserts { Vi::Insert } else { Vi::Normal(None) }, Asked::Draw)
     }
 
+    /// Goes to the next place behind the cursor that has the sought text, and on from the top.
+    fn search(&mut self) -> Asked {
+        let places = (0..).zip(&self.lines).flat_map(|(row, line)| {
+            let column = |at| line.char_indices().take_while(|(byte, _)| *byte < at).count();
+            line.match_indices(&self.sought).map(move |(at, _)| (row, column(at)))
+        });
+        let cursor = (self.row, self.column as usize);
+        match places.clone().find(|place| *place > cursor).or_else(|| places.clone().next()) {
+            Some((row, column)) => {
+                (self.row, self.column) = (row, u32::try_from(column).unwrap_or(0));
+                self.message.clear();
+            }
+            None => self.message = format!("E486: Pattern not found: {}", self.sought),
+        }
+        Asked::Draw
+    }
+
     /// `:wq` and its relatives.
     fn command(&mut self, text: &str) -> Asked {
         let (verb, name) = text.split_once(' ').unwrap_or((text, ""));
+        if let (Ok(line), true) = (text.parse(), self.aids) {
+            self.go_to(line);
+            return Asked::Draw;
+        }
+        if verb == "set" && self.aids {
+            match name {
+                "nu" | "number" => self.numbers = true,
+                "nonu" | "nonumber" => self.numbers = false,
+                _ => self.message = format!("E518: Unknown option: {name}"),
+            }
+            return Asked::Draw;
+        }
         if !name.is_empty() {
             name.clone_into(&mut self.name);
         }
@@ -105,7 +152,8 @@ impl Nano {
     pub(super) fn vi_status(&self, vi: &Vi) -> String {
         match vi {
             Vi::Insert => "-- INSERT --".to_owned(),
-            Vi::Command(text) => format!(":{text}▏"),
+            Vi::Command(text) => format!(":{text}{CARET}"),
+            Vi::Search(text) => format!("/{text}{CARET}"),
             Vi::Normal(_) => self.message.clone(),
         }
     }
