@@ -6,6 +6,9 @@ pub static COMMON_NAMES: &[&str] = include!(concat!(env!("OUT_DIR"), "/common_na
 /// The texts of [`COMMON_NAMES`]. They stand apart, so that a program can know the names alone.
 pub static COMMON_TEXTS: &[&str] = include!(concat!(env!("OUT_DIR"), "/common_texts.rs"));
 
+/// The course's file. It stands apart for the same reason.
+pub static COURSE: &str = include_str!("curso.md");
+
 /// All files with their names, which have `/` between folders, in the order of the names.
 pub static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/files.rs"));
 

@@ -25,6 +25,7 @@ pub use coaching::common::meaning;
 pub use coaching::why::{no_node, why};
 pub use format::ask::Ask;
 pub use format::cluster::Cluster;
+pub use format::course::Course;
 pub use format::diagnostic::{Diagnostic, Place, Severity};
 pub use format::lesson::{Lesson, Step};
 pub use format::show::Show;

@@ -160,7 +160,7 @@ fn a_challenge_counts_from_its_beginning() {
         let view = player.view(desk);
         view.steps[1].checks.iter().map(|check| check.state).collect::<Vec<_>>()
     };
-    assert_eq!(states(&lab), [State::Broken, State::Pending, State::Pending]);
+    assert_eq!(states(&lab), [State::Broken, State::Broken, State::Pending]);
     act(&mut lab, "node1", "docker service rm um");
     act(&mut lab, "node1", "docker service create -d --name dois -p 8080:80 nginx");
     assert!(lab.1.finished(), "harm does not stop who repairs the rest");

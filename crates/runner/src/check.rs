@@ -6,6 +6,7 @@ use crate::teach::read;
 use anyhow::{Context, Result, ensure};
 use author::{advice, proof, translation};
 use lesson::coaching::common;
+use lesson::format::course::{self, Course};
 use lesson::format::saved;
 use lesson::{Diagnostic, Place, Severity};
 use locale::say;
@@ -50,6 +51,10 @@ fn checked(file: &Path, text: &str) -> (Vec<Diagnostic>, String) {
     let (mut found, done) = if common::is_common(&name) {
         let (rules, found) = common::read(&name, text);
         (found, say!("enxame.check.common-rules", count = rules.len()))
+    } else if file.ends_with(course::FILE) {
+        let exists = |lesson: &str| file.with_file_name(lesson).is_file();
+        let (course, found) = Course::read(&name, text, &exists);
+        (found, say!("enxame.check.course", count = course.lessons().count()))
     } else {
         let (lesson, mut found) = advice::review(&name, text, &|id| is_beside(file, id));
         if advice::is_playable(&found) {
@@ -150,6 +155,7 @@ fn collect(path: &Path, named: bool, files: &mut Vec<(PathBuf, String)>) -> Resu
     if named
         || id(&text).is_some()
         || saved::is_lesson(&text)
+        || path.ends_with(course::FILE)
         || common::is_common(&path.display().to_string())
     {
         files.push((path.to_owned(), text));

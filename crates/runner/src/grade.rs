@@ -11,7 +11,14 @@ use serde_json::{Value, json};
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::time::Instant;
+use std::time::{Instant, SystemTime};
+
+/// The date in Greenwich, as it is written in Brazil.
+fn today() -> Result<String> {
+    let days = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH)?.as_secs() / 86_400;
+    let (year, month, day) = api::date(i64::try_from(days)?);
+    Ok(format!("{day:02}/{month:02}/{year}"))
+}
 
 /// Grades files, and every `.json` under folders. Whether nothing was remarked.
 ///
@@ -40,7 +47,10 @@ pub fn run(out: &mut impl Write, table: Table, lessons: &Path, paths: &[PathBuf]
         Table::Json => report.rows.iter().try_for_each(|row| writeln!(out, "{}", as_json(row)))?,
         Table::Csv => out.write_all(report.csv().as_bytes())?,
         Table::Certificates => out.write_all(
-            report.certificates().with_context(|| say!("enxame.grade.nobody-finished"))?.as_bytes(),
+            report
+                .certificates(&today()?)
+                .with_context(|| say!("enxame.grade.nobody-finished"))?
+                .as_bytes(),
         )?,
         Table::Human => {
             works(out, &report.rows)?;

@@ -5,25 +5,38 @@ use super::report::group;
 use super::{Edition, Report, Row};
 use crate::Graded;
 use crate::paper::{heading, html};
+use lesson::Course;
 use lesson::format::markdown::{Block, Inline};
 use lesson::work::edition;
-use locale::{Text, say, text};
+use locale::{say, text};
 
-const PROOF: Text = text!("certificate.how-to-verify");
+const STYLE: &str = include_str!("certificate.css");
+
+const MARK: &str = "<svg viewBox=\"0 0 16 16\" aria-hidden=\"true\">\
+    <path fill=\"#a96300\" d=\"M8 1.2l2.9 1.7v3.3L8 7.9 5.1 6.2V2.9z\"/>\
+    <path d=\"M4.3 8.4l2.6 1.5v3L4.3 14.4 1.7 12.9v-3zM11.7 8.4l2.6 1.5v3l-2.6 1.5-2.6-1.5v-3z\"/>\
+    </svg>";
 
 impl Report {
-    /// One sheet a learner, as a page to print; none if nobody finished a lesson.
+    /// The sheet of each learner who finished a lesson. `today` is the date, as it is to be read.
     #[must_use]
-    pub fn certificates(&self) -> Option<String> {
-        let learners = group(&self.rows, |one, other| one.person == other.person);
-        let sheets: Vec<_> = learners.iter().filter_map(|own| certificate(&own.rows)).collect();
-        (!sheets.is_empty()).then(|| {
-            html::page(text!("certificate.page-title").read(), "", &sheets.join(&Block::Rule))
-        })
+    pub fn sheets_to_print(&self, today: &str) -> Vec<Vec<Block>> {
+        let (course, learners) = (Course::ours(), group(&self.rows, |a, b| a.person == b.person));
+        learners.iter().filter_map(|own| certificate(&own.rows, &course, today)).collect()
+    }
+
+    /// Those sheets as a page to print; none if nobody finished a lesson.
+    #[must_use]
+    pub fn certificates(&self, today: &str) -> Option<String> {
+        let sheet =
+            |all: &Vec<Block>| format!("<section>{MARK}\n{}</section>\n", html::blocks(all));
+        let body: String = self.sheets_to_print(today).iter().map(sheet).collect();
+        let title = text!("certificate.page-title").read();
+        (!body.is_empty()).then(|| html::document(title, "", STYLE, &body))
     }
 }
 
-fn certificate(rows: &[&Row]) -> Option<Vec<Block>> {
+fn certificate(rows: &[&Row], course: &Course, today: &str) -> Option<Vec<Block>> {
     let mut done: Vec<&Row> = Vec::new();
     for row in rows {
         // A text that only the learner's file holds proves nothing.
@@ -35,26 +48,38 @@ fn certificate(rows: &[&Row]) -> Option<Vec<Block>> {
     }
     let name = &done.first()?.name;
     let code = done.iter().fold(edition(name), |code, row| code ^ row.print);
+    let place = |row: &Row| course.lessons().position(|it| it.strip_suffix(".md") == Some(&row.id));
+    done.sort_by_key(|row| place(row).unwrap_or(usize::MAX));
+    let minutes: u32 = done.iter().fold(0, |sum, row| sum.saturating_add(row.minutes));
+    let what = match done.iter().filter(|row| place(row).is_some()).count() {
+        ours if ours == course.lessons().count() => {
+            say!("certificate.whole-course", course = course.title, lessons = ours)
+        }
+        _ => say!("certificate.finished", count = done.len()),
+    };
+    let load = match minutes {
+        0 => String::new(),
+        _ => {
+            say!("certificate.load", hours = minutes / 60, minutes = format!("{:02}", minutes % 60))
+        }
+    };
     let text = |text: &str| vec![Inline::Text(text.to_owned())];
     let cells = |row: &&Row| {
         let hints = row.graded.as_ref().map_or(0, Graded::hints);
         vec![text(&row.title), text(&row.passed().to_string()), text(&hints.to_string())]
     };
+    let columns = [
+        text!("certificate.column.lesson").read(),
+        text!("certificate.column.steps").read(),
+        text!("certificate.column.hints").read(),
+    ];
     Some(vec![
         heading(1, text!("certificate.title").read()),
         heading(2, name),
-        Block::Paragraph(text(text!("certificate.finished").read())),
-        Block::Table(
-            [
-                text!("certificate.column.lesson").read(),
-                text!("certificate.column.steps").read(),
-                text!("certificate.column.hints").read(),
-            ]
-            .map(text)
-            .into(),
-            done.iter().map(cells).collect(),
-        ),
+        Block::Paragraph(text([what, load].join(" ").trim_end())),
+        Block::Table(columns.map(text).into(), done.iter().map(cells).collect()),
+        Block::Paragraph(text(&say!("certificate.issued", date = today))),
         heading(3, &say!("certificate.code", code = format!("{code:014X}"))),
-        Block::Paragraph(text(PROOF.read())),
+        Block::Paragraph(text(text!("certificate.how-to-verify").read())),
     ])
 }

@@ -29,6 +29,8 @@ pub struct Row {
     pub like: Vec<String>,
     /// The lesson's id, which its editions and translations share.
     pub(super) id: String,
+    /// The minutes that the lesson's author reckons with.
+    pub(super) minutes: u32,
     /// A fingerprint of the whole work.
     pub(super) print: u64,
     /// Equal for all works of a learner: the signed name, or else the file.
@@ -74,6 +76,7 @@ impl Row {
             title: plain(title),
             headings: steps.map(|step| plain(&step.heading).replace('`', "")).collect(),
             id: lesson.map(|lesson| lesson.id.clone()).unwrap_or_default(),
+            minutes: lesson.map_or(0, |lesson| lesson.minutes),
             edition: plan.as_ref().map(|plan| plan.edition),
             source: plan.and_then(|plan| plan.source),
             graded,

@@ -5,18 +5,22 @@ use lesson::format::markdown::{Block, Inline};
 const STYLE: &str = include_str!("paper.css");
 
 pub(crate) fn page(title: &str, lang: &str, all: &[Block]) -> String {
+    document(title, lang, "", &blocks(all))
+}
+
+/// A page with more style than the usual one, around a body that is HTML already.
+pub(crate) fn document(title: &str, lang: &str, style: &str, body: &str) -> String {
     let lang = if lang.is_empty() { locale::Tongue::default().tag() } else { lang };
     format!(
         "<!doctype html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width\">\n<title>{}</title>\n\
-         <style>\n{STYLE}</style>\n</head>\n<body>\n{}</body>\n</html>\n",
+         <style>\n{STYLE}{style}</style>\n</head>\n<body>\n{body}</body>\n</html>\n",
         escaped(lang),
-        escaped(title),
-        blocks(all)
+        escaped(title)
     )
 }
 
-fn blocks(all: &[Block]) -> String {
+pub(crate) fn blocks(all: &[Block]) -> String {
     all.iter().map(block).collect()
 }
 

@@ -73,11 +73,20 @@ pub fn of_line(
         return Some(say!(tongue => "coach.comment-line"));
     }
     let own = match line.exit {
-        0 => return None,
+        // `docker rm --force` complains of a missing container, and ends well.
+        0 if last.is_some_and(|last| last.stderr.contains("No such container")) => None,
+        0 => return just_elected(last?, tongue),
         INTERRUPTED => unanswered(desk, &line.machine, &line.line, tongue),
         _ => last.and_then(|last| slip(last, desk.view().release, tongue)),
     };
     own.or_else(|| meaning(tongue, &line.machine, &line.screen))
+}
+
+/// Why `docker node ls` calls nodes Unknown: a new leader has not heard from them yet.
+fn just_elected(command: &Finished, tongue: Tongue) -> Option<String> {
+    let lists = command.canonical.as_ref()?.starts_with("docker node ls");
+    let is_unknown = |row: &str| row.contains(" Unknown ") && row.contains(" Leader ");
+    (lists && command.screen.lines().any(is_unknown)).then(|| say!(tongue => "coach.just-elected"))
 }
 
 /// What an error means that stands in what a machine printed; none for what is not known. Only

@@ -9,6 +9,7 @@ use crate::format::header::front_matter;
 use crate::format::lines::FENCES;
 use crate::format::markdown::{Block, sections};
 use crate::format::names;
+use crate::format::open::Opened;
 use crate::format::outline;
 use crate::format::saved::as_meant;
 use crate::format::show::Show;
@@ -338,6 +339,14 @@ fn fence(
                 say!("finding.block.file-without-path.help"),
             ),
         },
+        "open" => {
+            let all = (lines.first_line..).zip(text.lines()).filter(|it| !it.1.trim().is_empty());
+            for (line, _) in all.filter(|(_, line)| Opened::of(line).is_none()) {
+                let help = say!("finding.block.bad-open.help");
+                found.error(Place { line, ..place }, "E114", say!("finding.block.bad-open"), help);
+            }
+            step.body.push(Block::Fence { info, text, at });
+        }
         "console" => {
             step.console.entries.extend(transcript(&lines, found).entries);
             step.body.push(Block::Fence { info, text, at });

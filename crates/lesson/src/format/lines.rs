@@ -1,8 +1,8 @@
 //! A lesson file line by line: where each line stands, without reading what it says.
 
 /// Words a fence may carry.
-pub const FENCES: [&str; 9] =
-    ["console", "setup", "check", "feedback", "ask", "solution", "wrong", "file", "text"];
+pub const FENCES: [&str; 10] =
+    ["console", "setup", "check", "feedback", "ask", "solution", "wrong", "file", "open", "text"];
 
 /// The blocks that hold commands.
 pub(crate) const TRANSCRIPTS: [&str; 4] = ["console", "setup", "solution", "wrong"];

@@ -2,6 +2,7 @@
 
 pub mod ask;
 pub mod cluster;
+pub mod course;
 pub mod diagnostic;
 pub mod encoding;
 pub mod grammar;
@@ -10,6 +11,7 @@ pub mod lesson;
 pub mod lines;
 pub mod markdown;
 pub mod names;
+pub mod open;
 pub mod outline;
 pub mod saved;
 pub(crate) mod show;

@@ -444,12 +444,16 @@ impl Player {
 
     /// Why an answer is not the one that is asked for.
     fn of_question(&self, question: &str, world: &dyn World) -> Option<Reason> {
-        let asks = |claim: &Claim| claim.subject() == Subject::Answer(question);
-        let mut lines = self.step()?.check.lines.iter().enumerate();
-        let (index, line) = lines
-            .find(|(k, line)| !self.counts_as_met(*k, line) && line.claims.iter().any(asks))?;
+        let (index, line) = self.open_line_about(question)?;
         let reason = self.reason(index, line, &self.scene(world, 0));
         (!reason.author.is_empty()).then_some(reason)
+    }
+
+    /// The first unmet line that judges the answer to a question.
+    pub(super) fn open_line_about(&self, question: &str) -> Option<(usize, &Line)> {
+        let asks = |claim: &Claim| claim.subject() == Subject::Answer(question);
+        let mut lines = self.step()?.check.lines.iter().enumerate();
+        lines.find(|(k, line)| !self.counts_as_met(*k, line) && line.claims.iter().any(asks))
     }
 
     /// The first line still unmet: its patience in milliseconds, and why it is unmet.

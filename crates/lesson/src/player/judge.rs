@@ -145,6 +145,15 @@ impl Player {
         progress.state != State::Met && (progress.started.is_none() || last)
     }
 
+    /// Whether a line of a step is an aim that was missed.
+    pub(super) fn missed(&self, step: usize, index: usize) -> bool {
+        let line =
+            self.step().filter(|_| step == self.current).and_then(|it| it.check.lines.get(index));
+        let fails =
+            self.lines.get(index).is_some_and(|it| it.started.is_some() && it.state != State::Met);
+        line.is_some_and(Line::is_par) && fails || self.missed.contains(&(step, index))
+    }
+
     pub(super) fn counts_as_met(&self, index: usize, line: &Line) -> bool {
         let state = self.lines.get(index).map(|progress| progress.state);
         // whoever did harm in a challenge goes on, and it stands there

@@ -159,6 +159,8 @@ pub struct Player {
     /// `never` lines of a challenge that came true, by step and line: those of passed steps, and
     /// of later ones before their step began.
     harm: BTreeSet<(usize, usize)>,
+    /// The step and the line of each aim that a passed step has missed.
+    missed: BTreeSet<(usize, usize)>,
 }
 
 impl Player {
@@ -194,6 +196,7 @@ impl Player {
             faults: 0,
             spent: 0,
             harm: BTreeSet::new(),
+            missed: BTreeSet::new(),
         };
         player.lines = player.fresh_lines();
         player
@@ -512,6 +515,10 @@ impl Player {
 
     fn pass(&mut self, world: &dyn World) {
         self.judge_choices(world);
+        let step = self.current;
+        let missed: Vec<_> =
+            (0..self.lines.len()).filter(|line| self.missed(step, *line)).collect();
+        self.missed.extend(missed.into_iter().map(|line| (step, line)));
         self.ground = None;
         let done = self.step().map(|s| s.check.done.clone()).unwrap_or_default();
         if !done.is_empty() {

@@ -1,6 +1,6 @@
 //! What a page shows of a lesson, ready to draw.
 
-use crate::checks::claim::Reference;
+use crate::checks::claim::{Line, Reference};
 use crate::checks::world::World;
 use crate::coaching::explain::{self, Look, UNKNOWN};
 use crate::format::ask::Ask;
@@ -55,6 +55,8 @@ pub struct StepView {
     pub solutions: Vec<Transcript>,
     /// Questions with the answers given.
     pub asks: Vec<(Ask, Option<String>)>,
+    /// The ids of the questions whose answers are not accepted.
+    pub wrong: Vec<String>,
     /// Guesses beside their outcomes, once the step is passed.
     pub comparisons: Vec<Comparison>,
     /// Passed.
@@ -83,6 +85,8 @@ pub struct CheckView {
     pub later: bool,
     /// The line only guards against a mishap: the learner has nothing to do for it.
     pub guard: bool,
+    /// The line is an aim, such as few commands: a step passes also when it is missed.
+    pub aim: bool,
     /// A sentence.
     pub text: String,
     /// ○ ◐ ● ✗
@@ -123,6 +127,7 @@ impl Player {
             labels(step, Tongue::of(&self.lesson().lang), look).into_iter().map(|(k, text)| {
                 let (state, reason) = match index.cmp(&self.current()) {
                     std::cmp::Ordering::Less if self.harmed(index, k) => (State::Broken, None),
+                    _ if self.missed(index, k) => (State::Broken, None),
                     std::cmp::Ordering::Less => (State::Met, None),
                     std::cmp::Ordering::Equal => self.line(k, world),
                     std::cmp::Ordering::Greater => (State::Pending, None),
@@ -134,6 +139,7 @@ impl Player {
                     line: k,
                     later,
                     guard: step.guards(k, self.is_challenge()),
+                    aim: step.check.lines.get(k).is_some_and(Line::is_par),
                     text,
                     state,
                     message: reason.author,
@@ -152,8 +158,13 @@ impl Player {
             })
         };
         let opened = self.hints_open(&step.check.id) as usize;
+        let is_wrong = |ask: &&Ask| {
+            let answered = index == self.current() && self.answers().contains_key(&ask.id);
+            answered && !ask.guess && self.open_line_about(&ask.id).is_some()
+        };
         StepView {
             checks,
+            wrong: step.asks.iter().filter(is_wrong).map(|ask| ask.id.clone()).collect(),
             hints: step
                 .hints
                 .iter()

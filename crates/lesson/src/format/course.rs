@@ -1,0 +1,175 @@
+//! A course's file, `curso.md`: its units with their lessons, and the doors of its home page.
+//!
+//! The file is plain Markdown, so a site that shows it shows an index whose links work.
+
+use crate::format::diagnostic::{Diagnostic, Findings, Place};
+use locale::say;
+
+/// The name of a course's file.
+pub const FILE: &str = "curso.md";
+
+/// A course.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Course {
+    /// The text behind `#`.
+    pub title: String,
+    /// What the course is, in a sentence.
+    pub about: String,
+    /// The lessons at which different people begin.
+    pub doors: Vec<Door>,
+    /// The units, in their order.
+    pub units: Vec<Unit>,
+    /// What a learner can do at the course's end: the text of a last section without lessons.
+    pub outcome: String,
+}
+
+/// A link above the first unit.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Door {
+    /// The link's text.
+    pub label: String,
+    /// The lesson's file.
+    pub file: String,
+    /// The text behind the link.
+    pub about: String,
+}
+
+/// A section with lessons.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Unit {
+    /// The text behind `##`.
+    pub title: String,
+    /// The files of its lessons, in their order.
+    pub lessons: Vec<String>,
+    /// What a learner can do at its end: all its text that is no link.
+    pub outcome: String,
+}
+
+/// The text, the target and the rest of a list's item that begins with a link.
+fn item(line: &str) -> Option<(&str, &str, &str)> {
+    let marks = |c: char| c.is_ascii_digit() || matches!(c, '-' | '*' | '.');
+    let link = line.strip_prefix(marks)?.trim_start_matches(marks).trim_start();
+    let (label, rest) = link.strip_prefix('[')?.split_once("](")?;
+    let (file, rest) = rest.split_once(')')?;
+    Some((label, file.trim_start_matches("./"), rest.trim_start_matches([':', ' '])))
+}
+
+fn append(text: &mut String, line: &str) {
+    if !text.is_empty() && !line.is_empty() {
+        text.push(' ');
+    }
+    text.push_str(line);
+}
+
+impl Course {
+    /// Enxame's own course.
+    #[must_use]
+    pub fn ours() -> Self {
+        Self::read(FILE, course::COURSE, &|_| true).0
+    }
+
+    /// Reads a course, with all findings. `exists` says whether there is a lesson's file.
+    #[must_use]
+    pub fn read(file: &str, text: &str, exists: &dyn Fn(&str) -> bool) -> (Self, Vec<Diagnostic>) {
+        let (mut course, mut found) = (Self::default(), Findings::new(file));
+        let mut headings = Vec::new();
+        for (raw, place) in text.trim_start_matches('\u{feff}').lines().zip((1..).map(Place::of)) {
+            let line = raw.trim();
+            if let Some(title) = line.strip_prefix("# ") {
+                title.clone_into(&mut course.title);
+            } else if let Some(title) = line.strip_prefix("## ") {
+                course.units.push(Unit { title: title.to_owned(), ..Unit::default() });
+                headings.push(place);
+            } else if let Some((label, lesson, about)) = item(line) {
+                if !exists(lesson) {
+                    let help = say!("finding.course.no-lesson.help");
+                    found.error(place, "E005", say!("finding.course.no-lesson", lesson), help);
+                } else if course.unit_of(lesson).is_some() {
+                    let help = say!("finding.course.twice.help");
+                    found.error(place, "E005", say!("finding.course.twice", lesson), help);
+                } else {
+                    course.add(label, lesson, about);
+                }
+            } else {
+                append(course.open_text(raw.starts_with(' ')), line);
+            }
+        }
+        let end = course.units.pop_if(|unit| unit.lessons.is_empty());
+        course.outcome = end.map(|end| end.outcome).unwrap_or_default();
+        let empty = course.units.iter().zip(headings).filter(|(unit, _)| unit.lessons.is_empty());
+        let nothing = course.units.is_empty().then_some(Place::of(1));
+        for place in empty.map(|(_, place)| place).chain(nothing) {
+            let help = say!("finding.course.empty-unit.help");
+            found.error(place, "E005", say!("finding.course.empty-unit"), help);
+        }
+        (course, found.finish())
+    }
+
+    fn add(&mut self, label: &str, file: &str, about: &str) {
+        let (label, file, about) = (label.to_owned(), file.to_owned(), about.to_owned());
+        match self.units.last_mut() {
+            Some(unit) => unit.lessons.push(file),
+            None => self.doors.push(Door { label, file, about }),
+        }
+    }
+
+    /// The text that a further line belongs to. An indented one continues a door.
+    fn open_text(&mut self, indented: bool) -> &mut String {
+        match (self.units.last_mut(), self.doors.last_mut()) {
+            (Some(unit), _) => &mut unit.outcome,
+            (None, Some(door)) if indented => &mut door.about,
+            (None, _) => &mut self.about,
+        }
+    }
+
+    /// The files of all lessons, in the course's order.
+    pub fn lessons(&self) -> impl DoubleEndedIterator<Item = &str> + Clone {
+        self.units.iter().flat_map(|unit| &unit.lessons).map(String::as_str)
+    }
+
+    /// The unit of a lesson's file.
+    #[must_use]
+    pub fn unit_of(&self, file: &str) -> Option<&Unit> {
+        self.units.iter().find(|unit| unit.lessons.iter().any(|own| own == file))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_course_has_doors_units_and_an_end() {
+        let text = "\u{feff}# Curso\r\nUma\r\nfrase.\r\n\r\n- [Novo](a.md): comece\r\n  aqui\r\n\
+            ## Um\r\n1. [A](./a.md)\r\n2. [B](b.md)\r\n\r\nVocê sabe.\r\n## Fim\r\nTudo.\r\n";
+        let (course, found) = Course::read(FILE, text, &|_| true);
+        assert_eq!(found, []);
+        assert_eq!(
+            [&course.title, &course.about, &course.outcome],
+            ["Curso", "Uma frase.", "Tudo."]
+        );
+        assert_eq!([&course.doors[0].file, &course.doors[0].about], ["a.md", "comece aqui"]);
+        assert_eq!(course.lessons().collect::<Vec<_>>(), ["a.md", "b.md"]);
+        assert_eq!(course.unit_of("b.md").unwrap().outcome, "Você sabe.");
+    }
+
+    #[test]
+    fn a_missing_lesson_a_repeated_one_and_an_empty_unit_are_errors_at_their_lines() {
+        let text = "# C\n## Vazia\n## Um\n- [A](a.md)\n- [A](a.md)\n- [X](x.md)\n";
+        let (_, found) = Course::read(FILE, text, &|file| file == "a.md");
+        assert_eq!(found.iter().map(|it| it.place.line).collect::<Vec<_>>(), [2, 5, 6]);
+    }
+
+    #[test]
+    fn our_course_holds_each_lesson_of_the_sequence_behind_those_it_requires() {
+        let (course, found) = Course::read(FILE, course::COURSE, &|it| course::text(it).is_some());
+        assert_eq!(found, []);
+        let order: Vec<&str> = course.lessons().collect();
+        for (file, text) in course::lessons().filter(|(_, text)| course::in_sequence(text)) {
+            let place = order.iter().position(|own| *own == file).expect(file);
+            for id in crate::Lesson::read(file, text).0.requires {
+                assert!(order[..place].contains(&format!("{id}.md").as_str()), "{file}: {id}");
+            }
+        }
+    }
+}
