@@ -12,11 +12,35 @@ use yew::prelude::*;
 struct Seen {
     machine: AttrValue,
     blocks: usize,
+    /// The reader has gone up, or searches the page.
     up: bool,
-    /// From the upper edge of what is in sight to the end, pixels.
-    under: i32,
-    /// The page is being searched.
     search: bool,
+    /// All blocks are drawn.
+    whole: bool,
+    /// The pixels above what is in sight, and those from its upper edge to the end.
+    top: i32,
+    under: i32,
+}
+
+impl Seen {
+    fn note(&mut self, log: &Element) {
+        (self.top, self.under) = (log.scroll_top(), log.scroll_height() - log.scroll_top());
+    }
+
+    fn follow(&mut self, log: &Element) {
+        if !self.up {
+            log.set_scroll_top(log.scroll_height());
+            self.note(log);
+        }
+    }
+
+    /// The log was scrolled. The event of our own scrolling may come when more has been printed, so
+    /// only a move upward counts as the reader's.
+    fn scrolled(&mut self, log: &Element) {
+        let rises = log.scroll_top() < self.top;
+        self.note(log);
+        self.up = self.search || (self.up || rises) && self.under - log.client_height() >= 24;
+    }
 }
 
 /// Keeps the end in sight, unless the reader scrolled up; a new command comes back to it. Whether
@@ -24,19 +48,21 @@ struct Seen {
 #[hook]
 pub(super) fn use_end_in_sight(log: &NodeRef, machine: &AttrValue, view: &TerminalView) -> bool {
     let seen = use_mut_ref(Seen::default);
-    let up = use_state_eq(|| false);
+    let whole = use_state_eq(|| false);
+    let resized = seen.clone();
+    super::use_size(log, move |log| resized.borrow_mut().follow(log));
     {
-        let (log, seen, up) = (log.clone(), seen.clone(), up.setter());
+        let (log, seen, whole) = (log.clone(), seen.clone(), whole.setter());
         use_effect_with((), move |()| {
             let listeners = log.cast::<Element>().map(|log| {
                 let element = log.clone();
                 let look = move |search: bool| {
                     let mut seen = seen.borrow_mut();
                     seen.search |= search;
-                    seen.under = log.scroll_height() - log.scroll_top();
-                    let is_up = seen.search || seen.under - log.client_height() >= 24;
+                    seen.scrolled(&log);
+                    let is_up = seen.up;
                     drop(seen);
-                    up.set(is_up);
+                    whole.set(is_up);
                 };
                 let find = look.clone();
                 let page = gloo::utils::document();
@@ -53,18 +79,22 @@ pub(super) fn use_end_in_sight(log: &NodeRef, machine: &AttrValue, view: &Termin
         });
     }
     let (log, machine, blocks) = (log.clone(), machine.clone(), view.blocks.len());
-    use_effect_with((machine, view.revision, *up), move |(machine, _, up)| {
+    let setter = whole.setter();
+    use_effect_with((machine, view.revision, *whole), move |(machine, _, whole)| {
         let Some(log) = log.cast::<Element>() else { return };
         let mut seen = seen.borrow_mut();
-        let new = seen.blocks != blocks || seen.machine != *machine;
-        if new || !*up {
-            seen.search &= !new;
-            log.set_scroll_top(log.scroll_height());
-        } else if !seen.up {
+        if seen.blocks != blocks || seen.machine != *machine {
+            (seen.up, seen.search) = (false, false);
+        }
+        if seen.up && *whole && !seen.whole {
             // Now more stands above it.
             log.set_scroll_top(log.scroll_height() - seen.under);
         }
-        (seen.machine, seen.blocks, seen.up) = (machine.clone(), blocks, *up);
+        seen.follow(&log);
+        (seen.machine, seen.blocks, seen.whole) = (machine.clone(), blocks, *whole);
+        let is_up = seen.up;
+        drop(seen);
+        setter.set(is_up);
     });
-    *up
+    *whole
 }
