@@ -108,6 +108,18 @@ async function start() {
   await bindings.default({ module_or_path: woven(file) });
 }
 
+// The editor and the browser are fetched when they are first opened (web/src/platform/later.rs).
+// Each puts its function here. A browser does not ask again for a module that has failed, so each
+// attempt has an address of its own.
+let attempts = "";
+globalThis.later = {
+  async call(script, element, data) {
+    if (!this[script]) await import(`./${script}.js${attempts}`).catch(() => { attempts += "?"; });
+    element.toggleAttribute("data-missing", !this[script]);
+    this[script]?.(element, data);
+  },
+};
+
 globalThis.download = (file, name) => {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(file);

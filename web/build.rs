@@ -17,12 +17,16 @@ fn main() -> io::Result<()> {
         let in_sequence = course::in_sequence(text);
         let title = field(text, "title").unwrap_or_default();
         let steps = text.lines().filter(|line| *line == "```check").count();
+        let minutes: u32 = field(text, "minutes").and_then(|it| it.parse().ok()).unwrap_or(0);
+        let headings = text.lines().filter_map(|line| line.strip_prefix("## "));
+        let topics = headings.collect::<Vec<_>>().join(" ");
         let wanted = field(text, "requires").unwrap_or_default();
         let before: Vec<usize> = wanted.split(['[', ',', ']']).filter_map(place).collect();
         let formerly: Vec<String> =
             course::formerly(text).map(|stem| format!("{stem}.md")).collect();
         rows.push_str(&format!(
-            "Listed {{ file: {file:?}, title: {title:?}, steps: {steps}, \
+            "Listed {{ file: {file:?}, title: {title:?}, steps: {steps}, minutes: {minutes}, \
+             topics: {topics:?}, \
              translations: &{translations:?}, in_sequence: {in_sequence}, \
              before: &{before:?}, formerly: &{formerly:?} }}, "
         ));
@@ -38,7 +42,7 @@ fn main() -> io::Result<()> {
     let code = format!(
         "/// Lessons with former texts, and how many.\n\
          const REWRITTEN: &[(&str, u32)] = &{rewritten:?};\n\
-         /// The course.\npub(crate) const LIST: &[Listed] = &[{rows}];\n\
+         /// All lessons.\npub(crate) const LIST: &[Listed] = &[{rows}];\n\
          /// The text of the first.\npub(crate) const FIRST: &str = {first:?};\n"
     );
     fs::write(Path::new(&out).join("lessons.rs"), code)

@@ -3,7 +3,7 @@ const root = document.documentElement;
 
 // Where no field has the cursor, what is typed or pasted goes to the open terminal: a click on a
 // button or on a text does not take the cursor away from there.
-const FIELD = "input:not([type=radio], [type=checkbox], [type=range]), textarea, select";
+const FIELD = "input:not([type=radio], [type=checkbox], [type=range]), textarea, select, iframe";
 function type(event) {
   const { key, target } = event;
   if (!key) return; // A field that the browser fills in has such events too.

@@ -2,37 +2,42 @@
 //!
 //! [`reduce`] is pure: it changes the state and lists effects; [`crate::effect`] carries them out.
 
+mod effects;
 mod files;
 mod news;
 mod requests;
+mod screens;
 mod steps;
 mod time;
 mod typing;
 
-use crate::draft::{Origin, Write};
+pub(crate) use effects::{Effect, Keeping, Part};
+pub(crate) use screens::{open_mode, show_screen};
+
+use crate::certificate::{self, Certify};
+use crate::draft::Write;
 use crate::edit::Edit;
-use crate::files::{Aim, Files, Told};
+use crate::files::{Files, Told};
 use crate::platform::shelf::Pieces;
 use crate::state::{
-    Counted, Cut, Frame, FreeLab, Menu, Mode, Notice, Panes, Picked, Save, Simulator, Speed, State,
-    Tab,
+    Counted, Cut, Frame, FreeLab, Menu, Mode, Notice, Panes, Picked, Save, Screen, Simulator,
+    Speed, State, Tab,
 };
 use crate::wire::Order;
-use crate::{cut, draft, pointed};
+use crate::{cut, draft, editing, pointed};
 use api::Release;
 use api::Timestamp;
 use lab::{Fault, HttpReply};
 use locale::Tongue;
 use news::{take_frame, take_passed, take_replies};
-use requests::{burst, request};
+use requests::{browse, burst, open_browser, request};
+use screens::{toggle_projector, toggle_screen};
 use serde::{Deserialize, Serialize};
 use share::Rc;
-use shell::DeskInput;
+use shell::{Browse, DeskInput};
 use steps::{answer, reveal, toggle_solution, turn_page};
 use time::{choose_speed, tick, toggle_time};
 use typing::{add, and_resize, insert, open_terminal, pasted, resize, take, typed};
-use wasm_bindgen::JsValue;
-use yew::AttrValue;
 
 /// Requests of one burst.
 pub(crate) const BURST: u32 = 100;
@@ -57,6 +62,16 @@ pub(crate) enum Action {
     TurnPage,
     /// The step's text comes into view.
     Step,
+    /// So does its heading, from below the lesson's preamble.
+    Begin,
+    Screen(Screen),
+    /// The course's home is shown, or the lab again.
+    ToggleHome,
+    ToggleProjector,
+    /// Whether two terminals are wanted.
+    Split(bool),
+    /// Whether the column of a free lab is folded away.
+    Fold(bool),
     Tab(Tab),
     Mode(Mode),
     Terminal(String),
@@ -100,6 +115,9 @@ pub(crate) enum Action {
         host: String,
         port: u16,
     },
+    /// The small browser opens with the cursor in its address line.
+    OpenBrowser,
+    Browse(Browse),
     Fault(Fault),
     AddMachine,
     Model(Model, Release),
@@ -117,7 +135,6 @@ pub(crate) enum Action {
     },
     Dragging(bool),
     Files(Files),
-    ShowClass(bool),
     Counted(Counted),
     Restart,
     StepStart,
@@ -175,6 +192,9 @@ pub(crate) enum Action {
     Pieces(String, Pieces),
     /// Something happens to the lesson that is being written.
     Write(Write),
+    /// Something happens in the editor of files.
+    Edit(editing::Edit),
+    Certify(Certify),
 }
 
 /// A part of drawing a line, in the map's own pixels.
@@ -190,6 +210,8 @@ pub(crate) enum Stroke {
 pub(crate) enum Form {
     /// All own labs in one file, under a name.
     All(String),
+    /// The same file, to make a certificate of.
+    Certificate(String),
     /// An address that opens it.
     Link,
     /// The lesson alone, as an address.
@@ -234,98 +256,6 @@ impl Model {
     }
 }
 
-/// Something to be done outside the state.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Effect {
-    /// The simulator has begun or ceased to take orders.
-    Listens(bool),
-    /// A message of the simulator is to be read.
-    Hear(Vec<u8>),
-    /// The browser reloads the page.
-    Reload,
-    /// The cursor goes to the open prompt, when the page shows it.
-    Focus,
-    /// A part of the lesson is scrolled into view, when the page shows it.
-    Reveal(Part),
-    Theme(bool),
-    /// The texts of a language are to be fetched.
-    BringLanguage(Tongue),
-    Language(Tongue),
-    /// A setting shall be remembered: its name, its value.
-    Keep(&'static str, String),
-    Copy(String),
-    Download {
-        name: String,
-        text: String,
-    },
-    /// A text replaces the one in the editor, as if it had been typed.
-    TypeOver(AttrValue),
-    /// The editor's cursor goes behind so many UTF-16 units.
-    Cursor(u32),
-    /// The browser's files and folders are to be read.
-    Read(Aim, Vec<JsValue>),
-    /// A text to write on is wanted.
-    Draft(Origin),
-    /// A lesson's text is to be kept and read: its file, the text.
-    Look(String, String),
-    Labs(Keeping),
-    /// The desk gets an order.
-    Desk(Order),
-}
-
-/// Parts of the lesson's pane that come into view by themselves.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Part {
-    Title,
-    Hint,
-    Solution,
-    /// The result of a finished step.
-    Result,
-}
-
-/// Orders about which lab is open, and about what is kept.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Keeping {
-    Model(Model, Release),
-    /// The free lab of an address that names its machines and its Docker.
-    FreeWith(String, Release),
-    /// The free lab that was open last.
-    FreeLab,
-    OpenLesson(String),
-    ReadLesson {
-        name: String,
-        text: String,
-    },
-    /// A work from a link or a file.
-    OpenWork(String),
-    Restart,
-    FetchLesson(String),
-    Reopen(String, Reopen),
-    Pieces(String, Pieces),
-    DeleteLab(String),
-    NewEdition,
-    KeepHere,
-    TakeBack,
-    /// The simulator is stuck: the lab goes on without its last command.
-    BreakOff,
-}
-
-impl Keeping {
-    /// Whether another lab is wanted.
-    pub(crate) const fn opens_another(&self) -> bool {
-        let named =
-            matches!(self, Self::OpenLesson(_) | Self::ReadLesson { .. } | Self::OpenWork(_));
-        named
-            || matches!(self, Self::Model(..) | Self::FreeWith(..) | Self::FreeLab | Self::Restart)
-    }
-
-    /// The slot of the lab that the order opens, if it names one.
-    pub(crate) fn slot(&self) -> Option<&str> {
-        let (Self::OpenLesson(name) | Self::ReadLesson { name, .. }) = self else { return None };
-        Some(name)
-    }
-}
-
 /// The state after an action, and what is to be done.
 pub(crate) fn reduce(mut state: State, action: Action) -> (State, Vec<Effect>) {
     let effects = follow(&mut state, action);
@@ -347,6 +277,12 @@ fn follow(state: &mut State, action: Action) -> Vec<Effect> {
         }
         Action::TurnPage => turn_page(state),
         Action::Step => reveal(state, Part::Title),
+        Action::Begin => reveal(state, Part::Step),
+        Action::Screen(screen) => show_screen(state, screen),
+        Action::ToggleHome => toggle_screen(state, Screen::Home),
+        Action::ToggleProjector => toggle_projector(state),
+        Action::Split(split) => and(and_resize(state, |it| it.split = Some(split)), Effect::Focus),
+        Action::Fold(folded) => and(set(&mut state.folded, Some(folded)), Effect::Focus),
         Action::Tab(tab) => open_tab(state, tab),
         Action::Mode(mode) => open_mode(state, mode),
         Action::Terminal(machine) => open_terminal(state, machine),
@@ -355,7 +291,7 @@ fn follow(state: &mut State, action: Action) -> Vec<Effect> {
         Action::Point(text) => point(state, &text),
         Action::Cut(stroke) => cut(state, stroke),
         Action::CloseRequest => and(close_request(state), Effect::Focus),
-        Action::MapSize(width, height) => set(&mut state.map_size, (width, height)),
+        Action::MapSize(width, height) => size_map(state, width, height),
         Action::TerminalSize(columns, rows) => {
             state.terminal_size = (columns, rows);
             resize(state)
@@ -377,6 +313,8 @@ fn follow(state: &mut State, action: Action) -> Vec<Effect> {
         Action::Outside => vec![Effect::Desk(Order::Outside)],
         Action::Request { host, port } => request(state, host, port),
         Action::Burst { host, port } => burst(state, host, port),
+        Action::OpenBrowser => and(open_browser(state), Effect::Reveal(Part::Address)),
+        Action::Browse(how) => browse(state, how),
         Action::Fault(fault) => and(set(&mut state.menu, None), fault_input(fault)),
         Action::AddMachine => add_machine(state),
         Action::Model(model, docker) => another_lab(state, Keeping::Model(model, docker)),
@@ -388,7 +326,6 @@ fn follow(state: &mut State, action: Action) -> Vec<Effect> {
         Action::Dropped { name, text } => another_lab(state, Keeping::ReadLesson { name, text }),
         Action::Dragging(on) => set(&mut state.dropping, on),
         Action::Files(files) => files::hand_on(state, files),
-        Action::ShowClass(shown) => files::show_class(state, shown),
         Action::Counted(counted) => set(&mut state.counted, counted),
         Action::Restart => another_lab(state, Keeping::Restart),
         Action::StepStart => vec![Effect::Desk(Order::StepStart), Effect::Focus],
@@ -448,6 +385,8 @@ fn follow(state: &mut State, action: Action) -> Vec<Effect> {
             vec![Effect::Labs(Keeping::Pieces(slot, pieces))]
         }
         Action::Write(write) => draft::follow(state, write),
+        Action::Edit(edit) => editing::follow(state, edit),
+        Action::Certify(certify) => certificate::follow(state, certify),
     }
 }
 
@@ -515,9 +454,10 @@ fn open_tab(state: &mut State, tab: Tab) -> Vec<Effect> {
     if tab == Tab::Terminal { vec![Effect::Focus] } else { Vec::new() }
 }
 
-fn open_mode(state: &mut State, mode: Mode) -> Vec<Effect> {
-    state.mode = mode;
-    set(&mut state.menu, None)
+/// The pane grows for the panel of a clicked thing. The cards stay as they are.
+fn size_map(state: &mut State, width: u32, height: u32) -> Vec<Effect> {
+    let stays = state.picked.is_some() && state.map_size.0 == width;
+    if stays { Vec::new() } else { set(&mut state.map_size, (width, height)) }
 }
 
 /// The button that opened a list closes it.
@@ -528,10 +468,16 @@ fn open_menu(state: &mut State, menu: Option<Menu>) -> Vec<Effect> {
 }
 
 fn pick(state: &mut State, picked: Option<Picked>) -> Vec<Effect> {
-    state.menu = None;
+    (state.menu, state.long) = (None, 0);
+    // The panel stands below the map.
+    let mut effects = match state.mode {
+        Mode::Files | Mode::Browser if picked.is_some() => open_mode(state, Mode::Map),
+        Mode::Files | Mode::Browser | Mode::Map | Mode::Raft | Mode::Table => Vec::new(),
+    };
     state.picked = if state.picked == picked { None } else { picked };
     let closed = state.picked.is_none().then_some(Effect::Focus);
-    std::iter::once(Effect::Desk(Order::Why(state.picked.clone()))).chain(closed).collect()
+    effects.extend([Effect::Desk(Order::Why(state.picked.clone()))].into_iter().chain(closed));
+    effects
 }
 
 /// Undo and redo leave the cursor where one types.
@@ -594,7 +540,11 @@ pub(crate) fn another_lab(state: &mut State, order: Keeping) -> Vec<Effect> {
     state.burst = None;
     state.paused = false;
     state.dropping = false;
-    state.class = false;
+    state.screen = Screen::Lab;
+    (state.editing.at, state.split, state.folded, state.long) = (None, None, None, 0);
+    if matches!(state.mode, Mode::Files | Mode::Browser) {
+        state.mode = Mode::Map;
+    }
     state.notices.retain(|notice| {
         !matches!(
             notice,

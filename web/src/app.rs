@@ -1,14 +1,20 @@
 //! The page: state, effects and clock tied together.
 
 use crate::action::{Action, Effect, Part, reduce};
+use crate::certificate::Certificate;
+use crate::components::browser::Browser;
+use crate::components::certificate::CertificateScreen;
 use crate::components::class::class_pane;
 use crate::components::coach::Coach;
+use crate::components::files_pane::FilesPane;
+use crate::components::home::Home;
 use crate::components::lesson_pane::LessonPane;
 use crate::components::loading;
 use crate::components::map::Map;
 use crate::components::notices::Notices;
 use crate::components::prose::Context as ProseContext;
 use crate::components::split::splits;
+use crate::components::teachers::teachers;
 use crate::components::terminals::Terminals;
 use crate::components::timeline::Timeline;
 use crate::components::topbar::TopBar;
@@ -18,7 +24,8 @@ use crate::draft::Draft;
 use crate::effect::Effects;
 use crate::platform::{dom, drop, frame, storage};
 use crate::progress::Progress;
-use crate::state::{Panes, State, Tab};
+use crate::room::Room;
+use crate::state::{Mode, Panes, Screen, State, Tab};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use locale::{Tongue, text};
 use share::Rc;
@@ -63,6 +70,10 @@ impl Component for App {
             progress: Rc::new(Progress::from_text(&progress)),
             panes: kept_panes().unwrap_or_default(),
             time: storage::setting("time").filter(|shown| shown == "true").map(|_| true),
+            certificate: Certificate {
+                name: storage::setting("name").unwrap_or_default(),
+                ..Certificate::default()
+            },
             ..State::default()
         };
         let (effects, mut actions) = Effects::new(dispatch.clone());
@@ -118,31 +129,32 @@ impl Component for App {
         let state = &self.state;
         let tongue = state.language;
         let seconds = state.frame.now.0 / 1_000_000;
+        let room = Room::of(state);
         html! {
             <div class="app" data-tab={state.tab.name()} data-ready="true"
                 data-writing={self.draft().map(|_| "true")} data-time={yes(state.shows_time())}
                 data-simulator={loading::name(&state.simulator, state.frame.wait)}
-                style={sizes(state.panes)}
+                data-room={room.name()} data-folded={state.is_folded().then_some("")}
+                data-projector={state.projector.then_some("")} style={sizes(state.panes, room)}
                 onclick={self.outside()} onkeydown={self.escape()}>
-                if !state.class
+                if state.screen == Screen::Lab
                     { <a class="skip" href="#prompt">{ text!(tongue => "page.skip") }</a> }
                 { self.bar(seconds) }
                 <Notices {tongue} notices={state.notices.clone()} dropping={state.dropping}
                     past={state.frame.past.then_some(state.frame.now)}
                     simulator={state.simulator.clone()} dispatch={self.dispatch.clone()} />
-                if state.class {
-                    { class_pane(tongue, &state.counted, &self.dispatch) }
-                } else {
-                    { self.panes(seconds) }
-                }
+                { self.screen(seconds) }
             </div>
         }
     }
 }
 
-/// The sizes that somebody gave the panes, for the style sheet.
-fn sizes(panes: Panes) -> Option<String> {
+/// The sizes that somebody gave the panes and the lines of a long output, for the style sheet.
+fn sizes(panes: Panes, room: Room) -> Option<String> {
     let mut out = String::new();
+    if let Room::Output(lines) = room {
+        out.push_str(&format!("--lines:{lines};"));
+    }
     if panes.lesson > 0 {
         out.push_str(&format!("--w-lesson:clamp(15rem,{}px,60vw);", panes.lesson));
     }
@@ -154,7 +166,7 @@ fn sizes(panes: Panes) -> Option<String> {
     (!out.is_empty()).then_some(out)
 }
 
-/// The same as they were kept.
+/// The sizes of the panes as they were kept.
 fn kept_panes() -> Option<Panes> {
     let kept = storage::setting("panes")?;
     let (lesson, terminals) = kept.split_once(' ')?;
@@ -200,20 +212,21 @@ impl App {
         let dispatch = self.dispatch.clone();
         Some(Callback::from(move |event: MouseEvent| {
             let target = event.target().and_then(|t| t.dyn_into::<Element>().ok());
-            let inside = target.and_then(|t| t.closest(".hang, nav").ok().flatten()).is_some();
+            let inside = target.and_then(|t| t.closest(".hang").ok().flatten()).is_some();
             if !inside {
                 dispatch.emit(Action::Menu(None));
             }
         }))
     }
 
-    /// So does Escape.
+    /// So does Escape, which otherwise leads from the home back to the lab.
     fn escape(&self) -> Option<Callback<KeyboardEvent>> {
-        self.state.menu?;
+        let leaves = (self.state.screen == Screen::Home).then_some(Action::ToggleHome);
+        let action = self.state.menu.map(|_| Action::Menu(None)).or(leaves)?;
         let dispatch = self.dispatch.clone();
         Some(Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Escape" {
-                dispatch.emit(Action::Menu(None));
+                dispatch.emit(action.clone());
                 dispatch.emit(Action::Type);
             }
         }))
@@ -222,6 +235,51 @@ impl App {
     /// The text of a lesson being written, if it is what the page shows.
     fn draft(&self) -> Option<&Draft> {
         self.state.draft.as_ref().filter(|draft| draft.open)
+    }
+
+    fn screen(&self, seconds: u64) -> Html {
+        let (state, dispatch) = (&self.state, self.dispatch.clone());
+        let tongue = state.language;
+        match state.screen {
+            Screen::Lab => self.panes(seconds),
+            Screen::Home => html! {
+                <Home {tongue} file={self.file()} title={self.title()} {dispatch}
+                    progress={state.progress.clone()} free_labs={state.free_labs.clone()} />
+            },
+            Screen::Teachers => teachers(tongue, &dispatch),
+            Screen::Class => class_pane(tongue, &state.counted, &dispatch),
+            Screen::Certificate => html! {
+                <CertificateScreen context={self.prose()} certificate={state.certificate.clone()} />
+            },
+        }
+    }
+
+    /// The editor or the browser, where the map's pane has one.
+    fn bench(&self) -> Html {
+        let (state, dispatch) = (&self.state, self.dispatch.clone());
+        let tongue = state.language;
+        match state.mode {
+            Mode::Files => html! {
+                <FilesPane {tongue} machines={self.prose().machines} editing={state.editing.clone()}
+                    opened={state.frame.opened.clone()}
+                    error={state.frame.error.clone()} {dispatch} />
+            },
+            Mode::Browser => html! {
+                <Browser {tongue} page={state.frame.page.clone()} machine={state.terminal.clone()}
+                    {dispatch} />
+            },
+            Mode::Map | Mode::Raft | Mode::Table => html! {},
+        }
+    }
+
+    /// The open lesson's file; empty in a free lab.
+    fn file(&self) -> String {
+        self.state.frame.lesson.as_ref().map(|lesson| lesson.file.clone()).unwrap_or_default()
+    }
+
+    fn title(&self) -> String {
+        let free = text!(self.state.language => "page.free-lab");
+        self.state.frame.lesson.as_ref().map_or(free, |lesson| &lesson.view.title).to_owned()
     }
 
     /// The lab: lesson, map, terminals and timeline.
@@ -237,7 +295,8 @@ impl App {
                 { self.tabs() }
                 { self.lesson() }
                 <Map {tongue} picture={state.picture.clone()} view={state.frame.view.clone()}
-                    mode={state.mode} size={state.map_size} menu={state.menu}
+                    mode={state.mode} size={state.map_room()} zoom={state.zoom()}
+                    menu={state.menu} bench={self.bench()} log={state.frame.log.clone()}
                     coming={state.frame.preview} here={state.tab == Tab::Map}
                     picked={state.picked.clone()} request={state.request.clone()}
                     burst={state.burst.clone()} why={state.frame.why.clone()}
@@ -250,6 +309,8 @@ impl App {
                     meanings={state.frame.meanings.clone()} open={state.terminal.clone()}
                     beside={state.shown_beside()} signs={state.signs.clone()}
                     menu={state.menu} summary={state.summary.clone()} {coach}
+                    can_split={state.wide && !state.projector && !state.beside.is_empty()}
+                    error={state.frame.error.clone()} sought={self.sought()}
                     here={state.tab == Tab::Terminal}
                     dispatch={self.dispatch.clone()} />
                 <Timeline {tongue} marks={state.frame.marks.clone()} now={state.frame.shown_now()}
@@ -262,6 +323,12 @@ impl App {
         }
     }
 
+    /// The words of the lines that the step is checked by. They may name a column of a table.
+    fn sought(&self) -> String {
+        let step = self.state.frame.lesson.as_ref().and_then(|lesson| lesson.step());
+        step.iter().flat_map(|step| &step.checks).flat_map(|line| [&line.text, " "]).collect()
+    }
+
     fn lesson(&self) -> Html {
         let state = &self.state;
         let here = state.tab == Tab::Lesson;
@@ -271,7 +338,8 @@ impl App {
         html! {
             <LessonPane context={self.prose()} lesson={state.frame.lesson.clone()}
                 solved={state.solved.clone()} progress={state.progress.clone()}
-                writing={state.draft.is_some()} swarm={state.picture.swarm} {here} />
+                writing={state.draft.is_some()} swarm={state.picture.swarm} {here}
+                folded={state.is_folded()} />
         }
     }
 
@@ -287,18 +355,13 @@ impl App {
     fn bar(&self, seconds: u64) -> Html {
         let state = &self.state;
         let tongue = state.language;
-        let lesson = state.frame.lesson.as_ref();
-        let title =
-            lesson.map_or(text!(tongue => "page.free-lab").to_owned(), |l| l.view.title.clone());
         html! {
             <TopBar {tongue} paused={state.paused} speed={state.speed}
-                {seconds} time={state.shows_time()} menu={state.menu} {title}
-                file={lesson.map(|l| l.file.clone()).unwrap_or_default()}
-                progress={state.progress.clone()} undo={state.frame.undo} redo={state.frame.redo}
+                {seconds} time={state.shows_time()} menu={state.menu} title={self.title()}
+                file={self.file()} screen={state.screen} projector={state.projector}
+                undo={state.frame.undo} redo={state.frame.redo}
                 simulator={state.simulator.clone()} wait={state.frame.wait} stuck={state.stuck}
-                free_labs={state.free_labs.clone()}
                 playing={state.frame.playing} held={frame::is_held()}
-                machine={state.terminal.clone()}
                 dispatch={self.dispatch.clone()} />
         }
     }
@@ -319,7 +382,13 @@ impl App {
             <nav class="tabs panes" aria-label={text!(tongue => "page.panes")}><div role="tablist"
                 aria-label={text!(tongue => "page.panes")}>
                 { tab(Tab::Lesson, "book", text!(tongue => "page.lesson")) }
-                { tab(Tab::Map, "map", text!(tongue => "page.map")) }
+                { match self.state.mode {
+                    Mode::Files => tab(Tab::Map, "file", text!(tongue => "page.files")),
+                    Mode::Browser => tab(Tab::Map, "web", text!(tongue => "page.browser")),
+                    Mode::Map | Mode::Raft | Mode::Table => {
+                        tab(Tab::Map, "map", text!(tongue => "page.map"))
+                    }
+                } }
                 { tab(Tab::Terminal, "enter", text!(tongue => "page.terminal")) }
             </div></nav>
         }

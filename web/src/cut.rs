@@ -1,15 +1,14 @@
 //! A line across the map parts the network: which machines stand on which side of it.
 
 use crate::layout;
-use crate::state::{Cut, State};
+use crate::state::{Cut, Mode, State};
 
 /// A shorter line was a click.
 const SHORTEST: i32 = 40;
 
 /// The machines on the line's right, if there are some on its left too.
 pub(crate) fn side_of(state: &State, cut: Cut) -> Option<Vec<String>> {
-    let (width, height) = state.map_size;
-    let layout = layout::place(&state.picture, width, height);
+    let layout = layout::place(&state.picture, state.map_room(), state.mode == Mode::Browser);
     let (dx, dy) = (cut.to.0 - cut.from.0, cut.to.1 - cut.from.1);
     if dx.abs() + dy.abs() < SHORTEST {
         return None;
@@ -39,7 +38,7 @@ mod tests {
     #[test]
     fn a_line_between_two_machines_parts_them() {
         let state = state();
-        let layout = layout::place(&state.picture, 1014, 306);
+        let layout = layout::place(&state.picture, (1014, 306), false);
         let x = i32::try_from(layout.cards[1].right()).unwrap() + 5;
         let side = side_of(&state, Cut { from: (x, 4), to: (x, 280) }).unwrap();
         let other = side_of(&state, Cut { from: (x, 280), to: (x, 4) }).unwrap();

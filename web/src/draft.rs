@@ -86,13 +86,8 @@ pub(crate) fn follow(state: &mut State, write: Write) -> Vec<Effect> {
     }
     if let Write::Text(file, text) = write {
         state.tab = crate::state::Tab::Lesson;
-        state.class = false;
-        if state.draft.as_ref().is_some_and(|draft| draft.open) {
-            // Typed over what stands there: the browser's own undo brings that back.
-            let draft = state.draft.get_or_insert_default();
-            draft.file = file;
-            return vec![Effect::TypeOver(text)];
-        }
+        state.screen = crate::state::Screen::Lab;
+        // The editor's undo brings back the text that stood there.
         let draft = Draft { file, text, open: true, ..Draft::default() };
         let look = Effect::Look(draft.file.clone(), draft.text.to_string());
         state.draft = Some(draft);
@@ -172,36 +167,6 @@ fn units(c: char) -> u32 {
     u32::try_from(c.len_utf16()).unwrap_or(1)
 }
 
-/// The text in pieces: those that findings point at are true. A finding points at the word at its
-/// place, or at the line if there is none.
-pub(crate) fn marked<'t>(text: &'t str, findings: &[Diagnostic]) -> Vec<(&'t str, bool)> {
-    let mut out = Vec::new();
-    let mut plain = 0;
-    let mut at = 0;
-    for (number, line) in (1..).zip(text.split_inclusive('\n')) {
-        let body = line.trim_end_matches('\n');
-        let mut columns: Vec<u32> =
-            findings.iter().filter(|d| d.place.line == number).map(|d| d.place.column).collect();
-        columns.sort_unstable();
-        for column in columns {
-            let skip = usize::try_from(column.max(1) - 1).unwrap_or(usize::MAX);
-            let from = body.char_indices().nth(skip).map_or(0, |(k, _)| k);
-            let rest = body.get(from..).unwrap_or_default();
-            let long = rest.find(|c: char| c.is_whitespace()).filter(|long| *long > 0);
-            let (from, to) = (at + from, at + from + long.unwrap_or(rest.len()));
-            if from < plain || from == to {
-                continue;
-            }
-            out.push((text.get(plain..from).unwrap_or_default(), false));
-            out.push((text.get(from..to).unwrap_or_default(), true));
-            plain = to;
-        }
-        at += line.len();
-    }
-    out.push((text.get(plain..).unwrap_or_default(), false));
-    out
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -216,15 +181,6 @@ mod tests {
             message: String::new(),
             help: String::new(),
         }
-    }
-
-    #[test]
-    fn findings_point_at_words() {
-        let text = "um dois\ntrês quatro\n\ncinco";
-        let marked = marked(text, &[at(2, 6), at(4, 1), at(1, 99), at(3, 1)]);
-        let words: Vec<&str> = marked.iter().filter(|m| m.1).map(|m| m.0).collect();
-        assert_eq!(words, ["um", "quatro", "cinco"]);
-        assert_eq!(marked.iter().map(|m| m.0).collect::<String>(), text);
     }
 
     #[test]
@@ -248,13 +204,10 @@ mod tests {
     }
 
     #[test]
-    fn a_text_that_replaces_another_is_typed_over_it() {
+    fn the_findings_of_an_older_text_are_dropped() {
         let mut state = State::default();
-        let text = |text: &str| Write::Text("a.md".into(), text.into());
-        assert!(matches!(follow(&mut state, text("um"))[..], [Effect::Look(..)]));
-        assert_eq!(follow(&mut state, text("dois")), [Effect::TypeOver("dois".into())]);
-        // the field tells of it as of any typing
-        assert!(state.draft.as_ref().is_some_and(|draft| draft.text.as_str() == "um"));
+        let first = Write::Text("a.md".into(), "um".into());
+        assert!(matches!(follow(&mut state, first)[..], [Effect::Look(..)]));
         follow(&mut state, Write::Typed("dois".into()));
         let late = Write::Found("um".into(), Rc::new(vec![at(1, 1)]));
         follow(&mut state, late);

@@ -18,14 +18,16 @@ mod preview;
 mod works;
 
 use crate::action::{Action, Effect, Form, Keeping, Reopen};
+use crate::certificate::Certify;
 use crate::components::writer;
 use crate::draft::{Origin, Write};
+use crate::editing::Edit;
 use crate::files::{Told, sort_out};
 use crate::lessons;
 use crate::platform::shelf::Pieces;
 use crate::platform::starting::Starting;
 use crate::platform::{self, dom, frame, storage, texts, worker};
-use crate::state::{Menu, Notice, Save};
+use crate::state::{Menu, Mode, Notice, Save};
 use crate::wire::{News, Order, Word};
 use gloo::events::EventListener;
 use labs::Open;
@@ -125,7 +127,7 @@ impl Effects {
             Effect::Keep(name, value) => _ = storage::set_setting(name, &value),
             Effect::Download { name, text } => self.out.extend(download(&name, &text)),
             Effect::Copy(text) => dom::copy(&text),
-            Effect::TypeOver(text) => dom::type_over(writer::FIELD, &text),
+            Effect::KeepUnsaved(texts) => storage::set_unsaved(&self.open_lab().slot, &texts),
             Effect::Cursor(units) => dom::put_cursor(writer::FIELD, units),
             Effect::Reload => dom::reload(),
             // These happen when the page is drawn.
@@ -195,13 +197,16 @@ impl Effects {
         let action = match news {
             News::Begun => return drop(self.labs.pop_front()),
             News::Keep(change) => return self.keep_change(change),
-            News::All(name, work) => return self.offer_all(name, work),
+            News::All(name, work, purpose) => return self.gather(name, work, purpose),
             News::Download(name, text) => return self.out.extend(download(&name, &text)),
             News::Outside(end) => return dom::open_tab(&(dom::address() + &end)),
             News::Link(end) => Action::Notice(Notice::Link { address: dom::address() + &end }),
             News::Frame(frame) => Action::Frame(frame),
             News::Replies(replies) => Action::Replies(replies),
             News::Terminal(machine) => Action::Terminal(machine),
+            News::File(path) => Action::Edit(Edit::Open(path, None)),
+            News::Browser => Action::Mode(Mode::Browser),
+            News::Certified(counted) => Action::Certify(Certify::Counted(counted)),
             News::Notice(notice) => Action::Notice(notice),
             News::Counted(counted) => Action::Counted(counted),
             News::Draft(file, text) => Action::Write(Write::Text(file, text.into())),

@@ -4,7 +4,7 @@
 //! **Invariant:** nothing here reads a file or touches the desk.
 
 use crate::action::Action;
-use crate::state::Notice;
+use crate::state::{Notice, Screen};
 use author::class::{belongs, has_ending};
 use lesson::format::encoding::{decode, document};
 use lesson::format::saved::is_lesson;
@@ -104,7 +104,7 @@ pub(crate) fn sort_out(aim: Aim, files: Vec<Read>) -> Vec<Action> {
         machine => {
             files.retain(|file| !file.in_folder() || belongs(&file.path));
             let count = Files::Count { files, new_class: machine.is_some() };
-            vec![Action::ShowClass(true), Action::Files(count)]
+            vec![Action::Screen(Screen::Class), Action::Files(count)]
         }
     }
 }

@@ -8,8 +8,9 @@ use crate::state::{Notice, Todo};
 use lesson::format::markdown::Block;
 use lesson::format::transcript::{self, Entry, Verb};
 use lesson::work::{self, Head};
-use lesson::{Cluster, Lesson, StepView};
+use lesson::{Cluster, Course, Lesson, StepView};
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
@@ -26,6 +27,9 @@ pub(crate) struct Listed {
     /// A lesson outside the sequence is reached by its address.
     pub(crate) in_sequence: bool,
     pub(crate) steps: usize,
+    pub(crate) minutes: u32,
+    /// The headings of its steps, for the search.
+    pub(crate) topics: &'static str,
     /// Files it had before: addresses and kept work name them.
     formerly: &'static [&'static str],
     /// Places in [`LIST`] of those recommended before it.
@@ -33,6 +37,9 @@ pub(crate) struct Listed {
 }
 
 include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+
+/// The units in which the lessons are taken.
+pub(crate) static COURSE: LazyLock<Course> = LazyLock::new(Course::ours);
 
 /// The name of a lesson's file in a language: `x.en.md`. The original has the empty tag.
 fn tagged(file: &str, tag: &str) -> String {
@@ -97,12 +104,15 @@ pub(crate) fn embedded(slot: &str) -> Option<&'static str> {
     LIST.first().filter(|lesson| lesson.is(file_of(slot))).map(|_| FIRST)
 }
 
-/// The lesson after this one, in its language if it is there.
+/// The lesson after this one, in its language if it is there. One outside the course leads to the
+/// first.
 pub(crate) fn after(slot: &str) -> Option<String> {
     let lesson = find(slot)?;
-    let at = LIST.iter().position(|other| other == lesson)?;
-    let next = LIST.get(if lesson.in_sequence { at + 1 } else { 0 })?;
-    next.in_sequence.then(|| next.in_language(language(slot)).0)
+    let next = match lesson.in_sequence {
+        true => find(COURSE.lessons().skip_while(|file| *file != lesson.file).nth(1)?)?,
+        false => LIST.first()?,
+    };
+    Some(next.in_language(language(slot)).0)
 }
 
 /// The tag of the translation that a slot holds; empty for an original.
@@ -331,26 +341,42 @@ pub(crate) fn first_command(lesson: &Lesson) -> Option<(String, String)> {
 
 /// The machine and the line of the first command in a step's text.
 pub(crate) fn first_command_in(body: &[Block]) -> Option<(String, String)> {
-    body.iter().find_map(|block| {
-        let Block::Fence { info, text, .. } = block else { return None };
-        let (machine, line, _) = prose::commands(text).into_iter().next()?;
-        (info == "console").then_some((machine, line))
-    })
+    body.iter().flat_map(commands_of).next()
 }
 
-/// The machine that a step is about: the one of its first command, in the text or in the solution.
-pub(crate) fn about(step: &StepView, solution: &[Todo]) -> Option<String> {
-    let in_text = step.body.iter().find_map(|block| {
-        let Block::Fence { info, text, .. } = block else { return None };
-        let (machine, ..) = prose::commands(text).into_iter().next()?;
-        (info == "console").then_some(machine)
+/// The machine and the line of each command that a block offers.
+fn commands_of(block: &Block) -> Vec<(String, String)> {
+    let Block::Fence { info, text, .. } = block else { return Vec::new() };
+    let all = prose::commands(text).into_iter().filter(|_| info == "console");
+    all.map(|(machine, line, _)| (machine, line)).collect()
+}
+
+/// The machines that a step is about, in the order of its commands: those of its text, and then
+/// those of its solution.
+pub(crate) fn about(step: &StepView, solution: &[Todo]) -> Vec<String> {
+    let in_text = step.body.iter().flat_map(commands_of).map(|(machine, _)| machine);
+    let in_solution = solution.iter().filter_map(|todo| {
+        let Todo::Command { machine, .. } = todo else { return None };
+        Some(machine.clone())
     });
-    in_text.or_else(|| {
-        solution.iter().find_map(|todo| {
-            let Todo::Command { machine, .. } = todo else { return None };
-            Some(machine.clone())
-        })
-    })
+    let mut machines = Vec::new();
+    for machine in in_text.chain(in_solution) {
+        if !machines.contains(&machine) {
+            machines.push(machine);
+        }
+    }
+    machines
+}
+
+/// The part of a step's text that says what to do now: the first command that is not among those
+/// `run`, with the words that lead to it. When all have run, it is what stands behind the last.
+pub(crate) fn instruction(body: &[Block], run: &[&str]) -> Vec<Block> {
+    let is_due = |block: &Block| commands_of(block).iter().any(|it| !run.contains(&it.1.as_str()));
+    let part = match body.iter().position(is_due) {
+        Some(at) => &body[at.saturating_sub(1)..=at],
+        None => body.rsplit(|block| !commands_of(block).is_empty()).next().unwrap_or_default(),
+    };
+    part.to_vec()
 }
 
 /// A step's first way through, as a person reads it.
@@ -436,7 +462,8 @@ mod tests {
     fn the_sequence_begins_with_the_guided_visit() {
         assert_eq!(LIST[0].file, "01-visita-guiada.md");
         assert_eq!(after("01-primeiro-servico.md").as_deref(), Some(LIST[0].file));
-        assert_eq!(after(LIST.iter().rfind(|lesson| lesson.in_sequence).unwrap().file), None);
+        assert_eq!(after("38-projeto-final.md"), None);
+        assert_eq!(after("43-compose.md").as_deref(), Some("01-visita-guiada.md"));
         assert_eq!(file_today("10-unico-gerente.md"), "24-unico-gerente.md");
     }
 

@@ -4,15 +4,19 @@
 //! the storage and the focus, and components draw the state and send actions. The [`simulator`]
 //! owns the desk, in a worker. `wire` has all that the two say to each other.
 //!
-//! **Invariant:** nothing that a lesson, a program or a container says becomes markup.
+//! **Invariant:** nothing that a lesson, a program or a container says becomes markup. A
+//! served page is copied, element by element, into a frame in which nothing runs.
 
 mod action;
 mod app;
+mod certificate;
 mod columns;
 mod components;
 mod cut;
+mod diagnosis;
 mod draft;
 mod edit;
+mod editing;
 mod effect;
 mod files;
 mod layout;
@@ -22,6 +26,7 @@ mod picture;
 mod platform;
 mod pointed;
 mod progress;
+mod room;
 #[cfg(test)]
 mod scene;
 pub mod simulator;

@@ -9,6 +9,8 @@ mod slots;
 
 pub(crate) use shelves::{Shelf, ShelfKind};
 
+use crate::diagnosis::is_troubled;
+use crate::state::Picked;
 use api::{
     Availability, ContainerId, LocalNodeState, NodeId, NodeRole, NodeState, PublishMode, ServiceId,
     TaskId, TaskState,
@@ -147,6 +149,8 @@ pub(crate) struct ServiceRow {
     pub(crate) ports: Vec<(u16, u16, &'static str)>,
     /// `updating`, `paused`…; empty if there is nothing to tell.
     pub(crate) update: &'static str,
+    /// It needs attention.
+    pub(crate) troubled: bool,
 }
 
 impl TaskBox {
@@ -159,6 +163,14 @@ impl TaskBox {
         } else {
             shape(self.state)
         }
+    }
+
+    /// It has failed, or takes the place of one that has and does not run yet.
+    pub(crate) fn is_faulty(&self) -> bool {
+        let follows = self.behind.first().is_some_and(|state| shape(*state) == Shape::Failed);
+        self.is_ghost()
+            || self.shape() == Shape::Failed
+            || follows && self.state < TaskState::Running
     }
 
     /// The managers count on a container that is gone.
@@ -267,6 +279,22 @@ impl Picture {
         };
         picture.shelves = shelves::of(&picture, view, asked);
         picture
+    }
+
+    /// The same picture with a shelf of images for each machine that has some.
+    pub(crate) fn with_images(mut self, images: &[Vec<String>]) -> Self {
+        let own = self.cards.iter().zip(images).filter(|(_, tags)| !tags.is_empty());
+        self.shelves.splice(..0, own.map(|(card, tags)| shelves::of_images(card, tags)));
+        self
+    }
+
+    /// Whether a thing is on the map.
+    pub(crate) fn has(&self, thing: &Picked) -> bool {
+        match thing {
+            Picked::Machine(name) => self.cards.iter().any(|card| card.name == *name),
+            Picked::Service(name) => self.services.iter().any(|service| service.name == *name),
+            Picked::Task(id) => self.task(*id).is_some(),
+        }
     }
 
     /// Whether a request would meet the same machines, ports and containers in another picture.
@@ -389,6 +417,7 @@ fn services(swarm: &SwarmView, hues: &Hues) -> Vec<ServiceRow> {
             vip: vip.map(|v| v.addr.split('/').next().unwrap_or_default().to_owned()),
             ports: mesh.map(|p| (p.published_port, p.target_port, p.protocol.as_str())).collect(),
             update: service.update_status.as_ref().map_or("", |u| u.state.as_str()),
+            troubled: is_troubled(swarm, view),
         }
     };
     swarm.services.iter().map(row).collect()

@@ -38,6 +38,7 @@ pub(crate) fn signs_of(picture: &Picture, thing: &Picked) -> Vec<String> {
             let card = picture.cards.iter().find(|c| c.name == *name);
             card.into_iter().flat_map(signs).collect()
         }
+        Picked::Service(name) => vec![name.clone()],
         Picked::Task(id) => {
             let Some((_, task)) = picture.task(*id) else { return Vec::new() };
             let container = task.container.map(|c| c.short());

@@ -35,6 +35,15 @@ impl Progress {
         lesson.steps > 0 && self.passed(lesson) == lesson.steps
     }
 
+    /// The lesson to go on with: the first that is not done, from the open one on. Beside a lab
+    /// without one, the search begins at the last lesson that was worked in.
+    pub(crate) fn next(&self, open: Option<&Listed>) -> Option<&'static Listed> {
+        let all = || lessons::COURSE.lessons().filter_map(lessons::find);
+        let last = || all().rfind(|lesson| self.passed(lesson) > 0);
+        let from = all().find(|lesson| Some(*lesson) == open).or_else(last)?;
+        all().skip_while(|lesson| *lesson != from).find(|lesson| !self.is_done(lesson))
+    }
+
     /// Lessons recommended before this one that are not done.
     pub(crate) fn missing(&self, lesson: &Listed) -> Vec<usize> {
         let open = |place: &usize| lessons::LIST.get(*place).is_some_and(|l| !self.is_done(l));

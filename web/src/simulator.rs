@@ -3,6 +3,7 @@
 //! An [`Order`] comes in, and [`News`] go out. It has no storage and no document. What the learner
 //! does is told to the page, which keeps it, before the desk hears of it.
 
+mod bench;
 mod course;
 mod handed;
 mod host;
@@ -16,9 +17,11 @@ mod show;
 mod teaching;
 mod writing;
 
+use crate::editing::Path;
 use crate::state::{Ended, Frame, Mark, MarkKind, Meaning, Picked};
 use crate::wire::{Answer, Keep, News, Order, Word};
 use api::Timestamp;
+use lesson::coaching::file_error::FileError;
 use lesson::work::{Act, Deed, Head};
 use lesson::{Forecast, Player};
 use past::Past;
@@ -67,8 +70,12 @@ struct Runner {
     acts: Vec<Act>,
     marks: Vec<Mark>,
     meanings: Rc<Vec<Meaning>>,
-    /// The last of them in the language of the lesson, which the coach need not say again.
-    meant: Option<String>,
+    /// The number of the coach's message that a note in the terminal stands for.
+    noted: Option<u64>,
+    /// The number of its last message when the line before ended, or a question was answered.
+    heard: Option<u64>,
+    /// The question that a message is about, and the message's number.
+    asked: Option<(String, u64)>,
     passed_at: Vec<Timestamp>,
     past: Past,
     /// The furthest step that the learner has turned to.
@@ -86,6 +93,9 @@ struct Runner {
     /// How far the lab was when the page was told last.
     told: Option<Keep>,
     why_of: Option<Picked>,
+    /// The path that the editor shows.
+    open: Option<Path>,
+    error: Option<Rc<FileError>>,
     /// Counts proofs of a lesson being written: only the last one goes on.
     proofs: Rc<Cell<u32>>,
     folder: handed::Folder,
@@ -133,7 +143,10 @@ impl Runner {
             Order::TurnPage => self.turn_page(),
             Order::Follow(ms) => self.follow(u64::from(ms)),
             Order::NextEvent => self.next_event(),
-            Order::Input(input) => self.act(Deed::Input(input)),
+            Order::Input(input) => {
+                self.act(Deed::Input(input));
+                self.check_saved();
+            }
             Order::Repeat(times, input) => {
                 for _ in 0..times {
                     self.act(Deed::Input(input.clone()));
@@ -150,6 +163,8 @@ impl Runner {
             Order::Travel(to) => self.travel(to),
             Order::Choose(way) => self.choose(way),
             Order::Why(picked) => (self.why_of, self.shown.why) = (picked, Rc::default()),
+            Order::Open(path) => self.open = path,
+            Order::Certify(file) => self.certify(file),
             Order::Share(form) => self.share(form),
             Order::Quote(message, open) => self.quote(&message, open),
             Order::Outside => self.outside(),
@@ -183,7 +198,11 @@ impl Runner {
             undone: None,
             play: None,
             told: None,
-            meant: None,
+            noted: None,
+            heard: None,
+            asked: None,
+            open: None,
+            error: None,
             why_of: None,
             proofs: Rc::default(),
             folder: handed::Folder::default(),
@@ -296,6 +315,7 @@ impl Runner {
                 self.forget_forecast();
             }
         }
+        self.note_file_errors(&finished);
         for line in self.desk.take_lines() {
             let kind = if line.exit == 0 { MarkKind::Command } else { MarkKind::Failed };
             let meaning = self.explain(&line, &finished);
@@ -386,8 +406,8 @@ impl Runner {
         self.acts.push(act.clone());
         match act.deed {
             Deed::Input(input) => {
+                self.desk.input(input.clone());
                 self.mark(&input);
-                self.desk.input(input);
                 self.observe();
                 if self.desk.any_busy() && !self.replaying && !self.pace.stands() {
                     self.advance(AT_ONCE_US);
@@ -398,6 +418,7 @@ impl Runner {
                     player.answer(&id, &value, &self.desk);
                     self.lesson_changed = true;
                 }
+                self.asked = self.new_message().map(|message| (id, message.number));
                 self.observe();
             }
             Deed::Hint => {
@@ -421,6 +442,13 @@ impl Runner {
                 if self.marks.last().is_none_or(|m| m.label != label) {
                     self.marks.push(Mark { at, kind: MarkKind::Request, label });
                 }
+            }
+            DeskInput::SaveFile { path, .. } => {
+                self.marks.push(Mark { at, kind: MarkKind::Request, label: path.clone() });
+            }
+            DeskInput::Browse(_) => {
+                let label = self.desk.page().address.clone();
+                self.marks.push(Mark { at, kind: MarkKind::Request, label });
             }
             DeskInput::Key { .. }
             | DeskInput::Text { .. }

@@ -1,20 +1,27 @@
 //! What the page shows, as one value. Only [`crate::action::reduce`] changes it.
 
+mod frame;
+
+pub(crate) use frame::{
+    Because, Ended, Flights, Frame, LessonShown, Log, Mark, MarkKind, Meaning, Todo, Wait,
+};
+
 use crate::action::Model;
+use crate::certificate::Certificate;
 use crate::draft::Draft;
+use crate::editing::Editing;
 use crate::files::Told;
 use crate::picture::{Hues, Picture};
 use crate::progress::Progress;
-use api::{TaskId, Timestamp};
+use api::TaskId;
 use author::class::Report;
-use lab::{Flight, HttpReply, View};
-use lesson::format::markdown::Block;
-use lesson::{Diagnostic, LessonView, Show, StepView};
+use lab::HttpReply;
+use lesson::{Diagnostic, Show};
 use litemap::LiteMap;
 use locale::Tongue;
 use serde::{Deserialize, Serialize};
 use share::Rc;
-use shell::{FinishedLine, TerminalView};
+use shell::TerminalView;
 
 /// The whole page.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -33,6 +40,14 @@ pub(crate) struct State {
     pub(crate) beside_left: bool,
     /// There is room for two terminals side by side.
     pub(crate) wide: bool,
+    /// Whether a person asked for two terminals, or for one.
+    pub(crate) split: Option<bool>,
+    /// Whether a person folded the column of a free lab away, or opened it.
+    pub(crate) folded: Option<bool>,
+    /// The lines that the last command needs beyond the usual room (`room.rs`); 0 if it needs none.
+    pub(crate) long: u32,
+    /// Large type, the map and one terminal.
+    pub(crate) projector: bool,
     pub(crate) panes: Panes,
     pub(crate) paused: bool,
     pub(crate) speed: Speed,
@@ -66,8 +81,9 @@ pub(crate) struct State {
     pub(crate) told: LiteMap<String, (u32, u32)>,
     /// A lesson that is being written.
     pub(crate) draft: Option<Draft>,
-    /// The class is shown in the place of the lab.
-    pub(crate) class: bool,
+    pub(crate) editing: Editing,
+    pub(crate) screen: Screen,
+    pub(crate) certificate: Certificate,
     pub(crate) counted: Counted,
     /// Steps whose solution is open.
     pub(crate) solved: Vec<String>,
@@ -87,16 +103,48 @@ impl State {
         self.paused || self.frame.past || self.speed != Speed::Auto || self.time.unwrap_or(needed)
     }
 
-    /// The terminal beside the open one, and whether it stands on the left, if there is room.
+    /// Whether two terminals stand side by side. By itself that happens in a step that uses two.
+    pub(crate) fn is_split(&self) -> bool {
+        let needed = self.frame.lesson.as_ref().is_some_and(|lesson| lesson.machines.len() > 1);
+        self.wide && !self.projector && !self.beside.is_empty() && self.split.unwrap_or(needed)
+    }
+
+    /// The terminal beside the open one, and whether it stands on the left.
     pub(crate) fn shown_beside(&self) -> Option<(String, bool)> {
-        let shown = self.wide && !self.beside.is_empty();
-        shown.then(|| (self.beside.clone(), self.beside_left))
+        self.is_split().then(|| (self.beside.clone(), self.beside_left))
+    }
+
+    /// Whether the column beside a free lab is folded away. A large lab needs its room.
+    pub(crate) fn is_folded(&self) -> bool {
+        let is_large = self.picture.cards.len() > 6 || self.picture.services.len() > 2;
+        self.frame.lesson.is_none() && self.draft.is_none() && self.folded.unwrap_or(is_large)
+    }
+
+    /// The percent by which the map is enlarged.
+    pub(crate) fn zoom(&self) -> u32 {
+        if self.projector { (self.map_size.0 / 10).clamp(100, 200) } else { 100 }
+    }
+
+    /// The size of the map's pane in the map's own pixels.
+    pub(crate) fn map_room(&self) -> (u32, u32) {
+        (self.map_size.0 * 100 / self.zoom(), self.map_size.1 * 100 / self.zoom())
     }
 
     /// A machine's terminal.
     pub(crate) fn terminal_of(&self, machine: &str) -> Option<&Rc<TerminalView>> {
         self.frame.terminals.iter().find(|(name, _)| name == machine).map(|(_, t)| t)
     }
+}
+
+/// What fills the page below its bar.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Screen {
+    #[default]
+    Lab,
+    Home,
+    Teachers,
+    Class,
+    Certificate,
 }
 
 /// How far the works of a class are counted.
@@ -107,94 +155,6 @@ pub(crate) enum Counted {
     /// So many of so many.
     Running(usize, usize),
     Done(Rc<Report>),
-}
-
-/// The present picture of the desk.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Frame {
-    pub(crate) now: Timestamp,
-    pub(crate) view: Rc<View>,
-    /// In the lab's order.
-    pub(crate) terminals: Rc<Vec<(String, Rc<TerminalView>)>>,
-    /// The machines whose terminals are reading a password.
-    pub(crate) hiding: Vec<String>,
-    /// Why a command hangs, where no step of a lesson tells it.
-    pub(crate) hang: Option<String>,
-    /// The command that was just taken back; empty for an answer or a fault.
-    pub(crate) undone: Option<String>,
-    pub(crate) lesson: Option<Rc<LessonShown>>,
-    pub(crate) marks: Rc<Vec<Mark>>,
-    pub(crate) meanings: Rc<Vec<Meaning>>,
-    pub(crate) undo: bool,
-    pub(crate) redo: bool,
-    /// The last line that ended.
-    pub(crate) ended: Option<Ended>,
-    /// Decisions about what is picked, newest first.
-    pub(crate) why: Rc<Vec<Because>>,
-    /// How far history goes: later than `now` while an earlier instant is shown.
-    pub(crate) end: Timestamp,
-    /// An earlier instant is shown.
-    pub(crate) past: bool,
-    /// Ways that were left, the oldest first: where each ended, its first own command.
-    pub(crate) others: Rc<Vec<(Timestamp, String)>>,
-    /// Messages of raft on their way, while they are followed.
-    pub(crate) flights: Rc<Flights>,
-    /// A kept lab is being played again: so many percent.
-    pub(crate) playing: Option<u32>,
-    /// The page made this picture itself, because the simulator has not started the lab yet.
-    pub(crate) preview: bool,
-    /// What waits for the simulator to come.
-    pub(crate) wait: Wait,
-}
-
-impl Frame {
-    /// The parts of the page that the lesson asks for.
-    pub(crate) fn shows(&self) -> &[Show] {
-        self.lesson.as_ref().map_or(&[], |lesson| &lesson.view.show)
-    }
-
-    /// The instant as the timeline shows it: while time runs, whole seconds are enough.
-    pub(crate) const fn shown_now(&self) -> Timestamp {
-        if self.past { self.now } else { Timestamp(self.now.0 / 1_000_000 * 1_000_000) }
-    }
-
-    /// The end of history, likewise.
-    pub(crate) const fn shown_end(&self) -> Timestamp {
-        if self.past { self.end } else { self.shown_now() }
-    }
-}
-
-/// Messages of raft as they were at an instant.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Flights {
-    pub(crate) now: Timestamp,
-    pub(crate) list: Vec<Flight>,
-}
-
-/// A line that ended, and the meaning of its error.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Ended {
-    pub(crate) line: FinishedLine,
-    pub(crate) meaning: Option<String>,
-}
-
-/// One decision of the model.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Because {
-    pub(crate) at: Timestamp,
-    /// The scheduler made it: it tells why a task has its node.
-    pub(crate) places: bool,
-    pub(crate) text: String,
-}
-
-/// The meaning of the error under a command.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Meaning {
-    pub(crate) terminal: String,
-    pub(crate) block: u64,
-    /// As typed: after an undo another command may be that block.
-    pub(crate) line: String,
-    pub(crate) text: String,
 }
 
 /// Panes of a narrow screen.
@@ -224,6 +184,8 @@ pub(crate) enum Mode {
     Map,
     Raft,
     Table,
+    Files,
+    Browser,
 }
 
 /// How fast simulated time runs.
@@ -257,7 +219,6 @@ pub(crate) struct Cut {
 /// Lists that hang from a button; at most one is open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Menu {
-    Lessons,
     Faults,
     Models,
     Legend,
@@ -270,6 +231,7 @@ pub(crate) enum Menu {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Picked {
     Machine(String),
+    Service(String),
     Task(TaskId),
 }
 
@@ -400,91 +362,4 @@ pub(crate) enum Simulator {
     Failed(String),
     /// The host no longer has a part, because it has a newer page.
     Gone,
-}
-
-/// The thing that waits for the simulator.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) enum Wait {
-    /// Nothing but the lab as it begins.
-    #[default]
-    Nothing,
-    /// Something that was typed or clicked.
-    Asked,
-    /// The work of an earlier visit: what the page shows meanwhile is not it.
-    Work,
-}
-
-/// A point on the timeline.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Mark {
-    pub(crate) at: Timestamp,
-    pub(crate) kind: MarkKind,
-    pub(crate) label: String,
-}
-
-/// Kinds of marks, the gravest last.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) enum MarkKind {
-    /// A request from the map.
-    Request,
-    /// A command that ended well.
-    Command,
-    /// A command that failed.
-    Failed,
-    /// Something broke or was mended.
-    Fault,
-}
-
-/// A part of a solution.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Todo {
-    AddMachine,
-    Command {
-        machine: String,
-        line: String,
-    },
-    /// A question is answered so, in its own words.
-    Answer(String),
-    /// Words of the lab, for any terminal.
-    Words(String),
-    /// Simulated seconds go by.
-    Wait(u64),
-    /// This task's container is killed on the map.
-    Kill(String),
-    /// Ctrl+C.
-    Interrupt,
-}
-
-/// A lesson as the pane draws it.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct LessonShown {
-    /// The file it came from.
-    pub(crate) file: String,
-    /// The file that comes after it.
-    pub(crate) next: Option<String>,
-    /// The work in it came from somebody else.
-    pub(crate) foreign: bool,
-    /// Its language, as a tag.
-    pub(crate) lang: String,
-    /// As its player sees it.
-    pub(crate) view: LessonView,
-    /// The step that the learner reads: the open one, or a finished one before "Continuar".
-    pub(crate) page: usize,
-    /// The lines of the open step that waiting will meet, and when.
-    pub(crate) due: Vec<(usize, Timestamp)>,
-    /// The player's message about the last attempt.
-    pub(crate) message: Vec<Block>,
-    /// The current step's first way through.
-    pub(crate) solution: Vec<Todo>,
-    /// The machine that the current step is about.
-    pub(crate) machine: Option<String>,
-    /// Whether the solution is being typed before the learner's eyes.
-    pub(crate) showing: bool,
-}
-
-impl LessonShown {
-    /// The step that the learner reads; none behind the last one.
-    pub(crate) fn step(&self) -> Option<&StepView> {
-        self.view.steps.get(self.page)
-    }
 }

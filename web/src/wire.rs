@@ -5,6 +5,7 @@
 
 use crate::action::Form;
 use crate::draft::{Origin, Proof};
+use crate::editing::Path;
 use crate::files::Read;
 use crate::state::{Counted, Frame, Notice, Picked};
 use api::Timestamp;
@@ -53,7 +54,11 @@ pub(crate) enum Order {
     Choose(usize),
     /// The trace is wanted for this (or no longer).
     Why(Option<Picked>),
+    /// The editor wants to know what stands at this path (or no longer).
+    Open(Option<Path>),
     Share(Form),
+    /// The works of this file are counted for a certificate.
+    Certify(String),
     Outside,
     /// A message of a course page, and the open terminal.
     Quote(String, String),
@@ -83,7 +88,7 @@ impl Order {
 
     /// Whether the order must wait while a lab is being opened.
     pub(crate) const fn needs_lab(&self) -> bool {
-        !matches!(self, Self::Language(_) | Self::Count { .. })
+        !matches!(self, Self::Language(_) | Self::Count { .. } | Self::Certify(_))
     }
 
     /// Whether the simulator takes the order while it plays work again. It gets no other one then.
@@ -120,6 +125,10 @@ pub(crate) enum News {
     Replies(Vec<HttpReply>),
     /// This machine's terminal is to be open.
     Terminal(String),
+    /// This file is to be open in the editor.
+    File(Path),
+    /// The small browser is to be open.
+    Browser,
     /// A lab word was typed.
     Word(Word),
     Notice(Notice),
@@ -130,8 +139,10 @@ pub(crate) enum News {
     /// The end of an address that opens in a tab of its own.
     Outside(String),
     /// The open work, which goes into a file with all others under this name.
-    All(String, #[serde(with = "json")] Work),
+    All(String, #[serde(with = "json")] Work, Purpose),
     Counted(Counted),
+    /// Like `Counted`, for a certificate.
+    Certified(Counted),
     /// A text to write on: its file, the text.
     Draft(String, String),
     /// The findings for this text.
@@ -139,6 +150,13 @@ pub(crate) enum News {
     Proof(Proof, Vec<Diagnostic>),
     /// The lesson that a page of a course became: its file, the text.
     Imported(String, String),
+}
+
+/// What the file of all works is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Purpose {
+    Download,
+    Certificate,
 }
 
 /// What a lab word asks of the page.

@@ -19,6 +19,7 @@ use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use crate::common::root;
+use crate::page::LATER;
 
 /// Name of the document in the folder it is written to.
 pub(crate) const NAME: &str = "enxame.html";
@@ -54,6 +55,9 @@ pub(crate) fn pack(folder: &Path) -> Result<String> {
         // Each script stands in a block, where its names are its own.
         script += &format!("{{\n{}\n}}\n", read(folder, &name)?);
         page = change(&cut(&page, "<script src=")?, "</script>", "")?;
+    }
+    for name in LATER {
+        script += &format!("{{\n{}\n}}\n", read(folder, name)?);
     }
     let script = change(&script, "await import(script)", "{ default: __wbg_init }")?;
     let script = as_parsed(&script);
@@ -137,8 +141,10 @@ mod tests {
     use super::*;
 
     /// A built page as small as `pack` takes it, with the line ends of Windows.
-    const PAGE: [(&str, &str); 6] = [
+    const PAGE: [(&str, &str); 8] = [
         ("worker.js", "let b;\r\n"),
+        ("editor.js", "let e;\r\n"),
+        ("browser.js", "let f;\r\n"),
         ("style.css", "a {\r\n}\r\n"),
         ("boot.js", "await import(script);\r\n"),
         ("web.js", "let a;\r\nexport { initSync, __wbg_init as default };\r\n"),

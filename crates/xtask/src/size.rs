@@ -88,6 +88,7 @@ fn report(folder: &Path) -> Result<[usize; 3]> {
         let bytes = fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?;
         let when = match name.strip_prefix("lessons/") {
             Some(_) if Some(&name) != lesson.as_ref() => When::Asked,
+            None if page::LATER.contains(&name.as_str()) => When::Asked,
             None if name.starts_with("texts/") && name != "texts/pt.txt" => When::Asked,
             None if FOR_ANSWER.iter().any(|begin| name.starts_with(begin)) => When::Answer,
             None if name.starts_with(page::PART) || OFFLINE.contains(&name.as_str()) => When::Next,

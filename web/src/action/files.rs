@@ -2,7 +2,7 @@
 
 use super::{Effect, Order};
 use crate::files::{Aim, Files};
-use crate::state::{Notice, State};
+use crate::state::{Notice, Screen, State};
 
 /// Files without an aim go to what is open: the class, or the terminal's machine.
 pub(super) fn hand_on(state: &mut State, files: Files) -> Vec<Effect> {
@@ -10,7 +10,7 @@ pub(super) fn hand_on(state: &mut State, files: Files) -> Vec<Effect> {
         Files::Handed(aim, handed) => {
             state.menu = None;
             state.notices.retain(|notice| !matches!(notice, Notice::Files(_)));
-            let for_class = state.class && matches!(aim, Aim::Any(_));
+            let for_class = state.screen == Screen::Class && matches!(aim, Aim::Any(_));
             Effect::Read(if for_class { Aim::Class } else { aim }, handed)
         }
         Files::Put(machine, files) => {
@@ -19,12 +19,4 @@ pub(super) fn hand_on(state: &mut State, files: Files) -> Vec<Effect> {
         }
         Files::Count { files, new_class } => Effect::Desk(Order::Count { files, new_class }),
     }]
-}
-
-pub(super) fn show_class(state: &mut State, shown: bool) -> Vec<Effect> {
-    state.menu = None;
-    state.class = shown;
-    // The terminals' pane leaves, and tells its width when it is back.
-    state.wide &= !shown;
-    vec![Effect::Focus]
 }

@@ -2,10 +2,10 @@
 
 use super::typing::resize;
 use super::{Effect, Order, Part, and, close_request, set};
-use crate::lessons;
 use crate::picture::{self, Picture};
 use crate::progress::Progress;
-use crate::state::{Burst, Ended, Frame, Picked, Shown, State};
+use crate::state::{Burst, Ended, Frame, Shown, State};
+use crate::{editing, lessons, room};
 use lab::{HttpOutcome, HttpReply};
 use locale::{Tongue, say, text};
 use share::Rc;
@@ -13,9 +13,11 @@ use share::Rc;
 pub(super) fn take_frame(state: &mut State, frame: Frame) -> Vec<Effect> {
     if state.frame.view.revision != frame.view.revision
         || !Rc::ptr_eq(&state.frame.view, &frame.view)
+        || state.frame.images != frame.images
     {
         state.hues = picture::hues(&state.hues, &frame.view);
-        let picture = Picture::of(&frame.view, &state.hues, frame.shows());
+        let picture =
+            Picture::of(&frame.view, &state.hues, frame.shows()).with_images(&frame.images);
         if *state.picture != picture {
             state.picture = Rc::new(picture);
         }
@@ -27,17 +29,19 @@ pub(super) fn take_frame(state: &mut State, frame: Frame) -> Vec<Effect> {
             close_request(state);
         }
     }
-    if matches!(state.picked, Some(Picked::Task(id)) if state.picture.task(id).is_none()) {
+    if state.picked.as_ref().is_some_and(|picked| !state.picture.has(picked)) {
         state.picked = None;
         effects.push(Effect::Desk(Order::Why(None)));
     }
     // Who types in the past begins a way of their own, and its time runs.
     state.paused &= frame.past || !state.frame.past;
     let progress = frame.lesson.as_ref().and_then(|lesson| state.progress.with(lesson));
-    state.frame = frame;
+    let before = std::mem::replace(&mut state.frame, frame);
+    follow_terminal(state, &before);
+    effects.extend(editing::settle(state));
     // Another lab was asked for, and here it is.
     let arrives = state.terminal.is_empty();
-    choose_terminals(state);
+    choose_terminals(state, &before);
     effects.extend(resize(state));
     // Who writes a lesson goes on writing.
     let writes = state.draft.as_ref().is_some_and(|draft| draft.open);
@@ -58,10 +62,30 @@ fn follow_step(state: &mut State, frame: &Frame) -> Vec<Effect> {
             .step()
             .map_or(text!(state.language => "page.finished"), |step| &step.heading)
             .to_owned();
-        return vec![Effect::Reveal(Part::Title)];
+        let ends = old.file == new.file && !old.view.steps.is_empty() && new.step().is_none();
+        return [Part::Title]
+            .into_iter()
+            .chain(ends.then_some(Part::End))
+            .map(Effect::Reveal)
+            .collect();
     }
     let ends = old.view.current == old.page && new.view.current > new.page;
     ends.then_some(Effect::Reveal(Part::Result)).into_iter().collect()
+}
+
+/// The open terminal gets room for a long answer, and what its editor asks is read aloud.
+fn follow_terminal(state: &mut State, before: &Frame) {
+    let Some(now) = state.terminal_of(&state.terminal).cloned() else { return };
+    let old = before.terminals.iter().find(|(name, _)| *name == state.terminal).map(|it| &it.1);
+    if old.is_some_and(|old| old.blocks.last() != now.blocks.last()) {
+        // While a command runs its room only grows, so that nothing moves to and fro.
+        let runs = if now.busy { state.long } else { 0 };
+        state.long = room::long_output(&now).max(runs);
+    }
+    let asks = now.status_line().filter(|line| !line.is_empty());
+    if let Some(line) = asks.filter(|_| old.and_then(|old| old.status_line()) != asks) {
+        state.summary = line.replace(shell::CARET, "");
+    }
 }
 
 /// An answer of at most so many lines and bytes is read aloud.
@@ -103,16 +127,18 @@ fn advance(state: &mut State, progress: Progress) -> Vec<Effect> {
     and(set(&mut state.progress, Rc::new(progress)), kept)
 }
 
-/// The open terminal, and the one beside it, are two of those that there are.
-fn choose_terminals(state: &mut State) {
-    let names = || state.frame.terminals.iter().map(|(name, _)| name);
-    if !names().any(|name| *name == state.terminal) {
-        let of_step = state.frame.lesson.as_ref().and_then(|lesson| lesson.machine.clone());
-        let of_step = of_step.filter(|machine| names().any(|name| name == machine));
-        state.terminal = of_step.or_else(|| names().next().cloned()).unwrap_or_default();
+/// The open terminal, and the one beside it, are two of those that there are. A new step puts its
+/// second machine beside the open one.
+fn choose_terminals(state: &mut State, before: &Frame) {
+    let of_step = |frame: &Frame| frame.lesson.as_ref().map(|it| it.machines.clone());
+    let (used, names) = (of_step(&state.frame), || state.frame.terminals.iter().map(|it| &it.0));
+    let exists = |machine: &&String| names().any(|name| name == *machine);
+    let best = || used.iter().flatten().filter(exists).chain(names());
+    if !exists(&&state.terminal) {
+        state.terminal = best().next().cloned().unwrap_or_default();
     }
-    if state.beside == state.terminal || !names().any(|name| *name == state.beside) {
-        state.beside = names().find(|name| **name != state.terminal).cloned().unwrap_or_default();
+    if state.beside == state.terminal || !exists(&&state.beside) || used != of_step(before) {
+        state.beside = best().find(|name| **name != state.terminal).cloned().unwrap_or_default();
     }
 }
 

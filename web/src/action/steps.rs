@@ -13,7 +13,7 @@ pub(super) fn reveal(state: &mut State, part: Part) -> Vec<Effect> {
 /// The next step begins with a clear map.
 pub(super) fn turn_page(state: &mut State) -> Vec<Effect> {
     close_request(state);
-    state.picked = None;
+    (state.picked, state.split, state.long) = (None, None, 0);
     state.tab = Tab::Lesson;
     vec![Effect::Desk(Order::Why(None)), Effect::Desk(Order::TurnPage), Effect::Focus]
 }

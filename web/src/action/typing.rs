@@ -9,12 +9,14 @@ use share::Rc;
 use shell::{DeskInput, Key, TerminalView};
 
 pub(super) fn open_terminal(state: &mut State, machine: String) -> Vec<Effect> {
-    if state.wide && machine == state.beside {
+    if state.is_split() && machine == state.beside {
         state.beside_left = !state.beside_left;
     }
     if machine != state.terminal {
+        state.long = 0;
         let before = std::mem::replace(&mut state.terminal, machine);
-        if state.beside == state.terminal {
+        let is_needed = state.frame.lesson.as_ref().is_some_and(|it| it.machines.contains(&before));
+        if state.beside == state.terminal || is_needed {
             state.beside = before;
         }
     }
@@ -35,7 +37,7 @@ pub(super) fn take(state: &mut State, machine: &str) -> Vec<Effect> {
 /// Tells the terminals that are shown their size, once.
 pub(super) fn resize(state: &mut State) -> Vec<Effect> {
     let (columns, rows) = state.terminal_size;
-    let beside = Some(&state.beside).filter(|_| state.wide);
+    let beside = Some(&state.beside).filter(|_| state.is_split());
     let shown = [Some(&state.terminal), beside].into_iter().flatten().cloned();
     let mut effects = Vec::new();
     for machine in shown.collect::<Vec<_>>() {

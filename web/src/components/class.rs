@@ -5,7 +5,7 @@
 use super::{chooser, send};
 use crate::action::Action;
 use crate::files::{Aim, Files};
-use crate::state::Counted;
+use crate::state::{Counted, Screen};
 use author::class::{Report, Row, Sheet};
 use locale::{Tongue, say, text};
 use yew::prelude::*;
@@ -51,7 +51,7 @@ fn Class(props: &Props) -> Html {
             let csv = Action::Download { name: "turma.csv", text: report.csv() };
             acts.push(button("csv", text!(tongue => "files.csv"), csv));
             let download = |text| Action::Download { name: "certificados.html", text };
-            acts.extend(report.certificates().map(|text| {
+            acts.extend(report.certificates(&crate::platform::dom::today(tongue)).map(|text| {
                 button("certificates", text!(tongue => "files.certificates"), download(text))
             }));
             acts.push(button("clear", text!(tongue => "files.clear"), clear));
@@ -67,9 +67,9 @@ fn Class(props: &Props) -> Html {
             (text!(tongue => "files.empty").to_owned(), Vec::new())
         }
     };
-    acts.push(button("close", text!(tongue => "files.back"), Action::ShowClass(false)));
+    acts.push(button("close", text!(tongue => "files.back"), Action::Screen(Screen::Lab)));
     let parts = vec![
-        text("h2", text!(tongue => "files.grade")),
+        with("h2", &[("tabindex", "-1")], text!(tongue => "files.grade")),
         text("p", text!(tongue => "files.how")),
         tag("div", &[("class", "acts")], acts),
         tag("p", &[("role", "status")], vec![status.into()]),

@@ -28,11 +28,20 @@ pub(crate) fn Coach(props: &Props) -> Html {
     let (passed, open) = (step.filter(|step| step.passed), step.filter(|step| !step.passed));
     // A tick that is green from the start gives outcomes away.
     let shown = |check: &&CheckView| !check.guard || check.state == State::Broken;
+    // One countdown is enough: when it ends, all that waiting can meet is met.
+    let is_open = |line| {
+        open.is_some_and(|it| it.checks.iter().any(|c| c.line == line && c.state != State::Met))
+    };
+    let due = props.lesson.iter().flat_map(|lesson| &lesson.due).filter(|(line, _)| is_open(*line));
+    let due = due.map(|(_, at)| *at).max();
     html! {
         <div class={if passed.is_some() { "coach passed" } else { "coach" }}>
-            if let Some(step) = open {
+            if let Some((step, lesson)) = open.zip(props.lesson.as_ref()) {
+                { instruction(context, lesson, step) }
                 <ul class="ticks" aria-label={text!(tongue => "page.check")}>
                     { for step.checks.iter().filter(shown).map(|check| tick(props, step, check)) }
+                    { for due.map(|at| countdown(props, at)) }
+                    if let Some(id) = lesson.late_guess() { { without_guess(context, id) } }
                 </ul>
             }
             <div role="status" data-message="">
@@ -40,6 +49,27 @@ pub(crate) fn Coach(props: &Props) -> Html {
                 if let Some(text) = message(props) { <div class="note w prose">{ text }</div> }
             </div>
         </div>
+    }
+}
+
+/// What the step asks for now. Only a phone shows it, where the lesson is in another tab.
+fn instruction(context: &Context, lesson: &LessonShown, step: &StepView) -> Html {
+    let held = step.asks.iter().any(|(ask, given)| ask.guess && given.is_none());
+    html! {
+        <details class="instruction" open=true key={step.id.clone()} lang={lesson.lang.clone()}>
+            <summary>{ &step.heading }</summary>
+            <div class="prose" tabindex="0">
+                { prose::blocks(&Context { held, ..context.clone() }, &lesson.instruction) }</div>
+        </details>
+    }
+}
+
+fn without_guess(context: &Context, id: &str) -> Html {
+    let pass = Action::Answer { id: id.to_owned(), value: String::new() };
+    html! {
+        <li class="on"><button type="button" class="btn s" data-without-guess=""
+            onclick={send::<MouseEvent>(&context.dispatch, pass)}>
+            { text!(context.tongue => "page.without-guess") }</button></li>
     }
 }
 
@@ -52,7 +82,7 @@ fn message(props: &Props) -> Option<Html> {
             |l| say!(tongue => "page.undone-line", line = l),
         )));
     }
-    let lesson = props.lesson.as_ref().filter(|lesson| !lesson.message.is_empty());
+    let lesson = props.lesson.as_ref().filter(|it| !it.message.is_empty() && it.asked.is_none());
     let said = lesson.map(|lesson| prose::blocks(&props.context, &lesson.message));
     said.or_else(|| props.hang.as_ref().map(|why| prose::sentence(why)))
 }
@@ -69,11 +99,10 @@ fn sign(tongue: Tongue, state: State) -> [&'static str; 4] {
 
 fn tick(props: &Props, step: &StepView, check: &CheckView) -> Html {
     let tongue = props.context.tongue;
-    let mut due = props.lesson.iter().flat_map(|lesson| &lesson.due);
-    let due = due.find(|(line, _)| *line == check.line && check.state != State::Met);
+    let is_due = props.lesson.iter().flat_map(|it| &it.due).any(|(line, _)| *line == check.line);
     // The half circle promises that waiting is enough.
     let state = match check.state {
-        State::Pending | State::Waiting if due.is_some() => State::Waiting,
+        State::Pending | State::Waiting if is_due => State::Waiting,
         State::Pending | State::Waiting => State::Pending,
         State::Met | State::Broken => check.state,
     };
@@ -91,8 +120,9 @@ fn tick(props: &Props, step: &StepView, check: &CheckView) -> Html {
                 if let Some(before) = before.flatten() {
                     <small>{ prose::sentence(&say!(tongue => "page.after-line", line =
                         before.text)) }</small>
-                } else if let Some((_, at)) = due {
-                    { countdown(props, *at) }
+                }
+                if check.aim && state == State::Broken {
+                    <small>{ text!(tongue => "page.aim-only") }</small>
                 }
             </span>
         </li>
@@ -103,12 +133,12 @@ fn countdown(props: &Props, at: Timestamp) -> Html {
     let tongue = props.context.tongue;
     let left = (at.0 / 1_000_000).saturating_sub(props.seconds).max(1).to_string();
     html! {
-        <>
+        <li class="on">
             <small class="tn" data-due={left.clone()}>
                 { say!(tongue => "page.seconds-left", seconds = left) }</small>
             <button type="button" class="btn s" data-skip-time=""
                 onclick={send::<MouseEvent>(&props.context.dispatch, Action::Skip(at))}>
                 { icon("next", 12) }{ text!(tongue => "page.skip-time") }</button>
-        </>
+        </li>
     }
 }

@@ -8,7 +8,7 @@ use locale::{Tongue, say, text};
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-/// Rows for the menu of lessons.
+/// Rows for the course's home.
 pub(super) fn former_labs(tongue: Tongue, labs: &[FreeLab], dispatch: &Callback<Action>) -> Html {
     let row = |lab: &FreeLab| {
         let shape = match lab.model {

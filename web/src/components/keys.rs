@@ -31,18 +31,26 @@ pub(super) fn keys(props: &terminal::Props) -> Html {
     let text = |text: &'static str| {
         button("", html! { { text } }, text, Action::Edits(vec![Edit::Text(text.to_owned())]))
     };
-    let edits = props.view.raw && props.view.screen.is_some();
+    let edits = props.view.edits();
     let run = Action::Edits(vec![Edit::Key(Key::Enter, 1)]);
     html! {
-        <div class="chips" role="group" aria-label={text!(tongue => "page.keys")}>
-            { if edits { key("Esc", "Esc", Key::Escape) } else { key("Tab", "Tab", Key::Tab) } }
-            { key("↑", text!(tongue => "page.key-up"), Key::Up) }
-            { key("↓", text!(tongue => "page.key-down"), Key::Down) }
-            { button("", html! { "Ctrl+C" }, "Ctrl+C", Action::Interrupt) }
+        <div class={if edits { "chips many" } else { "chips" }} role="group"
+            aria-label={text!(tongue => "page.keys")}>
             if edits {
-                { key("Ctrl+O", text!(tongue => "page.key-save"), Key::Ctrl('o')) }
-                { key("Ctrl+X", text!(tongue => "page.key-end"), Key::Ctrl('x')) }
+                { key("Esc", "Esc", Key::Escape) }
+                { key("←", text!(tongue => "page.key-left"), Key::Left) }
+                { key("↑", text!(tongue => "page.key-above"), Key::Up) }
+                { key("↓", text!(tongue => "page.key-below"), Key::Down) }
+                { key("→", text!(tongue => "page.key-right"), Key::Right) }
+                // nano's own screen writes Ctrl so.
+                { button("", html! { "^C" }, "^C", Action::Interrupt) }
+                { key("^O", text!(tongue => "page.key-save"), Key::Ctrl('o')) }
+                { key("^X", text!(tongue => "page.key-end"), Key::Ctrl('x')) }
             } else {
+                { key("Tab", "Tab", Key::Tab) }
+                { key("↑", text!(tongue => "page.key-up"), Key::Up) }
+                { key("↓", text!(tongue => "page.key-down"), Key::Down) }
+                { button("", html! { "Ctrl+C" }, "Ctrl+C", Action::Interrupt) }
                 { text("-") }{ text("|") }{ text("/") }
             }
             { button("go", icon("enter", 16), text!(tongue => "page.key-run"), run) }

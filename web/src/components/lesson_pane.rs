@@ -7,10 +7,14 @@ use crate::action::Action;
 use crate::progress::Progress;
 use crate::state::LessonShown;
 use lesson::StepView;
+use lesson::format::markdown::plain_blocks;
 use locale::{say, text};
 use prose::Context;
 use share::Rc;
 use yew::prelude::*;
+
+/// A preamble of more letters pushes the first command out of a laptop's screen.
+const PREAMBLE: usize = 360;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -24,6 +28,8 @@ pub(crate) struct Props {
     pub(crate) writing: bool,
     /// The lab has a swarm.
     pub(crate) swarm: bool,
+    /// The column of a free lab is folded away.
+    pub(crate) folded: bool,
 }
 
 /// The pane.
@@ -35,6 +41,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
     let count = view.steps.len();
     let shown = (lesson.page + 1).min(count);
     let of = say!(tongue => "page.step-of", step = shown, steps = count);
+    let is_long = plain_blocks(&view.intro).len() > PREAMBLE;
     html! {
         <section class="lesson" role={props.here.then_some("main")}
             aria-label={text!(tongue => "page.lesson")}
@@ -65,11 +72,18 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                         <div class="prose">{ prose::blocks(&props.context, &view.intro) }</div>
                     }
                 </div>
+                if let Some(step) = lesson.step().filter(|_| lesson.page == 0 && is_long) {
+                    // It stays at the pane's foot while the preamble pushes the step out of sight.
+                    <button type="button" class="begin" data-begin=""
+                        onclick={send::<MouseEvent>(&props.context.dispatch, Action::Begin)}>
+                        { icon("down", 12) }{ say!(tongue => "page.begin", step = step.heading) }
+                    </button>
+                }
                 { passed(props, lesson) }
                 if let Some(step) = lesson.step() {
                     { current(props, lesson, step) }
                 } else if count > 0 {
-                    { end(props, lesson) }
+                    { super::ending::ending(props, lesson) }
                 }
                 { for view.steps.iter().skip(lesson.page + 1).map(|step| later(props, step)) }
                 <p class="lz c-2 small">{ text!(tongue => "page.simulated") }</p>
@@ -94,7 +108,15 @@ fn free(props: &Props) -> Html {
         <section class="lesson" role={props.here.then_some("main")}
             aria-label={text!(tongue => "page.lesson")}
             data-pane="lesson">
-            <div class="ph"><h2>{ text!(tongue => "page.lesson") }</h2>{ either(props) }</div>
+            <div class="ph"><h2>{ text!(tongue => "page.lesson") }</h2>{ either(props) }
+                <button type="button" class="btn q s i wide folds" data-fold-lesson=""
+                    aria-expanded={super::yes(!props.folded)}
+                    aria-label={text!(tongue => "page.ideas")}
+                    title={text!(tongue => "page.ideas")}
+                    onclick={send::<MouseEvent>(
+                        &props.context.dispatch, Action::Fold(!props.folded))}>
+                    { icon("back", 14) }</button>
+            </div>
             <div class="body" tabindex="0" role="region"
                 aria-label={text!(tongue => "page.free-lab")}>
                 <div class="lz">
@@ -158,7 +180,7 @@ fn current(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
             data-step={step.id.clone()}
             data-step-state={if step.passed { "passed" } else { "current" }}><div class="in">
             <h2 class="t" tabindex="-1">{ &step.heading }</h2>
-            { told(props, step) }
+            { told(props, lesson, step) }
             if !step.passed { { help(props, lesson, step) } }
         </div></section>
     }
@@ -200,7 +222,7 @@ fn help(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
 
 /// The text of a step, with each question where its author wrote it. The commands below a guess
 /// wait for it.
-fn told(props: &Props, step: &StepView) -> Html {
+fn told(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
     let text = |context: &Context, from: usize, to: usize| {
         let blocks = step.body.get(from..to).unwrap_or_default();
         html! {
@@ -215,30 +237,14 @@ fn told(props: &Props, step: &StepView) -> Html {
         parts.push(text(&context, at, to));
         parts.push(html! {
             <Question key={ask.id.clone()} tongue={props.context.tongue} ask={ask.clone()}
-                given={given.clone()} over={step.passed} dispatch={context.dispatch.clone()} />
+                given={given.clone()} over={step.passed} wrong={step.wrong.contains(&ask.id)}
+                late={lesson.late_guess().is_some()}
+                remark={(lesson.asked.as_ref() == Some(&ask.id))
+                    .then(|| prose::blocks(&props.context, &lesson.message))}
+                dispatch={context.dispatch.clone()} />
         });
         context.held |= ask.guess && given.is_none() && !step.passed;
         at = to;
     }
     html! { <>{ for parts }{ text(&context, at, step.body.len()) }</> }
-}
-
-fn end(props: &Props, lesson: &LessonShown) -> Html {
-    let tongue = props.context.tongue;
-    let act = |action: Action| send::<MouseEvent>(&props.context.dispatch, action);
-    html! {
-        <section class="step now" data-lesson-finished=""><div class="in">
-            <h2 class="t" tabindex="-1">{ text!(tongue => "page.finished") }</h2>
-            <div class="prose">{ prose::blocks(&props.context, &lesson.view.closing) }</div>
-            <div class="acts">
-                if let Some(next) = &lesson.next {
-                    <button type="button" class="btn p" data-next-lesson=""
-                        onclick={act(Action::OpenLesson(next.clone()))}>
-                            { text!(tongue => "page.next-lesson") }</button>
-                }
-                <button type="button" class="btn \
-                    q" onclick={act(Action::Restart)}>{ text!(tongue => "page.restart") }</button>
-            </div>
-        </div></section>
-    }
 }

@@ -1,4 +1,5 @@
-//! The map's pane: its bar, the picture in one of three forms, what was clicked, Raft in one line.
+//! The map's pane: its bar, the picture in one of three forms, the editor or the browser,
+//! what was clicked, Raft in one line.
 
 use super::legend::legend;
 use super::raft::raft_pane;
@@ -6,9 +7,9 @@ use super::side::side_sheet;
 use super::table::tables;
 use super::{icon, map_svg, send, service_class, use_size, yes};
 use crate::action::Action;
-use crate::picture::{Picture, manager_groups, managers_up};
+use crate::picture::{Picture, ServiceRow, manager_groups, managers_up};
 use crate::platform::dom;
-use crate::state::{Because, Burst, Cut, Flights, Menu, Mode, Picked, Shown, Speed};
+use crate::state::{Because, Burst, Cut, Flights, Log, Menu, Mode, Picked, Shown, Speed};
 use lab::{Fault, SwarmView, View};
 use locale::{Tongue, say, text};
 use share::Rc;
@@ -20,7 +21,12 @@ pub(crate) struct Props {
     pub(crate) picture: Rc<Picture>,
     pub(crate) view: Rc<View>,
     pub(crate) mode: Mode,
+    /// In the map's own pixels, which are drawn at so many percent.
     pub(crate) size: (u32, u32),
+    pub(crate) zoom: u32,
+    /// The editor or the browser.
+    pub(crate) bench: Html,
+    pub(crate) log: Option<Rc<Log>>,
     pub(crate) menu: Option<Menu>,
     pub(crate) picked: Option<Picked>,
     pub(crate) request: Option<Shown>,
@@ -55,11 +61,14 @@ pub(crate) fn Map(props: &Props) -> Html {
     let label = say!(tongue => "page.map-label", machines = props.picture.cards.len(), services =
         props.picture.services.len());
     let inside = match props.mode {
-        Mode::Map => {
+        Mode::Files => html! {},
+        Mode::Map | Mode::Browser => {
             // The view changes with every heartbeat, the picture only when there is news.
             let still = Props {
                 view: Rc::default(),
                 why: Rc::default(),
+                bench: Html::default(),
+                log: None,
                 flights: Rc::default(),
                 ..props.clone()
             };
@@ -73,9 +82,13 @@ pub(crate) fn Map(props: &Props) -> Html {
         <section class="map" role={props.here.then_some("main")}
             aria-label={text!(tongue => "page.map")} data-pane="map">
             { bar(props) }
-            <div class="mapwrap" ref={pane}>
-                <figure aria-label={label}>{ inside }</figure>
-                { side }
+            if props.mode != Mode::Files { { services(props) } }
+            <div class="bench">
+                { props.bench.clone() }
+                <div class="mapwrap" ref={pane}>
+                    <figure aria-label={label}>{ inside }</figure>
+                    { side }
+                </div>
             </div>
             { foot(props) }
         </section>
@@ -88,6 +101,7 @@ fn bar(props: &Props) -> Html {
     let mode = |mode: Mode, icon_name: &'static str, label: &'static str, id: &'static str| {
         html! {
             <button type="button" aria-pressed={yes(props.mode == mode)} data-mode={id}
+                title={(mode == Mode::Raft).then(|| text!(tongue => "page.word.raft"))}
                 onclick={act(Action::Mode(mode))}>
                 if !icon_name.is_empty() { { icon(icon_name, 13) } }{ label }</button>
         }
@@ -96,24 +110,12 @@ fn bar(props: &Props) -> Html {
     html! {
         <div class="ph mapbar">
             <h2>{ text!(tongue => "page.map") }</h2>
-            <ul class="legend" aria-label={text!(tongue => "page.services")}>
-                { for props.picture.services.iter().map(|s| html! {
-                    <li data-service={s.name.clone()}>
-                        <span class={["sw ", service_class(s.hue)].concat()}></span>
-                        <span class="mono">{ &s.name }</span>
-                        { format!("{}/{}", s.running, s.desired) }
-                        if !matches!(s.update, "" | "completed") { <b>{ s.update }</b> }
-                        if s.counted != s.running {
-                            <i>{ say!(tongue => "page.counted", count = s.counted) }</i>
-                        }
-                    </li>
-                }) }
-            </ul>
             <span class="grow"></span>
             <div class="hang wide">
                 <button type="button" class="btn q \
                     s" aria-expanded={yes(props.menu == Some(Menu::Faults))}
-                    data-faults="" onclick={act(Action::Menu(Some(Menu::Faults)))}>
+                    data-faults="" title={text!(tongue => "page.word.faults")}
+                    onclick={act(Action::Menu(Some(Menu::Faults)))}>
                     { icon("bolt", 14) }{ text!(tongue => "page.faults") }
                         { icon("down", 10) }</button>
                 if props.menu == Some(Menu::Faults) {
@@ -130,10 +132,49 @@ fn bar(props: &Props) -> Html {
             </div>
             <div class="seg sm" role="group" aria-label={text!(tongue => "page.view-as")}>
                 { mode(Mode::Map, "map", text!(tongue => "page.map"), "map") }
-                { mode(Mode::Raft, "", "Raft", "raft") }
+                if props.picture.swarm || props.mode == Mode::Raft {
+                    { mode(Mode::Raft, "", "Raft", "raft") }
+                }
                 { mode(Mode::Table, "table", text!(tongue => "page.table"), "table") }
+                { mode(Mode::Files, "file", text!(tongue => "page.files"), "files") }
+                { mode(Mode::Browser, "web", text!(tongue => "page.browser"), "browser") }
             </div>
         </div>
+    }
+}
+
+/// The services with their counts, those in trouble first. A click opens a service's panel.
+fn services(props: &Props) -> Html {
+    let tongue = props.tongue;
+    let chip = |service: &ServiceRow| {
+        let ServiceRow { name, running, desired, counted, update, .. } = service;
+        let this = Some(Picked::Service(name.clone()));
+        html! {
+            <li key={name.clone()} data-service={name.clone()}>
+                <button type="button" class={service.troubled.then_some("troubled")}
+                    aria-expanded={yes(props.picked == this)}
+                    onclick={send::<MouseEvent>(&props.dispatch, Action::Pick(this))}>
+                    <span class={["sw ", service_class(service.hue)].concat()}></span>
+                    <span class="mono">{ name }</span>{ format!(" {running}/{desired} ") }
+                    if service.troubled {
+                        { icon("warn", 13) }
+                        <span class="vh">{ text!(tongue => "page.troubled") }</span>
+                    }
+                    if !matches!(*update, "" | "completed") { <b>{ *update }</b> }
+                    if counted != running {
+                        <i>{ say!(tongue => "page.counted", count = counted) }</i>
+                    }
+                </button>
+            </li>
+        }
+    };
+    let mut all: Vec<&ServiceRow> = props.picture.services.iter().collect();
+    all.sort_by_key(|service| !service.troubled);
+    html! {
+        if !all.is_empty() {
+            <ul class="legend" aria-label={text!(tongue => "page.services")}>
+                { for all.into_iter().map(chip) }</ul>
+        }
     }
 }
 

@@ -6,7 +6,7 @@ use super::map::Props;
 use super::map_shapes::{rect, ring, text};
 use super::map_svg::activate;
 use crate::action::Action;
-use crate::layout::{Area, Layout};
+use crate::layout::{Area, BOX, Layout};
 use crate::picture::Card;
 use crate::state::Shown;
 use crate::stations::stations;
@@ -52,7 +52,7 @@ pub(super) fn ports(props: &Props, card: &Card, a: Area) -> Html {
 }
 
 /// The place among a card's tasks and containers of the one that answered the last request.
-pub(super) fn answering(props: &Props, card: &Card) -> Option<usize> {
+fn answering(props: &Props, card: &Card) -> Option<usize> {
     let reply = props.request.as_ref()?.reply.as_ref()?;
     let HttpOutcome::Ok { container, .. } = &reply.outcome else {
         let task = stations(reply).task?;
@@ -71,12 +71,14 @@ struct Way {
     stations: Vec<(u32, u32)>,
     /// The place for a port that was called on a machine without any.
     closed: Option<Area>,
+    /// The small mark of the task that answered, which the line cannot reach.
+    mark: Option<Area>,
 }
 
 /// The way of the last request. It fades when the cluster is no longer the one that it met.
 pub(super) fn flow(props: &Props, layout: &Layout, shown: &Shown) -> Html {
     let Some(reply) = &shown.reply else { return html! {} };
-    let Way { lines, stations, closed } = way(props, layout, reply).unwrap_or_default();
+    let Way { lines, stations, closed, mark } = way(props, layout, reply).unwrap_or_default();
     let ended = !matches!(reply.outcome, HttpOutcome::Ok { .. });
     let station = |(k, (x, y)): (usize, &(u32, u32))| {
         let died = ended && k + 1 == stations.len();
@@ -95,6 +97,7 @@ pub(super) fn flow(props: &Props, layout: &Layout, shown: &Shown) -> Html {
             { for lines.into_iter().map(|d| html! {
                 <path class="flow" {d} marker-end="url(#ar)" />
             }) }
+            { mark.map(|at| rect("hl", at, 2)) }
             if let Some(at) = closed {
                 { rect("port closed", at, 4) }
                 { text("mn t11 mid", at.middle(), at.y + 14, &format!(":{}", reply.port)) }
@@ -114,7 +117,7 @@ fn way(props: &Props, layout: &Layout, reply: &HttpReply) -> Option<Way> {
         (port_tab(card, entry, reply.port).unwrap_or(entry).middle(), entry.bottom() + below);
     let tab = Area { x: x - 22, y: entry.bottom() - 10, w: TAB - 4, h: 20 };
     let closed = (card.ports.is_empty() && !layout.compact).then_some(tab);
-    let mut way = Way { lines: Vec::new(), stations: vec![(x, y)], closed };
+    let mut way = Way { lines: Vec::new(), stations: vec![(x, y)], closed, mark: None };
     let mut from = format!("M{x} {y}");
 
     let mut published = props.picture.services.iter().filter(|s| !s.ports.is_empty());
@@ -135,10 +138,11 @@ fn way(props: &Props, layout: &Layout, reply: &HttpReply) -> Option<Way> {
         from = format!("M{} {}V{}", chip.x + out, chip.y, layout.band.y - 7);
     }
     if let Some((card, end)) = went.end.and_then(placed) {
-        let row = answering(props, card).filter(|_| !layout.compact);
-        let to = row.map_or(end, |row| layout.row(end, row.min(layout.rows - 1)));
+        let place = answering(props, card).and_then(|k| layout.places(card, end).get(k).copied());
+        let to = place.unwrap_or(end);
+        way.mark = place.filter(|place| place.h < BOX);
         let (x, y) = (end.x - beside, to.y + to.h / 2);
-        way.lines.push(format!("{from}H{x}V{y}H{}", to.x));
+        way.lines.push(format!("{from}H{x}V{y}H{}", to.x.min(end.x + 10)));
         way.stations.push((x, y + 18));
     }
     Some(way)

@@ -21,9 +21,9 @@ pub(super) struct Pointer {
 
 pub(super) fn handlers(props: &Props) -> Pointer {
     let stroke = |make: fn(i32, i32) -> Stroke| {
-        let dispatch = props.dispatch.clone();
+        let (dispatch, zoom) = (props.dispatch.clone(), props.zoom);
         Callback::from(move |event: PointerEvent| {
-            if let Some((x, y)) = place(&event) {
+            if let Some((x, y)) = place(&event, zoom) {
                 dispatch.emit(Action::Cut(make(x, y)));
             }
         })
@@ -45,12 +45,12 @@ pub(super) fn handlers(props: &Props) -> Pointer {
 }
 
 /// Where the pointer is, in the map's own pixels.
-fn place(event: &PointerEvent) -> Option<(i32, i32)> {
+fn place(event: &PointerEvent, zoom: u32) -> Option<(i32, i32)> {
     let map = closest(event, "svg.g")?.get_bounding_client_rect();
     // Screens have fewer pixels than that.
     #[allow(clippy::cast_possible_truncation, reason = "whole pixels of a screen")]
-    let whole = |n: f64| n as i32;
-    Some((event.client_x() - whole(map.left()), event.client_y() - whole(map.top())))
+    let inside = |at: i32, edge: f64| ((f64::from(at) - edge) * 100.0 / f64::from(zoom)) as i32;
+    Some((inside(event.client_x(), map.left()), inside(event.client_y(), map.top())))
 }
 
 fn closest(event: &web_sys::Event, css: &str) -> Option<Element> {

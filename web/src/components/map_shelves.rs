@@ -19,9 +19,10 @@ fn shelf(props: &Props, shelf: &Shelf, a: Area) -> Html {
     let (kind, words) = match shelf.kind {
         ShelfKind::Ghosts => ("ghosts", text!(tongue => "page.believed-up")),
         ShelfKind::NoAddress => ("addresses", text!(tongue => "page.no-address")),
+        ShelfKind::Images => ("images", text!(tongue => "page.images")),
         ShelfKind::Object(word) => (word, word),
     };
-    let object = matches!(shelf.kind, ShelfKind::Object(_));
+    let object = matches!(shelf.kind, ShelfKind::Images | ShelfKind::Object(_));
     let mark = if object { "vipdot" } else { "q pre" };
     let (mut x, y) = (a.x + if a.h > 25 { 12 } else { shelf_head(shelf) }, a.bottom() - 8);
     let mut members = Vec::new();

@@ -6,13 +6,13 @@ use super::map_flow::{flow, port_tab, ports};
 use super::map_pointer::{cut_line, handlers, sides};
 use super::map_shapes::{hatch, patterns, rect, ring, text};
 use super::map_shelves::{labels, shelves};
-use super::map_tasks::{squares, task_rows, waiting_tasks};
+use super::map_tasks::{task_rows, waiting_tasks};
 use super::standing::{role_name, spoken, standing_word, trouble};
 use super::{machine_class, service_class};
 use crate::action::Action;
 use crate::layout::{self, Area, HEAD, Layout};
 use crate::picture::{Card, Picture, Standing, squeeze};
-use crate::state::Picked;
+use crate::state::{Mode, Picked};
 use api::Availability;
 use locale::{Tongue, text};
 use yew::prelude::*;
@@ -25,14 +25,15 @@ pub(crate) fn Canvas(props: &Props) -> Html {
     if width == 0 {
         return html! {};
     }
-    let layout = layout::place(picture, width, height);
+    let layout = layout::place(picture, props.size, props.mode == Mode::Browser);
     let view_box = format!("0 0 {} {}", layout.width, layout.height);
+    let drawn = |size: u32| (size * props.zoom / 100).to_string();
     let pointer = handlers(props);
     let scroll = (layout.height > height + 2).then_some("0");
     html! {
         <div class="canvas" tabindex={scroll}>
-        <svg class="g" viewBox={view_box} width={layout.width.to_string()}
-            height={layout.height.to_string()} role="group"
+        <svg class="g" viewBox={view_box} width={drawn(layout.width)}
+            height={drawn(layout.height)} role="group"
                 aria-label={text!(props.tongue => "page.map")}
             onpointerdown={pointer.down} onpointermove={pointer.moves}
             onpointerup={pointer.up} onmouseover={pointer.over}>
@@ -43,7 +44,7 @@ pub(crate) fn Canvas(props: &Props) -> Html {
                     *a)) }
             </g>
             if let Some(area) = layout.waiting { { waiting_tasks(props, area) } }
-            { band(props, &layout) }
+            if picture.swarm { { band(props, &layout) } }
             if !props.coming {
                 { shelves(props, &layout) }
                 if let Some(shown) = &props.request { { flow(props, &layout, shown) } }
@@ -98,8 +99,6 @@ fn card(props: &Props, layout: &Layout, card: &Card, a: Area) -> Html {
             }
             if layout::wanted(card) == 0 {
                 if !layout.compact { { empty(tongue, card, layout.row(a, 0)) } }
-            } else if layout.compact {
-                { squares(props, card, a) }
             } else {
                 { task_rows(props, layout, card, a) }
             }
@@ -176,6 +175,9 @@ fn head(props: &Props, layout: &Layout, card: &Card, a: Area) -> Html {
             if let Some(note) = note.filter(|_| !small) {
                 { chip(a.right() - 8, a.y + if tight { 24 } else { 6 }, &note, wide || !star) }
                 if star { { starred(a.right() - 24, if tight { a.y + 8 } else { top + 5 }) } }
+                if card.standing == Standing::Manager && !tight && roomy {
+                    { text("t11 i2 e halo", a.right() - 9, top + 18, standing_word(tongue, card)) }
+                }
             } else if star {
                 { starred(star_at.0, star_at.1) }
                 if wide {
@@ -252,30 +254,17 @@ fn empty(tongue: Tongue, card: &Card, a: Area) -> Html {
 
 fn band(props: &Props, layout: &Layout) -> Html {
     let (tongue, picture, a) = (props.tongue, &props.picture, layout.band);
-    if props.coming {
-        return rect("net2", a, 6);
-    }
-    if !picture.swarm {
-        return html! {
-            <g>
-                { rect("net2", a, 6) }
-                { text("t11 i2", a.x + 14, a.y + 21, text!(tongue => "page.ingress-none")) }
-                if a.w > 660 && picture.shelves.is_empty() {
-                    { text("t11 i2", a.x + 2, a.bottom() + 22,
-                        text!(tongue => "page.not-yet-swarm")) }
-                }
-            </g>
-        };
-    }
     let published = picture.services.iter().filter(|s| !s.ports.is_empty());
     html! {
         <g aria-label={text!(tongue => "page.mesh")}>
+            <title>{ "ingress: " }{ text!(tongue => "page.word.ingress") }</title>
             { rect("net", a, 6) }
             { text("sb t11", a.x + 12, a.y + 21, text!(tongue => "page.ingress")) }
             if a.w > 560 { { text("mn t11 i2", a.x + 64, a.y + 21, &picture.ingress) } }
             { for published.zip(&layout.chips).map(|(s, c)| {
                 html! {
                     <g class={service_class(s.hue)} data-vip={s.vip.clone()}>
+                        <title>{ "VIP: " }{ text!(tongue => "page.word.vip") }</title>
                         { rect("vip", *c, 11) }
                         { rect("vipdot", Area { x: c.x + 10, y: c.y + 7, w: 9, h: 9 }, 2) }
                         { text("mn t11", c.x + 26, c.y + 15, &layout::chip_text(s, c.w)) }

@@ -1,42 +1,41 @@
 //! Tasks and containers on the map: state by shape, what ended before behind its successor.
 
 use super::map::Props;
-use super::map_flow::answering;
+use super::map_marks::{container_mark, task_mark};
 use super::map_shapes::{rect, ring, text};
 use super::map_svg::activate;
 use super::service_class;
 use crate::action::Action;
-use crate::layout::{self, Area, Layout, fit, width_of};
+use crate::layout::{self, Area, BOX, Layout, WAITING_LABEL, fit, width_of};
 use crate::picture::{Card, Shape, TaskBox, shape, squeeze, word};
 use crate::state::Picked;
 use api::TaskState;
 use locale::{Tongue, say, text};
 use yew::prelude::*;
 
-/// The tasks and containers of a machine, row by row.
+/// The tasks and containers of a machine: boxes row by row, and marks where the rows end.
 pub(super) fn task_rows(props: &Props, layout: &Layout, card: &Card, a: Area) -> Html {
     let tongue = props.tongue;
-    let all = layout::wanted(card);
-    let mut shown: Vec<usize> = (0..all.min(layout.rows)).collect();
-    // The container that answered a request is never folded away.
-    if let (Some(last), Some(answered)) = (shown.last_mut(), answering(props, card)) {
-        *last = answered.max(*last);
-    }
-    let rows = || shown.iter().enumerate().map(|(row, k)| (*k, layout.row(a, row)));
-    let tasks = rows().filter_map(|(k, row)| Some(task(props, card.tasks.get(k)?, row)));
-    let containers = rows().filter_map(|(k, row)| {
-        Some(local(tongue, card.containers.get(k.checked_sub(card.tasks.len())?)?, row))
-    });
-    let more = all - shown.len();
+    let places = layout.places(card, a);
+    let tasks = card.tasks.iter().zip(&places).map(|(own, at)| placed(props, own, *at));
+    let container = |(own, at): (_, &Area)| match at.h {
+        BOX => local(tongue, own, *at),
+        _ => container_mark(own, *at),
+    };
     html! {
         <>
             <g role="list" aria-label={say!(tongue => "page.tasks-on", machine = card.name)}>
                 { for tasks }</g>
-            { for containers }
-            if more > 0 { { text("t11 sb e", a.right() - 4, a.bottom() - 5, &format!("+{more}")) } }
-            if all == 1 && layout.rows > 1 { { behind(tongue, card, layout.row(a, 1)) } }
+            { for card.containers.iter().zip(places.iter().skip(card.tasks.len())).map(container) }
+            if places.len() == 1 && layout.rows > 1 && !layout.compact {
+                { behind(tongue, card, layout.row(a, 1)) }
+            }
         </>
     }
+}
+
+fn placed(props: &Props, own: &TaskBox, at: Area) -> Html {
+    if at.h == BOX { task(props, own, at) } else { task_mark(props, own, at) }
 }
 
 /// The ended tasks of the slot, in words, where there is room.
@@ -86,9 +85,11 @@ fn task(props: &Props, task: &TaskBox, row: Area) -> Html {
     html! {
         <g role="listitem" key={task.id.to_string()}>
             <g role="button" tabindex="0" class={["hit ", service_class(task.hue)].concat()}
-                aria-label={label} onclick={act} onkeydown={key} data-task={task.name.clone()}
+                onclick={act} onkeydown={key} data-task={task.name.clone()}
                 data-task-state={task.state.as_str()} data-gone={task.gone.then_some("")}
                 data-speaks={task.id.to_string()}>
+                // The box may show only a part of these words.
+                <title>{ label }</title>
                 { for task.behind.first().map(|state| dead(a, *state)) }
                 { body(task.shape(), task.hue, task.state == TaskState::Complete, a) }
                 { text(if on { "mn t11 sb on" } else { "mn t11 sb" }, a.x + 25, a.y + 17,
@@ -179,54 +180,32 @@ fn local(tongue: Tongue, container: &crate::picture::ContainerBox, a: Area) -> H
     let room = a.w.saturating_sub(20 + width_of(note));
     let label = [text!(tongue => "page.container-of"), ": ", &container.name, " ", container.state]
         .concat();
+    let (name_class, note_class) =
+        if container.running { ("mn t11 sb on", "mn t11 e on") } else { ("mn t11", "mn t11 e i2") };
     html! {
         <g role="img" aria-label={label} data-container={container.name.clone()}
             data-container-state={container.state}>
             { rect(if container.running { "local" } else { "local ended" }, a, 4) }
-            { text("mn t11", a.x + 8, a.y + 17, &fit(&container.name, room)) }
-            { text("mn t11 e i2", a.right() - 6, a.y + 17, note) }
+            { text(name_class, a.x + 8, a.y + 17, &fit(&container.name, room)) }
+            { text(note_class, a.right() - 6, a.y + 17, note) }
         </g>
     }
 }
 
-/// Tasks as squares, in the compact form.
-pub(super) fn squares(props: &Props, card: &Card, a: Area) -> Html {
-    let square = |(k, t): (usize, &TaskBox)| {
-        let x = a.x + 9 + u32::try_from(k).unwrap_or(0) * 12;
-        let at = Area { x, y: a.y + 30, w: 9, h: 9 };
-        let class = match t.shape() {
-            Shape::Gone => "q gone",
-            Shape::Running => "q run",
-            Shape::Starting | Shape::Preparing => "q pre",
-            Shape::Pending => "q pend",
-            Shape::Failed | Shape::Done => "q fail",
-        };
-        let (act, key) = activate(props, Action::Pick(Some(Picked::Task(t.id))));
-        html! {
-            <g class={service_class(t.hue)} role="button" tabindex="0" onclick={act} onkeydown={key}
-                aria-label={[t.name.as_str(), word(t.state)].join(" ")}>{ rect(class, at, 2) }</g>
-        }
-    };
-    html! { <>{ for card.tasks.iter().take(7).enumerate().map(square) }</> }
-}
-
 /// Tasks that no node was found for.
 pub(super) fn waiting_tasks(props: &Props, area: Area) -> Html {
-    let tongue = props.tongue;
-    let left = area.x + 112;
-    let each = 150;
-    let room = (area.w.saturating_sub(112) / (each + 8)) as usize;
+    const EACH: u32 = 158;
+    let (tongue, tasks) = (props.tongue, &props.picture.waiting);
+    let room = Area { x: area.x + WAITING_LABEL, w: area.w - WAITING_LABEL, ..area };
+    let boxed = |k: u32| Area { x: room.x + k * EACH, w: EACH - 8, h: BOX, ..room };
+    let places: Vec<Area> = match tasks.len() <= (room.w / EACH) as usize {
+        true => (0..room.w / EACH).map(boxed).collect(),
+        false => layout::marks(room, tasks.len()).collect(),
+    };
     html! {
         <g role="list" aria-label={text!(tongue => "page.waiting-node")}>
             { text("t11 i2 halo", area.x, area.y + 17, text!(tongue => "page.waiting-node")) }
-            { for props.picture.waiting.iter().take(room).enumerate().map(|(k, t)| {
-                let x = left + u32::try_from(k).unwrap_or(0) * (each + 8);
-                task(props, t, Area { x, y: area.y, w: each, h: 26 })
-            }) }
-            if props.picture.waiting.len() > room {
-                { text("t11 i2 e", area.right(), area.y + 17,
-                    &format!("+{}", props.picture.waiting.len() - room)) }
-            }
+            <>{ for tasks.iter().zip(places).map(|(own, at)| placed(props, own, at)) }</>
         </g>
     }
 }

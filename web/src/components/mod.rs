@@ -1,10 +1,17 @@
 //! What the page is drawn with. Components read the state and send actions; they keep nothing
 //! but what the browser keeps itself (scroll, focus, a field's selection).
 
+pub(crate) mod browser;
+pub(crate) mod certificate;
 pub(crate) mod class;
 pub(crate) mod coach;
+mod editor_screen;
+mod ending;
+pub(crate) mod files_pane;
 mod former_labs;
 mod free_lab;
+mod help;
+pub(crate) mod home;
 mod keys;
 mod legend;
 pub(crate) mod lesson_pane;
@@ -12,6 +19,7 @@ mod lines;
 pub(crate) mod loading;
 pub(crate) mod map;
 pub(crate) mod map_flow;
+mod map_marks;
 mod map_pointer;
 mod map_shapes;
 mod map_shelves;
@@ -27,18 +35,22 @@ pub(crate) mod raft;
 mod raft_ring;
 pub(crate) mod request;
 mod result;
+mod share_menu;
 pub(crate) mod side;
 mod sight;
 mod solution;
 pub(crate) mod split;
 mod standing;
 pub(crate) mod table;
+pub(crate) mod teachers;
 pub(crate) mod terminal;
 pub(crate) mod terminals;
+mod text_editor;
 pub(crate) mod thing;
 pub(crate) mod timeline;
 mod timeline_track;
 pub(crate) mod topbar;
+mod trouble;
 mod wide_table;
 pub(crate) mod writer;
 
@@ -46,7 +58,8 @@ use crate::action::Action;
 use crate::files::{Aim, Files};
 use crate::platform::{self, dom};
 use locale::{Tongue, text};
-use web_sys::Element;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 /// An icon of the sprite in `index.html`.
@@ -128,6 +141,19 @@ pub(crate) fn use_size(node: &NodeRef, look: impl FnMut(&Element) + 'static) {
 pub(crate) fn send<E: 'static>(dispatch: &Callback<Action>, action: Action) -> Callback<E> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| dispatch.emit(action.clone()))
+}
+
+/// Sends the action that a form with one field leads to.
+fn on_submit(
+    dispatch: &Callback<Action>,
+    action: impl Fn(String) -> Action + 'static,
+) -> Callback<SubmitEvent> {
+    dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        let field = event.target_unchecked_into::<Element>().query_selector("input").ok().flatten();
+        let field = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
+        action(field.map(|field| field.value()).unwrap_or_default())
+    })
 }
 
 /// Sends actions that are meant for the terminal of one machine, also when another one was open as

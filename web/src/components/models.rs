@@ -32,6 +32,7 @@ pub(super) fn Models(props: &Props) -> Html {
     let all = [
         (text!(tongue => "page.model-3-2"), Model::Swarm(3, 2)),
         (text!(tongue => "page.model-5"), Model::Swarm(5, 0)),
+        (text!(tongue => "page.model-1-4"), Model::Swarm(1, 4)),
         (text!(tongue => "page.model-1-1"), Model::Swarm(1, 1)),
         (text!(tongue => "page.model-5-loose"), Model::Loose(5)),
         (text!(tongue => "page.model-1"), Model::Loose(1)),

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 fn open(context: &Context, file: String, title: &'static str) -> Html {
     html! {
-        <button type="button" class="btn s q" data-open-lesson={file.clone()}
+        <button type="button" class="link" data-open-lesson={file.clone()}
             onclick={send::<MouseEvent>(&context.dispatch, Action::OpenLesson(file))}>{ title
                 }</button>
     }

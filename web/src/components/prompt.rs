@@ -144,7 +144,7 @@ fn here(props: &Props) -> Callback<Action> {
 
 fn press(props: &Props, seen: &Seen) -> Callback<KeyboardEvent> {
     let (seen, dispatch, raw) = (seen.clone(), here(props), props.view.raw);
-    let editor = raw && props.view.screen.is_some();
+    let editor = props.view.edits();
     Callback::from(move |event: KeyboardEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let (start, end) = dom::selection(&field);

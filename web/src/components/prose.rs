@@ -2,9 +2,12 @@
 
 use super::{icon, machine_icon, send};
 use crate::action::Action;
+use crate::editing::{Edit, Path};
 use lesson::coaching::explain::UNKNOWN;
 use lesson::format::markdown::{Block, Inline};
+use lesson::format::open::Opened;
 use locale::{Tongue, say, text};
+use shell::Browse;
 use yew::prelude::*;
 
 /// The context that makes prose clickable.
@@ -38,6 +41,9 @@ fn block(context: &Context, block: &Block) -> Html {
         }
         Block::Quote(inner) => html! { <blockquote>{ blocks(context, inner) }</blockquote> },
         Block::Fence { info, text, .. } if info == "console" => console(context, text),
+        Block::Fence { info, text, .. } if info == "open" => {
+            text.lines().filter_map(Opened::of).map(|it| opener(context, it)).collect()
+        }
         Block::Fence { text, .. } => {
             html! { <pre tabindex="0"><code>{ text.trim_end() }</code></pre> }
         }
@@ -71,13 +77,52 @@ pub(crate) fn inlines(inner: &[Inline]) -> Html {
 fn inline(piece: &Inline) -> Html {
     match piece {
         Inline::Text(text) => html! { { text.clone() } },
-        Inline::Code(text) => html! { <code>{ text.clone() }</code> },
+        Inline::Code(text) => html! { <code>{ words(text) }</code> },
         Inline::Strong(inner) => html! { <b>{ inlines(inner) }</b> },
         Inline::Emphasis(inner) => html! { <em>{ inlines(inner) }</em> },
         Inline::Link(to, inner) => html! {
             <a href={to.clone()} target="_blank" rel="noopener noreferrer">{ inlines(inner) }</a>
         },
         Inline::Break => html! { <br /> },
+    }
+}
+
+/// The most letters of a word that is kept on one line. A longer one may have no room.
+const WORD: usize = 28;
+
+/// Code whose lines break between its words, and not behind the hyphens of an option.
+pub(super) fn words(code: &str) -> Html {
+    let word = |piece: &str| {
+        let (word, blank) = piece.split_at(piece.trim_end().len());
+        match word.contains('-') && word.len() <= WORD {
+            true => html! { <><span class="word">{ word }</span>{ blank }</> },
+            false => html! { { piece } },
+        }
+    };
+    code.split_inclusive(char::is_whitespace).map(word).collect()
+}
+
+/// A button that opens a file in the editor, or a page in the small browser.
+fn opener(context: &Context, opened: Opened<'_>) -> Html {
+    let (sign, label, action) = match opened {
+        Opened::File { machine, path } => {
+            let file = path.rsplit('/').next().unwrap_or(path);
+            let at = Path { machine: machine.to_owned(), path: path.to_owned() };
+            (
+                "file",
+                say!(context.tongue => "page.open-in-editor", file, machine),
+                Action::Edit(Edit::Open(at, None)),
+            )
+        }
+        Opened::Page(address) => {
+            let label = say!(context.tongue => "page.open-in-browser", address);
+            ("web", label, Action::Browse(Browse::Open(address.to_owned())))
+        }
+    };
+    html! {
+        <p><button type="button" class="btn opens" data-opens={sign} disabled={context.held}
+            onclick={send::<MouseEvent>(&context.dispatch, action)}>
+            { icon(sign, 14) }{ label }</button></p>
     }
 }
 
@@ -89,7 +134,7 @@ pub(crate) fn sentence(text: &str) -> Html {
         }) }</> }
     };
     html! { <>{ for text.split('`').enumerate().map(|(k, part)| {
-        if k % 2 == 1 { html! { <code>{ part }</code> } } else { stressed(part) }
+        if k % 2 == 1 { html! { <code>{ words(part) }</code> } } else { stressed(part) }
     }) }</> }
 }
 
@@ -147,7 +192,7 @@ pub(crate) fn command(context: &Context, machine: &str, line: &str) -> Html {
                 <span class="on">{ machine_icon(hue, 13) }{ machine }
                     if context.held
                         { <i>{ text!(context.tongue => "page.guess-first") }</i> }</span>
-                { line }
+                { words(line) }
             </code>
             if place.is_some() && !line.contains(UNKNOWN) {
                 <button type="button" aria-label={label.clone()} title={label}

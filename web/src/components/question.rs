@@ -15,6 +15,12 @@ pub(crate) struct Props {
     pub(crate) given: Option<String>,
     /// The step is passed: the answer stays as it is.
     pub(crate) over: bool,
+    /// The answer is not accepted.
+    pub(crate) wrong: bool,
+    /// The outcome was seen before a guess was made.
+    pub(crate) late: bool,
+    /// What the coach says of the answer.
+    pub(crate) remark: Option<Html>,
     pub(crate) dispatch: Callback<Action>,
 }
 
@@ -44,24 +50,30 @@ pub(crate) fn Question(props: &Props) -> Html {
             field.cast::<HtmlInputElement>().map_or_else(|| chosen.clone(), |field| field.value())
         })
     };
-    let choose = match ask.several {
+    // Any guess is right, so its ticks count at once.
+    let choose = match ask.several && !ask.guess {
         true => Callback::from(move |value| ticked.set(Some(value))),
         false => answer,
     };
     let pass = Action::Answer { id: ask.id.clone(), value: String::new() };
-    let submits = ask.several || ask.choices.is_empty();
+    let submits = ask.several && !ask.guess || ask.choices.is_empty();
+    let remark = ["remark-", &ask.id].concat();
     html! {
         <form class="ask" role="none" data-ask={ask.id.clone()} {onsubmit}
-            data-answered={yes(props.given.is_some())}>
+            data-answered={yes(props.given.is_some())} data-wrong={props.wrong.then_some("")}>
             <fieldset disabled={props.over}>
                 <legend>{ prose::sentence(&ask.question) }</legend>
+                if props.late && ask.guess && props.given.is_none() {
+                    <p class="c-2 small">{ text!(tongue => "page.late-guess") }</p>
+                }
                 { for ask.choices.iter().map(|c| choice(ask, c, &chosen, &choose)) }
                 <div class="line">
                     if ask.choices.is_empty() {
                         <label class="field grow"><span class="vh">
                             { text!(tongue => "page.your-answer") }</span>
                             <input ref={field} autocomplete="off" autocapitalize="off"
-                                spellcheck="false"
+                                spellcheck="false" aria-invalid={yes(props.wrong)}
+                                aria-describedby={remark.clone()}
                                     placeholder={text!(tongue => "page.your-answer")} /></label>
                     }
                     if submits { <button type="submit" class="btn s">
@@ -78,6 +90,14 @@ pub(crate) fn Question(props: &Props) -> Html {
                     { prose::sentence(&say!(tongue => "page.answered", answer =
                         ask.worded(&given))) }</p>
             }
+            <div id={remark} role="status">
+                if props.wrong || props.remark.is_some() {
+                    <div class={if props.wrong { "note e prose" } else { "note prose" }}
+                        data-remark="">
+                        if props.wrong { <b>{ text!(tongue => "page.not-yet") }</b> }
+                        { props.remark.clone() }</div>
+                }
+            </div>
         </form>
     }
 }

@@ -9,6 +9,7 @@ use crate::stations::stations;
 use api::TaskState;
 use lab::{Hop, HttpOutcome, HttpReply};
 use locale::{Tongue, say, text};
+use shell::Browse;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -18,6 +19,8 @@ pub(crate) struct Props {
     pub(crate) stale: bool,
     pub(crate) shown: Shown,
     pub(crate) burst: Option<Burst>,
+    /// The small browser shows the page, so only the way is told here.
+    pub(crate) beside_page: bool,
     pub(crate) dispatch: Callback<Action>,
 }
 
@@ -28,9 +31,12 @@ pub(crate) fn RequestSide(props: &Props) -> Html {
     let address = format!("{}:{}", shown.host, shown.port);
     let (host, port) = (shown.host.clone(), shown.port);
     let one = Action::Request { host: host.clone(), port };
+    let path = shown.reply.as_ref().map_or("", |reply| &reply.url_path);
+    let open = Action::Browse(Browse::Open([&address, path].concat()));
     let many = Action::Burst { host, port };
     html! {
-        <aside class="side request" aria-label={text!(tongue => "page.request")}
+        <aside class={classes!("side", "request", props.beside_page.then_some("way-only"))}
+            aria-label={text!(tongue => "page.request")}
             data-request={address.clone()}>
             <section class="page">
                 <div class="ad">
@@ -55,6 +61,9 @@ pub(crate) fn RequestSide(props: &Props) -> Html {
                     <button type="button" class="btn s" data-send="100"
                         onclick={send::<MouseEvent>(&props.dispatch, many)}>
                             { text!(tongue => "page.send-100") }</button>
+                    <button type="button" class="btn s" data-see-page=""
+                        onclick={send::<MouseEvent>(&props.dispatch, open)}>
+                        { text!(tongue => "page.see-page") }</button>
                 </div>
             </section>
             { close(tongue, &props.dispatch, Action::CloseRequest) }

@@ -3,7 +3,7 @@
 use super::prose::{Context, sentence};
 use super::{coloured, send};
 use crate::action::Action;
-use lesson::{Comparison, StepView};
+use lesson::{Comparison, State, StepView};
 use locale::text;
 use yew::prelude::*;
 
@@ -42,6 +42,12 @@ pub(super) fn learnt(context: &Context, step: &StepView) -> Html {
         <div class="learnt">
             { for step.comparisons.iter().map(compared) }
             <p>{ sentence(&step.done) }</p>
+            { for step.checks.iter().filter(|line| line.aim).map(|line| html! {
+                <p data-aim=""><b>{ match line.state {
+                    State::Met => text!(tongue => "page.aim-met"),
+                    _ => text!(tongue => "page.aim-missed"),
+                } }</b>{ sentence(&line.text) }</p>
+            }) }
         </div>
     }
 }

@@ -15,11 +15,11 @@ pub(crate) fn side_sheet(props: &map::Props) -> Html {
     match (&props.picked, &props.request) {
         (Some(picked), _) => html! {
             <ThingSide {tongue} {picture} {dispatch} picked={picked.clone()}
-                why={props.why.clone()} />
+                why={props.why.clone()} view={props.view.clone()} log={props.log.clone()} />
         },
-        (None, Some(shown)) if props.mode == Mode::Map => html! {
+        (None, Some(shown)) if matches!(props.mode, Mode::Map | Mode::Browser) => html! {
             <RequestSide {tongue} stale={shown.is_stale(&picture)} {dispatch} shown={shown.clone()}
-                burst={props.burst.clone()} />
+                burst={props.burst.clone()} beside_page={props.mode == Mode::Browser} />
         },
         (None, _) => html! {},
     }

@@ -25,24 +25,21 @@ pub(crate) fn tables(tongue: Tongue, picture: &Rc<Picture>, dispatch: &Callback<
 #[component]
 fn Table(props: &Props) -> Html {
     let (tongue, picture) = (props.tongue, &props.picture);
-    let tasks: Vec<(Option<&Card>, &TaskBox)> = picture
+    let mut tasks: Vec<(Option<&Card>, &TaskBox)> = picture
         .cards
         .iter()
         .flat_map(|c| c.tasks.iter().map(move |t| (Some(c), t)))
         .chain(picture.waiting.iter().map(|t| (None, t)))
         .collect();
+    tasks.sort_by_key(|(card, task)| card.is_some() && !task.is_faulty());
     html! {
         <div class="tables" tabindex="0" role="region" aria-label={text!(tongue => "page.table")}
             data-tables="">
-            { table(text!(tongue => "page.machines"), &[text!(tongue => "page.name"),
-                text!(tongue => "page.address"), text!(tongue => "page.role"),
-                    text!(tongue => "page.state"), text!(tongue => "page.ports")],
-                picture.cards.iter().map(|c| machine(props, c)).collect()) }
             if !picture.services.is_empty() {
                 { table(text!(tongue => "page.services"), &[text!(tongue => "page.name"),
                     text!(tongue => "page.replicas"), text!(tongue => "page.image"), "VIP",
                         text!(tongue => "page.ports")],
-                    picture.services.iter().map(service).collect()) }
+                    picture.services.iter().map(|row| service(props, row)).collect()) }
             }
             if !tasks.is_empty() {
                 { table(text!(tongue => "page.tasks"), &[text!(tongue => "page.name"),
@@ -50,6 +47,10 @@ fn Table(props: &Props) -> Html {
                         text!(tongue => "page.node"), text!(tongue => "page.error")],
                     tasks.iter().map(|(c, t)| task(props, *c, t)).collect()) }
             }
+            { table(text!(tongue => "page.machines"), &[text!(tongue => "page.name"),
+                text!(tongue => "page.address"), text!(tongue => "page.role"),
+                    text!(tongue => "page.state"), text!(tongue => "page.ports")],
+                picture.cards.iter().map(|c| machine(props, c)).collect()) }
             if picture.cards.iter().any(|c| !c.containers.is_empty()) {
                 { table(text!(tongue => "page.containers"), &[text!(tongue => "page.machine"),
                     text!(tongue => "page.name"), text!(tongue => "page.image"),
@@ -103,13 +104,16 @@ fn machine(props: &Props, card: &Card) -> Html {
     }
 }
 
-fn service(row: &ServiceRow) -> Html {
+fn service(props: &Props, row: &ServiceRow) -> Html {
     let ports: Vec<String> =
         row.ports.iter().map(|(from, to, kind)| format!("{from}→{to}/{kind}")).collect();
+    let pick = Action::Pick(Some(Picked::Service(row.name.clone())));
     html! {
         <tr data-row-service={row.name.clone()}>
-            <td><span class="pair"><span class={["sw ", service_class(row.hue)].concat()}></span>
-                { &row.name }</span></td>
+            <td><button type="button" class="link pair"
+                onclick={send::<MouseEvent>(&props.dispatch, pick)}>
+                <span class={["sw ", service_class(row.hue)].concat()}></span>
+                    { &row.name }</button></td>
             <td class="mono">{ format!("{}/{}", row.running, row.desired) }{ " " }{ row.update
                 }</td>
             <td class="mono">{ &row.image }</td>

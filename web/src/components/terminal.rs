@@ -1,13 +1,16 @@
 //! One terminal: rows as text of the page, the prompt, a row of keys for touch.
 
+use super::editor_screen::editor_screen;
 use super::lines::{lines, whole_screen};
 use super::prompt::Prompt;
 use super::sight::use_end_in_sight;
 use super::{icon, machine_class, machine_icon, send, use_size};
 use crate::action::Action;
+use crate::editing::{Edit, Path};
 use crate::platform::dom;
 use crate::pointed::block_of;
 use crate::state;
+use lesson::coaching::file_error::FileError;
 use locale::{Tongue, say, text};
 use share::Rc;
 use shell::{Block, TerminalView};
@@ -24,6 +27,10 @@ pub(crate) struct Props {
     pub(crate) meanings: Rc<Vec<state::Meaning>>,
     /// Words by which rows speak of what is pointed at.
     pub(crate) signs: Rc<Vec<String>>,
+    /// The words of the step's checks.
+    pub(crate) sought: AttrValue,
+    /// Docker's error in a file of this machine.
+    pub(crate) error: Option<Rc<FileError>>,
     /// Takes what is typed.
     pub(crate) active: bool,
     pub(crate) dispatch: Callback<Action>,
@@ -37,10 +44,6 @@ pub(crate) fn Terminal(props: &Props) -> Html {
     let log = use_node_ref();
     let dispatch = props.dispatch.clone();
     use_size(&log, move |log| {
-        // The help above takes room: an end that was in sight stays there.
-        if log.scroll_height() - log.scroll_top() - log.client_height() < 100 {
-            log.set_scroll_top(log.scroll_height());
-        }
         if let Some((columns, rows)) = dom::characters(log) {
             dispatch.emit(Action::TerminalSize(columns, rows));
         }
@@ -50,9 +53,14 @@ pub(crate) fn Terminal(props: &Props) -> Html {
     // is in it, which takes long to lay out.
     let full = view.rows > 0 && fitting(view, view.rows as usize) < view.blocks.len();
     // An editor shows a cursor of its own.
-    let edits = view.raw && view.screen.is_some();
-    let rows =
-        view.screen.as_ref().map_or_else(|| blocks(props, whole), |screen| whole_screen(screen));
+    let edits = view.edits();
+    let rows = match &view.screen {
+        Some(screen) if edits => {
+            editor_screen(screen, &super::send_to(&props.dispatch, &props.machine, props.active))
+        }
+        Some(screen) => whole_screen(screen),
+        None => html! { <>{ blocks(props, whole) }{ ways_on(props) }</> },
+    };
     html! {
         <div class={if edits { "tty edits" } else { "tty" }} data-terminal={props.machine.clone()}
             data-busy={super::yes(view.busy)} onclick={add_id(props)}>
@@ -96,6 +104,33 @@ fn fitting(view: &TerminalView, mut rows: usize) -> usize {
     view.blocks.iter().rev().take_while(fits).count()
 }
 
+/// The buttons below the last answer: to its beginning if that is out of sight, and to the line of
+/// a file that Docker complains of.
+fn ways_on(props: &Props) -> Html {
+    let (tongue, view) = (props.tongue, &props.view);
+    let lines = view.blocks.last().filter(|_| !view.busy).map_or(0, |block| block.lines.len());
+    let to_line = |error: &Rc<FileError>| {
+        let at = Path { machine: error.machine.clone(), path: error.path.clone() };
+        let label = say!(tongue => "page.files.open-line", line = error.line, file = error.path);
+        html! {
+            <button type="button" class="way" data-open-line={error.line.to_string()}
+                aria-label={label}
+                onclick={send::<MouseEvent>(
+                    &props.dispatch, Action::Edit(Edit::Open(at, Some(error.line))))} />
+        }
+    };
+    html! {
+        <>
+            if view.rows > 0 && lines > view.rows as usize {
+                <button type="button" class="way" data-to-start=""
+                    aria-label={say!(tongue => "page.answer-start", lines)}
+                    onclick={Callback::from(|event: MouseEvent| dom::show_answer(&event))} />
+            }
+            { props.error.as_ref().map(to_line) }
+        </>
+    }
+}
+
 fn blocks(props: &Props, whole: bool) -> Html {
     let view = &props.view;
     let room = SCREENS * (view.rows as usize).max(20);
@@ -115,7 +150,8 @@ fn blocks(props: &Props, whole: bool) -> Html {
     };
     html! { <>{ for view.blocks.iter().skip(away).map(|block| html! {
         <Output key={block.id} tongue={props.tongue} block={block.clone()} hue={props.hue}
-            meaning={meaning(block)} sign={sign(block)} columns={view.columns} />
+            meaning={meaning(block)} sign={sign(block)} columns={view.columns}
+            sought={props.sought.clone()} />
     }) }</> }
 }
 
@@ -130,6 +166,8 @@ struct OutputProps {
     sign: Option<AttrValue>,
     /// The terminal's width in characters.
     columns: u32,
+    /// It counts only when the block changes, so it is not compared.
+    sought: AttrValue,
 }
 
 impl PartialEq for OutputProps {
@@ -161,7 +199,7 @@ fn Output(props: &OutputProps) -> Html {
                 <div class="row wrap">{ last }<span class="k">{ &block.command }</span></div>
             }
             if !(block.lines.is_empty() && block.dropped == 0) {
-                { lines(props.tongue, block, props.sign.as_deref(), props.columns) }
+                { lines(props.tongue, block, props.sign.as_deref(), props.columns, &props.sought) }
             }
             if let Some(note) = block.note() {
                 <div class="row wrap means" data-note="">{ note }</div>

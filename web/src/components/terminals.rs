@@ -7,9 +7,10 @@ use crate::action::Action;
 use crate::picture::Picture;
 use crate::platform::dom;
 use crate::state::{Meaning, Menu};
+use lesson::coaching::file_error::FileError;
 use locale::{Tongue, say, text};
 use share::Rc;
-use shell::TerminalView;
+use shell::{Browse, TerminalView};
 use yew::prelude::*;
 
 /// CSS pixels from which two terminals stand side by side: each keeps its 80 columns.
@@ -23,9 +24,14 @@ pub(crate) struct Props {
     pub(crate) terminals: Rc<Vec<(String, Rc<TerminalView>)>>,
     pub(crate) meanings: Rc<Vec<Meaning>>,
     pub(crate) open: AttrValue,
-    /// Another one that stands beside it, and whether on its left; none without room.
+    /// Another one that stands beside it, and whether on its left; none if one is shown.
     pub(crate) beside: Option<(String, bool)>,
+    /// Two would have room.
+    pub(crate) can_split: bool,
     pub(crate) signs: Rc<Vec<String>>,
+    /// The words of the step's checks.
+    pub(crate) sought: AttrValue,
+    pub(crate) error: Option<Rc<FileError>>,
     pub(crate) menu: Option<Menu>,
     pub(crate) summary: AttrValue,
     /// The help that stands above the terminals.
@@ -66,13 +72,19 @@ pub(crate) fn Terminals(props: &Props) -> Html {
                         { text!(tongue => "page.add-machine") }</button>
                 <div class="hang">
                     <button type="button" class="btn q s" aria-expanded={yes(models_open)}
-                        data-models=""
+                        data-models="" title={text!(tongue => "page.word.models")}
                         onclick={act(Action::Menu(Some(Menu::Models)))}>
-                        { text!(tongue => "page.models") }{ icon("down", 10) }</button>
+                        { icon("tool", 13) }{ text!(tongue => "page.models") }{ icon("down", 10) }
+                    </button>
                     if models_open {
                         <Models {tongue} dispatch={props.dispatch.clone()} />
                     }
                 </div>
+                if props.can_split {
+                    <button type="button" class="btn q s" aria-pressed={yes(props.beside.is_some())}
+                        data-split="" onclick={act(Action::Split(props.beside.is_none()))}>
+                        { text!(tongue => "page.two-terminals") }</button>
+                }
                 <span class="release" data-release={props.release.name()}
                     title={say!(tongue => "page.docker-here", release = props.release)}>
                     { "Docker " }{ props.release.name() }</span>
@@ -107,6 +119,8 @@ fn panel(props: &Props, machine: &str) -> Html {
         <div key={name.clone()} role="tabpanel" class="panel" aria-label={name.clone()}>
             <Terminal tongue={props.tongue} machine={name.clone()} hue={hue(k)} view={view.clone()}
                 meanings={props.meanings.clone()} signs={props.signs.clone()} {active}
+                sought={props.sought.clone()}
+                error={props.error.clone().filter(|it| it.machine == *name)}
                 dispatch={props.dispatch.clone()} />
         </div>
     }
@@ -147,17 +161,19 @@ fn walk(props: &Props) -> Callback<KeyboardEvent> {
     })
 }
 
-/// OPEN PORT, as on Play with Docker: the ports that answer, asked at the open terminal's machine.
+/// OPEN PORT, as on Play with Docker: the ports that answer open in the small browser, at the open
+/// terminal's machine. Any other port can be typed there.
 fn ports(props: &Props) -> Html {
     let tongue = props.tongue;
     let ports = props.picture.ports(&props.open);
     html! {
         <div class="end" role="group" aria-label={text!(tongue => "page.open-port")}>
-            <span class="lab">{ text!(tongue => "page.open-port") }</span>
-            if ports.is_empty()
-                { <span class="lab none">{ text!(tongue => "page.no-port") }</span> }
+            <button type="button" class="btn q s lab" data-open-browser=""
+                title={text!(tongue => "page.word.open-port")}
+                onclick={send::<MouseEvent>(&props.dispatch, Action::OpenBrowser)}>
+                { text!(tongue => "page.open-port") }</button>
             { for ports.into_iter().map(|port| {
-                let ask = Action::Request { host: props.open.to_string(), port };
+                let ask = Action::Browse(Browse::Open(format!("{}:{port}", props.open)));
                 let label = say!(tongue => "page.open-port-label", port, machine = props.open);
                 html! {
                     <button type="button" class="btn s mono" data-open-port={port.to_string()}

@@ -1,14 +1,15 @@
-//! A machine or a task that was clicked: its state, the command that shows it, why it is so, what
-//! can be broken.
+//! The panel of a machine, a service or a task that was clicked: what is wrong with it, its state,
+//! its log and its history, and what can be broken.
 
 use super::side::close;
 use super::standing::trouble;
+use super::trouble::{diagnosis, log};
 use super::{clock, icon, machine_icon, prose, send, service_class};
 use crate::action::Action;
-use crate::picture::{Card, Picture, Standing, TaskBox, word};
-use crate::state::{Because, Picked};
+use crate::picture::{Card, Picture, ServiceRow, Standing, TaskBox, word};
+use crate::state::{Because, Log, Picked};
 use api::TaskState;
-use lab::Fault;
+use lab::{Fault, View};
 use locale::{Tongue, say, text};
 use share::Rc;
 use yew::prelude::*;
@@ -19,10 +20,12 @@ pub(crate) struct Props {
     pub(crate) picture: Rc<Picture>,
     pub(crate) picked: Picked,
     pub(crate) why: Rc<Vec<Because>>,
+    pub(crate) view: Rc<View>,
+    pub(crate) log: Option<Rc<Log>>,
     pub(crate) dispatch: Callback<Action>,
 }
 
-/// A machine or a task: its state, the command that shows it, why it is so, what can be broken.
+/// The panel.
 #[component]
 pub(crate) fn ThingSide(props: &Props) -> Html {
     let tongue = props.tongue;
@@ -30,19 +33,18 @@ pub(crate) fn ThingSide(props: &Props) -> Html {
         Picked::Machine(name) => {
             props.picture.cards.iter().find(|c| c.name == *name).map(|c| machine(props, c))
         }
+        Picked::Service(name) => {
+            props.picture.services.iter().find(|s| s.name == *name).map(|s| service(props, s))
+        }
         Picked::Task(id) => props.picture.task(*id).map(|(card, t)| task(props, card, t)),
     };
-    // The question about a task is why it has its node.
-    let of_task = matches!(props.picked, Picked::Task(_));
-    let first = |because: &&Because| of_task && because.places;
-    let why = props.why.iter().filter(first).chain(props.why.iter().filter(|b| !first(b)));
     html! {
         <aside class="side" aria-label={text!(tongue => "page.why")} data-picked="">
             { inside.unwrap_or_default() }
             <section tabindex="0">
                 <h3>{ text!(tongue => "page.why") }</h3>
                 if props.why.is_empty() { <p>{ text!(tongue => "page.why-none") }</p> }
-                <ol class="trace">{ for why.map(|because| html! {
+                <ol class="trace">{ for props.why.iter().map(|because| html! {
                     <li><span class="mono c-3">{ clock(because.at.0 / 1_000_000) }</span>
                         <span>{ prose::sentence(&because.text) }</span></li>
                 }) }</ol>
@@ -61,10 +63,11 @@ fn fact(name: &str, value: &str) -> Html {
 }
 
 /// The docker command that shows something, ready for the prompt of a manager.
-fn shows(props: &Props, machine: &str, line: String) -> Html {
+pub(super) fn shows(props: &Props, machine: &str, line: String) -> Html {
     let text = Action::Insert { machine: machine.to_owned(), text: line.clone() };
     html! {
-        <div class="cmd" title={text!(props.tongue => "page.docker-command")}><code>{ &line }</code>
+        <div class="cmd" title={text!(props.tongue => "page.docker-command")}><code>
+            { prose::words(&line) }</code>
             <button type="button" aria-label={say!(props.tongue => "page.to-prompt", machine, line)}
                 onclick={send::<MouseEvent>(&props.dispatch, text)}>{ icon("enter", 14) }</button>
         </div>
@@ -72,7 +75,7 @@ fn shows(props: &Props, machine: &str, line: String) -> Html {
 }
 
 /// A machine where swarm commands work, or the first one.
-fn manager(picture: &Picture) -> &str {
+pub(super) fn manager(picture: &Picture) -> &str {
     let manages = |c: &&Card| matches!(c.standing, Standing::Leader | Standing::Manager);
     let leads = picture.cards.iter().find(|c| c.standing == Standing::Leader);
     let any = leads.or_else(|| picture.cards.iter().find(manages)).or(picture.cards.first());
@@ -178,6 +181,21 @@ fn sides(tongue: Tongue, picture: &Picture, card: &Card) -> Option<(&'static str
     (!alone).then(|| (text!(tongue => "page.other-side"), fault))
 }
 
+fn service(props: &Props, row: &ServiceRow) -> Html {
+    let tongue = props.tongue;
+    let mark = html! { <span class={["sw ", service_class(row.hue)].concat()}></span> };
+    html! {
+        <>
+            <section tabindex="0" data-picked-service={row.name.clone()}>
+                { title(mark, &row.name) }
+                { diagnosis(props, &row.name, None) }
+                <dl class="facts">{ fact(text!(tongue => "page.image"), &row.image) }</dl>
+            </section>
+            { log(props, &row.name) }
+        </>
+    }
+}
+
 fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
     let tongue = props.tongue;
     let state = format!(
@@ -192,6 +210,7 @@ fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
         <>
         <section tabindex="0" data-picked-task={task.name.clone()}>
             { title(mark, &task.name) }
+            { diagnosis(props, &task.service, Some(task)) }
             <dl class="facts">
                 { fact("ID", task.id.short()) }
                 { fact(text!(tongue => "page.state"), &state) }
@@ -204,15 +223,13 @@ fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
                 if !task.error.is_empty() { { fact(text!(tongue => "page.error"), &task.error) } }
                 { fact(text!(tongue => "page.image"), &task.image) }
             </dl>
-        </section>
-        <section>
-            { shows(props, manager(&props.picture), format!("docker service ps {}", task.service)) }
             if task.state == TaskState::Running && !task.gone {
                 <div class="acts"><button type="button" class="btn s" data-fault="kill"
                     onclick={send::<MouseEvent>(&props.dispatch, Action::Fault(kill))}>
                     { text!(tongue => "page.kill-task") }</button></div>
             }
         </section>
+        { log(props, &task.service) }
         </>
     }
 }

@@ -52,6 +52,7 @@ pub(super) fn marked_track(props: &Props) -> Html {
     let near = |a: &Mark, b: &Mark| scale.step(a.at) / NEAR == scale.step(b.at) / NEAR;
     let signs = props.marks.chunk_by(near);
     let label = say!(tongue => "page.timeline-label", count = props.marks.len());
+    let named = props.marks.iter().rfind(|mark| mark.at <= props.now.max(last));
     let travel = {
         let unit = scale.0;
         props.dispatch.reform(move |event: InputEvent| {
@@ -77,6 +78,8 @@ pub(super) fn marked_track(props: &Props) -> Html {
                     <circle class="tl-now" cx={now} cy="17" r="5.5" />
                 </svg>
             </div>
+            // The marks have no room for their words, so the one at the shown instant is named.
+            <span class="mono cut-text named">{ named.map(|mark| mark.label.clone()) }</span>
             if !props.others.is_empty() { { ways(props) } }
         </>
     }

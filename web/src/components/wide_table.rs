@@ -15,12 +15,14 @@ pub(super) struct Props {
     pub(super) block: Rc<Block>,
     /// The lines as the terminal draws them.
     pub(super) rows: Html,
+    /// The table begins folded.
+    pub(super) folded: bool,
 }
 
 #[component]
 pub(super) fn WideTable(props: &Props) -> Html {
     let tongue = props.tongue;
-    let folded = use_state(|| false);
+    let folded = use_state(|| props.folded);
     let on = *folded;
     html! {
         <>

@@ -1,14 +1,14 @@
 //! A lesson being written: its text, what is found in it, and where it can come from or go.
 
+use super::text_editor::{Language, Mark, TextEditor};
 use super::{coloured, icon, send, yes};
 use crate::action::Action;
-use crate::draft::{Draft, Origin, Proof, Write, marked};
+use crate::draft::{Draft, Origin, Proof, Write};
 use lesson::{Diagnostic, Severity};
 use locale::{Tongue, say, text};
-use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// The id of the field, for the cursor and for texts that are typed over it.
+/// The id of the field, for the cursor.
 pub(crate) const FIELD: &str = "draft";
 
 /// The pane in which a lesson is written, in the place of the one that is read.
@@ -39,7 +39,12 @@ pub(crate) fn writer_pane(
                         onclick={act(Write::Close)}>
                     { icon("x", 12) }</button>
             </div>
-            <div class="acts tools">
+            <TextEditor {tongue} id={FIELD} label={text!(tongue => "page.lesson-text")}
+                text={draft.text.clone()} language={Language::Markdown}
+                marks={draft.findings.iter().map(mark).collect::<Vec<_>>()}
+                ontyped={dispatch.reform(|text| Action::Write(Write::Typed(text)))}
+                onsave={send::<()>(dispatch, Action::Write(Write::Prove))}
+                onrun={send::<()>(dispatch, Action::Write(Write::Try))}>
                 <button type="button" class="btn s p" title={text!(tongue => "page.try-title")}
                     data-write="try"
                     onclick={act(Write::Try)}>{ icon("play", 12) }
@@ -50,20 +55,7 @@ pub(crate) fn writer_pane(
                         { text!(tongue => "page.prove") }</button>
                 { button(text!(tongue => "page.copy"), "copy", Write::Copy) }
                 { button(text!(tongue => "page.save-lesson"), "download", Write::Download) }
-            </div>
-            <div class="draft">
-                <div class="sheet">
-                    <pre aria-hidden="true">{ for marked(&draft.text, &draft.findings).into_iter()
-                        .map(|(text, mark)| match mark {
-                            true => html! { <mark>{ text.to_owned() }</mark> },
-                            false => html! { { text.to_owned() } },
-                        }) }{ "\n" }</pre>
-                    <textarea id={FIELD} spellcheck="true" autocapitalize="off" lang="pt-BR"
-                        aria-label={text!(tongue => "page.lesson-text")} aria-describedby="found"
-                        defaultvalue={draft.text.to_string()} oninput={typed(dispatch)}
-                        onkeydown={keys(dispatch)} />
-                </div>
-            </div>
+            </TextEditor>
             { found(tongue, draft, dispatch) }
             <div class="acts tools from">
                 <span class="c-2">{ text!(tongue => "page.begin-from") }</span>
@@ -78,13 +70,8 @@ pub(crate) fn writer_pane(
     }
 }
 
-/// The menu's way into the editor.
-pub(crate) fn menu_item(tongue: Tongue, dispatch: &Callback<Action>) -> Html {
-    let write = Action::Write(Write::From(Origin::Last));
-    html! {
-        <button type="button" class="item" data-write="open"
-            onclick={send::<MouseEvent>(dispatch, write)}>{ text!(tongue => "page.write") }</button>
-    }
+fn mark(finding: &Diagnostic) -> Mark {
+    Mark { line: finding.place.line, column: Some(finding.place.column), text: None }
 }
 
 /// Text or lesson: two ways to see what is written.
@@ -102,31 +89,6 @@ pub(crate) fn text_or_lesson(tongue: Tongue, text: bool, dispatch: &Callback<Act
                 { side(false, "lesson", text!(tongue => "page.as-lesson")) }
         </div>
     }
-}
-
-fn typed(dispatch: &Callback<Action>) -> Callback<InputEvent> {
-    dispatch.reform(|event: InputEvent| {
-        let field: HtmlTextAreaElement = event.target_unchecked_into();
-        Action::Write(Write::Typed(field.value()))
-    })
-}
-
-/// Ctrl+S proves, Ctrl+Enter plays: what a hand does by itself in an editor must not open the
-/// browser's own window for saving the page.
-fn keys(dispatch: &Callback<Action>) -> Callback<KeyboardEvent> {
-    let dispatch = dispatch.clone();
-    Callback::from(move |event: KeyboardEvent| {
-        if !event.ctrl_key() && !event.meta_key() {
-            return;
-        }
-        let write = match event.key().as_str() {
-            "s" => Write::Prove,
-            "Enter" => Write::Try,
-            _ => return,
-        };
-        event.prevent_default();
-        dispatch.emit(Action::Write(write));
-    })
 }
 
 fn found(tongue: Tongue, draft: &Draft, dispatch: &Callback<Action>) -> Html {

@@ -21,6 +21,9 @@ const EMBED: &str = "?embed=";
 pub(super) fn asked() -> (Keeping, Option<Notice>) {
     let asked = dom::take_address(&[LINK, LESSON_LINK, LESSON, CLUSTER, DOCKER, EMBED]);
     let asked = asked.map(held).unwrap_or_default();
+    // A lesson names its own Docker, so it counts also behind `?docker=`.
+    let lesson = asked.strip_prefix(DOCKER).and_then(|rest| rest.split_once("&licao="));
+    let asked = lesson.map_or_else(|| asked.clone(), |(_, name)| [LESSON, name].concat());
     if let Some(free) = free_lab(&asked) {
         return free;
     }

@@ -31,7 +31,10 @@ pub(super) fn apply(frame: &mut Frame, orders: &[&Order]) {
 /// Whether a person waits for more of an order than [`apply`] shows.
 pub(super) fn asks(order: &Order) -> bool {
     let Some(input) = order.inputs().next() else {
-        let unasked = matches!(order, Order::Why(_) | Order::TurnPage | Order::Language(_));
+        let unasked = matches!(
+            order,
+            Order::Why(_) | Order::Open(None) | Order::TurnPage | Order::Language(_)
+        );
         return !(unasked || order.is_time() || matches!(order, Order::Start { .. }));
     };
     let edits = matches!(input, DeskInput::Insert { .. } | DeskInput::Resize { .. })

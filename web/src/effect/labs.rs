@@ -2,6 +2,7 @@
 
 use super::{Effects, free_labs, preview};
 use crate::action::{Action, Keeping, Model, Reopen};
+use crate::editing::Edit;
 use crate::lessons;
 use crate::platform::shelf::Pieces;
 use crate::platform::starting::{self, Starting};
@@ -231,6 +232,8 @@ impl Effects {
                 return;
             }
         };
+        let unsaved = if fresh { Vec::new() } else { storage::unsaved(&slot) };
+        self.out.push(Action::Edit(Edit::Kept(unsaved)));
         if fresh || foreign {
             journal.begin(&work.head);
             journal.rewrite(&work.acts);

@@ -34,13 +34,14 @@ fn shown(file: &str, plan: &Lesson, kept: Option<usize>) -> LessonShown {
     let mut view = plan.view();
     let step = view.steps.get(kept.unwrap_or_default());
     let solution = step.map(|s| lessons::solution(s, &str::to_owned)).unwrap_or_default();
-    let machine = step.and_then(|step| lessons::about(step, &solution));
+    let machines = step.map(|step| lessons::about(step, &solution)).unwrap_or_default();
+    let instruction = step.map(|step| lessons::instruction(&step.body, &[])).unwrap_or_default();
     let (file, lang) = (file.to_owned(), plan.lang.clone());
     if kept.is_some() {
         view = LessonView { intro: Vec::new(), steps: Vec::new(), ..view };
-        return LessonShown { file, lang, machine, view, ..LessonShown::default() };
+        return LessonShown { file, lang, machines, view, ..LessonShown::default() };
     }
-    LessonShown { file, lang, machine, solution, view, ..LessonShown::default() }
+    LessonShown { file, lang, machines, instruction, solution, view, ..LessonShown::default() }
 }
 
 /// The machines, in the roles that the lesson gives them. Who leads is not known yet.
@@ -106,7 +107,11 @@ mod tests {
         let (file, lesson) = first();
         let front = of(file, &lesson, Some(0));
         let lesson = front.lesson.as_ref().unwrap();
-        assert_eq!(lesson.machine.as_deref(), Some("node2"), "where the step's first command goes");
+        assert_eq!(
+            lesson.machines.first().map(String::as_str),
+            Some("node2"),
+            "where the step's first command goes"
+        );
         assert!(lesson.view.steps.is_empty() && !lesson.view.title.is_empty());
         assert!(front.terminals.iter().all(|(_, view)| view.prompt.is_empty()));
     }

@@ -3,9 +3,11 @@
 
 use super::{Effects, download};
 use crate::action::{Action, Keeping};
+use crate::certificate::Certify;
 use crate::lessons;
 use crate::platform::storage::{self, Journal, Kept, Unread};
 use crate::state::{Notice, Save};
+use crate::wire::Purpose;
 use gloo::timers::future::TimeoutFuture;
 use lesson::Work;
 use lesson::work::{self, LESSON_LINK, WorkError};
@@ -108,8 +110,8 @@ impl Effects {
         });
     }
 
-    /// Offers all own labs as a file under the learner's name. `open` is the simulator's work.
-    pub(super) fn offer_all(&self, name: String, open: Work) {
+    /// Puts all own labs into a file under the learner's name. `open` is the simulator's work.
+    pub(super) fn gather(&self, name: String, open: Work, purpose: Purpose) {
         let slot = &self.labs[0].slot;
         let open = is_own(slot).then_some(open);
         let others = storage::slots().into_iter().filter(|other| is_own(other) && other != slot);
@@ -129,9 +131,12 @@ impl Effects {
             let letters = name.chars().filter(|c| c.is_alphanumeric() || *c == ' ');
             let name = letters.collect::<String>().trim().replace(' ', "-").to_lowercase();
             let file = ["enxame", if name.is_empty() { "" } else { "-" }, &name, ".json"].concat();
-            if let Some(action) = download(&file, &work::all_to_text(works)) {
-                dispatch.emit(action);
-            }
+            let text = work::all_to_text(works);
+            let action = match purpose {
+                Purpose::Download => download(&file, &text),
+                Purpose::Certificate => Some(Action::Certify(Certify::Gathered(text))),
+            };
+            action.into_iter().for_each(|action| dispatch.emit(action));
             if !missing.is_empty() {
                 dispatch.emit(Action::Notice(Notice::Missing { slots: missing }));
             }

@@ -22,6 +22,8 @@ pub(crate) enum ShelfKind {
     Ghosts,
     /// A remark: services whose network has no address left.
     NoAddress,
+    /// The images of a machine.
+    Images,
     /// An object, by Docker's word for it.
     Object(&'static str),
 }
@@ -48,6 +50,11 @@ pub(super) fn of(picture: &Picture, view: &View, asked: &[Show]) -> Vec<Shelf> {
         all.extend(objects.into_iter().map(|(name, members)| Shelf { kind, name, members }));
     }
     all
+}
+
+pub(super) fn of_images(card: &Card, tags: &[String]) -> Shelf {
+    let members = tags.iter().map(|tag| (tag.clone(), 0)).collect();
+    Shelf { kind: ShelfKind::Images, name: card.name.clone(), members }
 }
 
 type Members = Vec<(String, u8)>;

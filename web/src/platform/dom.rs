@@ -5,7 +5,7 @@ use js_sys::Array;
 use wasm_bindgen::prelude::*;
 use web_sys::{
     Blob, BlobPropertyBag, ClipboardEvent, Element, HtmlAnchorElement, HtmlDocument, HtmlElement,
-    HtmlInputElement, HtmlTextAreaElement, InputEvent, KeyboardEvent, ResizeObserver, Url,
+    HtmlInputElement, HtmlTextAreaElement, KeyboardEvent, ResizeObserver, Url,
 };
 
 /// Watches an element's size while it lives.
@@ -119,22 +119,26 @@ pub(crate) fn reveal_tab() {
     }
 }
 
-/// Brings a part of the lesson into view.
+/// Brings a part of the page into view.
 pub(crate) fn reveal(part: Part) {
     let find = |css| gloo::utils::document().query_selector(css).ok().flatten();
-    let Some(pane) = find(".lesson .body") else { return };
-    let css = match part {
-        Part::Title => return pane.set_scroll_top(0),
+    let pane = find(".lesson .body");
+    let (css, share) = match part {
+        Part::Title => return pane.iter().for_each(|pane| pane.set_scroll_top(0)),
+        Part::Screen => return focus(find(".screen h2, .class h2")),
+        Part::Address => return focus(find("#address")),
+        Part::End => return focus(find("[data-lesson-finished] h2")),
         // Someone who answered the last question goes on from there; a prompt keeps its cursor.
         Part::Result if find(":focus:not(.lesson *)").is_some() => return,
         Part::Result => return focus(find(".lesson [data-continue]")),
-        Part::Hint => "[data-hint]:last-child",
-        Part::Solution => "[data-solution]",
+        Part::Step => (".step.now", 0.0),
+        Part::Hint => ("[data-hint]:last-child", 0.5),
+        Part::Solution => ("[data-solution]", 0.5),
     };
-    if let Some(element) = find(css) {
+    if let Some((element, pane)) = find(css).zip(pane) {
         let below =
             element.get_bounding_client_rect().top() - pane.get_bounding_client_rect().top();
-        pane.scroll_by_with_x_and_y(0.0, below - f64::from(pane.client_height()) / 2.0);
+        pane.scroll_by_with_x_and_y(0.0, below - f64::from(pane.client_height()) * share);
     }
 }
 
@@ -144,6 +148,16 @@ pub(crate) fn focus_terminal(click: &web_sys::Event) {
     let target = click.target().and_then(|target| target.dyn_into::<Element>().ok());
     if target.is_some_and(|target| matches!(target.closest("button"), Ok(None))) {
         focus(field_at(click));
+    }
+}
+
+/// Scrolls the terminal that was clicked to the beginning of its last answer.
+pub(crate) fn show_answer(click: &web_sys::Event) {
+    let button = click.target().and_then(|target| target.dyn_into::<Element>().ok());
+    let block = button.and_then(|button| button.previous_element_sibling());
+    if let Some((block, log)) = block.and_then(|it| Some((it.clone(), it.parent_element()?))) {
+        let top = |element: &Element| element.get_bounding_client_rect().top();
+        log.scroll_by_with_x_and_y(0.0, top(&block) - top(&log));
     }
 }
 
@@ -185,20 +199,28 @@ pub(crate) fn put_cursor(id: &str, units: u32) {
     let _ = field.focus();
 }
 
-/// Replaces all of a field's text as if it had been typed: the browser's own undo brings back what
-/// stood there.
-pub(crate) fn type_over(id: &str, text: &str) {
-    let Some(field) = text_area(id) else { return };
-    let _ = field.focus();
-    field.select();
-    let document: HtmlDocument = gloo::utils::document().unchecked_into();
-    let typed = document.exec_command_with_show_ui_and_value("insertText", false, text);
-    if !typed.unwrap_or(false) {
-        field.set_value(text);
-        if let Ok(event) = InputEvent::new("input") {
-            let _ = field.dispatch_event(&event);
-        }
-    }
+/// Like [`put_cursor`], when the page has been drawn.
+pub(crate) fn put_cursor_soon(id: &'static str, units: u32) {
+    gloo::timers::callback::Timeout::new(0, move || put_cursor(id, units)).forget();
+}
+
+/// The column of a terminal's row that lies at a distance from the window's left edge.
+pub(crate) fn column_at(inside: &Element, x: i32) -> Option<u16> {
+    let text = inside.closest(".row").ok()??.first_element_child()?.get_bounding_client_rect();
+    let letters = inside.closest(".log").ok()??.query_selector(".probe").ok()??;
+    let letter = letters.get_bounding_client_rect().width() / 10.0;
+    Some(((f64::from(x) - text.left()) / letter).round() as u16)
+}
+
+/// Today's date, as it is written in a language.
+pub(crate) fn today(tongue: locale::Tongue) -> String {
+    js_sys::Date::new_0().to_locale_date_string(tongue.tag(), &JsValue::UNDEFINED).into()
+}
+
+/// Opens the browser's window for printing.
+pub(crate) fn print() {
+    // A browser that refuses says so itself.
+    let _ = gloo::utils::window().print();
 }
 
 /// Sets an attribute of the document's root.

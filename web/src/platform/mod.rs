@@ -5,6 +5,7 @@ pub(crate) mod dom;
 pub(crate) mod drop;
 pub(crate) mod files;
 pub(crate) mod frame;
+pub(crate) mod later;
 pub(crate) mod shelf;
 pub(crate) mod starting;
 pub(crate) mod storage;

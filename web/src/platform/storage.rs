@@ -8,8 +8,10 @@
 //! would write into each other's acts: the one that opened it last writes, the other one says so.
 
 use super::shelf::{self, Pieces};
+use crate::editing::Unsaved;
 use crate::state::Save;
 use lesson::work::{Act, Head};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use shell::DeskInput;
 use web_sys::Storage;
@@ -138,17 +140,34 @@ pub(crate) async fn peek(slot: &str) -> Result<Kept, Unread> {
 
 /// The inputs of a lab that had not become acts when it was last open.
 pub(crate) fn unkept(slot: &str) -> Vec<DeskInput> {
-    let text = Journal::of(slot).get("unkept");
+    list(slot, "unkept")
+}
+
+pub(crate) fn set_unkept(slot: &str, inputs: &[DeskInput]) {
+    set_list(slot, "unkept", inputs);
+}
+
+/// The texts that were typed in a lab's editor and not saved.
+pub(crate) fn unsaved(slot: &str) -> Unsaved {
+    list(slot, "unsaved")
+}
+
+pub(crate) fn set_unsaved(slot: &str, texts: &Unsaved) {
+    set_list(slot, "unsaved", texts);
+}
+
+fn list<T: DeserializeOwned>(slot: &str, part: &str) -> Vec<T> {
+    let text = Journal::of(slot).get(part);
     text.and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
 }
 
-/// Notes those inputs, if there is room.
-pub(crate) fn set_unkept(slot: &str, inputs: &[DeskInput]) {
+/// Notes a list beside a lab, if there is room.
+fn set_list<T: Serialize>(slot: &str, part: &str, list: &[T]) {
     let Some(storage) = storage() else { return };
-    let key = key(slot, "unkept");
-    let text = serde_json::to_string(inputs).ok().filter(|_| !inputs.is_empty());
+    let key = key(slot, part);
+    let text = serde_json::to_string(list).ok().filter(|_| !list.is_empty());
     if text.is_none_or(|text| storage.set_item(&key, &text).is_err()) {
-        // An older note would have its inputs done twice. Removing needs no room.
+        // An older note would undo or repeat what was done since. Removing needs no room.
         let _ = storage.remove_item(&key);
     }
 }
@@ -327,7 +346,7 @@ impl Journal {
     /// Removes this lab from the storage, but for what was set aside.
     pub(crate) fn forget(&mut self) {
         self.drop_chunks(0);
-        for part in ["head", "now", "about", "last"] {
+        for part in ["head", "now", "about", "last", "unsaved"] {
             self.drop_part(part);
         }
         (self.count, self.described) = (0, None);

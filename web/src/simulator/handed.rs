@@ -23,6 +23,8 @@ pub(super) struct Folder {
     files: Vec<Read>,
     /// Tells the count that is under way to end.
     outdated: Rc<Cell<bool>>,
+    /// Likewise for the count of a certificate.
+    uncertified: Rc<Cell<bool>>,
 }
 
 const fn tell(told: Told) -> News {
@@ -39,7 +41,14 @@ impl Runner {
         }
         self.folder.add(files);
         std::mem::take(&mut self.folder.outdated).set(true);
-        spawn_local(count(self.folder.files.clone(), self.folder.outdated.clone()));
+        spawn_local(count(self.folder.files.clone(), self.folder.outdated.clone(), News::Counted));
+    }
+
+    /// Counts the learner's own file of works.
+    pub(super) fn certify(&mut self, text: String) {
+        std::mem::take(&mut self.folder.uncertified).set(true);
+        let file = Read { path: "enxame.json".to_owned(), bytes: Ok(text.into()) };
+        spawn_local(count(vec![file], self.folder.uncertified.clone(), News::Certified));
     }
 
     pub(super) fn put_files(&mut self, machine: &str, files: Vec<Read>) {
@@ -91,10 +100,10 @@ impl Folder {
     }
 }
 
-async fn count(files: Vec<Read>, outdated: Rc<Cell<bool>>) {
+async fn count(files: Vec<Read>, outdated: Rc<Cell<bool>>, news: fn(Counted) -> News) {
     let show = |counted| {
         if !outdated.get() {
-            host::tell(News::Counted(counted));
+            host::tell(news(counted));
         }
     };
     show(Counted::Running(0, files.len()));

@@ -7,6 +7,7 @@ use super::{Runner, host};
 use crate::wire::{Keep, News};
 use api::Timestamp;
 use lesson::Player;
+use lesson::coaching::file_error::FileError;
 use lesson::work::{Act, Deed};
 use share::Rc;
 use shell::{Desk, DeskInput};
@@ -27,6 +28,8 @@ pub(super) struct Kept {
     passed_at: Vec<Timestamp>,
     acts: usize,
     marks: usize,
+    noted: Option<u64>,
+    error: Option<Rc<FileError>>,
     /// Where the lesson's step began.
     step: Option<Rc<Kept>>,
 }
@@ -89,6 +92,8 @@ impl Runner {
             passed_at: self.passed_at.clone(),
             acts: self.acts.len(),
             marks: self.marks.len(),
+            noted: self.noted,
+            error: self.error.clone(),
             step: self.past.step_start.clone(),
         }
     }
@@ -341,7 +346,9 @@ impl Runner {
         self.past.step_start.clone_from(&kept.step);
         self.lesson_changed = true;
         self.ended = None;
-        (self.undone, self.unmeant) = (None, None);
+        (self.undone, self.unmeant, self.asked) = (None, None, None);
+        (self.noted, self.error) = (kept.noted, kept.error.clone());
+        self.heard = self.player.as_ref().and_then(|it| Some(it.messages().last()?.number));
         self.forget_forecast();
         // Another way may have come to the same revision.
         self.shown.view = Rc::default();

@@ -121,8 +121,8 @@ impl Runner {
         // Where the learner was in this step, or where it begins.
         let begun = self.passed_at.last().map_or(0, |at| at.0);
         let here = self.acts.iter().rev().take_while(|act| act.at >= begun).find_map(typed_at);
-        let machine = here.map(str::to_owned).or_else(|| self.lesson()?.machine.clone());
-        self.out.extend(machine.map(News::Terminal));
+        let machine = here.map(str::to_owned).or_else(|| self.lesson()?.machines.first().cloned());
+        self.out.extend(machine.map(News::Terminal).into_iter().chain(self.last_bench()));
     }
 
     /// The lab goes on from here. All of the work is kept beside it.

@@ -58,6 +58,18 @@ impl Runner {
             },
             flights: if *old.flights == flights { old.flights.clone() } else { Rc::new(flights) },
             playing: self.play.as_ref().map(|play| play.percent(self.desk.now())),
+            log: self
+                .why_of
+                .as_ref()
+                .and_then(|it| self.log(it))
+                .map(|it| shared(old.log.as_ref(), it)),
+            opened: self.open.as_ref().map(|at| shared(old.opened.as_ref(), self.opened(at))),
+            error: self.error.clone(),
+            page: self.desk.page().clone(),
+            images: match self.ended.is_none() && Rc::ptr_eq(&view, &old.view) {
+                true => old.images.clone(),
+                false => shared(Some(&old.images), self.images()),
+            },
             ended: self.ended.take(),
             why,
             view,
@@ -72,6 +84,9 @@ impl Runner {
             && Rc::ptr_eq(&frame.meanings, &old.meanings)
             && frame.hiding == old.hiding
             && frame.why == old.why
+            && (&frame.log, &frame.opened) == (&old.log, &old.opened)
+            && frame.error == old.error
+            && Rc::ptr_eq(&frame.page, &old.page)
             && frame.ended.is_none()
             && frame.lesson == old.lesson
             && (frame.undo, frame.redo) == (old.undo, old.redo)
@@ -109,7 +124,10 @@ impl Runner {
 
     /// Decisions about a thing from the model's own trace, newest first.
     pub(super) fn decisions(&self, picked: &Picked) -> Vec<Because> {
+        // What happened in a task's slot after its end is the story of another task.
+        let mut until = self.desk.now();
         let names: Vec<String> = match picked {
+            Picked::Service(name) => vec![name.clone()],
             Picked::Machine(name) => {
                 let node = self.desk.view().machine(name).and_then(|m| m.node_id);
                 let short = node.map(|n| n.short().to_owned());
@@ -118,6 +136,8 @@ impl Runner {
             Picked::Task(id) => {
                 let swarm = self.desk.view().swarm.as_ref();
                 let task = swarm.and_then(|s| s.tasks.iter().find(|t| t.id == *id));
+                let ended = task.filter(|t| t.status.state > api::TaskState::Running);
+                until = ended.map_or(until, |t| t.status.applied_at.unwrap_or(t.status.timestamp));
                 let name = task.map(|t| match t.slot {
                     0 => t.service_annotations.name.clone(),
                     slot => format!("{}.{slot}", t.service_annotations.name),
@@ -125,7 +145,7 @@ impl Runner {
                 name.into_iter().collect()
             }
         };
-        let lines = self.desk.lab().trace().iter().rev();
+        let lines = self.desk.lab().trace().iter().rev().filter(|(at, _)| at.0 <= until.0);
         let because = |(at, line): (_, &lab::TraceLine)| {
             let english = line.what.to_string();
             let about = names.iter().any(|name| mentions(&english, name));
@@ -144,12 +164,18 @@ impl Runner {
     }
 }
 
+/// A part of a frame, shared with the last frame if it is as it was.
+fn shared<T: PartialEq>(old: Option<&Rc<T>>, new: T) -> Rc<T> {
+    old.filter(|old| ***old == new).cloned().unwrap_or_else(|| Rc::new(new))
+}
+
 /// Whether a line names something as a word of its own: `web.1` is not in `web.12`.
 fn mentions(line: &str, name: &str) -> bool {
     line.match_indices(name).any(|(at, _)| {
         let before = line.get(..at).and_then(|t| t.chars().next_back());
         let after = line.get(at + name.len()..).and_then(|t| t.chars().next());
-        let part = |c: Option<char>| c.is_some_and(|c| c.is_alphanumeric() || c == '-');
+        let part =
+            |c: Option<char>| c.is_some_and(|c| c.is_alphanumeric() || matches!(c, '-' | '_'));
         !part(before) && !part(after)
     })
 }

@@ -3,7 +3,7 @@
 use super::Runner;
 use crate::action::Form;
 use crate::lessons;
-use crate::wire::News;
+use crate::wire::{News, Purpose};
 use lesson::{Work, work};
 
 impl Runner {
@@ -15,10 +15,8 @@ impl Runner {
     pub(super) fn share(&mut self, form: Form) {
         self.finish_instant();
         match form {
-            Form::All(name) => {
-                let work = self.work().signed(&name, self.passed());
-                self.out.push(News::All(name, work));
-            }
+            Form::All(name) => self.hand_over(name, Purpose::Download),
+            Form::Certificate(name) => self.hand_over(name, Purpose::Certificate),
             Form::File => self.offer("enxame-trabalho.json", &self.work().to_text()),
             Form::Script => {
                 let title = self.player.as_ref().map_or("Enxame", |p| &p.lesson().title);
@@ -30,6 +28,11 @@ impl Runner {
                 self.out.push(News::Link(work::lesson_to_link(&text)));
             }
         }
+    }
+
+    fn hand_over(&mut self, name: String, purpose: Purpose) {
+        let work = self.work().signed(&name, self.passed());
+        self.out.push(News::All(name, work, purpose));
     }
 
     /// The end of an address that holds the work. The page that opens it has our lessons.

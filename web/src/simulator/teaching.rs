@@ -3,7 +3,7 @@
 
 use super::{Runner, host};
 use crate::lessons;
-use crate::state::{LessonShown, Meaning};
+use crate::state::{LessonShown, MarkKind, Meaning};
 use crate::wire::News;
 use lesson::coaching::waiting::hang;
 use lesson::format::markdown::blocks;
@@ -46,7 +46,7 @@ impl Runner {
         let last = self.player.as_ref().and_then(|player| player.messages().last());
         self.unmeant = last.filter(|m| m.from != MessageFrom::Precondition).map(|m| m.number);
         self.lesson_changed = true;
-        let machine = self.lesson().and_then(|lesson| lesson.machine.clone());
+        let machine = self.lesson().and_then(|lesson| lesson.machines.first().cloned());
         let machine = machine.filter(|machine| self.desk.terminal(machine).is_some());
         self.out.extend(machine.map(News::Terminal));
     }
@@ -78,9 +78,11 @@ impl Runner {
             Rc::make_mut(&mut self.meanings).retain(other);
         }
         let last = ended.iter().rfind(|command| command.terminal == line.terminal);
-        let meaning = |tongue| lesson::coaching::common::of_line(&self.desk, line, last, tongue);
-        let text = meaning(Tongue::reader())?;
-        self.meant = self.player.as_ref().and_then(|it| meaning(Tongue::of(&it.lesson().lang)));
+        let said = self.new_message();
+        let text = lesson::coaching::common::of_line(&self.desk, line, last, Tongue::reader())?;
+        if !self.note_speaks(said, &text) {
+            return None;
+        }
         let (terminal, line) = (line.terminal.clone(), line.line.clone());
         Rc::make_mut(&mut self.meanings).push(Meaning {
             terminal,
@@ -100,9 +102,29 @@ impl Runner {
         machines.find_map(|machine| hang(&self.desk, &machine.name, Tongue::reader()))
     }
 
-    /// Whether a message stands below its command already.
-    fn is_in_terminal(&self, message: &Message) -> bool {
-        self.meant.as_ref() == Some(&message.text)
+    /// The coach's newest message, if it was said since this was asked last.
+    pub(super) fn new_message(&mut self) -> Option<Message> {
+        let last = self.player.as_ref()?.messages().last()?;
+        (self.heard.replace(last.number) != Some(last.number)).then(|| last.clone())
+    }
+
+    /// One error gets one message. Whether that is the note below the command, and not what the
+    /// coach has `said`: the coach speaks where it knows more than the error's words.
+    fn note_speaks(&mut self, said: Option<Message>, note: &str) -> bool {
+        let Some((said, player)) = said.zip(self.player.as_ref()) else { return true };
+        let is_heard = self.page >= player.current() || self.replaying;
+        let is_understood = Tongue::of(&player.lesson().lang) == Tongue::reader();
+        let knows_more = match said.from {
+            MessageFrom::Precondition | MessageFrom::Rule => true,
+            MessageFrom::Common => said.text != note,
+            MessageFrom::Assertion | MessageFrom::Done => false,
+        };
+        if knows_more && is_heard && is_understood {
+            return false;
+        }
+        let is_own = matches!(said.from, MessageFrom::Precondition | MessageFrom::Rule);
+        self.noted = (!is_own).then_some(said.number);
+        true
     }
 
     pub(super) fn lesson(&self) -> Option<Rc<LessonShown>> {
@@ -110,22 +132,27 @@ impl Runner {
         let view = player.view(&self.desk);
         let page = self.page.min(view.current);
         let open = page == view.current;
-        let meant = |m: &Message| self.unmeant != Some(m.number);
-        let message = view.message.as_ref().filter(|m| open && meant(m) && !self.is_in_terminal(m));
+        let is_due = |m: &&Message| open && ![self.unmeant, self.noted].contains(&Some(m.number));
+        let message = view.message.as_ref().filter(is_due);
+        let asked = self.asked.clone().filter(|it| Some(it.1) == message.map(|m| m.number));
+        let begun = self.passed_at.last().copied().unwrap_or_default();
+        let run = self.marks.iter().filter(|it| it.at >= begun && it.kind == MarkKind::Command);
+        let run: Vec<&str> = run.map(|mark| mark.label.as_str()).collect();
         let step = view.steps.get(page);
         let fill = |text: &str| player.fill(text, &self.desk);
         let solution = step.map(|s| lessons::solution(s, &fill)).unwrap_or_default();
         let forecast = self.forecast.as_ref().filter(|_| open);
         Some(Rc::new(LessonShown {
             file: self.file.clone(),
-            next: lessons::after(&self.file),
             foreign: self.foreign,
             lang: player.lesson().lang.clone(),
             page,
             message: message.map(|message| blocks(&message.text)).unwrap_or_default(),
             due: forecast.map(|forecast| forecast.met().to_vec()).unwrap_or_default(),
             showing: self.show.is_some(),
-            machine: step.and_then(|step| lessons::about(step, &solution)),
+            asked: asked.map(|(id, _)| id),
+            machines: step.map(|step| lessons::about(step, &solution)).unwrap_or_default(),
+            instruction: step.map(|it| lessons::instruction(&it.body, &run)).unwrap_or_default(),
             solution,
             view,
         }))

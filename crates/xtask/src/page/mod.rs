@@ -153,6 +153,9 @@ fn bundle(tools: &PageTools, index: &Path, out: &Path, edition: Edition) -> Resu
 /// The script of the simulator's worker.
 const WORKER: &str = "web/worker.js";
 
+/// The scripts that the page fetches when they are first needed.
+pub(crate) const LATER: [&str; 2] = ["editor.js", "browser.js"];
+
 /// The name of each part of the simulator begins so, and goes on with its number.
 pub(crate) const PART: &str = "simulator.";
 

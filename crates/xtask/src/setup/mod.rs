@@ -83,6 +83,12 @@ pub(crate) fn quick_page() -> Result<PageTools> {
     Ok(PageTools { wasm_opt: None, small_std: None })
 }
 
+/// The script of TypeScript's checker, for node.
+pub(crate) fn type_checker() -> Result<PathBuf> {
+    let modules = npm::ensure("typescript", "5.9.3", "it checks the types of the page's scripts")?;
+    Ok(modules.join("typescript/lib/tsc.js"))
+}
+
 /// Everything `test` needs.
 pub(crate) fn tests() -> Result<TestTools> {
     let TestTools { page, .. } = tests_without_browser()?;

@@ -53,8 +53,8 @@ const FUZZ_SEEDS: &str = "1000";
 
 /// Journeys that are made in Firefox too: those that need none of Chromium's own tools, and show
 /// the most of the page.
-const IN_FIREFOX: [&str; 5] =
-    ["first_lesson::", "by_hand", "one_file", "the_work_travels", "undone"];
+const IN_FIREFOX: [&str; 6] =
+    ["first_lesson::", "by_hand", "one_file", "the_work_travels", "undone", "nothing_of_a_served"];
 
 /// What the stages share.
 struct Setting {

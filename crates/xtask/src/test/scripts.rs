@@ -1,5 +1,6 @@
 //! The tests of the scripts that run without the program: `web/embed.js` in a course's page and the
 //! service worker. They are `tests/page/*/*.test.js`, and node needs nothing else for them.
+//! TypeScript checks the scripts that `web/tsconfig.json` names.
 
 use std::fs;
 use std::path::PathBuf;
@@ -9,11 +10,14 @@ use anyhow::{Context, Result};
 
 use super::Setting;
 use super::stage::{Done, tested};
-use crate::common::{find, root};
+use crate::common::{find, root, run};
+use crate::setup;
 
 /// Under node.
 pub(super) fn test(_: &Setting) -> Result<Done> {
-    let mut node = Command::new(find("node").context("node is not installed")?);
+    let node = find("node").context("node is not installed")?;
+    run(Command::new(&node).arg(setup::type_checker()?).arg("--project").arg(root().join("web")))?;
+    let mut node = Command::new(node);
     // By name: what node makes of a folder differs between its releases.
     node.current_dir(root()).args(["--test", "--test-reporter=tap"]).args(files()?);
     tested(&mut node)

@@ -12,9 +12,8 @@ use std::path::Path;
 const TEXT: &str = "textarea";
 
 fn write(journey: &Journey) -> Result<()> {
-    journey.click("[data-lesson-menu]")?;
-    journey.click("[data-write=open]")?;
-    journey.wait_until("!!document.querySelector('textarea')")
+    crate::teachers_tool(journey, "write")?;
+    crate::see(journey, "[data-painted] textarea")
 }
 
 #[test]

@@ -40,9 +40,12 @@ fn the_mouse_parts_the_network_and_moves_borders() -> Result<()> {
     let [_, _, later, _] = journey.place("[data-pane=lesson]")?;
     ensure!(later == now, "after a reload {now} is {later}");
 
-    // Two terminals where there is room; the one that is clicked takes what is typed.
+    // Two terminals where they have room and are wanted; the one that is clicked takes what is
+    // typed.
     journey.viewport(1920, 1000)?;
     open(&journey, "?cluster=2 machines")?;
+    crate::see(&journey, "[data-split]")?;
+    journey.click("[data-split]")?;
     journey.wait_until("document.querySelectorAll('.panel').length === 2")?;
     let log = ".panel:last-child .log";
     let shown = |word: &str| journey.text(log).map(|text| text.contains(word));

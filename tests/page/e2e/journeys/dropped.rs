@@ -6,10 +6,10 @@ use e2e::Journey;
 use e2e::key::CONTROL;
 use serde_json::json;
 
-/// Chooses a folder with the menu's button: the paths and texts of its files.
+/// Chooses a folder with the button below the list of files: the paths and texts of its files.
 fn choose_folder(journey: &Journey, files: &[(&str, &str)]) -> Result<()> {
     let field = "[data-open-file=machine][webkitdirectory]";
-    journey.click("[data-lesson-menu]")?;
+    journey.click("[data-mode=files]")?;
     see(journey, field)?;
     // No driver chooses a folder in every browser: the field gets what a browser would give it.
     let body = "const field = document.querySelector(arguments[0]); \

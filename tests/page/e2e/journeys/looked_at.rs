@@ -30,12 +30,18 @@ fn no_screen_has_a_barrier() -> Result<()> {
     run(&journey, "docker run -d -p 5000:5000 sposigor/app-flask-teste:1", "Downloaded newer")?;
     run(&journey, "docker run -d -p 5000:5000 sposigor/app-flask-teste:1", "already allocated")?;
     look("an error")?;
-    for menu in ["[data-share]", "[data-faults]", "[data-lesson-menu]"] {
+    for menu in [
+        "[data-share]",
+        "[data-faults]",
+        "[data-lesson-menu]",
+        "[data-project]",
+        "[data-help-menu]",
+    ] {
         journey.click(menu)?;
         look(menu)?;
         journey.click(menu)?;
     }
-    for mode in ["raft", "table", "map"] {
+    for mode in ["table", "files", "browser", "map"] {
         journey.click(&format!("[data-mode={mode}]"))?;
         look(mode)?;
     }
@@ -54,11 +60,33 @@ fn no_screen_has_a_barrier() -> Result<()> {
     journey.click("[data-show-time]")?;
     crate::see(&journey, "[data-continue]")?;
     look("a finished step, a request, a folded table, the clock")?;
+    journey.click("[data-mode=raft]")?;
+    look("raft")?;
+    let slip = "printf 'services:\\n  a:\\n    imagem: x' > a.yml; docker stack deploy -c a.yml a";
+    run(&journey, slip, "not allowed")?;
+    journey.click("[data-open-line]")?;
+    crate::see(&journey, ".paper .bad")?;
+    look("the editor")?;
+    journey.click("[data-open-port='80']")?;
+    crate::see(&journey, ".served iframe")?;
+    look("the browser")?;
+    let many =
+        "docker service create -d --name db --replicas 40 postgres:16; sleep 30; echo pronto";
+    run(&journey, many, "pronto")?;
+    journey.click("[data-service=db] button")?;
+    crate::see(&journey, ".diagnosis [data-grave]")?;
+    look("forty tasks and a diagnosis")?;
+    journey.viewport(820, 1180)?;
+    look("a tablet")?;
     journey.viewport(390, 844)?;
     for tab in ["lesson", "map", "terminal"] {
         journey.click(&format!("[data-open-tab={tab}]"))?;
         look(&format!("{tab} on a phone"))?;
     }
+    journey.click("[data-lesson-menu]")?;
+    look("the home on a phone")?;
+    journey.click("[data-teachers]")?;
+    look("the teachers' place")?;
     ensure!(found.is_empty(), "{} barriers:\n{}", found.len(), found.join("\n"));
     Ok(())
 }

@@ -11,6 +11,7 @@ mod dropped;
 mod first_lesson;
 mod help;
 mod history;
+mod home;
 mod hostile;
 mod kept;
 mod keys;
@@ -23,12 +24,14 @@ mod phone;
 mod predict;
 mod quiet;
 mod releases;
+mod served;
 mod settings;
 mod something_broke;
 mod time;
 mod truth;
 mod whole_lesson;
 mod without_network;
+mod workbench;
 
 use anyhow::{Context, Result};
 use e2e::Journey;
@@ -80,6 +83,28 @@ fn in_view(journey: &Journey, css: &str) -> Result<()> {
          e.contains(document.elementFromPoint(r.x + r.width / 2, r.y + r.height / 2)) }})",
         json!(css)
     ))
+}
+
+/// Opens one of the teachers' tools from the course's home.
+fn teachers_tool(journey: &Journey, tool: &str) -> Result<()> {
+    for css in ["[data-lesson-menu]", "[data-teachers]", &format!("[data-teach={tool}]")] {
+        see(journey, css)?;
+        journey.click(css)?;
+    }
+    Ok(())
+}
+
+/// Makes a link of the work, and opens it in a browser that keeps nothing.
+fn by_link(journey: &Journey) -> Result<()> {
+    journey.click("[data-share]")?;
+    journey.click(".pop .item:nth-of-type(1)")?;
+    see(journey, "[data-link]")?;
+    let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
+    let rest =
+        link.as_str().and_then(|link| link.get(journey.address().len()..)).context("no link")?;
+    open(journey, FIRST_SERVICE)?;
+    journey.script("localStorage.clear()", &json!([]))?;
+    open(journey, rest)
 }
 
 /// Presses "Continuar" when the step has ended.

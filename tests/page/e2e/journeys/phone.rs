@@ -92,17 +92,21 @@ fn a_phones_keyboard_runs_commands_and_so_does_the_row_of_keys() -> Result<()> {
 }
 
 #[test]
-fn nano_saves_and_ends_by_the_row_of_keys() -> Result<()> {
+fn nano_moves_saves_and_ends_by_the_row_of_keys() -> Result<()> {
     let journey = at_terminal()?;
     compose(&journey, "nano nota")?;
     journey.click(RUN)?;
     journey.wait_for_text("[role=log]", "GNU nano")?;
-    compose(&journey, "comprar leite")?;
-    journey.click(".chips button:nth-child(5)")?;
+    compose(&journey, "comprar lete")?;
+    for _ in 0..2 {
+        journey.click(".chips button:nth-child(2)")?;
+    }
+    compose(&journey, "i")?;
+    journey.click(".chips button:nth-child(7)")?;
     journey.wait_for_text("[role=log]", "File Name to Write")?;
     journey.click(RUN)?;
     journey.wait_for_text("[role=log]", "Wrote 1 lines")?;
-    journey.click(".chips button:nth-child(6)")?;
+    journey.click(".chips button:nth-child(8)")?;
     journey.wait_until("document.querySelector('[data-terminal]').dataset.busy === 'false'")?;
     compose(&journey, "cat nota")?;
     journey.click(RUN)?;

@@ -56,7 +56,6 @@ fn the_majority_is_lost_and_won_back() -> Result<()> {
 
     step(&journey, "dois-a-menos")?;
     journey.click("[data-ask=p1] input[value=site]")?;
-    journey.click("[data-ask=p1] [type=submit]")?;
     run(&journey, "manager1", "desligar manager2")?;
     run(&journey, "manager1", "docker service ls")?;
     run(&journey, "manager1", "docker service scale web=6")?;

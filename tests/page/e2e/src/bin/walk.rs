@@ -54,7 +54,7 @@ fn main() -> Result<()> {
     journey.goto("")?;
     journey.wait_until("document.querySelector('[data-ready]')?.dataset.simulator === 'here'")?;
     journey.click("[data-lesson-menu]")?;
-    let all = "return [...document.querySelectorAll('.menu [data-open-lesson]')]\
+    let all = "return [...document.querySelectorAll('.home [data-open-lesson]')]\
         .map((item) => item.dataset.openLesson)";
     let all: Vec<String> = serde_json::from_value(journey.script(all, &json!([]))?)?;
     let mut failed = Vec::new();

@@ -1,0 +1,180 @@
+//! The editor, the diagnosis and the room that each gets.
+
+use crate::{by_link, in_view, open, run, see};
+use anyhow::{Result, ensure};
+use e2e::Journey;
+use e2e::key::{BACKSPACE, CONTROL, ENTER, ESCAPE, TAB};
+use serde_json::json;
+
+const DEPLOY: &str = "docker stack deploy -c site.yml site";
+
+fn holds(journey: &Journey, text: &str) -> Result<()> {
+    journey.wait_until(&format!("document.querySelector('#file')?.value === {}", json!(text)))
+}
+
+/// Touches the middle of an element with a finger.
+fn tap(journey: &Journey, css: &str) -> Result<()> {
+    in_view(journey, css)?;
+    let [left, top, right, bottom] = journey.place(css)?;
+    let finger = json!([{ "x": (left + right) / 2, "y": (top + bottom) / 2 }]);
+    for (kind, points) in [("touchStart", finger), ("touchEnd", json!([]))] {
+        journey.devtools(
+            "Input.dispatchTouchEvent",
+            &json!({ "type": kind, "touchPoints": points }),
+        )?;
+    }
+    Ok(())
+}
+
+fn click(journey: &Journey, css: &str) -> Result<()> {
+    see(journey, css)?;
+    journey.click(css)
+}
+
+/// Writes a stack file with a slip, and mends it at the line that Docker's error marks.
+fn write_and_mend(journey: &Journey, press: fn(&Journey, &str) -> Result<()>) -> Result<()> {
+    let is_phone = journey.script("return innerWidth < 600", &json!([]))? == true;
+    let tab = |name: &str| {
+        if is_phone { press(journey, &format!("[data-open-tab={name}]")) } else { Ok(()) }
+    };
+    open(journey, "?cluster=1 manager, 1 worker")?;
+    ensure!(
+        journey.script("return !!later.editor", &json!([]))? == false,
+        "the editor came unasked"
+    );
+    tab("map")?;
+    press(journey, "[data-mode=files]")?;
+    see(journey, "[data-new-file] input")?;
+    journey.type_into("[data-new-file] input", "site.yml")?;
+    press(journey, "[data-new-file] button")?;
+    see(journey, "[data-painted]")?;
+    press(journey, "#file")?;
+    for line in ["services:", "web:"] {
+        journey.keys(&format!("{line}{ENTER}"))?;
+        press(journey, "[data-tool=indent]")?;
+        journey.wait_until(&format!(
+            "/{line}\\n( *)$/.exec(file.value)[1].length > {}",
+            usize::from(line == "web:") * 2
+        ))?;
+    }
+    journey.keys(&format!("imagem: nginx{ENTER}ports: [8080:80]"))?;
+    holds(journey, "services:\n  web:\n    imagem: nginx\n    ports: [8080:80]")?;
+    press(journey, "[data-save]")?;
+    see(journey, "[data-saved-file=true]")?;
+
+    tab("terminal")?;
+    run(journey, DEPLOY, "imagem is not allowed")?;
+    press(journey, "[data-open-line='3']")?;
+    in_view(journey, ".paper .bad:nth-child(3)")?;
+    journey.wait_for_text("[data-file-error]", "imagem is not allowed")?;
+    see(journey, "#file:focus")?;
+    journey.keys(&format!("{}: nginx", BACKSPACE.to_string().repeat("m: nginx".len())))?;
+    press(journey, "[data-save]")?;
+    journey.wait_until("!document.querySelector('.paper .bad, [data-file-error]')")?;
+    tab("terminal")?;
+    run(journey, &format!("{DEPLOY}; sleep 20; docker stack services site"), "1/1")
+}
+
+#[test]
+fn a_stack_file_is_written_mended_and_deployed_by_mouse() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 768)?;
+    write_and_mend(&journey, click)
+}
+
+#[test]
+fn a_stack_file_is_written_mended_and_deployed_by_touch() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(390, 844)?;
+    journey.devtools("Emulation.setTouchEmulationEnabled", &json!({ "enabled": true }))?;
+    write_and_mend(&journey, tap)
+}
+
+#[test]
+fn edits_survive_a_reload_an_undo_and_a_link() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 768)?;
+    open(&journey, "?cluster=1 machine")?;
+    run(&journey, "printf um > a.txt; ls", "a.txt")?;
+    journey.click("[data-mode=files]")?;
+    click(&journey, "[data-file='a.txt']")?;
+    click(&journey, "[data-painted] #file")?;
+    journey.keys(" dois")?;
+    journey.chord(&[CONTROL, 's'])?;
+    see(&journey, "[data-saved-file=true]")?;
+
+    // The editor's undo leaves the lab alone, and Escape lets Tab out of it.
+    journey.keys(&TAB.to_string())?;
+    holds(&journey, "  um dois")?;
+    journey.chord(&[CONTROL, 'z'])?;
+    holds(&journey, "um dois")?;
+    journey.keys(&format!("!{ESCAPE}{TAB}"))?;
+    journey.wait_until("document.activeElement.id !== 'file'")?;
+
+    journey.reload()?;
+    holds(&journey, "um dois!")?;
+    journey.click("[data-discard]")?;
+    holds(&journey, "um dois")?;
+    journey.click("[data-undo]")?;
+    holds(&journey, "um")?;
+    journey.click("[aria-label=Refazer]")?;
+    holds(&journey, "um dois")?;
+    by_link(&journey)?;
+    holds(&journey, "um dois")
+}
+
+#[test]
+fn a_crashing_service_shows_its_cause_without_scrolling() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 768)?;
+    open(&journey, "?cluster=1 manager, 2 workers")?;
+    run(&journey, "docker service create -d --name db postgres:16; sleep 60; echo ok", "ok")?;
+    click(&journey, "[data-service=db] .troubled")?;
+    for (width, height) in [(1366, 768), (390, 844)] {
+        journey.viewport(width, height)?;
+        if width < 600 {
+            journey.click("[data-open-tab=map]")?;
+        }
+        journey.wait_for_text(".diagnosis li:first-child p", "vezes, exit 1")?;
+        in_view(&journey, ".diagnosis li:first-child p")?;
+        journey.wait_for_text("[data-log]", "superuser password is not specified")?;
+        in_view(&journey, "[data-log]")?;
+    }
+    journey.click(".of-log .cmd button")?;
+    journey.wait_until("document.querySelector('#prompt').value.startsWith('docker service logs')")
+}
+
+#[test]
+fn space_follows_the_task() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 768)?;
+    open(&journey, "?cluster=1 manager, 2 workers")?;
+    let height = || journey.place("[data-pane=terminal]").map(|[_, top, _, bottom]| bottom - top);
+    see(&journey, "[data-room=empty]")?;
+    let beside_empty = height()?;
+    run(&journey, "docker service create -d --name web --replicas 40 nginx; echo ok", "ok")?;
+    see(&journey, "[data-room=even]")?;
+    let usual = height()?;
+    journey.wait_until("document.querySelectorAll('.canvas [data-task]').length === 40")?;
+    run(&journey, "seq 22", "22")?;
+    see(&journey, "[data-room=output]")?;
+    ensure!(beside_empty > usual && height()? > usual, "{beside_empty}, {usual}, {}", height()?);
+    in_view(&journey, ".block:last-of-type .row.wrap")?;
+
+    journey.viewport(820, 1180)?;
+    for pane in [".canvas [data-machine=node3]", "#prompt", ".lesson h1"] {
+        in_view(&journey, pane)?;
+    }
+    journey.viewport(390, 844)?;
+    open(&journey, "?licao=01-visita-guiada")?;
+    journey.click("[data-open-tab=terminal]")?;
+    in_view(&journey, ".instruction [data-command='docker node ls']")?;
+
+    journey.viewport(1920, 1080)?;
+    journey.wait_until("document.querySelectorAll('.panel').length === 1")?;
+    journey.click("[data-project]")?;
+    let size = "parseFloat(getComputedStyle(document.querySelector('.log')).fontSize)";
+    journey
+        .wait_until(&format!("{size} > 24 && !document.querySelector('.lesson').offsetParent"))?;
+    in_view(&journey, ".canvas [data-machine=node5]")
+}

@@ -1,0 +1,199 @@
+// The editor of files and lessons: numbers, colours and marks behind a plain text field, the keys
+// for indenting, and an undo of its own. web/src/components/text_editor.rs draws the elements.
+
+/**
+ * Something that is wrong at a place. Without a column it is about the whole line.
+ * @typedef {{ line: number, column?: number, text?: string }} Mark
+ * @typedef {{ text: string, cursor: number }} Moment
+ */
+
+/**
+ * For each language, the kinds of pieces in a line. The first pattern that fits a place wins.
+ * @type {Record<string, RegExp>}
+ */
+const PIECES = {
+  yaml: /(?<quoted>"[^"]*"|'[^']*')|(?<comment>(?:^|\s)#.*)|(?<variable>\$\{[^}]*\})|(?<key>[\w./-]+(?=:(?:\s|$)))/g,
+  dockerfile: /(?<comment>^\s*#.*)|(?<key>^\s*[A-Z]{3,}\b|\bAS\b)|(?<quoted>"[^"]*")|(?<variable>\$\{[^}]*\}|\$\w+)/g,
+  markdown: /(?<key>^#+ .*)|(?<comment>^```.*|^---$)|(?<quoted>`[^`]*`)|(?<variable>^root@\S+ \$)/g,
+};
+const INDENT = "  ";
+/** Letters that follow each other within so many milliseconds are undone together. */
+const RUN_MS = 700;
+const MOMENTS = 200;
+
+/** @param {string} tag @param {string} kind @param {string} [text] */
+function element(tag, kind, text = "") {
+  return Object.assign(document.createElement(tag), { className: kind, textContent: text });
+}
+
+/** @param {string} text @param {RegExp | undefined} pieces */
+function coloured(text, pieces) {
+  const parts = [];
+  let from = 0;
+  // The patterns take long on a line that no person wrote.
+  for (const found of pieces && text.length < 2000 ? text.matchAll(pieces) : []) {
+    const kind = Object.entries(found.groups ?? {}).find(([, piece]) => piece)?.[0] ?? "";
+    parts.push(text.slice(from, found.index), element("span", kind, found[0]));
+    from = found.index + found[0].length;
+  }
+  return [...parts, text.slice(from)];
+}
+
+/** @param {string} text @param {RegExp | undefined} pieces @param {Mark | undefined} mark */
+function row(text, pieces, mark) {
+  const line = element("div", mark ? "line bad" : "line");
+  if (mark?.text) line.dataset.error = mark.text;
+  const before = mark?.column ? [...text].slice(0, mark.column - 1).join("") : text;
+  const word = text.slice(before.length).match(/^\S*/)?.[0] ?? "";
+  const after = text.slice(before.length + word.length);
+  line.append(...coloured(before, pieces), word && element("mark", "", word), after);
+  return line;
+}
+
+class Editor {
+  /** What each row of the paper was drawn from. @type {string[]} */
+  drawn = [];
+  /** @type {Moment[]} */
+  done = [];
+  /** @type {Moment[]} */
+  undone = [];
+  typedAt = 0;
+  /** After Escape, Tab leaves the field: the keyboard must have a way out. */
+  leaves = false;
+
+  /** @param {HTMLElement} root */
+  constructor(root) {
+    this.root = root;
+    this.paper = /** @type {HTMLElement} */ (root.querySelector(".paper"));
+    this.field = /** @type {HTMLTextAreaElement} */ (root.querySelector("textarea"));
+    this.now = this.moment();
+    this.field.addEventListener("keydown", (event) => this.key(event));
+    this.field.addEventListener("beforeinput", (event) => this.before(event));
+    this.field.addEventListener("input", (event) =>
+      this.changed(event instanceof InputEvent && /^insert.*Text|^delete/.test(event.inputType)));
+    // The field keeps its focus, so that a phone's keyboard stays.
+    root.addEventListener("pointerdown", (event) => this.tool(event) && event.preventDefault());
+    root.addEventListener("click", (event) => this.tool(event)?.());
+    root.dataset.painted = "";
+  }
+
+  moment() {
+    return { text: this.field.value, cursor: this.field.selectionEnd };
+  }
+
+  /** The job of the button at which something happens. @param {Event} event */
+  tool({ target }) {
+    const button = target instanceof Element ? target.closest("[data-tool]") : null;
+    return {
+      undo: () => this.travel(this.done, this.undone),
+      redo: () => this.travel(this.undone, this.done),
+      indent: () => this.indent(true),
+      outdent: () => this.indent(false),
+    }[button?.getAttribute("data-tool") ?? ""];
+  }
+
+  /** Notes the field's text for undo, if it is new, and draws it. @param {boolean} byLetter */
+  changed(byLetter) {
+    if (this.field.value !== this.now.text) {
+      if (!byLetter || performance.now() - this.typedAt > RUN_MS) this.done.push(this.now);
+      this.done.splice(0, this.done.length - MOMENTS);
+      this.typedAt = byLetter ? performance.now() : -RUN_MS;
+      this.undone = [];
+      this.now = this.moment();
+    }
+    this.paint();
+  }
+
+  paint() {
+    const { language = "", marks = "[]" } = this.root.dataset;
+    /** @type {Mark[]} */
+    const all = JSON.parse(marks);
+    const rows = [...this.paper.children];
+    const lines = this.field.value.split("\n");
+    this.drawn = lines.map((text, k) => {
+      const mark = all.find(({ line }) => line === k + 1);
+      const look = JSON.stringify([text, mark]);
+      if (look !== this.drawn[k]) {
+        const fresh = row(text, PIECES[language], mark);
+        if (rows[k]) rows[k].replaceWith(fresh);
+        else this.paper.append(fresh);
+      }
+      return look;
+    });
+    rows.slice(lines.length).forEach((spare) => spare.remove());
+  }
+
+  /** Tells the page of a change that no key made. */
+  announce() {
+    this.field.dispatchEvent(new Event("input", { bubbles: true }));
+  }
+
+  /** @param {Moment[]} from @param {Moment[]} to */
+  travel(from, to) {
+    const moment = from.pop();
+    if (!moment) return;
+    to.push(this.now);
+    this.now = moment;
+    this.typedAt = -RUN_MS;
+    this.field.value = moment.text;
+    this.field.setSelectionRange(moment.cursor, moment.cursor);
+    this.announce();
+  }
+
+  /** The place at which the line of the selection's start begins. */
+  lineStart() {
+    return this.field.value.slice(0, this.field.selectionStart).lastIndexOf("\n") + 1;
+  }
+
+  /** Moves the selected lines to the right or to the left. @param {boolean} deeper */
+  indent(deeper) {
+    const { value, selectionStart: start, selectionEnd: end } = this.field;
+    const from = this.lineStart();
+    const last = start < end && value[end - 1] === "\n" ? end - 1 : end;
+    const to = (value + "\n").indexOf("\n", last);
+    const old = value.slice(from, to);
+    const moved = deeper ? old.replace(/^/gm, INDENT) : old.replace(/^ {1,2}/gm, "");
+    this.field.setRangeText(moved, from, to, "select");
+    const cursor = Math.max(from, start + moved.length - old.length);
+    if (start === end) this.field.setSelectionRange(cursor, cursor);
+    this.announce();
+  }
+
+  /** Phones' keyboards name no keys, so Enter is known by its effect. @param {InputEvent} event */
+  before(event) {
+    const { value, selectionStart: start, selectionEnd: end } = this.field;
+    if (event.inputType === "insertLineBreak") {
+      const blanks = value.slice(this.lineStart(), start).match(/^ */)?.[0];
+      if (!blanks) return;
+      // The browser's own insertion keeps the cursor in sight.
+      if (!document.execCommand("insertText", false, "\n" + blanks)) {
+        this.field.setRangeText("\n" + blanks, start, end, "end");
+        this.announce();
+      }
+    } else if (event.inputType === "historyUndo") this.travel(this.done, this.undone);
+    else if (event.inputType === "historyRedo") this.travel(this.undone, this.done);
+    else return;
+    event.preventDefault();
+  }
+
+  /** @param {KeyboardEvent} event */
+  key(event) {
+    const chord = (event.ctrlKey || event.metaKey) && !event.altKey ? event.key.toLowerCase() : "";
+    const leaves = this.leaves;
+    if (event.key !== "Shift") this.leaves = event.key === "Escape";
+    if (event.key === "Tab" && !leaves && !chord) this.indent(!event.shiftKey);
+    else if (chord === "z" && !event.shiftKey) this.travel(this.done, this.undone);
+    else if (chord === "z" || chord === "y") this.travel(this.undone, this.done);
+    else return;
+    event.preventDefault();
+  }
+}
+
+/** @type {WeakMap<HTMLElement, Editor>} */
+const editors = new WeakMap();
+
+later.editor = (root) => {
+  const editor = editors.get(root) ?? new Editor(root);
+  editors.set(root, editor);
+  editor.changed(false);
+};

@@ -1,0 +1,132 @@
+//! The small browser behind OPEN PORT: its address line, and the page as a browser draws it.
+
+use super::{icon, on_submit, send};
+use crate::action::Action;
+use crate::platform::later;
+use locale::{Tongue, say, text};
+use share::Rc;
+use shell::Browse;
+use shell::browser::{Content, Failure, Page};
+use web_sys::{Element, HtmlInputElement};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) tongue: Tongue,
+    pub(crate) page: Rc<Page>,
+    /// The machine that a port is asked at when it is typed alone.
+    pub(crate) machine: String,
+    pub(crate) dispatch: Callback<Action>,
+}
+
+/// The pane.
+#[component]
+pub(crate) fn Browser(props: &Props) -> Html {
+    let (tongue, page) = (props.tongue, &props.page);
+    let field = use_node_ref();
+    {
+        // The field is the person's between two pages, so it is not drawn with the rest.
+        let field = field.clone();
+        use_effect_with((page.address.clone(), page.loading), move |(address, _)| {
+            field.cast::<HtmlInputElement>().iter().for_each(|field| field.set_value(address));
+        });
+    }
+    let machine = props.machine.clone();
+    let onsubmit = on_submit(&props.dispatch, move |typed| {
+        let port = typed.trim().trim_start_matches(':').parse::<u16>();
+        Action::Browse(Browse::Open(port.map_or(typed, |port| format!("{machine}:{port}"))))
+    });
+    let button = |name: &'static str, label: &'static str, browse: Browse, can: bool| {
+        html! {
+            <button type="button" class="btn q s i" aria-label={label} title={label}
+                data-browse={name} disabled={!can}
+                onclick={send::<MouseEvent>(&props.dispatch, Action::Browse(browse))}>
+                { icon(name, 14) }</button>
+        }
+    };
+    let example = say!(tongue => "page.browser.example", machine = props.machine);
+    let (status, inside) = match &page.content {
+        Content::Blank => (
+            String::new(),
+            html! { <p class="empty">{ text!(tongue => "page.browser.blank") }</p> },
+        ),
+        Content::Failed(failure) => {
+            let why = why(tongue, *failure, &props.machine);
+            (
+                String::new(),
+                html! { <p class="empty" role="alert" data-browse-failed="">{ why }</p> },
+            )
+        }
+        Content::Document { status, .. } => (
+            status.to_string(),
+            html! {
+                <Document {tongue} page={page.clone()} dispatch={props.dispatch.clone()} />
+            },
+        ),
+    };
+    html! {
+        <section class="browser" aria-label={text!(tongue => "page.browser")}
+            aria-busy={super::yes(page.loading)}>
+            <form class="line" {onsubmit}>
+                { button("back", text!(tongue => "page.browser.back"), Browse::Back,
+                    page.has_back) }
+                { button("reload", text!(tongue => "page.reload"), Browse::Reload,
+                    !page.address.is_empty()) }
+                <label class="field grow"><span class="vh">
+                    { text!(tongue => "page.address") }</span>
+                    <input id="address" ref={field} required=true inputmode="url" autocomplete="off"
+                        autocapitalize="off" spellcheck="false" placeholder={example} /></label>
+                <span class="tn small" role="status" data-page-status="">
+                    { if page.loading { "…".to_owned() } else { status } }</span>
+                <button type="submit" class="btn s">{ text!(tongue => "page.browser.go") }</button>
+            </form>
+            { inside }
+        </section>
+    }
+}
+
+fn why(tongue: Tongue, failure: Failure, machine: &str) -> String {
+    match failure {
+        Failure::NoAddress => say!(tongue => "page.browser.no-address", machine),
+        Failure::Outside => say!(tongue => "page.browser.outside", machine),
+        Failure::Https => say!(tongue => "page.browser.https"),
+        Failure::Refused => say!(tongue => "page.browser.refused"),
+        Failure::NoAnswer => say!(tongue => "page.no-answer"),
+        Failure::Empty => say!(tongue => "page.empty-reply"),
+        Failure::Loops => say!(tongue => "page.browser.loops"),
+        Failure::TooLarge => say!(tongue => "page.browser.too-large"),
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct DocumentProps {
+    tongue: Tongue,
+    page: Rc<Page>,
+    dispatch: Callback<Action>,
+}
+
+/// The element in which `web/browser.js` draws. The style sheet shows the notes that it asks for.
+#[component]
+fn Document(props: &DocumentProps) -> Html {
+    let tongue = props.tongue;
+    let host = use_node_ref();
+    let (listened, dispatch) = (host.clone(), props.dispatch.clone());
+    use_effect_with((), move |()| {
+        let browse = move |browse| dispatch.emit(Action::Browse(browse));
+        let listener = listened.cast::<Element>().map(|host| later::on_browse(&host, browse));
+        move || drop(listener)
+    });
+    let drawn = host.clone();
+    use_effect_with(props.page.content.clone(), move |content| {
+        if let (Some(host), Content::Document { file, parts, .. }) = (drawn.cast(), content) {
+            later::draw_page(&host, std::iter::once(file).chain(parts));
+        }
+    });
+    html! {
+        <>
+            <div class="served" ref={host} data-title={text!(tongue => "page.browser.page")}></div>
+            <p class="left-out">{ text!(tongue => "page.browser.left-out") }</p>
+            <p class="missing">{ text!(tongue => "page.browser.missing") }</p>
+        </>
+    }
+}

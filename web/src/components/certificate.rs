@@ -1,0 +1,70 @@
+//! The learner's certificate, as a sheet to print.
+
+use super::prose::{self, Context};
+use super::{icon, on_submit, send};
+use crate::action::Action;
+use crate::certificate::{Certificate, Certify};
+use crate::platform::dom;
+use crate::state::{Counted, Screen};
+use lesson::format::markdown::Block;
+use locale::{say, text};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) context: Context,
+    pub(crate) certificate: Certificate,
+}
+
+/// The screen.
+#[component]
+pub(crate) fn CertificateScreen(props: &Props) -> Html {
+    let (tongue, dispatch) = (props.context.tongue, &props.context.dispatch);
+    let Certificate { name, proof, counted } = &props.certificate;
+    let (sheet, status) = match counted {
+        Counted::Done(report) => match report.sheets_to_print(&dom::today(tongue)).pop() {
+            Some(sheet) if name.is_empty() => (sheet, say!(tongue => "page.certificate.name")),
+            Some(sheet) => (sheet, say!(tongue => "page.certificate.ready")),
+            None => (Vec::new(), say!(tongue => "page.certificate.none")),
+        },
+        Counted::Running(done, all) => {
+            (Vec::new(), say!(tongue => "page.certificate.counting", done, all))
+        }
+        Counted::Nothing => Default::default(),
+    };
+    let is_ready = !sheet.is_empty() && !name.is_empty();
+    let download = Action::Download { name: "enxame-certificado.json", text: proof.to_string() };
+    let block = |block: &Block| {
+        if let Block::Heading(level @ 1..=2, text) = block {
+            let class = if *level == 1 { "what" } else { "who" };
+            return html! { <p {class}>{ prose::inlines(text) }</p> };
+        }
+        prose::blocks(&props.context, std::slice::from_ref(block))
+    };
+    html! {
+        <main class="screen"><div class="column">
+            <h2 tabindex="-1">{ text!(tongue => "page.certificate.mine") }</h2>
+            <form class="acts" data-certify=""
+                onsubmit={on_submit(dispatch, |name| Action::Certify(Certify::Name(name)))}>
+                <label class="field"><span>{ text!(tongue => "page.your-name") }</span>
+                    <input autocomplete="name" required=true placeholder={name.clone()} /></label>
+                <button type="submit" class="btn">
+                    { text!(tongue => "page.certificate.use-name") }</button>
+                <button type="button" class="btn p" data-print="" disabled={!is_ready}
+                    onclick={Callback::from(|_| dom::print())}>
+                    { text!(tongue => "page.certificate.print") }</button>
+                <button type="button" class="btn" data-proof="" disabled={!is_ready}
+                    onclick={send::<MouseEvent>(dispatch, download)}>
+                    { text!(tongue => "page.certificate.proof") }</button>
+                <button type="button" class="btn q"
+                    onclick={send::<MouseEvent>(dispatch, Action::Screen(Screen::Home))}>
+                    { text!(tongue => "page.home.all") }</button>
+            </form>
+            <p class="lead" role="status">{ status }</p>
+            if !sheet.is_empty() {
+                <article class="certificate">
+                    { icon("mark", 48) }{ for sheet.iter().map(block) }</article>
+            }
+        </div></main>
+    }
+}

@@ -1,0 +1,80 @@
+//! The end of a lesson: what comes next, and at the end of a unit or of the course, what the
+//! learner can do now.
+
+use super::lesson_pane::Props;
+use super::{coloured, prose, send};
+use crate::action::Action;
+use crate::certificate::Certify;
+use crate::lessons::{self, COURSE, Listed};
+use crate::state::{LessonShown, Screen};
+use locale::{say, text};
+use yew::prelude::*;
+
+/// What stands behind the last step.
+pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
+    let (context, tongue) = (&props.context, props.context.tongue);
+    let act = |action: Action| send::<MouseEvent>(&context.dispatch, action);
+    let own = lessons::find(&lesson.file);
+    let next = lessons::after(&lesson.file);
+    let is_last = own.is_some_and(|own| COURSE.lessons().next_back() == Some(own.file));
+    let title =
+        |file: &str| lessons::find(file).map_or("", |it| it.in_language(lessons::language(file)).1);
+    // Whoever was sent to the guided visit may belong at another door.
+    let is_other = |file: &str| {
+        let is_new = |it: &Listed| Some(it) != own && props.progress.passed(it) == 0;
+        lessons::is_entrance(&lesson.file) && lessons::find(file).is_some_and(is_new)
+    };
+    html! {
+        <section class="step now" data-lesson-finished=""><div class="in">
+            <h2 class="t" tabindex="-1">{ match is_last {
+                true => text!(tongue => "page.end.course"),
+                false => text!(tongue => "page.finished"),
+            } }</h2>
+            { own.and_then(|own| outcome(props, own, is_last)) }
+            <div class="acts ways">
+                if let Some(next) = next {
+                    <button type="button" class="btn p" data-next-lesson=""
+                        onclick={act(Action::OpenLesson(next.clone()))}>
+                        { say!(tongue => "page.next-lesson", title = title(&next)) }</button>
+                }
+                if is_last {
+                    <button type="button" class="btn p" data-certificate=""
+                        onclick={act(Action::Certify(Certify::Open))}>
+                        { text!(tongue => "page.certificate.mine") }</button>
+                }
+                { for COURSE.doors.iter().filter(|door| is_other(&door.file)).map(|door| html! {
+                    <button type="button" class="btn" data-door={door.file.clone()}
+                        onclick={act(Action::OpenLesson(door.file.clone()))}>
+                        { &door.label }{ ": " }{ title(&door.file) }</button>
+                }) }
+            </div>
+            <div class="prose">{ prose::blocks(context, &lesson.view.closing) }</div>
+            <div class="acts">
+                <button type="button" class="btn" onclick={act(Action::Screen(Screen::Home))}>
+                    { text!(tongue => "page.home.all") }</button>
+                <button type="button" class="btn q" onclick={act(Action::Restart)}>
+                    { text!(tongue => "page.restart") }</button>
+            </div>
+        </div></section>
+    }
+}
+
+/// What a learner can do at the end of a lesson that closes its unit, or the course.
+fn outcome(props: &Props, own: &Listed, is_last: bool) -> Option<Html> {
+    let tongue = props.context.tongue;
+    let unit =
+        COURSE.unit_of(own.file).filter(|it| it.lessons.last().is_some_and(|it| it == own.file))?;
+    let (title, outcome, files): (_, _, Vec<&str>) = match is_last {
+        true => (&COURSE.title, &COURSE.outcome, COURSE.lessons().collect()),
+        false => (&unit.title, &unit.outcome, unit.lessons.iter().map(String::as_str).collect()),
+    };
+    let all = files.iter().filter_map(|file| lessons::find(file));
+    let done = all.filter(|it| props.progress.is_done(it)).count();
+    Some(html! {
+        <div class="outcome" data-outcome="">
+            <p class="pair">{ coloured("c-ok", "star", 16) }<b>{ title }</b></p>
+            <p>{ say!(tongue => "page.home.done", done, lessons = files.len()) }</p>
+            <p><b>{ text!(tongue => "page.end.now") }</b>{ " " }{ prose::sentence(outcome) }</p>
+        </div>
+    })
+}

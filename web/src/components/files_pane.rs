@@ -1,0 +1,181 @@
+//! A machine's files as a list, and the editor of the open one. It takes the map's place.
+
+use super::text_editor::{Language, Mark, TextEditor};
+use super::{chooser, coloured, icon, on_submit, send};
+use crate::action::Action;
+use crate::editing::{Content, Edit, Editing, Opened, Path};
+use crate::files::Aim;
+use crate::platform::dom;
+use lesson::Place;
+use lesson::coaching::file_error::FileError;
+use locale::{Tongue, say, text};
+use share::Rc;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+/// The id of the editor's field.
+const FIELD: &str = "file";
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) tongue: Tongue,
+    pub(crate) machines: Vec<String>,
+    pub(crate) editing: Editing,
+    /// What stands at the path that was open last.
+    pub(crate) opened: Option<Rc<Opened>>,
+    pub(crate) error: Option<Rc<FileError>>,
+    pub(crate) dispatch: Callback<Action>,
+}
+
+/// The pane.
+#[component]
+pub(crate) fn FilesPane(props: &Props) -> Html {
+    let tongue = props.tongue;
+    let Some(opened) = &props.opened else { return super::to_come(tongue) };
+    let say = |text: &'static str| html! { <p class="empty grow">{ text }</p> };
+    let saved = match &opened.content {
+        Content::Text(text) => Ok(Some(text.as_str())),
+        Content::New => Ok(None),
+        Content::Folder => Err(text!(tongue => "page.files.choose")),
+        Content::Unfit => Err(text!(tongue => "page.files.unfit")),
+        Content::Off => Err(text!(tongue => "page.files.off")),
+    };
+    html! {
+        <div class="files" data-editing={super::yes(saved.is_ok())}>
+            { list(props, opened) }
+            { saved.map_or_else(say, |saved| editor(props, opened, saved)) }
+        </div>
+    }
+}
+
+fn open(machine: &str, path: String) -> Action {
+    Action::Edit(Edit::Open(Path { machine: machine.to_owned(), path }, None))
+}
+
+fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
+    let (tongue, machine) = (props.tongue, at.machine.as_str());
+    let up = (folder != "/" && !folder.is_empty()).then(|| ("..".to_owned(), true));
+    // A new file is listed as soon as something is typed into it.
+    let new = props.editing.unsaved.iter().filter(|(own, _)| own.machine == machine);
+    let new = new.filter_map(|(own, _)| own.path.strip_prefix(folder)?.strip_prefix('/'));
+    let new = new.filter(|name| entries.iter().all(|(own, _)| own != name));
+    let all = up.into_iter().chain(entries.clone()).chain(new.map(|name| (name.into(), false)));
+    let row = |(name, is_folder): (String, bool)| {
+        let path = Path { machine: machine.to_owned(), path: shell::absolute(folder, &name) };
+        html! {
+            <li><button type="button" class="item" data-file={name.clone()}
+                aria-current={(path == *at).then_some("true")}
+                onclick={send::<MouseEvent>(&props.dispatch, open(machine, path.path.clone()))}>
+                { icon(if is_folder { "folder" } else { "file" }, 14) }
+                <span class="cut-text">{ name }</span>
+                if props.editing.typed(&path).is_some() {
+                    <span role="img" aria-label={text!(tongue => "page.files.unsaved")}>
+                        { "●" }</span>
+                }
+            </button></li>
+        }
+    };
+    let choose = props.dispatch.reform(|event: Event| {
+        open(&event.target_unchecked_into::<HtmlSelectElement>().value(), String::new())
+    });
+    let (on, inside) = (machine.to_owned(), folder.clone());
+    let create = on_submit(&props.dispatch, move |name| open(&on, shell::absolute(&inside, &name)));
+    let upload = |label: String, folder| {
+        chooser("btn q s", &label, folder, Aim::Machine(machine.to_owned()), &props.dispatch)
+    };
+    html! {
+        <div class="list">
+            <select aria-label={text!(tongue => "page.machine")} onchange={choose}>
+                { for props.machines.iter().map(|name| html! {
+                    <option key={name.clone()} selected={name == machine}>{ name }</option>
+                }) }
+            </select>
+            <p class="mono c-2 cut-text" title={folder.clone()}>{ folder }</p>
+            <ul aria-label={text!(tongue => "page.files")}>{ for all.map(row) }</ul>
+            <form class="line" onsubmit={create} data-new-file="">
+                <label class="field grow"><span class="vh">
+                    { text!(tongue => "page.files.new") }</span>
+                    <input required=true autocomplete="off" autocapitalize="off" spellcheck="false"
+                        placeholder={text!(tongue => "page.files.new")} /></label>
+                <button type="submit" class="btn s">{ text!(tongue => "page.create") }</button>
+            </form>
+            { upload(say!(tongue => "page.files.upload"), false) }
+            { upload(say!(tongue => "page.files.upload-folder"), true) }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct CursorProps {
+    /// The UTF-16 units before the place where the cursor is to go.
+    to: Option<u32>,
+    dispatch: Callback<Action>,
+}
+
+/// Puts the cursor into the editor, once that shows its text.
+#[component]
+fn Cursor(props: &CursorProps) -> Html {
+    let dispatch = props.dispatch.clone();
+    use_effect_with(props.to, move |to| {
+        if let Some(to) = *to {
+            dom::put_cursor_soon(FIELD, to);
+            dispatch.emit(Action::Edit(Edit::Arrived));
+        }
+    });
+    html! {}
+}
+
+/// The editor of a file, whose `saved` text is absent while the file is new.
+fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>) -> Html {
+    let (tongue, dispatch) = (props.tongue, &props.dispatch);
+    let act = |edit: Edit| send::<MouseEvent>(dispatch, Action::Edit(edit));
+    let typed = props.editing.typed(at);
+    let text = typed.or(saved).unwrap_or_default();
+    let is_saved = typed.is_none() && saved.is_some();
+    let error =
+        props.error.as_ref().filter(|it| (&it.machine, &it.path) == (&at.machine, &at.path));
+    let mark =
+        |it: &Rc<FileError>| Mark { line: it.line, column: None, text: Some(it.message.clone()) };
+    let line = props.editing.line.filter(|_| props.editing.at.as_ref() == Some(at));
+    let to = line.map(|line| crate::draft::offset(text, Place { line, column: u32::MAX }));
+    html! {
+        <div class="file" key={[&at.machine, ":", &at.path].concat()}>
+            <TextEditor {tongue} id={FIELD} label={at.path.clone()} text={text.to_owned()}
+                language={Language::of(&at.path)} marks={Vec::from_iter(error.map(mark))}
+                ontyped={dispatch.reform(|text| Action::Edit(Edit::Typed(text)))}
+                onsave={send::<()>(dispatch, Action::Edit(Edit::Save))}>
+                <button type="button" class="btn q s i to-list"
+                    aria-label={text!(tongue => "page.files")}
+                    onclick={send::<MouseEvent>(dispatch, open(&at.machine, folder.clone()))}>
+                    { icon("folder", 14) }</button>
+                <button type="button" class={if is_saved { "btn s" } else { "btn s p" }}
+                    data-save="" title="Ctrl+S" onclick={act(Edit::Save)}>
+                    { text!(tongue => "page.files.save") }</button>
+                <span class="grow cut-text small" role="status"
+                    data-saved-file={super::yes(is_saved)}>
+                    <span class="mono">{ at.path.rsplit('/').next() }</span>{ " · " }
+                    { if is_saved { text!(tongue => "page.files.saved") } else {
+                        text!(tongue => "page.files.unsaved") } }</span>
+                if typed.is_some() {
+                    <button type="button" class="btn q s wide" data-discard=""
+                        onclick={act(Edit::Discard)}>
+                        { text!(tongue => "page.files.discard") }</button>
+                }
+            </TextEditor>
+            <Cursor {to} dispatch={dispatch.clone()} />
+            if let Some(error) = error {
+                <div class="found" data-file-error={error.line.to_string()}>
+                    <p>{ coloured("c-err", "err", 14) }
+                        <button type="button" class="link"
+                            onclick={act(Edit::Open(at.clone(), Some(error.line)))}>
+                            { say!(tongue => "page.files.error-at", line = error.line) }
+                                </button></p>
+                    <code>{ &error.message }</code>
+                    if error.message.contains("yaml:") {
+                        <div>{ text!(tongue => "page.files.near") }</div>
+                    }
+                </div>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,199 @@
+//! The course's home: what this is, where to begin, and the units with what was done in them.
+
+use super::former_labs::former_labs;
+use super::{chooser, coloured, icon, prose, send};
+use crate::action::Action;
+use crate::certificate::Certify;
+use crate::files::Aim;
+use crate::lessons::{self, COURSE, Listed};
+use crate::progress::Progress;
+use crate::state::{FreeLab, Screen};
+use lesson::format::course::Unit;
+use locale::{Tongue, say, text};
+use share::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) tongue: Tongue,
+    /// The open lesson's file; empty in a free lab.
+    pub(crate) file: AttrValue,
+    pub(crate) title: AttrValue,
+    pub(crate) progress: Rc<Progress>,
+    pub(crate) free_labs: Rc<Vec<FreeLab>>,
+    pub(crate) dispatch: Callback<Action>,
+}
+
+/// The home.
+#[component]
+pub(crate) fn Home(props: &Props) -> Html {
+    let tongue = props.tongue;
+    let sought = use_state(String::new);
+    let search = {
+        let sought = sought.setter();
+        Callback::from(move |event: InputEvent| {
+            sought.set(plain(&event.target_unchecked_into::<HtmlInputElement>().value()));
+        })
+    };
+    let all = || COURSE.lessons().filter_map(lessons::find);
+    let (done, count) = (all().filter(|it| props.progress.is_done(it)).count(), all().count());
+    let units: Vec<Html> =
+        (1..).zip(&COURSE.units).filter_map(|it| unit(props, it, &sought)).collect();
+    // Lessons outside the course are listed once somebody has worked in them.
+    let is_begun = |it: &&Listed| !it.in_sequence && props.progress.passed(it) > 0;
+    let others: Vec<Html> =
+        lessons::LIST.iter().filter(is_begun).map(|it| row(props, it)).collect();
+    let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
+    html! {
+        <main class="screen home"><div class="column">
+            <h2 tabindex="-1">{ &COURSE.title }</h2>
+            <p class="lead">{ prose::sentence(&COURSE.about) }</p>
+            { go_on(props) }
+            { doors(props) }
+            <div class="line over">
+                <p class="grow" data-course-done={done.to_string()}>
+                    <b>{ say!(tongue => "page.home.done", done, lessons = count) }</b></p>
+                <label class="field"><span class="vh">{ text!(tongue => "page.home.search") }</span>
+                    <input type="search" data-search="" oninput={search}
+                        placeholder={text!(tongue => "page.home.search")} /></label>
+            </div>
+            <p role="status">{ units.is_empty().then(|| text!(tongue => "page.home.nothing")) }</p>
+            <div class="units">{ for units }
+                if !others.is_empty() { <ul class="unit">{ for others }</ul> }
+            </div>
+            if !props.free_labs.is_empty() {
+                <h3>{ text!(tongue => "page.former-labs") }</h3>
+                { former_labs(tongue, &props.free_labs, &props.dispatch) }
+            }
+            <h3>{ text!(tongue => "page.home.your-work") }</h3>
+            { super::share_menu::all_works(tongue, &props.dispatch) }
+            <div class="acts">
+                { chooser("btn", text!(tongue => "page.open-file"), false, Aim::Any(String::new()),
+                    &props.dispatch) }
+                <button type="button" class="btn" data-certificate=""
+                    onclick={act(Action::Certify(Certify::Open))}>
+                    { text!(tongue => "page.certificate.mine") }</button>
+                <button type="button" class="btn" data-teachers=""
+                    onclick={act(Action::Screen(Screen::Teachers))}>
+                    { text!(tongue => "page.teachers") }</button>
+            </div>
+        </div></main>
+    }
+}
+
+/// A text in small letters and without accents, as people type when they search.
+fn plain(text: &str) -> String {
+    let bare = |c: char| {
+        let families = ["aáàâã", "eéê", "ií", "oóôõ", "uúü", "cç", "nñ"];
+        families.iter().find(|it| it.contains(c)).and_then(|it| it.chars().next()).unwrap_or(c)
+    };
+    text.trim().to_lowercase().chars().map(bare).collect()
+}
+
+fn open(props: &Props, lesson: &Listed) -> Action {
+    Action::OpenLesson(lesson.in_language(props.tongue.short()).0)
+}
+
+/// The way back to the open lab, and on to the lesson that is next.
+fn go_on(props: &Props) -> Html {
+    let tongue = props.tongue;
+    let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
+    let here = lessons::find(&props.file);
+    let next = props.progress.next(here);
+    let back = say!(tongue => "page.home.back", title = props.title);
+    html! {
+        <div class="acts">
+            if let Some(next) = next {
+                <button type="button" class="btn p" data-go-on="" onclick={act(match here {
+                    Some(here) if here == next => Action::Screen(Screen::Lab),
+                    _ => open(props, next),
+                })}>
+                    { icon("play", 12) }
+                    { say!(tongue => "page.home.go-on",
+                        title = next.in_language(tongue.short()).1) }
+                </button>
+            }
+            if next.is_none() || next != here {
+                <button type="button" class="btn" data-back=""
+                    onclick={act(Action::Screen(Screen::Lab))}>
+                    { back }</button>
+            }
+            <button type="button" class="btn q" data-restart="" onclick={act(Action::Restart)}>
+                { say!(tongue => "page.home.restart", title = props.title) }</button>
+        </div>
+    }
+}
+
+fn doors(props: &Props) -> Html {
+    let tongue = props.tongue;
+    let door = |label: &str, about: &str, file: Option<&str>, action: Action| {
+        html! {
+            <button type="button" class="door" data-door={file.map(str::to_owned)}
+                data-free-lab={file.is_none().then_some("")}
+                onclick={send::<MouseEvent>(&props.dispatch, action)}>
+                <b>{ label }</b><span>{ prose::sentence(about) }</span></button>
+        }
+    };
+    let own = COURSE.doors.iter().filter_map(|it| {
+        Some(door(&it.label, &it.about, Some(&it.file), open(props, lessons::find(&it.file)?)))
+    });
+    html! {
+        <div class="doors">{ for own }
+            { door(text!(tongue => "page.free-lab"), text!(tongue => "page.home.free"), None,
+                Action::FreeLab) }
+        </div>
+    }
+}
+
+/// A unit with those of its lessons that are sought; none if there is no such lesson.
+fn unit(props: &Props, (number, unit): (u32, &Unit), sought: &str) -> Option<Html> {
+    let tongue = props.tongue;
+    let all = || unit.lessons.iter().filter_map(|file| lessons::find(file));
+    let is_sought = |it: &&Listed| {
+        let text =
+            plain(&[it.file, it.in_language(tongue.short()).1, it.topics, &unit.title].join(" "));
+        sought.split(' ').all(|word| text.contains(word))
+    };
+    let rows: Vec<Html> = all().filter(is_sought).map(|it| row(props, it)).collect();
+    let (done, count) = (all().filter(|it| props.progress.is_done(it)).count(), all().count());
+    let minutes: u32 = all().map(|it| it.minutes).sum();
+    (!rows.is_empty()).then(|| {
+        html! {
+            <section class="unit" key={number}>
+                <h3>{ number }{ ". " }{ &unit.title }</h3>
+                <p class="c-2 small tn">
+                    { say!(tongue => "page.home.unit", done, lessons = count, minutes) }</p>
+                <div class="meter" aria-hidden="true">
+                    <i style={format!("width:{}%", done * 100 / count.max(1))}></i></div>
+                <ol>{ for rows }</ol>
+            </section>
+        }
+    })
+}
+
+fn row(props: &Props, lesson: &'static Listed) -> Html {
+    let tongue = props.tongue;
+    let (file, title) = lesson.in_language(tongue.short());
+    let untranslated = tongue != Tongue::default() && file == lesson.file;
+    let passed = props.progress.passed(lesson);
+    let (class, sign, said) = match passed {
+        _ if props.progress.is_done(lesson) => ("c-ok", "c-done", text!(tongue => "page.met")),
+        0 => ("c-3", "c-todo", ""),
+        _ => ("c-warn", "c-part", text!(tongue => "page.part")),
+    };
+    html! {
+        <li key={lesson.file}><button type="button" class="item" data-open-lesson={file}
+            aria-current={(lessons::find(&props.file) == Some(lesson)).then_some("true")}
+            onclick={send::<MouseEvent>(&props.dispatch, open(props, lesson))}>
+            { coloured(class, sign, 15) }<span class="vh">{ said }</span>
+            <span class="c-3 tn">{ lesson.number() }</span><span class="grow">{ title }</span>
+            if untranslated { <span class="pill">{ text!(tongue => "page.untranslated") }</span> }
+            <small class="c-3 tn">
+                if (1..lesson.steps).contains(&passed) {
+                    { passed }{ "/" }{ lesson.steps }{ " · " }
+                }
+                { lesson.minutes }{ " min" }</small>
+        </button></li>
+    }
+}

@@ -1,0 +1,43 @@
+//! The teachers' place: each of their tools, with a sentence on what it is for.
+
+use super::{chooser, send};
+use crate::action::Action;
+use crate::draft::{Origin, Write};
+use crate::files::Aim;
+use crate::state::Screen;
+use locale::{Tongue, text};
+use yew::prelude::*;
+
+/// The screen.
+pub(crate) fn teachers(tongue: Tongue, dispatch: &Callback<Action>) -> Html {
+    let tool = |name: &'static str, label: &'static str, about: &'static str, action: Action| {
+        html! {
+            <button type="button" class="door" data-teach={name}
+                onclick={send::<MouseEvent>(dispatch, action)}>
+                <b>{ label }</b><span>{ about }</span></button>
+        }
+    };
+    html! {
+        <main class="screen"><div class="column">
+            <h2 tabindex="-1">{ text!(tongue => "page.teachers") }</h2>
+            <p class="lead">{ text!(tongue => "page.teachers.about") }</p>
+            <div class="doors">
+                { tool("write", text!(tongue => "page.write"),
+                    text!(tongue => "page.teachers.write"),
+                    Action::Write(Write::From(Origin::Last))) }
+                { tool("class", text!(tongue => "files.grade"),
+                    text!(tongue => "page.teachers.grade"),
+                    Action::Screen(Screen::Class)) }
+                { tool("projector", text!(tongue => "page.projector"),
+                    text!(tongue => "page.teachers.projector"), Action::ToggleProjector) }
+            </div>
+            <div class="acts">
+                { chooser("btn", text!(tongue => "page.open-file"), false, Aim::Any(String::new()),
+                    dispatch) }
+                <button type="button" class="btn"
+                    onclick={send::<MouseEvent>(dispatch, Action::Screen(Screen::Home))}>
+                    { text!(tongue => "page.home.all") }</button>
+            </div>
+        </div></main>
+    }
+}

@@ -1,0 +1,139 @@
+//! The editor of a text: a machine's file, or a lesson. It is a plain field, so mouse, touch and
+//! input methods work. `web/editor.js` adds numbers, colours, indentation and undo when it has
+//! come.
+
+use super::icon;
+use crate::platform::later;
+use locale::{Tongue, text};
+use serde::Serialize;
+use web_sys::{Element, HtmlTextAreaElement};
+use yew::prelude::*;
+
+/// The syntax that a text is coloured by.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Language {
+    Yaml,
+    Dockerfile,
+    Markdown,
+    Plain,
+}
+
+impl Language {
+    /// The language of a file, by its name.
+    pub(super) fn of(path: &str) -> Self {
+        let name = path.rsplit('/').next().unwrap_or(path).to_ascii_lowercase();
+        match name.rsplit('.').next() {
+            Some("yml" | "yaml") => Self::Yaml,
+            Some("md") => Self::Markdown,
+            _ if name.contains("dockerfile") => Self::Dockerfile,
+            _ => Self::Plain,
+        }
+    }
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Yaml => "yaml",
+            Self::Dockerfile => "dockerfile",
+            Self::Markdown => "markdown",
+            Self::Plain => "plain",
+        }
+    }
+}
+
+/// Something that is wrong at a line.
+#[derive(Clone, PartialEq, Serialize)]
+pub(super) struct Mark {
+    pub(super) line: u32,
+    /// The word that begins here is underlined.
+    pub(super) column: Option<u32>,
+    /// This stands at the line's end.
+    pub(super) text: Option<String>,
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) tongue: Tongue,
+    /// The field's id.
+    pub(super) id: &'static str,
+    pub(super) label: AttrValue,
+    pub(super) text: AttrValue,
+    pub(super) language: Language,
+    pub(super) marks: Vec<Mark>,
+    pub(super) ontyped: Callback<String>,
+    /// Ctrl+S, which must not open the browser's own window for saving the page.
+    pub(super) onsave: Callback<()>,
+    /// Ctrl+Enter.
+    #[prop_or_default]
+    pub(super) onrun: Callback<()>,
+    /// The buttons before the editor's own.
+    pub(super) children: Html,
+}
+
+/// The editor.
+#[component]
+pub(super) fn TextEditor(props: &Props) -> Html {
+    let tongue = props.tongue;
+    let (root, field) = (use_node_ref(), use_node_ref());
+    // The texts that were typed and have not come back yet. On a slow device the page is drawn
+    // again only after several keys, and an older text must not replace the newer one.
+    let typed = use_mut_ref(Vec::<String>::new);
+    {
+        let (root, field, typed) = (root.clone(), field.clone(), typed.clone());
+        use_effect_with((props.text.clone(), props.marks.clone()), move |(text, _)| {
+            let Some(field) = field.cast::<HtmlTextAreaElement>() else { return };
+            let mut typed = typed.borrow_mut();
+            match typed.iter().position(|own| own == text.as_str()) {
+                Some(place) => drop(typed.drain(..=place)),
+                None if field.value() == text.as_str() => {}
+                None => {
+                    typed.clear();
+                    field.set_value(text);
+                }
+            }
+            root.cast::<Element>().iter().for_each(later::paint);
+        });
+    }
+    let oninput = props.ontyped.reform(move |event: InputEvent| {
+        let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+        typed.borrow_mut().push(text.clone());
+        text
+    });
+    let (save, run) = (props.onsave.clone(), props.onrun.clone());
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        let chord = (event.ctrl_key() || event.meta_key()).then(|| event.key().to_lowercase());
+        match chord.as_deref() {
+            Some("s") => save.emit(()),
+            Some("enter") => run.emit(()),
+            _ => return,
+        }
+        event.prevent_default();
+    });
+    let tool = |name: &'static str, label: &'static str| {
+        html! {
+            <button type="button" class="btn q s i" data-tool={name} aria-label={label}
+                title={label}>{ icon(name, 14) }</button>
+        }
+    };
+    let is_prose = props.language == Language::Markdown;
+    html! {
+        <div class="editor" ref={root} data-language={props.language.name()}
+            data-marks={serde_json::to_string(&props.marks).ok()}>
+            <div class="acts tools">
+                { props.children.clone() }
+                <span class="own">
+                    { tool("outdent", text!(tongue => "page.editor.outdent")) }
+                    { tool("indent", text!(tongue => "page.editor.indent")) }
+                    { tool("undo", text!(tongue => "page.editor.undo")) }
+                    { tool("redo", text!(tongue => "page.editor.redo")) }
+                </span>
+            </div>
+            <div class="draft"><div class="sheet">
+                <div class="paper" aria-hidden="true"></div>
+                <textarea id={props.id} ref={field} spellcheck={super::yes(is_prose)}
+                    autocapitalize="off" autocorrect="off" autocomplete="off"
+                    aria-label={props.label.clone()}
+                    aria-description={text!(tongue => "page.editor.keys")} {oninput} {onkeydown} />
+            </div></div>
+        </div>
+    }
+}

@@ -1,0 +1,50 @@
+//! The first parts of a service's or a task's panel: what is wrong, and the end of the log.
+
+use super::thing::{Props, manager, shows};
+use super::{coloured, prose};
+use crate::diagnosis::{Fact, facts};
+use crate::picture::TaskBox;
+use locale::{say, text};
+use yew::prelude::*;
+
+/// The facts about a service, or about the slot of one of its tasks. The question about a task
+/// without a fault is why it has its node.
+pub(super) fn diagnosis(props: &Props, service: &str, task: Option<&TaskBox>) -> Html {
+    let Some(swarm) = props.view.swarm.as_deref() else { return html! {} };
+    let own = task.and_then(|task| swarm.tasks.iter().find(|own| own.id == task.id));
+    let of = |service| facts(props.tongue, swarm, service, own.map(AsRef::as_ref));
+    let mut all = swarm.service(service).map(of).unwrap_or_default();
+    if task.is_some_and(|task| !task.is_faulty()) {
+        let placed = props.why.iter().find(|because| because.places).map(|it| it.text.clone());
+        let command = format!("docker service ps {service}");
+        all.splice(..0, placed.map(|text| Fact { text, command, grave: false }));
+    }
+    let row = |Fact { text, command, grave }: Fact| {
+        html! {
+            <li data-grave={grave.then_some("")}>
+                <p class="pair">
+                    if grave { { coloured("c-err", "err", 14) } }
+                    <span>{ prose::sentence(&text) }</span></p>
+                { shows(props, manager(&props.picture), command) }
+            </li>
+        }
+    };
+    html! { <ul class="diagnosis">{ for all.into_iter().map(row) }</ul> }
+}
+
+/// The last lines of the log.
+pub(super) fn log(props: &Props, service: &str) -> Html {
+    let tongue = props.tongue;
+    html! {
+        <section tabindex="0" class="of-log">
+            if let Some(log) = &props.log {
+                <h3>{ say!(tongue => "page.log-on", machine = log.machine) }</h3>
+                <pre data-log="">{ log.lines.join("\n") }</pre>
+            } else {
+                <h3>{ "Log" }</h3><p>{ text!(tongue => "page.log-empty") }</p>
+            }
+            { shows(props, manager(&props.picture),
+                format!("docker service logs --tail 20 {service}")) }
+        </section>
+    }
+}

@@ -1,0 +1,110 @@
+//! What is wrong with a service, the gravest thing first. Each fact names the command that shows
+//! it, because on a real server there is no map.
+
+use api::{Task, TaskState, UpdateState};
+use lab::{ServiceView, SwarmView};
+use locale::{Tongue, say};
+
+/// One thing to know about a service.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Fact {
+    pub(crate) text: String,
+    pub(crate) command: String,
+    /// The fact is about a fault.
+    pub(crate) grave: bool,
+}
+
+/// The tasks of a service, the newest first.
+pub(crate) fn tasks_of<'s>(swarm: &'s SwarmView, service: &ServiceView) -> Vec<&'s Task> {
+    let all = swarm.tasks.iter().map(AsRef::as_ref);
+    let mut own: Vec<&Task> = all.filter(|it| it.service_id == Some(service.service.id)).collect();
+    own.sort_by_key(|task| std::cmp::Reverse((task.meta.created_at, task.id)));
+    own
+}
+
+/// Whether two tasks of a service stand in the same slot. For a global service the node is the
+/// slot.
+pub(crate) fn same_slot(one: &Task, other: &Task) -> bool {
+    one.slot == other.slot && (one.slot != 0 || one.node_id == other.node_id)
+}
+
+const fn waits_for_node(task: &Task) -> bool {
+    matches!((task.status.state, task.desired_state), (TaskState::Pending, TaskState::Running))
+        && !task.status.err.is_empty()
+}
+
+fn is_paused(service: &ServiceView) -> bool {
+    let state = service.service.update_status.as_ref().map(|update| update.state);
+    matches!(state, Some(UpdateState::Paused | UpdateState::RollbackPaused))
+}
+
+/// Whether a service needs attention: it lacks tasks for a known reason, or its update is paused.
+pub(crate) fn is_troubled(swarm: &SwarmView, service: &ServiceView) -> bool {
+    let is_fault = |task: &&Task| ends_badly(service, task) || waits_for_node(task);
+    let lacks = service.running + service.completed < service.desired;
+    is_paused(service) || lacks && tasks_of(swarm, service).iter().any(is_fault)
+}
+
+/// Only a job's program is meant to end.
+fn ends_badly(service: &ServiceView, task: &Task) -> bool {
+    let state = task.status.state;
+    matches!(state, TaskState::Failed | TaskState::Rejected)
+        || state == TaskState::Complete && service.service.job_status.is_none()
+}
+
+/// The facts about a service, or about the slot of one of its tasks.
+pub(crate) fn facts(
+    tongue: Tongue,
+    swarm: &SwarmView,
+    service: &ServiceView,
+    slot_of: Option<&Task>,
+) -> Vec<Fact> {
+    let name = &service.service.spec.annotations.name;
+    let mut tasks = tasks_of(swarm, service);
+    tasks.retain(|task| slot_of.is_none_or(|own| same_slot(own, task)));
+    let grave = |text, command| Fact { text, command, grave: true };
+    let ps = format!("docker service ps --no-trunc {name}");
+    let mut facts = Vec::new();
+
+    let waiting: Vec<_> = tasks.iter().filter(|task| waits_for_node(task)).collect();
+    if let Some(task) = waiting.first() {
+        let (count, why) = (waiting.len(), &task.status.err);
+        facts.push(grave(say!(tongue => "page.diagnosis.no-node", count, why), ps.clone()));
+    }
+    let ended: Vec<&Task> = tasks.iter().copied().filter(|it| ends_badly(service, it)).collect();
+    if let Some(newest) = ended.first() {
+        let limit = swarm.cluster.as_ref().map(|it| it.spec.task_history_retention_limit);
+        let in_slot = tasks.iter().filter(|task| same_slot(newest, task)).count();
+        let is_full = limit.and_then(|it| usize::try_from(it).ok()).is_some_and(|it| in_slot >= it);
+        facts.push(grave(failure(tongue, newest, ended.len(), is_full), ps));
+    }
+    if let Some(update) = service.service.update_status.as_ref().filter(|_| is_paused(service)) {
+        let text = say!(tongue => "page.diagnosis.paused", why = update.message);
+        facts.push(grave(text, format!("docker service inspect --pretty {name}")));
+    }
+    if slot_of.is_none() {
+        let (running, desired) = (service.running, service.desired);
+        let text = say!(tongue => "page.diagnosis.replicas", running, desired);
+        let count = Fact { text, command: "docker service ls".to_owned(), grave: false };
+        // Failures that the swarm has made good are history.
+        facts.insert(if is_troubled(swarm, service) { facts.len() } else { 0 }, count);
+    }
+    facts
+}
+
+/// How often tasks have ended, and how the newest did. A full history has forgotten the oldest.
+fn failure(tongue: Tongue, newest: &Task, count: usize, is_full: bool) -> String {
+    let times = match is_full {
+        true => say!(tongue => "page.diagnosis.at-least", count),
+        false => say!(tongue => "page.diagnosis.times", count),
+    };
+    let (why, exit) = (&newest.status.err, newest.status.container.as_ref().map(|it| it.exit_code));
+    match (newest.status.state, exit) {
+        (TaskState::Complete, _) => say!(tongue => "page.diagnosis.ended", times),
+        (TaskState::Rejected, _) => say!(tongue => "page.diagnosis.rejected", times, why),
+        (_, Some(exit)) if exit > 0 && why.ends_with(&format!("({exit})")) => {
+            say!(tongue => "page.diagnosis.failed", times, exit)
+        }
+        _ => say!(tongue => "page.diagnosis.failed-because", times, why),
+    }
+}

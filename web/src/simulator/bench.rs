@@ -1,0 +1,123 @@
+//! What the page shows of a lab beside its view: the open file, Docker's error in a file, the log
+//! of a clicked service, and the images of machines without a swarm.
+
+use super::Runner;
+use crate::diagnosis::{same_slot, tasks_of};
+use crate::editing::{Content, Opened, Path};
+use crate::files::{FOR_MACHINE, Told};
+use crate::state::{Log, Notice, Picked};
+use crate::wire::News;
+use api::{Task, TaskState};
+use lesson::coaching::file_error::FileError;
+use lesson::work::{Act, Deed};
+use share::Rc;
+use shell::{DeskInput, Finished};
+
+/// The most names of a folder that are listed.
+const ENTRIES: usize = 500;
+/// The lines of a log that are shown.
+const LOG: usize = 8;
+
+impl Runner {
+    /// What stands at a path.
+    pub(super) fn opened(&self, at: &Path) -> Opened {
+        let machine = self.desk.view().machine(&at.machine).filter(|it| it.powered && !it.frozen);
+        let Some(files) = machine.and_then(|it| self.desk.lab().files(it.machine)) else {
+            return Opened { at: at.clone(), content: Content::Off, ..Opened::default() };
+        };
+        let path = shell::absolute(self.desk.directory(&at.machine).unwrap_or("/root"), &at.path);
+        let content = match files.stat(&path) {
+            Ok(stat) if stat.dir => Content::Folder,
+            Ok(stat) if stat.size > FOR_MACHINE as u64 => Content::Unfit,
+            Ok(_) => {
+                let text = files.read(&path).ok().and_then(|bytes| String::from_utf8(bytes).ok());
+                text.filter(|it| !it.contains(['\0', '\x7f'])).map_or(Content::Unfit, Content::Text)
+            }
+            Err(_) => Content::New,
+        };
+        let folder = if content == Content::Folder { path } else { shell::absolute(&path, "..") };
+        let names = files.list(&folder).unwrap_or_default().into_iter().take(ENTRIES);
+        let entry = |name: String| {
+            let is_folder = files.is_dir(&shell::absolute(&folder, &name));
+            (name, is_folder)
+        };
+        let mut entries: Vec<_> = names.map(entry).collect();
+        entries.sort_by_key(|(_, is_folder)| !is_folder);
+        Opened { at: at.clone(), folder, entries, content }
+    }
+
+    fn holds(&self, machine: &str, path: &str, text: &str) -> bool {
+        let lab = self.desk.lab();
+        let bytes = lab.machine(machine).and_then(|it| lab.files(it)?.read(path).ok());
+        bytes.is_some_and(|bytes| bytes == text.as_bytes())
+    }
+
+    /// Tells the page of a file that the editor could not save.
+    pub(super) fn check_saved(&mut self) {
+        if let Some(Deed::Input(DeskInput::SaveFile { machine, path, text })) =
+            self.acts.last().map(|act| &act.deed)
+            && !self.holds(machine, path, text)
+        {
+            self.out.push(News::Notice(Notice::Files(Told::NotPut(machine.clone(), path.clone()))));
+        }
+    }
+
+    /// Docker's error stands in a file until the file changes, or a command goes through.
+    pub(super) fn note_file_errors(&mut self, finished: &[Finished]) {
+        for command in finished {
+            if command.failed() {
+                self.error = FileError::of(command, &self.desk).map(Rc::new).or(self.error.take());
+            } else if let Some(error) = &self.error
+                && (command.changes_state || !self.holds(&error.machine, &error.path, &error.text))
+            {
+                self.error = None;
+            }
+        }
+    }
+
+    /// After a work is played, the page shows the editor or the browser if the work ended there.
+    pub(super) fn last_bench(&self) -> Option<News> {
+        let Act { deed, .. } = self.acts.iter().rfind(|act| act.deed.runs())?;
+        if let Deed::Input(DeskInput::SaveFile { machine, path, .. }) = deed {
+            return Some(News::File(Path { machine: machine.clone(), path: path.clone() }));
+        }
+        matches!(deed, Deed::Input(DeskInput::Browse(_))).then_some(News::Browser)
+    }
+
+    /// The end of the log that tells most about a clicked task or service: its own, or else that of
+    /// the task which failed last.
+    pub(super) fn log(&self, picked: &Picked) -> Option<Log> {
+        let view = self.desk.view();
+        let swarm = view.swarm.as_ref()?;
+        let (service, own) = match picked {
+            Picked::Machine(_) => return None,
+            Picked::Service(name) => (swarm.service(name)?, None),
+            Picked::Task(id) => {
+                let task = swarm.tasks.iter().find(|task| task.id == *id)?;
+                (swarm.service(&task.service_annotations.name)?, Some(task))
+            }
+        };
+        let mut tasks = tasks_of(swarm, service);
+        tasks.retain(|task| own.is_none_or(|own| same_slot(own, task)));
+        let lacks = service.running < service.desired;
+        let is_own = |task: &Task| own.is_some_and(|own| own.id == task.id);
+        tasks.sort_by_key(|it| (!is_own(it), !(lacks && it.status.state == TaskState::Failed)));
+        tasks.into_iter().find_map(|task| {
+            let machine = view.machine_of(task.node_id?).filter(|it| it.powered)?;
+            let engine = self.desk.lab().at(machine.machine)?.engine();
+            let log = engine.log_of(task.status.container.as_ref()?.id);
+            let said = log.iter().rev().filter(|line| !line.text.trim().is_empty()).take(LOG);
+            let mut lines: Vec<String> = said.map(|line| line.text.trim().into()).collect();
+            lines.reverse();
+            (!lines.is_empty()).then(|| Log { machine: machine.name.clone(), lines })
+        })
+    }
+
+    /// The tags of each machine's images. A swarm's map has no room for them.
+    pub(super) fn images(&self) -> Vec<Vec<String>> {
+        let lab = self.desk.lab();
+        let nodes = lab.nodes().filter(|_| lab.view().swarm.is_none());
+        let tags = |all: Vec<api::ImageSummary>| all.into_iter().flat_map(|it| it.repo_tags);
+        nodes.map(|node| tags(node.engine().image_summaries()).collect()).collect()
+    }
+}
