@@ -103,13 +103,53 @@ impl Display for Text {
     }
 }
 
+/// Whether a key belongs to "Por quê?", to the tools for authors or to a program outside the page.
+/// Neither the page's own program nor a first answer says one of these, so a published page has
+/// them in [`later_file`], which the simulator fetches when it needs one.
+#[must_use]
+pub fn comes_later(key: &str) -> bool {
+    const GROUPS: [&str; 10] = [
+        "advice",
+        "draft",
+        "embed",
+        "enxame",
+        "import",
+        "paper",
+        "proof",
+        "reference",
+        "translation",
+        "why",
+    ];
+    key.split_once('.').is_some_and(|(group, _)| GROUPS.contains(&group))
+}
+
+/// The path of that file beside the page.
+#[must_use]
+pub fn later_file(tongue: Tongue) -> String {
+    ["texts/", tongue.short(), ".later.txt"].concat()
+}
+
+type Read = OnceLock<BTreeMap<&'static str, String>>;
+
 fn find(tongue: Tongue, key: &str) -> Option<&'static str> {
-    static READ: [OnceLock<BTreeMap<&str, String>>; Tongue::ALL.len()] =
-        [const { OnceLock::new() }; Tongue::ALL.len()];
-    let read = &READ[tongue as usize];
+    static READ: [[Read; 2]; Tongue::ALL.len()] =
+        [const { [const { OnceLock::new() }; 2] }; Tongue::ALL.len()];
+    let [main, later] = &READ[tongue as usize];
+    find_in(main, key, &|| tongue.catalogue()).or_else(|| {
+        let is_apart = FETCHED && comes_later(key);
+        is_apart.then(|| find_in(later, key, &|| fetch(&later_file(tongue))))?
+    })
+}
+
+/// Reads a file at its first use. One that has not come is asked for again the next time.
+fn find_in(
+    read: &'static Read,
+    key: &str,
+    file: &dyn Fn() -> Option<&'static str>,
+) -> Option<&'static str> {
     if read.get().is_none() {
         let mut texts = BTreeMap::new();
-        texts.extend(format::read(tongue.catalogue()?).ok()?);
+        texts.extend(format::read(file()?).ok()?);
         read.get_or_init(|| texts);
     }
     read.get()?.get(key).map(String::as_str)

@@ -12,7 +12,7 @@ use anyhow::{Context, Result, bail};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
-use crate::{page, setup};
+use crate::{page, setup, texts};
 
 /// The first load compressed with gzip, in bytes. The page is one program that is never cut, and
 /// this budget is what notices when it begins to call the simulator's code.
@@ -94,6 +94,12 @@ fn report(folder: &Path) -> Result<[usize; 3]> {
             None if name.starts_with(page::PART) || OFFLINE.contains(&name.as_str()) => When::Next,
             _ => When::First,
         };
+        if when == When::First
+            && name.ends_with(".wasm")
+            && let Some(key) = texts::later_key_in(&bytes)?
+        {
+            bail!("the page says {key}, which only the simulator fetches (`locale::comes_later`)");
+        }
         let (gzip, brotli) = (gzip(&bytes)?, brotli(&bytes)?);
         weights.push(Weight { name, raw: bytes.len(), gzip, brotli, when });
     }

@@ -47,14 +47,25 @@ fn with_texts(script: &str) -> Result<String> {
     Ok(format!("{before}{BEGIN}{table}  }};{after}"))
 }
 
-/// Writes each language into a folder, with Portuguese in its gaps: a student downloads one file.
-pub(crate) fn write(folder: &Path) -> Result<()> {
-    fs::create_dir_all(folder)?;
+/// Writes each language beside the page, with Portuguese in its gaps. A student downloads one file,
+/// and the texts that are needed later stand in a second one.
+pub(crate) fn write(page: &Path) -> Result<()> {
+    fs::create_dir_all(page.join(FOLDER))?;
     for tongue in Tongue::ALL {
-        let text = written(&texts(*tongue)?) + &written(&lacking(*tongue)?);
-        fs::write(folder.join(format!("{}.txt", tongue.short())), text)?;
+        let all = texts(*tongue)?.into_iter().chain(lacking(*tongue)?);
+        let (later, main): (Vec<_>, Vec<_>) = all.partition(|(key, _)| locale::comes_later(key));
+        fs::write(page.join(FOLDER).join(format!("{}.txt", tongue.short())), written(&main))?;
+        fs::write(page.join(locale::later_file(*tongue)), written(&later))?;
     }
     Ok(())
+}
+
+/// A key of those later texts that stands in a program. The page's own program could not say its
+/// text.
+pub(crate) fn later_key_in(program: &[u8]) -> Result<Option<&'static str>> {
+    let program = String::from_utf8_lossy(program);
+    let mut keys = texts(Tongue::default())?.into_iter().map(|(key, _)| key);
+    Ok(keys.find(|key| locale::comes_later(key) && program.contains(key)))
 }
 
 fn texts(tongue: Tongue) -> Result<Vec<(&'static str, String)>> {
@@ -85,11 +96,13 @@ mod tests {
     }
 
     #[test]
-    fn each_language_of_the_page_has_every_text_in_one_file() {
+    fn each_language_of_the_page_has_every_text_once() {
         let folder = std::env::temp_dir().join(format!("enxame-texts-{}", std::process::id()));
         write(&folder).unwrap();
         for tongue in Tongue::ALL {
-            let file = fs::read_to_string(folder.join(format!("{}.txt", tongue.short()))).unwrap();
+            let read = |path: String| fs::read_to_string(folder.join(path)).unwrap();
+            let main = read(format!("{FOLDER}/{}.txt", tongue.short()));
+            let file = main + &read(locale::later_file(*tongue));
             let has = locale::format::read(&file).unwrap();
             let plural = texts(Tongue::default()).unwrap().into_iter().map(|(key, _)| key);
             for key in plural.filter(|key| !key.ends_with(".one")) {

@@ -111,7 +111,7 @@ fn bundle(tools: &PageTools, index: &Path, out: &Path, edition: Edition) -> Resu
                 String::new()
             }
             "copy-dir" if mark.get("href").ends_with(texts::FOLDER) => {
-                texts::write(&out.join(texts::FOLDER))?;
+                texts::write(out)?;
                 String::new()
             }
             "copy-dir" => {
