@@ -32,6 +32,12 @@ function dataAddress([, kind, bytes]) {
   return `data:${kind.replace(/[^\w/+.-]/g, "")};base64,${btoa(letters)}`;
 }
 
+/**
+ * A property of an element. A field called `attributes` would hide that property of its form.
+ * @template {keyof Element} K @param {Element} element @param {K} key @returns {Element[K]}
+ */
+const real = (element, key) => Reflect.get(Element.prototype, key, element);
+
 /** The document of a file, which is read and not run. @param {Sent} sent */
 function parse(sent) {
   const [, kind] = sent;
@@ -105,20 +111,23 @@ class View {
   /** @param {Node} node @param {Document} page @param {number} depth @returns {Node | string} */
   copy(node, page, depth) {
     if (node instanceof Text) return node.data;
-    if (!(node instanceof Element) || node.matches(ACTIVE) || UNSEEN.has(node.localName)) return "";
-    if (depth > DEEPEST) return node.textContent ?? "";
+    if (!(node instanceof Element)) return "";
+    const tag = real(node, "localName");
+    if (Element.prototype.matches.call(node, ACTIVE) || UNSEEN.has(tag)) return "";
+    if (depth > DEEPEST) return real(node, "textContent") ?? "";
     // As a picture, a drawing runs nothing and fetches nothing.
     const isDrawing = node instanceof SVGSVGElement;
-    const name = isDrawing ? "img" : ELEMENTS.has(node.localName) ? node.localName : "span";
+    const name = isDrawing ? "img" : ELEMENTS.has(tag) ? tag : "span";
     const made = page.createElement(name);
-    for (const { name, value } of node.attributes) {
+    for (const { name, value } of real(node, "attributes")) {
       if (ATTRIBUTES.has(name)) made.setAttribute(name, value);
     }
     this.sources.set(made, node);
     if (name === "a" && node.hasAttribute("href")) made.setAttribute("href", "about:srcdoc#");
     const picture = name === "img" && this.picture(node);
     if (picture) made.setAttribute("src", picture);
-    if (!isDrawing) made.append(...[...node.childNodes].map((it) => this.copy(it, page, depth + 1)));
+    const children = isDrawing ? [] : [...real(node, "childNodes")];
+    made.append(...children.map((it) => this.copy(it, page, depth + 1)));
     return made;
   }
 
@@ -134,7 +143,8 @@ class View {
 
   /** An attribute of what an element was copied from. @param {Element | null} made @param {string} name */
   written(made, name) {
-    return made && this.sources.get(made)?.getAttribute(name);
+    const source = made && this.sources.get(made);
+    return source && real(source, "getAttribute").call(source, name);
   }
 
   /** @param {{ Follow: string } | { Post: { to: string, form: string } }} browse */
