@@ -50,6 +50,8 @@ pub fn rehearse(number: usize) -> Option<Opening> {
         0 => {
             for (file, free) in [("", swarm), (lessons::LIST[0].file, None)] {
                 start(file, free);
+                // Somebody reads first, and meanwhile the forecast comes to its end.
+                pass(100);
                 LOOKS.into_iter().for_each(run);
             }
             Some(Opening::First)
@@ -109,7 +111,9 @@ fn run(line: &str) {
     let press = |key| give(&Order::Input(DeskInput::Key { machine: machine(), key }));
     give(&Order::Input(DeskInput::Insert { machine: machine(), text: line.into() }));
     [Key::Escape, Key::Up, Key::Left, Key::End, Key::Ctrl('u')].into_iter().for_each(press);
-    give(&Order::Input(DeskInput::Text { machine: machine(), text: [line, "x"].concat() }));
+    for text in [line, "x"] {
+        give(&Order::Input(DeskInput::Text { machine: machine(), text: text.into() }));
+    }
     [Key::Backspace, Key::Enter].into_iter().for_each(press);
     let is_busy = || RUNNER.with_borrow(|runner| runner.desk.any_busy());
     (0..100).take_while(|_| is_busy()).for_each(|_| pass(1));
