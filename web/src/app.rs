@@ -27,6 +27,7 @@ use crate::progress::Progress;
 use crate::room::Room;
 use crate::state::{Mode, Panes, Screen, State, Tab};
 use gloo::render::{AnimationFrame, request_animation_frame};
+use lesson::format::markdown::plain_blocks;
 use locale::{Tongue, text};
 use share::Rc;
 use std::collections::VecDeque;
@@ -297,7 +298,8 @@ impl App {
                 <Map {tongue} picture={state.picture.clone()} view={state.frame.view.clone()}
                     mode={state.mode} size={state.map_room()} zoom={state.zoom()}
                     menu={state.menu} bench={self.bench()} log={state.frame.log.clone()}
-                    coming={state.frame.preview} here={state.tab == Tab::Map}
+                    coming={state.frame.preview}
+                    here={state.tab == Tab::Map || state.projector && state.tab == Tab::Lesson}
                     picked={state.picked.clone()} request={state.request.clone()}
                     burst={state.burst.clone()} why={state.frame.why.clone()}
                     pointed={state.pointed.clone()} cut={state.cut} speed={state.speed}
@@ -323,10 +325,12 @@ impl App {
         }
     }
 
-    /// The words of the lines that the step is checked by. They may name a column of a table.
+    /// The words of the step and of its checklist. They may name a column of a table.
     fn sought(&self) -> String {
         let step = self.state.frame.lesson.as_ref().and_then(|lesson| lesson.step());
-        step.iter().flat_map(|step| &step.checks).flat_map(|line| [&line.text, " "]).collect()
+        let Some(step) = step else { return String::new() };
+        let checks = step.checks.iter().flat_map(|line| [" ", &line.text]);
+        plain_blocks(&step.body) + &checks.collect::<String>()
     }
 
     fn lesson(&self) -> Html {

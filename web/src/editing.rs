@@ -128,7 +128,7 @@ fn save(state: &State) -> Option<Effect> {
 pub(crate) fn settle(state: &mut State) -> Vec<Effect> {
     let is_saved = |opened: &Opened| match &opened.content {
         Content::Text(text) => state.editing.typed(&opened.at) == Some(text),
-        _ => false,
+        Content::Folder | Content::New | Content::Unfit | Content::Off => false,
     };
     if opened(state).is_some_and(is_saved) { state.editing.set(None) } else { Vec::new() }
 }

@@ -163,6 +163,8 @@ pub(crate) fn place(picture: &Picture, (width, height): (u32, u32), beside_page:
     let most = to_u32(picture.cards.iter().map(wanted).max().unwrap_or(0));
     let rows = match compact {
         true => rows_for(most, card_width - 20, MARKS[0]).min(fitting),
+        // A beginner's few containers keep their names, even if the pane must scroll.
+        false if !picture.swarm => most.clamp(2, 9),
         false => most.clamp(2, 9).min(fitting.max(most.clamp(1, 3))),
     };
     let rows = rows.max(rows_for(most, card_width - 20, SMALLEST));

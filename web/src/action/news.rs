@@ -166,6 +166,8 @@ pub(super) fn take_replies(state: &mut State, replies: Vec<HttpReply>) -> Vec<Ef
         }
         let (host, port, picture) = (reply.host.clone(), reply.port, state.picture.clone());
         state.request = Some(Shown { host, port, reply: Some(Rc::new(reply)), picture });
+        // The page that `curl` prints takes no room from the map, which draws that request's way.
+        state.long = 0;
     }
     Vec::new()
 }

@@ -79,7 +79,10 @@ fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
         open(&event.target_unchecked_into::<HtmlSelectElement>().value(), String::new())
     });
     let (on, inside) = (machine.to_owned(), folder.clone());
-    let create = on_submit(&props.dispatch, move |name| open(&on, shell::absolute(&inside, &name)));
+    let create = on_submit(&props.dispatch, move |name| {
+        let at = Path { machine: on.clone(), path: shell::absolute(&inside, &name) };
+        Action::Edit(Edit::Open(at, Some(1)))
+    });
     let upload = |label: String, folder| {
         chooser("btn q s", &label, folder, Aim::Machine(machine.to_owned()), &props.dispatch)
     };
@@ -92,7 +95,8 @@ fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
             </select>
             <p class="mono c-2 cut-text" title={folder.clone()}>{ folder }</p>
             <ul aria-label={text!(tongue => "page.files")}>{ for all.map(row) }</ul>
-            <form class="line" onsubmit={create} data-new-file="">
+            // Its key empties the field when the file is open.
+            <form class="line" key={at.path.clone()} onsubmit={create} data-new-file="">
                 <label class="field grow"><span class="vh">
                     { text!(tongue => "page.files.new") }</span>
                     <input required=true autocomplete="off" autocapitalize="off" spellcheck="false"
@@ -153,9 +157,11 @@ fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>
                     { text!(tongue => "page.files.save") }</button>
                 <span class="grow cut-text small" role="status"
                     data-saved-file={super::yes(is_saved)}>
-                    <span class="mono">{ at.path.rsplit('/').next() }</span>{ " · " }
-                    { if is_saved { text!(tongue => "page.files.saved") } else {
-                        text!(tongue => "page.files.unsaved") } }</span>
+                    { match is_saved {
+                        true => text!(tongue => "page.files.saved"),
+                        false => text!(tongue => "page.files.unsaved"),
+                    } }{ " · " }<span class="mono">{ &at.path }</span>
+                </span>
                 if typed.is_some() {
                     <button type="button" class="btn q s wide" data-discard=""
                         onclick={act(Edit::Discard)}>

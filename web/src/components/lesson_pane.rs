@@ -67,6 +67,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                     </p>
                     if lesson.page == 0 {
                         { preface::before(&props.context, &props.progress, &lesson.file) }
+                        { preface::other_doors(&props.context, &lesson.file) }
                     }
                     if !view.intro.is_empty() && lesson.page == 0 {
                         <div class="prose">{ prose::blocks(&props.context, &view.intro) }</div>

@@ -109,7 +109,11 @@ fn bar(props: &Props) -> Html {
     let legend_open = props.menu == Some(Menu::Legend);
     html! {
         <div class="ph mapbar">
-            <h2>{ text!(tongue => "page.map") }</h2>
+            <h2>{ match props.mode {
+                Mode::Files => text!(tongue => "page.files"),
+                Mode::Browser => text!(tongue => "page.browser"),
+                Mode::Map | Mode::Raft | Mode::Table => text!(tongue => "page.map"),
+            } }</h2>
             <span class="grow"></span>
             <div class="hang wide">
                 <button type="button" class="btn q \

@@ -1,4 +1,4 @@
-//! The lines under a lesson's title: its other languages, and the lessons recommended before it.
+//! The lines under a lesson's title: its other languages, and the lessons to take before it.
 
 use super::prose::Context;
 use super::send;
@@ -26,6 +26,19 @@ pub(super) fn other_languages(context: &Context, file: &str) -> Html {
         html! { <span lang={tag}>{ open(context, file, label) }</span> }
     };
     lesson.languages().filter(|tag| *tag != lessons::language(file)).map(way).collect()
+}
+
+/// In the lesson that a first visit lands in, the course's other doors.
+pub(super) fn other_doors(context: &Context, file: &str) -> Html {
+    if lessons::LIST.first().is_none_or(|first| first.file != file) {
+        return html! {};
+    }
+    let doors = lessons::COURSE.doors.iter().filter(|door| door.file != file);
+    html! {
+        <div class="c-2 small" data-doors="">
+            { for doors.map(|door| open(context, door.file.clone(), &door.label)) }
+        </div>
+    }
 }
 
 /// The recommended lessons before this one that are not done.

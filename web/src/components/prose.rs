@@ -3,6 +3,7 @@
 use super::{icon, machine_icon, send};
 use crate::action::Action;
 use crate::editing::{Edit, Path};
+use crate::platform::dom;
 use lesson::coaching::explain::UNKNOWN;
 use lesson::format::markdown::{Block, Inline};
 use lesson::format::open::Opened;
@@ -92,14 +93,17 @@ const WORD: usize = 28;
 
 /// Code whose lines break between its words, and not behind the hyphens of an option.
 pub(super) fn words(code: &str) -> Html {
-    let word = |piece: &str| {
+    let (mut parts, mut plain) = (Vec::new(), String::new());
+    for piece in code.split_inclusive(char::is_whitespace) {
         let (word, blank) = piece.split_at(piece.trim_end().len());
-        match word.contains('-') && word.len() <= WORD {
-            true => html! { <><span class="word">{ word }</span>{ blank }</> },
-            false => html! { { piece } },
+        if word.contains('-') && word.len() <= WORD {
+            let before = std::mem::replace(&mut plain, blank.to_owned());
+            parts.push(html! { <>{ before }<span class="word">{ word }</span></> });
+        } else {
+            plain += piece;
         }
-    };
-    code.split_inclusive(char::is_whitespace).map(word).collect()
+    }
+    html! { <>{ for parts }{ plain }</> }
 }
 
 /// A button that opens a file in the editor, or a page in the small browser.
@@ -122,7 +126,9 @@ fn opener(context: &Context, opened: Opened<'_>) -> Html {
     html! {
         <p><button type="button" class="btn opens" data-opens={sign} disabled={context.held}
             onclick={send::<MouseEvent>(&context.dispatch, action)}>
-            { icon(sign, 14) }{ label }</button></p>
+            { icon(sign, 14) }{ label }
+            if context.held { <small>{ text!(context.tongue => "page.guess-first") }</small> }
+        </button></p>
     }
 }
 
@@ -186,15 +192,25 @@ pub(crate) fn command(context: &Context, machine: &str, line: &str) -> Html {
     let hue = place.map_or(6, |k| u8::try_from(k % 6).unwrap_or(0) + 1);
     let insert = Action::Insert { machine: machine.to_owned(), text: line.to_owned() };
     let label = say!(context.tongue => "page.to-prompt", machine, line);
+    let can_go = place.is_some() && !line.contains(UNKNOWN);
+    // A click on the text does what the button does, unless it ends a selection.
+    let onclick = (can_go && !context.held).then(|| {
+        let insert = send::<()>(&context.dispatch, insert.clone());
+        move |_: MouseEvent| {
+            if !dom::page_selection() {
+                insert.emit(());
+            }
+        }
+    });
     html! {
         <div class="cmd" data-command={line.to_owned()} data-machine={machine.to_owned()}>
-            <code>
+            <code {onclick}>
                 <span class="on">{ machine_icon(hue, 13) }{ machine }
                     if context.held
                         { <i>{ text!(context.tongue => "page.guess-first") }</i> }</span>
                 { words(line) }
             </code>
-            if place.is_some() && !line.contains(UNKNOWN) {
+            if can_go {
                 <button type="button" aria-label={label.clone()} title={label}
                     disabled={context.held}
                     onclick={send::<MouseEvent>(&context.dispatch, insert)}>{ icon("enter", 14)

@@ -2,9 +2,10 @@
 
 use super::{prose, send, yes};
 use crate::action::Action;
+use crate::platform::dom;
 use lesson::Ask;
 use locale::{Tongue, say, text};
-use web_sys::HtmlInputElement;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -28,7 +29,13 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Question(props: &Props) -> Html {
     let (tongue, ask) = (props.tongue, &props.ask);
-    let field = use_node_ref();
+    let (field, note) = (use_node_ref(), use_node_ref());
+    use_effect_with(
+        (note.clone(), props.remark.is_some(), props.given.clone()),
+        |(note, said, _)| {
+            note.cast::<Element>().iter().filter(|_| *said).for_each(dom::reveal_end);
+        },
+    );
     // Ticks that are not handed in yet.
     let ticked = use_state(|| None::<String>);
     let given = props.given.clone().unwrap_or_default();
@@ -90,7 +97,7 @@ pub(crate) fn Question(props: &Props) -> Html {
                     { prose::sentence(&say!(tongue => "page.answered", answer =
                         ask.worded(&given))) }</p>
             }
-            <div id={remark} role="status">
+            <div id={remark} ref={note} role="status">
                 if props.wrong || props.remark.is_some() {
                     <div class={if props.wrong { "note e prose" } else { "note prose" }}
                         data-remark="">

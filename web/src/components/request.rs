@@ -40,7 +40,8 @@ pub(crate) fn RequestSide(props: &Props) -> Html {
             data-request={address.clone()}>
             <section class="page">
                 <div class="ad">
-                    <span class="grow">{ ["http://", &address].concat() }</span>
+                    <span class="grow">
+                        { ["http://", &address, path.trim_end_matches('/')].concat() }</span>
                     { status(shown.reply.as_deref()) }
                 </div>
                 { content(props) }

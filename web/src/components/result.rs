@@ -43,9 +43,9 @@ pub(super) fn learnt(context: &Context, step: &StepView) -> Html {
             { for step.comparisons.iter().map(compared) }
             <p>{ sentence(&step.done) }</p>
             { for step.checks.iter().filter(|line| line.aim).map(|line| html! {
-                <p data-aim=""><b>{ match line.state {
-                    State::Met => text!(tongue => "page.aim-met"),
-                    _ => text!(tongue => "page.aim-missed"),
+                <p data-aim=""><b>{ match line.state == State::Met {
+                    true => text!(tongue => "page.aim-met"),
+                    false => text!(tongue => "page.aim-missed"),
                 } }</b>{ sentence(&line.text) }</p>
             }) }
         </div>

@@ -119,6 +119,14 @@ pub(crate) fn reveal_tab() {
     }
 }
 
+/// Scrolls the lesson just so far that the end of one of its elements is in sight.
+pub(crate) fn reveal_end(element: &Element) {
+    let bottom = |element: &Element| element.get_bounding_client_rect().bottom();
+    if let Ok(Some(pane)) = element.closest(".body") {
+        pane.scroll_by_with_x_and_y(0.0, (bottom(element) + 8.0 - bottom(&pane)).max(0.0));
+    }
+}
+
 /// Brings a part of the page into view.
 pub(crate) fn reveal(part: Part) {
     let find = |css| gloo::utils::document().query_selector(css).ok().flatten();
