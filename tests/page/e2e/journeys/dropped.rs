@@ -15,7 +15,7 @@ fn choose_folder(journey: &Journey, files: &[(&str, &str)]) -> Result<()> {
     let body = "const field = document.querySelector(arguments[0]); \
         const value = arguments[1].map(([path, text]) => Object.defineProperty( \
             new File([text], path.split('/').pop()), 'webkitRelativePath', { value: path })); \
-        Object.defineProperty(field, 'files', { value }); \
+        Object.defineProperty(field, 'files', { value, configurable: true }); \
         field.dispatchEvent(new Event('change', { bubbles: true }))";
     journey.script(body, &json!([field, files])).map(drop)
 }
@@ -53,14 +53,7 @@ fn files_land_in_the_working_directory_and_stay() -> Result<()> {
     journey.wait_for_text("[role=log] .row", "desfeito=4")?;
     count("recarregado")?;
 
-    journey.click("[data-share]")?;
-    journey.click(".pop .item:nth-of-type(1)")?;
-    see(&journey, "[data-link]")?;
-    let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
-    let rest = link.as_str().and_then(|link| link.strip_prefix(journey.address()));
-    open(&journey, crate::FIRST_SERVICE)?;
-    journey.script("localStorage.clear()", &json!([]))?;
-    open(&journey, rest.unwrap_or_default())?;
+    crate::by_link(&journey)?;
     journey.wait_for_text("[role=log] .row", "recarregado=4")?;
     run(&journey, "cat README.md", "# Meu app")?;
     ensure!(!journey.has("[data-notice]")?, "{}", journey.text(".notices")?);

@@ -43,7 +43,9 @@ fn each_mistake_in_the_guided_tour_gets_a_sign() -> Result<()> {
     see(&journey, "[data-check-state=met]")?;
     ensure!(!journey.has(".coach .note")?, "a message outlives its reason");
     answer(&journey, "trabalhadores", "4")?;
-    told(&journey, "também indica um gerente")?;
+    journey.wait_for_text("[data-ask=trabalhadores] [data-remark]", "também indica um gerente")?;
+    in_view(&journey, "[data-ask=trabalhadores] [aria-invalid=true]")?;
+    in_view(&journey, "[data-remark]")?;
     answer(&journey, "trabalhadores", "dois")?;
     answer(&journey, "lider", "no node 1")?;
     go_on(&journey)?;
@@ -62,7 +64,8 @@ fn each_mistake_in_the_guided_tour_gets_a_sign() -> Result<()> {
     run(&journey, "docker service ls", "3/3")?;
     run(&journey, "docker service ps \u{2013}-no-trunc site", "site.3")?;
     journey.click("[data-task='site.2']")?;
-    journey.wait_for_text(".trace li:first-child", "O agendador pôs site.2")?;
+    journey.wait_for_text(".trace li", "O agendador pôs site.2")?;
+    journey.wait_for_text(".trace li:first-child", "está rodando")?;
     in_view(&journey, ".trace li:first-child")?;
     answer(&journey, "replicas", "três")?;
     go_on(&journey)?;

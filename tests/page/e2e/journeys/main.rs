@@ -67,7 +67,7 @@ fn run(journey: &Journey, line: &str, printed: &str) -> Result<()> {
     journey.click("[data-terminal-input]")?;
     journey.chord(&[CONTROL, 'u'])?;
     journey.type_into("[data-terminal-input]", &format!("{line}{ENTER}"))?;
-    journey.wait_for_text("[role=log] .row:not(.wrap)", printed)
+    journey.wait_for_text("[role=log] :is(.row:not(.wrap), .cell)", printed)
 }
 
 /// Waits for an element.

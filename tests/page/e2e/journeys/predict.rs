@@ -54,11 +54,13 @@ machine node4 power == on
 #[test]
 fn a_command_waits_for_the_guess_and_the_step_for_the_learner() -> Result<()> {
     let journey = teach(STEPS)?;
+    ensure!(journey.has(".now .cmd button:disabled")?, "the command does not wait");
     journey.click("[data-ask=p] [value=a]")?;
-    journey.click("[data-ask=p] [value=b]")?;
-    ensure!(journey.has(".now .cmd button:disabled")?, "a tick alone is an answer");
-    journey.click("[data-ask=p] [type=submit]")?;
     see(&journey, ".now .cmd button:enabled")?;
+    journey.click("[data-ask=p] [value=b]")?;
+    journey.wait_until("document.querySelectorAll('[data-ask=p] :checked').length === 2")?;
+    journey.click(".now .cmd code")?;
+    journey.wait_until("document.querySelector('#prompt').value === 'desligar node4'")?;
     run(&journey, "desligar node4", "")?;
     journey
         .wait_for_text(".lesson > .result", "Você disse: O node3; O node4Aconteceu: O node3Uma")?;

@@ -23,7 +23,7 @@ fn english_dark_and_still() -> Result<()> {
     journey.click("[data-theme-toggle]")?;
     journey.reload()?;
     journey.wait_until("!!document.querySelector('[data-terminal-input]')")?;
-    journey.wait_for_text(".map", "comes with the swarm")?;
+    journey.wait_for_text(".map", "no swarm")?;
     ensure!(journey.script("return document.documentElement.lang", &json!([]))? == "en");
     ensure!(token(&journey, "--pane")? != light, "it is not dark");
     ensure!(token(&journey, "--m-base")? == "0ms", "it moves");

@@ -12,18 +12,9 @@ fn holds(journey: &Journey, text: &str) -> Result<()> {
     journey.wait_until(&format!("document.querySelector('#file')?.value === {}", json!(text)))
 }
 
-/// Touches the middle of an element with a finger.
 fn tap(journey: &Journey, css: &str) -> Result<()> {
     in_view(journey, css)?;
-    let [left, top, right, bottom] = journey.place(css)?;
-    let finger = json!([{ "x": (left + right) / 2, "y": (top + bottom) / 2 }]);
-    for (kind, points) in [("touchStart", finger), ("touchEnd", json!([]))] {
-        journey.devtools(
-            "Input.dispatchTouchEvent",
-            &json!({ "type": kind, "touchPoints": points }),
-        )?;
-    }
-    Ok(())
+    journey.tap(css)
 }
 
 fn click(journey: &Journey, css: &str) -> Result<()> {
@@ -33,11 +24,11 @@ fn click(journey: &Journey, css: &str) -> Result<()> {
 
 /// Writes a stack file with a slip, and mends it at the line that Docker's error marks.
 fn write_and_mend(journey: &Journey, press: fn(&Journey, &str) -> Result<()>) -> Result<()> {
+    open(journey, "?cluster=1 manager, 1 worker")?;
     let is_phone = journey.script("return innerWidth < 600", &json!([]))? == true;
     let tab = |name: &str| {
         if is_phone { press(journey, &format!("[data-open-tab={name}]")) } else { Ok(()) }
     };
-    open(journey, "?cluster=1 manager, 1 worker")?;
     ensure!(
         journey.script("return !!later.editor", &json!([]))? == false,
         "the editor came unasked"
@@ -47,7 +38,7 @@ fn write_and_mend(journey: &Journey, press: fn(&Journey, &str) -> Result<()>) ->
     see(journey, "[data-new-file] input")?;
     journey.type_into("[data-new-file] input", "site.yml")?;
     press(journey, "[data-new-file] button")?;
-    see(journey, "[data-painted]")?;
+    see(journey, "[data-painted] #file:focus")?;
     press(journey, "#file")?;
     for line in ["services:", "web:"] {
         journey.keys(&format!("{line}{ENTER}"))?;
@@ -65,7 +56,10 @@ fn write_and_mend(journey: &Journey, press: fn(&Journey, &str) -> Result<()>) ->
     tab("terminal")?;
     run(journey, DEPLOY, "imagem is not allowed")?;
     press(journey, "[data-open-line='3']")?;
-    in_view(journey, ".paper .bad:nth-child(3)")?;
+    see(journey, ".paper .bad:nth-child(3)")?;
+    let ([_, top, _, bottom], [_, from, _, to]) =
+        (journey.place(".bad")?, journey.place(".draft")?);
+    ensure!(from <= top && bottom <= to, "the marked line is out of sight");
     journey.wait_for_text("[data-file-error]", "imagem is not allowed")?;
     see(journey, "#file:focus")?;
     journey.keys(&format!("{}: nginx", BACKSPACE.to_string().repeat("m: nginx".len())))?;
@@ -159,7 +153,7 @@ fn space_follows_the_task() -> Result<()> {
     run(&journey, "seq 22", "22")?;
     see(&journey, "[data-room=output]")?;
     ensure!(beside_empty > usual && height()? > usual, "{beside_empty}, {usual}, {}", height()?);
-    in_view(&journey, ".block:last-of-type .row.wrap")?;
+    in_view(&journey, ".block:not(:has(~ .block)) .row.wrap")?;
 
     journey.viewport(820, 1180)?;
     for pane in [".canvas [data-machine=node3]", "#prompt", ".lesson h1"] {

@@ -276,6 +276,23 @@ impl Journey {
         self.act("actions", &json!({ "actions": [mouse] }))
     }
 
+    /// Touches the middle of an element with a finger.
+    ///
+    /// # Errors
+    /// When there is no such element, or the browser is gone.
+    pub fn tap(&self, css: &str) -> Result<()> {
+        let [left, top, right, bottom] = self.place(css)?;
+        let steps = json!([
+            { "type": "pointerMove", "x": (left + right) / 2, "y": (top + bottom) / 2 },
+            { "type": "pointerDown", "button": 0 },
+            { "type": "pause", "duration": 40 },
+            { "type": "pointerUp", "button": 0 },
+        ]);
+        let finger = json!({ "type": "pointer", "id": "finger", "actions": steps,
+            "parameters": { "pointerType": "touch" } });
+        self.act("actions", &json!({ "actions": [finger] }))
+    }
+
     /// Moves the mouse over every element, and scrolls each one, without a click.
     ///
     /// # Errors
