@@ -39,7 +39,7 @@ fn main() -> Result<()> {
     journey.script(press, &json!(["[data-port='5000'][data-host=manager1]"]))?;
     journey.wait_until("!!document.querySelector('[data-answered-by]')")?;
     shoot(2600)?;
-    journey.script(press, &json!([".page .ad button"]))?;
+    journey.script(press, &json!(["[data-request] .shut"]))?;
     journey.type_into("#prompt", &format!("desligar worker1{ENTER}"))?;
     shoot(900)?;
     let elsewhere = |state: &str| {
