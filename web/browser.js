@@ -2,7 +2,8 @@
 //
 // Nothing of the page runs, and nothing is fetched for it. Three things see to that, each by
 // itself: only known elements and attributes are copied, the frame is a sandbox without scripts,
-// and the frame's policy allows no source but the data that the lab has brought.
+// and the frame's policy allows no source but the data that the lab has brought. Safari needs a
+// sandbox with scripts, so there only the first and the last hold.
 
 /** @typedef {[name: string, kind: string, bytes: Uint8Array<ArrayBuffer>]} Sent */
 

@@ -220,7 +220,7 @@ impl App {
         }))
     }
 
-    /// So does Escape, which otherwise leads from the home back to the lab.
+    /// Escape closes an open menu. Without one, it leads from the home back to the lab.
     fn escape(&self) -> Option<Callback<KeyboardEvent>> {
         let leaves = (self.state.screen == Screen::Home).then_some(Action::ToggleHome);
         let action = self.state.menu.map(|_| Action::Menu(None)).or(leaves)?;

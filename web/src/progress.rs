@@ -35,8 +35,8 @@ impl Progress {
         lesson.steps > 0 && self.passed(lesson) == lesson.steps
     }
 
-    /// The lesson to go on with: the first that is not done, from the open one on. Beside a lab
-    /// without one, the search begins at the last lesson that was worked in.
+    /// The lesson to go on with: the first that is not done, from the open one on. If no lesson
+    /// is open, the search begins at the last lesson that was worked in.
     pub(crate) fn next(&self, open: Option<&Listed>) -> Option<&'static Listed> {
         let all = || lessons::COURSE.lessons().filter_map(lessons::find);
         let last = || all().rfind(|lesson| self.passed(lesson) > 0);

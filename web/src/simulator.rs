@@ -72,7 +72,7 @@ struct Runner {
     meanings: Rc<Vec<Meaning>>,
     /// The number of the coach's message that a note in the terminal stands for.
     noted: Option<u64>,
-    /// The number of its last message when the line before ended, or a question was answered.
+    /// The number of the coach's last message when a line last ended or a question was answered.
     heard: Option<u64>,
     /// The question that a message is about, and the message's number.
     asked: Option<(String, u64)>,

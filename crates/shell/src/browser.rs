@@ -207,8 +207,8 @@ impl Desk {
         Rc::make_mut(&mut self.browser.page).loading = true;
     }
 
-    /// Takes the reply to one of the browser's requests. Whether it is the one whose way the map
-    /// draws.
+    /// Takes the reply to one of the browser's requests. Returns true for a document, because the
+    /// map draws only the way of documents.
     pub(crate) fn browsed(&mut self, id: RequestId, reply: &HttpReply, at: Timestamp) -> bool {
         let awaited = &mut self.browser.awaited;
         let Some(place) = awaited.iter().position(|(own, _)| *own == id) else { return false };

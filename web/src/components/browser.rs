@@ -14,7 +14,7 @@ use yew::prelude::*;
 pub(crate) struct Props {
     pub(crate) tongue: Tongue,
     pub(crate) page: Rc<Page>,
-    /// The machine that a port is asked at when it is typed alone.
+    /// The machine that is meant when only a port is typed.
     pub(crate) machine: String,
     pub(crate) dispatch: Callback<Action>,
 }
@@ -25,7 +25,7 @@ pub(crate) fn Browser(props: &Props) -> Html {
     let (tongue, page) = (props.tongue, &props.page);
     let field = use_node_ref();
     {
-        // The field is the person's between two pages, so it is not drawn with the rest.
+        // The address is set only when a page changes, so that a redraw keeps what is being typed.
         let field = field.clone();
         use_effect_with((page.address.clone(), page.loading), move |(address, _)| {
             field.cast::<HtmlInputElement>().iter().for_each(|field| field.set_value(address));

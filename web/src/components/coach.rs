@@ -28,7 +28,7 @@ pub(crate) fn Coach(props: &Props) -> Html {
     let (passed, open) = (step.filter(|step| step.passed), step.filter(|step| !step.passed));
     // A tick that is green from the start gives outcomes away.
     let shown = |check: &&CheckView| !check.guard || check.state == State::Broken;
-    // One countdown is enough: when it ends, all that waiting can meet is met.
+    // Several lines may only need time to pass. One countdown runs until the last of them.
     let is_open = |line| {
         open.is_some_and(|it| it.checks.iter().any(|c| c.line == line && c.state != State::Met))
     };

@@ -19,7 +19,7 @@ pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
     let is_last = own.is_some_and(|own| COURSE.lessons().next_back() == Some(own.file));
     let title =
         |file: &str| lessons::find(file).map_or("", |it| it.in_language(lessons::language(file)).1);
-    // Whoever was sent to the guided visit may belong at another door.
+    // Every first visit lands in the guided visit, so its end also offers the other first lessons.
     let is_other = |file: &str| {
         let is_new = |it: &Listed| Some(it) != own && props.progress.passed(it) == 0;
         lessons::is_entrance(&lesson.file) && lessons::find(file).is_some_and(is_new)

@@ -28,7 +28,7 @@ pub(super) fn other_languages(context: &Context, file: &str) -> Html {
     lesson.languages().filter(|tag| *tag != lessons::language(file)).map(way).collect()
 }
 
-/// In the lesson that a first visit lands in, the course's other doors.
+/// Links to the course's other first lessons. Only the lesson of a first visit shows them.
 pub(super) fn other_doors(context: &Context, file: &str) -> Html {
     if lessons::LIST.first().is_none_or(|first| first.file != file) {
         return html! {};

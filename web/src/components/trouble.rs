@@ -7,8 +7,8 @@ use crate::picture::TaskBox;
 use locale::{say, text};
 use yew::prelude::*;
 
-/// The facts about a service, or about the slot of one of its tasks. The question about a task
-/// without a fault is why it has its node.
+/// The facts about a service, or about the slot of one of its tasks. For a task without a fault,
+/// the first fact is why it was put on its node.
 pub(super) fn diagnosis(props: &Props, service: &str, task: Option<&TaskBox>) -> Html {
     let Some(swarm) = props.view.swarm.as_deref() else { return html! {} };
     let own = task.and_then(|task| swarm.tasks.iter().find(|own| own.id == task.id));

@@ -16,7 +16,7 @@ extern "C" {
     fn call(script: &str, element: &Element, data: &JsValue);
 }
 
-/// Gives an editor its colours, its keys and its undo, and draws its text anew.
+/// Repaints an editor's text. The first call also sets up its keys and its undo.
 pub(crate) fn paint(editor: &Element) {
     call("editor", editor, &JsValue::UNDEFINED);
 }

@@ -108,8 +108,8 @@ impl Runner {
         (self.heard.replace(last.number) != Some(last.number)).then(|| last.clone())
     }
 
-    /// One error gets one message. Whether that is the note below the command, and not what the
-    /// coach has `said`: the coach speaks where it knows more than the error's words.
+    /// Whether the note below the command is shown in place of what the coach has `said`. An error
+    /// gets one message, and the coach's wins if it knows more than the error's words.
     fn note_speaks(&mut self, said: Option<Message>, note: &str) -> bool {
         let Some((said, player)) = said.zip(self.player.as_ref()) else { return true };
         let is_heard = self.page >= player.current() || self.replaying;

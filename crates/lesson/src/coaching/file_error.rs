@@ -116,7 +116,7 @@ fn path(message: &str) -> Vec<&str> {
     let is_path = |keys: &Vec<&str>| keys.len() > 1 && SECTIONS.contains(&keys[0]);
     let of_service = || {
         let at = words.iter().position(|word| word.eq_ignore_ascii_case("service"))?;
-        // "Port 80 is in use by service web" is about another service than the one that it names.
+        // In "port 80 is in use by service web", the mistake is in a service other than `web`.
         let name = words.get(at + 1).filter(|_| !message.contains("by service"))?;
         Some(vec!["services", plain(name)])
     };
