@@ -1,19 +1,10 @@
 //! The texts of the course, by their files' names.
 
-/// The files of feedback that is common to all lessons: `comum.md` and its translations.
-pub static COMMON_NAMES: &[&str] = include!(concat!(env!("OUT_DIR"), "/common_names.rs"));
-
-/// The texts of [`COMMON_NAMES`]. They stand apart, so that a program can know the names alone.
-pub static COMMON_TEXTS: &[&str] = include!(concat!(env!("OUT_DIR"), "/common_texts.rs"));
-
-/// The course's file. It stands apart for the same reason.
-pub static COURSE: &str = include_str!("curso.md");
-
 /// The lesson that a first visit opens.
 pub const ENTRANCE: &str = "visita-guiada.md";
 
 /// All texts and drawings with their names, which have `/` between folders, in the order of the
-/// names.
+/// names. `x.en.md` is `x.md` in the words of `en/x.txt`.
 pub static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/files.rs"));
 
 /// Each former name of a lesson with today's, both without their ending.
@@ -48,7 +39,8 @@ pub fn lessons() -> impl Iterator<Item = (&'static str, &'static str)> {
     };
     let mut all: Vec<_> = FILES.iter().copied().filter(is_lesson).collect();
     // A door links to a lesson too, so its place is that of the last link.
-    all.sort_by_cached_key(|(name, _)| COURSE.rfind(&format!("]({name})")).unwrap_or(usize::MAX));
+    let order = text("curso.md").unwrap_or_default();
+    all.sort_by_cached_key(|(name, _)| order.rfind(&format!("]({name})")).unwrap_or(usize::MAX));
     all.into_iter()
 }
 

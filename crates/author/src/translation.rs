@@ -1,25 +1,16 @@
-//! Compares a lesson with the one it translates: text may differ, all that is played may not,
-//! but for the words that the translation `renames`.
+//! Compares a translation that is a whole file with its original: text may differ, all that is
+//! played may not, but for the words that the translation `renames`. One that holds only words
+//! ([`passage`]) cannot differ.
 
-use lesson::format::ask::is_outcome;
 use lesson::format::diagnostic::{Diagnostic, Findings, Place};
-use lesson::format::grammar::{is_condition, split_message, strip_comment};
-use lesson::format::lines::{At, lines};
 use locale::say;
+use passage::lines::{At, is_condition, is_outcome, lines, split_message, strip_comment};
 
 /// A line that both files must have: its number and what may not differ.
 type Bone = (u32, String);
 
 /// How far the comparison looks for a line that the other file lacks.
 const AHEAD: usize = 40;
-
-/// Eight hexadecimal digits that change when a file does: what `translates: FILE@…` ends with.
-#[must_use]
-pub fn stamp(text: &str) -> String {
-    // How lines end says nothing about the text.
-    let hash = share::fnv32(text.bytes().filter(|byte| *byte != b'\r'));
-    format!("{hash:08x}")
-}
 
 /// The original that a translation's front matter names: the file, the stamp, the line.
 #[must_use]
@@ -117,7 +108,7 @@ fn bone(at: At<'_>, line: &str) -> Option<String> {
         At::Text if line.starts_with("## ") => "##",
         At::Text if line.starts_with("<details") => {
             let summary = line.split_once("<summary>")?.1.to_lowercase();
-            let hint = summary.starts_with("dica") || summary.starts_with("hint");
+            let hint = ["dica", "hint", "pista"].iter().any(|word| summary.starts_with(word));
             if hint { "<details>" } else { "<details> (solução)" }
         }
         At::Fence(word) => return Some(["```", word].concat()),
@@ -180,9 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stamp_changes_with_the_text() {
-        assert_eq!(stamp("a\r\nb"), stamp("a\nb"));
-        assert_ne!(stamp("a"), stamp("b"));
+    fn a_header_names_the_original() {
         let text = "---\nid: x\ntranslates: 06-a.md@01234567\n---\n";
         assert_eq!(source_of(text), Some(("06-a.md", "01234567", 3)));
         assert_eq!(source_of(SOURCE), None);

@@ -3,15 +3,17 @@
 //!
 //! Code names a text by its key, through [`say!`] or [`text!`] and always as a literal, so that
 //! `tests/catalogues.rs` can hold keys and placeholders against the catalogues. What the simulated
-//! programs print is not here: it is the same in every language.
+//! programs print is not here: it is the same in every language, but for [`lab_notes`].
 
 pub mod format;
+mod notes;
 mod tongue;
 
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::sync::OnceLock;
 
+pub use notes::lab_notes;
 pub use tongue::Tongue;
 
 /// A text with its placeholders filled, as a `String`: `say!("key", name, count = list.len())` in
@@ -93,7 +95,12 @@ impl Text {
         let tongue = if find(tongue, self.0).is_some() { tongue } else { Tongue::default() };
         let one = values.iter().any(|(name, value)| *name == "count" && value.to_string() == "1");
         let singular = one.then(|| find(tongue, &format!("{}.one", self.0))).flatten();
-        format::fill(singular.unwrap_or_else(|| self.of(tongue)), values)
+        let text = format::fill(singular.unwrap_or_else(|| self.of(tongue)), values);
+        if notes::is_quoted_in(tongue, &text) {
+            lab_notes(tongue, &text).into_owned()
+        } else {
+            text
+        }
     }
 }
 
@@ -131,9 +138,18 @@ pub fn later_file(tongue: Tongue) -> String {
     ["texts/", tongue.short(), ".later.txt"].concat()
 }
 
+/// The keys under which a published page's catalogue has the title of a lesson and the headings of
+/// its steps, so that a student downloads them in one language.
+#[must_use]
+pub fn lesson_keys(file: &str) -> [String; 2] {
+    ["title.", "topics."].map(|group| [group, file].concat())
+}
+
 type Read = OnceLock<BTreeMap<&'static str, String>>;
 
-fn find(tongue: Tongue, key: &str) -> Option<&'static str> {
+/// A language's own text of a key.
+#[must_use]
+pub fn find(tongue: Tongue, key: &str) -> Option<&'static str> {
     static READ: [[Read; 2]; Tongue::ALL.len()] =
         [const { [const { OnceLock::new() }; 2] }; Tongue::ALL.len()];
     let [main, later] = &READ[tongue as usize];

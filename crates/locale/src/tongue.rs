@@ -37,8 +37,18 @@ macro_rules! tongues {
             pub fn catalogue(self) -> Option<&'static str> {
                 match self {
                     $(Self::$name => crate::file!(
-                        concat!("texts/", $file),
-                        Some(include_str!(concat!("../texts/", $file)))
+                        concat!("texts/", $file, ".txt"),
+                        Some(include_str!(concat!("../texts/", $file, ".txt")))
+                    ),)*
+                }
+            }
+
+            /// The text of the language's table for [`crate::lab_notes`].
+            pub(crate) fn lab_notes(self) -> Option<&'static str> {
+                match self {
+                    $(Self::$name => crate::file!(
+                        concat!("texts/", $file, ".lab.txt"),
+                        Some(include_str!(concat!("../texts/", $file, ".lab.txt")))
                     ),)*
                 }
             }
@@ -47,8 +57,9 @@ macro_rules! tongues {
 }
 
 tongues! {
-    Portuguese: "pt-BR", "pt.txt", "Português";
-    English: "en", "en.txt", "English";
+    Portuguese: "pt-BR", "pt", "Português";
+    English: "en", "en", "English";
+    Spanish: "es", "es", "Español";
 }
 
 /// The place in [`Tongue::ALL`] of the language in which the person reads the program.
@@ -81,8 +92,37 @@ impl Tongue {
         self.tag().split('-').next().unwrap_or_default()
     }
 
-    /// The language that was chosen in the page; `enxame` chooses none. The coach speaks the
-    /// lesson's language instead.
+    /// The name that one of the course's files has in this language: `curso.en.md` for `curso.md`.
+    #[must_use]
+    pub fn file(self, name: &str) -> String {
+        match name.rsplit_once('.').filter(|_| self != Self::default()) {
+            Some((stem, ending)) => [stem, self.short(), ending].join("."),
+            None => name.to_owned(),
+        }
+    }
+
+    /// The original of one of the course's files, and the language that the name says, if any.
+    #[must_use]
+    pub fn of_file(name: &str) -> (String, Option<Self>) {
+        let parts = name.rsplit_once('.').and_then(|(rest, ending)| {
+            let (stem, tag) = rest.rsplit_once('.')?;
+            Some(([stem, ending].join("."), Some(Self::known(tag)?)))
+        });
+        parts.unwrap_or_else(|| (name.to_owned(), None))
+    }
+
+    /// The language for somebody who lists these tags, the favourite first. Whoever reads the
+    /// course's own language gets it, and whoever lists none of ours gets English. `web/boot.js`
+    /// follows the same rule.
+    #[must_use]
+    pub fn preferred<'t>(tags: impl IntoIterator<Item = &'t str>) -> Self {
+        let known: Vec<Self> = tags.into_iter().filter_map(Self::known).collect();
+        let own = known.iter().find(|it| **it == Self::default());
+        own.or(known.first()).copied().unwrap_or(Self::English)
+    }
+
+    /// The language in which the person reads the page or `enxame`. The coach speaks the lesson's
+    /// language instead.
     #[must_use]
     pub fn reader() -> Self {
         Self::ALL.get(READER.load(Ordering::Relaxed)).copied().unwrap_or_default()
@@ -91,5 +131,24 @@ impl Tongue {
     /// Makes this language the [`reader`](Self::reader)'s.
     pub fn choose(self) {
         READER.store(self as usize, Ordering::Relaxed);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn portuguese_wins_anywhere_in_a_list_and_english_is_for_everybody_else() {
+        assert_eq!(Tongue::preferred(["en-US", "es", "pt-PT"]), Tongue::Portuguese);
+        assert_eq!(Tongue::preferred(["fr", "es-MX", "en"]), Tongue::Spanish);
+        assert_eq!(Tongue::preferred(["de-DE"]), Tongue::English);
+    }
+
+    #[test]
+    fn a_file_has_its_language_in_its_name() {
+        assert_eq!(Tongue::Spanish.file("a.md"), "a.es.md");
+        assert_eq!(Tongue::of_file("a.es.md"), ("a.md".into(), Some(Tongue::Spanish)));
+        assert_eq!(Tongue::of_file("a.v1.md"), ("a.v1.md".into(), None));
     }
 }

@@ -123,7 +123,10 @@ fn a_translation_has_the_keys_and_placeholders_of_its_source() {
     let source = catalogue(Tongue::Portuguese);
     let mut wrong = Vec::new();
     for tongue in Tongue::ALL {
-        for (key, names) in catalogue(*tongue) {
+        let own = catalogue(*tongue);
+        let lacking = source.keys().filter(|key| !key.ends_with(".one") && !own.contains_key(*key));
+        wrong.extend(lacking.map(|key| format!("{}: `{key}` is missing", tongue.short())));
+        for (key, names) in own {
             // A language may need a singular where Portuguese needs none, and may spell out the 1.
             let plural = key.trim_end_matches(".one");
             let fits = source.get(plural).is_some_and(|expected| {

@@ -4,6 +4,7 @@
 //! named one are done by their own solutions.
 
 use crate::teach::read;
+use crate::words::read_or_translate;
 use anyhow::{Context, Result, bail};
 use api::Timestamp;
 use author::proof::play;
@@ -140,17 +141,21 @@ fn former(id: &str, step: &str) -> Option<Lesson> {
     lessons.find(|lesson| lesson.steps.iter().any(|it| it.check.id == step))
 }
 
-/// A lesson by its `id`, from the folders or the course; most files are named after it.
+/// A lesson by its `id`, from the folders or the course; most files are named after it. A
+/// translation is asked for by its name: `aula.en`.
 fn find(folders: [&Path; 2], id: &str) -> Result<Lesson> {
     let named = folders.map(|folder| folder.join(format!("{id}.md")));
     let others = folders.into_iter().filter_map(|folder| fs::read_dir(folder).ok());
     let others = others.flatten().flatten().map(|entry| entry.path());
     let others = others.filter(|file| file.extension().is_some_and(|end| end == "md"));
     let own = named.into_iter().chain(others);
-    let own = own.filter_map(|file| Some((read(&file).ok()?, file)));
+    let own = own.filter_map(|file| Some((read_or_translate(&file).ok()?, file)));
+    let name = format!("{id}.md");
+    let translated = course::text(&name).filter(|_| id.contains('.'));
+    let translated = translated.map(|text| (text.to_owned(), name.into()));
     let course = course::lessons().map(|(name, text)| (text.to_owned(), name.into()));
-    for (text, file) in own.chain(course) {
-        if translation::source_of(&text).is_some() {
+    for (text, file) in own.chain(translated).chain(course) {
+        if translation::source_of(&text).is_some() && !id.contains('.') {
             continue;
         }
         let (lesson, found) = Lesson::read(&file.display().to_string(), &text);

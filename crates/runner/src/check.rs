@@ -3,13 +3,14 @@
 
 use crate::report::{Format, Report};
 use crate::teach::{attached, read};
+use crate::words::{self, Translation};
 use anyhow::{Context, Result, ensure};
 use author::{advice, proof, translation};
 use lesson::coaching::common;
 use lesson::format::course::{self, Course};
 use lesson::format::exam::Exam;
 use lesson::format::saved;
-use lesson::{Diagnostic, Place, Severity};
+use lesson::{Diagnostic, Lesson, Place, Severity};
 use locale::say;
 use rig::spread;
 use std::fs;
@@ -27,11 +28,19 @@ pub fn run(out: &mut impl Write, format: Format, paths: &[PathBuf]) -> Result<bo
     }
     files.sort();
     ensure!(!files.is_empty(), say!("enxame.error.no-lesson-files", paths = format!("{paths:?}")));
-    let checked = spread::map(0, &files, |(file, text)| checked(file, text));
+    let checked = spread::map(0, &files, |(file, text)| match words::original_of(file) {
+        Some(_) => Translation::read(file).map(|words| checked_words(&words)),
+        None => Ok(checked(file, text, proof::prove)),
+    });
     let mut report = Report::new(out, format);
     let mut good = true;
-    for ((file, text), (mut found, done)) in files.iter().zip(checked) {
+    for ((file, text), checked) in files.iter().zip(checked) {
+        let (mut found, done) = checked?;
         found.extend(same_id(file, text, &files));
+        // A translation that is checked itself names its own stale passages.
+        for words in words::files_of(file).iter().filter(|it| files.iter().all(|f| f.0 != **it)) {
+            found.extend(Translation::read(words)?.findings());
+        }
         let name = file.display().to_string();
         for finding in &found {
             report.finding(finding)?;
@@ -46,13 +55,27 @@ pub fn run(out: &mut impl Write, format: Format, paths: &[PathBuf]) -> Result<bo
     Ok(good)
 }
 
+/// Like [`checked`], for the file that a translation's words make of their original.
+fn checked_words(words: &Translation) -> (Vec<Diagnostic>, String) {
+    let translated = words.translated();
+    let (found, done) = match words.original.extension().is_some_and(|end| end == "svg") {
+        true => (Vec::new(), say!("enxame.check.drawing")),
+        false => checked(&words.whole_file(), &translated.text, proof::prove_translation),
+    };
+    let found = found.into_iter().map(|it| words.placed(&translated, it));
+    (words.findings().into_iter().chain(found).collect(), done)
+}
+
+type Prove = fn(&str, &Lesson) -> Vec<Diagnostic>;
+
 /// What is found in a file, and what was done with it.
-fn checked(file: &Path, text: &str) -> (Vec<Diagnostic>, String) {
+fn checked(file: &Path, text: &str, prove: Prove) -> (Vec<Diagnostic>, String) {
     let name = file.display().to_string();
+    let is_course = file.file_name().is_some_and(|it| it.to_string_lossy().starts_with("curso."));
     let (mut found, done) = if common::is_common(&name) {
         let (rules, found) = common::read(&name, text);
         (found, say!("enxame.check.common-rules", count = rules.len()))
-    } else if file.ends_with(course::FILE) {
+    } else if is_course {
         let exists = |lesson: &str| {
             let is_ours = ::course::lessons().any(|(ours, _)| ours == lesson);
             is_ours || file.with_file_name(lesson.replace("%20", " ")).is_file()
@@ -66,7 +89,7 @@ fn checked(file: &Path, text: &str) -> (Vec<Diagnostic>, String) {
             return (found, say!("enxame.check.students"));
         }
         if advice::is_playable(&found) {
-            let proven = proof::prove(&name, &lesson);
+            let proven = prove(&name, &lesson);
             found = advice::with_proof(&found, &proven);
         }
         found.extend(advice::unattached(&name, text));
@@ -119,10 +142,11 @@ fn is_beside(file: &Path, name: &str) -> bool {
         || entries().is_ok_and(|entries| entries.flatten().any(|entry| has_id(&entry.path())))
 }
 
-/// What a translation has otherwise than the file that it names; `comum.en.md` names none.
+/// What a translation that is a whole file has otherwise than the file that it names;
+/// `comum.en.md` names none.
 fn translated(file: &Path, text: &str) -> Vec<Diagnostic> {
     let name = file.display().to_string();
-    let common = common::is_common(&name) && !name.ends_with("comum.md");
+    let common = file.exists() && common::is_common(&name) && !name.ends_with("comum.md");
     let of_common = common.then_some(("comum.md", "", 1));
     let Some((source, stamp, line)) = translation::source_of(text).or(of_common) else {
         return Vec::new();
@@ -137,7 +161,7 @@ fn translated(file: &Path, text: &str) -> Vec<Diagnostic> {
         return vec![finding(Severity::Error, "E122", message, String::new())];
     };
     let mut found = translation::compare((source, &original), (&name, text));
-    let now = translation::stamp(&original);
+    let now = passage::stamp(&original);
     if !common && stamp != now {
         let message = say!("enxame.check.original-changed", source);
         let help = say!("enxame.check.original-changed.help", source, now);
@@ -146,7 +170,8 @@ fn translated(file: &Path, text: &str) -> Vec<Diagnostic> {
     found
 }
 
-/// A named file counts whatever it holds; in a folder only lessons and common rules do.
+/// A named file counts whatever it holds; in a folder only lessons, courses, common rules and
+/// their translations do.
 fn collect(path: &Path, named: bool, files: &mut Vec<(PathBuf, String)>) -> Result<()> {
     // Former texts stay as they were released; the works that were done in them are their test.
     if !named && path.ends_with("edicoes") {
@@ -159,11 +184,13 @@ fn collect(path: &Path, named: bool, files: &mut Vec<(PathBuf, String)>) -> Resu
         }
         return Ok(());
     }
-    if !named && path.extension().is_none_or(|e| e != "md") {
+    let is_words = words::original_of(path).is_some();
+    if !named && !is_words && path.extension().is_none_or(|e| e != "md") {
         return Ok(());
     }
     let text = read(path)?;
     if named
+        || is_words
         || id(&text).is_some()
         || saved::is_lesson(&text)
         || path.ends_with(course::FILE)

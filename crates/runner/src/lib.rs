@@ -22,3 +22,4 @@ pub mod real;
 pub mod rehearse;
 pub mod report;
 pub mod teach;
+mod words;

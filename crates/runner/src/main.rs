@@ -2,9 +2,10 @@
 
 use anyhow::{Context, Result};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
-use locale::say;
+use locale::{Tongue, say};
 use runner::attempts;
 use runner::teach::{self, Teach};
+use std::env;
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -14,6 +15,30 @@ use std::process::ExitCode;
 struct Cli {
     #[command(subcommand)]
     command: Command,
+    #[arg(long, global = true, value_name = "TAG", value_parser = language)]
+    #[arg(help = say!("enxame.help.lang"))]
+    lang: Option<Tongue>,
+}
+
+fn language(tag: &str) -> Result<Tongue, String> {
+    let all = || Tongue::ALL.iter().map(|it| it.short()).collect::<Vec<_>>().join(", ");
+    Tongue::known(tag).ok_or_else(|| say!("enxame.error.no-language", all = all()))
+}
+
+/// The language that `--lang` or `ENXAME_LANG` asks for. It is needed before clap reads the
+/// arguments, because the help is written in it.
+fn asked_language() -> Option<Tongue> {
+    let args: Vec<_> = env::args_os().map(|it| it.to_string_lossy().into_owned()).collect();
+    let mut words = args.iter().flat_map(|it| it.splitn(2, '='));
+    let option = words.find(|it| *it == "--lang").and_then(|_| words.next()).map(str::to_owned);
+    Tongue::known(&option.or_else(|| env::var("ENXAME_LANG").ok())?)
+}
+
+/// The system's language. One that names none, as a container or a CI job does, gets the course's.
+fn system_language() -> Tongue {
+    let names_one = |tag: &String| !["C", "POSIX", ""].contains(&tag.as_str());
+    let tags: Vec<String> = sys_locale::get_locales().filter(names_one).collect();
+    if tags.is_empty() { Tongue::default() } else { Tongue::preferred(tags.iter().map(|it| &**it)) }
 }
 
 #[derive(Subcommand)]
@@ -59,8 +84,15 @@ fn described() -> clap::Command {
 }
 
 fn main() -> ExitCode {
+    let asked = asked_language();
+    asked.unwrap_or_else(system_language).choose();
     let cli = Cli::from_arg_matches(&described().get_matches());
-    match run(cli.unwrap_or_else(|error| error.exit())) {
+    let cli = cli.unwrap_or_else(|error| error.exit());
+    // Spreadsheets and scripts read these tables, and must find the same columns on any computer.
+    if matches!(&cli.command, Command::Teach(teach) if teach.writes_table()) {
+        cli.lang.or(asked).unwrap_or_default().choose();
+    }
+    match run(cli) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::from(1),
         Err(error) => {

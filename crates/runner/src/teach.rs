@@ -1,6 +1,7 @@
 //! The commands for teachers: they read files, call [`author`], and print.
 
 use crate::report::Format;
+use crate::words::{self, read_or_translate};
 use crate::{check, grade, play, real};
 use anyhow::{Context, Result, bail};
 use api::Release;
@@ -10,7 +11,7 @@ use lesson::format::course::FILE as COURSE_FILE;
 use lesson::format::exam;
 use lesson::work::Student;
 use lesson::{Cluster, Course, Lesson, Severity, Work};
-use locale::say;
+use locale::{Tongue, say};
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -38,6 +39,15 @@ pub enum Teach {
         paths: Vec<PathBuf>,
         #[command(flatten)]
         real: real::Options,
+    },
+    #[command(about = say!("enxame.help.translate"))]
+    Translate {
+        #[arg(long, value_name = "TAG", help = say!("enxame.help.translate.to"))]
+        to: String,
+        #[arg(long, help = say!("enxame.help.translate.print"))]
+        print: bool,
+        #[arg(required = true, help = say!("enxame.help.translate.files"))]
+        files: Vec<PathBuf>,
     },
     #[command(about = say!("enxame.help.play"), after_help = say!("enxame.help.play.more"))]
     Play {
@@ -146,6 +156,14 @@ pub enum Table {
     Student(String),
 }
 
+impl Teach {
+    /// Whether it writes a class's table for another program to read.
+    #[must_use]
+    pub const fn writes_table(&self) -> bool {
+        matches!(self, Self::Grade { json, csv, moodle, .. } if *json || *csv || *moodle)
+    }
+}
+
 /// Carries out a command. Whether all is well.
 ///
 /// # Errors
@@ -170,6 +188,7 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
                 None => check::run(out, format, &paths),
             };
         }
+        Teach::Translate { to, print, files } => words::run(out, &files, &to, print)?,
         Teach::Play { lesson, real, .. } if real.on.is_some() => {
             play::on_machines(out, &lesson, &real)?;
         }
@@ -200,8 +219,11 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
         }
         Teach::Export { lesson: None, html, output, .. } => {
             let all = course::lessons().filter(|(_, text)| course::in_sequence(text));
-            let all: Result<Vec<_>> =
-                all.map(|(name, text)| parse_lesson(name, &with_our_figures(text))).collect();
+            let read = |(name, text): (&str, &str)| {
+                let text = course::text(&Tongue::reader().file(name)).unwrap_or(text);
+                parse_lesson(name, &with_our_figures(text))
+            };
+            let all: Result<Vec<_>> = all.map(read).collect();
             deliver(
                 out,
                 output.as_deref(),
@@ -254,11 +276,20 @@ pub(crate) fn read(file: &Path) -> Result<String> {
 /// The name and the text of a lesson's file; of one of the course where there is no such file.
 pub(crate) fn find_lesson(file: &Path) -> Result<(String, String)> {
     let name = file.file_name().unwrap_or_default().to_string_lossy().into_owned();
-    if file.exists() {
-        return Ok((name, attached(file, &read(file)?)));
+    match read_or_translate(file) {
+        Ok(text) => return Ok((name, attached(file, &text))),
+        Err(error) if file.exists() => return Err(error),
+        Err(_) => {}
     }
-    let known = course::lesson(&file.to_string_lossy());
-    let known = known.map(|(name, text)| (name.to_owned(), with_our_figures(text)));
+    let called = file.to_string_lossy();
+    let (called, tongue) = match called.trim_end_matches(".md").rsplit_once('.') {
+        Some((stem, tag)) => (stem, Tongue::known(tag)),
+        None => (&*called, Some(Tongue::reader())),
+    };
+    let known = course::lesson(called).zip(tongue).and_then(|((name, _), tongue)| {
+        let name = tongue.file(name);
+        Some((name.clone(), with_our_figures(course::text(&name)?)))
+    });
     known.with_context(|| say!("enxame.error.no-lesson", file = file.display()))
 }
 
@@ -268,9 +299,14 @@ fn with_our_figures(text: &str) -> String {
 
 /// A lesson's text with the figures that lie beside its file, and the terms of the course there.
 pub(crate) fn attached(file: &Path, text: &str) -> String {
-    let course = read(&file.with_file_name(COURSE_FILE)).unwrap_or_default();
+    let translated = passage::tagged(COURSE_FILE, course::field(text, "lang").unwrap_or_default());
+    let beside = |name: &str| read_or_translate(&file.with_file_name(name)).ok();
+    let course = beside(&translated).or_else(|| beside(COURSE_FILE)).unwrap_or_default();
     let glossary = Course::read(COURSE_FILE, &course, &|_| true).0.glossary;
-    attach(text, &|figure| fs::read(file.with_file_name(figure)).ok(), &glossary)
+    let figure = |name: &str| {
+        fs::read(file.with_file_name(name)).ok().or_else(|| beside(name).map(String::into_bytes))
+    };
+    attach(text, &figure, &glossary)
 }
 
 /// A lesson without errors.
@@ -297,7 +333,8 @@ pub(crate) fn lesson_text(file: &str, lessons: &Path) -> Option<String> {
     let name = Path::new(file).file_name()?;
     let folder = if file.starts_with("edicoes/") { "edicoes/" } else { "" };
     let known = || course::text(&format!("{folder}{}", name.to_string_lossy()));
-    read(&lessons.join(folder).join(name)).ok().or_else(|| known().map(str::to_owned))
+    let own = read_or_translate(&lessons.join(folder).join(name));
+    own.ok().or_else(|| known().map(str::to_owned))
 }
 
 /// Writes a text where it is wanted.

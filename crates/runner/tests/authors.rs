@@ -40,6 +40,7 @@ fn each_case_has_its_right_result() {
         let wanted = results.iter().find(|result| case[0].starts_with(&result[0])).unwrap();
         let arguments = case[1].split(' ').skip(1).take_while(|word| *word != "<");
         let mut command = Command::new(env!("CARGO_BIN_EXE_enxame"));
+        command.env("ENXAME_LANG", "pt");
         command.args(arguments).current_dir(input("")).stdin(File::open(input(&case[0])).unwrap());
         let ended = command.output().unwrap();
         let said = String::from_utf8([ended.stdout, ended.stderr].concat()).unwrap();

@@ -75,7 +75,11 @@ fn assert_named(row: &Row, mark: &str, words: &str) {
 
 #[test]
 fn the_course_is_proven_without_a_warning() {
-    let ran = Command::new(env!("CARGO_BIN_EXE_enxame")).arg("check").arg(folder()).output();
+    let ran = Command::new(env!("CARGO_BIN_EXE_enxame"))
+        .env("ENXAME_LANG", "pt")
+        .arg("check")
+        .arg(folder())
+        .output();
     let ran = ran.unwrap();
     let said = String::from_utf8([ran.stdout, ran.stderr].concat()).unwrap();
     assert!(said.contains("leve.md: 5 passos") && said.contains("prova.md: 2 passos"), "{said}");

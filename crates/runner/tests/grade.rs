@@ -31,6 +31,7 @@ fn grade(name: &str, files: &[(&str, Vec<u8>)], flags: &[&str]) -> (i32, String)
         fs::write(file, bytes).unwrap();
     }
     let mut program = Command::new(env!("CARGO_BIN_EXE_enxame"));
+    program.env("ENXAME_LANG", "pt");
     let ran = program.args(["grade", "."]).args(flags).current_dir(folder).output().unwrap();
     (ran.status.code().unwrap(), String::from_utf8(ran.stdout).unwrap().replace('\\', "/"))
 }

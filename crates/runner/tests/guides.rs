@@ -1,14 +1,21 @@
 //! The lessons that the guides show are lessons: they can be read and every step is proven.
+//! The English guides follow their originals.
 
 use author::{advice, proof, reference};
 use lesson::Severity;
-use std::path::Path;
+use locale::Tongue;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
+}
 
 #[test]
 fn examples_in_the_guides_are_proven() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    for file in ["docs/tour.md", "docs/seu-curso.md", "lessons/README.md"] {
-        let text = std::fs::read_to_string(root.join(file)).expect("a readable guide");
+    let english = ["docs/tour.md", "docs/en/your-course.md", "docs/en/writing-lessons.md"];
+    for file in english.into_iter().chain(["docs/seu-curso.md", "lessons/README.md"]) {
+        let text = fs::read_to_string(root().join(file)).expect("a readable guide");
         let examples: Vec<&str> = text
             .split("\n````markdown\n")
             .skip(1)
@@ -25,15 +32,38 @@ fn examples_in_the_guides_are_proven() {
     }
 }
 
+const PORTUGUESE_MARK: &str = "<!-- Daqui em diante, o texto é gerado pelo programa. -->\n";
+const ENGLISH_MARK: &str = "<!-- From here on, the program writes the text. -->\n";
+
 #[test]
-fn the_reference_in_the_guide_is_the_programs() {
-    const MARK: &str = "<!-- Daqui em diante, o texto é gerado pelo programa. -->\n";
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/README.md");
-    let text = std::fs::read_to_string(&file).unwrap();
-    let (written, generated) = text.split_once(MARK).unwrap();
-    if std::env::var_os("ENXAME_BLESS").is_some() {
-        std::fs::write(file, [written, MARK, &reference::markdown()].concat()).unwrap();
-    } else {
-        assert_eq!(generated, reference::markdown(), "ENXAME_BLESS=1 writes it");
+fn the_reference_in_each_guide_is_the_programs() {
+    for (file, mark, tongue) in [
+        ("lessons/README.md", PORTUGUESE_MARK, Tongue::Portuguese),
+        ("docs/en/writing-lessons.md", ENGLISH_MARK, Tongue::English),
+    ] {
+        let text = fs::read_to_string(root().join(file)).unwrap();
+        let (written, generated) = text.split_once(mark).unwrap();
+        if std::env::var_os("ENXAME_BLESS").is_some() {
+            fs::write(root().join(file), [written, mark, &reference::markdown(tongue)].concat())
+                .unwrap();
+        } else {
+            assert_eq!(generated, reference::markdown(tongue), "ENXAME_BLESS=1 writes it");
+        }
     }
+}
+
+#[test]
+fn each_english_guide_was_translated_from_its_original_of_today() {
+    let mut stale = Vec::new();
+    for guide in fs::read_dir(root().join("docs/en")).unwrap().map(|it| it.unwrap().path()) {
+        let text = fs::read_to_string(&guide).unwrap();
+        let named = text.strip_prefix("<!-- translates: ").unwrap().split_once(" -->").unwrap().0;
+        let (file, stamp) = named.split_once('@').unwrap();
+        let original = fs::read_to_string(root().join(file)).unwrap();
+        let now = passage::stamp(original.split(PORTUGUESE_MARK).next().unwrap());
+        if stamp != now {
+            stale.push(format!("{}: compare it with {file}, then write @{now}", guide.display()));
+        }
+    }
+    assert!(stale.is_empty(), "\n{}", stale.join("\n"));
 }

@@ -28,6 +28,7 @@ fn room(name: &str, lesson: &str) -> PathBuf {
 fn expect(room: &Path, args: &[&str], input: &str, status: i32, pieces: &[&str]) {
     fs::write(room.join("input"), input).unwrap();
     let output = Command::new(env!("CARGO_BIN_EXE_enxame"))
+        .env("ENXAME_LANG", "pt")
         .args(args)
         .args(["l.md", "--on=bin/at {machine}", "--machine=node1=sala-1", "--machine=node2=sala-2"])
         .current_dir(room)

@@ -22,6 +22,7 @@ struct Ran {
 
 fn enxame(folder: &Path, args: &[&str], input: &str) -> Ran {
     let mut child = Command::new(env!("CARGO_BIN_EXE_enxame"))
+        .env("ENXAME_LANG", "pt")
         .args(args)
         .current_dir(folder)
         .stdin(Stdio::piped())
@@ -274,10 +275,11 @@ fn the_help_shows_a_teachers_commands_first() {
         let lines = ran.out.lines().skip_while(|line| *line != heading).skip(1);
         lines.map_while(|line| line.split_whitespace().next()).collect()
     };
-    let (teachers, others) = ("Commands for teachers:", "Other commands, mostly for developers:");
+    let (teachers, others) =
+        ("Comandos para professores:", "Outros comandos, principalmente para desenvolvedores:");
     assert_eq!(
         listed(teachers),
-        ["new", "check", "play", "record", "import", "export", "rehearse", "grade"]
+        ["new", "check", "translate", "play", "record", "import", "export", "rehearse", "grade"]
     );
     let expected = "attempts replay transcript cases fuzz fuzz-compose fuzz-dockerfile fuzz-lines \
                     fuzz-lessons fuzz-reader fuzz-works coverage bench digest man help";

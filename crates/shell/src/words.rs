@@ -31,24 +31,24 @@ pub(crate) enum World {
 
 /// Each word with all its spellings.
 const WORDS: &[(&[&str], Meaning)] = &[
-    (&["desligar", "turnoff"], Meaning::Machine(Fault::PowerOff)),
-    (&["ligar", "turnon"], Meaning::Machine(Fault::PowerOn)),
+    (&["desligar", "turnoff", "apagar"], Meaning::Machine(Fault::PowerOff)),
+    (&["ligar", "turnon", "encender"], Meaning::Machine(Fault::PowerOn)),
     (&["congelar", "freeze"], Meaning::Machine(Fault::Freeze)),
     (&["descongelar", "thaw"], Meaning::Machine(Fault::Thaw)),
-    (&["cortar", "unplug"], Meaning::Machine(Fault::Cut)),
-    (&["religar", "replug"], Meaning::Machine(Fault::Heal)),
-    (&["fechar", "closeport"], Meaning::Port(Fault::Close)),
+    (&["cortar", "unplug", "desconectar"], Meaning::Machine(Fault::Cut)),
+    (&["religar", "replug", "reconectar"], Meaning::Machine(Fault::Heal)),
+    (&["fechar", "closeport", "cerrar"], Meaning::Port(Fault::Close)),
     (&["abrir", "openport"], Meaning::Port(Fault::Open)),
     (&["dominio", "domínio", "domain"], Meaning::World(World::Domain)),
-    (&["substituir", "standin"], Meaning::World(World::StandIn)),
-    (&["ajuda", "helpme"], Meaning::Lesson),
-    (&["dica", "hint"], Meaning::Lesson),
-    (&["passo", "step"], Meaning::Lesson),
-    (&["desfazer", "undo"], Meaning::Lesson),
-    (&["refazer", "redo"], Meaning::Lesson),
+    (&["substituir", "standin", "sustituir"], Meaning::World(World::StandIn)),
+    (&["ajuda", "helpme", "ayuda"], Meaning::Lesson),
+    (&["dica", "hint", "pista"], Meaning::Lesson),
+    (&["passo", "step", "paso"], Meaning::Lesson),
+    (&["desfazer", "undo", "deshacer"], Meaning::Lesson),
+    (&["refazer", "redo", "rehacer"], Meaning::Lesson),
     (&["reiniciar", "restart"], Meaning::Lesson),
-    (&["solucao", "solução", "solution"], Meaning::Lesson),
-    (&["compartilhar", "share"], Meaning::Lesson),
+    (&["solucao", "solução", "solution", "solucion", "solución"], Meaning::Lesson),
+    (&["compartilhar", "share", "compartir"], Meaning::Lesson),
 ];
 
 /// What a typed lab word asks for.
@@ -122,6 +122,12 @@ impl fmt::Display for Refusal {
 pub(crate) fn names() -> Vec<&'static str> {
     let all = WORDS.iter().flat_map(|(spellings, _)| spellings.iter().copied());
     all.filter(|spelling| spelling.is_ascii()).collect()
+}
+
+/// All spellings of a lab word, given any of them; none for another word.
+#[must_use]
+pub fn spellings(word: &str) -> &'static [&'static str] {
+    WORDS.iter().map(|(all, _)| *all).find(|all| all.contains(&word)).unwrap_or_default()
 }
 
 /// The first spelling of a word for the lesson or the page, given any of its spellings.

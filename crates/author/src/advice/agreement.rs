@@ -4,24 +4,24 @@
 use lesson::checks::claim::{Claim, Cmp, Kind, Line, Select, Value, Where};
 use lesson::checks::eval::glob;
 use lesson::format::diagnostic::{Findings, Place, distance, nearest};
-use lesson::format::grammar::{is_condition, split_message};
-use lesson::format::lines::{At, lines};
 use lesson::format::names::IMAGES;
 use lesson::format::transcript::{Action, Entry};
 use lesson::{Lesson, Step};
 use locale::say;
+use passage::lines::{At, is_condition, lines, split_message};
 use std::collections::BTreeSet;
 
 const NUMBERS: [&[&str]; 9] = [
-    &["dois", "duas"],
-    &["três"],
-    &["quatro"],
-    &["cinco"],
-    &["seis"],
-    &["sete"],
-    &["oito"],
-    &["nove"],
-    &["dez"],
+    // The Spanish `dos` is missing, because it is a Portuguese word of another meaning.
+    &["dois", "duas", "two"],
+    &["três", "three", "tres"],
+    &["quatro", "four", "cuatro"],
+    &["cinco", "five"],
+    &["seis", "six"],
+    &["sete", "seven", "siete"],
+    &["oito", "eight", "ocho"],
+    &["nove", "nine", "nueve"],
+    &["dez", "ten", "diez"],
 ];
 
 /// The part of a line that the lab plays, and the part that a learner reads.
@@ -166,7 +166,7 @@ fn numbers(text: &str) -> Vec<(i64, bool)> {
     let pairs = words.iter().zip(words.iter().skip(1)).filter_map(|(word, next)| {
         let named = (2..).zip(NUMBERS).find(|row| row.1.contains(word));
         let number = named.map(|row| row.0).or_else(|| word.parse().ok())?;
-        (2..50).contains(&number).then_some((number, *next == "réplicas"))
+        (2..50).contains(&number).then_some((number, ["réplicas", "replicas"].contains(next)))
     });
     pairs.collect()
 }

@@ -9,14 +9,13 @@ pub(crate) mod steps;
 mod text;
 
 use lesson::Lesson;
-use lesson::format::ask::is_outcome;
 use lesson::format::attached;
 use lesson::format::diagnostic::{Diagnostic, Findings, Place, Severity};
 use lesson::format::draw::filled;
-use lesson::format::lines::{At, lines};
 use lesson::format::markdown::{Block, Inline, Mention, blocks, links, mentions};
 use lesson::format::saved::as_meant;
 use locale::say;
+use passage::lines::{At, is_outcome, lines};
 
 /// Reads a lesson for its author, with every finding that needs no lab. `exists` knows the files
 /// beside this one, and lessons by their id.

@@ -2,10 +2,10 @@
 
 use super::agreement::parts;
 use lesson::format::diagnostic::{Findings, Place, distance};
-use lesson::format::lines::{At, lines};
 use lesson::format::transcript::Action;
 use lesson::{Lesson, Step};
 use locale::say;
+use passage::lines::{At, lines};
 use std::collections::BTreeSet;
 
 pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {

@@ -4,8 +4,8 @@ use super::agreement::parts;
 use docker::Coverage;
 use lesson::Lesson;
 use lesson::format::diagnostic::{Findings, Place, distance};
-use lesson::format::lines::{At, lines};
 use locale::say;
+use passage::lines::{At, lines};
 use std::collections::BTreeSet;
 
 /// Commands that are never typed without something behind them.

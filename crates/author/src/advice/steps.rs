@@ -5,11 +5,11 @@ use lesson::checks::claim::{Claim, Cmp, Kind, Object, Response, Select, Value, W
 use lesson::checks::eval::bare;
 use lesson::format::ask::Ask;
 use lesson::format::diagnostic::{Findings, Place, meant_or_all};
-use lesson::format::lines::{At, lines};
 use lesson::format::names::{machine_help, question_help};
 use lesson::format::transcript::{Action, Entry, FORMS, Verb};
 use lesson::{Lesson, Step};
 use locale::{say, text};
+use passage::lines::{At, lines};
 
 const STATES: &[&str] = &[
     "new",

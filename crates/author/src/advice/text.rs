@@ -3,14 +3,12 @@
 
 use lesson::checks::claim::{Claim, Kind, Reference};
 use lesson::checks::{capture, columns};
-use lesson::format::ask::is_outcome;
 use lesson::format::attached::is_figure;
 use lesson::format::diagnostic::{Findings, Place, meant_or_all, nearest};
-use lesson::format::grammar::split_message;
-use lesson::format::lines::{At, FENCES, lines};
 use lesson::format::token::parse_reference;
 use lesson::{Lesson, Step};
 use locale::{Text, say, text};
+use passage::lines::{At, FENCES, is_outcome, lines, split_message};
 
 /// Marks of other dialects of Markdown, each with its cure. `^` stands for the line's beginning.
 const UNDRAWN: [(&str, Text); 11] = [
@@ -60,7 +58,7 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
                 let title =
                     title.split("<summary>").nth(1).and_then(|t| t.split([' ', '<']).next());
                 if let Some(title) = title.filter(|title| !title.eq_ignore_ascii_case("dica"))
-                    && (nearest(title, ["dica"]).is_some() || ["Pista", "Ajuda"].contains(&title))
+                    && (nearest(title, ["dica"]).is_some() || title == "Ajuda")
                 {
                     found.warn(place, "W408", say!("advice.no-hint"), say!("advice.no-hint.help"));
                 }

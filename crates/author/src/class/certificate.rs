@@ -31,7 +31,10 @@ impl Report {
     /// The sheet of each learner who finished a lesson. `today` is the date, as it is to be read.
     #[must_use]
     pub fn sheets_to_print(&self, today: &str) -> Vec<Vec<Block>> {
-        let (course, learners) = (Course::ours(), group(&self.rows, |a, b| a.person == b.person));
+        let (course, learners) = (
+            Course::ours(locale::Tongue::reader()),
+            group(&self.rows, |a, b| a.person == b.person),
+        );
         learners.iter().filter_map(|own| certificate(&own.rows, &course, today)).collect()
     }
 

@@ -7,7 +7,7 @@ use lesson::format::exam::{self, Exam};
 use lesson::format::saved::as_meant;
 use lesson::work::lesson_of;
 use lesson::work::{self, Work};
-use locale::say;
+use locale::{Tongue, say};
 use serde::{Deserialize, Serialize};
 
 /// How a work's text stands to the teacher's.
@@ -54,9 +54,9 @@ impl Own {
 
     /// How surely this is the lesson of a work. A link gives a lesson another file's name, and a
     /// translation has the id of its source, so no single sign is enough.
-    fn fits(&self, work: &Work, carried: Option<&Self>) -> u8 {
+    fn fits(&self, file: &str, carried: Option<&Self>) -> u8 {
         let same = |of: fn(&Self) -> &str| u8::from(carried.is_some_and(|c| of(c) == of(self)));
-        let named = u8::from(base(&self.file) == work.lesson);
+        let named = u8::from(base(&self.file) == file);
         4 * same(|own| &own.id) + 2 * named + same(|own| &own.title)
     }
 }
@@ -74,6 +74,9 @@ pub(super) enum Other {
 pub(super) struct Plan {
     /// The one that counts.
     pub(super) lesson: Lesson,
+    /// The same in the teacher's language, if that is another: a class that mixes languages has one
+    /// sheet.
+    pub(super) shown: Option<Lesson>,
     /// The one in which the work was done, if that is another and opens.
     pub(super) other: Option<(Other, Lesson)>,
     pub(super) edition: Edition,
@@ -101,8 +104,10 @@ impl Plan {
         course: Course<'_>,
     ) -> Result<Self, String> {
         let done_in = lesson_of(work, course).map_err(|error| error.to_string());
-        let plain = |lesson, edition| Self { lesson, other: None, edition, source: None };
-        let file = work.lesson.as_str();
+        let plain =
+            |lesson, edition| Self { lesson, shown: None, other: None, edition, source: None };
+        let translated = Some(work.file_in_its_language()).filter(|file| course(file).is_some());
+        let file = translated.as_deref().unwrap_or(&work.lesson);
         if file.is_empty() {
             return Ok(plain(done_in?, Edition::Same));
         }
@@ -110,7 +115,7 @@ impl Plan {
         let text = text.or_else(|| work::text_of(work.head.edition, file, course));
         let carried = text.clone().and_then(|text| Own::read(file, text));
         let today = course(file).and_then(|text| Own::read(file, text));
-        let fits = |own: &&Own| own.fits(work, carried.as_ref());
+        let fits = |own: &&Own| own.fits(file, carried.as_ref());
         let best = own.iter().chain(&today).filter(|own| fits(own) > 0).rev().max_by_key(fits);
         let in_archive = || packed.iter().filter(|own| fits(own) > 0).rev().max_by_key(fits);
         let Some(teachers) = best.or_else(in_archive) else {
@@ -131,12 +136,15 @@ impl Plan {
         let source = (!of_course).then(|| teachers.file.clone());
         let other = other.and(done_in.ok()).map(|lesson| (Other::Text, lesson));
         if lesson.exam.is_none() {
-            return Ok(Self { lesson, other, edition, source });
+            let in_readers = Tongue::reader().file(&Tongue::of_file(file).0);
+            let text = (of_course && in_readers != file).then(|| course(&in_readers)).flatten();
+            let shown = text.and_then(|text| Lesson::parse(&in_readers, &text).ok());
+            return Ok(Self { lesson, shown, other, edition, source });
         }
         let (due, keyed) =
             (due_seed(work, &lesson.id), |seed| exam::keyed(file, &teachers.text, seed));
         let is_foreign = due != work.head.seed && !lesson.draws.is_empty();
         let other = if is_foreign { Some((Other::Draw, keyed(work.head.seed))) } else { other };
-        Ok(Self { lesson: keyed(due), other, edition, source })
+        Ok(Self { lesson: keyed(due), shown: None, other, edition, source })
     }
 }

@@ -21,7 +21,7 @@ use lesson::format::course;
 use lesson::format::encoding::decode;
 use lesson::work::{self, Work, WorkError};
 use lesson::work::{Replay, ReplayError};
-use locale::say;
+use locale::{Tongue, say};
 
 /// Real milliseconds that one replay may take; the rest of the class does not wait for it.
 const LIMIT_MS: u64 = 20_000;
@@ -102,9 +102,13 @@ impl Class {
         self.works.push((file.into(), Err(why)));
     }
 
-    /// The lessons' files that the works name.
-    pub fn lessons(&self) -> impl Iterator<Item = &str> {
-        self.works.iter().filter_map(|(_, work)| Some(work.as_ref().ok()?.lesson.as_str()))
+    /// The lessons' files that the count asks for: that of each work in its own language, and in
+    /// the reader's.
+    pub fn lessons(&self) -> impl Iterator<Item = String> {
+        let works = self.works.iter().filter_map(|(_, work)| work.as_ref().ok());
+        works.flat_map(|work| {
+            [work.file_in_its_language(), Tongue::reader().file(&Tongue::of_file(&work.lesson).0)]
+        })
     }
 
     /// Works that are counted, and all.

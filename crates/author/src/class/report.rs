@@ -57,7 +57,7 @@ fn name_in(file: &str) -> &str {
     let mut parts = file.rsplit(['/', '\\']);
     let name = parts.next().unwrap_or(file);
     let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
-    let ours = matches!(stem, "enxame" | "enxame-trabalho");
+    let ours = matches!(stem, "enxame" | "enxame-trabalho" | "enxame-work" | "enxame-trabajo");
     parts.next().filter(|folder| ours && !folder.starts_with('.')).unwrap_or(stem)
 }
 
@@ -74,7 +74,7 @@ impl Row {
         graded: Result<Graded, String>,
     ) -> Self {
         let signed = work.and_then(|work| work.name.as_deref());
-        let lesson = plan.as_ref().map(|plan| &plan.lesson);
+        let lesson = plan.as_ref().map(|plan| plan.shown.as_ref().unwrap_or(&plan.lesson));
         let title = match lesson {
             Some(lesson) if lesson.title.is_empty() => text!("class.free-lab").read(),
             Some(lesson) => &lesson.title,

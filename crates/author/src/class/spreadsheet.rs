@@ -5,11 +5,13 @@ use crate::Graded;
 use locale::text;
 
 impl Report {
-    /// A row a work. Excel in Brazil parts cells at `;`, knows UTF-8 only by its mark, and would
-    /// take `3/7` for a date.
+    /// A row a work. Excel parts cells at `;` where the comma is the decimal sign, knows UTF-8 only
+    /// by its mark, and would take `3/7` for a date.
     #[must_use]
     pub fn csv(&self) -> String {
-        let mut out = format!("\u{feff}{}\r\n", text!("class.csv-head"));
+        let separator = text!("class.csv-separator").read();
+        let head = text!("class.csv-head").read().replace(';', separator);
+        let mut out = format!("\u{feff}{head}\r\n");
         for row in &self.rows {
             let graded = row.graded.as_ref().ok();
             let number = |of: fn(&Graded) -> String| graded.map(of).unwrap_or_default();
@@ -34,7 +36,7 @@ impl Report {
                 number(|g| g.dates.map(|(begun, _)| begun.day_and_time()).unwrap_or_default()),
                 number(|g| g.dates.map(|(_, last)| last.day_and_time()).unwrap_or_default()),
             ];
-            out.push_str(&cells.join(";"));
+            out.push_str(&cells.join(separator));
             out.push_str("\r\n");
         }
         out

@@ -14,7 +14,7 @@ use lesson::Lesson;
 use lesson::format::diagnostic::{Diagnostic, Severity};
 use lesson::format::transcript::{Entry, Transcript};
 use lesson::player::{Player, State};
-use locale::text;
+use locale::{Tongue, text};
 use share::Rc;
 use shell::Desk;
 use stage::Stage;
@@ -202,9 +202,20 @@ pub fn skeleton(id: &str, title: &str) -> String {
     let id = write::id(id);
     let title =
         if title.trim().is_empty() { text!("draft.skeleton-title").read() } else { title.trim() };
-    include_str!("skeleton.md")
-        .replace("MINHA-LICAO", if id.is_empty() { "minha-licao" } else { &id })
+    skeleton_in(Tongue::reader())
+        .replace(
+            "MINHA-LICAO",
+            if id.is_empty() { text!("page.file.my-lesson").read() } else { &id },
+        )
         .replace("TITULO", &title.replace('\n', " "))
+}
+
+const fn skeleton_in(tongue: Tongue) -> &'static str {
+    match tongue {
+        Tongue::Portuguese => include_str!("skeleton.md"),
+        Tongue::English => include_str!("skeleton.en.md"),
+        Tongue::Spanish => include_str!("skeleton.es.md"),
+    }
 }
 
 #[cfg(test)]

@@ -100,7 +100,8 @@ impl Reader {
         let text = text.trim_matches('\n');
         let (before, last) = text.rsplit_once('\n').unwrap_or(("", text));
         let words = bare(last).to_lowercase();
-        let says = words.trim().trim_end_matches(':').ends_with("saida") && words.trim().len() < 24;
+        let ends = |word: &&str| words.trim().trim_end_matches(':').ends_with(word);
+        let says = ["saida", "output", "salida"].iter().any(ends) && words.trim().len() < 24;
         let text = if says { before } else { text };
         self.output_follows = says;
         if !text.trim().is_empty() {

@@ -148,6 +148,15 @@ pub fn prove(file: &str, lesson: &Lesson) -> Vec<Diagnostic> {
     prover.found().to_vec()
 }
 
+/// Like [`prove`], for a lesson whose checks were proven in its original. It plays every way and
+/// compares what is printed, but tries no further draws and does not ask which lines are needed.
+#[must_use]
+pub fn prove_translation(file: &str, lesson: &Lesson) -> Vec<Diagnostic> {
+    let mut prover = Prover { is_translation: true, luck: None, ..Prover::new(file, lesson) };
+    while prover.step() {}
+    prover.found().to_vec()
+}
+
 /// Proves a lesson step by step, so that a page can do other things in between.
 #[derive(Clone, Debug)]
 pub struct Prover {
@@ -156,6 +165,7 @@ pub struct Prover {
     lesson: Rc<Lesson>,
     setups: std::vec::IntoIter<u64>,
     is_first_setup: bool,
+    is_translation: bool,
     /// Where the next step begins; `None` when nothing can be proven any more in this setup.
     at: Option<(Desk, Player)>,
     index: usize,
@@ -173,6 +183,7 @@ impl Prover {
             lesson: Rc::new(lesson.clone()),
             setups: lesson.setups().split_off(1).into_iter(),
             is_first_setup: true,
+            is_translation: false,
             at: None,
             index: 0,
             luck: None,
@@ -216,7 +227,7 @@ impl Prover {
         let mut found = Findings::new(&self.file);
         if let Some((step, (desk, player))) = self.lesson.steps.get(self.index).zip(self.at.take())
         {
-            self.at = prove_step(step, self.index, desk, player, &mut found);
+            self.at = prove_step(step, self.index, desk, player, self.is_translation, &mut found);
             self.index += 1;
             self.add(&found);
             return true;
@@ -255,6 +266,7 @@ fn prove_step(
     index: usize,
     desk: Desk,
     player: Player,
+    is_translation: bool,
     found: &mut Findings,
 ) -> Option<(Desk, Player)> {
     if player.current() > index {
@@ -287,7 +299,7 @@ fn prove_step(
     }
     par(step, &run, found);
     shown::console(step, &desk, &player, found);
-    if found.list().len() == known {
+    if found.list().len() == known && !is_translation {
         needed.see(&run, way, patience(step));
         needed.leave_out(way, patience(step));
         needed.after_mishaps(way, patience(step));

@@ -8,7 +8,8 @@ use lesson::checks::claim::Kind;
 use lesson::checks::columns;
 use lesson::checks::facts::facts;
 use lesson::{Lesson, ready_desk};
-use locale::text;
+use locale::{Text, Tongue, text};
+use passage::Words;
 use words::TABLES;
 
 /// A lab with one object of each kind.
@@ -22,17 +23,20 @@ root@node1 $ docker service create --name web -p 8080:80 -p mode=host,target=80,
 root@node1 $ docker service update --env-add COR=azul web
 ```\n";
 
-/// The whole reference.
+/// The whole reference in a language that has a guide.
 #[must_use]
-pub fn markdown() -> String {
-    let table = |title, head| format!("\n### {title}\n\n| {head} |\n|---|---|---|\n");
+pub fn markdown(tongue: Tongue) -> String {
+    let table = |title: Text, head: Text| {
+        format!("\n### {}\n\n| {} |\n|---|---|---|\n", title.of(tongue), head.of(tongue))
+    };
     let mut out = String::new();
     for (title, words) in TABLES {
         out.push_str(&table(title, text!("reference.head-of-words")));
         for (word, example, meaning) in words {
             out.push_str(&format!(
-                "| `{word}` | `{}` | {meaning} |\n",
-                example.replace('|', "\\|")
+                "| `{word}` | `{}` | {} |\n",
+                example.replace('|', "\\|"),
+                meaning.of(tongue)
             ));
         }
     }
@@ -40,7 +44,7 @@ pub fn markdown() -> String {
     let desk = ready_desk(&Lesson::read("", SAMPLE).0, 1);
     for (word, kind) in Kind::ALL {
         let all = facts(kind, &desk).unwrap_or_default();
-        let name = kind.name();
+        let name = kind.name().of(tongue);
         out.push_str(&format!("| **`{word}`** ({name}) | `{word} count >= 1` | |\n"));
         for column in columns::names(kind).filter(|column| *column != "id") {
             let values = all.iter().filter_map(|fact| fact.field(column));
@@ -60,7 +64,8 @@ pub fn markdown() -> String {
             out.push_str(&format!("| `{column}` | `{example}` | {known} |\n"));
         }
     }
-    out
+    let examples = if tongue == Tongue::English { include_str!("examples.en.txt") } else { "" };
+    Words::read(examples).unwrap_or_default().names.in_prose(&out)
 }
 
 #[cfg(test)]
@@ -105,7 +110,11 @@ mod tests {
     #[test]
     fn every_word_has_an_example_that_the_parser_reads() {
         assert_eq!(missing(), Vec::<&str>::new());
-        for row in markdown().replace("\\|", "|").lines().filter(|row| row.contains("` |")) {
+        for row in markdown(Tongue::default())
+            .replace("\\|", "|")
+            .lines()
+            .filter(|row| row.contains("` |"))
+        {
             let example = row.split('`').nth(3).unwrap();
             assert_eq!(lesson_with(example).err(), None, "{example}");
         }

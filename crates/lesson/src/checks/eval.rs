@@ -333,9 +333,12 @@ fn names(fact: &Fact<'_>, name: &str) -> bool {
         || (name.len() >= 4 && fact.kind != Kind::Image && fact.id.starts_with(name))
 }
 
-/// A glob on the words as typed, or on the canonical line.
+/// A glob on the words as typed, or on the canonical line. A lab word counts in each language.
 pub fn typed(finished: &Finished, pattern: &str) -> bool {
-    glob(pattern, &finished.text())
+    let text = finished.text();
+    let word = text.split(' ').next().unwrap_or_default();
+    glob(pattern, &text)
+        || shell::spellings(word).iter().any(|it| glob(pattern, &text.replacen(word, it, 1)))
         || finished.canonical.as_deref().is_some_and(|line| glob(pattern, line))
 }
 
@@ -372,11 +375,11 @@ fn compare(actual: &str, cmp: Cmp, wanted: &str) -> bool {
 
 /// Numbers as people write them in an answer: from 0 on, each with all its spellings.
 const NUMBERS: [&[&str]; 7] = [
-    &["zero", "nenhum", "nenhuma", "none"],
-    &["um", "uma", "one"],
+    &["zero", "nenhum", "nenhuma", "none", "cero", "ninguno", "ninguna"],
+    &["um", "uma", "one", "uno", "una"],
     &["dois", "duas", "two"],
     &["três", "tres", "three"],
-    &["quatro", "four"],
+    &["quatro", "four", "cuatro"],
     &["cinco", "five"],
     &["seis", "six"],
 ];
@@ -385,9 +388,10 @@ const NUMBERS: [&[&str]; 7] = [
 fn means(given: &str, wanted: &str) -> bool {
     let given = given.to_ascii_lowercase();
     let words = || given.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    // In Portuguese `dos` is no number, so it is one only where the answer has no other.
+    let told = |word: &str| word.parse().ok().or(NUMBERS.iter().position(|it| it.contains(&word)));
     let number = |word: &str| {
-        let told = || NUMBERS.iter().position(|all| all.contains(&word));
-        word.parse().ok().or_else(told)
+        told(word).or((word == "dos" && words().all(|it| told(it).is_none())).then_some(2))
     };
     let digits = wanted.trim_start_matches(|c: char| c.is_ascii_lowercase());
     let name = wanted.strip_suffix(digits).unwrap_or_default();
@@ -397,7 +401,9 @@ fn means(given: &str, wanted: &str) -> bool {
     match whole.next() {
         Some(word) => word == wanted && whole.next().is_none(),
         // a number alone may be something else's
-        None if !name.is_empty() && !words().any(|word| word == name || word == "nó") => false,
+        None if !name.is_empty() && !words().any(|word| [name, "nó", "nodo"].contains(&word)) => {
+            false
+        }
         None => words().filter_map(number).eq([meant]),
     }
 }

@@ -32,15 +32,9 @@ fn own_rules(tongue: Tongue) -> Option<&'static [Rule]> {
     rules.get().map(Vec::as_slice)
 }
 
-/// The text of `comum.md`, or of its translation `comum.TAG.md`.
+/// The text of `comum.md` in a language.
 fn text_in(tongue: Tongue) -> Option<&'static str> {
-    let name = match tongue == Tongue::default() {
-        true => "comum.md".to_owned(),
-        false => format!("comum.{}.md", tongue.short()),
-    };
-    // A browser must not ask again and again for a file that the course lacks.
-    let place = course::COMMON_NAMES.iter().position(|known| *known == name)?;
-    locale::file!(&format!("lessons/{name}"), course::COMMON_TEXTS.get(place).copied())
+    crate::format::course::our_file("comum.md", tongue)
 }
 
 /// Whether a file is one of common rules, `comum.md` or a translation of it.
@@ -112,10 +106,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_file_is_of_a_language_and_is_read_without_a_finding() {
+    fn every_language_has_a_file_that_is_read_without_a_finding() {
         let texts: Vec<&str> = Tongue::ALL.iter().copied().filter_map(text_in).collect();
-        assert_eq!(texts.len(), course::COMMON_NAMES.len());
-        assert!(text_in(Tongue::default()).is_some());
+        assert_eq!(texts.len(), Tongue::ALL.len());
         for text in texts {
             let (rules, found) = read("comum.md", text);
             assert!(found.is_empty(), "{found:?}");

@@ -24,13 +24,17 @@ pub(crate) fn misread(last: &Finished, tongue: Tongue) -> Option<String> {
     })
 }
 
+/// What lessons write where the learner is to put a value, in each language.
+const GAPS: [&str; 15] = [
+    "___", "MÁQUINA", "NÓ", "PORTA", "SERVIÇO", "IMAGEM", "MACHINE", "NODE", "PORT", "SERVICE",
+    "IMAGE", "NODO", "PUERTO", "SERVICIO", "IMAGEN",
+];
+
 /// A line of the text that was copied with its gap, or without its pipe.
 fn of_copying(last: &Finished, tongue: Tongue) -> Option<String> {
     let words = last.words.get(1..).filter(|_| last.failed())?;
     let mut parts = words.iter().flat_map(|word| word.split([':', '=']));
-    if let Some(gap) =
-        parts.find(|part| ["___", "MÁQUINA", "NÓ", "PORTA", "SERVIÇO", "IMAGEM"].contains(part))
-    {
+    if let Some(gap) = parts.find(|part| GAPS.contains(part)) {
         return Some(say!(tongue => "coach.misread.gap", gap));
     }
     let inside = words.iter().any(|word| ["exec", "run"].contains(&word.as_str()));

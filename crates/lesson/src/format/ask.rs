@@ -4,6 +4,7 @@ use crate::checks::claim::{Check, Claim, Rule, Value};
 use crate::format::diagnostic::{Findings, Place};
 use crate::format::grammar::{Lines, outcomes};
 use locale::say;
+use passage::lines::is_outcome;
 use serde::{Deserialize, Serialize};
 
 /// A question.
@@ -89,11 +90,6 @@ impl Ask {
         let counts = wanted.peek().is_some() || !self.outcomes.is_empty();
         counts && wanted.all(|value| matches!(value, Value::Text(any) if any == "*"))
     }
-}
-
-/// Whether a line of an `ask` block is an indented `when` line.
-pub fn is_outcome(line: &str) -> bool {
-    line.starts_with([' ', '\t']) && line.trim_start().starts_with("when ")
 }
 
 #[cfg(test)]

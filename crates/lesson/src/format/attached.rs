@@ -7,6 +7,7 @@ use crate::format::course::{Course, Term};
 use crate::format::markdown::{Mention, mentions};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use locale::Tongue;
 use serde::{Deserialize, Serialize};
 
 /// The beginning of that comment.
@@ -25,6 +26,9 @@ const SVG: &str = "data:image/svg+xml;base64,";
 pub struct Attached {
     figures: Vec<(String, String)>,
     terms: Vec<(String, String)>,
+    /// The language of the lesson, whose glossary defines its other terms.
+    #[serde(skip)]
+    tongue: Tongue,
 }
 
 impl Attached {
@@ -37,10 +41,11 @@ impl Attached {
                 let is_picture = |it: &&str| it.starts_with(PNG) || it.starts_with(SVG);
                 self.own(mention).filter(is_picture).map(str::to_owned)
             }
-            Mention::Term(word) => self
-                .own(mention)
-                .map(str::to_owned)
-                .or_else(|| Term::find(&Course::ours().glossary, word).map(str::to_owned)),
+            Mention::Term(word) => {
+                let ours = |tongue| Some(Term::find(&Course::ours(tongue).glossary, word)?.into());
+                let own = self.own(mention).map(str::to_owned);
+                own.or_else(|| ours(self.tongue)).or_else(|| ours(Tongue::default()))
+            }
         }
     }
 
@@ -68,7 +73,8 @@ pub fn split(text: &str) -> (&str, Attached) {
     let parts = text.rsplit_once(MARK).and_then(|(own, rest)| {
         Some((own, serde_json::from_str(rest.trim_end().strip_suffix("-->")?).ok()?))
     });
-    parts.unwrap_or((text, Attached::default()))
+    let (own, attached) = parts.unwrap_or((text, Attached::default()));
+    (own, Attached { tongue: crate::work::tongue_of(own), ..attached })
 }
 
 /// A text with the part of `attached` that it mentions.
@@ -150,7 +156,7 @@ mod tests {
     #[test]
     fn a_figure_never_leads_outside() {
         let figures = vec![("a.svg".into(), "https://example.com/a.svg".into())];
-        let attached = Attached { figures, terms: Vec::new() };
+        let attached = Attached { figures, ..Attached::default() };
         assert_eq!(attached.get(&Mention::Figure("a.svg".into())), None);
     }
 }

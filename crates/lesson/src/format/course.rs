@@ -4,10 +4,17 @@
 //! The file is plain Markdown, so a site that shows it shows an index whose links work.
 
 use crate::format::diagnostic::{Diagnostic, Findings, Place};
-use locale::say;
+use locale::{Tongue, say};
 
 /// The name of a course's file.
 pub const FILE: &str = "curso.md";
+
+/// One of our course's files in a language. A browser fetches it from beside the page.
+#[must_use]
+pub fn our_file(name: &str, tongue: Tongue) -> Option<&'static str> {
+    let name = tongue.file(name);
+    locale::file!(&["lessons/", &name].concat(), course::text(&name))
+}
 
 /// A course.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -96,10 +103,10 @@ fn append(text: &mut String, line: &str) {
 }
 
 impl Course {
-    /// Enxame's own course.
+    /// Enxame's own course in a language. Its links name the originals in every language.
     #[must_use]
-    pub fn ours() -> Self {
-        Self::read(FILE, course::COURSE, &|_| true).0
+    pub fn ours(tongue: Tongue) -> Self {
+        Self::read(FILE, our_file(FILE, tongue).unwrap_or_default(), &|_| true).0
     }
 
     /// Reads a course, with all findings. `exists` says whether there is a lesson's file.
@@ -243,7 +250,8 @@ mod tests {
 
     #[test]
     fn our_course_holds_each_lesson_of_the_sequence_behind_those_it_requires() {
-        let (course, found) = Course::read(FILE, course::COURSE, &|it| course::text(it).is_some());
+        let (course, found) =
+            Course::read(FILE, course::text(FILE).unwrap(), &|it| course::text(it).is_some());
         assert_eq!(found, []);
         let order: Vec<&str> = course.lessons().collect();
         for (file, text) in course::lessons().filter(|(_, text)| course::in_sequence(text)) {

@@ -9,8 +9,8 @@ use crate::checks::capture;
 use crate::format::diagnostic::{Findings, Place, meant_or_all};
 use crate::format::header::list;
 use crate::format::lesson::FREE;
-use crate::format::lines::{At, Placed, lines, runs};
 use locale::say;
+use passage::lines::{At, Placed, lines, runs};
 use serde::{Deserialize, Serialize};
 
 /// A name with its drawn value.

@@ -3,16 +3,14 @@
 
 use crate::checks::claim::{Claim, Kind, Line};
 use crate::checks::eval::bare;
-use crate::format::ask::is_outcome;
 use crate::format::attached;
 use crate::format::diagnostic::Findings;
 use crate::format::draw::mixed;
-use crate::format::grammar::{split_message, strip_comment};
 use crate::format::lesson::{Lesson, Step};
-use crate::format::lines::{At, lines, runs};
 use crate::format::saved::as_meant;
 use crate::format::token::{Token, tokens};
 use locale::say;
+use passage::lines::{At, is_outcome, lines, runs, split_message, strip_comment};
 use serde::{Deserialize, Serialize};
 
 /// Which text of an exam a file is.

@@ -5,10 +5,10 @@ use crate::format::diagnostic::{Findings, Place, meant_or_all, nearest};
 use crate::format::draw::Draw;
 use crate::format::exam::Exam;
 use crate::format::lesson::Lesson;
-use crate::format::lines::is_rule;
 use crate::format::show::Show;
 use api::Release;
 use locale::say;
+use passage::lines::is_rule;
 
 /// Keys that note-taking programs and site generators add.
 const FOREIGN: [&str; 9] = [
@@ -173,7 +173,7 @@ fn set_key(key: &str, value: &str, place: Place, lesson: &mut Lesson, found: &mu
                 say!("finding.header.bad-docker.help"),
             ),
         },
-        "seed" if value == "livre" => lesson.seed = None,
+        "seed" if ["livre", "free", "libre"].contains(&value) => lesson.seed = None,
         "seed" => match value.parse() {
             Ok(seed) => lesson.seed = Some(seed),
             Err(_) => found.error(

@@ -9,7 +9,6 @@ use crate::format::draw::{self, Draw, Drawn};
 use crate::format::exam::{self, Exam};
 use crate::format::grammar::{Lines, check_block, feedback_block};
 use crate::format::header::front_matter;
-use crate::format::lines::FENCES;
 use crate::format::markdown::{Block, blocks_within, sections};
 use crate::format::names;
 use crate::format::open::Opened;
@@ -21,6 +20,7 @@ use crate::format::token::parse_reference;
 use crate::format::transcript::{Action, Entry, Transcript, Verb, transcript};
 use api::Release;
 use locale::say;
+use passage::lines::FENCES;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -353,7 +353,7 @@ fn take(
         Block::Details { summary, body, at } => {
             let name = summary.to_lowercase();
             let named = |names: &[&str]| name.split([' ', ':']).any(|word| names.contains(&word));
-            let solves = named(&["solução", "solucao", "solution"]);
+            let solves = named(&["solução", "solucao", "solution", "solución"]);
             let has_solution = body.iter().any(|block| is_fence(block, &["solution"]));
             let mut shown = Vec::new();
             for inner in body {
@@ -368,7 +368,7 @@ fn take(
                     shown.push(inner);
                 }
             }
-            if named(&["dica", "hint"]) {
+            if named(&["dica", "hint", "pista"]) {
                 step.hints.push(shown);
             } else if !solves && !has_solution {
                 step.body.push(Block::Details { summary, body: shown, at });

@@ -12,7 +12,6 @@ pub mod exam;
 pub mod grammar;
 pub mod header;
 pub mod lesson;
-pub mod lines;
 pub mod markdown;
 pub mod names;
 pub mod open;

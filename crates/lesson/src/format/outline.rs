@@ -2,8 +2,8 @@
 //! heading that begins no step. One of them brings many other findings, so it is reported alone.
 
 use crate::format::diagnostic::{Findings, Place, nearest};
-use crate::format::lines::{At, FENCES, Placed as Line, TRANSCRIPTS, lines};
 use locale::say;
+use passage::lines::{At, FENCES, Placed as Line, TRANSCRIPTS, lines};
 
 /// The line of a mistake, the mistake, and its cure.
 type Cause = (u32, String, String);

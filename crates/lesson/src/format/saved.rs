@@ -3,9 +3,7 @@
 //!
 //! Every line keeps its number. `file` blocks keep their blanks, since Docker judges those.
 
-use crate::format::ask::is_outcome;
-use crate::format::grammar::is_condition;
-use crate::format::lines::{At, TRANSCRIPTS, lines};
+use passage::lines::{At, TRANSCRIPTS, is_condition, is_outcome, lines};
 
 /// Combining accents, the letters that take them, and the same letters with the accent.
 const ACCENTS: [(char, &str, &str); 6] = [

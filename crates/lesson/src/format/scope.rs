@@ -3,10 +3,11 @@
 
 use crate::checks::claim::Rule;
 use crate::format::diagnostic::{Findings, Place, meant_or_all};
-use crate::format::grammar::{Lines, strip_comment};
+use crate::format::grammar::Lines;
 use crate::format::lesson::Step;
 use crate::format::transcript::Transcript;
 use locale::say;
+use passage::lines::strip_comment;
 
 /// The steps that a `step` line names.
 #[derive(Debug, Default)]

@@ -2,7 +2,7 @@
 
 use crate::format::diagnostic::{Findings, Place, meant_or_all};
 use crate::format::grammar::{Lines, parse_duration_ms};
-use locale::{Text, say, text};
+use locale::{Text, Tongue, say, text};
 use serde::{Deserialize, Serialize};
 
 /// A transcript.
@@ -68,6 +68,35 @@ pub enum Verb {
     Add(String),
     Close(String, u16),
     Open(String, u16),
+}
+
+impl Verb {
+    /// The line with which a learner does it in a terminal, if the lab has a word for it.
+    #[must_use]
+    pub fn typed(&self, tongue: Tongue) -> Option<String> {
+        let (word, machine, port) = match self {
+            Self::PowerOff(machine) => (text!("word.turn-off"), machine, None),
+            Self::PowerOn(machine) => (text!("word.turn-on"), machine, None),
+            Self::Cut(machine) => (text!("word.unplug"), machine, None),
+            Self::Heal(machine) => (text!("word.replug"), machine, None),
+            Self::Close(machine, port) => (text!("word.close-port"), machine, Some(port)),
+            Self::Open(machine, port) => (text!("word.open-port"), machine, Some(port)),
+            Self::Freeze(machine) => (text!("word.freeze"), machine, None),
+            Self::Thaw(machine) => (text!("word.thaw"), machine, None),
+            Self::Wait { .. }
+            | Self::Kill { .. }
+            | Self::Add(_)
+            | Self::CtrlC
+            | Self::Settle
+            | Self::Slow { .. }
+            | Self::Split(_)
+            | Self::PullFail(_)
+            | Self::Fill(_)
+            | Self::CtrlD => return None,
+        };
+        let port = port.map(|port| format!(" {port}")).unwrap_or_default();
+        Some(format!("{} {machine}{port}", word.of(tongue)))
+    }
 }
 
 /// The names of the verbs.
@@ -284,6 +313,28 @@ fn line_matches(pattern: &str, line: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn each_language_shows_a_fault_as_a_line_that_causes_it() {
+        let verbs = [
+            "poweroff n",
+            "poweron n",
+            "cut n",
+            "heal n",
+            "freeze n",
+            "thaw n",
+            "close n 80",
+            "open n 80",
+        ];
+        for verb in verbs.map(|verb| parse_verb(verb).unwrap()) {
+            let fault = |tongue: &Tongue| {
+                let words: Vec<_> = verb.typed(*tongue)?.split(' ').map(str::to_owned).collect();
+                shell::typed_fault(&words)
+            };
+            let all: Vec<_> = Tongue::ALL.iter().map(fault).collect();
+            assert!(all.iter().all(|it| it.is_some() && *it == all[0]), "{all:?}");
+        }
+    }
 
     #[test]
     fn commands_verbs_answers_and_outputs() {

@@ -21,7 +21,7 @@ use api::Release;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lab::LabConfig;
-use locale::say;
+use locale::{Tongue, say};
 use serde::{Deserialize, Serialize};
 use shell::{Desk, DeskInput, FinishedLine, Key};
 
@@ -85,6 +85,13 @@ pub enum Deed {
 }
 
 impl Deed {
+    /// Whether a person's work has begun with it. The page itself sizes terminals, and puts a first
+    /// command at the prompt.
+    #[must_use]
+    pub const fn is_work(&self) -> bool {
+        !matches!(self, Self::Input(DeskInput::Resize { .. } | DeskInput::Insert { .. }))
+    }
+
     /// Whether it may change the lab: those are the steps of undo.
     #[must_use]
     pub fn runs(&self) -> bool {
@@ -143,6 +150,12 @@ pub struct Head {
 }
 
 impl Head {
+    /// The language of the lesson's text. Works that hold no text were done in the course's own.
+    #[must_use]
+    pub fn tongue(&self) -> Tongue {
+        self.text.as_deref().map(tongue_of).unwrap_or_default()
+    }
+
     /// The beginning of a free lab with so many managers, and machines in all.
     #[must_use]
     pub fn free(seed: u64, shape: (u32, u32), docker: Release) -> Self {
@@ -273,9 +286,18 @@ impl Work {
         only.ok_or_else(|| WorkError::Damaged(format!("{count} works")))
     }
 
+    /// The file that has the lesson's text, if the lesson is one of ours: `x.en.md` for a work in
+    /// `x.md` that was begun in English.
+    #[must_use]
+    pub fn file_in_its_language(&self) -> String {
+        let (original, named) = Tongue::of_file(&self.lesson);
+        named.unwrap_or(self.head.tongue()).file(&original)
+    }
+
     /// The same for those who have all texts of the lesson, as this program's page has.
     #[must_use]
     pub fn without_text(mut self) -> Self {
+        self.lesson = self.file_in_its_language();
         self.head.edition = self.head.text.take().map(|text| edition(&text));
         self
     }
@@ -426,6 +448,12 @@ fn open_line<'a>(
     let Act { at, deed, sense, .. } = acts.last_mut()?;
     let Deed::Input(DeskInput::Text { machine: last, text }) = deed else { return None };
     (last == machine && !text.contains('\n')).then_some((at, sense, text))
+}
+
+/// The language that a lesson's header names.
+#[must_use]
+pub fn tongue_of(text: &str) -> Tongue {
+    Tongue::of(course::field(text, "lang").unwrap_or_default())
 }
 
 /// Tells the texts of a lesson apart. Line ends and what is attached do not count.

@@ -62,7 +62,7 @@ impl Date {
     #[must_use]
     pub fn day(self) -> String {
         let (year, month, day) = api::date(self.local_minutes().div_euclid(24 * 60));
-        format!("{day:02}/{month:02}/{year}")
+        locale::say!("work.date", year, month = format!("{month:02}"), day = format!("{day:02}"))
     }
 
     /// The day, and the time behind it.

@@ -316,8 +316,9 @@ fn block_rows(block: &Block, printed: u64) -> Vec<Row> {
         let lines = format!("{mark}{command}");
         all.extend(lines.lines().map(|line| Row::new(line, Style::Plain)));
     }
-    all.extend(block.lines.iter().map(|line| Row::new(line.text.clone(), Style::Plain)));
-    all.extend(block.note().map(|note| Row::new(note, Style::Note)));
+    let shown = |text: &str| locale::lab_notes(locale::Tongue::reader(), text).into_owned();
+    all.extend(block.lines.iter().map(|line| Row::new(shown(&line.text), Style::Plain)));
+    all.extend(block.note().map(|note| Row::new(shown(&note), Style::Note)));
     // lines that the terminal has forgotten were printed long ago
     let printed = usize::try_from(printed.saturating_sub(block.dropped)).unwrap_or(usize::MAX);
     all.split_off(printed.min(all.len()))

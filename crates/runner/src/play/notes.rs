@@ -107,7 +107,9 @@ impl Notes {
             for (value, text) in &ask.choices {
                 out.extend(said(&format!("    {value}:"), text, width, Style::Plain));
             }
-            let answer = answer.clone().unwrap_or_else(|| format!("responder {} = …", ask.id));
+            let answer = answer
+                .clone()
+                .unwrap_or_else(|| format!("{} {} = …", locale::text!("word.answer"), ask.id));
             out.push(Row::new(format!("  {answer}"), Style::Faint));
         }
         for check in &step.checks {

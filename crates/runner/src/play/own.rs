@@ -35,9 +35,9 @@ pub(super) fn read(line: &str, view: &lab::View) -> Option<Own> {
     let (word, rest) = line.split_once(' ').unwrap_or((line, ""));
     let rest = rest.trim();
     match word {
-        "sair" | "quit" if rest.is_empty() => Some(Own::Leave),
-        "pular" | "skip" if rest.is_empty() => Some(Own::Skip),
-        "node" | "no" | "nó" => find_machine(view, rest).map(Own::Machine),
+        "sair" | "quit" | "salir" if rest.is_empty() => Some(Own::Leave),
+        "pular" | "skip" | "saltar" if rest.is_empty() => Some(Own::Skip),
+        "node" | "no" | "nó" | "nodo" => find_machine(view, rest).map(Own::Machine),
         "answer" | "responder" if !rest.is_empty() => Some(match rest.split_once('=') {
             Some((id, value)) => {
                 Own::Answer { id: Some(id.trim().to_owned()), value: value.trim().to_owned() }

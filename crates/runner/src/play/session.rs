@@ -187,7 +187,9 @@ pub(super) fn solution(player: &Player, world: &dyn World) -> Option<String> {
     for entry in &step.solutions.first()?.entries {
         let line = match &entry.action {
             Action::Command { machine, text } => format!("{machine} $ {text}\n"),
-            Action::Answer { id, value } => format!("responder {id} = {value}\n"),
+            Action::Answer { id, value } => {
+                format!("{} {id} = {value}\n", locale::text!("word.answer"))
+            }
             Action::Verb(verb) => format!("{verb:?}\n"),
         };
         out.push_str(&player.fill(&line, world));

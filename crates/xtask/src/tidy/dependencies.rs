@@ -57,10 +57,12 @@ const OURS: &[(&str, &[&str])] = &[
         "enxame-shell",
         &["enxame-docker", "enxame-compose", "enxame-lab", "enxame-sh", "enxame-os", "enxame-api"],
     ),
-    ("enxame-course", &[]),
+    ("enxame-passage", &["enxame-locale"]),
+    ("enxame-course", &["enxame-passage", "enxame-locale"]),
     (
         "enxame-lesson",
         &[
+            "enxame-passage",
             "enxame-os",
             "enxame-rehearsal",
             "enxame-course",
@@ -78,6 +80,7 @@ const OURS: &[(&str, &[&str])] = &[
     (
         "enxame-author",
         &[
+            "enxame-passage",
             "enxame-course",
             "enxame-lesson",
             "enxame-shell",
@@ -106,6 +109,7 @@ const OURS: &[(&str, &[&str])] = &[
     (
         "enxame-runner",
         &[
+            "enxame-passage",
             "enxame-rehearsal",
             "enxame-rig",
             "enxame-author",
@@ -121,6 +125,7 @@ const OURS: &[(&str, &[&str])] = &[
     (
         "enxame-web",
         &[
+            "enxame-passage",
             "enxame-rehearsal",
             "enxame-course",
             "enxame-author",
@@ -131,7 +136,7 @@ const OURS: &[(&str, &[&str])] = &[
             "enxame-api",
         ],
     ),
-    ("enxame-xtask", &["enxame-locale"]),
+    ("enxame-xtask", &["enxame-course", "enxame-passage", "enxame-locale"]),
     ("enxame-e2e", &["enxame-xtask"]),
     ("enxame-same", &["enxame-shell", "enxame-cases", "enxame-lab", "enxame-sim"]),
     ("enxame-floor", &[]),

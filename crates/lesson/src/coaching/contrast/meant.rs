@@ -26,14 +26,12 @@ impl Meant {
 }
 
 pub(super) fn commands(step: &Step, scene: &Scene<'_>) -> Vec<Meant> {
-    let fault = |word: &str, machine| simple("", &[word, &scene.fill(machine)].join(" "));
     let entries = step.solutions.iter().flat_map(|way| &way.entries);
     let all = entries.flat_map(|entry| match &entry.action {
         Action::Command { machine, text } => simple(&scene.fill(machine), &scene.fill(text)),
-        Action::Verb(Verb::PowerOff(machine)) => fault("desligar", machine),
-        Action::Verb(Verb::PowerOn(machine)) => fault("ligar", machine),
-        Action::Verb(Verb::Cut(machine)) => fault("cortar", machine),
-        Action::Verb(Verb::Heal(machine)) => fault("religar", machine),
+        Action::Verb(
+            verb @ (Verb::PowerOff(_) | Verb::PowerOn(_) | Verb::Cut(_) | Verb::Heal(_)),
+        ) => simple("", &scene.fill(&verb.typed(scene.tongue).unwrap_or_default())),
         Action::Verb(_) | Action::Answer { .. } => Vec::new(),
     });
     all.collect()

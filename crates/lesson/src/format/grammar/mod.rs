@@ -5,13 +5,13 @@
 mod reader;
 mod rules;
 
-pub use rules::is_condition;
 pub(crate) use rules::{feedback_block, outcomes};
 
 use crate::checks::claim::{Check, Claim, Line};
 use crate::format::diagnostic::{Findings, Place};
 use crate::format::token::{Cure, Slip, tokens};
 use locale::{say, text};
+use passage::lines::{split_message, strip_comment};
 use reader::Reader;
 
 /// Words that may begin a line or a claim, beside the kinds of objects.
@@ -181,41 +181,6 @@ fn line(text: &str) -> Result<Line, Slip> {
         label,
         message: message.trim().to_owned(),
     })
-}
-
-/// Splits at the first `->` outside quotes.
-pub fn split_message(text: &str) -> (&str, &str) {
-    let mut quoted = false;
-    let mut escaped = false;
-    for (at, c) in text.char_indices() {
-        match c {
-            _ if escaped => escaped = false,
-            '\\' if quoted => escaped = true,
-            '"' => quoted = !quoted,
-            '-' if !quoted => {
-                if let Some(message) = text.get(at..).and_then(|t| t.strip_prefix("->")) {
-                    return (text.get(..at).unwrap_or(text), message);
-                }
-            }
-            _ => {}
-        }
-    }
-    (text, "")
-}
-
-/// Cuts a comment: a `#` outside quotes at the start or after a blank.
-pub fn strip_comment(text: &str) -> &str {
-    let mut quoted = false;
-    let mut before = ' ';
-    for (at, c) in text.char_indices() {
-        match c {
-            '"' if before != '\\' => quoted = !quoted,
-            '#' if !quoted && before.is_whitespace() => return text.get(..at).unwrap_or(text),
-            _ => {}
-        }
-        before = c;
-    }
-    text
 }
 
 fn count(text: &str) -> u32 {

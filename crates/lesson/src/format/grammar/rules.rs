@@ -1,17 +1,12 @@
 //! Reads `when` lines: the rules of a `feedback` block, and the outcomes of a question's choices.
 
 use super::reader::Reader;
-use super::{Lines, count, split_message, strip_comment};
+use super::{Lines, count};
 use crate::checks::claim::{Claim, Rule};
 use crate::format::diagnostic::{Findings, Place, nearest};
 use crate::format::token::{Slip, tokens};
 use locale::say;
-
-/// Whether a line of a `feedback` block holds conditions: it begins with `when` or with `or`.
-#[must_use]
-pub fn is_condition(line: &str) -> bool {
-    line.starts_with("when ") || line.starts_with("or ")
-}
+use passage::lines::{split_message, strip_comment};
 
 /// A message with all the conditions that lead to it.
 struct Entry {
@@ -25,6 +20,9 @@ pub(crate) fn feedback_block(lines: &Lines<'_>, found: &mut Findings) -> Vec<Rul
     for (number, raw) in lines.iter() {
         let trimmed = raw.trim_start();
         let indent = count(raw) - count(trimmed);
+        // No message begins with `or`, so that word goes on with the conditions even when indented.
+        let is_open = entries.last().is_some_and(|above| above.text.is_empty());
+        let raw = if is_open && trimmed.starts_with("or ") { trimmed } else { raw };
         match (raw.split_once(' '), entries.last_mut()) {
             (Some(("when", rest)), _) => entries.push(entry(lines, number, raw, rest, found)),
             (Some(("or", rest)), Some(above)) if above.text.is_empty() => {
@@ -146,6 +144,7 @@ mod tests {
     fn conditions_joined_by_or_share_a_message() {
         let text = "when lost quorum or lost leader and after 2 attempts\nor asked task -> A.\n";
         assert_eq!(read(text).0, [(1, "A.".into()), (2, "A.".into()), (1, "A.".into())]);
+        assert_eq!(read("when lost quorum\n  or lost leader\n  A.\n").0.len(), 2);
         assert_eq!(read("when lost quorum -> A.\nor lost leader\n").1, ["E108"]);
     }
 }

@@ -7,10 +7,11 @@ pub const FENCES: [&str; 11] = [
 ];
 
 /// The blocks that hold commands.
-pub(crate) const TRANSCRIPTS: [&str; 4] = ["console", "setup", "solution", "wrong"];
+pub const TRANSCRIPTS: [&str; 4] = ["console", "setup", "solution", "wrong"];
 
 /// Whether a line opens or closes the header: `---`, also as a word processor writes it.
-pub(crate) fn is_rule(line: &str) -> bool {
+#[must_use]
+pub fn is_rule(line: &str) -> bool {
     let line = line.trim();
     line.len() >= 3 && line.chars().all(|c| matches!(c, '-' | '–' | '—' | '_'))
 }
@@ -32,6 +33,7 @@ pub enum At<'t> {
 pub type Placed<'t> = (u32, At<'t>, &'t str);
 
 /// The lines of a file with their numbers.
+#[must_use]
 pub fn lines(text: &str) -> Vec<Placed<'_>> {
     let mut open: Option<(usize, &str)> = None;
     // The backticks of an open `hint` block, which may hold blocks with fewer of them.
@@ -77,7 +79,7 @@ pub fn lines(text: &str) -> Vec<Placed<'_>> {
 }
 
 /// The lines in runs: a whole block with its fences, or one line outside all blocks.
-pub(crate) fn runs<'a, 't>(mut rest: &'a [Placed<'t>]) -> impl Iterator<Item = &'a [Placed<'t>]> {
+pub fn runs<'a, 't>(mut rest: &'a [Placed<'t>]) -> impl Iterator<Item = &'a [Placed<'t>]> {
     std::iter::from_fn(move || {
         let ((_, first, _), others) = rest.split_first()?;
         let length = match first {
@@ -88,6 +90,61 @@ pub(crate) fn runs<'a, 't>(mut rest: &'a [Placed<'t>]) -> impl Iterator<Item = &
         };
         rest.split_off(..length)
     })
+}
+
+/// Splits at the first `->` outside quotes.
+#[must_use]
+pub fn split_message(text: &str) -> (&str, &str) {
+    let mut quoted = false;
+    let mut escaped = false;
+    for (at, c) in text.char_indices() {
+        match c {
+            _ if escaped => escaped = false,
+            '\\' if quoted => escaped = true,
+            '"' => quoted = !quoted,
+            '-' if !quoted => {
+                if let Some(message) = text.get(at..).and_then(|t| t.strip_prefix("->")) {
+                    return (text.get(..at).unwrap_or(text), message);
+                }
+            }
+            _ => {}
+        }
+    }
+    (text, "")
+}
+
+/// Cuts a comment: a `#` outside quotes at the start or after a blank.
+#[must_use]
+pub fn strip_comment(text: &str) -> &str {
+    let mut quoted = false;
+    let mut before = ' ';
+    for (at, c) in text.char_indices() {
+        match c {
+            '"' if before != '\\' => quoted = !quoted,
+            '#' if !quoted && before.is_whitespace() => return text.get(..at).unwrap_or(text),
+            _ => {}
+        }
+        before = c;
+    }
+    text
+}
+
+/// Whether a line of an `ask` block is an indented `when` line.
+#[must_use]
+pub fn is_outcome(line: &str) -> bool {
+    line.starts_with([' ', '\t']) && line.trim_start().starts_with("when ")
+}
+
+/// Whether a line gives its block only to those who drew some value: `if defeito == rede`.
+#[must_use]
+pub fn is_choice(line: &str) -> bool {
+    matches!(line.split_whitespace().collect::<Vec<_>>()[..], ["if", _, "==" | "!=", _])
+}
+
+/// Whether a line of a `feedback` block holds conditions: it begins with `when` or with `or`.
+#[must_use]
+pub fn is_condition(line: &str) -> bool {
+    line.starts_with("when ") || line.starts_with("or ")
 }
 
 #[cfg(test)]

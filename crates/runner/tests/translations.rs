@@ -1,0 +1,155 @@
+//! The course in each language, and what `enxame` does with a translation that holds only words.
+#![allow(clippy::unwrap_used, reason = "a test that cannot go on should stop")]
+
+use lesson::work::{Act, Deed, Head, Work};
+use lesson::{Course, Lesson};
+use locale::Tongue;
+use passage::{Words, passages, translate};
+use shell::DeskInput;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+fn translations() -> impl Iterator<Item = Tongue> {
+    Tongue::ALL.iter().copied().filter(|tongue| *tongue != Tongue::default())
+}
+
+fn words(file: &str, tongue: Tongue) -> Words {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
+    Words::load(&folder, file, tongue.short()).unwrap().unwrap_or_default()
+}
+
+fn folder(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("translations").join(name);
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).unwrap();
+    folder
+}
+
+/// What the program prints on a system whose language is English.
+fn enxame(folder: &Path, line: &str) -> String {
+    let mut program = Command::new(env!("CARGO_BIN_EXE_enxame"));
+    program.env_remove("ENXAME_LANG").env("LANGUAGE", "en_US").current_dir(folder);
+    String::from_utf8(program.args(line.split(' ')).output().unwrap().stdout).unwrap()
+}
+
+#[test]
+fn every_passage_of_the_course_is_translated_and_none_is_stale() {
+    let is_original = |name: &str| name.matches(['.', '/']).count() == 1 && name != "README.md";
+    let mut wrong = Vec::new();
+    for (file, text) in course::FILES.iter().filter(|(name, _)| is_original(name)) {
+        let all = passages(text);
+        for (tongue, words) in translations().map(|tongue| (tongue, words(file, tongue))) {
+            if all.iter().any(|it| words.of(it).is_none()) || words.stale(&all).next().is_some() {
+                wrong.push(format!("enxame translate lessons/{file} --to {}", tongue.short()));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn other_words_never_change_a_lab_or_its_steps() {
+    let played = |lesson: Lesson| {
+        let setup: Vec<_> = lesson.setup.entries.into_iter().map(|it| it.action).collect();
+        let steps = lesson.steps.into_iter().map(|step| {
+            let claims: Vec<_> = step.check.lines.into_iter().map(|line| line.claims).collect();
+            let asks: Vec<_> = step.asks.iter().map(|ask| ask.choices.len()).collect();
+            (step.check.id, claims, asks, step.hints.len(), step.feedback.len())
+        });
+        (lesson.files, setup, steps.collect::<Vec<_>>())
+    };
+    for (file, original) in course::lessons() {
+        for begun in Tongue::ALL {
+            let names = words(file, *begun).names;
+            let own = Lesson::parse(file, course::text(&begun.file(file)).unwrap()).unwrap();
+            for read in Tongue::ALL {
+                let text = translate(original, read.tag(), &words(file, *read), &names).text;
+                let reworded = Lesson::parse(file, &text).unwrap();
+                assert!(played(reworded) == played(own.clone()), "{file}: {begun:?} in {read:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn each_language_has_the_same_course_and_all_its_terms() {
+    let own = Course::ours(Tongue::default());
+    for course in translations().map(Course::ours) {
+        assert!(course.lessons().eq(own.lessons()) && course.title != own.title);
+        assert!(course.doors.iter().map(|it| &it.file).eq(own.doors.iter().map(|it| &it.file)));
+        assert_eq!(course.glossary.len(), own.glossary.len());
+    }
+}
+
+#[test]
+fn a_mended_check_holds_in_a_translation_and_a_changed_sentence_is_named() {
+    let folder = folder("stale");
+    let original = folder.join("aula.md");
+    let text = author::skeleton("aula", "Três");
+    fs::write(&original, &text).unwrap();
+    enxame(&folder, "translate aula.md --to es");
+    let file = fs::read_to_string(folder.join("es/aula.txt")).unwrap();
+    let filled = ["name site = sitio\n", &file.replace(" =\n", " = Texto.\n")].concat();
+    fs::write(folder.join("es/aula.txt"), filled).unwrap();
+    assert!(!enxame(&folder, "check aula.md").contains("W406"));
+
+    let mended =
+        text.replace("within 60s", "within 90s").replace("O swarm escolheu", "Ele escolheu");
+    fs::write(&original, &mended).unwrap();
+    let whole = enxame(&folder, "translate aula.md --to es --print");
+    assert!(whole.contains("within 90s service sitio replicas == 3/3 as \"Texto.\""), "{whole}");
+    let line = mended.lines().position(|line| line.starts_with("done")).unwrap() + 1;
+    let found = enxame(&folder, "--lang en check aula.md").replace('\\', "/");
+    let named =
+        format!("aula.md:{line}:1: W406 this passage is new or has changed, and es/aula.txt");
+    assert!(found.contains(&named) && found.matches("W406").count() == 1, "{found}");
+}
+
+#[test]
+fn a_first_lesson_is_proven_in_each_language() {
+    let folder = folder("new");
+    for (tag, proven) in [("en", "proven"), ("es", "probado")] {
+        enxame(&folder, &format!("new {tag} --lang {tag}"));
+        assert!(fs::read_to_string(folder.join(format!("{tag}.md"))).unwrap().contains("lang: e"));
+        let found = enxame(&folder, &format!("check --lang={tag} {tag}.md"));
+        assert!(found.lines().count() == 1 && found.contains(proven), "{found}");
+    }
+}
+
+#[test]
+fn a_class_of_three_languages_has_one_sheet_in_the_teachers() {
+    let (folder, file) = (folder("class"), "visita-guiada.md");
+    for tongue in Tongue::ALL {
+        let text = course::text(&tongue.file(file)).unwrap();
+        let way = &Lesson::parse(file, text).unwrap().steps[0].solutions[0];
+        let acts = (1..).zip(&way.entries).filter_map(|(k, entry)| {
+            let lesson::format::transcript::Action::Command { machine, text } = &entry.action
+            else {
+                return None;
+            };
+            let deed =
+                Deed::Input(DeskInput::Line { machine: machine.clone(), line: text.clone() });
+            Some(Act { at: k * 60_000_000, deed, sense: None, continues: false })
+        });
+        let head = Head { seed: 3, text: Some(text.into()), ..Head::default() };
+        let work = Work::new(file, head, acts.collect(), 400_000_000, 0).signed(tongue.name(), 1);
+        // A link holds no text.
+        let work = if *tongue == Tongue::Spanish { work.without_text() } else { work };
+        fs::write(folder.join(format!("{}.json", tongue.short())), work.to_text()).unwrap();
+    }
+    let sheet = enxame(&folder, "grade . --csv --lang en");
+    let title = Lesson::header(course::text(&Tongue::English.file(file)).unwrap()).title;
+    assert!(sheet.starts_with("\u{feff}name,lesson,passed,"), "{sheet}");
+    assert_eq!(sheet.matches(&format!(",{title},1,")).count(), 3, "{sheet}");
+    assert_eq!(sheet.matches(".json,2.0,").count(), 3, "{sheet}");
+    let usual = enxame(&folder, "grade . --csv");
+    assert!(
+        usual.starts_with("\u{feff}nome;lição;passou;") && usual.contains("\"2,0\""),
+        "{usual}"
+    );
+    assert_eq!(enxame(&folder, "grade . --json").matches("\"edition\":\"same\"").count(), 3);
+    if cfg!(target_os = "linux") {
+        assert!(enxame(&folder, "grade .").contains(&title));
+    }
+}
