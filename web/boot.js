@@ -12,26 +12,45 @@ root.dataset.theme = theme;
 
 const address = (selector) => document.querySelector(selector)?.href;
 
-// The catalogues that have come, by path (web/src/platform/texts.rs). `cargo xtask` fills the gaps
-// of each language with Portuguese; a page that Trunk built needs the Portuguese one beside it.
-const catalogue = (tag) => `texts/${tag.split("-")[0]}.txt`;
+// The language of this visit: the address's, the one that was chosen last, or the browser's, by the
+// rule of `Tongue::preferred`. The first of the page's languages is the course's own.
+const offered = root.dataset.languages.split(" ");
+const short = (tag) => tag.split("-")[0].toLowerCase();
+const known = (tag) => offered.find((own) => tag && short(own) === short(tag));
+const linked = known(/[?&]lang=([\w-]+)/.exec(location.search)?.[1]);
+const listed = navigator.languages.map(known).filter(Boolean);
+const language = linked ?? known(setting("language")) ??
+  (listed.includes(offered[0]) ? offered[0] : listed[0]) ?? known("en") ?? offered[0];
+root.lang = language;
+// In a course's frame the language is that course's choice, and not the reader's.
+if (linked && !/[?&]embed=/.test(location.search)) {
+  try { localStorage.setItem("enxame.language", linked); } catch { /* It holds for this visit. */ }
+}
+
+// The files of a language that the page cannot do without, by path (web/src/platform/texts.rs).
+const catalogue = (tag) => `texts/${short(tag)}.txt`;
 globalThis.texts = {
   files: {},
   async bring(tag) {
-    const wanted = address(".worker") ? [tag] : [tag, "pt"];
-    await Promise.all(wanted.map(catalogue).map(async (path) => {
+    const ending = short(tag) === "pt" ? "md" : short(tag) + ".md";
+    const wanted = [catalogue(tag), `texts/${short(tag)}.lab.txt`, "lessons/curso." + ending,
+      "lessons/visita-guiada." + ending];
+    await Promise.all(wanted.map(async (path) => {
       const answer = this.files[path] ? undefined : await fetch(path);
       if (answer && !answer.ok) throw new Error(answer.status + " " + path);
       this.files[path] ??= await answer.text();
     }));
     root.lang = tag;
+    if ("offline" in root.dataset && !globalThis.oneFile) keepLanguage();
   },
 };
-const spoken = texts.bring(setting("language") ?? root.lang).catch(() => texts.bring(root.lang));
+// Without a network, only a language that was read before is at hand.
+const spoken = offered.reduce(
+  (tried, tag) => tried.catch(() => texts.bring(tag)), texts.bring(language));
 
 // A text of the catalogue. Those of the scripts have one line and no placeholder.
 globalThis.say = (key) => {
-  const lines = [root.lang, "pt"].flatMap((tag) => texts.files[catalogue(tag)]?.split("\n") ?? []);
+  const lines = texts.files[catalogue(root.lang)]?.split("\n") ?? [];
   return lines.find((line) => line.startsWith(key + " = "))?.slice(key.length + 3).trim() ?? "";
 };
 
@@ -173,8 +192,18 @@ async function stay() {
   registration.addEventListener("updatefound", () =>
     registration.installing?.addEventListener("statechange", offer));
   offer();
-  await workers.ready;
-  root.dataset.offline = "";
+  await keepLanguage();
+}
+
+// Has the service worker keep the lessons of the page's language too.
+async function keepLanguage() {
+  delete root.dataset.offline;
+  const [{ active }, { port1, port2 }] = [await navigator.serviceWorker.ready, new MessageChannel()];
+  const tag = root.lang;
+  active.postMessage({ keep: short(tag) }, [port2]);
+  await new Promise((done) => { port1.onmessage = done; });
+  if (root.lang === tag) root.dataset.offline = "";
+  else await keepLanguage();
 }
 
 // A link to somebody's work, lesson or course that is put into this page's address.
@@ -187,6 +216,7 @@ start().catch(async (error) => {
   crash(error);
   const wait = document.getElementById("wait");
   // Without a catalogue the document's own sentence says it.
-  const text = say("script.not-opened") || document.getElementById("late")?.firstChild.data;
+  const text = say("script.not-opened") ||
+    document.querySelector(`#late [lang="${root.lang}"]`)?.firstChild.data;
   if (wait) wait.textContent = text + " " + error;
 });

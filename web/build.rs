@@ -1,25 +1,23 @@
-//! Lists the lessons and puts that of a first visit into the program, so that the page can be used
-//! at once. The others are read from beside the page when they are opened.
+//! Lists the lessons. Their texts are read from beside the page, in the reader's language.
 
 use course::field;
+use locale::Tongue;
 use std::{env, fs, io, path::Path};
 
 fn main() -> io::Result<()> {
     // Cargo watches the whole folder otherwise, and compiles the page again for each change in it.
     println!("cargo:rerun-if-changed=build.rs");
-    let list: Vec<(&str, String)> =
-        course::lessons().map(|(file, text)| (file, unix(text))).collect();
-    let first = unix(course::text(course::ENTRANCE).unwrap_or_default());
+    let list: Vec<(&str, &str)> = course::lessons().collect();
     let place = |id: &str| list.iter().position(|(_, text)| field(text, "id") == Some(id.trim()));
     let mut rows = String::new();
     for (file, text) in &list {
-        let translations: Vec<(&str, &str)> = translations(file).collect();
+        let has = |tongue: &&Tongue| course::text(&tongue.file(file)).is_some();
+        let tongues = Tongue::ALL.iter().filter(has).map(|tongue| format!("Tongue::{tongue:?}, "));
+        let tongues: String = tongues.collect();
         let in_sequence = course::in_sequence(text);
         let title = field(text, "title").unwrap_or_default();
         let steps = steps(text);
         let minutes: u32 = field(text, "minutes").and_then(|it| it.parse().ok()).unwrap_or(0);
-        let headings = text.lines().filter_map(|line| line.strip_prefix("## "));
-        let topics = headings.collect::<Vec<_>>().join(" ");
         let wanted = field(text, "requires").unwrap_or_default();
         let before: Vec<usize> = wanted.split(['[', ',', ']']).filter_map(place).collect();
         let former = |stem| {
@@ -29,8 +27,7 @@ fn main() -> io::Result<()> {
         let formerly: Vec<(String, usize)> = course::formerly(text).map(former).collect();
         rows.push_str(&format!(
             "Listed {{ file: {file:?}, title: {title:?}, steps: {steps}, minutes: {minutes}, \
-             topics: {topics:?}, \
-             translations: &{translations:?}, in_sequence: {in_sequence}, \
+             topics: \"\", tongues: &[{tongues}], in_sequence: {in_sequence}, \
              before: &{before:?}, formerly: &{formerly:?} }}, "
         ));
     }
@@ -41,25 +38,11 @@ fn main() -> io::Result<()> {
     let code = format!(
         "/// Lessons with former texts, and how many.\n\
          const REWRITTEN: &[(&str, u32)] = &{rewritten:?};\n\
-         /// All lessons.\npub(crate) const LIST: &[Listed] = &[{rows}];\n\
-         /// The text of the lesson of a first visit.\npub(crate) const FIRST: &str = {first:?};\n"
+         /// All lessons.\npub(crate) const LIST: &[Listed] = &[{rows}];\n"
     );
     fs::write(Path::new(&out).join("lessons.rs"), code)
 }
 
 fn steps(text: &str) -> usize {
     text.lines().filter(|line| *line == "```check").count()
-}
-
-/// A text with LF line ends, whatever an editor on Windows made of them.
-fn unix(text: &str) -> String {
-    text.replace("\r\n", "\n")
-}
-
-/// The tag and the title of each translation of a lesson: `x.en.md` translates `x.md`.
-fn translations(file: &str) -> impl Iterator<Item = (&str, &str)> {
-    course::FILES.iter().filter_map(|(name, text)| {
-        let tag = name.strip_prefix(file.strip_suffix("md")?)?.strip_suffix(".md")?;
-        Some((tag, field(text, "title")?))
-    })
 }

@@ -14,8 +14,13 @@
     },
     "en": {
       "embed.run": "Run here",
-      "embed.lab": "Docker Swarm laboratory",
-      "embed.close": "Close the laboratory",
+      "embed.lab": "Docker Swarm lab",
+      "embed.close": "Close the lab",
+    },
+    "es": {
+      "embed.run": "Ejecutar aquí",
+      "embed.lab": "Laboratorio de Docker Swarm",
+      "embed.close": "Cerrar el laboratorio",
     },
   };
   const say = (key) => TEXTS[document.documentElement.lang.split("-")[0]]?.[key] ?? TEXTS.pt[key];
@@ -113,8 +118,10 @@
   function open() {
     asked = wanted();
     const address = new URL(".", own);
+    // Unless the course asks for a language, the lab speaks the reader's.
+    const spoken = own.searchParams.has("lang") ? "&lang=" + own.searchParams.get("lang") : "";
     // `origin`, as the messages will have it: a page from a disk has none, and says "null"
-    address.search = "embed=map,terminal&from=" + origin + asked;
+    address.search = "embed=map,terminal&from=" + origin + asked + spoken;
     const pane = document.createElement("section");
     pane.setAttribute("aria-label", say("embed.lab"));
     pane.style.cssText = "position:fixed;inset:auto 0 0 0;height:min(60vh,34rem);z-index:9;" +

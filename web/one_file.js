@@ -29,7 +29,7 @@ function handOut(files) {
       for (const { path } of parts.slice(1)) {
         all[path] = new Uint8Array(await (await fetch(path)).arrayBuffer());
       }
-      for (const name of Object.keys(files).filter((name) => /\.(md|txt)$/.test(name))) {
+      for (const name of Object.keys(files).filter((name) => /\.txt$|\/(comum|curso)\./.test(name))) {
         all[name] = await (await fetch(name)).text();
       }
       return all;

@@ -1,8 +1,9 @@
 // Keeps the page for a browser without a network.
 //
-// `cargo xtask` writes two constants above this text: BUILD, which is another for every other page,
-// and FILES, all that the page consists of, the page itself first. A new build waits beside the old
-// one until a person asks for it: nobody's laboratory is swapped while it is open.
+// `cargo xtask` writes three constants above this text: BUILD, which is another for every other
+// page; FILES, all that every reader needs, the page itself first; and LANGUAGES, the further files
+// of each language. A new build waits beside the old one until a person asks for it: nobody's
+// laboratory is swapped while it is open.
 const MINE = "enxame " + registration.scope + " ";
 const KEPT = MINE + BUILD;
 const isNamed = (file) => /-[0-9a-f]{16}[._]/.test(file);
@@ -18,6 +19,21 @@ async function keep() {
     if (!isNamed(file)) await cache.add(new Request(file, { cache: "no-cache" }));
     else if (!await cache.match(file)) await cache.add(file);
   }
+  // A new build must open without a network in each language in which an older one did.
+  const older = (await caches.keys()).filter((name) => name.startsWith(MINE));
+  for (const tag of Object.keys(LANGUAGES)) {
+    const had = older.map((cacheName) => caches.match(`./texts/${tag}.txt`, { cacheName }));
+    if ((await Promise.all(had)).some(Boolean)) await keepLanguage(tag);
+  }
+}
+
+async function keepLanguage(tag) {
+  const cache = await caches.open(KEPT);
+  const lacking = [];
+  for (const file of LANGUAGES[tag] ?? []) if (!await cache.match(file)) lacking.push(file);
+  // The texts of a newer build do not fit this one's programs.
+  if (lacking.length) await page(FILES[0]);
+  for (const file of lacking) await cache.add(new Request(file, { cache: "no-cache" }));
 }
 
 // A host may still have the page of an older build, whose parts are gone. Then nothing is kept, and
@@ -41,12 +57,20 @@ async function answer(request) {
   const cache = await caches.open(KEPT);
   // Some hosts send `/index.html` to `/`: the page is kept under one of its names.
   const address = request.url.replace(/\/index\.html(?=[?#]|$)/, "/");
-  return (await cache.match(address, { ignoreSearch: true })) ?? fetch(request);
+  const kept = await cache.match(address, { ignoreSearch: true });
+  if (kept) return kept;
+  const fetched = await fetch(request);
+  // A lesson in the words of another language is named after its text, so it fits any build.
+  if (fetched.ok && /\/[0-9a-f]{8}\.md$/.test(address)) await cache.put(address, fetched.clone());
+  return fetched;
 }
 
 addEventListener("install", (event) => event.waitUntil(keep()));
 addEventListener("activate", (event) => event.waitUntil(clear()));
-addEventListener("message", (event) => event.data === "use" && skipWaiting());
+addEventListener("message", (event) => {
+  if (event.data === "use") skipWaiting();
+  else event.waitUntil(keepLanguage(event.data.keep).then(() => event.ports[0].postMessage("")));
+});
 addEventListener("fetch", (event) => {
   const { method, url } = event.request;
   if (method === "GET" && url.startsWith(registration.scope)) {

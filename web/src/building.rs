@@ -130,7 +130,7 @@ pub(crate) fn follow(state: &mut State, build: Build) -> Vec<Effect> {
         Build::Open => {}
         Build::New => building.own.lessons.clear(),
         Build::Typed(text) => building.own.course = text,
-        Build::Ours(lesson) => building.list(lesson.title, lesson.file),
+        Build::Ours(lesson) => building.list(lesson.title(), lesson.file),
         Build::Files(files) => {
             // A course's own file says which lessons it has.
             let lists = !files.iter().any(Read::is_course);

@@ -36,7 +36,7 @@ use labs::Open;
 use lesson::Work;
 use lesson::format::bundle::in_document;
 use link::Link;
-use locale::{Tongue, say};
+use locale::{Tongue, say, text};
 use share::Rc;
 use shell::DeskInput;
 use std::collections::VecDeque;
@@ -176,6 +176,10 @@ impl Effects {
         language.choose();
         storage::set_setting("language", language.tag());
         self.link.give(Order::Language(language));
+        if let Some(lesson) = lessons::find(&self.open_lab().slot) {
+            dom::set_title(lesson.title());
+        }
+        self.follow_language();
     }
 
     /// The actions of an effect, with what it changed of the picture and of how the work is kept.
@@ -299,7 +303,7 @@ fn offer_one_file(link: String, dispatch: Callback<Action>) {
         let page = lessons::file_of_page("enxame.html").await;
         let with_course = |page: Vec<u8>| in_document(&String::from_utf8_lossy(&page), &link);
         dispatch.emit(match page.and_then(|page| with_course(page).ok_or_else(String::new)) {
-            Ok(text) => Action::Download { name: "curso.html", text },
+            Ok(text) => Action::Download { name: text!("page.file.course").read(), text },
             Err(reason) => Action::Notice(Notice::Plain(say!("page.build.no-site", reason))),
         });
     });

@@ -1,5 +1,8 @@
-//! Which lessons there are, and their texts: one comes with the program, the others are
-//! files beside the page, and a teacher's course brings its own.
+//! Which lessons there are, and their texts: ours are files beside the page, one in each
+//! language, and a teacher's course brings its own.
+//!
+//! The work in a lesson has one place, `x.md`, whatever its language. A place such as `x.en.md`
+//! comes from an address or a link that names a translation.
 
 use crate::action::{Action, Model};
 use crate::components::prose;
@@ -8,12 +11,14 @@ use crate::platform::storage;
 use crate::state::{Notice, Todo};
 use course::{ENTRANCE, is_night};
 use lesson::format::attached::{attach, missing_figures};
+use lesson::format::course::our_file;
 use lesson::format::markdown::Block;
 use lesson::format::transcript::{self, Entry, Verb};
 use lesson::work::{self, Head};
 use lesson::{Cluster, Course, Lesson, StepView};
+use locale::Tongue;
 use std::collections::BTreeMap;
-use std::sync::LazyLock;
+use std::sync::OnceLock;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
@@ -24,15 +29,16 @@ use yew::Callback;
 pub(crate) struct Listed {
     /// Its file beside the page.
     pub(crate) file: &'static str,
-    pub(crate) title: &'static str,
-    /// The tag and the title of each translation.
-    translations: &'static [(&'static str, &'static str)],
+    /// Its title in the original.
+    title: &'static str,
+    /// The languages in which it has a file; none for a teacher's lesson.
+    tongues: &'static [Tongue],
     /// A lesson outside the sequence is reached by its address.
     pub(crate) in_sequence: bool,
     pub(crate) steps: usize,
     pub(crate) minutes: u32,
-    /// The headings of its steps, for the search.
-    pub(crate) topics: &'static str,
+    /// The headings of a teacher's lesson. Ours have theirs in the catalogues.
+    topics: &'static str,
     /// Files it had before: addresses and kept work name them. Each has its number of steps.
     formerly: &'static [(&'static str, usize)],
     /// Places in [`LIST`] of those recommended before it.
@@ -43,14 +49,11 @@ include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
 /// The units in which the lessons are taken.
 pub(crate) fn course() -> &'static Course {
-    static OURS: LazyLock<Course> = LazyLock::new(Course::ours);
-    own_course::get().map_or_else(|| &*OURS, |own| &own.course)
-}
-
-/// The name of a lesson's file in a language: `x.en.md`. The original has the empty tag.
-fn tagged(file: &str, tag: &str) -> String {
-    let dot = if tag.is_empty() { "" } else { "." };
-    [file.trim_end_matches(".md"), dot, tag, ".md"].concat()
+    static OURS: [OnceLock<Course>; Tongue::ALL.len()] =
+        [const { OnceLock::new() }; Tongue::ALL.len()];
+    let tongue = Tongue::reader();
+    let ours = || OURS[tongue as usize].get_or_init(|| Course::ours(tongue));
+    own_course::get().map_or_else(ours, |own| &own.course)
 }
 
 impl Listed {
@@ -60,7 +63,7 @@ impl Listed {
         Self {
             file: file.to_owned().leak(),
             title: lesson.title.clone().leak(),
-            translations: &[],
+            tongues: &[],
             in_sequence: true,
             steps: lesson.steps.len(),
             minutes: lesson.minutes,
@@ -75,16 +78,21 @@ impl Listed {
         course().unit_of(self.file).is_some()
     }
 
-    /// File and title of a translation, or else of the original.
-    pub(crate) fn in_language(&self, tag: &str) -> (String, &'static str) {
-        let found = self.translations.iter().find(|(own, _)| *own == tag);
-        let (tag, title) = found.copied().unwrap_or(("", self.title));
-        (tagged(self.file, tag), title)
+    /// Its title in the reader's language.
+    pub(crate) fn title(&self) -> &'static str {
+        let [key, _] = locale::lesson_keys(self.file);
+        locale::find(Tongue::reader(), &key).unwrap_or(self.title)
     }
 
-    /// The tags of the original and of its translations.
-    pub(crate) fn languages(&self) -> impl Iterator<Item = &'static str> + use<> {
-        std::iter::once("").chain(self.translations.iter().map(|(tag, _)| *tag))
+    /// The headings of its steps in the reader's language, for the search.
+    pub(crate) fn topics(&self) -> &'static str {
+        let [_, key] = locale::lesson_keys(self.file);
+        locale::find(Tongue::reader(), &key).unwrap_or(self.topics)
+    }
+
+    /// This language if the lesson has it, and else the course's own.
+    pub(crate) fn nearest(&self, tongue: Tongue) -> Tongue {
+        if self.tongues.contains(&tongue) { tongue } else { Tongue::default() }
     }
 
     /// Turns the progress in some text of this lesson, `passed` of `steps`, into steps of today's
@@ -95,7 +103,7 @@ impl Listed {
 
     /// Like [`Self::scaled`], for progress that was kept under `file`, which may be a former name.
     pub(crate) fn worth(&self, file: &str, passed: usize) -> usize {
-        let former = self.formerly.iter().find(|(own, _)| tagged(own, language(file)) == file);
+        let former = self.formerly.iter().find(|(own, _)| *own == Tongue::of_file(file).0);
         self.scaled(passed, former.map_or(self.steps, |(_, steps)| *steps))
     }
 
@@ -119,49 +127,46 @@ fn of_teacher(slot: &str) -> Option<&'static (Listed, String)> {
 }
 
 fn ours(slot: &str) -> Option<&'static Listed> {
-    let (file, tag) = (file_of(slot), language(slot));
-    LIST.iter().find(|lesson| {
-        lesson.languages().any(|own| own == tag)
-            && lesson.files().any(|own| tagged(own, tag) == file)
-    })
+    let (file, named) = Tongue::of_file(file_of(slot));
+    LIST.iter().find(|it| it.is(&file) && named.is_none_or(|tongue| it.tongues.contains(&tongue)))
 }
 
-/// The file beside the page of a slot's lesson, which may have had another name.
-fn file_today(slot: &str) -> String {
-    let today = find(slot).map(|lesson| lesson.in_language(language(slot)).0);
-    today.unwrap_or_else(|| file_of(slot).to_owned())
+/// The file beside the page of a slot's lesson, which may have had another name. It is in `tongue`,
+/// unless the slot names a language.
+fn file_today(slot: &str, tongue: Tongue) -> String {
+    let tongue = Tongue::of_file(file_of(slot)).1.unwrap_or(tongue);
+    ours(slot).map_or_else(|| file_of(slot).to_owned(), |it| it.nearest(tongue).file(it.file))
 }
 
-/// Where a lesson is opened: where work in it is kept, even under a former name, or else under
-/// today's.
+/// Where a lesson is opened: where work in it is kept, even under a former name or that of a
+/// translation, or else under today's.
 pub(crate) fn place(slot: String) -> String {
-    let Some(lesson) = find(&slot).filter(|_| slot == file_of(&slot)) else { return slot };
-    let former = lesson.formerly.iter().map(|(file, _)| tagged(file, language(&slot)));
-    let kept = std::iter::once(slot.clone()).chain(former).find(|name| storage::is_kept(name));
-    kept.unwrap_or_else(|| file_today(&slot))
+    let Some(lesson) = ours(&slot).filter(|_| slot == file_of(&slot)) else { return slot };
+    let named = Tongue::of_file(&slot).1;
+    let names = |tongue: Tongue| lesson.files().map(move |file| tongue.file(file));
+    let own = std::iter::once(slot.clone()).chain(names(named.unwrap_or_default()));
+    let translated = lesson.tongues.iter().filter(|_| named.is_none()).flat_map(|it| names(*it));
+    let mut kept =
+        own.filter(|it| storage::is_kept(it)).chain(translated.filter(|it| storage::is_used(it)));
+    kept.next().unwrap_or_else(|| file_today(&slot, Tongue::default()))
 }
 
-/// The text of a lesson that came with the program, or with the teacher's course.
-pub(crate) fn embedded(slot: &str) -> Option<&'static str> {
-    let first = || ours(ENTRANCE).filter(|lesson| lesson.is(file_of(slot))).map(|_| FIRST);
+/// The text of a lesson that came with the reader's language, or with the teacher's course.
+pub(crate) fn embedded(slot: &str, tongue: Tongue) -> Option<&'static str> {
+    let is_first = file_today(slot, tongue) == Tongue::reader().file(ENTRANCE);
+    let first = || is_first.then(|| our_file(ENTRANCE, Tongue::reader()))?;
     of_teacher(slot).map(|(_, text)| text.as_str()).or_else(first)
 }
 
-/// The lesson after this one, in its language if it is there. One outside our course leads to
-/// the guided visit, and a night on call to none.
-pub(crate) fn after(slot: &str) -> Option<String> {
+/// The lesson after this one. One outside our course leads to the guided visit, and a night on call
+/// to none.
+pub(crate) fn after(slot: &str) -> Option<&'static Listed> {
     let lesson = find(slot)?;
-    let next = match lesson.in_sequence || own_course::get().is_some() {
-        true => find(course().lessons().skip_while(|file| *file != lesson.file).nth(1)?)?,
-        false if is_night(lesson.file) => return None,
-        false => ours(ENTRANCE)?,
-    };
-    Some(next.in_language(language(slot)).0)
-}
-
-/// The tag of the translation that a slot holds; empty for an original.
-pub(crate) fn language(slot: &str) -> &str {
-    file_of(slot).trim_end_matches(".md").split_once('.').map_or("", |(_, tag)| tag)
+    match lesson.in_sequence || own_course::get().is_some() {
+        true => find(course().lessons().skip_while(|file| *file != lesson.file).nth(1)?),
+        false if is_night(lesson.file) => None,
+        false => ours(ENTRANCE),
+    }
 }
 
 /// Whether a lesson is somebody's first: its first command then waits at the prompt.
@@ -179,13 +184,8 @@ pub(crate) fn file_of(slot: &str) -> &str {
     }
 }
 
-/// Whether a file is one of ours that has to be fetched.
-pub(crate) fn beside(slot: &str) -> bool {
-    known(slot) && embedded(slot).is_none()
-}
-
 fn is_rewritten(slot: &str) -> bool {
-    editions(&file_today(slot)) > 0
+    editions(&file_today(slot, Tongue::default())) > 0
 }
 
 /// How many former texts a lesson's file has.
@@ -211,8 +211,8 @@ pub(crate) fn known(slot: &str) -> bool {
 
 /// Brings a lesson from beside the page; it comes as if it had been dropped. With nothing open,
 /// a lesson that does not come leaves the free lab.
-pub(crate) fn bring(slot: &str, nothing_open: bool, dispatch: &Callback<Action>) {
-    let file = file_today(slot);
+pub(crate) fn bring(slot: &str, tongue: Tongue, nothing_open: bool, dispatch: &Callback<Action>) {
+    let file = file_today(slot, tongue);
     let (slot, dispatch) = (slot.to_owned(), dispatch.clone());
     wasm_bindgen_futures::spawn_local(async move {
         let text = fetch(&file).await;
@@ -227,7 +227,7 @@ pub(crate) fn bring_former(
     nothing_open: bool,
     dispatch: &Callback<Action>,
 ) {
-    let file = file_today(slot);
+    let file = file_today(slot, Tongue::default());
     let (slot, dispatch) = (slot.to_owned(), dispatch.clone());
     wasm_bindgen_futures::spawn_local(async move {
         let text = fetch_former(wanted, &file).await;
@@ -270,7 +270,7 @@ pub(crate) async fn fetch_editions(
     if texts.contains_key(file) {
         return Ok(());
     }
-    let today = file_today(file);
+    let today = file_today(file, Tongue::default());
     for number in 1..=editions(&today) {
         let text = fetch(&work::former_file(&today, number)).await?;
         texts.insert(work::former_file(file, number), text);
@@ -448,7 +448,6 @@ pub(crate) fn instruction(body: &[Block], run: &[&str]) -> Vec<Block> {
 
 /// A step's first way through, as a person reads it.
 pub(crate) fn solution(step: &StepView, fill: &dyn Fn(&str) -> String) -> Vec<Todo> {
-    let words = |word: &str, machine: &str| Some(Todo::Words([word, " ", &fill(machine)].concat()));
     let entry = |entry: &Entry| match &entry.action {
         transcript::Action::Command { machine, text } => {
             Some(Todo::Command { machine: fill(machine), line: fill(text) })
@@ -459,19 +458,19 @@ pub(crate) fn solution(step: &StepView, fill: &dyn Fn(&str) -> String) -> Vec<To
         }
         transcript::Action::Verb(verb) => match verb {
             Verb::Wait { ms } => Some(Todo::Wait(ms.div_ceil(1000))),
-            Verb::PowerOff(machine) => words("desligar", machine),
-            Verb::PowerOn(machine) => words("ligar", machine),
-            Verb::Cut(machine) => words("cortar", machine),
-            Verb::Heal(machine) => words("religar", machine),
-            Verb::Close(machine, port) => words("fechar", &format!("{machine} {port}")),
-            Verb::Open(machine, port) => words("abrir", &format!("{machine} {port}")),
-            Verb::Freeze(machine) => words("congelar", machine),
-            Verb::Thaw(machine) => words("descongelar", machine),
             Verb::Kill { service, slot } => {
                 Some(Todo::Kill([&fill(service), ".", &slot.to_string()].concat()))
             }
             Verb::Add(_) => Some(Todo::AddMachine),
             Verb::CtrlC => Some(Todo::Interrupt),
+            Verb::PowerOff(_)
+            | Verb::PowerOn(_)
+            | Verb::Cut(_)
+            | Verb::Heal(_)
+            | Verb::Close(..)
+            | Verb::Open(..)
+            | Verb::Freeze(_)
+            | Verb::Thaw(_) => verb.typed(Tongue::reader()).map(|line| Todo::Words(fill(&line))),
             // no lesson asks for these in a solution: they set the scene
             Verb::Settle
             | Verb::Slow { .. }
@@ -515,23 +514,27 @@ mod tests {
 
     #[test]
     fn a_translation_is_the_same_lesson() {
-        let (english, next) = ("servico-e-convergencia.en.md", "revisao-do-swarm.md");
-        let lesson = find(&format!("{english}@1f")).unwrap();
-        assert_eq!((&*lesson.in_language("en").0, language(english)), (english, "en"));
-        assert_eq!(lesson.in_language("es").0, lesson.file);
-        assert_eq!(after(english).as_deref(), Some(next));
-        assert!(!known(&tagged(next, "en")) && embedded(english).is_none());
-        let spanish = Listed { translations: &[("en", "A"), ("es", "B")], ..*lesson };
-        assert_eq!(spanish.in_language("es"), (english.replace(".en.", ".es."), "B"));
+        let (english, original) = ("servico-e-convergencia.en.md", "servico-e-convergencia.md");
+        assert_eq!(find(&format!("{english}@1f")).unwrap().file, original);
+        assert_eq!(after(english), find("revisao-do-swarm.md"));
+        assert_eq!(file_today(original, Tongue::English), english);
+        assert_eq!(file_today(english, Tongue::Spanish), english);
+        assert!(!known("jobs.fr.md"));
+        let only = Listed { tongues: &[Tongue::Portuguese], ..LIST[0] };
+        assert_eq!(only.nearest(Tongue::Spanish), Tongue::Portuguese);
     }
 
     #[test]
     fn the_course_file_gives_the_order() {
-        assert_eq!(after("01-primeiro-servico.md").as_deref(), Some(ENTRANCE));
+        assert_eq!(after("01-primeiro-servico.md"), find(ENTRANCE));
         assert_eq!(after("38-projeto-final.md"), None);
-        assert_eq!(after("compose.md").as_deref(), Some(ENTRANCE));
-        assert_eq!(file_today("10-unico-gerente.md"), "de-um-para-tres-gerentes.md");
-        assert!(embedded("01-visita-guiada.md").is_some() && embedded(LIST[0].file).is_none());
+        assert_eq!(after("compose.md"), find(ENTRANCE));
+        let own = Tongue::default();
+        assert_eq!(file_today("10-unico-gerente.md", own), "de-um-para-tres-gerentes.md");
+        assert!(embedded("01-visita-guiada.md", own).is_some());
+        assert!(
+            embedded(LIST[0].file, own).is_none() && embedded(ENTRANCE, Tongue::English).is_none()
+        );
     }
 
     #[test]

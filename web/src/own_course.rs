@@ -89,6 +89,6 @@ mod tests {
         let lessons = vec![("a.v1.md".to_owned(), author::skeleton("a", "Três"))];
         let own = Own::of(&Bundle { course: course.into(), lessons });
         assert!(own.course.lessons().eq(["redes-2--aulas-a-v1.md", "replicas-e-scale.md"]));
-        assert_eq!((own.lessons[0].0.title, own.lessons[0].0.steps), ("Três", 1));
+        assert_eq!((own.lessons[0].0.title(), own.lessons[0].0.steps), ("Três", 1));
     }
 }

@@ -14,6 +14,7 @@ mod past;
 mod play;
 mod publish;
 mod rehearsing;
+mod reword;
 mod share_work;
 mod show;
 mod teaching;
@@ -68,6 +69,10 @@ struct Runner {
     /// The work came from somebody else.
     foreign: bool,
     head: Head,
+    /// The lesson's text in the reader's words, if the work was begun in another language.
+    reworded: Option<String>,
+    /// The reader changed language while the work was being played again.
+    owes_words: bool,
     desk: Desk,
     player: Option<Player>,
     acts: Vec<Act>,
@@ -123,6 +128,9 @@ impl Runner {
     fn run(&mut self, order: Order) -> Vec<News> {
         if self.play.is_some() && order.is_time() {
             self.play_on(PLAY_MS);
+            if self.owes_words && self.play.is_none() {
+                self.speak(locale::Tongue::reader());
+            }
         } else {
             self.carry_out(order);
         }
@@ -195,6 +203,8 @@ impl Runner {
             file: String::new(),
             foreign: false,
             head: Head::default(),
+            reworded: None,
+            owes_words: false,
             desk: Desk::new(lab::LabConfig::default()),
             player: None,
             acts: Vec::new(),

@@ -2,8 +2,10 @@
 
 /// What Chromium needs to run without a screen, also as root and in a container, and without
 /// asking its makers' servers for anything.
-pub const ARGS: [&str; 10] = [
+pub const ARGS: [&str; 11] = [
     "--headless",
+    // The page follows the browser's language, and the tests read the course's own.
+    "--accept-lang=pt-BR",
     "--no-sandbox",
     "--disable-gpu",
     "--disable-quic",

@@ -9,6 +9,7 @@ mod bench;
 mod common;
 mod develop;
 mod figures;
+mod languages;
 mod native;
 mod offline;
 mod one_file;
@@ -33,14 +34,18 @@ usage: cargo xtask CHORE
                                          --lan shows it to the other machines of the network
   test [--fast] [STAGE...]               everything that is tested; --fast leaves out what needs
                                          a browser or a release build
-  dist [--out DIR] [--single-file]       the page as a folder for any web server (dist/), or as
-                                         one document that works from a disk
+  dist [--out DIR] [--single-file [--lang TAG]]
+                                         the page as a folder for any web server (dist/), or as
+                                         one document that works from a disk, with all languages
+                                         or with one
   size                                   what a student downloads, against the budget
   figures                                what the page costs in a browser: time, memory, frames
   film                                   makes the moving picture of the README
-  walk [--quick] [LESSON...]             every lesson played in a browser, with pictures to look at
+  walk [--quick] [--lang TAG] [LESSON...]
+                                         every lesson played in a browser, with pictures to look at
   texts                                  lists the texts that each language still lacks, and
                                          copies those of web/embed.js into it
+  translations                           adds the translated lessons to a page that Trunk builds
   tidy                                   dependencies and files against the project's rules
   bless                                  rewrites the expected output of tests/docker/transcripts
   bench [--wasm] NAME...                 measures the simulation; --write puts the figures into
@@ -67,6 +72,7 @@ fn chore(args: &[String]) -> Result<()> {
         "dist" => page::command(rest),
         "size" => size::command(rest),
         "texts" => texts::command(rest),
+        "translations" => languages::command(rest),
         "figures" | "film" | "walk" => figures::command(name, rest),
         "tidy" => tidy::command(rest),
         "bless" => native::bless(rest),

@@ -4,9 +4,11 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result};
+use locale::Tongue;
 use serde_json::{Value, json};
 
 use crate::common::root;
+use crate::languages::needs;
 use crate::one_file;
 use crate::page::fingerprint;
 
@@ -44,14 +46,23 @@ pub(crate) fn write(out: &Path) -> Result<()> {
     list(out, "", &mut files)?;
     files.sort();
     let page = fs::read(out.join("index.html"))?;
-    let holds: Vec<&str> = files.iter().map(|(_, holds)| holds.as_str()).collect();
+    let is_common = |name: &str| Tongue::ALL.iter().all(|tongue| needs(*tongue, name));
+    let listed = |is_wanted: &dyn Fn(&str) -> bool| {
+        let wanted = files.iter().filter(|(name, _)| is_wanted(name));
+        wanted.map(|(name, _)| format!("./{}", address(name))).collect::<Vec<_>>()
+    };
     // The page's address is its folder: some hosts send `/index.html` there.
-    let names = files.iter().map(|(name, _)| format!("./{}", address(name)));
-    let names = std::iter::once("./".to_owned()).chain(names).chain([format!("./{SITE}")]);
-    let names = Value::from_iter(names);
-    let build = fingerprint(format!("{names}{holds:?}{}", fingerprint(&page)).as_bytes());
+    let names =
+        Value::from([vec!["./".into()], listed(&is_common), vec![format!("./{SITE}")]].concat());
+    let own = |tongue: &Tongue| {
+        (tongue.short(), listed(&|name| needs(*tongue, name) && !is_common(name)))
+    };
+    let languages = Value::from_iter(Tongue::ALL.iter().map(own));
+    let build = fingerprint(format!("{files:?}{}", fingerprint(&page)).as_bytes());
     let worker = fs::read_to_string(root().join("web/sw.js"))?;
-    let head = format!("const BUILD = \"{build}\";\nconst FILES = {names};\n");
+    let head = format!(
+        "const BUILD = \"{build}\";\nconst FILES = {names};\nconst LANGUAGES = {languages};\n"
+    );
     finish(out, &files, &(head + &worker))
 }
 
@@ -92,6 +103,7 @@ mod tests {
             "icon.svg",
             "web-00000000000000aa.wasm",
             "lessons/é 100%.md",
+            "lessons/jobs.es.md",
         ];
         for name in there {
             fs::write(out.join(name), "").unwrap();
@@ -99,11 +111,12 @@ mod tests {
         let head = || {
             write(&out).unwrap();
             let worker = fs::read_to_string(out.join("sw.js")).unwrap();
-            worker.lines().take(2).map(str::to_owned).collect::<Vec<_>>()
+            worker.lines().take(3).map(str::to_owned).collect::<Vec<_>>()
         };
         let first = head();
         let files = r#""./","./icon.svg","./lessons/é 100%25.md","./web-00000000000000aa.wasm""#;
         assert_eq!(first[1], format!("const FILES = [{files},\"./site.json\"];"));
+        assert!(first[2].contains(r#""es":["./lessons/jobs.es.md"]"#), "{first:?}");
         assert_eq!(head(), first, "the same page is the same build");
         for name in ["index.html", "icon.svg", "lessons/é 100%.md"] {
             let before = head();

@@ -15,10 +15,12 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use locale::Tongue;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use crate::common::root;
+use crate::languages::needs;
 use crate::page::{LATER, LESSON_FILES};
 
 /// Name of the document in the folder it is written to.
@@ -26,11 +28,12 @@ pub(crate) const NAME: &str = "enxame.html";
 
 /// Writes the document beside the page in `folder`, which puts a teacher's course into it.
 pub(crate) fn write(folder: &Path) -> Result<()> {
-    fs::write(folder.join(NAME), pack(folder)?).context("cannot write the one-file edition")
+    fs::write(folder.join(NAME), pack(folder, Tongue::ALL)?)
+        .context("cannot write the one-file edition")
 }
 
-/// Makes one document of the page in `folder`.
-pub(crate) fn pack(folder: &Path) -> Result<String> {
+/// Makes one document of the page in `folder`, which speaks these languages.
+pub(crate) fn pack(folder: &Path, tongues: &[Tongue]) -> Result<String> {
     let index = fs::read_to_string(folder.join("index.html"))?;
     let style = read(folder, &between(&index, "<link rel=\"stylesheet\" href=\"./", "\"")?)?;
     let own = between(&index, "<style>", "</style>")?;
@@ -48,7 +51,7 @@ pub(crate) fn pack(folder: &Path) -> Result<String> {
     );
 
     let mut script = [
-        &inside(folder)?,
+        &inside(folder, tongues)?,
         &format!("const WORKER = {worker};\n"),
         &fs::read_to_string(root().join("web/one_file.js"))?,
         &change(&bindings, "export { initSync, __wbg_init as default };", "")?,
@@ -82,6 +85,9 @@ pub(crate) fn pack(folder: &Path) -> Result<String> {
     // by name only: whoever preloads would ask for the file
     let page = change(&page, "<link rel=\"preload\"", "<link rel=\"alternate\"")?;
     let page = change(&page, "<html ", "<html data-offline ")?;
+    let tags: Vec<&str> = tongues.iter().map(|tongue| tongue.tag()).collect();
+    let all = between(&page, "data-languages=\"", "\"")?;
+    let page = change(&page, &format!("=\"{all}\""), &format!("=\"{}\"", tags.join(" ")))?;
     let old = between(&page, "http-equiv=\"Content-Security-Policy\" content=\"", "\"")?;
     let page = change(&page, &old, &policy)?;
     let head = format!("<style>{style}</style><script type=\"module\">{script}</script></head>");
@@ -93,7 +99,7 @@ fn read(folder: &Path, name: &str) -> Result<String> {
 }
 
 /// The programs, the catalogues, the lessons and their former texts, as an object by name.
-fn inside(folder: &Path) -> Result<String> {
+fn inside(folder: &Path, tongues: &[Tongue]) -> Result<String> {
     let mut text = String::from("const INSIDE = {\n");
     let lessons = LESSON_FILES.map(|ending| ("lessons/", ending)).into_iter();
     let lessons = lessons.chain([("lessons/edicoes/", ".md")]);
@@ -103,6 +109,7 @@ fn inside(folder: &Path) -> Result<String> {
             names.push(entry?.file_name().to_string_lossy().into_owned());
         }
         names.sort();
+        names.retain(|name| tongues.iter().any(|it| needs(*it, &[prefix, name].concat())));
         for name in names.iter().filter(|name| name.ends_with(ending)) {
             let mut packed = GzEncoder::new(Vec::new(), Compression::best());
             packed.write_all(&fs::read(folder.join(prefix).join(name))?)?;
@@ -147,17 +154,18 @@ mod tests {
     use super::*;
 
     /// A built page as small as `pack` takes it, with the line ends of Windows.
-    const PAGE: [(&str, &str); 8] = [
+    const PAGE: [(&str, &str); 9] = [
         ("worker.js", "let b;\r\n"),
         ("editor.js", "let e;\r\n"),
         ("browser.js", "let f;\r\n"),
         ("style.css", "a {\r\n}\r\n"),
         ("boot.js", "await import(script);\r\n"),
         ("web.js", "let a;\r\nexport { initSync, __wbg_init as default };\r\n"),
-        ("lessons/a.md", "---\r\n"),
+        ("lessons/jobs.md", "---\r\n"),
+        ("lessons/jobs.es.md", "---\r\n"),
         (
             "index.html",
-            "<html lang=\"pt\"><head>\r\n\
+            "<html lang=\"pt\" data-languages=\"pt en\"><head>\r\n\
              <meta http-equiv=\"Content-Security-Policy\" content=\"script-src 'self'\">\r\n\
              <link rel=\"manifest\" href=\"m\">\r\n\
              <link rel=\"modulepreload\" href=\"./web.js\">\r\n\
@@ -177,7 +185,7 @@ mod tests {
         for (name, text) in PAGE {
             fs::write(folder.join(name), text).unwrap();
         }
-        let page = pack(&folder).unwrap();
+        let page = pack(&folder, &[Tongue::Spanish]).unwrap();
         fs::remove_dir_all(&folder).unwrap();
         let read = as_parsed(&page);
         for (begin, end) in [("<style>", "</style>"), ("<script type=\"module\">", "</script>")] {
@@ -185,6 +193,15 @@ mod tests {
             assert!(page.contains(&hash(&inner)), "the policy refuses {begin}");
         }
         assert_eq!(page.matches("<style>").count(), 1);
+        assert!(page.contains("data-languages=\"es\"") && page.contains("\"lessons/jobs.es.md\""));
+        assert!(!page.contains("\"lessons/jobs.md\""));
+    }
+
+    #[test]
+    fn the_page_names_every_language() {
+        let page = fs::read_to_string(root().join("index.html")).unwrap();
+        let named = between(&page, "data-languages=\"", "\"").unwrap();
+        assert!(named.split(' ').eq(Tongue::ALL.iter().map(|tongue| tongue.tag())));
     }
 
     #[test]

@@ -1,8 +1,9 @@
 //! `size`: what a student downloads, raw and compressed, against the budget.
 //!
 //! The first load is the page itself (document, style, scripts, its program, one language) and the
-//! first lesson: with it a person can read and type. The simulator follows by itself, and its first
-//! part answers the first commands. The other lessons come when they are opened.
+//! first lesson, in the heaviest language: with it a person can read and type. The simulator follows
+//! by itself, and its first part answers the first commands. The other lessons come when they are
+//! opened.
 
 use std::fs;
 use std::io::Write;
@@ -11,6 +12,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use locale::Tongue;
 
 use crate::{offline, one_file, page, setup, texts};
 
@@ -20,9 +22,6 @@ const BUDGET: usize = 675_000;
 
 /// The first load and the simulator's first part: they take a little over 7 s at 1.6 Mbit/s.
 const ANSWER: usize = 1_470_000;
-
-/// The lesson that counts for the first load.
-const FIRST_LESSON: &str = "visita-guiada.md";
 
 /// The beginnings of the names of what the worker needs to begin.
 const FOR_ANSWER: [&str; 3] = ["worker-", "enxame-simulator-", "simulator.0-"];
@@ -81,16 +80,18 @@ fn report(folder: &Path) -> Result<[usize; 3]> {
     let mut files = Vec::new();
     walk(folder, folder, &mut files)?;
     files.sort();
+    let spoken = heaviest_language(folder)?;
+    // The other lessons are many, and nobody waits for them.
+    files.retain(|(name, _)| spoken.contains(name) || !name.starts_with("lessons/"));
     let mut weights = Vec::new();
     for (name, path) in files {
         let bytes = fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?;
-        let when = match name.strip_prefix("lessons/") {
-            Some(lesson) if lesson != FIRST_LESSON => When::Asked,
-            None if [one_file::NAME, offline::SITE].contains(&name.as_str()) => When::Asked,
-            None if page::LATER.contains(&name.as_str()) => When::Asked,
-            None if name.starts_with("texts/") && name != "texts/pt.txt" => When::Asked,
-            None if FOR_ANSWER.iter().any(|begin| name.starts_with(begin)) => When::Answer,
-            None if name.starts_with(page::PART) || OFFLINE.contains(&name.as_str()) => When::Next,
+        let when = match name.as_str() {
+            one_file::NAME | offline::SITE => When::Asked,
+            own if page::LATER.contains(&own) => When::Asked,
+            own if own.starts_with("texts/") && !spoken.contains(&name) => When::Asked,
+            own if FOR_ANSWER.iter().any(|begin| own.starts_with(begin)) => When::Answer,
+            own if own.starts_with(page::PART) || OFFLINE.contains(&own) => When::Next,
             _ => When::First,
         };
         if when == When::First
@@ -110,6 +111,20 @@ fn report(folder: &Path) -> Result<[usize; 3]> {
     Ok([When::First, When::Answer, When::Next].map(sum))
 }
 
+/// The files that `web/boot.js` fetches of the language in which they weigh most.
+fn heaviest_language(folder: &Path) -> Result<Vec<String>> {
+    let mut heaviest = (0, Vec::new());
+    for tongue in Tongue::ALL {
+        let texts = [".txt", ".lab.txt"].map(|ending| ["texts/", tongue.short(), ending].concat());
+        let lessons =
+            ["curso.md", course::ENTRANCE].map(|it| format!("lessons/{}", tongue.file(it)));
+        let names = [texts, lessons].concat();
+        let bytes = names.iter().map(|name| gzip(&fs::read(folder.join(name))?));
+        heaviest = heaviest.max((bytes.sum::<Result<usize>>()?, names));
+    }
+    Ok(heaviest.1)
+}
+
 fn print(weights: &[Weight]) {
     println!("{:>9} {:>9} {:>9}  file (* = first load, + = follows)", "raw", "gzip", "brotli");
     for weight in weights {
@@ -120,7 +135,7 @@ fn print(weights: &[Weight]) {
         };
         println!("{:>9} {:>9} {:>9} {mark}{}", weight.raw, weight.gzip, weight.brotli, weight.name);
     }
-    for (what, only_first) in [("first load", true), ("everything", false)] {
+    for (what, only_first) in [("first load", true), ("all but the other lessons", false)] {
         let counted = || weights.iter().filter(|w| w.when == When::First || !only_first);
         let raw: usize = counted().map(|w| w.raw).sum();
         let gzip: usize = counted().map(|w| w.gzip).sum();

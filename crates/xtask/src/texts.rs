@@ -8,6 +8,7 @@ use locale::Tongue;
 use serde_json::Value;
 
 use crate::common::root;
+use crate::languages;
 
 /// The catalogues' folder beside the page.
 pub(crate) const FOLDER: &str = "texts";
@@ -47,14 +48,19 @@ fn with_texts(script: &str) -> Result<String> {
     Ok(format!("{before}{BEGIN}{table}  }};{after}"))
 }
 
-/// Writes each language beside the page, with Portuguese in its gaps. A student downloads one file,
-/// and the texts that are needed later stand in a second one.
+/// Writes each language beside the page, with Portuguese in its gaps. The texts that are needed
+/// later stand in a file of their own.
 pub(crate) fn write(page: &Path) -> Result<()> {
     fs::create_dir_all(page.join(FOLDER))?;
     for tongue in Tongue::ALL {
         let all = texts(*tongue)?.into_iter().chain(lacking(*tongue)?);
         let (later, main): (Vec<_>, Vec<_>) = all.partition(|(key, _)| locale::comes_later(key));
-        fs::write(page.join(FOLDER).join(format!("{}.txt", tongue.short())), written(&main))?;
+        let titles =
+            languages::titles(*tongue).map(|(key, text)| locale::format::line(&key, &text));
+        let (own, notes) =
+            (format!("{}.txt", tongue.short()), format!("{}.lab.txt", tongue.short()));
+        fs::write(page.join(FOLDER).join(own), written(&main) + &titles.collect::<String>())?;
+        fs::copy(root().join("crates/locale/texts").join(&notes), page.join(FOLDER).join(notes))?;
         fs::write(page.join(locale::later_file(*tongue)), written(&later))?;
     }
     Ok(())

@@ -10,9 +10,11 @@ const script = readFileSync(join(__dirname, "../../../web/sw.js"), "utf8");
 const SCOPE = "https://lab.example/x/";
 const PART = "./web-00000000000000aa.wasm";
 const FILES = ["./", PART, "./lessons/a.md"];
+const LANGUAGES = { en: ["./texts/en.txt"], es: ["./texts/es.txt", "./lessons/a.es.md"] };
 
-// A worker for a host whose page is this text; `before` is in the cache already.
-function worker(page, before = []) {
+// A worker for a host whose page is this text; `before` is in the cache already, and `older` in
+// that of an older build.
+function worker(page, before = [], older = []) {
   const kept = new Map(before.map((file) => [new URL(file, SCOPE).href, "from before"]));
   const asked = [];
   const listeners = {};
@@ -25,7 +27,9 @@ function worker(page, before = []) {
     const { url, cache = "" } = new Request(what.url ?? what, how);
     const file = "./" + url.slice(SCOPE.length);
     asked.push([file, cache].join(" ").trim());
-    if (!FILES.includes(file)) return new Response("", { status: 404 });
+    if (![FILES, ...Object.values(LANGUAGES)].flat().includes(file)) {
+      return new Response("", { status: 404 });
+    }
     return new Response(file === "./" ? page : "bytes");
   };
   const cache = {
@@ -35,17 +39,23 @@ function worker(page, before = []) {
   };
   const context = {
     registration: { scope: SCOPE }, fetch, Request,
-    caches: { open: async () => cache, keys: async () => [] },
+    caches: {
+      open: async () => cache,
+      keys: async () => [`enxame ${SCOPE} 0`],
+      match: async (file) => older.includes(file),
+    },
     addEventListener: (kind, listener) => { listeners[kind] = listener; },
   };
-  const head = `const BUILD = "1"; const FILES = ${JSON.stringify(FILES)};`;
+  const head = `const BUILD = "1"; const FILES = ${JSON.stringify(FILES)};
+    const LANGUAGES = ${JSON.stringify(LANGUAGES)};`;
   vm.runInNewContext(head + script, context);
   const fire = (kind, event) => new Promise((done, fail) => {
     const take = (promise) => promise.then(done, fail);
     listeners[kind]({ ...event, waitUntil: take, respondWith: take });
   });
   const visit = (file) => fire("fetch", { request: { method: "GET", url: SCOPE + file } });
-  return { install: () => fire("install", {}), visit, asked, kept };
+  const keep = (tag) => fire("message", { data: { keep: tag }, ports: [{ postMessage() {} }] });
+  return { install: () => fire("install", {}), keep, visit, asked, kept };
 }
 
 test("every file is kept; one without a fingerprint in its name is asked for again", async () => {
@@ -53,6 +63,17 @@ test("every file is kept; one without a fingerprint in its name is asked for aga
   await install();
   assert.deepEqual(asked, ["./ no-cache", PART, "./lessons/a.md no-cache"]);
   assert.equal(kept.size, 3);
+});
+
+test("a language is kept when the page asks, or when an older build had it", async () => {
+  const { install, keep, asked } = worker(`<link href="${PART}">`, [], ["./texts/en.txt"]);
+  const languages = () => asked.filter((file) => /texts|\.es\./.test(file)).length;
+  await install();
+  assert.equal(languages(), 1);
+  await keep("es");
+  await keep("es");
+  assert.equal(languages(), 3);
+  await assert.rejects(worker("a newer page").keep("es"), /not of this build/);
 });
 
 test("an older build's page is not kept with new files", async () => {

@@ -35,7 +35,7 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
             <button type="button" class="item" data-add-lesson={lesson.file}
                 disabled={own.course.contains(&["(", lesson.file, ")"].concat())}
                 onclick={send::<MouseEvent>(dispatch, Action::Build(Build::Ours(lesson)))}>
-                { lesson.title }</button>
+                { lesson.title() }</button>
         }
     });
     let status = match errors {

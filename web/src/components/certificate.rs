@@ -35,7 +35,8 @@ pub(crate) fn CertificateScreen(props: &Props) -> Html {
         Counted::Nothing => Default::default(),
     };
     let is_ready = !sheet.is_empty() && !name.is_empty();
-    let download = Action::Download { name: "enxame-certificado.json", text: proof.to_string() };
+    let download =
+        Action::Download { name: text!("page.file.certificate").read(), text: proof.to_string() };
     let block = |block: &Block| {
         if let Block::Heading(level @ 1..=2, text) = block {
             let class = if *level == 1 { "what" } else { "who" };

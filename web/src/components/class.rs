@@ -122,7 +122,7 @@ fn results(tongue: Tongue, report: &Report) -> Vec<Html> {
             out.push(text("h3", text!(tongue => "files.uncounted")));
         }
         let line = [&row.file, ": ", &row.remarks.join("; ")].concat();
-        out.push(with("p", &[("class", "c-err"), ("lang", "pt-BR")], &line));
+        out.push(with("p", &[("class", "c-err")], &line));
     }
     let sheets = report.sheets();
     if sheets.len() > 1 {
@@ -276,6 +276,6 @@ fn work(tongue: Tongue, row: &Row) -> Html {
     for (class, lines) in [("c-err", remarks), ("c-2", &row.notes)] {
         said.extend(lines.iter().map(|line| with("div", &[("class", class)], line)));
     }
-    cells.push(tag("td", &[("lang", "pt-BR")], said));
+    cells.push(tag("td", &[], said));
     html! { <WorkRow {tongue} {name} {cells} trail={trail(tongue, row, graded)} /> }
 }

@@ -16,10 +16,9 @@ pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
     let (context, tongue) = (&props.context, props.context.tongue);
     let act = |action: Action| send::<MouseEvent>(&context.dispatch, action);
     let own = lessons::find(&lesson.file);
-    let next = lessons::after(&lesson.file);
+    let next = lessons::after(&lesson.file).map(|it| it.file.to_owned());
     let is_last = own.is_some_and(|own| course().lessons().next_back() == Some(own.file));
-    let title =
-        |file: &str| lessons::find(file).map_or("", |it| it.in_language(lessons::language(file)).1);
+    let title = |file: &str| lessons::find(file).map_or("", |it| it.title());
     // Every first visit lands in the guided visit, so its end also offers the other first lessons.
     let is_other = |file: &str| {
         let is_new = |it: &Listed| Some(it) != own && props.progress.passed(it) == 0;

@@ -108,8 +108,8 @@ fn plain(text: &str) -> String {
     text.trim().to_lowercase().chars().map(bare).collect()
 }
 
-fn open(props: &Props, lesson: &Listed) -> Action {
-    Action::OpenLesson(lesson.in_language(props.tongue.short()).0)
+fn open(lesson: &Listed) -> Action {
+    Action::OpenLesson(lesson.file.to_owned())
 }
 
 /// The way back to the open lab, and on to the lesson that is next.
@@ -124,11 +124,10 @@ fn go_on(props: &Props) -> Html {
             if let Some(next) = next {
                 <button type="button" class="btn p" data-go-on="" onclick={act(match here {
                     Some(here) if here == next => Action::Screen(Screen::Lab),
-                    _ => open(props, next),
+                    _ => open(next),
                 })}>
                     { icon("play", 12) }
-                    { say!(tongue => "page.home.go-on",
-                        title = next.in_language(tongue.short()).1) }
+                    { say!(tongue => "page.home.go-on", title = next.title()) }
                 </button>
             }
             if next.is_none() || next != here {
@@ -154,7 +153,7 @@ fn doors(props: &Props) -> Html {
         }
     };
     let own = course().doors.iter().filter_map(|it| {
-        Some(door(&it.label, &it.about, Some(&it.file), open(props, lessons::find(&it.file)?)))
+        Some(door(&it.label, &it.about, Some(&it.file), open(lessons::find(&it.file)?)))
     });
     html! {
         <div class="doors">{ for own }
@@ -183,8 +182,7 @@ fn unit(props: &Props, (number, unit): (u32, &Unit), sought: &str) -> Option<Htm
     let tongue = props.tongue;
     let all = || unit.lessons.iter().filter_map(|file| lessons::find(file));
     let is_sought = |it: &&Listed| {
-        let text =
-            plain(&[it.file, it.in_language(tongue.short()).1, it.topics, &unit.title].join(" "));
+        let text = plain(&[it.file, it.title(), it.topics(), &unit.title].join(" "));
         sought.split(' ').all(|word| text.contains(word))
     };
     let rows: Vec<Html> = all().filter(is_sought).map(|it| row(props, it)).collect();
@@ -215,8 +213,7 @@ fn kept(props: &Props, (title, slot): &(String, String)) -> Html {
 
 fn row(props: &Props, lesson: &'static Listed) -> Html {
     let tongue = props.tongue;
-    let (file, title) = lesson.in_language(tongue.short());
-    let untranslated = tongue != Tongue::default() && file == lesson.file && lessons::known(&file);
+    let untranslated = lesson.nearest(tongue) != tongue && lessons::known(lesson.file);
     let passed = props.progress.passed(lesson);
     let (class, sign, said) = match passed {
         _ if props.progress.is_done(lesson) => ("c-ok", "c-done", text!(tongue => "page.met")),
@@ -227,11 +224,11 @@ fn row(props: &Props, lesson: &'static Listed) -> Html {
     let minutes = (lesson.minutes > 0).then(|| format!("{} min", lesson.minutes));
     let facts: Vec<String> = part.into_iter().chain(minutes).collect();
     html! {
-        <li key={lesson.file}><button type="button" class="item" data-open-lesson={file}
+        <li key={lesson.file}><button type="button" class="item" data-open-lesson={lesson.file}
             aria-current={(lessons::find(&props.file) == Some(lesson)).then_some("true")}
-            onclick={send::<MouseEvent>(&props.dispatch, open(props, lesson))}>
+            onclick={send::<MouseEvent>(&props.dispatch, open(lesson))}>
             { coloured(class, sign, 15) }<span class="vh">{ said }</span>
-            <span class="grow">{ title }</span>
+            <span class="grow">{ lesson.title() }</span>
             if untranslated { <span class="pill">{ text!(tongue => "page.untranslated") }</span> }
             <small class="c-3 tn">{ facts.join(" · ") }</small>
         </button></li>

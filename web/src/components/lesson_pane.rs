@@ -64,7 +64,6 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                         if view.minutes > 0 {
                             <span>{ say!(tongue => "page.minutes", count = view.minutes) }</span>
                         }
-                        { preface::other_languages(&props.context, &lesson.file) }
                     </p>
                     if lesson.page == 0 {
                         { preface::before(&props.context, &props.progress, &lesson.file) }

@@ -4,7 +4,7 @@
 use super::wide_table::WideTable;
 use crate::columns;
 use crate::pointed::speaks;
-use locale::{Tongue, say};
+use locale::{Tongue, lab_notes, say};
 use share::Rc;
 use shell::Block;
 use yew::prelude::*;
@@ -32,7 +32,7 @@ pub(super) fn lines(
             (false, false) => "row",
         };
         match heads.as_slice() {
-            [] => text_row(class, &line.text),
+            [] => text_row(class, &lab_notes(tongue, &line.text)),
             heads => header_row(&line.text, heads, tongue),
         }
     };

@@ -64,7 +64,7 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
             <>
                 <span>{ text!(tongue => "page.corrupt") }</span>
                 { button(props, text!(tongue => "page.download-aside"),
-                    Action::Download { name: "enxame-copia.txt", text: text.clone() }) }
+                    Action::Download { name: text!("page.file.copy").read(), text: text.clone() }) }
             </>
         },
         Notice::LessonErrors { file, text, findings } => html! {
@@ -210,7 +210,7 @@ const BESIDE: &str = "novo";
 /// Titles of the works in these places, as the list of lessons names them.
 fn titles(tongue: Tongue, slots: &[impl AsRef<str>]) -> String {
     let title = |slot: &str| match lessons::find(slot) {
-        Some(lesson) => lesson.title.to_owned(),
+        Some(lesson) => lesson.title().to_owned(),
         None if lessons::file_of(slot).is_empty() => text!(tongue => "page.free-lab").to_owned(),
         None => lessons::file_of(slot).to_owned(),
     };

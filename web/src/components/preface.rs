@@ -1,11 +1,11 @@
-//! The lines under a lesson's title: its other languages, and the lessons to take before it.
+//! The lines under a lesson's title: the lessons to take before it, or instead of it.
 
 use super::prose::Context;
 use super::send;
 use crate::action::Action;
 use crate::lessons;
 use crate::progress::Progress;
-use locale::{Tongue, text};
+use locale::text;
 use yew::prelude::*;
 
 fn open(context: &Context, file: String, title: &'static str) -> Html {
@@ -14,18 +14,6 @@ fn open(context: &Context, file: String, title: &'static str) -> Html {
             onclick={send::<MouseEvent>(&context.dispatch, Action::OpenLesson(file))}>{ title
                 }</button>
     }
-}
-
-/// Leads to the same lesson in its other languages.
-pub(super) fn other_languages(context: &Context, file: &str) -> Html {
-    let Some(lesson) = lessons::find(file) else { return html! {} };
-    let way = |tag: &'static str| {
-        let (file, title) = lesson.in_language(tag);
-        let tag = if tag.is_empty() { Tongue::default().tag() } else { tag };
-        let label = Tongue::known(tag).map_or(title, Tongue::name);
-        html! { <span lang={tag}>{ open(context, file, label) }</span> }
-    };
-    lesson.languages().filter(|tag| *tag != lessons::language(file)).map(way).collect()
 }
 
 /// Links to the course's other first lessons. Only the lesson of a first visit shows them.
@@ -48,10 +36,9 @@ pub(super) fn before(context: &Context, progress: &Progress, file: &str) -> Html
         return html! {};
     }
     let all = missing.into_iter().filter_map(|place| lessons::LIST.get(place));
-    let all = all.map(|lesson| lesson.in_language(lessons::language(file)));
     html! {
         <div class="c-2 small" data-before="">{ text!(context.tongue => "page.before") }
-            { for all.map(|(file, title)| open(context, file, title)) }
+            { for all.map(|it| open(context, it.file.to_owned(), it.title())) }
         </div>
     }
 }

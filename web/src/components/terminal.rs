@@ -202,7 +202,8 @@ fn Output(props: &OutputProps) -> Html {
                 { lines(props.tongue, block, props.sign.as_deref(), props.columns, &props.sought) }
             }
             if let Some(note) = block.note() {
-                <div class="row wrap means" data-note="">{ note }</div>
+                <div class="row wrap means" data-note="">
+                    { &*locale::lab_notes(props.tongue, &note) }</div>
             }
             if let Some(text) = &props.meaning {
                 <div class="row wrap means" data-meaning="">

@@ -116,7 +116,10 @@ pub(super) fn languages(props: &Props, label: fn(Tongue) -> String) -> Html {
                 { label(*tongue) }</button>
         }
     };
-    Tongue::ALL.iter().map(button).collect()
+    // A one-file edition may hold a single language.
+    let offered = crate::platform::dom::root("data-languages").unwrap_or_default();
+    let is_offered = |tongue: &&Tongue| offered.split(' ').any(|tag| tag == tongue.tag());
+    Tongue::ALL.iter().filter(is_offered).map(button).collect()
 }
 
 fn time_control(props: &Props) -> Html {

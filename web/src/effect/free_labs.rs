@@ -8,9 +8,7 @@ use crate::platform::storage::{self, About, Journal};
 use crate::state::{FreeLab, Notice};
 use api::Release;
 use lesson::Work;
-use lesson::work::{Act, Deed};
 use share::Rc;
-use shell::DeskInput;
 
 /// The prefix of the slot of a lab that a template or a restart began.
 const OWN: &str = "@livre-";
@@ -28,8 +26,7 @@ impl Open {
 
     /// Whether something was done in the lab.
     pub(super) fn is_used(&self) -> bool {
-        let is_work = |act: &Act| !matches!(act.deed, Deed::Input(DeskInput::Resize { .. }));
-        self.work.acts.iter().any(is_work)
+        self.work.acts.iter().any(|act| act.deed.is_work())
     }
 
     /// Keeps whether the lab was used, and what the list of free labs says of it.

@@ -14,6 +14,7 @@ use api::Release;
 use lesson::format::exam;
 use lesson::work::{self, Head, Record, Student};
 use lesson::{Lesson, Work};
+use locale::Tongue;
 use shell::DeskInput;
 
 /// A lab that was given to the simulator, with all that the page keeps of it.
@@ -139,17 +140,19 @@ impl Effects {
     /// Opens a lesson by its slot; an empty one is the free lab.
     pub(super) fn open(&mut self, slot: &str) {
         let file = lessons::file_of(slot);
-        if lessons::beside(slot) || lessons::former(slot, self.brought_head(slot)).is_some() {
+        let embedded = lessons::embedded(file, self.tongue_of(slot));
+        let is_beside = lessons::known(slot) && embedded.is_none();
+        if is_beside || lessons::former(slot, self.brought_head(slot)).is_some() {
             // It comes back as a text that was read.
             self.fetch(slot);
             return;
         }
         let again = Keeping::OpenLesson(slot.to_owned());
-        if self.waits_for_pieces(slot, again, lessons::embedded(file)) {
+        if self.waits_for_pieces(slot, again, embedded) {
             return;
         }
         let mut begin = self.find(slot);
-        begin.text = self.text_of(&begin, lessons::embedded(file).map(str::to_owned));
+        begin.text = self.text_of(&mut begin, embedded.map(str::to_owned));
         if begin.text.is_none() && !file.is_empty() {
             let file = file.to_owned();
             self.out.push(Action::Notice(Notice::UnknownLesson { file }));
@@ -188,18 +191,40 @@ impl Effects {
             return;
         }
         let was_former = lessons::former(name, None).is_some();
-        let begin = self.find(name);
+        let mut begin = self.find(name);
         if was_former && lessons::former(name, None).is_none() {
             // The work that wanted a former text was unreadable and is set aside.
             self.open(name);
             return;
         }
-        let text = self.text_of(&begin, Some(text));
+        let text = self.text_of(&mut begin, Some(text));
         self.start(Begin { text, ..begin });
     }
 
-    /// Work goes on in the text in which it was begun, whatever the lesson says today.
-    fn text_of(&mut self, begin: &Begin, today: Option<String>) -> Option<String> {
+    /// The language of a slot's lab: that of the work in it, or else the reader's.
+    fn tongue_of(&self, slot: &str) -> Tongue {
+        let kept = || Journal::of(slot).head().filter(|_| storage::is_used(slot));
+        self.brought_head(slot).cloned().or_else(kept).map_or(Tongue::reader(), |it| it.tongue())
+    }
+
+    /// The reader has chosen another language. A lab in which nothing was done yet begins again
+    /// with that language's names; any other keeps its own, and the simulator changes the words.
+    pub(super) fn follow_language(&mut self) {
+        let open = self.open_lab();
+        if lessons::known(&open.slot) && !open.is_used() {
+            let slot = Tongue::of_file(&open.slot).0;
+            self.open(&lessons::place(slot));
+        }
+    }
+
+    /// Work goes on in the text in which it was begun, whatever the lesson says today. A lesson
+    /// that was only looked at in another language is begun anew.
+    fn text_of(&mut self, begin: &mut Begin, today: Option<String>) -> Option<String> {
+        begin.work.take_if(|work| {
+            let is_other = |today: &String| work::tongue_of(today) != work.head.tongue();
+            let is_used = work.acts.iter().any(|act| act.deed.is_work());
+            !is_used && work.head.text.is_some() && today.as_ref().is_some_and(is_other)
+        });
         let Some(own) = begin.work.as_ref().and_then(|work| work.head.text.clone()) else {
             return today;
         };
@@ -256,7 +281,9 @@ impl Effects {
             self.starting = None;
             self.starting = Some(Starting::of(&slot));
         }
-        remember_open(&slot, &lesson.title);
+        let translated = lessons::find(&slot).filter(|_| work.head.tongue() != Tongue::reader());
+        let translated = translated.filter(|_| Tongue::of_file(&slot).1.is_none());
+        remember_open(&slot, translated.map_or(&lesson.title, |it| it.title()));
         let kept = (!untouched).then(|| storage::passed(&slot));
         self.link.hold(preview::of(&file, &lesson, kept));
         let mut orders = vec![Order::Start { work: work.clone().into(), foreign: slot != file }];
@@ -361,7 +388,7 @@ impl Effects {
             return self.free(model, head.docker);
         }
         let own = head.text.filter(|_| !lessons::known(&file));
-        match lessons::embedded(&file).map(str::to_owned).or(own) {
+        match lessons::embedded(&file, Tongue::reader()).map(str::to_owned).or(own) {
             Some(text) => self.start_anew(slot, text),
             None => self.bring_anew(slot),
         }
@@ -369,7 +396,7 @@ impl Effects {
 
     /// Fetches a lesson and starts it from its beginning. The open lab goes on meanwhile.
     pub(super) fn bring_anew(&mut self, slot: String) {
-        lessons::bring(&slot, false, &self.dispatch);
+        lessons::bring(&slot, Tongue::reader(), false, &self.dispatch);
         self.anew = Some(slot);
     }
 
@@ -391,7 +418,7 @@ impl Effects {
         let nothing_open = !self.open_lab().exists();
         match lessons::former(slot, self.brought_head(slot)) {
             Some(wanted) => lessons::bring_former(slot, wanted, nothing_open, &self.dispatch),
-            None => lessons::bring(slot, nothing_open, &self.dispatch),
+            None => lessons::bring(slot, self.tongue_of(slot), nothing_open, &self.dispatch),
         }
     }
 

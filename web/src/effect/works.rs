@@ -11,6 +11,7 @@ use crate::wire::Purpose;
 use gloo::timers::future::TimeoutFuture;
 use lesson::work::{self, LESSON_LINK, Student, WorkError};
 use lesson::{Lesson, Work};
+use locale::text;
 use share::Rc;
 
 /// Real milliseconds after which a database that did not answer is asked again.
@@ -51,7 +52,7 @@ impl Effects {
             self.out.push(Action::Notice(Notice::Beside { slot }));
         } else {
             // Without room for both, the file is what is left.
-            self.out.extend(download("enxame-trabalho.json", work.to_text()));
+            self.out.extend(download(text!("page.file.work").read(), work.to_text()));
         }
     }
 
@@ -82,7 +83,7 @@ impl Effects {
         wasm_bindgen_futures::spawn_local(async move {
             // Where there is no room for both, or theirs cannot be read, the file is what is left.
             let as_file = |text: &str| {
-                if let Some(action) = download("enxame-outra-aba.json", text) {
+                if let Some(action) = download(text!("page.file.other-tab").read(), text) {
                     dispatch.emit(action);
                 }
             };
@@ -205,8 +206,7 @@ impl Effects {
     pub(super) fn list_kept(&mut self) {
         // Where two lessons were merged, the successor's row opens only one of their works.
         let is_hidden = |slot: &String, lesson: &Listed| {
-            let row = lesson.in_language(lessons::language(slot)).0;
-            slot == lessons::file_of(slot) && lessons::place(row) != *slot
+            slot == lessons::file_of(slot) && lessons::place(lesson.file.to_owned()) != *slot
         };
         let is_unlisted = |slot: &String| {
             is_own(slot) && lessons::find(slot).is_none_or(|it| is_hidden(slot, it))
@@ -238,7 +238,7 @@ impl Effects {
             };
             if is_used {
                 slot = slot_beside(&work);
-                let title = lessons::find(&slot).map_or(work.lesson.as_str(), |l| l.title);
+                let title = lessons::find(&slot).map_or(work.lesson.as_str(), |it| it.title());
                 beside.push((slot.clone(), title.to_owned()));
                 if storage::is_kept(&slot) {
                     continue;

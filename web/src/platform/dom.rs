@@ -277,8 +277,14 @@ pub(crate) fn asked(starts: &[&str]) -> Option<String> {
     let location = window.location();
     let search = location.search().ok()?.replace('+', "%20");
     let search = js_sys::decode_uri_component(&search).map_or(search, String::from);
-    let asked = [location.hash().ok()?, search];
+    let asked = [location.hash().ok()?, without_language(&search)];
     asked.into_iter().find(|a| starts.iter().any(|start| a.starts_with(start)))
+}
+
+/// The end of an address without `lang=…`, which `web/boot.js` has read and which may stand first.
+fn without_language(search: &str) -> String {
+    let parts = search.trim_start_matches('?').split('&');
+    ["?", &parts.filter(|part| !part.starts_with("lang=")).collect::<Vec<_>>().join("&")].concat()
 }
 
 /// Lets the page's address name a lesson of the course, or nothing.

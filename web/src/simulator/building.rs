@@ -8,7 +8,7 @@ use crate::wire::News;
 use author::{archive, publish};
 use lesson::Severity;
 use lesson::format::bundle::{Bundle, in_document};
-use locale::say;
+use locale::{say, text};
 use serde::Deserialize;
 
 /// The list of the page's files, which `cargo xtask` writes beside them.
@@ -35,7 +35,9 @@ pub(super) fn build(own: &Bundle, way: Option<Way>) {
             // Only the page can fetch itself where it is one document already.
             Way::File => host::tell(News::OneFile(link)),
             Way::Folder => host::tell(match folder(&link).await {
-                Ok(bytes) => News::Archive("curso.zip".to_owned(), bytes),
+                Ok(bytes) => {
+                    News::Archive(text!("page.file.course-folder").read().to_owned(), bytes)
+                }
                 Err(reason) => News::Notice(Notice::Plain(say!("page.build.no-site", reason))),
             }),
         }

@@ -8,6 +8,7 @@ use crate::wire::{Export, News};
 use author::class::{Class, Report, has_ending};
 use gloo::timers::future::TimeoutFuture;
 use lesson::work::Deed;
+use locale::text;
 use share::Rc;
 use shell::DeskInput;
 use std::cell::{Cell, RefCell};
@@ -57,10 +58,13 @@ impl Runner {
     pub(super) fn export(&mut self, export: &Export) {
         let report = self.folder.report.borrow().clone();
         match export {
-            Export::Works => self.offer("turma.csv", &report.csv()),
-            Export::Moodle => self.offer("notas-moodle.csv", &report.moodle()),
+            Export::Works => self.offer(text!("page.file.class").read(), &report.csv()),
+            Export::Moodle => self.offer(text!("page.file.grades").read(), &report.moodle()),
             Export::Certificates(today) => {
-                self.offer("certificados.html", &report.certificates(today).unwrap_or_default());
+                self.offer(
+                    text!("page.file.certificates").read(),
+                    &report.certificates(today).unwrap_or_default(),
+                );
             }
         }
     }
@@ -138,8 +142,8 @@ async fn count(files: Vec<Read>, outdated: Rc<Cell<bool>>, news: Box<dyn Fn(Coun
     }
     let mut texts = BTreeMap::new();
     for file in class.lessons().filter(|file| lessons::known(file)) {
-        if let Err(reason) = lessons::fetch_editions(file, &mut texts).await {
-            host::tell(News::Notice(Notice::LessonFetch { file: file.into(), reason }));
+        if let Err(reason) = lessons::fetch_editions(&file, &mut texts).await {
+            host::tell(News::Notice(Notice::LessonFetch { file, reason }));
         }
     }
     let course = |file: &str| texts.get(file).cloned();

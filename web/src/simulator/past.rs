@@ -8,7 +8,7 @@ use crate::wire::{Keep, News};
 use api::Timestamp;
 use lesson::Player;
 use lesson::coaching::file_error::FileError;
-use lesson::work::{Act, Deed};
+use lesson::work::{Act, Deed, Work};
 use share::Rc;
 use shell::{Desk, DeskInput};
 
@@ -83,6 +83,15 @@ impl Runner {
 
     pub(super) const fn can_redo(&self) -> bool {
         self.past.present.is_none() && !self.past.redo.is_empty()
+    }
+
+    /// The work with all its acts, whichever instant is shown.
+    pub(super) fn whole_work(&self) -> Work {
+        let mut work = self.work();
+        if let Some(way) = &self.past.present {
+            (work.acts, work.now, work.seen) = (way.acts.clone(), way.end().0, 0);
+        }
+        work
     }
 
     fn here(&self) -> Kept {

@@ -7,6 +7,7 @@ use crate::wire::{Keep, News};
 use api::Timestamp;
 use lesson::work::{self, Act, Again, Deed, Turn};
 use lesson::{Lesson, Player, Work};
+use locale::Tongue;
 use share::Rc;
 use shell::DeskInput;
 
@@ -50,6 +51,34 @@ impl Runner {
         let (proofs, folder) = (self.proofs.clone(), std::mem::take(&mut self.folder));
         let record = work.record.clone();
         *self = Self { file, foreign, head, record, proofs, folder, ..Self::new() };
+        // An address that names a translation asks for that text.
+        if foreign || Tongue::of_file(&self.file).1.is_none() {
+            self.reword();
+        }
+        self.play_work(work);
+    }
+
+    /// Plays the open lab again, in the lesson's new words. Undone commands cannot be redone then.
+    pub(super) fn start_again(&mut self) {
+        let (work, page) = (self.whole_work(), self.page);
+        let Self { file, foreign, head, reworded, record, proofs, folder, rehearsal, .. } =
+            std::mem::replace(self, Self::new());
+        *self = Self {
+            file,
+            foreign,
+            head,
+            reworded,
+            record,
+            proofs,
+            folder,
+            rehearsal,
+            ..Self::new()
+        };
+        self.play_work(&work);
+        self.page = self.page.min(page);
+    }
+
+    fn play_work(&mut self, work: &Work) {
         let lesson = self.plan();
         let (desk, endless) = work.prepare(&lesson);
         self.desk = desk;
@@ -68,7 +97,7 @@ impl Runner {
     pub(super) fn plan(&self) -> Lesson {
         let free = || self.head.free_lab();
         let read = |text: &String| Lesson::read(&self.file, text).0.for_seed(self.head.seed);
-        self.head.text.as_ref().map_or_else(free, read)
+        self.reworded.as_ref().or(self.head.text.as_ref()).map_or_else(free, read)
     }
 
     fn replay(&mut self, work: &Work) {

@@ -4,7 +4,6 @@ use super::Runner;
 use crate::state::{Because, Flights, Frame, Picked};
 use crate::wire::News;
 use api::Timestamp;
-use locale::Tongue;
 use share::Rc;
 use shell::TerminalView;
 
@@ -152,12 +151,7 @@ impl Runner {
             about.then(|| Because {
                 at,
                 places: line.what.source() == "scheduler",
-                // The trace is written in English, and the catalogue has no second English for it.
-                text: if Tongue::reader() == Tongue::English {
-                    english
-                } else {
-                    lesson::why(&line.what, self.desk.view())
-                },
+                text: lesson::why(&line.what, self.desk.view()),
             })
         };
         lines.map(|(at, line)| (Timestamp(at.0), line)).filter_map(because).take(WHY).collect()

@@ -5,6 +5,7 @@ use crate::action::Form;
 use crate::lessons;
 use crate::wire::{News, Purpose};
 use lesson::{Work, work};
+use locale::text;
 
 impl Runner {
     pub(super) fn work(&self) -> Work {
@@ -23,7 +24,7 @@ impl Runner {
                 let work = self.work();
                 let is_exam = self.player.as_ref().is_some_and(|it| it.lesson().exam.is_some());
                 let work = if is_exam { work.signed("", self.passed()) } else { work };
-                self.offer("enxame-trabalho.json", &work.to_text());
+                self.offer(text!("page.file.work").read(), &work.to_text());
             }
             Form::Script => {
                 let title = self.player.as_ref().map_or("Enxame", |p| &p.lesson().title);

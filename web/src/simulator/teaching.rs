@@ -31,7 +31,12 @@ impl Runner {
     pub(super) fn speak(&mut self, language: Tongue) {
         language.choose();
         self.shown.why = Rc::default();
-        if !self.meanings.is_empty() {
+        // The page begins a lab anew in which nothing was done.
+        let is_used = self.whole_work().acts.iter().any(|act| act.deed.is_work());
+        self.owes_words = self.play.is_some();
+        if is_used && !self.owes_words && self.reword() {
+            self.start_again();
+        } else if !self.meanings.is_empty() {
             self.live_again();
         }
     }

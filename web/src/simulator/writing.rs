@@ -28,8 +28,9 @@ impl Runner {
             Origin::Model => None,
         };
         let (file, text) = found.unwrap_or_else(|| {
-            let text = author::skeleton("minha-licao", text!("page.my-lesson").read());
-            ("minha-licao.md".to_owned(), text)
+            let id = text!("page.file.my-lesson").read();
+            let text = author::skeleton(id, text!("page.my-lesson").read());
+            ([id, ".md"].concat(), text)
         });
         self.out.push(News::Draft(file, text));
     }
@@ -44,7 +45,8 @@ impl Runner {
     /// A lesson made of what was done here.
     fn recorded(&self) -> Result<(String, String), String> {
         let made = author::record(&self.work(), &self.plan(), text!("page.recorded-lesson").read());
-        made.map(|made| ("gravada.md".to_owned(), made.text)).map_err(|error| error.to_string())
+        made.map(|made| (text!("page.file.recorded").read().to_owned(), made.text))
+            .map_err(|error| error.to_string())
     }
 
     /// Says what reading a text finds.

@@ -17,11 +17,12 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use locale::Tongue;
 use sha2::{Digest, Sha256, Sha384};
 
 use crate::common::{find, root, say, target_dir};
 use crate::setup::{self, PageTools};
-use crate::{offline, one_file, split, texts};
+use crate::{languages, offline, one_file, split, texts};
 pub(crate) use for_trunk::hold_marks;
 use marks::marks;
 use program::Program;
@@ -38,9 +39,11 @@ pub(crate) enum Edition {
     Published,
 }
 
-/// `cargo xtask dist [--out DIR] [--single-file]`
+const USAGE: &str = "usage: cargo xtask dist [--out DIR] [--single-file [--lang TAG]]";
+
+/// `cargo xtask dist`
 pub(crate) fn command(args: &[String]) -> Result<()> {
-    let (mut out, mut one) = (root().join("dist"), false);
+    let (mut out, mut one, mut tongues) = (root().join("dist"), false, Tongue::ALL.to_vec());
     let mut args = args.iter();
     while let Some(arg) = args.next() {
         match (arg.as_str(), args.as_slice().first()) {
@@ -49,8 +52,15 @@ pub(crate) fn command(args: &[String]) -> Result<()> {
                 out = env::current_dir()?.join(dir);
                 args.next();
             }
-            _ => bail!("usage: cargo xtask dist [--out DIR] [--single-file]"),
+            ("--lang", Some(tag)) => {
+                tongues = vec![Tongue::known(tag).with_context(|| format!("no language {tag}"))?];
+                args.next();
+            }
+            _ => bail!(USAGE),
         }
+    }
+    if !one && tongues != Tongue::ALL {
+        bail!(USAGE);
     }
     if out.join("Cargo.toml").exists() {
         bail!("{} holds sources, which the page would replace: name another folder", out.display());
@@ -61,7 +71,7 @@ pub(crate) fn command(args: &[String]) -> Result<()> {
         build(&tools, &folder)?;
         fs::create_dir_all(&out)?;
         out.push(one_file::NAME);
-        fs::copy(folder.join(one_file::NAME), &out)?;
+        fs::write(&out, one_file::pack(&folder, &tongues)?)?;
     } else {
         build(&tools, &out)?;
     }
@@ -299,12 +309,17 @@ pub(crate) fn fingerprint(bytes: &[u8]) -> String {
 /// The endings of lessons and of their figures.
 pub(crate) const LESSON_FILES: [&str; 3] = [".md", ".svg", ".png"];
 
-/// The lessons lie beside the page as they are, so that an instructor can read and link them.
+/// The lessons lie beside the page as they are, so that an instructor can read and link them. The
+/// folders of the languages hold words, of which the page gets whole files.
 fn lessons(from: &Path, to: &Path) -> Result<()> {
     // A lesson that was removed from the course is removed from the page too.
     let _ = fs::remove_dir_all(to);
     folder::copy(from, to, &|name| LESSON_FILES.iter().any(|ending| name.ends_with(ending)))
-        .with_context(|| format!("cannot copy {} to {}", from.display(), to.display()))
+        .with_context(|| format!("cannot copy {} to {}", from.display(), to.display()))?;
+    for tongue in Tongue::ALL {
+        let _ = fs::remove_dir_all(to.join(tongue.short()));
+    }
+    languages::write(to)
 }
 
 /// Where builds that are only looked at or measured go.

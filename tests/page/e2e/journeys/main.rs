@@ -15,6 +15,7 @@ mod home;
 mod hostile;
 mod kept;
 mod keys;
+mod languages;
 mod looked_at;
 mod never_waits;
 mod not_now;

@@ -74,7 +74,8 @@ fn settings(port: u16) -> String {
         "toolkit.telemetry.enabled",
     ];
     let off = off.map(|name| format!("user_pref(\"{name}\", false);\n")).concat();
-    format!("{off}user_pref(\"marionette.port\", {port});\n")
+    let language = "user_pref(\"intl.accept_languages\", \"pt-BR\");\n";
+    format!("{off}{language}user_pref(\"marionette.port\", {port});\n")
 }
 
 fn connect(port: u16) -> Result<TcpStream> {

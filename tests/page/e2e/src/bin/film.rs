@@ -16,7 +16,7 @@ const COMMAND: &str =
 fn main() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(1280, 700)?;
-    journey.goto("?cluster=3 managers, 2 workers")?;
+    journey.goto("?cluster=3 managers, 2 workers&lang=en")?;
     journey.wait_until("document.querySelector('[data-ready]')?.dataset.simulator === 'here'")?;
     let mut film = Film::default();
     let mut shoot = |ms: u16| film.add(&journey.picture()?, ms);
@@ -40,7 +40,7 @@ fn main() -> Result<()> {
     journey.wait_until("!!document.querySelector('[data-answered-by]')")?;
     shoot(2600)?;
     journey.script(press, &json!(["[data-request] .shut"]))?;
-    journey.type_into("#prompt", &format!("desligar worker1{ENTER}"))?;
+    journey.type_into("#prompt", &format!("turnoff worker1{ENTER}"))?;
     shoot(900)?;
     let elsewhere = |state: &str| {
         let css = format!("[data-power=on] [data-task-state={state}]");

@@ -1,11 +1,14 @@
 //! Every lesson of the course in the page, from its first step to its last one: the page shows each
 //! solution. Pictures of each step, on three screens and in both themes, go to `target/walk` for a
-//! person to look at. `cargo xtask walk [--quick] [LESSON…]`; `--quick` takes one picture a step.
-//! The maps of `docs/slides` are made on the way, in `target/walk/slides`.
+//! person to look at. `cargo xtask walk [--quick] [--lang TAG] [LESSON…]`; `--quick` takes one
+//! picture a step. The maps of `docs/slides` are made on the way, in `target/walk/slides`.
+//!
+//! A translation's pictures go to a folder of its own, and its walk fails at a line of Portuguese.
 
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use serde_json::json;
+use std::collections::BTreeSet;
 use std::fs;
 use std::io::{Write, stdout};
 use std::path::Path;
@@ -40,30 +43,47 @@ const MAP: &str = "return (async () => { \
 const DRAWN: &str = "return (async () => { \
     for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame) })()";
 
+/// All of the page's text, also what is folded away or only spoken.
+const READ: &str = "const all = (css) => [...document.querySelectorAll(css)]; \
+    return [document.body.innerText, ...all('details').map((it) => it.textContent), \
+    ...all('[title], [aria-label], [alt]').map((it) => it.title || it.ariaLabel || it.alt), \
+    ''].join('\\n')";
+
 const PRESS: &str = "document.querySelector(arguments[0])?.click()";
 
 fn main() -> Result<()> {
-    let (quick, wanted): (Vec<_>, Vec<_>) =
+    let (quick, mut wanted): (Vec<_>, Vec<_>) =
         std::env::args().skip(1).partition(|word| word == "--quick");
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../target/walk");
+    let option = wanted.iter().position(|word| word == "--lang");
+    let tag = option.and_then(|at| wanted.drain(at..wanted.len().min(at + 2)).nth(1));
+    let tag = tag.filter(|tag| tag != "pt").unwrap_or_default();
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
+    let folder = root.join("target/walk").join(&tag);
     fs::create_dir_all(folder.join("slides"))?;
     let journey = Journey::start()?;
     // Else a theme that is being changed has the colours of both.
     let still = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
     journey.devtools("Emulation.setEmulatedMedia", &still)?;
-    journey.goto("")?;
+    journey.goto(&format!("?lang={tag}"))?;
     journey.wait_until("document.querySelector('[data-ready]')?.dataset.simulator === 'here'")?;
     journey.click("[data-lesson-menu]")?;
     let all = "return [...document.querySelectorAll('.home [data-open-lesson]')]\
         .map((item) => item.dataset.openLesson)";
     let mut all: Vec<String> = serde_json::from_value(journey.script(all, &json!([]))?)?;
     // The home lists no night on call.
-    for file in fs::read_dir(folder.join("../../lessons"))? {
+    for file in fs::read_dir(root.join("lessons"))? {
         all.extend(file?.file_name().into_string().ok().filter(|it| it.starts_with("plantao-")));
     }
     let mut failed = Vec::new();
     for file in all.iter().filter(|f| wanted.is_empty() || wanted.iter().any(|w| f.contains(w))) {
-        match lesson(&journey, file, &folder, !quick.is_empty()) {
+        let walked =
+            lesson(&journey, file, &folder, !quick.is_empty()).and_then(|(steps, read)| {
+                fs::write(folder.join(file).with_extension("txt"), &read)?;
+                let foreign: BTreeSet<&str> = read.lines().filter(|it| is_portuguese(it)).collect();
+                ensure!(tag.is_empty() || foreign.is_empty(), "Portuguese: {foreign:#?}");
+                Ok(steps)
+            });
+        match walked {
             Ok(steps) => writeln!(stdout(), "{file}: {steps} steps")?,
             Err(error) => {
                 writeln!(stdout(), "{file}: {error:#}")?;
@@ -75,8 +95,18 @@ fn main() -> Result<()> {
     Ok(())
 }
 
-/// Plays one; the number of its steps.
-fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<u64> {
+/// Whether a line has a letter or a word that neither English nor Spanish has.
+fn is_portuguese(line: &str) -> bool {
+    const WORDS: [&str; 12] =
+        ["é", "um", "uma", "em", "ao", "ou", "na", "sem", "mais", "foi", "seu", "sua"];
+    // The buttons of the languages name them in their own words.
+    let line = line.to_lowercase().replace("português", "");
+    line.contains(['ã', 'õ', 'ç', 'ê', 'ô', 'â'])
+        || line.split([' ', ',', '.', '"']).any(|word| WORDS.contains(&word))
+}
+
+/// Plays one; the number of its steps, and all that the page said at each.
+fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<(u64, String)> {
     journey.viewport(1366, 768)?;
     journey.goto(&format!("?licao={file}"))?;
     let open = format!("document.querySelector('[data-pane=lesson]')?.dataset.lesson === '{file}'");
@@ -87,6 +117,7 @@ fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<u
     let count = "return document.querySelectorAll('[data-step]').length";
     let count = journey.script(count, &json!([]))?.as_u64().context("no steps")?;
     let stem = file.trim_end_matches(".md");
+    let mut read = String::new();
     for step in 0..count {
         let name = format!("{stem}-{}", step + 1);
         if !quick {
@@ -101,6 +132,7 @@ fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<u
         let passed = "document.querySelector('[data-showing=false] [data-continue]')";
         journey.wait_until(passed).with_context(|| format!("step {}", step + 1))?;
         journey.script(PRESS, &json!([".speed button"]))?;
+        read += journey.script(READ, &json!([]))?.as_str().context("no text")?;
         if quick {
             fs::write(folder.join(format!("{name}.png")), journey.picture()?)?;
         } else {
@@ -114,9 +146,10 @@ fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<u
     }
     journey.wait_until("!!document.querySelector('[data-lesson-finished]')")?;
     fs::write(folder.join(format!("{stem}-end.png")), journey.picture()?)?;
+    read += journey.script(READ, &json!([]))?.as_str().context("no text")?;
     let errors = journey.console_errors()?;
     ensure!(errors.is_empty(), "the console says: {errors:?}");
-    Ok(count)
+    Ok((count, read))
 }
 
 fn pictures(journey: &Journey, folder: &Path, name: &str) -> Result<()> {

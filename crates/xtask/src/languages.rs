@@ -1,0 +1,92 @@
+//! The course in each language, as files beside the page, and which of the page's files a reader of
+//! one language needs.
+
+use std::fs;
+use std::path::Path;
+
+use anyhow::{Result, bail};
+use locale::Tongue;
+use passage::{Words, reworded_file, stamp, translate};
+
+use crate::common::root;
+use crate::texts;
+
+/// `cargo xtask translations`, which Trunk runs after it has copied the lessons and the catalogues.
+pub(crate) fn command(args: &[String]) -> Result<()> {
+    let (true, Some(page)) = (args.is_empty(), std::env::var_os("TRUNK_STAGING_DIR")) else {
+        bail!("usage: TRUNK_STAGING_DIR=PAGE cargo xtask translations");
+    };
+    texts::write(Path::new(&page))?;
+    write(&Path::new(&page).join("lessons"))
+}
+
+/// Writes every translated file into the page's folder of lessons. Each lesson is also written with
+/// the names of one language and the words of another, for a learner who changes language in it.
+pub(crate) fn write(out: &Path) -> Result<()> {
+    for (name, text) in course::FILES.iter().filter(|it| Tongue::of_file(it.0).1.is_some()) {
+        fs::write(out.join(name), text)?;
+    }
+    for (file, original) in course::lessons() {
+        let mut all = vec![(Tongue::default(), Words::default())];
+        for tongue in Tongue::ALL {
+            let words = Words::load(&root().join("lessons"), file, tongue.short())?;
+            all.extend(words.map(|words| (*tongue, words)));
+        }
+        for (begun, Words { names, .. }) in &all {
+            let stamp = stamp(course::text(&begun.file(file)).unwrap_or_default());
+            for (read, words) in all.iter().filter(|(read, _)| read != begun) {
+                fs::create_dir_all(out.join(read.short()))?;
+                let text = translate(original, read.tag(), words, names).text;
+                fs::write(out.join(reworded_file(&stamp, read.short())), text)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The title and the headings of each lesson in a language, as entries of its catalogue.
+pub(crate) fn titles(tongue: Tongue) -> impl Iterator<Item = (String, String)> {
+    course::lessons().flat_map(move |(file, original)| {
+        let text = course::text(&tongue.file(file)).unwrap_or(original);
+        let title = course::field(text, "title").unwrap_or_default().to_owned();
+        let headings: Vec<&str> =
+            text.lines().filter_map(|line| line.strip_prefix("## ")).collect();
+        locale::lesson_keys(file).into_iter().zip([title, headings.join(" ")])
+    })
+}
+
+/// Whether a reader of this language needs a file of the page, by its path. The texts for a change
+/// of language in a lesson are nobody's: they are fetched at that moment.
+pub(crate) fn needs(tongue: Tongue, path: &str) -> bool {
+    if let Some(name) = path.strip_prefix("texts/") {
+        return name.split('.').next() == Some(tongue.short());
+    }
+    let Some(name) = path.strip_prefix("lessons/") else { return true };
+    if let Some(former) = name.strip_prefix("edicoes/") {
+        return former.split('.').nth(1).and_then(Tongue::known).unwrap_or_default() == tongue;
+    }
+    match Tongue::of_file(name) {
+        _ if name.contains('/') => name.split('/').next().and_then(Tongue::known).is_none(),
+        (_, Some(own)) => own == tongue,
+        // What a language has not translated is read in the original.
+        (_, None) => tongue == Tongue::default() || course::text(&tongue.file(name)).is_none(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reader_needs_the_files_of_one_language() {
+        let readers = |path| {
+            let all = Tongue::ALL.iter().filter(|tongue| needs(**tongue, path));
+            all.map(|tongue| tongue.short()).collect::<Vec<_>>().join(" ")
+        };
+        assert_eq!(["texts/es.later.txt", "lessons/jobs.es.md"].map(readers), ["es"; 2]);
+        assert_eq!(["lessons/quorum.svg", "lessons/edicoes/jobs.1.md"].map(readers), ["pt"; 2]);
+        assert_eq!(readers("lessons/edicoes/primeiro-servico.en.1.md"), "en");
+        assert_eq!(["icon.svg", "lessons/only-here.md"].map(readers), ["pt en es"; 2]);
+        assert_eq!(readers("lessons/en/0a1b2c3d.md"), "");
+    }
+}

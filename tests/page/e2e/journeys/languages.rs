@@ -1,0 +1,102 @@
+//! The page in the language of its reader, who may change it in the middle of a lesson.
+
+use crate::{in_view, open, run, see};
+use anyhow::{Result, ensure};
+use e2e::Journey;
+use serde_json::json;
+use std::{env, fs, process};
+
+const LESSON: &str = "?licao=replicas-e-scale";
+const TITLE: &str = "[data-pane=lesson] h1";
+
+/// Has the browser list these languages.
+fn list(journey: &Journey, languages: &str) -> Result<()> {
+    let agent = journey.script("return navigator.userAgent", &json!([]))?;
+    let wanted = json!({ "userAgent": agent, "acceptLanguage": languages });
+    journey.devtools("Emulation.setUserAgentOverride", &wanted).map(drop)
+}
+
+/// Waits until the page and its lesson are in a language.
+fn speaks(journey: &Journey, tag: &str) -> Result<()> {
+    see(journey, &format!("html[lang={tag}] [data-pane=lesson] .body[lang={tag}]"))
+}
+
+#[test]
+fn the_browser_decides_until_an_address_or_the_reader_does() -> Result<()> {
+    let journey = Journey::start()?;
+    for (languages, tag) in [("en-US,es,pt", "pt-BR"), ("de-DE", "en"), ("fr,es-MX,en", "es")] {
+        list(&journey, languages)?;
+        open(&journey, "")?;
+        speaks(&journey, tag)?;
+    }
+    open(&journey, "?lang=en&licao=jobs")?;
+    see(&journey, "[data-lesson='jobs.md']")?;
+    open(&journey, "")?;
+    speaks(&journey, "en")?;
+    // An address that names a translation opens that text, as it always did.
+    open(&journey, "?licao=06-servico-e-convergencia.en&lang=es")?;
+    see(&journey, "html[lang=es] [data-pane=lesson] .body[lang=en]")?;
+
+    open(&journey, LESSON)?;
+    journey.viewport(390, 844)?;
+    journey.click("[data-help-menu]")?;
+    in_view(&journey, ".seg.narrow button[lang=pt-BR]")?;
+    journey.click(".seg.narrow button[lang=pt-BR]")?;
+    speaks(&journey, "pt-BR")
+}
+
+#[test]
+fn a_lesson_changes_its_words_and_keeps_its_work_and_its_names() -> Result<()> {
+    let journey = Journey::start()?;
+    open(&journey, "?licao=primeira-stack&lang=en")?;
+    speaks(&journey, "en")?;
+    run(&journey, "sysctl -a", "not modelled in this lab")?;
+    ensure!(!journey.text("[role=log]")?.contains("laboratório"));
+
+    open(&journey, &format!("{LESSON}&lang=pt"))?;
+    journey.click(".ask [type=radio]")?;
+    run(&journey, "docker service scale -d web=8", "scaled to 8")?;
+    run(&journey, "docker service ps web", "web.8")?;
+    see(&journey, "[data-current-step='1']")?;
+    let portuguese = journey.text(TITLE)?;
+    journey.click("button[lang=es]")?;
+    speaks(&journey, "es")?;
+    see(&journey, "[data-current-step='1']")?;
+    ensure!(journey.text(TITLE)? != portuguese && journey.text("[role=log]")?.contains("web.8"));
+
+    journey.click("button[lang=en]")?;
+    journey.reload()?;
+    speaks(&journey, "en")?;
+    see(&journey, "[data-current-step='1']")?;
+    run(&journey, "docker service scale -d web=6", "scaled to 6")?;
+    run(&journey, "docker service ps web", "web.6")?;
+    see(&journey, "[data-current-step='2']")?;
+    journey.click(".lesson [data-continue]")?;
+    // An English lab would call this service `catalog`.
+    journey.wait_for_text("[data-step-state=current]", "--name catalogo ")?;
+    journey.click("[data-lesson-menu]")?;
+    journey.wait_for_text("[data-open-lesson='replicas-e-scale.md']", "2/4")
+}
+
+#[test]
+fn a_student_downloads_one_language_and_has_it_without_a_network() -> Result<()> {
+    let copy = env::temp_dir().join(format!("enxame-spanish-{}", process::id()));
+    let journey = Journey::start_with_copy(&copy)?;
+    open(&journey, "?lang=es")?;
+    see(&journey, "html[data-offline]")?;
+    let kept = "return caches.keys().then(([name]) => caches.open(name)).then((it) => it.keys()) \
+        .then((all) => all.map((it) => it.url).filter((it) => /\\/(texts|lessons)\\//.test(it)))";
+    let kept: Vec<String> = serde_json::from_value(journey.script(kept, &json!([]))?)?;
+    let is_other = |file: &&String| !file.contains("es.") && !file.ends_with("README.md");
+    let others: Vec<_> = kept.iter().filter(is_other).collect();
+    ensure!(kept.len() > 70 && others.is_empty(), "{others:?}");
+
+    fs::remove_dir_all(&copy)?;
+    open(&journey, "?licao=overlay-e-dns")?;
+    speaks(&journey, "es")?;
+    run(&journey, "apagar worker9", "worker9")?;
+    see(&journey, "[data-meaning], .coach")?;
+    // A language that was never fetched cannot be had now, and the page opens in the one that was.
+    open(&journey, "?lang=en")?;
+    speaks(&journey, "es")
+}
