@@ -145,6 +145,11 @@ pub(crate) enum Action {
         name: String,
         text: String,
     },
+    /// One of our lessons has come. It opens behind whichever screen the person is on by now.
+    Fetched {
+        name: String,
+        text: String,
+    },
     Dragging(bool),
     Files(Files),
     Counted(Counted),
@@ -362,6 +367,12 @@ fn follow(state: &mut State, action: Action) -> Vec<Effect> {
         Action::Reopen(slot, how) => another_lab(state, Keeping::Reopen(slot, how)),
         Action::OpenLesson(file) => another_lab(state, Keeping::OpenLesson(file)),
         Action::Dropped { name, text } => another_lab(state, Keeping::ReadLesson { name, text }),
+        Action::Fetched { name, text } => {
+            let screen = state.screen;
+            let effects = another_lab(state, Keeping::ReadLesson { name, text });
+            state.screen = screen;
+            effects
+        }
         Action::Dragging(on) => set(&mut state.dropping, on),
         Action::Files(files) => files::hand_on(state, files),
         Action::Counted(counted) => set(&mut state.counted, counted),

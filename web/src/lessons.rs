@@ -18,7 +18,6 @@ use lesson::work::{self, Head};
 use lesson::{Cluster, Course, Lesson, StepView};
 use locale::Tongue;
 use std::collections::BTreeMap;
-use std::sync::OnceLock;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
@@ -49,11 +48,7 @@ include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
 /// The units in which the lessons are taken.
 pub(crate) fn course() -> &'static Course {
-    static OURS: [OnceLock<Course>; Tongue::ALL.len()] =
-        [const { OnceLock::new() }; Tongue::ALL.len()];
-    let tongue = Tongue::reader();
-    let ours = || OURS[tongue as usize].get_or_init(|| Course::ours(tongue));
-    own_course::get().map_or_else(ours, |own| &own.course)
+    own_course::get().map_or_else(|| Course::ours(Tongue::reader()), |own| &own.course)
 }
 
 impl Listed {
@@ -209,13 +204,19 @@ pub(crate) fn known(slot: &str) -> bool {
     ours(slot).is_some()
 }
 
-/// Brings a lesson from beside the page; it comes as if it had been dropped. With nothing open,
-/// a lesson that does not come leaves the free lab.
-pub(crate) fn bring(slot: &str, tongue: Tongue, nothing_open: bool, dispatch: &Callback<Action>) {
+/// Brings a lesson from beside the page, in a language. If it does not come, `own` will do, which
+/// is the text that its work holds. Without that, and with nothing open, the free lab opens.
+pub(crate) fn bring(
+    slot: &str,
+    tongue: Tongue,
+    own: Option<String>,
+    nothing_open: bool,
+    dispatch: &Callback<Action>,
+) {
     let file = file_today(slot, tongue);
     let (slot, dispatch) = (slot.to_owned(), dispatch.clone());
     wasm_bindgen_futures::spawn_local(async move {
-        let text = fetch(&file).await;
+        let text = fetch(&file).await.or_else(|reason| own.ok_or(reason));
         came(slot, file, text, nothing_open, &dispatch);
     });
 }
@@ -243,7 +244,7 @@ fn came(
     dispatch: &Callback<Action>,
 ) {
     match text {
-        Ok(text) => dispatch.emit(Action::Dropped { name, text }),
+        Ok(text) => dispatch.emit(Action::Fetched { name, text }),
         Err(reason) => {
             dispatch.emit(Action::Notice(Notice::LessonFetch { file, reason }));
             if nothing_open {

@@ -1,6 +1,6 @@
 //! The help: what the page is, the words on its screen, and its keys.
 
-use super::topbar::{Props, languages};
+use super::topbar::{Props, narrow_languages};
 use super::{icon, send};
 use crate::action::Action;
 use locale::text;
@@ -34,6 +34,7 @@ pub(super) fn help(props: &Props) -> Html {
     html! {
         <div class="pop menu help" role="region" aria-label={text!(tongue => "page.help")}
             tabindex="0">
+            { narrow_languages(tongue, &props.dispatch) }
             <p>{ text!(tongue => "page.help-about") }</p>
             <h2>{ text!(tongue => "page.help-screen") }</h2>
             <dl>{ for words.map(|(word, text)| row(html! { <b>{ word }</b> }, text)) }</dl>
@@ -45,9 +46,6 @@ pub(super) fn help(props: &Props) -> Html {
                 { icon("undo", 14) }{ text!(tongue => "page.undo") }</button>
             <button type="button" class="btn s narrow" onclick={act(Action::ToggleTheme)}>
                 { icon("theme", 14) }{ text!(tongue => "page.theme") }</button>
-            <div class="seg narrow" role="group" aria-label={text!(tongue => "page.language")}>
-                { languages(props, |tongue| tongue.name().to_owned()) }
-            </div>
         </div>
     }
 }

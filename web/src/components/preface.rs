@@ -16,16 +16,20 @@ fn open(context: &Context, file: String, title: &'static str) -> Html {
     }
 }
 
-/// Links to the course's other first lessons. Only the lesson of a first visit shows them.
+/// Links to the course's other first lessons, and on a phone to its other languages. Only the
+/// lesson of a first visit shows them.
 pub(super) fn other_doors(context: &Context, file: &str) -> Html {
     if file != course::ENTRANCE {
         return html! {};
     }
     let doors = lessons::course().doors.iter().filter(|door| door.file != file);
     html! {
-        <div class="c-2 small" data-doors="">
-            { for doors.map(|door| open(context, door.file.clone(), &door.label)) }
-        </div>
+        <>
+            <div class="c-2 small" data-doors="">
+                { for doors.map(|door| open(context, door.file.clone(), &door.label)) }
+            </div>
+            { super::topbar::narrow_languages(context.tongue, &context.dispatch) }
+        </>
     }
 }
 

@@ -85,7 +85,7 @@ pub(crate) fn TopBar(props: &Props) -> Html {
                 }
             </div>
             <div class="seg sm wide" role="group" aria-label={text!(tongue => "page.language")}>
-                { languages(props, |tongue| tongue.short().to_ascii_uppercase()) }
+                { languages(tongue, &props.dispatch, |tongue| tongue.short().to_ascii_uppercase()) }
             </div>
             if !props.held {
                 <button type="button" class="btn i q wide" aria-pressed={yes(props.projector)}
@@ -108,11 +108,12 @@ pub(crate) fn TopBar(props: &Props) -> Html {
     }
 }
 
-pub(super) fn languages(props: &Props, label: fn(Tongue) -> String) -> Html {
+/// A button for each language that the page holds.
+fn languages(spoken: Tongue, dispatch: &Callback<Action>, label: fn(Tongue) -> String) -> Html {
     let button = |tongue: &Tongue| {
         html! {
-            <button type="button" aria-pressed={yes(props.tongue == *tongue)} lang={tongue.tag()}
-                onclick={send::<MouseEvent>(&props.dispatch, Action::Language(*tongue))}>
+            <button type="button" aria-pressed={yes(spoken == *tongue)} lang={tongue.tag()}
+                onclick={send::<MouseEvent>(dispatch, Action::Language(*tongue))}>
                 { label(*tongue) }</button>
         }
     };
@@ -120,6 +121,15 @@ pub(super) fn languages(props: &Props, label: fn(Tongue) -> String) -> Html {
     let offered = crate::platform::dom::root("data-languages").unwrap_or_default();
     let is_offered = |tongue: &&Tongue| offered.split(' ').any(|tag| tag == tongue.tag());
     Tongue::ALL.iter().filter(is_offered).map(button).collect()
+}
+
+/// The same by their names, for a screen whose bar has no room for them.
+pub(super) fn narrow_languages(tongue: Tongue, dispatch: &Callback<Action>) -> Html {
+    html! {
+        <div class="seg narrow" role="group" aria-label={text!(tongue => "page.language")}>
+            { languages(tongue, dispatch, |tongue| tongue.name().to_owned()) }
+        </div>
+    }
 }
 
 fn time_control(props: &Props) -> Html {

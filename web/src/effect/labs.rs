@@ -201,17 +201,23 @@ impl Effects {
         self.start(Begin { text, ..begin });
     }
 
+    /// The beginning of the work that was brought for a slot, or that was done there.
+    fn head_of(&self, slot: &str) -> Option<Head> {
+        let kept = || Journal::of(slot).head().filter(|_| storage::is_used(slot));
+        self.brought_head(slot).cloned().or_else(kept)
+    }
+
     /// The language of a slot's lab: that of the work in it, or else the reader's.
     fn tongue_of(&self, slot: &str) -> Tongue {
-        let kept = || Journal::of(slot).head().filter(|_| storage::is_used(slot));
-        self.brought_head(slot).cloned().or_else(kept).map_or(Tongue::reader(), |it| it.tongue())
+        self.head_of(slot).map_or(Tongue::reader(), |head| head.tongue())
     }
 
     /// The reader has chosen another language. A lab in which nothing was done yet begins again
     /// with that language's names; any other keeps its own, and the simulator changes the words.
     pub(super) fn follow_language(&mut self) {
         let open = self.open_lab();
-        if lessons::known(&open.slot) && !open.is_used() {
+        let is_own = open.slot == lessons::file_of(&open.slot);
+        if is_own && lessons::known(&open.slot) && !open.is_used() {
             let slot = Tongue::of_file(&open.slot).0;
             self.open(&lessons::place(slot));
         }
@@ -396,7 +402,7 @@ impl Effects {
 
     /// Fetches a lesson and starts it from its beginning. The open lab goes on meanwhile.
     pub(super) fn bring_anew(&mut self, slot: String) {
-        lessons::bring(&slot, Tongue::reader(), false, &self.dispatch);
+        lessons::bring(&slot, Tongue::reader(), None, false, &self.dispatch);
         self.anew = Some(slot);
     }
 
@@ -418,7 +424,10 @@ impl Effects {
         let nothing_open = !self.open_lab().exists();
         match lessons::former(slot, self.brought_head(slot)) {
             Some(wanted) => lessons::bring_former(slot, wanted, nothing_open, &self.dispatch),
-            None => lessons::bring(slot, self.tongue_of(slot), nothing_open, &self.dispatch),
+            None => {
+                let own = self.head_of(slot).and_then(|head| head.text);
+                lessons::bring(slot, self.tongue_of(slot), own, nothing_open, &self.dispatch);
+            }
         }
     }
 

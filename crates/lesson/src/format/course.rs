@@ -5,6 +5,7 @@
 
 use crate::format::diagnostic::{Diagnostic, Findings, Place};
 use locale::{Tongue, say};
+use std::sync::{LazyLock, OnceLock};
 
 /// The name of a course's file.
 pub const FILE: &str = "curso.md";
@@ -103,10 +104,19 @@ fn append(text: &mut String, line: &str) {
 }
 
 impl Course {
-    /// Enxame's own course in a language. Its links name the originals in every language.
+    /// Enxame's own course in a language. Its links name the originals in every language. It is
+    /// empty while a browser lacks its file.
     #[must_use]
-    pub fn ours(tongue: Tongue) -> Self {
-        Self::read(FILE, our_file(FILE, tongue).unwrap_or_default(), &|_| true).0
+    pub fn ours(tongue: Tongue) -> &'static Self {
+        static READ: [OnceLock<Course>; Tongue::ALL.len()] =
+            [const { OnceLock::new() }; Tongue::ALL.len()];
+        static NONE: LazyLock<Course> = LazyLock::new(Course::default);
+        let read = &READ[tongue as usize];
+        let first = || {
+            let text = our_file(FILE, tongue)?;
+            Some(read.get_or_init(|| Self::read(FILE, text, &|_| true).0))
+        };
+        read.get().or_else(first).unwrap_or(&NONE)
     }
 
     /// Reads a course, with all findings. `exists` says whether there is a lesson's file.

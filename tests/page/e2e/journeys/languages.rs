@@ -40,9 +40,19 @@ fn the_browser_decides_until_an_address_or_the_reader_does() -> Result<()> {
     open(&journey, LESSON)?;
     journey.viewport(390, 844)?;
     journey.click("[data-help-menu]")?;
-    in_view(&journey, ".seg.narrow button[lang=pt-BR]")?;
-    journey.click(".seg.narrow button[lang=pt-BR]")?;
-    speaks(&journey, "pt-BR")
+    in_view(&journey, ".help button[lang=pt-BR]")?;
+    journey.click(".help button[lang=pt-BR]")?;
+    speaks(&journey, "pt-BR")?;
+    open(&journey, "?licao=visita-guiada")?;
+    in_view(&journey, ".lesson button[lang=en]")?;
+
+    // The lesson that comes in the new language does not take the reader from the home.
+    open(&journey, LESSON)?;
+    journey.viewport(1366, 768)?;
+    journey.click("[data-lesson-menu]")?;
+    journey.click(".bar button[lang=en]")?;
+    journey.wait_for_text(".bar .lbl", "Scaling")?;
+    journey.wait_for_text(".home h2", "in practice")
 }
 
 #[test]
