@@ -94,7 +94,7 @@ impl Words {
 /// An entry, broken at single spaces, which are all that reading puts back.
 fn wrapped(key: &str, text: &str) -> String {
     let line = format::line(key, text);
-    if line.contains("  ") || line.contains("\\n ") {
+    if text.contains("  ") || text.contains('\n') {
         return line;
     }
     let (mut out, mut width) = (String::new(), 0);

@@ -71,7 +71,9 @@ type Prove = fn(&str, &Lesson) -> Vec<Diagnostic>;
 /// What is found in a file, and what was done with it.
 fn checked(file: &Path, text: &str, prove: Prove) -> (Vec<Diagnostic>, String) {
     let name = file.display().to_string();
-    let is_course = file.file_name().is_some_and(|it| it.to_string_lossy().starts_with("curso."));
+    let is_course = file.ends_with(course::FILE)
+        || words::of_whole(file)
+            .is_some_and(|words| words.with_extension("md").ends_with(course::FILE));
     let (mut found, done) = if common::is_common(&name) {
         let (rules, found) = common::read(&name, text);
         (found, say!("enxame.check.common-rules", count = rules.len()))
@@ -111,11 +113,15 @@ fn id(text: &str) -> Option<(u32, &str)> {
 
 /// Only a translation shares the `id` of a lesson in its folder.
 fn same_id(file: &Path, text: &str, files: &[(PathBuf, String)]) -> Option<Diagnostic> {
-    let own = |text: &str| translation::source_of(text).is_none();
-    let (line, name) = id(text).filter(|_| own(text))?;
+    let own = |file: &Path, text: &str| {
+        translation::source_of(text).is_none() && words::of_whole(file).is_none()
+    };
+    let (line, name) = id(text).filter(|_| own(file, text))?;
     let mut earlier = files.iter().take_while(|(other, _)| other != file);
     let (other, _) = earlier.find(|(other, text)| {
-        other.parent() == file.parent() && id(text).is_some_and(|id| id.1 == name) && own(text)
+        other.parent() == file.parent()
+            && id(text).is_some_and(|id| id.1 == name)
+            && own(other, text)
     })?;
     Some(Diagnostic {
         file: file.display().to_string(),
@@ -146,7 +152,8 @@ fn is_beside(file: &Path, name: &str) -> bool {
 /// `comum.en.md` names none.
 fn translated(file: &Path, text: &str) -> Vec<Diagnostic> {
     let name = file.display().to_string();
-    let common = file.exists() && common::is_common(&name) && !name.ends_with("comum.md");
+    let is_copy = !name.ends_with("comum.md") && words::of_whole(file).is_none();
+    let common = is_copy && common::is_common(&name);
     let of_common = common.then_some(("comum.md", "", 1));
     let Some((source, stamp, line)) = translation::source_of(text).or(of_common) else {
         return Vec::new();

@@ -52,13 +52,15 @@ pub(crate) fn files_of(original: &Path) -> Vec<PathBuf> {
     all
 }
 
-/// The text of a file, or else of the translation that its name stands for: `aula.en.md`.
+/// The words that a name such as `aula.en.md` stands for, if they are there.
+pub(crate) fn of_whole(file: &Path) -> Option<PathBuf> {
+    let (stem, tag) = file.file_stem()?.to_str()?.rsplit_once('.')?;
+    Some(file.with_file_name(tag).join(format!("{stem}.txt"))).filter(|it| it.is_file())
+}
+
+/// The text of a file, or else of the translation that its name stands for.
 pub(crate) fn read_or_translate(file: &Path) -> Result<String> {
-    let words = || {
-        let (stem, tag) = file.file_stem()?.to_str()?.rsplit_once('.')?;
-        Some(file.with_file_name(tag).join(format!("{stem}.txt"))).filter(|it| it.is_file())
-    };
-    match words().filter(|_| !file.exists()) {
+    match of_whole(file).filter(|_| !file.exists()) {
         Some(words) => Ok(Translation::read(&words)?.translated().text),
         None => read(file),
     }

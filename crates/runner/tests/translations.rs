@@ -1,6 +1,7 @@
 //! The course in each language, and what `enxame` does with a translation that holds only words.
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on should stop")]
 
+use lesson::format::transcript::Action;
 use lesson::work::{Act, Deed, Head, Work};
 use lesson::{Course, Lesson};
 use locale::Tongue;
@@ -99,6 +100,11 @@ fn a_mended_check_holds_in_a_translation_and_a_changed_sentence_is_named() {
     fs::write(&original, &mended).unwrap();
     let whole = enxame(&folder, "translate aula.md --to es --print");
     assert!(whole.contains("within 90s service sitio replicas == 3/3 as \"Texto.\""), "{whole}");
+    fs::write(folder.join("aula.es.md"), whole).unwrap();
+    assert!(
+        !enxame(&folder, "check .").contains("W407"),
+        "a printed translation is no second lesson"
+    );
     let line = mended.lines().position(|line| line.starts_with("done")).unwrap() + 1;
     let found = enxame(&folder, "--lang en check aula.md").replace('\\', "/");
     let named =
@@ -122,16 +128,21 @@ fn a_class_of_three_languages_has_one_sheet_in_the_teachers() {
     let (folder, file) = (folder("class"), "visita-guiada.md");
     for tongue in Tongue::ALL {
         let text = course::text(&tongue.file(file)).unwrap();
-        let way = &Lesson::parse(file, text).unwrap().steps[0].solutions[0];
-        let acts = (1..).zip(&way.entries).filter_map(|(k, entry)| {
-            let lesson::format::transcript::Action::Command { machine, text } = &entry.action
-            else {
-                return None;
-            };
-            let deed =
-                Deed::Input(DeskInput::Line { machine: machine.clone(), line: text.clone() });
-            Some(Act { at: k * 60_000_000, deed, sense: None, continues: false })
-        });
+        let lesson = Lesson::parse(file, text).unwrap();
+        let deed = |action: Action| match action {
+            Action::Command { machine, text } => {
+                Some(Deed::Input(DeskInput::Line { machine, line: text }))
+            }
+            Action::Answer { id, value } => {
+                Some(Deed::Answer { id, value: value.replace("{swarm.leader}", "node1") })
+            }
+            Action::Verb(_) => None,
+        };
+        let deeds =
+            lesson.steps[0].solutions[0].entries.iter().filter_map(|it| deed(it.action.clone()));
+        let act =
+            |(k, deed): (u64, _)| Act { at: k * 60_000_000, deed, sense: None, continues: false };
+        let acts = (1..).zip(deeds).map(act);
         let head = Head { seed: 3, text: Some(text.into()), ..Head::default() };
         let work = Work::new(file, head, acts.collect(), 400_000_000, 0).signed(tongue.name(), 1);
         // A link holds no text.

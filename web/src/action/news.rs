@@ -110,6 +110,7 @@ fn heard(tongue: Tongue, Ended { line, meaning }: &Ended) -> String {
         Some(note) => [answer.as_str(), note].join(" "),
         None => answer,
     };
+    let answer = locale::lab_notes(tongue, &answer).into_owned();
     [end, answer, meaning.replace('`', "").replace("**", "")].join(" ")
 }
 

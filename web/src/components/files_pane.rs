@@ -176,7 +176,7 @@ fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>
                             onclick={act(Edit::Open(at.clone(), Some(error.line)))}>
                             { say!(tongue => "page.files.error-at", line = error.line) }
                                 </button></p>
-                    <code>{ &error.message }</code>
+                    <code>{ &*locale::lab_notes(tongue, &error.message) }</code>
                     if error.message.contains("yaml:") {
                         <div>{ text!(tongue => "page.files.near") }</div>
                     }

@@ -220,7 +220,9 @@ fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
                     card.map_or(text!(tongue => "page.waiting-node"), |c| &c.name)) }
                 if let Some(id) = task.container
                     { { fact(text!(tongue => "page.container"), &id.short()) } }
-                if !task.error.is_empty() { { fact(text!(tongue => "page.error"), &task.error) } }
+                if !task.error.is_empty() {
+                    { fact(text!(tongue => "page.error"), &locale::lab_notes(tongue, &task.error)) }
+                }
                 { fact(text!(tongue => "page.image"), &task.image) }
             </dl>
             if task.state == TaskState::Running && !task.gone {

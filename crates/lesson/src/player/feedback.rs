@@ -530,7 +530,7 @@ fn failure(last: &Finished, tongue: Tongue) -> Option<String> {
         Some(Refusal::AlreadySo) => say!(tongue => "coach.failed.already-so"),
         None => refusal(last)?,
     };
-    Some(say!(tongue => "coach.failed", why) + " ")
+    Some(say!(tongue => "coach.failed", why = locale::lab_notes(tongue, &why)) + " ")
 }
 
 /// The reason in what a failed command wrote, without what the daemon puts before it.

@@ -143,6 +143,8 @@ fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<(
             fs::write(folder.join(format!("slides/{slide}.png")), bytes)?;
         }
         journey.click(".lesson [data-continue]")?;
+        // The next step's buttons come with the simulator's answer.
+        journey.wait_until("!document.querySelector('[data-continue]')")?;
     }
     journey.wait_until("!!document.querySelector('[data-lesson-finished]')")?;
     fs::write(folder.join(format!("{stem}-end.png")), journey.picture()?)?;
