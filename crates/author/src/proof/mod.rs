@@ -149,7 +149,7 @@ pub fn prove(file: &str, lesson: &Lesson) -> Vec<Diagnostic> {
 }
 
 /// Like [`prove`], for a lesson whose checks were proven in its original. It plays every way and
-/// compares what is printed, but tries no further draws and does not ask which lines are needed.
+/// compares what is printed, but tries no further draws and no variations of a way.
 #[must_use]
 pub fn prove_translation(file: &str, lesson: &Lesson) -> Vec<Diagnostic> {
     let mut prover = Prover { is_translation: true, luck: None, ..Prover::new(file, lesson) };
@@ -260,6 +260,17 @@ fn free_points(desk: &Desk, mut player: Player, found: &mut Findings) {
     }
 }
 
+/// A way must still pass with harmless commands among its own.
+fn among_noise(step: &Step, way: &Transcript, desk: &Desk, player: &Player, found: &mut Findings) {
+    let noisy = play(desk, player, &with_noise(way, desk), patience(step));
+    if noisy.passed.is_none() {
+        let open = noisy.player.open_lines().first().and_then(|k| step.check.lines.get(*k));
+        let message = say!("proof.noise");
+        let help = say!("proof.noise.help");
+        found.error(open.map_or(step.place, |line| line.place), "P207", message, help);
+    }
+}
+
 /// Proves a step, and answers where the next one begins.
 fn prove_step(
     step: &Step,
@@ -289,13 +300,9 @@ fn prove_step(
     let (mut run, way) = first.zip(step.solutions.first())?;
     let known = found.list().len();
     wrong_ways(step, index, &mut needed, found);
-    no_detour(step, way, &run, &mut needed, found);
-    let noisy = play(&desk, &player, &with_noise(way, &desk), patience(step));
-    if noisy.passed.is_none() {
-        let open = noisy.player.open_lines().first().and_then(|k| step.check.lines.get(*k));
-        let message = say!("proof.noise");
-        let help = say!("proof.noise.help");
-        found.error(open.map_or(step.place, |line| line.place), "P207", message, help);
+    if !is_translation {
+        no_detour(step, way, &run, &mut needed, found);
+        among_noise(step, way, &desk, &player, found);
     }
     par(step, &run, found);
     shown::console(step, &desk, &player, found);
