@@ -136,10 +136,11 @@ fn head(props: &Props, layout: &Layout, card: &Card, a: Area) -> Html {
     let letters = |text: &str| u32::try_from(text.chars().count()).unwrap_or(0);
     let beside = note.as_ref().map_or(0, |note| chip_width(note) + 12);
     let tight = a.w < 34 + letters(&card.name) * 10 + beside;
-    let role = if star { 50 } else { layout::width_of(standing_word(tongue, card)) };
+    let leader = layout::width_of(text!(tongue => "page.leader"));
+    let role = if star { leader + 17 } else { layout::width_of(standing_word(tongue, card)) };
     let roomy = !small && a.w >= 44 + letters(&card.name) * 9 + role;
     let star_at = match (small, wide) {
-        (false, true) => (a.right() - 62, top - 11),
+        (false, true) => (a.right() - 29 - leader, top - 11),
         // Beside a long name there is no room: below the machine's sign there is, or on the corner.
         (false, false) if a.w < 60 + letters(&card.name) * 9 => (a.x + 11, top + 6),
         (true, _) if a.w < 54 + letters(&card.name) * 9 => (a.right() - 10, a.y - 5),
