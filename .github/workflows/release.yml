@@ -60,7 +60,7 @@ jobs:
       - if: matrix.system == 'ubuntu-latest'
         run: |
           file ${{ matrix.program }} | grep static
-          ${{ matrix.program }} export --all --html -o release/apostila.html
+          ${{ matrix.program }} export --all --html --lang pt -o release/apostila.html
       - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.system }}
