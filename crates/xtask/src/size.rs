@@ -1,9 +1,9 @@
 //! `size`: what a student downloads, raw and compressed, against the budget.
 //!
 //! The first load is the page itself (document, style, scripts, its program, one language) and the
-//! first lesson, in the heaviest language: with it a person can read and type. The simulator follows
-//! by itself, and its first part answers the first commands. The other lessons come when they are
-//! opened.
+//! first lesson, in the heaviest language: with it a person can read and type. The simulator
+//! follows by itself, and its first part answers the first commands. The other lessons come when
+//! they are opened.
 
 use std::fs;
 use std::io::Write;
