@@ -35,7 +35,7 @@ impl Report {
             Course::ours(locale::Tongue::reader()),
             group(&self.rows, |a, b| a.person == b.person),
         );
-        learners.iter().filter_map(|own| certificate(&own.rows, &course, today)).collect()
+        learners.iter().filter_map(|own| certificate(&own.rows, course, today)).collect()
     }
 
     /// Those sheets as a page to print; none if nobody finished a lesson.
