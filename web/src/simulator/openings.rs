@@ -48,8 +48,12 @@ pub fn rehearse(number: usize) -> Option<Opening> {
     let swarm = Some((3, 5));
     match number {
         0 => {
-            for (file, free) in [("", swarm), (course::ENTRANCE, None)] {
-                start(file, free);
+            // Another language runs functions that Portuguese does not, and needs them as early.
+            let entrances = Tongue::ALL.iter().map(|it| (*it, it.file(course::ENTRANCE), None));
+            let free_lab = (Tongue::default(), String::new(), swarm);
+            for (tongue, file, free) in std::iter::once(free_lab).chain(entrances) {
+                give(&Order::Language(tongue));
+                start(&file, free);
                 // Somebody reads first, and meanwhile the forecast comes to its end.
                 pass(100);
                 LOOKS.into_iter().for_each(run);
@@ -104,7 +108,8 @@ fn start(file: &str, free: Option<(u32, u32)>) {
         docker: api::Release::NEWEST,
         ..Head::default()
     };
-    give(&Order::Start { work: Work::new(file, head, Vec::new(), 0, 0).into(), foreign: false });
+    let work = Work::new(&Tongue::of_file(file).0, head, Vec::new(), 0, 0);
+    give(&Order::Start { work: work.into(), foreign: false });
     give(&Order::Input(DeskInput::Resize { machine: machine(), columns: 100, rows: 20 }));
 }
 
