@@ -8,7 +8,8 @@ use crate::{Tongue, format};
 use std::borrow::Cow;
 use std::sync::OnceLock;
 
-/// The line of a table below which phrases are too short to be replaced in other lines.
+/// The phrases below this comment of a table are common words, which are replaced only in a line
+/// that is known to be a note.
 const SHORT: &str = "\n# Only in a line that says";
 
 struct Phrase {
@@ -42,7 +43,8 @@ pub fn lab_notes(tongue: Tongue, text: &str) -> Cow<'_, str> {
     text.split_inclusive('\n').map(|line| translated(tongue, line)).collect::<String>().into()
 }
 
-/// Whether a text quotes a note about what the lab lacks, whose wording is a table's first phrase.
+/// Whether a text quotes a note about what the lab lacks. Each such note holds the first phrase of
+/// the table.
 pub(crate) fn is_quoted_in(tongue: Tongue, text: &str) -> bool {
     let wording = || table(tongue).first().is_some_and(|it| text.contains(it.original));
     tongue != Tongue::default() && wording()

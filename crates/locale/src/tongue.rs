@@ -111,9 +111,9 @@ impl Tongue {
         parts.unwrap_or_else(|| (name.to_owned(), None))
     }
 
-    /// The language for somebody who lists these tags, the favourite first. Whoever reads the
-    /// course's own language gets it, and whoever lists none of ours gets English. `web/boot.js`
-    /// follows the same rule.
+    /// The language for a list of tags, such as a system's. Portuguese wins anywhere in the list.
+    /// Otherwise the first tag that the program speaks wins, and English if there is none.
+    /// `web/boot.js` follows the same rule.
     #[must_use]
     pub fn preferred<'t>(tags: impl IntoIterator<Item = &'t str>) -> Self {
         let known: Vec<Self> = tags.into_iter().filter_map(Self::known).collect();
