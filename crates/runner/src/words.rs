@@ -151,6 +151,8 @@ pub(crate) fn run(
         let name = original.file_name().unwrap_or_default().to_string_lossy();
         let file = original.with_file_name(passage::words_file(&name, tag));
         if print {
+            // Without this, a missing translation would print the original under the new language.
+            read(&file)?;
             write!(out, "{}", Translation::read(&file)?.translated().text)?;
             continue;
         }

@@ -89,6 +89,7 @@ fn a_mended_check_holds_in_a_translation_and_a_changed_sentence_is_named() {
     let original = folder.join("aula.md");
     let text = author::skeleton("aula", "Três");
     fs::write(&original, &text).unwrap();
+    assert_eq!(enxame(&folder, "translate aula.md --to es --print"), "");
     enxame(&folder, "translate aula.md --to es");
     let file = fs::read_to_string(folder.join("es/aula.txt")).unwrap();
     let filled = ["name site = sitio\n", &file.replace(" =\n", " = Texto.\n")].concat();
