@@ -1,6 +1,6 @@
 // For the pages of a course: commands in their text become commands that run.
 //
-// A page loads this file (docs/paginas-de-curso.md says how). Each block of docker commands gets a
+// A page loads this file (docs/en/course-pages.md says how). Each block of docker commands gets a
 // button, and the first click opens one laboratory at the page's lower edge. Nothing is loaded before
 // that. A command is sent with what the page shows around it: the laboratory translates the ids.
 (() => {

@@ -13,8 +13,8 @@ fn root() -> PathBuf {
 
 #[test]
 fn examples_in_the_guides_are_proven() {
-    let english = ["docs/tour.md", "docs/en/your-course.md", "docs/en/writing-lessons.md"];
-    for file in english.into_iter().chain(["docs/seu-curso.md", "lessons/README.md"]) {
+    let english = ["docs/en/tour.md", "docs/en/your-course.md", "docs/en/writing-lessons.md"];
+    for file in english.into_iter().chain(["docs/pt/seu-curso.md", "docs/pt/escrever-licoes.md"]) {
         let text = fs::read_to_string(root().join(file)).expect("a readable guide");
         let examples: Vec<&str> = text
             .split("\n````markdown\n")
@@ -38,7 +38,7 @@ const ENGLISH_MARK: &str = "<!-- From here on, the program writes the text. -->\
 #[test]
 fn the_reference_in_each_guide_is_the_programs() {
     for (file, mark, tongue) in [
-        ("lessons/README.md", PORTUGUESE_MARK, Tongue::Portuguese),
+        ("docs/pt/escrever-licoes.md", PORTUGUESE_MARK, Tongue::Portuguese),
         ("docs/en/writing-lessons.md", ENGLISH_MARK, Tongue::English),
     ] {
         let text = fs::read_to_string(root().join(file)).unwrap();
@@ -52,18 +52,29 @@ fn the_reference_in_each_guide_is_the_programs() {
     }
 }
 
+/// The pages of a folder of `docs`, each with its text.
+fn pages(folder: &str) -> Vec<(String, String)> {
+    let entries = fs::read_dir(root().join(folder)).unwrap();
+    let names = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap());
+    let files = names.filter(|name| name.ends_with(".md")).map(|name| format!("{folder}/{name}"));
+    files.map(|file| (file.clone(), fs::read_to_string(root().join(file)).unwrap())).collect()
+}
+
 #[test]
-fn each_english_guide_was_translated_from_its_original_of_today() {
-    let mut stale = Vec::new();
-    for guide in fs::read_dir(root().join("docs/en")).unwrap().map(|it| it.unwrap().path()) {
-        let text = fs::read_to_string(&guide).unwrap();
-        let named = text.strip_prefix("<!-- translates: ").unwrap().split_once(" -->").unwrap().0;
-        let (file, stamp) = named.split_once('@').unwrap();
-        let original = fs::read_to_string(root().join(file)).unwrap();
-        let now = passage::stamp(original.split(PORTUGUESE_MARK).next().unwrap());
-        if stamp != now {
-            stale.push(format!("{}: compare it with {file}, then write @{now}", guide.display()));
+fn each_portuguese_guide_has_an_english_translation_of_todays_text() {
+    let english = pages("docs/en");
+    let mut faults = Vec::new();
+    // Each language writes its own index.
+    for (file, text) in pages("docs/pt").iter().filter(|(file, _)| !file.ends_with("README.md")) {
+        let mark = format!("<!-- translates: {file}@");
+        let now = passage::stamp(text.split(PORTUGUESE_MARK).next().unwrap());
+        match english.iter().find(|(_, text)| text.starts_with(&mark)) {
+            None => faults.push(format!("no page of docs/en begins with {mark}{now} -->")),
+            Some((guide, text)) if !text[mark.len()..].starts_with(&now) => {
+                faults.push(format!("{guide}: compare it with {file}, then write @{now}"));
+            }
+            Some(_) => {}
         }
     }
-    assert!(stale.is_empty(), "\n{}", stale.join("\n"));
+    assert!(faults.is_empty(), "\n{}", faults.join("\n"));
 }

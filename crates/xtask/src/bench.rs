@@ -1,5 +1,5 @@
 //! `cargo xtask bench`: measures the simulation natively and in wasm, and writes what came out into
-//! `docs/figures.md`.
+//! `docs/dev/figures.md`.
 
 use std::fmt::Write;
 use std::fs;
@@ -14,7 +14,7 @@ use crate::common::{WASM, cargo, output, root, run, say, target_dir};
 use crate::native::enxame;
 use crate::setup;
 
-const PAGE: &str = "docs/figures.md";
+const PAGE: &str = "docs/dev/figures.md";
 /// Between these two lines the page is written by this program.
 const MARKS: [&str; 2] = ["<!-- cargo xtask bench --write -->", "<!-- end -->"];
 

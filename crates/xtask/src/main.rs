@@ -49,7 +49,7 @@ usage: cargo xtask CHORE
   tidy                                   dependencies and files against the project's rules
   bless                                  rewrites the expected output of tests/docker/transcripts
   bench [--wasm] NAME...                 measures the simulation; --write puts the figures into
-                                         docs/figures.md
+                                         docs/dev/figures.md
   setup [PART...]                        installs the tools; serve and test do it by themselves
 ";
 

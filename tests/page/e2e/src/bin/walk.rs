@@ -1,7 +1,7 @@
 //! Every lesson of the course in the page, from its first step to its last one: the page shows each
 //! solution. Pictures of each step, on three screens and in both themes, go to `target/walk` for a
 //! person to look at. `cargo xtask walk [--quick] [--lang TAG] [LESSON…]`; `--quick` takes one
-//! picture a step. The maps of `docs/slides` are made on the way, in `target/walk/slides`.
+//! picture a step. The maps of `docs/pt/slides` are made on the way, in `target/walk/slides`.
 //!
 //! A translation's pictures go to a folder of its own, and its walk fails at a line of Portuguese.
 
