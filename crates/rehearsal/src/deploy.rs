@@ -10,7 +10,7 @@ use shell::Desk;
 /// What stands in a file or a secret that the lab has made up.
 const MADE_UP: &str = "exemplo";
 
-/// The error is Docker's.
+/// Deploys the stack. The error is what Docker printed when it refused.
 pub(crate) fn deploy(stack: &mut Stack, swarm: Desk) -> Result<Stage, String> {
     let mut stage = Stage::new(swarm, stack.machine_names());
     let unknown: Vec<String> = stack

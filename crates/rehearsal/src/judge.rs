@@ -1,7 +1,7 @@
-//! From what was seen to findings and sentences, with the lines of the file that would cure each.
+//! Turns what the trials showed into findings, each with the lines of the file that would cure it.
 
-use crate::calm::{Calm, Kept, Service, Standing, is_remark};
-use crate::doors::Knock;
+use crate::baseline::{Baseline, LocalData, Service, ServiceStatus, is_remark};
+use crate::endpoints::ProbeResult;
 use crate::file::{Reason, Stack, is_system};
 use crate::proxy::{self, PROXY};
 use crate::report::{Code, Finding, Tried};
@@ -15,13 +15,13 @@ use locale::say;
 const DATABASES: [&str; 7] =
     ["postgres", "pgvector", "postgis", "timescale", "mysql", "mariadb", "mongo"];
 
-/// Whole seconds, and never 0 for a time that there was.
+/// Whole seconds, rounded up so that a short outage does not read as 0.
 const fn seconds(us: u64) -> u64 {
     us.div_ceil(SECOND)
 }
 
-fn spec<'a>(calm: &'a Calm, service: &Service) -> Option<&'a ServiceSpec> {
-    calm.stage.service(&service.whole).map(|view| &*view.service.spec)
+fn spec<'a>(baseline: &'a Baseline, service: &Service) -> Option<&'a ServiceSpec> {
+    baseline.stage.service(&service.whole).map(|view| &*view.service.spec)
 }
 
 fn not_tested(service: &str, message: String) -> Finding {
@@ -29,13 +29,13 @@ fn not_tested(service: &str, message: String) -> Finding {
 }
 
 /// What the deployment itself has shown, and all that the lab made up for it.
-pub(crate) fn at_rest(stack: &Stack, calm: &Calm) -> Vec<Finding> {
+pub(crate) fn at_rest(stack: &Stack, baseline: &Baseline) -> Vec<Finding> {
     let mut all = made_up(stack);
-    for service in &calm.services {
+    for service in &baseline.services {
         let name = &service.name;
         all.extend(untested(stack, service).into_iter().map(|message| not_tested(name, message)));
-        match &service.standing {
-            Standing::Unplaced(why) => {
+        match &service.status {
+            ServiceStatus::Unplaced(why) => {
                 let finding = Finding::new(name, Code::NeverStarts, say!("rehearse.unplaced", why));
                 let wishes = !stack.wishes().is_empty()
                     && !stack.plan.fits_nodes
@@ -47,9 +47,11 @@ pub(crate) fn at_rest(stack: &Stack, calm: &Calm) -> Vec<Finding> {
                 };
                 all.push(finding);
             }
-            Standing::Fails(state) => all.push(failing(stack, service, state)),
-            Standing::Runs if service.is_shut() => all.extend(shut(stack, calm, service)),
-            Standing::Runs | Standing::Idle => {}
+            ServiceStatus::Fails(state) => all.push(failing(stack, service, state)),
+            ServiceStatus::Runs if service.answers_badly() => {
+                all.extend(no_answer(stack, baseline, service))
+            }
+            ServiceStatus::Runs | ServiceStatus::Idle => {}
         }
     }
     all
@@ -113,10 +115,12 @@ fn untested(stack: &Stack, service: &Service) -> Vec<String> {
             .collect(),
     };
     all.extend(service.doubts.iter().cloned());
-    all.extend(match (&service.standing, &service.door) {
-        (Standing::Idle, _) => Some(say!("rehearse.idle")),
-        (Standing::Runs, None | Some((_, Knock::NoHttp))) => Some(say!("rehearse.no-door")),
-        (Standing::Runs, Some((_, Knock::Guarded(status)))) => {
+    all.extend(match (&service.status, &service.endpoint) {
+        (ServiceStatus::Idle, _) => Some(say!("rehearse.idle")),
+        (ServiceStatus::Runs, None | Some((_, ProbeResult::NoHttp))) => {
+            Some(say!("rehearse.no-endpoint"))
+        }
+        (ServiceStatus::Runs, Some((_, ProbeResult::Guarded(status)))) => {
             Some(say!("rehearse.guarded", status))
         }
         _ => None,
@@ -147,38 +151,40 @@ fn failing(stack: &Stack, service: &Service, state: &str) -> Finding {
 }
 
 /// The finding for a service that runs and gives no good answer.
-fn shut(stack: &Stack, calm: &Calm, service: &Service) -> Option<Finding> {
-    let ((door, knock), name) = (service.door.as_ref()?, &service.name);
-    let url = door.url(door.only_at.as_ref().unwrap_or(&calm.stage.machines[0]));
+fn no_answer(stack: &Stack, baseline: &Baseline, service: &Service) -> Option<Finding> {
+    let ((endpoint, probe), name) = (service.endpoint.as_ref()?, &service.name);
+    let url = endpoint.url(endpoint.only_at.as_ref().unwrap_or(&baseline.stage.machines[0]));
     let labels = stack.line(name, &["deploy", "labels"]);
-    let (message, line, cure) = match (knock, door.is_routed) {
-        (Knock::Error(502), true) => (
-            say!("rehearse.shut.status", url, status = 502),
+    let (message, line, cure) = match (probe, endpoint.is_routed) {
+        (ProbeResult::Error(502), true) => (
+            say!("rehearse.no-answer.status", url, status = 502),
             labels,
             say!("rehearse.cure.port-label"),
         ),
-        (Knock::Error(504) | Knock::Silent, true) => (
-            say!("rehearse.shut.silent", url),
+        (ProbeResult::Error(504) | ProbeResult::Silent, true) => (
+            say!("rehearse.no-answer.silent", url),
             stack.line(name, &["networks"]),
             say!("rehearse.cure.network"),
         ),
-        (Knock::Error(status), _) => (
-            say!("rehearse.shut.status", url, status),
+        (ProbeResult::Error(status), _) => (
+            say!("rehearse.no-answer.status", url, status),
             stack.line(name, &["environment"]),
             say!("rehearse.cure.log"),
         ),
-        (_, true) => {
-            (say!("rehearse.shut.status", url, status = 404), labels, say!("rehearse.cure.router"))
-        }
+        (_, true) => (
+            say!("rehearse.no-answer.status", url, status = 404),
+            labels,
+            say!("rehearse.cure.router"),
+        ),
         (_, false) => (
-            say!("rehearse.shut.refused", url),
+            say!("rehearse.no-answer.refused", url),
             stack.line(name, &["ports"]),
             say!("rehearse.cure.port"),
         ),
     };
-    let proxy_log = crate::calm::log(&calm.stage, &door.keeper);
+    let proxy_log = crate::baseline::log(&baseline.stage, &endpoint.publisher);
     let is_about = |line: &&String| {
-        door.is_routed
+        endpoint.is_routed
             && line.to_lowercase().contains("err")
             && line.contains(name.as_str())
             && !line.contains("ACME")
@@ -188,8 +194,8 @@ fn shut(stack: &Stack, calm: &Calm, service: &Service) -> Option<Finding> {
         None => message,
     };
     // The lab's own proxy may lack what the person's has.
-    let is_sure = door.keeper != PROXY
-        || matches!(knock, Knock::Error(_))
+    let is_sure = endpoint.publisher != PROXY
+        || matches!(probe, ProbeResult::Error(_))
         || proxy_log
             .iter()
             .any(|it| it.contains("port is missing") || it.contains("while parsing rule"));
@@ -219,10 +225,10 @@ fn placement_cure(stack: &Stack, finding: Finding, why: &str) -> Finding {
     finding.cure(line, cure)
 }
 
-fn title(calm: &Calm, fault: &Fault) -> String {
+fn title(baseline: &Baseline, fault: &Fault) -> String {
     match fault {
-        Fault::Kill(at) => say!("rehearse.trial.kill", service = calm.services[*at].name),
-        Fault::Update(at) => say!("rehearse.trial.update", service = calm.services[*at].name),
+        Fault::Kill(at) => say!("rehearse.trial.kill", service = baseline.services[*at].name),
+        Fault::Update(at) => say!("rehearse.trial.update", service = baseline.services[*at].name),
         Fault::Drain(machine) => say!("rehearse.trial.drain", machine),
         Fault::PowerOff(machine) => say!("rehearse.trial.power-off", machine),
         Fault::Reboot(machine) => {
@@ -250,21 +256,21 @@ fn noticed(trial: &Trial, service: &Service, seen: &Seen) -> Option<String> {
     }
 }
 
-/// The deployment in words.
-pub(crate) fn told_at_rest(calm: &Calm) -> Tried {
-    let stage = &calm.stage;
+/// Describes the deployment for the report.
+pub(crate) fn told_at_rest(baseline: &Baseline) -> Tried {
+    let stage = &baseline.stage;
     let line = |service: &Service| {
         let machines: Vec<&str> =
             stage.running(&service.whole).map(|(_, machine)| machine).collect();
-        let (machines, door) = (machines.join(", "), service.open_door());
-        let state = match (&service.standing, door) {
-            (Standing::Runs, Some(door)) => say!(
+        let (machines, endpoint) = (machines.join(", "), service.working_endpoint());
+        let state = match (&service.status, endpoint) {
+            (ServiceStatus::Runs, Some(endpoint)) => say!(
                 "rehearse.runs.at",
                 machines,
-                url = door.url(door.only_at.as_ref().unwrap_or(&stage.machines[0]))
+                url = endpoint.url(endpoint.only_at.as_ref().unwrap_or(&stage.machines[0]))
             ),
-            (Standing::Runs, None) => say!("rehearse.runs", machines),
-            (Standing::Idle | Standing::Unplaced(_) | Standing::Fails(_), _) => {
+            (ServiceStatus::Runs, None) => say!("rehearse.runs", machines),
+            (ServiceStatus::Idle | ServiceStatus::Unplaced(_) | ServiceStatus::Fails(_), _) => {
                 say!("rehearse.left-out")
             }
         };
@@ -272,14 +278,14 @@ pub(crate) fn told_at_rest(calm: &Calm) -> Tried {
     };
     Tried {
         title: say!("rehearse.trial.deploy"),
-        outcome: calm.services.iter().map(line).collect(),
+        outcome: baseline.services.iter().map(line).collect(),
     }
 }
 
-/// A trial in words.
-pub(crate) fn told(calm: &Calm, trial: &Trial) -> Tried {
+/// Describes a trial for the report.
+pub(crate) fn told(baseline: &Baseline, trial: &Trial) -> Tried {
     let line = |(service, seen): (&Service, &Seen)| {
-        let moved = trial.replaced(calm, service).filter(|(from, to)| from != to);
+        let moved = trial.replaced(baseline, service).filter(|(from, to)| from != to);
         let sentences = [
             noticed(trial, service, seen),
             moved.map(|(from, to)| say!("rehearse.moved", from, to)),
@@ -288,7 +294,8 @@ pub(crate) fn told(calm: &Calm, trial: &Trial) -> Tried {
         let sentences: Vec<String> = sentences.into_iter().flatten().collect();
         (!sentences.is_empty()).then(|| format!("{}: {}", service.name, sentences.join(" ")))
     };
-    let mut outcome: Vec<String> = calm.services.iter().zip(&trial.seen).filter_map(line).collect();
+    let mut outcome: Vec<String> =
+        baseline.services.iter().zip(&trial.seen).filter_map(line).collect();
     if outcome.is_empty() {
         let sent: u32 =
             trial.seen.iter().filter_map(|it| it.traffic.as_ref()).map(|it| it.sent).sum();
@@ -298,14 +305,14 @@ pub(crate) fn told(calm: &Calm, trial: &Trial) -> Tried {
             say!("rehearse.none-lost", sent)
         });
     }
-    Tried { title: title(calm, &trial.fault), outcome }
+    Tried { title: title(baseline, &trial.fault), outcome }
 }
 
 /// The findings of one trial.
-pub(crate) fn findings(stack: &Stack, calm: &Calm, trial: &Trial) -> Vec<Finding> {
-    let (mut all, title) = (Vec::new(), title(calm, &trial.fault));
-    for (at, (service, seen)) in calm.services.iter().zip(&trial.seen).enumerate() {
-        let case = Case { stack, calm, trial, service, seen, title: &title };
+pub(crate) fn findings(stack: &Stack, baseline: &Baseline, trial: &Trial) -> Vec<Finding> {
+    let (mut all, title) = (Vec::new(), title(baseline, &trial.fault));
+    for (at, (service, seen)) in baseline.services.iter().zip(&trial.seen).enumerate() {
+        let case = Case { stack, baseline, trial, service, seen, title: &title };
         all.extend(case.data());
         if trial.fault == Fault::Kill(at) {
             all.extend(case.killed());
@@ -324,7 +331,7 @@ pub(crate) fn findings(stack: &Stack, calm: &Calm, trial: &Trial) -> Vec<Finding
 /// One service in one trial.
 struct Case<'a> {
     stack: &'a Stack,
-    calm: &'a Calm,
+    baseline: &'a Baseline,
     trial: &'a Trial,
     service: &'a Service,
     seen: &'a Seen,
@@ -341,32 +348,32 @@ impl Case<'_> {
     }
 
     fn data(&self) -> Option<Finding> {
-        let (from, to) = self.trial.replaced(self.calm, self.service)?;
+        let (from, to) = self.trial.replaced(self.baseline, self.service)?;
         let pin = || say!("rehearse.cure.pin");
-        let finding = |kept: &Kept| {
-            let (what, keys, cure) = match kept {
-                Kept::Unnamed(folder) => (
+        let finding = |local_data: &LocalData| {
+            let (what, keys, cure) = match local_data {
+                LocalData::Unnamed(folder) => (
                     say!("rehearse.data.unnamed", folder),
                     &["volumes"][..],
                     say!("rehearse.cure.volume", folder),
                 ),
                 _ if from == to => return None,
-                Kept::Volume(volume) => {
+                LocalData::Volume(volume) => {
                     (say!("rehearse.data.volume", volume, from, to), CONSTRAINTS, pin())
                 }
-                Kept::Folder(folder) => {
+                LocalData::Folder(folder) => {
                     (say!("rehearse.data.folder", folder, from, to), CONSTRAINTS, pin())
                 }
             };
             Some(self.finding(Code::DataLeftBehind, &what).cure(self.line(keys), cure))
         };
-        self.service.kept.iter().find_map(finding)
+        self.service.local_data.iter().find_map(finding)
     }
 
     fn unplaced(&self) -> Option<Finding> {
         let why = self.trial.stage.unplaced(&self.service.whole)?;
         let finding = self.finding(Code::CannotMove, &say!("rehearse.cannot-move", why));
-        Some(match self.service.kept.is_empty() || !why.contains("constraints") {
+        Some(match self.service.local_data.is_empty() || !why.contains("constraints") {
             true => placement_cure(self.stack, finding, why),
             false => finding.cure(self.line(CONSTRAINTS), say!("rehearse.cure.pinned")),
         })
@@ -374,7 +381,7 @@ impl Case<'_> {
 
     fn killed(&self) -> Vec<Finding> {
         let count = |stage: &crate::stage::Stage| stage.running(&self.service.whole).count();
-        let (before, mut all) = (count(&self.calm.stage), Vec::new());
+        let (before, mut all) = (count(&self.baseline.stage), Vec::new());
         if count(&self.trial.stage) < before && !self.trial.is_cut_short {
             let finding = self.finding(Code::NotRestarted, &say!("rehearse.not-restarted"));
             all.push(
@@ -385,8 +392,8 @@ impl Case<'_> {
         if before == 1 {
             let what = noticed(self.trial, self.service, self.seen).unwrap_or_default();
             let is_global =
-                spec(self.calm, self.service).is_some_and(|it| it.mode == ServiceMode::Global);
-            let cure = match (self.service.kept.is_empty(), is_global) {
+                spec(self.baseline, self.service).is_some_and(|it| it.mode == ServiceMode::Global);
+            let cure = match (self.service.local_data.is_empty(), is_global) {
                 (false, _) => say!("rehearse.cure.one-writer"),
                 (true, true) => say!("rehearse.cure.machine"),
                 (true, false) => say!("rehearse.cure.replicas"),
@@ -400,7 +407,7 @@ impl Case<'_> {
     }
 
     fn updated(&self) -> Vec<Finding> {
-        let Some(spec) = spec(self.calm, self.service) else { return Vec::new() };
+        let Some(spec) = spec(self.baseline, self.service) else { return Vec::new() };
         let (order, mut all) = (self.line(&["deploy", "update_config", "order"]), Vec::new());
         if let Some(why) = self.trial.stage.unplaced(&self.service.whole) {
             let finding = self.finding(Code::UpdateStuck, &say!("rehearse.stuck.unplaced", why));
@@ -415,7 +422,8 @@ impl Case<'_> {
         let image =
             self.stack.project.services[&self.service.name]["image"].as_str().unwrap_or_default();
         let is_database = DATABASES.iter().any(|name| image.contains(name));
-        let shares_files = self.service.kept.iter().any(|it| !matches!(it, Kept::Unnamed(_)));
+        let shares_files =
+            self.service.local_data.iter().any(|it| !matches!(it, LocalData::Unnamed(_)));
         if self.seen.has_doubled && is_database && shares_files {
             let finding = self.finding(Code::TwoWriters, &say!("rehearse.two-writers"));
             all.push(finding.cure(order, say!("rehearse.cure.stop-first")));
@@ -435,13 +443,13 @@ impl Case<'_> {
     /// The finding for an update that lost requests, with each cure that the file lacks.
     fn dropped(&self, spec: &ServiceSpec, order: u32) -> Finding {
         let what = noticed(self.trial, self.service, self.seen).unwrap_or_default();
-        let door = self.service.open_door();
+        let endpoint = self.service.working_endpoint();
         let balances = spec
             .annotations
             .labels
             .iter()
             .any(|(key, it)| key.to_lowercase().ends_with(".lbswarm") && it == "true");
-        let is_host_port = door.is_some_and(|it| !it.is_routed && it.only_at.is_some());
+        let is_host_port = endpoint.is_some_and(|it| !it.is_routed && it.only_at.is_some());
         let starts_first =
             spec.update.as_ref().is_some_and(|it| it.order == UpdateOrder::StartFirst);
         let cures = [
@@ -452,7 +460,7 @@ impl Case<'_> {
                 .healthcheck
                 .is_none()
                 .then(|| (self.line(&["healthcheck"]), say!("rehearse.cure.healthcheck"))),
-            (door.is_some_and(|it| it.is_routed) && !balances)
+            (endpoint.is_some_and(|it| it.is_routed) && !balances)
                 .then(|| (self.line(&["deploy", "labels"]), say!("rehearse.cure.lbswarm"))),
         ];
         let finding = self.finding(Code::UpdateDropsRequests, &what);

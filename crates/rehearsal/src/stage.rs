@@ -6,7 +6,7 @@ use shell::{Desk, DeskInput};
 
 pub(crate) const SECOND: u64 = 1_000_000;
 
-/// A typed line gets so long to end.
+/// How long a typed command may run.
 const LINE_US: u64 = 120 * SECOND;
 
 /// The way from a rehearsal's empty swarm to one of its labs.
@@ -26,7 +26,7 @@ pub(crate) struct Stage {
     pub(crate) machines: Vec<String>,
 }
 
-/// A word for the shell.
+/// Quotes a word for the shell.
 pub(crate) fn quoted(text: &str) -> String {
     let is_plain = !text.is_empty()
         && text.chars().all(|c| c.is_ascii_alphanumeric() || "/._-=:,@".contains(c));

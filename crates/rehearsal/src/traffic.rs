@@ -1,5 +1,5 @@
-//! Steady requests from outside while something happens to a copy of a lab: the count of those that
-//! got no good answer, and when the trial is over. `during` lines and the rehearsal share it.
+//! Sends steady requests from outside during a trial, counts the lost ones, and tells when the
+//! trial is over. A lesson's `during` lines and the rehearsal both use it.
 
 use api::Timestamp;
 use lab::{HttpReply, RequestId};
@@ -10,16 +10,16 @@ const SECOND: u64 = 1_000_000;
 /// A request that takes longer counts as lost.
 pub const PATIENCE_US: u64 = 3 * SECOND;
 
-/// The lab is looked at so often, and a service that is being updated is asked as often.
+/// The interval between two looks at the lab, and between requests to a service under update.
 pub const TICK_US: u64 = SECOND / 10;
 
-/// Other services are asked so often.
+/// The interval between requests to any other service.
 pub const SLOW_US: u64 = SECOND;
 
-/// A trial ends after so long, whatever is still under way.
+/// The time limit of a trial.
 const LONGEST_US: u64 = 300 * SECOND;
 
-/// A door that is still shut so long after the swarm has come to rest will stay so.
+/// How long a failing endpoint is still probed after the swarm has settled.
 const HOPELESS_US: u64 = 40 * SECOND;
 
 /// An address at which a service should answer.
@@ -34,21 +34,21 @@ pub trait Address {
 /// The requests to one address.
 pub struct Traffic<A> {
     address: A,
-    /// The machine at which they enter.
+    /// The machine at which the requests enter.
     machine: String,
     every_us: u64,
     next: Timestamp,
     open: Vec<(RequestId, Timestamp)>,
-    /// The requests that have had their answer or their time.
+    /// How many requests were answered or timed out.
     pub sent: u32,
-    /// Those among them that got no good answer.
+    /// How many of the `sent` requests got no good answer.
     pub lost: u32,
-    /// When the last one of the lost ones was sent.
+    /// When the last lost request was sent.
     last_loss: Option<Timestamp>,
 }
 
 impl<A: Address> Traffic<A> {
-    /// No request yet.
+    /// Traffic that has sent no request yet.
     pub fn new(address: A, machine: String, every_us: u64) -> Self {
         let (next, open) = (Timestamp(0), Vec::new());
         Self { address, machine, every_us, next, open, sent: 0, lost: 0, last_loss: None }
@@ -63,7 +63,7 @@ impl<A: Address> Traffic<A> {
         }
     }
 
-    /// Counts the requests that these replies answer, and those whose time is over.
+    /// Counts the requests that these replies answer, and those that have timed out.
     pub fn hear(&mut self, replies: &[(RequestId, HttpReply)], now: Timestamp) {
         for (id, at) in std::mem::take(&mut self.open) {
             match replies.iter().find(|(own, _)| *own == id) {
@@ -85,7 +85,7 @@ impl<A: Address> Traffic<A> {
         waiting.chain(self.last_loss).max().map_or(u64::MAX, |at| now.since_us(at))
     }
 
-    /// The time that the lost requests stand for.
+    /// The length of the outage: one interval for each lost request.
     pub const fn lost_us(&self) -> u64 {
         self.lost as u64 * self.every_us
     }

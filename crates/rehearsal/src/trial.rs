@@ -1,27 +1,27 @@
-//! One fault on a copy of the calm lab, under steady requests, until the lab is calm again.
+//! One fault on a copy of the baseline, under steady requests, until the swarm has settled again.
 
-use crate::calm::{Calm, Service};
-use crate::doors::Door;
+use crate::baseline::{Baseline, Service};
+use crate::endpoints::Endpoint;
 use crate::proxy::PROXY;
 use crate::stage::{Replay, Stage};
 use crate::traffic::{End, SLOW_US, TICK_US, Traffic, Watch};
 use api::{TaskId, UpdateState};
 use shell::DeskInput;
 
-/// Something that is tried. A service goes by its place among the calm ones.
+/// The fault of a trial. A number is the index of a service in the baseline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Fault {
     Kill(usize),
     Update(usize),
     Drain(String),
     PowerOff(String),
-    /// What takes the place of `PowerOff` for a manager without which nothing can be moved.
+    /// Replaces `PowerOff` for a manager that the quorum needs: without it, no task could move.
     Reboot(String),
 }
 
 /// What one service went through.
 pub(crate) struct Seen {
-    pub(crate) traffic: Option<Traffic<Door>>,
+    pub(crate) traffic: Option<Traffic<Endpoint>>,
     /// The time in which none of its tasks ran.
     pub(crate) away_us: u64,
     /// Two of its tasks ran on one machine at once.
@@ -32,17 +32,17 @@ pub(crate) struct Seen {
 pub(crate) struct Trial {
     pub(crate) fault: Fault,
     pub(crate) stage: Stage,
-    /// One for each of the calm services.
+    /// One for each service of the baseline.
     pub(crate) seen: Vec<Seen>,
     /// The swarm had not come to rest when the time was over.
     pub(crate) is_cut_short: bool,
 }
 
-/// The faults for a calm lab. A machine without a task of the stack has none.
-pub(crate) fn faults(calm: &Calm) -> Vec<Fault> {
-    let stage = &calm.stage;
+/// The faults to try. A machine that runs no task of the stack is spared.
+pub(crate) fn faults(baseline: &Baseline) -> Vec<Fault> {
+    let stage = &baseline.stage;
     let has_task = |machine: &&String| {
-        calm.services.iter().any(|it| stage.running(&it.whole).any(|(_, on)| on == *machine))
+        baseline.services.iter().any(|it| stage.running(&it.whole).any(|(_, on)| on == *machine))
     };
     let managers = stage.swarm().map_or(0, |swarm| swarm.members as usize);
     let off = |machine: &String| match managers < 3 && stage.machines[..managers].contains(machine)
@@ -50,7 +50,7 @@ pub(crate) fn faults(calm: &Calm) -> Vec<Fault> {
         true => Fault::Reboot(machine.clone()),
         false => Fault::PowerOff(machine.clone()),
     };
-    let (used, services) = (stage.machines.iter().filter(has_task), 0..calm.services.len());
+    let (used, services) = (stage.machines.iter().filter(has_task), 0..baseline.services.len());
     let kills = services.clone().map(Fault::Kill);
     kills
         .chain(used.clone().cloned().map(Fault::Drain))
@@ -71,15 +71,15 @@ impl Fault {
         if let Self::Kill(at) | Self::Update(at) = self { Some(*at) } else { None }
     }
 
-    /// Does it. A command is only typed, with `then` behind it.
-    fn strike(&self, calm: &Calm, stage: &mut Stage, then: &str) {
+    /// Causes the fault and types the command `then`, without waiting for either to end.
+    fn strike(&self, baseline: &Baseline, stage: &mut Stage, then: &str) {
         let command = match self {
             Self::Update(at) => {
-                format!("docker service update -d --force {}", calm.services[*at].whole)
+                format!("docker service update -d --force {}", baseline.services[*at].whole)
             }
             Self::Drain(machine) => format!("docker node update --availability drain {machine}"),
             Self::Kill(at) => {
-                let service = calm.services[*at].whole.clone();
+                let service = baseline.services[*at].whole.clone();
                 stage.act(DeskInput::Fault(lab::Fault::KillContainer { service, slot: 0 }));
                 String::new()
             }
@@ -110,25 +110,27 @@ impl Fault {
         other.unwrap_or(&stage.machines[0]).clone()
     }
 
-    /// The door of a service and the machine at which requests enter, as a load balancer would
+    /// The endpoint of a service and the machine at which requests enter, as a load balancer would
     /// choose it. There is none if the fault hits the lab's own proxy, which says nothing about
     /// the person's.
-    fn way_in<'a>(&self, stage: &Stage, service: &'a Service) -> Option<(&'a Door, String)> {
-        let door = service.open_door()?;
-        let mut keepers = stage.running(&door.keeper).map(|(_, machine)| machine);
-        if door.keeper == PROXY && self.machine() == Some(&stage.machines[0]) {
+    fn way_in<'a>(&self, stage: &Stage, service: &'a Service) -> Option<(&'a Endpoint, String)> {
+        let endpoint = service.working_endpoint()?;
+        let mut publishers = stage.running(&endpoint.publisher).map(|(_, machine)| machine);
+        if endpoint.publisher == PROXY && self.machine() == Some(&stage.machines[0]) {
             return None;
         }
-        let machine = match &door.only_at {
-            Some(own) => keepers.find(|it| Some(*it) != self.machine()).unwrap_or(own).to_owned(),
+        let machine = match &endpoint.only_at {
+            Some(own) => {
+                publishers.find(|it| Some(*it) != self.machine()).unwrap_or(own).to_owned()
+            }
             None => self.spared(stage),
         };
-        Some((door, machine))
+        Some((endpoint, machine))
     }
 }
 
-pub(crate) fn run(calm: &Calm, fault: &Fault) -> Trial {
-    let mut stage = calm.stage.clone();
+pub(crate) fn run(baseline: &Baseline, fault: &Fault) -> Trial {
+    let mut stage = baseline.stage.clone();
     let seen = |(at, service)| {
         let every_us = if *fault == Fault::Update(at) {
             TICK_US
@@ -139,13 +141,14 @@ pub(crate) fn run(calm: &Calm, fault: &Fault) -> Trial {
         };
         let way = fault.way_in(&stage, service);
         Seen {
-            traffic: way.map(|(door, machine)| Traffic::new(door.clone(), machine, every_us)),
+            traffic: way
+                .map(|(endpoint, machine)| Traffic::new(endpoint.clone(), machine, every_us)),
             away_us: 0,
             has_doubled: false,
         }
     };
-    let mut seen: Vec<Seen> = calm.services.iter().enumerate().map(seen).collect();
-    fault.strike(calm, &mut stage, "");
+    let mut seen: Vec<Seen> = baseline.services.iter().enumerate().map(seen).collect();
+    fault.strike(baseline, &mut stage, "");
     let mut watch = Watch::default();
     let mut looked = (u64::MAX, Vec::new(), false);
     let is_cut_short = loop {
@@ -157,7 +160,7 @@ pub(crate) fn run(calm: &Calm, fault: &Fault) -> Trial {
         // The tasks are counted again only when the view has changed.
         let revision = stage.desk.view().revision;
         if looked.0 != revision || !looked.2 {
-            let counts = calm.services.iter().map(|it| count(&stage, it)).collect();
+            let counts = baseline.services.iter().map(|it| count(&stage, it)).collect();
             looked = (revision, counts, stage.desk.lab().swarm_quiet());
         }
         for (seen, (running, is_doubled)) in seen.iter_mut().zip(&looked.1) {
@@ -168,7 +171,7 @@ pub(crate) fn run(calm: &Calm, fault: &Fault) -> Trial {
         let is_off = matches!(fault, Fault::Reboot(_))
             && stage.desk.view().machines.iter().any(|it| !it.powered || !it.daemon);
         let has_leader = stage.swarm().is_some_and(|swarm| swarm.leader.is_some());
-        let is_at_rest = !is_off && has_leader && (looked.2 || is_stuck(calm, &stage, fault));
+        let is_at_rest = !is_off && has_leader && (looked.2 || is_stuck(baseline, &stage, fault));
         let good_us =
             seen.iter().filter_map(|it| it.traffic.as_ref()).map(|it| it.good_us(now)).min();
         if let Some(end) = watch.tick(is_at_rest, good_us) {
@@ -189,9 +192,9 @@ fn count(stage: &Stage, service: &Service) -> (usize, bool) {
 }
 
 /// Whether an update waits for a task that no node takes, which it would do for ever.
-fn is_stuck(calm: &Calm, stage: &Stage, fault: &Fault) -> bool {
+fn is_stuck(baseline: &Baseline, stage: &Stage, fault: &Fault) -> bool {
     let Fault::Update(at) = fault else { return false };
-    let name = &calm.services[*at].whole;
+    let name = &baseline.services[*at].whole;
     let is_leaving = |task: &api::Task| {
         task.desired_state > api::TaskState::Running && task.status.state <= api::TaskState::Running
     };
@@ -205,15 +208,15 @@ impl Trial {
         Some(status.state).filter(|state| *state != UpdateState::Completed)
     }
 
-    /// A task of a service that another one has replaced: the machines of both. One that has
-    /// changed its machine comes first.
+    /// The machines of a replaced task and of its replacement. A task that moved to another
+    /// machine is preferred.
     pub(crate) fn replaced<'a>(
         &'a self,
-        calm: &'a Calm,
+        baseline: &'a Baseline,
         service: &Service,
     ) -> Option<(&'a str, &'a str)> {
         let before: Vec<(TaskId, u64, &str)> =
-            calm.stage.running(&service.whole).map(|(it, on)| (it.id, it.slot, on)).collect();
+            baseline.stage.running(&service.whole).map(|(it, on)| (it.id, it.slot, on)).collect();
         let new = self
             .stage
             .running(&service.whole)
@@ -228,22 +231,24 @@ impl Trial {
     }
 }
 
-/// The lab at the instant of the fault, with a terminal that asks the service it concerns most.
-pub(crate) fn replay(calm: &Calm, fault: &Fault) -> Replay {
-    let mut stage = calm.stage.clone();
+/// The lab at the instant of the fault, with a terminal that sends requests to an affected service.
+pub(crate) fn replay(baseline: &Baseline, fault: &Fault) -> Replay {
+    let mut stage = baseline.stage.clone();
     let is_hit = |(at, service): &(usize, &Service)| {
         fault.service() == Some(*at)
             || stage.running(&service.whole).any(|(_, on)| Some(on) == fault.machine())
     };
-    // A proxy's own door answers 404, which would look like a fault.
-    let routed = || calm.services.iter().filter_map(Service::open_door).filter(|it| it.is_routed);
-    let is_app = |(_, service): &(usize, &Service)| routed().all(|it| it.keeper != service.whole);
-    let apps = calm.services.iter().enumerate().filter(is_app);
+    // A proxy's own endpoint answers 404, which would look like a fault.
+    let routed =
+        || baseline.services.iter().filter_map(Service::working_endpoint).filter(|it| it.is_routed);
+    let is_app =
+        |(_, service): &(usize, &Service)| routed().all(|it| it.publisher != service.whole);
+    let apps = baseline.services.iter().enumerate().filter(is_app);
     let (hit, others): (Vec<_>, Vec<_>) = apps.partition(is_hit);
     let way = hit.into_iter().chain(others).find_map(|(_, service)| fault.way_in(&stage, service));
-    let requests = way.map(|(door, machine)| {
-        format!("for i in $(seq 60); do {}; sleep 1; done", door.curl(&stage, &machine))
+    let requests = way.map(|(endpoint, machine)| {
+        format!("for i in $(seq 60); do {}; sleep 1; done", endpoint.curl(&stage, &machine))
     });
-    fault.strike(calm, &mut stage, &requests.unwrap_or_default());
+    fault.strike(baseline, &mut stage, &requests.unwrap_or_default());
     stage.replay()
 }

@@ -11,27 +11,27 @@ use lab::os::tls::Hello;
 use lab::{HttpOutcome, HttpReply, RequestId};
 use shell::Desk;
 
-/// A request to each door gets so long. It is what the lab gives a person outside.
+/// How long a probe waits for its answer. The lab gives a request from outside the same time.
 const PATIENCE_US: u64 = 11 * SECOND;
 
 /// An address of a service.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Door {
-    /// The service that has the port, by its name in the swarm.
-    pub(crate) keeper: String,
-    /// The machine that has the port, unless all have it.
+pub(crate) struct Endpoint {
+    /// The service that publishes the port, by its name in the swarm.
+    pub(crate) publisher: String,
+    /// The one machine that listens on the port in host mode; `None` if all machines listen.
     pub(crate) only_at: Option<String>,
     pub(crate) is_routed: bool,
     is_secure: bool,
-    /// Empty for the machine's own name.
+    /// The request's host name. If it is empty, the request names the machine.
     host: String,
     port: u16,
     path: String,
 }
 
-/// What came back from a door, the best first.
+/// The result of one request to an endpoint. The variants are ordered from best to worst.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Knock {
+pub(crate) enum ProbeResult {
     Answered,
     /// The proxy wants a password or an address that the lab does not have.
     Guarded(u16),
@@ -40,13 +40,13 @@ pub(crate) enum Knock {
     Error(u16),
     /// The proxy has no router for the request.
     NotRouted,
-    /// The proxy sends the client to another door.
+    /// The proxy sends the client to another endpoint.
     Moved,
     Silent,
     Refused,
 }
 
-impl Address for Door {
+impl Address for Endpoint {
     fn send(&self, desk: &mut Desk, machine: &str) -> RequestId {
         let host = self.host_at(machine);
         let tls = self.is_secure.then(|| Hello::new(host, true));
@@ -55,11 +55,11 @@ impl Address for Door {
     }
 
     fn is_good(&self, reply: &HttpReply) -> bool {
-        self.judge(reply) == Knock::Answered
+        self.judge(reply) == ProbeResult::Answered
     }
 }
 
-impl Door {
+impl Endpoint {
     fn host_at<'a>(&'a self, machine: &'a str) -> &'a str {
         if self.host.is_empty() { machine } else { &self.host }
     }
@@ -83,36 +83,36 @@ impl Door {
         )
     }
 
-    pub(crate) fn judge(&self, reply: &HttpReply) -> Knock {
+    pub(crate) fn judge(&self, reply: &HttpReply) -> ProbeResult {
         let is_plain = |it: &lab::os::HttpResponse| it.certificate.is_none();
         match &reply.outcome {
             HttpOutcome::Ok { .. }
                 if self.is_secure && reply.response.as_ref().is_some_and(is_plain) =>
             {
-                Knock::Refused
+                ProbeResult::Refused
             }
             HttpOutcome::Ok { status, body, .. } => match status {
-                404 if self.is_routed && body == b"404 page not found\n" => Knock::NotRouted,
-                301 | 302 | 307 | 308 if self.is_routed => Knock::Moved,
-                401 | 403 | 501 if self.is_routed => Knock::Guarded(*status),
-                500.. => Knock::Error(*status),
-                _ => Knock::Answered,
+                404 if self.is_routed && body == b"404 page not found\n" => ProbeResult::NotRouted,
+                301 | 302 | 307 | 308 if self.is_routed => ProbeResult::Moved,
+                401 | 403 | 501 if self.is_routed => ProbeResult::Guarded(*status),
+                500.. => ProbeResult::Error(*status),
+                _ => ProbeResult::Answered,
             },
-            HttpOutcome::Empty => Knock::NoHttp,
-            HttpOutcome::Refused => Knock::Refused,
+            HttpOutcome::Empty => ProbeResult::NoHttp,
+            HttpOutcome::Refused => ProbeResult::Refused,
             HttpOutcome::NoAnswer | HttpOutcome::UnknownHost | HttpOutcome::Unreachable => {
-                Knock::Silent
+                ProbeResult::Silent
             }
         }
     }
 }
 
-/// The TCP ports that a service publishes, as doors to itself.
-fn ports(stage: &Stage, service: &str) -> Vec<Door> {
+/// The TCP ports that a service publishes, as endpoints.
+fn ports(stage: &Stage, service: &str) -> Vec<Endpoint> {
     let Some((task, machine)) = stage.running(service).next() else { return Vec::new() };
     let of_mesh = task.ports.iter().filter(|it| it.publish_mode == PublishMode::Ingress);
-    let door = |port: &PortConfig| Door {
-        keeper: service.to_owned(),
+    let endpoint = |port: &PortConfig| Endpoint {
+        publisher: service.to_owned(),
         only_at: (port.publish_mode == PublishMode::Host).then(|| machine.to_owned()),
         is_routed: false,
         is_secure: false,
@@ -123,33 +123,33 @@ fn ports(stage: &Stage, service: &str) -> Vec<Door> {
     of_mesh
         .chain(&task.status.port_status)
         .filter(|it| it.protocol == Protocol::Tcp)
-        .map(door)
+        .map(endpoint)
         .collect()
 }
 
 /// The addresses at which a service may answer. One that has routers is asked only through those.
-fn candidates(stack: &Stack, stage: &Stage, name: &str, service: &Dict) -> Vec<Door> {
+fn candidates(stack: &Stack, stage: &Stage, name: &str, service: &Dict) -> Vec<Endpoint> {
     let proxies = proxy::own(stack).map(|own| stack.whole(own)).chain([PROXY.to_owned()]);
-    let entries: Vec<Door> = proxies.flat_map(|proxy| ports(stage, &proxy)).collect();
+    let entries: Vec<Endpoint> = proxies.flat_map(|proxy| ports(stage, &proxy)).collect();
     let mut all = Vec::new();
     for router in proxy::routers(service) {
         for (entry, is_secure) in entries.iter().flat_map(|entry| [(entry, true), (entry, false)]) {
             let (host, path) = (router.host.clone(), router.path.clone());
-            all.push(Door { is_routed: true, is_secure, host, path, ..entry.clone() });
+            all.push(Endpoint { is_routed: true, is_secure, host, path, ..entry.clone() });
         }
     }
-    all.sort_by_key(|door| door.is_secure != (door.port == 443));
+    all.sort_by_key(|endpoint| endpoint.is_secure != (endpoint.port == 443));
     if all.is_empty() { ports(stage, &stack.whole(name)) } else { all }
 }
 
-/// Asks all addresses of all services at once, on a copy of the lab, and gives each one's best.
-pub(crate) fn find(stack: &Stack, stage: &Stage) -> Vec<(String, Door, Knock)> {
+/// Probes all endpoints at once on a copy of the lab, and returns the best one of each service.
+pub(crate) fn find(stack: &Stack, stage: &Stage) -> Vec<(String, Endpoint, ProbeResult)> {
     let mut stage = stage.clone();
     let mut asked = Vec::new();
     for (name, service) in stack.services() {
-        for door in candidates(stack, &stage, name, service) {
-            let machine = door.only_at.clone().unwrap_or_else(|| stage.machines[0].clone());
-            asked.push((name, door.send(&mut stage.desk, &machine), door));
+        for endpoint in candidates(stack, &stage, name, service) {
+            let machine = endpoint.only_at.clone().unwrap_or_else(|| stage.machines[0].clone());
+            asked.push((name, endpoint.send(&mut stage.desk, &machine), endpoint));
         }
     }
     let (mut replies, since) = (Vec::new(), stage.desk.now());
@@ -160,21 +160,23 @@ pub(crate) fn find(stack: &Stack, stage: &Stage) -> Vec<(String, Door, Knock)> {
         stage.desk.advance(SECOND / 10);
         replies.extend(stage.desk.take_replies());
     }
-    let knock = |id: RequestId, door: &Door| {
-        replies.iter().find(|it| it.0 == id).map_or(Knock::Silent, |it| door.judge(&it.1))
+    let probe = |id: RequestId, endpoint: &Endpoint| {
+        replies.iter().find(|it| it.0 == id).map_or(ProbeResult::Silent, |it| endpoint.judge(&it.1))
     };
     let best = |(name, _): (&String, &Dict)| {
-        let own =
-            asked.iter().filter(|it| it.0 == name).map(|(_, id, door)| (door, knock(*id, door)));
+        let own = asked
+            .iter()
+            .filter(|it| it.0 == name)
+            .map(|(_, id, endpoint)| (endpoint, probe(*id, endpoint)));
         // Through a proxy, silence tells more than the 404 of an entry point that the router lacks.
-        let rank = |(door, knock): &(&Door, Knock)| {
-            if door.is_routed && *knock == Knock::Silent {
-                Knock::Error(504)
+        let rank = |(endpoint, probe): &(&Endpoint, ProbeResult)| {
+            if endpoint.is_routed && *probe == ProbeResult::Silent {
+                ProbeResult::Error(504)
             } else {
-                knock.clone()
+                probe.clone()
             }
         };
-        own.min_by_key(rank).map(|(door, knock)| (name.clone(), door.clone(), knock))
+        own.min_by_key(rank).map(|(endpoint, probe)| (name.clone(), endpoint.clone(), probe))
     };
     stack.services().filter_map(best).collect()
 }

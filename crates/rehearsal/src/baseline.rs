@@ -1,6 +1,7 @@
-//! A deployed stack when nothing goes wrong: which services run, and what each keeps on its node.
+//! The baseline: a deployed stack before any fault. It tells which services run, and what data each
+//! keeps on its node.
 
-use crate::doors::{self, Door, Knock};
+use crate::endpoints::{self, Endpoint, ProbeResult};
 use crate::file::{Reason, Stack, is_file_like, is_system};
 use crate::stage::{SECOND, Stage};
 use api::{MountKind, RestartCondition, ServiceMode, Task, TaskState};
@@ -8,36 +9,36 @@ use compose::Dict;
 use compose::value::text;
 use locale::say;
 
-/// A task counts as started when it has run so long. The lab's apps give up before that.
+/// How long a task must run to count as started. The lab's failing apps give up sooner.
 const STEADY_US: u64 = 35 * SECOND;
 
-/// A stack gets so long to start.
+/// How long a stack may take to start.
 const START_US: u64 = 240 * SECOND;
 
-/// A service that fails gets so long, because its database may still be starting.
+/// How long a failing service may retry while its database starts.
 const FAILING_US: u64 = 90 * SECOND;
 
 /// Words in the paths of folders that several machines share.
 const SHARED: [&str; 8] = ["nfs", "gluster", "ceph", "cifs", "smb", "efs", "shared", "/nas"];
 
-/// How a service stands after its deployment.
+/// The status of a service after its deployment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Standing {
+pub(crate) enum ServiceStatus {
     Runs,
     /// It has no task to run: it is a job that has ended, or has no replicas.
     Idle,
-    /// No node takes a task of it, in Docker's words.
+    /// No node accepts one of its tasks. The text is Docker's reason.
     Unplaced(String),
-    /// Its tasks end or never become healthy, in Docker's words.
+    /// Its tasks end or never become healthy. The text is Docker's error, or the task's state.
     Fails(String),
 }
 
 /// Data that a task keeps on its node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Kept {
+pub(crate) enum LocalData {
     Volume(String),
     Folder(String),
-    /// A folder of the container that has files and no volume with a name.
+    /// A folder of the container whose files lie in an anonymous volume.
     Unnamed(String),
 }
 
@@ -47,57 +48,57 @@ pub(crate) struct Service {
     pub(crate) name: String,
     /// Its name in the swarm.
     pub(crate) whole: String,
-    pub(crate) standing: Standing,
+    pub(crate) status: ServiceStatus,
     /// The log of its newest container.
     pub(crate) log: Vec<String>,
-    pub(crate) door: Option<(Door, Knock)>,
-    pub(crate) kept: Vec<Kept>,
+    pub(crate) endpoint: Option<(Endpoint, ProbeResult)>,
+    pub(crate) local_data: Vec<LocalData>,
     /// Sentences about mounts that may or may not lose data.
     pub(crate) doubts: Vec<String>,
 }
 
 /// A lab some time after the deployment.
-pub(crate) struct Calm {
+pub(crate) struct Baseline {
     pub(crate) stage: Stage,
     pub(crate) services: Vec<Service>,
 }
 
-/// Waits until each service runs steadily, or plainly does not.
-pub(crate) fn watch(stack: &Stack, mut stage: Stage) -> Calm {
+/// Advances the lab until each service either runs steadily or has clearly failed.
+pub(crate) fn watch(stack: &Stack, mut stage: Stage) -> Baseline {
     let since = stage.desk.now();
     loop {
         stage.desk.advance(5 * SECOND);
         let waited = stage.desk.now().since_us(since);
-        let is_settled = |(name, _): (&String, _)| match standing(&stage, &stack.whole(name)) {
-            Some(Standing::Fails(_)) => waited >= FAILING_US,
+        let is_settled = |(name, _): (&String, _)| match status_of(&stage, &stack.whole(name)) {
+            Some(ServiceStatus::Fails(_)) => waited >= FAILING_US,
             other => other.is_some() && waited >= STEADY_US,
         };
         if waited >= START_US || stack.services().all(is_settled) {
             break;
         }
     }
-    let mut doors = doors::find(stack, &stage);
+    let mut endpoints = endpoints::find(stack, &stage);
     let service = |(name, _): (&String, _)| {
         let whole = stack.whole(name);
-        let door = doors.iter().position(|it| it.0 == *name).map(|at| doors.remove(at));
-        let (kept, doubts) = kept(stack, &stage, &whole);
+        let endpoint = endpoints.iter().position(|it| it.0 == *name).map(|at| endpoints.remove(at));
+        let (local_data, doubts) = local_data_of(stack, &stage, &whole);
         Service {
             name: name.clone(),
-            standing: standing(&stage, &whole)
-                .unwrap_or_else(|| Standing::Fails(last_state(&stage, &whole))),
+            status: status_of(&stage, &whole)
+                .unwrap_or_else(|| ServiceStatus::Fails(last_state(&stage, &whole))),
             log: log(&stage, &whole),
-            door: door.map(|(_, door, knock)| (door, knock)),
+            endpoint: endpoint.map(|(_, endpoint, probe)| (endpoint, probe)),
             whole,
-            kept,
+            local_data,
             doubts,
         }
     };
     let services = stack.services().map(service).collect();
-    Calm { stage, services }
+    Baseline { stage, services }
 }
 
-/// How a service stands; `None` while that is open.
-fn standing(stage: &Stage, name: &str) -> Option<Standing> {
+/// The status of a service, or `None` while it is too early to tell.
+fn status_of(stage: &Stage, name: &str) -> Option<ServiceStatus> {
     let (view, now) = (stage.service(name)?, stage.desk.now());
     let spec = &view.service.spec;
     let steady = stage
@@ -118,16 +119,16 @@ fn standing(stage: &Stage, name: &str) -> Option<Standing> {
         .tasks(name)
         .any(|it| it.desired_state == TaskState::Running && it.status.state <= TaskState::Running);
     match last {
-        _ if let Some(why) = stage.unplaced(name) => Some(Standing::Unplaced(why.to_owned())),
+        _ if let Some(why) = stage.unplaced(name) => Some(ServiceStatus::Unplaced(why.to_owned())),
         _ if spec.mode == ServiceMode::Global && stage.tasks(name).next().is_none() => {
-            Some(Standing::Unplaced("no suitable node".to_owned()))
+            Some(ServiceStatus::Unplaced("no suitable node".to_owned()))
         }
-        _ if spec.mode == (ServiceMode::Replicated { replicas: 0 }) => Some(Standing::Idle),
+        _ if spec.mode == (ServiceMode::Replicated { replicas: 0 }) => Some(ServiceStatus::Idle),
         _ if steady > 0 && steady as u64 >= view.desired => {
-            Some(if is_lasting { Standing::Runs } else { Standing::Idle })
+            Some(if is_lasting { ServiceStatus::Runs } else { ServiceStatus::Idle })
         }
         Some(task) if task.status.state == TaskState::Complete && is_job && !is_starting => {
-            Some(Standing::Idle)
+            Some(ServiceStatus::Idle)
         }
         // A task that runs after failures may be the one that stays.
         Some(_)
@@ -137,7 +138,7 @@ fn standing(stage: &Stage, name: &str) -> Option<Standing> {
         {
             None
         }
-        Some(task) => Some(Standing::Fails(end_of(task))),
+        Some(task) => Some(ServiceStatus::Fails(end_of(task))),
         None => None,
     }
 }
@@ -150,7 +151,7 @@ fn end_of(task: &Task) -> String {
     }
 }
 
-/// What became of the last task of a service that never ran steadily.
+/// The error or state of the last task of a service that never ran steadily.
 fn last_state(stage: &Stage, name: &str) -> String {
     let last = stage
         .tasks(name)
@@ -158,10 +159,10 @@ fn last_state(stage: &Stage, name: &str) -> String {
     last.map(end_of).unwrap_or_default()
 }
 
-/// The lines that a service's container has written, with those of its last health check. Of a
-/// service that fails, the container is one that has ended.
+/// The lines that a service's container has written, with those of its last health check. For a
+/// failing service, they come from a container that has ended.
 pub(crate) fn log(stage: &Stage, name: &str) -> Vec<String> {
-    let runs = standing(stage, name) == Some(Standing::Runs);
+    let runs = status_of(stage, name) == Some(ServiceStatus::Runs);
     let started = stage.tasks(name).filter(|it| it.status.container.is_some());
     let task = started
         .max_by_key(|it| ((it.status.state > TaskState::Running) != runs, it.status.timestamp));
@@ -180,9 +181,9 @@ pub(crate) fn log(stage: &Stage, name: &str) -> Vec<String> {
 }
 
 /// What a service keeps on its node, and the doubts about its other mounts.
-fn kept(stack: &Stack, stage: &Stage, name: &str) -> (Vec<Kept>, Vec<String>) {
-    let (mut kept, mut doubts) = (Vec::new(), Vec::new());
-    let Some((task, machine)) = stage.running(name).next() else { return (kept, doubts) };
+fn local_data_of(stack: &Stack, stage: &Stage, name: &str) -> (Vec<LocalData>, Vec<String>) {
+    let (mut local_data, mut doubts) = (Vec::new(), Vec::new());
+    let Some((task, machine)) = stage.running(name).next() else { return (local_data, doubts) };
     let far: Vec<String> = stack.shared_volumes().into_iter().map(|it| stack.whole(it)).collect();
     for mount in
         task.spec.container.mounts.iter().filter(|it| !it.read_only && !it.source.is_empty())
@@ -198,9 +199,9 @@ fn kept(stack: &Stack, stage: &Stage, name: &str) -> (Vec<Kept>, Vec<String>) {
         } else if SHARED.iter().any(|word| folder.to_lowercase().contains(word)) {
             doubts.push(say!("rehearse.seems-shared", folder));
         } else if folder.is_empty() {
-            kept.push(Kept::Volume(mount.source.clone()));
+            local_data.push(LocalData::Volume(mount.source.clone()));
         } else {
-            kept.push(Kept::Folder(folder.to_owned()));
+            local_data.push(LocalData::Folder(folder.to_owned()));
         }
     }
     let lab = stage.desk.lab();
@@ -210,10 +211,10 @@ fn kept(stack: &Stack, stage: &Stage, name: &str) -> (Vec<Kept>, Vec<String>) {
         match bytes {
             // The real program may write where the lab's does not.
             0 => doubts.push(say!("rehearse.empty-volume", folder)),
-            _ => kept.push(Kept::Unnamed(folder.to_owned())),
+            _ => local_data.push(LocalData::Unnamed(folder.to_owned())),
         }
     }
-    (kept, doubts)
+    (local_data, doubts)
 }
 
 /// Whether a line is one with which the lab says that it lacks something.
@@ -222,15 +223,18 @@ pub(crate) fn is_remark(line: &str) -> bool {
 }
 
 impl Service {
-    /// The door at which it answers when all is well.
-    pub(crate) fn open_door(&self) -> Option<&Door> {
-        self.door.as_ref().filter(|(_, knock)| *knock == Knock::Answered).map(|(door, _)| door)
+    /// The service's endpoint, if it gave a good answer before any fault.
+    pub(crate) fn working_endpoint(&self) -> Option<&Endpoint> {
+        self.endpoint
+            .as_ref()
+            .filter(|(_, probe)| *probe == ProbeResult::Answered)
+            .map(|(endpoint, _)| endpoint)
     }
 
-    /// Whether it runs, and its address gives no good answer.
-    pub(crate) fn is_shut(&self) -> bool {
-        let is_bad = |(_, knock): &(Door, Knock)| *knock > Knock::NoHttp;
-        self.standing == Standing::Runs && self.door.as_ref().is_some_and(is_bad)
+    /// Whether the service runs, but its endpoint gives no good answer.
+    pub(crate) fn answers_badly(&self) -> bool {
+        let is_bad = |(_, probe): &(Endpoint, ProbeResult)| *probe > ProbeResult::NoHttp;
+        self.status == ServiceStatus::Runs && self.endpoint.as_ref().is_some_and(is_bad)
     }
 
     /// The end of its log, without the lab's own remarks.
@@ -250,10 +254,10 @@ impl Service {
             .collect()
     }
 
-    /// Whether its failure may be the lab's: of something that was made up, of a program that the
-    /// lab lacks, or of a server in another stack.
+    /// Whether the lab may be to blame for the service's failure: it made something up, it lacks a
+    /// program, or it lacks a server of another stack.
     fn is_excused(&self, stack: &Stack, service: &Dict) -> bool {
-        let Standing::Fails(state) = &self.standing else {
+        let ServiceStatus::Fails(state) = &self.status else {
             return self.is_excused_while_running(stack, service);
         };
         let said = format!("{state} {}", self.log.join(" "));
@@ -270,17 +274,16 @@ impl Service {
     fn is_excused_while_running(&self, stack: &Stack, service: &Dict) -> bool {
         let is_one_page = self.log.iter().any(|line| line.contains("o programa desta imagem"));
         // A router that the proxy refuses is the fault of its labels, whatever runs behind it.
-        let is_reached = self
-            .door
-            .as_ref()
-            .is_some_and(|(_, knock)| matches!(knock, Knock::Error(_) | Knock::Refused));
+        let is_reached = self.endpoint.as_ref().is_some_and(|(_, probe)| {
+            matches!(probe, ProbeResult::Error(_) | ProbeResult::Refused)
+        });
         is_reached
             && (is_one_page
                 || stack.is_guessed(&self.name, service)
                 || self.waits_for_others(stack, service, &self.log.join(" ")))
     }
 
-    /// Whether it names a server that is a stand-in, or one that may be outside of the file.
+    /// Whether the service needs a database that is a stand-in, or that may be outside of the file.
     fn waits_for_others(&self, stack: &Stack, service: &Dict, said: &str) -> bool {
         let environment = compose::value::labels(service, "environment");
         let is_address = |(key, value): &(&String, &String)| {
@@ -319,14 +322,16 @@ impl Service {
     }
 }
 
-impl Calm {
+impl Baseline {
     /// The services that fail for a reason that may be the lab's, and so get a stand-in.
     pub(crate) fn doubtful(&self, stack: &Stack) -> Vec<(String, Reason)> {
         let doubt = |(own, (_, service)): (&Service, (_, &Dict))| {
-            let state = match &own.standing {
-                Standing::Fails(state) => state.as_str(),
-                Standing::Runs if own.is_shut() => "",
-                Standing::Runs | Standing::Idle | Standing::Unplaced(_) => return None,
+            let state = match &own.status {
+                ServiceStatus::Fails(state) => state.as_str(),
+                ServiceStatus::Runs if own.answers_badly() => "",
+                ServiceStatus::Runs | ServiceStatus::Idle | ServiceStatus::Unplaced(_) => {
+                    return None;
+                }
             };
             let said =
                 Some(own.last_words()).filter(|it| !it.is_empty()).unwrap_or(state.to_owned());
@@ -337,10 +342,10 @@ impl Calm {
         self.services.iter().zip(stack.services()).filter_map(doubt).collect()
     }
 
-    /// The lab without the services that do not run, whose restarts would hide the end of a trial.
-    pub(crate) fn into_calm(mut self) -> Self {
+    /// Removes the services that do not run, because their restarts would hide the end of a trial.
+    pub(crate) fn with_running_services_only(mut self) -> Self {
         let (running, others): (Vec<_>, Vec<_>) =
-            self.services.into_iter().partition(|it| it.standing == Standing::Runs);
+            self.services.into_iter().partition(|it| it.status == ServiceStatus::Runs);
         let others: Vec<String> = others.into_iter().map(|it| it.whole).collect();
         if !others.is_empty() {
             let removed = self.stage.run(&format!("docker service rm {}", others.join(" ")));
