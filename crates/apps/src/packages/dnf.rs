@@ -88,7 +88,8 @@ fn install(job: &mut Job<'_>) -> Done {
     Ok(())
 }
 
-/// Shows what will be done, asks, and tells how it goes. `words` name the deed in these places.
+/// Prints a transaction, asks for confirmation, and prints its progress. `words` are the heading,
+/// summary, progress and final labels.
 fn transaction(job: &mut Job<'_>, words: [&str; 4], names: &[String]) -> Done {
     let [heading, summary, step, done] = words;
     tell(job, "Dependencies resolved.");

@@ -37,13 +37,13 @@ pub struct Row {
     pub notes: Vec<String>,
     /// The files of other learners whose work is like this one.
     pub(super) like: Vec<(Likeness, String)>,
-    /// The lesson is another one for each learner.
+    /// Whether the lesson draws different values for each learner.
     pub(super) differs: bool,
     /// Who first signed the work, or began the exam.
     pub(super) begun_by: String,
     /// The lesson's id, which its editions and translations share.
     pub(super) id: String,
-    /// The minutes that the lesson's author reckons with.
+    /// The author's estimate of the lesson's length, in minutes.
     pub(super) minutes: u32,
     /// A fingerprint of the whole work.
     pub(super) print: u64,
@@ -61,7 +61,7 @@ fn name_in(file: &str) -> &str {
     parts.next().filter(|folder| ours && !folder.starts_with('.')).unwrap_or(stem)
 }
 
-/// A stranger's words reach a teacher's terminal.
+/// Makes a stranger's text safe to print on a teacher's terminal.
 pub(super) fn plain(text: &str) -> String {
     text.chars().filter(|letter| !letter.is_control()).collect()
 }
@@ -148,27 +148,27 @@ pub(super) fn join_people(rows: &mut [Row]) {
 /// The counted works of one lesson that have the same steps.
 #[derive(Clone, Debug)]
 pub struct Sheet<'r> {
-    /// The first of them, which has the title and the headings of all.
+    /// The first work, which has the title and the headings of all.
     pub first: &'r Row,
-    /// All of them.
+    /// All the works, the first included.
     pub rows: Vec<&'r Row>,
 }
 
 impl Sheet<'_> {
-    /// How many passed the step at this place.
+    /// How many students passed the step with this index.
     #[must_use]
     pub fn passed(&self, step: usize) -> usize {
         let graded = self.rows.iter().filter_map(|row| row.graded.as_ref().ok());
         graded.filter(|it| it.steps.get(step).is_some_and(|step| step.passed)).count()
     }
 
-    /// How many passed all steps.
+    /// How many students passed all steps.
     #[must_use]
     pub fn finished(&self) -> usize {
         self.rows.iter().filter(|row| !row.headings.is_empty() && row.stuck_at().is_none()).count()
     }
 
-    /// The steps at which works end, each with how many do. The fullest comes first.
+    /// The steps where students stopped, with their counts, highest first.
     #[must_use]
     pub fn stuck(&self) -> Vec<(&str, usize)> {
         let mut out: Vec<(&str, usize)> = Vec::new();

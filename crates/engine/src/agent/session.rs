@@ -7,13 +7,13 @@ use serde::{Deserialize, Serialize};
 use share::Rc;
 use sim::Streams;
 
-/// First back-off and what is added each time (`initialSessionFailureBackoff`).
+/// Each failure doubles the back-off and adds this (`initialSessionFailureBackoff`).
 const BACKOFF_US: u64 = 100_000;
 /// Longest back-off (`maxSessionFailureBackoff`).
 const BACKOFF_MAX_US: u64 = 8_000_000;
 /// A call to the dispatcher that is not answered in that time has failed (`dispatcherRPCTimeout`).
 const RPC_TIMEOUT_US: u64 = 5_000_000;
-/// How far good or bad experience moves a manager's score, and its bounds.
+/// The score of a manager that is new, or whose last session succeeded.
 const EXPERIENCE: u64 = 10;
 
 /// A manager as this agent knows it.
@@ -21,7 +21,7 @@ const EXPERIENCE: u64 = 10;
 pub(super) struct Remote {
     pub(super) node: NodeId,
     pub(super) addr: String,
-    /// 1 after a failure, up to [`EXPERIENCE`] after a success: its share when one is drawn.
+    /// This manager's weight in the random choice: 1 after a failure, else [`EXPERIENCE`].
     score: u64,
 }
 
@@ -116,7 +116,7 @@ impl Agent {
         }
     }
 
-    /// The machine's own manager if it has one, else one drawn by experience.
+    /// The machine's own manager if it has one, else a random one, weighted by its score.
     fn pick_manager(&self, rng: &mut Streams) -> Option<String> {
         if let Some(local) = &self.local {
             return Some(local.clone());
@@ -153,7 +153,7 @@ impl Agent {
             State::Asking { manager, .. } => manager.clone(),
             State::Open { id: own, .. } if *own == id => return,
             State::Open { manager, .. } => manager.clone(),
-            // an answer to a question that was given up
+            // The agent has already given up the request that this answers.
             State::Idle { .. } => return,
         };
         self.observe(&manager, true);
@@ -184,7 +184,7 @@ impl Agent {
         }
     }
 
-    /// The session is over: another attempt after a random part of the back-off.
+    /// Ends the session, and plans another attempt after a random part of the back-off.
     pub(super) fn session_failed(&mut self, now: Timestamp, rng: &mut Streams) {
         let manager = match &self.session.state {
             State::Asking { manager, .. } | State::Open { manager, .. } => Some(manager.clone()),
@@ -203,7 +203,7 @@ impl Agent {
         self.attachers.iter_mut().for_each(|(_, attacher)| attacher.ask_again());
     }
 
-    /// The attempt that it waits for, and how long it might have been drawn to wait, µs.
+    /// The time of the agent's next attempt, and the longest wait that it could have drawn, in µs.
     #[must_use]
     pub const fn retry(&self) -> Option<(Timestamp, u64)> {
         match self.session.state {
@@ -212,14 +212,14 @@ impl Agent {
         }
     }
 
-    /// Answers the draw of that wait anew: for replays of a recorded return.
+    /// Replaces the random wait before the next attempt, so that a replay follows its recording.
     pub fn redraw_retry(&mut self, to: Timestamp) {
         if let State::Idle { at } = &mut self.session.state {
             *at = to;
         }
     }
 
-    /// When it beats next, if it waits for that.
+    /// The time of the next heartbeat, if the agent is waiting to send one.
     #[must_use]
     pub const fn next_beat(&self) -> Option<Timestamp> {
         match self.session.state {
@@ -228,7 +228,7 @@ impl Agent {
         }
     }
 
-    /// Answers the draw of the period between two beats anew.
+    /// Replaces the random time of the next heartbeat, so that a replay follows its recording.
     pub fn redraw_beat(&mut self, to: Timestamp) {
         if let State::Open { beat, .. } = &mut self.session.state {
             *beat = to;
@@ -256,7 +256,7 @@ impl Agent {
         self.messages.push((manager.clone(), message));
     }
 
-    /// A message for the manager of the open session.
+    /// Sends a message to the manager of the open session.
     pub(super) fn send(&mut self, message: ToDispatcher) {
         if let State::Open { manager, .. } = &self.session.state {
             self.messages.push((manager.clone(), message));

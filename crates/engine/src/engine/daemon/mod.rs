@@ -36,13 +36,13 @@ impl Engine {
         matches!(self.daemon, Daemon::Up)
     }
 
-    /// Whether it is ending after [`Engine::daemon_stop`].
+    /// Whether the daemon is still shutting down after [`Engine::daemon_stop`].
     #[must_use]
     pub const fn is_stopping(&self) -> bool {
         matches!(self.daemon, Daemon::Stopping)
     }
 
-    /// The daemon's memory goes: calls, plans, open streams.
+    /// Drops what the daemon keeps only in memory: calls, plans and open streams.
     fn forget(&mut self) {
         self.jobs.retain(|_, job| matches!(job, Job::Wake { .. } | Job::Reap { .. }));
         self.streams.clear();
@@ -62,7 +62,7 @@ impl Engine {
         self.changed();
     }
 
-    /// The power goes: programs die, calls are lost, the disk stays.
+    /// Cuts the power: programs die, calls are lost, the disk stays.
     pub fn power_off(&mut self) {
         system::load_hostname(&mut self.files);
         self.forget();
@@ -93,7 +93,7 @@ impl Engine {
             return;
         }
         self.daemon = Daemon::Stopping;
-        // nobody would stop a program that a start under way still brought to life
+        // A pending start would bring up a program that nobody stops afterwards.
         for container in self.containers.values_mut().filter(|c| c.busy == Busy::Starting) {
             container.busy = Busy::No;
             container.run += 1;
@@ -108,7 +108,7 @@ impl Engine {
         self.containers.values().filter(|c| c.process.is_some()).map(|c| c.id).collect()
     }
 
-    /// Stop signal and grace, without a word of "stopped by hand": policies still restart it.
+    /// Stops a container without marking it as stopped by hand, so its restart policy applies.
     fn shut(&mut self, id: ContainerId, now: Timestamp, rng: &mut Streams) {
         let Some(container) = self.containers.get(&id) else {
             return;
@@ -121,7 +121,7 @@ impl Engine {
         }
     }
 
-    /// A stopping or starting daemon goes on when its last old container has ended.
+    /// Finishes the daemon's stop once its last container has ended.
     pub(super) fn settle_stop(&mut self) {
         let goes_on =
             |c: &Container| c.process.is_some() || matches!(c.busy, Busy::Reaping | Busy::Removing);
@@ -132,7 +132,7 @@ impl Engine {
         }
     }
 
-    /// Whether restart policies hold now: not while the daemon itself is coming or going.
+    /// Whether restart policies apply now. They do not while the daemon starts or stops.
     pub(super) const fn follows_policies(&self) -> bool {
         matches!(self.daemon, Daemon::Up)
     }
@@ -168,7 +168,7 @@ impl Engine {
             return;
         }
         if self.containers.values().any(|c| c.process.is_some() || c.busy == Busy::Reaping) {
-            // it answers when the last of them has ended
+            // The daemon answers once the last of these programs has ended.
             return self.after(now, 100_000, Job::DaemonUp);
         }
         let mut again = Vec::new();
@@ -181,7 +181,7 @@ impl Engine {
                     | ContainerStatusWord::Restarting
             );
             if ran {
-                // its end was not seen: the power went
+                // The power was cut, so nobody saw the container end.
                 container.unreleased = true;
                 container.state.status = ContainerStatusWord::Exited;
                 container.state.exit_code = UNSEEN;
@@ -217,7 +217,7 @@ impl Engine {
         }
     }
 
-    /// Addresses and ports of containers that no longer run are free.
+    /// Frees the addresses and ports of containers that no longer run.
     fn release_dead(&mut self, now: Timestamp) {
         let dead: Vec<ContainerId> = self
             .containers
