@@ -1,41 +1,25 @@
-# Publishes the page on GitHub Pages: after each push to main that passed `ci`, or by hand.
-# The repository allows it once: Settings → Pages → Source: GitHub Actions.
+# Publishes a teacher's fork on GitHub Pages. The project's own page is published by release.yml.
+# The fork allows it once: Settings → Pages → Source: GitHub Actions.
 name: pages
 on:
-  workflow_call:
+  push:
+    branches: [main]
   workflow_dispatch:
-permissions:
-  contents: read
-  pages: write
-  id-token: write
+permissions: {}
+# Runs take turns, so that a slow one cannot publish an older commit over a newer one.
+concurrency: pages
 jobs:
-  publish:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    # A deployment that is stopped half way makes the next one fail.
-    concurrency:
-      group: pages
-      cancel-in-progress: false
-    environment:
-      name: github-pages
-      url: ${{ steps.publish.outputs.page_url }}
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 24
-      # What `ci` kept: the same folders under the same key.
-      - uses: actions/cache/restore@v5
-        with:
-          path: |
-            ~/.cache/enxame
-            ~/.cargo/registry
-            target
-          key: ${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'crates/xtask/src/setup/**') }}
-          restore-keys: ${{ runner.os }}-
-      - run: cargo xtask dist
-      - uses: actions/upload-pages-artifact@v5
-        with:
-          path: dist
-      - id: publish
-        uses: actions/deploy-pages@v5
+  test:
+    if: github.event_name == 'workflow_dispatch' || github.event.repository.fork
+    permissions:
+      contents: read
+    uses: ./.github/workflows/test.yml
+    with:
+      # The other stages expect our course and its translations, and would refuse a new lesson.
+      arguments: lessons page
+  deploy:
+    needs: test
+    permissions:
+      pages: write
+      id-token: write
+    uses: ./.github/workflows/deploy.yml

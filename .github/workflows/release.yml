@@ -1,27 +1,20 @@
-# For a tag `v…`: the page as an archive and as one file, the program `enxame` for three systems, and checksums.
+# For a tag `v…` whose commit passes all tests: a release, and its page on GitHub Pages.
+# docs/dev/releasing.md lists the files.
 name: release
 on:
   push:
     tags: ["v*"]
-permissions:
-  contents: write
+permissions: {}
 jobs:
-  page:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 24
-      - run: cargo xtask dist --out enxame-page
-      - run: cargo xtask dist --single-file --out release
-      - run: tar -czf release/enxame-page.tar.gz enxame-page
-      - uses: actions/upload-artifact@v7
-        with:
-          name: page
-          path: release
+  test:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/test.yml
+    with:
+      arguments: --all
   program:
+    permissions:
+      contents: read
     strategy:
       matrix:
         include:
@@ -49,10 +42,12 @@ jobs:
       CARGO_TARGET_X86_64_PC_WINDOWS_MSVC_RUSTFLAGS: -C target-feature=+crt-static
     steps:
       - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
       - run: |
           for target in ${{ matrix.targets }}; do
             rustup target add "$target"
-            cargo build --release --package enxame-runner --target "$target"
+            cargo build --locked --release --package enxame-runner --target "$target"
           done
       - run: mkdir release
       - run: ${{ matrix.pack }}
@@ -63,25 +58,45 @@ jobs:
           ${{ matrix.program }} export --all --html --lang pt -o release/apostila.html
       - uses: actions/upload-artifact@v7
         with:
-          name: ${{ matrix.system }}
+          name: program-${{ matrix.system }}
           path: release
+          if-no-files-found: error
   publish:
-    needs: [page, program]
+    needs: [test, program]
+    permissions:
+      contents: write
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     steps:
       - uses: actions/download-artifact@v8
         with:
+          pattern: program-*
           path: release
           merge-multiple: true
-      - run: sha256sum * > SHA256SUMS
+      - uses: actions/download-artifact@v8
+        with:
+          name: github-pages
+          path: tested
+      - run: |
+          mkdir enxame-page
+          tar -xf tested/*.tar -C enxame-page
+          cp enxame-page/enxame.html release
+          tar -czf release/enxame-page.tar.gz enxame-page
+      - run: sha256sum -- * > SHA256SUMS
         working-directory: release
       # A release that was made on GitHub's web page exists before its tag arrives.
       - run: |
           if gh release view "$GITHUB_REF_NAME" > /dev/null 2>&1; then
             gh release upload --clobber "$GITHUB_REF_NAME" release/*
           else
-            gh release create "$GITHUB_REF_NAME" --generate-notes release/*
+            gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes release/*
           fi
         env:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
+  deploy:
+    needs: publish
+    permissions:
+      pages: write
+      id-token: write
+    uses: ./.github/workflows/deploy.yml

@@ -3,7 +3,7 @@ name: trunk
 on:
   push:
     branches: [main]
-    paths: [index.html, Trunk.toml, Cargo.lock, web/*.js, .github/workflows/trunk.yml]
+    paths: [index.html, Trunk.toml, Cargo.lock, web/*.js, crates/xtask/src/languages.rs, .github/workflows/trunk.yml]
   schedule:
     - cron: "17 4 * * 1"
   workflow_dispatch:
@@ -15,10 +15,15 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
       - run: rustup target add wasm32-unknown-unknown
       - run: cargo install --locked trunk --version 0.21.14
       - run: trunk build
-      - run: diff -r lessons dist/lessons
+      # Trunk copies the folder, and the hook in Trunk.toml adds the translated lessons to the copy.
+      - run: |
+          git ls-files -z lessons | xargs -0 -I{} cmp {} dist/{}
+          test -s dist/lessons/jobs.en.md
       - run: >-
           CHROMEDRIVER=$(command -v chromedriver)
           cargo test --package enxame-e2e --features journeys --test journeys -- another_lesson::

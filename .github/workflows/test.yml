@@ -1,0 +1,57 @@
+# Runs the tests, and uploads the page that they built as the artifact `github-pages`.
+name: test
+on:
+  workflow_call:
+    inputs:
+      arguments:
+        description: The arguments of `.ci/run`
+        type: string
+        default: ""
+permissions:
+  contents: read
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 135
+    env:
+      # The machine's ChromeDriver is made for this browser. Its Chromium may be of another release.
+      CHROMIUM: /usr/bin/google-chrome
+      # The tools that `xtask setup` installs, what cargo downloads, and what it compiles.
+      CACHED: |
+        ~/.cache/enxame
+        ~/.cargo/registry
+        target
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - uses: actions/cache/restore@v5
+        id: cache
+        with:
+          path: ${{ env.CACHED }}
+          key: ${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'crates/xtask/src/setup/**') }}
+          restore-keys: |
+            ${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'crates/xtask/src/setup/**') }}-
+            ${{ runner.os }}-
+      # The cache holds an earlier commit's page, and no file of that one may be published.
+      - run: rm -rf target/page
+      - run: .ci/run ${{ inputs.arguments }}
+        id: test
+        # Shorter than the job's limit, so that there is time to save the cache.
+        timeout-minutes: 120
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: target/page
+          # The release's archive is made of this artifact, and needs `.nojekyll`.
+          include-hidden-files: true
+          retention-days: 7
+      # A failed run saves under a key of its own. The next run starts from that cache, and the
+      # first one that passes takes the plain key.
+      - uses: actions/cache/save@v5
+        if: always() && steps.cache.outputs.cache-hit != 'true'
+        with:
+          path: ${{ env.CACHED }}
+          key: ${{ steps.cache.outputs.cache-primary-key }}${{ steps.test.outcome != 'success' && format('-{0}-{1}', github.run_id, github.run_attempt) || '' }}
