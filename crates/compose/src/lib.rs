@@ -2,11 +2,10 @@
 //!
 //! | module | what it does |
 //! |---|---|
-//! | [`yaml`] | YAML read and written, in the dialects of three programs |
 //! | [`schema`] | what a file may hold, and each program's words for the rest |
 //! | [`stack`] | files as `docker stack deploy` loads them |
 //! | [`project`] | files as `docker-compose` and `docker compose` load them |
-//! | [`value`] | the entries of a loaded file, and values as Go and Python print them |
+//! | [`value`] | the entries of a loaded file, and values as Python prints them |
 //! | [`syntax`], [`env_file`] | ports, sizes, command lines and variables, which flags share |
 //!
 //! A file stays a plain value all the way; each module changes it in place.
@@ -26,37 +25,17 @@ pub mod schema;
 pub mod stack;
 pub mod syntax;
 pub mod value;
-pub mod yaml;
 
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
+use yaml::short_enough;
+pub use yaml::{MOST_BYTES, too_many};
 
 /// A mapping of the file.
 pub type Dict = Map<String, Value>;
 
 /// The client's environment variables.
 pub type Vars = BTreeMap<String, String>;
-
-/// The most bytes of a file, and of what aliases and variables add to it.
-pub const MOST_BYTES: usize = 4_000_000;
-
-/// The lab's words for more of something than it takes; `what` is Portuguese.
-#[must_use]
-pub fn too_many(most: usize, what: &str) -> String {
-    api::not_modelled(&format!("mais de {most} {what}"))
-}
-
-/// Refuses a file that is too long to be read.
-fn short_enough(bytes: &[u8]) -> Result<(), String> {
-    const MOST_LINES: usize = 100_000;
-    if bytes.len() > MOST_BYTES {
-        return Err(too_many(MOST_BYTES, "bytes num arquivo do Compose"));
-    }
-    if bytes.split_inclusive(|byte| *byte == b'\n').count() > MOST_LINES {
-        return Err(too_many(MOST_LINES, "linhas num arquivo do Compose"));
-    }
-    Ok(())
-}
 
 /// A path from a folder, without `.` and `..`.
 #[must_use]

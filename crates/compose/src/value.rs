@@ -1,8 +1,9 @@
-//! The entries of a loaded file, and values as Go and Python print them.
+//! The entries of a loaded file, and values as Python prints them.
 
 use crate::Dict;
 use api::Labels;
-use serde_json::{Number, Value};
+use serde_json::Value;
+pub use yaml::go::{go_text, word};
 
 /// The text under a key; empty if there is none.
 #[must_use]
@@ -65,12 +66,6 @@ pub fn entries<'a>(map: &'a Dict, key: &str) -> impl Iterator<Item = (&'a String
     sub(map, key).into_iter().flatten().filter_map(|(name, value)| Some((name, value.as_object()?)))
 }
 
-/// A scalar as a word.
-#[must_use]
-pub fn word(value: &Value) -> String {
-    if value.is_null() { String::new() } else { go_text(value) }
-}
-
 /// Whether a value counts as not given.
 #[must_use]
 pub fn is_empty(value: &Value) -> bool {
@@ -81,44 +76,6 @@ pub fn is_empty(value: &Value) -> bool {
         Value::String(text) => text.is_empty(),
         Value::Array(list) => list.is_empty(),
         Value::Object(map) => map.is_empty(),
-    }
-}
-
-/// A value as Go prints it.
-#[must_use]
-pub fn go_text(value: &Value) -> String {
-    match value {
-        Value::Null => "<nil>".to_owned(),
-        Value::Bool(value) => value.to_string(),
-        Value::Number(number) => go_number(number),
-        Value::String(text) => text.clone(),
-        Value::Array(list) => {
-            let items: Vec<String> = list.iter().map(go_text).collect();
-            format!("[{}]", items.join(" "))
-        }
-        Value::Object(map) => {
-            let mut items: Vec<String> =
-                map.iter().map(|(key, value)| format!("{key}:{}", go_text(value))).collect();
-            items.sort();
-            format!("map[{}]", items.join(" "))
-        }
-    }
-}
-
-/// A number as Go prints it: floats without needless zeros, large and tiny ones with an exponent.
-pub(crate) fn go_number(number: &Number) -> String {
-    let Some(float) = number.as_f64().filter(|_| number.is_f64()) else {
-        return number.to_string();
-    };
-    let short = format!("{float:e}");
-    let Some((digits, exponent)) = short.split_once('e') else { return short };
-    match exponent.parse::<i32>() {
-        Ok(-4..=5) => float.to_string(),
-        Ok(exponent) => {
-            let sign = if exponent < 0 { '-' } else { '+' };
-            format!("{digits}e{sign}{:02}", exponent.unsigned_abs())
-        }
-        Err(_) => short,
     }
 }
 

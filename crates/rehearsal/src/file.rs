@@ -326,7 +326,7 @@ impl Stack {
             }
         }
         (file.as_object() != Some(&self.raw))
-            .then(|| compose::yaml::write::yaml(&file, compose::project::Program::Plugin))
+            .then(|| yaml::write::sorted(&file, yaml::Dialect::Plugin))
     }
 }
 

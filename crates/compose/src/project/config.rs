@@ -8,8 +8,8 @@ use crate::stack::config::Shape::{
     Bytes, Each, Given, GivenSpan, Items, Limit, Plain, Struct, Texts, Whole,
 };
 use crate::stack::config::{DEPLOY, FILE_REFERENCE, Fields, HEALTHCHECK, each, structure};
-use crate::yaml::write;
 use serde_json::Value;
+use yaml::{Dialect, write};
 
 static PROJECT: Fields = &[
     ("name", Plain),
@@ -106,5 +106,5 @@ pub fn laid_out(project: &Value) -> Value {
 /// The text of such a project.
 #[must_use]
 pub fn yaml(project: &Value) -> String {
-    write::folded(&laid_out(project))
+    write::in_order(&laid_out(project), Dialect::Plugin5)
 }

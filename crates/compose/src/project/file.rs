@@ -6,10 +6,10 @@ use super::strict;
 use super::variables::Expander;
 use crate::schema::{self, objections, validate};
 use crate::value::{items, sub};
-use crate::yaml::{self, Dialect};
 use crate::{Dict, too_many};
 use api::Release::{self, V29};
 use serde_json::{Value, json};
+use yaml::Dialect;
 
 /// One file, valid and in long form.
 pub struct File {

@@ -6,9 +6,9 @@
 use super::Project;
 use crate::Dict;
 use crate::value::{go_text, is_empty};
-use crate::yaml::write;
 use Shape::{Bytes, Each, Given, GivenSpan, Items, Limit, Plain, Span, Struct, Texts, Whole};
 use serde_json::Value;
+use yaml::{Dialect, write};
 
 /// Fields in their order. Neighbours of one shape share a row, and `x-` stands for all extensions.
 pub(crate) type Fields = &'static [(&'static str, Shape)];
@@ -140,7 +140,7 @@ pub fn config(project: &Project) -> String {
         }
     }
     file.extend(each(&project.extras, Plain));
-    write::in_order(&file.into())
+    write::in_order(&file.into(), Dialect::Stack29)
 }
 
 fn shaped(value: &Value, shape: Shape) -> Value {

@@ -23,7 +23,7 @@ pub use config::config;
 pub use short::volume as volume_spec;
 
 use crate::schema::validate;
-use crate::{Dict, Vars, yaml};
+use crate::{Dict, Vars};
 use api::Release;
 use serde_json::Value;
 use std::collections::BTreeSet;

@@ -9,9 +9,9 @@ use compose::project::form::{Volume, port_word};
 use compose::project::model::Service;
 use compose::syntax::{parse_bytes, shell_words};
 use compose::value::{sub, text, word, words};
-use compose::yaml::write;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
+use yaml::{Dialect, write};
 
 impl Run<'_> {
     pub(super) fn config(&self, cx: &mut Cx<'_>) -> Flow {
@@ -73,7 +73,10 @@ impl Run<'_> {
     pub(super) fn as_yaml(&self, shown: &Value) -> String {
         match self.voice.is_5() {
             true => compose::project::config::yaml(shown),
-            false => write::yaml(shown, self.voice.program) + self.voice.pick("\n", ""),
+            false => {
+                let dialect = self.voice.pick(Dialect::Python, Dialect::Plugin);
+                write::sorted(shown, dialect) + self.voice.pick("\n", "")
+            }
         }
     }
 

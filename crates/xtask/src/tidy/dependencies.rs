@@ -19,7 +19,7 @@ const OURS: &[(&str, &[&str])] = &[
     ("enxame-manager", &["enxame-api", "enxame-sim", "enxame-template"]),
     ("enxame-os", &["enxame-api", "enxame-sim"]),
     ("enxame-sh", &["enxame-os", "enxame-api", "enxame-sim"]),
-    ("enxame-apps", &["enxame-compose", "enxame-sh", "enxame-os", "enxame-api"]),
+    ("enxame-apps", &["enxame-yaml", "enxame-sh", "enxame-os", "enxame-api"]),
     (
         "enxame-engine",
         &["enxame-apps", "enxame-sh", "enxame-os", "enxame-api", "enxame-sim", "enxame-template"],
@@ -51,8 +51,12 @@ const OURS: &[(&str, &[&str])] = &[
         "enxame-cases",
         &["enxame-lab", "enxame-node", "enxame-manager", "enxame-raft", "enxame-api", "enxame-sim"],
     ),
-    ("enxame-compose", &["enxame-api", "enxame-template"]),
-    ("enxame-docker", &["enxame-compose", "enxame-api", "enxame-os", "enxame-template"]),
+    ("enxame-yaml", &["enxame-api", "enxame-template"]),
+    ("enxame-compose", &["enxame-yaml", "enxame-api", "enxame-template"]),
+    (
+        "enxame-docker",
+        &["enxame-yaml", "enxame-compose", "enxame-api", "enxame-os", "enxame-template"],
+    ),
     (
         "enxame-shell",
         &["enxame-docker", "enxame-compose", "enxame-lab", "enxame-sh", "enxame-os", "enxame-api"],
@@ -75,7 +79,14 @@ const OURS: &[(&str, &[&str])] = &[
     ),
     (
         "enxame-rehearsal",
-        &["enxame-shell", "enxame-compose", "enxame-lab", "enxame-api", "enxame-locale"],
+        &[
+            "enxame-shell",
+            "enxame-compose",
+            "enxame-yaml",
+            "enxame-lab",
+            "enxame-api",
+            "enxame-locale",
+        ],
     ),
     (
         "enxame-author",

@@ -151,7 +151,7 @@ pub(super) fn of_file(path: &str, text: &str) -> Result<Vec<(String, String)>, S
     if path.ends_with(".toml") {
         toml(text, &mut all);
     } else if text.lines().any(|line| !line.trim().is_empty() && !line.trim().starts_with('#')) {
-        let file = compose::stack::parse(text.as_bytes(), api::Release::default())?;
+        let file = yaml::parse(text.as_bytes(), api::Release::default())?;
         file.iter().for_each(|(key, value)| flatten(key.clone(), value, &mut all));
     }
     if all.len() > MOST_KEYS {

@@ -6,8 +6,15 @@
 //! **Left out:** `!!binary`; the refusal of two equal keys by the plugin 2.21. An unquoted date
 //! with a time of day stays text here, while Docker 29 reads it as a timestamp.
 
+#![allow(
+    clippy::wildcard_enum_match_arm,
+    reason = "a place in a file takes one or two kinds of values; all others are treated alike"
+)]
+
+pub mod go;
 mod go_scalar;
 mod keys;
+mod limits;
 mod pyyaml;
 mod resolve;
 mod scan;
@@ -15,7 +22,9 @@ mod v4;
 pub mod write;
 
 use api::Release;
+use go::go_syntax;
 use keys::Keys;
+pub use limits::{MOST_BYTES, short_enough, too_many};
 use resolve::resolve;
 use scan::{Mark, Scanner, Token};
 use serde_json::{Map, Value};
@@ -24,7 +33,7 @@ use std::collections::BTreeMap;
 /// Whose reader it is. They know different words for true and false, and all but the first let a
 /// mapping's own keys win over `<<`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Dialect {
+pub enum Dialect {
     /// `docker stack` of 20.10: yaml.v2.
     Stack,
     /// `docker stack` of 29: yaml.v3. It refuses two equal keys, and its errors name the line
@@ -39,23 +48,23 @@ pub(crate) enum Dialect {
 }
 
 /// Parses a stack's file.
-pub(crate) fn parse(bytes: &[u8], release: Release) -> Result<Map<String, Value>, String> {
+pub fn parse(bytes: &[u8], release: Release) -> Result<Map<String, Value>, String> {
     read(bytes, release.pick(Dialect::Stack, Dialect::Stack29), "")
 }
 
 /// Parses a file whose top must be a mapping.
-pub(crate) fn read(bytes: &[u8], dialect: Dialect, file: &str) -> Read<Map<String, Value>> {
+pub fn read(bytes: &[u8], dialect: Dialect, file: &str) -> Read<Map<String, Value>> {
     read_tagged(bytes, dialect, file).map(|(top, _)| top)
 }
 
 /// Like [`read`], with the places that have one of Compose's tags `!reset` and `!override`. The
 /// entries with `!reset` are left out of the value.
-pub(crate) fn read_tagged(
+pub fn read_tagged(
     bytes: &[u8],
     dialect: Dialect,
     file: &str,
 ) -> Read<(Map<String, Value>, Vec<String>)> {
-    crate::short_enough(bytes)?;
+    short_enough(bytes)?;
     let python = dialect == Dialect::Python;
     let text = decode(bytes)?;
     let mut reader = Reader {
@@ -96,7 +105,10 @@ pub(crate) fn read_tagged(
 
 /// What a value weighs beside its text, and what all values of a file may weigh.
 const NODE_WEIGHT: usize = 24;
-const MOST_WEIGHT: usize = 3 * crate::MOST_BYTES;
+const MOST_WEIGHT: usize = 3 * MOST_BYTES;
+
+/// The most `!reset` and `!override` tags of a file.
+const MOST_TAGS: usize = 200;
 
 const NO_MAPPING: &str = "top-level object must be a mapping";
 
@@ -318,11 +330,8 @@ impl Reader {
             if self.path.contains('[') || anchor.is_some() {
                 self.later(api::not_modelled(&format!("{tag} numa lista ou com uma âncora")));
             }
-            if self.replaced.len() >= crate::project::MOST {
-                return Err(crate::too_many(
-                    crate::project::MOST,
-                    "marcas !reset e !override num arquivo",
-                ));
+            if self.replaced.len() >= MOST_TAGS {
+                return Err(too_many(MOST_TAGS, "marcas !reset e !override num arquivo"));
             }
             self.replaced.push(self.path.clone());
             if std::mem::take(&mut tag) == "!reset" {
@@ -355,7 +364,7 @@ impl Reader {
     fn weigh(&mut self, weight: usize) -> Read<()> {
         self.weight += weight;
         if self.weight > MOST_WEIGHT {
-            return Err(crate::too_many(MOST_WEIGHT, "bytes de valores num arquivo do Compose"));
+            return Err(too_many(MOST_WEIGHT, "bytes de valores num arquivo do Compose"));
         }
         Ok(())
     }
@@ -582,7 +591,7 @@ impl Reader {
         let line = self.peek()?.0.line + 1;
         let key = self.value(empty, block, block)?;
         if matches!(self.dialect, Dialect::Stack29 | Dialect::Plugin5) {
-            self.keys.add(crate::value::word(&key), line);
+            self.keys.add(go::word(&key), line);
         }
         if matches!(key, Value::Array(_) | Value::Object(_)) {
             self.later(format!("yaml: invalid map key: {}", go_syntax(&key)));
@@ -647,31 +656,5 @@ impl Reader {
             }
         }
         Ok(())
-    }
-}
-
-/// A value as Go's `%#v` writes it.
-pub(crate) fn go_syntax(value: &Value) -> String {
-    let inner = |value: &Value| match value {
-        Value::Null => "interface {}(nil)".to_owned(),
-        value => go_syntax(value),
-    };
-    match value {
-        Value::Null => "<nil>".to_owned(),
-        Value::Bool(value) => value.to_string(),
-        Value::Number(number) => crate::value::go_number(number),
-        Value::String(text) => template::quote(text),
-        Value::Array(list) => {
-            let items: Vec<String> = list.iter().map(inner).collect();
-            format!("[]interface {{}}{{{}}}", items.join(", "))
-        }
-        Value::Object(map) => {
-            let mut items: Vec<String> = map
-                .iter()
-                .map(|(key, value)| format!("{}:{}", template::quote(key), inner(value)))
-                .collect();
-            items.sort();
-            format!("map[interface {{}}]interface {{}}{{{}}}", items.join(", "))
-        }
     }
 }

@@ -4,8 +4,7 @@
 //! **Left out:** PyYAML's anchors for what `extends` shares, and its folding of texts with escapes.
 
 use super::resolve::plain;
-use super::{Dialect, go_scalar};
-use crate::project::Program::{self, Plugin, Standalone};
+use super::{Dialect, go, go_scalar};
 use serde_json::Value;
 
 /// PyYAML folds a text at the first blank behind this column.
@@ -19,27 +18,22 @@ const FIRST: &[&str] = &[
     "volumes", "secrets", "configs",
 ];
 
-/// The text of a value, with a last line break.
+/// The text of a value with sorted keys and a last line break, as the dialect's program writes it.
 #[must_use]
-pub fn yaml(value: &Value, program: Program) -> String {
-    Writer { text: String::new(), program, sorts: true, v4: false }.document(value)
+pub fn sorted(value: &Value, dialect: Dialect) -> String {
+    Writer { text: String::new(), dialect, sorts: true }.document(value)
 }
 
-/// Like [`yaml`] for the plugin, but the keys of each mapping stay in their order.
-pub(crate) fn in_order(value: &Value) -> String {
-    Writer { text: String::new(), program: Plugin, sorts: false, v4: false }.document(value)
-}
-
-/// Like [`in_order`], as yaml.v4 writes for Compose 5: long texts are folded.
-pub(crate) fn folded(value: &Value) -> String {
-    Writer { text: String::new(), program: Plugin, sorts: false, v4: true }.document(value)
+/// Like [`sorted`], but the keys of each mapping stay in their order.
+#[must_use]
+pub fn in_order(value: &Value, dialect: Dialect) -> String {
+    Writer { text: String::new(), dialect, sorts: false }.document(value)
 }
 
 struct Writer {
     text: String,
-    program: Program,
+    dialect: Dialect,
     sorts: bool,
-    v4: bool,
 }
 
 impl Writer {
@@ -59,7 +53,7 @@ impl Writer {
             Value::Object(map) if !map.is_empty() => {
                 // a service's own keys are in alphabetic order, but for its profiles
                 let ranked = |key: &str| {
-                    self.program == Plugin
+                    self.dialect != Dialect::Python
                         && (indent != 4 || matches!(key, "profiles" | "name"))
                         && indent != 2
                 };
@@ -74,7 +68,7 @@ impl Writer {
                     }
                     self.scalar(key, None);
                     self.text.push(':');
-                    let flat = self.program == Standalone && value.is_array();
+                    let flat = self.dialect == Dialect::Python && value.is_array();
                     self.value(value, if flat { indent } else { indent + 2 }, false);
                 }
             }
@@ -93,8 +87,8 @@ impl Writer {
                 }
                 match scalar {
                     Value::String(text) => self.scalar(text, Some(indent)),
-                    Value::Number(number) if self.program == Plugin => {
-                        self.text.push_str(&crate::value::go_number(number));
+                    Value::Number(number) if self.dialect != Dialect::Python => {
+                        self.text.push_str(&go::go_number(number));
                     }
                     other => self.text.push_str(&other.to_string()),
                 }
@@ -104,9 +98,9 @@ impl Writer {
 
     /// A text, quoted if it has to be. Only a value has an `indent` for further lines.
     fn scalar(&mut self, text: &str, indent: Option<usize>) {
-        if self.program == Plugin {
+        if self.dialect != Dialect::Python {
             return match go_scalar::write(text, indent) {
-                written if self.v4 => self.of_v4(text, &written, indent),
+                written if self.dialect == Dialect::Plugin5 => self.of_v4(text, &written, indent),
                 written => self.text.push_str(&written),
             };
         }
