@@ -1,8 +1,10 @@
 //! Traefik's configuration as dotted keys, checked against those that its version knows.
+//!
+//! **Left out:** the words in which Traefik gives the reason for a mistake in TOML.
 
 use api::Labels;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 const TABLE: &str = include_str!("keys.txt");
 
@@ -147,13 +149,16 @@ impl Keys {
 
 /// The dotted keys of a file, which is TOML if its name says so and YAML otherwise.
 pub(super) fn of_file(path: &str, text: &str) -> Result<Vec<(String, String)>, String> {
-    let mut all = Vec::new();
-    if path.ends_with(".toml") {
-        toml(text, &mut all);
+    let file = if path.ends_with(".toml") {
+        yaml::short_enough(text.as_bytes())?;
+        toml(text)?
     } else if text.lines().any(|line| !line.trim().is_empty() && !line.trim().starts_with('#')) {
-        let file = yaml::parse(text.as_bytes(), api::Release::default())?;
-        file.iter().for_each(|(key, value)| flatten(key.clone(), value, &mut all));
-    }
+        yaml::parse(text.as_bytes(), api::Release::default())?
+    } else {
+        Map::new()
+    };
+    let mut all = Vec::new();
+    file.iter().for_each(|(key, value)| flatten(key.clone(), value, &mut all));
     if all.len() > MOST_KEYS {
         return Err(api::not_modelled(&format!("configuração de mais de {MOST_KEYS} chaves")));
     }
@@ -182,29 +187,11 @@ fn flatten(key: String, value: &Value, all: &mut Vec<(String, String)>) {
     }
 }
 
-/// Reads the TOML that Traefik's files use: tables, lists of tables, texts and lists of texts.
-fn toml(text: &str, all: &mut Vec<(String, String)>) {
-    let (mut table, mut lines) = (String::new(), text.lines().take(MOST_KEYS + 1).enumerate());
-    let bare = |line: &str| line.split(" #").next().unwrap_or_default().trim().to_owned();
-    let unquoted = |text: &str| text.trim().trim_matches(['"', '\'']).to_owned();
-    while let Some((number, line)) = lines.next() {
-        let line = bare(line);
-        if line.starts_with('[') {
-            let place = if line.starts_with("[[") { format!("[{number}]") } else { String::new() };
-            table = line.trim_matches(['[', ']']).chars().take(200).collect::<String>() + &place;
-            all.push((table.clone(), String::new()));
-        } else if let Some((key, value)) = line.split_once('=').filter(|_| !line.starts_with('#')) {
-            let mut value = value.trim().to_owned();
-            if value.starts_with('[') {
-                while let Some((_, more)) = (!value.ends_with(']')).then(|| lines.next()).flatten()
-                {
-                    value += &bare(more);
-                }
-                let items = value.trim_matches(['[', ']']).split(',').map(unquoted);
-                value = items.collect::<Vec<_>>().join(",");
-            }
-            let key = format!("{table}.{}", unquoted(key));
-            all.push((key.trim_start_matches('.').to_owned(), unquoted(&value)));
-        }
-    }
+/// Reads TOML. An error has the form of Traefik's, with the reason in the words of our library.
+fn toml(text: &str) -> Result<Map<String, Value>, String> {
+    toml::from_str(text).map_err(|error: toml::de::Error| {
+        let before = text.bytes().take(error.span().map_or(0, |span| span.start));
+        let line = 1 + before.filter(|byte| *byte == b'\n').count();
+        format!("toml: line {line}: {}", error.message())
+    })
 }

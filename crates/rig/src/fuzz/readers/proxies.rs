@@ -118,7 +118,12 @@ pub(super) const SUBJECT: Subject = Subject {
             line: "docker start toml && sleep 1 && curl -sm 3 localhost:85",
             sound: &["[entryPoints.web]\n  address = \":80\"\n[ping]\n"],
             crumbs: CRUMBS,
-            hostile: &[["", "[", "a", "]", "\n"], ["[", "a", "]\n", "b = 1\n", ""]],
+            hostile: &[
+                ["", "[", "a", "]", "\n"],
+                ["[", "a", "]\n", "b = 1\n", ""],
+                ["a = ", "{a = ", "1", "}", "\n"],
+                ["[", "a.", "a]\n", "", ""],
+            ],
         },
         Dialect {
             path: "/root/rule",
