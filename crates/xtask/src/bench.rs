@@ -11,34 +11,27 @@ use serde_json::Value;
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::common::{WASM, cargo, output, root, run, say, target_dir};
-use crate::native::enxame;
-use crate::setup;
+use crate::{flags, setup};
 
 const PAGE: &str = "docs/dev/figures.md";
 /// Between these two lines the page is written by this program.
 const MARKS: [&str; 2] = ["<!-- cargo xtask bench --write -->", "<!-- end -->"];
 
-/// `cargo xtask bench [--wasm | --write] NAME…`
-pub(crate) fn command(args: &[String]) -> Result<()> {
-    let (flags, names): (Vec<&str>, Vec<&str>) =
-        args.iter().map(String::as_str).partition(|arg| arg.starts_with("--"));
-    match flags.as_slice() {
-        [] => run(&mut native(&names)),
-        ["--wasm"] => {
-            for mut figures in wasm(&names)? {
-                run(&mut figures)?;
-            }
-            Ok(())
-        }
-        ["--write"] => write(&names),
-        _ => bail!("usage: cargo xtask bench [--wasm | --write] NAME..."),
+/// `cargo xtask bench`
+pub(crate) fn command(flags: &flags::Bench) -> Result<()> {
+    let names: Vec<&str> = flags.name.iter().map(String::as_str).collect();
+    match (flags.write, flags.wasm) {
+        (true, _) => write(&names),
+        (false, true) => wasm(&names)?.iter_mut().try_for_each(run),
+        (false, false) => run(&mut native(&names)),
     }
 }
 
 fn native(names: &[&str]) -> Command {
-    let mut words = vec!["bench"];
-    words.extend(names);
-    enxame(&words)
+    let mut command = cargo();
+    command.args(["run", "--release", "--package", "enxame-runner", "--bin", "enxame", "--"]);
+    command.arg("bench").args(names);
+    command
 }
 
 /// A command for each piece of the named benchmarks: memory that wasm was given is never given

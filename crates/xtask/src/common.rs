@@ -94,28 +94,12 @@ pub(crate) fn show(command: &Command) -> String {
     text
 }
 
+/// What git prints in the checkout.
+pub(crate) fn git(args: &[&str]) -> Result<String> {
+    output(Command::new("git").current_dir(root()).args(args))
+}
+
 /// The program `name` on PATH.
 pub(crate) fn find(name: &str) -> Option<PathBuf> {
-    let path = env::var_os("PATH")?;
-    let names = file_names(name, cfg!(windows));
-    env::split_paths(&path)
-        .flat_map(|dir| names.iter().map(move |name| dir.join(name)).collect::<Vec<_>>())
-        .find(|file| file.is_file())
-}
-
-/// What a program's file may be called. Windows cannot start the shell script `npm` that lies
-/// beside `npm.cmd`.
-fn file_names(name: &str, windows: bool) -> Vec<String> {
-    if windows { vec![format!("{name}.exe"), format!("{name}.cmd")] } else { vec![name.to_owned()] }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn on_windows_a_program_is_what_windows_can_start() {
-        assert_eq!(file_names("npm", true), ["npm.exe", "npm.cmd"]);
-        assert_eq!(file_names("npm", false), ["npm"]);
-    }
+    which::which(name).ok()
 }

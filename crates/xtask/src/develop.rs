@@ -3,11 +3,12 @@
 //! **Invariant:** a build that fails leaves the page that was there.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::thread::sleep;
 use std::time::{Duration, SystemTime};
 
 use anyhow::{Context, Result};
+use walkdir::WalkDir;
 
 use crate::common::{root, say};
 use crate::page;
@@ -62,22 +63,8 @@ pub(crate) fn watch(tools: &PageTools, folder: &Path) {
 }
 
 /// The time of the latest change and how many files there are: a removal counts as well.
-fn newest() -> (Option<SystemTime>, u64) {
-    let mut found = (None, 0);
-    for name in WATCHED {
-        visit(&root().join(name), &mut found);
-    }
-    found
-}
-
-fn visit(path: &Path, found: &mut (Option<SystemTime>, u64)) {
-    if let Ok(entries) = fs::read_dir(path) {
-        let paths: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
-        for path in paths {
-            visit(&path, found);
-        }
-    } else if let Ok(time) = fs::metadata(path).and_then(|data| data.modified()) {
-        found.0 = found.0.max(Some(time));
-        found.1 += 1;
-    }
+fn newest() -> (Option<SystemTime>, usize) {
+    let entries = WATCHED.iter().flat_map(|name| WalkDir::new(root().join(name))).flatten();
+    let times = Vec::from_iter(entries.filter_map(|entry| entry.metadata().ok()?.modified().ok()));
+    (times.iter().max().copied(), times.len())
 }

@@ -6,27 +6,19 @@
 use std::fs;
 use std::process::Command;
 
-use anyhow::{Result, bail};
+use anyhow::Result;
 
 use xtask::{folder, server};
 
 use crate::common::{cargo, run, say};
-use crate::setup::{self, TestTools};
-use crate::{page, size};
+use crate::{flags, page, setup, size};
 
-/// `cargo xtask figures`, `film` and `walk`
-pub(crate) fn command(name: &str, args: &[String]) -> Result<()> {
-    if !args.is_empty() && name != "walk" {
-        bail!("usage: cargo xtask {name}");
-    }
-    let tools = setup::tests()?;
-    page::build(&tools.page, &page::scratch())?;
-    if name != "figures" {
-        return run(driving(&tools, name)?.arg("--").args(args));
-    }
+/// `cargo xtask figures`
+pub(crate) fn figures() -> Result<()> {
+    let mut figures = driving("figures")?;
     let weight = size::hold(&page::scratch())?;
     let floor = page::scratch().with_file_name("floor");
-    page::build_floor(&tools.page, &floor)?;
+    page::build_floor(&setup::page()?, &floor)?;
     say(&weight);
     let packed = page::scratch().with_file_name("packed");
     if packed.exists() {
@@ -34,15 +26,28 @@ pub(crate) fn command(name: &str, args: &[String]) -> Result<()> {
     }
     folder::copy(&page::scratch(), &packed, &|_| true)?;
     server::pack(&packed)?;
-    run(driving(&tools, name)?.env("ENXAME_FLOOR", floor).env("ENXAME_PACKED", packed))
+    run(figures.env("ENXAME_FLOOR", floor).env("ENXAME_PACKED", packed))
 }
 
-/// A program that drives the built page.
-pub(crate) fn driving(tools: &TestTools, program: &str) -> Result<Command> {
-    let browser = tools.browser.get()?;
+/// `cargo xtask film`
+pub(crate) fn film() -> Result<()> {
+    run(&mut driving("film")?)
+}
+
+/// `cargo xtask walk`
+pub(crate) fn walk(flags: &flags::Walk) -> Result<()> {
+    let mut walk = driving("walk")?;
+    walk.arg("--").args(flags.quick.then_some("--quick"));
+    run(walk.args(flags.lang.iter().flat_map(|tag| ["--lang", tag])).args(&flags.lesson))
+}
+
+/// Builds the page, and gives a program that drives it.
+fn driving(program: &str) -> Result<Command> {
+    let browser = setup::browser()?;
+    page::build(&setup::page()?, &page::scratch())?;
     let mut command = cargo();
     command.args(["run", "--package", "enxame-e2e", "--features", "journeys", "--bin", program]);
     command.env("ENXAME_PAGE", page::scratch()).env_remove("FIREFOX");
-    command.env("CHROMEDRIVER", &browser.driver).env("CHROMIUM", &browser.chromium);
+    command.env("CHROMEDRIVER", browser.driver).env("CHROMIUM", browser.chromium);
     Ok(command)
 }

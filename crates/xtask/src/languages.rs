@@ -12,8 +12,8 @@ use crate::common::root;
 use crate::texts;
 
 /// `cargo xtask translations`, which Trunk runs after it has copied the lessons and the catalogues.
-pub(crate) fn command(args: &[String]) -> Result<()> {
-    let (true, Some(page)) = (args.is_empty(), std::env::var_os("TRUNK_STAGING_DIR")) else {
+pub(crate) fn command() -> Result<()> {
+    let Some(page) = std::env::var_os("TRUNK_STAGING_DIR") else {
         bail!("usage: TRUNK_STAGING_DIR=PAGE cargo xtask translations");
     };
     texts::write(Path::new(&page))?;

@@ -9,8 +9,8 @@ mod bench;
 mod common;
 mod develop;
 mod figures;
+mod flags;
 mod languages;
-mod native;
 mod offline;
 mod one_file;
 mod page;
@@ -21,41 +21,16 @@ mod split;
 mod test;
 mod texts;
 mod tidy;
+mod workspace;
 
 use std::process::ExitCode;
 
-use anyhow::{Result, bail};
+use anyhow::Result;
 
-const USAGE: &str = "\
-usage: cargo xtask CHORE
-
-  serve [--dev] [--lan] [--port N] [--no-open]
-                                         the page on this machine; --dev rebuilds at every change,
-                                         --lan shows it to the other machines of the network
-  test [--fast] [STAGE...]               everything that is tested; --fast leaves out what needs
-                                         a browser or a release build
-  dist [--out DIR] [--single-file [--lang TAG]]
-                                         the page as a folder for any web server (dist/), or as
-                                         one document that works from a disk, with all languages
-                                         or with one
-  size                                   what a student downloads, against the budget
-  figures                                what the page costs in a browser: time, memory, frames
-  film                                   makes the moving picture of the README
-  walk [--quick] [--lang TAG] [LESSON...]
-                                         every lesson played in a browser, with pictures to look at
-  texts                                  lists the texts that each language still lacks, and
-                                         copies those of web/embed.js into it
-  translations                           adds the translated lessons to a page that Trunk builds
-  tidy                                   dependencies and files against the project's rules
-  bless                                  rewrites the expected output of tests/docker/transcripts
-  bench [--wasm] NAME...                 measures the simulation; --write puts the figures into
-                                         docs/dev/figures.md
-  setup [PART...]                        installs the tools; serve and test do it by themselves
-";
+use flags::{Xtask, XtaskCmd};
 
 fn main() -> ExitCode {
-    let args: Vec<String> = std::env::args().skip(1).collect();
-    match chore(&args) {
+    match chore(Xtask::from_env_or_exit().subcommand) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             common::say(&format!("{error:#}"));
@@ -64,24 +39,21 @@ fn main() -> ExitCode {
     }
 }
 
-fn chore(args: &[String]) -> Result<()> {
-    let Some((name, rest)) = args.split_first() else { bail!("no chore named\n{USAGE}") };
-    match name.as_str() {
-        "serve" => serve::command(rest),
-        "test" => test::command(rest),
-        "dist" => page::command(rest),
-        "size" => size::command(rest),
-        "texts" => texts::command(rest),
-        "translations" => languages::command(rest),
-        "figures" | "film" | "walk" => figures::command(name, rest),
-        "tidy" => tidy::command(rest),
-        "bless" => native::bless(rest),
-        "bench" => bench::command(rest),
-        "setup" => setup::command(rest),
-        "help" | "--help" | "-h" => {
-            print!("{USAGE}");
-            Ok(())
-        }
-        other => bail!("no chore `{other}`\n{USAGE}"),
+fn chore(chore: XtaskCmd) -> Result<()> {
+    match chore {
+        XtaskCmd::Serve(flags) => serve::command(&flags),
+        XtaskCmd::Check(flags) => test::check::command(&flags),
+        XtaskCmd::Test(flags) => test::command(flags),
+        XtaskCmd::Dist(flags) => page::command(flags),
+        XtaskCmd::Size(_) => size::command(),
+        XtaskCmd::Figures(_) => figures::figures(),
+        XtaskCmd::Film(_) => figures::film(),
+        XtaskCmd::Walk(flags) => figures::walk(&flags),
+        XtaskCmd::Texts(_) => texts::command(),
+        XtaskCmd::Translations(_) => languages::command(),
+        XtaskCmd::Tidy(_) => tidy::command(),
+        XtaskCmd::Bless(flags) => test::bless(flags.text),
+        XtaskCmd::Bench(flags) => bench::command(&flags),
+        XtaskCmd::Setup(flags) => setup::command(&flags.part),
     }
 }

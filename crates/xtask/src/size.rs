@@ -49,10 +49,7 @@ enum When {
 }
 
 /// `cargo xtask size`
-pub(crate) fn command(args: &[String]) -> Result<()> {
-    if !args.is_empty() {
-        bail!("usage: cargo xtask size");
-    }
+pub(crate) fn command() -> Result<()> {
     let folder = page::scratch();
     page::build(&setup::page()?, &folder)?;
     hold(&folder).map(drop)

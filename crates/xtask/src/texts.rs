@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context, Result, anyhow, bail};
+use anyhow::{Context, Result, anyhow};
 use locale::Tongue;
 use serde_json::Value;
 
@@ -17,10 +17,7 @@ pub(crate) const FOLDER: &str = "texts";
 const EMBED: &str = "web/embed.js";
 
 /// `cargo xtask texts`
-pub(crate) fn command(args: &[String]) -> Result<()> {
-    if !args.is_empty() {
-        bail!("usage: cargo xtask texts");
-    }
+pub(crate) fn command() -> Result<()> {
     for tongue in Tongue::ALL {
         let lacking = lacking(*tongue)?;
         println!("# {}.txt lacks {} texts", tongue.short(), lacking.len());

@@ -22,11 +22,14 @@ use sha2::{Digest, Sha256, Sha384};
 
 use crate::common::{find, root, say, target_dir};
 use crate::setup::{self, PageTools};
-use crate::{languages, offline, one_file, split, texts};
+use crate::{flags, languages, offline, one_file, split, texts};
 pub(crate) use for_trunk::hold_marks;
 use marks::marks;
 use program::Program;
 use xtask::folder;
+
+/// The packages of the page's two programs.
+pub(crate) const PACKAGES: [&str; 1] = ["enxame-web"];
 
 /// The purpose of a build.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -39,34 +42,20 @@ pub(crate) enum Edition {
     Published,
 }
 
-const USAGE: &str = "usage: cargo xtask dist [--out DIR] [--single-file [--lang TAG]]";
-
 /// `cargo xtask dist`
-pub(crate) fn command(args: &[String]) -> Result<()> {
-    let (mut out, mut one, mut tongues) = (root().join("dist"), false, Tongue::ALL.to_vec());
-    let mut args = args.iter();
-    while let Some(arg) = args.next() {
-        match (arg.as_str(), args.as_slice().first()) {
-            ("--single-file", _) => one = true,
-            ("--out", Some(dir)) => {
-                out = env::current_dir()?.join(dir);
-                args.next();
-            }
-            ("--lang", Some(tag)) => {
-                tongues = vec![Tongue::known(tag).with_context(|| format!("no language {tag}"))?];
-                args.next();
-            }
-            _ => bail!(USAGE),
-        }
-    }
-    if !one && tongues != Tongue::ALL {
-        bail!(USAGE);
-    }
+pub(crate) fn command(flags: flags::Dist) -> Result<()> {
+    let here = env::current_dir()?;
+    let mut out = flags.out.map_or_else(|| root().join("dist"), |folder| here.join(folder));
+    let tongues = match flags.lang {
+        None => Tongue::ALL.to_vec(),
+        Some(_) if !flags.single_file => bail!("`--lang` goes with `--single-file`"),
+        Some(tag) => vec![Tongue::known(&tag).with_context(|| format!("no language {tag}"))?],
+    };
     if out.join("Cargo.toml").exists() {
         bail!("{} holds sources, which the page would replace: name another folder", out.display());
     }
     let tools = setup::page()?;
-    if one {
+    if flags.single_file {
         let folder = scratch();
         build(&tools, &folder)?;
         fs::create_dir_all(&out)?;

@@ -22,7 +22,7 @@ pub(crate) struct Browser {
 }
 
 /// Finds or installs them.
-pub(super) fn ensure() -> Result<Browser> {
+pub(crate) fn ensure() -> Result<Browser> {
     let packages = ["chromium", "chromium-driver", "firefox-esr"];
     if found().is_none() && find("apt-get").is_some() && is_root() {
         say("installing two browsers: the tests drive real ones; about two minutes");

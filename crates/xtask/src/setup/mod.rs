@@ -14,15 +14,13 @@ mod wasm_target;
 
 use std::path::PathBuf;
 
-use anyhow::{Result, anyhow, bail};
+use anyhow::{Result, bail};
 
-pub(crate) use browser::Browser;
+pub(crate) use browser::{Browser, ensure as browser};
+pub(crate) use mkdocs::ensure as python;
 pub(crate) use sysroot::SMALL;
 
 use crate::common::say;
-
-/// The rules of accessibility that a program can check; its source file.
-const AXE: (&str, &str, &str) = ("axe-core", "4.14.1", "axe-core/axe.min.js");
 
 /// What building the page needs.
 pub(crate) struct PageTools {
@@ -32,40 +30,7 @@ pub(crate) struct PageTools {
     pub(crate) small_std: Option<PathBuf>,
 }
 
-/// What the tests need beyond that. A stage that needs none of what is missing runs all the same.
-pub(crate) struct TestTools {
-    /// For the page.
-    pub(crate) page: PageTools,
-    /// The browsers and Chromium's driver.
-    pub(crate) browser: Tool<Browser>,
-    /// The script that judges a page's accessibility.
-    pub(crate) axe: Tool<PathBuf>,
-    /// The Python that builds a course's site.
-    pub(crate) python: Tool<PathBuf>,
-}
-
-/// A tool, or why it is missing.
-pub(crate) struct Tool<T>(Result<T>);
-
-impl<T> Tool<T> {
-    /// The tool.
-    pub(crate) fn get(&self) -> Result<&T> {
-        self.0.as_ref().map_err(|error| anyhow!("{error:#}"))
-    }
-
-    fn unwanted() -> Self {
-        Self(Err(anyhow!("`--fast` installs nothing for the tests in a browser")))
-    }
-}
-
-impl TestTools {
-    /// Fails if something that only the tests in a browser need is missing.
-    pub(crate) fn are_whole(&self) -> Result<()> {
-        self.browser.get().and(self.axe.get()).and(self.python.get()).map(drop)
-    }
-}
-
-/// Everything `serve` and `dist` need.
+/// What the published page needs.
 pub(crate) fn page() -> Result<PageTools> {
     let small_std = wasm_target::small();
     if small_std.is_none() {
@@ -77,7 +42,7 @@ pub(crate) fn page() -> Result<PageTools> {
     Ok(PageTools { wasm_opt, small_std })
 }
 
-/// What a page for debugging needs.
+/// What a page for this machine needs.
 pub(crate) fn quick_page() -> Result<PageTools> {
     wasm_target::ensure()?;
     Ok(PageTools { wasm_opt: None, small_std: None })
@@ -89,31 +54,22 @@ pub(crate) fn type_checker() -> Result<PathBuf> {
     Ok(modules.join("typescript/lib/tsc.js"))
 }
 
-/// Everything `test` needs.
-pub(crate) fn tests() -> Result<TestTools> {
-    let TestTools { page, .. } = tests_without_browser()?;
-    let (package, version, file) = AXE;
-    let modules = npm::ensure(package, version, "it judges the page's accessibility");
-    let axe = Tool(modules.map(|modules| modules.join(file)));
-    Ok(TestTools { page, browser: Tool(browser::ensure()), axe, python: Tool(mkdocs::ensure()) })
+/// The script that judges a page's accessibility.
+pub(crate) fn axe() -> Result<PathBuf> {
+    let modules = npm::ensure("axe-core", "4.14.1", "it judges the page's accessibility")?;
+    Ok(modules.join("axe-core/axe.min.js"))
 }
 
-/// Everything `test --fast` needs.
-pub(crate) fn tests_without_browser() -> Result<TestTools> {
-    wasm_target::ensure()?;
-    let page = page()?;
-    Ok(TestTools {
-        page,
-        browser: Tool::unwanted(),
-        axe: Tool::unwanted(),
-        python: Tool::unwanted(),
-    })
+/// Installs everything that `test` needs. A missing tool does not keep the others from coming.
+pub(crate) fn all() -> Result<()> {
+    let for_journeys = [browser().map(drop), axe().map(drop), python().map(drop)];
+    [wasm_target::ensure(), page().map(drop)].into_iter().chain(for_journeys).collect()
 }
 
 /// `cargo xtask setup [PART…]`: all of it, or only the parts named.
 pub(crate) fn command(parts: &[String]) -> Result<()> {
     if parts.is_empty() {
-        tests()?.are_whole()?;
+        all()?;
         say("all tools are in place");
         return Ok(());
     }
@@ -122,7 +78,7 @@ pub(crate) fn command(parts: &[String]) -> Result<()> {
             "wasm" => wasm_target::ensure()?,
             "small-std" => drop(wasm_target::small()),
             "wasm-opt" => drop(wasm_opt::ensure()?),
-            "browser" => drop(browser::ensure()?),
+            "browser" => drop(browser()?),
             other => bail!("`{other}` is none of: wasm small-std wasm-opt browser"),
         }
     }

@@ -1,228 +1,230 @@
 //! `test`: everything that is tested, stage by stage, on any machine.
 //!
-//! A failed stage does not stop the next ones, so one run shows all there is to mend. The last
-//! line is `N passed, N failed`, counting stages.
+//! A failed stage does not stop the next ones, so one run shows all there is to mend. It ends with
+//! the command that repeats each failure, and with `N passed, N failed`, which counts stages.
 //!
 //! **Invariant:** a stage that could not run has failed; a stage that ran no test has failed.
 
 mod beside;
+pub(crate) mod check;
+mod journeys;
+mod lessons;
+mod programs;
 mod scripts;
 mod stage;
 mod wasm;
 
-use std::cell::Cell;
-use std::io::IsTerminal;
+use std::cell::{Cell, OnceCell, RefCell};
 use std::process::Command;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, bail};
+use sweep::{Sweep, Tier};
 
-use crate::common::{WASM, cargo, root, run, say, target_dir};
-use crate::setup::TestTools;
-use crate::{one_file, page, setup, size, tidy};
+use crate::common::{WASM, cargo, git, say};
+use crate::{flags, page, setup, size, tidy};
 use beside::Building;
+use programs::Program;
 use stage::{Done, quiet, tested};
 
-/// One stage: its name, whether `--fast` runs it, what it is, how it runs.
-struct Stage {
-    name: &'static str,
-    fast: bool,
-    what: &'static str,
-    run: fn(&Setting) -> Result<Done>,
-}
+/// One stage: its name, the first tier that runs it, what it is, and how it runs.
+struct Stage(&'static str, Tier, &'static str, fn(&Run) -> Result<Done>);
 
 const STAGES: [Stage; 14] = [
-    Stage { name: "tools", fast: true, what: "everything is installed", run: tools },
-    Stage { name: "tidy", fast: true, what: "dependencies, files", run: tidy_up },
-    Stage { name: "format", fast: true, what: "rustfmt", run: format },
-    Stage { name: "lint", fast: true, what: "clippy", run: lint },
-    Stage { name: "lint-wasm", fast: true, what: "clippy for the page", run: lint_wasm },
-    Stage { name: "native", fast: true, what: "tests, natively", run: native_tests },
-    Stage { name: "lessons", fast: true, what: "every lesson is proven", run: lessons },
-    Stage { name: "scripts", fast: true, what: "scripts beside the page", run: scripts::test },
-    Stage { name: "node", fast: true, what: "wasm tests in node", run: wasm::node },
-    Stage { name: "browser", fast: false, what: "wasm tests in Chromium", run: wasm::browser },
-    Stage { name: "fuzz", fast: false, what: "random faults, then all is healed", run: fuzz },
-    Stage { name: "page", fast: false, what: "the page builds, as marked", run: build_page },
-    Stage { name: "size", fast: false, what: "the download's budget", run: weigh },
-    Stage { name: "journeys", fast: false, what: "the page in Chromium", run: journeys },
+    Stage("tools", Tier::Test, "everything is installed", tools),
+    Stage("tidy", Tier::Check, "dependencies, files", tidy_up),
+    Stage("format", Tier::Check, "rustfmt", format),
+    Stage("lint", Tier::Test, "clippy", lint),
+    // The page's code is the same natively, so this only adds what depends on a pointer's width.
+    Stage("lint-wasm", Tier::All, "clippy for the page's target", lint_wasm),
+    Stage("native", Tier::Test, "tests, natively", programs::all),
+    Stage("examples", Tier::Test, "the examples in comments", examples),
+    Stage("lessons", Tier::Test, "every lesson is proven", lessons::all),
+    Stage("scripts", Tier::Test, "scripts beside the page", scripts::test),
+    Stage("node", Tier::Test, "wasm tests in node", wasm::node),
+    Stage("browser", Tier::Test, "wasm tests in Chromium", wasm::browser),
+    Stage("page", Tier::Test, "the page builds, as marked", build_page),
+    Stage("size", Tier::Test, "the download's budget", weigh),
+    Stage("journeys", Tier::Test, "the page in Chromium and Firefox", journeys::all),
 ];
 
-/// Always the same ones: a run that fails can be repeated.
-const FUZZ_SEEDS: &str = "1000";
+/// Stages that look at what the stage `page` built, and so bring it along.
+const NEED_THE_PAGE: [&str; 2] = ["size", "journeys"];
 
-/// Journeys that are made in Firefox too: those that need none of Chromium's own tools, and show
-/// the most of the page.
-const IN_FIREFOX: [&str; 6] =
-    ["first_lesson::", "by_hand", "one_file", "the_work_travels", "undone", "nothing_of_a_served"];
+/// The journeys are compiled only with this feature, so that a plain `cargo test` needs no browser.
+const FEATURES: [&str; 2] = ["--features", "enxame-e2e/journeys"];
 
-/// What the stages share.
-struct Setting {
-    /// Missing if nothing can be compiled for wasm: only the stages in need of that fail.
-    tools: Result<TestTools>,
-    /// No stage in a browser was asked for.
-    fast: bool,
+/// What the stages of one run share.
+#[derive(Default)]
+struct Run {
+    sweep: Sweep,
+    /// The one native test program that was asked for.
+    program: Option<String>,
+    /// Only tests with this text in their names are run.
+    only: Option<String>,
+    programs: OnceCell<Vec<Program>>,
     /// The page, until its stage comes.
     page: Cell<Option<Building>>,
+    /// The commands that repeat the failures so far.
+    repeats: RefCell<Vec<String>>,
 }
 
-impl Setting {
-    fn tools(&self) -> Result<&TestTools> {
-        self.tools.as_ref().map_err(|error| anyhow::anyhow!("{error:#}"))
+impl Run {
+    /// The native programs, which are built when the first stage needs one.
+    fn programs(&self) -> Result<&[Program]> {
+        if let Some(programs) = self.programs.get() {
+            return Ok(programs);
+        }
+        let built = programs::build()?;
+        Ok(self.programs.get_or_init(|| built))
     }
-}
 
-/// `cargo xtask test [--fast] [STAGE…]`
-pub(crate) fn command(args: &[String]) -> Result<()> {
-    let fast = args.iter().any(|arg| arg == "--fast");
-    let names: Vec<&str> = args.iter().map(String::as_str).filter(|arg| *arg != "--fast").collect();
-    for name in &names {
-        if !STAGES.iter().any(|stage| stage.name == *name) {
-            let known: Vec<_> = STAGES.iter().map(|stage| stage.name).collect();
-            bail!("no stage `{name}`; there are: {}", known.join(" "));
-        }
+    /// A native program, in the environment of this run's sweep.
+    fn command(&self, name: &str) -> Result<Command> {
+        let program = self.programs()?.iter().find(|program| program.name == name);
+        let mut command = program.with_context(|| format!("{name} was not built"))?.command();
+        command.envs(self.sweep.variables());
+        Ok(command)
     }
-    let chosen = |stage: &&Stage| match names.as_slice() {
-        [] => stage.fast || !fast,
-        names => names.contains(&stage.name),
-    };
-    let start = Instant::now();
-    let tools = if fast { setup::tests_without_browser() } else { setup::tests() };
-    let builds = STAGES.iter().filter(chosen).any(|stage| stage.name == "page") && tools.is_ok();
-    let page = Cell::new(if builds { Some(Building::start()?) } else { None });
-    let setting = Setting { tools, fast, page };
-    let mut rows = Vec::new();
-    for stage in STAGES.iter().filter(chosen) {
-        say(&format!("== {}: {}", stage.name, stage.what));
-        let begun = if stage.name == "tools" { start } else { Instant::now() };
-        let result = (stage.run)(&setting);
-        if let Err(error) = &result {
-            say(&format!("{} failed: {error:#}", stage.name));
-        }
-        rows.push((stage, result, begun.elapsed()));
-    }
-    println!();
-    for (stage, result, took) in &rows {
-        let (word, note) = match result {
-            Ok(done) => ("ok", done.note()),
-            Err(error) => ("FAILED", shorten(&format!("{error:#}"))),
+
+    /// Notes the command that repeats a failure of a stage: one for each of a few failed tests, or
+    /// one for all.
+    fn repeat(&self, stage: &str, tier: Tier, tests: &[String]) {
+        let command = match tier {
+            Tier::All => format!("cargo xtask test {stage} --all"),
+            Tier::Check | Tier::Test => {
+                format!("cargo xtask test {stage} --seed {}", self.sweep.seed)
+            }
         };
-        println!("{:<10} {word:<6} {:>7.1} s  {note}", stage.name, took.as_secs_f64());
+        let mut repeats = self.repeats.borrow_mut();
+        match tests.len() {
+            1..=5 => {
+                repeats.extend(tests.iter().map(|test| format!("{command} --only \"{test}\"")))
+            }
+            _ => repeats.push(command),
+        }
     }
-    let failed = rows.iter().filter(|(_, result, _)| result.is_err()).count();
-    println!("{} passed, {failed} failed", rows.len() - failed);
-    if failed > 0 {
-        // Everything is said: only the exit code is left.
-        std::process::exit(1);
+
+    /// Runs a stage, and gives its row of the summary.
+    fn stage(&self, name: &'static str, what: &str, work: impl Fn() -> Result<Done>) -> Row {
+        say(&format!("== {name}: {what}"));
+        let (begun, known) = (Instant::now(), self.repeats.borrow().len());
+        let result = work();
+        if let Err(error) = &result {
+            say(&format!("{name} failed: {error:#}"));
+            if self.repeats.borrow().len() == known {
+                self.repeat(name, self.sweep.tier, &[]);
+            }
+        }
+        Row { name, result, took: begun.elapsed() }
     }
+
+    /// Prints the summary, and ends the program if a stage has failed.
+    fn end(&self, rows: &[Row]) {
+        println!();
+        for Row { name, result, took } in rows {
+            let (word, note) = match result {
+                Ok(Done(note)) => ("ok", note.clone()),
+                Err(error) => ("FAILED", format!("{error:#}")),
+            };
+            let note = note.lines().next().unwrap_or_default();
+            println!("{name:<10} {word:<6} {:>7.1} s  {note:.100}", took.as_secs_f64());
+        }
+        for command in self.repeats.borrow().iter() {
+            println!("to repeat: {command}");
+        }
+        let failed = rows.iter().filter(|row| row.result.is_err()).count();
+        println!("{} passed, {failed} failed", rows.len() - failed);
+        if failed > 0 {
+            std::process::exit(1);
+        }
+    }
+}
+
+/// How a stage went.
+struct Row {
+    name: &'static str,
+    result: Result<Done>,
+    took: Duration,
+}
+
+/// `cargo xtask test`
+pub(crate) fn command(flags: flags::Test) -> Result<()> {
+    let flags::Test { stage: mut names, all, seed, program, only } = flags;
+    if let Some(name) = names.iter().find(|name| STAGES.iter().all(|stage| stage.0 != *name)) {
+        bail!("no stage `{name}`; there are: {}", STAGES.map(|stage| stage.0).join(" "));
+    }
+    if names.iter().any(|name| NEED_THE_PAGE.contains(&name.as_str())) {
+        names.push("page".to_owned());
+    }
+    let tier = if all { Tier::All } else { Tier::Test };
+    let sweep = Sweep { tier, seed: seed.unwrap_or_else(seed_of_commit) };
+    let run = Run { sweep, program, only, ..Run::default() };
+    let is_chosen = |Stage(name, first, ..): &&Stage| match names.as_slice() {
+        [] => *first <= tier,
+        names => names.iter().any(|it| it == name),
+    };
+    let stages: Vec<&Stage> = STAGES.iter().filter(is_chosen).collect();
+    if stages.iter().any(|stage| stage.0 == "page") {
+        // If the tools are missing, the stage `page` says so.
+        run.page.set(setup::page().and_then(|_| Building::start()).ok());
+    }
+    let rows = stages.iter().map(|Stage(name, _, what, work)| run.stage(name, what, || work(&run)));
+    run.end(&Vec::from_iter(rows));
     Ok(())
 }
 
-fn shorten(text: &str) -> String {
-    let line = text.lines().next().unwrap_or("");
-    if line.chars().count() <= 100 {
-        return line.to_owned();
-    }
-    line.chars().take(97).chain("...".chars()).collect()
+/// `cargo xtask bless`: the transcripts get the output that the lab prints now. The difference is
+/// then read like any other change.
+pub(crate) fn bless(only: Option<String>) -> Result<()> {
+    let mut transcripts = Run::default().command("rig/transcripts")?;
+    tested(transcripts.args(only).env("ENXAME_BLESS", "1")).map(drop)
 }
 
-fn tools(setting: &Setting) -> Result<Done> {
-    let tools = setting.tools()?;
-    if !setting.fast {
-        tools.are_whole()?;
-    }
+/// Each commit plays its own share of the sweeps, and always the same one.
+fn seed_of_commit() -> usize {
+    let hash = git(&["rev-parse", "HEAD"]).unwrap_or_default();
+    hash.get(..6).and_then(|digits| usize::from_str_radix(digits, 16).ok()).unwrap_or(0) % 100
+}
+
+fn tools(_: &Run) -> Result<Done> {
+    setup::all()?;
     Ok(Done::default())
 }
 
-fn tidy_up(_: &Setting) -> Result<Done> {
-    tidy::command(&[])?;
+fn tidy_up(_: &Run) -> Result<Done> {
+    tidy::command()?;
     Ok(Done::default())
 }
 
-fn format(_: &Setting) -> Result<Done> {
+fn format(_: &Run) -> Result<Done> {
     quiet(cargo().args(["fmt", "--all", "--check", "--", "--files-with-diff"]))
 }
 
-fn lint(_: &Setting) -> Result<Done> {
+fn lint(_: &Run) -> Result<Done> {
     let mut clippy = cargo();
-    clippy.args(["clippy", "--workspace", "--all-targets"]);
-    // The journeys are tests of their own: without this nothing would look at them.
-    clippy.args(["--features", "enxame-e2e/journeys"]);
+    clippy.args(["clippy", "--workspace", "--all-targets"]).args(FEATURES);
     quiet(clippy.args(["--", "-D", "warnings"]))
 }
 
-fn lint_wasm(_: &Setting) -> Result<Done> {
+fn lint_wasm(_: &Run) -> Result<Done> {
+    setup::quick_page()?;
     let mut clippy = cargo();
-    clippy.args(["clippy", "--target", WASM, "--package", "enxame-web"]);
-    for library in wasm::LIBRARIES {
-        clippy.args(["--package", library]);
-    }
+    clippy.args(["clippy", "--target", WASM]).args(page::PACKAGES.map(|it| format!("-p{it}")));
     quiet(clippy.args(["--", "-D", "warnings"]))
 }
 
-fn native_tests(_: &Setting) -> Result<Done> {
-    let mut test = cargo();
-    tested(test.args(["test", "--workspace", "--no-fail-fast"]))
+fn examples(_: &Run) -> Result<Done> {
+    tested(cargo().args(["test", "--workspace", "--doc", "--quiet"]).args(FEATURES))
 }
 
-/// A program of ours as the native tests compiled it: another build would take minutes.
-fn built(name: &str) -> Result<Command> {
-    run(cargo().args(["build", "--workspace", "--tests", "--bin", name, "--quiet"]))?;
-    let file = format!("{name}{}", std::env::consts::EXE_SUFFIX);
-    let mut command = Command::new(target_dir().join("debug").join(file));
-    command.current_dir(root());
-    Ok(command)
-}
-
-fn lessons(_: &Setting) -> Result<Done> {
-    let done = quiet(built("enxame")?.args(["check", "lessons"]))?;
-    // A checker that accepts everything would accept this too.
-    let mut nothing = built("enxame")?;
-    if nothing.args(["check", "lessons/no-such-lesson.md"]).output()?.status.success() {
-        bail!("a lesson that is not there passed: `enxame check` checks nothing");
-    }
-    Ok(done)
-}
-
-fn fuzz(_: &Setting) -> Result<Done> {
-    quiet(built("enxame")?.args(["fuzz", "--seeds", FUZZ_SEEDS]))?;
-    Ok(Done { tests: None, note: format!("{FUZZ_SEEDS} seeds") })
-}
-
-fn build_page(setting: &Setting) -> Result<Done> {
-    setting.tools()?;
-    setting.page.take().context("nothing builds the page")?.finish()?;
+fn build_page(run: &Run) -> Result<Done> {
+    setup::page()?;
+    run.page.take().context("the page's build did not start")?.finish()?;
     page::hold_marks(&page::scratch())?;
     Ok(Done::default())
 }
 
-fn weigh(_: &Setting) -> Result<Done> {
-    Ok(Done { tests: None, note: size::hold(&page::scratch())? })
-}
-
-fn journeys(setting: &Setting) -> Result<Done> {
-    let tools = setting.tools()?;
-    let browser = tools.browser.get()?;
-    let one = page::scratch().join(one_file::NAME);
-    let test = || {
-        let mut test = cargo();
-        test.args(["test", "--package", "enxame-e2e", "--features", "journeys"]);
-        // A journey mostly waits, so two share the processors well.
-        test.args(["--test", "journeys", "--", "--test-threads=2"]);
-        test.env("ENXAME_PAGE", page::scratch()).env("ENXAME_ONE_FILE", &one);
-        test
-    };
-    let mut chromium = test();
-    chromium.env("CHROMEDRIVER", &browser.driver).env("CHROMIUM", &browser.chromium);
-    chromium.env("ENXAME_AXE", tools.axe.get()?).env_remove("FIREFOX");
-    chromium.env("ENXAME_PYTHON", tools.python.get()?);
-    let first = tested(&mut chromium)?;
-    say("and in Firefox");
-    let second = tested(test().env("FIREFOX", &browser.firefox).args(IN_FIREFOX))?;
-    Ok(Done { tests: first.tests.zip(second.tests).map(|(a, b)| a + b), ..first })
-}
-
-/// Whether colours reach a person.
-fn coloured() -> bool {
-    std::io::stdout().is_terminal()
+fn weigh(_: &Run) -> Result<Done> {
+    size::hold(&page::scratch()).map(Done)
 }

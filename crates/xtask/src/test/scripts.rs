@@ -8,13 +8,13 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 
-use super::Setting;
+use super::Run;
 use super::stage::{Done, tested};
 use crate::common::{find, root, run};
 use crate::setup;
 
 /// Under node.
-pub(super) fn test(_: &Setting) -> Result<Done> {
+pub(super) fn test(_: &Run) -> Result<Done> {
     let node = find("node").context("node is not installed")?;
     run(Command::new(&node).arg(setup::type_checker()?).arg("--project").arg(root().join("web")))?;
     let mut node = Command::new(node);

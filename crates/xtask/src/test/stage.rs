@@ -3,82 +3,69 @@
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Command, Stdio};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, ensure};
 
-use super::coloured;
 use crate::common::{run, show};
 
 /// What a stage has to say when it went well.
 #[derive(Default)]
-pub(super) struct Done {
-    /// How many tests ran, if it ran tests.
-    pub(super) tests: Option<u64>,
-    /// Anything else worth a look.
-    pub(super) note: String,
-}
+pub(super) struct Done(pub(super) String);
 
 impl Done {
-    pub(super) fn note(&self) -> String {
-        self.tests.map_or_else(|| self.note.clone(), |tests| format!("{tests} tests"))
+    /// A stage that ran no test has failed, because something was not found.
+    pub(super) fn tested(passed: u64) -> Result<Self> {
+        ensure!(passed > 0, "no test was run");
+        Ok(Self(format!("{passed} tests")))
     }
 }
 
-/// A command that runs no tests.
+/// What a test program reported.
+#[derive(Debug, Default, PartialEq)]
+pub(super) struct Count {
+    pub(super) passed: u64,
+    /// The names of the failed tests. A program that crashed names none.
+    pub(super) failed: Vec<String>,
+    pub(super) is_success: bool,
+}
+
+/// Runs a command that runs no tests.
 pub(super) fn quiet(command: &mut Command) -> Result<Done> {
     run(command)?;
     Ok(Done::default())
 }
 
-/// A command that runs tests. None at all is a failure: something was not found.
+/// Runs a command whose tests must all pass.
 pub(super) fn tested(command: &mut Command) -> Result<Done> {
-    if coloured() {
-        command.env("CARGO_TERM_COLOR", "always");
-    }
-    let shown = show(command);
-    let mut child = command
-        .stdout(Stdio::piped())
-        .spawn()
-        .with_context(|| format!("cannot start `{shown}`"))?;
-    let (mut passed, mut failed) = (0, 0);
-    let mut out = std::io::stdout().lock();
-    let mut lines = BufReader::new(child.stdout.take().context("no output")?);
-    let mut line = Vec::new();
-    while lines.read_until(b'\n', &mut line)? > 0 {
-        out.write_all(&line)?;
-        out.flush()?;
-        if let Some((good, bad)) = counts(&String::from_utf8_lossy(&line)) {
-            passed += good;
-            failed += bad;
-        }
-        line.clear();
-    }
-    let status = child.wait()?;
-    if failed > 0 {
-        bail!("{failed} of {} tests failed", passed + failed);
-    }
-    if !status.success() {
-        bail!("`{shown}` failed ({status}) after {passed} tests");
-    }
-    if passed == 0 {
-        bail!("no test was run by `{shown}`");
-    }
-    Ok(Done { tests: Some(passed), note: String::new() })
+    let count = counted(command)?;
+    ensure!(count.is_success, "`{}` failed after {} tests", show(command), count.passed);
+    Done::tested(count.passed)
 }
 
-/// Reads `test result: ok. 12 passed; 0 failed; …`, or node's `# pass 12` and `# fail 0`.
-fn counts(line: &str) -> Option<(u64, u64)> {
-    if let Some(passed) = line.strip_prefix("# pass ") {
-        return Some((passed.trim().parse().ok()?, 0));
+/// Runs a command that runs tests.
+pub(super) fn counted(command: &mut Command) -> Result<Count> {
+    let shown = show(command);
+    let child = command.stdout(Stdio::piped()).spawn();
+    let mut child = child.with_context(|| format!("cannot start `{shown}`"))?;
+    let (mut out, mut printed) = (std::io::stdout().lock(), String::new());
+    for line in BufReader::new(child.stdout.take().context("no output")?).split(b'\n') {
+        let line = String::from_utf8_lossy(&line?).into_owned() + "\n";
+        out.write_all(line.as_bytes())?;
+        printed += &line;
     }
-    if let Some(failed) = line.strip_prefix("# fail ") {
-        return Some((0, failed.trim().parse().ok()?));
-    }
-    let (_, rest) = line.split_once("test result: ")?;
-    let number_before = |word: &str| {
-        let (before, _) = rest.split_once(word)?;
-        before.split_whitespace().last()?.parse().ok()
+    Ok(count(&printed, child.wait()?.success()))
+}
+
+/// Reads the closing lines of Rust's test programs and of node's test runner.
+fn count(printed: &str, is_success: bool) -> Count {
+    let passed = |line: &str| {
+        let rust =
+            || line.split_once("test result: ")?.1.split_once(" passed")?.0.split(' ').last();
+        line.strip_prefix("# pass ").or_else(rust)?.parse::<u64>().ok()
     };
-    Some((number_before(" passed")?, number_before(" failed")?))
+    // The first such heading stands over the tests' output, and the last over their names.
+    let names = printed.rsplit_once("\nfailures:\n").map_or("", |(_, names)| names);
+    let failed = names.lines().map_while(|line| line.strip_prefix("    ")).map(str::to_owned);
+    Count { passed: printed.lines().filter_map(passed).sum(), failed: failed.collect(), is_success }
 }
 
 #[cfg(test)]
@@ -86,14 +73,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn counts_are_read_from_the_last_line_of_a_test_program() {
-        let line = "test result: FAILED. 12 passed; 3 failed; 0 ignored; 0 measured; 0 filtered";
-        assert_eq!(counts(line), Some((12, 3)));
-        assert_eq!(
-            counts("\u{1b}[0mtest result: \u{1b}[32mok\u{1b}[0m. 7 passed; 0 failed;"),
-            Some((7, 0))
-        );
-        assert_eq!(counts("test a::b ... ok"), None);
-        assert_eq!((counts("# pass 4\n"), counts("# fail 1\n")), (Some((4, 0)), Some((0, 1))));
+    fn counts_and_failed_names_are_read_from_the_end_of_a_test_program() {
+        let printed = "..FF\nfailures:\n\n---- a::b stdout ----\n    at x.rs\n\nfailures:\n    \
+            a::b\n    c.txt under 29\n\ntest result: FAILED. 12 passed; 2 failed; 0 ignored\n";
+        let failed = vec!["a::b".to_owned(), "c.txt under 29".to_owned()];
+        assert_eq!(count(printed, false), Count { passed: 12, failed, is_success: false });
+        let well =
+            count("test a::b ... ok\ntest result: ok. 7 passed; 0 failed;\n# pass 4\n", true);
+        assert_eq!(well, Count { passed: 11, failed: Vec::new(), is_success: true });
+        assert!(Done::tested(0).is_err());
     }
 }

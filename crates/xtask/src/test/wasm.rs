@@ -7,47 +7,28 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use anyhow::{Result, bail};
-use serde_json::{Value, json};
+use anyhow::{Result, bail, ensure};
+use serde_json::json;
 
-use super::Setting;
+use super::Run;
 use super::stage::{Done, tested};
 use crate::common::{WASM, cargo, output, target_dir};
-use crate::setup::Browser;
+use crate::setup::{self, Browser};
+use crate::workspace::Workspace;
 use xtask::chromium;
 
-/// What is compiled into the page besides the page's own package.
-pub(super) const LIBRARIES: &[&str] = &[
-    "enxame-sim",
-    "enxame-raft",
-    "enxame-api",
-    "enxame-manager",
-    "enxame-os",
-    "enxame-sh",
-    "enxame-apps",
-    "enxame-engine",
-    "enxame-node",
-    "enxame-lab",
-    "enxame-compose",
-    "enxame-docker",
-    "enxame-shell",
-    "enxame-lesson",
-    "enxame-author",
-    "enxame-rehearsal",
-];
-
 /// Under node.
-pub(super) fn node(setting: &Setting) -> Result<Done> {
+pub(super) fn node(run: &Run) -> Result<Done> {
     if crate::common::find("node").is_none() {
         bail!("node is not installed");
     }
-    tested(&mut command(setting)?)
+    tested(&mut command(run)?)
 }
 
 /// In Chromium.
-pub(super) fn browser(setting: &Setting) -> Result<Done> {
-    let browser = setting.tools()?.browser.get()?;
-    let mut command = command(setting)?;
+pub(super) fn browser(run: &Run) -> Result<Done> {
+    let browser = &setup::browser()?;
+    let mut command = command(run)?;
     command
         .env("WASM_BINDGEN_USE_BROWSER", "1")
         .env("WASM_BINDGEN_TEST_TIMEOUT", "900")
@@ -56,35 +37,19 @@ pub(super) fn browser(setting: &Setting) -> Result<Done> {
     tested(&mut command)
 }
 
-fn command(setting: &Setting) -> Result<Command> {
-    setting.tools()?;
-    let runner = json!([super::built("enxame-wasm-runner")?.get_program().to_string_lossy()]);
+fn command(run: &Run) -> Result<Command> {
+    setup::quick_page()?;
+    let runner = json!([run.command("enxame-wasm-runner")?.get_program().to_string_lossy()]);
     let mut command = cargo();
     command.args(["test", "--target", WASM, "--tests", "--no-fail-fast"]);
     command.args(["--config", &format!("target.{WASM}.runner={runner}")]);
-    for package in packages()? {
-        command.args(["--package", &package]);
-    }
+    let mut packages = Workspace::ask()?.packages;
+    packages.retain(|it| it.dependencies.iter().any(|used| used.name == "wasm-bindgen-test"));
+    ensure!(!packages.is_empty(), "no package has tests for wasm: none names wasm-bindgen-test");
+    command.args(packages.iter().flat_map(|package| ["--package", &package.name]));
     // One history runs here and there; what it led to here is compared over there.
-    command.env("ENXAME_DIGESTS", output(&mut super::built("enxame-same")?)?);
+    command.env("ENXAME_DIGESTS", output(&mut run.command("enxame-same")?)?);
     Ok(command)
-}
-
-/// Our packages with tests for wasm.
-fn packages() -> Result<Vec<String>> {
-    let text = output(cargo().args(["metadata", "--format-version=1", "--no-deps"]))?;
-    let metadata: Value = serde_json::from_str(&text)?;
-    let mut found = Vec::new();
-    for package in metadata["packages"].as_array().into_iter().flatten() {
-        let mut dependencies = package["dependencies"].as_array().into_iter().flatten();
-        if dependencies.any(|dependency| dependency["name"] == "wasm-bindgen-test") {
-            found.extend(package["name"].as_str().map(str::to_owned));
-        }
-    }
-    if found.is_empty() {
-        bail!("no package has tests for wasm: none names wasm-bindgen-test");
-    }
-    Ok(found)
 }
 
 /// The file that tells the test runner how to start Chromium.

@@ -1,16 +1,17 @@
 //! Who may depend on whom: the table of the architecture, checked against `cargo metadata`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use anyhow::{Context, Result};
-use serde_json::Value;
+use anyhow::Result;
 
 use super::Finding;
 use crate::common::{WASM, cargo, output};
+use crate::workspace::{Kind, Package, Workspace};
 
 /// Every package of ours, and all of ours it may name. A package missing here is an error.
 const OURS: &[(&str, &[&str])] = &[
     ("enxame-share", &[]),
+    ("enxame-sweep", &[]),
     ("enxame-locale", &[]),
     ("enxame-template", &[]),
     ("enxame-sim", &[]),
@@ -147,7 +148,7 @@ const OURS: &[(&str, &[&str])] = &[
             "enxame-api",
         ],
     ),
-    ("enxame-xtask", &["enxame-course", "enxame-passage", "enxame-locale"]),
+    ("enxame-xtask", &["enxame-sweep", "enxame-course", "enxame-passage", "enxame-locale"]),
     ("enxame-e2e", &["enxame-xtask"]),
     ("enxame-same", &["enxame-shell", "enxame-cases", "enxame-lab", "enxame-sim"]),
     ("enxame-floor", &[]),
@@ -160,6 +161,9 @@ const OURS: &[(&str, &[&str])] = &[
 
 /// Anyone may name it, as anyone may name `std`.
 const COMMON: &str = "enxame-share";
+
+/// Any tests may name it.
+const FOR_TESTS: &str = "enxame-sweep";
 
 /// What is simulated: its outcome depends on inputs and seeds alone.
 const SIMULATION: &[&str] = &[
@@ -209,133 +213,91 @@ const IMPURE: [&str; 3] = ["getrandom", "rayon", "tokio"];
 
 /// All rules.
 pub(super) fn check() -> Result<Vec<Finding>> {
-    let text = output(cargo().args(["metadata", "--format-version=1", "--filter-platform", WASM]))?;
-    judge(&serde_json::from_str(&text)?)
-}
-
-fn judge(metadata: &Value) -> Result<Vec<Finding>> {
     let mut findings = Vec::new();
-    let members: BTreeSet<&str> = strings(&metadata["workspace_members"]).collect();
-    let packages = array(&metadata["packages"])
-        .filter(|package| members.contains(package["id"].as_str().unwrap_or("")));
-    for package in packages {
+    for package in &Workspace::ask()?.packages {
         direct(package, &mut findings);
     }
-    closure(metadata, &mut findings).context("cargo metadata resolves nothing")?;
+    let mut tree = cargo();
+    tree.args(["tree", "--target", WASM, "--edges=normal", "--prefix=none"]);
+    tree.args(SIMULATION.iter().flat_map(|name| ["--package", name]));
+    carried(&output(&mut tree)?, &mut findings);
     Ok(findings)
 }
 
-/// The dependencies one of our packages names.
-fn direct(package: &Value, findings: &mut Vec<Finding>) {
-    let name = package["name"].as_str().unwrap_or("");
-    let Some((_, allowed)) = OURS.iter().find(|(ours, _)| *ours == name) else {
+/// The dependencies that one of our packages names.
+fn direct(Package { name, dependencies, .. }: &Package, findings: &mut Vec<Finding>) {
+    let Some((_, allowed)) = OURS.iter().find(|(ours, _)| ours == name) else {
         let text = "is not in the table of packages (crates/xtask/src/tidy/dependencies.rs)";
         findings.push(Finding::error(name, text));
         return;
     };
-    for dependency in array(&package["dependencies"]) {
-        let other = dependency["name"].as_str().unwrap_or("");
-        let for_tests = dependency["kind"].as_str() == Some("dev");
-        let ours = other.starts_with("enxame-") && other != name && other != COMMON;
-        if ours && !allowed.contains(&other) {
+    for dependency in dependencies {
+        let other = dependency.name.as_str();
+        let for_tests = dependency.kind == Some(Kind::Dev);
+        let is_free = other == name || other == COMMON || (for_tests && other == FOR_TESTS);
+        if other.starts_with("enxame-") && !is_free && !allowed.contains(&other) {
             let text = format!("must not know {other}; it may know: {}", allowed.join(" "));
             findings.push(Finding::error(name, text));
         }
-        let exact = dependency["req"].as_str().is_none_or(|version| version.starts_with('='));
-        if other.starts_with("enxame-") && !exact {
+        if other.starts_with("enxame-") && !dependency.req.starts_with('=') {
             let text = format!("must name the exact version of {other}, for `cargo package`");
             findings.push(Finding::error(name, text));
         }
         for (theirs, users, why) in RESERVED {
-            if theirs.contains(&other) && !users.contains(&name) && !for_tests {
+            if theirs.contains(&other) && !users.contains(&name.as_str()) && !for_tests {
                 findings.push(Finding::error(name, format!("must not name {other}: {why}")));
             }
         }
     }
 }
 
-/// What the simulation carries along, however far down.
-fn closure(metadata: &Value, findings: &mut Vec<Finding>) -> Option<()> {
-    let names: BTreeMap<&str, &str> = array(&metadata["packages"])
-        .filter_map(|package| Some((package["id"].as_str()?, package["name"].as_str()?)))
-        .collect();
-    let mut edges: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
-    for node in metadata["resolve"]["nodes"].as_array()? {
-        let normal = array(&node["deps"])
-            .filter(|dep| array(&dep["dep_kinds"]).any(|kind| kind["kind"].is_null()));
-        edges.insert(node["id"].as_str()?, normal.filter_map(|dep| dep["pkg"].as_str()).collect());
+/// What the simulation carries along, however far down. `tree` has one package a line.
+fn carried(tree: &str, findings: &mut Vec<Finding>) {
+    let names: BTreeSet<&str> = tree.lines().filter_map(|line| line.split(' ').next()).collect();
+    for impure in IMPURE.iter().filter(|impure| names.contains(*impure)) {
+        let text = format!(
+            "carries {impure}, but must depend on inputs and seeds only; \
+             `cargo tree --workspace --invert {impure}` shows the way"
+        );
+        findings.push(Finding::error("the simulation", text));
     }
-    for (start, name) in names.iter().filter(|(_, name)| SIMULATION.contains(name)) {
-        let (mut seen, mut todo) = (BTreeSet::new(), vec![*start]);
-        while let Some(id) = todo.pop() {
-            if seen.insert(id) {
-                todo.extend(edges.get(id).into_iter().flatten());
-            }
-        }
-        let carried: BTreeSet<&str> = seen.iter().filter_map(|id| names.get(id).copied()).collect();
-        for impure in IMPURE.iter().filter(|impure| carried.contains(*impure)) {
-            let text = format!("carries {impure}: the simulation depends on inputs and seeds only");
-            findings.push(Finding::error(*name, text));
-        }
-    }
-    Some(())
-}
-
-fn array(value: &Value) -> impl Iterator<Item = &Value> {
-    value.as_array().into_iter().flatten()
-}
-
-fn strings(value: &Value) -> impl Iterator<Item = &str> {
-    array(value).filter_map(Value::as_str)
 }
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
-
     use super::*;
+    use crate::workspace::Dependency;
 
-    /// Packages with what they name directly; all of it normal dependencies.
-    fn said(packages: &[(&str, &[&str])]) -> Vec<String> {
-        let entry = |(name, names): &(&str, &[&str])| {
-            let named: Vec<_> =
-                names.iter().map(|other| json!({ "name": other, "kind": null })).collect();
-            json!({ "id": name, "name": name, "dependencies": named })
-        };
-        let node = |(name, names): &(&str, &[&str])| {
-            let deps: Vec<_> = names
-                .iter()
-                .map(|other| json!({ "pkg": other, "dep_kinds": [{ "kind": null }] }))
-                .collect();
-            json!({ "id": name, "deps": deps })
-        };
-        let members: Vec<_> =
-            packages.iter().map(|(name, _)| name).filter(|n| n.starts_with("enxame-")).collect();
-        let metadata = json!({
-            "packages": packages.iter().map(entry).collect::<Vec<_>>(),
-            "workspace_members": members,
-            "resolve": { "nodes": packages.iter().map(node).collect::<Vec<_>>() },
-        });
-        judge(&metadata).unwrap().into_iter().map(|f| format!("{}: {}", f.place, f.text)).collect()
+    /// The findings for a package whose code names these others.
+    fn said(name: &str, others: &[&str]) -> Vec<String> {
+        let named = |name: &&str| Dependency { name: (*name).into(), req: "=1".into(), kind: None };
+        let dependencies = others.iter().map(named).collect();
+        let mut findings = Vec::new();
+        direct(
+            &Package { name: name.into(), manifest_path: "".into(), dependencies },
+            &mut findings,
+        );
+        carried(&others.join(" v1.0.0\n"), &mut findings);
+        findings.into_iter().map(|finding| finding.text).collect()
     }
 
     #[test]
     fn the_table_is_kept() {
-        let good: &[(&str, &[&str])] =
-            &[("enxame-lab", &["enxame-sim", "serde"]), ("enxame-sim", &["rand"]), ("serde", &[])];
-        assert_eq!(said(good), Vec::<String>::new());
+        assert_eq!(said("enxame-lab", &["enxame-sim", "serde"]), [""; 0]);
+        assert_eq!(said("enxame-sim", &["rand"]), [""; 0]);
     }
 
     #[test]
     fn each_rule_is_found() {
-        let up = said(&[("enxame-sim", &["enxame-lab"])]);
-        assert!(up.len() == 1 && up[0].contains("must not know enxame-lab"), "{up:?}");
-        let chance =
-            said(&[("enxame-api", &["deep"]), ("deep", &["getrandom"]), ("getrandom", &[])]);
-        assert!(chance.len() == 1 && chance[0].contains("carries getrandom"), "{chance:?}");
-        let reserved = said(&[("enxame-lab", &["rand"])]);
-        assert!(reserved.len() == 1 && reserved[0].contains("must not name rand"), "{reserved:?}");
-        let unknown = said(&[("enxame-new", &[])]);
-        assert!(unknown.len() == 1 && unknown[0].contains("not in the table"), "{unknown:?}");
+        for (name, other, words) in [
+            ("enxame-sim", "enxame-lab", "must not know enxame-lab"),
+            ("enxame-sim", "enxame-sweep", "must not know enxame-sweep"),
+            ("enxame-api", "getrandom", "carries getrandom"),
+            ("enxame-lab", "rand", "must not name rand"),
+            ("enxame-new", "serde", "not in the table"),
+        ] {
+            let said = said(name, &[other]);
+            assert!(said.len() == 1 && said[0].contains(words), "{said:?}");
+        }
     }
 }

@@ -28,10 +28,7 @@ impl Finding {
 }
 
 /// `cargo xtask tidy`
-pub(crate) fn command(args: &[String]) -> Result<()> {
-    if !args.is_empty() {
-        bail!("usage: cargo xtask tidy");
-    }
+pub(crate) fn command() -> Result<()> {
     let mut findings = files::check()?;
     findings.extend(dependencies::check()?);
     for finding in &findings {

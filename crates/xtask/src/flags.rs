@@ -1,0 +1,85 @@
+//! The chores and their flags. The comments are the help that `cargo xtask help` prints.
+
+#![allow(unreachable_pub, reason = "the macro makes its types public")]
+
+use std::path::PathBuf;
+
+xflags::xflags! {
+    /// The project's chores.
+    cmd xtask {
+        /// Builds the page, and shows it on this machine.
+        cmd serve {
+            /// Builds it again at every change.
+            optional --dev
+            /// Shows it to the other machines of the network, as small as it is published.
+            optional --lan
+            optional --port port: u16
+            /// Opens no browser.
+            optional --no-open
+        }
+        /// Tests what the uncommitted changes touch, or else the last commit.
+        cmd check {
+            /// Takes all changes since this commit instead.
+            optional --since commit: String
+        }
+        /// Tests everything, and plays a tenth of each sweep.
+        cmd test {
+            /// Runs only these stages.
+            repeated stage: String
+            /// Plays the sweeps whole.
+            optional --all
+            /// Chooses the tenth, which otherwise follows from the commit.
+            optional --seed seed: usize
+            /// Runs only this program of the stage `native`, such as rig/transcripts.
+            optional --program program: String
+            /// Runs only the tests, lessons or journeys with this text in their names.
+            optional --only text: String
+        }
+        /// Writes the page as a folder for any web server.
+        cmd dist {
+            /// The folder, instead of dist/.
+            optional --out folder: PathBuf
+            /// Writes one document that works from a disk.
+            optional --single-file
+            /// The one language of that document.
+            optional --lang tag: String
+        }
+        /// Weighs what a student downloads, against the budget.
+        cmd size {}
+        /// Measures what the page costs in a browser: time, memory, frames.
+        cmd figures {}
+        /// Makes the moving picture of the README.
+        cmd film {}
+        /// Plays lessons in a browser, with pictures to look at.
+        cmd walk {
+            repeated lesson: String
+            /// Plays at one size of the window only.
+            optional --quick
+            optional --lang tag: String
+        }
+        /// Lists the texts that each language lacks, and copies those of web/embed.js into it.
+        cmd texts {}
+        /// Adds the translated lessons to a page that Trunk builds.
+        cmd translations {}
+        /// Holds dependencies and files against the project's rules.
+        cmd tidy {}
+        /// Rewrites the expected output of tests/docker/transcripts.
+        cmd bless {
+            /// Only the transcripts with this text in their names.
+            optional text: String
+        }
+        /// Measures the simulation.
+        cmd bench {
+            repeated name: String
+            /// Measures in wasm, under node.
+            optional --wasm
+            /// Measures natively and in wasm, and rewrites docs/dev/figures.md.
+            optional --write
+        }
+        /// Installs the tools, which `serve` and `test` also do by themselves.
+        cmd setup {
+            /// One of: wasm small-std wasm-opt browser.
+            repeated part: String
+        }
+    }
+}

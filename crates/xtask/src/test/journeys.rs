@@ -1,0 +1,81 @@
+//! The stage `journeys`: the built page in real browsers.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::process::Command;
+
+use anyhow::{Result, ensure};
+
+use super::Run;
+use super::programs::JOURNEYS;
+use super::stage::{Done, counted};
+use crate::common::{output, say};
+use crate::{one_file, page, setup};
+
+/// Journeys that are made in Firefox too: those that need none of Chromium's own tools, and show
+/// the most of the page.
+const IN_FIREFOX: [&str; 6] =
+    ["first_lesson::", "by_hand", "one_file", "the_work_travels", "undone", "nothing_of_a_served"];
+
+/// The journeys of this run's sweep, in the published page.
+pub(super) fn all(run: &Run) -> Result<Done> {
+    let listed = output(run.command(JOURNEYS)?.args(["--list", "--format=terse"]))?;
+    let mut names: Vec<&str> = listed.lines().filter_map(|it| it.strip_suffix(": test")).collect();
+    names.retain(|name| run.only.as_ref().is_none_or(|text| name.contains(text)));
+    let is_for_firefox = |name: &&str| IN_FIREFOX.iter().any(|text| name.contains(text));
+    let mut for_firefox: Vec<&str> = names.iter().copied().filter(is_for_firefox).collect();
+    if run.only.is_none() {
+        // A file of journeys is about one feature, and no feature is left out.
+        let mut features = BTreeMap::<_, Vec<&str>>::new();
+        for name in names {
+            features.entry(name.split("::").next()).or_default().push(name);
+        }
+        names = features.into_values().flat_map(|names| run.sweep.share(names)).collect();
+        for_firefox = run.sweep.share(for_firefox);
+    }
+    ensure!(!names.is_empty(), "no journey has that name");
+    let page = page::scratch();
+    let mut chromium = in_chromium(run, &page)?;
+    chromium.env("ENXAME_AXE", setup::axe()?).env("ENXAME_PYTHON", setup::python()?);
+    let first = play(run, chromium.arg("--exact").args(names));
+    if for_firefox.is_empty() {
+        return Done::tested(first?);
+    }
+    say("and in Firefox");
+    let mut firefox = command(run, &page)?;
+    firefox.env("FIREFOX", setup::browser()?.firefox);
+    let second = play(run, firefox.arg("--exact").args(for_firefox));
+    Done::tested(first? + second?)
+}
+
+/// The first lesson alone, in a page that is quick to build again.
+pub(super) fn first_lesson(run: &Run) -> Result<Done> {
+    let page = page::scratch().with_file_name("page-check");
+    page::build_local(&setup::quick_page()?, &page, page::Edition::Debug)?;
+    Done::tested(play(run, in_chromium(run, &page)?.arg("first_lesson::"))?)
+}
+
+fn command(run: &Run, page: &Path) -> Result<Command> {
+    let mut command = run.command(JOURNEYS)?;
+    // A journey mostly waits, so two share the processors well.
+    command.arg("--test-threads=2");
+    command.env("ENXAME_PAGE", page).env("ENXAME_ONE_FILE", page.join(one_file::NAME));
+    Ok(command)
+}
+
+fn in_chromium(run: &Run, page: &Path) -> Result<Command> {
+    let (mut command, browser) = (command(run, page)?, setup::browser()?);
+    command.env("CHROMEDRIVER", browser.driver).env("CHROMIUM", browser.chromium);
+    command.env_remove("FIREFOX");
+    Ok(command)
+}
+
+/// Gives the number of journeys that passed.
+fn play(run: &Run, command: &mut Command) -> Result<u64> {
+    let count = counted(command)?;
+    if !count.is_success {
+        run.repeat("journeys", run.sweep.tier, &count.failed);
+    }
+    ensure!(count.is_success, "in {}", count.failed.join(", "));
+    Ok(count.passed)
+}

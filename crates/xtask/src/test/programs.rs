@@ -1,0 +1,126 @@
+//! The native test programs. One build makes them all, because cargo chooses the libraries'
+//! features by the packages that it is given, and another choice would compile them again.
+
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
+use std::time::Instant;
+
+use anyhow::{Context, Result, bail, ensure};
+use serde::Deserialize;
+use sweep::{Sweep, Tier};
+
+use super::stage::{Count, Done, counted};
+use super::{FEATURES, Run};
+use crate::common::{cargo, root, say};
+
+/// The program that needs a page and a browser, and so has a stage of its own.
+pub(super) const JOURNEYS: &str = "e2e/journeys";
+
+/// Programs that the stages start, beside those that a test names.
+const TOOLS: [&str; 2] = ["enxame-same", "enxame-wasm-runner"];
+
+/// A program that was built.
+pub(super) struct Program {
+    /// A test is called `rig/transcripts` after its folder and its file, or `rig` if it is the
+    /// package's library. Another program has its own name.
+    pub(super) name: String,
+    pub(super) is_test: bool,
+    /// The package's folder.
+    pub(super) folder: PathBuf,
+    pub(super) file: PathBuf,
+}
+
+/// A line of cargo's `--message-format=json` that tells of a program.
+#[derive(Deserialize)]
+struct Artifact {
+    manifest_path: PathBuf,
+    target: Target,
+    profile: Profile,
+    executable: PathBuf,
+}
+
+#[derive(Deserialize)]
+struct Target {
+    name: String,
+    kind: Vec<String>,
+}
+
+#[derive(Deserialize)]
+struct Profile {
+    test: bool,
+}
+
+/// Builds what has changed, and gives all programs in the order of their names.
+pub(super) fn build() -> Result<Vec<Program>> {
+    let mut build = cargo();
+    build.args(["build", "--workspace", "--tests", "--message-format=json-render-diagnostics"]);
+    build.args(FEATURES).args(TOOLS.iter().flat_map(|tool| ["--bin", tool]));
+    let built = build.stderr(Stdio::inherit()).output().context("cannot start cargo")?;
+    ensure!(built.status.success(), "the tests do not compile");
+    let lines = built.stdout.split(|byte| *byte == b'\n');
+    let mut programs: Vec<Program> =
+        lines.filter_map(|line| serde_json::from_slice(line).ok()).map(Program::of).collect();
+    programs.sort_by(|one, other| one.name.cmp(&other.name));
+    Ok(programs)
+}
+
+impl Program {
+    fn of(Artifact { manifest_path, target, profile, executable }: Artifact) -> Self {
+        let folder = manifest_path.parent().unwrap_or(&manifest_path).to_owned();
+        let package = folder.file_name().unwrap_or_default().to_string_lossy();
+        let name = match (profile.test, target.kind == ["lib"]) {
+            (false, _) => target.name,
+            (true, true) => package.into_owned(),
+            (true, false) => format!("{package}/{}", target.name),
+        };
+        Self { name, is_test: profile.test, folder, file: executable }
+    }
+
+    /// A test starts in its package's folder, as under cargo, and another program at the top.
+    pub(super) fn command(&self) -> Command {
+        let mut command = Command::new(&self.file);
+        command.current_dir(if self.is_test { self.folder.clone() } else { root() });
+        command.env("CARGO_MANIFEST_DIR", &self.folder);
+        command
+    }
+}
+
+/// The stage `native`.
+pub(super) fn all(run: &Run) -> Result<Done> {
+    let wanted = |program: &Program| run.program.as_ref().is_none_or(|name| *name == program.name);
+    test(run, &wanted)
+}
+
+/// Runs the wanted test programs one after the other, and prints how long each took.
+pub(super) fn test(run: &Run, wanted: &dyn Fn(&Program) -> bool) -> Result<Done> {
+    let tests = run.programs()?.iter().filter(|it| it.is_test && it.name != JOURNEYS);
+    let (mut passed, mut failed, mut times) = (0, Vec::new(), Vec::new());
+    for program in tests.filter(|program| wanted(program)) {
+        say(&format!("-- {}", program.name));
+        let begun = Instant::now();
+        let count = play(run, &program.name, run.sweep.tier, run.only.as_deref())?;
+        times.push((begun.elapsed(), &program.name));
+        passed += count.passed;
+        if !count.is_success {
+            failed.push(program.name.as_str());
+        }
+    }
+    times.sort();
+    let longest = times.iter().rev().take(10).map(|(took, name)| format!("{name} {took:.0?}"));
+    say(&format!("the longest programs: {}", Vec::from_iter(longest).join(", ")));
+    if !failed.is_empty() {
+        bail!("in {}", failed.join(", "));
+    }
+    Done::tested(passed)
+}
+
+/// Runs the tests of one program that have a text in their names, or all of them.
+pub(super) fn play(run: &Run, name: &str, tier: Tier, only: Option<&str>) -> Result<Count> {
+    let mut command = run.command(name)?;
+    command.envs(Sweep { tier, ..run.sweep }.variables()).arg("--quiet").args(only);
+    let count = counted(&mut command)?;
+    if !count.is_success {
+        run.repeat(&format!("native --program {name}"), tier, &count.failed);
+    }
+    Ok(count)
+}
