@@ -448,8 +448,9 @@ fn agreement_survives_faults() {
         return;
     }
     let mut sum = Counts::default();
-    let count = seeds("RAFT_FAULT_SEEDS", 1_000);
-    for seed in 0..count {
+    let seeds = seeds("RAFT_FAULT_SEEDS", 1_000);
+    let count = seeds.len() as u64;
+    for seed in seeds {
         let result = std::panic::catch_unwind(|| run(seed));
         let counts = result.unwrap_or_else(|_| panic!("fails with RAFT_FAULT_SEED={seed}"));
         sum.elections += counts.elections;

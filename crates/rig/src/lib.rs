@@ -8,7 +8,6 @@
 //! | [`kept`] | what kept works come to |
 //! | `cases` | facts about a swarm, played |
 //! | `bench` | benchmarks, run here |
-//! | [`spread`] | work spread over the machine's processors |
 //!
 //! It may touch files and the real clock, and must not know any rule of Swarm. It speaks to
 //! developers, in English.
@@ -19,7 +18,6 @@ mod command;
 pub mod fuzz;
 pub mod kept;
 pub mod replay;
-pub mod spread;
 pub mod transcript;
 
 pub use command::{Command, run};

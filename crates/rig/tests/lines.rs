@@ -5,7 +5,7 @@
 use rig::fuzz::{lines, words::Writer};
 use std::collections::BTreeSet;
 
-/// Batches that are played each time.
+/// The batches of the sweep.
 const SEEDS: std::ops::Range<u64> = 1..81;
 /// Batches that found a `watch` which outlived Ctrl+C, and a retry that stopped the clock.
 const FAILED: [u64; 2] = [3_140, 3_884];
@@ -16,8 +16,9 @@ const SLOW_MS: u128 = 500;
 fn random_lines_end_with_a_status() {
     let [older, newer] = api::Release::ALL.map(lines::desk_of);
     let mut sum = lines::Report::default();
-    let of_older = SEEDS.chain(FAILED).map(|seed| (&older, seed));
-    for (start, seed) in of_older.chain(SEEDS.step_by(2).map(|seed| (&newer, seed))) {
+    let of_older = sweep::share(SEEDS).into_iter().chain(FAILED).map(|seed| (&older, seed));
+    let of_newer = sweep::share(SEEDS.step_by(2)).into_iter().map(|seed| (&newer, seed));
+    for (start, seed) in of_older.chain(of_newer) {
         sum.add(lines::batch(start, seed, lines::BATCH, &Default::default()));
     }
     println!("{sum}");

@@ -1,7 +1,9 @@
-//! Seeds of the fuzz that once failed, one or two of each kind: the model did, or the fuzz asked
-//! for more than a real swarm gives.
+//! Seeds of `enxame fuzz`: a sweep, and one or two of each kind that once failed, because the model
+//! did or because the fuzz asked for more than a real swarm gives.
 
 #![allow(clippy::panic, reason = "a failed seed is a failed test")]
+
+use rayon::prelude::*;
 
 /// What went wrong there.
 const FAILED: [(u64, &str); 23] = [
@@ -29,6 +31,16 @@ const FAILED: [(u64, &str); 23] = [
     (363_804, "requests to join that a frozen manager held came at once, and each added a member"),
     (365_629, "as 357018, for a task that no node took in time"),
 ];
+
+#[test]
+fn after_random_faults_all_is_healed() {
+    sweep::share(1..=1_000).into_par_iter().for_each(|seed| {
+        let result = std::panic::catch_unwind(|| rig::fuzz::run(seed, false));
+        if let Err(story) = result.unwrap_or_else(|_| Err("the model broke down".into())) {
+            panic!("`enxame fuzz --from {seed} --seeds 1` fails: {story}");
+        }
+    });
+}
 
 #[test]
 fn they_are_well_now() {

@@ -6,7 +6,7 @@ const FAILED: [u64; 2] = [545, 9177];
 
 #[test]
 fn a_lab_comes_back_from_its_link_its_file_and_a_reload() {
-    for seed in (1..=SEEDS).chain(FAILED) {
+    for seed in sweep::share(1..=SEEDS).into_iter().chain(FAILED) {
         assert_eq!(rig::fuzz::works::run(seed), Ok(()), "seed {seed}");
     }
 }

@@ -53,10 +53,25 @@ type Begun = BTreeMap<(String, String), (Desk, Player)>;
 /// When the file cannot be read. An attempt that cannot be played says so in its place.
 pub fn run(out: &mut impl Write, as_json: bool, lessons: &Path, file: &Path) -> Result<bool> {
     let text = read(file)?;
+    let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
+    run_lines(out, as_json, lessons, file, lines)
+}
+
+/// Like [`run`], for some lines of the file, each with its number.
+///
+/// # Errors
+/// When a line is no attempt.
+pub fn run_lines<'t>(
+    out: &mut impl Write,
+    as_json: bool,
+    lessons: &Path,
+    file: &Path,
+    lines: impl Iterator<Item = (usize, &'t str)>,
+) -> Result<bool> {
     let beside = file.parent().filter(|folder| *folder != Path::new(""));
     let lessons = [lessons, beside.unwrap_or(Path::new("."))];
     let (mut begun, mut all, mut answered) = (Begun::new(), 0, 0);
-    for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {
+    for (number, line) in lines {
         let attempt: Attempt =
             serde_json::from_str(line).with_context(|| format!("{}:{number}", file.display()))?;
         let played = start(&mut begun, lessons, &attempt).and_then(|(desk, player)| {

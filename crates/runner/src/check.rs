@@ -12,7 +12,7 @@ use lesson::format::exam::Exam;
 use lesson::format::saved;
 use lesson::{Diagnostic, Lesson, Place, Severity};
 use locale::say;
-use rig::spread;
+use rayon::prelude::*;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -28,10 +28,13 @@ pub fn run(out: &mut impl Write, format: Format, paths: &[PathBuf]) -> Result<bo
     }
     files.sort();
     ensure!(!files.is_empty(), say!("enxame.error.no-lesson-files", paths = format!("{paths:?}")));
-    let checked = spread::map(0, &files, |(file, text)| match words::original_of(file) {
-        Some(_) => Translation::read(file).map(|words| checked_words(&words)),
-        None => Ok(checked(file, text, proof::prove)),
-    });
+    // One proof may take a hundred times as long as another, so each is a job of its own.
+    let checked =
+        files.par_iter().with_max_len(1).map(|(file, text)| match words::original_of(file) {
+            Some(_) => Translation::read(file).map(|words| checked_words(&words)),
+            None => Ok(checked(file, text, proof::prove)),
+        });
+    let checked: Vec<_> = checked.collect();
     let mut report = Report::new(out, format);
     let mut good = true;
     for ((file, text), checked) in files.iter().zip(checked) {

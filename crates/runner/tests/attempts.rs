@@ -1,24 +1,48 @@
 //! What learners do wrong, as `tests/lessons/attempts` holds it, is answered with its cause.
+//!
+//! One test plays a file's attempts at one step, because reaching the step costs more than they do.
+//! Its name begins with today's name of the lesson and a slash, by which `cargo xtask check` finds
+//! the attempts at an edited lesson.
 
-use rig::spread;
+#![allow(clippy::unwrap_used, reason = "a test says what went wrong by failing")]
+
+use libtest_mimic::{Arguments, Trial};
 use runner::attempts;
-use std::path::Path;
+use serde_json::Value;
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
 
-#[test]
-fn every_attempt_is_told_its_cause() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let mut files: Vec<_> = std::fs::read_dir(root.join("tests/lessons/attempts"))
-        .expect("the folder of attempts")
-        .map(|entry| entry.expect("a readable folder").path())
-        .collect();
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
+}
+
+fn main() {
+    let folder = fs::read_dir(root().join("tests/lessons/attempts")).unwrap();
+    let mut files: Vec<_> = folder.map(|entry| entry.unwrap().path()).collect();
     files.sort();
     assert!(!files.is_empty());
-    let played = spread::map(0, &files, |file| {
-        let mut out = Vec::new();
-        let good = attempts::run(&mut out, false, &root.join("lessons"), file);
-        (good.expect("a readable file"), String::from_utf8_lossy(&out).into_owned())
-    });
-    for (good, out) in played {
-        assert!(good, "{out}");
+    let trials = sweep::share(files.iter().flat_map(|file| trials(file)));
+    libtest_mimic::run(&Arguments::from_args(), trials).exit();
+}
+
+fn trials(file: &Path) -> Vec<Trial> {
+    let mut steps = BTreeMap::<_, Vec<(usize, String)>>::new();
+    for (number, line) in (1..).zip(fs::read_to_string(file).unwrap().lines()) {
+        let attempt: Value = serde_json::from_str(line).unwrap();
+        let step = ["lesson", "step"].map(|key| attempt[key].as_str().unwrap().to_owned());
+        steps.entry(step).or_default().push((number, line.to_owned()));
     }
+    let trial = |([lesson, step], lines): ([String; 2], Vec<(usize, String)>)| {
+        let today = course::successor(lesson.split('.').next().unwrap());
+        let name = format!("{today}/{step} of {lesson} in {}", file.file_name().unwrap().display());
+        let file = file.to_owned();
+        Trial::test(name, move || {
+            let lines = lines.iter().map(|(number, line)| (*number, line.as_str()));
+            let mut out = Vec::new();
+            let good = attempts::run_lines(&mut out, false, &root().join("lessons"), &file, lines)?;
+            if good { Ok(()) } else { Err(String::from_utf8_lossy(&out).into()) }
+        })
+    };
+    steps.into_iter().map(trial).collect()
 }

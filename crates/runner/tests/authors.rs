@@ -8,6 +8,7 @@
 use author::{advice, proof};
 use lesson::Lesson;
 use lesson::format::encoding;
+use rayon::prelude::*;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -54,7 +55,7 @@ fn each_case_has_its_right_result() {
 /// A row: a good lesson, a line's number, its new text, the line of the finding, words of the cure.
 #[test]
 fn each_mistake_is_found_at_its_line_with_a_cure() {
-    let missed = rig::spread::map(0, &rows("mistakes.tsv"), |row| {
+    let missed = sweep::each(rows("mistakes.tsv")).into_par_iter().map(|row| {
         let good = text(&row[0]);
         let mut lines: Vec<&str> = good.lines().collect();
         lines[row[1].parse::<usize>().unwrap() - 1] = &row[2];
@@ -63,7 +64,8 @@ fn each_mistake_is_found_at_its_line_with_a_cure() {
             |said: &String| said.starts_with(&format!(":{}:", row[3])) && said.contains(&row[4]);
         if found.iter().any(right) { String::new() } else { format!("{row:?}: {found:#?}\n") }
     });
-    assert!(missed.concat().is_empty(), "{}", missed.concat());
+    let missed: String = missed.collect();
+    assert!(missed.is_empty(), "{missed}");
 }
 
 #[test]

@@ -7,6 +7,7 @@ use lesson::Lesson;
 use lesson::format::transcript::Action;
 use lesson::format::{draw, exam};
 use lesson::work::{Act, Date, Deed, Head, Record, Student, Work, replay};
+use rayon::prelude::*;
 use shell::DeskInput;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -93,7 +94,7 @@ fn thirty_students_pass_their_own_exam_and_nobody_elses() {
     for row in rows(&text, &works) {
         assert_eq!((&*row.mark, &row.remarks[..], &row.notes[..]), ("10,0", &[][..], &[][..]));
     }
-    let passed = rig::spread::map(0, &works, |victim| {
+    let passed = works.par_iter().map(|victim| {
         let lesson = exam::keyed("prova.md", &text, victim.head.seed);
         let passes = |other: &&Work| {
             let mut copy = Work::clone(other);
@@ -102,7 +103,10 @@ fn thirty_students_pass_their_own_exam_and_nobody_elses() {
         };
         works.iter().filter(passes).map(|work| work.name.clone()).collect::<Vec<_>>()
     });
-    assert_eq!(passed, works.iter().map(|work| vec![work.name.clone()]).collect::<Vec<_>>());
+    assert_eq!(
+        passed.collect::<Vec<_>>(),
+        works.iter().map(|work| vec![work.name.clone()]).collect::<Vec<_>>()
+    );
 }
 
 #[test]

@@ -32,7 +32,8 @@ impl Rng {
     }
 }
 
-/// How many seeds to run: the environment variable, or `default`.
-pub(crate) fn seeds(variable: &str, default: u64) -> u64 {
-    std::env::var(variable).ok().and_then(|text| text.parse().ok()).unwrap_or(default)
+/// The seeds to play: as many as the environment variable says, or this run's share of `usual`.
+pub(crate) fn seeds(variable: &str, usual: u64) -> Vec<u64> {
+    let asked = std::env::var(variable).ok().and_then(|text| text.parse().ok());
+    asked.map_or_else(|| sweep::share(0..usual), |count| (0..count).collect())
 }

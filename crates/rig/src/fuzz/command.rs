@@ -3,9 +3,10 @@
 use super::lessons;
 use super::lines::{self, Typed};
 use super::readers::{self, Reader};
-use crate::{fuzz, spread};
+use crate::fuzz;
 use anyhow::Result;
 use clap::Subcommand;
+use rayon::prelude::*;
 use std::io::Write;
 use std::ops::Range;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -226,7 +227,7 @@ fn fuzz_lessons(count: u64, from: u64) -> lessons::Report {
 /// Plays works, several at once; failures are told in the order of their seeds.
 fn fuzz_works(out: &mut impl Write, seeds: Range<u64>) -> Result<bool> {
     let seeds: Vec<u64> = seeds.collect();
-    let results = spread::map(0, &seeds, |seed| fuzz::works::run(*seed));
+    let results: Vec<_> = seeds.par_iter().map(|seed| fuzz::works::run(*seed)).collect();
     for (seed, result) in seeds.iter().zip(&results) {
         if let Err(story) = result {
             writeln!(out, "seed {seed}: {story}")?;
@@ -256,11 +257,13 @@ fn typed_lines(out: &mut impl Write, lines: &[String]) -> Result<bool> {
 fn fuzzes(out: &mut impl Write, seeds: Range<u64>, jobs: usize, trace: bool) -> Result<bool> {
     let seeds: Vec<u64> = seeds.collect();
     let count = seeds.len();
-    let results = spread::map(jobs, &seeds, |seed| {
+    let play = |seed: &u64| {
         // An assertion of the model that fails is a failure of its seed.
         let result = std::panic::catch_unwind(|| fuzz::run(*seed, trace));
         result.unwrap_or_else(|_| Err("the model broke down".into()))
-    });
+    };
+    let threads = rayon::ThreadPoolBuilder::new().num_threads(jobs).build()?;
+    let results: Vec<_> = threads.install(|| seeds.par_iter().map(play).collect());
     let mut sum = fuzz::Tally::default();
     let mut failed = 0;
     for (seed, result) in seeds.iter().zip(&results) {
@@ -281,19 +284,12 @@ fn try_files(
     seeds: std::ops::Range<u64>,
     run: fn(&mut dyn Iterator<Item = u64>) -> fuzz::compose::Files,
 ) -> fuzz::compose::Files {
-    let jobs = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
-    let sum = Mutex::new(fuzz::compose::Files::default());
-    std::thread::scope(|scope| {
-        for job in 0..jobs {
-            let mut seeds = seeds.clone().skip(job).step_by(jobs);
-            let sum = &sum;
-            scope.spawn(move || {
-                let files = run(&mut seeds);
-                lock(sum).add(files);
-            });
-        }
+    let mut sum = fuzz::compose::Files::default();
+    let parts = rayon::broadcast(|thread| {
+        run(&mut seeds.clone().skip(thread.index()).step_by(thread.num_threads()))
     });
-    lock(&sum).clone()
+    parts.into_iter().for_each(|files| sum.add(files));
+    sum
 }
 
 /// A thread that died while it held the lock left nothing half done: inserts are whole.

@@ -14,7 +14,6 @@ use super::lines::{Report, Typed, type_line};
 use super::{Draws, SECOND};
 use lab::LabConfig;
 use shell::{Desk, DeskInput};
-use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Mutex, PoisonError};
 
@@ -109,7 +108,12 @@ impl Reader {
 
     /// Tries the texts of some seeds, and tells `at` which one is being read.
     #[must_use]
-    pub fn run(self, start: &Desk, seeds: Range<u64>, at: &Mutex<Typed>) -> Report {
+    pub fn run(
+        self,
+        start: &Desk,
+        seeds: impl IntoIterator<Item = u64>,
+        at: &Mutex<Typed>,
+    ) -> Report {
         let tell = |now| *at.lock().unwrap_or_else(PoisonError::into_inner) = now;
         let mut report = Report::default();
         for seed in seeds {
