@@ -16,7 +16,7 @@ jobs:
     uses: ./.github/workflows/test.yml
     with:
       # The other stages expect our course and its translations, and would refuse a new lesson.
-      arguments: lessons page
+      arguments: --all lessons page
   deploy:
     needs: test
     permissions:
