@@ -83,8 +83,8 @@ pub(super) fn check() -> Result<Vec<Finding>> {
     Ok(findings)
 }
 
-/// Files of the checkout: what git has or would take, or, without git, whatever lies there.
-fn listed(root: &Path) -> Result<Vec<String>> {
+/// The files of the checkout: those that git tracks or would add. Without git, all files count.
+pub(super) fn listed(root: &Path) -> Result<Vec<String>> {
     let mut git = Command::new("git");
     git.current_dir(root);
     git.args(["ls-files", "--cached", "--others", "--exclude-standard", "-z"]);
@@ -126,8 +126,8 @@ fn top(names: &[String], findings: &mut Vec<Finding>) {
     }
 }
 
-/// Folders whose name in a file means that it was written for one machine only. Short ones,
-/// like `/app`, may stand in a lesson and are left out.
+/// Folders that exist on one machine only, so no file may name them. Short ones, like `/app`, may
+/// stand in a lesson and are left out.
 fn machine_places(root: &Path) -> Vec<String> {
     let root = root.display().to_string();
     let mut places =

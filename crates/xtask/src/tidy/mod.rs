@@ -1,9 +1,11 @@
-//! `tidy`: the rules no compiler checks: who may depend on whom, and how a file looks.
+//! `tidy`: the rules no compiler checks: who may depend on whom, how a file looks, and where the
+//! docs' links lead.
 //!
 //! A finding names file and line and says what to do; a warning does not fail.
 
 mod dependencies;
 mod files;
+mod links;
 
 use anyhow::{Result, bail};
 
@@ -30,6 +32,7 @@ impl Finding {
 /// `cargo xtask tidy`
 pub(crate) fn command() -> Result<()> {
     let mut findings = files::check()?;
+    findings.extend(links::check()?);
     findings.extend(dependencies::check()?);
     for finding in &findings {
         let kind = if finding.warning { "warning" } else { "error" };
