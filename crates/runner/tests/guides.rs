@@ -1,5 +1,6 @@
 //! The lessons that the guides show are lessons: they can be read and every step is proven.
 //! The English guides follow their originals.
+#![allow(clippy::unwrap_used, reason = "a test that cannot go on should stop")]
 
 use author::{advice, proof, reference};
 use lesson::Severity;
