@@ -1,5 +1,6 @@
 //! Errors that a daemon answers with.
 
+use crate::{ErrorKind, Noun, Release};
 use serde::{Deserialize, Serialize};
 
 /// gRPC's code names, as they stand in `rpc error: code = …` texts.
@@ -28,6 +29,8 @@ pub struct ApiError {
     pub status: u16,
     /// The message, without the client's prefix.
     pub message: String,
+    /// What went wrong, for those who act on it. The message may have more words around its own.
+    pub kind: Option<Box<ErrorKind>>,
 }
 
 impl ApiError {
@@ -37,7 +40,26 @@ impl ApiError {
     /// An error of the daemon's own.
     #[must_use]
     pub fn new(status: u16, message: impl Into<String>) -> Self {
-        Self { status, message: message.into() }
+        Self { status, message: message.into(), kind: None }
+    }
+
+    /// An error of a kind, in the words of a release.
+    #[must_use]
+    pub fn of(status: u16, kind: ErrorKind, release: Release) -> Self {
+        let error = Self::new(status, kind.worded(release));
+        Self { kind: Some(Box::new(kind)), ..error }
+    }
+
+    /// No object has this name. All releases word that alike.
+    #[must_use]
+    pub fn not_found(noun: Noun, name: &str) -> Self {
+        Self::of(404, ErrorKind::NotFound { noun, name: name.to_owned() }, Release::default())
+    }
+
+    /// The same error behind words that say what failed by it.
+    #[must_use]
+    pub fn within(self, what: &str) -> Self {
+        Self { message: format!("{what}: {}", self.message), ..self }
     }
 
     /// A gRPC error of the swarm's control API as the daemon passes it on:

@@ -2,7 +2,7 @@
 //!
 //! docker/distribution: `reference/{normalize,reference,regexp}.go`.
 
-use crate::Digest;
+use crate::{ApiError, Digest, ErrorKind, Release};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -31,18 +31,19 @@ impl Reference {
     /// # Errors
     /// Docker's text.
     pub fn parse(text: &str) -> Result<Self, String> {
-        Self::parse_as(crate::Release::V20_10, text)
+        Self::parse_as(Release::V20_10, text).map_err(|error| error.message)
     }
 
     /// Like [`Self::parse`], for those who show the error: 29 names the repository in it.
     ///
     /// # Errors
-    /// That release's text.
-    pub fn parse_as(release: crate::Release, text: &str) -> Result<Self, String> {
+    /// That release's error.
+    pub fn parse_as(release: Release, text: &str) -> Result<Self, ApiError> {
+        let invalid = |why: String| ApiError::new(400, why);
         if text.len() == 64 && Digest::parse(text).is_some() {
-            return Err(format!(
+            return Err(invalid(format!(
                 "invalid repository name ({text}), cannot specify 64-byte hexadecimal strings"
-            ));
+            )));
         }
         let (host, rest) = match text.split_once('/') {
             // No repository has capitals, so 29 takes such a first part for a host.
@@ -53,8 +54,8 @@ impl Reference {
         if before_colon.chars().any(|c| c.is_ascii_uppercase()) {
             let official = host == DEFAULT_HOST && !before_colon.contains('/');
             let library = if official { "library/" } else { "" };
-            let name = release.pick(String::new(), format!(" ({library}{before_colon})"));
-            return Err(format!("{INVALID}: repository name{name} must be lowercase"));
+            let kind = ErrorKind::UppercaseRepository(format!("{library}{before_colon}"));
+            return Err(ApiError::of(400, kind, release));
         }
         let (name, digest) = rest.split_once('@').map_or((rest, None), |(n, d)| (n, Some(d)));
         let (path, tag) = name.split_once(':').map_or((name, None), |(p, t)| (p, Some(t)));
@@ -63,14 +64,15 @@ impl Reference {
             && tag.is_none_or(is_tag)
             && digest.is_none_or(is_digest);
         if !well_formed {
-            return Err(INVALID.to_owned());
+            return Err(invalid(INVALID.to_owned()));
         }
         let official = host == DEFAULT_HOST && !path.contains('/');
         let path = if official { format!("library/{path}") } else { path.to_owned() };
         if host.len() + 1 + path.len() > LONGEST {
-            return Err(format!("repository name must not be more than {LONGEST} characters"));
+            let why = format!("repository name must not be more than {LONGEST} characters");
+            return Err(invalid(why));
         }
-        let digest = digest.map(sha256).transpose()?;
+        let digest = digest.map(sha256).transpose().map_err(invalid)?;
         Ok(Self { host: host.to_owned(), path, tag: tag.map(str::to_owned), digest })
     }
 

@@ -65,6 +65,8 @@ pub struct TaskStatus {
     pub message: Cow<'static, str>,
     /// Why it failed or waits.
     pub err: String,
+    /// The kind of the engine's error that `err` tells of.
+    pub kind: Option<Box<crate::ErrorKind>>,
     /// The container, once there is one.
     pub container: Option<ContainerStatus>,
     /// Host-mode ports as bound.

@@ -4,6 +4,7 @@
 //! own on both sides the keys go over as bytes and Ctrl+P Ctrl+Q detaches; otherwise Ctrl+C is
 //! handed on as a signal.
 
+use crate::message::Message;
 use crate::process::{Call, Input, Step};
 use crate::script::{Got, error_text};
 use crate::sub::{Io, answer_of};
@@ -32,7 +33,7 @@ pub(crate) struct Attach {
     stream: Option<Call>,
     starting: Option<Call>,
     waiting: Option<Call>,
-    status: Option<(i32, String)>,
+    status: Option<(i32, Message)>,
     failed: Option<ApiError>,
     raw: bool,
     eof_sent: bool,
@@ -154,7 +155,9 @@ impl Attach {
                     io.out(bytes)
                 }
             }
-            Input::Stdin(_) | Input::Eof if self.feed(io) => return self.end(0, "", io),
+            Input::Stdin(_) | Input::Eof if self.feed(io) => {
+                return self.end(0, Message::default(), io);
+            }
             Input::Resize(columns) if self.tty => {
                 io.ask(Request::ResizeTty {
                     container: self.container.clone(),
@@ -186,9 +189,9 @@ impl Attach {
     fn on_stream_end(&mut self, answer: Result<Response, ApiError>) {
         match answer {
             Ok(Response::Exit { code, error }) if self.wait.is_none() => {
-                self.status = Some((code, error));
+                self.status = Some((code, error.into()));
             }
-            Ok(_) if self.wait.is_none() => self.status = Some((0, String::new())),
+            Ok(_) if self.wait.is_none() => self.status = Some((0, Message::default())),
             Ok(_) => {}
             Err(error) => self.failed = Some(error),
         }
@@ -196,11 +199,11 @@ impl Attach {
 
     fn on_status(&mut self, answer: Result<Response, ApiError>) {
         self.status = Some(match answer {
-            Ok(Response::Exit { code, error }) => (code, error),
-            Ok(_) => (0, String::new()),
-            Err(_) if self.failed.is_some() => (125, String::new()),
+            Ok(Response::Exit { code, error }) => (code, error.into()),
+            Ok(_) => (0, Message::default()),
+            Err(_) if self.failed.is_some() => (125, Message::default()),
             // gone before anyone could tell
-            Err(error) if error.is_not_found() => (0, String::new()),
+            Err(error) if error.is_not_found() => (0, Message::default()),
             Err(error) => (125, error_text(&error)),
         });
     }
@@ -219,26 +222,28 @@ impl Attach {
                 return None;
             }
             let text = error_text(error);
-            return self.end(start_status(&text), &text, io);
+            return self.end(start_status(&text), text, io);
         }
         if self.stream.is_some() || self.starting.is_some() || self.waiting.is_some() {
             return None;
         }
         let (code, text) = self.status.clone().unwrap_or_default();
-        self.end(code, &text, io)
+        self.end(code, text, io)
     }
 
-    fn end(&mut self, code: i32, text: &str, io: &mut Io<'_>) -> Option<Got> {
+    fn end(&mut self, code: i32, text: Message, io: &mut Io<'_>) -> Option<Got> {
         io.steps.extend(self.open_calls().into_iter().map(Step::Cancel));
         if std::mem::take(&mut self.raw) {
             io.steps.push(Step::Raw(false));
         }
-        Some(Got::End(code, text.to_owned()))
+        Some(Got::End(code, text))
     }
 }
 
-/// The status of a container that could not be started (`runStartContainerErr`).
-pub(crate) fn start_status(error: &str) -> i32 {
+/// The status of a container that could not be started. The real client also searches the
+/// daemon's text for it (`runStartContainerErr`).
+pub(crate) fn start_status(error: &Message) -> i32 {
+    let error = &error.text;
     let missing = ["executable file not found", "no such file or directory"];
     if missing.iter().any(|words| error.contains(words)) {
         return 127;

@@ -170,7 +170,7 @@ pub(crate) fn takes(cx: &mut Cx<'_>, global: &Parsed) -> Option<Flow> {
 fn plugin(cx: &mut Cx<'_>, group: Option<&str>, words: &[String], help: bool) -> Flow {
     const USAGE: &str = "[OPTIONS] COMMAND";
     let own = flags::parse(cx.release(), FLAGS, words, false)
-        .or_else(|why| exit(125, usage::bad_flag(cx.release(), &why, "buildx", USAGE, "")))?;
+        .or_else(|why| exit(125, usage::bad_flag(cx.release(), why, "buildx", USAGE, "")))?;
     let (name, help) = (own.arg(0), help || own.help);
     let Some(shown) = find_in(cx.release(), &["buildx", name]) else {
         let listed = COMMANDS.lines().filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
@@ -205,10 +205,11 @@ fn run(
     let parsed = flags::parse(of_flags, command.flags, words, true).and_then(|parsed| {
         let mut newer = ["progress", "secret", "ssh"].into_iter().filter(|_| !by_plugin);
         let unknown = newer.find(|flag| parsed.changed(flag));
-        unknown.map_or(Ok(parsed), |flag| Err(format!("unknown flag: --{flag}")))
+        unknown.map_or(Ok(parsed), |flag| {
+            Err(Message::of(MessageKind::UnknownFlag(flag.to_owned()), release))
+        })
     });
-    let parsed =
-        parsed.or_else(|why| exit(125, usage::bad_flag(release, &why, path, usage, "")))?;
+    let parsed = parsed.or_else(|why| exit(125, usage::bad_flag(release, why, path, usage, "")))?;
     if parsed.short_help {
         cx.line(usage::short_help(release));
     }

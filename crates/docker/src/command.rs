@@ -3,15 +3,18 @@
 //! `--help`, completion, the coverage table and the usage errors all come from [`Command`].
 
 use crate::flags::{Flag, Kind, Parsed, flag, short};
+use crate::message::{Message, MessageKind};
 use crate::script::{Cx, Flow, exit, fail};
 use crate::wording::usage;
 use crate::{endpoint, flags, help, wording};
 use api::{Release, Releases};
 use compose::project::Program;
+use serde::{Deserialize, Serialize};
 
 /// How many arguments a command takes (docker/cli `cli/required.go`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Args {
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "cobra's own names")]
+pub enum Args {
     None,
     Exactly(usize),
     AtLeast(usize),
@@ -191,7 +194,7 @@ pub(crate) fn main(cx: &mut Cx<'_>) -> Flow {
             if words.first().is_some_and(|word| word.starts_with("-h")) {
                 cx.err_line(usage::short_help(cx.release()));
             }
-            return flag_error(cx, &why, "", ROOT_USAGE, &help::complaint(cx, false));
+            return flag_error(cx, why, "", ROOT_USAGE, &help::complaint(cx, false));
         }
     };
     if global.short_help {
@@ -222,7 +225,7 @@ impl Cx<'_> {
     }
 }
 
-fn flag_error(cx: &Cx<'_>, why: &str, path: &str, words: &str, help: &str) -> Flow {
+fn flag_error(cx: &Cx<'_>, why: Message, path: &str, words: &str, help: &str) -> Flow {
     exit(125, usage::bad_flag(cx.release(), why, path, words, help))
 }
 
@@ -311,7 +314,7 @@ fn next_word<'a>(flags: &[Flag], words: &'a [String]) -> Option<(usize, &'a str)
 fn run_root(cx: &mut Cx<'_>, global: &Parsed, rest: &[String]) -> Flow {
     let parsed = match flags::parse(cx.release(), GLOBAL_FLAGS, rest, true) {
         Ok(parsed) => parsed,
-        Err(why) => return flag_error(cx, &why, "", ROOT_USAGE, &help::complaint(cx, true)),
+        Err(why) => return flag_error(cx, why, "", ROOT_USAGE, &help::complaint(cx, true)),
     };
     if global.help || parsed.help {
         let text = help::root(cx)?;
@@ -319,7 +322,7 @@ fn run_root(cx: &mut Cx<'_>, global: &Parsed, rest: &[String]) -> Flow {
     } else if global.bool("version") || parsed.bool("version") {
         cx.line(crate::system::version::line(cx.release()));
     } else if let Some(word) = parsed.args.first() {
-        return fail(usage::no_command(cx.release(), word));
+        return fail(Message::of(MessageKind::UnknownCommand(word.clone()), cx.release()));
     } else {
         let text = help::root(cx)?;
         cx.err(text);
@@ -332,7 +335,7 @@ fn run_group(cx: &mut Cx<'_>, group: &Group, rest: &[String], wants_help: bool) 
     let help = help::group_complaint(cx, group);
     let parsed = match flags::parse(cx.release(), group.flags, rest, true) {
         Ok(parsed) => parsed,
-        Err(why) => return flag_error(cx, &why, group.path, group.usage, &help),
+        Err(why) => return flag_error(cx, why, group.path, group.usage, &help),
     };
     advise(cx, &parsed);
     if parsed.short_help {
@@ -345,13 +348,9 @@ fn run_group(cx: &mut Cx<'_>, group: &Group, rest: &[String], wants_help: bool) 
         let text = help::group(cx, group)?;
         cx.err(text);
     } else {
-        return fail(usage::not_of_group(
-            cx.release(),
-            parsed.arg(0),
-            group.path,
-            group.usage,
-            &help,
-        ));
+        let [word, group, usage] = [parsed.arg(0), group.path, group.usage].map(str::to_owned);
+        let kind = MessageKind::UnknownSubcommand { word, group, usage, help };
+        return fail(Message::of(kind, cx.release()));
     }
     Ok(())
 }
@@ -363,7 +362,7 @@ fn run(cx: &mut Cx<'_>, command: &'static Command, words: &[String], wants_help:
     }
     let parsed = match flags::parse(cx.release(), command.flags, words, command.interspersed) {
         Ok(parsed) => parsed,
-        Err(why) => return flag_error(cx, &why, path, command.usage, ""),
+        Err(why) => return flag_error(cx, why, path, command.usage, ""),
     };
     advise(cx, &parsed);
     if parsed.short_help {
@@ -384,7 +383,7 @@ fn run(cx: &mut Cx<'_>, command: &'static Command, words: &[String], wants_help:
 
 /// An error with the command's usage below it.
 pub(crate) fn usage_error(command: &Command, why: &str) -> Flow {
-    fail(usage::with_summary(command, why))
+    fail(usage::with_summary(why, command.path, command.usage, command.short))
 }
 
 pub(crate) fn not_modelled(path: &str) -> Flow {

@@ -104,7 +104,7 @@ fn inspect(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let mut found = Vec::new();
     for name in names {
         if name != DEFAULT {
-            found.push(Err(usage::no_context(cx.release(), name)));
+            found.push(Err(usage::no_context(cx.release(), name).into()));
             continue;
         }
         found.push(Ok((

@@ -35,7 +35,12 @@ pub fn daemon_address(argv: &[String], vars: &Vars) -> String {
 /// The client's words for a machine that it cannot reach (`client/request.go`): `why` is what the
 /// system or `ssh` says.
 #[must_use]
-pub fn unreached(release: Release, address: &str, request: &Request, why: &str) -> String {
+pub fn unreached(
+    release: Release,
+    address: &str,
+    request: &Request,
+    why: &usage::Unreached,
+) -> String {
     let (method, path) = call(request);
     usage::unreached(release, address, (method, &path), why)
 }
@@ -86,7 +91,7 @@ pub(crate) fn check(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             "invalid argument {} for \"-H, --host\" flag: specify only one -H",
             quote(second)
         );
-        return exit(125, usage::bad_flag(release, &why, "", ROOT_USAGE, ""));
+        return exit(125, usage::bad_flag(release, why.into(), "", ROOT_USAGE, ""));
     }
     if !parsed.str("context").is_empty() && !hosts.is_empty() {
         return fail(usage::host_and_context(release));

@@ -4,6 +4,7 @@
 //! [`Kind`] decides (`values`).
 
 use crate::effect::{Effect, Rule};
+use crate::message::{Message, MessageKind};
 use crate::values;
 use crate::wording::usage::deprecated;
 use api::{Release, Releases};
@@ -341,7 +342,7 @@ pub(crate) fn parse(
     flags: &'static [Flag],
     words: &[String],
     interspersed: bool,
-) -> Result<Parsed, String> {
+) -> Result<Parsed, Message> {
     let flags = flags.iter().filter(|flag| flag.releases.has(release)).collect();
     parse_by(named, &Known { flags, release }, words, interspersed)
 }
@@ -352,7 +353,7 @@ pub(crate) fn parse_any(
     flags: &'static [Flag],
     words: &[String],
     interspersed: bool,
-) -> Result<Parsed, String> {
+) -> Result<Parsed, Message> {
     let of = |release| {
         parse_by(named, &Known { flags: flags.iter().collect(), release }, words, interspersed)
     };
@@ -364,7 +365,7 @@ pub(crate) fn parse_any(
 pub(crate) fn parse_abbreviated(
     flags: &'static [Flag],
     words: &[String],
-) -> Result<Parsed, String> {
+) -> Result<Parsed, Message> {
     let find = |flags: &Known, name: &str| {
         let shown = flags.iter().chain([&HELP]).filter(|flag| !flag.hidden);
         let mut begun = shown.filter(|flag| flag.long.starts_with(name));
@@ -397,7 +398,7 @@ fn parse_by(
     flags: &Known,
     words: &[String],
     interspersed: bool,
-) -> Result<Parsed, String> {
+) -> Result<Parsed, Message> {
     let mut parsed = Parsed::default();
     let mut rest = words.iter();
     while let Some(word) = rest.next() {
@@ -428,15 +429,16 @@ fn long_flag(
     long: &str,
     rest: &mut Words<'_>,
     parsed: &mut Parsed,
-) -> Result<(), String> {
+) -> Result<(), Message> {
     if long.starts_with(['-', '=']) {
-        return Err(format!("bad flag syntax: {word}"));
+        return Err(format!("bad flag syntax: {word}").into());
     }
     let (name, value) = match long.split_once('=') {
         Some((name, value)) => (name, Some(value.to_owned())),
         None => (long, None),
     };
-    let flag = find(flags, name).ok_or_else(|| format!("unknown flag: --{name}"))?;
+    let unknown = || Message::of(MessageKind::UnknownFlag(name.to_owned()), flags.release);
+    let flag = find(flags, name).ok_or_else(unknown)?;
     let value = match value {
         Some(value) => value,
         None if flag.kind == Kind::Bool => "true".to_owned(),
@@ -450,7 +452,7 @@ fn short_flags(
     word: &str,
     rest: &mut Words<'_>,
     parsed: &mut Parsed,
-) -> Result<(), String> {
+) -> Result<(), Message> {
     // a command's own `--help` takes the place of the common one, also of its short name
     let own_help = flags.iter().any(|flag| flag.long == "help");
     let common = (!own_help).then_some(&HELP);
@@ -463,7 +465,10 @@ fn short_flags(
                 parsed.help = true;
                 return Ok(());
             }
-            return Err(format!("unknown shorthand flag: {} in -{group}", values::quote_char(c)));
+            return Err(Message::of(
+                MessageKind::UnknownShorthand(group.to_owned()),
+                flags.release,
+            ));
         };
         parsed.short_help |= flag.long == "help";
         let after = group.get(1..).unwrap_or("");
@@ -483,7 +488,7 @@ fn short_flags(
         }
         let Some(value) = rest.next() else {
             let c = values::quote_char(c);
-            return Err(format!("flag needs an argument: {c} in -{group}"));
+            return Err(format!("flag needs an argument: {c} in -{group}").into());
         };
         return set(flags.release, (flag, true), value.clone(), parsed);
     }
@@ -495,11 +500,11 @@ fn set(
     typed: (&'static Flag, bool),
     value: String,
     parsed: &mut Parsed,
-) -> Result<(), String> {
+) -> Result<(), Message> {
     let (flag, _) = typed;
     values::check(release, flag.kind, &value).map_err(|why| {
         let quoted = values::quote(&value);
-        format!("invalid argument {quoted} for {:?} flag: {why}", flag.names())
+        why.after(&format!("invalid argument {quoted} for {:?} flag: ", flag.names()))
     })?;
     if flag.long == "help" {
         parsed.help = values::parse_bool(&value).unwrap_or(false);

@@ -5,8 +5,9 @@
 
 use crate::flags::Parsed;
 use crate::format::{inspect, inspect_29, inspect_local, render};
-use crate::script::{Cx, Flow, Part, confused, error_text, exit, fail};
-use api::{Release, Request, Response};
+use crate::message::Message;
+use crate::script::{Cx, Flow, Part, confused, exit, fail, not_found_text};
+use api::{Noun, Release, Request, Response};
 use serde_json::Value;
 use template::types::{Type, engine, swarm};
 
@@ -16,18 +17,18 @@ pub(crate) type Found = (Value, Type);
 /// An inspection's request about one reference, and its use of the answer.
 pub(crate) struct Inspect<'a> {
     pub(crate) request: &'a dyn Fn(&str) -> Request,
-    /// Words for a 404, with the reference behind them. Without any, the daemon's are passed on.
-    pub(crate) missing: &'a str,
+    pub(crate) noun: Noun,
     pub(crate) size: bool,
     pub(crate) how: How,
 }
 
 impl Inspect<'_> {
-    fn refusal(&self, error: &api::ApiError, reference: &str) -> String {
-        match error.is_not_found() && !self.missing.is_empty() {
-            true => format!("{}{reference}", self.missing),
-            false => error_text(error),
+    fn refusal(&self, release: Release, error: &api::ApiError, name: &str) -> Message {
+        // `service inspect` alone keeps words of its own in 29.
+        if self.noun == Noun::Service && error.is_not_found() {
+            return Message::no_such(release.pick("Error: no", "no"), self.noun, name);
         }
+        not_found_text(release, error, self.noun, name)
     }
 }
 
@@ -51,7 +52,7 @@ pub(crate) fn inspect(cx: &mut Cx<'_>, parsed: &Parsed, what: &Inspect<'_>) -> F
     let parts = cx.each(&parsed.args, |cx, reference| {
         Ok(match cx.try_ask((what.request)(reference))? {
             Ok(response) => Ok(Some(response)),
-            Err(error) => Err(what.refusal(&error, reference)),
+            Err(error) => Err(what.refusal(cx.release(), &error, reference)),
         })
     })?;
     finish(cx, parts, what.size, parsed.str("format"), what.how)
@@ -82,7 +83,7 @@ pub(crate) fn inspect_pretty(
     let parts =
         cx.each(&parsed.args, |cx, reference| match cx.try_ask((what.request)(reference))? {
             Ok(response) => Ok(Ok(Some(response))),
-            Err(error) => fail(what.refusal(&error, reference)),
+            Err(error) => fail(what.refusal(cx.release(), &error, reference)),
         })?;
     let mut all = String::new();
     for response in parts.into_iter().flatten().flatten() {
@@ -118,13 +119,15 @@ pub(crate) fn finish(
 /// Like [`finish`], for objects that are already JSON.
 pub(crate) fn print(
     cx: &mut Cx<'_>,
-    found: Vec<Result<Found, String>>,
+    found: Vec<Result<Found, Message>>,
     format: &str,
     how: How,
 ) -> Flow {
     let release = cx.release();
-    let wrap = |text: String, code: i32| match how.wrapped {
-        true => fail(release.pick(format!("Status: {text}, Code: {code}"), text)),
+    let wrap = |text: Message, code: i32| match how.wrapped {
+        true => fail(
+            text.map(|text| release.pick(format!("Status: {text}, Code: {code}"), text.into())),
+        ),
         false => exit(code, text),
     };
     let errors = match render::render(release, found, format, release.pick(how.raw, true)) {
@@ -132,9 +135,9 @@ pub(crate) fn print(
             cx.out(if text.is_empty() { "\n" } else { &text });
             errors
         }
-        Err(why) => return wrap(why, 64),
+        Err(why) => return wrap(why.into(), 64),
     };
-    if errors.is_empty() { Ok(()) } else { wrap(errors.join("\n"), 1) }
+    if errors.is_empty() { Ok(()) } else { wrap(Message::lines(errors), 1) }
 }
 
 /// An object of one engine, in the JSON of that release.

@@ -10,6 +10,7 @@
 //! | `script` | how straight-line code becomes data that waits |
 //! | `command`, `flags`, `values`, `help` | declarations, pflag's grammar, value checks, help |
 //! | `effect`, `keys` | what is accepted and has no effect, for the note under an answer |
+//! | `message` | the sentences that have a kind, which travels beside the output |
 //! | `wording` | the texts that differ between the releases of Docker |
 //! | `endpoint` | which daemon is asked |
 //! | `format` | tables, units, templates, JSON as docker prints it |
@@ -49,6 +50,7 @@ mod keys;
 mod login;
 mod logins;
 mod logs;
+mod message;
 mod network;
 mod newer;
 mod node;
@@ -74,12 +76,14 @@ mod wording;
 
 pub use crate::compose::check as check_project;
 pub use canonical::{CanonicalLine, canonical, changes_state, references};
+pub use command::Args;
 pub use complete::{Completion, Coverage, Names, commands, complete, paths, paths_of};
 pub use container::ls::{ports as container_ports, status as container_status};
 pub use endpoint::{LOCAL, daemon_address, unreached};
 pub use format::units::{age, human_size};
 pub use inspected::{Inspected, inspected_at};
 pub use logins::config_path;
+pub use message::{MessageKind, classic_path, repeated_in};
 pub use newer::only_newer;
 pub use process::{Call, Env, Input, Now, Step};
 pub use script::{Process, start};
@@ -87,3 +91,5 @@ pub use service::tasks::ports as task_ports;
 pub use stack::convert::check as check_stack;
 pub use stdin::reads_lines;
 pub use template::parse_duration;
+pub use wording::swarm::BadPort;
+pub use wording::usage::Unreached;

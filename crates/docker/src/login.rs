@@ -66,7 +66,7 @@ fn login(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if let Some(auth) = &kept {
         local::tell_kept_login(cx, before.as_deref().unwrap_or_default());
         if let Err(error) = cx.try_ask(attempt(auth))? {
-            cx.err_line(format!("Login did not succeed, error: {}", error_text(&error)));
+            cx.complain(error_text(&error).after("Login did not succeed, error: "));
             kept = None;
         }
     }

@@ -3,6 +3,7 @@
 //! **Left out:** Docker rounds the instant of `--since 5s` and `--until 0s` down to a whole second.
 
 use crate::format::units;
+use crate::message::Message;
 use crate::objects::{Names, node_name};
 use crate::process::{Call, Input};
 use crate::script::{Got, NO_DAEMON, error_text};
@@ -17,7 +18,7 @@ use std::collections::{BTreeMap, VecDeque};
 pub(crate) struct Logs {
     pub(crate) request: Request,
     /// The text for a 404.
-    pub(crate) missing: String,
+    pub(crate) missing: Message,
     /// Put the time before each line.
     pub(crate) timestamps: bool,
     /// The prefixes of tasks' lines; absent: none.
@@ -152,7 +153,7 @@ impl Logs {
         }
         self.call = None;
         let end = match answer {
-            Ok(_) => Got::End(0, String::new()),
+            Ok(_) => Got::End(0, Message::default()),
             Err(error) if error.status != NO_DAEMON && error.is_not_found() => {
                 Got::End(1, self.missing.clone())
             }

@@ -2,8 +2,9 @@
 
 use crate::flags::Parsed;
 use crate::format::listing::Listing;
+use crate::message::Message;
 use crate::script::{Cx, Flow, Part, Stop, confused, error_text, fail, not_found_text};
-use api::{ApiError, Request, Response};
+use api::{ApiError, Noun, Request, Response};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -43,12 +44,12 @@ pub(crate) fn show_as(cx: &mut Cx<'_>, listing: &Listing, format: &str, quiet: b
 pub(crate) fn each(
     cx: &mut Cx<'_>,
     references: &[String],
-    kind: &str,
+    noun: Noun,
     request: impl Fn(&str) -> Request,
 ) -> Flow {
     let release = cx.release();
-    let word = |error: &ApiError, reference: &str| not_found_text(release, error, kind, reference);
-    one_by_one(cx, references, &request, &word, &print_reference)
+    let word = |error: &ApiError, reference: &str| not_found_text(release, error, noun, reference);
+    end_parts(one_by_one(cx, references, &request, &word, &print_reference)?)
 }
 
 /// Like [`each`], for commands whose errors are the daemon's words alone.
@@ -57,7 +58,13 @@ pub(crate) fn each_said_by_daemon(
     references: &[String],
     request: impl Fn(&str) -> Request,
 ) -> Flow {
-    one_by_one(cx, references, &request, &|error, _| error_text(error), &print_reference)
+    end_parts(one_by_one(
+        cx,
+        references,
+        &request,
+        &|error, _| error_text(error),
+        &print_reference,
+    )?)
 }
 
 fn print_reference(cx: &mut Cx<'_>, reference: &str, _: Response) -> Flow {
@@ -65,19 +72,19 @@ fn print_reference(cx: &mut Cx<'_>, reference: &str, _: Response) -> Flow {
     Ok(())
 }
 
-/// Like [`each`], with the caller's words for errors and for successes.
+/// Like [`each`], with the caller's words for errors and for successes. It leaves the
+/// errors to the caller.
 pub(crate) fn one_by_one(
     cx: &mut Cx<'_>,
     references: &[String],
     request: &dyn Fn(&str) -> Request,
-    word: &dyn Fn(&ApiError, &str) -> String,
+    word: &dyn Fn(&ApiError, &str) -> Message,
     print: &dyn Fn(&mut Cx<'_>, &str, Response) -> Flow,
-) -> Flow {
-    let parts = cx.each(references, |cx, reference| match cx.try_ask(request(reference))? {
+) -> Flow<Vec<Part>> {
+    cx.each(references, |cx, reference| match cx.try_ask(request(reference))? {
         Ok(response) => print(cx, reference, response).map(|()| Ok(None)),
         Err(error) => Ok(Err(word(&error, reference))),
-    })?;
-    end_parts(parts)
+    })
 }
 
 /// Like [`each`], but sends all requests at once (docker's `parallelOperation`).
@@ -85,7 +92,7 @@ pub(crate) fn each_at_once(
     cx: &mut Cx<'_>,
     references: &[String],
     request: impl Fn(&str) -> Request,
-    word: impl Fn(&ApiError, &str) -> String,
+    word: impl Fn(&ApiError, &str) -> Message,
 ) -> Flow {
     let answers = cx.ask_all(references.iter().map(|name| request(name)).collect())?;
     let mut errors = Vec::new();
@@ -104,8 +111,8 @@ pub(crate) fn end_parts(parts: Vec<Part>) -> Flow {
 }
 
 /// Fails with the errors, one a line, if there are any.
-pub(crate) fn end_with(errors: Vec<String>) -> Flow {
-    if errors.is_empty() { Ok(()) } else { fail(errors.join("\n")) }
+pub(crate) fn end_with(errors: Vec<Message>) -> Flow {
+    if errors.is_empty() { Ok(()) } else { fail(Message::lines(errors)) }
 }
 
 /// Names of nodes and services by id; what is gone keeps its id.
@@ -247,9 +254,9 @@ pub(crate) fn read_file(cx: &mut Cx<'_>, file: &str) -> Flow<Vec<u8>> {
 /// The contents for a secret or a config; docker says of some errors what they were about.
 pub(crate) fn content(cx: &mut Cx<'_>, file: &str, told: &str) -> Flow<Vec<u8>> {
     read(cx, file).map_err(|stop| match stop {
-        Stop::Fail { code, text } if text.starts_with(told) => {
+        Stop::Fail { code, text } if text.text.starts_with(told) => {
             let file = crate::values::quote(file);
-            Stop::Fail { code, text: format!("Error reading content from {file}: {text}") }
+            Stop::Fail { code, text: text.after(&format!("Error reading content from {file}: ")) }
         }
         stop => stop,
     })

@@ -3,6 +3,7 @@
 //! A command is started with [`crate::start`] and resumed with [`Input`]s; each resumption gives
 //! the [`Step`]s its host (the shell) carries out in order. It never sees a lab, a clock or a file.
 
+use crate::MessageKind;
 use api::{ApiError, Item, Release, Request, Response, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -12,7 +13,7 @@ use std::collections::BTreeMap;
 pub struct Call(pub u32);
 
 /// A command's surroundings when it starts.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Env {
     /// The Docker that is installed.
     pub release: Release,
@@ -113,6 +114,8 @@ pub enum Step {
     /// Flags and keys that were accepted and have no effect, named as they were typed. They are
     /// for a note beside the output, and go to neither stream.
     NoEffect(Vec<String>),
+    /// The kind of a sentence that the command writes. It goes to neither stream.
+    Kind(MessageKind),
     /// The end.
     Exit(i32),
 }

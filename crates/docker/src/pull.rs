@@ -1,6 +1,7 @@
 //! The lines of a pull: one a layer, redrawn on a terminal (`pkg/jsonmessage`).
 
 use crate::format::units;
+use crate::message::Message;
 use crate::process::{Call, Input, Step};
 use crate::script::{Got, error_text};
 use crate::sub::{Io, answer_of};
@@ -71,9 +72,9 @@ impl Pull {
         }
         self.call = None;
         Some(match answer {
-            Ok(Response::Exit { code, error }) => Got::End(code, error),
-            Ok(Response::Created { id, .. }) => Got::End(0, id),
-            Ok(_) => Got::End(0, String::new()),
+            Ok(Response::Exit { code, error }) => Got::End(code, error.into()),
+            Ok(Response::Created { id, .. }) => Got::End(0, id.into()),
+            Ok(_) => Got::End(0, Message::default()),
             Err(error) => Got::End(1, error_text(&error)),
         })
     }

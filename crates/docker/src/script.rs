@@ -12,9 +12,10 @@
 
 use crate::command::Command;
 use crate::flags::Parsed;
+use crate::message::Message;
 use crate::process::{Call, Env, Input, Now, Step};
 use crate::sub::{Io, Sub};
-use api::{ApiError, Release, Request, Response, Timestamp};
+use api::{ApiError, ErrorKind, Noun, Release, Request, Response, Timestamp};
 use serde::{Deserialize, Serialize};
 use share::{Derived, Rc};
 use std::any::Any;
@@ -65,7 +66,7 @@ pub(crate) enum Got {
     Bytes(Vec<u8>),
     Timer,
     /// A [`Sub`] has ended, with this exit code and this text for stderr.
-    End(i32, String),
+    End(i32, Message),
     /// The result of one item of [`Cx::each`]; it replaces that item's recorded answers.
     Part(Part),
     /// A work of Compose has ended.
@@ -74,7 +75,7 @@ pub(crate) enum Got {
 
 /// The result of one item of [`Cx::each`]: the daemon's answer if the command needs it later, or
 /// the text of an error that is still to be printed.
-pub(crate) type Part = Result<Option<Response>, String>;
+pub(crate) type Part = Result<Option<Response>, Message>;
 
 /// Why a command's function returned early.
 #[derive(Clone, Debug, PartialEq)]
@@ -82,12 +83,12 @@ pub(crate) enum Stop {
     /// A question is open.
     Pending,
     /// The command is over with this status and this text on stderr (none if empty).
-    Fail { code: i32, text: String },
+    Fail { code: i32, text: Message },
 }
 
-impl From<String> for Stop {
-    fn from(text: String) -> Self {
-        Self::Fail { code: 1, text }
+impl<T: Into<Message>> From<T> for Stop {
+    fn from(text: T) -> Self {
+        Self::Fail { code: 1, text: text.into() }
     }
 }
 
@@ -95,12 +96,12 @@ impl From<String> for Stop {
 pub(crate) type Flow<T = ()> = Result<T, Stop>;
 
 /// Ends a command with status 1.
-pub(crate) fn fail<T>(text: impl Into<String>) -> Flow<T> {
+pub(crate) fn fail<T>(text: impl Into<Message>) -> Flow<T> {
     Err(Stop::Fail { code: 1, text: text.into() })
 }
 
 /// Ends a command with a status.
-pub(crate) fn exit<T>(code: i32, text: impl Into<String>) -> Flow<T> {
+pub(crate) fn exit<T>(code: i32, text: impl Into<Message>) -> Flow<T> {
     Err(Stop::Fail { code, text: text.into() })
 }
 
@@ -108,27 +109,24 @@ pub(crate) fn exit<T>(code: i32, text: impl Into<String>) -> Flow<T> {
 pub(crate) const NO_DAEMON: u16 = 0;
 
 /// An API error as the client words it.
-pub(crate) fn error_text(error: &ApiError) -> String {
-    if error.status == NO_DAEMON {
-        return error.message.clone();
+pub(crate) fn error_text(error: &ApiError) -> Message {
+    let own = Message::from(error.clone());
+    match error.status {
+        NO_DAEMON => own,
+        _ if error.is_in_stream() => own.after("error from daemon in stream: "),
+        _ => Message::refusal(own),
     }
-    let from = if error.is_in_stream() {
-        "error from daemon in stream"
-    } else {
-        "Error response from daemon"
-    };
-    format!("{from}: {}", error.message)
 }
 
-/// The client's text for a 404 of an object whose kind it knows. 29 passes on the daemon's words.
+/// The client's text for a 404 of an object whose noun it knows. 29 passes on the daemon's words.
 pub(crate) fn not_found_text(
     release: Release,
     error: &ApiError,
-    kind: &str,
-    reference: &str,
-) -> String {
+    noun: Noun,
+    name: &str,
+) -> Message {
     if error.is_not_found() && release == Release::V20_10 {
-        return format!("Error: No such {kind}: {reference}");
+        return Message::no_such("Error: No", noun, name);
     }
     error_text(error)
 }
@@ -267,6 +265,17 @@ impl Cx<'_> {
         self.err(format!("{}\n", text.as_ref()));
     }
 
+    /// Writes a message to standard error as a line, and tells its kinds.
+    pub(crate) fn complain(&mut self, message: Message) {
+        self.err_line(&message.text);
+        self.tell_kinds(message);
+    }
+
+    /// Tells the kinds of a message whose text was written in another way.
+    pub(crate) fn tell_kinds(&mut self, message: Message) {
+        message.kinds.into_iter().for_each(|kind| self.step(Step::Kind(kind)));
+    }
+
     /// Logs a warning as the client does: in short form on a terminal, with the time elsewhere.
     pub(crate) fn warning(&mut self, text: &str) {
         if self.env.stderr_tty {
@@ -344,10 +353,10 @@ impl Cx<'_> {
     }
 
     /// Like [`Self::ask`], but a 404 is worded by [`not_found_text`].
-    pub(crate) fn ask_for(&mut self, kind: &str, name: &str, request: Request) -> Flow<Response> {
+    pub(crate) fn ask_for(&mut self, noun: Noun, name: &str, request: Request) -> Flow<Response> {
         match self.try_ask(request)? {
             Ok(response) => Ok(response),
-            Err(error) => fail(not_found_text(self.release(), &error, kind, name)),
+            Err(error) => fail(not_found_text(self.release(), &error, noun, name)),
         }
     }
 
@@ -397,7 +406,7 @@ impl Cx<'_> {
     }
 
     /// Runs a [`Sub`] to its end. Returns its exit code and its text for stderr.
-    pub(crate) fn end_of(&mut self, sub: impl FnOnce() -> Sub) -> Flow<(i32, String)> {
+    pub(crate) fn end_of(&mut self, sub: impl FnOnce() -> Sub) -> Flow<(i32, Message)> {
         match self.run(sub)? {
             Got::End(code, text) => Ok((code, text)),
             _ => confused(),
@@ -469,8 +478,8 @@ impl Process {
         }
         if let Input::NoDaemon(call) = input {
             let address = crate::endpoint::daemon_address(&self.argv, &self.env.vars);
-            let text = crate::wording::usage::no_daemon(self.env.release, &address);
-            input = Input::Answer(call, Err(ApiError::new(NO_DAEMON, text)));
+            let error = ApiError::of(NO_DAEMON, ErrorKind::NoDaemon { address }, self.env.release);
+            input = Input::Answer(call, Err(error));
         }
         if let Input::Unreached(call, text) = input {
             input = Input::Answer(call, Err(ApiError::new(NO_DAEMON, text)));
@@ -522,7 +531,7 @@ impl Process {
                         status = self.env.release.pick(status, 0);
                     }
                     tell(&mut self.ignored, &mut steps);
-                    self.end(status, &text, &mut steps);
+                    self.end(status, text.into(), &mut steps);
                     return steps;
                 }
                 sub.resume(&input, &mut io)
@@ -576,11 +585,11 @@ impl Process {
             let ended = parts.into_iter().map(|(_, part)| Entry { now, got: Got::Part(part) });
             self.record.extend(ended);
             match result {
-                Ok(()) => return self.end(0, "", steps),
-                Err(Stop::Fail { code, text }) => return self.end(code, &text, steps),
+                Ok(()) => return self.end(0, Message::default(), steps),
+                Err(Stop::Fail { code, text }) => return self.end(code, text, steps),
                 Err(Stop::Pending) => {
                     let Some(mut sub) = want else {
-                        return self.end(1, "", steps);
+                        return self.end(1, Message::default(), steps);
                     };
                     let mut io = Io {
                         now: now.0,
@@ -601,10 +610,11 @@ impl Process {
         }
     }
 
-    fn end(&mut self, code: i32, text: &str, steps: &mut Vec<Step>) {
-        if !text.is_empty() {
-            steps.push(Step::Err(format!("{text}\n").into_bytes()));
+    fn end(&mut self, code: i32, message: Message, steps: &mut Vec<Step>) {
+        if !message.is_empty() {
+            steps.push(Step::Err(format!("{}\n", message.text).into_bytes()));
         }
+        steps.extend(message.kinds.into_iter().map(Step::Kind));
         if code == 0 {
             tell(&mut self.ignored, steps);
         }

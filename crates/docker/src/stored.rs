@@ -23,7 +23,7 @@ pub(crate) fn data(cx: &mut Cx<'_>, kind: &str, file: &str) -> Flow<Result<Vec<u
     }
     let why = match objects::read(cx, file) {
         Ok(data) if data.is_empty() => "data is empty".to_owned(),
-        Err(Stop::Fail { text, .. }) => text,
+        Err(Stop::Fail { text, .. }) => text.text,
         read => return read.map(Ok),
     };
     Ok(Err(format!("error reading from {}: {why}", if file == "-" { "STDIN" } else { file })))
@@ -40,13 +40,13 @@ pub(crate) fn create(cx: &mut Cx<'_>, request: Request) -> Flow {
 pub(crate) fn inspect(
     cx: &mut Cx<'_>,
     parsed: &Parsed,
-    kind: &str,
+    noun: Noun,
     request: fn(String) -> Request,
     pretty: fn(Response) -> Flow<String>,
 ) -> Flow {
     let what = Inspect {
         request: &|name| request(name.to_owned()),
-        missing: &cx.release().pick(format!("Error: No such {kind}: "), String::new()),
+        noun,
         size: false,
         how: How { raw: true, wrapped: true },
     };

@@ -2,6 +2,7 @@
 
 use crate::attach::Attach;
 use crate::logs::Logs;
+use crate::message::Message;
 use crate::process::{Call, Env, Input, Step};
 use crate::pull::Pull;
 use crate::script::{Got, next_call};
@@ -33,6 +34,12 @@ impl Io<'_> {
         let call = next_call(self.calls);
         self.steps.push(Step::Follow(call, request));
         call
+    }
+
+    /// Tells the kinds of a message, and gives its text to be shown.
+    pub(crate) fn tell_kinds(&mut self, message: Message) -> String {
+        self.steps.extend(message.kinds.into_iter().map(Step::Kind));
+        message.text
     }
 
     pub(crate) fn out(&mut self, text: impl AsRef<[u8]>) {

@@ -1,6 +1,7 @@
 //! What flag values may be: Go's and docker's parsers with their words of complaint.
 
 use crate::flags::Kind;
+use crate::message::Message;
 use crate::wording::usage;
 use api::Release;
 use compose::syntax::parse_bytes;
@@ -85,8 +86,8 @@ pub(crate) fn parse_float(text: &str) -> Result<f32, String> {
 }
 
 /// Checks a value for its flag.
-pub(crate) fn check(release: Release, kind: Kind, text: &str) -> Result<(), String> {
-    match kind {
+pub(crate) fn check(release: Release, kind: Kind, text: &str) -> Result<(), Message> {
+    let checked = match kind {
         Kind::Ip if text.is_empty() || is_address(text) => Ok(()),
         Kind::Ip => Err(format!("failed to parse IP: {}", quote(text))),
         Kind::Ips => match text.split(',').find(|one| !text.is_empty() && !is_address(one)) {
@@ -130,7 +131,7 @@ pub(crate) fn check(release: Release, kind: Kind, text: &str) -> Result<(), Stri
         Kind::Pref => pref(text),
         Kind::Tag => api::Reference::parse(text).map(drop),
         Kind::Ulimit => crate::service::parse::ulimit(text).map(drop),
-        Kind::Port => crate::service::parse::ports(release, text).map(drop),
+        Kind::Port => return crate::service::parse::ports(release, text).map(drop),
         Kind::Mount => match crate::service::parse::mount(release, text) {
             Err(why) if !why.starts_with(crate::service::parse::BAD_MOUNT_TYPE) => Err(why),
             Ok(_) | Err(_) => Ok(()),
@@ -160,7 +161,8 @@ pub(crate) fn check(release: Release, kind: Kind, text: &str) -> Result<(), Stri
         | Kind::Pem
         | Kind::NodeAddr
         | Kind::Named(_) => Ok(()),
-    }
+    };
+    Ok(checked?)
 }
 
 fn is_address(text: &str) -> bool {

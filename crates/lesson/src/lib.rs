@@ -23,7 +23,6 @@ pub mod rehearse;
 pub mod work;
 
 pub use checks::columns::closed_ports;
-pub use coaching::common::meaning;
 pub use coaching::why::{fault_done, no_node, why};
 pub use format::ask::Ask;
 pub use format::cluster::Cluster;

@@ -81,6 +81,83 @@ fn common_rules_answer_what_the_step_does_not() {
     assert_eq!(said, "Ainda não.", "8080:8080 is not the wrong way round");
 }
 
+/// Whether a rule of a lesson of Docker 29 answers the last of some lines.
+fn answers(when: &str, lines: &[&str]) -> bool {
+    let rule = format!("```feedback\nstep web\nwhen {when} -> Minha regra.\n```\n");
+    let mut lab = begin("pt-BR\ndocker: 29", &(step("web", "") + "\n" + &rule));
+    let said = lines.iter().map(|line| act(&mut lab, "node1", line).1).collect::<Vec<_>>();
+    said.last().unwrap().ends_with("Minha regra.")
+}
+
+#[test]
+fn a_rule_matches_the_kind_of_an_error_and_its_value() {
+    for (when, line, holds) in [
+        ("error is no-such-service", "docker service rm zz", true),
+        ("error is no-such-service", "docker service ps zz", true),
+        ("error is no-such-service", "ssh node2 docker service rm zz", true),
+        ("error is no-such-service", "docker node rm zz", false),
+        ("error is no-such-service", "docker service rm zz; cat zz", false),
+        ("error is no-such-service", "echo 'no such service: zz' >&2; false", false),
+        ("error is no-such-service \"z*\"", "docker service rm zz", true),
+        ("error is no-such-service \"z*\"", "docker service rm yy", false),
+        ("error is wrong-argument-count \"docker build\"", "docker build", true),
+        ("error is too-few-arguments", "docker build", false),
+    ] {
+        assert_eq!(answers(when, &[line]), holds, "{when}: {line}");
+    }
+    let unknown =
+        format!("{HEAD}---\n{}```feedback\nstep a\nwhen error is odd -> X.\n```\n", step("a", ""));
+    assert!(format!("{:?}", Lesson::parse("x.md", &unknown).unwrap_err()).contains("no-such-node"));
+}
+
+#[test]
+fn a_rule_in_the_words_of_20_10_holds_under_29() {
+    for (text, line, holds) in [
+        ("Error: No such service: zz", "docker service rm zz", true),
+        ("Error: No such service: zz", "ssh node2 docker service rm zz", true),
+        ("Error: No such service: zz", "docker service rm yy", false),
+        ("*No such volume: zz", "docker volume rm zz", true),
+        ("*'zz' is not a docker command*", "docker zz", true),
+        ("*Run 'docker node COMMAND --help'*", "docker node zz", true),
+        ("*unknown flag*See 'docker ps --help'*", "docker ps --zz", true),
+        ("*?docker build? requires exactly 1 argument*", "docker build", true),
+        ("*?docker build? requires exactly 1 argument*", "docker tag", false),
+        ("*name must be lowercase*See 'docker run --help'*", "docker run NGINX", true),
+        ("*missing mandatory field ?target?*", "docker service create -p published=1 nginx", true),
+    ] {
+        assert_eq!(answers(&format!("error ~ \"{text}\""), &[line]), holds, "{text}: {line}");
+    }
+}
+
+#[test]
+fn a_check_in_the_words_of_20_10_sees_what_was_passed_on() {
+    let passes = |claim: &str, lines: &[&str]| {
+        let check = format!("## a\n\n```check\nstep a\n{claim}\n```\n\n{}", step("b", ""));
+        let mut lab = begin("pt-BR\ndocker: 29", &check);
+        for line in lines {
+            act(&mut lab, "node1", line);
+        }
+        lab.1.current() == 1
+    };
+    let cat = "output \"cat*\" ~ \"*No such node: zz*\"";
+    assert!(passes(cat, &["docker node rm zz 2>&1 | cat"]));
+    assert!(passes(cat, &["docker node rm zz 2> erro", "cat erro"]));
+    assert!(!passes(cat, &["docker node rm zz", "docker node rm yy 2>&1 | cat"]));
+    assert!(passes("try \"docker node rm zz\" on node1 ~ \"*No such node*\"", &["ls"]));
+    assert!(!passes("try \"docker secret rm zz\" on node1 ~ \"*No such node*\"", &["ls"]));
+
+    let web = "docker service create --name web -p 80:80 nginx";
+    assert!(passes("output \"docker *\" ~ \"*1 out of 1*verify: Service converged*\"", &[web]));
+    let ingress = "docker run -d -p 80:80 nginx";
+    assert!(passes("output \"docker *\" ~ \"*listen tcp4 0.0.0.0:80: bind*\"", &[web, ingress]));
+
+    // Only 20.10 ends the error of a task with `unknown`.
+    let task = "output \"docker service ps*\" ~ \"*not found in $PATH: unknown*\"";
+    let ps = "sleep 20; docker service ps --no-trunc b";
+    assert!(passes(task, &["docker service create -d --name b nginx zz", ps]));
+    assert!(!passes(task, &["docker service create -d --name b nginx false", ps]));
+}
+
 #[test]
 fn an_exam_gives_no_advice() {
     let check = "## a\n\n```check\nstep a\nservice web exists\n```\n";

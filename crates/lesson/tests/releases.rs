@@ -16,7 +16,16 @@ const SETUP: [&str; 3] = [
     "printf 'version: \"3.8\"\\nservices:\\n  a: [\\n' > a.yml",
 ];
 
-const MISTAKES: [&str; 30] = [
+const MISTAKES: &[&str] = &[
+    "docker node --zzzz",
+    "docker --config",
+    "docker service create -p published=80 nginx",
+    "docker service create -p target=80,zz nginx",
+    "docker service create -p target=80,zz=1 nginx",
+    "docker service inspect zz",
+    "docker service rm zz 2>&1 | cat; false",
+    "docker logs zz",
+    "docker -H unix:///zz ps",
     "docker zzzz",
     "docker node zzzz",
     "docker servce ls",
@@ -71,6 +80,17 @@ fn mistakes_are_explained_alike() {
         let wanted = beginning(explained(&mut old, line));
         assert!(wanted.is_some(), "{line}");
         assert_eq!(beginning(explained(&mut new, line)), wanted, "{line}");
+    }
+}
+
+#[test]
+fn the_authors_guides_name_every_kind_of_error() {
+    for guide in ["pt/escrever-licoes.md", "en/writing-lessons.md"] {
+        let path = format!("{}/../../docs/{guide}", env!("CARGO_MANIFEST_DIR"));
+        let text = std::fs::read_to_string(path).unwrap();
+        for name in lesson::checks::errors::names() {
+            assert!(text.contains(&format!("`{name}`")), "{guide} lacks {name}");
+        }
     }
 }
 

@@ -40,6 +40,8 @@ pub struct Desk {
     pub(crate) requests: LiteMap<RequestId, Asker>,
     pub(crate) finished: Vec<Finished>,
     pub(crate) finished_count: u64,
+    /// The last kinds of Docker's sentences, each behind its headline ([`Desk::kinds_in`]).
+    pub(crate) heard: Vec<(String, docker::MessageKind)>,
     pub(crate) lines: Vec<FinishedLine>,
     pub(crate) events: Vec<DeskEvent>,
     pub(crate) replies: Vec<(RequestId, HttpReply)>,
@@ -66,6 +68,7 @@ impl Desk {
             requests: LiteMap::new(),
             finished: Vec::new(),
             finished_count: 0,
+            heard: Vec::new(),
             lines: Vec::new(),
             events: Vec::new(),
             replies: Vec::new(),

@@ -2,6 +2,7 @@
 //! nothing left to do.
 
 mod client;
+mod kinds;
 mod newer;
 mod programs;
 mod records;
@@ -296,6 +297,8 @@ impl Desk {
         let changes_state = docker::changes_state(&child.words);
         self.finished_count += 1;
         let (line, typed) = self.line_of(at.terminal, at.session);
+        let screen = child.display.text();
+        let kinds = if child.kinds.is_empty() { self.kinds_in(&screen) } else { child.kinds };
         self.finished.push(Finished {
             number: self.finished_count,
             machine: self.name(on),
@@ -305,7 +308,8 @@ impl Desk {
             exit: status,
             stdout: String::from_utf8_lossy(&child.stdout).into_owned(),
             stderr,
-            screen: child.display.text(),
+            screen,
+            kinds,
             typed,
             started: child.started,
             ended: self.now(),
@@ -397,6 +401,7 @@ impl Desk {
             Answer::Item(item) => In::Item(call, item),
             Answer::Done(result) => {
                 self.calls.remove(&id);
+                result.iter().for_each(|response| self.remember_tasks(response));
                 In::Answer(call, result)
             }
             Answer::NoDaemon => {

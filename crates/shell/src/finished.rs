@@ -29,6 +29,9 @@ pub struct Finished {
     pub stderr: String,
     /// Both as a terminal shows them after all redraws, unwrapped.
     pub screen: String,
+    /// The kinds of the sentences of Docker that it wrote or passed on.
+    #[serde(default)]
+    pub kinds: Vec<docker::MessageKind>,
     /// When the line was typed.
     #[serde(default)]
     pub typed: Timestamp,

@@ -41,6 +41,8 @@ pub(crate) struct Child {
     pub(crate) display: Display,
     pub(crate) stdout: Vec<u8>,
     pub(crate) stderr: Vec<u8>,
+    /// The kinds that the docker client has told of its sentences.
+    pub(crate) kinds: Vec<docker::MessageKind>,
     pub(crate) started: Timestamp,
     /// Writes to the terminal itself.
     pub(crate) on_terminal: bool,
@@ -98,7 +100,7 @@ pub(crate) enum Target {
     /// Nobody listens there.
     Nobody,
     /// The address, and why it leads nowhere.
-    Unreached(String, String),
+    Unreached(String, docker::Unreached),
 }
 
 /// `watch`

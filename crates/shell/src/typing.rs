@@ -154,6 +154,7 @@ impl Desk {
             stdout: text.clone(),
             stderr: String::new(),
             screen: text,
+            kinds: Vec::new(),
             typed: started,
             started,
             ended: self.now(),

@@ -303,6 +303,7 @@ impl<'a> Look<'a> {
             | Claim::Commands(_)
             | Claim::After(_)
             | Claim::Lost(_)
+            | Claim::ErrorIs(..)
             | Claim::Asked(_) => {}
         }
     }

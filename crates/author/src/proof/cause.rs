@@ -275,6 +275,7 @@ pub(super) fn lax(step: &Step) -> String {
             | Claim::Answer { .. }
             | Claim::Commands(_)
             | Claim::Error(..)
+            | Claim::ErrorIs(..)
             | Claim::After(_)
             | Claim::Lost(_)
             | Claim::Asked(_) => return None,
@@ -344,7 +345,7 @@ fn instead(claim: &Claim, then: bool, origins: &Origins<'_>, run: &Run) -> Optio
         | Claim::Try { .. }
         | Claim::Rehearsal { .. } => return None,
         Claim::Http { port, .. } => ports(*port, origins, &scene)?,
-        Claim::Error(..) => {
+        Claim::Error(..) | Claim::ErrorIs(..) => {
             say!(
                 "proof.instead.other-error",
                 error = run.ended.last()?.last.as_ref()?.stderr.trim()

@@ -102,6 +102,7 @@ const FEEDBACK: &[Word] = &[
     ("and", r#"when ran "docker ps*" and service web exists"#, text!("reference.feedback.and")),
     ("or", "when lost quorum or lost leader", text!("reference.feedback.or")),
     ("error", r#"when error ~ "*No such node: {object}*""#, text!("reference.feedback.error")),
+    ("is", "when error is no-such-node", text!("reference.feedback.is")),
     ("after", "when after 3 attempts", text!("reference.feedback.after")),
     ("lost", "when lost quorum", text!("reference.feedback.lost")),
     ("asked", "when asked service", text!("reference.feedback.asked")),

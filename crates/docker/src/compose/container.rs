@@ -175,6 +175,7 @@ impl Run<'_> {
             return Err(compose::too_many(MOST_WORDS, "opções num serviço"));
         }
         flags::parse_any(crate::container::create::COMMAND.flags, &all, false)
+            .map_err(|why| why.text)
     }
 
     /// What all containers of a service have in common.

@@ -141,7 +141,7 @@ fn of_files(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Project> {
     }
     read?;
     let mut sources = reader.sources;
-    let wrong = |why| Stop::Fail { code: voice.status(WRONG), text: why };
+    let wrong = |why: String| Stop::Fail { code: voice.status(WRONG), text: why.into() };
     for path in cx.once(|_| Ok(sources.paths()))?.iter() {
         if sources.read.len() >= MOST_FILES {
             return fail(too_many(MOST_FILES, "arquivos num projeto"));

@@ -10,7 +10,7 @@ use crate::keys;
 use crate::pull::Pull;
 use crate::script::{Cx, Flow, Stop, exit, fail};
 use crate::sub::Sub;
-use api::{Reference, RegistryCall, Request, Response};
+use api::{ErrorKind, Reference, RegistryCall, Request, Response};
 use compose::absolute;
 use compose::project::Program::{Plugin, Standalone};
 use compose::project::form::is_address;
@@ -48,7 +48,7 @@ impl Run<'_> {
                 let why = crate::script::error_text(&error);
                 let wrapped = self.voice.is_5() && error.status != crate::script::NO_DAEMON;
                 fail(if wrapped {
-                    format!("unable to get image '{}': {why}", self.image(service))
+                    why.after(&format!("unable to get image '{}': ", self.image(service)))
                 } else {
                     why
                 })
@@ -124,7 +124,8 @@ impl Run<'_> {
         let quiet = self.flags.bool("quiet-pull");
         match self.pull_one(cx, service, quiet) {
             Err(Stop::Fail { text, .. })
-                if self.command == "up" && text.contains("does not exist") =>
+                if self.command == "up"
+                    && text.tells_of(|it| matches!(it, ErrorKind::PullDenied { .. })) =>
             {
                 let told = "The image for the service you're trying to recreate has been removed. \
                             If you continue, volume data could be lost. Consider backing up your \
@@ -275,7 +276,7 @@ impl Run<'_> {
     fn excuse(&self, cx: &mut Cx<'_>, flow: Flow, flag: &str) -> Flow {
         match flow {
             Err(Stop::Fail { text, .. }) if self.flags.bool(flag) => {
-                cx.err_line(self.voice.logged("ERROR", bare(&text)));
+                cx.complain(text.map(|text| self.voice.logged("ERROR", bare(text))));
                 Ok(())
             }
             flow => flow,
@@ -374,7 +375,9 @@ impl Run<'_> {
             self.ahead(cx, work, row(["", BUILDING, ""]))?;
             cx.muted = self.builds_quietly();
             cx.invoke(&line).map_err(|stop| match stop {
-                Stop::Fail { text, .. } => text.replace("ERROR: failed to build: ", "").into(),
+                Stop::Fail { text, .. } => {
+                    text.map(|text| text.replace("ERROR: failed to build: ", "")).into()
+                }
                 Stop::Pending => Stop::Pending,
             })?;
             cx.muted = false;

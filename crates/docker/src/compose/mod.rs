@@ -40,10 +40,13 @@ pub use find::check;
 pub(crate) use work::{Outcome, Work};
 
 use crate::flags::Parsed;
+use crate::message::{FROM_DAEMON, Message, MessageKind};
 use crate::process::Env;
 use crate::script::{Cx, Flow, Stop, confused, exit, fail};
 use api::Release::{self, V29};
-use api::{ContainerInspect, ContainerStatusWord as Status, Filters, Request, Response};
+use api::{
+    ContainerInspect, ContainerStatusWord as Status, ErrorKind, Filters, Noun, Request, Response,
+};
 use compose::project::Program::{self, Plugin, Standalone};
 use compose::project::model::{Project, Service};
 use compose::project::variables::UNDECODABLE;
@@ -182,12 +185,14 @@ pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], called: Program) -> Flow {
             cx.out(text);
             return Ok(());
         }
-        Err(words::Instead::Refusal(code, text)) => return exit(code, text.trim_end()),
+        Err(words::Instead::Refusal(code, text)) => {
+            return exit(code, text.map(|text| text.trim_end().to_owned()));
+        }
     };
     if let Some(flag) = ["context", "host"].iter().find(|flag| line.global.changed(flag))
         && called == Plugin
     {
-        return fail(format!("unknown flag: --{flag}"));
+        return fail(Message::of(MessageKind::UnknownFlag((*flag).to_owned()), voice.release));
     }
     // Only under the name `docker-compose` does 5.5 obey `--version`.
     if voice.is_5() && called == Plugin && line.global.bool("version") {
@@ -200,7 +205,8 @@ pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], called: Program) -> Flow {
             exit(code, "")
         }
         Err(Stop::Fail { code, text })
-            if voice.is(Standalone) && text.starts_with("Cannot connect") =>
+            if voice.is(Standalone)
+                && text.tells_of(|it| matches!(it, ErrorKind::NoDaemon { .. })) =>
         {
             exit(
                 code,
@@ -209,9 +215,9 @@ pub(crate) fn main(cx: &mut Cx<'_>, words: &[String], called: Program) -> Flow {
             )
         }
         // Python's own errors do not pass through the log.
-        Err(Stop::Fail { code, text }) if text.starts_with(UNDECODABLE) => exit(code, text),
+        Err(Stop::Fail { code, text }) if text.text.starts_with(UNDECODABLE) => exit(code, text),
         Err(Stop::Fail { code, text }) if voice.is(Standalone) && !text.is_empty() => {
-            exit(code, voice.logged("ERROR", bare(&text)))
+            exit(code, text.map(|text| voice.logged("ERROR", bare(text))))
         }
         flow => flow,
     }
@@ -298,7 +304,7 @@ pub(crate) fn aborted(env: &Env) -> (i32, String) {
 
 /// A daemon's error without the words that Docker's own client puts before it.
 fn bare(text: &str) -> &str {
-    text.strip_prefix("Error response from daemon: ").unwrap_or(text)
+    text.strip_prefix(FROM_DAEMON).unwrap_or(text)
 }
 
 /// Runs a command of `docker` whose errors and status go out as they are.
@@ -307,7 +313,7 @@ fn docker(cx: &mut Cx<'_>, words: &[String]) -> Flow<i32> {
         Ok(()) => Ok(0),
         Err(Stop::Fail { code, text }) => {
             if !text.is_empty() {
-                cx.err_line(text);
+                cx.complain(text);
             }
             Ok(code)
         }
@@ -390,7 +396,7 @@ fn names(members: &[Member]) -> String {
 
 impl Run<'_> {
     fn service(&self, name: &str) -> Flow<&Service> {
-        let missing = || format!("{} such service: {name}", self.voice.pick("No", "no"));
+        let missing = || Message::no_such(self.voice.pick("No", "no"), Noun::Service, name);
         self.project.service(name).map_or_else(|| fail(missing()), Ok)
     }
 

@@ -5,8 +5,9 @@ use super::plan::{Planned, Plans};
 use super::work::{INTERRUPTED, Job, Work};
 use super::{Member, Run, Voice, names};
 use crate::flags::Parsed;
+use crate::message::Message;
 use crate::script::{Cx, Flow, fail};
-use api::LocalNodeState;
+use api::{LocalNodeState, Noun};
 use compose::project::Program::{Plugin, Standalone};
 use compose::project::model::Service;
 use compose::value::words;
@@ -85,14 +86,17 @@ impl Run<'_> {
                 let mut needed = service.needs.keys().filter_map(|name| project.service(name));
                 if let Some(off) = needed.find(|needed| !needed.is_enabled(&profiles)) {
                     let (name, off) = (&service.name, &off.name);
-                    return fail(self.voice.pick(
-                        format!(
-                            "Service \"{off}\" was pulled in as a dependency of service \
+                    return fail(
+                        self.voice.pick(
+                            format!(
+                                "Service \"{off}\" was pulled in as a dependency of service \
                              \"{name}\" but is not enabled by the active profiles. You may fix \
                              this by adding a common profile to \"{off}\" and \"{name}\"."
+                            )
+                            .into(),
+                            Message::no_such("no", Noun::Service, off),
                         ),
-                        format!("no such service: {off}"),
-                    ));
+                    );
                 }
                 wanted.extend(service.needs.keys());
             }
@@ -110,10 +114,13 @@ impl Run<'_> {
                 ));
             };
             if self.voice.is(Plugin) && self.service(name).is_err() {
-                return fail(self.voice.release.pick(
-                    format!("unknown service \"{name}\""),
-                    format!("no such service: {name}: not found"),
-                ));
+                return fail(
+                    self.voice.release.pick(
+                        format!("unknown service \"{name}\"").into(),
+                        Message::no_such("no", Noun::Service, name)
+                            .map(|it| format!("{it}: not found")),
+                    ),
+                );
             }
             let wrong = self.voice.pick(
                 format!("Number of containers for service \"{name}\" is not a number"),

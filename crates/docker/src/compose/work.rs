@@ -295,7 +295,10 @@ impl Work {
                 let outcome = match (&mut job.pull, &answer) {
                     (Some(pull), _) => match pull.resume(input, io) {
                         Some(Got::End(0, _)) => Ok(()),
-                        Some(Got::End(_, why)) => Err(voice.pick(bare(&why), &why).to_owned()),
+                        Some(Got::End(_, why)) => {
+                            let why = io.tell_kinds(why);
+                            Err(voice.pick(bare(&why), &why).to_owned())
+                        }
                         _ => continue,
                     },
                     (None, Some((call, answer))) if job.call == Some(*call) => {
@@ -310,9 +313,10 @@ impl Work {
                             }
                             Ok(_) => Ok(()),
                             Err(error) if voice.is(Standalone) => {
-                                Err(refused(job, &stage.owner, &error.message, &self.board, io))
+                                let why = io.tell_kinds(error.clone().into());
+                                Err(refused(job, &stage.owner, &why, &self.board, io))
                             }
-                            Err(error) => Err(error_text(error)),
+                            Err(error) => Err(io.tell_kinds(error_text(error))),
                         }
                     }
                     (None, _) => {
@@ -454,6 +458,7 @@ fn refused(job: &Job, service: &str, why: &str, board: &Board, io: &mut Io<'_>) 
             format!("Cannot create container for service {service}: {why}")
         }
         Some(Request::ContainerStart { .. }) => {
+            // The real program also searches the daemon's text here.
             if why.contains("driver failed programming external connectivity") {
                 let text = "Host is already in use by another container\n";
                 io.err(board.voice.logged("WARNING", text));

@@ -16,7 +16,7 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    stored::inspect(cx, parsed, "config", |config| Request::ConfigInspect { config }, pretty)
+    stored::inspect(cx, parsed, Noun::Config, |config| Request::ConfigInspect { config }, pretty)
 }
 
 fn pretty(response: Response) -> Flow<String> {

@@ -15,7 +15,7 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    objects::each(cx, &parsed.args, "config", |name| Request::ConfigRemove {
+    objects::each(cx, &parsed.args, Noun::Config, |name| Request::ConfigRemove {
         config: name.to_owned(),
     })
 }

@@ -2,6 +2,7 @@
 //! (`cli/command/container/opts.go`, `parse`).
 
 use crate::flags::Parsed;
+use crate::message::Message;
 use crate::objects::labels_from;
 use crate::script::{Cx, Flow, Stop, fail};
 use crate::service::{options, parse};
@@ -17,7 +18,9 @@ pub(crate) fn config(cx: &mut Cx<'_>, parsed: &Parsed, detach: bool) -> Flow<Con
     let release = cx.release();
     // 29 names the flag whose file is at fault.
     let of_flag = |flag: &str, stop| match stop {
-        Stop::Fail { text, .. } if release >= Release::V29 => format!("--{flag}: {text}").into(),
+        Stop::Fail { text, .. } if release >= Release::V29 => {
+            text.after(&format!("--{flag}: ")).into()
+        }
         stop => stop,
     };
     let env = options::environment(cx, parsed, "env").map_err(|stop| of_flag("env-file", stop))?;
@@ -250,20 +253,17 @@ fn host(
         match parse::mount(release, &value) {
             // Only 29 leaves this to the daemon.
             Ok(mount) if mount.target.is_empty() => {
-                return fail(format!(
-                    "Error response from daemon: invalid mount config for type \"{}\": field \
-                     Target must not be empty",
+                return fail(Message::refusal(format!(
+                    "invalid mount config for type \"{}\": field Target must not be empty",
                     crate::format::inspect::mount_kind(mount.kind)
-                ));
+                )));
             }
             Ok(mount) => mounts.push(mount),
             // a type that only the daemon refuses
             Err(why) => {
                 let kind = why.trim_start_matches(parse::BAD_MOUNT_TYPE).trim_start_matches(": ");
-                return fail(format!(
-                    "Error response from daemon: invalid mount config for type {kind}: mount \
-                     type unknown"
-                ));
+                let why = format!("invalid mount config for type {kind}: mount type unknown");
+                return fail(Message::refusal(why));
             }
         }
     }

@@ -76,7 +76,7 @@ fn name_of(path: &str) -> &str {
 }
 
 /// Docker's name for a missing container or a missing place in it.
-const PLACE: &str = "container:path";
+const PLACE: Noun = Noun::ContainerPath;
 
 /// The bytes of files with these sizes, and those of their tar archive. A directory has none.
 fn sizes(files: impl Iterator<Item = usize>) -> (u64, u64) {

@@ -25,7 +25,7 @@ pub(crate) const LEGACY: Command = Command { path: "create", aliases: &[], ..COM
 /// An inner failure in the form of [`local::report`], with status 125.
 pub(crate) fn reported<T>(release: Release, name: &str, result: Flow<T>) -> Flow<T> {
     match result {
-        Err(Stop::Fail { text, .. }) => exit(125, local::report(release, name, &text, true)),
+        Err(Stop::Fail { text, .. }) => exit(125, local::report(release, name, text, true)),
         other => other,
     }
 }
@@ -98,7 +98,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     check_flags(cx, "create", parsed)?;
     // Mistakes in options are reported the way `run` does, the daemon's and later ones plainly.
     let mut config = match config::config(cx, parsed, true) {
-        Err(Stop::Fail { text, .. }) if text.starts_with("Error response") => return fail(text),
+        Err(Stop::Fail { text, .. }) if text.is_refusal => return fail(text),
         config => reported(cx.release(), "create", config)?,
     };
     config.attach_stdout = true;

@@ -56,7 +56,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         return local::no_terminal(cx.release());
     }
     let request = Request::ExecCreate { container: name.to_owned(), exec };
-    let Response::Created { id, .. } = cx.ask_for("container", name, request)? else {
+    let Response::Created { id, .. } = cx.ask_for(Noun::Container, name, request)? else {
         return confused();
     };
     let open = Request::ExecStart { exec: id };
@@ -70,14 +70,15 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if text.is_empty() && !(126..=cx.release().pick(127, 128)).contains(&code) {
         cx.taken();
     }
-    match (code, text.as_str()) {
-        (0, "") => Ok(()),
-        (125, text) if text.starts_with("Error response") => fail(text),
-        (code, text) => {
+    match code {
+        0 if text.is_empty() => Ok(()),
+        125 if text.is_refusal => fail(text),
+        code => {
             // the runtime's words come down the stream itself
             if !text.is_empty() {
-                cx.line(text);
+                cx.line(&text.text);
             }
+            cx.tell_kinds(text);
             exit(code, "")
         }
     }

@@ -22,13 +22,12 @@ pub(crate) const COMMAND: Command = Command {
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let size = parsed.bool("size");
-    let missing = local::missing(cx.release(), "container");
     inspection::inspect(
         cx,
         parsed,
         &Inspect {
             request: &|name| Request::ContainerInspect { container: name.to_owned(), size },
-            missing: &missing,
+            noun: Noun::Container,
             size,
             how: How::LOCAL,
         },

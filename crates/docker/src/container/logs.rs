@@ -52,7 +52,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let (code, text) = cx.end_of(|| {
         Sub::Logs(Box::new(Logs {
             request: Request::ContainerLogs { container: name.to_owned(), options },
-            missing: format!("Error: No such container: {name}"),
+            missing: Message::no_such("Error: No", Noun::Container, name),
             timestamps: parsed.bool("timestamps"),
             prefixes: None,
             call: None,

@@ -29,12 +29,12 @@ pub(crate) mod update;
 pub(crate) mod wait;
 
 use crate::script::{Cx, Flow, confused};
-use api::{ContainerInspect, Request, Response};
+use api::{ContainerInspect, Noun, Request, Response};
 
 /// Inspects a container; a 404 becomes docker's words for containers.
 pub(crate) fn find(cx: &mut Cx<'_>, name: &str) -> Flow<Box<ContainerInspect>> {
     let request = Request::ContainerInspect { container: name.to_owned(), size: false };
-    match cx.ask_for("container", name, request)? {
+    match cx.ask_for(Noun::Container, name, request)? {
         Response::Container(container) => Ok(container),
         _ => confused(),
     }

@@ -22,6 +22,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     }
     match cx.try_ask(Request::ContainerRename { container, name })? {
         Ok(_) => Ok(()),
-        Err(error) => fail(local::not_renamed(cx.release(), parsed.arg(0), &error_text(&error))),
+        Err(error) => {
+            fail(error_text(&error).map(|why| local::not_renamed(cx.release(), parsed.arg(0), why)))
+        }
     }
 }

@@ -42,9 +42,9 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             Ok(_) => cx.line(name),
             // forced, it is well when there is nothing to remove
             Err(error) if force && error.is_not_found() => {
-                cx.err_line(not_found_text(cx.release(), &error, "container", name));
+                cx.complain(not_found_text(cx.release(), &error, Noun::Container, name));
             }
-            Err(error) => errors.push(not_found_text(cx.release(), &error, "container", name)),
+            Err(error) => errors.push(not_found_text(cx.release(), &error, Noun::Container, name)),
         }
     }
     objects::end_with(errors)

@@ -35,15 +35,16 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         return local::no_terminal(release);
     }
     // `more` is what the client logs besides.
-    let start_failed = |text: &str, more: &str| {
-        exit(start_status(text), local::report(release, "run", text, false) + more)
+    let start_failed = |why: Message, more: &str| {
+        let status = start_status(&why);
+        exit(status, local::report(release, "run", why, false).map(|text| [text, more].concat()))
     };
     let id = match create(cx, parsed, &config) {
         // 29 tells by the status of any error whether something is missing or forbidden.
         Err(Stop::Fail { text, .. }) if release >= Release::V29 => {
             // It looks for the daemon before all else, and says plainly that there is none.
             let is_there = cx.try_ask(Request::Version)?.is_ok();
-            return if is_there { start_failed(&text, "") } else { fail(text) };
+            return if is_there { start_failed(text, "") } else { fail(text) };
         }
         created => reported(release, "run", created)?,
     };
@@ -52,7 +53,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         let request = Request::ContainerStart { container: id };
         return match cx.try_ask(request)? {
             Ok(_) => Ok(()),
-            Err(error) => start_failed(&error_text(&error), ""),
+            Err(error) => start_failed(error_text(&error), ""),
         };
     }
     let auto_remove = config.host.auto_remove;
@@ -74,12 +75,12 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if text.is_empty() {
         cx.taken();
     }
-    match (code, text.as_str()) {
-        (0, "") => Ok(()),
-        (code, "") => exit(code, ""),
+    match (code, text.is_empty()) {
+        (0, true) => Ok(()),
+        (code, true) => exit(code, ""),
         // With --rm the client waits for the removal, which comes. 29 never complains of its wait.
-        (_, text) if auto_remove || release >= Release::V29 => start_failed(text, ""),
-        (_, text) => {
+        _ if auto_remove || release >= Release::V29 => start_failed(text, ""),
+        _ => {
             let s = cx.now().since_us(began) / 1_000_000;
             let head = if cx.env.stderr_tty {
                 format!("ERRO[{s:04}] ")

@@ -39,11 +39,11 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         let answer = cx.try_ask(Request::ContainerStart { container: name.to_owned() })?;
         match &answer {
             Ok(_) => cx.line(name),
-            Err(error) => cx.err_line(error_text(error)),
+            Err(error) => cx.complain(error_text(error)),
         }
-        Ok(answer.map(|_| None).map_err(|_| name.to_owned()))
+        Ok(answer.map(|_| None).map_err(|_| name.into()))
     })?;
-    let failed: Vec<String> = parts.into_iter().filter_map(Result::err).collect();
+    let failed: Vec<String> = parts.into_iter().filter_map(|part| Some(part.err()?.text)).collect();
     if failed.is_empty() {
         return Ok(());
     }
@@ -69,9 +69,9 @@ fn attached(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if text.is_empty() {
         cx.taken();
     }
-    match (code, text.as_str()) {
-        (0, "") => Ok(()),
-        (code, "") => exit(code, ""),
-        (_, text) => fail(text),
+    match (code, text.is_empty()) {
+        (0, true) => Ok(()),
+        (code, true) => exit(code, ""),
+        _ => fail(text),
     }
 }

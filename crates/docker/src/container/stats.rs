@@ -94,9 +94,9 @@ impl Display {
         Some(match self.text() {
             Ok(text) => {
                 io.out(text);
-                Got::End(0, String::new())
+                Got::End(0, Message::default())
             }
-            Err(why) => Got::End(1, why),
+            Err(why) => Got::End(1, why.into()),
         })
     }
 
@@ -114,7 +114,7 @@ impl Display {
                     io.steps.push(Step::Screen(Some(lines)));
                 }
                 Ok(text) => io.out(text),
-                Err(why) => return Some(Got::End(1, why)),
+                Err(why) => return Some(Got::End(1, why.into())),
             }
             io.steps.push(Step::Sleep(500));
             return None;

@@ -22,11 +22,13 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         condition: "not-running".to_owned(),
     };
     let word = |error: &ApiError, _: &str| error_text(error);
-    objects::one_by_one(cx, &parsed.args, &request, &word, &|cx, _, answer| match answer {
-        Response::Exit { code, .. } => {
-            cx.line(code.to_string());
-            Ok(())
-        }
-        _ => confused(),
-    })
+    let parts =
+        objects::one_by_one(cx, &parsed.args, &request, &word, &|cx, _, answer| match answer {
+            Response::Exit { code, .. } => {
+                cx.line(code.to_string());
+                Ok(())
+            }
+            _ => confused(),
+        })?;
+    objects::end_parts(parts)
 }

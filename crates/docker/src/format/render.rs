@@ -2,6 +2,7 @@
 
 use super::template::{Data, Kind, Template};
 use crate::inspection::Found;
+use crate::message::Message;
 use api::Release;
 use serde_json::Value;
 
@@ -52,10 +53,10 @@ fn write_indented(value: &Value, depth: usize, out: &mut String) {
 /// template; else why it is no template.
 pub(crate) fn render(
     release: Release,
-    found: Vec<Result<Found, String>>,
+    found: Vec<Result<Found, Message>>,
     format: &str,
     raw: bool,
-) -> Result<(String, Vec<String>), String> {
+) -> Result<(String, Vec<Message>), String> {
     let told = |why| format!("template parsing error: {why}");
     let template = Template::parse(format).map_err(told)?;
     let compact = format == "json" && release >= Release::V29;
@@ -85,7 +86,7 @@ pub(crate) fn render(
         });
         match done {
             Ok(one) => text += &(one + "\n"),
-            Err(why) => errors.push(told(why)),
+            Err(why) => errors.push(told(why).into()),
         }
     }
     if compact {

@@ -99,8 +99,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let options = completed(cx, parsed, options);
     let request = Request::ImageWork(Box::new(ImageWork::Build(Box::new(options))));
     let id = match cx.end_of(|| Sub::Pull(Box::new(Pull::follow(request))))? {
-        (0, id) => id,
-        (code, text) if quiet => return exit(code, format!("{sending}\n{text}")),
+        (0, id) => id.text,
+        (code, text) if quiet => return exit(code, text.after(&format!("{sending}\n"))),
         (code, text) => return exit(code, text),
     };
     if quiet {

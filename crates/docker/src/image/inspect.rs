@@ -30,13 +30,12 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    let missing = local::missing(cx.release(), "image");
     inspection::inspect(
         cx,
         parsed,
         &Inspect {
             request: &|name| Request::ImageInspect { image: name.to_owned() },
-            missing: &missing,
+            noun: Noun::Image,
             size: false,
             how: How::LOCAL,
         },

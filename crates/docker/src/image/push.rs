@@ -65,7 +65,9 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let (code, text) = cx.end_of(|| Sub::Pull(Box::new(Pull::follow(request).quiet(quiet))))?;
     if code != 0 {
         // the daemon has begun its stream before anything can fail
-        return fail(text.trim_start_matches("Error response from daemon: "));
+        return fail(
+            text.map(|text| text.trim_start_matches(crate::message::FROM_DAEMON).to_owned()),
+        );
     }
     if quiet {
         cx.line(name.to_string());

@@ -3,7 +3,6 @@
 //! Docker: `cli/command/image/rm.go`.
 
 use crate::prelude::*;
-use crate::script::Stop;
 use api::ImageDeletion;
 
 static FLAGS: &[Flag] = &[
@@ -36,8 +35,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let (force, no_prune) = (parsed.bool("force"), parsed.bool("no-prune"));
     let request = |image: &str| Request::ImageRemove { image: image.to_owned(), force, no_prune };
     let release = cx.release();
-    let word = |error: &ApiError, image: &str| not_found_text(release, error, "image", image);
-    let removed = objects::one_by_one(cx, &parsed.args, &request, &word, &|cx, _, answer| {
+    let word = |error: &ApiError, image: &str| not_found_text(release, error, Noun::Image, image);
+    let parts = objects::one_by_one(cx, &parsed.args, &request, &word, &|cx, _, answer| {
         let Response::ImageDeleted(deletions) = answer else { return confused() };
         for deletion in deletions {
             match deletion {
@@ -46,14 +45,12 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             }
         }
         Ok(())
-    });
-    match removed {
-        // who forces does not mind images that are not there
-        Err(Stop::Fail { text, .. })
-            if force && text.lines().all(|line| line.contains(": No such image: ")) =>
-        {
-            exit(0, text)
-        }
-        other => other,
+    })?;
+    let errors: Vec<Message> = parts.into_iter().filter_map(Result::err).collect();
+    // Who forces does not mind images that are not there.
+    let is_missing = |error: &Message| error.kinds.iter().any(|kind| kind.missing().is_some());
+    if force && !errors.is_empty() && errors.iter().all(is_missing) {
+        return exit(0, Message::lines(errors));
     }
+    objects::end_with(errors)
 }

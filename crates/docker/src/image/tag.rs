@@ -24,9 +24,10 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     for name in source.into_iter().chain([&target]) {
         if let Err(why) = Reference::parse_as(cx.release(), name) {
             let quoted = crate::values::quote(name);
-            let why =
-                format!("Error parsing reference: {quoted} is not a valid repository/tag: {why}");
-            return fail(crate::wording::swarm::sentence(cx.release(), &why));
+            let start =
+                format!("Error parsing reference: {quoted} is not a valid repository/tag: ");
+            let start = crate::wording::swarm::sentence(cx.release(), &start);
+            return fail(Message::from(why).after(&start));
         }
     }
     if Reference::parse(&target).is_ok_and(|it| it.digest.is_some()) {

@@ -22,7 +22,6 @@ pub(crate) const COMMAND: Command = Command {
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let verbose = parsed.bool("verbose");
-    let missing = local::missing(cx.release(), "network");
     inspection::inspect(
         cx,
         parsed,
@@ -32,7 +31,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
                 scope: String::new(),
                 verbose,
             },
-            missing: &missing,
+            noun: Noun::Network,
             size: false,
             how: How::LOCAL,
         },

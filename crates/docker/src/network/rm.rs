@@ -38,9 +38,9 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         match &answer {
             Ok(_) => cx.line(name),
             Err(error) if force && error.is_not_found() => return Ok(Ok(None)),
-            Err(error) => cx.err_line(not_found_text(cx.release(), error, "network", name)),
+            Err(error) => cx.complain(not_found_text(cx.release(), error, Noun::Network, name)),
         }
-        Ok(answer.map(|_| None).map_err(|_| String::new()))
+        Ok(answer.map(|_| None).map_err(|_| Message::default()))
     })?;
     if parts.iter().all(Result::is_ok) {
         Ok(())

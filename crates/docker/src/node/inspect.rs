@@ -33,8 +33,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         };
         match cx.try_ask(Request::NodeInspect { node: node.clone() })? {
             Ok(response) => Ok(Ok(Some(response))),
-            Err(error) if pretty => fail(not_found_text(cx.release(), &error, "node", &node)),
-            Err(error) => Ok(Err(not_found_text(cx.release(), &error, "node", &node))),
+            Err(error) if pretty => fail(not_found_text(cx.release(), &error, Noun::Node, &node)),
+            Err(error) => Ok(Err(not_found_text(cx.release(), &error, Noun::Node, &node))),
         }
     })?;
     if !pretty {

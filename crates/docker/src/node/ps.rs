@@ -42,7 +42,9 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let nodes = cx.each(&words, |cx, word| {
         let node = reference(cx, word)?;
         let answer = cx.try_ask(Request::NodeInspect { node: node.clone() })?;
-        Ok(answer.map(Some).map_err(|error| not_found_text(cx.release(), &error, "node", &node)))
+        Ok(answer
+            .map(Some)
+            .map_err(|error| not_found_text(cx.release(), &error, Noun::Node, &node)))
     })?;
     let (mut found, mut errors) = (Vec::new(), Vec::new());
     // docker adds one node after the other to the same filters: the tasks of an earlier one come

@@ -19,7 +19,7 @@ pub(crate) const COMMAND: Command = Command {
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let force = parsed.bool("force");
-    objects::each(cx, &parsed.args, "node", |node| Request::NodeRemove {
+    objects::each(cx, &parsed.args, Noun::Node, |node| Request::NodeRemove {
         node: node.to_owned(),
         force,
     })

@@ -32,7 +32,9 @@ pub(crate) fn update_each(
 ) -> Flow {
     for node in nodes {
         let request = Request::NodeInspect { node: node.clone() };
-        let Response::Node(found) = cx.ask_for("node", node, request)? else { return confused() };
+        let Response::Node(found) = cx.ask_for(Noun::Node, node, request)? else {
+            return confused();
+        };
         let Some((spec, line)) = change(cx, node, &found)? else { continue };
         let request = Request::NodeUpdate {
             node: found.id,

@@ -16,7 +16,7 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    stored::inspect(cx, parsed, "secret", |secret| Request::SecretInspect { secret }, pretty)
+    stored::inspect(cx, parsed, Noun::Secret, |secret| Request::SecretInspect { secret }, pretty)
 }
 
 fn pretty(response: Response) -> Flow<String> {

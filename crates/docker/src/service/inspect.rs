@@ -5,7 +5,6 @@
 use super::pretty;
 use crate::inspection::{self, How, Inspect};
 use crate::prelude::*;
-use crate::wording::swarm as wording;
 use std::collections::BTreeMap;
 
 static FLAGS: &[Flag] = &[
@@ -32,7 +31,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             service: service.to_owned(),
             insert_defaults: true,
         },
-        missing: wording::no_service(cx.release()),
+        noun: Noun::Service,
         size: false,
         how: How { raw: false, wrapped: true },
     };

@@ -43,7 +43,7 @@ pub(crate) const COMMAND: Command = Command {
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let target = parsed.arg(0);
-    let missing = format!("no such task or service: {target}");
+    let missing = Message::from(format!("no such task or service: {target}"));
     let request = Request::ServiceInspect { service: target.to_owned(), insert_defaults: false };
     let (mut slots, tasks, tty) = match cx.try_ask(request)? {
         Ok(Response::Service(service)) => {

@@ -3,13 +3,14 @@
 
 use super::parse;
 use crate::flags::Parsed;
+use crate::message::Message;
 use crate::objects::labels_from;
 use crate::script::{Cx, Flow, Part, confused, fail, not_found_text};
 use crate::values;
 use crate::wording::swarm as wording;
 use api::{
     Annotations, ContainerSpec, DnsConfig, EndpointMode, EndpointSpec, FailureAction,
-    FileReference, GenericResource, HealthConfig, LogDriver, Mount, NetworkAttachmentConfig,
+    FileReference, GenericResource, HealthConfig, LogDriver, Mount, NetworkAttachmentConfig, Noun,
     Placement, PortConfig, Release, Request, Resources, Response, RestartCondition, RestartPolicy,
     ServiceMode, ServiceSpec, TaskSpec, Ulimit, UpdateConfig, UpdateOrder,
 };
@@ -290,7 +291,7 @@ pub(crate) fn network_id(cx: &mut Cx<'_>, name: &str) -> Flow<String> {
         scope: "swarm".to_owned(),
         verbose: false,
     };
-    match cx.ask_for("network", name, request)? {
+    match cx.ask_for(Noun::Network, name, request)? {
         Response::Network(network) => Ok(network.id),
         _ => confused(),
     }
@@ -557,11 +558,11 @@ pub(crate) fn wait(cx: &mut Cx<'_>, parsed: &Parsed, service: &str) -> Flow {
 /// Waits for one of several services; its failure is told after the others have had their turn.
 pub(crate) fn converge_as_part(cx: &mut Cx<'_>, service: &str, quiet: bool) -> Flow<Part> {
     let (code, text) = converge(cx, service, quiet)?;
-    Ok(if code == 0 { Ok(None) } else { Err(format!("{service}: {text}")) })
+    Ok(if code == 0 { Ok(None) } else { Err(text.after(&format!("{service}: "))) })
 }
 
 /// Waits for convergence; gives status and error text.
-fn converge(cx: &mut Cx<'_>, service: &str, quiet: bool) -> Flow<(i32, String)> {
+fn converge(cx: &mut Cx<'_>, service: &str, quiet: bool) -> Flow<(i32, Message)> {
     cx.end_of(|| {
         crate::sub::Sub::Converge(Box::new(super::progress::Converge::new(service, quiet)))
     })
@@ -570,7 +571,7 @@ fn converge(cx: &mut Cx<'_>, service: &str, quiet: bool) -> Flow<(i32, String)> 
 /// Inspects a service; a 404 gives docker's words for services.
 pub(crate) fn find(cx: &mut Cx<'_>, name: &str) -> Flow<share::Rc<api::Service>> {
     let request = Request::ServiceInspect { service: name.to_owned(), insert_defaults: false };
-    match cx.ask_for("service", name, request)? {
+    match cx.ask_for(Noun::Service, name, request)? {
         Response::Service(service) => Ok(service),
         _ => confused(),
     }
@@ -580,11 +581,11 @@ pub(crate) fn find(cx: &mut Cx<'_>, name: &str) -> Flow<share::Rc<api::Service>>
 pub(crate) fn try_find(
     cx: &mut Cx<'_>,
     name: &str,
-) -> Flow<Result<share::Rc<api::Service>, String>> {
+) -> Flow<Result<share::Rc<api::Service>, Message>> {
     let request = Request::ServiceInspect { service: name.to_owned(), insert_defaults: false };
     match cx.try_ask(request)? {
         Ok(Response::Service(service)) => Ok(Ok(service)),
         Ok(_) => confused(),
-        Err(error) => Ok(Err(not_found_text(cx.release(), &error, "service", name))),
+        Err(error) => Ok(Err(not_found_text(cx.release(), &error, Noun::Service, name))),
     }
 }

@@ -1,6 +1,7 @@
 //! Small languages inside flag values: ports, mounts, networks, secrets, ulimits
 //! (docker/cli `opts/`, go-connections `nat`).
 
+use crate::message::{Message, MessageKind};
 use crate::values::{parse_bool, parse_uint, quote};
 use crate::wording::swarm::{self as wording, BadPort};
 use api::{
@@ -20,14 +21,16 @@ fn is_long_syntax(text: &str) -> bool {
 }
 
 /// `--publish` of services, short or long.
-pub(crate) fn ports(release: Release, text: &str) -> Result<Vec<PortConfig>, String> {
+pub(crate) fn ports(release: Release, text: &str) -> Result<Vec<PortConfig>, Message> {
     if is_long_syntax(text) {
-        return Ok(vec![long_port(text).map_err(|bad| wording::bad_port(release, bad))?]);
+        return Ok(vec![
+            long_port(text).map_err(|bad| Message::of(MessageKind::BadPort(bad), release))?,
+        ]);
     }
     let mut ports = Vec::new();
     for mapping in port_spec(text).map_err(|why| crate::wording::local::bad_port(release, &why))? {
         if !mapping.ip.is_empty() {
-            return Err("hostip is not supported".to_owned());
+            return Err("hostip is not supported".into());
         }
         let (low, high) = port_range(&mapping.host).unwrap_or((0, 0));
         few_ports(ports.len() + usize::from(high - low))?;
@@ -55,7 +58,7 @@ fn long_port(text: &str) -> Result<PortConfig, BadPort> {
                 } else {
                     "invalid syntax"
                 };
-                BadPort::Number { key, value: value.clone(), why }
+                BadPort::Number { key: key.to_owned(), value: value.clone(), why: why.to_owned() }
             })
         };
         match key.to_ascii_lowercase().as_str() {

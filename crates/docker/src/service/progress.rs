@@ -5,10 +5,10 @@
 //! redrawn in place; into a pipe each line without a bar is printed anew.
 
 use super::updaters::Updater;
+use crate::message::{Message, MessageKind};
 use crate::process::{Call, Input, Step};
 use crate::script::{Got, error_text};
 use crate::sub::{Io, answer_of};
-use crate::wording::swarm as wording;
 use api::{
     ApiError, Filters, NodeId, NodeState, Request, Response, Service, Task, Timestamp, UpdateState,
 };
@@ -152,7 +152,7 @@ impl Converge {
             io.out("Operation continuing in background.\n");
             io.out(format!("Use `docker service ps {}` to check progress.\n", self.service));
         }
-        Some(Got::End(0, String::new()))
+        Some(Got::End(0, Message::default()))
     }
 
     fn answered(&mut self, answer: Result<Response, ApiError>, io: &mut Io<'_>) -> Option<Got> {
@@ -188,7 +188,7 @@ impl Converge {
                     .collect();
                 self.on_poll(&active, io)
             }
-            _ => Some(Got::End(1, "Error response from daemon: unexpected answer".to_owned())),
+            _ => Some(Got::End(1, "Error response from daemon: unexpected answer".into())),
         }
     }
 
@@ -199,18 +199,18 @@ impl Converge {
         u64::try_from(ns / 1000).unwrap_or(0)
     }
 
-    fn on_service(&mut self, service: &Service, io: &Io<'_>) -> Option<Got> {
+    fn on_service(&mut self, service: &Service, io: &mut Io<'_>) -> Option<Got> {
         if self.updater.is_none() {
             self.updater = Some(Updater::new(service));
         }
         if let Some(status) = &service.update_status {
             let paused = |what: &str| {
-                Some(Got::End(1, format!("service {what} paused: {}", status.message)))
+                Some(Got::End(1, format!("service {what} paused: {}", status.message).into()))
             };
             match status.state {
                 UpdateState::Updating => self.rollback = false,
                 UpdateState::Completed if !self.converged => {
-                    return Some(Got::End(0, String::new()));
+                    return Some(Got::End(0, Message::default()));
                 }
                 UpdateState::Completed => {}
                 UpdateState::Paused => return paused("update"),
@@ -231,18 +231,20 @@ impl Converge {
         }
         let since = self.converged_at.map(|at| io.now.since_us(at));
         if self.converged && since.is_some_and(|us| us >= Self::monitor_us(service)) {
-            self.put(Line::new("verify", wording::converged(io.env.release, &self.service)));
+            let kind = MessageKind::Converged { service: self.service.clone() };
+            self.put(Line::new("verify", kind.worded(io.env.release)));
+            io.steps.push(Step::Kind(kind));
             if let Some(line) = self.closing.take() {
                 self.put(line);
             }
-            return Some(Got::End(0, String::new()));
+            return Some(Got::End(0, Message::default()));
         }
         None
     }
 
     fn on_poll(&mut self, active: &BTreeSet<NodeId>, io: &mut Io<'_>) -> Option<Got> {
         let (Some(service), Some(mut updater)) = (self.current.clone(), self.updater.take()) else {
-            return Some(Got::End(1, String::new()));
+            return Some(Got::End(1, Message::default()));
         };
         updater.draw_lines(&io.env.order);
         let (lines, converged) = updater.update(&service, &self.tasks, active, self.rollback);
@@ -257,7 +259,7 @@ impl Converge {
             if !self.quiet {
                 io.out("job complete\n");
             }
-            return Some(Got::End(0, String::new()));
+            return Some(Got::End(0, Message::default()));
         }
         if converged {
             let at = *self.converged_at.get_or_insert(io.now);

@@ -61,7 +61,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             Ok(Some(id)) => {
                 services.insert(id);
             }
-            Ok(None) => errors.push(format!("no such service: {word}")),
+            Ok(None) => errors.push(Message::no_such("no", Noun::Service, word)),
             Err(why) => return fail(why),
         }
     }

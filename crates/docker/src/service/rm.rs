@@ -15,7 +15,7 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
-    objects::each(cx, &parsed.args, "service", |service| Request::ServiceRemove {
+    objects::each(cx, &parsed.args, Noun::Service, |service| Request::ServiceRemove {
         service: service.to_owned(),
     })
 }

@@ -34,10 +34,10 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let mut parts = cx.each(&parsed.args, |cx, word| {
         let (name, replicas) = word.split_once('=').unwrap_or((word, ""));
         let scaled = match values::parse_uint(replicas) {
-            Err(why) => Err(format!("invalid replicas value {replicas}: {why}")),
+            Err(why) => Err(format!("invalid replicas value {replicas}: {why}").into()),
             Ok(replicas) => scale(cx, name, replicas)?,
         };
-        Ok(scaled.map(|()| None).map_err(|why| format!("{name}: {why}")))
+        Ok(scaled.map(|()| None).map_err(|why| why.after(&format!("{name}: "))))
     })?;
     if !parsed.bool("detach") {
         let name = |word: &String| word.split('=').next().unwrap_or_default().to_owned();
@@ -49,7 +49,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
 }
 
 /// `runServiceScale`: all "scaled to" lines come before the first display.
-fn scale(cx: &mut Cx<'_>, name: &str, wanted: u64) -> Flow<Result<(), String>> {
+fn scale(cx: &mut Cx<'_>, name: &str, wanted: u64) -> Flow<Result<(), Message>> {
     let service = match options::try_find(cx, name)? {
         Ok(service) => service,
         Err(why) => return Ok(Err(why)),
@@ -60,7 +60,7 @@ fn scale(cx: &mut Cx<'_>, name: &str, wanted: u64) -> Flow<Result<(), String>> {
         ServiceMode::ReplicatedJob { total_completions, .. } => *total_completions = wanted,
         ServiceMode::Global | ServiceMode::GlobalJob => {
             let why = "scale can only be used with replicated or replicated-job mode";
-            return Ok(Err(why.to_owned()));
+            return Ok(Err(why.into()));
         }
     }
     let request = Request::ServiceUpdate {

@@ -4,6 +4,7 @@
 
 use crate::container::config::restart_policy;
 use crate::format::inspect::publish_mode;
+use crate::message::{Message, MessageKind};
 use crate::service::options::{capabilities, names};
 use crate::stack::NAMESPACE;
 use crate::values::{parse_cpus, quote};
@@ -517,15 +518,15 @@ fn mount(release: Release, stack: &str, volume: &Dict, volumes: &Dict) -> Result
 }
 
 /// Refuses a service without a well-formed image, as 29 does before it asks the daemon anything.
-pub(crate) fn check_images(project: &Project) -> Result<(), String> {
+pub(crate) fn check_images(release: Release, project: &Project) -> Result<(), Message> {
     for (name, service) in &project.services {
         let why = match service.get("image").and_then(Value::as_str).unwrap_or("") {
-            "" => Some("no image specified".to_owned()),
+            "" => return Err(Message::of(MessageKind::NoImage { service: name.clone() }, release)),
             image if api::reference::image_id(image).is_some() => None,
             image => Reference::parse(image).err(),
         };
         if let Some(why) = why {
-            return Err(format!("invalid image reference for service {name}: {why}"));
+            return Err(format!("invalid image reference for service {name}: {why}").into());
         }
     }
     Ok(())

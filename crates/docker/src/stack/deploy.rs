@@ -128,7 +128,7 @@ fn load(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow<Project> {
     let (files, project) = files::load(cx, parsed, Purpose::Deploy)?;
     cx.err(compose::stack::ignored(&files));
     if cx.release() == Release::V29 {
-        convert::check_images(&project)?;
+        convert::check_images(cx.release(), &project)?;
     }
     cx.no_effect(|| crate::keys::of_stack(&project));
     Ok(project)
@@ -143,7 +143,7 @@ fn wait(cx: &mut Cx<'_>, ids: &[String], quiet: bool) -> Flow {
 
 /// Fails with `failed to VERB KIND NAME: why`.
 fn failed<T>(what: &str, name: &str, error: &ApiError) -> Flow<T> {
-    fail(format!("failed to {what} {name}: {}", error_text(error)))
+    fail(error_text(error).after(&format!("failed to {what} {name}: ")))
 }
 
 /// The services of a stack that are there.

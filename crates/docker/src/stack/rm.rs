@@ -28,7 +28,7 @@ pub(crate) const COMMAND: Command = Command {
 
 /// One removal: what kind, its name and id, and the request.
 pub(crate) struct Part {
-    kind: &'static str,
+    kind: Noun,
     pub(crate) name: String,
     id: String,
     request: Request,
@@ -37,7 +37,7 @@ pub(crate) struct Part {
 /// The removal of a service.
 pub(crate) fn service(service: &api::Service) -> Part {
     Part {
-        kind: "service",
+        kind: Noun::Service,
         name: service.spec.annotations.name.clone(),
         id: service.id.to_string(),
         request: Request::ServiceRemove { service: service.id.to_string() },
@@ -55,7 +55,8 @@ pub(crate) fn remove(cx: &mut Cx<'_>, parts: Vec<Part>) -> Flow<bool> {
         }
         if let Err(error) = cx.try_ask(part.request)? {
             let why = not_found_text(cx.release(), &error, part.kind, &part.id);
-            cx.err(format!("Failed to remove {} {}: {why}", part.kind, part.id));
+            cx.err(format!("Failed to remove {} {}: {}", part.kind, part.id, why.text));
+            cx.tell_kinds(why);
             well = false;
         }
     }
@@ -70,7 +71,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             cx.err_line(format!("Nothing found in stack: {stack}"));
         } else if !remove(cx, parts)? {
             let why = format!("Failed to remove some resources from stack: {stack}");
-            return Ok(Err(wording::sentence(cx.release(), &why)));
+            return Ok(Err(wording::sentence(cx.release(), &why).into()));
         } else if !super::detaches(parsed) {
             return wait(cx, parsed, stack);
         }
@@ -87,8 +88,8 @@ fn wait(cx: &mut Cx<'_>, parsed: &Parsed, stack: &str) -> Flow<crate::script::Pa
             Ok(Response::Tasks(tasks)) => tasks,
             Ok(_) => return confused(),
             Err(error) => {
-                let why = format!("failed to get tasks: {}", error_text(&error));
-                return Ok(Err(format!("failed to wait on tasks of stack: {stack}: {why}")));
+                let why = error_text(&error).after("failed to get tasks: ");
+                return Ok(Err(why.after(&format!("failed to wait on tasks of stack: {stack}: "))));
             }
         };
         if tasks.is_empty() || tasks.iter().any(|task| task.status.state > TaskState::Running) {
@@ -125,7 +126,7 @@ fn add([services, secrets, configs, networks]: &mut [Vec<Part>; 4], response: Re
     }
     if let Response::Secrets(list) = &response {
         secrets.extend(list.iter().map(|s| Part {
-            kind: "secret",
+            kind: Noun::Secret,
             name: s.spec.annotations.name.clone(),
             id: s.id.to_string(),
             request: Request::SecretRemove { secret: s.id.to_string() },
@@ -133,7 +134,7 @@ fn add([services, secrets, configs, networks]: &mut [Vec<Part>; 4], response: Re
     }
     if let Response::Configs(list) = &response {
         configs.extend(list.iter().map(|s| Part {
-            kind: "config",
+            kind: Noun::Config,
             name: s.spec.annotations.name.clone(),
             id: s.id.to_string(),
             request: Request::ConfigRemove { config: s.id.to_string() },
@@ -141,7 +142,7 @@ fn add([services, secrets, configs, networks]: &mut [Vec<Part>; 4], response: Re
     }
     if let Response::Networks(list) = response {
         networks.extend(list.into_iter().map(|n| Part {
-            kind: "network",
+            kind: Noun::Network,
             name: n.name,
             id: n.id.clone(),
             request: Request::NetworkRemove { network: n.id },

@@ -67,7 +67,10 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         };
         let quoted = crate::values::quote(path);
         let why = format!("invalid argument {quoted} for \"--{flag}\" flag: {why}");
-        return exit(125, usage::bad_flag(cx.release(), &why, COMMAND.path, COMMAND.usage, ""));
+        return exit(
+            125,
+            usage::bad_flag(cx.release(), why.into(), COMMAND.path, COMMAND.usage, ""),
+        );
     }
     let cluster = swarm::cluster(cx)?;
     if !parsed.bool("rotate") {
@@ -153,7 +156,7 @@ impl Rotation {
                     io.out("Operation continuing in background.\n");
                     io.out("Use `swarmctl cluster inspect default` to check progress.\n");
                 }
-                return Some(Got::End(0, String::new()));
+                return Some(Got::End(0, Message::default()));
             }
             _ => {}
         }
@@ -166,7 +169,7 @@ impl Rotation {
             Err(error) => Some(Got::End(1, error_text(&error))),
             Ok(Response::Cluster(cluster)) => {
                 if self.done {
-                    return Some(Got::End(0, String::new()));
+                    return Some(Got::End(0, Message::default()));
                 }
                 self.cluster = Some(cluster);
                 let filters = api::Filters::new();
@@ -178,7 +181,7 @@ impl Rotation {
                 io.steps.push(Step::Sleep(200));
                 None
             }
-            Ok(_) => Some(Got::End(1, "unexpected answer".to_owned())),
+            Ok(_) => Some(Got::End(1, "unexpected answer".into())),
         }
     }
 

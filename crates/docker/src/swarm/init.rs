@@ -98,7 +98,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         Ok(Response::Created { id, .. }) => id,
         Ok(Response::Done) => objects::info(cx)?.swarm.node_id,
         Ok(_other) => return confused(),
-        Err(error) => return fail(advise(&error_text(&error))),
+        Err(error) => return fail(error_text(&error).map(advise)),
     };
     cx.out(format!("Swarm initialized: current node ({node}) is now a manager.\n\n"));
     swarm::print_join_command(cx, &node, true)?;
@@ -114,7 +114,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     Ok(())
 }
 
-/// The client's own hint behind two errors of the daemon.
+/// The client's own hint behind two errors of the daemon. The real client also finds them by
+/// their words (`runInit`).
 fn advise(error: &str) -> String {
     let unclear = ["could not choose an IP address to advertise", "could not find the system's IP"];
     if unclear.iter().any(|words| error.contains(words)) {

@@ -103,9 +103,6 @@ pub(crate) fn unlock_key(cx: &mut Cx<'_>) -> Flow<String> {
     match cx.try_ask(Request::SwarmUnlockKey)? {
         Ok(Response::UnlockKey(key)) => Ok(key),
         Ok(_) => confused(),
-        Err(error) => {
-            let why = crate::script::error_text(&error);
-            fail(format!("could not fetch unlock key: {why}"))
-        }
+        Err(error) => fail(crate::script::error_text(&error).after("could not fetch unlock key: ")),
     }
 }

@@ -77,7 +77,7 @@ impl Events {
             if Some(*call) == self.call {
                 match text(io.env.release, event, &self.format, EVENT) {
                     Ok(text) => io.out(text + "\n"),
-                    Err(why) => return Some(Got::End(1, why)),
+                    Err(why) => return Some(Got::End(1, why.into())),
                 }
             }
             return None;
@@ -88,7 +88,7 @@ impl Events {
         }
         self.call = None;
         Some(match answer {
-            Ok(_) => Got::End(0, String::new()),
+            Ok(_) => Got::End(0, Message::default()),
             Err(error) => Got::End(1, error_text(&error)),
         })
     }

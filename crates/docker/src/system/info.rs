@@ -47,7 +47,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         }
         Err(why) if release >= Release::V29 => fail(why),
         Err(why) => {
-            cx.line(format!("ERROR: {why}"));
+            cx.line(format!("ERROR: {}", why.text));
+            cx.tell_kinds(why);
             fail("errors pretty printing info")
         }
     }
@@ -56,7 +57,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
 fn formatted(
     cx: &mut Cx<'_>,
     format: &str,
-    info: Result<Box<SystemInfo>, String>,
+    info: Result<Box<SystemInfo>, Message>,
     debug: bool,
 ) -> Flow {
     let release = cx.release();

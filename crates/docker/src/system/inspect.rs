@@ -22,24 +22,33 @@ pub(crate) const COMMAND: Command = Command {
 };
 
 /// Kinds in the order docker tries them; the later ones need a manager.
-const KINDS: [&str; 9] =
-    ["container", "image", "network", "volume", "service", "task", "node", "plugin", "secret"];
-const SWARM_KINDS: [&str; 5] = ["service", "task", "node", "secret", "config"];
+const KINDS: [Noun; 9] = [
+    Noun::Container,
+    Noun::Image,
+    Noun::Network,
+    Noun::Volume,
+    Noun::Service,
+    Noun::Task,
+    Noun::Node,
+    Noun::Plugin,
+    Noun::Secret,
+];
+const SWARM_KINDS: [Noun; 5] = [Noun::Service, Noun::Task, Noun::Node, Noun::Secret, Noun::Config];
 
-fn request(kind: &str, name: &str, size: bool) -> Option<Request> {
+fn request(kind: Noun, name: &str, size: bool) -> Option<Request> {
     let name = name.to_owned();
     Some(match kind {
-        "container" => Request::ContainerInspect { container: name, size },
-        "image" => Request::ImageInspect { image: name },
-        "network" => {
+        Noun::Container => Request::ContainerInspect { container: name, size },
+        Noun::Image => Request::ImageInspect { image: name },
+        Noun::Network => {
             Request::NetworkInspect { network: name, scope: String::new(), verbose: false }
         }
-        "volume" => Request::VolumeInspect { volume: name },
-        "service" => Request::ServiceInspect { service: name, insert_defaults: true },
-        "task" => Request::TaskInspect { task: name },
-        "node" => Request::NodeInspect { node: name },
-        "secret" => Request::SecretInspect { secret: name },
-        "config" => Request::ConfigInspect { config: name },
+        Noun::Volume => Request::VolumeInspect { volume: name },
+        Noun::Service => Request::ServiceInspect { service: name, insert_defaults: true },
+        Noun::Task => Request::TaskInspect { task: name },
+        Noun::Node => Request::NodeInspect { node: name },
+        Noun::Secret => Request::SecretInspect { secret: name },
+        Noun::Config => Request::ConfigInspect { config: name },
         _ => return None,
     })
 }
@@ -48,12 +57,13 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let only = parsed.str("type");
     let size = parsed.bool("size");
     let release = cx.release();
-    let mut kinds: Vec<&str> =
-        KINDS.into_iter().chain(release.pick(None, Some("config"))).collect();
-    if !only.is_empty() && !kinds.contains(&only) {
-        return fail(local::odd_type(release, only, kinds));
+    let mut kinds: Vec<Noun> =
+        KINDS.into_iter().chain(release.pick(None, Some(Noun::Config))).collect();
+    let named = kinds.iter().copied().find(|kind| kind.as_str() == only);
+    if !only.is_empty() && named.is_none() {
+        return fail(local::odd_type(release, only, kinds.into_iter().map(Noun::as_str).collect()));
     }
-    kinds.retain(|kind| only.is_empty() || *kind == only);
+    kinds.retain(|kind| named.is_none_or(|named| named == *kind));
     let parts = cx.each(&parsed.args, |cx, name| {
         let mut manager: Option<bool> = None;
         for kind in &kinds {
@@ -67,18 +77,18 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
                     continue;
                 }
             }
-            let Some(request) = request(kind, name, size) else { continue };
+            let Some(request) = request(*kind, name, size) else { continue };
             match cx.try_ask(request)? {
                 Ok(response) => return Ok(Ok(Some(response))),
                 // 29 passes on the daemon's words about the one kind that was named.
                 Err(error) if error.is_not_found() && release.pick(true, only.is_empty()) => {}
                 // The client takes any "no such image" for an answer of that kind.
-                Err(_) if only.is_empty() && *kind == "image" => {}
+                Err(_) if only.is_empty() && *kind == Noun::Image => {}
                 Err(error) => return Ok(Err(error_text(&error))),
             }
         }
-        let kind = if only.is_empty() { "object" } else { only };
-        Ok(Err(format!("{} such {kind}: {name}", release.pick("Error: No", "error: no"))))
+        let start = release.pick("Error: No", "error: no");
+        Ok(Err(Message::no_such(start, named.unwrap_or(Noun::Object), name)))
     })?;
     inspection::finish(cx, parts, size, parsed.str("format"), How::LOCAL)
 }

@@ -56,7 +56,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             Err(why) => {
                 cx.line("");
                 let why = with_types(release, named(&why, "version"));
-                return fail(release.pick(None, server.err()).unwrap_or(why));
+                return fail(release.pick(None, server.err()).unwrap_or(why.into()));
             }
         }
     } else {

@@ -20,13 +20,12 @@ pub(crate) const COMMAND: Command = Command {
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let raw = cx.release().pick(false, true);
-    let missing = local::missing(cx.release(), "volume");
     inspection::inspect(
         cx,
         parsed,
         &Inspect {
             request: &|name| Request::VolumeInspect { volume: name.to_owned() },
-            missing: &missing,
+            noun: Noun::Volume,
             size: false,
             how: How { raw, ..How::LOCAL },
         },

@@ -22,7 +22,7 @@ pub(crate) const COMMAND: Command = Command {
 
 fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let force = parsed.bool("force");
-    objects::each(cx, &parsed.args, "volume", |name| Request::VolumeRemove {
+    objects::each(cx, &parsed.args, Noun::Volume, |name| Request::VolumeRemove {
         volume: name.to_owned(),
         force,
     })

@@ -1,6 +1,7 @@
 //! Sentences about containers, images, networks and volumes.
 
 use crate::flags::Parsed;
+use crate::message::{Message, MessageKind};
 use crate::script::{Cx, Flow, fail};
 use api::Release;
 
@@ -10,12 +11,15 @@ pub(crate) fn plain(release: Release, old_start: &str, rest: &str) -> String {
 }
 
 /// A complaint of `docker NAME` about a new container. 20.10 points to the help only `with_help`.
-pub(crate) fn report(release: Release, name: &str, text: &str, with_help: bool) -> String {
-    let help = if with_help { format!("\nSee 'docker {name} --help'.") } else { String::new() };
-    release.pick(
-        format!("docker: {}.{help}", text.strip_suffix('.').unwrap_or(text)),
-        format!("docker: {text}\n\nRun 'docker {name} --help' for more information"),
-    )
+pub(crate) fn report(release: Release, name: &str, why: Message, with_help: bool) -> Message {
+    let why = why.map(|text| {
+        let closed = format!("{}.", text.strip_suffix('.').unwrap_or(text));
+        format!("docker: {}", release.pick(closed.as_str(), text))
+    });
+    match release.pick(with_help, true) {
+        true => why.then(MessageKind::HelpHint { path: name.to_owned() }, release),
+        false => why,
+    }
 }
 
 /// Refuses `-it` where standard input is no terminal.
@@ -89,11 +93,6 @@ pub(crate) fn copied(content: u64, transferred: u64, target: &str) -> String {
     format!("Successfully copied {size}{sent} to {target}")
 }
 
-/// The words before the name of what is not there, or none where the daemon's are passed on.
-pub(crate) fn missing(release: Release, kind: &str) -> String {
-    release.pick(format!("Error: No such {kind}: "), String::new())
-}
-
 /// The complaint about a `docker inspect --type` that is none of `kinds`.
 pub(crate) fn odd_type(release: Release, given: &str, mut kinds: Vec<&str>) -> String {
     let given = crate::values::quote(given);
@@ -131,7 +130,7 @@ pub(crate) fn refuse_foreign(parsed: &Parsed) -> Flow {
         };
         Some(format!("\"--{long}\" is only supported on a Docker daemon {daemon}"))
     };
-    crate::objects::end_with(parsed.values.iter().filter_map(refusal).collect())
+    crate::objects::end_with(parsed.values.iter().filter_map(refusal).map(Message::from).collect())
 }
 
 /// A remark in the manner of 29's client, whose lines stand below each other behind a header.

@@ -1,11 +1,7 @@
 //! Sentences about swarms, nodes, services, stacks, secrets and configs.
 
 use api::Release;
-
-/// The last line of a progress display. `service` is the id or the name that it was given.
-pub(crate) fn converged(release: Release, service: &str) -> String {
-    release.pick("Service converged".to_owned(), format!("Service {service} converged"))
-}
+use serde::{Deserialize, Serialize};
 
 /// An error that 20.10 begins with a capital letter, and 29 with a small one.
 pub(crate) fn sentence(release: Release, text: &str) -> String {
@@ -55,11 +51,6 @@ pub(crate) fn unknown_volume_type(release: Release) -> &'static str {
     )
 }
 
-/// The words before the name of a service that `service inspect` does not find.
-pub(crate) fn no_service(release: Release) -> &'static str {
-    release.pick("Error: no such service: ", "no such service: ")
-}
-
 /// The end of two messages that 20.10 follows with a blank line.
 pub(crate) fn paragraph_end(release: Release) -> &'static str {
     release.pick("\n\n", "\n")
@@ -86,32 +77,34 @@ pub(crate) fn no_swarm_to_unlock(release: Release) -> &'static str {
 }
 
 /// What is wrong with the long form of `--publish`.
-pub(crate) enum BadPort {
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "the sentence in `bad_port` explains each")]
+pub enum BadPort {
     /// A field has no `=`.
     Field(String),
     Key(String),
     /// A value is no port's number; `why` is what Go says of it.
     Number {
-        key: &'static str,
+        key: String,
         value: String,
-        why: &'static str,
+        why: String,
     },
     Protocol(String),
     Mode(String),
     NoTarget,
 }
 
-pub(crate) fn bad_port(release: Release, bad: BadPort) -> String {
+pub(crate) fn bad_port(release: Release, bad: &BadPort) -> String {
     let colon = release.pick("", ":");
     match bad {
         BadPort::Field(field) => format!("invalid field{colon} {field}"),
         BadPort::Key(key) => format!("invalid field key{colon} {key}"),
         BadPort::Number { key, value, why } => release.pick(
-            format!("strconv.ParseUint: parsing {}: {why}", crate::values::quote(&value)),
+            format!("strconv.ParseUint: parsing {}: {why}", crate::values::quote(value)),
             format!("invalid {key} port ({value}): value must be an integer: {why}"),
         ),
         BadPort::Protocol(value) => {
-            format!("invalid protocol value {}", release.pick(&value, &format!("'{value}'")))
+            format!("invalid protocol value {}", release.pick(value, &format!("'{value}'")))
         }
         BadPort::Mode(value) => release.pick(
             format!("invalid publish mode value {value}"),

@@ -2,8 +2,10 @@
 
 use crate::command::{Args, Command};
 use crate::help::join;
+use crate::message::{Message, MessageKind};
 use crate::values::quote;
 use api::Release;
+use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
 /// What `-h` gets before the help.
@@ -30,107 +32,93 @@ pub(crate) fn deprecated(release: Release, long: &str) -> Option<String> {
 }
 
 /// The lines with which 29 ends a complaint about `docker PATH`.
-fn footer(verb: &str, path: &str, usage: &str) -> String {
+pub(crate) fn footer(verb: &str, path: &str, usage: &str) -> String {
     let docker = join("docker", path);
     let usage = join(&docker, usage);
     format!("\n\nUsage:  {usage}\n\n{verb} '{docker} --help' for more information")
 }
 
 /// A complaint about a flag. 20.10 follows it with `help`, if the word has commands below it.
-pub(crate) fn bad_flag(release: Release, why: &str, path: &str, usage: &str, help: &str) -> String {
-    let gap = if help.is_empty() { "" } else { "\n\n" };
-    release.pick(
-        format!("{why}\nSee '{} --help'.{gap}{help}", join("docker", path)),
-        format!("{why}{}", footer("Run", path, usage)),
-    )
-}
-
-/// A first word that is no command.
-pub(crate) fn no_command(release: Release, word: &str) -> String {
-    release.pick(
-        format!("docker: '{word}' is not a docker command.\nSee 'docker --help'"),
-        format!(
-            "docker: unknown command: docker {word}\n\nRun 'docker --help' for more information"
-        ),
-    )
-}
-
-/// A word that is no command of its group. 20.10 only shows the group's `help`.
-pub(crate) fn not_of_group(
+pub(crate) fn bad_flag(
     release: Release,
-    word: &str,
+    why: Message,
     path: &str,
     usage: &str,
     help: &str,
-) -> String {
-    release.pick(
-        format!("\n{}", help.trim_end()),
-        format!("docker: unknown command: docker {path} {word}{}", footer("Run", path, usage)),
-    )
+) -> Message {
+    let [path, usage, help] = [path, usage, help].map(str::to_owned);
+    why.then(MessageKind::FlagHint { path, usage, help }, release)
 }
 
-/// A complaint with the command's usage and summary below it.
-pub(crate) fn with_summary(command: &Command, why: &str) -> String {
-    let Command { path, usage, short, .. } = command;
+/// A complaint with a command's usage and summary below it.
+pub(crate) fn with_summary(why: &str, path: &str, usage: &str, summary: &str) -> String {
     let usage = join(path, usage);
-    format!("{why}\nSee 'docker {path} --help'.\n\nUsage:  docker {usage}\n\n{short}")
+    format!("{why}\nSee 'docker {path} --help'.\n\nUsage:  docker {usage}\n\n{summary}")
 }
 
 /// A wrong number of arguments.
-pub(crate) fn arity(release: Release, command: &Command, given: usize) -> String {
+pub(crate) fn arity(release: Release, command: &Command, given: usize) -> Message {
+    let [path, usage, summary] = [command.path, command.usage, command.short].map(str::to_owned);
+    Message::of(MessageKind::Arity { path, usage, summary, wanted: command.args, given }, release)
+}
+
+/// How many arguments a command wants. `exactly` stands before a fixed number.
+pub(crate) fn wants(args: Args, exactly: &str) -> String {
     let count = |n: usize| format!("{n} argument{}", if n == 1 { "" } else { "s" });
-    let why = match command.args {
+    match args {
         Args::None => "accepts no arguments".to_owned(),
-        Args::Exactly(n) => format!("requires {}{}", release.pick("exactly ", ""), count(n)),
+        Args::Exactly(n) => format!("requires {exactly}{}", count(n)),
         Args::AtLeast(n) => format!("requires at least {}", count(n)),
         Args::AtMost(n) => format!("requires at most {}", count(n)),
         Args::Between(low, high) => format!("requires at least {low} and at most {}", count(high)),
-    };
-    let verb = if matches!(command.args, Args::AtLeast(_)) { "See" } else { "Run" };
-    let path = command.path;
-    if path == "context use" && release >= Release::V29 {
-        // this command alone leaves the counting to cobra
-        return format!("accepts 1 arg(s), received {given}");
-    }
-    release.pick(
-        with_summary(command, &format!("\"docker {path}\" {why}.")),
-        format!("docker: 'docker {path}' {why}{}", footer(verb, path, command.usage)),
-    )
-}
-
-/// Nobody listens at a daemon's address.
-pub(crate) fn no_daemon(release: Release, address: &str) -> String {
-    match address.strip_prefix("unix://").filter(|_| release >= Release::V29) {
-        Some(path) => format!(
-            "failed to connect to the docker API at {address}; check if the path is correct and \
-             if the daemon is running: dial unix {path}: connect: no such file or directory"
-        ),
-        None => format!(
-            "Cannot connect to the Docker daemon at {address}. Is the docker daemon running?"
-        ),
     }
 }
 
-/// The machine at `address` was not reached by the call `METHOD /path`; `why` is what the system
-/// or `ssh` says.
+/// Why another machine's daemon was not reached.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Unreached {
+    /// No machine has this name.
+    UnknownName(String),
+    /// No way leads to this address with its port.
+    NoRoute(String),
+    /// `ssh` has failed.
+    Ssh {
+        /// The machine, as it was named.
+        host: String,
+        /// What `ssh` has said.
+        why: String,
+    },
+}
+
+/// The machine at `address` was not reached by the call `METHOD /path`.
 pub(crate) fn unreached(
     release: Release,
     address: &str,
     (method, path): (&str, &str),
-    why: &str,
+    why: &Unreached,
 ) -> String {
-    // only the other end of `ssh` would know the place
+    let lookup = |name| format!("lookup {name} on 192.168.0.1:53: no such host");
+    let why = match (why, release) {
+        (Unreached::UnknownName(name), Release::V20_10) => format!("dial tcp: {}", lookup(name)),
+        (Unreached::UnknownName(name), _) => {
+            return format!("failed to connect to the docker API at {address}: {}", lookup(name));
+        }
+        (Unreached::NoRoute(place), _) => format!("dial tcp {place}: connect: no route to host"),
+        (Unreached::Ssh { host, why }, _) => {
+            let (options, please) = release.pick(("", "please "), (" -o ConnectTimeout=30 -T", ""));
+            format!(
+                "command [ssh{options} -- {host} docker system dial-stdio] has exited with exit \
+                 status 255, {please}make sure the URL is valid, and Docker 18.09 or later is \
+                 installed on the remote host: stderr=ssh: {why}\n"
+            )
+        }
+    };
+    // Only the other end of `ssh` would know the place.
     let place = address.strip_prefix("tcp://").unwrap_or("docker.example.com");
-    if release == Release::V20_10 {
-        return format!("error during connect: {method} \"http://{place}/v1.24/{path}\": {why}");
-    }
-    if let Some(lookup) = why.strip_prefix("dial tcp: lookup ") {
-        return format!("failed to connect to the docker API at {address}: lookup {lookup}");
-    }
-    let why = why.replace("[ssh --", "[ssh -o ConnectTimeout=30 -T --").replace("please ", "");
-    let call = match path {
-        // these commands first ask what the daemon can do
-        "images/json" | "containers/create" => format!("Get \"http://{place}/_ping\""),
+    let call = match (path, release) {
+        (_, Release::V20_10) => format!("{method} \"http://{place}/v1.24/{path}\""),
+        // These commands first ask what the daemon can do.
+        ("images/json" | "containers/create", _) => format!("Get \"http://{place}/_ping\""),
         _ => format!("{method} \"http://{place}/v{}/{path}\"", super::system::NEWEST_API),
     };
     format!("error during connect: {call}: {why}")

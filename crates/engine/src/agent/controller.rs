@@ -97,13 +97,13 @@ impl Agent {
         let task = share::Rc::clone(&worker.task);
         let call = self.new_call(Purpose::Task(id));
         self.set_doing(id, Doing::Creating { call });
-        match self.container_of(&task, false) {
+        match self.container_of(engine.release(), &task, false) {
             Ok((config, files)) => {
                 engine.create_task_container(call, task.name(), config, files, now, rng);
             }
             Err(err) => {
                 self.calls.remove(&call);
-                self.fatal(id, engine.reworded(ApiError::new(400, err)).message, now);
+                self.fatal(id, err, now);
             }
         }
     }
@@ -127,7 +127,7 @@ impl Agent {
             return true;
         }
         let task = self.workers.get(&id).map(|worker| Rc::clone(&worker.task));
-        if let Some(Err(why)) = task.map(|task| self.container_of(&task, true)) {
+        if let Some(Err(why)) = task.map(|task| self.container_of(engine.release(), &task, true)) {
             self.fatal(id, why, now);
             return true;
         }
@@ -164,12 +164,11 @@ impl Agent {
                     self.observed(id, TaskState::Ready, "prepared", String::new(), now);
                 }
             }
-            (Doing::Creating { .. }, Err(error)) => self.fatal(id, error.message, now),
+            (Doing::Creating { .. }, Err(error)) => self.refused(id, error, now),
             (Doing::Starting { .. }, Ok(_)) => worker.doing = Doing::Probing,
             (Doing::Starting { .. }, Err(error)) => {
-                let text = format!("starting container failed: {}", error.message);
                 self.note_container(id, engine);
-                self.fatal(id, text, now);
+                self.refused(id, error.within("starting container failed"), now);
             }
             (Doing::Stopping { .. }, Ok(_)) => {
                 worker.doing = Doing::Idle;
@@ -201,6 +200,14 @@ impl Agent {
                 _,
             ) => worker.doing = Doing::Retry { at: Timestamp(now.0 + RETRY_US) },
         }
+    }
+
+    /// Like [`Self::fatal`], for an error of the engine, whose kind goes into the status.
+    fn refused(&mut self, id: TaskId, error: ApiError, now: Timestamp) {
+        if let Some(worker) = self.workers.get_mut(&id) {
+            worker.status.kind = error.kind;
+        }
+        self.fatal(id, error.message, now);
     }
 
     /// Copies container id, pid and exit code into the status.

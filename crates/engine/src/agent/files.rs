@@ -17,11 +17,12 @@ impl Agent {
     /// template in them is only seen when the container is `starting`.
     pub(super) fn container_of(
         &self,
+        release: api::Release,
         task: &api::Task,
         starting: bool,
     ) -> Result<(api::ContainerConfig, Vec<TaskFile>), String> {
         spec::check_mounts(&task.spec.container.mounts)?;
-        spec::check_platform(task, &self.networks)?;
+        spec::check_platform(release, task, &self.networks)?;
         let mut config = spec::container_config(task, self.node, &self.description);
         spec::attach_networks(&mut config, task, &self.networks);
         let mut files = Vec::new();

@@ -2,8 +2,9 @@
 //! and the templates a spec may hold.
 
 use api::{
-    ContainerConfig, ContainerSpec, EndpointSettings, GenericResource, HostConfig, Mount,
-    MountKind, Network, NetworkId, NodeDescription, NodeId, PortBinding, PublishMode, Task,
+    ContainerConfig, ContainerSpec, EndpointSettings, ErrorKind, GenericResource, HostConfig,
+    Mount, MountKind, Network, NetworkId, NodeDescription, NodeId, PortBinding, PublishMode,
+    Release, Task,
 };
 use serde_json::{Value, json};
 use share::Rc;
@@ -36,6 +37,7 @@ pub(super) fn check_mounts(mounts: &[Mount]) -> Result<(), String> {
 /// What Linux does not have (moby `daemon_unix.go`), and what does not go with the machine's own
 /// network (`container_operations.go`).
 pub(super) fn check_platform(
+    release: Release,
     task: &Task,
     networks: &BTreeMap<NetworkId, Rc<Network>>,
 ) -> Result<(), String> {
@@ -47,8 +49,7 @@ pub(super) fn check_platform(
         networks.get(id).is_some_and(|n| n.predefined && n.spec.annotations.name == "host")
     };
     if task.networks.len() > 1 && task.networks.iter().any(|on| is_host(&on.network)) {
-        let why = "container cannot be disconnected from host network or connected to host network";
-        return Err(why.to_owned());
+        return Err(ErrorKind::HostNetworkLater.worded(release));
     }
     Ok(())
 }

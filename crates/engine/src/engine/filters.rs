@@ -1,24 +1,33 @@
 //! What `--filter` means for all kinds of objects (moby `api/types/filters`).
 
-use api::{ApiError, Filters, Labels, Timestamp};
+use api::{ApiError, ErrorKind, Filters, Labels, Release, Timestamp};
 use sh::Regex;
 
 /// moby's word for a filter that a list does not have.
-pub(super) fn check_keys(filters: &Filters, known: &[&str]) -> Result<(), ApiError> {
+pub(super) fn check_keys(
+    release: Release,
+    filters: &Filters,
+    known: &[&str],
+) -> Result<(), ApiError> {
     match filters.keys().find(|key| !known.contains(&key.as_str())) {
-        Some(key) => Err(ApiError::new(400, format!("Invalid filter '{key}'"))),
+        Some(key) => Err(ApiError::of(400, ErrorKind::InvalidFilter(key.clone()), release)),
         None => Ok(()),
     }
 }
 
 /// A filter that has only these values.
-pub(super) fn check_truth(filters: &Filters, key: &str, known: &[&str]) -> Result<(), ApiError> {
+pub(super) fn check_truth(
+    release: Release,
+    filters: &Filters,
+    key: &str,
+    known: &[&str],
+) -> Result<(), ApiError> {
     let Some(values) = filters.get(key) else { return Ok(()) };
     if values.iter().any(|value| known.contains(&value.as_str())) {
         return Ok(());
     }
     let all: Vec<&str> = values.iter().map(String::as_str).collect();
-    Err(ApiError::new(400, format!("Invalid filter '{key}=[{}]'", all.join(" "))))
+    Err(ApiError::of(400, ErrorKind::InvalidFilter(format!("{key}=[{}]", all.join(" "))), release))
 }
 
 /// `label=KEY` or `label=KEY=VALUE`, all of them; `label!` none of them.

@@ -49,8 +49,8 @@ pub(crate) use network::attach::Attachment;
 
 use crate::registry::Question;
 use api::{
-    ApiError, ContainerId, ContainerSummary, Event, Item, Protocol, Release, Request, Response,
-    Timestamp, VolumeResource,
+    ApiError, ContainerId, ContainerSummary, ErrorKind, Event, Item, Noun, Protocol, Release,
+    Request, Response, Timestamp, VolumeResource,
 };
 use litemap::LiteMap;
 use os::files::FileTree;
@@ -391,10 +391,9 @@ impl Engine {
         self.facts.release
     }
 
-    /// An error that was raised in the words of 20.10, as this engine says it.
-    #[must_use]
-    pub fn reworded(&self, error: ApiError) -> ApiError {
-        wording::reworded(self.release(), error)
+    /// An error of a kind, in this engine's words.
+    pub(crate) fn error(&self, status: u16, kind: ErrorKind) -> ApiError {
+        ApiError::of(status, kind, self.release())
     }
 
     /// Ports on which the routing mesh listens on this machine: taken, for containers.
@@ -408,7 +407,6 @@ impl Engine {
 
     fn done(&mut self, call: u64, result: Result<Response, ApiError>) {
         self.streams.remove(&call);
-        let result = result.map_err(|error| wording::reworded(self.release(), error));
         if build::owner(call).is_some() {
             return self.build_answered(call, result);
         }
@@ -511,5 +509,5 @@ impl Engine {
 
 /// The engine's word for an unknown container.
 fn no_such(reference: &str) -> ApiError {
-    ApiError::new(404, format!("No such container: {reference}"))
+    ApiError::not_found(Noun::Container, reference)
 }

@@ -210,6 +210,8 @@ pub enum Claim {
     Commands(i64),
     /// Feedback only: `error CMP "…"` of the attempt.
     Error(Cmp, Value),
+    /// Feedback only: `error is KIND` of the attempt, and a glob for the kind's value.
+    ErrorIs(String, Option<String>),
     /// Feedback only: `after N attempts`.
     After(i64),
     /// Feedback only: `lost quorum`, `lost leader`, `lost {var}`, `lost service`.

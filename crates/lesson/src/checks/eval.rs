@@ -1,13 +1,15 @@
 //! Judges claims: true, false, or undecided while no manager lives to tell.
 
+use crate::checks::capture::Words;
 use crate::checks::claim::{
     Claim, Cmp, Kind, Loss, Object, Reference, Response, Select, Value, Where,
 };
+use crate::checks::errors::{self, wordings};
 use crate::checks::facts::{Fact, facts};
 use crate::checks::trial::{Tried, printed_by, rehearsed};
-use crate::checks::wording::wordings;
 use crate::checks::world::{Page, Reply, World};
 use crate::format::lesson::fill;
+use docker::MessageKind;
 use lab::MachineView;
 use litemap::LiteMap;
 use locale::Tongue;
@@ -177,7 +179,8 @@ impl<'a> Scene<'a> {
             Claim::Output { glob: pattern, cmp, value } => {
                 let (pattern, wanted) = (self.value(pattern)?, self.value(value)?);
                 Some(self.done.iter().any(|d| {
-                    typed(&d.finished, &pattern) && printed(&d.finished.screen, *cmp, &wanted)
+                    let Finished { screen, kinds, .. } = &d.finished;
+                    typed(&d.finished, &pattern) && printed(screen, kinds, *cmp, &wanted)
                 }))
             }
             Claim::Http { at, port, path, cmp, wanted, .. } => self.holds_at(at, &|host| {
@@ -186,7 +189,7 @@ impl<'a> Scene<'a> {
             Claim::Try { command, on, cmp, value } => {
                 let (desk, line) = (self.world.desk()?, self.value(command)?);
                 let wanted = self.value(value)?;
-                let fits = |text: String| printed(&text, *cmp, &wanted);
+                let fits = |(text, kinds): (String, Vec<_>)| printed(&text, &kinds, *cmp, &wanted);
                 self.holds_at(on, &|machine| {
                     Some(printed_by(desk, machine, &line).is_some_and(fits))
                 })
@@ -206,8 +209,12 @@ impl<'a> Scene<'a> {
                 let wanted = self.value(value)?;
                 Some(self.done.last().is_some_and(|d| {
                     let text = d.finished.stderr.trim_end();
-                    !text.is_empty() && printed(text, *cmp, &wanted)
+                    !text.is_empty() && printed(text, &d.finished.kinds, *cmp, &wanted)
                 }))
+            }
+            Claim::ErrorIs(name, glob) => {
+                let last = self.done.last();
+                Some(last.and_then(|d| self.error_is(&d.finished, name, glob.as_deref())).is_some())
             }
             Claim::After(n) => Some(self.attempts >= *n),
             Claim::Lost(Loss::Object(var)) => {
@@ -218,6 +225,19 @@ impl<'a> Scene<'a> {
             // what was there before, and what is still open, only the player knows
             Claim::Lost(Loss::Quorum | Loss::Leader | Loss::Needed(_)) | Claim::Asked(_) => None,
         }
+    }
+
+    /// Whether a command has complained with an error of this kind, and what the placeholders stand
+    /// for. One that only shows an old error, as `docker service ps` does, has not complained.
+    pub(crate) fn error_is(
+        &self,
+        command: &Finished,
+        name: &str,
+        glob: Option<&str>,
+    ) -> Option<Words> {
+        let has_complained = command.failed() || !command.stderr.is_empty();
+        let glob = glob.map(|glob| self.fill(glob));
+        errors::is(&command.kinds, name, glob.as_deref()).filter(|_| has_complained)
     }
 
     /// What the words of a claim about commands stand for now. While they stay the same, so does
@@ -239,6 +259,7 @@ impl<'a> Scene<'a> {
             | Claim::Answer { .. }
             | Claim::Commands(_)
             | Claim::Error(..)
+            | Claim::ErrorIs(..)
             | Claim::After(_)
             | Claim::Lost(_)
             | Claim::Asked(_) => None,
@@ -353,13 +374,13 @@ fn ordered(a: i64, cmp: Cmp, b: i64) -> bool {
     }
 }
 
-/// Text without case; `<` and its kin only between whole numbers.
 /// Like [`compare`], for what a command printed, in the words of either release of Docker.
-fn printed(text: &str, cmp: Cmp, wanted: &str) -> bool {
-    let mut each = wordings(text).map(|text| compare(&text, cmp, wanted));
+fn printed(text: &str, kinds: &[MessageKind], cmp: Cmp, wanted: &str) -> bool {
+    let mut each = wordings(text, kinds).into_iter().map(|text| compare(&text, cmp, wanted));
     if cmp == Cmp::Ne { each.all(|holds| holds) } else { each.any(|holds| holds) }
 }
 
+/// Text without case; `<` and its kin only between whole numbers.
 fn compare(actual: &str, cmp: Cmp, wanted: &str) -> bool {
     let (a, b) = (actual.to_lowercase(), wanted.to_lowercase());
     match cmp {

@@ -47,7 +47,7 @@ impl Claim {
             | Self::Count(object, ..)
             | Self::Field { object, .. } => Subject::Object(object),
             Self::Ran { glob, .. } | Self::Output { glob, .. } => Subject::Command(glob),
-            Self::Error(..) => Subject::Error,
+            Self::Error(..) | Self::ErrorIs(..) => Subject::Error,
             Self::Http { port, .. } => Subject::Request(*port),
             Self::Try { .. } | Self::Rehearsal { .. } => Subject::Trial,
             Self::Answer { id, .. } => Subject::Answer(id),

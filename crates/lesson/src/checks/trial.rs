@@ -5,6 +5,7 @@ use crate::checks::during;
 use crate::checks::eval::Scene;
 use crate::rehearse;
 use api::NodeRole;
+use docker::MessageKind;
 use locale::{Tongue, say};
 use rehearsal::{Code, Finding, Plan};
 use serde::{Deserialize, Serialize};
@@ -106,8 +107,13 @@ fn plan(desk: &Desk, machine: &str, path: &str) -> Option<Plan> {
     Some(plan)
 }
 
-/// What a command prints in a copy of the lab; none if the machine is off or the command goes on.
-pub(super) fn printed_by(desk: &Desk, machine: &str, line: &str) -> Option<String> {
+/// What a command prints in a copy of the lab, with the kinds of its sentences; none if the machine
+/// is off or the command goes on.
+pub(super) fn printed_by(
+    desk: &Desk,
+    machine: &str,
+    line: &str,
+) -> Option<(String, Vec<MessageKind>)> {
     desk.view().machine(machine).filter(|it| it.powered)?;
     let mut desk = desk.clone();
     // The result must not depend on what the terminals are in the middle of.
@@ -120,5 +126,6 @@ pub(super) fn printed_by(desk: &Desk, machine: &str, line: &str) -> Option<Strin
         }
         desk.advance(TICK_US);
     }
-    Some(desk.screen(machine).trim().to_owned())
+    let screen = desk.screen(machine);
+    Some((screen.trim().to_owned(), desk.kinds_in(&screen)))
 }

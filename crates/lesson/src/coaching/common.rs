@@ -5,11 +5,12 @@
 
 use crate::checks::capture::fits;
 use crate::checks::claim::{Claim, Cmp, Reference, Rule, Value};
-use crate::checks::wording::wordings;
+use crate::checks::errors;
 use crate::coaching::slip::slip;
 use crate::coaching::waiting::{INTERRUPTED, unanswered};
 use crate::format::diagnostic::{Diagnostic, Findings};
 use crate::format::lesson::{feedback_of, fill};
+use docker::MessageKind;
 use locale::{Tongue, say};
 use shell::{Desk, Finished, FinishedLine};
 use std::sync::OnceLock;
@@ -66,14 +67,19 @@ pub fn of_line(
     if line.line.starts_with("# docker ") {
         return Some(say!(tongue => "coach.comment-line"));
     }
+    let no_container = |kind| errors::missing(kind, api::Noun::Container).is_some();
     let own = match line.exit {
         // `docker rm --force` complains of a missing container, and ends well.
-        0 if last.is_some_and(|last| last.stderr.contains("No such container")) => None,
+        0 if last
+            .is_some_and(|last| !last.stderr.is_empty() && last.kinds.iter().any(no_container)) =>
+        {
+            None
+        }
         0 => return just_elected(last?, tongue),
         INTERRUPTED => unanswered(desk, &line.machine, &line.line, tongue),
         _ => last.and_then(|last| slip(last, desk.view().release, tongue)),
     };
-    own.or_else(|| meaning(tongue, &line.machine, &line.screen))
+    own.or_else(|| meaning(tongue, &line.machine, &line.screen, &desk.kinds_in(&line.screen)))
 }
 
 /// Why `docker node ls` calls nodes Unknown: a new leader has not heard from them yet.
@@ -83,16 +89,14 @@ fn just_elected(command: &Finished, tongue: Tongue) -> Option<String> {
     (lists && command.screen.lines().any(is_unknown)).then(|| say!(tongue => "coach.just-elected"))
 }
 
-/// What an error means that stands in what a machine printed; none for what is not known. Only
-/// rules about nothing but an error tell that.
-#[must_use]
-pub fn meaning(tongue: Tongue, machine: &str, text: &str) -> Option<String> {
-    let texts = Vec::from_iter(wordings(text));
+/// Explains the error in a machine's output, by the first rule that is about nothing but an error.
+fn meaning(tongue: Tongue, machine: &str, text: &str, kinds: &[MessageKind]) -> Option<String> {
     rules(tongue).iter().find_map(|rule| {
-        let [Claim::Error(Cmp::Glob, Value::Text(pattern))] = rule.when.as_slice() else {
-            return None;
-        };
-        let words = texts.iter().find_map(|text| fits(pattern, text))?;
+        let words = match rule.when.as_slice() {
+            [Claim::ErrorIs(name, glob)] => errors::is(kinds, name, glob.as_deref()),
+            [Claim::Error(Cmp::Glob, Value::Text(pattern))] => fits(pattern, text),
+            _ => None,
+        }?;
         let look_up = |reference: &Reference| match reference.var.as_str() {
             "machine" => Some(machine.to_owned()),
             var => Some(words.iter().find(|(name, _)| name == var)?.1.clone()),
@@ -118,13 +122,15 @@ mod tests {
 
     #[test]
     fn an_error_is_explained_in_the_language_asked_for() {
-        let error = "Error: No such node: n9\n";
-        let said = |tongue| meaning(tongue, "node1", error).unwrap();
+        let kinds = [MessageKind::NoSuch { noun: api::Noun::Node, name: "n9".to_owned() }];
+        let said = |tongue| meaning(tongue, "node1", "", &kinds).unwrap();
         assert!(said(Tongue::Portuguese).starts_with("Não há nó chamado n9."));
         assert!(said(Tongue::English).starts_with("There is no node called n9."));
         let worker = "Error response from daemon: This node is not a swarm manager. Worker nodes \
                       can't be used to view or modify cluster state.";
-        assert!(meaning(Tongue::Portuguese, "node2", worker).unwrap().starts_with("O node2 é"));
-        assert_eq!(meaning(Tongue::English, "node1", "all is well"), None);
+        assert!(
+            meaning(Tongue::Portuguese, "node2", worker, &[]).unwrap().starts_with("O node2 é")
+        );
+        assert_eq!(meaning(Tongue::English, "node1", "all is well", &[]), None);
     }
 }

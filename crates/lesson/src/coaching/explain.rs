@@ -196,7 +196,11 @@ fn sentence(claim: &Claim, tongue: Tongue, look: Look<'_>) -> String {
         Claim::Commands(n) => {
             say!(tongue => "coach.label.commands", count = n)
         }
-        Claim::Error(..) | Claim::After(_) | Claim::Lost(_) | Claim::Asked(_) => String::new(),
+        Claim::Error(..)
+        | Claim::ErrorIs(..)
+        | Claim::After(_)
+        | Claim::Lost(_)
+        | Claim::Asked(_) => String::new(),
     }
 }
 
@@ -266,6 +270,7 @@ fn unmet(claim: &Claim, scene: &Scene<'_>) -> String {
         | Claim::Answer { .. }
         | Claim::Commands(_)
         | Claim::Error(..)
+        | Claim::ErrorIs(..)
         | Claim::After(_)
         | Claim::Lost(_)
         | Claim::Asked(_) => String::new(),

@@ -3,10 +3,10 @@
 //!
 //! Docker's answer to most of them is a usage text.
 
-use crate::checks::wording::says;
+use crate::checks::errors;
 use crate::format::diagnostic::distance;
-use api::Release;
-use docker::Coverage;
+use api::{Noun, Release};
+use docker::{Args, Coverage, MessageKind};
 use locale::{Tongue, say, text};
 use shell::Finished;
 use std::sync::LazyLock;
@@ -137,6 +137,9 @@ const VALUES: &[(&str, &str)] = &[
     ("global-job", "--mode"),
 ];
 
+/// The shell's status for a command that does not exist.
+const NOT_FOUND: i32 = 127;
+
 /// The slip in a command's words, if they tell one.
 pub(crate) fn slip(last: &Finished, release: Release, tongue: Tongue) -> Option<String> {
     let mut words: Vec<&str> = last.words.iter().map(String::as_str).collect();
@@ -152,10 +155,9 @@ pub(crate) fn slip(last: &Finished, release: Release, tongue: Tongue) -> Option<
         return Some(say!(tongue => "coach.slip.empty-substitution", machine));
     }
     // the word behind `$(…)` stands in its place
-    let shifted = last.stderr.split_once("No such container: ").is_some_and(|(_, name)| {
-        let name = name.lines().next().unwrap_or_default();
-        last.line.contains("$(") && last.line.contains(&format!(") {name}"))
-    });
+    let absent = last.kinds.iter().find_map(|kind| errors::missing(kind, Noun::Container));
+    let shifted = absent
+        .is_some_and(|name| last.line.contains("$(") && last.line.contains(&format!(") {name}")));
     if shifted {
         let machine = &last.machine;
         return Some(say!(tongue => "coach.slip.empty-substitution-of-container", machine));
@@ -164,14 +166,14 @@ pub(crate) fn slip(last: &Finished, release: Release, tongue: Tongue) -> Option<
         // The line is no slip, and the terminal's note says which Docker knows it.
         None
     } else if *program == "docker" {
-        refused(rest, &last.stderr, release, tongue)
+        refused(rest, &last.kinds, release, tongue)
     } else {
-        no_docker(program, rest, &last.stderr, tongue)
+        no_docker(program, rest, last.exit, tongue)
     }
 }
 
 /// A line that does not begin with `docker`, though it means to.
-fn no_docker(program: &str, rest: &[&str], stderr: &str, tongue: Tongue) -> Option<String> {
+fn no_docker(program: &str, rest: &[&str], exit: i32, tongue: Tongue) -> Option<String> {
     if matches!(program, "$" | "#" | ">") || program.starts_with("root@") {
         return Some(say!(tongue => "coach.slip.prompt", word = program));
     }
@@ -182,7 +184,7 @@ fn no_docker(program: &str, rest: &[&str], stderr: &str, tongue: Tongue) -> Opti
     {
         return Some(say!(tongue => "coach.slip.no-docker", command = path));
     }
-    if !stderr.contains("command not found") {
+    if exit != NOT_FOUND {
         return None;
     }
     if let Some(group) = program.strip_prefix("docker-")
@@ -195,7 +197,12 @@ fn no_docker(program: &str, rest: &[&str], stderr: &str, tongue: Tongue) -> Opti
 }
 
 /// A line that Docker's parser refuses.
-fn refused(words: &[&str], stderr: &str, release: Release, tongue: Tongue) -> Option<String> {
+fn refused(
+    words: &[&str],
+    kinds: &[MessageKind],
+    release: Release,
+    tongue: Tongue,
+) -> Option<String> {
     if let Some(word) = words.iter().find(|word| word.starts_with(['–', '—'])) {
         return Some(say!(tongue => "coach.slip.long-dash", word));
     }
@@ -212,8 +219,8 @@ fn refused(words: &[&str], stderr: &str, release: Release, tongue: Tongue) -> Op
         return Some(say!(tongue => "coach.slip.linux-command", word));
     }
     match path_of(words) {
-        Some(path) => glued(path, stderr, release, tongue)
-            .or_else(|| flag(path, words, stderr, release, tongue)),
+        Some(path) => glued(path, kinds, release, tongue)
+            .or_else(|| flag(path, words, kinds, release, tongue)),
         None => path(words, release, tongue),
     }
 }
@@ -281,9 +288,17 @@ fn nearest(first: &str, second: &str, release: Release) -> Option<&'static str> 
     near.or_else(|| own.next().filter(|_| own.next().is_none()))
 }
 
+/// The long flag that the client does not know, without its hyphens.
+pub(crate) fn unknown_flag(kinds: &[MessageKind]) -> Option<&str> {
+    kinds.iter().find_map(|kind| {
+        let MessageKind::UnknownFlag(name) = kind else { return None };
+        Some(name.split_whitespace().next().unwrap_or_default())
+    })
+}
+
 /// An option with its value right behind it.
-fn glued(path: &str, stderr: &str, release: Release, tongue: Tongue) -> Option<String> {
-    let wrong = stderr.split_once("unknown flag: ")?.1.split_whitespace().next()?;
+fn glued(path: &str, kinds: &[MessageKind], release: Release, tongue: Tongue) -> Option<String> {
+    let wrong = format!("--{}", unknown_flag(kinds)?);
     let own = rows(release).filter(|row| row.command == path && !row.flag.is_empty());
     let cuts = own.filter_map(|row| Some((&row.flag, wrong.strip_prefix(&row.flag)?)));
     let (flag, value) = cuts.max_by_key(|cut| cut.0.len())?;
@@ -298,16 +313,19 @@ fn glued(path: &str, stderr: &str, release: Release, tongue: Tongue) -> Option<S
 fn flag(
     path: &str,
     words: &[&str],
-    stderr: &str,
+    kinds: &[MessageKind],
     release: Release,
     tongue: Tongue,
 ) -> Option<String> {
     let own = || rows(release).filter(|row| row.command == path && !row.flag.is_empty());
-    let (wrong, name) = if let Some((_, rest)) = stderr.split_once("unknown flag: ") {
-        let wrong = rest.split_whitespace().next()?;
+    let long = unknown_flag(kinds).map(|name| format!("--{name}"));
+    let short = kinds.iter().find_map(|kind| {
+        let MessageKind::UnknownShorthand(letters) = kind else { return None };
+        Some(format!("-{}", letters.split_whitespace().next().unwrap_or_default()))
+    });
+    let (wrong, name) = if let Some(wrong) = long.as_deref() {
         (wrong, wrong.to_owned())
-    } else if let Some((_, rest)) = stderr.split_once("unknown shorthand flag: ") {
-        let word = rest.split_once(" in ")?.1.split_whitespace().next()?;
+    } else if let Some(word) = short.as_deref() {
         let typed =
             words.iter().find(|w| w.starts_with('-') && w.ends_with(word.trim_start_matches('-')));
         let typed = typed.map_or(word, |typed| typed.split('=').next().unwrap_or(typed));
@@ -412,7 +430,9 @@ fn of_another(path: &str, name: &str, release: Release, tongue: Tongue) -> Optio
 }
 
 fn wants_more(last: &Finished) -> bool {
-    last.failed() && ["requires exactly", "requires at least"].iter().any(|t| says(&last.stderr, t))
+    let has_least = |args| !matches!(args, Args::None | Args::AtMost(_));
+    let counts = |kind: &_| matches!(kind, MessageKind::Arity { wanted, .. } if has_least(*wanted));
+    last.failed() && last.kinds.iter().any(counts)
 }
 
 /// An argument that a command cannot do without.

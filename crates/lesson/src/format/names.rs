@@ -128,6 +128,7 @@ fn variables(claim: &Claim, place: Place, vars: &mut BTreeSet<String>, found: &m
         Claim::Lost(Loss::Object(var)) => used.push(var),
         Claim::Lost(Loss::Quorum | Loss::Leader | Loss::Needed(_))
         | Claim::Rehearsal { .. }
+        | Claim::ErrorIs(..)
         | Claim::Asked(_)
         | Claim::Commands(_)
         | Claim::After(_) => {}

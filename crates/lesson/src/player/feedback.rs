@@ -5,16 +5,16 @@
 use super::{Answered, FORGOTTEN_MS, Ground, MessageFrom, Player, RECENT, State, Whole, after};
 use crate::checks::capture::{Words, fits, opened};
 use crate::checks::claim::{Claim, Cmp, Kind, Line, Loss, Rule, Value, Wanted};
+use crate::checks::errors::{self, wordings};
 use crate::checks::eval::{Done, Scene, glob};
 use crate::checks::subject::Subject;
 use crate::checks::trial::grounds;
-use crate::checks::wording::{says, wordings};
 use crate::checks::world::World;
 use crate::coaching::common;
 use crate::coaching::contrast::{Contrast, Weight};
 use crate::coaching::explain::{self, Reason};
 use crate::coaching::misread::misread;
-use crate::coaching::slip::{missing, slip};
+use crate::coaching::slip::{missing, slip, unknown_flag};
 use crate::coaching::waiting::{INTERRUPTED, unanswered};
 use crate::format::exam::Exam;
 use crate::format::lesson::{Step, fill};
@@ -239,7 +239,8 @@ impl Player {
         }
         let missing = missing(last, tongue);
         // a name that nothing has is what went wrong, whatever the command was for
-        if missing.is_some() || says(&last.stderr, "no such service") {
+        let no_service = |kind| errors::missing(kind, api::Noun::Service).is_some();
+        if missing.is_some() || last.kinds.iter().any(no_service) {
             if let Some(text) = self.rule(own().filter(|(_, rule)| errs(rule)), world, by) {
                 return Some((MessageFrom::Rule, text));
             }
@@ -249,15 +250,12 @@ impl Player {
             }
         }
         // a misspelt option says nothing of what the command would have done
-        let option = last
-            .stderr
-            .split_once("unknown flag: --")
-            .map(|(_, rest)| rest.split_whitespace().next().unwrap_or_default().to_owned());
+        let option = unknown_flag(&last.kinds);
         let names = |rule: &Rule| {
-            option.as_ref().is_none_or(|option| {
+            option.is_none_or(|option| {
                 let typed = |claim: &Claim| {
                     matches!(claim, Claim::Ran { glob: Value::Text(text), .. }
-                    if text.contains(option.as_str()))
+                    if text.contains(option))
                 };
                 errs(rule) || rule.when.iter().any(typed)
             })
@@ -265,7 +263,7 @@ impl Player {
         let told = own().filter(|(_, rule)| about(rule) && names(rule));
         if let Some(text) = self.rule(told, world, by) {
             // A rule for any unknown option knows less than Docker's table of options.
-            let vague = option.as_ref().is_some_and(|option| !foresees(step, option));
+            let vague = option.is_some_and(|option| !foresees(step, option));
             let more = slip(last, release, tongue).filter(|_| vague);
             let text = more.map_or_else(|| text.clone(), |more| format!("{text} {more}"));
             return Some((MessageFrom::Rule, text));
@@ -381,6 +379,9 @@ impl Player {
                     let pattern = scene.fill(pattern);
                     errors(&done.finished).find_map(|text| fits(&pattern, &text))
                 }),
+                Claim::ErrorIs(name, glob) => {
+                    last.and_then(|done| scene.error_is(&done.finished, name, glob.as_deref()))
+                }
                 Claim::Output { .. } | Claim::Error(..) | Claim::Ran { .. } => {
                     let just = Scene { done: last.map_or(&[], std::slice::from_ref), ..scene };
                     (just.judge(claim) == Some(true)).then(Words::new)
@@ -508,7 +509,10 @@ fn ran(claim: &Claim, done: &Done, scene: &Scene<'_>) -> bool {
 fn errors(finished: &Finished) -> impl Iterator<Item = Cow<'_, str>> {
     let screen = finished.failed().then_some(finished.screen.as_str());
     let texts = std::iter::once(finished.stderr.as_str()).chain(screen);
-    texts.map(str::trim_end).filter(|text| !text.is_empty()).flat_map(wordings)
+    texts
+        .map(str::trim_end)
+        .filter(|text| !text.is_empty())
+        .flat_map(|text| wordings(text, &finished.kinds))
 }
 
 /// Whether a rule of the step names this wrong option.

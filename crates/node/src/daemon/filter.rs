@@ -3,14 +3,18 @@
 
 use super::texts::invalid;
 use api::{
-    ApiError, Config, Filters, Labels, Network, NetworkResource, Node, NodeRole, Secret, Service,
-    ServiceMode, Task, TaskState,
+    ApiError, Config, ErrorKind, Filters, Labels, Network, NetworkResource, Node, NodeRole,
+    Release, Secret, Service, ServiceMode, Task, TaskState,
 };
 
 /// Refuses keys that this list does not know.
-pub(crate) fn check(filters: &Filters, accepted: &[&str]) -> Result<(), ApiError> {
+pub(crate) fn check(
+    release: Release,
+    filters: &Filters,
+    accepted: &[&str],
+) -> Result<(), ApiError> {
     match filters.keys().find(|key| !accepted.contains(&key.as_str())) {
-        Some(key) => Err(invalid(format!("Invalid filter '{key}'"))),
+        Some(key) => Err(ApiError::of(400, ErrorKind::InvalidFilter(key.clone()), release)),
         None => Ok(()),
     }
 }
@@ -36,8 +40,8 @@ fn has_label(have: &Labels, wanted: &str) -> bool {
 const NODE_KEYS: &[&str] = &["name", "id", "label", "node.label", "role", "membership"];
 
 /// Checks the filters of `node ls`.
-pub(crate) fn check_nodes(filters: &Filters) -> Result<(), ApiError> {
-    check(filters, NODE_KEYS)?;
+pub(crate) fn check_nodes(release: Release, filters: &Filters) -> Result<(), ApiError> {
+    check(release, filters, NODE_KEYS)?;
     for role in filters.get("role").into_iter().flatten() {
         if !matches!(role.to_ascii_lowercase().as_str(), "worker" | "manager") {
             return Err(invalid(format!("Invalid role filter: '{role}'")));
@@ -70,9 +74,9 @@ pub(crate) fn node(filters: &Filters, node: &Node) -> bool {
 }
 
 /// Checks the filters of `service ls`.
-pub(crate) fn check_services(filters: &Filters) -> Result<(), ApiError> {
+pub(crate) fn check_services(release: Release, filters: &Filters) -> Result<(), ApiError> {
     // An unknown mode is no error; it matches nothing.
-    check(filters, &["name", "id", "label", "mode", "runtime"])
+    check(release, filters, &["name", "id", "label", "mode", "runtime"])
 }
 
 /// Whether a service passes.
@@ -108,10 +112,10 @@ const STATES: &[TaskState] = &[
 ];
 
 /// Checks the filters of `service ps`, `node ps` and `stack ps`.
-pub(crate) fn check_tasks(filters: &Filters) -> Result<(), ApiError> {
+pub(crate) fn check_tasks(release: Release, filters: &Filters) -> Result<(), ApiError> {
     const KEYS: &[&str] =
         &["name", "id", "label", "service", "node", "desired-state", "_up-to-date", "runtime"];
-    check(filters, KEYS)?;
+    check(release, filters, KEYS)?;
     for word in filters.get("desired-state").into_iter().flatten() {
         if !STATES.iter().any(|s| s.as_str().eq_ignore_ascii_case(word)) {
             return Err(invalid(format!("Invalid desired-state filter: '{word}'")));
@@ -164,9 +168,9 @@ pub(crate) fn pruned(filters: &Filters, own: &Labels) -> bool {
 }
 
 /// Checks the filters of `network ls`.
-pub(crate) fn check_networks(filters: &Filters) -> Result<(), ApiError> {
+pub(crate) fn check_networks(release: Release, filters: &Filters) -> Result<(), ApiError> {
     const KEYS: &[&str] = &["driver", "type", "name", "id", "label", "scope", "dangling"];
-    check(filters, KEYS)?;
+    check(release, filters, KEYS)?;
     for kind in filters.get("type").into_iter().flatten() {
         if !matches!(kind.as_str(), "builtin" | "custom") {
             return Err(invalid(format!("invalid filter: 'type'='{kind}'")));

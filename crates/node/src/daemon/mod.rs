@@ -222,7 +222,7 @@ impl Node {
     /// Takes the next step of a swarm call.
     pub(crate) fn go_on(&mut self, cx: &mut dyn World, call: CallId) {
         let Some(Call::Swarm(work)) = self.calls.get(&call) else { return };
-        match steps::next(work, self.is_active_manager(), self.node_id()) {
+        match steps::next(self.engine.release(), work, self.is_active_manager(), self.node_id()) {
             Next::Ask(request) => self.ask_leader(cx, call, request),
             Next::Local(request) => {
                 self.engine.handle(call.0, request, cx.now(), &mut self.rng);
@@ -236,7 +236,6 @@ impl Node {
             Next::Stream => {}
             Next::Answer(result) => {
                 let result = result.map(|response| self.fill_in(cx, call, response));
-                let result = result.map_err(|error| self.engine.reworded(error));
                 self.finish(cx, call, result);
             }
         }
@@ -256,9 +255,11 @@ impl Node {
                 cx.answer(call, Answer::Item(item));
             }
             (Some(Call::Engine), EngineAnswer::Done(result)) => {
-                let asks_cluster = self.engine.release().pick(false, self.is_active_manager());
-                let told =
-                    |error| if asks_cluster { texts::no_cluster_volume(error) } else { error };
+                let release = self.engine.release();
+                let asks_cluster = release.pick(false, self.is_active_manager());
+                let told = |error| {
+                    if asks_cluster { texts::no_cluster_volume(release, error) } else { error }
+                };
                 self.finish(cx, call, result.map_err(told));
             }
             (Some(Call::Swarm(work)), EngineAnswer::Done(result)) => {

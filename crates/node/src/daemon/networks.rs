@@ -7,7 +7,9 @@ use super::resolve::resolve;
 use super::steps::{Step, answer, created, is_swarms, list, local_networks};
 use super::texts::{invalid, unavailable};
 use super::{Learned, Next, filter, texts};
-use api::{ApiError, ControlRequest, Filters, Network, NetworkResource, Request, Response};
+use api::{
+    ApiError, ControlRequest, Filters, Network, NetworkResource, Noun, Release, Request, Response,
+};
 use share::Rc;
 
 /// Removes the swarm's networks that nothing uses, one by one, then the machine's own (moby
@@ -44,7 +46,13 @@ fn taken(name: &str) -> ApiError {
     ApiError::new(409, format!("network with name {name} already exists"))
 }
 
-pub(super) fn network(request: &Request, learned: &Learned, active: bool, in_swarm: bool) -> Step {
+pub(super) fn network(
+    release: Release,
+    request: &Request,
+    learned: &Learned,
+    active: bool,
+    in_swarm: bool,
+) -> Step {
     let local = |request: Request| match &learned.local {
         None => Ok(Next::Local(request)),
         Some(result) => Ok(Next::Answer(result.clone().map(|r| *r))),
@@ -87,7 +95,7 @@ pub(super) fn network(request: &Request, learned: &Learned, active: bool, in_swa
             Ok(Next::Ask(ControlRequest::CreateNetwork(Box::new(spec.clone()))))
         }
         Request::NetworkList { filters } => {
-            filter::check_networks(filters)?;
+            filter::check_networks(release, filters)?;
             if learned.refused.is_none() {
                 let _ = list!(learned, networks, ListNetworks);
             }
@@ -142,8 +150,9 @@ pub(super) fn network(request: &Request, learned: &Learned, active: bool, in_swa
                         "network {network} is ambiguous ({n} matches found based on {what})"
                     ))),
                     // The machine may still list a network that the swarm has removed.
-                    None => remove_here(network, learned, |network| {
-                        ApiError::new(500, format!("network {} not found", network.id))
+                    None => remove_here(network, learned, |network| ApiError {
+                        status: 500,
+                        ..ApiError::not_found(Noun::Network, &network.id)
                     }),
                 },
             }

@@ -1,14 +1,14 @@
 //! From what a person typed to one object: exact id, then exact name, then a unique id prefix
 //! (moby `daemon/cluster/helpers.go`).
 
-use super::texts::{invalid, not_found};
-use api::{ApiError, Config, Network, Node, Secret, Service, Task};
+use super::texts::invalid;
+use api::{ApiError, Config, Network, Node, Noun, Secret, Service, Task};
 use share::Rc;
 
 /// Something that people refer to by id or name.
 pub(crate) trait Named {
-    /// The word in `… not found`.
-    const WORD: &'static str;
+    /// What errors call it.
+    const NOUN: Noun;
     /// The object's full id.
     fn id(&self) -> &str;
     /// The object's name.
@@ -16,9 +16,9 @@ pub(crate) trait Named {
 }
 
 macro_rules! named {
-    ($kind:ty, $word:literal, $item:ident => $name:expr) => {
+    ($kind:ident, $item:ident => $name:expr) => {
         impl Named for $kind {
-            const WORD: &'static str = $word;
+            const NOUN: Noun = Noun::$kind;
             fn id(&self) -> &str {
                 self.id.as_str()
             }
@@ -30,12 +30,12 @@ macro_rules! named {
     };
 }
 
-named!(Node, "node", n => n.description.as_ref().map(|d| d.hostname.clone()).unwrap_or_default());
-named!(Service, "service", s => s.spec.annotations.name.clone());
-named!(Task, "task", t => t.name());
-named!(Network, "network", n => n.spec.annotations.name.clone());
-named!(Secret, "secret", s => s.spec.annotations.name.clone());
-named!(Config, "config", c => c.spec.annotations.name.clone());
+named!(Node, n => n.description.as_ref().map(|d| d.hostname.clone()).unwrap_or_default());
+named!(Service, s => s.spec.annotations.name.clone());
+named!(Task, t => t.name());
+named!(Network, n => n.spec.annotations.name.clone());
+named!(Secret, s => s.spec.annotations.name.clone());
+named!(Config, c => c.spec.annotations.name.clone());
 
 /// The one object meant by `reference`.
 pub(crate) fn resolve<'a, T: Named>(
@@ -50,11 +50,11 @@ pub(crate) fn resolve<'a, T: Named>(
         found = all.iter().filter(|o| o.id().starts_with(reference)).collect();
     }
     match found.as_slice() {
-        [] => Err(not_found(format!("{} {reference} not found", T::WORD))),
+        [] => Err(ApiError::not_found(T::NOUN, reference)),
         [one] => Ok(one),
         several => Err(invalid(format!(
             "{} {reference} is ambiguous ({} matches found)",
-            T::WORD,
+            T::NOUN,
             several.len()
         ))),
     }

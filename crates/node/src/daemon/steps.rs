@@ -10,7 +10,7 @@ use super::resolve::resolve;
 use super::{Learned, Next, SwarmCall, filter, texts};
 use api::{
     ApiError, ControlRequest, Filters, Network, NetworkResource, NetworkSpec, Node, NodeId,
-    Reachability, Request, Response, Service, ServiceMode, ServiceStatus, Task, TaskState,
+    Reachability, Release, Request, Response, Service, ServiceMode, ServiceStatus, Task, TaskState,
 };
 use engine::registry::Reference;
 use share::Rc;
@@ -89,7 +89,7 @@ fn needs_swarm(request: &Request) -> bool {
 pub(super) type Step = Result<Next, ApiError>;
 
 /// The next step of a call.
-pub(crate) fn next(call: &SwarmCall, active: bool, own: Option<NodeId>) -> Next {
+pub(crate) fn next(release: Release, call: &SwarmCall, active: bool, own: Option<NodeId>) -> Next {
     let learned = &call.learned;
     if let Some(error) = &learned.refused
         && needs_swarm(&call.request)
@@ -104,29 +104,31 @@ pub(crate) fn next(call: &SwarmCall, active: bool, own: Option<NodeId>) -> Next 
         Request::NodeList { .. }
         | Request::NodeInspect { .. }
         | Request::NodeUpdate { .. }
-        | Request::NodeRemove { .. } => node(&call.request, learned),
+        | Request::NodeRemove { .. } => node(release, &call.request, learned),
         Request::ServiceCreate { .. } | Request::ServiceUpdate { .. } => write_service(call),
         Request::ServiceList { .. }
         | Request::ServiceInspect { .. }
         | Request::ServiceRemove { .. }
-        | Request::ServiceLogs { .. } => service(&call.request, learned),
-        Request::TaskList { filters } => tasks(filters, learned),
+        | Request::ServiceLogs { .. } => service(release, &call.request, learned),
+        Request::TaskList { filters } => tasks(release, filters, learned),
         Request::TaskInspect { task } => task_inspect(task, learned),
         Request::SecretList { .. }
         | Request::SecretInspect { .. }
         | Request::SecretCreate { .. }
         | Request::SecretUpdate { .. }
-        | Request::SecretRemove { .. } => secret(&call.request, learned),
+        | Request::SecretRemove { .. } => secret(release, &call.request, learned),
         Request::ConfigList { .. }
         | Request::ConfigInspect { .. }
         | Request::ConfigCreate { .. }
         | Request::ConfigUpdate { .. }
-        | Request::ConfigRemove { .. } => config(&call.request, learned),
+        | Request::ConfigRemove { .. } => config(release, &call.request, learned),
         Request::NetworkList { .. }
         | Request::NetworkInspect { .. }
         | Request::NetworkCreate { .. }
         | Request::NetworkRemove { .. }
-        | Request::NetworkPrune { .. } => network(&call.request, learned, active, own.is_some()),
+        | Request::NetworkPrune { .. } => {
+            network(release, &call.request, learned, active, own.is_some())
+        }
         Request::Info => Ok(info(learned, active)),
         other => Ok(Next::Local(other.clone())),
     };
@@ -183,13 +185,13 @@ fn swarm(request: &Request, learned: &Learned) -> Step {
     }
 }
 
-fn node(request: &Request, learned: &Learned) -> Step {
+fn node(release: Release, request: &Request, learned: &Learned) -> Step {
     if learned.done.is_some() {
         return answer(Response::Done);
     }
     match request {
         Request::NodeList { filters } => {
-            filter::check_nodes(filters)?;
+            filter::check_nodes(release, filters)?;
             let all = list!(learned, nodes, ListNodes);
             let found = all.iter().filter(|n| filter::node(filters, n)).cloned().collect();
             answer(Response::Nodes(found))
@@ -229,10 +231,10 @@ fn leave(learned: &Learned) -> Step {
     Err(texts::leave_warning(reachability))
 }
 
-fn service(request: &Request, learned: &Learned) -> Step {
+fn service(release: Release, request: &Request, learned: &Learned) -> Step {
     match request {
         Request::ServiceList { filters, status } => {
-            filter::check_services(filters)?;
+            filter::check_services(release, filters)?;
             let all = list!(learned, services, ListServices);
             let found: Vec<_> = all.iter().filter(|s| filter::service(filters, s)).collect();
             if !status {
@@ -416,8 +418,8 @@ fn service_network(
     }
 }
 
-fn tasks(filters: &Filters, learned: &Learned) -> Step {
-    filter::check_tasks(filters)?;
+fn tasks(release: Release, filters: &Filters, learned: &Learned) -> Step {
+    filter::check_tasks(release, filters)?;
     let mut filters = filters.clone();
     if let Some(wanted) = filters.get("service").cloned() {
         let all = list!(learned, services, ListServices);
@@ -466,7 +468,7 @@ fn task_inspect(task: &str, learned: &Learned) -> Step {
     answer(Response::Task(Rc::clone(&task), networks.cloned().collect()))
 }
 
-fn secret(request: &Request, learned: &Learned) -> Step {
+fn secret(release: Release, request: &Request, learned: &Learned) -> Step {
     if let Some(id) = &learned.done {
         return match request {
             Request::SecretCreate { .. } => created(id, Vec::new()),
@@ -475,7 +477,7 @@ fn secret(request: &Request, learned: &Learned) -> Step {
     }
     match request {
         Request::SecretList { filters } => {
-            filter::check(filters, filter::SECRETS)?;
+            filter::check(release, filters, filter::SECRETS)?;
             let all = list!(learned, secrets, ListSecrets);
             let found = all.iter().filter(|s| filter::secret(filters, s)).cloned().collect();
             answer(Response::Secrets(found))
@@ -499,7 +501,7 @@ fn secret(request: &Request, learned: &Learned) -> Step {
     }
 }
 
-fn config(request: &Request, learned: &Learned) -> Step {
+fn config(release: Release, request: &Request, learned: &Learned) -> Step {
     if let Some(id) = &learned.done {
         return match request {
             Request::ConfigCreate { .. } => created(id, Vec::new()),
@@ -508,7 +510,7 @@ fn config(request: &Request, learned: &Learned) -> Step {
     }
     match request {
         Request::ConfigList { filters } => {
-            filter::check(filters, filter::CONFIGS)?;
+            filter::check(release, filters, filter::CONFIGS)?;
             let all = list!(learned, configs, ListConfigs);
             let found = all.iter().filter(|c| filter::config(filters, c)).cloned().collect();
             answer(Response::Configs(found))

@@ -1,15 +1,16 @@
 //! The daemon's own words (moby `daemon/cluster/errors.go`, `cluster.go`, `swarm.go`).
 
 use api::dispatch::Certificate;
-use api::{ApiError, Code, Timestamp};
+use api::{ApiError, Code, ErrorKind, Noun, Release, Timestamp};
 use os::date::Civil;
 
 /// A manager of 29 looks among the cluster's volumes for one that its engine lacks, and says in
 /// other words that it is not there either. Any other error stays as it is.
-pub(crate) fn no_cluster_volume(error: ApiError) -> ApiError {
-    let name =
-        error.message.strip_prefix("get ").and_then(|rest| rest.strip_suffix(": no such volume"));
-    name.map(|name| ApiError::new(404, format!("volume {name} not found"))).unwrap_or(error)
+pub(crate) fn no_cluster_volume(release: Release, error: ApiError) -> ApiError {
+    let Some(ErrorKind::NotFound { noun: Noun::Volume, name }) = error.kind.as_deref() else {
+        return error;
+    };
+    ApiError::of(404, ErrorKind::NoClusterVolume { name: name.clone() }, release)
 }
 
 /// The machine is in no swarm (503).
@@ -56,11 +57,6 @@ pub(crate) fn unavailable(text: impl Into<String>) -> ApiError {
 /// 400 with a text.
 pub(crate) fn invalid(text: impl Into<String>) -> ApiError {
     ApiError::new(400, text)
-}
-
-/// 404 with a text.
-pub(crate) fn not_found(text: impl Into<String>) -> ApiError {
-    ApiError::new(404, text)
 }
 
 /// The error of a node that cannot start because its certificate has expired (SwarmKit

@@ -20,6 +20,7 @@
 mod class;
 mod faults;
 mod hosts;
+mod kinds;
 mod link;
 mod proof;
 mod site;

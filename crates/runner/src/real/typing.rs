@@ -4,6 +4,7 @@
 //! and last status travel from line to line.
 
 use super::hosts::Hosts;
+use super::kinds;
 use super::link::quoted;
 use api::Timestamp;
 use base64::Engine;
@@ -70,6 +71,7 @@ pub(super) fn begun(machine: &str, line: &str, now: Timestamp) -> Finished {
         stdout: String::new(),
         stderr: String::new(),
         screen: String::new(),
+        kinds: Vec::new(),
         typed: now,
         started: now,
         ended: now,
@@ -91,6 +93,7 @@ pub(super) fn read(
     if whole.failed() {
         whole.stderr.clone_from(&whole.screen);
     }
+    whole.kinds = kinds::of(&whole.words, &whole.screen);
     let mut commands: Vec<Finished> = notes.map(|note| command(note, whole, hosts)).collect();
     if commands.is_empty() {
         commands.push(whole.clone());
@@ -119,11 +122,13 @@ fn command(note: &str, whole: &Finished, hosts: &Hosts) -> Finished {
     };
     let is_docker = words.first().is_some_and(|word| word == "docker");
     let canonical = docker::canonical(&words).filter(|_| is_docker).map(|line| line.to_string());
+    let screen = format!("{stdout}{stderr}").trim_end().to_owned();
     Finished {
         canonical: canonical.or_else(|| shell::finished::curl_canonical(&words, machine)),
         changes_state: is_docker && docker::changes_state(&words),
         exit: status(&exit),
-        screen: format!("{stdout}{stderr}").trim_end().to_owned(),
+        kinds: kinds::of(&words, &screen),
+        screen,
         words,
         stdout,
         stderr,

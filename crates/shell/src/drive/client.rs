@@ -4,6 +4,7 @@
 
 use super::{Action, Desk, Do, In, Machine, Timer, world};
 use crate::session::{At, Child, Program, Reading, Target};
+use docker::Unreached;
 
 impl Desk {
     /// The machine whose daemon a command asks. Each daemon also listens on port 2375, as on Play
@@ -24,22 +25,23 @@ impl Desk {
         };
         let reached = found.filter(|to| world::round_trip_us(&self.lab, on, *to).is_some());
         let ip = |to: Machine| world::address_of(&self.lab, to);
+        let ssh_failed = |why| Unreached::Ssh { host: name.to_owned(), why };
         let why = match (protocol, found, reached) {
             ("tcp", _, Some(_)) if port != "2375" => return Target::Nobody,
             (_, _, Some(machine)) => return Target::Machine(machine),
             ("ssh", None, None) => {
                 let why = format!("Could not resolve hostname {name}: Name or service not known");
-                ssh_failed(name, &why)
+                ssh_failed(why)
             }
             ("ssh", Some(_), None) => {
-                ssh_failed(name, &format!("connect to host {name} port 22: No route to host"))
+                ssh_failed(format!("connect to host {name} port 22: No route to host"))
             }
             (_, None, None) if !name.bytes().all(|b| b == b'.' || b.is_ascii_digit()) => {
-                format!("dial tcp: lookup {name} on 192.168.0.1:53: no such host")
+                Unreached::UnknownName(name.to_owned())
             }
             (_, found, None) => {
                 let ip = found.map_or_else(|| name.to_owned(), ip);
-                format!("dial tcp {ip}:{port}: connect: no route to host")
+                Unreached::NoRoute(format!("{ip}:{port}"))
             }
         };
         Target::Unreached(address, why)
@@ -133,6 +135,12 @@ impl Desk {
                 }
             }
             Do::NoEffect(things) => self.note(at.terminal, things),
+            Do::Kind(kind) => {
+                if let Some(child) = self.child_mut(at).filter(|it| !it.kinds.contains(&kind)) {
+                    child.kinds.push(kind.clone());
+                }
+                self.remember(kind);
+            }
             Do::Exit(status) => self.actions.push_back(Action::End(at, status)),
         }
     }
@@ -190,14 +198,6 @@ impl Desk {
         let answer = ask.and_then(|(on, ask)| self.lab.serve_files(on, &ask));
         answer.unwrap_or(os::FileAnswer::Failed(os::Errno::NoEnt))
     }
-}
-
-fn ssh_failed(name: &str, why: &str) -> String {
-    format!(
-        "command [ssh -- {name} docker system dial-stdio] has exited with exit status 255, please \
-         make sure the URL is valid, and Docker 18.09 or later is installed on the remote host: \
-         stderr=ssh: {why}\n"
-    )
 }
 
 /// Why a file was not read or written.

@@ -32,6 +32,7 @@ impl Desk {
             display: Display::default(),
             stdout: Vec::new(),
             stderr: Vec::new(),
+            kinds: Vec::new(),
             started: self.now(),
             on_terminal,
             reads_lines: interactive

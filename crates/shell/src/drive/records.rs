@@ -38,6 +38,7 @@ impl Desk {
             found.map(|m| self.name(m))
         });
         let (line, typed) = self.line_of(terminal, session);
+        let screen = display.text();
         self.finished.push(Finished {
             number: self.finished_count,
             machine: self.name(on),
@@ -47,7 +48,8 @@ impl Desk {
             exit: ran.status,
             stdout: String::from_utf8_lossy(&ran.stdout).into_owned(),
             stderr: String::from_utf8_lossy(&ran.stderr).into_owned(),
-            screen: display.text(),
+            kinds: self.kinds_in(&screen),
+            screen,
             typed,
             started: ran.started,
             ended: self.now(),
@@ -73,6 +75,7 @@ impl Desk {
             stdout: String::new(),
             stderr: line.screen.clone(),
             screen: line.screen.clone(),
+            kinds: Vec::new(),
             typed: line.started,
             started: line.started,
             ended: line.ended,
@@ -112,6 +115,7 @@ impl Desk {
             screen: body.trim_end().to_owned(),
             stdout: body,
             stderr: String::new(),
+            kinds: Vec::new(),
             typed: started,
             started,
             ended: self.now(),

@@ -9,6 +9,7 @@ use crate::canonical::CanonicalLine;
 use crate::complete::{Completion, Names};
 use crate::effect;
 use crate::flags::{self, Flag, Parsed};
+use crate::message::Message;
 use api::Release::{self, V20_10, V29};
 use api::Releases;
 use compose::project::Program::{self, Plugin, Standalone};
@@ -60,7 +61,7 @@ pub(crate) struct Line {
 /// What is said in place of running a command.
 pub(super) enum Instead {
     Help(String),
-    Refusal(i32, String),
+    Refusal(i32, Message),
 }
 
 /// The status of the plugin 2.21 for a wrong command line.
@@ -95,7 +96,7 @@ pub(super) fn help(name: &str, voice: Voice, columns: usize) -> Result<String, S
     Ok(help::of(command, voice, columns))
 }
 
-fn parse(command: &Command, words: &[String], voice: Voice) -> Result<Parsed, String> {
+fn parse(command: &Command, words: &[String], voice: Voice) -> Result<Parsed, Message> {
     let interspersed = !matches!(command.name, "" | "exec" | "run");
     match voice.program {
         Standalone => flags::parse_abbreviated(command.flags, words),
@@ -107,11 +108,11 @@ fn parse(command: &Command, words: &[String], voice: Voice) -> Result<Parsed, St
 pub(super) fn read(words: &[String], voice: Voice, columns: usize) -> Result<Line, Instead> {
     let (program, syntax) = (voice.program, voice.status(SYNTAX));
     let help = |command: &Command| help::of(command, voice, columns);
-    let refusal = |command: &Command, code: i32, why: String| match program {
+    let refusal = |command: &Command, code: i32, why: Message| match program {
         // `docker-compose` 1.29 loses whatever it has to say about `exec`.
-        Standalone if command.name == "exec" => Instead::Refusal(0, String::new()),
+        Standalone if command.name == "exec" => Instead::Refusal(0, Message::default()),
         // It answers any other wrong line with the help, and with status 0.
-        Standalone => Instead::Refusal(0, help(command)),
+        Standalone => Instead::Refusal(0, help(command).into()),
         Plugin => Instead::Refusal(code, why),
     };
     let root = root(program);
@@ -123,19 +124,19 @@ pub(super) fn read(words: &[String], voice: Voice, columns: usize) -> Result<Lin
         _ if global.bool("version") => ("version", &[] as &[String]),
         Some((name, rest)) if !global.help && !name.is_empty() => (name.as_str(), rest),
         None if program == Standalone && !global.help => {
-            return Err(refusal(root, 0, String::new()));
+            return Err(refusal(root, 0, Message::default()));
         }
         _ => return Err(Instead::Help(help(root))),
     };
-    let command =
-        find(name, voice).ok_or_else(|| Instead::Refusal(syntax, unknown(name, voice, columns)))?;
+    let command = find(name, voice)
+        .ok_or_else(|| Instead::Refusal(syntax, unknown(name, voice, columns).into()))?;
     let flags = parse(command, rest, voice).map_err(|why| refusal(command, syntax, why))?;
     if flags.help {
         return Err(Instead::Help(help(command)));
     }
     if let ("ls" | "version", Some(word), true) = (name, flags.args.first(), voice.is_5()) {
         let why = format!("unknown command \"{word}\" for \"docker compose {name}\"");
-        return Err(Instead::Refusal(1, why));
+        return Err(Instead::Refusal(1, why.into()));
     }
     let (given, least, most) = (flags.args.len(), *command.args.start(), *command.args.end());
     if !command.args.contains(&given) {
@@ -143,7 +144,7 @@ pub(super) fn read(words: &[String], voice: Voice, columns: usize) -> Result<Lin
             true => format!("requires at least {least} arg(s), only received {given}"),
             false => format!("accepts {most} arg(s), received {given}"),
         };
-        return Err(refusal(command, 1, why));
+        return Err(refusal(command, 1, why.into()));
     }
     let mut without_effect = effect::of_flags(root.flags, &global);
     without_effect.extend(effect::of_flags(command.flags, &flags));

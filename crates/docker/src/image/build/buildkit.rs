@@ -25,8 +25,8 @@ const DEPRECATED: [(&str, &str); 3] = [
 ];
 
 /// Ends the command as buildx does.
-pub(crate) fn refuse<T>(why: impl AsRef<str>) -> Flow<T> {
-    fail(format!("ERROR: {}", why.as_ref()))
+pub(crate) fn refuse<T>(why: impl Into<Message>) -> Flow<T> {
+    fail(why.into().after("ERROR: "))
 }
 
 fn manner(cx: &Cx<'_>, parsed: &Parsed) -> Flow<Manner> {
@@ -187,7 +187,7 @@ pub(super) fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
             if manner == Manner::Terminal {
                 cx.err_line(super::display::nothing_yet(cx.env.columns));
             }
-            return refuse(format!("failed to build: {text}"));
+            return refuse(text.after("failed to build: "));
         }
         prepared => prepared?,
     };
@@ -202,14 +202,14 @@ pub(super) fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let work = ImageWork::Build(Box::new(options));
     progress.before(String::new(), Request::ImageWork(Box::new(work)));
     let id = match cx.end_of(|| Sub::Build(Box::new(progress)))? {
-        (0, id) => id,
+        (0, id) => id.text,
         (code, text) => return exit(code, text),
     };
     if manner == (Manner::Quiet { id: true }) && !check {
         cx.line(&id);
     }
     match super::write_id(cx, parsed, id) {
-        Err(Stop::Fail { text, .. }) => refuse(format!("writing image ID file: {text}")),
+        Err(Stop::Fail { text, .. }) => refuse(text.after("writing image ID file: ")),
         written => written,
     }
 }

@@ -2,6 +2,7 @@
 //! (BuildKit `util/progress/progressui`).
 
 use super::display::{self, Source};
+use crate::message::Message;
 use crate::process::{Call, Input, Step};
 use crate::script::{Got, error_text};
 use crate::sub::{Io, answer_of};
@@ -75,7 +76,7 @@ pub(crate) struct Progress {
     /// The image's id.
     id: String,
     /// The exit status and the error, once all is over.
-    end: Option<(i32, String)>,
+    end: Option<(i32, Message)>,
 }
 
 impl Progress {
@@ -129,7 +130,7 @@ impl Progress {
                 io.steps.extend(self.call.take().map(Step::Cancel));
                 self.end_step(StepEnd::Canceled, io);
                 let why = "failed to build: failed to solve: Canceled: context canceled";
-                self.end.get_or_insert_with(|| (130, why.to_owned()));
+                self.end.get_or_insert_with(|| (130, why.into()));
             }
             _ => match answer_of(input) {
                 Some((call, answer)) if Some(call) == self.call => self.answered(answer, io),
@@ -139,7 +140,7 @@ impl Progress {
         // A terminal ends with its tick, so that no timer is left for the rest of the command.
         let waits = self.manner == Manner::Terminal && !matches!(input, Input::Timer);
         let (code, why) = self.end.clone().filter(|_| !waits)?;
-        Some(self.finish(code, &why, io))
+        Some(self.finish(code, why, io))
     }
 
     fn ask_next(&mut self, io: &mut Io<'_>) {
@@ -150,7 +151,7 @@ impl Progress {
             io.follow(request)
         });
         if self.call.is_none() {
-            self.end = Some((0, String::new()));
+            self.end = Some((0, Message::default()));
         }
     }
 
@@ -173,7 +174,7 @@ impl Progress {
                 return self.ask_next(io);
             }
         };
-        self.end = Some((1, format!("failed to build: {solving}{why}")));
+        self.end = Some((1, format!("failed to build: {solving}{why}").into()));
         self.end_step(StepEnd::Error(why), io);
     }
 
@@ -268,7 +269,7 @@ impl Progress {
     }
 
     /// Shows the last picture and what stands below it.
-    fn finish(&self, code: i32, why: &str, io: &mut Io<'_>) -> Got {
+    fn finish(&self, code: i32, why: Message, io: &mut Io<'_>) -> Got {
         if self.manner == Manner::Terminal && !self.steps.is_empty() {
             io.steps.push(Step::Redraw(display::block(self, io.now, io.env.columns, true)));
             io.steps.push(Step::Err(Vec::new()));
@@ -284,9 +285,9 @@ impl Progress {
         }
         if code == 0 {
             let fails = self.check && !self.warnings.is_empty();
-            return Got::End(i32::from(fails), self.id.clone());
+            return Got::End(i32::from(fails), self.id.as_str().into());
         }
         let excerpt = self.blame.map(|lines| self.source.excerpt(lines)).unwrap_or_default();
-        Got::End(code, format!("{excerpt}ERROR: {why}"))
+        Got::End(code, why.after(&format!("{excerpt}ERROR: ")))
     }
 }

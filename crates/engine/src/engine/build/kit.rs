@@ -13,8 +13,8 @@ use crate::dockerfile::{Dockerfile, Mistake, MountKind, Style, at};
 use crate::engine::Engine;
 use crate::registry::{Committed, ImageData, Layer, Reference, Step, made_up};
 use api::{
-    BuildItem, BuildKitOptions, BuildSource, CacheKind, Digest, Item, Lines, Request, Response,
-    StepEnd, Timestamp,
+    BuildItem, BuildKitOptions, BuildSource, CacheKind, Digest, ErrorKind, Item, Lines, Request,
+    Response, StepEnd, Timestamp,
 };
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -325,16 +325,17 @@ impl Engine {
         let host = if host == "docker.io" { "registry-1.docker.io" } else { &host };
         let tag = tag.unwrap_or_default();
         let page = format!("{host}/v2/{path}/manifests/{tag}");
-        let unreached = error.message.strip_prefix("Get ").and_then(|rest| rest.split_once("\": "));
-        let why = match unreached {
-            Some((_, why)) => format!("failed to do request: Head \"https://{page}\": {why}"),
-            None if error.message.ends_with("no basic auth credentials") => {
-                let url = error.message.split('"').nth(1).unwrap_or(&page);
+        let why = match error.kind.as_deref() {
+            Some(ErrorKind::RegistryUnreached { why, .. }) => {
+                format!("failed to do request: Head \"https://{page}\": {why}")
+            }
+            Some(ErrorKind::NoCredentials { url }) => {
+                let url = url.as_ref().unwrap_or(&page);
                 format!("unexpected status from HEAD request to {url}: 401 Unauthorized")
             }
-            None if error.message.starts_with("pull access denied") => DENIED.to_owned(),
-            None if error.is_not_found() => format!("{name}: not found"),
-            None => error.message,
+            Some(ErrorKind::PullDenied { .. }) => DENIED.to_owned(),
+            _ if error.is_not_found() => format!("{name}: not found"),
+            _ => error.message,
         };
         self.report(build, BuildItem::End(StepEnd::Error(why.clone())));
         Err(format!("{written}: failed to resolve source metadata for {name}: {why}"))

@@ -198,8 +198,11 @@ impl Engine {
         mut options: BuildOptions,
         now: Timestamp,
     ) -> Result<(), String> {
-        let mut context =
-            super::image::archive::unpack(&std::mem::take(&mut options.context), now)?;
+        let mut context = super::image::archive::unpack(
+            self.release(),
+            &std::mem::take(&mut options.context),
+            now,
+        )?;
         let kit = options.buildkit.take().map(|asked| Box::new(Kit::new(asked)));
         let (mut file, mut todo) = (Dockerfile::default(), Vec::new());
         if kit.is_none() {

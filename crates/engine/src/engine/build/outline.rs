@@ -51,7 +51,7 @@ pub(super) struct Outline {
 
 /// An image's name with its registry and its tag.
 pub(super) fn full_name(written: &str) -> Result<String, String> {
-    let parsed = Reference::parse_as(Release::V29, written);
+    let parsed = Reference::parse_as(Release::V29, written).map_err(|error| error.message);
     let parsed =
         parsed.map_err(|why| format!("failed to parse stage name {}: {why}", quote(written)))?;
     Ok(parsed.with_default_tag().to_string())

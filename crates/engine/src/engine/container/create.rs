@@ -6,8 +6,8 @@ use crate::engine::{Engine, Job, timing};
 use crate::names;
 use crate::registry::ImageData;
 use api::{
-    ApiError, ContainerConfig, ContainerId, ContainerState, HealthConfig, HostConfig, Response,
-    Timestamp,
+    ApiError, ContainerConfig, ContainerId, ContainerState, ErrorKind, HealthConfig, HostConfig,
+    Release, Response, Timestamp,
 };
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
@@ -42,7 +42,7 @@ impl Engine {
 
     fn check_create(&self, create: &Create) -> Result<Rc<ImageData>, ApiError> {
         let Create { name, config, .. } = create;
-        check_config(config)?;
+        check_config(self.release(), config)?;
         for mount in &config.host.mounts {
             mounts::check(mount, &self.files)?;
         }
@@ -59,7 +59,7 @@ impl Engine {
         }
         let (entrypoint, cmd) = command(config, &image);
         if entrypoint.is_empty() && cmd.is_empty() {
-            return Err(ApiError::new(400, "No command specified"));
+            return Err(self.error(400, ErrorKind::NoCommand));
         }
         if !name.is_empty() {
             check_name(name)?;
@@ -89,9 +89,9 @@ impl Engine {
         }
         for wish in &host.links {
             let name = wish.split(':').next().unwrap_or(wish);
-            self.find(name).map_err(|error| {
-                let why = format!("could not get container for {name}: {}", error.message);
-                ApiError::new(400, why)
+            self.find(name).map_err(|error| ApiError {
+                status: 400,
+                ..error.within(&format!("could not get container for {name}"))
             })?;
         }
         Ok(())
@@ -222,17 +222,17 @@ pub(super) fn check_name(name: &str) -> Result<(), ApiError> {
     ))
 }
 
-pub(super) fn is_restart_policy(name: &str) -> bool {
-    matches!(name, "" | "no" | "always" | "unless-stopped" | "on-failure")
-}
-
-/// Only one policy counts its tries.
-pub(super) fn check_retries(host: &HostConfig) -> Result<(), String> {
-    let policy = host.restart_policy.as_str();
-    if host.restart_max_retries == 0 || policy == "on-failure" {
-        return Ok(());
+/// Refuses an unknown restart policy, and a count of tries for one that does not count them.
+pub(super) fn check_restart(host: &HostConfig) -> Result<(), ErrorKind> {
+    let policy = &host.restart_policy;
+    match policy.as_str() {
+        "on-failure" => Ok(()),
+        "" | "no" | "always" | "unless-stopped" if host.restart_max_retries == 0 => Ok(()),
+        "" | "no" | "always" | "unless-stopped" => {
+            Err(ErrorKind::RetriesWithPolicy(policy.clone()))
+        }
+        _ => Err(ErrorKind::InvalidRestartPolicy(policy.clone())),
     }
-    Err(format!("maximum retry count cannot be used with restart policy '{policy}'"))
 }
 
 /// Who shares another container's network has nothing of its own there
@@ -261,14 +261,11 @@ fn check_shared_network(config: &ContainerConfig) -> Result<(), String> {
     Err(format!("conflicting options: {what}"))
 }
 
-fn check_config(config: &ContainerConfig) -> Result<(), ApiError> {
+fn check_config(release: Release, config: &ContainerConfig) -> Result<(), ApiError> {
     let host = &config.host;
     let bad = |text: String| Err(ApiError::new(400, text));
     check_shared_network(config).or_else(bad)?;
-    if !is_restart_policy(&host.restart_policy) {
-        return bad(format!("invalid restart policy '{}'", host.restart_policy));
-    }
-    check_retries(host).or_else(bad)?;
+    check_restart(host).map_err(|kind| ApiError::of(400, kind, release))?;
     if host.auto_remove && !matches!(host.restart_policy.as_str(), "" | "no") {
         return bad("can't create 'AutoRemove' container with restart policy".to_owned());
     }
@@ -284,9 +281,13 @@ fn check_config(config: &ContainerConfig) -> Result<(), ApiError> {
             return bad(format!("{name} in Healthcheck cannot be less than 1ms"));
         }
     }
-    super::kernel::check_runtime(host).or_else(bad)?;
+    super::kernel::check_runtime(release, host)?;
     if !config.stop_signal.is_empty() && os::signal::number(&config.stop_signal).is_none() {
-        return bad(format!("Invalid signal: {}", config.stop_signal));
+        return Err(ApiError::of(
+            400,
+            ErrorKind::InvalidSignal(config.stop_signal.clone()),
+            release,
+        ));
     }
     if !config.working_dir.is_empty() && !config.working_dir.starts_with('/') {
         return bad(format!(

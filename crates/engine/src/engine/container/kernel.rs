@@ -5,7 +5,7 @@
 //!
 //! **Left out:** what they do; programs here run with or without them alike.
 
-use api::{HostConfig, Labels};
+use api::{ApiError, ErrorKind, HostConfig, Labels, Release};
 
 /// Names of the kernel's capabilities, without `CAP_`.
 #[rustfmt::skip]
@@ -52,16 +52,16 @@ pub(super) fn check_capabilities(host: &HostConfig) -> Result<(), String> {
 
 /// What runs containers must be known to the daemon, and what keeps them in too (moby
 /// `daemon_unix.go`, `verifyPlatformContainerSettings` and `parseSecurityOpt`).
-pub(super) fn check_runtime(host: &HostConfig) -> Result<(), String> {
+pub(super) fn check_runtime(release: Release, host: &HostConfig) -> Result<(), ApiError> {
     // those that `docker info` lists
     let known = ["", "runc", "io.containerd.runc.v2", "io.containerd.runtime.v1.linux"];
     if !known.contains(&host.runtime.as_str()) {
-        return Err(format!("Unknown runtime specified {}", host.runtime));
+        return Err(ApiError::of(400, ErrorKind::UnknownRuntime(host.runtime.clone()), release));
     }
     for option in &host.security_opt {
         let key = option.split(['=', ':']).next().unwrap_or_default();
         if !matches!(key, "label" | "apparmor" | "seccomp" | "no-new-privileges" | "systempaths") {
-            return Err(format!("invalid --security-opt 2: {option:?}"));
+            return Err(ApiError::new(400, format!("invalid --security-opt 2: {option:?}")));
         }
     }
     Ok(())
@@ -126,7 +126,7 @@ pub(super) fn check_open_files(host: &HostConfig) -> Result<(), String> {
 
 /// Options of `--tmpfs` (moby `daemon/volumes_unix.go`, `tmpfsOptions`) and the namespaces that are
 /// asked for (`oci_linux.go`, `WithNamespaces`).
-pub(in crate::engine) fn check_places(host: &HostConfig) -> Result<(), String> {
+pub(in crate::engine) fn check_places(host: &HostConfig) -> Result<(), ErrorKind> {
     #[rustfmt::skip]
     const FLAGS: &[&str] = &[
         "async", "atime", "bind", "defaults", "dev", "diratime", "dirsync", "exec", "iversion",
@@ -141,13 +141,14 @@ pub(in crate::engine) fn check_places(host: &HostConfig) -> Result<(), String> {
             None => FLAGS.contains(word),
         };
         if let Some(odd) = options.split(',').find(|word| !known(word)) {
-            let parts: Vec<String> = odd.splitn(2, '=').map(|part| format!("{part:?}")).collect();
-            return Err(format!("invalid tmpfs option [{}]", parts.join(" ")));
+            let mut parts = odd.splitn(2, '=').map(str::to_owned);
+            let (key, value) = (parts.next().unwrap_or_default(), parts.next());
+            return Err(ErrorKind::InvalidTmpfsOption { key, value });
         }
     }
     match host.ipc_mode.as_str() {
         "" | "host" | "none" | "private" | "shareable" => Ok(()),
         mode if mode.starts_with("container:") => Ok(()),
-        mode => Err(format!("Invalid IPC mode: {mode}")),
+        mode => Err(ErrorKind::InvalidIpcMode(mode.to_owned())),
     }
 }

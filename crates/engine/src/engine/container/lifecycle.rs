@@ -5,8 +5,8 @@ use super::{Busy, Waiter};
 use crate::engine::build::BUILD_CALLS;
 use crate::engine::{AGENT_CALLS, Container, Engine, Job, no_such, timing, wording};
 use api::{
-    ApiError, ContainerId, ContainerStatusWord, Filters, HostConfig, Release, Request, Response,
-    Timestamp,
+    ApiError, ContainerId, ContainerStatusWord, ErrorKind, Filters, HostConfig, Release, Request,
+    Response, Timestamp,
 };
 use apps::{Input, Reaction};
 use os::signal;
@@ -16,12 +16,12 @@ use sim::Streams;
 type Answer = Option<Result<Response, ApiError>>;
 
 /// The number of a signal that somebody names.
-fn signal_number(name: &str) -> Result<i32, ApiError> {
-    let why = || match name.parse::<i32>() {
-        Ok(1..) => format!("The linux daemon does not support signal {name}"),
-        Ok(_) | Err(_) => format!("Invalid signal: {name}"),
+fn signal_number(release: Release, name: &str) -> Result<i32, ApiError> {
+    let kind = || match name.parse::<i32>() {
+        Ok(1..) => ErrorKind::UnsupportedSignal(name.to_owned()),
+        Ok(_) | Err(_) => ErrorKind::InvalidSignal(name.to_owned()),
     };
-    signal::number(name).ok_or_else(|| ApiError::new(400, why()))
+    signal::number(name).ok_or_else(|| ApiError::of(400, kind(), release))
 }
 
 /// How a stop or a restart ends a program. What is absent or empty is the container's own choice.
@@ -36,7 +36,7 @@ impl Stopping {
         if self.signal.is_empty() {
             return Ok(());
         }
-        signal_number(&self.signal).map(drop).map_err(|error| wording::within(release, what, error))
+        signal_number(release, &self.signal).map(drop).map_err(|error| error.within(what))
     }
 }
 
@@ -62,10 +62,9 @@ impl Engine {
             .filter(|id| !reference.is_empty() && id.to_string().starts_with(reference));
         match (found.next(), found.next()) {
             (Some(id), None) => Ok(*id),
-            (Some(_), Some(_)) => Err(ApiError::new(
-                500,
-                format!("Multiple IDs found with provided prefix: {reference}"),
-            )),
+            (Some(_), Some(_)) => {
+                Err(self.error(500, ErrorKind::AmbiguousId { prefix: reference.to_owned() }))
+            }
             (None, _) => Err(no_such(reference)),
         }
     }
@@ -81,8 +80,8 @@ impl Engine {
         use Request as R;
         let result = match req {
             R::ContainerCreate { name, config } => {
-                if let Err(why) = self.check_wishes(&config) {
-                    return Some(Err(ApiError::new(400, why)));
+                if let Err(error) = self.check_wishes(&config) {
+                    return Some(Err(error));
                 }
                 let create = Create { call, name, config, secrets: Vec::new() };
                 self.create(create, now, rng).map(|()| None)
@@ -262,15 +261,15 @@ impl Engine {
         let wrap = |error| wording::cannot_kill(release, reference, error);
         // 20.10 refuses a name that is no signal before it looks at the container.
         let early = release.pick(!signal.parse::<i32>().is_ok_and(|number| number > 0), false);
-        let number = signal_number(signal).map_err(|why| if early { why } else { wrap(why) })?;
+        let number =
+            signal_number(release, signal).map_err(|why| if early { why } else { wrap(why) })?;
         let container = self.get(reference).map_err(wrap)?;
         let id = container.id;
         if container.stops_restarting() {
             return Ok(Some(Response::Done));
         }
         if !container.is_running() || container.busy != Busy::No {
-            let text = format!("Container {id} is not running");
-            return Err(wrap(conflict(text)));
+            return Err(wrap(ApiError::of(409, ErrorKind::NotRunning(id), release)));
         }
         // moby `daemon/kill.go`: a container that names its signal ends for good by no other one
         let own = &container.config.stop_signal;
@@ -382,8 +381,8 @@ impl Engine {
         }
         let restarting = container.state.status == ContainerStatusWord::Restarting;
         if (container.is_running() || restarting) && !force {
-            let (release, status) = (container.release, container.state.status);
-            return Err(conflict(wording::cannot_remove(release, reference, id, status)));
+            let (name, id, status) = (reference.to_owned(), id.to_string(), container.state.status);
+            return Err(self.error(409, ErrorKind::NotEnded { name, id, status }));
         }
         container.stop_asked = true;
         match container.busy {
@@ -498,10 +497,7 @@ impl Engine {
         // moby `daemon/rename.go`: the name is looked at with its slash
         super::create::check_name(&format!("/{name}"))
             .and_then(|()| self.check_free(name))
-            .map_err(|error| {
-                let why = format!("Error when allocating new name: {}", error.message);
-                ApiError::new(error.status, why)
-            })?;
+            .map_err(|error| error.within("Error when allocating new name"))?;
         if let Some(container) = self.containers.get_mut(&id) {
             name.clone_into(&mut container.name);
         }
@@ -520,11 +516,7 @@ impl Engine {
         let host = &mut HostConfig::default();
         super::limits::apply(update, host);
         self.check_resources(host)?;
-        if !super::create::is_restart_policy(&host.restart_policy) {
-            let why = format!("invalid restart policy '{}'", host.restart_policy);
-            return Err(ApiError::new(400, why));
-        }
-        super::create::check_retries(host).map_err(|why| ApiError::new(400, why))?;
+        super::create::check_restart(host).map_err(|kind| self.error(400, kind))?;
         let container = self.get(reference)?;
         let id = container.id;
         if host.memory_bytes > container.config.host.memory_swap_bytes
@@ -566,7 +558,7 @@ impl Engine {
         filters: &Filters,
         now: Timestamp,
     ) -> Result<Response, ApiError> {
-        crate::engine::filters::check_keys(filters, &["label", "label!", "until"])?;
+        crate::engine::filters::check_keys(self.release(), filters, &["label", "label!", "until"])?;
         let gone: Vec<(ContainerId, u64)> = self
             .newest_first()
             .filter(|c| !c.is_running() && c.busy == Busy::No)

@@ -2,7 +2,7 @@
 //! `daemon/daemon_unix.go`, `verifyPlatformContainerResources`).
 
 use crate::engine::Engine;
-use api::{ApiError, HostConfig, HostUpdate};
+use api::{ApiError, ErrorKind, HostConfig, HostUpdate};
 
 /// Smallest memory limit.
 const MIN_MEMORY: i64 = 6 * 1024 * 1024;
@@ -128,9 +128,7 @@ impl Engine {
         } else if host.memory_reservation_bytes > 0 && host.memory_reservation_bytes < MIN_MEMORY {
             "Minimum memory reservation allowed is 6MB".to_owned()
         } else if host.nano_cpus < 0 || host.nano_cpus > most {
-            format!(
-                "Range of CPUs is from 0.01 to {cpus}.00, as there are only {cpus} CPUs available"
-            )
+            return Err(self.error(400, ErrorKind::TooManyCpus { available: cpus }));
         } else {
             return check_kernel(host, cpus).map_err(|why| ApiError::new(400, why));
         };

@@ -1,8 +1,8 @@
 //! `docker ps` and its filters (moby `daemon/list.go`).
 
 use crate::engine::filters::{check_keys, check_truth, has_labels, matches};
-use crate::engine::{Container, Engine, wording};
-use api::{ApiError, ContainerStatusWord, ContainerSummary, Filters, Protocol, Release};
+use crate::engine::{Container, Engine};
+use api::{ApiError, ContainerStatusWord, ContainerSummary, ErrorKind, Filters, Protocol, Release};
 
 /// `80`, `80/udp` or `8000-8010` of an `expose` or `publish` filter.
 fn ports(key: &str, value: &str) -> Result<(u16, u16, String), ApiError> {
@@ -33,16 +33,19 @@ fn ports(key: &str, value: &str) -> Result<(u16, u16, String), ApiError> {
 /// Refuses values that the filters of `docker ps` do not know.
 fn check_values(release: Release, filters: &Filters) -> Result<(), ApiError> {
     for (key, value) in filters.iter().flat_map(|(key, all)| all.iter().map(move |v| (key, v))) {
-        let good = match key.as_str() {
-            "status" => STATUSES.contains(&value.as_str()),
-            "expose" | "publish" => ports(key, value).map(|_| true)?,
-            "health" => matches!(value.as_str(), "starting" | "healthy" | "unhealthy" | "none"),
-            "exited" => value.parse::<i64>().is_ok(),
-            _ => true,
+        let invalid = match key.as_str() {
+            "status" if !STATUSES.contains(&value.as_str()) => ErrorKind::InvalidStatusFilter,
+            "health" if !["starting", "healthy", "unhealthy", "none"].contains(&value.as_str()) => {
+                ErrorKind::InvalidHealthFilter
+            }
+            "exited" if value.parse::<i64>().is_err() => ErrorKind::InvalidExitedFilter,
+            "expose" | "publish" => {
+                ports(key, value)?;
+                continue;
+            }
+            _ => continue,
         };
-        if !good {
-            return Err(ApiError::new(400, wording::odd_filter(release, key, value)));
-        }
+        return Err(ApiError::of(400, invalid(value.clone()), release));
     }
     Ok(())
 }
@@ -75,9 +78,9 @@ impl Engine {
         limit: i64,
         filters: &Filters,
     ) -> Result<Vec<ContainerSummary>, ApiError> {
-        check_keys(filters, KEYS)?;
+        check_keys(self.release(), filters, KEYS)?;
         check_values(self.release(), filters)?;
-        check_truth(filters, "is-task", &["true", "false"])?;
+        check_truth(self.release(), filters, "is-task", &["true", "false"])?;
         let bounds = (self.bound(filters, "before")?, self.bound(filters, "since")?);
         // a status asked for, or a number of rows, shows those that do not run too
         let all = all
@@ -111,7 +114,7 @@ impl Engine {
         let Some(name) = filters.get(key).and_then(|values| values.first()) else {
             return Ok(None);
         };
-        let missing = |_| ApiError::new(404, format!("no such container {name}"));
+        let missing = |_| self.error(404, ErrorKind::NoContainerToCompare { name: name.clone() });
         let id = self.find(name).map_err(missing)?;
         Ok(self.order.iter().position(|other| *other == id))
     }

@@ -1,7 +1,7 @@
 //! Log drivers: which options they take, and how much `json-file` keeps.
 
-use api::HostConfig;
 use api::dispatch::LogLine;
+use api::{ErrorKind, HostConfig};
 
 /// Log drivers of the engine, beside `none` (moby `daemon/logdrivers_linux.go`).
 pub fn log_drivers(release: api::Release) -> impl Iterator<Item = &'static str> {
@@ -63,11 +63,11 @@ pub(in crate::engine) fn check(release: api::Release, host: &HostConfig) -> Resu
 
 /// What a driver says of its options when the container starts (moby
 /// `daemon/logger/jsonfilelog/jsonfilelog.go`, `New`).
-pub(in crate::engine) fn start(host: &HostConfig) -> Result<(), String> {
+pub(in crate::engine) fn start(host: &HostConfig) -> Result<(), ErrorKind> {
     if !matches!(host.log_driver.as_str(), "" | "json-file" | "local") {
         return Ok(());
     }
-    let failed = |why: String| Err(format!("failed to initialize logging driver: {why}"));
+    let failed = |why: String| Err(ErrorKind::LogDriverFailed(why));
     let limit = host.log_options.get("max-size");
     match limit.map(|text| (text, size(text))) {
         Some((text, None)) => return failed(format!("invalid size: '{text}'")),

@@ -15,7 +15,7 @@ use crate::registry::ImageData;
 use api::dispatch::LogLine;
 use api::{
     ApiError, BoundPort, ContainerConfig, ContainerId, ContainerInspect, ContainerState,
-    ContainerStatusWord, ContainerSummary, EndpointSettings, MountPoint, Timestamp,
+    ContainerStatusWord, ContainerSummary, EndpointSettings, ErrorKind, MountPoint, Timestamp,
 };
 use apps::App;
 use litemap::LiteMap;
@@ -177,12 +177,10 @@ impl Container {
 
     /// The refusal of what needs a running program.
     pub(crate) fn not_running(&self) -> ApiError {
-        let restarts = self.state.status == ContainerStatusWord::Restarting;
-        let how = if restarts {
-            "restarting, wait until the container is running"
-        } else {
-            "not running"
-        };
+        if self.state.status != ContainerStatusWord::Restarting {
+            return ApiError::of(409, ErrorKind::NotRunning(self.id), self.release);
+        }
+        let how = "restarting, wait until the container is running";
         ApiError::new(409, format!("Container {} is {how}", self.id))
     }
 

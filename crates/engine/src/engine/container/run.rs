@@ -4,15 +4,14 @@ use super::{Busy, Process, Waiter};
 use crate::engine::network::attach::Then;
 use crate::engine::{Engine, Job, Key, timing, wording};
 use api::{
-    ApiError, ContainerId, ContainerState, ContainerStatusWord, Item, Release, Response, Timestamp,
+    ApiError, ContainerId, ContainerState, ContainerStatusWord, ErrorKind, Item, Release, Response,
+    Timestamp,
 };
 use apps::{App, Input, LaunchError, Place};
 use sim::Streams;
 
 /// The shim and runc take numbers too.
 const PID_STEP: u32 = 27;
-const WRONG_KIND: &str = "Are you trying to mount a directory onto a file (or vice-versa)? Check \
-                          if the specified host path exists and is the expected type";
 
 impl Engine {
     /// The container is on its way to run; `calls` are answered when it does or cannot.
@@ -128,15 +127,16 @@ impl Engine {
             return self.void_start(id, calls);
         }
         let user = self.containers.get(&id).map(|c| c.config.user.clone()).unwrap_or_default();
+        let plain = |why: String| ApiError::new(500, why);
         let told = self.containers.get(&id).map(|c| {
             let host = &c.config.host;
-            super::kernel::check_devices(host)
-                .and_then(|()| super::kernel::check_places(host))
-                .and_then(|()| super::log::start(host))
+            super::kernel::check_devices(host).map_err(plain)?;
+            let checked = super::kernel::check_places(host).and_then(|()| super::log::start(host));
+            checked.map_err(|kind| self.error(500, kind))
         });
-        let told = told.unwrap_or(Ok(())).and_then(|()| self.mount_devices(id, now));
-        if let Err(why) = told.and_then(|()| self.check_user(id, &user)) {
-            return self.start_failed(id, 128, ApiError::new(500, why), calls, now);
+        let told = told.unwrap_or(Ok(())).and_then(|()| self.mount_devices(id, now).map_err(plain));
+        if let Err(error) = told.and_then(|()| self.check_user(id, &user).map_err(plain)) {
+            return self.start_failed(id, 128, error, calls, now);
         }
         let seed = self.next_shell_seed();
         let Some(container) = self.containers.get_mut(&id) else {
@@ -151,22 +151,17 @@ impl Engine {
         let launched = match allowed.and_then(|()| self.make_mount_points(id, now)) {
             Ok(()) => self.launch(id, &argv, place).map_err(|error| {
                 let code = if matches!(error, LaunchError::Denied(_)) { 126 } else { 127 };
-                (code, format!("unable to start container process: {}: unknown", error.text()))
+                (code, format!("unable to start container process: {}", error.text()), false)
             }),
-            // moby `daemon/errors.go`, `translateContainerdStartErr`
-            Err(why) if why.ends_with("not a directory") => {
-                Err((127, format!("{why}: unknown: {WRONG_KIND}")))
-            }
-            Err(why) => Err((128, format!("{why}: unknown"))),
+            // The real daemon also searches runc's words (moby `translateContainerdStartErr`).
+            Err(why) if why.ends_with("not a directory") => Err((127, why, true)),
+            Err(why) => Err((128, why, false)),
         };
         let app = match launched {
             Ok(app) => app,
-            Err((code, why)) => {
-                let text = format!(
-                    "failed to create shim task: OCI runtime create failed: runc create failed: \
-                     {why}"
-                );
-                return self.start_failed(id, code, ApiError::new(400, text), calls, now);
+            Err((code, why, wrong_mount)) => {
+                let error = self.error(400, ErrorKind::RuntimeFailed { why, wrong_mount });
+                return self.start_failed(id, code, error, calls, now);
             }
         };
         let pid = self.new_pid();
@@ -252,12 +247,11 @@ impl Engine {
     ) {
         self.let_go(id, now);
         let mut auto_remove = false;
-        let error = wording::reworded(self.release(), error);
         let mut told = error.clone();
         if let Some(container) = self.containers.get_mut(&id) {
             container.busy = Busy::No;
             if let Some(name) = container.restart_asked.take() {
-                told.message = format!("Cannot restart container {name}: {}", error.message);
+                told = told.within(&format!("Cannot restart container {name}"));
             }
             container.state.exit_code = code;
             container.state.error.clone_from(&error.message);

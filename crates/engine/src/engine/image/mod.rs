@@ -13,7 +13,8 @@ pub(super) mod talk;
 use super::Engine;
 use crate::registry::{ImageData, Reference};
 use api::{
-    ApiError, Digest, Filters, ImageHistoryItem, ImageInspect, ImageSummary, Response, Timestamp,
+    ApiError, Digest, Filters, ImageHistoryItem, ImageInspect, ImageSummary, Noun, Response,
+    Timestamp,
 };
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -46,7 +47,7 @@ impl Image {
 
 /// moby's word for an unknown image.
 pub(super) fn no_such_image(reference: &str) -> ApiError {
-    ApiError::new(404, format!("No such image: {reference}"))
+    ApiError::not_found(Noun::Image, reference)
 }
 
 /// A name with its registry, by which the daemon sorts names.
@@ -88,7 +89,7 @@ impl Engine {
         match (self.images.with_prefix(hex), parsed) {
             (Some(image), _) => Ok((image, None)),
             (None, Ok(reference)) => Err(no_such_image(&reference.with_default_tag().familiar())),
-            (None, Err(text)) => Err(ApiError::new(400, text)),
+            (None, Err(error)) => Err(error),
         }
     }
 
@@ -135,8 +136,8 @@ impl Engine {
             &["before", "dangling", "label", "reference", "since"][..],
             &["before", "dangling", "label", "reference", "since", "until"],
         );
-        super::filters::check_keys(filters, keys)?;
-        super::filters::check_truth(filters, "dangling", &["true", "false"])?;
+        super::filters::check_keys(self.release(), filters, keys)?;
+        super::filters::check_truth(self.release(), filters, "dangling", &["true", "false"])?;
         let mut bounds = Vec::new();
         for key in ["before", "since"] {
             for name in filters.get(key).into_iter().flatten() {
@@ -181,10 +182,7 @@ impl Engine {
         let as_it_is = |error: &ApiError| self.release().pick(error.is_not_found(), true);
         let (image, _) = self.lookup(text).map_err(|error| match as_it_is(&error) {
             true => error,
-            false => {
-                let why = format!("no such image: {text}: {}", error.message);
-                ApiError::new(error.status, why)
-            }
+            false => error.within(&format!("no such image: {text}")),
         })?;
         let data = &image.data;
         let how = data.committed.as_deref();

@@ -5,7 +5,7 @@ use super::talk;
 use super::talk::{Next, Purpose, Said, Talk, failure};
 use crate::engine::{Engine, EngineAnswer, Job, timing};
 use crate::registry::{ImageData, LAYER_US, Question, is_public};
-use api::{ApiError, Digest, Item, Platform, PullItem, Response, Timestamp};
+use api::{ApiError, Digest, ErrorKind, Item, Platform, PullItem, Response, Timestamp};
 use apps::distribution::{blobs_of, digest};
 use os::NetAnswer;
 use serde::{Deserialize, Serialize};
@@ -79,12 +79,8 @@ impl Talk {
     }
 
     pub(in crate::engine) fn denied(&self) -> ApiError {
-        let name = self.reference.familiar_name();
-        let text = format!(
-            "pull access denied for {name}, repository does not exist or may require \
-             'docker login': denied: requested access to the resource is denied"
-        );
-        ApiError::new(404, text)
+        let repository = self.reference.familiar_name();
+        ApiError::of(404, ErrorKind::PullDenied { repository }, self.release)
     }
 
     pub(super) fn no_manifest(&self) -> ApiError {
@@ -108,16 +104,16 @@ impl Engine {
         answer: NetAnswer,
         image: Option<Rc<ImageData>>,
     ) -> Said {
-        let response = talk.response("Get", answer).map_err(failure)?;
+        let response = talk.response("Get", answer)?;
         let refused = |talk: &Talk| {
-            let (code, text) = talk.refusal(&response);
+            let (code, error) = talk.refusal(&response);
             let name = talk.reference.familiar_name();
             match code.as_str() {
                 "DENIED" => talk.denied(),
                 "MANIFEST_UNKNOWN" => talk.no_manifest(),
-                "NAME_UNKNOWN" => failure(format!("repository {name} not found: {text}")),
+                "NAME_UNKNOWN" => error.within(&format!("repository {name} not found")),
                 "BLOB_UNKNOWN" => failure("unknown blob"),
-                _ => failure(text),
+                _ => error,
             }
         };
         if response.status != 200 {

@@ -160,7 +160,7 @@ impl Engine {
         now: Timestamp,
     ) -> Said {
         let verb = if step == Step::Begin { "Post" } else { "Put" };
-        let (code, text) = match (step, talk.response(verb, answer)) {
+        let (code, error) = match (step, talk.response(verb, answer)) {
             (Step::Has, Ok(HttpResponse { status: 200, .. })) => {
                 return Ok(self.blob_is_there(talk, "Layer already exists"));
             }
@@ -189,12 +189,12 @@ impl Engine {
                 return self.push_next_tag(talk);
             }
             (_, Ok(response)) => talk.refusal(&response),
-            (_, Err(text)) => (String::new(), text),
+            (_, Err(error)) => (String::new(), error),
         };
         talk.failures += 1;
         let hopeless = matches!(code.as_str(), "UNAUTHORIZED" | "DENIED" | "UNSUPPORTED");
         if hopeless || talk.failures == ATTEMPTS || talk.layer().is_none() {
-            return Err(failure(text));
+            return Err(error);
         }
         talk.step = talk::Step::Push(Step::Pause(talk.failures * PAUSE_S));
         Ok(self.push_waited(talk))

@@ -162,7 +162,11 @@ impl Engine {
         filters: &Filters,
         now: Timestamp,
     ) -> Result<Response, ApiError> {
-        crate::engine::filters::check_keys(filters, &["dangling", "label", "label!", "until"])?;
+        crate::engine::filters::check_keys(
+            self.release(),
+            filters,
+            &["dangling", "label", "label!", "until"],
+        )?;
         let all = filters
             .get("dangling")
             .is_some_and(|v| v.iter().any(|v| matches!(v.as_str(), "false" | "0")));

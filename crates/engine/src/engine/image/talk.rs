@@ -10,7 +10,9 @@
 
 use crate::engine::{Engine, EngineEffect, Job, filters, wording};
 use crate::registry::{FetchReply, ImageData, Question, Reference, is_public, search};
-use api::{ApiError, Digest, Filters, RegistryCall, Request, Response, Timestamp};
+use api::{
+    ApiError, Digest, ErrorKind, Filters, RegistryCall, Release, Request, Response, Timestamp,
+};
 use apps::distribution::{MANIFEST, fingerprint};
 use os::net::reason;
 use os::tls::{Certificate, Hello, Issuer};
@@ -174,7 +176,7 @@ impl Talk {
         &self,
         verb: &str,
         answer: NetAnswer,
-    ) -> Result<HttpResponse, String> {
+    ) -> Result<HttpResponse, ApiError> {
         let usual = if self.tls { "443" } else { "80" };
         let (host, port) = self.endpoint().split_once(':').unwrap_or((self.endpoint(), usual));
         let why = match answer {
@@ -196,60 +198,65 @@ impl Talk {
             | NetAnswer::Name { .. }
             | NetAnswer::Reached { .. } => "EOF".to_owned(),
         };
-        Err(format!("{verb} \"{}\": {why}", self.url))
+        Err(self.unreached(verb, &self.url, why))
     }
 
-    /// The code of a registry's refusal, if it has one, and the daemon's words for it.
-    pub(super) fn refusal(&self, response: &HttpResponse) -> (String, String) {
+    fn unreached(&self, verb: &str, url: &str, why: String) -> ApiError {
+        let kind = ErrorKind::RegistryUnreached { verb: verb.to_owned(), url: url.to_owned(), why };
+        ApiError::of(500, kind, self.release)
+    }
+
+    /// The code of a registry's refusal, if it has one, and the daemon's error for it.
+    pub(super) fn refusal(&self, response: &HttpResponse) -> (String, ApiError) {
         let status = response.status;
         if status >= 500 {
             let text = format!("received unexpected HTTP status: {status} {}", reason(status));
-            return (String::new(), text);
+            return (String::new(), failure(text));
         }
         if status == 401 && self.auth.is_empty() {
-            let mut text = "no basic auth credentials".to_owned();
-            if self.purpose != Purpose::Push {
-                text = format!("Head \"{}\": {text}", self.url);
-            }
-            return ("UNAUTHORIZED".to_owned(), text);
+            let url = (self.purpose != Purpose::Push).then(|| self.url.clone());
+            let error = ApiError::of(500, ErrorKind::NoCredentials { url }, self.release);
+            return ("UNAUTHORIZED".to_owned(), error);
         }
         let body: Value = serde_json::from_slice(&response.body).unwrap_or_default();
         let error = &body["errors"][0];
         let Some(code) = error["code"].as_str() else {
             let page: String = String::from_utf8_lossy(&response.body).chars().take(999).collect();
-            return ("UNSUPPORTED".to_owned(), wording::no_registry(self.release, status, &page));
+            let kind = ErrorKind::NoRegistry { status, page };
+            return ("UNSUPPORTED".to_owned(), ApiError::of(500, kind, self.release));
         };
         let mut text = code.to_lowercase().replace('_', " ");
         if let (Some(message), Some(_)) = (error["message"].as_str(), error.get("detail")) {
             text += &format!(": {message}");
         }
-        (code.to_owned(), text)
+        (code.to_owned(), failure(text))
     }
 }
 
 /// The purpose of a search with these filters (moby `daemon/images/image_search.go`).
-fn search_for(limit: i64, filters: &Filters) -> Result<Purpose, ApiError> {
-    filters::check_keys(filters, &["is-automated", "is-official", "stars"])?;
+fn search_for(release: Release, limit: i64, filters: &Filters) -> Result<Purpose, ApiError> {
+    filters::check_keys(release, filters, &["is-automated", "is-official", "stars"])?;
     let truth = |key: &str| {
-        filters::check_truth(filters, key, &["true", "false"])?;
+        filters::check_truth(release, filters, key, &["true", "false"])?;
         Ok(filters.get(key).map(|values| values.contains("true")))
     };
     let (automated, official) = (truth("is-automated")?, truth("is-official")?);
     // no image of the lab is built automatically
     let mut stars = if automated == Some(true) { u32::MAX } else { 0 };
     for text in filters.get("stars").into_iter().flatten() {
-        let invalid = |_| ApiError::new(400, format!("Invalid filter 'stars={text}'"));
+        let invalid =
+            |_| ApiError::of(400, ErrorKind::InvalidFilter(format!("stars={text}")), release);
         stars = stars.max(text.parse().map_err(invalid)?);
     }
     match u32::try_from(limit) {
         Ok(limit @ 1..=MOST_HITS) => Ok(Purpose::Search { limit, stars, official }),
-        _ => Err(failure(format!("Limit {limit} is outside the range of [1, {MOST_HITS}]"))),
+        _ => Err(ApiError::of(500, ErrorKind::SearchLimit { limit, most: MOST_HITS }, release)),
     }
 }
 
 /// The conversation that a request asks for.
 #[expect(clippy::wildcard_enum_match_arm, reason = "only requests for a registry come here")]
-fn talk_for(call: u64, request: Request) -> Result<Talk, ApiError> {
+fn talk_for(release: Release, call: u64, request: Request) -> Result<Talk, ApiError> {
     let at = |host: &str, path: &str| Reference {
         host: host.to_owned(),
         path: path.to_owned(),
@@ -270,7 +277,7 @@ fn talk_for(call: u64, request: Request) -> Result<Talk, ApiError> {
                     return Err(ApiError::new(400, text));
                 }
                 let (host, term) = api::split_host(&term);
-                let purpose = search_for(limit, &filters)?;
+                let purpose = search_for(release, limit, &filters)?;
                 return Ok(Talk::new(call, purpose, at(host, term), String::new(), false));
             }
         },
@@ -288,7 +295,7 @@ impl Engine {
         call: u64,
         request: Request,
     ) -> Option<Result<Response, ApiError>> {
-        let begun = talk_for(call, request).and_then(|talk| {
+        let begun = talk_for(self.release(), call, request).and_then(|talk| {
             let mut talk = Talk { release: self.release(), ..talk };
             if talk.purpose == Purpose::Push {
                 self.find_tags(&mut talk)?;
@@ -354,7 +361,7 @@ impl Engine {
             FetchReply::Denied => Err(talk.denied()),
             FetchReply::NoManifest => Err(talk.no_manifest()),
             FetchReply::Unreachable { reason } => {
-                Err(failure(format!("Get \"https://{}/v2/\": {reason}", talk.endpoint())))
+                Err(talk.unreached("Get", &format!("https://{}/v2/", talk.endpoint()), reason))
             }
             FetchReply::Web { answer, image } => self.hear_web(&mut talk, answer, image, now),
         };
@@ -410,13 +417,13 @@ impl Engine {
                 talk.tls = false;
                 return Ok(talk.ping());
             }
-            None => Some("http: server gave HTTP response to HTTPS client"),
+            None => Some("http: server gave HTTP response to HTTPS client".to_owned()),
             Some(it) if insecure || self.trusts(&host, it) => None,
-            Some(_) => Some("x509: certificate signed by unknown authority"),
+            Some(_) => Some(ErrorKind::UntrustedCertificate.worded(talk.release)),
         };
-        let status = talk.response("Get", answer).map_err(failure)?.status;
+        let status = talk.response("Get", answer)?.status;
         if let Some(why) = unsafe_because {
-            return Err(failure(format!("Get \"{}\": {why}", talk.url)));
+            return Err(talk.unreached("Get", &talk.url, why));
         }
         match talk.purpose {
             Purpose::Pull if talk.all => Ok(talk.ask_tags()),

@@ -1,8 +1,10 @@
 //! Containers on networks: they join, get addresses, leave, and are found by name.
 
 use super::{attach, bridge_mac, cidr, ip_number, ip_text, mac_of, mask};
-use crate::engine::{Engine, wording};
-use api::{ApiError, ContainerConfig, ContainerId, EndpointSettings, Release, Timestamp};
+use crate::engine::Engine;
+use api::{
+    ApiError, ContainerConfig, ContainerId, EndpointSettings, ErrorKind, Noun, Release, Timestamp,
+};
 use sim::Streams;
 use std::collections::BTreeSet;
 
@@ -12,30 +14,31 @@ pub(in crate::engine) const GATEWAYS: &str = "docker_gwbridge";
 impl Engine {
     /// Checks what a new container asks of networks (moby `verifyNetworkingConfig`). 20.10 allows
     /// one network at first. 29 allows several, and refuses at once what it could not give later.
-    pub(in crate::engine) fn check_wishes(&self, config: &ContainerConfig) -> Result<(), String> {
+    pub(in crate::engine) fn check_wishes(&self, config: &ContainerConfig) -> Result<(), ApiError> {
+        let bad = |why: String| Err(ApiError::new(400, why));
         if matches!(config.host.network_mode.as_str(), "container" | "container:") {
-            let why = "invalid container format container:<name|id>";
-            return Err(format!("Invalid network mode: {why}"));
+            return Err(self.error(400, ErrorKind::InvalidNetworkMode));
         }
         if config.endpoints.len() > 1 && self.release() == Release::V20_10 {
             let names: Vec<&str> = config.endpoints.keys().map(String::as_str).collect();
-            return Err(format!(
+            return bad(format!(
                 "Container cannot be connected to network endpoints: {}",
                 names.join(", ")
             ));
         }
         for (name, wish) in &config.endpoints {
             if !wish.fixed_ip.is_empty() && ip_number(&wish.fixed_ip).is_none() {
-                return Err(format!("invalid IPv4 address: {}", wish.fixed_ip));
+                return bad(format!("invalid IPv4 address: {}", wish.fixed_ip));
             }
             let network = self.find_network(name).filter(|_| self.release() >= Release::V29);
             let refusal = |network: &super::Network| {
                 let range = network.resource.ipam.first().and_then(|config| cidr(&config.subnet));
-                network.refuses(wish).map(str::to_owned).or_else(|| outside(&wish.fixed_ip, range?))
+                network.refuses(wish).or_else(|| outside(&wish.fixed_ip, range?))
             };
-            if let Some(why) = network.and_then(refusal) {
-                let why = wording::message(self.release(), why);
-                return Err(format!("invalid config for network {name}: {why}"));
+            if let Some(kind) = network.and_then(refusal) {
+                return Err(self
+                    .error(400, kind)
+                    .within(&format!("invalid config for network {name}")));
             }
         }
         Ok(())
@@ -134,10 +137,10 @@ impl Engine {
             // after its first run a container knows its networks by their ids
             let own = self.containers.get(&id).and_then(|c| c.endpoints.get(name));
             let name = own.map_or(name, |endpoint| endpoint.network_id.as_str());
-            return Err(ApiError::new(404, format!("network {name} not found")));
+            return Err(ApiError::not_found(Noun::Network, name));
         };
-        if let Some(why) = network.refuses(wish) {
-            return Err(ApiError::new(400, why));
+        if let Some(kind) = network.refuses(wish) {
+            return Err(self.error(400, kind));
         }
         let resource = network.resource.clone();
         let mut endpoint = EndpointSettings {
@@ -196,8 +199,8 @@ impl Engine {
         let boxes = self.networks.get(network).into_iter().flat_map(|n| n.sandboxes.values());
         let boxes: BTreeSet<u32> = boxes.filter_map(|(_, e)| ip_number(&e.ip_address)).collect();
         if let Some(number) = ip_number(wish) {
-            if let Some(why) = outside(wish, (first, bits)) {
-                return Err(ApiError::new(400, why));
+            if let Some(kind) = outside(wish, (first, bits)) {
+                return Err(self.error(400, kind));
             }
             if used.contains(&number) {
                 return Err(ApiError::new(403, "Address already in use"));
@@ -373,10 +376,9 @@ impl Engine {
 }
 
 /// The complaint about an address that does not lie in a network's range.
-fn outside(wish: &str, (first, bits): (u32, u8)) -> Option<String> {
-    (ip_number(wish)? & mask(bits) != first & mask(bits)).then(|| {
-        format!("Invalid address {wish}: It does not belong to any of this network's subnets")
-    })
+fn outside(wish: &str, (first, bits): (u32, u8)) -> Option<ErrorKind> {
+    (ip_number(wish)? & mask(bits) != first & mask(bits))
+        .then(|| ErrorKind::AddressOutsideSubnet(wish.to_owned()))
 }
 
 /// `CONTAINER:ALIAS`, or the container alone.

@@ -8,10 +8,10 @@ pub(super) mod endpoints;
 mod ports;
 pub(super) mod shared;
 
-use super::{Engine, no_such, wording};
+use super::{Engine, no_such};
 use api::{
-    ApiError, ContainerId, EndpointSettings, Filters, IpamConfig, Labels, NetworkResource,
-    NetworkSpec, Release, Response, Timestamp,
+    ApiError, ContainerId, EndpointSettings, ErrorKind, Filters, IpamConfig, Labels,
+    NetworkResource, NetworkSpec, Noun, Release, Response, Timestamp,
 };
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
@@ -34,19 +34,14 @@ impl Network {
     }
 
     /// Why a container cannot have what it wishes here (moby `validateNetworkingConfig`).
-    pub(super) fn refuses(&self, wish: &EndpointSettings) -> Option<&'static str> {
+    pub(super) fn refuses(&self, wish: &EndpointSettings) -> Option<ErrorKind> {
         let address = !wish.fixed_ip.is_empty();
         match self.is_predefined() {
-            true if address => {
-                Some("user specified IP address is supported on user defined networks only")
+            true if address => Some(ErrorKind::AddressOnPredefinedNetwork),
+            true if !wish.aliases.is_empty() => Some(ErrorKind::AliasOnPredefinedNetwork),
+            false if address && !self.chosen_range && self.resource.scope == "local" => {
+                Some(ErrorKind::AddressWithoutSubnet)
             }
-            true if !wish.aliases.is_empty() => Some(
-                "network-scoped alias is supported only for containers in user defined networks",
-            ),
-            false if address && !self.chosen_range && self.resource.scope == "local" => Some(
-                "user specified IP address is supported only when connecting to networks with \
-                 user configured subnets",
-            ),
             _ => None,
         }
     }
@@ -175,6 +170,7 @@ impl Engine {
 
     pub(super) fn network_list(&self, filters: &Filters) -> Result<Vec<NetworkResource>, ApiError> {
         super::filters::check_keys(
+            self.release(),
             filters,
             &["dangling", "driver", "id", "label", "name", "scope", "type"],
         )?;
@@ -216,7 +212,7 @@ impl Engine {
     pub(super) fn network_inspect(&self, reference: &str) -> Result<Response, ApiError> {
         match self.find_network(reference) {
             Some(network) => Ok(Response::Network(Box::new(self.shown(network)))),
-            None => Err(ApiError::new(404, format!("network {reference} not found"))),
+            None => Err(ApiError::not_found(Noun::Network, reference)),
         }
     }
 
@@ -243,9 +239,8 @@ impl Engine {
     }
 
     fn default_range(&self) -> Result<IpamConfig, ApiError> {
-        let none = "could not find an available, non-overlapping IPv4 address pool among the \
-                    defaults to assign to the network";
-        let (first, bits) = self.free_range().ok_or_else(|| ApiError::new(404, none))?;
+        let (first, bits) =
+            self.free_range().ok_or_else(|| self.error(404, ErrorKind::NoFreePool))?;
         Ok(IpamConfig {
             subnet: format!("{}/{bits}", ip_text(first)),
             range: String::new(),
@@ -266,7 +261,10 @@ impl Engine {
         if matches!(name.as_str(), "bridge" | "host" | "none" | "default") {
             return bad(403, format!("operation is not permitted on predefined {name} network"));
         }
-        if name.is_empty() || self.networks.values().any(|n| n.resource.name == name) {
+        if name.is_empty() {
+            return Err(self.error(409, ErrorKind::EmptyNetworkName));
+        }
+        if self.networks.values().any(|n| n.resource.name == name) {
             return bad(409, format!("network with name {name} already exists"));
         }
         match spec.driver.as_str() {
@@ -296,7 +294,7 @@ impl Engine {
                 return bad(400, format!("invalid network config:\n{why}"));
             }
             if self.used_ranges().iter().any(|other| overlap((first, bits), *other)) {
-                return bad(403, "Pool overlaps with other one on this address space".to_owned());
+                return Err(self.error(403, ErrorKind::PoolOverlaps));
             }
             ipam.push(config.clone());
         }
@@ -339,7 +337,7 @@ impl Engine {
         now: Timestamp,
     ) -> Result<Response, ApiError> {
         let Some(network) = self.find_network(reference) else {
-            return Err(ApiError::new(404, format!("network {reference} not found")));
+            return Err(ApiError::not_found(Noun::Network, reference));
         };
         let (id, name) = (network.resource.id.clone(), network.resource.name.clone());
         if network.is_predefined() {
@@ -350,7 +348,12 @@ impl Engine {
         }
         let shown = self.shown(network);
         if !shown.containers.is_empty() {
-            return Err(ApiError::new(403, wording::network_in_use(self.release(), &shown)));
+            let short = |(name, endpoint): &(String, EndpointSettings)| {
+                (name.clone(), endpoint.endpoint_id.get(..12).unwrap_or_default().to_owned())
+            };
+            let endpoints = shown.containers.values().map(short).collect();
+            let kind = ErrorKind::NetworkInUse { name: shown.name, id: shown.id, endpoints };
+            return Err(self.error(403, kind));
         }
         self.network_event(now, &id, "destroy", None);
         self.networks.remove(&id);
@@ -362,7 +365,7 @@ impl Engine {
         filters: &Filters,
         now: Timestamp,
     ) -> Result<Response, ApiError> {
-        super::filters::check_keys(filters, &["label", "label!", "until"])?;
+        super::filters::check_keys(self.release(), filters, &["label", "label!", "until"])?;
         let mut gone: Vec<(String, String)> = self
             .networks
             .values()
@@ -399,7 +402,7 @@ impl Engine {
             Some(found) => found.resource.name.clone(),
             // looked for when it starts
             None if !running => network.to_owned(),
-            None => return Err(ApiError::new(404, format!("network {network} not found"))),
+            None => return Err(ApiError::not_found(Noun::Network, network)),
         };
         if target.endpoints.contains_key(&name) {
             // 29 only notes the wish of a container that does not run.
@@ -417,7 +420,7 @@ impl Engine {
         let mode = target.config.host.network_mode.as_str();
         let joins = |wanted: &str| name == wanted || mode == wanted;
         let conflict = if name == "host" && mode != "host" {
-            "container cannot be disconnected from host network or connected to host network"
+            return Err(self.error(400, ErrorKind::HostNetworkLater));
         } else if joins("host") || mode.starts_with("container:") {
             "container sharing network namespace with another container or host cannot be \
              connected to any other network"
@@ -454,7 +457,7 @@ impl Engine {
         };
         let id = self.find(container).map_err(missing)?;
         let Some(found) = self.find_network(network) else {
-            return Err(ApiError::new(404, format!("network {network} not found")));
+            return Err(ApiError::not_found(Noun::Network, network));
         };
         let (id_of_network, name) = (found.resource.id.clone(), found.resource.name.clone());
         let Some(target) = self.containers.get_mut(&id) else {

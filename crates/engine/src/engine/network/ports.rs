@@ -1,7 +1,7 @@
 //! Ports of the machine that containers publish (libnetwork `portallocator`, `drivers/bridge`).
 
-use crate::engine::{Container, Engine, EngineEffect, wording};
-use api::{ApiError, BoundPort, ContainerId, PortBinding, Protocol};
+use crate::engine::{Container, Engine, EngineEffect};
+use api::{ApiError, BoundPort, ContainerId, ErrorKind, PortBinding, Protocol, Unbound};
 use sim::Streams;
 use std::collections::BTreeMap;
 
@@ -53,14 +53,9 @@ impl Engine {
         for (private_port, protocol, binding) in wanted(container) {
             let inside = format!("{own}:{private_port}");
             let bound =
-                self.bind_one(&mut taken, protocol, &binding, &inside).map_err(|reason| {
-                    ApiError::new(
-                        500,
-                        format!(
-                            "driver failed programming external connectivity on endpoint {name} \
-                         ({endpoint}): {reason}"
-                        ),
-                    )
+                self.bind_one(&mut taken, protocol, &binding, &inside).map_err(|error| {
+                    let failed = "driver failed programming external connectivity";
+                    error.within(&format!("{failed} on endpoint {name} ({endpoint})"))
                 })?;
             let same =
                 |p: &&mut BoundPort| (p.private_port, p.protocol) == (private_port, protocol);
@@ -83,33 +78,37 @@ impl Engine {
         protocol: Protocol,
         binding: &PortBinding,
         inside: &str,
-    ) -> Result<Vec<(String, u16)>, String> {
+    ) -> Result<Vec<(String, u16)>, ApiError> {
         let addr = if binding.host_ip.is_empty() { "0.0.0.0" } else { binding.host_ip.as_str() };
         let (low, high) = range(&binding.host_port);
         let release = self.release();
-        let refused = |number: u16, why| {
-            wording::cannot_bind(release, [&format!("{addr}:{number}"), inside], protocol, why)
+        let refused = |port, why| {
+            let (address, inside) = (addr.to_owned(), inside.to_owned());
+            ApiError::of(
+                500,
+                ErrorKind::CannotBind { address, port, inside, protocol, why },
+                release,
+            )
         };
+        let none_left = || ApiError::new(500, "all ports are allocated");
         let own = |(_, known): &(String, String)| known == addr;
         let local = addr == "0.0.0.0" || addr.starts_with("127.") || addr.contains(':');
         if !local && !self.facts.addresses.iter().any(own) && !self.is_bridge_address(addr) {
-            return Err(refused(low, "cannot assign requested address"));
+            return Err(refused(low, Unbound::ForeignAddress));
         }
         let number = if low == 0 {
-            self.dynamic(taken, addr, protocol).ok_or("all ports are allocated")?
+            self.dynamic(taken, addr, protocol).ok_or_else(none_left)?
         } else {
             let free = (low..=high).find(|number| !taken.has(addr, *number, protocol));
-            let number = free.ok_or_else(|| {
-                if low == high {
-                    format!("Bind for {addr}:{low} failed: port is already allocated.")
-                        .trim_end_matches('.')
-                        .to_owned()
-                } else {
-                    "all ports are allocated".to_owned()
-                }
+            let number = free.ok_or_else(|| match low == high {
+                true => ApiError::new(
+                    500,
+                    format!("Bind for {addr}:{low} failed: port is already allocated"),
+                ),
+                false => none_left(),
             })?;
             if self.ingress_ports.contains(&(number, protocol)) {
-                return Err(refused(number, "address already in use"));
+                return Err(refused(number, Unbound::InUse));
             }
             number
         };

@@ -7,7 +7,7 @@
 //! **Left out:** two programs that listen on one port do not clash; one of them gets the requests.
 
 use crate::engine::{Container, Engine, wording};
-use api::{ApiError, ContainerConfig, ContainerId};
+use api::{ApiError, ContainerConfig, ContainerId, ErrorKind};
 use serde::{Deserialize, Serialize};
 use share::Rc;
 
@@ -57,14 +57,14 @@ impl Engine {
         let owner = self.find(other).map_err(|why| wording::no_network_owner(self.release(), why));
         let Some(target) = self.container(owner?) else { return Ok(()) };
         if target.id == id {
-            return Err(ApiError::new(500, "cannot join own network"));
+            return Err(self.error(500, ErrorKind::OwnNetwork));
         }
         if target.state.status == api::ContainerStatusWord::Restarting {
             return Err(target.not_running());
         }
         if target.process.is_none() {
-            let text = wording::no_network_to_join(self.release(), target);
-            return Err(ApiError::new(409, text));
+            let (name, id, status) = (target.name.clone(), target.id, target.state.status);
+            return Err(self.error(409, ErrorKind::NetworkOwnerStopped { name, id, status }));
         }
         let (namespace, names) = (target.namespace(), Rc::clone(&target.config));
         if let Some(container) = self.containers.get_mut(&id) {

@@ -1,9 +1,10 @@
 //! `docker exec`: further programs in a running container. Health probes are made of the same.
 
 use crate::engine::container::{Process, run};
-use crate::engine::{Engine, Job, Key, no_such, timing, wording};
+use crate::engine::{Engine, Job, Key, no_such, timing};
 use api::{
-    ApiError, ContainerId, ContainerStatusWord, ExecConfig, Release, Request, Response, Timestamp,
+    ApiError, ContainerId, ContainerStatusWord, ErrorKind, ExecConfig, Release, Request, Response,
+    Timestamp,
 };
 use apps::Input;
 use os::files::Errno;
@@ -27,7 +28,8 @@ pub(crate) struct Exec {
     pub(crate) exit: Option<i32>,
 }
 
-/// The status that 29 gives an exec whose program did not start (moby `setExitCodeFromError`).
+/// The status that 29 gives an exec whose program did not start. The real daemon also searches
+/// the runtime's words for it (moby `setExitCodeFromError`).
 fn status_of(why: &str) -> i32 {
     let missing = ["executable file not found", "no such file or directory", "not a directory"];
     if why.contains("permission denied") {
@@ -169,16 +171,16 @@ impl Engine {
         let started = |why: String| format!("unable to start container process: {why}");
         let launched = self.launch(id, &config.cmd, place).map_err(|error| started(error.text()));
         let placed = self.check_directory(id, &config.working_dir);
-        let launched = placed
-            .and(launched)
-            .map_err(|why| format!("OCI runtime exec failed: exec failed: {why}: unknown"));
-        let launched = self.check_user(id, &config.user).and(launched);
+        let launched =
+            placed.and(launched).map_err(|why| self.error(400, ErrorKind::ExecFailed(why)));
+        let user = self.check_user(id, &config.user).map_err(|why| ApiError::new(400, why));
+        let launched = user.and(launched);
         // who does not stay for the output hears whether it started
         if config.detach
             && let Some(call) = self.execs.get_mut(name).and_then(|exec| exec.call.take())
         {
             let told = launched.as_ref().map(|_| Response::Done);
-            self.done(call, told.map_err(|why| ApiError::new(400, why)));
+            self.done(call, told.map_err(Clone::clone));
         }
         match launched {
             Ok(app) => {
@@ -190,8 +192,7 @@ impl Engine {
                 self.resume(&key, Input::Start, now, rng);
                 self.send_early(&key, now, rng);
             }
-            Err(text) => {
-                let text = wording::message(self.release(), text);
+            Err(ApiError { message: text, .. }) => {
                 self.exec_output(name, false, format!("{text}\r\n").as_bytes());
                 // what never ran does not die
                 if let Some(exec) = self.execs.get_mut(name) {

@@ -8,7 +8,7 @@ mod view;
 
 use super::{Container, Engine};
 use api::{
-    ApiError, ContainerId, Filters, Labels, MountPoint, Release, Response, Timestamp,
+    ApiError, ContainerId, Filters, Labels, MountPoint, Noun, Release, Response, Timestamp,
     VolumeResource,
 };
 use os::files::{FileTree, Node};
@@ -201,7 +201,7 @@ impl Engine {
             if force {
                 return Ok(Response::Done);
             }
-            return Err(ApiError::new(404, format!("get {name}: no such volume")));
+            return Err(ApiError::not_found(Noun::Volume, name));
         }
         let users = self.users(name);
         if !users.is_empty() {
@@ -224,7 +224,7 @@ impl Engine {
         now: Timestamp,
     ) -> Result<Response, ApiError> {
         let keys = self.release().pick(&["label", "label!"][..], &["all", "label", "label!"]);
-        super::filters::check_keys(filters, keys)?;
+        super::filters::check_keys(self.release(), filters, keys)?;
         // 29 keeps named volumes unless all are asked for.
         let all = match filters.get("all").and_then(|values| values.first()).map(String::as_str) {
             None => self.release().pick(true, false),
@@ -258,8 +258,17 @@ impl Engine {
     }
 
     pub(super) fn volume_list(&self, filters: &Filters) -> Result<Vec<VolumeResource>, ApiError> {
-        super::filters::check_keys(filters, &["dangling", "driver", "label", "name"])?;
-        super::filters::check_truth(filters, "dangling", &["true", "1", "false", "0"])?;
+        super::filters::check_keys(
+            self.release(),
+            filters,
+            &["dangling", "driver", "label", "name"],
+        )?;
+        super::filters::check_truth(
+            self.release(),
+            filters,
+            "dangling",
+            &["true", "1", "false", "0"],
+        )?;
         let has = |key: &str, test: &dyn Fn(&str) -> bool| {
             filters.get(key).is_none_or(|values| values.iter().any(|value| test(value)))
         };
@@ -277,7 +286,7 @@ impl Engine {
     pub(super) fn volume_inspect(&self, name: &str) -> Result<Response, ApiError> {
         match self.volumes.get(name) {
             Some(volume) => Ok(Response::Volume(Box::new(volume.resource.clone()))),
-            None => Err(ApiError::new(404, format!("get {name}: no such volume"))),
+            None => Err(ApiError::not_found(Noun::Volume, name)),
         }
     }
 

@@ -5,6 +5,7 @@ use crate::checks::claim::{
     Claim, Cmp, During, Kind, Loss, Mode, Object, Response, Select, Strike, Value, Wanted, Where,
 };
 use crate::checks::columns;
+use crate::checks::errors;
 use crate::format::diagnostic::{did_you_mean, meant_or_all, nearest};
 use crate::format::token::{Cure, Slip, Token, any_variable};
 use locale::{Text, say, text};
@@ -227,10 +228,7 @@ impl<'a> Reader<'a> {
                     ),
                 }
             }
-            "error" if feedback => {
-                self.at += 1;
-                Ok(Claim::Error(self.cmp()?, self.value()?))
-            }
+            "error" if feedback => self.error(),
             "after" if feedback => {
                 self.at += 1;
                 let attempts = self.int()?;
@@ -262,6 +260,22 @@ impl<'a> Reader<'a> {
             }
             _ => self.object_claim(),
         }
+    }
+
+    fn error(&mut self) -> Result<Claim, Slip> {
+        self.at += 1;
+        if !self.take_word("is") {
+            return Ok(Claim::Error(self.cmp()?, self.value()?));
+        }
+        let Some(name) = errors::names().find(|name| self.take_word(name)) else {
+            let kinds = errors::names().collect::<Vec<_>>().join(", ");
+            let help = say!("finding.check.expected-error.help", kinds);
+            return self.slip(say!("finding.check.expected-error"), help);
+        };
+        let glob =
+            if let Some(Token::Text(glob)) = self.peek() { Some(glob.clone()) } else { None };
+        self.at += usize::from(glob.is_some());
+        Ok(Claim::ErrorIs(name.to_owned(), glob))
     }
 
     fn lost(&mut self) -> Result<Claim, Slip> {

@@ -33,7 +33,8 @@ impl Archive {
     /// Lays a layer over an image's files. Gives the bytes of its contents and of its file.
     fn lay(&mut self, path: &str, files: &mut FileTree) -> Result<(u64, u64), String> {
         let bytes = self.file(path)?;
-        let members = os::tar::unpack(&bytes).map_err(|why| damaged(&why.go_text()))?;
+        let members =
+            os::tar::unpack(&bytes).map_err(|why| damaged(self.release, why.go_text()))?;
         let size = layers::size(&members);
         self.count(size + (members.len() * layers::HEADER) as u64)?;
         for member in members {
@@ -50,7 +51,7 @@ impl Archive {
                     os::tar::extract(files, "/", &member, self.now)
                 }
             };
-            done.map_err(|why| damaged(&why.go_text()))?;
+            done.map_err(|why| damaged(self.release, why.go_text()))?;
         }
         Ok((size, bytes.len() as u64))
     }
@@ -114,7 +115,8 @@ impl Engine {
         quiet: bool,
         now: Timestamp,
     ) -> Result<(), String> {
-        let mut archive = Archive { files: unpack(bytes, now)?, work: 0, now };
+        let release = self.release();
+        let mut archive = Archive { release, files: unpack(release, bytes, now)?, work: 0, now };
         if !archive.files.exists("manifest.json") {
             // the daemon takes it for the format before 1.10, in which each folder is a layer
             let names = archive.files.list("/").unwrap_or_default();
@@ -123,7 +125,7 @@ impl Engine {
                 .file(&folder.map_or("repositories".to_owned(), |name| format!("{name}/json")))?;
         }
         if self.disk_full {
-            return Err(damaged("no space left on device"));
+            return Err(damaged(release, "no space left on device".to_owned()));
         }
         let mut last = Vec::new();
         for entry in archive.json("manifest.json")?.as_array().into_iter().flatten() {

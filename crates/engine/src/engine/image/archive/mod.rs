@@ -18,9 +18,9 @@ pub(in crate::engine) use json::{configs, describe, docker_version};
 
 use super::layers;
 use super::layers::{Making, Members};
-use crate::engine::{Engine, wording};
+use crate::engine::Engine;
 use crate::registry::{Committed, ImageConfig, ImageData, Reference, made_up};
-use api::{ApiError, ImageWork, Release, Response, Timestamp};
+use api::{ApiError, ErrorKind, ImageWork, Release, Response, Timestamp};
 use json::object;
 use os::files::{Entry, FileTree};
 use os::tar::{self, Damage};
@@ -35,21 +35,27 @@ type Saved = (Rc<ImageData>, Vec<String>);
 
 /// The files of an archive of images.
 struct Archive {
+    release: Release,
     files: FileTree,
     /// Counts up to [`MOST_WORK`].
     work: u64,
     now: Timestamp,
 }
 
-fn damaged(why: &str) -> String {
-    format!("Error processing tar file(exit status 1): {why}")
+fn damaged(release: Release, why: String) -> String {
+    ErrorKind::DamagedArchive(why).worded(release)
 }
 
 /// The files of an archive.
-pub(in crate::engine) fn unpack(bytes: &[u8], now: Timestamp) -> Result<FileTree, String> {
+pub(in crate::engine) fn unpack(
+    release: Release,
+    bytes: &[u8],
+    now: Timestamp,
+) -> Result<FileTree, String> {
     let mut files = FileTree::new();
-    for member in tar::unpack(bytes).map_err(|why| damaged(&why.go_text()))? {
-        tar::extract(&mut files, "/", &member, now).map_err(|why| damaged(&why.go_text()))?;
+    for member in tar::unpack(bytes).map_err(|why| damaged(release, why.go_text()))? {
+        tar::extract(&mut files, "/", &member, now)
+            .map_err(|why| damaged(release, why.go_text()))?;
     }
     Ok(files)
 }
@@ -151,9 +157,7 @@ impl Engine {
             ImageWork::Save { images } => self.save(&images, now).map_err(refused),
             ImageWork::Load { archive, quiet } => Ok(match self.load(call, &archive, quiet, now) {
                 Ok(()) => Response::Done,
-                Err(why) => {
-                    Response::Exit { code: 1, error: wording::message(self.release(), why) }
-                }
+                Err(error) => Response::Exit { code: 1, error },
             }),
             ImageWork::Export { container } => self.find(&container).and_then(|id| {
                 let archive = pack_tree(&self.files_to_keep(id)).map_err(refused)?;
@@ -175,7 +179,7 @@ impl Engine {
                     if api::is_url(&source) {
                         return Err(refused(api::no_download(&source)));
                     }
-                    making.files = unpack(&archive, now).map_err(refused)?;
+                    making.files = unpack(self.release(), &archive, now).map_err(refused)?;
                     self.import(making, &reference, now).map_err(refused)
                 })
             }
@@ -233,7 +237,7 @@ impl Engine {
     }
 
     fn save(&mut self, words: &[String], now: Timestamp) -> Result<Response, String> {
-        let mut archive = Archive { files: FileTree::new(), work: 0, now };
+        let mut archive = Archive { release: self.release(), files: FileTree::new(), work: 0, now };
         let (mut manifest, mut repositories) = (Vec::new(), Map::new());
         let (release, mut index) = (self.release(), Vec::new());
         for (image, tags) in self.to_save(words)? {
