@@ -27,7 +27,7 @@ if (linked && !/[?&]embed=/.test(location.search)) {
   try { localStorage.setItem("enxame.language", linked); } catch { /* It holds for this visit. */ }
 }
 
-// The files of a language that the page cannot do without, by path (web/src/platform/texts.rs).
+// The files of a language that the page cannot do without, by path (web/page/src/platform/texts.rs).
 const catalogue = (tag) => `texts/${short(tag)}.txt`;
 globalThis.texts = {
   files: {},
@@ -54,7 +54,7 @@ globalThis.say = (key) => {
   return lines.find((line) => line.startsWith(key + " = "))?.slice(key.length + 3).trim() ?? "";
 };
 
-// The simulator's worker (web/worker.js), for web/src/platform/worker.rs. Trunk names its files
+// The simulator's worker (web/worker.js), for web/page/src/platform/worker.rs. Trunk names its files
 // plainly and leaves its program whole.
 const parts = [...document.querySelectorAll(".part")]
   .map((link) => ({ path: link.getAttribute("href"), bytes: Number(link.dataset.bytes) }));
@@ -127,7 +127,7 @@ async function start() {
   await bindings.default({ module_or_path: woven(file) });
 }
 
-// The editor and the browser are fetched when they are first opened (web/src/platform/later.rs).
+// The editor and the browser are fetched when they are first opened (web/page/src/platform/later.rs).
 // Each puts its function here. A browser does not ask again for a module that has failed, so each
 // attempt has an address of its own.
 let attempts = "";

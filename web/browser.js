@@ -1,4 +1,4 @@
-// Draws a page that a container has served. web/src/components/browser.rs gives it its files.
+// Draws a page that a container has served. web/page/src/browser.rs gives it its files.
 //
 // Nothing of the page runs, and nothing is fetched for it. Three things see to that, each by
 // itself: only known elements and attributes are copied, the frame is a sandbox without scripts,

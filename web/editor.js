@@ -1,5 +1,5 @@
 // The editor of files and lessons: numbers, colours and marks behind a plain text field, the keys
-// for indenting, and an undo of its own. web/src/components/text_editor.rs draws the elements.
+// for indenting, and an undo of its own. web/page/src/widgets/text_editor.rs draws the elements.
 
 /**
  * Something that is wrong at a place. Without a column it is about the whole line.

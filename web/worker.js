@@ -79,7 +79,7 @@ function need(number) {
   }
 }
 
-// What the simulator's program calls (web/src/simulator/host.rs).
+// What the simulator's program calls (web/simulator/src/host.rs).
 globalThis.host = {
   post: (bytes) => postMessage(bytes),
   failed(words) {

@@ -38,7 +38,7 @@ fn main() -> io::Result<()> {
     let code = format!(
         "/// Lessons with former texts, and how many.\n\
          const REWRITTEN: &[(&str, u32)] = &{rewritten:?};\n\
-         /// All lessons.\npub(crate) const LIST: &[Listed] = &[{rows}];\n"
+         /// All lessons.\npub const LIST: &[Listed] = &[{rows}];\n"
     );
     fs::write(Path::new(&out).join("lessons.rs"), code)
 }

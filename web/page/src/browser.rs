@@ -1,8 +1,8 @@
 //! The small browser behind OPEN PORT: its address line, and the page as a browser draws it.
 
-use super::{icon, on_submit, send};
-use crate::action::Action;
 use crate::platform::later;
+use crate::shared::Intent;
+use crate::widgets::{icon, on_submit, send, yes};
 use locale::{Tongue, say, text};
 use share::Rc;
 use shell::Browse;
@@ -16,7 +16,7 @@ pub(crate) struct Props {
     pub(crate) page: Rc<Page>,
     /// The machine that is meant when only a port is typed.
     pub(crate) machine: String,
-    pub(crate) dispatch: Callback<Action>,
+    pub(crate) dispatch: Callback<Intent>,
 }
 
 /// The pane.
@@ -34,13 +34,13 @@ pub(crate) fn Browser(props: &Props) -> Html {
     let machine = props.machine.clone();
     let onsubmit = on_submit(&props.dispatch, move |typed| {
         let port = typed.trim().trim_start_matches(':').parse::<u16>();
-        Action::Browse(Browse::Open(port.map_or(typed, |port| format!("{machine}:{port}"))))
+        Intent::Browse(Browse::Open(port.map_or(typed, |port| format!("{machine}:{port}"))))
     });
     let button = |name: &'static str, label: &'static str, browse: Browse, can: bool| {
         html! {
             <button type="button" class="btn q s i" aria-label={label} title={label}
                 data-browse={name} disabled={!can}
-                onclick={send::<MouseEvent>(&props.dispatch, Action::Browse(browse))}>
+                onclick={send(&props.dispatch, Intent::Browse(browse))}>
                 { icon(name, 14) }</button>
         }
     };
@@ -58,8 +58,8 @@ pub(crate) fn Browser(props: &Props) -> Html {
                     <p class="empty" role="alert" data-browse-failed="">{ why }
                         if let Failure::Certificate(_) = failure {
                             <br /><button type="button" class="btn s" data-browse="trust"
-                                onclick={send::<MouseEvent>(&props.dispatch,
-                                    Action::Browse(Browse::Trust))}>
+                                onclick={send(&props.dispatch,
+                                    Intent::Browse(Browse::Trust))}>
                                 { text!(tongue => "page.browser.trust") }</button>
                         }
                     </p>
@@ -75,7 +75,7 @@ pub(crate) fn Browser(props: &Props) -> Html {
     };
     html! {
         <section class="browser" aria-label={text!(tongue => "page.browser")}
-            aria-busy={super::yes(page.loading)}>
+            aria-busy={yes(page.loading)}>
             <form class="line" {onsubmit}>
                 { button("back", text!(tongue => "page.browser.back"), Browse::Back,
                     page.has_back) }
@@ -114,7 +114,7 @@ fn why(tongue: Tongue, failure: Failure, machine: &str) -> String {
 struct DocumentProps {
     tongue: Tongue,
     page: Rc<Page>,
-    dispatch: Callback<Action>,
+    dispatch: Callback<Intent>,
 }
 
 /// The element in which `web/browser.js` draws. The style sheet shows the notes that it asks for.
@@ -124,7 +124,7 @@ fn Document(props: &DocumentProps) -> Html {
     let host = use_node_ref();
     let (listened, dispatch) = (host.clone(), props.dispatch.clone());
     use_effect_with((), move |()| {
-        let browse = move |browse| dispatch.emit(Action::Browse(browse));
+        let browse = move |browse| dispatch.emit(Intent::Browse(browse));
         let listener = listened.cast::<Element>().map(|host| later::on_browse(&host, browse));
         move || drop(listener)
     });

@@ -1,45 +1,35 @@
-//! SCREEN: the page. The only crate that knows a browser.
+//! The page's program: it draws, and it keeps the work. The simulator runs beside it in a worker.
 //!
-//! It makes two programs. The page is Elm-shaped: `action::reduce` is pure, `effect` alone touches
-//! the storage and the focus, and components draw the state and send actions. The [`simulator`]
-//! owns the desk, in a worker. `wire` has all that the two say to each other.
+//! It is Elm-shaped: `state::reduce` is pure, `effect` carries out what follows, and components
+//! draw the state and send actions. Each feature is a folder with its state, its actions and its
+//! components. `docs/dev/page.md` has the order of the modules, and `cargo xtask tidy` holds it.
 //!
 //! **Invariant:** nothing that a lesson, a program or a container says becomes markup. A
 //! served page is copied, element by element, into a frame in which nothing runs.
 
-mod action;
 mod app;
-mod building;
+mod bar;
+mod browser;
 mod certificate;
-mod columns;
-mod components;
-mod cut;
-mod diagnosis;
-mod draft;
-mod edit;
 mod editing;
 mod effect;
 mod files;
-mod layout;
+mod home;
+mod learning;
 mod lessons;
-mod on_call;
-mod own_course;
-mod paste;
+mod map;
 mod picture;
 mod platform;
-mod pointed;
-mod progress;
 mod rehearsing;
-mod room;
-#[cfg(test)]
-mod scene;
-pub mod simulator;
+mod shared;
 mod state;
-mod stations;
-mod wire;
+mod storage;
+mod teaching;
+mod terminal;
+mod timeline;
+mod widgets;
 
-/// Draws the page.
-pub fn draw() {
+fn main() {
     platform::crash::watch();
     locale::fetch_with(platform::texts::file);
     let root = gloo::utils::document().get_element_by_id("app");

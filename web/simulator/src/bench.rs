@@ -2,16 +2,14 @@
 //! of a clicked service, and the images of machines without a swarm.
 
 use super::Runner;
-use crate::diagnosis::{same_slot, tasks_of};
-use crate::editing::{Content, Opened, Path};
-use crate::files::{FOR_MACHINE, Told};
-use crate::state::{Log, Notice, Picked};
-use crate::wire::News;
 use api::{Task, TaskState};
 use lesson::coaching::file_error::FileError;
 use lesson::work::{Act, Deed};
 use share::Rc;
 use shell::{DeskInput, Finished};
+use wire::files::{FOR_MACHINE, Told};
+use wire::tasks::{same_slot, tasks_of};
+use wire::{Content, Log, News, Notice, Opened, Path, Picked};
 
 /// The most names of a folder that are listed.
 const ENTRIES: usize = 500;

@@ -1,15 +1,13 @@
 //! Checks a teacher's course, and makes of the page's own files what she hands out.
 
 use super::host;
-use crate::building::{Built, Way};
-use crate::lessons::{self, file_of_page};
-use crate::state::Notice;
-use crate::wire::News;
 use author::{archive, publish};
 use lesson::Severity;
 use lesson::format::bundle::{Bundle, in_document};
 use locale::{say, text};
 use serde::Deserialize;
+use wire::browser::file_of_page;
+use wire::{Built, News, Notice, Way, lessons};
 
 /// The list of the page's files, which `cargo xtask` writes beside them.
 const SITE: &str = "site.json";

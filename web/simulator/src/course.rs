@@ -2,11 +2,11 @@
 //! the one before it has ended, because it may name what that one creates.
 
 use super::Runner;
-use crate::wire::News;
 use author::{Quoted, Translator, Typed, opens_shell};
 use lesson::work::Deed;
 use shell::DeskInput;
 use std::collections::VecDeque;
+use wire::News;
 
 /// A command that only watches is interrupted for the next one after so many microseconds.
 const WATCH_US: u64 = 3_000_000;

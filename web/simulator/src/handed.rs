@@ -1,12 +1,8 @@
 //! Files that a person handed in: put on a machine, or counted as a class.
 
 use super::{Runner, host};
-use crate::files::{FOR_MACHINE, Read, Told, refused};
-use crate::lessons;
-use crate::state::{Counted, Notice};
-use crate::wire::{Export, News};
 use author::class::{Class, Report, has_ending};
-use gloo::timers::future::TimeoutFuture;
+use gloo_timers::future::TimeoutFuture;
 use lesson::work::Deed;
 use locale::text;
 use share::Rc;
@@ -14,6 +10,8 @@ use shell::DeskInput;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use wasm_bindgen_futures::spawn_local;
+use wire::files::{FOR_MACHINE, Read, Told, refused};
+use wire::{Counted, Export, News, Notice, lessons};
 
 /// Real milliseconds of counting after which the simulator takes other orders.
 const PIECE_MS: f64 = 40.0;

@@ -2,9 +2,9 @@
 //! page.
 //! `web/worker.js` gives them.
 
-use crate::wire::{Answer, End, News};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::wasm_bindgen;
+use wire::{Answer, End, News};
 
 #[wasm_bindgen]
 extern "C" {

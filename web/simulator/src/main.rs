@@ -20,20 +20,17 @@ mod show;
 mod teaching;
 mod writing;
 
-use crate::editing::Path;
-use crate::platform;
-use crate::state::{Ended, Frame, Mark, MarkKind, Meaning, Picked};
-use crate::wire::{Answer, Keep, News, Order, Word};
 use api::Timestamp;
 use lesson::coaching::file_error::FileError;
 use lesson::work::{Act, Deed, Head, Record};
 use lesson::{Forecast, Player};
-pub use openings::{Opening, rehearse};
 use past::Past;
 use play::Play;
 use share::Rc;
 use shell::{Desk, DeskEvent, DeskInput};
 use std::cell::{Cell, RefCell};
+use wasm_bindgen::prelude::wasm_bindgen;
+use wire::{Answer, Ended, Frame, Keep, Mark, MarkKind, Meaning, News, Order, Path, Picked, Word};
 
 /// Real milliseconds that one picture may spend on simulating; time then falls behind.
 const BUDGET_MS: f64 = 10.0;
@@ -50,16 +47,23 @@ thread_local! {
     static RUNNER: RefCell<Runner> = RefCell::new(Runner::new());
 }
 
-/// Prepares the program for its first order.
-pub fn begin() {
+fn main() {
     std::panic::set_hook(Box::new(|info| host::failed(&info.to_string())));
     locale::fetch_with(|path| Some(host::file(path)?.leak()));
 }
 
-/// Carries out an order of the page, and answers it.
+/// Carries out an order of the page, and answers it. `web/worker.js` calls it.
+#[wasm_bindgen]
 pub fn hear(order: &[u8]) {
     let news = RUNNER.with_borrow_mut(|runner| runner.run(Order::from_bytes(order)));
     host::send(&Answer { done: true, news });
+}
+
+/// Plays one of the course's openings for `cargo xtask dist`, if there is one of this number. Says
+/// whether what it runs is needed only later.
+#[wasm_bindgen]
+pub fn rehearse(number: usize) -> Option<bool> {
+    openings::play(number).map(|opening| opening == openings::Opening::Later)
 }
 
 /// Everything behind the page.
@@ -338,7 +342,7 @@ impl Runner {
                 self.passed_at.resize(ended.end, self.desk.now());
                 if !self.replaying && self.past.present.is_none() {
                     self.change_record(|it, player, _| {
-                        it.note_ended(ended, player, platform::now())
+                        it.note_ended(ended, player, wire::browser::now())
                     });
                 }
                 self.step_begins();
@@ -417,7 +421,7 @@ impl Runner {
         self.change_record(|record, player, desk| {
             record.note(&deed, player, desk);
             if deed.runs() {
-                record.note_date(platform::now());
+                record.note_date(wire::browser::now());
             }
         });
         self.keep_clock();

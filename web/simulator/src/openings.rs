@@ -2,12 +2,11 @@
 //! and the functions that they run come to a browser before the others.
 
 use super::{RUNNER, hear, host};
-use crate::lessons;
-use crate::wire::Order;
 use lesson::Work;
 use lesson::work::Head;
 use locale::Tongue;
 use shell::{DeskInput, Key};
+use wire::{Order, lessons};
 
 /// How people look around in any lab. `sleep` stands for a command that is still running when the
 /// next picture is due, as any command may be, and the last two lines are mistakes.
@@ -35,7 +34,7 @@ const ALONE: [&str; 5] =
 
 /// When somebody needs what an opening runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Opening {
+pub(super) enum Opening {
     /// For the first answer.
     First,
     /// After reading for a while.
@@ -43,7 +42,7 @@ pub enum Opening {
 }
 
 /// Plays the opening of a number, if there is one. The first one is never cut.
-pub fn rehearse(number: usize) -> Option<Opening> {
+pub(super) fn play(number: usize) -> Option<Opening> {
     give(&Order::Language(Tongue::default()));
     let swarm = Some((3, 5));
     match number {

@@ -1,10 +1,10 @@
 //! The speed "auto": quick while a command waits, slow while there is something to see.
 
 use super::Runner;
-use crate::picture::{Shape, shape};
 use api::TaskState;
 use lesson::coaching::waiting::is_followed;
 use shell::Desk;
+use wire::tasks::{Shape, shape};
 
 /// Real milliseconds for which the clock stands when tasks reach an early state.
 const LINGER_MS: u32 = 600;

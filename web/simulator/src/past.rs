@@ -4,15 +4,13 @@
 //! playing only what lies between it and the point before.
 
 use super::{Runner, host};
-use crate::wire::{Keep, News};
 use api::Timestamp;
 use lesson::Player;
 use lesson::coaching::file_error::FileError;
 use lesson::work::{Act, Deed, Work};
 use share::Rc;
 use shell::{Desk, DeskInput};
-
-use crate::state::{Mark, MarkKind};
+use wire::{Keep, Mark, MarkKind, News};
 
 /// The most points that are kept; beyond them, every other one of the older half goes.
 const POINTS: usize = 48;

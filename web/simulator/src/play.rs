@@ -2,14 +2,13 @@
 //! that takes, the page shows how far it is and can stop it.
 
 use super::{Runner, host};
-use crate::state::Notice;
-use crate::wire::{Keep, News};
 use api::Timestamp;
 use lesson::work::{self, Act, Again, Deed, Turn};
 use lesson::{Lesson, Player, Work};
 use locale::Tongue;
 use share::Rc;
 use shell::DeskInput;
+use wire::{Keep, News, Notice};
 
 /// The first piece may take longer: most labs are whole after it, and nothing flickers.
 const FIRST_MS: f64 = 400.0;

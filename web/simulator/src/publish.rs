@@ -1,11 +1,10 @@
 //! What the page is told after each frame: terminals, lesson, decisions, only if they changed.
 
 use super::Runner;
-use crate::state::{Because, Flights, Frame, Picked};
-use crate::wire::News;
 use api::Timestamp;
 use share::Rc;
 use shell::TerminalView;
+use wire::{Because, Flights, Frame, News, Picked};
 
 /// Decisions shown under "why".
 const WHY: usize = 40;
@@ -73,7 +72,7 @@ impl Runner {
             why,
             view,
             preview: false,
-            wait: crate::state::Wait::Nothing,
+            wait: wire::Wait::Nothing,
         };
         self.lesson_changed = false;
         self.ways_changed = false;

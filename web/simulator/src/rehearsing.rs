@@ -1,12 +1,12 @@
 //! The simulator's part in "Ensaiar a stack". Each order does one piece, so the page stays alive.
 
 use super::Runner;
-use crate::rehearsing::{Asked, Entry, LINK, Section, Stand, Told};
-use crate::wire::News;
 use lesson::rehearse;
 use locale::say;
 use rehearsal::{Code, Finding, Rehearsal, Report};
 use share::Rc;
+use wire::News;
+use wire::rehearsing::{Asked, Entry, LINK, Section, Stand, Told};
 
 impl Runner {
     pub(super) fn rehearse(&mut self, asked: Asked) {

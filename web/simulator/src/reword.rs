@@ -4,17 +4,15 @@
 //! read from another text, which has the same checks and those names.
 
 use super::{Runner, host};
-use crate::lessons;
-use crate::state::Notice;
-use crate::wire::News;
 use lesson::format::attached::{attach, split};
 use locale::{Tongue, say};
+use wire::{News, Notice, lessons};
 
 impl Runner {
     /// Takes the words of the reader's language, if the lesson is ours. Whether they changed.
     pub(super) fn reword(&mut self) -> bool {
-        let tongue = lessons::find(&self.file).map(|it| it.nearest(Tongue::reader()));
-        let wanted = tongue.filter(|it| lessons::known(&self.file) && *it != self.head.tongue());
+        let tongue = lessons::ours(&self.file).map(|it| it.nearest(Tongue::reader()));
+        let wanted = tongue.filter(|it| *it != self.head.tongue());
         let text = wanted.zip(self.head.text.as_deref()).and_then(|(tongue, own)| {
             let beside = |file: &str| host::file(&["lessons/", file].concat());
             let file = passage::reworded_file(&passage::stamp(split(own).0), tongue.short());

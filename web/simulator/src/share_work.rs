@@ -1,11 +1,9 @@
 //! The work to take along: as a link, a file or a script.
 
 use super::Runner;
-use crate::action::Form;
-use crate::lessons;
-use crate::wire::{News, Purpose};
 use lesson::{Work, work};
 use locale::text;
+use wire::{Form, News, Purpose, lessons};
 
 impl Runner {
     pub(super) fn work(&self) -> Work {

@@ -2,11 +2,11 @@
 //! like the learner's own, kept and undone with them; whoever does something meanwhile takes over.
 
 use super::Runner;
-use crate::wire::{News, Order};
 use api::Timestamp;
 use lesson::player::script::{Next, Script};
 use lesson::work::Deed;
 use shell::{DeskInput, Key};
+use wire::{News, Order};
 
 /// A line stands in the prompt so long before Enter: time to read it.
 const READ_US: u64 = 1_500_000;

@@ -2,15 +2,13 @@
 //! needs, the meaning of errors. None of it is kept with a work.
 
 use super::{Runner, host};
-use crate::lessons;
-use crate::state::{LessonShown, MarkKind, Meaning};
-use crate::wire::News;
 use lesson::coaching::waiting::hang;
 use lesson::format::markdown::blocks;
 use lesson::{Forecast, Message, MessageFrom, Player};
 use locale::Tongue;
 use share::Rc;
 use shell::{Finished, FinishedLine};
+use wire::{LessonShown, MarkKind, Meaning, News, steps};
 
 /// Real milliseconds of a picture that may go into looking ahead.
 const FORECAST_MS: f64 = 3.0;
@@ -145,7 +143,7 @@ impl Runner {
         let run: Vec<&str> = run.map(|mark| mark.label.as_str()).collect();
         let step = view.steps.get(page);
         let fill = |text: &str| player.fill(text, &self.desk);
-        let solution = step.map(|s| lessons::solution(s, &fill)).unwrap_or_default();
+        let solution = step.map(|s| steps::solution(s, &fill)).unwrap_or_default();
         let forecast = self.forecast.as_ref().filter(|_| open);
         Some(Rc::new(LessonShown {
             file: self.file.clone(),
@@ -158,8 +156,8 @@ impl Runner {
             student: self.record.student.clone().filter(|_| view.is_exam).map(|it| it.name),
             deadline: self.record.begun.zip(view.limit).map(|(at, limit)| at.after(limit).time()),
             asked: asked.map(|(id, _)| id),
-            machines: step.map(|step| lessons::about(step, &solution)).unwrap_or_default(),
-            instruction: step.map(|it| lessons::instruction(&it.body, &run)).unwrap_or_default(),
+            machines: step.map(|step| steps::about(step, &solution)).unwrap_or_default(),
+            instruction: step.map(|it| steps::instruction(&it.body, &run)).unwrap_or_default(),
             solution,
             view,
         }))

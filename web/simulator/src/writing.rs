@@ -1,16 +1,13 @@
 //! What a lesson that is written in the page needs from the lab: a text to begin with, and proofs.
 
 use super::{Runner, host};
-use crate::draft::{Origin, Proof};
-use crate::lessons;
-use crate::state::Notice;
-use crate::wire::News;
 use author::advice;
 use author::proof::Prover;
-use gloo::timers::future::TimeoutFuture;
+use gloo_timers::future::TimeoutFuture;
 use locale::text;
 use share::Rc;
 use std::cell::Cell;
+use wire::{News, Notice, Origin, Proof, lessons};
 
 impl Runner {
     /// Brings a text to write on.

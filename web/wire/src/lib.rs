@@ -1,28 +1,40 @@
 //! What the page and the simulator say to each other: [`Order`]s go there, and [`News`] come back.
 //!
 //! Both programs are built from this source, so the bytes need no version. The simulator carries
-//! out orders one after the other, and ends each with an [`Answer`] that is `done`.
+//! out orders one after the other, and ends each with an [`Answer`] that is `done`. The modules
+//! hold the little that both programs need to know alike.
+//!
+//! **Invariant:** nothing here knows the page's state or the simulator's desk.
 
-use crate::action::Form;
-use crate::building::{Built, Way};
-use crate::draft::{Origin, Proof};
-use crate::editing::Path;
-use crate::files::Read;
-use crate::rehearsing::{Asked, Told};
-use crate::state::{Counted, Frame, Notice, Picked};
+#![allow(missing_docs, reason = "each message is described as a whole")]
+
+pub mod browser;
+pub mod files;
+mod frame;
+pub mod lessons;
+pub mod rehearsing;
+pub mod steps;
+pub mod tasks;
+
+pub use frame::*;
+
 use api::Timestamp;
+use author::class::Report;
+use files::Read;
 use lab::HttpReply;
 use lesson::format::bundle::Bundle;
 use lesson::work::{Act, Record, Student};
 use lesson::{Diagnostic, Work};
 use locale::Tongue;
+use rehearsing::{Asked, Told};
 use serde::{Deserialize, Serialize};
+use share::Rc;
 use share::scope::Lasting;
 use shell::DeskInput;
 
 /// Something that the simulator is to do.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) enum Order {
+pub enum Order {
     /// Another lab begins, and this work is played in it.
     Start {
         #[serde(with = "json")]
@@ -94,12 +106,12 @@ pub(crate) enum Order {
 
 impl Order {
     /// Whether the order only lets the time of one picture pass.
-    pub(crate) const fn is_time(&self) -> bool {
+    pub const fn is_time(&self) -> bool {
         matches!(self, Self::Advance(_) | Self::Auto(_) | Self::Follow(_))
     }
 
     /// Whether the order must wait while a lab is being opened.
-    pub(crate) const fn needs_lab(&self) -> bool {
+    pub const fn needs_lab(&self) -> bool {
         !matches!(
             self,
             Self::Language(_)
@@ -112,12 +124,12 @@ impl Order {
     }
 
     /// Whether the simulator takes the order while it plays work again. It gets no other one then.
-    pub(crate) const fn passes_a_replay(&self) -> bool {
+    pub const fn passes_a_replay(&self) -> bool {
         self.is_time() || !self.needs_lab() || matches!(self, Self::Start { .. } | Self::StopHere)
     }
 
     /// The inputs that the order gives to the desk.
-    pub(crate) fn inputs(&self) -> impl Iterator<Item = &DeskInput> {
+    pub fn inputs(&self) -> impl Iterator<Item = &DeskInput> {
         let times = if let Self::Repeat(times, _) = self { *times as usize } else { 1 };
         let input =
             if let Self::Input(input) | Self::Repeat(_, input) = self { Some(input) } else { None };
@@ -125,19 +137,19 @@ impl Order {
     }
 
     /// The order as it travels.
-    pub(crate) fn to_bytes(&self) -> Vec<u8> {
+    pub fn to_bytes(&self) -> Vec<u8> {
         ours(postcard::to_allocvec(self))
     }
 
     /// The order that travelled as these bytes.
-    pub(crate) fn from_bytes(bytes: &[u8]) -> Self {
+    pub fn from_bytes(bytes: &[u8]) -> Self {
         ours(postcard::from_bytes(bytes))
     }
 }
 
 /// Something that the page is to know.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) enum News {
+pub enum News {
     /// The lab of the next [`Order::Start`] has begun: what is kept from here on belongs to it.
     Begun,
     Keep(Keep),
@@ -180,9 +192,95 @@ pub(crate) enum News {
     Imported(String, String),
 }
 
+/// Something to tell a person that either program may find.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Notice {
+    /// A lesson with errors.
+    LessonErrors { file: String, text: String, findings: Vec<Diagnostic> },
+    /// A page of a course became a lesson, but for these things.
+    Imported { file: String, left: Vec<Diagnostic> },
+    /// A page of a course gave no step, for these reasons.
+    NoSteps { file: String, left: Vec<Diagnostic> },
+    /// A lesson that could not be fetched.
+    LessonFetch { file: String, reason: String },
+    /// A message about files that were handed in.
+    Files(files::Told),
+    /// A work that came from elsewhere ends otherwise in this build.
+    OtherEnd,
+    /// A finished sentence.
+    Plain(String),
+}
+
+/// A form in which the work can be taken along.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Form {
+    /// All own labs in one file, under a name.
+    All(Student),
+    /// The same file, to make a certificate of.
+    Certificate(Student),
+    /// An address that opens it.
+    Link,
+    /// The lesson alone, as an address.
+    Lesson,
+    /// A file that opens it when dropped on the page.
+    File,
+    /// A shell script with what each command printed.
+    Script,
+}
+
+/// How far the works of a class are counted.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Counted {
+    #[default]
+    Nothing,
+    /// So many of so many.
+    Running(usize, usize),
+    Done(Rc<Report>),
+}
+
+/// A way to hand a course out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Way {
+    Link,
+    File,
+    Folder,
+}
+
+/// The simulator's answer about a course.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Built {
+    pub findings: Vec<Diagnostic>,
+    pub link: Option<String>,
+}
+
+/// How far the proof of this text is.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Proof {
+    /// Not asked for since the text changed.
+    #[default]
+    None,
+    /// The step that is being played, of so many.
+    Running(usize, usize),
+    /// Played to the end.
+    Done,
+}
+
+/// Where a text comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Origin {
+    /// The last draft; else the open lesson, unless it is the course's; else a first one to change.
+    Last,
+    /// The lesson that is open.
+    Lesson,
+    /// The work in the lab.
+    Work,
+    /// A first lesson to change.
+    Model,
+}
+
 /// The files that are made of a counted class.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Export {
+pub enum Export {
     Works,
     Moodle,
     /// With today's date, as it is to be read.
@@ -191,14 +289,14 @@ pub(crate) enum Export {
 
 /// What the file of all works is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Purpose {
+pub enum Purpose {
     Download,
     Certificate,
 }
 
 /// What a lab word asks of the page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Word {
+pub enum Word {
     Help,
     Hint,
     Step,
@@ -212,7 +310,7 @@ pub(crate) enum Word {
 
 /// A change of the work, which the page keeps.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) enum Keep {
+pub enum Keep {
     /// One more act. It is told before the desk hears of it.
     Act(#[serde(with = "json")] Act),
     /// These acts, and no others.
@@ -227,10 +325,10 @@ pub(crate) enum Keep {
 
 /// One message of the simulator.
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Answer {
+pub struct Answer {
     /// The oldest order that was still open is carried out.
-    pub(crate) done: bool,
-    pub(crate) news: Vec<News>,
+    pub done: bool,
+    pub news: Vec<News>,
 }
 
 /// Bytes of answers after which both ends forget the shared values that they know.
@@ -239,7 +337,7 @@ const FORGET_BYTES: usize = 4 << 20;
 /// One end of the way that answers take. A frame shares most of its parts with the one before it,
 /// and only the new parts travel.
 #[derive(Default)]
-pub(crate) struct End {
+pub struct End {
     known: Lasting,
     /// Bytes since the values were forgotten, and the largest answer among them.
     bytes: usize,
@@ -247,13 +345,13 @@ pub(crate) struct End {
 }
 
 impl End {
-    pub(crate) fn write(&mut self, answer: &Answer) -> Vec<u8> {
+    pub fn write(&mut self, answer: &Answer) -> Vec<u8> {
         let bytes = ours(self.known.within(|| postcard::to_allocvec(answer)));
         self.passed(bytes.len());
         bytes
     }
 
-    pub(crate) fn read(&mut self, bytes: &[u8]) -> Answer {
+    pub fn read(&mut self, bytes: &[u8]) -> Answer {
         let answer = ours(self.known.within(|| postcard::from_bytes(bytes)));
         self.passed(bytes.len());
         answer
@@ -299,8 +397,7 @@ mod json {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scene::Scene;
-    use share::Rc;
+    use lesson::work::Head;
 
     fn framed(frame: &Frame) -> Answer {
         Answer { done: true, news: vec![News::Frame(Box::new(frame.clone()))] }
@@ -308,10 +405,16 @@ mod tests {
 
     #[test]
     fn a_frame_arrives_whole_and_only_its_new_parts_travel_again() {
-        let mut scene = Scene::swarm(3, 5);
-        scene.service("web", 10, 80);
-        scene.pass(20);
-        let frame = Frame { view: Rc::new(scene.lab.view().clone()), ..Frame::default() };
+        let mut desk =
+            lesson::ready_desk(&Head::free(7, (3, 5), api::Release::NEWEST).free_lab(), 7);
+        let machine = desk.view().machines[0].name.clone();
+        let text = "docker service create --name web --replicas 10 -p 80:80 nginx
+"
+        .into();
+        desk.input(DeskInput::Text { machine, text });
+        desk.advance(20_000_000);
+        assert_eq!(desk.view().swarm.as_ref().unwrap().tasks.len(), 10);
+        let frame = Frame { view: Rc::new(desk.view().clone()), ..Frame::default() };
         let (mut simulator, mut page) = (End::default(), End::default());
         let first = simulator.write(&framed(&frame));
         assert_eq!(page.read(&first), framed(&frame));

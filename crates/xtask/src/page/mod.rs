@@ -29,7 +29,7 @@ use program::Program;
 use xtask::folder;
 
 /// The packages of the page's two programs.
-pub(crate) const PACKAGES: [&str; 1] = ["enxame-web"];
+pub(crate) const PACKAGES: [&str; 2] = ["enxame-page", "enxame-simulator"];
 
 /// The purpose of a build.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Which functions run in the course's openings, and which part each one therefore belongs to.
 //!
 //! A copy of the simulator that notes each function as it runs plays the openings under node
-//! (`rehearse.js`, `web/src/simulator/openings.rs`).
+//! (`rehearse.js`, `web/simulator/src/openings.rs`).
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -135,9 +135,37 @@ const OURS: &[(&str, &[&str])] = &[
         ],
     ),
     (
-        "enxame-web",
+        "enxame-wire",
         &[
+            "enxame-rehearsal",
+            "enxame-course",
+            "enxame-author",
+            "enxame-locale",
+            "enxame-lesson",
+            "enxame-shell",
+            "enxame-lab",
+            "enxame-api",
+        ],
+    ),
+    (
+        "enxame-simulator",
+        &[
+            "enxame-wire",
             "enxame-passage",
+            "enxame-rehearsal",
+            "enxame-course",
+            "enxame-author",
+            "enxame-locale",
+            "enxame-lesson",
+            "enxame-shell",
+            "enxame-lab",
+            "enxame-api",
+        ],
+    ),
+    (
+        "enxame-page",
+        &[
+            "enxame-wire",
             "enxame-rehearsal",
             "enxame-course",
             "enxame-author",
@@ -187,12 +215,13 @@ const SIMULATION: &[&str] = &[
 ];
 
 /// Packages of others that only some of ours may name outside of tests, and why.
-const RESERVED: [(&[&str], &[&str], &str); 6] = [
+const RESERVED: [(&[&str], &[&str], &str); 7] = [
     (&["rand", "rand_pcg", "rand_core"], &["enxame-sim"], "streams come from `sim`"),
+    (&["yew", "gloo", "web-sys"], &["enxame-page", "enxame-floor"], "only a page has a document"),
     (
-        &["yew", "gloo", "web-sys", "js-sys", "wasm-bindgen", "wasm-bindgen-futures"],
-        &["enxame-web", "enxame-floor", "enxame-bench"],
-        "only a page may touch a browser, and a benchmark asks node for the time",
+        &["gloo-timers", "js-sys", "wasm-bindgen", "wasm-bindgen-futures"],
+        &["enxame-page", "enxame-simulator", "enxame-wire", "enxame-floor", "enxame-bench"],
+        "only the page's programs may touch a browser, and a benchmark asks node for the time",
     ),
     (&["pulldown-cmark"], &["enxame-lesson"], "only lessons are Markdown"),
     (

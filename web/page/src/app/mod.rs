@@ -1,40 +1,26 @@
 //! The page: state, effects and clock tied together.
 
-use crate::action::{Action, Effect, Part, reduce};
-use crate::building::Building;
-use crate::components::browser::Browser;
-use crate::components::builder::builder;
-use crate::components::certificate::CertificateScreen;
-use crate::components::class::class_pane;
-use crate::components::coach::Coach;
-use crate::components::files_pane::FilesPane;
-use crate::components::gate::gate;
-use crate::components::home::Home;
-use crate::components::lesson_pane::LessonPane;
-use crate::components::loading;
-use crate::components::map::Map;
-use crate::components::notices::Notices;
-use crate::components::prose::Context as ProseContext;
-use crate::components::rehearsal::rehearsal;
-use crate::components::split::splits;
-use crate::components::teachers::teachers;
-use crate::components::terminals::Terminals;
-use crate::components::timeline::Timeline;
-use crate::components::topbar::TopBar;
-use crate::components::writer::writer_pane;
-use crate::components::{icon, send, yes};
-use crate::draft::Draft;
+mod room;
+mod screens;
+mod split;
+
+use crate::bar::loading;
+use crate::bar::notices::Notices;
 use crate::effect::Effects;
-use crate::on_call::OnCall;
-use crate::platform::{dom, drop, frame, storage};
-use crate::progress::Progress;
-use crate::room::Room;
-use crate::state::{Mode, Panes, Screen, State, Tab};
+use crate::files::drop;
+use crate::platform::dom::{self, Part};
+use crate::platform::frame;
+use crate::shared::{Effect, Intent, Screen, Tab};
+use crate::state::{Action, Panes, State, reduce};
+use crate::teaching::building::Building;
+use crate::widgets::yes;
+use crate::{
+    certificate, editing, learning, map, rehearsing, storage, teaching, terminal, timeline,
+};
 use gloo::render::{AnimationFrame, request_animation_frame};
-use lesson::format::markdown::plain_blocks;
 use lesson::work::Student;
 use locale::{Tongue, text};
-use share::Rc;
+use room::Room;
 use std::collections::VecDeque;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -45,6 +31,7 @@ pub(crate) struct App {
     state: State,
     effects: Effects,
     dispatch: Callback<Action>,
+    to: Senders,
     /// The running request for the next picture; dropping it would cancel it.
     frame: Option<AnimationFrame>,
     last_ms: f64,
@@ -60,6 +47,36 @@ pub(crate) struct App {
     _drops: drop::Drops,
 }
 
+/// A callback for each feature's actions. They are made once, because a component that gets a new
+/// callback is drawn again.
+struct Senders {
+    page: Callback<Intent>,
+    terminal: Callback<terminal::Action>,
+    map: Callback<map::Action>,
+    editing: Callback<editing::Action>,
+    learning: Callback<learning::Action>,
+    time: Callback<timeline::Action>,
+    teaching: Callback<teaching::Action>,
+    certificate: Callback<certificate::Action>,
+    rehearsing: Callback<rehearsing::Action>,
+}
+
+impl Senders {
+    fn new(dispatch: &Callback<Action>) -> Self {
+        Self {
+            page: dispatch.reform(Action::Page),
+            terminal: dispatch.reform(Action::Terminal),
+            map: dispatch.reform(Action::Map),
+            editing: dispatch.reform(Action::Edit),
+            learning: dispatch.reform(Action::Learn),
+            time: dispatch.reform(Action::Time),
+            teaching: dispatch.reform(Action::Teach),
+            certificate: dispatch.reform(Action::Certify),
+            rehearsing: dispatch.reform(Action::Rehearse),
+        }
+    }
+}
+
 impl Component for App {
     type Message = Action;
     type Properties = ();
@@ -70,17 +87,14 @@ impl Component for App {
         let language = Tongue::of(&dom::root("lang").unwrap_or_default());
         language.choose();
         let kept = |name| storage::setting(name).unwrap_or_default();
-        let state = State {
-            language,
-            dark: dom::root("data-theme").as_deref() == Some("dark"),
-            progress: Rc::new(Progress::from_text(&kept("progress"))),
-            on_call: OnCall::from_text(&kept("on-call")),
-            panes: kept_panes().unwrap_or_default(),
-            time: storage::setting("time").filter(|shown| shown == "true").map(|_| true),
-            student: Student::new(&kept("name"), &kept("key")),
-            building: Building::from_text(&kept(Building::SETTING)),
-            ..State::default()
-        };
+        let mut state = State::default();
+        state.shared.language = language;
+        state.shared.student = Student::new(&kept("name"), &kept("key"));
+        state.dark = dom::root("data-theme").as_deref() == Some("dark");
+        state.panes = kept_panes().unwrap_or_default();
+        state.learning = learning::State::kept(kept);
+        state.time.wanted = (kept("time") == "true").then_some(true);
+        state.teaching.building = Building::from_text(&kept(Building::SETTING));
         let (effects, mut actions) = Effects::new(dispatch.clone());
         if frame::is_held() {
             actions.push(Action::Tab(Tab::Terminal));
@@ -90,6 +104,7 @@ impl Component for App {
             state,
             owed_ms: 0,
             effects,
+            to: Senders::new(&dispatch),
             dispatch,
             frame: None,
             last_ms: 0.0,
@@ -131,22 +146,23 @@ impl Component for App {
     }
 
     fn view(&self, _ctx: &Context<Self>) -> Html {
-        let state = &self.state;
-        let tongue = state.language;
-        let seconds = state.frame.now.0 / 1_000_000;
+        let (state, shared) = (&self.state, &self.state.shared);
+        let tongue = shared.language;
+        let seconds = shared.frame.now.0 / 1_000_000;
         let room = Room::of(state);
         html! {
-            <div class="app" data-tab={state.tab.name()} data-ready="true"
-                data-writing={self.draft().map(|_| "true")} data-time={yes(state.shows_time())}
-                data-simulator={loading::name(&state.simulator, state.frame.wait)}
+            <div class="app" data-tab={shared.tab.name()} data-ready="true"
+                data-writing={state.teaching.open_draft().map(|_| "true")}
+                data-time={yes(state.time.is_shown(shared))}
+                data-simulator={loading::name(&state.simulator, shared.frame.wait)}
                 data-room={room.name()} data-folded={state.is_folded().then_some("")}
-                data-projector={state.projector.then_some("")} style={sizes(state.panes, room)}
+                data-projector={shared.projector.then_some("")} style={sizes(state.panes, room)}
                 onclick={self.outside()} onkeydown={self.escape()}>
-                if state.screen == Screen::Lab
+                if shared.screen == Screen::Lab
                     { <a class="skip" href="#prompt">{ text!(tongue => "page.skip") }</a> }
                 { self.bar(seconds) }
-                <Notices {tongue} notices={state.notices.clone()} dropping={state.dropping}
-                    past={state.frame.past.then_some(state.frame.now)}
+                <Notices {tongue} notices={shared.notices.clone()} dropping={state.dropping}
+                    past={shared.frame.past.then_some(shared.frame.now)}
                     simulator={state.simulator.clone()} dispatch={self.dispatch.clone()} />
                 { self.screen(seconds) }
             </div>
@@ -185,10 +201,8 @@ impl App {
         let mut changed = false;
         while let Some(action) = queue.pop_front() {
             changed |= !matches!(action, Action::Tick(_) | Action::Heard(_));
-            let (state, effects) = reduce(std::mem::take(&mut self.state), action);
-            self.state = state;
-            for effect in effects {
-                self.aim |= effect == Effect::Focus;
+            for effect in reduce(&mut self.state, action) {
+                self.aim |= matches!(effect, Effect::Focus);
                 if let Effect::Reveal(part) = effect {
                     self.reveal.push(part);
                 }
@@ -213,21 +227,21 @@ impl App {
 
     /// A click beside an open list closes it.
     fn outside(&self) -> Option<Callback<MouseEvent>> {
-        self.state.menu?;
+        self.state.shared.menu?;
         let dispatch = self.dispatch.clone();
         Some(Callback::from(move |event: MouseEvent| {
             let target = event.target().and_then(|t| t.dyn_into::<Element>().ok());
             let inside = target.and_then(|t| t.closest(".hang").ok().flatten()).is_some();
             if !inside {
-                dispatch.emit(Action::Menu(None));
+                dispatch.emit(Action::Page(Intent::Menu(None)));
             }
         }))
     }
 
     /// Escape closes an open menu. Without one, it leads from the home back to the lab.
     fn escape(&self) -> Option<Callback<KeyboardEvent>> {
-        let leaves = (self.state.screen == Screen::Home).then_some(Action::ToggleHome);
-        let action = self.state.menu.map(|_| Action::Menu(None)).or(leaves)?;
+        let leaves = (self.state.shared.screen == Screen::Home).then_some(Action::ToggleHome);
+        let action = self.state.shared.menu.map(|_| Action::Page(Intent::Menu(None))).or(leaves)?;
         let dispatch = self.dispatch.clone();
         Some(Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Escape" {
@@ -235,177 +249,5 @@ impl App {
                 dispatch.emit(Action::Type);
             }
         }))
-    }
-
-    /// The text of a lesson being written, if it is what the page shows.
-    fn draft(&self) -> Option<&Draft> {
-        self.state.draft.as_ref().filter(|draft| draft.open)
-    }
-
-    fn screen(&self, seconds: u64) -> Html {
-        let (state, dispatch) = (&self.state, self.dispatch.clone());
-        let tongue = state.language;
-        match state.screen {
-            Screen::Lab => self.panes(seconds),
-            Screen::Home => html! {
-                <Home {tongue} file={self.file()} title={self.title()} {dispatch}
-                    nights={state.on_call.score()}
-                    progress={state.progress.clone()} free_labs={state.free_labs.clone()}
-                    kept={state.kept_lessons.clone()} student={state.student.clone()} />
-            },
-            Screen::Teachers => teachers(tongue, &dispatch),
-            Screen::Rehearsal => rehearsal(tongue, &state.rehearsing, &dispatch),
-            Screen::Builder => builder(tongue, &state.building, &dispatch),
-            Screen::Gate => gate(tongue, &state.gate, &state.student, &dispatch),
-            Screen::Class => class_pane(tongue, &state.counted, &dispatch),
-            Screen::Certificate => html! {
-                <CertificateScreen context={self.prose()} certificate={state.certificate.clone()}
-                    name={state.student.name.clone()} />
-            },
-        }
-    }
-
-    /// The editor or the browser, where the map's pane has one.
-    fn bench(&self) -> Html {
-        let (state, dispatch) = (&self.state, self.dispatch.clone());
-        let tongue = state.language;
-        match state.mode {
-            Mode::Files => html! {
-                <FilesPane {tongue} machines={self.prose().machines} editing={state.editing.clone()}
-                    opened={state.frame.opened.clone()}
-                    error={state.frame.error.clone()} {dispatch} />
-            },
-            Mode::Browser => html! {
-                <Browser {tongue} page={state.frame.page.clone()} machine={state.terminal.clone()}
-                    {dispatch} />
-            },
-            Mode::Map | Mode::Raft | Mode::Table => html! {},
-        }
-    }
-
-    /// The open lesson's file; empty in a free lab.
-    fn file(&self) -> String {
-        self.state.frame.lesson.as_ref().map(|lesson| lesson.file.clone()).unwrap_or_default()
-    }
-
-    fn title(&self) -> String {
-        let free = text!(self.state.language => "page.free-lab");
-        self.state.frame.lesson.as_ref().map_or(free, |lesson| &lesson.view.title).to_owned()
-    }
-
-    /// The lab: lesson, map, terminals and timeline.
-    fn panes(&self, seconds: u64) -> Html {
-        let state = &self.state;
-        let tongue = state.language;
-        let coach = html! {
-            <Coach context={self.prose()} lesson={state.frame.lesson.clone()} {seconds}
-                hang={state.frame.hang.clone()} undone={state.frame.undone.clone()} />
-        };
-        html! {
-            <>
-                { self.tabs() }
-                { self.lesson() }
-                <Map {tongue} picture={state.picture.clone()} view={state.frame.view.clone()}
-                    mode={state.mode} size={state.map_room()} zoom={state.zoom()}
-                    menu={state.menu} bench={self.bench()} log={state.frame.log.clone()}
-                    coming={state.frame.preview}
-                    here={state.tab == Tab::Map || state.projector && state.tab == Tab::Lesson}
-                    picked={state.picked.clone()} request={state.request.clone()}
-                    burst={state.burst.clone()} why={state.frame.why.clone()}
-                    pointed={state.pointed.clone()} cut={state.cut} speed={state.speed}
-                    flights={state.frame.flights.clone()}
-                    dispatch={self.dispatch.clone()} />
-                <Terminals {tongue} picture={state.picture.clone()}
-                    release={state.frame.view.release}
-                    terminals={state.frame.terminals.clone()}
-                    meanings={state.frame.meanings.clone()} open={state.terminal.clone()}
-                    beside={state.shown_beside()} signs={state.signs.clone()}
-                    menu={state.menu} summary={state.summary.clone()} {coach}
-                    can_split={state.wide && !state.projector && !state.beside.is_empty()}
-                    error={state.frame.error.clone()} sought={self.sought()}
-                    here={state.tab == Tab::Terminal}
-                    dispatch={self.dispatch.clone()} />
-                <Timeline {tongue} marks={state.frame.marks.clone()} now={state.frame.shown_now()}
-                    end={state.frame.shown_end()} past={state.frame.past}
-                    others={state.frame.others.clone()} save={state.save}
-                    menu={state.menu}
-                    dispatch={self.dispatch.clone()} />
-                { splits(tongue, state.panes, &self.dispatch) }
-            </>
-        }
-    }
-
-    /// The words of the step and of its checklist. They may name a column of a table.
-    fn sought(&self) -> String {
-        let step = self.state.frame.lesson.as_ref().and_then(|lesson| lesson.step());
-        let Some(step) = step else { return String::new() };
-        let checks = step.checks.iter().flat_map(|line| [" ", &line.text]);
-        plain_blocks(&step.body) + &checks.collect::<String>()
-    }
-
-    fn lesson(&self) -> Html {
-        let state = &self.state;
-        let here = state.tab == Tab::Lesson;
-        if let Some(draft) = self.draft() {
-            return writer_pane(state.language, draft, here, &self.dispatch);
-        }
-        html! {
-            <LessonPane context={self.prose()} lesson={state.frame.lesson.clone()}
-                solved={state.solved.clone()} progress={state.progress.clone()}
-                writing={state.draft.is_some()} swarm={state.picture.swarm} {here}
-                folded={state.is_folded()} student={state.student.clone()} />
-        }
-    }
-
-    fn prose(&self) -> ProseContext {
-        ProseContext {
-            held: false,
-            tongue: self.state.language,
-            machines: self.state.picture.cards.iter().map(|c| c.name.clone()).collect(),
-            dispatch: self.dispatch.clone(),
-        }
-    }
-
-    fn bar(&self, seconds: u64) -> Html {
-        let state = &self.state;
-        let tongue = state.language;
-        html! {
-            <TopBar {tongue} paused={state.paused} speed={state.speed}
-                {seconds} time={state.shows_time()} menu={state.menu} title={self.title()}
-                file={self.file()} screen={state.screen} projector={state.projector}
-                undo={state.frame.undo} redo={state.frame.redo}
-                simulator={state.simulator.clone()} wait={state.frame.wait} stuck={state.stuck}
-                playing={state.frame.playing} held={frame::is_held()}
-                student={state.student.clone()}
-                dispatch={self.dispatch.clone()} />
-        }
-    }
-
-    /// The panes' tabs of a narrow screen.
-    fn tabs(&self) -> Html {
-        let tongue = self.state.language;
-        let tab = |tab: Tab, icon_name: &'static str, label: &'static str| {
-            html! {
-                <button type="button" role="tab" class="tab" aria-selected={yes(self.state.tab ==
-                    tab)}
-                    data-open-tab={tab.name()}
-                    onclick={send::<MouseEvent>(&self.dispatch, Action::Tab(tab))}>
-                    { icon(icon_name, 14) }{ label }</button>
-            }
-        };
-        html! {
-            <nav class="tabs panes" aria-label={text!(tongue => "page.panes")}><div role="tablist"
-                aria-label={text!(tongue => "page.panes")}>
-                { tab(Tab::Lesson, "book", text!(tongue => "page.lesson")) }
-                { match self.state.mode {
-                    Mode::Files => tab(Tab::Map, "file", text!(tongue => "page.files")),
-                    Mode::Browser => tab(Tab::Map, "web", text!(tongue => "page.browser")),
-                    Mode::Map | Mode::Raft | Mode::Table => {
-                        tab(Tab::Map, "map", text!(tongue => "page.map"))
-                    }
-                } }
-                { tab(Tab::Terminal, "enter", text!(tongue => "page.terminal")) }
-            </div></nav>
-        }
     }
 }

@@ -1,8 +1,8 @@
 //! The borders between the panes: dragged, or moved by the arrow keys; a double click puts them
 //! back.
 
-use crate::action::Action;
-use crate::state::Panes;
+use crate::state::{Action, Panes};
+use crate::widgets::send;
 use locale::{Tongue, text};
 use web_sys::Element;
 use yew::prelude::*;
@@ -76,8 +76,8 @@ fn split(
             dispatch.emit(Action::Panes(panes((at.0 + dx, at.1 + dy))));
         })
     };
-    let done = super::send::<PointerEvent>(dispatch, Action::Type);
-    let back = super::send::<MouseEvent>(dispatch, Action::Panes(as_it_was));
+    let done = dispatch.reform(|_: PointerEvent| Action::Type);
+    let back = send(dispatch, Action::Panes(as_it_was));
     html! {
         <div {class} role="separator" tabindex="0" aria-label={label} title={label}
             aria-orientation={orientation} aria-valuenow={size.to_string()}

@@ -1,9 +1,11 @@
 //! What the simulator is busy with: a calm line in the bar, and a strip if it did not come.
 
-use super::{coloured, send};
-use crate::action::Action;
-use crate::state::{Simulator, Wait};
+use crate::platform::worker::Simulator;
+use crate::shared::Keeping;
+use crate::state::Action;
+use crate::widgets::{coloured, send};
 use locale::{Tongue, say, text};
+use wire::Wait;
 use yew::prelude::*;
 
 /// The value of `data-simulator` on the page's root, for the style sheet.
@@ -17,7 +19,7 @@ pub(crate) const fn name(simulator: &Simulator, wait: Wait) -> &'static str {
 }
 
 /// The line in the bar. Only its sentence is spoken, not every percent.
-pub(super) fn line(props: &super::topbar::Props) -> Html {
+pub(super) fn line(props: &super::Props) -> Html {
     let tongue = props.tongue;
     let (text, percent) = match (&props.simulator, props.wait) {
         (Simulator::Here, _) if props.stuck => (text!(tongue => "page.stuck"), None),
@@ -46,11 +48,11 @@ pub(super) fn line(props: &super::topbar::Props) -> Html {
             }
             if props.stuck {
                 <button type="button" class="btn s" data-break-off=""
-                    onclick={send::<MouseEvent>(&props.dispatch, Action::BreakOff)}>
+                    onclick={send(&props.dispatch, Action::labs(Keeping::BreakOff))}>
                     { text!(tongue => "page.break-off") }</button>
             } else if props.playing.is_some() {
                 <button type="button" class="btn s" data-stop-playing=""
-                    onclick={send::<MouseEvent>(&props.dispatch, Action::StopHere)}>
+                    onclick={send(&props.dispatch, Action::StopHere)}>
                     { text!(tongue => "page.stop-here") }</button>
             }
         </div>
@@ -68,7 +70,7 @@ pub(super) fn failed(tongue: Tongue, simulator: &Simulator, dispatch: &Callback<
             <>
                 <span>{ text!(tongue => "page.simulator-gone") }</span>
                 <button type="button" class="btn s" data-reload=""
-                    onclick={send::<MouseEvent>(dispatch, Action::Reload)}>
+                    onclick={send(dispatch, Action::Reload)}>
                         { text!(tongue => "page.reload") }</button>
             </>
         },

@@ -1,28 +1,29 @@
 //! The learner's certificate, as a sheet to print.
 
-use super::prose::{self, Context};
-use super::{icon, on_submit, send};
-use crate::action::Action;
-use crate::certificate::{Certificate, Certify};
+use super::{Action, State};
 use crate::platform::dom;
-use crate::state::{Counted, Screen};
+use crate::shared::{Intent, Screen};
+use crate::widgets::prose::{self, Context};
+use crate::widgets::{icon, on_submit, send};
 use lesson::format::markdown::Block;
 use locale::{say, text};
+use wire::Counted;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) context: Context,
-    pub(crate) certificate: Certificate,
+    pub(crate) certificate: State,
     /// The learner's name; empty until one is given.
     pub(crate) name: String,
+    pub(crate) dispatch: Callback<Action>,
 }
 
 /// The screen.
 #[component]
 pub(crate) fn CertificateScreen(props: &Props) -> Html {
     let (tongue, dispatch) = (props.context.tongue, &props.context.dispatch);
-    let (Certificate { proof, counted }, name) = (&props.certificate, &props.name);
+    let (State { proof, counted }, name) = (&props.certificate, &props.name);
     let (sheet, status) = match counted {
         Counted::Done(report) => match report.sheets_to_print(&dom::today(tongue)).pop() {
             Some(sheet) if name.is_empty() => (sheet, say!(tongue => "page.certificate.name")),
@@ -36,7 +37,7 @@ pub(crate) fn CertificateScreen(props: &Props) -> Html {
     };
     let is_ready = !sheet.is_empty() && !name.is_empty();
     let download =
-        Action::Download { name: text!("page.file.certificate").read(), text: proof.to_string() };
+        Intent::Download { name: text!("page.file.certificate").read(), text: proof.to_string() };
     let block = |block: &Block| {
         if let Block::Heading(level @ 1..=2, text) = block {
             let class = if *level == 1 { "what" } else { "who" };
@@ -48,7 +49,7 @@ pub(crate) fn CertificateScreen(props: &Props) -> Html {
         <main class="screen"><div class="column">
             <h2 tabindex="-1">{ text!(tongue => "page.certificate.mine") }</h2>
             <form class="acts" data-certify=""
-                onsubmit={on_submit(dispatch, |name| Action::Certify(Certify::Name(name)))}>
+                onsubmit={on_submit(&props.dispatch, Action::Name)}>
                 <label class="field"><span>{ text!(tongue => "page.your-name") }</span>
                     <input autocomplete="name" required=true placeholder={name.clone()} /></label>
                 <button type="submit" class="btn">
@@ -57,10 +58,10 @@ pub(crate) fn CertificateScreen(props: &Props) -> Html {
                     onclick={Callback::from(|_| dom::print())}>
                     { text!(tongue => "page.certificate.print") }</button>
                 <button type="button" class="btn" data-proof="" disabled={!is_ready}
-                    onclick={send::<MouseEvent>(dispatch, download)}>
+                    onclick={send(dispatch, download)}>
                     { text!(tongue => "page.certificate.proof") }</button>
                 <button type="button" class="btn q"
-                    onclick={send::<MouseEvent>(dispatch, Action::Screen(Screen::Home))}>
+                    onclick={send(dispatch, Intent::Screen(Screen::Home))}>
                     { text!(tongue => "page.home.all") }</button>
             </form>
             <p class="lead" role="status">{ status }</p>

@@ -1,16 +1,16 @@
 //! A machine's files as a list, and the editor of the open one. It takes the map's place.
 
-use super::text_editor::{Language, Mark, TextEditor};
-use super::{chooser, coloured, icon, on_submit, send};
-use crate::action::Action;
-use crate::editing::{Content, Edit, Editing, Opened, Path};
-use crate::files::Aim;
+use super::{Action, State};
 use crate::platform::dom;
+use crate::shared::Aim;
+use crate::widgets::text_editor::{Language, Mark, TextEditor, offset};
+use crate::widgets::{chooser, coloured, icon, on_submit, send, to_come, yes};
 use lesson::Place;
 use lesson::coaching::file_error::FileError;
 use locale::{Tongue, say, text};
 use share::Rc;
 use web_sys::HtmlSelectElement;
+use wire::{Content, Opened, Path};
 use yew::prelude::*;
 
 /// The id of the editor's field.
@@ -20,7 +20,7 @@ const FIELD: &str = "file";
 pub(crate) struct Props {
     pub(crate) tongue: Tongue,
     pub(crate) machines: Vec<String>,
-    pub(crate) editing: Editing,
+    pub(crate) editing: State,
     /// What stands at the path that was open last.
     pub(crate) opened: Option<Rc<Opened>>,
     pub(crate) error: Option<Rc<FileError>>,
@@ -31,7 +31,7 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn FilesPane(props: &Props) -> Html {
     let tongue = props.tongue;
-    let Some(opened) = &props.opened else { return super::to_come(tongue) };
+    let Some(opened) = &props.opened else { return to_come(tongue) };
     let say = |text: &'static str| html! { <p class="empty grow">{ text }</p> };
     let saved = match &opened.content {
         Content::Text(text) => Ok(Some(text.as_str())),
@@ -41,7 +41,7 @@ pub(crate) fn FilesPane(props: &Props) -> Html {
         Content::Off => Err(text!(tongue => "page.files.off")),
     };
     html! {
-        <div class="files" data-editing={super::yes(saved.is_ok())}>
+        <div class="files" data-editing={yes(saved.is_ok())}>
             { list(props, opened) }
             { saved.map_or_else(say, |saved| editor(props, opened, saved)) }
         </div>
@@ -49,7 +49,7 @@ pub(crate) fn FilesPane(props: &Props) -> Html {
 }
 
 fn open(machine: &str, path: String) -> Action {
-    Action::Edit(Edit::Open(Path { machine: machine.to_owned(), path }, None))
+    Action::Open(Path { machine: machine.to_owned(), path }, None)
 }
 
 fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
@@ -65,7 +65,7 @@ fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
         html! {
             <li><button type="button" class="item" data-file={name.clone()}
                 aria-current={(path == *at).then_some("true")}
-                onclick={send::<MouseEvent>(&props.dispatch, open(machine, path.path.clone()))}>
+                onclick={send(&props.dispatch, open(machine, path.path.clone()))}>
                 { icon(if is_folder { "folder" } else { "file" }, 14) }
                 <span class="cut-text">{ name }</span>
                 if props.editing.typed(&path).is_some() {
@@ -81,10 +81,16 @@ fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
     let (on, inside) = (machine.to_owned(), folder.clone());
     let create = on_submit(&props.dispatch, move |name| {
         let at = Path { machine: on.clone(), path: shell::absolute(&inside, &name) };
-        Action::Edit(Edit::Open(at, Some(1)))
+        Action::Open(at, Some(1))
     });
     let upload = |label: String, folder| {
-        chooser("btn q s", &label, folder, Aim::Machine(machine.to_owned()), &props.dispatch)
+        chooser(
+            "btn q s",
+            &label,
+            folder,
+            Aim::Machine(machine.to_owned()),
+            &props.dispatch.reform(Action::Page),
+        )
     };
     html! {
         <div class="list">
@@ -123,7 +129,7 @@ fn Cursor(props: &CursorProps) -> Html {
     use_effect_with(props.to, move |to| {
         if let Some(to) = *to {
             dom::put_cursor_soon(FIELD, to);
-            dispatch.emit(Action::Edit(Edit::Arrived));
+            dispatch.emit(Action::Arrived);
         }
     });
     html! {}
@@ -132,7 +138,7 @@ fn Cursor(props: &CursorProps) -> Html {
 /// The editor of a file, whose `saved` text is absent while the file is new.
 fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>) -> Html {
     let (tongue, dispatch) = (props.tongue, &props.dispatch);
-    let act = |edit: Edit| send::<MouseEvent>(dispatch, Action::Edit(edit));
+    let act = |edit: Action| send(dispatch, edit);
     let typed = props.editing.typed(at);
     let text = typed.or(saved).unwrap_or_default();
     let is_saved = typed.is_none() && saved.is_some();
@@ -141,22 +147,22 @@ fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>
     let mark =
         |it: &Rc<FileError>| Mark { line: it.line, column: None, text: Some(it.message.clone()) };
     let line = props.editing.line.filter(|_| props.editing.at.as_ref() == Some(at));
-    let to = line.map(|line| crate::draft::offset(text, Place { line, column: u32::MAX }));
+    let to = line.map(|line| offset(text, Place { line, column: u32::MAX }));
     html! {
         <div class="file" key={[&at.machine, ":", &at.path].concat()}>
             <TextEditor {tongue} id={FIELD} label={at.path.clone()} text={text.to_owned()}
                 language={Language::of(&at.path)} marks={Vec::from_iter(error.map(mark))}
-                ontyped={dispatch.reform(|text| Action::Edit(Edit::Typed(text)))}
-                onsave={send::<()>(dispatch, Action::Edit(Edit::Save))}>
+                ontyped={dispatch.reform(|text| Action::Typed(text))}
+                onsave={dispatch.reform(|()| Action::Save)}>
                 <button type="button" class="btn q s i to-list"
                     aria-label={text!(tongue => "page.files")}
-                    onclick={send::<MouseEvent>(dispatch, open(&at.machine, folder.clone()))}>
+                    onclick={send(dispatch, open(&at.machine, folder.clone()))}>
                     { icon("folder", 14) }</button>
                 <button type="button" class={if is_saved { "btn s" } else { "btn s p" }}
-                    data-save="" title="Ctrl+S" onclick={act(Edit::Save)}>
+                    data-save="" title="Ctrl+S" onclick={act(Action::Save)}>
                     { text!(tongue => "page.files.save") }</button>
                 <span class="grow cut-text small" role="status"
-                    data-saved-file={super::yes(is_saved)}>
+                    data-saved-file={yes(is_saved)}>
                     { match is_saved {
                         true => text!(tongue => "page.files.saved"),
                         false => text!(tongue => "page.files.unsaved"),
@@ -164,7 +170,7 @@ fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>
                 </span>
                 if typed.is_some() {
                     <button type="button" class="btn q s wide" data-discard=""
-                        onclick={act(Edit::Discard)}>
+                        onclick={act(Action::Discard)}>
                         { text!(tongue => "page.files.discard") }</button>
                 }
             </TextEditor>
@@ -173,7 +179,7 @@ fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>
                 <div class="found" data-file-error={error.line.to_string()}>
                     <p>{ coloured("c-err", "err", 14) }
                         <button type="button" class="link"
-                            onclick={act(Edit::Open(at.clone(), Some(error.line)))}>
+                            onclick={act(Action::Open(at.clone(), Some(error.line)))}>
                             { say!(tongue => "page.files.error-at", line = error.line) }
                                 </button></p>
                     <code>{ &*locale::lab_notes(tongue, &error.message) }</code>

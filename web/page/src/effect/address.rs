@@ -1,10 +1,11 @@
 //! Which lab the page's address asks for.
 
-use crate::action::{Action, Keeping};
-use crate::own_course;
-use crate::platform::{dom, frame, storage};
-use crate::rehearsing::{self, Rehearse};
-use crate::state::{Notice, Screen};
+use crate::lessons::own_course;
+use crate::platform::{dom, frame};
+use crate::rehearsing;
+use crate::shared::{Intent, Keeping, Notice, Screen};
+use crate::state::Action;
+use crate::storage::{self, Slot};
 use api::Release;
 use lesson::work::{LESSON_LINK, LINK};
 
@@ -26,25 +27,31 @@ const STACK: &str = "?stack=";
 
 /// The actions for an address that brings a stack file, or names one.
 pub(super) fn stack() -> Vec<Action> {
-    let Some(asked) = dom::take_address(&[rehearsing::LINK, STACK]) else { return Vec::new() };
-    let then = match (own_part(&asked).strip_prefix(STACK), asked.strip_prefix(rehearsing::LINK)) {
-        (Some(""), _) | (None, None) => None,
-        (Some(address), _) => {
-            Some(Action::Notice(Notice::AskStack { address: address.to_owned() }))
-        }
-        (None, Some(packed)) => Some(match lesson::work::unpack(&own_part(packed)) {
-            Ok(text) => Action::Rehearse(Rehearse::Text(text)),
-            Err(why) => Action::Notice(Notice::Plain(why.to_string())),
-        }),
+    let Some(asked) = dom::take_address(&[wire::rehearsing::LINK, STACK]) else {
+        return Vec::new();
     };
-    [Action::Screen(Screen::Rehearsal)].into_iter().chain(then).collect()
+    let then =
+        match (own_part(&asked).strip_prefix(STACK), asked.strip_prefix(wire::rehearsing::LINK)) {
+            (Some(""), _) | (None, None) => None,
+            (Some(address), _) => {
+                Some(Action::Notice(Notice::AskStack { address: address.to_owned() }))
+            }
+            (None, Some(packed)) => Some(match lesson::work::unpack(&own_part(packed)) {
+                Ok(text) => Action::Rehearse(rehearsing::Action::Text(text)),
+                Err(why) => Action::Notice(Notice::plain(why.to_string())),
+            }),
+        };
+    [Action::Page(Intent::Screen(Screen::Rehearsal))].into_iter().chain(then).collect()
 }
 
 /// Chooses the page's course. A teacher's begins at its home, unless the address names a lab.
 pub(super) fn course() -> Vec<Action> {
     let damaged = own_course::choose().err().map(|_| Action::Notice(Notice::BadCourse));
     let is_home = own_course::get().is_some() && dom::asked(&LABS).is_none();
-    damaged.into_iter().chain(is_home.then_some(Action::Screen(Screen::Home))).collect()
+    damaged
+        .into_iter()
+        .chain(is_home.then_some(Action::Page(Intent::Screen(Screen::Home))))
+        .collect()
 }
 
 /// The order that opens the first lab, and the question that goes with it, if any.
@@ -62,14 +69,14 @@ pub(super) fn asked() -> (Keeping, Option<Notice>) {
         return (Keeping::OpenWork(asked), None);
     }
     let is_ours = own_course::get().is_none();
-    let first = || is_ours.then(|| course::ENTRANCE.to_owned());
-    let file = |name: &str| [name.trim_end_matches(".md"), ".md"].concat();
-    let last = || storage::setting("open").or_else(first).unwrap_or_default();
+    let first = || is_ours.then(|| Slot::Lesson(course::ENTRANCE.to_owned()));
+    let file = |name: &str| Slot::from_key(&[name.trim_end_matches(".md"), ".md"].concat());
+    let last = || storage::last_open().or_else(first).unwrap_or_default();
     match asked.strip_prefix(LESSON) {
         Some(address) if address.starts_with("https://") => {
-            (Keeping::OpenLesson(last()), Some(Notice::AskLesson { address: address.to_owned() }))
+            (Keeping::Open(last()), Some(Notice::AskLesson { address: address.to_owned() }))
         }
-        name => (Keeping::OpenLesson(name.map_or_else(last, file)), None),
+        name => (Keeping::Open(name.map_or_else(last, file)), None),
     }
 }
 
@@ -87,7 +94,7 @@ fn free_lab(asked: &str) -> Option<(Keeping, Option<Notice>)> {
         Some(release) => (Keeping::FreeWith(shape.to_owned(), release), None),
         None => {
             let unknown = docker.map(|docker| Notice::UnknownDocker { docker: docker.to_owned() });
-            (Keeping::OpenLesson(["@", shape].concat()), unknown)
+            (Keeping::Open(Slot::Linked(shape.to_owned())), unknown)
         }
     })
 }
@@ -133,7 +140,7 @@ mod tests {
         assert_eq!(free_lab("?docker=20.10"), with("1 machine"));
         assert_eq!(free_lab("?docker=20.10&cluster=2 machines"), with("2 machines"));
         assert_eq!(free_lab("?cluster=2 machines&docker=20.10&fbclid=x"), with("2 machines"));
-        let plain = Keeping::OpenLesson("@2 machines".into());
+        let plain = Keeping::Open(Slot::Linked("2 machines".into()));
         assert_eq!(free_lab("?cluster=2 machines"), Some((plain.clone(), None)));
         let unknown = Notice::UnknownDocker { docker: "25".into() };
         assert_eq!(free_lab("?cluster=2 machines&docker=25"), Some((plain, Some(unknown))));

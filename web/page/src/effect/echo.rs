@@ -3,11 +3,10 @@
 //! The keys go into the line editor that the desk uses. What a line leads to is not guessed: an
 //! entered one stands there as a command that runs. The desk gets every key and has the last word.
 
-use crate::state::Frame;
-use crate::wire::Order;
 use share::Rc;
 use shell::sh::{Edited, Editor};
 use shell::{Block, DeskInput, Key, TerminalView};
+use wire::{Frame, Order};
 
 /// Adds the effect of these orders on the prompts to a picture.
 pub(super) fn apply(frame: &mut Frame, orders: &[&Order]) {

@@ -2,22 +2,13 @@
 
 use super::Effects;
 use super::labs::{Open, seed};
-use crate::action::{Action, Model};
-use crate::lessons;
-use crate::platform::storage::{self, About, Journal};
-use crate::state::{FreeLab, Notice};
+use crate::home::FreeLab;
+use crate::shared::{Model, Notice};
+use crate::state::Action;
+use crate::storage::{self, About, Journal, Slot};
 use api::Release;
 use lesson::Work;
 use share::Rc;
-
-/// The prefix of the slot of a lab that a template or a restart began.
-const OWN: &str = "@livre-";
-
-/// Whether the menu's "Laboratório livre" may lead to a place. A lab that came by an address or a
-/// link is only listed.
-pub(super) fn is_own(slot: &str) -> bool {
-    slot.is_empty() || slot.starts_with(OWN)
-}
 
 impl Open {
     fn is_free(&self) -> bool {
@@ -50,7 +41,7 @@ impl Effects {
             std::mem::take(&mut open.journal).forget();
         }
         let head = model.head(seed(), docker);
-        let slot = format!("{OWN}{:x}", head.seed);
+        let slot = Slot::Free(format!("{:x}", head.seed));
         self.brought = Some((slot.clone(), Work::new("", head, Vec::new(), 0, 0)));
         self.open(&slot);
     }
@@ -58,11 +49,12 @@ impl Effects {
     /// Opens the free lab of an address that names a Docker. Each Docker has its own place, but a
     /// lab that an address without one began goes on if it has that Docker.
     pub(super) fn free_with(&mut self, shape: &str, docker: Release) {
-        let (own, plain) = (format!("@{shape} ({docker})"), format!("@{shape}"));
-        let is_it = |slot: &&String| Journal::of(slot).head().is_some_and(|h| h.docker == docker);
+        let (own, plain) =
+            (Slot::Linked(format!("{shape} ({docker})")), Slot::Linked(shape.to_owned()));
+        let is_it = |slot: &&Slot| Journal::of(slot).head().is_some_and(|h| h.docker == docker);
         let kept = [&own, &plain].into_iter().find(is_it);
         if kept.is_none() {
-            let head = lessons::model_of(&plain).head(seed(), docker);
+            let head = Model::of_slot(&plain).head(seed(), docker);
             self.brought = Some((own.clone(), Work::new("", head, Vec::new(), 0, 0)));
         }
         self.open(kept.unwrap_or(&own));
@@ -71,8 +63,8 @@ impl Effects {
     /// Tells the page of the other free labs in which something was done, the latest first.
     pub(super) fn list_free_labs(&mut self) {
         let (slots, open) = (storage::slots().into_iter(), self.open_lab().slot.clone());
-        let others = slots.filter(|slot| lessons::file_of(slot).is_empty() && *slot != open);
-        let listed = |slot: String| {
+        let others = slots.filter(|slot| slot.file().is_empty() && *slot != open);
+        let listed = |slot: Slot| {
             let journal = Journal::of(&slot);
             let About { used, command, changed_ms } = journal.about();
             let head = journal.head()?;
@@ -85,7 +77,7 @@ impl Effects {
     }
 
     /// Removes a free lab of the list for good.
-    pub(super) fn delete(&mut self, slot: &str) {
+    pub(super) fn delete(&mut self, slot: &Slot) {
         Journal::of(slot).forget();
         self.list_free_labs();
     }

@@ -1,27 +1,27 @@
 //! Which lab is open: it is found in the storage or beside the page, and given to the simulator.
 
-use super::{Effects, free_labs, preview};
-use crate::action::{Action, Keeping, Model, Reopen};
-use crate::editing::Edit;
-use crate::lessons;
-use crate::platform::shelf::Pieces;
-use crate::platform::starting::{self, Starting};
-use crate::platform::storage::{self, Found, Journal};
-use crate::platform::{self, dom, frame, worker};
-use crate::state::{Frame, Gate, Notice, Save, Simulator};
-use crate::wire::{Keep, Order};
+use super::{Effects, fetch, preview};
+use crate::platform::worker::{self, Simulator};
+use crate::platform::{self, dom, frame};
+use crate::shared::{Gate, Keeping, Model, Notice, Reopen};
+use crate::state::Action;
+use crate::storage::shelf::Pieces;
+use crate::storage::starting::{self, Starting};
+use crate::storage::{self, Found, Journal, Save, Slot};
+use crate::{editing, learning, lessons, terminal};
 use api::Release;
 use lesson::format::exam;
 use lesson::work::{self, Head, Record, Student};
 use lesson::{Lesson, Work};
 use locale::Tongue;
 use shell::DeskInput;
+use wire::steps::first_command_in;
+use wire::{Frame, Keep, Order};
 
 /// A lab that was given to the simulator, with all that the page keeps of it.
 #[derive(Default)]
 pub(super) struct Open {
-    /// Where it is kept: the lesson's file, and more for a work that came from elsewhere.
-    pub(super) slot: String,
+    pub(super) slot: Slot,
     pub(super) journal: Journal,
     /// All that was done in it, whichever instant is shown.
     pub(super) work: Work,
@@ -43,8 +43,7 @@ impl Open {
 
 /// The beginning of a lab.
 struct Begin {
-    /// Where it is kept ([`lessons::file_of`] is the lesson).
-    slot: String,
+    slot: Slot,
     journal: Journal,
     /// The lesson's text; absent in a free lab.
     text: Option<String>,
@@ -62,14 +61,14 @@ impl Effects {
     }
 
     /// The kept work of a slot, or the one that was just brought for it.
-    fn find(&mut self, slot: &str) -> Begin {
+    fn find(&mut self, slot: &Slot) -> Begin {
         let mut journal = Journal::of(slot);
         let brought = self.brought.take_if(|(for_slot, _)| for_slot == slot);
         let (work, foreign) = match brought {
             Some((_, work)) => (Some(work), true),
             None => match journal.load(self.pieces.take().unwrap_or_default()) {
                 Found::Lab(kept) => {
-                    let work = kept.work(lessons::file_of(slot));
+                    let work = kept.work(slot.file());
                     match self.reopen {
                         Reopen::Whole => (Some(work), false),
                         Reopen::WithoutLast => (Some(self.without_last(work)), true),
@@ -82,7 +81,7 @@ impl Effects {
                 }
             },
         };
-        Begin { slot: slot.to_owned(), journal, text: None, work, foreign }
+        Begin { slot: slot.clone(), journal, text: None, work, foreign }
     }
 
     /// A work up to its last command, which then stands at its prompt. The whole is kept beside it.
@@ -96,7 +95,7 @@ impl Effects {
 
     /// Asks once for a lab's kept acts; `then` is done when they are there. `today` is the
     /// lesson's text.
-    fn waits_for_pieces(&mut self, slot: &str, then: Keeping, today: Option<&str>) -> bool {
+    fn waits_for_pieces(&mut self, slot: &Slot, then: Keeping, today: Option<&str>) -> bool {
         let brought = self.brought.as_ref().is_some_and(|(for_slot, _)| for_slot == slot);
         if self.pieces.is_some() || brought || !storage::is_kept(slot) {
             return false;
@@ -104,14 +103,14 @@ impl Effects {
         self.opening = Some(then);
         let mut head = Journal::of(slot).head().unwrap_or_default();
         head.text = head.text.or(today.map(str::to_owned));
-        let (file, passed) = (lessons::file_of(slot), storage::passed(slot));
+        let (file, passed) = (slot.file(), storage::passed(slot));
         let shown = plan(slot, &mut head).map(|plan| preview::of(file, &plan, Some(passed)));
         self.link.hold(shown.unwrap_or_else(|_| Frame::default()));
         for input in storage::unkept(slot) {
             self.link.give(Order::Input(input));
         }
         if starting::never_ended(slot) {
-            self.out.push(Action::Notice(Notice::NeverEnded { slot: slot.to_owned() }));
+            self.out.push(Action::Notice(Notice::NeverEnded { slot: slot.clone() }));
         } else {
             self.reopen(slot, Reopen::Whole);
         }
@@ -119,35 +118,35 @@ impl Effects {
     }
 
     /// Asks for the acts of the lab that is waited for.
-    pub(super) fn reopen(&mut self, slot: &str, how: Reopen) {
+    pub(super) fn reopen(&mut self, slot: &Slot, how: Reopen) {
         self.starting = None;
         (self.starting, self.reopen) = (Some(Starting::of(slot)), how);
-        let (slot, dispatch) = (slot.to_owned(), self.dispatch.clone());
+        let (slot, dispatch) = (slot.clone(), self.dispatch.clone());
         wasm_bindgen_futures::spawn_local(async move {
             let pieces = storage::pieces(&slot).await;
-            dispatch.emit(Action::Pieces(slot, pieces));
+            dispatch.emit(Action::labs(Keeping::Pieces(slot, pieces)));
         });
     }
 
     /// Takes a lab's acts and opens the lab, unless another one was wanted meanwhile.
-    pub(super) fn take_pieces(&mut self, slot: &str, pieces: Pieces) {
+    pub(super) fn take_pieces(&mut self, slot: &Slot, pieces: Pieces) {
         let Some(order) = self.opening.take_if(|order| order.slot() == Some(slot)) else { return };
         self.pieces = Some(pieces);
         self.carry_out(order);
         self.pieces = None;
     }
 
-    /// Opens a lesson by its slot; an empty one is the free lab.
-    pub(super) fn open(&mut self, slot: &str) {
-        let file = lessons::file_of(slot);
+    /// Opens the lab of a slot.
+    pub(super) fn open(&mut self, slot: &Slot) {
+        let file = slot.file();
         let embedded = lessons::embedded(file, self.tongue_of(slot));
-        let is_beside = lessons::known(slot) && embedded.is_none();
+        let is_beside = lessons::known(file) && embedded.is_none();
         if is_beside || lessons::former(slot, self.brought_head(slot)).is_some() {
             // It comes back as a text that was read.
             self.fetch(slot);
             return;
         }
-        let again = Keeping::OpenLesson(slot.to_owned());
+        let again = Keeping::Open(slot.clone());
         if self.waits_for_pieces(slot, again, embedded) {
             return;
         }
@@ -163,9 +162,9 @@ impl Effects {
     }
 
     /// A lesson's text came: one of ours, or a file that was dropped.
-    pub(super) fn read(&mut self, name: &str, text: String) {
+    pub(super) fn read(&mut self, slot: Slot, text: String) {
         let is = |wanted: &str| {
-            let kind = std::path::Path::new(lessons::file_of(name)).extension();
+            let kind = std::path::Path::new(slot.file()).extension();
             kind.is_some_and(|kind| kind.eq_ignore_ascii_case(wanted))
         };
         if is("json") {
@@ -173,28 +172,28 @@ impl Effects {
             return;
         }
         if !is("md") {
-            self.out.push(Action::Notice(Notice::NotMarkdown { file: name.to_owned() }));
+            self.out.push(Action::Notice(Notice::NotMarkdown { file: slot.key() }));
             self.open_something();
             return;
         }
-        if !lessons::known(name) && !lesson::format::saved::is_lesson(&text) {
+        if !lessons::known(slot.file()) && !lesson::format::saved::is_lesson(&text) {
             self.open_something();
-            self.link.give(Order::Import(name.to_owned(), text));
+            self.link.give(Order::Import(slot.key(), text));
             return;
         }
         // A lesson of the learner's own starts anew each time it is dropped: it is being written.
-        if self.anew.take().is_some_and(|slot| slot == name) || !lessons::known(name) {
-            return self.start_anew(name.to_owned(), text);
+        if self.anew.take().is_some_and(|anew| anew == slot) || !lessons::known(slot.file()) {
+            return self.start_anew(slot, text);
         }
-        let again = Keeping::ReadLesson { name: name.to_owned(), text: text.clone() };
-        if self.waits_for_pieces(name, again, Some(&text)) {
+        let again = Keeping::ReadLesson { slot: slot.clone(), text: text.clone() };
+        if self.waits_for_pieces(&slot, again, Some(&text)) {
             return;
         }
-        let was_former = lessons::former(name, None).is_some();
-        let mut begin = self.find(name);
-        if was_former && lessons::former(name, None).is_none() {
+        let was_former = lessons::former(&slot, None).is_some();
+        let mut begin = self.find(&slot);
+        if was_former && lessons::former(&slot, None).is_none() {
             // The work that wanted a former text was unreadable and is set aside.
-            self.open(name);
+            self.open(&slot);
             return;
         }
         let text = self.text_of(&mut begin, Some(text));
@@ -202,13 +201,13 @@ impl Effects {
     }
 
     /// The beginning of the work that was brought for a slot, or that was done there.
-    fn head_of(&self, slot: &str) -> Option<Head> {
+    fn head_of(&self, slot: &Slot) -> Option<Head> {
         let kept = || Journal::of(slot).head().filter(|_| storage::is_used(slot));
         self.brought_head(slot).cloned().or_else(kept)
     }
 
     /// The language of a slot's lab: that of the work in it, or else the reader's.
-    fn tongue_of(&self, slot: &str) -> Tongue {
+    fn tongue_of(&self, slot: &Slot) -> Tongue {
         self.head_of(slot).map_or(Tongue::reader(), |head| head.tongue())
     }
 
@@ -216,9 +215,11 @@ impl Effects {
     /// with that language's names; any other keeps its own, and the simulator changes the words.
     pub(super) fn follow_language(&mut self) {
         let open = self.open_lab();
-        let is_own = open.slot == lessons::file_of(&open.slot);
-        if is_own && lessons::known(&open.slot) && !open.is_used() {
-            let slot = Tongue::of_file(&open.slot).0;
+        if let Slot::Lesson(file) = &open.slot
+            && lessons::known(file)
+            && !open.is_used()
+        {
+            let slot = Slot::Lesson(Tongue::of_file(file).0);
             self.open(&lessons::place(slot));
         }
     }
@@ -244,12 +245,12 @@ impl Effects {
     /// Has the simulator start a lab, and play what was done in it.
     fn start(&mut self, begin: Begin) {
         let Begin { slot, mut journal, text, work, foreign } = begin;
-        let file = lessons::file_of(&slot).to_owned();
+        let file = slot.file().to_owned();
         let fresh = work.is_none();
         let text = text.map(|text| exam::playable(&text));
         let head = match text {
             Some(_) => Head { seed: seed(), ..Head::default() },
-            None => lessons::model_of(&slot).head(seed(), Release::NEWEST),
+            None => Model::of_slot(&slot).head(seed(), Release::NEWEST),
         };
         // A new start takes back no hint and no solution.
         let new = || Work::new(&file, head, Vec::new(), 0, 0).with_record(journal.record());
@@ -262,7 +263,9 @@ impl Effects {
             Ok(lesson) => lesson,
             Err(findings) => {
                 let text = work.head.text.unwrap_or_default();
-                self.out.push(Action::Notice(Notice::LessonErrors { file, text, findings }));
+                self.out.push(Action::Notice(
+                    wire::Notice::LessonErrors { file, text, findings }.into(),
+                ));
                 self.open_something();
                 return;
             }
@@ -271,10 +274,15 @@ impl Effects {
             let (title, limit, text) =
                 (lesson.title, lesson.limit, work.head.text.unwrap_or_default());
             self.open_something();
-            return self.out.push(Action::Gate(Gate { slot, text, title, limit }));
+            return self.out.push(Action::Learn(learning::Action::Gate(Gate {
+                slot,
+                text,
+                title,
+                limit,
+            })));
         }
         let unsaved = if fresh { Vec::new() } else { storage::unsaved(&slot) };
-        self.out.push(Action::Edit(Edit::Kept(unsaved)));
+        self.out.push(Action::Edit(editing::Action::Kept(unsaved)));
         if fresh || foreign {
             journal.begin(&work);
             journal.clock(work.now, work.passed.unwrap_or(0));
@@ -287,17 +295,19 @@ impl Effects {
             self.starting = None;
             self.starting = Some(Starting::of(&slot));
         }
-        let translated = lessons::find(&slot).filter(|_| work.head.tongue() != Tongue::reader());
-        let translated = translated.filter(|_| Tongue::of_file(&slot).1.is_none());
+        let translated = lessons::find(&file).filter(|_| work.head.tongue() != Tongue::reader());
+        let is_named = matches!(&slot, Slot::Lesson(it) if Tongue::of_file(it).1.is_some());
+        let translated = translated.filter(|_| !is_named);
         remember_open(&slot, translated.map_or(&lesson.title, |it| it.title()));
         let kept = (!untouched).then(|| storage::passed(&slot));
         self.link.hold(preview::of(&file, &lesson, kept));
-        let mut orders = vec![Order::Start { work: work.clone().into(), foreign: slot != file }];
+        let foreign = !matches!(slot, Slot::FirstFree | Slot::Lesson(_));
+        let mut orders = vec![Order::Start { work: work.clone().into(), foreign }];
         // Only the first lesson does that: later ones ask for more than Enter.
-        let first = lessons::first_command(&lesson);
+        let first = lesson.steps.first().and_then(|step| first_command_in(&step.body));
         if let Some((machine, text)) = first.filter(|_| untouched && lessons::is_entrance(&file)) {
             orders.push(Order::Input(DeskInput::Insert { machine: machine.clone(), text }));
-            self.out.push(Action::Terminal(machine));
+            self.out.push(Action::Terminal(terminal::Action::Open(machine)));
         }
         self.link.release(orders);
         let command = journal.about().command;
@@ -313,7 +323,7 @@ impl Effects {
         let seed = exam::seed_of(&Lesson::header(&text).id, student.identity());
         let record = match journal.head().is_some_and(|head| head.seed == seed) {
             true => journal.record(),
-            false => Record::of_exam(student, platform::now()),
+            false => Record::of_exam(student, wire::browser::now()),
         };
         let work = Work::new("", Head { seed, ..Head::default() }, Vec::new(), 0, 0);
         let (text, work) = (Some(text), Some(work.with_record(record)));
@@ -356,7 +366,7 @@ impl Effects {
     /// Notes in the storage what a person did and the simulator has not made an act yet. It is
     /// given again when the lab opens, so a reload loses nothing while the simulator is busy.
     pub(super) fn note_unkept(&mut self) {
-        let opening = self.opening.as_ref().and_then(Keeping::slot).map(str::to_owned);
+        let opening = self.opening.as_ref().and_then(Keeping::slot).cloned();
         let open = Some(self.open_lab()).filter(|open| open.exists());
         let Some(slot) = opening.or(open.map(|open| open.slot.clone())) else { return };
         let now = (slot, self.link.unkept());
@@ -401,12 +411,12 @@ impl Effects {
     }
 
     /// Fetches a lesson and starts it from its beginning. The open lab goes on meanwhile.
-    pub(super) fn bring_anew(&mut self, slot: String) {
-        lessons::bring(&slot, Tongue::reader(), None, false, &self.dispatch);
+    pub(super) fn bring_anew(&mut self, slot: Slot) {
+        fetch::bring(&slot, Tongue::reader(), None, false, &self.dispatch);
         self.anew = Some(slot);
     }
 
-    fn start_anew(&mut self, slot: String, text: String) {
+    fn start_anew(&mut self, slot: Slot, text: String) {
         let journal = Journal::of(&slot);
         self.start(Begin { slot, journal, text: Some(text), work: None, foreign: false });
     }
@@ -420,18 +430,18 @@ impl Effects {
         }
     }
 
-    fn fetch(&mut self, slot: &str) {
+    fn fetch(&mut self, slot: &Slot) {
         let nothing_open = !self.open_lab().exists();
         match lessons::former(slot, self.brought_head(slot)) {
-            Some(wanted) => lessons::bring_former(slot, wanted, nothing_open, &self.dispatch),
+            Some(wanted) => fetch::bring_former(slot, wanted, nothing_open, &self.dispatch),
             None => {
                 let own = self.head_of(slot).and_then(|head| head.text);
-                lessons::bring(slot, self.tongue_of(slot), own, nothing_open, &self.dispatch);
+                fetch::bring(slot, self.tongue_of(slot), own, nothing_open, &self.dispatch);
             }
         }
     }
 
-    fn brought_head(&self, slot: &str) -> Option<&Head> {
+    fn brought_head(&self, slot: &Slot) -> Option<&Head> {
         self.brought.as_ref().filter(|(for_slot, _)| for_slot == slot).map(|(_, work)| &work.head)
     }
 
@@ -444,28 +454,24 @@ impl Effects {
 }
 
 /// The lesson of a lab with this beginning. A free lab gets its shape here, if it has none yet.
-fn plan(slot: &str, head: &mut Head) -> Result<Lesson, Vec<lesson::Diagnostic>> {
+fn plan(slot: &Slot, head: &mut Head) -> Result<Lesson, Vec<lesson::Diagnostic>> {
     if let Some(text) = &head.text {
-        return Lesson::parse(lessons::file_of(slot), text).map(|it| it.for_seed(head.seed));
+        return Lesson::parse(slot.file(), text).map(|it| it.for_seed(head.seed));
     }
-    head.free = head.free.or_else(|| lessons::model_of(slot).head(0, head.docker).free);
+    head.free = head.free.or_else(|| Model::of_slot(slot).head(0, head.docker).free);
     Ok(head.free_lab())
 }
 
 /// Lets the page's title and address name the open lab, and the next visit come back to it.
-fn remember_open(slot: &str, title: &str) {
+fn remember_open(slot: &Slot, title: &str) {
     dom::set_title(title);
     if frame::is_held() {
         return;
     }
-    storage::set_setting("open", slot);
-    if free_labs::is_own(slot) {
-        storage::set_setting("free", slot);
-    }
+    storage::set_last_open(slot);
     // A work from elsewhere has another place than the lesson's own.
-    dom::set_address(
-        Some(slot).filter(|slot| *slot == lessons::file_of(slot) && lessons::find(slot).is_some()),
-    );
+    let is_listed = matches!(slot, Slot::Lesson(file) if lessons::find(file).is_some());
+    dom::set_address(is_listed.then(|| slot.file()));
 }
 
 /// A seed for a lab whose lesson has none. The browser's randomness chooses among labs; each lab

@@ -5,11 +5,10 @@
 //! work that was kept of it has been played.
 
 use super::echo;
-use crate::state::{Frame, Wait};
-use crate::wire::{Answer, End, Keep, News, Order};
 use locale::Tongue;
 use shell::DeskInput;
 use std::collections::VecDeque;
+use wire::{Answer, End, Frame, Keep, News, Order, Wait};
 
 /// Real milliseconds without a word after which a simulator that has an order counts as stuck.
 const STUCK_MS: f64 = 2000.0;

@@ -1,36 +1,35 @@
-//! Carries out what [`crate::action::reduce`] asks for. Only here does the page touch the storage,
+//! Carries out what [`crate::state::reduce`] asks for. Only here does the page touch the storage,
 //! the simulator and the browser's own things.
 //!
 //! | file | job |
 //! |---|---|
 //! | `address` | which lab the page's address asks for |
 //! | `labs`, `free_labs` | opens a lab, and keeps what is done in it |
+//! | `fetch` | brings a lesson's text |
 //! | `works` | works as files and links, and those of other tabs |
 //! | `link` | the orders that the simulator has not carried out yet |
 //! | `preview`, `echo` | what the page shows until it has |
 
 mod address;
 mod echo;
+mod fetch;
 mod free_labs;
 mod labs;
 mod link;
 mod preview;
 mod works;
 
-use crate::action::{Action, Effect, Form, Keeping, Reopen};
-use crate::building::Build;
-use crate::certificate::Certify;
-use crate::components::writer;
-use crate::draft::{Origin, Write};
-use crate::editing::Edit;
-use crate::files::{Told, sort_out};
-use crate::lessons;
-use crate::platform::shelf::Pieces;
-use crate::platform::starting::Starting;
-use crate::platform::{self, dom, frame, storage, texts, worker};
-use crate::rehearsing::Rehearse;
-use crate::state::{Menu, Mode, Notice, Save};
-use crate::wire::{News, Order, Word};
+use crate::files::{self, sort_out};
+use crate::platform::{dom, frame, texts, worker};
+use crate::shared::{Effect, Intent, Keeping, Menu, Mode, Notice, Reopen};
+use crate::state::Action;
+use crate::storage::shelf::Pieces;
+use crate::storage::starting::Starting;
+use crate::storage::{self, Save, Slot};
+use crate::teaching::building::Build;
+use crate::teaching::draft::Write;
+use crate::teaching::{self, writer};
+use crate::{certificate, learning, lessons, rehearsing, terminal};
 use gloo::events::EventListener;
 use labs::Open;
 use lesson::Work;
@@ -40,6 +39,8 @@ use locale::{Tongue, say, text};
 use share::Rc;
 use shell::DeskInput;
 use std::collections::VecDeque;
+use wire::files::Told;
+use wire::{Form, News, Order, Origin, Word};
 use yew::Callback;
 
 /// The setting that holds the lesson being written: its file, a line end, its text.
@@ -59,11 +60,11 @@ pub(crate) struct Effects {
     /// How that lab is to be opened.
     reopen: Reopen,
     /// A work that was read and is not open yet, for its slot.
-    brought: Option<(String, Work)>,
+    brought: Option<(Slot, Work)>,
     /// The slot of a lesson that starts anew when its text has come.
-    anew: Option<String>,
+    anew: Option<Slot>,
     /// The slot and the inputs that were last noted as not kept yet.
-    unkept: (String, Vec<DeskInput>),
+    unkept: (Slot, Vec<DeskInput>),
     /// How the work was kept when the page was told last.
     told: Save,
     out: Vec<Action>,
@@ -80,7 +81,7 @@ impl Effects {
         let course = address::course();
         let stack = address::stack();
         let (first, notice) = address::asked();
-        worker::listen(&dispatch);
+        worker::listen(dispatch.reform(Action::Heard), dispatch.reform(Action::Simulator));
         let mut effects = Self {
             link: Link::new(worker::send),
             // The simulator begins in a lab without machines.
@@ -94,7 +95,7 @@ impl Effects {
             unkept: Default::default(),
             told: Save::default(),
             out: notice.map(Action::Notice).into_iter().collect(),
-            _around: frame::listen(&dispatch),
+            _around: frame::listen(dispatch.reform(Action::Quote)),
             dispatch,
         };
         if storage::storage().is_none() {
@@ -128,7 +129,7 @@ impl Effects {
                 dom::set_root("data-theme", name);
                 storage::set_setting("theme", name);
             }
-            Effect::BringLanguage(language) => texts::bring(language, &self.dispatch),
+            Effect::BringLanguage(language) => bring_language(language, self.dispatch.clone()),
             Effect::Language(language) => self.speak(language),
             Effect::Keep(name, value) => _ = storage::set_setting(name, &value),
             Effect::Download { name, text } => self.out.extend(download(&name, &text)),
@@ -138,11 +139,12 @@ impl Effects {
             Effect::Reload => dom::reload(),
             // These happen when the page is drawn.
             Effect::Focus | Effect::Reveal(_) => {}
+            Effect::Ask(intent) => self.out.push(Action::Page(intent)),
             Effect::Read(aim, handed) => {
                 let dispatch = self.dispatch.clone();
                 wasm_bindgen_futures::spawn_local(async move {
-                    let tell = |told| vec![Action::Notice(Notice::Files(told))];
-                    let actions = match platform::files::read(handed).await {
+                    let tell = |told| vec![Action::Notice(Notice::files(told))];
+                    let actions = match files::read::read(handed).await {
                         Some(files) if files.is_empty() => tell(Told::Empty),
                         Some(files) => sort_out(aim, files),
                         None => tell(Told::TooMany),
@@ -152,7 +154,7 @@ impl Effects {
             }
             Effect::Look(file, text) => {
                 let kept = storage::set_setting(DRAFT, &[&file, "\n", &text].concat());
-                self.out.push(Action::Write(Write::Kept(kept)));
+                self.out.push(write(Write::Kept(kept)));
                 self.link.give(Order::Look(file, text));
             }
             Effect::Draft(origin) => {
@@ -176,7 +178,7 @@ impl Effects {
         language.choose();
         storage::set_setting("language", language.tag());
         self.link.give(Order::Language(language));
-        if let Some(lesson) = lessons::find(&self.open_lab().slot) {
+        if let Some(lesson) = lessons::find(self.open_lab().slot.file()) {
             dom::set_title(lesson.title());
         }
         self.follow_language();
@@ -210,35 +212,35 @@ impl Effects {
             News::All(student, work, purpose) => return self.gather(student, *work, purpose),
             News::Archive(name, bytes) => return self.out.extend(download(&name, bytes)),
             News::OneFile(link) => return offer_one_file(link, self.dispatch.clone()),
-            News::Built(built) => Action::Build(Build::Heard(built)),
+            News::Built(built) => Action::Teach(teaching::Action::Build(Build::Heard(built))),
             News::Download(name, text) => return self.out.extend(download(&name, &text)),
             News::Outside(end) => return dom::open_tab(&(dom::address() + &end)),
             News::Link(end) => Action::Notice(Notice::Link { address: dom::address() + &end }),
             News::SecretLink(end) => {
                 Action::Notice(Notice::SecretLink { address: dom::address() + &end })
             }
-            News::Rehearsed(told) => Action::Rehearse(Rehearse::Heard(told)),
+            News::Rehearsed(told) => Action::Rehearse(rehearsing::Action::Heard(told)),
             News::Frame(frame) => Action::Frame(frame),
             News::Replies(replies) => Action::Replies(replies),
-            News::Terminal(machine) => Action::Terminal(machine),
-            News::File(path) => Action::Edit(Edit::Open(path, None)),
-            News::Browser => Action::Mode(Mode::Browser),
-            News::Certified(counted) => Action::Certify(Certify::Counted(counted)),
-            News::Notice(notice) => Action::Notice(notice),
-            News::Counted(counted) => Action::Counted(counted),
-            News::Draft(file, text) => Action::Write(Write::Text(file, text.into())),
-            News::Found(text, found) => Action::Write(Write::Found(text.into(), Rc::new(found))),
-            News::Proof(proof, found) => Action::Write(Write::Proof(proof, Rc::new(found))),
-            News::Imported(name, text) => Action::Dropped { name, text },
-            News::Word(Word::Help) => Action::Menu(Some(Menu::Help)),
-            News::Word(Word::Hint) => Action::Hint,
-            News::Word(Word::Step) => Action::Step,
+            News::Terminal(machine) => Action::Terminal(terminal::Action::Open(machine)),
+            News::File(path) => Action::Page(Intent::OpenFile(path, None)),
+            News::Browser => Action::Page(Intent::Mode(Mode::Browser)),
+            News::Certified(counted) => Action::Certify(certificate::Action::Counted(counted)),
+            News::Notice(notice) => Action::Notice(notice.into()),
+            News::Counted(counted) => Action::Teach(teaching::Action::Counted(counted)),
+            News::Draft(file, text) => write(Write::Text(file, text.into())),
+            News::Found(text, found) => write(Write::Found(text.into(), Rc::new(found))),
+            News::Proof(proof, found) => write(Write::Proof(proof, Rc::new(found))),
+            News::Imported(name, text) => Action::labs(Keeping::dropped(&name, text)),
+            News::Word(Word::Help) => Action::Page(Intent::Menu(Some(Menu::Help))),
+            News::Word(Word::Hint) => Action::Learn(learning::Action::Hint),
+            News::Word(Word::Step) => Action::Learn(learning::Action::Step),
             // The word itself was a command: it goes too.
-            News::Word(Word::Undo) => Action::Undo(2),
+            News::Word(Word::Undo) => Action::Page(Intent::Undo(2)),
             News::Word(Word::Redo) => Action::Redo,
-            News::Word(Word::Restart) => Action::Restart,
-            News::Word(Word::Solution(step)) => Action::Solution(step),
-            News::Word(Word::Share) => Action::Share(Form::Link),
+            News::Word(Word::Restart) => Action::labs(Keeping::Restart),
+            News::Word(Word::Solution(step)) => Action::Learn(learning::Action::Solution(step)),
+            News::Word(Word::Share) => Action::Page(Intent::Share(Form::Link)),
         };
         self.out.push(action);
     }
@@ -246,13 +248,13 @@ impl Effects {
     fn keep(&mut self, mut order: Keeping) {
         if order.opens_another() {
             self.anew.take_if(
-                |slot| !matches!(&order, Keeping::ReadLesson { name, .. } if name == slot),
+                |slot| !matches!(&order, Keeping::ReadLesson { slot: it, .. } if it == slot),
             );
             if let Some(opening) = self.opening.take() {
                 // What was typed for the lab that did not open is not meant for this one.
                 self.link.forget_held();
                 self.starting = None;
-                if order == Keeping::Restart {
+                if matches!(order, Keeping::Restart) {
                     // The lab on the screen has not started yet, and the one before it is not
                     // meant.
                     order = opening;
@@ -267,24 +269,23 @@ impl Effects {
             Keeping::Model(model, docker) => self.free(model, docker),
             Keeping::FreeWith(shape, docker) => self.free_with(&shape, docker),
             Keeping::FreeLab => self.open(&storage::free_lab()),
-            Keeping::OpenLesson(slot) => self.open(&lessons::place(slot)),
-            Keeping::ReadLesson { name, text } => self.read(&name, text),
+            Keeping::Open(slot) => self.open(&lessons::place(slot)),
+            Keeping::ReadLesson { slot, text } => self.read(slot, text),
             Keeping::OpenWork(text) => self.open_work(&text),
             Keeping::FetchLesson(address) => {
-                lessons::bring_from(&address, &self.dispatch, |name, text| Action::Dropped {
-                    name,
-                    text,
+                fetch::bring_from(&address, &self.dispatch, |name, text| {
+                    Action::labs(Keeping::dropped(&name, text))
                 })
             }
             Keeping::FetchStack(address) => {
-                lessons::bring_from(&address, &self.dispatch, |_, text| {
-                    Action::Rehearse(Rehearse::Text(text))
+                fetch::bring_from(&address, &self.dispatch, |_, text| {
+                    Action::Rehearse(rehearsing::Action::Text(text))
                 })
             }
             Keeping::Restart => self.restart(),
             Keeping::Anew(slot) => self.bring_anew(slot),
             Keeping::BeginExam(gate, student) => self.begin_exam(gate, student),
-            Keeping::LeaveCourse => crate::own_course::leave(),
+            Keeping::LeaveCourse => crate::lessons::own_course::leave(),
             Keeping::Reopen(slot, how) => self.reopen(&slot, how),
             Keeping::Pieces(slot, pieces) if pieces.failed => self.ask_again(slot),
             Keeping::Pieces(slot, pieces) => self.take_pieces(&slot, pieces),
@@ -297,14 +298,30 @@ impl Effects {
     }
 }
 
+const fn write(write: Write) -> Action {
+    Action::Teach(teaching::Action::Write(write))
+}
+
+/// Fetches the texts of a language, and then lets the page speak it.
+fn bring_language(tongue: Tongue, dispatch: Callback<Action>) {
+    wasm_bindgen_futures::spawn_local(async move {
+        dispatch.emit(match texts::bring(tongue).await {
+            true => Action::Speak(tongue),
+            false => Action::Notice(Notice::plain(say!("page.no-language"))),
+        });
+    });
+}
+
 /// Offers the page as one document, which `cargo xtask` writes beside it, with a course in it.
 fn offer_one_file(link: String, dispatch: Callback<Action>) {
     wasm_bindgen_futures::spawn_local(async move {
-        let page = lessons::file_of_page("enxame.html").await;
+        let page = wire::browser::file_of_page("enxame.html").await;
         let with_course = |page: Vec<u8>| in_document(&String::from_utf8_lossy(&page), &link);
         dispatch.emit(match page.and_then(|page| with_course(page).ok_or_else(String::new)) {
-            Ok(text) => Action::Download { name: text!("page.file.course").read(), text },
-            Err(reason) => Action::Notice(Notice::Plain(say!("page.build.no-site", reason))),
+            Ok(text) => {
+                Action::Page(Intent::Download { name: text!("page.file.course").read(), text })
+            }
+            Err(reason) => Action::Notice(Notice::plain(say!("page.build.no-site", reason))),
         });
     });
 }
@@ -313,5 +330,5 @@ fn offer_one_file(link: String, dispatch: Callback<Action>) {
 fn download(name: &str, content: impl AsRef<[u8]>) -> Option<Action> {
     dom::download(name, content.as_ref())
         .err()
-        .map(|_| Action::Notice(Notice::Plain(name.to_owned())))
+        .map(|_| Action::Notice(Notice::plain(name.to_owned())))
 }

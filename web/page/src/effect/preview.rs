@@ -1,13 +1,12 @@
 //! What the page shows of a lab before the simulator has started it: the lesson as it begins, its
 //! machines, and a prompt in each terminal in which one can type.
 
-use crate::lessons;
-use crate::state::{Frame, LessonShown, Wait};
 use api::NodeRole;
 use lab::View;
 use lesson::{Lesson, LessonView};
 use share::Rc;
 use shell::TerminalView;
+use wire::{Frame, LessonShown, Wait, steps};
 
 /// The picture of a lesson's lab, or of a free one, whose `file` is empty. Of a lab with kept work
 /// only the machines are sure, and the number of steps that were passed: that is `kept`.
@@ -33,9 +32,9 @@ pub(super) fn of(file: &str, plan: &Lesson, kept: Option<usize>) -> Frame {
 fn shown(file: &str, plan: &Lesson, kept: Option<usize>) -> LessonShown {
     let mut view = plan.view();
     let step = view.steps.get(kept.unwrap_or_default());
-    let solution = step.map(|s| lessons::solution(s, &str::to_owned)).unwrap_or_default();
-    let machines = step.map(|step| lessons::about(step, &solution)).unwrap_or_default();
-    let instruction = step.map(|step| lessons::instruction(&step.body, &[])).unwrap_or_default();
+    let solution = step.map(|s| steps::solution(s, &str::to_owned)).unwrap_or_default();
+    let machines = step.map(|step| steps::about(step, &solution)).unwrap_or_default();
+    let instruction = step.map(|step| steps::instruction(&step.body, &[])).unwrap_or_default();
     let (file, lang) = (file.to_owned(), plan.lang.clone());
     if kept.is_some() {
         view = LessonView { intro: Vec::new(), steps: Vec::new(), ..view };

@@ -2,31 +2,23 @@
 //! a file again: what it holds is kept beside what is here, and replaces nothing.
 
 use super::{Effects, download};
-use crate::action::{Action, Keeping};
-use crate::certificate::Certify;
-use crate::lessons::{self, Listed};
-use crate::platform::storage::{self, Journal, Unread};
-use crate::state::{Notice, Save};
-use crate::wire::Purpose;
+use crate::shared::{Keeping, Notice};
+use crate::state::Action;
+use crate::storage::{self, Journal, Save, Slot, Unread};
+use crate::{certificate, learning, lessons};
 use gloo::timers::future::TimeoutFuture;
 use lesson::work::{self, LESSON_LINK, Student, WorkError};
 use lesson::{Lesson, Work};
 use locale::text;
 use share::Rc;
+use wire::Purpose;
+use wire::lessons::Listed;
 
 /// Real milliseconds after which a database that did not answer is asked again.
 const AGAIN_MS: u32 = 1000;
 
-/// A slot for a work that came from elsewhere. Two labs may show the same: their seeds and instants
-/// tell them apart. Where a work does not say what it showed, what was done in it counts.
-fn slot_beside(work: &Work) -> String {
-    let done = || serde_json::to_string(&(work.head.free, &work.acts)).unwrap_or_default();
-    let seen = if work.seen == 0 { share::fnv(done().as_bytes()) } else { work.seen };
-    format!("{}@{:x}-{:x}-{seen:x}", work.lesson, work.head.seed, work.now)
-}
-
 /// Keeps a work that is not open. Whether there was room.
-fn keep(slot: &str, work: &Work) -> bool {
+fn keep(slot: &Slot, work: &Work) -> bool {
     let mut journal = Journal::of(slot);
     journal.begin(work);
     journal.clock(work.now, work.passed.unwrap_or(0));
@@ -38,16 +30,10 @@ fn keep(slot: &str, work: &Work) -> bool {
     kept
 }
 
-/// Whether a place holds the learner's own work. One that came from elsewhere has numbers behind
-/// the lesson's name ([`slot_beside`]).
-fn is_own(slot: &str) -> bool {
-    slot.split_once(".md@").is_none_or(|(_, work)| !work.contains('-'))
-}
-
 impl Effects {
     /// Keeps a work whose own place is about to hold something else, and says where it is.
     pub(super) fn put_beside(&mut self, work: &Work) {
-        let slot = slot_beside(work);
+        let slot = Slot::beside(work);
         if keep(&slot, work) {
             self.out.push(Action::Notice(Notice::Beside { slot }));
         } else {
@@ -58,7 +44,7 @@ impl Effects {
 
     /// The browser does not give out what is kept of a lab that shall be opened. It often does a
     /// moment later; until then nothing of it is touched.
-    pub(super) fn ask_again(&mut self, slot: String) {
+    pub(super) fn ask_again(&mut self, slot: Slot) {
         if self.opening.as_ref().and_then(Keeping::slot) != Some(&slot) {
             return;
         }
@@ -67,7 +53,7 @@ impl Effects {
         wasm_bindgen_futures::spawn_local(async move {
             TimeoutFuture::new(AGAIN_MS).await;
             let pieces = storage::pieces(&slot).await;
-            dispatch.emit(Action::Pieces(slot, pieces));
+            dispatch.emit(Action::labs(Keeping::Pieces(slot, pieces)));
         });
     }
 
@@ -90,8 +76,8 @@ impl Effects {
             match storage::peek(&slot).await {
                 Ok(theirs) if own.starts_with(&theirs.acts) => {}
                 Ok(theirs) => {
-                    let work = theirs.work(lessons::file_of(&slot));
-                    let beside = slot_beside(&work);
+                    let work = theirs.work(slot.file());
+                    let beside = Slot::beside(&work);
                     if keep(&beside, &work) {
                         dispatch.emit(Action::Notice(Notice::Aside { slot: beside }));
                     } else {
@@ -102,19 +88,19 @@ impl Effects {
                 Err(Unread::Now) => {
                     dispatch.emit(Action::Notice(Notice::Unread { slot }));
                     TimeoutFuture::new(AGAIN_MS).await;
-                    dispatch.emit(Action::KeepHere);
+                    dispatch.emit(Action::labs(Keeping::KeepHere));
                     return;
                 }
             }
-            dispatch.emit(Action::TakeBack);
+            dispatch.emit(Action::labs(Keeping::TakeBack));
         });
     }
 
     /// Puts all own labs into a file under the learner's name. `open` is the simulator's work.
     pub(super) fn gather(&self, student: Student, open: Work, purpose: Purpose) {
         let slot = &self.labs[0].slot;
-        let open = is_own(slot).then_some(open);
-        let others = storage::slots().into_iter().filter(|other| is_own(other) && other != slot);
+        let open = slot.is_own().then_some(open);
+        let others = storage::slots().into_iter().filter(|other| other.is_own() && other != slot);
         let (others, dispatch) = (others.collect::<Vec<_>>(), self.dispatch.clone());
         wasm_bindgen_futures::spawn_local(async move {
             let mut works: Vec<Work> = open.into_iter().collect();
@@ -125,7 +111,7 @@ impl Effects {
                     continue;
                 };
                 let passed = kept.passed;
-                works.push(kept.work(lessons::file_of(&slot)).signed(student.clone(), passed));
+                works.push(kept.work(slot.file()).signed(student.clone(), passed));
             }
             works.retain(|work| work.acts.iter().any(|act| act.deed.runs()));
             let letters = student.name.chars().filter(|c| c.is_alphanumeric() || *c == ' ');
@@ -134,7 +120,7 @@ impl Effects {
             let text = work::all_to_text(works);
             let action = match purpose {
                 Purpose::Download => download(&file, &text),
-                Purpose::Certificate => Some(Action::Certify(Certify::Gathered(text))),
+                Purpose::Certificate => Some(Action::Certify(certificate::Action::Gathered(text))),
             };
             action.into_iter().for_each(|action| dispatch.emit(action));
             if !missing.is_empty() {
@@ -170,7 +156,7 @@ impl Effects {
                 self.open_something();
             }
             Ok(work) => {
-                let slot = slot_beside(&work);
+                let slot = Slot::beside(&work);
                 // Opened before: whoever went on with it there finds that.
                 if !storage::is_kept(&slot) {
                     self.brought = Some((slot.clone(), work));
@@ -191,11 +177,11 @@ impl Effects {
     fn open_linked_lesson(&mut self, link: &str) {
         match work::lesson_from_link(link) {
             Ok(text) => {
-                let slot = format!("aula-{:x}.md", share::fnv(text.as_bytes()));
+                let slot = Slot::Lesson(format!("aula-{:x}.md", share::fnv(text.as_bytes())));
                 if storage::is_kept(&slot) {
                     self.open(&slot);
                 } else {
-                    self.read(&slot, text);
+                    self.read(slot, text);
                 }
             }
             Err(error) => self.bad_work(&error),
@@ -205,16 +191,17 @@ impl Effects {
     /// Tells the page of the kept labs that the course does not list.
     pub(super) fn list_kept(&mut self) {
         // Where two lessons were merged, the successor's row opens only one of their works.
-        let is_hidden = |slot: &String, lesson: &Listed| {
-            slot == lessons::file_of(slot) && lessons::place(lesson.file.to_owned()) != *slot
+        let is_hidden = |slot: &Slot, lesson: &Listed| {
+            matches!(slot, Slot::Lesson(_))
+                && lessons::place(Slot::Lesson(lesson.file.to_owned())) != *slot
         };
-        let is_unlisted = |slot: &String| {
-            is_own(slot) && lessons::find(slot).is_none_or(|it| is_hidden(slot, it))
+        let is_unlisted = |slot: &Slot| {
+            slot.is_own() && lessons::find(slot.file()).is_none_or(|it| is_hidden(slot, it))
         };
-        let listed = |slot: String| {
+        let listed = |slot: Slot| {
             let text = Journal::of(&slot).head()?.text?;
             let title = Some(Lesson::header(&text).title).filter(|title| !title.is_empty());
-            Some((title.unwrap_or_else(|| slot.clone()), slot))
+            Some((title.unwrap_or_else(|| slot.key()), slot))
         };
         let mut all: Vec<_> =
             storage::slots().into_iter().filter(is_unlisted).filter_map(listed).collect();
@@ -229,7 +216,7 @@ impl Effects {
         let mut for_open = None;
         for work in works {
             passed.push((work.lesson.clone(), work.passed.unwrap_or(0) as usize));
-            let (mut slot, open) = (work.lesson.clone(), self.open_lab());
+            let (mut slot, open) = (Slot::from_key(&work.lesson), self.open_lab());
             let is_open = open.exists() && open.slot == slot;
             let is_used = match is_open {
                 // A file can hold two works of one lesson, and only one gets the lesson's place.
@@ -237,8 +224,9 @@ impl Effects {
                 false => storage::is_used(&slot),
             };
             if is_used {
-                slot = slot_beside(&work);
-                let title = lessons::find(&slot).map_or(work.lesson.as_str(), |it| it.title());
+                slot = Slot::beside(&work);
+                let title =
+                    lessons::find(slot.file()).map_or(work.lesson.as_str(), |it| it.title());
                 beside.push((slot.clone(), title.to_owned()));
                 if storage::is_kept(&slot) {
                     continue;
@@ -251,36 +239,14 @@ impl Effects {
         }
         match for_open {
             Some(work) => {
-                let slot = work.lesson.clone();
+                let slot = Slot::from_key(&work.lesson);
                 self.brought = Some((slot.clone(), work));
                 self.open(&slot);
             }
             None => self.open_something(),
         }
         self.list_kept();
-        self.out.push(Action::Passed(passed));
+        self.out.push(Action::Learn(learning::Action::Passed(passed)));
         self.out.push(Action::Notice(Notice::Works { kept, lost, beside }));
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{is_own, slot_beside};
-    use lesson::Work;
-    use lesson::work::Head;
-
-    #[test]
-    fn a_work_that_came_from_elsewhere_is_not_the_learners_own() {
-        assert!(["", "@3 managers", "05-x.md", "05-x.md@novo"].into_iter().all(is_own));
-        let work = Work::new("05-x.md", Head::default(), Vec::new(), 1, 1);
-        assert!(!is_own(&slot_beside(&work)));
-    }
-
-    #[test]
-    fn works_that_do_not_say_what_they_showed_have_places_of_their_own() {
-        let free = |machines| Head { free: Some((1, machines)), ..Head::default() };
-        let work = |machines| Work::new("", free(machines), Vec::new(), 0, 0);
-        assert_eq!(slot_beside(&work(2)), slot_beside(&work(2)));
-        assert_ne!(slot_beside(&work(2)), slot_beside(&work(3)));
     }
 }

@@ -1,11 +1,11 @@
-//! Files dropped on the page, or chosen for it.
+//! Files dropped on the page.
 
-use crate::action::Action;
-use crate::files::{Aim, Files};
+use crate::shared::{Aim, Intent};
+use crate::state::Action;
 use gloo::events::{EventListener, EventListenerOptions};
 use js_sys::Array;
 use wasm_bindgen::prelude::*;
-use web_sys::{DataTransfer, DragEvent, Element, Event, HtmlInputElement};
+use web_sys::{DataTransfer, DragEvent, Element, Event};
 use yew::Callback;
 
 #[wasm_bindgen]
@@ -60,7 +60,7 @@ pub(crate) fn listen(dispatch: &Callback<Action>) -> Drops {
             event.prevent_default();
             dispatch.emit(Action::Dragging(false));
             let aim = Aim::Any(machine_at(event).unwrap_or_default());
-            dispatch.emit(Action::Files(Files::Handed(aim, files)));
+            dispatch.emit(Action::Page(Intent::Read(aim, files)));
         }
     });
     Drops { _listeners: [over("dragenter"), over("dragover"), leave, put] }
@@ -82,12 +82,4 @@ fn machine_at(event: &Event) -> Option<String> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let own = target.closest("[data-machine]:not(.cmd), [data-terminal]").ok()??;
     ["data-machine", "data-terminal"].iter().find_map(|name| own.get_attribute(name))
-}
-
-/// The files that were chosen in a field.
-pub(crate) fn chosen(field: &HtmlInputElement) -> Vec<JsValue> {
-    let files = field.files().map(|files| Array::from(&files).to_vec());
-    // The same file may be chosen again after it was edited.
-    field.set_value("");
-    files.unwrap_or_default()
 }

@@ -1,12 +1,12 @@
 //! Reads the files and folders that a person handed to the page.
 
-use crate::files::{FOR_MACHINE, Read};
 use author::class::belongs;
 use js_sys::{Array, Function, Promise, Uint8Array};
 use locale::{Text, text};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
+use wire::files::{FOR_MACHINE, Read};
 
 /// Files and folders that are read at once.
 pub(crate) const MOST: usize = 2000;

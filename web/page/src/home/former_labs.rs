@@ -1,15 +1,16 @@
 //! The list of the free labs that are kept beside the open one.
 
-use super::{icon, send};
-use crate::action::{Action, Model};
-use crate::state::FreeLab;
+use super::FreeLab;
+use crate::shared::{Intent, Keeping, Model};
+use crate::widgets::{icon, send};
 use js_sys::Date;
 use locale::{Tongue, say, text};
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 /// Rows for the course's home.
-pub(super) fn former_labs(tongue: Tongue, labs: &[FreeLab], dispatch: &Callback<Action>) -> Html {
+pub(super) fn former_labs(tongue: Tongue, labs: &[FreeLab], dispatch: &Callback<Intent>) -> Html {
+    let act = |order| send(dispatch, Intent::Labs(order));
     let row = |lab: &FreeLab| {
         let shape = match lab.model {
             Model::Swarm(managers, workers) => {
@@ -20,9 +21,9 @@ pub(super) fn former_labs(tongue: Tongue, labs: &[FreeLab], dispatch: &Callback<
             }
         };
         html! {
-            <li key={lab.slot.clone()}>
+            <li key={lab.slot.key()}>
                 <button type="button" class="item" data-former-lab=""
-                    onclick={send::<MouseEvent>(dispatch, Action::OpenLesson(lab.slot.clone()))}>
+                    onclick={act(Keeping::Open(lab.slot.clone()))}>
                     <span class="grow">{ shape }{ " · Docker " }{ lab.docker.name() }
                         <code>{ &lab.command }</code></span>
                     <small class="c-3 tn">{ lab.changed_ms.map(|ms| date(ms, tongue)) }</small>
@@ -32,7 +33,7 @@ pub(super) fn former_labs(tongue: Tongue, labs: &[FreeLab], dispatch: &Callback<
                         title={text!(tongue => "page.delete")}>
                         { icon("x", 12) }</summary>
                     <button type="button" class="btn s" data-delete-lab=""
-                        onclick={send::<MouseEvent>(dispatch, Action::DeleteLab(lab.slot.clone()))}>
+                        onclick={act(Keeping::DeleteLab(lab.slot.clone()))}>
                         { text!(tongue => "page.delete-for-good") }</button>
                 </details>
             </li>

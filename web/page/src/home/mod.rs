@@ -1,20 +1,40 @@
 //! The course's home: what this is, where to begin, and the units with what was done in them.
 
-use super::former_labs::former_labs;
-use super::{chooser, coloured, draw_night, icon, prose, send};
-use crate::action::Action;
-use crate::certificate::Certify;
-use crate::files::Aim;
-use crate::lessons::{self, Listed, course};
-use crate::own_course;
-use crate::progress::Progress;
-use crate::state::{FreeLab, Screen};
+mod former_labs;
+
+use crate::lessons::progress::Progress;
+use crate::lessons::{self, course, own_course};
+use crate::shared::{Aim, Intent, Keeping, Model, Screen};
+use crate::storage::Slot;
+use crate::widgets::{chooser, coloured, draw_night, icon, prose, send, student};
+use former_labs::former_labs;
 use lesson::format::course::Unit;
 use lesson::work::Student;
 use locale::{Tongue, say, text};
 use share::Rc;
 use web_sys::HtmlInputElement;
+use wire::lessons::Listed;
 use yew::prelude::*;
+
+/// The kept labs that the home lists beside the course.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct State {
+    pub(crate) free_labs: Rc<Vec<FreeLab>>,
+    /// The title and the slot of each kept lesson that the course does not list.
+    pub(crate) lessons: Rc<Vec<(String, Slot)>>,
+}
+
+/// A free lab that is kept and not open.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct FreeLab {
+    pub(crate) slot: Slot,
+    pub(crate) model: Model,
+    pub(crate) docker: api::Release,
+    /// Its last command.
+    pub(crate) command: String,
+    /// When that was typed, in milliseconds since 1970.
+    pub(crate) changed_ms: Option<u64>,
+}
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -23,13 +43,11 @@ pub(crate) struct Props {
     pub(crate) file: AttrValue,
     pub(crate) title: AttrValue,
     pub(crate) progress: Rc<Progress>,
-    pub(crate) free_labs: Rc<Vec<FreeLab>>,
-    /// The title and the slot of each kept lesson that the course does not list.
-    pub(crate) kept: Rc<Vec<(String, String)>>,
+    pub(crate) kept: State,
     /// The nights on call that were solved without help, and all of them.
     pub(crate) nights: (usize, usize),
     pub(crate) student: Student,
-    pub(crate) dispatch: Callback<Action>,
+    pub(crate) dispatch: Callback<Intent>,
 }
 
 /// The home.
@@ -49,11 +67,12 @@ pub(crate) fn Home(props: &Props) -> Html {
         (1..).zip(&course().units).filter_map(|it| unit(props, it, &sought)).collect();
     // Lessons outside the course are listed once somebody has worked in them.
     let is_begun = |it: &&Listed| {
-        !it.is_in_course() && !course::is_night(it.file) && props.progress.passed(it) > 0
+        !lessons::is_in_course(it) && !course::is_night(it.file) && props.progress.passed(it) > 0
     };
     let others = lessons::LIST.iter().filter(is_begun).map(|it| row(props, it));
-    let others: Vec<Html> = others.chain(props.kept.iter().map(|it| kept(props, it))).collect();
-    let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
+    let others: Vec<Html> =
+        others.chain(props.kept.lessons.iter().map(|it| kept(props, it))).collect();
+    let act = |action: Intent| send(&props.dispatch, action);
     html! {
         <main class="screen home"><div class="column">
             <h2 tabindex="-1">{ &course().title }</h2>
@@ -74,24 +93,24 @@ pub(crate) fn Home(props: &Props) -> Html {
                         <ol>{ for others }</ol></section>
                 }
             </div>
-            if !props.free_labs.is_empty() {
+            if !props.kept.free_labs.is_empty() {
                 <h3>{ text!(tongue => "page.former-labs") }</h3>
-                { former_labs(tongue, &props.free_labs, &props.dispatch) }
+                { former_labs(tongue, &props.kept.free_labs, &props.dispatch) }
             }
             <h3>{ text!(tongue => "page.home.your-work") }</h3>
-            { super::share_menu::all_works(tongue, &props.student, &props.dispatch) }
+            { student::all_works(tongue, &props.student, &props.dispatch) }
             <div class="acts">
                 { chooser("btn", text!(tongue => "page.open-file"), false, Aim::Any(String::new()),
                     &props.dispatch) }
                 <button type="button" class="btn" data-certificate=""
-                    onclick={act(Action::Certify(Certify::Open))}>
+                    onclick={act(Intent::Certificate)}>
                     { text!(tongue => "page.certificate.mine") }</button>
                 <button type="button" class="btn" data-teachers=""
-                    onclick={act(Action::Screen(Screen::Teachers))}>
+                    onclick={act(Intent::Screen(Screen::Teachers))}>
                     { text!(tongue => "page.teachers") }</button>
                 if own_course::get().is_some_and(|own| own.can_leave) {
                     <button type="button" class="btn q" data-leave-course=""
-                        onclick={act(Action::LeaveCourse)}>
+                        onclick={act(Intent::Labs(Keeping::LeaveCourse))}>
                         { text!(tongue => "page.home.leave") }</button>
                 }
             </div>
@@ -108,14 +127,14 @@ fn plain(text: &str) -> String {
     text.trim().to_lowercase().chars().map(bare).collect()
 }
 
-fn open(lesson: &Listed) -> Action {
-    Action::OpenLesson(lesson.file.to_owned())
+fn open(lesson: &Listed) -> Intent {
+    Intent::lesson(lesson.file)
 }
 
 /// The way back to the open lab, and on to the lesson that is next.
 fn go_on(props: &Props) -> Html {
     let tongue = props.tongue;
-    let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
+    let act = |action: Intent| send(&props.dispatch, action);
     let here = lessons::find(&props.file);
     let next = props.progress.next(here);
     let back = say!(tongue => "page.home.back", title = props.title);
@@ -123,7 +142,7 @@ fn go_on(props: &Props) -> Html {
         <div class="acts">
             if let Some(next) = next {
                 <button type="button" class="btn p" data-go-on="" onclick={act(match here {
-                    Some(here) if here == next => Action::Screen(Screen::Lab),
+                    Some(here) if here == next => Intent::Screen(Screen::Lab),
                     _ => open(next),
                 })}>
                     { icon("play", 12) }
@@ -132,10 +151,11 @@ fn go_on(props: &Props) -> Html {
             }
             if next.is_none() || next != here {
                 <button type="button" class="btn" data-back=""
-                    onclick={act(Action::Screen(Screen::Lab))}>
+                    onclick={act(Intent::Screen(Screen::Lab))}>
                     { back }</button>
             }
-            <button type="button" class="btn q" data-restart="" onclick={act(Action::Restart)}>
+            <button type="button" class="btn q" data-restart=""
+                onclick={act(Intent::Labs(Keeping::Restart))}>
                 { say!(tongue => "page.home.restart", title = props.title) }</button>
         </div>
     }
@@ -144,11 +164,11 @@ fn go_on(props: &Props) -> Html {
 fn doors(props: &Props) -> Html {
     let tongue = props.tongue;
     let (solved, all) = props.nights;
-    let door = |label: &str, about: &str, file: Option<&str>, action: Action| {
+    let door = |label: &str, about: &str, file: Option<&str>, action: Intent| {
         html! {
             <button type="button" class="door" data-door={file.map(str::to_owned)}
                 data-free-lab={file.is_none().then_some("")}
-                onclick={send::<MouseEvent>(&props.dispatch, action)}>
+                onclick={send(&props.dispatch, action)}>
                 <b>{ label }</b><span>{ prose::sentence(about) }</span></button>
         }
     };
@@ -158,9 +178,9 @@ fn doors(props: &Props) -> Html {
     html! {
         <div class="doors">{ for own }
             { door(text!(tongue => "page.free-lab"), text!(tongue => "page.home.free"), None,
-                Action::FreeLab) }
+                Intent::Labs(Keeping::FreeLab)) }
             <button type="button" class="door" data-rehearsal-door=""
-                onclick={send::<MouseEvent>(&props.dispatch, Action::Screen(Screen::Rehearsal))}>
+                onclick={send(&props.dispatch, Intent::Screen(Screen::Rehearsal))}>
                 <b>{ text!(tongue => "page.rehearsal") }</b>
                 <span>{ text!(tongue => "page.home.rehearsal") }</span></button>
             if own_course::get().is_none() {
@@ -203,10 +223,11 @@ fn unit(props: &Props, (number, unit): (u32, &Unit), sought: &str) -> Option<Htm
     })
 }
 
-fn kept(props: &Props, (title, slot): &(String, String)) -> Html {
+fn kept(props: &Props, (title, slot): &(String, Slot)) -> Html {
+    let open = Intent::Labs(Keeping::Open(slot.clone()));
     html! {
-        <li key={slot.clone()}><button type="button" class="item" data-open-lesson={slot.clone()}
-            onclick={send::<MouseEvent>(&props.dispatch, Action::OpenLesson(slot.clone()))}>
+        <li key={slot.key()}><button type="button" class="item" data-open-lesson={slot.key()}
+            onclick={send(&props.dispatch, open)}>
             { coloured("c-3", "book", 15) }<span class="grow">{ title }</span></button></li>
     }
 }
@@ -226,7 +247,7 @@ fn row(props: &Props, lesson: &'static Listed) -> Html {
     html! {
         <li key={lesson.file}><button type="button" class="item" data-open-lesson={lesson.file}
             aria-current={(lessons::find(&props.file) == Some(lesson)).then_some("true")}
-            onclick={send::<MouseEvent>(&props.dispatch, open(lesson))}>
+            onclick={send(&props.dispatch, open(lesson))}>
             { coloured(class, sign, 15) }<span class="vh">{ said }</span>
             <span class="grow">{ lesson.title() }</span>
             if untranslated { <span class="pill">{ text!(tongue => "page.untranslated") }</span> }

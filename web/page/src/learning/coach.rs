@@ -1,13 +1,13 @@
 //! Help beside the terminal: the step's ticks, the one message that counts, the way on.
 
-use super::prose::{self, Context};
-use super::{coloured, icon, result, send};
-use crate::action::Action;
-use crate::state::LessonShown;
+use super::{Action, result};
+use crate::widgets::prose::{self, Context};
+use crate::widgets::{coloured, icon, send};
 use api::Timestamp;
 use lesson::{CheckView, State, StepView};
 use locale::{Tongue, say, text};
 use share::Rc;
+use wire::LessonShown;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -18,6 +18,7 @@ pub(crate) struct Props {
     pub(crate) seconds: u64,
     pub(crate) hang: Option<String>,
     pub(crate) undone: Option<String>,
+    pub(crate) dispatch: Callback<Action>,
 }
 
 /// The strip above the terminals. A narrow screen shows it below the lesson and the map too.
@@ -42,7 +43,7 @@ pub(crate) fn Coach(props: &Props) -> Html {
                 <ul class="ticks" aria-label={text!(tongue => "page.check")}>
                     { for step.checks.iter().filter(shown).map(|check| tick(props, step, check)) }
                     { for due.map(|at| countdown(props, at)) }
-                    if let Some(id) = lesson.late_guess() { { without_guess(context, id) } }
+                    if let Some(id) = lesson.late_guess() { { without_guess(props, id) } }
                 </ul>
             }
             <div role="status" data-message="">
@@ -65,12 +66,12 @@ fn instruction(context: &Context, lesson: &LessonShown, step: &StepView) -> Html
     }
 }
 
-fn without_guess(context: &Context, id: &str) -> Html {
+fn without_guess(props: &Props, id: &str) -> Html {
     let pass = Action::Answer { id: id.to_owned(), value: String::new() };
     html! {
         <li class="on"><button type="button" class="btn s" data-without-guess=""
-            onclick={send::<MouseEvent>(&context.dispatch, pass)}>
-            { text!(context.tongue => "page.without-guess") }</button></li>
+            onclick={send(&props.dispatch, pass)}>
+            { text!(props.context.tongue => "page.without-guess") }</button></li>
     }
 }
 
@@ -138,7 +139,7 @@ fn countdown(props: &Props, at: Timestamp) -> Html {
             <small class="tn" data-due={left.clone()}>
                 { say!(tongue => "page.seconds-left", seconds = left) }</small>
             <button type="button" class="btn s" data-skip-time=""
-                onclick={send::<MouseEvent>(&props.context.dispatch, Action::Skip(at))}>
+                onclick={send(&props.dispatch, Action::Skip(at))}>
                 { icon("next", 12) }{ text!(tongue => "page.skip-time") }</button>
         </li>
     }

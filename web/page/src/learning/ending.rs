@@ -1,20 +1,19 @@
 //! The end of a lesson: what comes next, and at the end of a unit or of the course, what the
 //! learner can do now.
 
-use super::lesson_pane::Props;
-use super::{coloured, draw_night, prose, send};
-use crate::action::Action;
-use crate::certificate::Certify;
-use crate::lessons::{self, Listed, course};
-use crate::own_course;
-use crate::state::{LessonShown, Screen};
+use super::pane::Props;
+use crate::lessons::{self, course, own_course};
+use crate::shared::{Intent, Keeping, Screen};
+use crate::widgets::{coloured, draw_night, prose, send, student};
 use locale::{say, text};
+use wire::LessonShown;
+use wire::lessons::Listed;
 use yew::prelude::*;
 
 /// What stands behind the last step.
 pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
     let (context, tongue) = (&props.context, props.context.tongue);
-    let act = |action: Action| send::<MouseEvent>(&context.dispatch, action);
+    let act = |action: Intent| send(&context.dispatch, action);
     let own = lessons::find(&lesson.file);
     let next = lessons::after(&lesson.file).map(|it| it.file.to_owned());
     let is_last = own.is_some_and(|own| course().lessons().next_back() == Some(own.file));
@@ -32,18 +31,18 @@ pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
             } }</h2>
             if lesson.view.is_exam {
                 <p><b>{ text!(tongue => "page.exam.hand-in") }</b></p>
-                { super::share_menu::all_works(tongue, &props.student, &context.dispatch) }
+                { student::all_works(tongue, &props.student, &context.dispatch) }
             }
             { own.and_then(|own| outcome(props, own, is_last)) }
             <div class="acts ways">
                 if let Some(next) = next {
                     <button type="button" class="btn p" data-next-lesson=""
-                        onclick={act(Action::OpenLesson(next.clone()))}>
+                        onclick={act(Intent::lesson(&next))}>
                         { say!(tongue => "page.next-lesson", title = title(&next)) }</button>
                 }
                 if is_last {
                     <button type="button" class="btn p" data-certificate=""
-                        onclick={act(Action::Certify(Certify::Open))}>
+                        onclick={act(Intent::Certificate)}>
                         { text!(tongue => "page.certificate.mine") }</button>
                 }
                 if is_last && own_course::get().is_none() {
@@ -53,7 +52,7 @@ pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
                 }
                 { for course().doors.iter().filter(|door| is_other(&door.file)).map(|door| html! {
                     <button type="button" class="btn" data-door={door.file.clone()}
-                        onclick={act(Action::OpenLesson(door.file.clone()))}>
+                        onclick={act(Intent::lesson(&door.file))}>
                         { &door.label }{ ": " }{ title(&door.file) }</button>
                 }) }
             </div>
@@ -65,9 +64,10 @@ pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
                         onclick={draw_night(&context.dispatch)}>
                         { text!(tongue => "page.night.another") }</button>
                 }
-                <button type="button" class="btn" onclick={act(Action::Screen(Screen::Home))}>
+                <button type="button" class="btn" onclick={act(Intent::Screen(Screen::Home))}>
                     { text!(tongue => "page.home.all") }</button>
-                <button type="button" class="btn q" onclick={act(Action::Restart)}>
+                <button type="button" class="btn q"
+                    onclick={act(Intent::Labs(Keeping::Restart))}>
                     { text!(tongue => "page.restart") }</button>
             </div>
         </div></section>

@@ -1,6 +1,6 @@
 //! The text beside a lab without a lesson: three things to try.
 
-use super::prose::{self, Context};
+use crate::widgets::prose::{self, Context};
 use locale::text;
 use yew::prelude::*;
 

@@ -1,54 +1,194 @@
-//! The learner's moves in the lesson's pane.
+//! The learner in a lesson: its pane, the coach, an exam's gate, and how far the course was taken.
 
-use super::{Effect, Keeping, Order, Part, another_lab, close_request};
-use crate::state::{State, Tab};
+mod coach;
+mod ending;
+mod free_lab;
+mod gate;
+mod on_call;
+mod pane;
+mod preface;
+mod question;
+mod result;
+mod solution;
 
-pub(super) fn reveal(state: &mut State, part: Part) -> Vec<Effect> {
-    if state.frame.lesson.is_some() {
-        state.tab = Tab::Lesson;
+pub(crate) use coach::Coach;
+pub(crate) use gate::gate;
+pub(crate) use pane::LessonPane;
+
+use crate::lessons;
+use crate::lessons::progress::Progress;
+use crate::platform::dom::Part;
+use crate::shared::{Effect, Gate, Intent, Keeping, Screen, Shared, Tab, and, set};
+use crate::storage::Slot;
+use api::Timestamp;
+use lesson::work::Student;
+use locale::text;
+use on_call::OnCall;
+use share::Rc;
+use wire::{Frame, Order};
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct State {
+    /// Steps whose solution is open.
+    pub(crate) solved: Vec<String>,
+    /// Whether a person folded the column of a free lab away, or opened it.
+    pub(crate) folded: Option<bool>,
+    /// The exam that waits for its student's name.
+    pub(crate) gate: Gate,
+    pub(crate) progress: Rc<Progress>,
+    pub(crate) on_call: OnCall,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Action {
+    /// The step's text comes into view.
+    Step,
+    /// So does its heading, from below the lesson's preamble.
+    Begin,
+    /// Whether the column of a free lab is folded away.
+    Fold(bool),
+    /// Time hurries to an instant.
+    Skip(Timestamp),
+    StepStart,
+    Hint,
+    Solution(String),
+    /// The step's solution is typed before the learner's eyes, or no longer.
+    ShowMe,
+    Answer {
+        id: String,
+        value: String,
+    },
+    /// An exam asks who its student is.
+    Gate(Gate),
+    BeginExam(Student),
+    SkipStep,
+    /// Steps passed of lessons, as a file says.
+    Passed(Vec<(String, usize)>),
+    Page(Intent),
+}
+
+const PROGRESS: &str = "progress";
+const ON_CALL: &str = "on-call";
+
+impl State {
+    /// The state that the browser's settings hold.
+    pub(crate) fn kept(setting: impl Fn(&'static str) -> String) -> Self {
+        let progress = Rc::new(Progress::from_text(&setting(PROGRESS)));
+        Self { progress, on_call: OnCall::from_text(&setting(ON_CALL)), ..Self::default() }
+    }
+
+    pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
+        match action {
+            Action::Step => reveal(shared, Part::Title),
+            Action::Begin => reveal(shared, Part::Step),
+            Action::Fold(folded) => and(set(&mut self.folded, Some(folded)), Effect::Focus),
+            Action::Skip(to) => {
+                vec![Effect::Ask(Intent::Resume), Effect::Desk(Order::Skip(to)), Effect::Focus]
+            }
+            Action::StepStart => vec![Effect::Desk(Order::StepStart), Effect::Focus],
+            Action::Hint => and(reveal(shared, Part::Hint), Effect::Desk(Order::Hint)),
+            Action::Solution(step) => self.toggle_solution(shared, step),
+            Action::ShowMe => vec![Effect::Ask(Intent::Resume), Effect::Desk(Order::ShowMe)],
+            Action::Answer { id, value } => answer(id, value),
+            Action::Gate(gate) => {
+                and(set(&mut self.gate, gate), Effect::Ask(Intent::Screen(Screen::Gate)))
+            }
+            Action::BeginExam(student) => {
+                let begin = Keeping::BeginExam(std::mem::take(&mut self.gate), student.clone());
+                and(shared.remember(student), Effect::Ask(Intent::Labs(begin)))
+            }
+            Action::SkipStep => vec![Effect::Desk(Order::SkipStep), Effect::Desk(Order::TurnPage)],
+            Action::Passed(lessons) => vec![self.take_passed(lessons)],
+            Action::Page(intent) => vec![Effect::Ask(intent)],
+        }
+    }
+
+    /// Whether the column beside a free lab is folded away. A large lab needs its room.
+    pub(crate) fn is_folded(&self, shared: &Shared) -> bool {
+        let is_large = shared.picture.cards.len() > 6 || shared.picture.services.len() > 2;
+        shared.frame.lesson.is_none() && self.folded.unwrap_or(is_large)
+    }
+
+    /// Follows a new frame, which has replaced `before`.
+    pub(crate) fn take_frame(&mut self, shared: &mut Shared, before: &Frame) -> Vec<Effect> {
+        let mut effects = follow_step(shared, before);
+        effects.extend(self.note_night(shared));
+        let progress = shared.frame.lesson.as_ref().and_then(|lesson| self.progress.with(lesson));
+        effects.extend(progress.map(|progress| self.advance(progress)));
+        effects
+    }
+
+    fn toggle_solution(&mut self, shared: &mut Shared, step: String) -> Vec<Effect> {
+        let mut effects = reveal(shared, Part::Solution);
+        if let Some(at) = self.solved.iter().position(|s| *s == step) {
+            self.solved.remove(at);
+        } else {
+            self.solved.push(step);
+            effects.push(Effect::Desk(Order::Solution));
+            effects.extend(self.note_night(shared));
+        }
+        effects
+    }
+
+    pub(crate) fn draw_night(&mut self, shared: &Shared, random: u32) -> Vec<Effect> {
+        let open = shared.frame.lesson.as_ref().map_or("", |lesson| &lesson.file);
+        let Some(night) = self.on_call.draw(open, random) else { return Vec::new() };
+        let anew = Keeping::Anew(Slot::Lesson(night.to_owned()));
+        vec![Effect::Ask(Intent::Labs(anew)), Effect::Keep(ON_CALL, self.on_call.to_text())]
+    }
+
+    /// Keeps how the open night on call has gone, once that is decided.
+    fn note_night(&mut self, shared: &Shared) -> Option<Effect> {
+        self.on_call = self.on_call.with(shared.frame.lesson.as_ref()?, !self.solved.is_empty())?;
+        Some(Effect::Keep(ON_CALL, self.on_call.to_text()))
+    }
+
+    fn take_passed(&mut self, lessons: Vec<(String, usize)>) -> Effect {
+        let further = |progress: Progress, (file, passed): (String, usize)| {
+            let found = lessons::find(&file);
+            found
+                .and_then(|lesson| progress.with_steps(lesson, lesson.worth(&file, passed)))
+                .unwrap_or(progress)
+        };
+        let progress = lessons.into_iter().fold((*self.progress).clone(), further);
+        self.advance(progress)
+    }
+
+    /// The course was taken further.
+    fn advance(&mut self, progress: Progress) -> Effect {
+        self.progress = Rc::new(progress);
+        Effect::Keep(PROGRESS, self.progress.to_text())
+    }
+}
+
+fn reveal(shared: &mut Shared, part: Part) -> Vec<Effect> {
+    if shared.frame.lesson.is_some() {
+        shared.tab = Tab::Lesson;
     }
     vec![Effect::Reveal(part)]
 }
 
-/// The next step begins with a clear map.
-pub(super) fn turn_page(state: &mut State) -> Vec<Effect> {
-    close_request(state);
-    (state.picked, state.split, state.long) = (None, None, 0);
-    state.tab = Tab::Lesson;
-    vec![Effect::Desk(Order::Why(None)), Effect::Desk(Order::TurnPage), Effect::Focus]
-}
-
 /// The button that passes over a guess goes away, so the cursor needs another place.
-pub(super) fn answer(id: String, value: String) -> Vec<Effect> {
+fn answer(id: String, value: String) -> Vec<Effect> {
     let focus = value.is_empty().then_some(Effect::Focus);
     std::iter::once(Effect::Desk(Order::Answer { id, value })).chain(focus).collect()
 }
 
-pub(super) fn toggle_solution(state: &mut State, step: String) -> Vec<Effect> {
-    let mut effects = reveal(state, Part::Solution);
-    match state.solved.iter().position(|s| *s == step) {
-        Some(at) => {
-            state.solved.remove(at);
-        }
-        None => {
-            state.solved.push(step);
-            effects.push(Effect::Desk(Order::Solution));
-            effects.extend(note_night(state));
-        }
+/// A new step begins at its title, and a step that ends shows its result.
+fn follow_step(shared: &mut Shared, before: &Frame) -> Vec<Effect> {
+    let (Some(old), Some(new)) = (&before.lesson, &shared.frame.lesson) else { return Vec::new() };
+    if (&old.file, old.page) != (&new.file, new.page) {
+        shared.summary = new
+            .step()
+            .map_or(text!(shared.language => "page.finished"), |step| &step.heading)
+            .to_owned();
+        let ends = old.file == new.file && !old.view.steps.is_empty() && new.step().is_none();
+        return [Part::Title]
+            .into_iter()
+            .chain(ends.then_some(Part::End))
+            .map(Effect::Reveal)
+            .collect();
     }
-    effects
-}
-
-pub(super) fn draw_night(state: &mut State, random: u32) -> Vec<Effect> {
-    let open = state.frame.lesson.as_ref().map_or("", |lesson| &lesson.file);
-    let Some(night) = state.on_call.draw(open, random) else { return Vec::new() };
-    let mut effects = another_lab(state, Keeping::Anew(night.to_owned()));
-    effects.push(Effect::Keep("on-call", state.on_call.to_text()));
-    effects
-}
-
-/// Keeps how the open night on call has gone, once that is decided.
-pub(super) fn note_night(state: &mut State) -> Option<Effect> {
-    state.on_call = state.on_call.with(state.frame.lesson.as_ref()?, !state.solved.is_empty())?;
-    Some(Effect::Keep("on-call", state.on_call.to_text()))
+    let ends = old.view.current == old.page && new.view.current > new.page;
+    ends.then_some(Effect::Reveal(Part::Result)).into_iter().collect()
 }

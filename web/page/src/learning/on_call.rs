@@ -1,10 +1,10 @@
 //! Nights on call: how each cause went for this learner, and which one is drawn next.
 
-use crate::lessons::LIST;
-use crate::state::LessonShown;
 use course::is_night;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
+use wire::LessonShown;
+use wire::lessons::LIST;
 
 /// How the last night with a cause went.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,16 +1,15 @@
 //! The lesson: text, hints, questions.
 
 use super::question::Question;
-use super::writer::text_or_lesson;
-use super::{coloured, free_lab, icon, preface, prose, result, send, solution};
-use crate::action::Action;
-use crate::progress::Progress;
-use crate::state::LessonShown;
+use super::{Action, free_lab, preface, result, solution};
+use crate::lessons::progress::Progress;
+use crate::widgets::{coloured, icon, prose, send, text_or_lesson, yes};
 use lesson::StepView;
 use lesson::format::markdown::plain_blocks;
 use locale::{say, text};
 use prose::Context;
 use share::Rc;
+use wire::LessonShown;
 use yew::prelude::*;
 
 /// A preamble of more letters pushes the first command out of a laptop's screen.
@@ -31,6 +30,7 @@ pub(crate) struct Props {
     /// The column of a free lab is folded away.
     pub(crate) folded: bool,
     pub(crate) student: lesson::work::Student,
+    pub(crate) dispatch: Callback<Action>,
 }
 
 /// The pane.
@@ -46,7 +46,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
     html! {
         <section class="lesson" role={props.here.then_some("main")}
             aria-label={text!(tongue => "page.lesson")}
-            data-pane="lesson" data-showing={super::yes(lesson.showing)}
+            data-pane="lesson" data-showing={yes(lesson.showing)}
             data-lesson={lesson.file.clone()} data-current-step={view.current.to_string()}>
             <div class="ph">
                 <h2>{ text!(tongue => "page.lesson") }</h2>
@@ -76,7 +76,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                 if let Some(step) = lesson.step().filter(|_| lesson.page == 0 && is_long) {
                     // It stays at the pane's foot while the preamble pushes the step out of sight.
                     <button type="button" class="begin" data-begin=""
-                        onclick={send::<MouseEvent>(&props.context.dispatch, Action::Begin)}>
+                        onclick={send(&props.dispatch, Action::Begin)}>
                         { icon("down", 12) }{ say!(tongue => "page.begin", step = step.heading) }
                     </button>
                 }
@@ -111,11 +111,11 @@ fn free(props: &Props) -> Html {
             data-pane="lesson">
             <div class="ph"><h2>{ text!(tongue => "page.lesson") }</h2>{ either(props) }
                 <button type="button" class="btn q s i wide folds" data-fold-lesson=""
-                    aria-expanded={super::yes(!props.folded)}
+                    aria-expanded={yes(!props.folded)}
                     aria-label={text!(tongue => "page.ideas")}
                     title={text!(tongue => "page.ideas")}
-                    onclick={send::<MouseEvent>(
-                        &props.context.dispatch, Action::Fold(!props.folded))}>
+                    onclick={send(
+                        &props.dispatch, Action::Fold(!props.folded))}>
                     { icon("back", 14) }</button>
             </div>
             <div class="body" tabindex="0" role="region"
@@ -197,14 +197,14 @@ fn help(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
     let (context, tongue) = (&props.context, props.context.tongue);
     let opened = step.hints.len();
     let solved = props.solved.contains(&step.id);
-    let act = |action: Action| send::<MouseEvent>(&context.dispatch, action);
+    let act = |action: Action| send(&props.dispatch, action);
     html! {
         <>
             <div aria-live="polite">{ for step.hints.iter().map(|hint| html! {
                 <div class="note prose" data-hint="">{ prose::blocks(context, hint) }</div>
             }) }</div>
             if solved && !lesson.solution.is_empty() {
-                { solution::solution(context, &lesson.solution, lesson.showing) }
+                { solution::solution(context, &lesson.solution, lesson.showing, &props.dispatch) }
             }
             <div class="acts">
                 if opened < step.hint_count as usize {
@@ -214,7 +214,7 @@ fn help(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
                     </button>
                 }
                 if !lesson.solution.is_empty() {
-                    <button type="button" class="btn s q" aria-pressed={super::yes(solved)}
+                    <button type="button" class="btn s q" aria-pressed={yes(solved)}
                         data-solution-button=""
                         onclick={act(Action::Solution(step.id.clone()))}>
                             { text!(tongue => "page.solution") }</button>
@@ -261,7 +261,7 @@ fn told(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
                 late={lesson.late_guess().is_some()}
                 remark={(lesson.asked.as_ref() == Some(&ask.id))
                     .then(|| prose::blocks(&props.context, &lesson.message))}
-                dispatch={context.dispatch.clone()} />
+                dispatch={props.dispatch.clone()} />
         });
         context.held |= ask.guess && given.is_none() && !step.passed;
         at = to;

@@ -1,17 +1,17 @@
 //! The lines under a lesson's title: the lessons to take before it, or instead of it.
 
-use super::prose::Context;
-use super::send;
-use crate::action::Action;
 use crate::lessons;
-use crate::progress::Progress;
+use crate::lessons::progress::Progress;
+use crate::shared::Intent;
+use crate::widgets::prose::Context;
+use crate::widgets::{narrow_languages, send};
 use locale::text;
 use yew::prelude::*;
 
 fn open(context: &Context, file: String, title: &'static str) -> Html {
     html! {
         <button type="button" class="link" data-open-lesson={file.clone()}
-            onclick={send::<MouseEvent>(&context.dispatch, Action::OpenLesson(file))}>{ title
+            onclick={send(&context.dispatch, Intent::lesson(&file))}>{ title
                 }</button>
     }
 }
@@ -28,7 +28,7 @@ pub(super) fn other_doors(context: &Context, file: &str) -> Html {
             <div class="c-2 small" data-doors="">
                 { for doors.map(|door| open(context, door.file.clone(), &door.label)) }
             </div>
-            { super::topbar::narrow_languages(context.tongue, &context.dispatch) }
+            { narrow_languages(context.tongue, &context.dispatch) }
         </>
     }
 }

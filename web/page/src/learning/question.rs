@@ -1,8 +1,8 @@
 //! A question of the lesson: typed, one choice or several.
 
-use super::{prose, send, yes};
-use crate::action::Action;
+use super::Action;
 use crate::platform::dom;
+use crate::widgets::{prose, send, yes};
 use lesson::Ask;
 use locale::{Tongue, say, text};
 use web_sys::{Element, HtmlInputElement};
@@ -93,7 +93,7 @@ pub(crate) fn Question(props: &Props) -> Html {
                         { text!(tongue => "page.answer") }</button> }
                     if ask.guess && props.given.is_none() {
                         <button type="button" class="btn s q" data-pass-over=""
-                            onclick={send::<MouseEvent>(&props.dispatch, pass)}>
+                            onclick={send(&props.dispatch, pass)}>
                             { text!(tongue => "page.pass-over") }</button>
                     }
                 </div>

@@ -1,8 +1,8 @@
 //! The end of a step: each guess beside its outcome, the sentence that stays, "Continuar".
 
-use super::prose::{Context, sentence};
-use super::{coloured, send};
-use crate::action::Action;
+use crate::shared::Intent;
+use crate::widgets::prose::{Context, sentence};
+use crate::widgets::{coloured, send};
 use lesson::{Comparison, State, StepView};
 use locale::text;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ pub(super) fn step_result(context: &Context, step: &StepView, is_exam: bool) -> 
             <p class="pair">{ coloured("c-ok", "c-done", 16) }<b>{ said }</b></p>
             { learnt(context, step) }
             <button type="button" class="btn p" data-continue=""
-                onclick={send::<MouseEvent>(&context.dispatch, Action::TurnPage)}>
+                onclick={send(&context.dispatch, Intent::TurnPage)}>
                 { text!(tongue => "page.go-on") }</button>
         </div>
     }

@@ -1,16 +1,21 @@
 //! A step's solution: to read, to take to a prompt line by line, or to be shown.
 
-use super::prose::{self, Context};
-use super::{icon, send, yes};
-use crate::action::Action;
-use crate::state::Todo;
+use super::Action;
+use crate::widgets::prose::{self, Context};
+use crate::widgets::{icon, send, yes};
 use locale::{say, text};
+use wire::Todo;
 use yew::prelude::*;
 
 /// The solution, and the button that types it; `showing`: it is being typed.
-pub(super) fn solution(context: &Context, parts: &[Todo], showing: bool) -> Html {
+pub(super) fn solution(
+    context: &Context,
+    parts: &[Todo],
+    showing: bool,
+    dispatch: &Callback<Action>,
+) -> Html {
     let tongue = context.tongue;
-    let act = send::<MouseEvent>(&context.dispatch, Action::ShowMe);
+    let act = send(dispatch, Action::ShowMe);
     html! {
         <div class="note" data-solution="">
             { for parts.iter().map(|part| todo(context, part)) }

@@ -3,13 +3,14 @@
 //! It is chosen once, when the page starts. Its lessons are kept under their course's name, so they
 //! meet neither ours nor another teacher's.
 
-use crate::lessons::Listed;
-use crate::platform::{dom, storage};
+use crate::platform::dom;
+use crate::storage;
 use lesson::format::bundle::{Bundle, LINK, META};
 use lesson::format::course::FILE;
 use lesson::work::WorkError;
 use lesson::{Course, Lesson};
 use std::sync::OnceLock;
+use wire::lessons::Listed;
 
 static OWN: OnceLock<Own> = OnceLock::new();
 

@@ -1,10 +1,11 @@
 //! How far each lesson of the course was taken, for the list of lessons. The work itself is kept
-//! elsewhere (`platform::storage`): where this is lost, only marks in a list are.
+//! elsewhere (`storage`): where this is lost, only marks in a list are.
 
-use crate::lessons::{self, Listed};
-use crate::own_course;
-use crate::state::LessonShown;
+use super::own_course;
+use crate::lessons;
 use litemap::LiteMap;
+use wire::LessonShown;
+use wire::lessons::Listed;
 
 /// Steps passed, by the lesson's file; a translation counts for its original.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -48,7 +49,7 @@ impl Progress {
 
     /// Lessons recommended before this one that are not done.
     pub(crate) fn missing(&self, lesson: &Listed) -> Vec<usize> {
-        let is_due = |lesson: &Listed| lesson.is_in_course() && !self.is_done(lesson);
+        let is_due = |lesson: &Listed| lessons::is_in_course(lesson) && !self.is_done(lesson);
         let open = |place: &usize| lessons::LIST.get(*place).is_some_and(is_due);
         let mut all: Vec<usize> = lesson.before.iter().copied().filter(open).collect();
         all.sort_unstable();

@@ -2,14 +2,13 @@
 //!
 //! **Invariant:** the way runs between the cards and below them, so it crosses no text.
 
-use super::map::Props;
-use super::map_shapes::{rect, ring, text};
-use super::map_svg::activate;
-use crate::action::Action;
-use crate::layout::{Area, BOX, Layout};
+use super::layout::{Area, BOX, Layout};
+use super::pane::Props;
+use super::shapes::{rect, ring, text};
+use super::svg::activate;
+use super::{Action, Shown};
 use crate::picture::Card;
-use crate::state::Shown;
-use crate::stations::stations;
+use crate::picture::stations::stations;
 use lab::{HttpOutcome, HttpReply};
 use locale::say;
 use yew::prelude::*;

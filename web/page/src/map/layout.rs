@@ -334,7 +334,7 @@ mod tests {
     #[test]
     fn each_of_400_tasks_has_a_place_of_its_own_in_its_card_and_faults_come_first() {
         for (machines, tasks) in [(1, 400), (5, 8), (5, 80), (9, 5), (9, 45), (50, 8)] {
-            let mut scene = crate::scene::Scene::swarm(1, 1);
+            let mut scene = crate::picture::scene::Scene::swarm(1, 1);
             scene.service("web", 1, 80);
             scene.pass(20);
             let one =

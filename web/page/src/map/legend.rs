@@ -1,11 +1,11 @@
 //! The map's legend: each shape, drawn as on the map, beside its meaning.
 
-use super::map_shapes::{hatch, rect};
-use super::map_svg::starred;
-use super::map_tasks::body;
-use crate::layout::Area;
-use crate::picture::Shape;
+use super::layout::Area;
+use super::shapes::{hatch, rect};
+use super::svg::starred;
+use super::tasks::body;
 use locale::{Tongue, text};
+use wire::tasks::Shape;
 use yew::prelude::*;
 
 const SAMPLE: Area = Area { x: 2, y: 1, w: 48, h: 26 };

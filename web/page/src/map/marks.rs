@@ -1,13 +1,14 @@
 //! Tasks and containers as small marks, where a card has no room for their names.
 
-use super::map::Props;
-use super::map_shapes::rect;
-use super::map_svg::activate;
-use super::service_class;
-use crate::action::Action;
-use crate::layout::Area;
-use crate::picture::{ContainerBox, Shape, TaskBox, word};
-use crate::state::Picked;
+use super::Action;
+use super::layout::Area;
+use super::pane::Props;
+use super::shapes::rect;
+use super::svg::activate;
+use crate::picture::{ContainerBox, TaskBox, word};
+use crate::widgets::service_class;
+use wire::Picked;
+use wire::tasks::Shape;
 use yew::prelude::*;
 
 /// The mark of a task. Only those with a fault are stops of the keyboard: the table has them all.

@@ -5,14 +5,15 @@ use super::legend::legend;
 use super::raft::raft_pane;
 use super::side::side_sheet;
 use super::table::tables;
-use super::{icon, map_svg, send, service_class, use_size, yes};
-use crate::action::Action;
+use super::{Action, Burst, Cut, Shown, svg};
 use crate::picture::{Picture, ServiceRow, manager_groups, managers_up};
 use crate::platform::dom;
-use crate::state::{Because, Burst, Cut, Flights, Log, Menu, Mode, Picked, Shown, Speed};
+use crate::shared::{Intent, Menu, Mode, Speed};
+use crate::widgets::{coloured, icon, machine_icon, send, service_class, to_come, use_size, yes};
 use lab::{Fault, SwarmView, View};
 use locale::{Tongue, say, text};
 use share::Rc;
+use wire::{Because, Flights, Log, Picked};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
@@ -54,7 +55,7 @@ pub(crate) fn Map(props: &Props) -> Html {
         let size = dom::size(pane);
         if size != last && size.0 > 0 {
             last = size;
-            dispatch.emit(Action::MapSize(size.0, size.1));
+            dispatch.emit(Action::Size(size.0, size.1));
         }
     });
     let side = side_sheet(props);
@@ -72,9 +73,9 @@ pub(crate) fn Map(props: &Props) -> Html {
                 flights: Rc::default(),
                 ..props.clone()
             };
-            html! { <map_svg::Canvas ..still /> }
+            html! { <svg::Canvas ..still /> }
         }
-        Mode::Raft | Mode::Table if props.coming => super::to_come(tongue),
+        Mode::Raft | Mode::Table if props.coming => to_come(tongue),
         Mode::Raft => raft_pane(props),
         Mode::Table => tables(tongue, &props.picture, &props.dispatch),
     };
@@ -97,12 +98,12 @@ pub(crate) fn Map(props: &Props) -> Html {
 
 fn bar(props: &Props) -> Html {
     let tongue = props.tongue;
-    let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
+    let ask = |intent| send(&props.dispatch, Action::Page(intent));
     let mode = |mode: Mode, icon_name: &'static str, label: &'static str, id: &'static str| {
         html! {
             <button type="button" aria-pressed={yes(props.mode == mode)} data-mode={id}
                 title={(mode == Mode::Raft).then(|| text!(tongue => "page.word.raft"))}
-                onclick={act(Action::Mode(mode))}>
+                onclick={ask(Intent::Mode(mode))}>
                 if !icon_name.is_empty() { { icon(icon_name, 13) } }{ label }</button>
         }
     };
@@ -119,7 +120,7 @@ fn bar(props: &Props) -> Html {
                 <button type="button" class="btn q \
                     s" aria-expanded={yes(props.menu == Some(Menu::Faults))}
                     data-faults="" title={text!(tongue => "page.word.faults")}
-                    onclick={act(Action::Menu(Some(Menu::Faults)))}>
+                    onclick={ask(Intent::Menu(Some(Menu::Faults)))}>
                     { icon("bolt", 14) }{ text!(tongue => "page.faults") }
                         { icon("down", 10) }</button>
                 if props.menu == Some(Menu::Faults) {
@@ -128,7 +129,7 @@ fn bar(props: &Props) -> Html {
             </div>
             <div class="hang wide">
                 <button type="button" class="btn q s" aria-expanded={yes(legend_open)}
-                    onclick={act(Action::Menu(Some(Menu::Legend)))}>
+                    onclick={ask(Intent::Menu(Some(Menu::Legend)))}>
                     { icon("legend", 14) }{ text!(tongue => "page.legend") }</button>
                 if legend_open {
                     { legend(tongue) }
@@ -157,7 +158,7 @@ fn services(props: &Props) -> Html {
             <li key={name.clone()} data-service={name.clone()}>
                 <button type="button" class={service.troubled.then_some("troubled")}
                     aria-expanded={yes(props.picked == this)}
-                    onclick={send::<MouseEvent>(&props.dispatch, Action::Pick(this))}>
+                    onclick={send(&props.dispatch, Action::Pick(this))}>
                     <span class={["sw ", service_class(service.hue)].concat()}></span>
                     <span class="mono">{ name }</span>{ format!(" {running}/{desired} ") }
                     if service.troubled {
@@ -185,7 +186,7 @@ fn services(props: &Props) -> Html {
 /// Faults that concern no single machine, and the machines to choose from.
 fn faults(props: &Props) -> Html {
     let tongue = props.tongue;
-    let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
+    let act = |action: Action| send(&props.dispatch, action);
     html! {
         <div class="pop menu">
             <p>{ text!(tongue => "page.what-to-break") }</p>
@@ -194,7 +195,7 @@ fn faults(props: &Props) -> Html {
             { for props.picture.cards.iter().map(|c| html! {
                 <button type="button" class="item"
                     onclick={act(Action::Pick(Some(Picked::Machine(c.name.clone()))))}>
-                    { super::machine_icon(c.hue, 13) }{ c.name.clone() }{ "…" }</button>
+                    { machine_icon(c.hue, 13) }{ c.name.clone() }{ "…" }</button>
             }) }
             <hr />
             <button type="button" class="item" onclick={act(Action::Fault(Fault::RegistryOff))}>
@@ -229,12 +230,12 @@ fn foot(props: &Props) -> Html {
         <div class="foot" data-raft={if good { "quorum" } else { "lost" }}
             data-term={swarm.term.to_string()}>
             <span><b>{ "Raft" }</b></span>
-            <span class="pair">{ super::coloured(class, name, 12) }
+            <span class="pair">{ coloured(class, name, 12) }
                 { quorum(tongue, &props.view, swarm) }</span>
             <span class="c-3 cut-text wide">{ note }</span>
             <span class="grow"></span>
             <button type="button" class="link wide"
-                onclick={send::<MouseEvent>(&props.dispatch, Action::Mode(Mode::Raft))}>
+                onclick={send(&props.dispatch, Action::Page(Intent::Mode(Mode::Raft)))}>
                 { text!(tongue => "page.open-raft") }</button>
         </div>
     }

@@ -1,11 +1,11 @@
 //! The pointer on the map: what it is at is marked in the terminal too, and a line drawn between
 //! machines parts the network.
 
-use super::map::Props;
-use crate::action::{Action, Stroke};
-use crate::layout::Layout;
+use super::layout::Layout;
+use super::pane::Props;
+use super::{Action, Cut, Stroke};
 use crate::picture::Picture;
-use crate::state::Cut;
+use crate::shared::Intent;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -40,7 +40,9 @@ pub(super) fn handlers(props: &Props) -> Pointer {
         })),
         moves: drawing.then(|| stroke(Stroke::To)),
         up: drawing.then(|| stroke(|_, _| Stroke::End)),
-        over: Some(props.dispatch.reform(|event: MouseEvent| Action::Point(speaks(&event)))),
+        over: Some(
+            props.dispatch.reform(|event: MouseEvent| Action::Page(Intent::Point(speaks(&event)))),
+        ),
     }
 }
 

@@ -1,14 +1,15 @@
 //! Raft: each manager by its own belief, the quorum, what works now.
 
 use super::raft_ring::ring;
-use super::{coloured, icon, machine_icon, map, send, yes};
-use crate::action::Action;
+use super::{Action, pane};
 use crate::picture::{manager_groups, managers_up};
-use crate::state::{Flights, Speed};
+use crate::shared::{Intent, Speed};
+use crate::widgets::{coloured, icon, machine_icon, send, yes};
 use api::NodeRole;
 use lab::{MachineView, RaftRole, RaftView, SwarmView, View};
 use locale::{Tongue, say, text};
 use share::Rc;
+use wire::Flights;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -22,7 +23,7 @@ struct Props {
 }
 
 /// The managers' part in raft, in the place of the map.
-pub(crate) fn raft_pane(props: &map::Props) -> Html {
+pub(crate) fn raft_pane(props: &pane::Props) -> Html {
     html! {
         <Raft tongue={props.tongue} view={props.view.clone()} flights={props.flights.clone()}
             slow={props.speed == Speed::Messages} dispatch={props.dispatch.clone()} />
@@ -51,7 +52,7 @@ fn Raft(props: &Props) -> Html {
             if let Some(swarm) = &props.view.swarm { { quorum(props, swarm, &managers) } }
             if managers.len() > 1 {
                 <p><button type="button" class="btn s" aria-pressed={yes(props.slow)} data-slow=""
-                    onclick={send::<MouseEvent>(&props.dispatch, Action::Speed(speed))}>
+                    onclick={send(&props.dispatch, Action::Page(Intent::Speed(speed)))}>
                     { icon("next", 13) }{ text!(tongue => "page.slow-motion") }</button></p>
             }
             if props.slow { { ring(tongue, &managers, &props.flights) } }
@@ -155,7 +156,7 @@ fn quorum(props: &Props, swarm: &SwarmView, managers: &[(usize, &MachineView)]) 
     };
     html! {
         <div class="quorum">
-            <p><b>{ map::quorum(tongue, &props.view, swarm) }</b></p>
+            <p><b>{ pane::quorum(tongue, &props.view, swarm) }</b></p>
             <ul class="segs">{ for manager_groups(&props.view).iter().map(group) }</ul>
         </div>
     }

@@ -1,10 +1,10 @@
 //! The managers in a ring, and the messages of raft that pass between them, slowly.
 
-use super::machine_class;
-use crate::state::Flights;
+use crate::widgets::machine_class;
 use api::Timestamp;
 use lab::{Flight, Machine, MachineView, RaftRole, RaftSays};
 use locale::{Tongue, say, text};
+use wire::Flights;
 use yew::prelude::*;
 
 /// Sizes of the drawing, in its own pixels.

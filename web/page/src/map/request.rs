@@ -1,11 +1,11 @@
 //! A request that was made: the page it brought, its way in words, a hundred of them.
 
 use super::side::close;
-use super::{icon, send, service_class};
-use crate::action::Action;
+use super::{Action, Burst, Shown};
 use crate::picture::TaskBox;
-use crate::state::{Burst, Shown};
-use crate::stations::stations;
+use crate::picture::stations::stations;
+use crate::shared::Intent;
+use crate::widgets::{icon, send, service_class};
 use api::TaskState;
 use lab::{Hop, HttpOutcome, HttpReply};
 use locale::{Tongue, say, text};
@@ -32,7 +32,7 @@ pub(crate) fn RequestSide(props: &Props) -> Html {
     let (host, port) = (shown.host.clone(), shown.port);
     let one = Action::Request { host: host.clone(), port };
     let path = shown.reply.as_ref().map_or("", |reply| &reply.url_path);
-    let open = Action::Browse(Browse::Open([&address, path].concat()));
+    let open = Action::Page(Intent::Browse(Browse::Open([&address, path].concat())));
     let many = Action::Burst { host, port };
     html! {
         <aside class={classes!("side", "request", props.beside_page.then_some("way-only"))}
@@ -57,13 +57,13 @@ pub(crate) fn RequestSide(props: &Props) -> Html {
             <section>
                 <div class="acts">
                     <button type="button" class="btn s" data-send="1"
-                        onclick={send::<MouseEvent>(&props.dispatch, one)}>
+                        onclick={send(&props.dispatch, one)}>
                             { text!(tongue => "page.send-1") }</button>
                     <button type="button" class="btn s" data-send="100"
-                        onclick={send::<MouseEvent>(&props.dispatch, many)}>
+                        onclick={send(&props.dispatch, many)}>
                             { text!(tongue => "page.send-100") }</button>
                     <button type="button" class="btn s" data-see-page=""
-                        onclick={send::<MouseEvent>(&props.dispatch, open)}>
+                        onclick={send(&props.dispatch, open)}>
                         { text!(tongue => "page.see-page") }</button>
                 </div>
             </section>

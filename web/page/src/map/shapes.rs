@@ -1,7 +1,7 @@
 //! The few shapes that the map is drawn with.
 
-use super::service_class;
-use crate::layout::Area;
+use super::layout::Area;
+use crate::widgets::service_class;
 use yew::prelude::*;
 
 /// The patterns that fill shapes of the map, and the head of an arrow.

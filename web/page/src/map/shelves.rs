@@ -1,10 +1,10 @@
 //! Networks, secrets, configs, volumes and labels on the map.
 
-use super::map::Props;
-use super::map_shapes::{rect, text};
-use super::service_class;
-use crate::layout::{Area, HEAD, LABEL, Layout, fit, member_width, shelf_head};
+use super::layout::{Area, HEAD, LABEL, Layout, fit, member_width, shelf_head};
+use super::pane::Props;
+use super::shapes::{rect, text};
 use crate::picture::{Card, Shelf, ShelfKind};
+use crate::widgets::service_class;
 use locale::text;
 use yew::prelude::*;
 

@@ -2,14 +2,14 @@
 
 use super::request::RequestSide;
 use super::thing::ThingSide;
-use super::{icon, map, send};
-use crate::action::Action;
-use crate::state::Mode;
+use super::{Action, pane};
+use crate::shared::Mode;
+use crate::widgets::{icon, send};
 use locale::{Tongue, text};
 use yew::prelude::*;
 
 /// The sheet, if one is open.
-pub(crate) fn side_sheet(props: &map::Props) -> Html {
+pub(crate) fn side_sheet(props: &pane::Props) -> Html {
     let (tongue, picture) = (props.tongue, props.picture.clone());
     let dispatch = props.dispatch.clone();
     match (&props.picked, &props.request) {
@@ -29,6 +29,6 @@ pub(super) fn close(tongue: Tongue, dispatch: &Callback<Action>, action: Action)
     html! {
         <button type="button" class="btn q s i shut" aria-label={text!(tongue => "page.close")}
             title={text!(tongue => "page.close")}
-            onclick={send::<MouseEvent>(dispatch, action)}>{ icon("x", 12) }</button>
+            onclick={send(dispatch, action)}>{ icon("x", 12) }</button>
     }
 }

@@ -1,20 +1,21 @@
 //! The picture of the cluster: machines and the ingress band. What only a lab that runs has stands
-//! in [`super::map_tasks`] and [`super::map_flow`].
+//! in [`super::tasks`] and [`super::flow`].
 
-use super::map::Props;
-use super::map_flow::{flow, port_tab, ports};
-use super::map_pointer::{cut_line, handlers, sides};
-use super::map_shapes::{hatch, patterns, rect, ring, text};
-use super::map_shelves::{labels, shelves};
-use super::map_tasks::{task_rows, waiting_tasks};
+use super::Action;
+use super::flow::{flow, port_tab, ports};
+use super::layout::{self, Area, HEAD, Layout};
+use super::pane::Props;
+use super::pointer::{cut_line, handlers, sides};
+use super::shapes::{hatch, patterns, rect, ring, text};
+use super::shelves::{labels, shelves};
 use super::standing::{role_name, spoken, standing_word, trouble};
-use super::{machine_class, service_class};
-use crate::action::Action;
-use crate::layout::{self, Area, HEAD, Layout};
+use super::tasks::{task_rows, waiting_tasks};
 use crate::picture::{Card, Picture, Standing, squeeze};
-use crate::state::{Mode, Picked};
+use crate::shared::Mode;
+use crate::widgets::{machine_class, service_class};
 use api::Availability;
 use locale::{Tongue, text};
+use wire::Picked;
 use yew::prelude::*;
 
 /// The map.

@@ -1,12 +1,12 @@
 //! Everything on the map as tables: the same facts for those who do not see it.
 
+use super::Action;
 use super::standing::trouble;
-use super::{machine_icon, send, service_class};
-use crate::action::Action;
 use crate::picture::{Card, Picture, ServiceRow, Standing, TaskBox, word};
-use crate::state::Picked;
+use crate::widgets::{machine_icon, send, service_class};
 use locale::{Tongue, text};
 use share::Rc;
+use wire::Picked;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -90,7 +90,7 @@ fn machine(props: &Props, card: &Card) -> Html {
     html! {
         <tr data-row-machine={card.name.clone()}>
             <td><button type="button" class="link \
-                pair" onclick={send::<MouseEvent>(&props.dispatch, pick)}>
+                pair" onclick={send(&props.dispatch, pick)}>
                 { machine_icon(card.hue, 12) }{ &card.name }</button></td>
             <td class="mono">{ &card.ip }</td>
             <td>{ role }</td>
@@ -111,7 +111,7 @@ fn service(props: &Props, row: &ServiceRow) -> Html {
     html! {
         <tr data-row-service={row.name.clone()}>
             <td><button type="button" class="link pair"
-                onclick={send::<MouseEvent>(&props.dispatch, pick)}>
+                onclick={send(&props.dispatch, pick)}>
                 <span class={["sw ", service_class(row.hue)].concat()}></span>
                     { &row.name }</button></td>
             <td class="mono">{ format!("{}/{}", row.running, row.desired) }{ " " }{ row.update
@@ -128,7 +128,7 @@ fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
     html! {
         <tr data-row-task={task.name.clone()}>
             <td><button type="button" class="link \
-                pair" onclick={send::<MouseEvent>(&props.dispatch, pick)}>
+                pair" onclick={send(&props.dispatch, pick)}>
                 <span class={["sw ", service_class(task.hue)].concat()}></span>{ &task.name
                     }</button></td>
             <td>{ word(task.state) }</td>

@@ -1,16 +1,17 @@
 //! Tasks and containers on the map: state by shape, what ended before behind its successor.
 
-use super::map::Props;
-use super::map_marks::{container_mark, task_mark};
-use super::map_shapes::{rect, ring, text};
-use super::map_svg::activate;
-use super::service_class;
-use crate::action::Action;
-use crate::layout::{self, Area, BOX, Layout, WAITING_LABEL, fit, width_of};
-use crate::picture::{Card, Shape, TaskBox, shape, squeeze, word};
-use crate::state::Picked;
+use super::Action;
+use super::layout::{self, Area, BOX, Layout, WAITING_LABEL, fit, width_of};
+use super::marks::{container_mark, task_mark};
+use super::pane::Props;
+use super::shapes::{rect, ring, text};
+use super::svg::activate;
+use crate::picture::{Card, TaskBox, squeeze, word};
+use crate::widgets::service_class;
 use api::TaskState;
 use locale::{Tongue, say, text};
+use wire::Picked;
+use wire::tasks::{Shape, shape};
 use yew::prelude::*;
 
 /// The tasks and containers of a machine: boxes row by row, and marks where the rows end.

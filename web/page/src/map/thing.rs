@@ -1,17 +1,18 @@
 //! The panel of a machine, a service or a task that was clicked: what is wrong with it, its state,
 //! its log and its history, and what can be broken.
 
+use super::Action;
 use super::side::close;
 use super::standing::trouble;
 use super::trouble::{diagnosis, log};
-use super::{clock, icon, machine_icon, prose, send, service_class};
-use crate::action::Action;
 use crate::picture::{Card, Picture, ServiceRow, Standing, TaskBox, word};
-use crate::state::{Because, Log, Picked};
+use crate::shared::Intent;
+use crate::widgets::{clock, icon, machine_icon, prose, send, service_class};
 use api::TaskState;
 use lab::{Fault, View};
 use locale::{Tongue, say, text};
 use share::Rc;
+use wire::{Because, Log, Picked};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -64,12 +65,12 @@ fn fact(name: &str, value: &str) -> Html {
 
 /// The docker command that shows something, ready for the prompt of a manager.
 pub(super) fn shows(props: &Props, machine: &str, line: String) -> Html {
-    let text = Action::Insert { machine: machine.to_owned(), text: line.clone() };
+    let text = Action::Page(Intent::Insert { machine: machine.to_owned(), text: line.clone() });
     html! {
         <div class="cmd" title={text!(props.tongue => "page.docker-command")}><code>
             { prose::words(&line) }</code>
             <button type="button" aria-label={say!(props.tongue => "page.to-prompt", machine, line)}
-                onclick={send::<MouseEvent>(&props.dispatch, text)}>{ icon("enter", 14) }</button>
+                onclick={send(&props.dispatch, text)}>{ icon("enter", 14) }</button>
         </div>
     }
 }
@@ -122,7 +123,7 @@ fn machine(props: &Props, card: &Card) -> Html {
                     .chain(lab::SWARM_PORTS.map(|port| toggle_port(tongue, card, port)))
                     .map(|(label, fault)| html! {
                     <button type="button" class="btn s" data-fault={label.clone()}
-                        onclick={send::<MouseEvent>(&props.dispatch, Action::Fault(fault))}>{
+                        onclick={send(&props.dispatch, Action::Fault(fault))}>{
                             label }</button>
                 }) }</div>
             </section>
@@ -227,7 +228,7 @@ fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
             </dl>
             if task.state == TaskState::Running && !task.gone {
                 <div class="acts"><button type="button" class="btn s" data-fault="kill"
-                    onclick={send::<MouseEvent>(&props.dispatch, Action::Fault(kill))}>
+                    onclick={send(&props.dispatch, Action::Fault(kill))}>
                     { text!(tongue => "page.kill-task") }</button></div>
             }
         </section>

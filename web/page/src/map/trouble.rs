@@ -1,9 +1,9 @@
 //! The first parts of a service's or a task's panel: what is wrong, and the end of the log.
 
 use super::thing::{Props, manager, shows};
-use super::{coloured, prose};
-use crate::diagnosis::{Fact, facts};
 use crate::picture::TaskBox;
+use crate::picture::diagnosis::{Fact, facts};
+use crate::widgets::{coloured, prose};
 use locale::{say, text};
 use yew::prelude::*;
 

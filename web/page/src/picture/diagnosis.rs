@@ -4,6 +4,7 @@
 use api::{Task, TaskState, UpdateState};
 use lab::{ServiceView, SwarmView};
 use locale::{Tongue, say};
+use wire::tasks::{same_slot, tasks_of};
 
 /// One thing to know about a service.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,20 +13,6 @@ pub(crate) struct Fact {
     pub(crate) command: String,
     /// The fact is about a fault.
     pub(crate) grave: bool,
-}
-
-/// The tasks of a service, the newest first.
-pub(crate) fn tasks_of<'s>(swarm: &'s SwarmView, service: &ServiceView) -> Vec<&'s Task> {
-    let all = swarm.tasks.iter().map(AsRef::as_ref);
-    let mut own: Vec<&Task> = all.filter(|it| it.service_id == Some(service.service.id)).collect();
-    own.sort_by_key(|task| std::cmp::Reverse((task.meta.created_at, task.id)));
-    own
-}
-
-/// Whether two tasks of a service stand in the same slot. For a global service the node is the
-/// slot.
-pub(crate) fn same_slot(one: &Task, other: &Task) -> bool {
-    one.slot == other.slot && (one.slot != 0 || one.node_id == other.node_id)
 }
 
 const fn waits_for_node(task: &Task) -> bool {

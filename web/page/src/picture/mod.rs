@@ -4,20 +4,26 @@
 //!
 //! **Invariant:** a machine keeps its place whatever happens to it; a service its hue.
 
+pub(crate) mod diagnosis;
+pub(crate) mod pointed;
+#[cfg(test)]
+pub(crate) mod scene;
 mod shelves;
 mod slots;
+pub(crate) mod stations;
 
 pub(crate) use shelves::{Shelf, ShelfKind};
 
-use crate::diagnosis::is_troubled;
-use crate::state::Picked;
 use api::{
     Availability, ContainerId, LocalNodeState, NodeId, NodeRole, NodeState, PublishMode, ServiceId,
     TaskId, TaskState,
 };
+use diagnosis::is_troubled;
 use lab::{Machine, MachineView, SwarmView, View};
 use lesson::Show;
 use litemap::LiteMap;
+use wire::Picked;
+use wire::tasks::{Shape, shape};
 
 /// Colours for services and for machines; they repeat after these.
 const HUES: u8 = 6;
@@ -182,37 +188,6 @@ impl TaskBox {
     pub(crate) const fn leaves(&self) -> bool {
         matches!(self.state, TaskState::Running)
             && matches!(self.desired, TaskState::Shutdown | TaskState::Remove)
-    }
-}
-
-/// How a task is drawn.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Shape {
-    /// Filled.
-    Running,
-    /// Half filled.
-    Starting,
-    /// Dashed.
-    Preparing,
-    /// Dotted.
-    Pending,
-    /// Cut corners.
-    Failed,
-    /// Grey.
-    Done,
-    /// An outline: only managers believe that it runs.
-    Gone,
-}
-
-/// The shape of a state.
-pub(crate) const fn shape(state: TaskState) -> Shape {
-    match state {
-        TaskState::New | TaskState::Pending | TaskState::Assigned => Shape::Pending,
-        TaskState::Accepted | TaskState::Preparing => Shape::Preparing,
-        TaskState::Ready | TaskState::Starting => Shape::Starting,
-        TaskState::Running => Shape::Running,
-        TaskState::Failed | TaskState::Rejected | TaskState::Orphaned => Shape::Failed,
-        TaskState::Complete | TaskState::Shutdown | TaskState::Remove => Shape::Done,
     }
 }
 

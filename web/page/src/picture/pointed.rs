@@ -1,8 +1,8 @@
 //! The same thing in two places: a task or machine on the map, its row in a table of a terminal.
 
-use crate::picture::{Card, Picture, TaskBox};
-use crate::state::Picked;
+use super::{Card, Picture, TaskBox};
 use shell::TerminalView;
+use wire::Picked;
 
 /// What a row of a terminal, or a mark on the map, speaks of: the first word that names a task or
 /// a machine.
@@ -71,7 +71,7 @@ pub(crate) fn speaks(line: &str, sign: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scene::Scene;
+    use crate::picture::scene::Scene;
 
     #[test]
     fn rows_and_the_map_speak_of_the_same_things() {

@@ -1,6 +1,6 @@
 //! Labs for tests: real ones, driven through the lab's own doors, looked at as the page does.
 
-use crate::picture::{Hues, Picture, hues};
+use super::{Hues, Picture, hues};
 use api::{
     Availability, PortConfig, Request, Response, ServiceSpec, SwarmInit, SwarmJoin, Timestamp,
 };
@@ -116,10 +116,11 @@ impl Scene {
 
 mod tests {
     use super::*;
-    use crate::picture::{Card, Shape, Standing, managers_up, shape};
-    use crate::stations::stations;
+    use crate::picture::stations::stations;
+    use crate::picture::{Card, Standing, managers_up};
     use api::TaskState;
     use lab::HttpOutcome;
+    use wire::tasks::{Shape, shape};
 
     #[test]
     fn loose_machines_are_cards_outside_any_swarm() {

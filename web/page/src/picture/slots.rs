@@ -1,9 +1,10 @@
 //! The tasks that the map draws, slot by slot, each beside the truth of its machine.
 
-use super::{HUES, Hues, Picture, Shape, TaskBox, lives, plain_image, shape};
+use super::{HUES, Hues, Picture, TaskBox, lives, plain_image};
 use api::{NodeId, Task, TaskId, TaskState, Timestamp};
 use lab::{SwarmView, View};
 use litemap::LiteMap;
+use wire::tasks::{Shape, shape};
 
 impl Picture {
     /// Puts the tasks on their cards. A service shows versions once it has had another image.

@@ -4,7 +4,7 @@
 //! that is built without its own failure messages never comes here: the strip then has the
 //! browser's words alone.
 
-use crate::platform::dom;
+use super::dom;
 
 /// Notes what a failure says.
 pub(crate) fn watch() {

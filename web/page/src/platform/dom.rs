@@ -1,6 +1,5 @@
 //! Measuring, selecting, focusing, downloading.
 
-use crate::action::Part;
 use js_sys::Array;
 use wasm_bindgen::prelude::*;
 use web_sys::{
@@ -125,6 +124,24 @@ pub(crate) fn reveal_end(element: &Element) {
     if let Ok(Some(pane)) = element.closest(".body") {
         pane.scroll_by_with_x_and_y(0.0, (bottom(element) + 8.0 - bottom(&pane)).max(0.0));
     }
+}
+
+/// Parts of the page that come into view by themselves.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Part {
+    Title,
+    Hint,
+    Solution,
+    /// The result of a finished step.
+    Result,
+    /// The heading of the step that is open.
+    Step,
+    /// The heading behind the last step.
+    End,
+    /// The heading of the screen that has taken the lab's place.
+    Screen,
+    /// The address line of the small browser.
+    Address,
 }
 
 /// Brings a part of the page into view.

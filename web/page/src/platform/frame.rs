@@ -1,7 +1,6 @@
 //! A course's page that holds this one in a frame (`web/embed.js`): it types commands here.
 
 use super::dom;
-use crate::action::Action;
 use gloo::events::EventListener;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::MessageEvent;
@@ -17,18 +16,17 @@ pub(crate) fn is_held() -> bool {
 }
 
 /// Tells the page around this one that commands may come, and takes them, from it alone.
-pub(crate) fn listen(dispatch: &Callback<Action>) -> Option<EventListener> {
+pub(crate) fn listen(take: Callback<String>) -> Option<EventListener> {
     let from = dom::root(FROM)?;
     let window = gloo::utils::window();
     let around = window.parent().ok().flatten()?;
-    let dispatch = dispatch.clone();
     let (origin, source) = (from.clone(), JsValue::from(around.clone()));
     let listener = EventListener::new(&window, "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
         let theirs = event.origin() == origin && event.source().is_some_and(|s| *s == source);
         let text = event.data().as_string().filter(|_| theirs);
         if let Some(text) = text {
-            dispatch.emit(Action::Quote(text));
+            take.emit(text);
         }
     });
     // A course opened from a disk has no origin that a message could be sent to: "null".

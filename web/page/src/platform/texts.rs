@@ -1,13 +1,10 @@
 //! The catalogues of texts, which `web/boot.js` fetches: the reader's one before this program
 //! starts.
 
-use crate::action::Action;
-use crate::state::Notice;
 use js_sys::{Promise, Reflect, global};
 use locale::Tongue;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
-use yew::Callback;
+use wasm_bindgen_futures::JsFuture;
 
 #[wasm_bindgen]
 extern "C" {
@@ -23,13 +20,7 @@ pub(crate) fn file(path: &str) -> Option<&'static str> {
     Some(text?.as_string()?.leak())
 }
 
-/// Fetches a language, and then lets the page speak it.
-pub(crate) fn bring(tongue: Tongue, dispatch: &Callback<Action>) {
-    let dispatch = dispatch.clone();
-    spawn_local(async move {
-        dispatch.emit(match JsFuture::from(bring_catalogue(tongue.tag())).await {
-            Ok(_) => Action::Speak(tongue),
-            Err(_) => Action::Notice(Notice::Plain(locale::say!("page.no-language"))),
-        });
-    });
+/// Fetches the texts of a language. Whether they have come.
+pub(crate) async fn bring(tongue: Tongue) -> bool {
+    JsFuture::from(bring_catalogue(tongue.tag())).await.is_ok()
 }

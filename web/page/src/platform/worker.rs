@@ -1,7 +1,5 @@
 //! The worker in which the simulator runs. `web/boot.js` starts it, before this program is there.
 
-use crate::action::Action;
-use crate::state::Simulator;
 use wasm_bindgen::prelude::*;
 use yew::Callback;
 
@@ -19,9 +17,23 @@ extern "C" {
     pub(crate) fn restart();
 }
 
+/// Whether the simulator is there, without which nothing runs.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Simulator {
+    #[default]
+    Here,
+    /// It is on its way: percent that have come.
+    Coming(u32),
+    /// It waits for a part of its program that a command needs.
+    Waiting,
+    /// A part did not come, and is asked for again; the browser's words.
+    Failed(String),
+    /// The host no longer has a part, because it has a newer page.
+    Gone,
+}
+
 /// Passes on all that the worker says, for as long as the page lives.
-pub(crate) fn listen(dispatch: &Callback<Action>) {
-    let (answered, changed) = (dispatch.reform(Action::Heard), dispatch.reform(Action::Simulator));
+pub(crate) fn listen(answered: Callback<Vec<u8>>, changed: Callback<Simulator>) {
     let answer = Closure::<dyn Fn(Vec<u8>)>::new(move |bytes| answered.emit(bytes));
     let status = Closure::<dyn Fn(String, String)>::new(move |status: String, detail: String| {
         changed.emit(match status.as_str() {

@@ -1,17 +1,16 @@
 //! The screen "Ensaiar a stack": the file, what it asks for, and the report.
 
-use super::text_editor::{Language, Mark, TextEditor};
-use super::{chooser, prose, send, yes};
-use crate::action::Action;
-use crate::files::Aim;
-use crate::rehearsing::{Entry, Rehearse, Rehearsing, Section, Stand};
+use super::{Action, State};
+use crate::shared::Aim;
+use crate::widgets::text_editor::{Language, Mark, TextEditor};
+use crate::widgets::{chooser, prose, send, yes};
 use locale::{Tongue, say, text};
 use web_sys::HtmlInputElement;
+use wire::rehearsing::{Entry, Section, Stand};
 use yew::prelude::*;
 
-pub(crate) fn rehearsal(tongue: Tongue, state: &Rehearsing, dispatch: &Callback<Action>) -> Html {
-    let act = dispatch.reform(Action::Rehearse);
-    let click = |what: Rehearse| send::<MouseEvent>(dispatch, Action::Rehearse(what));
+pub(crate) fn rehearsal(tongue: Tongue, state: &State, dispatch: &Callback<Action>) -> Html {
+    let click = |what: Action| send(dispatch, what);
     let sections: &[Section] = if let Stand::Done(all) = &state.stand { all } else { &[] };
     let cures = sections.iter().flat_map(|it| &it.entries).flat_map(|it| &it.cures);
     let marks: Vec<Mark> =
@@ -33,7 +32,7 @@ pub(crate) fn rehearsal(tongue: Tongue, state: &Rehearsing, dispatch: &Callback<
     let shape = |(name, shape): (&str, (u32, u32))| {
         html! {
             <button type="button" class="btn s" aria-pressed={yes(shape == state.plan.shape)}
-                onclick={click(Rehearse::Shape(shape))}>{ name }</button>
+                onclick={click(Action::Shape(shape))}>{ name }</button>
         }
     };
     html! {
@@ -44,20 +43,20 @@ pub(crate) fn rehearsal(tongue: Tongue, state: &Rehearsing, dispatch: &Callback<
                 <div class="stack-file">
                     <TextEditor {tongue} id="stack-file" language={Language::Yaml} {marks}
                         label={text!(tongue => "page.rehearsal.file")}
-                        text={state.plan.text.clone()} ontyped={act.reform(Rehearse::Text)}
-                        onsave={act.reform(|()| Rehearse::Start)}>
+                        text={state.plan.text.clone()} ontyped={dispatch.reform(Action::Text)}
+                        onsave={dispatch.reform(|()| Action::Start)}>
                         { chooser("btn s", text!(tongue => "page.rehearsal.open"), false,
-                            Aim::Rehearsal, dispatch) }
+                            Aim::Rehearsal, &dispatch.reform(Action::Page)) }
                     </TextEditor>
                 </div>
                 <div class="acts">{ for shapes.map(shape) }</div>
-                { answers(tongue, state, &act) }
+                { answers(tongue, state, dispatch) }
                 <div class="acts">
                     <button type="button" class="btn p" data-rehearse="" disabled={is_idle}
-                        onclick={click(Rehearse::Start)}>
+                        onclick={click(Action::Start)}>
                         { text!(tongue => "page.rehearsal.start") }</button>
                     <button type="button" class="btn" data-stack-link="" disabled={is_idle}
-                        onclick={click(Rehearse::Link)}>
+                        onclick={click(Action::Link)}>
                         { text!(tongue => "page.rehearsal.link") }</button>
                 </div>
                 <p role="status" data-rehearsal={if sections.is_empty() { "" } else { "done" }}>
@@ -74,14 +73,13 @@ pub(crate) fn rehearsal(tongue: Tongue, state: &Rehearsing, dispatch: &Callback<
 }
 
 /// The fields for the file's variables, and the lab's offers.
-fn answers(tongue: Tongue, state: &Rehearsing, act: &Callback<Rehearse>) -> Html {
-    let Rehearsing { plan, needs, .. } = state;
+fn answers(tongue: Tongue, state: &State, act: &Callback<Action>) -> Html {
+    let State { plan, needs, .. } = state;
     let field = |event: &Event| event.target_unchecked_into::<HtmlInputElement>();
     let variable = |(name, made_up): &(String, String)| {
         let own = name.clone();
-        let oninput = act.reform(move |event: InputEvent| {
-            Rehearse::Variable(own.clone(), field(&event).value())
-        });
+        let oninput = act
+            .reform(move |event: InputEvent| Action::Variable(own.clone(), field(&event).value()));
         html! {
             <label class="field"><span>{ name }</span>
                 <input autocomplete="off" autocapitalize="off" placeholder={made_up.clone()}
@@ -89,7 +87,7 @@ fn answers(tongue: Tongue, state: &Rehearsing, act: &Callback<Rehearse>) -> Html
             </label>
         }
     };
-    let offer = |words: &str, things: &[String], checked: bool, answer: fn(bool) -> Rehearse| {
+    let offer = |words: &str, things: &[String], checked: bool, answer: fn(bool) -> Action| {
         let onchange = act.reform(move |event: Event| answer(field(&event).checked()));
         html! {
             if !things.is_empty() {
@@ -105,14 +103,14 @@ fn answers(tongue: Tongue, state: &Rehearsing, act: &Callback<Rehearse>) -> Html
                 <div class="variables">{ for needs.variables.iter().map(variable) }</div>
             }
             { offer(text!(tongue => "page.rehearsal.external"), &needs.external,
-                plan.creates_external, Rehearse::CreatesExternal) }
+                plan.creates_external, Action::CreatesExternal) }
             { offer(text!(tongue => "page.rehearsal.nodes"), &needs.constraints, plan.fits_nodes,
-                Rehearse::FitsNodes) }
+                Action::FitsNodes) }
         </>
     }
 }
 
-fn entry(tongue: Tongue, entry: &Entry, click: &dyn Fn(Rehearse) -> Callback<MouseEvent>) -> Html {
+fn entry(tongue: Tongue, entry: &Entry, click: &dyn Fn(Action) -> Callback<MouseEvent>) -> Html {
     let cure = |(line, text): &(u32, String)| {
         html! {
             <p class="cure"><b>{ say!(tongue => "page.rehearsal.line", line) }</b>{ " " }
@@ -124,7 +122,7 @@ fn entry(tongue: Tongue, entry: &Entry, click: &dyn Fn(Rehearse) -> Callback<Mou
             if !entry.title.is_empty() { <h4>{ &entry.title }</h4> }
             if let Some(trial) = entry.replay {
                 <button type="button" class="btn s" data-replay=""
-                    onclick={click(Rehearse::Replay(trial))}>
+                    onclick={click(Action::Replay(trial))}>
                     { text!(tongue => "page.rehearsal.replay") }</button>
             }
             { for entry.sentences.iter().map(|it| html! { <p>{ prose::sentence(it) }</p> }) }

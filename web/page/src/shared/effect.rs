@@ -1,20 +1,21 @@
 //! What follows from an action outside the state. [`crate::effect`] carries it out.
 
-use super::{Model, Reopen};
-use crate::draft::Origin;
-use crate::editing::Unsaved;
-use crate::files::Aim;
-use crate::platform::shelf::Pieces;
-use crate::state::Gate;
-use crate::wire::Order;
+use super::{Aim, Intent, Model};
+use crate::platform::dom::Part;
+use crate::storage::shelf::Pieces;
+use crate::storage::{Slot, Unsaved};
 use api::Release;
 use lesson::work::Student;
 use locale::Tongue;
+use shell::DeskInput;
 use wasm_bindgen::JsValue;
+use wire::{Order, Origin};
 
 /// Something to be done outside the state.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Debug, PartialEq)]
 pub(crate) enum Effect {
+    /// A feature asks this of the others. [`crate::state::reduce`] passes it on at once.
+    Ask(Intent),
     /// The simulator has begun or ceased to take orders.
     Listens(bool),
     /// A message of the simulator is to be read.
@@ -51,24 +52,6 @@ pub(crate) enum Effect {
     Desk(Order),
 }
 
-/// Parts of the page that come into view by themselves.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Part {
-    Title,
-    Hint,
-    Solution,
-    /// The result of a finished step.
-    Result,
-    /// The heading of the step that is open.
-    Step,
-    /// The heading behind the last step.
-    End,
-    /// The heading of the screen that has taken the lab's place.
-    Screen,
-    /// The address line of the small browser.
-    Address,
-}
-
 /// Orders about which lab is open, and about what is kept.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Keeping {
@@ -77,27 +60,31 @@ pub(crate) enum Keeping {
     FreeWith(String, Release),
     /// The free lab that was open last.
     FreeLab,
-    OpenLesson(String),
+    Open(Slot),
     ReadLesson {
-        name: String,
+        slot: Slot,
         text: String,
     },
     /// A work from a link or a file.
     OpenWork(String),
     Restart,
     /// One of our lessons from its start, in a new draw.
-    Anew(String),
+    Anew(Slot),
     BeginExam(Gate, Student),
     /// The teacher's course gives way to ours.
     LeaveCourse,
     FetchLesson(String),
     /// The stack file at this address is to be rehearsed.
     FetchStack(String),
-    Reopen(String, Reopen),
-    Pieces(String, Pieces),
-    DeleteLab(String),
+    /// A lab whose last start never ended is to be opened after all.
+    Reopen(Slot, Reopen),
+    Pieces(Slot, Pieces),
+    DeleteLab(Slot),
+    /// The lesson as it is today, from its start.
     NewEdition,
+    /// This page shall be the one that keeps the lab.
     KeepHere,
+    /// The other page's work is safe: this one is kept from now on.
     TakeBack,
     /// The simulator is stuck: the lab goes on without its last command.
     BreakOff,
@@ -106,16 +93,53 @@ pub(crate) enum Keeping {
 impl Keeping {
     /// Whether another lab is wanted.
     pub(crate) const fn opens_another(&self) -> bool {
-        let named =
-            matches!(self, Self::OpenLesson(_) | Self::ReadLesson { .. } | Self::OpenWork(_));
+        let named = matches!(self, Self::Open(_) | Self::ReadLesson { .. } | Self::OpenWork(_));
         named
             || matches!(self, Self::BeginExam(..) | Self::Anew(_))
             || matches!(self, Self::Model(..) | Self::FreeWith(..) | Self::FreeLab | Self::Restart)
     }
 
-    /// The slot of the lab that the order opens, if it names one.
-    pub(crate) fn slot(&self) -> Option<&str> {
-        let (Self::OpenLesson(name) | Self::ReadLesson { name, .. }) = self else { return None };
-        Some(name)
+    /// The order for a file that a person has handed in or written.
+    pub(crate) fn dropped(name: &str, text: String) -> Self {
+        Self::ReadLesson { slot: Slot::from_key(name), text }
     }
+
+    /// The slot of the lab that the order opens, if it names one.
+    pub(crate) fn slot(&self) -> Option<&Slot> {
+        let (Self::Open(slot) | Self::ReadLesson { slot, .. }) = self else { return None };
+        Some(slot)
+    }
+}
+
+/// How much of a kept lab is played again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Reopen {
+    Whole,
+    WithoutLast,
+}
+
+/// An exam that has not begun.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Gate {
+    pub(crate) slot: Slot,
+    pub(crate) text: String,
+    pub(crate) title: String,
+    /// Its minutes.
+    pub(crate) limit: Option<u32>,
+}
+
+/// A change without an effect.
+pub(crate) fn set<T>(place: &mut T, value: T) -> Vec<Effect> {
+    *place = value;
+    Vec::new()
+}
+
+/// One effect more.
+pub(crate) fn and(mut effects: Vec<Effect>, effect: Effect) -> Vec<Effect> {
+    effects.push(effect);
+    effects
+}
+
+pub(crate) fn input(input: DeskInput) -> Vec<Effect> {
+    vec![Effect::Desk(Order::Input(input))]
 }

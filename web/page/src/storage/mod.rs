@@ -7,20 +7,42 @@
 //! a failure of the page. What could not be read is left as it is. Two pages with the same lab
 //! would write into each other's acts: the one that opened it last writes, the other one says so.
 
-use super::shelf::{self, Pieces};
-use crate::editing::Unsaved;
-use crate::state::Save;
+pub(crate) mod shelf;
+mod slot;
+pub(crate) mod starting;
+
+pub(crate) use slot::Slot;
+
 use lesson::Work;
 use lesson::work::{Act, Head, Record};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use shelf::Pieces;
 use shell::DeskInput;
 use web_sys::Storage;
+use wire::Path;
 
 /// Acts in one chunk.
 const CHUNK: usize = 64;
 /// Format of what is kept. Another number is another lab: old copies are set aside.
 const PREFIX: &str = "enxame.1/";
+
+/// The editor's texts that differ from their files.
+pub(crate) type Unsaved = Vec<(Path, String)>;
+
+/// How the work is kept.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Save {
+    /// Everything so far is in the browser's storage.
+    #[default]
+    Kept,
+    /// There is no storage.
+    Absent,
+    /// The storage is full.
+    Full,
+    /// Another page has the same lab open and keeps it.
+    Elsewhere,
+}
 
 /// The contents of a place in the storage.
 #[derive(Clone, Debug, PartialEq)]
@@ -75,7 +97,7 @@ pub(crate) struct About {
 pub(crate) struct Journal {
     /// Stands in the storage while this page is the one that writes.
     page: String,
-    file: String,
+    slot: Slot,
     storage: Option<Storage>,
     /// Acts written so far.
     count: usize,
@@ -97,13 +119,27 @@ pub(crate) fn storage() -> Option<Storage> {
 }
 
 /// The name under which a part of a lab is stored.
-pub(super) fn key(slot: &str, part: &str) -> String {
-    [PREFIX, slot, "/", part].concat()
+fn key(slot: &Slot, part: &str) -> String {
+    [PREFIX, &slot.key(), "/", part].concat()
 }
 
 /// The slot of the free lab that was open last.
-pub(crate) fn free_lab() -> String {
-    setting("free").unwrap_or_default()
+pub(crate) fn free_lab() -> Slot {
+    Slot::from_key(&setting("free").unwrap_or_default())
+}
+
+/// The slot of the lab that was open last.
+pub(crate) fn last_open() -> Option<Slot> {
+    setting("open").as_deref().map(Slot::from_key)
+}
+
+/// Lets the next visit come back to a lab. "Laboratório livre" leads only to a free lab that was
+/// begun in the page; one that came by an address or a link is only listed.
+pub(crate) fn set_last_open(slot: &Slot) {
+    set_setting("open", &slot.key());
+    if matches!(slot, Slot::FirstFree | Slot::Free(_)) {
+        set_setting("free", &slot.key());
+    }
 }
 
 /// A small setting.
@@ -118,22 +154,22 @@ pub(crate) fn set_setting(name: &str, value: &str) -> bool {
 }
 
 /// The acts kept of a lab, piece by piece, from wherever they are. From now on this page writes it.
-pub(crate) async fn pieces(file: &str) -> Pieces {
-    let mut journal = Journal::of(file);
+pub(crate) async fn pieces(slot: &Slot) -> Pieces {
+    let mut journal = Journal::of(slot);
     journal.claim();
     journal.read().await
 }
 
 /// The slots of all labs that are kept.
-pub(crate) fn slots() -> Vec<String> {
+pub(crate) fn slots() -> Vec<Slot> {
     let Some(storage) = storage() else { return Vec::new() };
     let keys = (0..storage.length().unwrap_or(0)).filter_map(|k| storage.key(k).ok().flatten());
-    let slot = |key: String| Some(key.strip_prefix(PREFIX)?.strip_suffix("/head")?.to_owned());
+    let slot = |key: String| Some(Slot::from_key(key.strip_prefix(PREFIX)?.strip_suffix("/head")?));
     keys.filter_map(slot).collect()
 }
 
 /// Reads a lab and leaves it to whichever page writes it.
-pub(crate) async fn peek(slot: &str) -> Result<Kept, Unread> {
+pub(crate) async fn peek(slot: &Slot) -> Result<Kept, Unread> {
     let journal = Journal::of(slot);
     let pieces = journal.read().await;
     if pieces.failed {
@@ -148,30 +184,30 @@ pub(crate) async fn peek(slot: &str) -> Result<Kept, Unread> {
 }
 
 /// The inputs of a lab that had not become acts when it was last open.
-pub(crate) fn unkept(slot: &str) -> Vec<DeskInput> {
+pub(crate) fn unkept(slot: &Slot) -> Vec<DeskInput> {
     list(slot, "unkept")
 }
 
-pub(crate) fn set_unkept(slot: &str, inputs: &[DeskInput]) {
+pub(crate) fn set_unkept(slot: &Slot, inputs: &[DeskInput]) {
     set_list(slot, "unkept", inputs);
 }
 
 /// The texts that were typed in a lab's editor and not saved.
-pub(crate) fn unsaved(slot: &str) -> Unsaved {
+pub(crate) fn unsaved(slot: &Slot) -> Unsaved {
     list(slot, "unsaved")
 }
 
-pub(crate) fn set_unsaved(slot: &str, texts: &Unsaved) {
+pub(crate) fn set_unsaved(slot: &Slot, texts: &Unsaved) {
     set_list(slot, "unsaved", texts);
 }
 
-fn list<T: DeserializeOwned>(slot: &str, part: &str) -> Vec<T> {
+fn list<T: DeserializeOwned>(slot: &Slot, part: &str) -> Vec<T> {
     let text = Journal::of(slot).get(part);
     text.and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
 }
 
 /// Notes a list beside a lab, if there is room.
-fn set_list<T: Serialize>(slot: &str, part: &str, list: &[T]) {
+fn set_list<T: Serialize>(slot: &Slot, part: &str, list: &[T]) {
     let Some(storage) = storage() else { return };
     let key = key(slot, part);
     let text = serde_json::to_string(list).ok().filter(|_| !list.is_empty());
@@ -182,7 +218,7 @@ fn set_list<T: Serialize>(slot: &str, part: &str, list: &[T]) {
 }
 
 /// Steps passed of a lesson whose lab is kept.
-pub(crate) fn passed(slot: &str) -> usize {
+pub(crate) fn passed(slot: &Slot) -> usize {
     Journal::of(slot).reached().1 as usize
 }
 
@@ -193,32 +229,31 @@ fn all_text(head: String, pieces: Pieces) -> String {
 }
 
 /// Whether something is kept of a lesson's lab. What it is, only [`Journal::load`] says.
-pub(crate) fn is_kept(file: &str) -> bool {
-    Journal::of(file).get("head").is_some()
+pub(crate) fn is_kept(slot: &Slot) -> bool {
+    Journal::of(slot).get("head").is_some()
 }
 
 /// Whether anything was done in a lab that is kept.
-pub(crate) fn is_used(slot: &str) -> bool {
+pub(crate) fn is_used(slot: &Slot) -> bool {
     is_kept(slot) && Journal::of(slot).about().used
 }
 
 /// Which text of a lesson the work kept there was done in ([`lesson::work::text_of`]), unless it
 /// holds the text itself.
-pub(crate) fn edition(slot: &str) -> Option<Option<u64>> {
+pub(crate) fn edition(slot: &Slot) -> Option<Option<u64>> {
     Journal::of(slot).head().filter(|head| head.text.is_none()).map(|head| head.edition)
 }
 
 impl Journal {
-    /// The journal of a lesson's file (empty: the free lab).
-    pub(crate) fn of(file: &str) -> Self {
+    pub(crate) fn of(slot: &Slot) -> Self {
         let storage = storage();
         let state = if storage.is_some() { Save::Kept } else { Save::Absent };
-        let page = super::random().to_string();
-        Self { page, file: file.to_owned(), storage, state, ..Self::default() }
+        let page = crate::platform::random().to_string();
+        Self { page, slot: slot.clone(), storage, state, ..Self::default() }
     }
 
     fn key(&self, part: &str) -> String {
-        key(&self.file, part)
+        key(&self.slot, part)
     }
 
     fn get(&self, part: &str) -> Option<String> {
@@ -299,7 +334,7 @@ impl Journal {
     /// The acts kept, piece by piece. They count as failed only if one is missing: without a
     /// database all of them stand in the small storage.
     async fn read(&self) -> Pieces {
-        let mut pieces = shelf::read(&self.file, &self.key("")).await;
+        let mut pieces = shelf::read(&self.slot, &self.key("")).await;
         let wanted = self.last().map_or(0, |last| last + 1);
         pieces.failed &= pieces.list.iter().take(wanted).flatten().count() < wanted;
         pieces
@@ -352,7 +387,7 @@ impl Journal {
         self.shelved.push(share::fnv(text.as_bytes()));
         let key = self.key(&k.to_string());
         if self.get(&k.to_string()).is_some() {
-            shelf::put(&self.file, k, &key, text);
+            shelf::put(&self.slot, k, &key, text);
         }
     }
 
@@ -383,7 +418,7 @@ impl Journal {
         let more = (known..).take_while(|k| self.get(&k.to_string()).is_some());
         (from..known).chain(more).for_each(|k| self.drop_part(&k.to_string()));
         self.shelved.truncate(from);
-        shelf::cut(&self.file, from);
+        shelf::cut(&self.slot, from);
     }
 
     /// Keeps this work in the place of what was here. From now on this page writes it.

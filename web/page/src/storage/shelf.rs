@@ -5,6 +5,7 @@
 //! when the database has it for sure; where there is no database, everything stays where it is.
 //! A database may fail for a moment: that is told apart from one that holds nothing.
 
+use super::Slot;
 use js_sys::{Array, Function, Promise, Reflect, global};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -25,8 +26,8 @@ fn call(name: &str, arguments: &Array) -> Option<Promise> {
 }
 
 /// All pieces of a lab from both storages; `place` is what their names in the small one begin with.
-pub(crate) async fn read(slot: &str, place: &str) -> Pieces {
-    let Some(answer) = call("read", &Array::of2(&slot.into(), &place.into())) else {
+pub(crate) async fn read(slot: &Slot, place: &str) -> Pieces {
+    let Some(answer) = call("read", &Array::of2(&slot.key().into(), &place.into())) else {
         return Pieces { failed: true, ..Pieces::default() };
     };
     let pieces = JsFuture::from(answer).await.unwrap_or(JsValue::NULL);
@@ -35,14 +36,14 @@ pub(crate) async fn read(slot: &str, place: &str) -> Pieces {
 }
 
 /// Moves a piece over, which the small storage has by the name `key`.
-pub(crate) fn put(slot: &str, k: usize, key: &str, text: &str) {
+pub(crate) fn put(slot: &Slot, k: usize, key: &str, text: &str) {
     // Whether it went well is not waited for: until then the piece stands where it stood.
-    let _ = call("put", &Array::of4(&slot.into(), &number(k), &key.into(), &text.into()));
+    let _ = call("put", &Array::of4(&slot.key().into(), &number(k), &key.into(), &text.into()));
 }
 
 /// Forgets the pieces of a lab from the number `from` on.
-pub(crate) fn cut(slot: &str, from: usize) {
-    let _ = call("cut", &Array::of2(&slot.into(), &number(from)));
+pub(crate) fn cut(slot: &Slot, from: usize) {
+    let _ = call("cut", &Array::of2(&slot.key().into(), &number(from)));
 }
 
 fn number(k: usize) -> JsValue {

@@ -1,17 +1,16 @@
 //! The screen in which a teacher makes her course and hands it out.
 
-use super::text_editor::{Language, TextEditor};
-use super::writer::mark;
-use super::{chooser, notices, send};
-use crate::action::Action;
-use crate::building::{Build, Building, Way};
-use crate::files::Aim;
-use crate::lessons::LIST;
+use super::Action;
+use super::building::{Build, Building};
 use crate::platform::dom;
-use crate::state::Screen;
+use crate::shared::{Aim, Intent, Screen};
+use crate::widgets::text_editor::{Language, TextEditor, mark};
+use crate::widgets::{chooser, finding, send};
 use lesson::Severity;
 use lesson::format::course::FILE;
 use locale::{Tongue, say, text};
+use wire::Way;
+use wire::lessons::LIST;
 use yew::prelude::*;
 
 /// Learning platforms and e-mail pass on links of this length; chats often do not.
@@ -23,7 +22,7 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
     let button = |name: &'static str, label: &'static str, action: Action, disabled: bool| {
         html! {
             <button type="button" class="btn" data-build={name} {disabled}
-                onclick={send::<MouseEvent>(dispatch, action)}>{ label }</button>
+                onclick={send(dispatch, action)}>{ label }</button>
         }
     };
     let errors = findings.iter().filter(|it| it.severity == Severity::Error).count();
@@ -34,7 +33,7 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
         html! {
             <button type="button" class="item" data-add-lesson={lesson.file}
                 disabled={own.course.contains(&["(", lesson.file, ")"].concat())}
-                onclick={send::<MouseEvent>(dispatch, Action::Build(Build::Ours(lesson)))}>
+                onclick={send(dispatch, Action::Build(Build::Ours(lesson)))}>
                 { lesson.title() }</button>
         }
     });
@@ -43,7 +42,8 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
         0 => say!(tongue => "page.build.ready"),
         count => say!(tongue => "page.errors", count),
     };
-    let save = Action::Download { name: FILE, text: own.course.clone() };
+    let save = Action::Page(Intent::Download { name: FILE, text: own.course.clone() });
+    let saved = save.clone();
     let marks: Vec<_> = findings.iter().filter(|it| it.file == FILE).map(mark).collect();
     html! {
         <main class="screen builder"><div class="column">
@@ -53,9 +53,9 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
                 <TextEditor {tongue} id="course" label={FILE} text={own.course.clone()}
                     language={Language::Markdown} {marks}
                     ontyped={dispatch.reform(|text| Action::Build(Build::Typed(text)))}
-                    onsave={send::<()>(dispatch, save.clone())}>
+                    onsave={dispatch.reform(move |()| saved.clone())}>
                     { chooser("btn p", text!(tongue => "page.build.add"), false, Aim::Course,
-                        dispatch) }
+                        &dispatch.reform(Action::Page)) }
                     { button("save", text!(tongue => "page.build.save"), save, false) }
                 </TextEditor>
             </div>
@@ -63,7 +63,7 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
                 <div class="ours">{ for ours }</div></details>
             <h3>{ text!(tongue => "page.build.hand-out") }</h3>
             <p role="status" data-errors={errors.to_string()}>{ status }</p>
-            <ul class="findings">{ for findings.iter().map(notices::finding) }</ul>
+            <ul class="findings">{ for findings.iter().map(finding) }</ul>
             <div class="acts">
                 { hand_out("link", text!(tongue => "page.build.link"), Way::Link) }
                 { hand_out("file", text!(tongue => "page.build.file"), Way::File) }
@@ -74,7 +74,8 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
                     <label class="field grow">
                         <span>{ text!(tongue => "page.build.its-link") }</span>
                         <input readonly=true value={address.clone()} data-link="" /></label>
-                    { button("copy", text!(tongue => "page.copy"), Action::Copy(address.clone()),
+                    { button("copy", text!(tongue => "page.copy"),
+                        Action::Page(Intent::Copy(address.clone())),
                         false) }
                     <a class="btn" href={address.clone()} target="_blank">
                         { text!(tongue => "page.build.look") }</a>
@@ -86,7 +87,8 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
                 }
             }
             <div class="acts">
-                { button("back", text!(tongue => "page.teachers"), Action::Screen(Screen::Teachers),
+                { button("back", text!(tongue => "page.teachers"),
+                    Action::Page(Intent::Screen(Screen::Teachers)),
                     false) }
                 <details><summary>{ text!(tongue => "page.build.new") }</summary>
                     { button("new", text!(tongue => "page.build.new.sure"),

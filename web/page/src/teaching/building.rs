@@ -2,11 +2,7 @@
 //!
 //! **Invariant:** nothing here touches the browser. The simulator checks and packs the course.
 
-use crate::action::{Effect, show_screen};
-use crate::files::{Read, figures, refused};
-use crate::lessons::Listed;
-use crate::state::{Screen, State};
-use crate::wire::Order;
+use crate::shared::{Effect, Intent, Screen, Shared};
 use author::class::has_ending;
 use lesson::format::attached::{attach, is_figure, joined, split};
 use lesson::format::bundle::{Bundle, file_name};
@@ -14,7 +10,9 @@ use lesson::format::course::FILE;
 use lesson::format::saved::is_lesson;
 use lesson::{Course, Diagnostic, Lesson};
 use locale::text;
-use serde::{Deserialize, Serialize};
+use wire::files::{Read, figures, refused};
+use wire::lessons::Listed;
+use wire::{Built, Order, Way};
 
 /// The course as it stands.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -28,21 +26,6 @@ pub(crate) struct Building {
     pub(crate) link: Option<String>,
     /// The simulator is making a file.
     pub(crate) is_busy: bool,
-}
-
-/// A way to hand a course out.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Way {
-    Link,
-    File,
-    Folder,
-}
-
-/// The simulator's answer about a course.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Built {
-    pub(crate) findings: Vec<Diagnostic>,
-    pub(crate) link: Option<String>,
 }
 
 /// The changes of a course.
@@ -114,15 +97,13 @@ impl Building {
     }
 }
 
-/// The effects for the page.
-pub(crate) fn follow(state: &mut State, build: Build) -> Vec<Effect> {
-    let building = &mut state.building;
+pub(super) fn reduce(building: &mut Building, shared: &mut Shared, build: Build) -> Vec<Effect> {
     let is_typed = matches!(build, Build::Typed(_) | Build::Heard(_));
-    if building.own.course.is_empty() && !is_typed || build == Build::New {
+    if building.own.course.is_empty() && !is_typed || matches!(build, Build::New) {
         let parts = [
-            ("# ", text!(state.language => "page.build.new.title")),
-            ("", text!(state.language => "page.build.new.about")),
-            ("## ", text!(state.language => "page.build.new.unit")),
+            ("# ", text!(shared.language => "page.build.new.title")),
+            ("", text!(shared.language => "page.build.new.about")),
+            ("## ", text!(shared.language => "page.build.new.unit")),
         ];
         building.own.course = parts.map(|(mark, text)| [mark, text, "\n"].concat()).join("\n");
     }
@@ -136,9 +117,8 @@ pub(crate) fn follow(state: &mut State, build: Build) -> Vec<Effect> {
             let lists = !files.iter().any(Read::is_course);
             for file in files {
                 let path = file.path.clone();
-                state
-                    .notices
-                    .extend(building.take(file, lists).err().map(|why| refused(&path, &why)));
+                let why = building.take(file, lists).err();
+                shared.notices.extend(why.map(|why| refused(&path, &why).into()));
             }
             for (_, text) in &mut building.own.lessons {
                 *text = attach(text, &figures(&building.figures), &[]);
@@ -155,8 +135,8 @@ pub(crate) fn follow(state: &mut State, build: Build) -> Vec<Effect> {
     }
     building.link = None;
     let (kept, own) = (building.to_text(), building.own.clone());
-    let effects = [Effect::Keep(Building::SETTING, kept), Effect::Desk(Order::Build(own, None))];
-    show_screen(state, Screen::Builder).into_iter().chain(effects).collect()
+    let show = Effect::Ask(Intent::Screen(Screen::Builder));
+    vec![show, Effect::Keep(Building::SETTING, kept), Effect::Desk(Order::Build(own, None))]
 }
 
 #[cfg(test)]
@@ -166,13 +146,13 @@ mod tests {
     #[test]
     fn a_lesson_is_listed_once_and_keeps_a_figure_that_came_before_it() {
         let lesson = author::skeleton("a", "Três") + "\n![Um nó](no.svg)\n";
-        let mut state = State::default();
+        let (mut building, mut shared) = (Building::default(), Shared::default());
         for (name, text) in [("no.svg", "<svg/>"), ("a.md", &lesson), ("a.md", &lesson)] {
-            follow(&mut state, Build::Files(vec![Read::of_text(name, text)]));
+            reduce(&mut building, &mut shared, Build::Files(vec![Read::of_text(name, text)]));
         }
-        let Bundle { course, lessons } = &state.building.own;
+        let Bundle { course, lessons } = &building.own;
         assert!(course.ends_with("\n\n- [Três](a.md)\n"), "{course}");
         assert!(matches!(&lessons[..], [(_, text)] if text.contains("data:image/svg")));
-        assert_eq!(Building::from_text(&state.building.to_text()).own, state.building.own);
+        assert_eq!(Building::from_text(&building.to_text()).own, building.own);
     }
 }

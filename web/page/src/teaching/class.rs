@@ -2,14 +2,13 @@
 //!
 //! The tables are made by [`tag`]: `html!` writes several times as much code for each element.
 
-use super::{chooser, send};
-use crate::action::Action;
-use crate::files::{Aim, Files};
-use crate::state::{Counted, Screen};
-use crate::wire::Export;
+use super::Action;
+use crate::shared::{Aim, Intent, Screen};
+use crate::widgets::{chooser, send, yes};
 use author::Graded;
 use author::class::{Report, Row, Sheet};
 use locale::{Tongue, say, text};
+use wire::{Counted, Export};
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 
@@ -32,15 +31,16 @@ fn Class(props: &Props) -> Html {
     let button = |name: &'static str, label: &'static str, action: Action| {
         html! {
             <button type="button" class="btn" data-class={name}
-                onclick={send::<MouseEvent>(dispatch, action)}>{ label }</button>
+                onclick={send(dispatch, action)}>{ label }</button>
         }
     };
-    let choose = |label, folder| chooser("btn", label, folder, Aim::Class, dispatch);
+    let choose =
+        |label, folder| chooser("btn", label, folder, Aim::Class, &dispatch.reform(Action::Page));
     let mut acts = vec![
         choose(text!(tongue => "files.folder"), true),
         choose(text!(tongue => "files.files"), false),
     ];
-    let clear = Action::Files(Files::Count { files: Vec::new(), new_class: true });
+    let clear = Action::Count { files: Vec::new(), new_class: true };
     let (status, below) = match &props.counted {
         Counted::Running(done, all) => {
             acts.push(button("clear", text!(tongue => "files.clear"), clear));
@@ -71,7 +71,11 @@ fn Class(props: &Props) -> Html {
             (text!(tongue => "files.empty").to_owned(), Vec::new())
         }
     };
-    acts.push(button("close", text!(tongue => "files.back"), Action::Screen(Screen::Lab)));
+    acts.push(button(
+        "close",
+        text!(tongue => "files.back"),
+        Action::Page(Intent::Screen(Screen::Lab)),
+    ));
     let parts = vec![
         with("h2", &[("tabindex", "-1")], text!(tongue => "files.grade")),
         text("p", text!(tongue => "files.how")),
@@ -211,7 +215,7 @@ fn WorkRow(props: &Learner) -> Html {
         <>
             <tr><th scope="row"><button type="button" class="link" data-open-work=""
                 title={text!(props.tongue => "files.open-work")}
-                aria-expanded={super::yes(*is_open)} onclick={toggle}>{ &props.name }</button></th>
+                aria-expanded={yes(*is_open)} onclick={toggle}>{ &props.name }</button></th>
                 { for props.cells.iter().cloned() }</tr>
             if *is_open {
                 <tr><td colspan={(props.cells.len() + 1).to_string()}>

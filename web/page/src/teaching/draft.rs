@@ -2,12 +2,11 @@
 //!
 //! **Invariant:** nothing here plays a lesson or touches the browser.
 
-use crate::action::{Effect, Keeping, another_lab};
-use crate::state::State;
-use crate::wire::Order;
+use crate::shared::{Effect, Intent, Keeping, Screen, Shared, Tab};
+use crate::widgets::text_editor::offset;
 use lesson::{Diagnostic, Lesson, Place};
-use serde::{Deserialize, Serialize};
 use share::Rc;
+use wire::{Order, Origin, Proof};
 use yew::AttrValue;
 
 /// A lesson being written.
@@ -22,31 +21,6 @@ pub(crate) struct Draft {
     pub(crate) proof: Proof,
     /// The browser has no room for it.
     pub(crate) lost: bool,
-}
-
-/// How far the proof of this text is.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Proof {
-    /// Not asked for since the text changed.
-    #[default]
-    None,
-    /// The step that is being played, of so many.
-    Running(usize, usize),
-    /// Played to the end.
-    Done,
-}
-
-/// Where a text comes from.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Origin {
-    /// The last draft; else the open lesson, unless it is the course's; else a first one to change.
-    Last,
-    /// The lesson that is open.
-    Lesson,
-    /// The work in the lab.
-    Work,
-    /// A first lesson to change.
-    Model,
 }
 
 /// The changes of a draft.
@@ -78,22 +52,21 @@ pub(crate) enum Write {
     Close,
 }
 
-/// The effects for the page.
-pub(crate) fn follow(state: &mut State, write: Write) -> Vec<Effect> {
+pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write) -> Vec<Effect> {
     if let Write::From(origin) = write {
-        state.menu = None;
+        shared.menu = None;
         return vec![Effect::Draft(origin)];
     }
     if let Write::Text(file, text) = write {
-        state.tab = crate::state::Tab::Lesson;
-        state.screen = crate::state::Screen::Lab;
+        shared.tab = Tab::Lesson;
+        shared.screen = Screen::Lab;
         // The editor's undo brings back the text that stood there.
         let draft = Draft { file, text, open: true, ..Draft::default() };
         let look = Effect::Look(draft.file.clone(), draft.text.to_string());
-        state.draft = Some(draft);
+        *open = Some(draft);
         return vec![look];
     }
-    let Some(draft) = &mut state.draft else { return Vec::new() };
+    let Some(draft) = open else { return Vec::new() };
     match write {
         Write::Typed(text) => {
             draft.text = text.into();
@@ -117,8 +90,7 @@ pub(crate) fn follow(state: &mut State, write: Write) -> Vec<Effect> {
         }
         Write::Try => {
             draft.open = false;
-            let (name, text) = (draft.file.clone(), draft.text.to_string());
-            another_lab(state, Keeping::ReadLesson { name, text })
+            vec![Effect::Ask(Intent::Labs(Keeping::dropped(&draft.file, draft.text.to_string())))]
         }
         Write::Prove => {
             vec![Effect::Desk(Order::Prove(draft.file.clone(), draft.text.to_string()))]
@@ -134,7 +106,7 @@ pub(crate) fn follow(state: &mut State, write: Write) -> Vec<Effect> {
             vec![Effect::Download { name: file_name(draft), text: draft.text.to_string() }]
         }
         Write::Close => {
-            state.draft = None;
+            *open = None;
             Vec::new()
         }
         Write::From(_) | Write::Text(..) => Vec::new(),
@@ -145,26 +117,6 @@ pub(crate) fn follow(state: &mut State, write: Write) -> Vec<Effect> {
 fn file_name(draft: &Draft) -> String {
     let (lesson, _) = Lesson::read(&draft.file, &draft.text);
     if lesson.id.is_empty() { draft.file.clone() } else { [&lesson.id, ".md"].concat() }
-}
-
-/// UTF-16 units before a place: the browser's fields count those.
-pub(crate) fn offset(text: &str, place: Place) -> u32 {
-    let lines = text.split_inclusive('\n');
-    let line = usize::try_from(place.line.max(1) - 1).unwrap_or(usize::MAX);
-    let column = usize::try_from(place.column.max(1) - 1).unwrap_or(usize::MAX);
-    let mut before = 0;
-    for (k, text) in lines.enumerate() {
-        if k == line {
-            let to = text.trim_end_matches('\n').chars().take(column);
-            return before + to.map(units).sum::<u32>();
-        }
-        before += text.chars().map(units).sum::<u32>();
-    }
-    before
-}
-
-fn units(c: char) -> u32 {
-    u32::try_from(c.len_utf16()).unwrap_or(1)
 }
 
 #[cfg(test)]
@@ -184,33 +136,13 @@ mod tests {
     }
 
     #[test]
-    fn a_draft_is_saved_under_its_id_and_tried_at_its_own_machine() {
-        let mut state = State { terminal: "node2".into(), ..State::default() };
-        let text = author::skeleton("redes", "Redes");
-        follow(&mut state, Write::Text("minha-licao.md".into(), text.clone().into()));
-        let saved = follow(&mut state, Write::Download);
-        assert_eq!(saved, [Effect::Download { name: "redes.md".into(), text }]);
-        follow(&mut state, Write::Try);
-        assert_eq!(state.terminal, "", "the next frame chooses the step's machine");
-    }
-
-    #[test]
-    fn a_place_is_an_offset_of_the_field() {
-        let text = "é😀\nabc";
-        assert_eq!(offset(text, Place { line: 1, column: 3 }), 3);
-        assert_eq!(offset(text, Place { line: 2, column: 2 }), 5);
-        assert_eq!(offset(text, Place { line: 9, column: 1 }), 7);
-        assert_eq!(offset(text, Place { line: 1, column: 99 }), 3);
-    }
-
-    #[test]
     fn the_findings_of_an_older_text_are_dropped() {
-        let mut state = State::default();
+        let (mut draft, mut shared) = (None, Shared::default());
         let first = Write::Text("a.md".into(), "um".into());
-        assert!(matches!(follow(&mut state, first)[..], [Effect::Look(..)]));
-        follow(&mut state, Write::Typed("dois".into()));
+        assert!(matches!(reduce(&mut draft, &mut shared, first)[..], [Effect::Look(..)]));
+        reduce(&mut draft, &mut shared, Write::Typed("dois".into()));
         let late = Write::Found("um".into(), Rc::new(vec![at(1, 1)]));
-        follow(&mut state, late);
-        assert!(state.draft.is_some_and(|draft| draft.findings.is_empty()));
+        reduce(&mut draft, &mut shared, late);
+        assert!(draft.is_some_and(|draft| draft.findings.is_empty()));
     }
 }

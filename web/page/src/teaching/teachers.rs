@@ -1,20 +1,21 @@
 //! The teachers' place: each of their tools, with a sentence on what it is for.
 
-use super::{chooser, send};
-use crate::action::Action;
-use crate::building::Build;
-use crate::draft::{Origin, Write};
-use crate::files::Aim;
-use crate::state::Screen;
+use super::Action;
+use super::building::Build;
+use super::draft::Write;
+use crate::shared::{Aim, Intent, Screen};
+use crate::widgets::{chooser, send};
 use locale::{Tongue, text};
+use wire::Origin;
 use yew::prelude::*;
 
 /// The screen.
 pub(crate) fn teachers(tongue: Tongue, dispatch: &Callback<Action>) -> Html {
+    let page = dispatch.reform(Action::Page);
     let tool = |name: &'static str, label: &'static str, about: &'static str, action: Action| {
         html! {
             <button type="button" class="door" data-teach={name}
-                onclick={send::<MouseEvent>(dispatch, action)}>
+                onclick={send(dispatch, action)}>
                 <b>{ label }</b><span>{ about }</span></button>
         }
     };
@@ -30,15 +31,16 @@ pub(crate) fn teachers(tongue: Tongue, dispatch: &Callback<Action>) -> Html {
                     text!(tongue => "page.teachers.build"), Action::Build(Build::Open)) }
                 { tool("class", text!(tongue => "files.grade"),
                     text!(tongue => "page.teachers.grade"),
-                    Action::Screen(Screen::Class)) }
+                    Action::Page(Intent::Screen(Screen::Class))) }
                 { tool("projector", text!(tongue => "page.projector"),
-                    text!(tongue => "page.teachers.projector"), Action::ToggleProjector) }
+                    text!(tongue => "page.teachers.projector"),
+                    Action::Page(Intent::ToggleProjector)) }
             </div>
             <div class="acts">
                 { chooser("btn", text!(tongue => "page.open-file"), false, Aim::Any(String::new()),
-                    dispatch) }
+                    &page) }
                 <button type="button" class="btn"
-                    onclick={send::<MouseEvent>(dispatch, Action::Screen(Screen::Home))}>
+                    onclick={send(&page, Intent::Screen(Screen::Home))}>
                     { text!(tongue => "page.home.all") }</button>
             </div>
         </div></main>

@@ -1,11 +1,12 @@
 //! A lesson being written: its text, what is found in it, and where it can come from or go.
 
-use super::text_editor::{Language, Mark, TextEditor};
-use super::{coloured, icon, send, yes};
-use crate::action::Action;
-use crate::draft::{Draft, Origin, Proof, Write};
+use super::Action;
+use super::draft::{Draft, Write};
+use crate::widgets::text_editor::{Language, TextEditor, mark};
+use crate::widgets::{coloured, icon, send, text_or_lesson};
 use lesson::{Diagnostic, Severity};
 use locale::{Tongue, say, text};
+use wire::{Origin, Proof};
 use yew::prelude::*;
 
 /// The id of the field, for the cursor.
@@ -18,7 +19,7 @@ pub(crate) fn writer_pane(
     here: bool,
     dispatch: &Callback<Action>,
 ) -> Html {
-    let act = |write: Write| send::<MouseEvent>(dispatch, Action::Write(write));
+    let act = |write: Write| send(dispatch, Action::Write(write));
     let button = |label: &'static str, name: &'static str, write: Write| {
         html! {
             <button type="button" class="btn s" data-write={name} onclick={act(write)}>{ label
@@ -32,7 +33,7 @@ pub(crate) fn writer_pane(
             <div class="ph">
                 <h2 class="cut-text" title={draft.file.clone()}>{ &draft.file }</h2>
                 <span class="grow"></span>
-                { text_or_lesson(tongue, true, dispatch) }
+                { text_or_lesson(tongue, true, &dispatch.reform(Action::Page)) }
                 <button type="button" class="btn q s i"
                     aria-label={text!(tongue => "page.close-writer")}
                     title={text!(tongue => "page.close-writer")} data-write="close"
@@ -43,8 +44,8 @@ pub(crate) fn writer_pane(
                 text={draft.text.clone()} language={Language::Markdown}
                 marks={draft.findings.iter().map(mark).collect::<Vec<_>>()}
                 ontyped={dispatch.reform(|text| Action::Write(Write::Typed(text)))}
-                onsave={send::<()>(dispatch, Action::Write(Write::Prove))}
-                onrun={send::<()>(dispatch, Action::Write(Write::Try))}>
+                onsave={dispatch.reform(|()| Action::Write(Write::Prove))}
+                onrun={dispatch.reform(|()| Action::Write(Write::Try))}>
                 <button type="button" class="btn s p" title={text!(tongue => "page.try-title")}
                     data-write="try"
                     onclick={act(Write::Try)}>{ icon("play", 12) }
@@ -67,27 +68,6 @@ pub(crate) fn writer_pane(
                     Write::From(Origin::Model)) }
             </div>
         </section>
-    }
-}
-
-pub(super) fn mark(finding: &Diagnostic) -> Mark {
-    Mark { line: finding.place.line, column: Some(finding.place.column), text: None }
-}
-
-/// Text or lesson: two ways to see what is written.
-pub(crate) fn text_or_lesson(tongue: Tongue, text: bool, dispatch: &Callback<Action>) -> Html {
-    let side = |open: bool, name: &'static str, label: &'static str| {
-        html! {
-            <button type="button" aria-pressed={yes(text == open)} data-write={name}
-                onclick={send::<MouseEvent>(dispatch, Action::Write(Write::Open(open)))}>{ label
-                    }</button>
-        }
-    };
-    html! {
-        <div class="seg sm" role="group" aria-label={text!(tongue => "page.writing")}>
-            { side(true, "text", text!(tongue => "page.as-text")) }
-                { side(false, "lesson", text!(tongue => "page.as-lesson")) }
-        </div>
     }
 }
 
@@ -117,7 +97,7 @@ fn found(tongue: Tongue, draft: &Draft, dispatch: &Callback<Action>) -> Html {
 /// A finding; a click puts the cursor there.
 fn finding(d: &Diagnostic, dispatch: &Callback<Action>) -> Html {
     let place = format!("{}:{}", d.place.line, d.place.column);
-    let go = send::<MouseEvent>(dispatch, Action::Write(Write::Go(d.place)));
+    let go = send(dispatch, Action::Write(Write::Go(d.place)));
     let class = if d.severity == Severity::Error { "c-err" } else { "c-warn" };
     html! {
         <li data-finding={place.clone()}>

@@ -1,7 +1,7 @@
 //! The screen of nano or vi: the cursor takes no room, and a click, a tap or the wheel moves it.
 
-use crate::action::Action;
-use crate::edit::Edit;
+use super::Action;
+use super::edit::Edit;
 use crate::platform::dom;
 use shell::{CARET, Key};
 use web_sys::Element;

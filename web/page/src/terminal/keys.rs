@@ -1,15 +1,16 @@
 //! The row of keys for touch: those that a phone's keyboard lacks, and one that runs the command.
 
-use super::{icon, send_to, terminal};
-use crate::action::Action;
-use crate::edit::Edit;
+use super::edit::Edit;
+use super::view::Props;
+use super::{Action, send_to};
 use crate::platform::dom;
+use crate::widgets::icon;
 use locale::text;
 use shell::Key;
 use yew::prelude::*;
 
 /// The row under a terminal; an editor that fills the screen has keys of its own.
-pub(super) fn keys(props: &terminal::Props) -> Html {
+pub(super) fn keys(props: &Props) -> Html {
     let tongue = props.tongue;
     let dispatch = send_to(&props.dispatch, &props.machine, props.active);
     let button = |class: &'static str, label: Html, name: &'static str, action: Action| {

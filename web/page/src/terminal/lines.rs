@@ -1,9 +1,9 @@
 //! What commands printed, row by row: generated ids can be clicked into the prompt, the headers of
 //! docker's tables say what their columns mean.
 
+use super::columns;
 use super::wide_table::WideTable;
-use crate::columns;
-use crate::pointed::speaks;
+use crate::picture::pointed::speaks;
 use locale::{Tongue, lab_notes, say};
 use share::Rc;
 use shell::Block;

@@ -1,7 +1,8 @@
 //! The menu of templates, which begins a new free lab: its machines and its Docker.
 
-use super::{send, yes};
-use crate::action::{Action, Model};
+use super::Action;
+use crate::shared::{Intent, Keeping, Model};
+use crate::widgets::{send, yes};
 use api::Release;
 use locale::{Tongue, text};
 use wasm_bindgen::JsCast;
@@ -45,7 +46,7 @@ pub(super) fn Models(props: &Props) -> Html {
                 { for Release::ALL.into_iter().rev().map(choice) }</div>
             { for all.into_iter().map(|(name, model)| html! {
                 <button type="button" class="item"
-                    onclick={send::<MouseEvent>(&props.dispatch, Action::Model(model, docker))}>
+                    onclick={send(&props.dispatch, begin(model, docker))}>
                     { name }</button>
             }) }
             { own_shape(props, docker) }
@@ -71,7 +72,7 @@ fn own_shape(props: &Props, docker: Release) -> Html {
         };
         let (managers, workers) = (read("managers").unwrap_or(0), read("workers").unwrap_or(0));
         let managers = managers.min(50);
-        Action::Model(Model::of(managers, managers.saturating_add(workers).clamp(1, 50)), docker)
+        begin(Model::of(managers, managers.saturating_add(workers).clamp(1, 50)), docker)
     });
     html! {
         <form class="shape" {onsubmit}>
@@ -84,4 +85,8 @@ fn own_shape(props: &Props, docker: Release) -> Html {
             </div>
         </form>
     }
+}
+
+const fn begin(model: Model, docker: Release) -> Action {
+    Action::Page(Intent::Labs(Keeping::Model(model, docker)))
 }

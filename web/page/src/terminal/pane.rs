@@ -1,16 +1,17 @@
 //! The terminals' pane: a tab for each machine, templates, published ports.
 
+use super::Action;
 use super::models::Models;
-use super::terminal::{Terminal, busy_mark, plus};
-use super::{icon, machine_icon, send, use_size, yes};
-use crate::action::Action;
+use super::view::{Terminal, busy_mark, plus};
 use crate::picture::Picture;
 use crate::platform::dom;
-use crate::state::{Meaning, Menu};
+use crate::shared::{Intent, Menu};
+use crate::widgets::{icon, machine_icon, send, use_size, yes};
 use lesson::coaching::file_error::FileError;
 use locale::{Tongue, say, text};
 use share::Rc;
 use shell::{Browse, TerminalView};
+use wire::Meaning;
 use yew::prelude::*;
 
 /// CSS pixels from which two terminals stand side by side: each keeps its 80 columns.
@@ -57,7 +58,7 @@ pub(crate) fn Terminals(props: &Props) -> Html {
     });
     use_effect_with((props.open.clone(), props.here), |_| dom::reveal_tab());
     let models_open = props.menu == Some(Menu::Models);
-    let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
+    let act = |action: Action| send(&props.dispatch, action);
     html! {
         <section ref={pane} class="term" role={props.here.then_some("main")}
             aria-label={text!(tongue => "page.terminals")} data-pane="terminal">
@@ -73,7 +74,7 @@ pub(crate) fn Terminals(props: &Props) -> Html {
                 <div class="hang">
                     <button type="button" class="btn q s" aria-expanded={yes(models_open)}
                         data-models="" title={text!(tongue => "page.word.models")}
-                        onclick={act(Action::Menu(Some(Menu::Models)))}>
+                        onclick={act(Action::Page(Intent::Menu(Some(Menu::Models))))}>
                         { icon("tool", 13) }{ text!(tongue => "page.models") }{ icon("down", 10) }
                     </button>
                     if models_open {
@@ -135,7 +136,7 @@ fn tab(props: &Props, k: usize, (name, view): &(String, Rc<TerminalView>)) -> Ht
     html! {
         <button type="button" role="tab" class="tab" key={name.clone()} aria-selected={yes(open)}
             tabindex={if open { "0" } else { "-1" }} data-machine={name.clone()}
-            onclick={send::<MouseEvent>(&props.dispatch, Action::Terminal(name.clone()))}>
+            onclick={send(&props.dispatch, Action::Open(name.clone()))}>
             { machine_icon(hue(k), 13) }{ name }
             if view.busy { { busy_mark(props.tongue) } }
         </button>
@@ -156,7 +157,7 @@ fn walk(props: &Props) -> Callback<KeyboardEvent> {
         };
         if let Some(name) = names.get(to) {
             event.prevent_default();
-            dispatch.emit(Action::Terminal(name.clone()));
+            dispatch.emit(Action::Open(name.clone()));
         }
     })
 }
@@ -170,15 +171,16 @@ fn ports(props: &Props) -> Html {
         <div class="end" role="group" aria-label={text!(tongue => "page.open-port")}>
             <button type="button" class="btn q s lab" data-open-browser=""
                 title={text!(tongue => "page.word.open-port")}
-                onclick={send::<MouseEvent>(&props.dispatch, Action::OpenBrowser)}>
+                onclick={send(&props.dispatch, Action::Page(Intent::OpenBrowser))}>
                 { text!(tongue => "page.open-port") }</button>
             { for ports.into_iter().map(|port| {
-                let ask = Action::Browse(Browse::Open(format!("{}:{port}", props.open)));
+                let ask = Intent::Browse(Browse::Open(format!("{}:{port}", props.open)));
                 let label = say!(tongue => "page.open-port-label", port, machine = props.open);
                 html! {
                     <button type="button" class="btn s mono" data-open-port={port.to_string()}
                         aria-label={label.clone()} title={label}
-                        onclick={send::<MouseEvent>(&props.dispatch, ask)}>{ port }</button>
+                        onclick={send(&props.dispatch, Action::Page(ask))}>
+                        { port }</button>
                 }
             }) }
         </div>

@@ -1,7 +1,7 @@
 //! Pasted commands as a person would type them: without the prompts that stand before them in a
 //! terminal, a lesson or a course's page.
 
-use crate::edit::straight;
+use super::edit::straight;
 
 /// Pasted text for a prompt at which nothing stands yet.
 pub(crate) fn commands(text: &str) -> String {

@@ -1,9 +1,10 @@
 //! The line being typed: a real text field, so that dead keys, soft keyboards and selections work.
 //! The desk owns the line; the field mirrors it.
 
-use crate::action::Action;
-use crate::edit::{self, Edit, Meaning, Press};
+use super::Action;
+use super::edit::{self, Edit, Meaning, Press};
 use crate::platform::dom;
+use crate::shared::Intent;
 use gloo::events::EventListener;
 use locale::{Tongue, say, text};
 use share::Rc;
@@ -72,7 +73,7 @@ pub(crate) fn Prompt(props: &Props) -> Html {
             <input {id} ref={field} data-terminal-input={props.machine.clone()}
                 autocomplete="off" autocapitalize="none" autocorrect="off" spellcheck="false"
                 enterkeyhint="send" placeholder={hint} disabled={view.off}
-                onfocusin={super::send::<FocusEvent>(&props.dispatch, take)}
+                onfocusin={props.dispatch.reform(move |_: FocusEvent| take.clone())}
                 onkeydown={press(props, &seen)} onpaste={paste(props)}
                 onclick={place(props, &seen)}
                 {oninput} />
@@ -169,7 +170,7 @@ fn press(props: &Props, seen: &Seen) -> Callback<KeyboardEvent> {
             Meaning::Key(key) => Action::Edits(vec![Edit::Key(key, 1)]),
             Meaning::Interrupt => Action::Interrupt,
             Meaning::Eof => Action::Eof,
-            Meaning::Undo => Action::Undo(1),
+            Meaning::Undo => Action::Page(Intent::Undo(1)),
         };
         event.prevent_default();
         dom::settle(&event);

@@ -1,6 +1,7 @@
 //! The end of a terminal's log stays in sight, unless its reader goes up.
 
 use crate::platform::dom;
+use crate::widgets::use_size;
 use gloo::events::EventListener;
 use shell::TerminalView;
 use wasm_bindgen::JsCast;
@@ -50,7 +51,7 @@ pub(super) fn use_end_in_sight(log: &NodeRef, machine: &AttrValue, view: &Termin
     let seen = use_mut_ref(Seen::default);
     let whole = use_state_eq(|| false);
     let resized = seen.clone();
-    super::use_size(log, move |log| resized.borrow_mut().follow(log));
+    use_size(log, move |log| resized.borrow_mut().follow(log));
     {
         let (log, seen, whole) = (log.clone(), seen.clone(), whole.setter());
         use_effect_with((), move |()| {

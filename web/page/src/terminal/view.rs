@@ -1,21 +1,21 @@
 //! One terminal: rows as text of the page, the prompt, a row of keys for touch.
 
+use super::Action;
 use super::editor_screen::editor_screen;
 use super::lines::{lines, whole_screen};
 use super::prompt::Prompt;
 use super::sight::use_end_in_sight;
-use super::{icon, machine_class, machine_icon, send, use_size};
-use crate::action::Action;
-use crate::editing::{Edit, Path};
+use crate::picture::pointed::block_of;
 use crate::platform::dom;
-use crate::pointed::block_of;
-use crate::state;
+use crate::shared::Intent;
+use crate::widgets::{icon, machine_class, machine_icon, prose, send, use_size, yes};
 use lesson::coaching::file_error::FileError;
 use locale::{Tongue, say, text};
 use share::Rc;
 use shell::{Block, TerminalView};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
+use wire::Path;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -24,7 +24,7 @@ pub(crate) struct Props {
     pub(crate) machine: AttrValue,
     pub(crate) hue: u8,
     pub(crate) view: Rc<TerminalView>,
-    pub(crate) meanings: Rc<Vec<state::Meaning>>,
+    pub(crate) meanings: Rc<Vec<wire::Meaning>>,
     /// Words by which rows speak of what is pointed at.
     pub(crate) signs: Rc<Vec<String>>,
     /// The words of the step's checks.
@@ -45,7 +45,7 @@ pub(crate) fn Terminal(props: &Props) -> Html {
     let dispatch = props.dispatch.clone();
     use_size(&log, move |log| {
         if let Some((columns, rows)) = dom::characters(log) {
-            dispatch.emit(Action::TerminalSize(columns, rows));
+            dispatch.emit(Action::Size(columns, rows));
         }
     });
     let whole = use_end_in_sight(&log, &props.machine, view);
@@ -63,12 +63,12 @@ pub(crate) fn Terminal(props: &Props) -> Html {
     };
     html! {
         <div class={if edits { "tty edits" } else { "tty" }} data-terminal={props.machine.clone()}
-            data-busy={super::yes(view.busy)} onclick={add_id(props)}>
+            data-busy={yes(view.busy)} onclick={add_id(props)}>
             <div class={if full { "log full" } else { "log" }}
                 ref={log} role="log" aria-live="off" tabindex="0"
                 aria-label={say!(tongue => "page.output-of", machine = props.machine)}
-                onmouseover={props.dispatch.reform(|event| Action::Point(row(&event)))}
-                onmouseleave={send::<MouseEvent>(&props.dispatch, Action::Point(String::new()))}>
+                onmouseover={props.dispatch.reform(|event| point(row(&event)))}
+                onmouseleave={send(&props.dispatch, point(String::new()))}>
                 <span class="probe" aria-hidden="true">{ "0000000000" }</span>
                 if view.dropped > 0 {
                     <div class="row d">{ text!(tongue => "page.commands-dropped") }</div>
@@ -115,8 +115,8 @@ fn ways_on(props: &Props) -> Html {
         html! {
             <button type="button" class="way" data-open-line={error.line.to_string()}
                 aria-label={label}
-                onclick={send::<MouseEvent>(
-                    &props.dispatch, Action::Edit(Edit::Open(at, Some(error.line))))} />
+                onclick={send(
+                    &props.dispatch, Action::Page(Intent::OpenFile(at, Some(error.line))))} />
         }
     };
     html! {
@@ -138,7 +138,7 @@ fn blocks(props: &Props, whole: bool) -> Html {
     let near = if whole { usize::MAX } else { fitting(view, room) + 1 };
     let away = view.blocks.len().saturating_sub(near);
     let meaning = |block: &Block| {
-        let of_it = |m: &&state::Meaning| {
+        let of_it = |m: &&wire::Meaning| {
             m.block == block.id && m.line == block.command && props.machine == m.terminal.as_str()
         };
         props.meanings.iter().find(of_it).map(|m| m.text.clone())
@@ -207,7 +207,7 @@ fn Output(props: &OutputProps) -> Html {
             }
             if let Some(text) = &props.meaning {
                 <div class="row wrap means" data-meaning="">
-                    { super::prose::sentence(text) }</div>
+                    { prose::sentence(text) }</div>
             }
         </div>
     }
@@ -268,4 +268,8 @@ pub(crate) fn busy_mark(tongue: Tongue) -> Html {
 /// The plus of `+ instance`.
 pub(crate) fn plus() -> Html {
     icon("plus", 12)
+}
+
+const fn point(words: String) -> Action {
+    Action::Page(Intent::Point(words))
 }

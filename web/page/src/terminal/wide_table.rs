@@ -1,9 +1,9 @@
 //! A table of docker's that is wider than the terminal. One click folds its cells so that all
 //! columns are in view; the text stays Docker's.
 
+use super::columns;
 use super::lines::text_row;
-use super::yes;
-use crate::columns;
+use crate::widgets::yes;
 use locale::{Tongue, text};
 use share::Rc;
 use shell::Block;

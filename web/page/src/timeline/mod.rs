@@ -1,36 +1,98 @@
-//! How fast simulated time runs, and whether the page shows it.
+//! Simulated time: how fast it runs, the controls in the bar, and the timeline at the page's foot.
 
-use super::{Effect, Order, set};
-use crate::state::{Mode, Speed, State};
+mod controls;
+mod pane;
+mod track;
+
+pub(crate) use controls::controls;
+pub(crate) use pane::Timeline;
+
+use crate::shared::{Effect, Intent, Mode, Shared, Speed, and, set};
+use api::Timestamp;
+use lesson::Show;
+use wire::Order;
 
 /// Simulated time goes on at most so long for one picture: a tab that slept does not jump.
 const LONGEST_FRAME_MS: u32 = 100;
 
-pub(super) fn tick(state: &State, ms: u32) -> Vec<Effect> {
-    if state.paused {
-        return Vec::new();
-    }
-    let ms = ms.min(LONGEST_FRAME_MS);
-    let times = match state.speed {
-        Speed::Messages if state.mode == Mode::Raft => {
-            return vec![Effect::Desk(Order::Follow(ms))];
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct State {
+    pub(crate) paused: bool,
+    pub(crate) speed: Speed,
+    /// Whether a person asked for clock and timeline, or put them away.
+    pub(crate) wanted: Option<bool>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Action {
+    TogglePause,
+    NextEvent,
+    /// Clock, speeds and timeline are shown or put away.
+    Toggle,
+    /// The lab is shown as it was at an instant of the timeline.
+    Travel(Timestamp),
+    /// The lab is shown as it is.
+    Present,
+    /// The lab goes back to a branch that was left.
+    Choose(usize),
+    Page(Intent),
+}
+
+impl State {
+    pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
+        match action {
+            Action::TogglePause => {
+                self.paused = !self.paused;
+                Vec::new()
+            }
+            Action::NextEvent => and(set(&mut self.paused, true), Effect::Desk(Order::NextEvent)),
+            Action::Toggle => {
+                let shown = !self.is_shown(shared);
+                self.wanted = Some(shown);
+                // A clock that is put away runs as usual.
+                and(self.choose_speed(Speed::Auto), Effect::Keep("time", shown.to_string()))
+            }
+            Action::Travel(to) => {
+                self.paused = to < shared.frame.end;
+                vec![Effect::Desk(Order::Travel(to))]
+            }
+            Action::Present => {
+                self.paused = false;
+                vec![Effect::Desk(Order::Travel(shared.frame.end)), Effect::Focus]
+            }
+            Action::Choose(way) => {
+                shared.menu = None;
+                vec![Effect::Desk(Order::Choose(way)), Effect::Focus]
+            }
+            Action::Page(intent) => vec![Effect::Ask(intent)],
         }
-        Speed::Auto => return vec![Effect::Desk(Order::Auto(ms))],
-        Speed::Messages => 1,
-        Speed::Times(n) => n,
-    };
-    vec![Effect::Desk(Order::Advance(u64::from(ms) * 1000 * u64::from(times)))]
-}
+    }
 
-pub(super) fn choose_speed(state: &mut State, speed: Speed) -> Vec<Effect> {
-    state.paused = false;
-    set(&mut state.speed, speed)
-}
+    /// Whether clock, speeds and timeline are shown. A clock that does not run as usual always is.
+    pub(crate) fn is_shown(&self, Shared { frame, .. }: &Shared) -> bool {
+        let needed = frame.shows().contains(&Show::Time) || !frame.others.is_empty();
+        self.paused || frame.past || self.speed != Speed::Auto || self.wanted.unwrap_or(needed)
+    }
 
-/// A clock that is put away runs as usual.
-pub(super) fn toggle_time(state: &mut State) -> Vec<Effect> {
-    let shown = !state.shows_time();
-    state.time = Some(shown);
-    choose_speed(state, Speed::Auto);
-    vec![Effect::Keep("time", shown.to_string())]
+    pub(crate) fn choose_speed(&mut self, speed: Speed) -> Vec<Effect> {
+        self.paused = false;
+        set(&mut self.speed, speed)
+    }
+
+    /// Real milliseconds have gone by.
+    pub(crate) fn tick(&self, shared: &Shared, ms: u32) -> Vec<Effect> {
+        if self.paused {
+            return Vec::new();
+        }
+        let ms = ms.min(LONGEST_FRAME_MS);
+        let times = match self.speed {
+            Speed::Messages if shared.mode == Mode::Raft => {
+                return vec![Effect::Desk(Order::Follow(ms))];
+            }
+            Speed::Auto => return vec![Effect::Desk(Order::Auto(ms))],
+            Speed::Messages => 1,
+            Speed::Times(n) => n,
+        };
+        vec![Effect::Desk(Order::Advance(u64::from(ms) * 1000 * u64::from(times)))]
+    }
 }

@@ -1,12 +1,14 @@
 //! The foot of the page: commands and events along simulated time, and how the work is kept.
 
-use super::timeline_track::marked_track;
-use super::{icon, send};
-use crate::action::{Action, Form};
-use crate::state::{Mark, Menu, Save};
+use super::Action;
+use super::track::marked_track;
+use crate::shared::{Intent, Keeping, Menu};
+use crate::storage::Save;
+use crate::widgets::{icon, send, yes};
 use api::Timestamp;
 use locale::{Tongue, text};
 use share::Rc;
+use wire::{Form, Mark};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -50,20 +52,22 @@ fn kept(props: &Props) -> Html {
     let way_out = match props.save {
         Save::Kept => None,
         Save::Absent | Save::Full => {
-            Some((text!(tongue => "page.download-work"), Action::Share(Form::File)))
+            Some((text!(tongue => "page.download-work"), Intent::Share(Form::File)))
         }
-        Save::Elsewhere => Some((text!(tongue => "page.keep-here"), Action::KeepHere)),
+        Save::Elsewhere => {
+            Some((text!(tongue => "page.keep-here"), Intent::Labs(Keeping::KeepHere)))
+        }
     };
     html! {
         <>
-            <span class={class} data-saved={super::yes(props.save == Save::Kept)}>
+            <span class={class} data-saved={yes(props.save == Save::Kept)}>
                 { icon(icon_name, 14) }<span>{ text }</span></span>
             // boot.js says when, and the style shows it
             <span class="st ok offline">{ icon("offline", 14) }<span>
                 { text!(tongue => "page.offline") }</span></span>
             if let Some((label, action)) = way_out {
                 <button type="button" class="btn s" data-way-out=""
-                    onclick={send::<MouseEvent>(&props.dispatch, action)}>{ label }</button>
+                    onclick={send(&props.dispatch, Action::Page(action))}>{ label }</button>
             }
         </>
     }

@@ -1,12 +1,13 @@
 //! The line of time itself: what was done, where the shown instant is, and the way to any other.
 
-use super::timeline::Props;
-use super::{clock, icon, send, yes};
-use crate::action::Action;
-use crate::state::{Mark, MarkKind, Menu};
+use super::Action;
+use super::pane::Props;
+use crate::shared::{Intent, Menu};
+use crate::widgets::{clock, icon, send, yes};
 use api::Timestamp;
 use locale::{say, text};
 use web_sys::HtmlInputElement;
+use wire::{Mark, MarkKind};
 use yew::prelude::*;
 
 /// Marks within so many steps are drawn as one: they would cover each other, and the browser lays
@@ -109,12 +110,12 @@ fn sign(key: usize, marks: &[Mark], scale: &Scale) -> Html {
 fn ways(props: &Props) -> Html {
     let tongue = props.tongue;
     let open = props.menu == Some(Menu::Ways);
-    let act = |action: Action| send::<MouseEvent>(&props.dispatch, action);
+    let act = |action: Action| send(&props.dispatch, action);
     let others = props.others.iter().enumerate().rev();
     html! {
         <div class="hang">
             <button type="button" class="btn q s" aria-expanded={yes(open)} data-ways=""
-                onclick={act(Action::Menu(Some(Menu::Ways)))}>
+                onclick={act(Action::Page(Intent::Menu(Some(Menu::Ways))))}>
                 { icon("hist", 14) }{ text!(tongue => "page.other-ways") }
                     { icon("down", 10) }</button>
             if open {

@@ -1,67 +1,15 @@
-//! What the page is drawn with. Components read the state and send actions; they keep nothing
-//! but what the browser keeps itself (scroll, focus, a field's selection).
+//! The pieces that several features draw with. They send nothing but an [`Intent`].
 
-pub(crate) mod browser;
-pub(crate) mod builder;
-pub(crate) mod certificate;
-pub(crate) mod class;
-pub(crate) mod coach;
-mod editor_screen;
-mod ending;
-pub(crate) mod files_pane;
-mod former_labs;
-mod free_lab;
-pub(crate) mod gate;
-mod help;
-pub(crate) mod home;
-mod keys;
-mod legend;
-pub(crate) mod lesson_pane;
-mod lines;
-pub(crate) mod loading;
-pub(crate) mod map;
-pub(crate) mod map_flow;
-mod map_marks;
-mod map_pointer;
-mod map_shapes;
-mod map_shelves;
-pub(crate) mod map_svg;
-pub(crate) mod map_tasks;
-mod models;
-pub(crate) mod notices;
-mod preface;
-pub(crate) mod prompt;
 pub(crate) mod prose;
-pub(crate) mod question;
-pub(crate) mod raft;
-mod raft_ring;
-pub(crate) mod rehearsal;
-pub(crate) mod request;
-mod result;
-mod share_menu;
-pub(crate) mod side;
-mod sight;
-mod solution;
-pub(crate) mod split;
-mod standing;
-pub(crate) mod table;
-pub(crate) mod teachers;
-pub(crate) mod terminal;
-pub(crate) mod terminals;
-mod text_editor;
-pub(crate) mod thing;
-pub(crate) mod timeline;
-mod timeline_track;
-pub(crate) mod topbar;
-mod trouble;
-mod wide_table;
-pub(crate) mod writer;
+pub(crate) mod student;
+pub(crate) mod text_editor;
 
-use crate::action::Action;
-use crate::files::{Aim, Files};
-use crate::platform::{self, dom};
+use crate::platform::dom;
+use crate::shared::{Aim, Intent};
+use js_sys::Array;
+use lesson::Diagnostic;
 use locale::{Tongue, text};
-use wasm_bindgen::JsCast;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -140,16 +88,16 @@ pub(crate) fn use_size(node: &NodeRef, look: impl FnMut(&Element) + 'static) {
     });
 }
 
-/// A callback that sends one action whenever it is called.
-pub(crate) fn send<E: 'static>(dispatch: &Callback<Action>, action: Action) -> Callback<E> {
+/// A callback that sends one action at each click.
+pub(crate) fn send<A: Clone + 'static>(dispatch: &Callback<A>, action: A) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| dispatch.emit(action.clone()))
 }
 
 /// Sends the action that a form with one field leads to.
-fn on_submit(
-    dispatch: &Callback<Action>,
-    action: impl Fn(String) -> Action + 'static,
+pub(crate) fn on_submit<A: 'static>(
+    dispatch: &Callback<A>,
+    action: impl Fn(String) -> A + 'static,
 ) -> Callback<SubmitEvent> {
     dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
@@ -164,26 +112,13 @@ fn field(event: &SubmitEvent, selector: &str) -> String {
     field.map(|field| field.value()).unwrap_or_default()
 }
 
-/// Sends actions that are meant for the terminal of one machine, also when another one was open as
-/// the page was drawn last.
-fn send_to(dispatch: &Callback<Action>, machine: &AttrValue, active: bool) -> Callback<Action> {
-    if active {
-        return dispatch.clone();
-    }
-    let (dispatch, machine) = (dispatch.clone(), machine.to_string());
-    Callback::from(move |action| {
-        dispatch.emit(Action::Take(machine.clone()));
-        dispatch.emit(action);
-    })
-}
-
 /// A button that lets a person choose files of this device, or a folder.
-fn chooser(
+pub(crate) fn chooser(
     class: &'static str,
     label: &str,
     folder: bool,
     aim: Aim,
-    dispatch: &Callback<Action>,
+    dispatch: &Callback<Intent>,
 ) -> Html {
     let name = match aim {
         Aim::Any(_) => "any",
@@ -193,8 +128,8 @@ fn chooser(
         Aim::Rehearsal => "stack",
     };
     let onchange = dispatch.reform(move |event: Event| {
-        let files = platform::drop::chosen(&event.target_unchecked_into());
-        Action::Files(Files::Handed(aim.clone(), files))
+        let files = chosen(&event.target_unchecked_into());
+        Intent::Read(aim.clone(), files)
     });
     html! {
         <label {class}>{ label }
@@ -215,6 +150,70 @@ pub(crate) fn clock(seconds: u64) -> String {
 }
 
 /// The click that draws a night on call.
-fn draw_night(dispatch: &Callback<Action>) -> Callback<MouseEvent> {
-    dispatch.reform(|_| Action::DrawNight(crate::platform::random()))
+pub(crate) fn draw_night(dispatch: &Callback<Intent>) -> Callback<MouseEvent> {
+    dispatch.reform(|_| Intent::DrawNight(crate::platform::random()))
+}
+
+/// The files that were chosen in a field.
+fn chosen(field: &HtmlInputElement) -> Vec<JsValue> {
+    let files = field.files().map(|files| Array::from(&files).to_vec());
+    // The same file may be chosen again after it was edited.
+    field.set_value("");
+    files.unwrap_or_default()
+}
+
+/// A button for each language that the page holds.
+pub(crate) fn languages(
+    spoken: Tongue,
+    dispatch: &Callback<Intent>,
+    label: fn(Tongue) -> String,
+) -> Html {
+    let button = |tongue: &Tongue| {
+        html! {
+            <button type="button" aria-pressed={yes(spoken == *tongue)} lang={tongue.tag()}
+                onclick={send(dispatch, Intent::Language(*tongue))}>
+                { label(*tongue) }</button>
+        }
+    };
+    // A one-file edition may hold a single language.
+    let offered = dom::root("data-languages").unwrap_or_default();
+    let is_offered = |tongue: &&Tongue| offered.split(' ').any(|tag| tag == tongue.tag());
+    Tongue::ALL.iter().filter(is_offered).map(button).collect()
+}
+
+/// Like [`languages`], by their names, for a screen whose bar has no room for them.
+pub(crate) fn narrow_languages(tongue: Tongue, dispatch: &Callback<Intent>) -> Html {
+    html! {
+        <div class="seg narrow" role="group" aria-label={text!(tongue => "page.language")}>
+            { languages(tongue, dispatch, |tongue| tongue.name().to_owned()) }
+        </div>
+    }
+}
+
+/// Text or lesson: two ways to see what is written.
+pub(crate) fn text_or_lesson(tongue: Tongue, text: bool, dispatch: &Callback<Intent>) -> Html {
+    let side = |open: bool, name: &'static str, label: &'static str| {
+        html! {
+            <button type="button" aria-pressed={yes(text == open)} data-write={name}
+                onclick={send(dispatch, Intent::ShowDraft(open))}>{ label
+                    }</button>
+        }
+    };
+    html! {
+        <div class="seg sm" role="group" aria-label={text!(tongue => "page.writing")}>
+            { side(true, "text", text!(tongue => "page.as-text")) }
+                { side(false, "lesson", text!(tongue => "page.as-lesson")) }
+        </div>
+    }
+}
+
+/// `file:line:column: code message`, then the help.
+pub(crate) fn finding(d: &Diagnostic) -> Html {
+    let place = format!("{}:{}:{}", d.file, d.place.line, d.place.column);
+    html! {
+        <li data-finding={place.clone()}>
+            <code>{ place }</code>{ " " }<b>{ d.code }</b>{ " " }{ &d.message }
+            if !d.help.is_empty() { <span class="c-2">{ " — " }{ &d.help }</span> }
+        </li>
+    }
 }

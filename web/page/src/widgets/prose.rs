@@ -1,14 +1,15 @@
 //! A lesson's text as elements: never as markup, so a lesson from anywhere is harmless.
 
 use super::{icon, machine_icon, send};
-use crate::action::Action;
-use crate::editing::{Edit, Path};
 use crate::platform::dom;
+use crate::shared::Intent;
 use lesson::coaching::explain::UNKNOWN;
 use lesson::format::markdown::{Block, Inline};
 use lesson::format::open::Opened;
 use locale::{Tongue, say, text};
 use shell::Browse;
+use wire::Path;
+use wire::steps::commands;
 use yew::prelude::*;
 
 /// The context that makes prose clickable.
@@ -19,7 +20,7 @@ pub(crate) struct Context {
     pub(crate) machines: Vec<String>,
     /// Commands wait for a guess.
     pub(crate) held: bool,
-    pub(crate) dispatch: Callback<Action>,
+    pub(crate) dispatch: Callback<Intent>,
 }
 
 /// Blocks of text.
@@ -127,7 +128,7 @@ fn Gloss(term: &Term) -> Html {
 const WORD: usize = 28;
 
 /// Code whose lines break between its words, and not behind the hyphens of an option.
-pub(super) fn words(code: &str) -> Html {
+pub(crate) fn words(code: &str) -> Html {
     let (mut parts, mut plain) = (Vec::new(), String::new());
     for piece in code.split_inclusive(char::is_whitespace) {
         let (word, blank) = piece.split_at(piece.trim_end().len());
@@ -150,17 +151,17 @@ fn opener(context: &Context, opened: Opened<'_>) -> Html {
             (
                 "file",
                 say!(context.tongue => "page.open-in-editor", file, machine),
-                Action::Edit(Edit::Open(at, None)),
+                Intent::OpenFile(at, None),
             )
         }
         Opened::Page(address) => {
             let label = say!(context.tongue => "page.open-in-browser", address);
-            ("web", label, Action::Browse(Browse::Open(address.to_owned())))
+            ("web", label, Intent::Browse(Browse::Open(address.to_owned())))
         }
     };
     html! {
         <p><button type="button" class="btn opens" data-opens={sign} disabled={context.held}
-            onclick={send::<MouseEvent>(&context.dispatch, action)}>
+            onclick={send(&context.dispatch, action)}>
             { icon(sign, 14) }{ label }
             if context.held { <small>{ text!(context.tongue => "page.guess-first") }</small> }
         </button></p>
@@ -189,51 +190,19 @@ fn console(context: &Context, text: &str) -> Html {
     }) }</> }
 }
 
-/// Machine, command (continuations behind line ends), output of each command in a transcript.
-pub(crate) fn commands(text: &str) -> Vec<(String, String, String)> {
-    let mut out: Vec<(String, String, String)> = Vec::new();
-    let mut continued = false;
-    for line in text.lines() {
-        let typed = line.strip_prefix("root@").and_then(|rest| rest.split_once(" $ "));
-        if let Some((machine, command)) = typed {
-            out.push((machine.to_owned(), command.to_owned(), String::new()));
-            continued = true;
-        } else if let Some(last) = out.last_mut() {
-            match line.strip_prefix("> ") {
-                Some(more) if continued => {
-                    last.1.push('\n');
-                    last.1.push_str(more);
-                }
-                _ => {
-                    continued = false;
-                    // `[..]` and `...` say "whatever stands here" to the checker, nothing to a
-                    // reader.
-                    if line != "..." && line != "[..]" {
-                        if !last.2.is_empty() {
-                            last.2.push('\n');
-                        }
-                        last.2.push_str(line);
-                    }
-                }
-            }
-        }
-    }
-    out
-}
-
 /// A command with the button that brings it to the prompt of its machine.
 pub(crate) fn command(context: &Context, machine: &str, line: &str) -> Html {
     let place = context.machines.iter().position(|m| m == machine);
     let hue = place.map_or(6, |k| u8::try_from(k % 6).unwrap_or(0) + 1);
-    let insert = Action::Insert { machine: machine.to_owned(), text: line.to_owned() };
+    let insert = Intent::Insert { machine: machine.to_owned(), text: line.to_owned() };
     let label = say!(context.tongue => "page.to-prompt", machine, line);
     let can_go = place.is_some() && !line.contains(UNKNOWN);
     // A click on the text does what the button does, unless it ends a selection.
     let onclick = (can_go && !context.held).then(|| {
-        let insert = send::<()>(&context.dispatch, insert.clone());
-        move |_: MouseEvent| {
+        let insert = send(&context.dispatch, insert.clone());
+        move |click: MouseEvent| {
             if !dom::page_selection() {
-                insert.emit(());
+                insert.emit(click);
             }
         }
     });
@@ -248,23 +217,9 @@ pub(crate) fn command(context: &Context, machine: &str, line: &str) -> Html {
             if can_go {
                 <button type="button" aria-label={label.clone()} title={label}
                     disabled={context.held}
-                    onclick={send::<MouseEvent>(&context.dispatch, insert)}>{ icon("enter", 14)
+                    onclick={send(&context.dispatch, insert)}>{ icon("enter", 14)
                         }</button>
             }
         </div>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_transcript_gives_its_commands_with_machine_and_output() {
-        let text = "root@node1 $ docker ps\nCONTAINER ID\n...\nroot@node2 $ cat <<F\n> a\n> F\na\n";
-        let found = commands(text);
-        assert_eq!(found.len(), 2);
-        assert_eq!(found[0], ("node1".into(), "docker ps".into(), "CONTAINER ID".into()));
-        assert_eq!(found[1], ("node2".into(), "cat <<F\na\nF".into(), "a".into()));
     }
 }

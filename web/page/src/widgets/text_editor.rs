@@ -4,6 +4,7 @@
 
 use super::icon;
 use crate::platform::later;
+use lesson::{Diagnostic, Place};
 use locale::{Tongue, text};
 use serde::Serialize;
 use web_sys::{Element, HtmlTextAreaElement};
@@ -11,7 +12,7 @@ use yew::prelude::*;
 
 /// The syntax that a text is coloured by.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Language {
+pub(crate) enum Language {
     Yaml,
     Dockerfile,
     Markdown,
@@ -20,7 +21,7 @@ pub(super) enum Language {
 
 impl Language {
     /// The language of a file, by its name.
-    pub(super) fn of(path: &str) -> Self {
+    pub(crate) fn of(path: &str) -> Self {
         let name = path.rsplit('/').next().unwrap_or(path).to_ascii_lowercase();
         match name.rsplit('.').next() {
             Some("yml" | "yaml") => Self::Yaml,
@@ -42,36 +43,36 @@ impl Language {
 
 /// Something that is wrong at a line.
 #[derive(Clone, PartialEq, Serialize)]
-pub(super) struct Mark {
-    pub(super) line: u32,
+pub(crate) struct Mark {
+    pub(crate) line: u32,
     /// The word that begins here is underlined.
-    pub(super) column: Option<u32>,
+    pub(crate) column: Option<u32>,
     /// This stands at the line's end.
-    pub(super) text: Option<String>,
+    pub(crate) text: Option<String>,
 }
 
 #[derive(Properties, PartialEq)]
-pub(super) struct Props {
-    pub(super) tongue: Tongue,
+pub(crate) struct Props {
+    pub(crate) tongue: Tongue,
     /// The field's id.
-    pub(super) id: &'static str,
-    pub(super) label: AttrValue,
-    pub(super) text: AttrValue,
-    pub(super) language: Language,
-    pub(super) marks: Vec<Mark>,
-    pub(super) ontyped: Callback<String>,
+    pub(crate) id: &'static str,
+    pub(crate) label: AttrValue,
+    pub(crate) text: AttrValue,
+    pub(crate) language: Language,
+    pub(crate) marks: Vec<Mark>,
+    pub(crate) ontyped: Callback<String>,
     /// Ctrl+S, which must not open the browser's own window for saving the page.
-    pub(super) onsave: Callback<()>,
+    pub(crate) onsave: Callback<()>,
     /// Ctrl+Enter.
     #[prop_or_default]
-    pub(super) onrun: Callback<()>,
+    pub(crate) onrun: Callback<()>,
     /// The buttons before the editor's own.
-    pub(super) children: Html,
+    pub(crate) children: Html,
 }
 
 /// The editor.
 #[component]
-pub(super) fn TextEditor(props: &Props) -> Html {
+pub(crate) fn TextEditor(props: &Props) -> Html {
     let tongue = props.tongue;
     let (root, field) = (use_node_ref(), use_node_ref());
     // The texts that were typed and have not come back yet. On a slow device the page is drawn
@@ -135,5 +136,44 @@ pub(super) fn TextEditor(props: &Props) -> Html {
                     aria-description={text!(tongue => "page.editor.keys")} {oninput} {onkeydown} />
             </div></div>
         </div>
+    }
+}
+
+/// The mark for a finding of the reader.
+pub(crate) fn mark(finding: &Diagnostic) -> Mark {
+    Mark { line: finding.place.line, column: Some(finding.place.column), text: None }
+}
+
+/// UTF-16 units before a place: the browser's fields count those.
+pub(crate) fn offset(text: &str, place: Place) -> u32 {
+    let lines = text.split_inclusive('\n');
+    let line = usize::try_from(place.line.max(1) - 1).unwrap_or(usize::MAX);
+    let column = usize::try_from(place.column.max(1) - 1).unwrap_or(usize::MAX);
+    let mut before = 0;
+    for (k, text) in lines.enumerate() {
+        if k == line {
+            let to = text.trim_end_matches('\n').chars().take(column);
+            return before + to.map(units).sum::<u32>();
+        }
+        before += text.chars().map(units).sum::<u32>();
+    }
+    before
+}
+
+fn units(c: char) -> u32 {
+    u32::try_from(c.len_utf16()).unwrap_or(1)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_place_is_an_offset_of_the_field() {
+        let text = "é😀\nabc";
+        assert_eq!(offset(text, Place { line: 1, column: 3 }), 3);
+        assert_eq!(offset(text, Place { line: 2, column: 2 }), 5);
+        assert_eq!(offset(text, Place { line: 9, column: 1 }), 7);
+        assert_eq!(offset(text, Place { line: 1, column: 99 }), 3);
     }
 }

@@ -1,0 +1,188 @@
+//! What the page is made of: each feature's component, with its part of the state.
+
+use super::App;
+use super::split::splits;
+use crate::bar::TopBar;
+use crate::browser::Browser;
+use crate::certificate::CertificateScreen;
+use crate::editing::FilesPane;
+use crate::home::Home;
+use crate::learning::{Coach, LessonPane, gate};
+use crate::map::Map;
+use crate::platform::frame;
+use crate::rehearsing::rehearsal;
+use crate::shared::{Mode, Screen, Tab};
+use crate::state::{Action, State};
+use crate::teaching::writer::writer_pane;
+use crate::teaching::{builder, class_pane, teachers};
+use crate::terminal::Terminals;
+use crate::timeline::Timeline;
+use crate::widgets::{icon, prose, send, yes};
+use lesson::format::markdown::plain_blocks;
+use locale::text;
+use yew::prelude::*;
+
+impl App {
+    pub(super) fn screen(&self, seconds: u64) -> Html {
+        let (State { shared, learning, teaching, .. }, to) = (&self.state, &self.to);
+        let tongue = shared.language;
+        match shared.screen {
+            Screen::Lab => self.panes(seconds),
+            Screen::Home => html! {
+                <Home {tongue} file={self.file()} title={self.title()} dispatch={&to.page}
+                    nights={learning.on_call.score()} progress={learning.progress.clone()}
+                    kept={self.state.home.clone()} student={shared.student.clone()} />
+            },
+            Screen::Teachers => teachers(tongue, &to.teaching),
+            Screen::Rehearsal => rehearsal(tongue, &self.state.rehearsing, &to.rehearsing),
+            Screen::Builder => builder(tongue, &teaching.building, &to.teaching),
+            Screen::Gate => gate(tongue, &learning.gate, &shared.student, &to.learning),
+            Screen::Class => class_pane(tongue, &teaching.counted, &to.teaching),
+            Screen::Certificate => html! {
+                <CertificateScreen context={self.prose()} name={shared.student.name.clone()}
+                    certificate={self.state.certificate.clone()} dispatch={&to.certificate} />
+            },
+        }
+    }
+
+    /// The editor or the browser, where the map's pane has one.
+    fn bench(&self) -> Html {
+        let State { shared, editing, terminal, .. } = &self.state;
+        let (tongue, frame) = (shared.language, &shared.frame);
+        match shared.mode {
+            Mode::Files => html! {
+                <FilesPane {tongue} machines={self.prose().machines} editing={editing.clone()}
+                    opened={frame.opened.clone()} error={frame.error.clone()}
+                    dispatch={&self.to.editing} />
+            },
+            Mode::Browser => html! {
+                <Browser {tongue} page={frame.page.clone()} machine={terminal.open.clone()}
+                    dispatch={&self.to.page} />
+            },
+            Mode::Map | Mode::Raft | Mode::Table => html! {},
+        }
+    }
+
+    /// The open lesson's file; empty in a free lab.
+    fn file(&self) -> String {
+        self.state
+            .shared
+            .frame
+            .lesson
+            .as_ref()
+            .map(|lesson| lesson.file.clone())
+            .unwrap_or_default()
+    }
+
+    fn title(&self) -> String {
+        let free = text!(self.state.shared.language => "page.free-lab");
+        self.state.shared.frame.lesson.as_ref().map_or(free, |lesson| &lesson.view.title).to_owned()
+    }
+
+    /// The lab: lesson, map, terminals and timeline.
+    fn panes(&self, seconds: u64) -> Html {
+        let (State { shared, map, terminal, .. }, to) = (&self.state, &self.to);
+        let (tongue, frame, menu) = (shared.language, &shared.frame, shared.menu);
+        let coach = html! {
+            <Coach context={self.prose()} lesson={frame.lesson.clone()} {seconds}
+                hang={frame.hang.clone()} undone={frame.undone.clone()} dispatch={&to.learning} />
+        };
+        html! {
+            <>
+                { self.tabs() }
+                { self.lesson() }
+                <Map {tongue} picture={shared.picture.clone()} view={frame.view.clone()}
+                    mode={shared.mode} size={map.room(shared)} zoom={map.zoom(shared)}
+                    {menu} bench={self.bench()} log={frame.log.clone()} coming={frame.preview}
+                    here={shared.tab == Tab::Map || shared.projector && shared.tab == Tab::Lesson}
+                    picked={map.picked.clone()} request={map.request.clone()}
+                    burst={map.burst.clone()} why={frame.why.clone()}
+                    pointed={map.pointed.clone()} cut={map.cut} speed={self.state.time.speed}
+                    flights={frame.flights.clone()} dispatch={&to.map} />
+                <Terminals {tongue} picture={shared.picture.clone()} release={frame.view.release}
+                    terminals={frame.terminals.clone()} meanings={frame.meanings.clone()}
+                    open={terminal.open.clone()} beside={terminal.shown_beside(shared)}
+                    signs={map.signs.clone()} {menu} summary={shared.summary.clone()} {coach}
+                    can_split={terminal.can_split(shared)} error={frame.error.clone()}
+                    sought={self.sought()} here={shared.tab == Tab::Terminal}
+                    dispatch={&to.terminal} />
+                <Timeline {tongue} marks={frame.marks.clone()} now={frame.shown_now()}
+                    end={frame.shown_end()} past={frame.past} others={frame.others.clone()}
+                    save={self.state.save} {menu} dispatch={&to.time} />
+                { splits(tongue, self.state.panes, &self.dispatch) }
+            </>
+        }
+    }
+
+    /// The words of the step and of its checklist. They may name a column of a table.
+    fn sought(&self) -> String {
+        let step = self.state.shared.frame.lesson.as_ref().and_then(|lesson| lesson.step());
+        let Some(step) = step else { return String::new() };
+        let checks = step.checks.iter().flat_map(|line| [" ", &line.text]);
+        plain_blocks(&step.body) + &checks.collect::<String>()
+    }
+
+    fn lesson(&self) -> Html {
+        let State { shared, learning, teaching, .. } = &self.state;
+        let here = shared.tab == Tab::Lesson;
+        if let Some(draft) = teaching.open_draft() {
+            return writer_pane(shared.language, draft, here, &self.to.teaching);
+        }
+        html! {
+            <LessonPane context={self.prose()} lesson={shared.frame.lesson.clone()}
+                solved={learning.solved.clone()} progress={learning.progress.clone()}
+                writing={teaching.draft.is_some()} swarm={shared.picture.swarm} {here}
+                folded={self.state.is_folded()} student={shared.student.clone()}
+                dispatch={&self.to.learning} />
+        }
+    }
+
+    fn prose(&self) -> prose::Context {
+        prose::Context {
+            held: false,
+            tongue: self.state.shared.language,
+            machines: self.state.shared.picture.cards.iter().map(|c| c.name.clone()).collect(),
+            dispatch: self.to.page.clone(),
+        }
+    }
+
+    pub(super) fn bar(&self, seconds: u64) -> Html {
+        let State { shared, time, simulator, .. } = &self.state;
+        html! {
+            <TopBar tongue={shared.language} clock={time.clone()} {seconds}
+                time={time.is_shown(shared)} menu={shared.menu} title={self.title()}
+                file={self.file()} screen={shared.screen} projector={shared.projector}
+                undo={shared.frame.undo} redo={shared.frame.redo} simulator={simulator.clone()}
+                wait={shared.frame.wait} stuck={shared.stuck} playing={shared.frame.playing}
+                held={frame::is_held()} student={shared.student.clone()}
+                dispatch={&self.dispatch} />
+        }
+    }
+
+    /// The panes' tabs of a narrow screen.
+    fn tabs(&self) -> Html {
+        let tongue = self.state.shared.language;
+        let tab = |tab: Tab, icon_name: &'static str, label: &'static str| {
+            html! {
+                <button type="button" role="tab" class="tab" data-open-tab={tab.name()}
+                    aria-selected={yes(self.state.shared.tab == tab)}
+                    onclick={send(&self.dispatch, Action::Tab(tab))}>
+                    { icon(icon_name, 14) }{ label }</button>
+            }
+        };
+        html! {
+            <nav class="tabs panes" aria-label={text!(tongue => "page.panes")}><div role="tablist"
+                aria-label={text!(tongue => "page.panes")}>
+                { tab(Tab::Lesson, "book", text!(tongue => "page.lesson")) }
+                { match self.state.shared.mode {
+                    Mode::Files => tab(Tab::Map, "file", text!(tongue => "page.files")),
+                    Mode::Browser => tab(Tab::Map, "web", text!(tongue => "page.browser")),
+                    Mode::Map | Mode::Raft | Mode::Table => {
+                        tab(Tab::Map, "map", text!(tongue => "page.map"))
+                    }
+                } }
+                { tab(Tab::Terminal, "enter", text!(tongue => "page.terminal")) }
+            </div></nav>
+        }
+    }
+}

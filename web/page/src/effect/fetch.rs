@@ -1,0 +1,154 @@
+//! Brings a lesson's text from beside the page, or a file from another site.
+
+use crate::shared::{Keeping, Notice};
+use crate::state::Action;
+use crate::storage::Slot;
+use lesson::work;
+use locale::Tongue;
+use std::collections::BTreeMap;
+use wire::browser::{bytes_of, reason, with_figures};
+use wire::files::refused;
+use wire::lessons::{fetch, fetch_editions, file_today, known};
+use yew::Callback;
+
+/// Brings a lesson from beside the page, in a language. If it does not come, `own` will do, which
+/// is the text that its work holds. Without that, and with nothing open, the free lab opens.
+pub(super) fn bring(
+    slot: &Slot,
+    tongue: Tongue,
+    own: Option<String>,
+    nothing_open: bool,
+    dispatch: &Callback<Action>,
+) {
+    let file = file_today(slot.file(), tongue);
+    let (slot, dispatch) = (slot.clone(), dispatch.clone());
+    wasm_bindgen_futures::spawn_local(async move {
+        let text = fetch(&file).await.or_else(|reason| own.ok_or(reason));
+        came(slot, file, text, nothing_open, &dispatch);
+    });
+}
+
+/// Brings the text in which a work was done, as [`bring`] does today's.
+pub(super) fn bring_former(
+    slot: &Slot,
+    wanted: Option<u64>,
+    nothing_open: bool,
+    dispatch: &Callback<Action>,
+) {
+    let file = file_today(slot.file(), Tongue::default());
+    let (slot, dispatch) = (slot.clone(), dispatch.clone());
+    wasm_bindgen_futures::spawn_local(async move {
+        let text = fetch_former(wanted, &file).await;
+        came(slot, file, text, nothing_open, &dispatch);
+    });
+}
+
+fn came(
+    slot: Slot,
+    file: String,
+    text: Result<String, String>,
+    nothing_open: bool,
+    dispatch: &Callback<Action>,
+) {
+    match text {
+        Ok(text) => dispatch.emit(Action::Fetched(slot, text)),
+        Err(reason) => {
+            dispatch.emit(Action::Notice(wire::Notice::LessonFetch { file, reason }.into()));
+            if nothing_open {
+                dispatch.emit(Action::labs(Keeping::FreeLab));
+            }
+        }
+    }
+}
+
+/// The text in which a work was done, or today's if the course has no such text.
+async fn fetch_former(wanted: Option<u64>, file: &str) -> Result<String, String> {
+    let mut texts = BTreeMap::new();
+    // Without its own text a work would be played, and then kept, with today's checks.
+    fetch_editions(file, &mut texts).await?;
+    let text = work::text_of(wanted, file, &|file| texts.get(file).cloned());
+    text.ok_or_else(|| file.to_owned())
+}
+
+/// Asks another page, whose owner learns nothing of this one.
+fn fetch_elsewhere(address: &str) -> js_sys::Promise {
+    let init = web_sys::RequestInit::new();
+    init.set_credentials(web_sys::RequestCredentials::Omit);
+    init.set_referrer_policy(web_sys::ReferrerPolicy::NoReferrer);
+    gloo::utils::window().fetch_with_str_and_init(address, &init)
+}
+
+/// Longest text of a lesson from elsewhere.
+const MOST: usize = 1 << 20;
+
+/// Brings a lesson from another page. It comes as if it had been dropped.
+pub(super) fn bring_from(
+    address: &str,
+    dispatch: &Callback<Action>,
+    take: fn(String, String) -> Action,
+) {
+    let (name, address, dispatch) = (file_name(address), raw(address), dispatch.clone());
+    wasm_bindgen_futures::spawn_local(async move {
+        let folder = address.trim_end_matches(|c| c != '/');
+        let action = match bytes_of(fetch_elsewhere(&address), &address).await {
+            Ok(bytes) if bytes.len() <= MOST => match lesson::format::encoding::decode(&bytes) {
+                Ok(text) => take(name, with_figures(text, folder, fetch_elsewhere).await),
+                Err(why) => Action::Notice(refused(&address, &why).into()),
+            },
+            Ok(_) => elsewhere_failed(&address, "> 1 MB"),
+            Err(error) => elsewhere_failed(&address, &reason(&error)),
+        };
+        dispatch.emit(action);
+    });
+}
+
+fn elsewhere_failed(address: &str, reason: &str) -> Action {
+    let (address, reason) = (address.to_owned(), reason.to_owned());
+    Action::Notice(Notice::Elsewhere { address, reason })
+}
+
+/// A file's page on GitHub is not the file, and its button "Raw" leads to another address.
+fn raw(address: &str) -> String {
+    let page = |site: &str| address.strip_prefix("https://")?.strip_prefix(site);
+    let file = page("github.com/").and_then(|path| {
+        let (repository, file) = path.split_once("/blob/").or_else(|| path.split_once("/raw/"))?;
+        let file = file.strip_prefix("refs/heads/").unwrap_or(file);
+        Some(["https://raw.githubusercontent.com/", repository, "/", file].concat())
+    });
+    let gist = || {
+        let path = page("gist.github.com/")?.split(['?', '#']).next()?.trim_end_matches('/');
+        Some(["https://gist.githubusercontent.com/", path, "/raw"].concat())
+    };
+    file.or_else(gist).unwrap_or_else(|| address.to_owned())
+}
+
+/// The last part of an address, as a lesson's file that is none of ours.
+fn file_name(address: &str) -> String {
+    let path = address.split(['?', '#']).next().unwrap_or_default();
+    let name = path.rsplit('/').find(|part| !part.is_empty()).unwrap_or_default();
+    let name = name.strip_suffix(".md").unwrap_or(name);
+    let own = if known(&[name, ".md"].concat()) { "-" } else { "" };
+    [own, name, ".md"].concat()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use wire::lessons::LIST;
+
+    #[test]
+    fn a_lesson_from_elsewhere_is_a_file_of_its_own() {
+        let page = "https://github.com/ana/aulas/blob/main/swarm/malha.md";
+        let file = "https://raw.githubusercontent.com/ana/aulas/main/swarm/malha.md";
+        assert_eq!(raw(page), file);
+        assert_eq!(raw(file), file);
+        assert_eq!(raw(&page.replace("/blob/", "/raw/")), file);
+        assert_eq!(raw(&page.replace("/blob/", "/raw/refs/heads/")), file);
+        let gist = "https://gist.github.com/ana/0a1b2c3d4e5f";
+        assert_eq!(raw(gist), "https://gist.githubusercontent.com/ana/0a1b2c3d4e5f/raw");
+        assert_eq!(file_name(file), "malha.md");
+        assert_eq!(file_name("https://a.b/texto?x=1.md"), "texto.md");
+        let ours = LIST[0].file;
+        assert_eq!(file_name(&format!("https://a.b/{ours}")), format!("-{ours}"));
+    }
+}

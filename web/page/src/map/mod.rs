@@ -1,0 +1,134 @@
+//! The map: its three forms, what is picked or pointed at, and the requests that are made on it.
+
+mod cut;
+mod flow;
+pub(crate) mod layout;
+mod legend;
+mod marks;
+mod pane;
+mod pointer;
+mod raft;
+mod raft_ring;
+mod request;
+mod requests;
+mod shapes;
+mod shelves;
+mod side;
+mod standing;
+mod svg;
+mod table;
+mod tasks;
+mod thing;
+mod trouble;
+
+pub(crate) use pane::Map;
+
+use crate::picture::pointed;
+use crate::shared::{Effect, Intent, Mode, Shared, and, input, set};
+use cut::{Cut, Stroke};
+use lab::Fault;
+use requests::{Burst, Shown};
+use share::Rc;
+use shell::DeskInput;
+use wire::{Order, Picked};
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct State {
+    pub(crate) picked: Option<Picked>,
+    /// The thing under the pointer, on the map or in a terminal.
+    pub(crate) pointed: Option<Picked>,
+    /// Words by which a terminal's rows speak of it.
+    pub(crate) signs: Rc<Vec<String>>,
+    /// A line being drawn across the map, to part the network there.
+    pub(crate) cut: Option<Cut>,
+    pub(crate) request: Option<Shown>,
+    pub(crate) burst: Option<Burst>,
+    /// Size of the map's pane, CSS pixels.
+    size: (u32, u32),
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Action {
+    Pick(Option<Picked>),
+    /// A line across the map begins, goes on, or ends and parts the network.
+    Cut(Stroke),
+    Fault(Fault),
+    Request {
+        host: String,
+        port: u16,
+    },
+    Burst {
+        host: String,
+        port: u16,
+    },
+    CloseRequest,
+    Size(u32, u32),
+    Page(Intent),
+}
+
+impl State {
+    pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
+        match action {
+            Action::Pick(picked) => self.pick(shared, picked),
+            Action::Cut(stroke) => self.draw_line(shared, stroke),
+            Action::Fault(fault) => {
+                shared.menu = None;
+                input(DeskInput::Fault(fault))
+            }
+            Action::Request { host, port } => self.request(shared, host, port),
+            Action::Burst { host, port } => self.burst(host, port),
+            Action::CloseRequest => and(self.close_request(), Effect::Focus),
+            // The pane grows for the panel of a clicked thing. The cards stay as they are.
+            Action::Size(width, _) if self.picked.is_some() && self.size.0 == width => Vec::new(),
+            Action::Size(width, height) => set(&mut self.size, (width, height)),
+            Action::Page(intent) => vec![Effect::Ask(intent)],
+        }
+    }
+
+    /// The percent by which the map is enlarged.
+    pub(crate) fn zoom(&self, shared: &Shared) -> u32 {
+        if shared.projector { (self.size.0 / 10).clamp(100, 200) } else { 100 }
+    }
+
+    /// The size of the map's pane in the map's own pixels.
+    pub(crate) fn room(&self, shared: &Shared) -> (u32, u32) {
+        (self.size.0 * 100 / self.zoom(shared), self.size.1 * 100 / self.zoom(shared))
+    }
+
+    /// Closes whatever stands below the map.
+    pub(crate) fn clear(&mut self) {
+        (self.picked, self.request, self.burst) = (None, None, None);
+    }
+
+    /// Follows a new frame: a panel closes when its thing is gone, and a request that is out of
+    /// date closes with the next command.
+    pub(crate) fn take_frame(&mut self, shared: &Shared) -> Option<Effect> {
+        let is_stale = |shown: &Shown| shown.is_stale(&shared.picture);
+        if shared.frame.ended.is_some() && self.request.as_ref().is_some_and(is_stale) {
+            self.close_request();
+        }
+        self.picked.take_if(|picked| !shared.picture.has(picked))?;
+        Some(Effect::Desk(Order::Why(None)))
+    }
+
+    fn pick(&mut self, shared: &mut Shared, picked: Option<Picked>) -> Vec<Effect> {
+        (shared.menu, shared.long) = (None, 0);
+        // The panel stands below the map.
+        let is_hidden = picked.is_some() && matches!(shared.mode, Mode::Files | Mode::Browser);
+        let mut effects = Vec::from_iter(is_hidden.then_some(Effect::Ask(Intent::Mode(Mode::Map))));
+        self.picked = if self.picked == picked { None } else { picked };
+        effects.push(Effect::Desk(Order::Why(self.picked.clone())));
+        effects.extend(self.picked.is_none().then_some(Effect::Focus));
+        effects
+    }
+
+    pub(crate) fn point(&mut self, shared: &Shared, text: &str) -> Vec<Effect> {
+        let thing = if text.is_empty() { None } else { pointed::thing_of(&shared.picture, text) };
+        if thing != self.pointed {
+            let signs = thing.as_ref().map(|thing| pointed::signs_of(&shared.picture, thing));
+            self.signs = Rc::new(signs.unwrap_or_default());
+            self.pointed = thing;
+        }
+        Vec::new()
+    }
+}

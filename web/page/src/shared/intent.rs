@@ -1,0 +1,76 @@
+//! What a feature may ask of the rest of the page. Features do not know each other: their
+//! components and reducers send an [`Intent`], and [`crate::state`] passes it to those concerned.
+
+use super::{Keeping, Menu, Mode, Screen, Speed};
+use crate::storage::Slot;
+use locale::Tongue;
+use shell::Browse;
+use wasm_bindgen::JsValue;
+use wire::{Form, Path};
+
+/// Something that concerns more than the feature that asks for it.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Intent {
+    Screen(Screen),
+    Mode(Mode),
+    Menu(Option<Menu>),
+    ToggleProjector,
+    Language(Tongue),
+    /// Something about which lab is open, or about what is kept.
+    Labs(Keeping),
+    /// Another night on call, by this random number.
+    DrawNight(u32),
+    /// "Continuar" below a finished step.
+    TurnPage,
+    /// Takes so many of the last commands back.
+    Undo(u32),
+    Speed(Speed),
+    /// A clock that stands goes on.
+    Resume,
+    /// A whole line to replace what stands in a machine's prompt.
+    Insert {
+        machine: String,
+        text: String,
+    },
+    /// The pointer is at something of which these words speak; without words it is at nothing.
+    Point(String),
+    /// A file opens in the editor, perhaps at a line.
+    OpenFile(Path, Option<u32>),
+    /// The small browser opens with the cursor in its address line.
+    OpenBrowser,
+    Browse(Browse),
+    /// Whether a draft is shown as its text, or as the lesson that a learner sees.
+    ShowDraft(bool),
+    /// The learner's certificate is wanted.
+    Certificate,
+    /// The browser's files and folders are to be read.
+    Read(Aim, Vec<JsValue>),
+    Share(Form),
+    Copy(String),
+    Download {
+        name: &'static str,
+        text: String,
+    },
+}
+
+impl Intent {
+    /// Opens the learner's own work in a lesson.
+    pub(crate) fn lesson(file: &str) -> Self {
+        Self::Labs(Keeping::Open(Slot::Lesson(file.to_owned())))
+    }
+}
+
+/// The purpose for which files were handed in.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Aim {
+    /// Their content tells. The machine is the one under the pointer; empty if there is none.
+    Any(String),
+    /// This machine, whatever they are.
+    Machine(String),
+    /// The class that is shown.
+    Class,
+    /// The course that is being made.
+    Course,
+    /// The rehearsal of a stack file.
+    Rehearsal,
+}

@@ -1,0 +1,79 @@
+//! What the page tells a person in a strip under its bar.
+
+use crate::storage::Slot;
+use wire::files::Told;
+
+/// Something to tell that stays until dismissed.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Notice {
+    /// One of those that the simulator can give too.
+    Common(wire::Notice),
+    /// The storage held something unreadable; its text can be had as a file.
+    Corrupt { text: String },
+    /// A dropped file that is none.
+    NotMarkdown { file: String },
+    /// A link names a lesson of another page: it is read only if the learner wants it.
+    AskLesson { address: String },
+    /// The address names a stack file elsewhere, which is fetched only if the person agrees.
+    AskStack { address: String },
+    /// The lab shows the trial of a rehearsal that has this title.
+    Trial(String),
+    /// A link would hold passwords, and is shown only if the person insists.
+    SecretLink { address: String },
+    /// The lesson could not be loaded.
+    Elsewhere { address: String, reason: String },
+    /// A work that is none, or of a newer page; why.
+    BadWork { newer: bool },
+    /// The link of a course is damaged.
+    BadCourse,
+    /// A work, or what was open last, belongs to a lesson that this page does not have.
+    UnknownLesson { file: String },
+    /// The lesson has been rewritten since this work was begun; the work goes on in its text.
+    NewEdition,
+    /// A file held several works: so many were kept, so many had no room, and these lie beside
+    /// what was here (slot and title).
+    Works { kept: usize, lost: usize, beside: Vec<(Slot, String)> },
+    /// The browser does not give out what is kept in this place now; nothing of it was touched.
+    Unread { slot: Slot },
+    /// For that reason these places are not in the file that was written.
+    Missing { slots: Vec<Slot> },
+    /// Another page's work in the same lab was kept in this place.
+    Aside { slot: Slot },
+    /// A work made way for another text or for a part of itself, and is kept in this place.
+    Beside { slot: Slot },
+    /// A new free lab began, and the one before it is kept in this place.
+    Former { slot: Slot },
+    /// The last start of the lab in this place never ended. It waits for the learner's choice.
+    NeverEnded { slot: Slot },
+    /// The work as an address.
+    Link { address: String },
+    /// The address names a Docker that the lab does not have.
+    UnknownDocker { docker: String },
+}
+
+impl From<wire::Notice> for Notice {
+    fn from(notice: wire::Notice) -> Self {
+        Self::Common(notice)
+    }
+}
+
+impl Notice {
+    /// A finished sentence.
+    pub(crate) const fn plain(text: String) -> Self {
+        Self::Common(wire::Notice::Plain(text))
+    }
+
+    /// A message about files that were handed in.
+    pub(crate) const fn files(told: Told) -> Self {
+        Self::Common(wire::Notice::Files(told))
+    }
+
+    /// Whether it only says that files have reached a machine.
+    pub(crate) const fn is_put(&self) -> bool {
+        matches!(self, Self::Common(wire::Notice::Files(Told::Put(..))))
+    }
+
+    pub(crate) const fn is_link(&self) -> bool {
+        matches!(self, Self::Link { .. } | Self::SecretLink { .. })
+    }
+}

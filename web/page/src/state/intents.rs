@@ -1,0 +1,158 @@
+//! What follows from an [`Intent`], in all the features that it concerns.
+
+use super::State;
+use crate::platform::dom::Part;
+use crate::shared::{
+    Aim, Effect, Intent, Keeping, Menu, Mode, Notice, Screen, Speed, Tab, and, set,
+};
+use crate::teaching::draft::Write;
+use crate::{certificate, editing, teaching};
+use shell::DeskInput;
+use wire::{Form, Order, Path};
+
+impl State {
+    pub(super) fn intend(&mut self, intent: Intent) -> Vec<Effect> {
+        let shared = &mut self.shared;
+        match intent {
+            Intent::Screen(screen) => self.show_screen(screen),
+            Intent::Mode(mode) => self.open_mode(mode),
+            Intent::Menu(menu) => self.open_menu(menu),
+            Intent::ToggleProjector => {
+                shared.projector = !shared.projector;
+                and(self.show_screen(Screen::Lab), Effect::Focus)
+            }
+            Intent::Language(language) => vec![Effect::BringLanguage(language)],
+            Intent::Labs(order) => self.keep(order),
+            Intent::DrawNight(random) => self.learning.draw_night(shared, random),
+            Intent::TurnPage => self.turn_page(),
+            Intent::Undo(commands) => self.go_back(Order::Undo(commands)),
+            Intent::Speed(speed) => self.time.choose_speed(speed),
+            Intent::Resume => set(&mut self.time.paused, false),
+            Intent::Insert { machine, text } => self.terminal.insert(shared, machine, text),
+            Intent::Point(words) => self.map.point(shared, &words),
+            Intent::OpenFile(at, line) => {
+                self.editing.reduce(shared, editing::Action::Open(at, line))
+            }
+            Intent::OpenBrowser => and(self.open_browser(), Effect::Reveal(Part::Address)),
+            Intent::Browse(how) => {
+                // A page needs time to come, so a clock that stands goes on.
+                self.time.paused = false;
+                and(self.open_browser(), Effect::Desk(Order::Input(DeskInput::Browse(how))))
+            }
+            Intent::ShowDraft(open) => {
+                self.teaching.reduce(shared, teaching::Action::Write(Write::Open(open)))
+            }
+            Intent::Certificate => self.certificate.reduce(shared, certificate::Action::Open),
+            Intent::Read(aim, handed) => vec![Effect::Read(self.aim_files(aim), handed)],
+            Intent::Share(form) => {
+                shared.menu = None;
+                let kept =
+                    if let Form::All(it) = &form { shared.remember(it.clone()) } else { vec![] };
+                and(kept, Effect::Desk(Order::Share(form)))
+            }
+            Intent::Copy(text) => vec![Effect::Copy(text)],
+            Intent::Download { name, text } => vec![Effect::Download { name: name.into(), text }],
+        }
+    }
+
+    pub(super) fn show_screen(&mut self, screen: Screen) -> Vec<Effect> {
+        self.shared.menu = None;
+        let is_new = std::mem::replace(&mut self.shared.screen, screen) != screen;
+        // The terminals' pane leaves, and tells its width when it is back.
+        self.terminal.wide &= screen == Screen::Lab;
+        let focus =
+            if screen == Screen::Lab { Effect::Focus } else { Effect::Reveal(Part::Screen) };
+        is_new.then_some(focus).into_iter().collect()
+    }
+
+    fn open_mode(&mut self, mode: Mode) -> Vec<Effect> {
+        let was_editing = std::mem::replace(&mut self.shared.mode, mode) == Mode::Files;
+        (self.shared.menu, self.shared.long) = (None, 0);
+        // Slow motion belongs to raft's messages.
+        if self.time.speed == Speed::Messages && mode != Mode::Raft {
+            self.time.speed = Speed::Auto;
+        }
+        let own = Path { machine: self.terminal.open.clone(), path: String::new() };
+        let open = (mode == Mode::Files).then(|| self.editing.at.get_or_insert(own).clone());
+        let changes = was_editing || open.is_some();
+        changes.then_some(Effect::Desk(Order::Open(open))).into_iter().collect()
+    }
+
+    /// The button that opened a list closes it.
+    fn open_menu(&mut self, menu: Option<Menu>) -> Vec<Effect> {
+        let closes = menu.is_some() && self.shared.menu == menu;
+        self.shared.menu = menu.filter(|_| !closes);
+        closes.then_some(Effect::Focus).into_iter().collect()
+    }
+
+    fn open_browser(&mut self) -> Vec<Effect> {
+        (self.shared.tab, self.map.picked, self.map.burst) = (Tab::Map, None, None);
+        self.open_mode(Mode::Browser)
+    }
+
+    /// The next step begins with a clear map.
+    fn turn_page(&mut self) -> Vec<Effect> {
+        self.map.clear();
+        (self.terminal.split, self.shared.long, self.shared.tab) = (None, 0, Tab::Lesson);
+        vec![Effect::Desk(Order::Why(None)), Effect::Desk(Order::TurnPage), Effect::Focus]
+    }
+
+    /// Undo and redo leave the cursor where one types.
+    pub(super) fn go_back(&mut self, order: Order) -> Vec<Effect> {
+        self.map.close_request();
+        vec![Effect::Desk(order), Effect::Focus]
+    }
+
+    /// Files are handed in. Those without an aim go to the screen that is open, if it takes files.
+    fn aim_files(&mut self, aim: Aim) -> Aim {
+        self.shared.menu = None;
+        self.shared.notices.retain(|it| !matches!(it, Notice::Common(wire::Notice::Files(_))));
+        match (aim, self.shared.screen) {
+            (Aim::Any(_), Screen::Class) => Aim::Class,
+            (Aim::Any(_), Screen::Builder) => Aim::Course,
+            (Aim::Any(_), Screen::Rehearsal) => Aim::Rehearsal,
+            (aim, _) => aim,
+        }
+    }
+
+    /// Passes on an order about the labs, and closes what that order makes obsolete.
+    fn keep(&mut self, order: Keeping) -> Vec<Effect> {
+        let is_read = matches!(&order, Keeping::Pieces(_, pieces) if !pieces.failed);
+        if matches!(order, Keeping::BreakOff) {
+            // The command comes back to the prompt of the terminal that is open.
+            let open = self.terminal.open.clone();
+            self.leave_lab();
+            self.terminal.open = open;
+            self.teaching.break_off();
+            return vec![Effect::Labs(order), Effect::Focus];
+        } else if order.opens_another() || matches!(order, Keeping::Reopen(..)) {
+            self.leave_lab();
+        } else if is_read || matches!(order, Keeping::TakeBack) {
+            self.shared.notices.retain(|notice| !matches!(notice, Notice::Unread { .. }));
+        } else if matches!(order, Keeping::FetchLesson(_)) {
+            self.shared.notices.retain(|notice| !matches!(notice, Notice::AskLesson { .. }));
+        }
+        vec![Effect::Labs(order)]
+    }
+
+    /// Another lab begins: what was open in the old one is closed.
+    pub(super) fn leave_lab(&mut self) {
+        let shared = &mut self.shared;
+        (shared.menu, shared.screen, shared.long) = (None, Screen::Lab, 0);
+        if matches!(shared.mode, Mode::Files | Mode::Browser) {
+            shared.mode = Mode::Map;
+        }
+        shared.notices.retain(|it| {
+            let is_past = matches!(
+                it,
+                Notice::Former { .. } | Notice::NeverEnded { .. } | Notice::Unread { .. }
+            );
+            !(is_past || it.is_link() || it.is_put())
+        });
+        self.terminal.leave_lab();
+        self.map.clear();
+        self.learning.solved.clear();
+        (self.learning.folded, self.editing.at) = (None, None);
+        (self.time.paused, self.dropping) = (false, false);
+    }
+}

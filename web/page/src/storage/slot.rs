@@ -1,0 +1,125 @@
+//! The places in which labs are kept, and their keys in the browser's storage.
+//!
+//! **Invariant:** every text is the key of one slot, and that slot gives the same text back. So
+//! whatever an earlier release has stored is found again.
+
+use lesson::Work;
+
+/// Where one lab is kept.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Slot {
+    /// The free lab that opens until a template has begun another one.
+    #[default]
+    FirstFree,
+    /// A free lab that a template or a restart began, with its id.
+    Free(String),
+    /// A free lab that came by an address, with the machines that it names, or by a work's link.
+    Linked(String),
+    /// The learner's work in the lesson of this file.
+    Lesson(String),
+    /// The learner's second work in a lesson, begun because the first could not be read.
+    Second { file: String, id: String },
+    /// A work in a lesson that came from elsewhere, or had to make way.
+    Beside { file: String, id: String },
+}
+
+const FREE: &str = "@livre-";
+
+impl Slot {
+    /// The slot of a key. The key of a lesson's own slot is its file, and a free lab has no file.
+    pub(crate) fn from_key(key: &str) -> Self {
+        if let Some((stem, id)) = key.split_once(".md@") {
+            let (file, id) = ([stem, ".md"].concat(), id.to_owned());
+            return if id.contains('-') {
+                Self::Beside { file, id }
+            } else {
+                Self::Second { file, id }
+            };
+        }
+        match (key.strip_prefix(FREE), key.strip_prefix('@')) {
+            (Some(id), _) => Self::Free(id.to_owned()),
+            (None, Some(name)) => Self::Linked(name.to_owned()),
+            (None, None) if key.is_empty() => Self::FirstFree,
+            (None, None) => Self::Lesson(key.to_owned()),
+        }
+    }
+
+    pub(crate) fn key(&self) -> String {
+        match self {
+            Self::FirstFree => String::new(),
+            Self::Free(id) => [FREE, id].concat(),
+            Self::Linked(name) => ["@", name].concat(),
+            Self::Lesson(file) => file.clone(),
+            Self::Second { file, id } | Self::Beside { file, id } => [file, "@", id].concat(),
+        }
+    }
+
+    /// A slot for a work that came from elsewhere. Two labs may show the same: their seeds and
+    /// instants tell them apart. Where a work does not say what it showed, its acts count.
+    pub(crate) fn beside(work: &Work) -> Self {
+        let done = || serde_json::to_string(&(work.head.free, &work.acts)).unwrap_or_default();
+        let seen = if work.seen == 0 { share::fnv(done().as_bytes()) } else { work.seen };
+        Self::from_key(&format!("{}@{:x}-{:x}-{seen:x}", work.lesson, work.head.seed, work.now))
+    }
+
+    /// Where this lab begins once more while its work cannot be read.
+    pub(crate) fn second(&self) -> Self {
+        Self::from_key(&(self.key() + "@novo"))
+    }
+
+    /// The file of its lesson, as a work names it: empty for a free lab.
+    pub(crate) fn file(&self) -> &str {
+        match self {
+            Self::Lesson(file) | Self::Second { file, .. } | Self::Beside { file, .. } => file,
+            Self::FirstFree | Self::Free(_) | Self::Linked(_) => "",
+        }
+    }
+
+    /// Whether its work goes into the file of all the learner's works.
+    pub(crate) const fn is_own(&self) -> bool {
+        !matches!(self, Self::Beside { .. })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use lesson::work::Head;
+
+    #[test]
+    fn the_keys_of_earlier_releases_name_the_same_slots() {
+        let file = || "05-x.md".to_owned();
+        for (key, slot, file) in [
+            ("", Slot::FirstFree, ""),
+            ("@livre-1f", Slot::Free("1f".into()), ""),
+            ("@3 managers (29)", Slot::Linked("3 managers (29)".into()), ""),
+            ("@1-2-3", Slot::Linked("1-2-3".into()), ""),
+            ("05-x.md", Slot::Lesson(file()), "05-x.md"),
+            ("a@b.md", Slot::Lesson("a@b.md".into()), "a@b.md"),
+            ("05-x.md@novo", Slot::Second { file: file(), id: "novo".into() }, "05-x.md"),
+            ("05-x.md@1-2-3", Slot::Beside { file: file(), id: "1-2-3".into() }, "05-x.md"),
+        ] {
+            assert_eq!(
+                (&Slot::from_key(key), slot.key().as_str(), slot.file()),
+                (&slot, key, file)
+            );
+            assert_eq!((slot.second().key(), slot.second().file()), (format!("{key}@novo"), file));
+        }
+    }
+
+    #[test]
+    fn a_work_that_came_from_elsewhere_is_not_the_learners_own() {
+        let own = ["", "@3 managers", "05-x.md", "05-x.md@novo"].map(Slot::from_key);
+        assert!(own.iter().all(Slot::is_own));
+        let work = Work::new("05-x.md", Head::default(), Vec::new(), 1, 1);
+        assert!(!Slot::beside(&work).is_own());
+    }
+
+    #[test]
+    fn works_that_do_not_say_what_they_showed_have_places_of_their_own() {
+        let free = |machines| Head { free: Some((1, machines)), ..Head::default() };
+        let work = |machines| Work::new("", free(machines), Vec::new(), 0, 0);
+        assert_eq!(Slot::beside(&work(2)), Slot::beside(&work(2)));
+        assert_ne!(Slot::beside(&work(2)), Slot::beside(&work(3)));
+    }
+}

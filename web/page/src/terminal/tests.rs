@@ -1,0 +1,97 @@
+//! The terminals' reducer: what follows from what.
+
+use super::*;
+use share::Rc;
+use shell::{Key, TerminalView};
+use wire::Order;
+
+/// `node1`, whose terminal is open and looks so.
+fn showing(view: TerminalView) -> (State, Shared) {
+    let mut shared = Shared::default();
+    shared.frame.terminals = Rc::new(vec![("node1".to_owned(), Rc::new(view))]);
+    (State { open: "node1".into(), ..State::default() }, shared)
+}
+
+fn effects(view: TerminalView, action: Action) -> Vec<Effect> {
+    let (mut state, mut shared) = showing(view);
+    state.reduce(&mut shared, action)
+}
+
+#[test]
+fn keys_go_to_the_open_terminal() {
+    let effects = effects(TerminalView::default(), Action::Edits(vec![Edit::Key(Key::Left, 3)]));
+    let key = DeskInput::Key { machine: "node1".into(), key: Key::Left };
+    assert_eq!(effects, [Effect::Desk(Order::Repeat(3, key))]);
+}
+
+#[test]
+fn what_is_typed_while_the_history_is_searched_is_looked_for() {
+    let prompt = vec!["(reverse-i-search)`': ".to_owned()];
+    let view = TerminalView { prompt, ..TerminalView::default() };
+    let key = |c| {
+        Effect::Desk(Order::Input(DeskInput::Key { machine: "node1".into(), key: Key::Char(c) }))
+    };
+    assert_eq!(effects(view, Action::Edits(vec![Edit::Text("ps".into())])), [key('p'), key('s')]);
+}
+
+#[test]
+fn a_paste_loses_its_prompt_only_where_a_command_begins() {
+    let pasted = |view| match effects(view, Action::Paste("$ ls \u{2014}a\r\n".into())).remove(0) {
+        Effect::Desk(Order::Input(DeskInput::Text { text, .. })) => text,
+        other => panic!("{other:?}"),
+    };
+    assert_eq!(pasted(TerminalView::default()), "ls --a\n");
+    assert_eq!(pasted(TerminalView { raw: true, ..TerminalView::default() }), "$ ls --a\n");
+    let below = TerminalView { prompt: vec!["> ".into()], ..TerminalView::default() };
+    assert_eq!(pasted(below), "$ ls --a\n");
+}
+
+#[test]
+fn only_the_other_terminal_that_is_shown_can_take_what_is_typed() {
+    let (state, mut shared) = showing(TerminalView::default());
+    let mut state = State { beside: "node2".into(), wide: true, ..state };
+    state.reduce(&mut shared, Action::Take("node9".into()));
+    assert_eq!((state.open.as_str(), state.beside_left), ("node1", false));
+    state.reduce(&mut shared, Action::Take("node2".into()));
+    assert_eq!((state.open.as_str(), state.beside.as_str()), ("node2", "node1"));
+    assert!(state.beside_left, "the terminals changed their places");
+}
+
+#[test]
+fn a_command_of_the_lesson_goes_into_its_machines_prompt_and_is_not_run() {
+    let (mut state, mut shared) = showing(TerminalView::default());
+    let effects = state.insert(&mut shared, "node1".into(), "docker ps".into());
+    assert_eq!(shared.tab, Tab::Terminal);
+    let insert = DeskInput::Insert { machine: "node1".into(), text: "docker ps".into() };
+    assert_eq!(effects, [Effect::Desk(Order::Input(insert)), Effect::Focus]);
+    assert!(state.insert(&mut shared, "node9".into(), "ls".into()).is_empty());
+
+    (state.beside, state.wide) = ("node2".into(), true);
+    Rc::make_mut(&mut shared.frame.terminals).push(("node2".to_owned(), Rc::default()));
+    state.insert(&mut shared, "node2".into(), "docker ps".into());
+    assert_eq!((state.open.as_str(), state.beside.as_str()), ("node2", "node1"));
+}
+
+#[test]
+fn a_resize_is_told_once() {
+    let (mut state, mut shared) = showing(TerminalView::default());
+    assert_eq!(state.reduce(&mut shared, Action::Size(90, 12)).len(), 1);
+    assert!(state.reduce(&mut shared, Action::Size(90, 12)).is_empty());
+}
+
+#[test]
+fn a_new_machine_takes_the_first_free_number() {
+    let added = input(DeskInput::AddMachine { name: "node1".into() });
+    assert_eq!(effects(TerminalView::default(), Action::AddMachine), added);
+}
+
+#[test]
+fn ctrl_c_ends_the_simulator_only_when_it_is_stuck_in_a_command() {
+    let interrupt = |stuck, busy| {
+        let (mut state, shared) = showing(TerminalView { busy, ..TerminalView::default() });
+        state.reduce(&mut Shared { stuck, ..shared }, Action::Interrupt)
+    };
+    let typed = || input(DeskInput::Interrupt { machine: "node1".into() });
+    assert_eq!([interrupt(false, true), interrupt(true, false)], [typed(), typed()]);
+    assert_eq!(interrupt(true, true), [Effect::Ask(Intent::Labs(Keeping::BreakOff))]);
+}

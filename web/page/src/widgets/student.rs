@@ -1,0 +1,59 @@
+//! The forms that ask who a student is.
+
+use super::field;
+use crate::shared::Intent;
+use lesson::work::Student;
+use locale::{Tongue, text};
+use wire::Form;
+use yew::prelude::*;
+
+/// Sends the action that a form with [`StudentFields`] leads to.
+pub(crate) fn on_student<A: 'static>(
+    dispatch: &Callback<A>,
+    action: fn(Student) -> A,
+) -> Callback<SubmitEvent> {
+    dispatch.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        action(Student::new(&field(&event, "[name=name]"), &field(&event, "[name=key]")))
+    })
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props {
+    pub(crate) tongue: Tongue,
+    pub(crate) student: Student,
+    #[prop_or_default]
+    pub(crate) required: bool,
+}
+
+/// The fields for a name and a key. It is a component, so drawing the page again does not put the
+/// former texts back over what is being typed.
+#[component]
+pub(crate) fn StudentFields(Props { tongue, student, required }: &Props) -> Html {
+    html! {
+        <>
+            <label class="field grow"><span>{ text!(*tongue => "page.your-name") }</span>
+                <input name="name" autocomplete="name" required={*required}
+                    pattern={required.then_some(".*\\S.*")} value={student.name.clone()} /></label>
+            <label class="field grow"><span>{ text!(*tongue => "page.your-key") }</span>
+                <input name="key" autocapitalize="off" value={student.key.clone()} /></label>
+        </>
+    }
+}
+
+/// The form that puts all own labs into one file.
+pub(crate) fn all_works(tongue: Tongue, student: &Student, dispatch: &Callback<Intent>) -> Html {
+    html! {
+        <form class="all" data-all-works=""
+            onsubmit={on_student(dispatch, |student| Intent::Share(Form::All(student)))}>
+            <p class="c-2">{ text!(tongue => "page.all-note") }</p>
+            <StudentFields {tongue} student={student.clone()} />
+            <div class="line"><button type="submit" class="btn s">
+                { text!(tongue => "page.all-download") }</button></div>
+            <details><summary>{ text!(tongue => "page.share.how-long") }</summary>
+                <p data-how-long="">{ text!(tongue => "page.how-long") }<span class="loose">
+                    { text!(tongue => "page.loose") }</span></p>
+            </details>
+        </form>
+    }
+}

@@ -1,5 +1,0 @@
-//! The page's program.
-
-fn main() {
-    web::draw();
-}

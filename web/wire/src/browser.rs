@@ -1,0 +1,63 @@
+//! What both programs ask of the browser: the date, and files by their addresses.
+
+use lesson::format::attached::{attach, missing_figures};
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+
+#[wasm_bindgen]
+extern "C" {
+    /// The page has this function, and so has the simulator's worker.
+    #[wasm_bindgen(js_name = fetch)]
+    pub(crate) fn fetch_beside(address: &str) -> js_sys::Promise;
+
+    /// The answer to a fetch. Taking it from `web-sys` would compile that library, and so this
+    /// crate, once for each program.
+    type Response;
+    #[wasm_bindgen(method, getter)]
+    fn ok(this: &Response) -> bool;
+    #[wasm_bindgen(method, getter)]
+    fn status(this: &Response) -> u16;
+    #[wasm_bindgen(method, js_name = arrayBuffer)]
+    fn array_buffer(this: &Response) -> js_sys::Promise;
+}
+
+/// The present instant on this device's clock.
+pub fn now() -> lesson::work::Date {
+    let now = js_sys::Date::new_0();
+    lesson::work::Date { ms: now.get_time() as i64, zone: -now.get_timezone_offset() as i32 }
+}
+
+/// A file that lies beside the page, or why it did not come.
+pub async fn file_of_page(address: &str) -> Result<Vec<u8>, String> {
+    bytes_of(fetch_beside(address), address).await.map_err(|error| reason(&error))
+}
+
+/// A lesson with those of its figures that can be fetched from its folder.
+pub async fn with_figures(
+    text: String,
+    folder: &str,
+    fetch: fn(&str) -> js_sys::Promise,
+) -> String {
+    let mut figures = Vec::new();
+    for file in missing_figures(&text) {
+        let address = [folder, &file].concat();
+        figures.extend(bytes_of(fetch(&address), &address).await.map(|bytes| (file, bytes)));
+    }
+    attach(&text, &|file| Some(figures.iter().find(|it| it.0 == file)?.1.clone()), &[])
+}
+
+/// The words of what was thrown.
+pub fn reason(error: &JsValue) -> String {
+    let error_words = error.dyn_ref::<js_sys::Error>().map(|e| String::from(e.message()));
+    error_words.or_else(|| error.as_string()).unwrap_or_default()
+}
+
+/// The body of the answer to a fetch.
+pub async fn bytes_of(answer: js_sys::Promise, address: &str) -> Result<Vec<u8>, JsValue> {
+    let answer: Response = JsFuture::from(answer).await?.unchecked_into();
+    if !answer.ok() {
+        return Err(JsValue::from_str(&format!("{} {}", answer.status(), address)));
+    }
+    let buffer = JsFuture::from(answer.array_buffer()).await?;
+    Ok(js_sys::Uint8Array::new(&buffer).to_vec())
+}

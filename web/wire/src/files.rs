@@ -1,0 +1,68 @@
+//! Files that a person has handed to the page.
+
+use crate::Notice;
+use lesson::format::bundle::file_name;
+use lesson::format::course;
+use lesson::format::encoding::decode;
+use serde::{Deserialize, Serialize};
+
+/// Bytes that go to a machine at once. They become part of the work, which the browser keeps.
+pub const FOR_MACHINE: usize = 100_000;
+
+/// A file that was read.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Read {
+    /// Its name, behind those of the folders that came with it.
+    pub path: String,
+    pub bytes: Result<Vec<u8>, String>,
+}
+
+impl Read {
+    pub fn of_text(path: &str, text: &str) -> Self {
+        Self { path: path.to_owned(), bytes: Ok(text.into()) }
+    }
+
+    pub fn is_course(&self) -> bool {
+        file_name(&self.path) == course::FILE
+    }
+
+    pub fn text(&self) -> Result<String, String> {
+        self.bytes.as_ref().map_err(String::clone).and_then(|bytes| decode(bytes))
+    }
+
+    pub fn size(&self) -> usize {
+        self.bytes.as_ref().map_or(0, Vec::len)
+    }
+
+    pub fn in_folder(&self) -> bool {
+        self.path.contains('/')
+    }
+}
+
+/// Finds a lesson's figures among files, by their names.
+pub fn figures(files: &[Read]) -> impl Fn(&str) -> Option<Vec<u8>> {
+    |figure| files.iter().find(|it| file_name(&it.path) == file_name(figure))?.bytes.clone().ok()
+}
+
+/// A notice about a file that is not taken.
+pub fn refused(path: &str, why: &str) -> Notice {
+    Notice::Plain([path, ": ", why, "."].concat())
+}
+
+/// The page's messages about files.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Told {
+    /// These paths are on this machine.
+    Put(String, String),
+    /// This path could not be written on this machine.
+    NotPut(String, String),
+    /// This lesson came together with another one, which opened.
+    OneLesson(String),
+    /// With the largest of the files.
+    TooLarge(String),
+    TooMany,
+    /// A folder holds no file.
+    Empty,
+    /// A folder holds nothing for the class.
+    Nothing,
+}

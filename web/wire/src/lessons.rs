@@ -1,0 +1,163 @@
+//! Our lessons, as `build.rs` lists them. Their texts are files beside the page, one in each
+//! language.
+
+use crate::browser::{fetch_beside, file_of_page, with_figures};
+use lesson::{Lesson, work};
+use locale::Tongue;
+use std::collections::BTreeMap;
+
+/// A lesson of the course.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Listed {
+    /// Its file beside the page.
+    pub file: &'static str,
+    /// Its title in the original.
+    title: &'static str,
+    /// The languages in which it has a file; none for a teacher's lesson.
+    pub tongues: &'static [Tongue],
+    /// A lesson outside the sequence is reached by its address.
+    pub in_sequence: bool,
+    pub steps: usize,
+    pub minutes: u32,
+    /// The headings of a teacher's lesson. Ours have theirs in the catalogues.
+    topics: &'static str,
+    /// Files it had before: addresses and kept work name them. Each has its number of steps.
+    formerly: &'static [(&'static str, usize)],
+    /// Places in [`LIST`] of those recommended before it.
+    pub before: &'static [usize],
+}
+
+include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+
+impl Listed {
+    /// A lesson of a teacher's course. Its texts stay for as long as the page.
+    pub fn of(file: &str, lesson: &Lesson) -> Self {
+        let topics: Vec<&str> = lesson.steps.iter().map(|step| step.heading.as_str()).collect();
+        Self {
+            file: file.to_owned().leak(),
+            title: lesson.title.clone().leak(),
+            tongues: &[],
+            in_sequence: true,
+            steps: lesson.steps.len(),
+            minutes: lesson.minutes,
+            topics: topics.join(" ").leak(),
+            formerly: &[],
+            before: &[],
+        }
+    }
+
+    /// Its title in the reader's language.
+    pub fn title(&self) -> &'static str {
+        let [key, _] = locale::lesson_keys(self.file);
+        locale::find(Tongue::reader(), &key).unwrap_or(self.title)
+    }
+
+    /// The headings of its steps in the reader's language, for the search.
+    pub fn topics(&self) -> &'static str {
+        let [_, key] = locale::lesson_keys(self.file);
+        locale::find(Tongue::reader(), &key).unwrap_or(self.topics)
+    }
+
+    /// This language if the lesson has it, and else the course's own.
+    pub fn nearest(&self, tongue: Tongue) -> Tongue {
+        if self.tongues.contains(&tongue) { tongue } else { Tongue::default() }
+    }
+
+    /// Turns the progress in some text of this lesson, `passed` of `steps`, into steps of today's
+    /// text. The lesson counts as finished exactly if that text was finished.
+    pub fn scaled(&self, passed: usize, steps: usize) -> usize {
+        if passed >= steps.max(1) { self.steps } else { passed.min(self.steps.saturating_sub(1)) }
+    }
+
+    /// Like [`Self::scaled`], for progress that was kept under `file`, which may be a former name.
+    pub fn worth(&self, file: &str, passed: usize) -> usize {
+        let former = self.formerly.iter().find(|(own, _)| *own == Tongue::of_file(file).0);
+        self.scaled(passed, former.map_or(self.steps, |(_, steps)| *steps))
+    }
+
+    /// Its file and those it had before.
+    pub fn files(&self) -> impl Iterator<Item = &'static str> + use<> {
+        std::iter::once(self.file).chain(self.formerly.iter().map(|(file, _)| *file))
+    }
+
+    fn is(&self, file: &str) -> bool {
+        self.files().any(|own| own == file)
+    }
+}
+
+/// Our lesson of this file, in whatever language and under whatever former name.
+pub fn ours(file: &str) -> Option<&'static Listed> {
+    let (original, named) = Tongue::of_file(file);
+    LIST.iter()
+        .find(|it| it.is(&original) && named.is_none_or(|tongue| it.tongues.contains(&tongue)))
+}
+
+/// Whether a file is one of ours.
+pub fn known(file: &str) -> bool {
+    ours(file).is_some()
+}
+
+/// Today's file beside the page for a lesson that may have had another name. It is in `tongue`,
+/// unless `file` names a language.
+pub fn file_today(file: &str, tongue: Tongue) -> String {
+    let tongue = Tongue::of_file(file).1.unwrap_or(tongue);
+    ours(file).map_or_else(|| file.to_owned(), |it| it.nearest(tongue).file(it.file))
+}
+
+/// How many former texts a lesson's file has.
+pub fn editions(file: &str) -> u32 {
+    REWRITTEN.iter().find(|(name, _)| *name == file).map_or(0, |(_, count)| *count)
+}
+
+/// Adds all texts that one of our lessons has had, under the name that a work has for it.
+pub async fn fetch_editions(
+    file: &str,
+    texts: &mut BTreeMap<String, String>,
+) -> Result<(), String> {
+    if texts.contains_key(file) {
+        return Ok(());
+    }
+    let today = file_today(file, Tongue::default());
+    for number in 1..=editions(&today) {
+        let text = fetch(&work::former_file(&today, number)).await?;
+        texts.insert(work::former_file(file, number), text);
+    }
+    texts.insert(file.to_owned(), fetch(&today).await?);
+    Ok(())
+}
+
+/// The text of a file in the folder of lessons, with its figures.
+pub async fn fetch(file: &str) -> Result<String, String> {
+    let bytes = file_of_page(&["lessons/", file].concat()).await?;
+    let text = String::from_utf8_lossy(&bytes).into_owned();
+    Ok(with_figures(text, "lessons/", fetch_beside).await)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lesson_comes_after_those_recommended_before() {
+        for (place, lesson) in LIST.iter().enumerate() {
+            assert!(lesson.before.iter().all(|before| *before < place), "{lesson:?}");
+            assert!(lesson.steps > 0, "{lesson:?}");
+        }
+        assert!(LIST[0].before.is_empty() && LIST.iter().any(|lesson| lesson.before.len() > 1));
+    }
+
+    #[test]
+    fn a_renamed_lesson_keeps_its_former_names() {
+        let renamed = Listed { file: "09-novo.md", formerly: &[("04-velho.md", 1)], ..LIST[0] };
+        assert!(renamed.is("09-novo.md") && renamed.is("04-velho.md") && !renamed.is(LIST[0].file));
+        let mut names: Vec<&str> = LIST.iter().flat_map(Listed::files).collect();
+        names.sort_unstable();
+        assert!(names.is_sorted_by(|one, next| one < next), "two lessons share a name: {names:?}");
+    }
+
+    #[test]
+    fn a_lesson_without_a_translation_is_read_in_portuguese() {
+        let only = Listed { tongues: &[Tongue::Portuguese], ..LIST[0] };
+        assert_eq!(only.nearest(Tongue::Spanish), Tongue::Portuguese);
+    }
+}
