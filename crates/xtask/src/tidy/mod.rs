@@ -6,6 +6,7 @@
 mod dependencies;
 mod files;
 mod links;
+mod page;
 
 use anyhow::{Result, bail};
 
@@ -34,6 +35,7 @@ pub(crate) fn command() -> Result<()> {
     let mut findings = files::check()?;
     findings.extend(links::check()?);
     findings.extend(dependencies::check()?);
+    findings.extend(page::check(&files::listed(&crate::common::root())?)?);
     for finding in &findings {
         let kind = if finding.warning { "warning" } else { "error" };
         println!("{kind}: {}: {}", finding.place, finding.text);
