@@ -3,17 +3,20 @@
 //! `cargo run -p enxame-rig --example keep -- tests/lessons/kept/NAME` is run once for a release;
 //! later releases must open what it wrote (`crates/rig/tests/kept.rs`).
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
+use api::Release;
+use lesson::format::attached::attach;
+use lesson::format::bundle::Bundle;
+use lesson::format::exam;
 use lesson::format::transcript::{Action, Entry, Transcript, Verb};
 use lesson::player::script::step;
 use lesson::work::replay;
-use lesson::work::{Act, Deed, Head, Work, seen};
-use lesson::{Lesson, Next, Player, Script, ready_desk};
+use lesson::work::{Act, Date, Deed, Head, Record, Student, Work, seen};
+use lesson::{Lesson, Next, Player, Script, Step, ready_desk};
 use rig::kept::Outcome;
 use rig::transcript::keys;
 use share::Rc;
-use shell::{Desk, DeskInput, Key};
-use std::collections::BTreeMap;
+use shell::{Browse, Desk, DeskInput, Key};
 use std::fs;
 use std::path::Path;
 
@@ -23,6 +26,17 @@ const KEY_US: u64 = 120_000;
 const PATIENCE_US: u64 = 240_000_000;
 /// How long a person watches tasks turn green before the next command.
 const WATCHES_US: u64 = 40_000_000;
+/// The real date at which each work begins.
+const BEGUN: Date = Date { ms: 1_798_336_800_000, zone: -180 };
+
+/// The languages beside Portuguese, and the lessons that are also done in each.
+const LANGUAGES: [&str; 2] = ["en", "es"];
+const TRANSLATED: [&str; 4] = [
+    "visita-guiada.md",
+    "primeira-stack.md",
+    "conexao-nao-segura.md",
+    "plantao-fila-versao-nova.md",
+];
 
 /// What a person does after the last step of a lesson: ids and names are copied from the screen.
 /// `<2 NAMES>` stands for the second row of the column NAMES in the last output.
@@ -88,11 +102,11 @@ const BROKEN: [(&str, &str); 14] = [
     ("worker1", "curl -s -o /dev/null -w '%{http_code}' localhost:8080"),
 ];
 
-/// Files written in nano and vi. A line with a `<Key>` in it is typed key by key.
+/// Files written in nano and vi.
 const EDITORS: [(&str, &str); 17] = [
     ("manager1", "nano stack.yml"),
-    ("manager1", "version: \"3.8\"<Enter>services:<Enter>  web:<Enter>    image: nginx<Enter>"),
-    ("manager1", "    deploy: {replicas: 3<Backspace>2}<Ctrl-O><Enter><Ctrl-X>"),
+    ("manager1", "version: \"3.8\"<Enter>services:<Enter><Tab>web:<Enter><Tab>image: nginx<Enter>"),
+    ("manager1", "deploy: {replicas: 3<Backspace>2}<Ctrl-O><Enter><Ctrl-X>"),
     ("manager1", "docker stack deploy -c stack.yml loja"),
     ("manager1", "nano stack.yml"),
     ("manager1", "<Down><Down><Down><Down><End><Left><Backspace>4<Ctrl-X>y<Enter>"),
@@ -129,7 +143,7 @@ const BUILDS: [(&str, &str); 15] = [
     ("manager1", "docker push 127.0.0.1:5000/site:1"),
     ("manager1", "docker service create --name site -p 80:80 --replicas 3 127.0.0.1:5000/site:1"),
     ("manager1", "sed -i s/Padaria/Confeitaria/ index.html; docker build -t novo ."),
-    ("manager1", "docker images novo"),
+    ("manager1", "docker images --format 'table {{.ID}}' novo"),
     ("manager1", "docker tag <1 IMAGE ID> 127.0.0.1:5000/site:2"),
     ("manager1", "docker push 127.0.0.1:5000/site:2"),
     ("manager1", "docker service update -q --image 127.0.0.1:5000/site:2 site"),
@@ -155,78 +169,189 @@ const COMPOSE: [(&str, &str); 14] = [
     ("worker1", "curl -sI manager1:8080 | head -1"),
 ];
 
+/// A site behind Traefik, as the page's editor saves it. Its certificate is Traefik's own.
+const SITE: &str = "\
+services:
+  traefik:
+    image: traefik:v3.6
+    command:
+      - --providers.swarm.exposedbydefault=false
+      - --entrypoints.web.address=:80
+      - --entrypoints.web.http.redirections.entrypoint.to=websecure
+      - --entrypoints.websecure.address=:443
+    ports: [80:80, 443:443]
+    volumes: [/var/run/docker.sock:/var/run/docker.sock:ro]
+  web:
+    image: nginx:alpine
+    volumes: [/root/site:/usr/share/nginx/html]
+    deploy:
+      labels:
+        - traefik.enable=true
+        - traefik.http.routers.site.rule=Host(`padaria.com.br`)
+        - traefik.http.routers.site.tls=true
+        - traefik.http.services.site.loadbalancer.server.port=80
+";
+
+/// The options of Traefik that get it a certificate which a browser believes.
+const RESOLVER: &str = "command:
+      - --certificatesresolvers.le.acme.email=lucia@padaria.com.br
+      - --certificatesresolvers.le.acme.httpchallenge.entrypoint=web";
+
+/// A work with its name in the corpus, its link and what it comes to.
+struct Kept {
+    name: String,
+    work: Work,
+    link: String,
+    outcome: Outcome,
+}
+
+impl Kept {
+    /// The link holds all that the file does.
+    fn new(name: &str, work: Work, lesson: &Lesson) -> Result<Self> {
+        let outcome = Outcome::of(&replay(&work, lesson, &mut |_, _| {})?);
+        let name = name.trim_end_matches(".md").to_owned();
+        Ok(Self { name, link: work.to_link(), work, outcome })
+    }
+}
+
 fn main() -> Result<()> {
     let folder = std::env::args().nth(1).context("usage: keep FOLDER")?;
     let folder = Path::new(&folder);
     fs::create_dir_all(folder.join("works"))?;
-    let (mut links, mut outcomes) = (String::new(), BTreeMap::new());
-    let mut keep = |name: &str, work: &Work, lesson: &Lesson| -> Result<()> {
+    let (mut links, mut outcomes) = (String::new(), Vec::new());
+    let all = [teachers_course()?, free_labs()?, our_lessons()?];
+    for Kept { name, work, link, outcome } in all.iter().flatten() {
         fs::write(folder.join("works").join(format!("{name}.json")), work.to_text())?;
-        // The page leaves the text of its own lessons out of a link.
-        links.push_str(&format!("{name} {}\n", work.clone().without_text().to_link()));
-        outcomes.insert(name.to_owned(), Outcome::of(&replay(work, lesson, &mut |_, _| {})?));
-        Ok(())
-    };
-    let mut files: Vec<_> = fs::read_dir("lessons")?.collect::<Result<_, _>>()?;
-    files.sort_by_key(fs::DirEntry::file_name);
-    for (seed, file) in (4_000..).zip(files) {
-        let name = file.file_name().to_string_lossy().into_owned();
-        if !name.ends_with(".md") || name.starts_with("comum") {
-            continue;
-        }
-        let text = fs::read_to_string(file.path())?;
-        if !text.starts_with("---") {
-            continue;
-        }
-        let Ok(lesson) = Lesson::parse(&name, &text) else { bail!("{name} does not open") };
-        let mut work = solved(&name, &lesson, seed)?;
-        work.head.text = Some(text);
-        keep(name.trim_end_matches(".md"), &work, &lesson)?;
-    }
-    let lab = Lesson::free(3, 5);
-    let free: [(&str, &[(&str, &str)]); 6] = [
-        ("livre", &FREE),
-        ("livre-quebrado", &BROKEN),
-        ("livre-editores", &EDITORS),
-        ("livre-sem-salvar", &UNSAVED),
-        ("livre-imagens", &BUILDS),
-        ("livre-compose", &COMPOSE),
-    ];
-    for (seed, (name, lines)) in (71..).zip(free) {
-        let mut person = Person::new(&lab, seed);
-        for (machine, line) in lines {
-            let keys = keys(line);
-            if keys.iter().all(|key| matches!(key, Key::Char(_))) {
-                person.copies(machine, line);
-            } else {
-                person.presses(machine, keys);
-            }
-        }
-        person.pass(20_000_000);
-        let head = Head { seed, free: Some((3, 5)), ..Head::default() };
-        keep(name, &person.work("", head), &lab)?;
+        links.push_str(&format!("{name} {link}\n"));
+        outcomes.push(format!("{name:?}: {}", serde_json::to_string(outcome)?));
     }
     fs::write(folder.join("links.txt"), links)?;
-    fs::write(folder.join("outcomes.json"), serde_json::to_string_pretty(&outcomes)? + "\n")?;
+    fs::write(folder.join("outcomes.json"), format!("{{\n{}\n}}\n", outcomes.join(",\n")))?;
     Ok(())
 }
 
-/// A lesson done from its first step to its last, and some commands more.
-fn solved(file: &str, lesson: &Lesson, seed: u64) -> Result<Work> {
-    let mut person = Person::new(lesson, seed);
-    for (index, step) in lesson.steps.iter().enumerate() {
-        let Some(solution) = step.solutions.first() else { continue };
-        for entry in &solution.entries {
-            person.follows(entry);
+/// Every lesson and night in Portuguese, and some of them in the other languages.
+fn our_lessons() -> Result<Vec<Kept>> {
+    let originals = course::lessons().map(|(file, _)| (file, file.to_owned()));
+    let named = |tag| TRANSLATED.map(|file| (file, file.replace(".md", &format!(".{tag}.md"))));
+    let all: Vec<_> =
+        (4_000..).zip(originals.chain(LANGUAGES.into_iter().flat_map(named))).collect();
+    let keep = |(seed, (file, name)): &(u64, (&str, String))| {
+        let text = course::text(name).with_context(|| format!("there is no {name}"))?;
+        let text = attach(text, &|figure| course::text(figure).map(Into::into), &[]);
+        let kept = solved(name, file, text, *seed)?;
+        // The page leaves the text of its own lessons out of a link.
+        Ok(Kept { link: kept.work.clone().without_text().to_link(), ..kept })
+    };
+    let (kept, failed): (Vec<Result<Kept>>, _) =
+        rig::spread::map(0, &all, keep).into_iter().partition(Result::is_ok);
+    let failed: Vec<_> = failed.into_iter().filter_map(Result::err).collect();
+    ensure!(failed.is_empty(), "{failed:#?}");
+    kept.into_iter().collect()
+}
+
+/// A lesson of a teacher's own course, and her exam: once solved, and once with a skipped step.
+fn teachers_course() -> Result<Vec<Kept>> {
+    let folder = Path::new("tests/lessons/course");
+    let read = |name: &str| -> Result<String> {
+        let text = fs::read_to_string(folder.join(name))?;
+        Ok(attach(&text, &|figure| fs::read(folder.join(figure)).ok(), &[]))
+    };
+    let full = read("prova.md")?;
+    let lessons = vec![("leve.md".into(), read("leve.md")?), ("prova.md".into(), full.clone())];
+    let hers = Bundle { course: read("curso.md")?, lessons };
+    let (theirs, _) = author::publish::for_students(&hers, &|file| course::text(file).is_some());
+    let text = |file| theirs.text(file).map(str::to_owned).context("her course lacks a lesson");
+    let mut all = vec![solved("curso-leve", "redes-ii--leve.md", text("leve.md")?, 61)?];
+    for (name, who, steps) in [("curso-prova", "Ana", 2), ("curso-prova-pulada", "Beto", 1)] {
+        let student = Student::new(who, &format!("{}@example.org", who.to_lowercase()));
+        let seed = exam::seed_of("prova", student.identity());
+        let lesson = parsed("prova.md", &text("prova.md")?)?;
+        let mut person = Person::new(&lesson, seed);
+        person.record = Record::of_exam(student, BEGUN);
+        // Only the teacher's text has the solutions.
+        person.solves(&parsed("prova.md", &full)?.for_seed(seed).steps[..steps])?;
+        if steps < lesson.steps.len() {
+            person.act(Deed::Skip);
         }
-        let until = person.desk.now().0 + PATIENCE_US;
-        while person.player.current() <= index && person.desk.now().0 < until {
-            person.pass(1_000_000);
-        }
-        if person.player.current() <= index {
-            bail!("{file}: the step {} does not pass", step.check.id);
-        }
+        person.line("node1", "docker service ls");
+        let head = Head { seed, text: Some(text("prova.md")?), ..Head::default() };
+        all.push(Kept::new(name, person.work("redes-ii--prova.md", head), &lesson)?);
     }
+    Ok(all)
+}
+
+fn free_labs() -> Result<Vec<Kept>> {
+    let typed: [(&str, Release, &[(&str, &str)]); 9] = [
+        ("livre", Release::V20_10, &FREE),
+        ("livre-quebrado", Release::V20_10, &BROKEN),
+        ("livre-editores", Release::V20_10, &EDITORS),
+        ("livre-sem-salvar", Release::V20_10, &UNSAVED),
+        ("livre-imagens", Release::V20_10, &BUILDS),
+        ("livre-compose", Release::V20_10, &COMPOSE),
+        ("livre-29", Release::V29, &FREE),
+        ("livre-29-imagens", Release::V29, &BUILDS),
+        ("livre-29-compose", Release::V29, &COMPOSE),
+    ];
+    let free = |name: &str, head: Head, does: &dyn Fn(&mut Person)| {
+        let lab = head.free_lab();
+        let mut person = Person::new(&lab, head.seed);
+        does(&mut person);
+        person.pass(20_000_000);
+        Kept::new(name, person.work("", head), &lab)
+    };
+    let mut all = Vec::new();
+    for (seed, (name, docker, lines)) in (71..).zip(typed) {
+        all.push(free(name, Head::free(seed, (3, 5), docker), &|person| person.types(lines)));
+    }
+    let server = Head { are_servers: true, ..Head::free(91, (0, 1), Release::V29) };
+    all.push(free("livre-29-https", server, &serves_a_site));
+    all.into_iter().collect()
+}
+
+/// A site is written in the page's editor and visited in the small browser, first in spite of its
+/// certificate and then with a good one. The server's log shows which requests came.
+fn serves_a_site(person: &mut Person) {
+    let saves = |person: &mut Person, path: &str, text: &str| {
+        let (machine, path, text) = ("node1".to_owned(), path.to_owned(), text.to_owned());
+        person.act(Deed::Input(DeskInput::SaveFile { machine, path, text }));
+        person.pass(2_000_000);
+    };
+    let browses = |person: &mut Person, clicks: &[Browse]| {
+        for click in clicks {
+            person.act(Deed::Input(DeskInput::Browse(click.clone())));
+            person.pass(3_000_000);
+        }
+    };
+    let deploy = "docker stack deploy -c site.yml site; sleep 60";
+    saves(person, "/root/site/index.html", "<a href=paes.html>Pães</a>\n");
+    saves(person, "/root/site/paes.html", "<form method=post><input name=n></form>\n");
+    saves(person, "/root/site.yml", SITE);
+    for line in ["docker swarm init", "dominio padaria.com.br node1", deploy] {
+        person.line("node1", line);
+    }
+    let post = Browse::Post { to: "paes.html".into(), form: "n=3".into() };
+    let open = Browse::Open("http://padaria.com.br".into());
+    browses(person, &[open, Browse::Trust, Browse::Follow("paes.html".into()), post, Browse::Back]);
+    person.line("node1", "curl -s https://padaria.com.br");
+    let signed = SITE.replace("command:", RESOLVER).replace("tls=true", "tls.certresolver=le");
+    saves(person, "/root/site.yml", &signed);
+    person.line("node1", deploy);
+    browses(person, &[Browse::Open("https://padaria.com.br/falta".into()), Browse::Reload]);
+    person.line("node1", "curl -s https://padaria.com.br/paes.html");
+    person.line("node1", r#"docker service logs --raw site_web 2>&1 | grep -o '"[GP][^"]*" ...'"#);
+}
+
+fn parsed(file: &str, text: &str) -> Result<Lesson> {
+    Lesson::parse(file, text).ok().with_context(|| format!("{file} does not open"))
+}
+
+/// A lesson done from its first step to its last, with one hint, and some commands more.
+fn solved(name: &str, file: &str, text: String, seed: u64) -> Result<Kept> {
+    let lesson = parsed(file, &text)?;
+    let mut person = Person::new(&lesson, seed);
+    person.act(Deed::Hint);
+    person.solves(&lesson.for_seed(seed).steps).with_context(|| name.to_owned())?;
     let machines = &person.desk.view().machines;
     let leads = machines.iter().find(|machine| machine.leads && machine.powered);
     let machine = leads.or(machines.first()).map(|m| m.name.clone()).unwrap_or_default();
@@ -234,7 +359,8 @@ fn solved(file: &str, lesson: &Lesson, seed: u64) -> Result<Work> {
         person.copies(&machine, line);
     }
     person.pass(15_000_000);
-    Ok(person.work(file, Head { seed, ..Head::default() }))
+    let head = Head { seed, text: Some(text), ..Head::default() };
+    Kept::new(name, person.work(file, head), &lesson)
 }
 
 /// Somebody at the terminals of a lab.
@@ -242,6 +368,7 @@ struct Person {
     desk: Desk,
     player: Player,
     acts: Vec<Act>,
+    record: Record,
     typed: u32,
     /// What the commands have printed, each with its machine.
     shown: Vec<(String, String)>,
@@ -249,21 +376,31 @@ struct Person {
 
 impl Person {
     fn new(lesson: &Lesson, seed: u64) -> Self {
-        let desk = ready_desk(lesson, seed);
-        let mut player = Player::new(Rc::new(lesson.clone()));
+        let lesson = lesson.for_seed(seed);
+        let desk = ready_desk(&lesson, seed);
+        let mut player = Player::new(Rc::new(lesson));
         player.observe(&desk, &[]);
-        Self { desk, player, acts: Vec::new(), typed: 0, shown: Vec::new() }
+        let record = Record::default();
+        Self { desk, player, acts: Vec::new(), record, typed: 0, shown: Vec::new() }
     }
 
     fn work(&self, file: &str, head: Head) -> Work {
         let (now, seen) = (self.desk.now().0, seen(&self.desk));
         let work = Work::new(file, head, self.acts.clone(), now, seen);
+        let work = work.with_record(self.record.clone());
         work.signed("", u32::try_from(self.player.current()).unwrap_or(0))
+    }
+
+    /// The date on the person's device, whose clock goes as fast as the lab's.
+    fn date(&self) -> Date {
+        BEGUN.after(u32::try_from(self.desk.now().0 / 60_000_000).unwrap_or(0))
     }
 
     fn look(&mut self) {
         let finished = self.desk.take_finished();
+        let before = self.player.current();
         self.player.observe(&self.desk, &finished);
+        self.record.note_ended(before..self.player.current(), &self.player, self.date());
         let _ = (self.desk.take_lines(), self.desk.take_events(), self.desk.take_replies());
     }
 
@@ -278,13 +415,45 @@ impl Person {
     fn act(&mut self, deed: Deed) {
         self.pass(0);
         self.acts.push(Act::new(&self.desk, deed.clone()));
-        match deed {
+        match deed.clone() {
             Deed::Input(input) => self.desk.input(input),
             Deed::Answer { id, value } => self.player.answer(&id, &value, &self.desk),
             Deed::Hint => drop(self.player.open_hint()),
             Deed::Skip => self.player.skip(&self.desk),
         }
+        self.record.note(&deed, &self.player, &self.desk);
+        self.record.note_date(self.date());
         self.look();
+    }
+
+    /// Follows the first solution of each step, and waits for the step to pass.
+    fn solves(&mut self, steps: &[Step]) -> Result<()> {
+        for (index, step) in steps.iter().enumerate() {
+            let Some(solution) = step.solutions.first() else { continue };
+            for entry in &solution.entries {
+                self.follows(entry);
+            }
+            let until = self.desk.now().0 + PATIENCE_US;
+            while self.player.current() <= index && self.desk.now().0 < until {
+                self.pass(1_000_000);
+            }
+            if self.player.current() <= index {
+                bail!("the step {} does not pass", step.check.id);
+            }
+        }
+        Ok(())
+    }
+
+    /// Types lines at their machines. A line with a `<Key>` in it is typed key by key.
+    fn types(&mut self, lines: &[(&str, &str)]) {
+        for (machine, line) in lines {
+            let keys = keys(line);
+            if keys.iter().all(|key| matches!(key, Key::Char(_))) {
+                self.copies(machine, line);
+            } else {
+                self.presses(machine, keys);
+            }
+        }
     }
 
     /// Does one entry of a solution, a command with its ids as the screen shows them.

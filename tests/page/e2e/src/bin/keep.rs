@@ -5,16 +5,30 @@ use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use e2e::kept::{SHOWN, waits};
 use e2e::key::{CONTROL, ENTER};
-use serde_json::json;
-use std::path::PathBuf;
+use serde_json::{Map, Value, json};
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{env, fs, thread};
 
-/// Lessons that were begun, each with what was typed at its first terminal. `<ID>` is copied from
-/// the screen: the last id there.
-const BEGUN: [(&str, &[&str]); 3] = [
+/// Lessons that were begun, each in a language and with what was typed at its first terminal.
+/// `<ID>` is copied from the screen: the last id there.
+const BEGUN: [(&str, &[&str]); 4] = [
     (
-        "servico-e-convergencia",
+        "replicas-e-scale&lang=en",
+        &["docker service scale -d web=8", "docker service ps web", "docker service ls"],
+    ),
+    (
+        "secrets-e-configs&lang=es",
+        &[
+            "printf 's3nh4' | docker secret create db_senha -",
+            "docker service create --name db --secret db_senha redis:7",
+            "docker secret ls",
+            "docker secret rm <ID>",
+        ],
+    ),
+    ("plantao-fila-versao-nova&lang=pt", &["docker node ls", "docker stack ls"]),
+    (
+        "servico-e-convergencia&lang=pt",
         &[
             "docker service create -p 5000:5000 --name web sposigor/app-flask-teste:1",
             "docker service ls",
@@ -23,19 +37,6 @@ const BEGUN: [(&str, &[&str]); 3] = [
             "docker ps",
             "docker rm <ID>",
             "docker rm -f <ID>",
-        ],
-    ),
-    (
-        "eleicao-do-lider",
-        &["docker node ls", "docker node inspect <ID> --format '{{.Spec.Role}}'", "docker node ps"],
-    ),
-    (
-        "secrets-e-configs",
-        &[
-            "printf 's3nh4' | docker secret create db_senha -",
-            "docker service create --name db --secret db_senha redis:7",
-            "docker secret ls",
-            "docker secret rm <ID>",
         ],
     ),
 ];
@@ -51,9 +52,19 @@ const FREE: [&str; 8] = [
     "docker compose exec site cat /falta",
     "cat compose.yml",
 ];
-const COMPOSE: &str = "services: {site: {image: localhost:5000/site}}";
+const COMPOSE: &str = "services: {site: {image: localhost:5000/site, ports: [8080:80]}}";
 
-/// Everything that the browser holds, or puts it there.
+/// The prompt of the open terminal.
+const FIELD: &str = "#prompt";
+
+/// Lets go of files over the page: their names and texts.
+const DROP: &str = "
+    const dataTransfer = new DataTransfer();
+    for (const [name, text] of arguments[0]) dataTransfer.items.add(new File([text], name));
+    document.body.dispatchEvent(
+        new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));";
+
+/// Everything that the browser holds.
 const TAKE: &str = "
     const done = (r) => new Promise((yes, no) => {
         r.onsuccess = () => yes(r.result);
@@ -67,51 +78,127 @@ const TAKE: &str = "
 
 fn main() -> Result<()> {
     let folder = PathBuf::from(env::args_os().nth(1).context("usage: keep FOLDER")?);
+    fs::write(folder.join("storage.json"), in_our_course()?)?;
+    fs::write(folder.join("storage-course.json"), in_a_teachers_course()?)?;
+    Ok(())
+}
+
+/// The storage, with what the page showed of each lab, as the text of a file.
+fn taken(journey: &Journey, shown: &Map<String, Value>) -> Result<String> {
+    let kept = journey.script(&waits(TAKE), &json!([]))?;
+    ensure!(kept["pieces"].as_array().is_some_and(|pieces| !pieces.is_empty()), "no long work");
+    let all = json!({ "address": journey.address(), "kept": kept, "shown": shown });
+    Ok(serde_json::to_string_pretty(&all)? + "\n")
+}
+
+fn in_our_course() -> Result<String> {
     let journey = Journey::start()?;
-    let mut shown = serde_json::Map::new();
+    let mut shown = Map::new();
     for (lesson, lines) in BEGUN {
         journey.goto(&format!("?licao={lesson}"))?;
-        journey.wait_until("!!document.querySelector('[data-current-step]')")?;
-        let field = "#prompt";
-        journey.wait_until(&format!("!!document.querySelector('{field}')"))?;
-        for line in lines {
-            type_line(&journey, field, line)?;
-        }
-        thread::sleep(Duration::from_secs(8));
-        shown.insert(lesson.to_owned(), journey.script(SHOWN, &json!([]))?);
+        shown.insert(lesson.to_owned(), work(&journey, lines)?);
     }
     free_lab(&journey)?;
     // The page's bare address opens what was open last, so that lab has to be looked at first.
     shown.shift_insert(0, String::new(), journey.script(SHOWN, &json!([]))?);
-    let kept = journey.script(&waits(TAKE), &json!([]))?;
-    ensure!(kept["pieces"].as_array().is_some_and(|pieces| !pieces.is_empty()), "no long work");
-    let text = serde_json::to_string_pretty(&json!({ "kept": kept, "shown": shown }))?;
-    fs::write(folder.join("storage.json"), text + "\n")?;
-    Ok(())
+    taken(&journey, &shown)
+}
+
+/// A student has opened a teacher's link, done a step of her lesson and skipped one of her exam.
+fn in_a_teachers_course() -> Result<String> {
+    let link = teachers_link()?;
+    let journey = Journey::start()?;
+    let mut shown = Map::new();
+    journey.goto(&link)?;
+    press(&journey, "[data-open-lesson$='leve.md']")?;
+    let lines = ["echo Olá > index.html", "docker config create ola index.html", "cat index.html"];
+    shown.insert("redes-ii--leve".to_owned(), work(&journey, &lines)?);
+    press(&journey, "[data-lesson-menu]")?;
+    press(&journey, "[data-open-lesson$='prova.md']")?;
+    see(&journey, "[data-gate]")?;
+    journey.type_into("[data-gate] [name=name]", "Ana Lima")?;
+    journey.type_into("[data-gate] [name=key]", &format!("ana@example.org{ENTER}"))?;
+    press(&journey, "[data-skip-step]")?;
+    let lines = ["docker service create -d --name outro nginx", "docker service ls"];
+    shown.insert("redes-ii--prova".to_owned(), work(&journey, &lines)?);
+    taken(&journey, &shown)
+}
+
+/// The end of the address that the page makes of the course in `tests/lessons/course`.
+fn teachers_link() -> Result<String> {
+    let journey = Journey::start()?;
+    journey.goto("?cluster=1 machine")?;
+    for css in [FIELD, "[data-lesson-menu]", "[data-teachers]", "[data-teach=course]"] {
+        press(&journey, css)?;
+    }
+    see(&journey, ".builder")?;
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/course");
+    let read = |name| Ok((name, fs::read_to_string(folder.join(name))?));
+    let files = ["curso.md", "leve.md", "prova.md", "nos.svg"].map(read);
+    journey.script(DROP, &json!([files.into_iter().collect::<Result<Vec<_>>>()?]))?;
+    see(&journey, "[data-add-lesson='visita-guiada.md']:disabled")?;
+    press(&journey, "[data-build=link]:enabled")?;
+    see(&journey, "[data-link]")?;
+    let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
+    let rest = link.as_str().and_then(|link| link.get(journey.address().len()..));
+    rest.map(str::to_owned).context("no link")
+}
+
+fn see(journey: &Journey, css: &str) -> Result<()> {
+    journey.wait_until(&format!("!!document.querySelector({})", json!(css)))
+}
+
+fn press(journey: &Journey, css: &str) -> Result<()> {
+    see(journey, css)?;
+    journey.click(css)
+}
+
+/// Types lines in the lesson that is opening, and gives what the page shows then.
+fn work(journey: &Journey, lines: &[&str]) -> Result<Value> {
+    for css in ["[data-current-step]", "[data-simulator=here]", FIELD] {
+        see(journey, css)?;
+    }
+    lines.iter().try_for_each(|line| type_line(journey, line))?;
+    thread::sleep(Duration::from_secs(8));
+    journey.script(SHOWN, &json!([]))
 }
 
 fn free_lab(journey: &Journey) -> Result<()> {
-    let field = "[data-terminal-input=node1]";
-    journey.click("[data-lesson-menu]")?;
-    journey.click(".menu > .item.narrow + .item")?;
-    journey.wait_until(&format!("!!document.querySelector('{field}')"))?;
-    journey.type_into(field, &format!("nano compose.yml{ENTER}"))?;
+    journey.goto("?cluster=1 machine")?;
+    see(journey, "[data-simulator=here]")?;
+    press(journey, FIELD)?;
+    journey.type_into(FIELD, &format!("nano compose.yml{ENTER}"))?;
     journey.wait_for_text("[data-terminal]", "GNU nano")?;
     journey.keys(COMPOSE)?;
     journey.chord(&[CONTROL, 'x'])?;
     journey.keys(&format!("y{ENTER}"))?;
-    journey.wait_until("!!document.querySelector('.block[data-exit=\"0\"]')")?;
-    FREE.iter().try_for_each(|line| type_line(journey, field, line))
+    see(journey, ".block[data-exit='0']")?;
+    FREE.iter().try_for_each(|line| type_line(journey, line))?;
+    // The page's editor saves a file, and the small browser asks for a page.
+    press(journey, "[data-mode=files]")?;
+    press(journey, "[data-new-file] input")?;
+    journey.type_into("[data-new-file] input", "notas.txt")?;
+    press(journey, "[data-new-file] button")?;
+    press(journey, "[data-painted] #file")?;
+    journey.keys(&format!("escrito no editor{ENTER}"))?;
+    press(journey, "[data-save]")?;
+    see(journey, "[data-saved-file=true]")?;
+    press(journey, "[data-open-browser]")?;
+    see(journey, "#address:focus")?;
+    journey.chord(&[CONTROL, 'a'])?;
+    journey.keys(&format!("node1:8080/visitada{ENTER}"))?;
+    see(journey, ".served iframe")?;
+    type_line(journey, "cat notas.txt; docker compose logs site 2>&1 | grep -o 'GET /visitada'")
 }
 
-fn type_line(journey: &Journey, field: &str, line: &str) -> Result<()> {
+fn type_line(journey: &Journey, line: &str) -> Result<()> {
     let id = "return [...document.querySelector('[role=log]').innerText.matchAll(\
         /^(?:[0-9a-z]{25}|[0-9a-f]{12}|[0-9a-z]{12})(?= )/gm)].pop()?.[0] ?? ''";
     let id = journey.script(id, &json!([]))?;
     let line = line.replace("<ID>", id.as_str().unwrap_or_default());
-    journey.click(field)?;
+    journey.click(FIELD)?;
     journey.chord(&[CONTROL, 'u'])?;
-    journey.type_into(field, &format!("{line}{ENTER}"))?;
+    journey.type_into(FIELD, &format!("{line}{ENTER}"))?;
     journey.wait_until(&format!(
         "[...document.querySelectorAll('.block')].slice(-1).some((block) => \
          block.dataset.exit && block.innerText.includes({}))",
