@@ -1,5 +1,7 @@
 //! The texts of the course, by their files' names.
 
+pub mod corpus;
+
 /// The lesson that a first visit opens.
 pub const ENTRANCE: &str = "visita-guiada.md";
 

@@ -221,7 +221,8 @@ fn main() -> Result<()> {
     let (mut links, mut outcomes) = (String::new(), Vec::new());
     let all = [teachers_course()?, free_labs()?, our_lessons()?];
     for Kept { name, work, link, outcome } in all.iter().flatten() {
-        fs::write(folder.join("works").join(format!("{name}.json")), work.to_text())?;
+        let file = course::corpus::shortened(&work.to_text());
+        fs::write(folder.join("works").join(format!("{name}.json")), file)?;
         links.push_str(&format!("{name} {link}\n"));
         outcomes.push(format!("{name:?}: {}", serde_json::to_string(outcome)?));
     }

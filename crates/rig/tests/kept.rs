@@ -15,9 +15,15 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Terminals whose last lines show a state that passes by itself, and which an altered lab is past:
-/// a manager that is on again stays Unreachable until the next try to connect.
-const PASSING: [(&str, &str, &str); 1] = [("5f62434", "27-eleicao-do-lider", "manager2")];
+/// Terminals whose last lines show a state that an altered lab does not have.
+const PASSING: [(&str, &str, &str); 4] = [
+    // A manager that is on again stays Unreachable until the next try to connect.
+    ("5f62434", "27-eleicao-do-lider", "manager2"),
+    // The scheduler put a task on this machine, and puts it on another one there.
+    ("0769c386", "overlay-e-dns", "manager1"),
+    ("0769c386", "plantao-blog-tudo-arrumadinho", "node3"),
+    ("0769c386", "revisao-das-versoes", "manager1"),
+];
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
@@ -52,7 +58,8 @@ fn of_release(release: &str, folder: &Path) -> Vec<Trial> {
     let mut trials = Vec::new();
     for (name, outcome) in outcomes {
         let passing = PASSING.iter().find(|it| (it.0, it.1) == (release, &name)).map(|it| it.2);
-        let file = Work::from_text(&read(&format!("works/{name}.json"))).unwrap();
+        let file = course::corpus::restored(&read(&format!("works/{name}.json"))).unwrap();
+        let file = Work::from_text(&file).unwrap();
         let link = Work::from_link(links.get(name.as_str()).unwrap()).unwrap();
         for (kind, work) in [("file", file), ("link", link)] {
             let outcome = outcome.clone();

@@ -177,7 +177,7 @@ const OURS: &[(&str, &[&str])] = &[
         ],
     ),
     ("enxame-xtask", &["enxame-sweep", "enxame-course", "enxame-passage", "enxame-locale"]),
-    ("enxame-e2e", &["enxame-xtask"]),
+    ("enxame-e2e", &["enxame-course", "enxame-xtask"]),
     ("enxame-same", &["enxame-shell", "enxame-cases", "enxame-lab", "enxame-sim"]),
     ("enxame-floor", &[]),
     ("enxame-wasm-runner", &[]),

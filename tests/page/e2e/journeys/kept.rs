@@ -1,10 +1,10 @@
-//! What a browser kept with an earlier release (`tests/lessons/kept/RELEASE/storage.json`) opens
+//! What a browser kept with an earlier release (`tests/lessons/kept/RELEASE/storage*.json`) opens
 //! whole.
 
 use crate::open;
-use anyhow::{Result, ensure};
+use anyhow::{Error, Result, ensure};
 use e2e::Journey;
-use e2e::kept::{SHOWN, waits};
+use e2e::kept::{SHOWN, entries, waits};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -30,23 +30,35 @@ const GIVE: &str = "
     base.close();
     return kept.pieces.length;";
 
-fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/kept")
+/// The files of all releases that hold a browser's storage.
+fn storages() -> Result<Vec<PathBuf>> {
+    let mut files = Vec::new();
+    for release in fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/kept"))? {
+        let release = release?.path();
+        files.push(release.join("storage.json"));
+        files.extend(Some(release.join("storage-course.json")).filter(|file| file.exists()));
+    }
+    Ok(files)
 }
 
 #[test]
 fn what_an_earlier_release_kept_opens_whole() -> Result<()> {
     let mut opened = 0;
-    for release in fs::read_dir(folder())? {
-        let release = release?.path();
-        let text = fs::read_to_string(release.join("storage.json"))?;
-        let Value::Object(shown) = serde_json::from_str::<Value>(&text)?["shown"].take() else {
-            anyhow::bail!("{} shows nothing", release.display());
+    for file in storages()? {
+        let mut all: Value = serde_json::from_str(&fs::read_to_string(&file)?)?;
+        let (Value::Object(shown), mut kept) = (all["shown"].take(), all["kept"].take()) else {
+            anyhow::bail!("{} shows nothing", file.display());
         };
         let journey = Journey::start()?;
+        for (key, value) in entries(&mut kept) {
+            *value = course::corpus::restored(value).map_err(Error::msg)?;
+            // A teacher's course is kept under the page's address, and this page has another port.
+            if let Some(address) = all["address"].as_str() {
+                *key = key.replace(address, journey.address());
+            }
+        }
         // Nothing of the page runs there, and the storage is the same.
         journey.goto("manifest.webmanifest")?;
-        let kept = &serde_json::from_str::<Value>(&text)?["kept"];
         journey.script(&waits(GIVE), &json!([kept]))?;
         // For a file alone the browser asks for an icon that is not there.
         journey.console_errors()?;

@@ -1,5 +1,7 @@
 //! What the page shows of kept work, for the journey that opens it and the program that keeps it.
 
+use serde_json::Value;
+
 /// What the page shows of a lesson: its step, the commands that failed, the last lines that Docker
 /// printed. What the page itself says below an error does not count.
 pub const SHOWN: &str = "
@@ -17,4 +19,16 @@ pub const SHOWN: &str = "
 #[must_use]
 pub fn waits(script: &str) -> String {
     format!("return (async function () {{ {script} }}).apply(null, arguments)")
+}
+
+/// Each key and value of what a browser held, in its small storage and in its database.
+pub fn entries(kept: &mut Value) -> impl Iterator<Item = (&mut String, &mut String)> {
+    let stores = kept.as_object_mut().into_iter().flat_map(|stores| stores.values_mut());
+    stores.filter_map(Value::as_array_mut).flatten().filter_map(|entry| {
+        let [Value::String(key), Value::String(value)] = entry.as_array_mut()?.as_mut_slice()
+        else {
+            return None;
+        };
+        Some((key, value))
+    })
 }

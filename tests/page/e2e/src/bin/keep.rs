@@ -3,7 +3,7 @@
 
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
-use e2e::kept::{SHOWN, waits};
+use e2e::kept::{SHOWN, entries, waits};
 use e2e::key::{CONTROL, ENTER};
 use serde_json::{Map, Value, json};
 use std::path::{Path, PathBuf};
@@ -85,8 +85,9 @@ fn main() -> Result<()> {
 
 /// The storage, with what the page showed of each lab, as the text of a file.
 fn taken(journey: &Journey, shown: &Map<String, Value>) -> Result<String> {
-    let kept = journey.script(&waits(TAKE), &json!([]))?;
+    let mut kept = journey.script(&waits(TAKE), &json!([]))?;
     ensure!(kept["pieces"].as_array().is_some_and(|pieces| !pieces.is_empty()), "no long work");
+    entries(&mut kept).for_each(|(_, value)| *value = course::corpus::shortened(value));
     let all = json!({ "address": journey.address(), "kept": kept, "shown": shown });
     Ok(serde_json::to_string_pretty(&all)? + "\n")
 }

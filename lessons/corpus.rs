@@ -1,0 +1,60 @@
+//! A corpus of kept work (`tests/lessons/kept`) names our lessons' texts instead of copying them.
+//!
+//! Where a release wrote such a text into a JSON string, the corpus has `<edition FILE STAMP>`.
+
+use crate::{editions, lessons, text};
+use locale::Tongue;
+use passage::stamp;
+
+const MARK: &str = "<edition ";
+
+/// A text as it stands between the quotes of a JSON string.
+fn escaped(text: &str) -> String {
+    let quoted = serde_json::Value::from(text).to_string();
+    quoted[1..quoted.len() - 1].to_owned()
+}
+
+/// JSON in which each of today's lessons is only named.
+#[must_use]
+pub fn shortened(json: &str) -> String {
+    let files = lessons().flat_map(|(file, _)| Tongue::ALL.iter().map(|it| it.file(file)));
+    let texts = files.filter_map(|file| Some((text(&file)?, file)));
+    texts.fold(json.to_owned(), |json, (text, file)| {
+        json.replace(&escaped(text), &format!("{MARK}{file} {}>", stamp(text)))
+    })
+}
+
+/// The JSON as its release wrote it.
+///
+/// # Errors
+/// When it names a text that the course does not have.
+pub fn restored(json: &str) -> Result<String, String> {
+    let mut pieces = json.split(MARK);
+    let mut whole = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let (named, rest) = piece.split_once('>').unwrap_or((piece, ""));
+        let (file, wanted) = named.split_once(' ').unwrap_or((named, ""));
+        let mut texts = editions(file).chain(text(file));
+        let missing = || format!("the edition {named} is missing: run `cargo xtask editions`");
+        whole += &escaped(texts.find(|text| stamp(text) == wanted).ok_or_else(missing)?);
+        whole += rest;
+    }
+    Ok(whole)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_named_text_comes_back_to_the_byte_or_not_at_all() {
+        let lesson = text("jobs.es.md").unwrap();
+        let json = serde_json::json!({ "text": format!("{lesson}<!-- x -->") }).to_string();
+        let short = shortened(&json);
+        let mark = format!("<edition jobs.es.md {}>", stamp(lesson));
+        assert_eq!(short, format!(r#"{{"text":"{mark}<!-- x -->"}}"#));
+        assert_eq!(restored(&short), Ok(json));
+        let other = restored(&short.replace(&stamp(lesson), "00000000"));
+        assert!(other.unwrap_err().contains("cargo xtask editions"));
+    }
+}
