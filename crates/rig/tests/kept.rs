@@ -1,8 +1,8 @@
 //! Works kept with earlier releases (`tests/lessons/kept/RELEASE`) open whole: the same steps
 //! passed, the same commands failed, the same last lines. Ids, ages and times do not count.
 //!
-//! Then they open once more in labs that draw more names and take other times, as a later release's
-//! may.
+//! A sweep also opens them from their links, saves them again, and plays them in labs that draw
+//! more names and take other times, as a later release's may.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a test says what went wrong by failing")]
 
@@ -29,58 +29,84 @@ fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
+/// A work as a release kept it, and what it came to there.
+struct Kept {
+    name: String,
+    file: Work,
+    link: Work,
+    outcome: Outcome,
+    /// Its terminal in [`PASSING`].
+    passing: Option<&'static str>,
+}
+
 fn main() {
     let arguments = Arguments::from_args();
-    let here = libtest_mimic::run(&arguments, trials());
+    let mut releases: Vec<_> = fs::read_dir(root().join("tests/lessons/kept"))
+        .unwrap()
+        .map(|release| release.unwrap().path())
+        .collect();
+    releases.sort();
+    let works: &[Kept] = Vec::leak(releases.iter().flat_map(|folder| of_release(folder)).collect());
+    assert!(!works.is_empty(), "no release has kept work");
+    let once = sweep::each(works).into_iter().map(|kept| trial(kept, "opens", opens));
+    let saved_again = || {
+        sweep::share(works).into_iter().flat_map(|kept| {
+            [
+                trial(kept, "file", |kept| is_saved_again(&kept.file, kept)),
+                trial(kept, "link", |kept| is_saved_again(&kept.link, kept)),
+            ]
+        })
+    };
+    let here = libtest_mimic::run(&arguments, once.chain(saved_again()).collect());
     sim::alter(true);
-    let later = libtest_mimic::run(&arguments, trials());
+    let altered = libtest_mimic::run(&arguments, saved_again().collect());
     here.exit_if_failed();
-    later.exit();
+    altered.exit();
 }
 
-fn trials() -> Vec<Trial> {
-    let mut trials = Vec::new();
-    for release in fs::read_dir(root().join("tests/lessons/kept")).unwrap() {
-        let release = release.unwrap();
-        let name = release.file_name().to_string_lossy().into_owned();
-        trials.extend(of_release(&name, &release.path()));
-    }
-    assert!(!trials.is_empty(), "no release has kept work");
-    trials
+fn trial(kept: &'static Kept, kind: &str, test: fn(&Kept) -> Result<(), String>) -> Trial {
+    Trial::test(format!("{} {kind}", kept.name), move || Ok(test(kept)?))
 }
 
-/// Each work once from its file and once from its link.
-fn of_release(release: &str, folder: &Path) -> Vec<Trial> {
+fn of_release(folder: &Path) -> Vec<Kept> {
+    let release = &*folder.file_name().unwrap().to_string_lossy();
     let read = |name: &str| fs::read_to_string(folder.join(name)).unwrap();
     let outcomes: BTreeMap<String, Outcome> = serde_json::from_str(&read("outcomes.json")).unwrap();
+    assert!(!outcomes.is_empty(), "{release} has no works");
     let links = read("links.txt");
     let links: BTreeMap<&str, &str> = links.lines().filter_map(|l| l.split_once(' ')).collect();
-    let mut trials = Vec::new();
-    for (name, outcome) in outcomes {
-        let passing = PASSING.iter().find(|it| (it.0, it.1) == (release, &name)).map(|it| it.2);
+    let kept = |(name, outcome): (String, Outcome)| {
         let file = course::corpus::restored(&read(&format!("works/{name}.json"))).unwrap();
-        let file = Work::from_text(&file).unwrap();
-        let link = Work::from_link(links.get(name.as_str()).unwrap()).unwrap();
-        for (kind, work) in [("file", file), ("link", link)] {
-            let outcome = outcome.clone();
-            let opens = move || opens(&work, &outcome, passing).map_err(Into::into);
-            trials.push(Trial::test(format!("{release} {name} {kind}"), opens));
+        Kept {
+            name: format!("{release} {name}"),
+            file: Work::from_text(&file).unwrap(),
+            link: Work::from_link(links.get(name.as_str()).unwrap()).unwrap(),
+            outcome,
+            passing: PASSING.iter().find(|it| (it.0, it.1) == (release, &name)).map(|it| it.2),
         }
-    }
-    assert!(!trials.is_empty(), "{release} has no works");
-    trials
+    };
+    outcomes.into_iter().map(kept).collect()
 }
 
-/// The work as it was kept, and once more as this release saves it.
-fn opens(work: &Work, outcome: &Outcome, passing: Option<&str>) -> Result<(), String> {
+fn lesson(work: &Work) -> Result<Lesson, String> {
     let ours = |name: &str| course::text(name).map(str::to_owned);
-    let lesson = lesson_of(work, &ours).map_err(|error| error.to_string())?;
-    let played = play(work, &lesson, outcome, passing)?;
+    lesson_of(work, &ours).map_err(|error| error.to_string())
+}
+
+/// The file opens whole, and the link finds its lesson.
+fn opens(kept: &Kept) -> Result<(), String> {
+    lesson(&kept.link)?;
+    play(&kept.file, &lesson(&kept.file)?, kept).map(drop)
+}
+
+/// The work opens as it was kept, and once more as this release saves it.
+fn is_saved_again(work: &Work, kept: &Kept) -> Result<(), String> {
+    let lesson = lesson(work)?;
+    let played = play(work, &lesson, kept)?;
     let (now, seen) = (played.desk.now().0, seen(&played.desk));
     let saved = Work::new(&work.lesson, work.head.clone(), played.acts, now, seen);
     let saved = Work::from_text(&saved.to_text()).map_err(|error| error.to_string())?;
-    let again = play(&saved, &lesson, outcome, passing)
-        .map_err(|lines| format!("saved again:\n{lines}"))?;
+    let again = play(&saved, &lesson, kept).map_err(|lines| format!("saved again:\n{lines}"))?;
     if again.acts == saved.acts {
         Ok(())
     } else {
@@ -88,33 +114,17 @@ fn opens(work: &Work, outcome: &Outcome, passing: Option<&str>) -> Result<(), St
     }
 }
 
-fn play(
-    work: &Work,
-    lesson: &Lesson,
-    outcome: &Outcome,
-    passing: Option<&str>,
-) -> Result<Played, String> {
+fn play(work: &Work, lesson: &Lesson, kept: &Kept) -> Result<Played, String> {
     let played = replay(work, lesson, &mut |_, _| {}).map_err(|error| error.to_string())?;
     let of = if sim::is_altered() { Outcome::loose } else { Outcome::plain };
-    let (mut then, mut now) = (of(outcome), of(&Outcome::of(&played)));
-    if let Some(terminal) = passing.filter(|_| sim::is_altered()) {
+    let (mut then, mut now) = (of(&kept.outcome), of(&Outcome::of(&played)));
+    if let Some(terminal) = kept.passing.filter(|_| sim::is_altered()) {
         then.ends.remove(terminal);
         now.ends.remove(terminal);
     }
     if then == now {
         return Ok(played);
     }
-    Err(difference(&format!("{then:#?}"), &format!("{now:#?}")))
-}
-
-/// What stands between the lines that both begin with and those that both end with.
-fn difference(then: &str, now: &str) -> String {
-    let (then, now): (Vec<&str>, Vec<&str>) = (then.lines().collect(), now.lines().collect());
-    let same = then.iter().zip(&now).take_while(|(one, other)| one == other).count();
-    let (then, now) = (&then[same..], &now[same..]);
-    let pairs = then.iter().rev().zip(now.iter().rev());
-    let end = pairs.take_while(|(one, other)| one == other).count();
-    let was = then[..then.len() - end].iter().map(|line| format!("- {line}\n"));
-    let is = now[..now.len() - end].iter().map(|line| format!("+ {line}\n"));
-    was.chain(is).collect()
+    let (then, now) = (format!("{then:#?}"), format!("{now:#?}"));
+    Err(similar::TextDiff::from_lines(&then, &now).unified_diff().to_string())
 }

@@ -96,7 +96,7 @@ fn every_floor_has_its_recording() -> Result<(), Failed> {
 }
 
 fn main() {
-    let mut trials: Vec<Trial> = common::files(&folder(), "jsonl")
+    let mut trials: Vec<Trial> = sweep::each(common::files(&folder(), "jsonl"))
         .into_iter()
         .map(|path| {
             let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
