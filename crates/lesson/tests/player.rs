@@ -94,7 +94,6 @@ fn a_rule_matches_the_kind_of_an_error_and_its_value() {
     for (when, line, holds) in [
         ("error is no-such-service", "docker service rm zz", true),
         ("error is no-such-service", "docker service ps zz", true),
-        ("error is no-such-service", "ssh node2 docker service rm zz", true),
         ("error is no-such-service", "docker node rm zz", false),
         ("error is no-such-service", "docker service rm zz; cat zz", false),
         ("error is no-such-service", "echo 'no such service: zz' >&2; false", false),
@@ -114,7 +113,6 @@ fn a_rule_matches_the_kind_of_an_error_and_its_value() {
 fn a_rule_in_the_words_of_20_10_holds_under_29() {
     for (text, line, holds) in [
         ("Error: No such service: zz", "docker service rm zz", true),
-        ("Error: No such service: zz", "ssh node2 docker service rm zz", true),
         ("Error: No such service: zz", "docker service rm yy", false),
         ("*No such volume: zz", "docker volume rm zz", true),
         ("*'zz' is not a docker command*", "docker zz", true),
@@ -132,7 +130,9 @@ fn a_rule_in_the_words_of_20_10_holds_under_29() {
 #[test]
 fn a_check_in_the_words_of_20_10_sees_what_was_passed_on() {
     let passes = |claim: &str, lines: &[&str]| {
-        let check = format!("## a\n\n```check\nstep a\n{claim}\n```\n\n{}", step("b", ""));
+        let solution = "```solution\nroot@node1 $ ls\n```";
+        let check =
+            format!("## a\n\n```check\nstep a\n{claim}\n```\n\n{solution}\n\n{}", step("b", ""));
         let mut lab = begin("pt-BR\ndocker: 29", &check);
         for line in lines {
             act(&mut lab, "node1", line);
@@ -143,6 +143,8 @@ fn a_check_in_the_words_of_20_10_sees_what_was_passed_on() {
     assert!(passes(cat, &["docker node rm zz 2>&1 | cat"]));
     assert!(passes(cat, &["docker node rm zz 2> erro", "cat erro"]));
     assert!(!passes(cat, &["docker node rm zz", "docker node rm yy 2>&1 | cat"]));
+    let ssh = "output \"ssh *\" == \"Error: No such node: zz\"";
+    assert!(passes(ssh, &["ssh node2 docker node rm zz"]));
     assert!(passes("try \"docker node rm zz\" on node1 ~ \"*No such node*\"", &["ls"]));
     assert!(!passes("try \"docker secret rm zz\" on node1 ~ \"*No such node*\"", &["ls"]));
 
@@ -154,7 +156,7 @@ fn a_check_in_the_words_of_20_10_sees_what_was_passed_on() {
     // Only 20.10 ends the error of a task with `unknown`.
     let task = "output \"docker service ps*\" ~ \"*not found in $PATH: unknown*\"";
     let ps = "sleep 20; docker service ps --no-trunc b";
-    assert!(passes(task, &["docker service create -d --name b nginx zz", ps]));
+    assert!(passes(task, &["docker service create -d --name b --entrypoint zz nginx", ps]));
     assert!(!passes(task, &["docker service create -d --name b nginx false", ps]));
 }
 

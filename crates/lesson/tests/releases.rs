@@ -25,6 +25,7 @@ const MISTAKES: &[&str] = &[
     "docker service inspect zz",
     "docker service rm zz 2>&1 | cat; false",
     "docker logs zz",
+    "ssh node1 docker service rm zz",
     "docker -H unix:///zz ps",
     "docker zzzz",
     "docker node zzzz",
