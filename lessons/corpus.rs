@@ -2,7 +2,7 @@
 //!
 //! Where a release wrote such a text into a JSON string, the corpus has `<edition FILE STAMP>`.
 
-use crate::{editions, lessons, text};
+use crate::{lessons, ours, text};
 use locale::Tongue;
 use passage::stamp;
 
@@ -34,7 +34,7 @@ pub fn restored(json: &str) -> Result<String, String> {
     for piece in pieces {
         let (named, rest) = piece.split_once('>').unwrap_or((piece, ""));
         let (file, wanted) = named.split_once(' ').unwrap_or((named, ""));
-        let mut texts = editions(file).chain(text(file));
+        let mut texts = ours().editions(file).into_iter().chain(text(file));
         let missing = || format!("the edition {named} is missing: run `cargo xtask editions`");
         whole += &escaped(texts.find(|text| stamp(text) == wanted).ok_or_else(missing)?);
         whole += rest;

@@ -1,49 +1,68 @@
 //! The texts of the course, by their files' names.
+//!
+//! **Invariant:** only a native release build holds a text (`build.rs`), so editing a lesson
+//! compiles nothing.
 
 pub mod corpus;
+pub mod editions;
+mod folder;
+mod listed;
+mod sources;
+
+pub use folder::{Folder, Sources};
+pub use listed::{Listed, TABLE, listed, table};
+
+use std::io;
+use std::sync::LazyLock;
+
+/// The name of a course's file, which orders its lessons.
+pub const FILE: &str = "curso.md";
 
 /// The lesson that a first visit opens.
 pub const ENTRANCE: &str = "visita-guiada.md";
 
-/// All texts and drawings with their names, which have `/` between folders, in the order of the
-/// names. `x.en.md` is `x.md` in the words of `en/x.txt`.
-pub static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/files.rs"));
-
-/// Each former name of a lesson with today's, both without their ending.
-static RENAMED: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/renamed.rs"));
-
-/// The name that a lesson has today, without its ending. It needs none of the texts.
+/// Our course. A program in a browser has no such folder, and fetches its files.
+///
+/// # Panics
+/// When the folder from which this program was built is gone or has a broken file.
 #[must_use]
-pub fn successor(name: &str) -> &str {
-    RENAMED.iter().find(|(former, _)| *former == name).map_or(name, |(_, today)| today)
+#[allow(clippy::panic, reason = "without the course, the coach would silently lack its rules")]
+pub fn ours() -> &'static Folder {
+    static OURS: LazyLock<Folder> =
+        LazyLock::new(|| load().unwrap_or_else(|error| panic!("the course: {error}")));
+    &OURS
 }
 
-/// The text of a file, also by the name that its lesson had before.
+#[cfg(inside)]
+fn load() -> io::Result<Folder> {
+    const INSIDE: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/inside.rs"));
+    Folder::new(INSIDE.iter().map(|(name, text)| ((*name).into(), (*text).into())).collect())
+}
+
+#[cfg(not(inside))]
+fn load() -> io::Result<Folder> {
+    Folder::read(env!("CARGO_MANIFEST_DIR").as_ref())
+}
+
+/// The name that one of our lessons has today, without its ending. It works in a browser too.
+#[must_use]
+pub fn successor(stem: &str) -> &str {
+    if !locale::FETCHED {
+        return ours().successor(stem);
+    }
+    let had = |it: &&Listed| it.formerly.iter().any(|it| it.0.strip_suffix(".md") == Some(stem));
+    listed().iter().find(had).map_or(stem, |it| it.file.trim_end_matches(".md"))
+}
+
+/// [`Folder::text`] of our course.
 #[must_use]
 pub fn text(name: &str) -> Option<&'static str> {
-    let named = |name: &str| FILES.iter().find(|(of, _)| *of == name).map(|(_, text)| *text);
-    named(name).or_else(|| {
-        let stem = name.rsplit('/').next()?.split('.').next()?;
-        named(&name.replace(stem, successor(stem)))
-    })
+    ours().text(name)
 }
 
-/// The texts that a lesson had before today's, the oldest first.
-pub fn editions(file: &str) -> impl Iterator<Item = &'static str> {
-    let stem = file.trim_end_matches(".md");
-    (1..).map_while(move |number| text(&format!("edicoes/{stem}.{number}.md")))
-}
-
-/// The lessons without their translations: those of the course in its order, then the others.
+/// [`Folder::lessons`] of our course.
 pub fn lessons() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let is_lesson = |(name, text): &(&str, &str)| {
-        !name.trim_end_matches(".md").contains(['.', '/']) && field(text, "id").is_some()
-    };
-    let mut all: Vec<_> = FILES.iter().copied().filter(is_lesson).collect();
-    // A door links to a lesson too, so its place is that of the last link.
-    let order = text("curso.md").unwrap_or_default();
-    all.sort_by_cached_key(|(name, _)| order.rfind(&format!("]({name})")).unwrap_or(usize::MAX));
-    all.into_iter()
+    ours().lessons().into_iter()
 }
 
 /// A lesson by its name or by a former name, such as `21-stack-votacao`, `21` or `stack-votacao`.
@@ -98,7 +117,7 @@ mod tests {
     fn a_former_name_leads_to_the_lesson_and_to_its_former_texts() {
         assert_eq!(lesson("21-jobs").map(|(name, _)| name), Some("jobs.md"));
         assert!(text("edicoes/21-jobs.1.md").is_some_and(|text| text.contains("id: 21-jobs")));
-        // The build script reads `formerly:` by itself, and must agree with this crate.
+        // Two lessons that list the same former name would share its works.
         for (name, text) in lessons() {
             assert!(formerly(text).all(|old| [successor(old), ".md"].concat() == name), "{name}");
         }
@@ -107,16 +126,14 @@ mod tests {
 
     #[test]
     fn each_number_of_the_numbered_course_leads_to_its_successor() {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/lessons/kept/5f62434/lessons");
-        let names = std::fs::read_dir(folder).unwrap().map(|file| file.unwrap().file_name());
-        let names = names.filter_map(|name| Some(name.to_str()?.strip_suffix(".md")?.to_owned()));
-        let stems: Vec<_> = names
-            .filter(|it| !it.contains('.') && it != "comum" && !it.contains("primeiro-s"))
-            .collect();
+        let numbered = ours().released().iter().filter(|it| it.release == "5f62434");
+        let names = numbered.filter_map(|it| it.file.strip_suffix(".md"));
+        let stems: Vec<_> =
+            names.filter(|it| !it.contains('.') && !it.contains("primeiro-s")).collect();
         assert_eq!(stems.len(), 44);
         for stem in stems {
             let (number, rest) = stem.split_once('-').unwrap();
-            let successor = lesson(&stem).expect("a successor");
+            let successor = lesson(stem).expect("a successor");
             assert_eq!([lesson(number), lesson(rest)], [Some(successor); 2], "{stem}");
         }
     }

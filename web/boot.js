@@ -36,7 +36,8 @@ globalThis.texts = {
     const wanted = [catalogue(tag), `texts/${short(tag)}.lab.txt`, "lessons/curso." + ending,
       "lessons/visita-guiada." + ending];
     await Promise.all(wanted.map(async (path) => {
-      const answer = this.files[path] ? undefined : await fetch(path);
+      // The catalogue lists the lessons, so it must be as new as the page.
+      const answer = this.files[path] ? undefined : await fetch(path, { cache: "no-cache" });
       if (answer && !answer.ok) throw new Error(answer.status + " " + path);
       this.files[path] ??= await answer.text();
     }));

@@ -6,7 +6,8 @@
 //! that the story has in that language. [`translate`] puts both into the original, so checks,
 //! setups and solutions stand once.
 //!
-//! This crate knows no lab, because the course's build script needs it.
+//! This crate knows no lab, because the chores need it. A link finds its lesson by a hash of what
+//! [`translate`] made, so after a change of that function `cargo xtask editions` keeps whole texts.
 
 mod cut;
 pub mod lines;

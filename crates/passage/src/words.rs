@@ -46,11 +46,28 @@ impl Words {
     /// # Errors
     /// When a line has no key.
     pub fn load(folder: &Path, file: &str, tag: &str) -> io::Result<Option<Self>> {
-        let read = |name: String| {
-            let Ok(text) = fs::read_to_string(folder.join(&name)) else { return Ok(None) };
-            let no_key = |line| io::Error::other(format!("line {line} of {name} has no key"));
-            Self::read(&text).map(Some).map_err(no_key)
-        };
+        Self::among(&|name| fs::read_to_string(folder.join(name)).ok(), file, tag)
+    }
+
+    /// Like [`Self::read`], with an error that names the file.
+    ///
+    /// # Errors
+    /// When a line has no key.
+    pub fn named(name: &str, file: &str) -> io::Result<Self> {
+        Self::read(file)
+            .map_err(|line| io::Error::other(format!("line {line} of {name} has no key")))
+    }
+
+    /// Like [`Self::load`], for a folder whose files `files` gives by their paths.
+    ///
+    /// # Errors
+    /// When a line has no key.
+    pub fn among(
+        files: &dyn Fn(&str) -> Option<String>,
+        file: &str,
+        tag: &str,
+    ) -> io::Result<Option<Self>> {
+        let read = |name: String| files(&name).map(|text| Self::named(&name, &text)).transpose();
         let shared = read(format!("{tag}/{SHARED_NAMES}"))?.unwrap_or_default();
         let own = read(crate::words_file(file, tag))?;
         Ok(own.map(|own| Self { names: own.names.over(&shared.names), ..own }))

@@ -146,10 +146,10 @@ fn begin(lessons: [&Path; 2], id: &str, step: &str) -> Result<(Desk, Player)> {
 }
 
 /// Where a step of one of our former lessons is played: in that lesson's successor, or else in
-/// the last text that had the step, in which kept work goes on.
+/// the last released text that had the step, in which kept work goes on.
 fn former(id: &str, step: &str) -> Option<Lesson> {
     let (file, today) = course::lesson(id)?;
-    let mut texts: Vec<&str> = course::editions(file).collect();
+    let mut texts = course::ours().editions(file);
     texts.sort_by_key(|text| course::field(text, "id") == Some(id));
     let lessons = texts.into_iter().chain([today]).rev();
     let mut lessons = lessons.filter_map(|text| Lesson::parse(file, text).ok());

@@ -324,7 +324,12 @@ pub(crate) fn read_work(file: &Path) -> Result<Work> {
 
 /// The lesson that a work was done in: from its own text, a folder or the course.
 pub(crate) fn lesson_of(work: &Work, lessons: &Path) -> Result<Lesson> {
-    Ok(lesson::work::lesson_of(work, &|file| lesson_text(file, lessons))?)
+    let ours = |file: &str| lesson_text(file, lessons);
+    let found = || lesson::work::text_of(work.head.edition, &work.lesson, &ours);
+    if work.head.text.clone().or_else(found).is_some_and(|text| work.head.names_another(&text)) {
+        writeln!(std::io::stderr(), "{}: {}", work.lesson, say!("work.missing-edition"))?;
+    }
+    Ok(lesson::work::lesson_of(work, &ours)?)
 }
 
 /// A file that a work names, from a folder or the course.

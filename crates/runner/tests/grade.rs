@@ -94,6 +94,27 @@ fn editions_of_the_course_are_told_from_changed_texts() {
 }
 
 #[test]
+fn a_work_that_names_a_missing_edition_says_so() {
+    let file = "01-primeiro-servico.md";
+    let (today, former) = (course::text(file), course::text("edicoes/01-primeiro-servico.1.md"));
+    let never = today.unwrap().replace("## ", "##  ");
+    for (text, edition) in [(today, "same"), (former, "former"), (Some(&*never), "missing")] {
+        let named = work(file, text.unwrap(), &["ls"]).without_text().to_text();
+        let (files, folder) = ([("a.json", named.into())], format!("named-{edition}"));
+        let row: Value = serde_json::from_str(&grade(&folder, &files, &["--json"]).1).unwrap();
+        assert_eq!(row["edition"], edition, "{row}");
+
+        let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("grade").join(&folder);
+        let mut record = Command::new(env!("CARGO_BIN_EXE_enxame"));
+        let recorded = record.args(["record", "--lang", "pt"]).arg(path.join("a.json")).output();
+        let warned = String::from_utf8(recorded.unwrap().stderr).unwrap();
+        for said in [grade(&folder, &files, &[]).1, warned] {
+            assert_eq!(said.contains("não tem a edição"), edition == "missing", "{said}");
+        }
+    }
+}
+
+#[test]
 fn a_certificate_names_the_lessons_that_the_file_proves() {
     let text = skeleton("aula", "Três");
     let of = |name: &str, line: &str| {

@@ -38,7 +38,7 @@ fn enxame(folder: &Path, line: &str) -> String {
 fn every_passage_of_the_course_is_translated_and_none_is_stale() {
     let is_original = |name: &str| name.matches(['.', '/']).count() == 1 && name != "README.md";
     let mut wrong = Vec::new();
-    for (file, text) in course::FILES.iter().filter(|(name, _)| is_original(name)) {
+    for (file, text) in course::ours().sources().iter().filter(|(name, _)| is_original(name)) {
         let all = passages(text);
         for (tongue, words) in translations().map(|tongue| (tongue, words(file, tongue))) {
             if all.iter().any(|it| words.of(it).is_none()) || words.stale(&all).next().is_some() {

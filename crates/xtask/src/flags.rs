@@ -61,6 +61,11 @@ xflags::xflags! {
         cmd texts {}
         /// Adds the translated lessons to a page that Trunk builds.
         cmd translations {}
+        /// Keeps in lessons/edicoes what the released lessons were made of.
+        cmd editions {
+            /// First lists the lessons of a new release, by the hash of its commit.
+            optional --add commit: String
+        }
         /// Holds dependencies and files against the project's rules.
         cmd tidy {}
         /// Rewrites the expected output of tests/docker/transcripts.

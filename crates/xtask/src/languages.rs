@@ -5,8 +5,10 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Result, bail};
+use course::Folder;
+use course::editions::EDITIONS;
 use locale::Tongue;
-use passage::{Words, reworded_file, stamp, translate};
+use passage::{Words, reworded_file, stamp, translate, words_file};
 
 use crate::common::root;
 use crate::texts;
@@ -20,20 +22,33 @@ pub(crate) fn command() -> Result<()> {
     write(&Path::new(&page).join("lessons"))
 }
 
-/// Writes every translated file into the page's folder of lessons. Each lesson is also written with
-/// the names of one language and the words of another, for a learner who changes language in it.
+/// The course as it is now: `serve --dev` outlives an edit.
+pub(crate) fn course() -> Result<Folder> {
+    Ok(Folder::read(&root().join("lessons"))?)
+}
+
+/// Writes every translated file and every edition into the page's folder of lessons. Each lesson is
+/// also written with the names of one language and the words of another, for a learner who changes
+/// language in it.
 pub(crate) fn write(out: &Path) -> Result<()> {
-    for (name, text) in course::FILES.iter().filter(|it| Tongue::of_file(it.0).1.is_some()) {
-        fs::write(out.join(name), text)?;
+    let course = course()?;
+    for name in course.names().filter(|name| Tongue::of_file(name).1.is_some()) {
+        fs::write(out.join(name), course.text(name).unwrap_or_default())?;
     }
-    for (file, original) in course::lessons() {
+    fs::create_dir_all(out.join(EDITIONS))?;
+    for (file, original) in course.lessons() {
+        for file in Tongue::ALL.iter().map(|tongue| tongue.file(file)) {
+            for (number, text) in (1..).zip(course.editions(&file)) {
+                fs::write(out.join(course::editions::name(&file, number)), text)?;
+            }
+        }
         let mut all = vec![(Tongue::default(), Words::default())];
         for tongue in Tongue::ALL {
             let words = Words::load(&root().join("lessons"), file, tongue.short())?;
             all.extend(words.map(|words| (*tongue, words)));
         }
         for (begun, Words { names, .. }) in &all {
-            let stamp = stamp(course::text(&begun.file(file)).unwrap_or_default());
+            let stamp = stamp(course.text(&begun.file(file)).unwrap_or_default());
             for (read, words) in all.iter().filter(|(read, _)| read != begun) {
                 fs::create_dir_all(out.join(read.short()))?;
                 let text = translate(original, read.tag(), words, names).text;
@@ -44,15 +59,18 @@ pub(crate) fn write(out: &Path) -> Result<()> {
     Ok(())
 }
 
-/// The title and the headings of each lesson in a language, as entries of its catalogue.
-pub(crate) fn titles(tongue: Tongue) -> impl Iterator<Item = (String, String)> {
-    course::lessons().flat_map(move |(file, original)| {
-        let text = course::text(&tongue.file(file)).unwrap_or(original);
+/// The entries that a language's catalogue has about the lessons: their table, and the title and
+/// the headings of each.
+pub(crate) fn entries(course: &Folder, tongue: Tongue) -> Vec<(String, String)> {
+    let mut entries = vec![(course::TABLE.to_owned(), course::table(&course.listed()))];
+    for (file, original) in course.lessons() {
+        let text = course.text(&tongue.file(file)).unwrap_or(original);
         let title = course::field(text, "title").unwrap_or_default().to_owned();
         let headings: Vec<&str> =
             text.lines().filter_map(|line| line.strip_prefix("## ")).collect();
-        locale::lesson_keys(file).into_iter().zip([title, headings.join(" ")])
-    })
+        entries.extend(locale::lesson_keys(file).into_iter().zip([title, headings.join(" ")]));
+    }
+    entries
 }
 
 /// Whether a reader of this language needs a file of the page, by its path. The texts for a change
@@ -62,14 +80,16 @@ pub(crate) fn needs(tongue: Tongue, path: &str) -> bool {
         return name.split('.').next() == Some(tongue.short());
     }
     let Some(name) = path.strip_prefix("lessons/") else { return true };
-    if let Some(former) = name.strip_prefix("edicoes/") {
+    if let Some(former) = name.strip_prefix(EDITIONS) {
         return former.split('.').nth(1).and_then(Tongue::known).unwrap_or_default() == tongue;
     }
+    let translations = [words_file(name, tongue.short()), tongue.file(name)];
+    let is_translated = translations.iter().any(|it| root().join("lessons").join(it).is_file());
     match Tongue::of_file(name) {
         _ if name.contains('/') => name.split('/').next().and_then(Tongue::known).is_none(),
         (_, Some(own)) => own == tongue,
         // What a language has not translated is read in the original.
-        (_, None) => tongue == Tongue::default() || course::text(&tongue.file(name)).is_none(),
+        (_, None) => tongue == Tongue::default() || !is_translated,
     }
 }
 

@@ -8,6 +8,7 @@
 mod bench;
 mod common;
 mod develop;
+mod editions;
 mod figures;
 mod flags;
 mod languages;
@@ -51,6 +52,7 @@ fn chore(chore: XtaskCmd) -> Result<()> {
         XtaskCmd::Walk(flags) => figures::walk(&flags),
         XtaskCmd::Texts(_) => texts::command(),
         XtaskCmd::Translations(_) => languages::command(),
+        XtaskCmd::Editions(flags) => editions::command(flags.add.as_deref()),
         XtaskCmd::Tidy(_) => tidy::command(),
         XtaskCmd::Bless(flags) => test::bless(flags.text),
         XtaskCmd::Bench(flags) => bench::command(&flags),

@@ -49,11 +49,12 @@ fn with_texts(script: &str) -> Result<String> {
 /// later stand in a file of their own.
 pub(crate) fn write(page: &Path) -> Result<()> {
     fs::create_dir_all(page.join(FOLDER))?;
+    let course = languages::course()?;
     for tongue in Tongue::ALL {
         let all = texts(*tongue)?.into_iter().chain(lacking(*tongue)?);
         let (later, main): (Vec<_>, Vec<_>) = all.partition(|(key, _)| locale::comes_later(key));
-        let titles =
-            languages::titles(*tongue).map(|(key, text)| locale::format::line(&key, &text));
+        let titles = languages::entries(&course, *tongue).into_iter();
+        let titles = titles.map(|(key, text)| locale::format::line(&key, &text));
         let (own, notes) =
             (format!("{}.txt", tongue.short()), format!("{}.lab.txt", tongue.short()));
         fs::write(page.join(FOLDER).join(own), written(&main) + &titles.collect::<String>())?;

@@ -78,7 +78,7 @@ pub(super) fn play(number: usize) -> Option<Opening> {
 /// In each lesson somebody looks around first, and somebody else does what the first step asks for.
 fn in_a_lesson(number: usize) -> Option<Opening> {
     // Nobody begins with a night on call.
-    let mut all = lessons::LIST.iter().filter(|lesson| !course::is_night(lesson.file));
+    let mut all = lessons::list().iter().filter(|lesson| !course::is_night(lesson.file));
     start(all.nth(number / 2)?.file, None);
     if number.is_multiple_of(2) {
         LOOKS.into_iter().for_each(run);

@@ -1,17 +1,18 @@
-//! Our lessons, as `build.rs` lists them. Their texts are files beside the page, one in each
+//! Our lessons, as the catalogue lists them. Their texts are files beside the page, one in each
 //! language.
 
 use crate::browser::{fetch_beside, file_of_page, with_figures};
-use lesson::{Lesson, work};
+use lesson::Lesson;
 use locale::Tongue;
 use std::collections::BTreeMap;
+use std::sync::OnceLock;
 
 /// A lesson of the course.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Listed {
     /// Its file beside the page.
     pub file: &'static str,
-    /// Its title in the original.
+    /// The title of a teacher's lesson. Ours have theirs in the catalogues.
     title: &'static str,
     /// The languages in which it has a file; none for a teacher's lesson.
     pub tongues: &'static [Tongue],
@@ -22,12 +23,27 @@ pub struct Listed {
     /// The headings of a teacher's lesson. Ours have theirs in the catalogues.
     topics: &'static str,
     /// Files it had before: addresses and kept work name them. Each has its number of steps.
-    formerly: &'static [(&'static str, usize)],
-    /// Places in [`LIST`] of those recommended before it.
+    formerly: &'static [(String, usize)],
+    /// Places in [`list`] of those recommended before it.
     pub before: &'static [usize],
 }
 
-include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
+/// All our lessons.
+pub fn list() -> &'static [Listed] {
+    static ALL: OnceLock<Vec<Listed>> = OnceLock::new();
+    let of = |it: &'static course::Listed| Listed {
+        file: &it.file,
+        title: "",
+        tongues: &it.tongues,
+        in_sequence: it.in_sequence,
+        steps: it.steps,
+        minutes: it.minutes,
+        topics: "",
+        formerly: &it.formerly,
+        before: &it.before,
+    };
+    ALL.get_or_init(|| course::listed().iter().map(of).collect())
+}
 
 impl Listed {
     /// A lesson of a teacher's course. Its texts stay for as long as the page.
@@ -77,7 +93,7 @@ impl Listed {
 
     /// Its file and those it had before.
     pub fn files(&self) -> impl Iterator<Item = &'static str> + use<> {
-        std::iter::once(self.file).chain(self.formerly.iter().map(|(file, _)| *file))
+        std::iter::once(self.file).chain(self.formerly.iter().map(|(file, _)| file.as_str()))
     }
 
     fn is(&self, file: &str) -> bool {
@@ -88,7 +104,8 @@ impl Listed {
 /// Our lesson of this file, in whatever language and under whatever former name.
 pub fn ours(file: &str) -> Option<&'static Listed> {
     let (original, named) = Tongue::of_file(file);
-    LIST.iter()
+    list()
+        .iter()
         .find(|it| it.is(&original) && named.is_none_or(|tongue| it.tongues.contains(&tongue)))
 }
 
@@ -105,8 +122,9 @@ pub fn file_today(file: &str, tongue: Tongue) -> String {
 }
 
 /// How many former texts a lesson's file has.
-pub fn editions(file: &str) -> u32 {
-    REWRITTEN.iter().find(|(name, _)| *name == file).map_or(0, |(_, count)| *count)
+pub fn editions(file: &str) -> usize {
+    let mut all = course::listed().iter().flat_map(|it| &it.editions);
+    all.find(|(name, _)| name == file).map_or(0, |(_, count)| *count)
 }
 
 /// Adds all texts that one of our lessons has had, under the name that a work has for it.
@@ -119,8 +137,8 @@ pub async fn fetch_editions(
     }
     let today = file_today(file, Tongue::default());
     for number in 1..=editions(&today) {
-        let text = fetch(&work::former_file(&today, number)).await?;
-        texts.insert(work::former_file(file, number), text);
+        let text = fetch(&course::editions::name(&today, number)).await?;
+        texts.insert(course::editions::name(file, number), text);
     }
     texts.insert(file.to_owned(), fetch(&today).await?);
     Ok(())
@@ -139,25 +157,28 @@ mod tests {
 
     #[test]
     fn a_lesson_comes_after_those_recommended_before() {
-        for (place, lesson) in LIST.iter().enumerate() {
+        for (place, lesson) in list().iter().enumerate() {
             assert!(lesson.before.iter().all(|before| *before < place), "{lesson:?}");
             assert!(lesson.steps > 0, "{lesson:?}");
         }
-        assert!(LIST[0].before.is_empty() && LIST.iter().any(|lesson| lesson.before.len() > 1));
+        assert!(list()[0].before.is_empty() && list().iter().any(|lesson| lesson.before.len() > 1));
     }
 
     #[test]
     fn a_renamed_lesson_keeps_its_former_names() {
-        let renamed = Listed { file: "09-novo.md", formerly: &[("04-velho.md", 1)], ..LIST[0] };
-        assert!(renamed.is("09-novo.md") && renamed.is("04-velho.md") && !renamed.is(LIST[0].file));
-        let mut names: Vec<&str> = LIST.iter().flat_map(Listed::files).collect();
+        let formerly = vec![("04-velho.md".to_owned(), 1)].leak();
+        let renamed = Listed { file: "09-novo.md", formerly, ..list()[0] };
+        assert!(
+            renamed.is("09-novo.md") && renamed.is("04-velho.md") && !renamed.is(list()[0].file)
+        );
+        let mut names: Vec<&str> = list().iter().flat_map(Listed::files).collect();
         names.sort_unstable();
         assert!(names.is_sorted_by(|one, next| one < next), "two lessons share a name: {names:?}");
     }
 
     #[test]
     fn a_lesson_without_a_translation_is_read_in_portuguese() {
-        let only = Listed { tongues: &[Tongue::Portuguese], ..LIST[0] };
+        let only = Listed { tongues: &[Tongue::Portuguese], ..list()[0] };
         assert_eq!(only.nearest(Tongue::Spanish), Tongue::Portuguese);
     }
 }

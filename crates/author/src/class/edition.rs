@@ -20,6 +20,8 @@ pub enum Edition {
     Former,
     /// Another text. The work counts in the teacher's.
     Changed,
+    /// The work only names its text, and that edition is not at hand. It counts in the teacher's.
+    Missing,
     /// The teacher's text is not at hand. The work counts in its own.
     Unchecked,
 }
@@ -125,14 +127,20 @@ impl Plan {
             };
         };
         let of_course = today.as_ref().is_some_and(|today| same(&today.text, &teachers.text));
-        let mut former = (1..).map_while(|number| course(&work::former_file(file, number)));
+        let mut former = (1..).map_while(|number| course(&::course::editions::name(file, number)));
+        let text = text.filter(|text| work.head.text.is_some() || !work.head.names_another(text));
+        let is_missing = text.is_none() && work.head.names_another(&teachers.text);
         let other = text.filter(|text| !same(text, &exam::playable(&teachers.text)));
         if of_course && other.as_ref().is_some_and(|text| former.any(|old| same(text, &old))) {
             return Ok(plain(done_in?, Edition::Former));
         }
         let lesson = Lesson::parse(file, &teachers.text)
             .map_err(|_| say!("class.bad-lesson", file = teachers.file))?;
-        let edition = if other.is_some() { Edition::Changed } else { Edition::Same };
+        let edition = match other {
+            Some(_) => Edition::Changed,
+            None if is_missing => Edition::Missing,
+            None => Edition::Same,
+        };
         let source = (!of_course).then(|| teachers.file.clone());
         let other = other.and(done_in.ok()).map(|lesson| (Other::Text, lesson));
         if lesson.exam.is_none() {

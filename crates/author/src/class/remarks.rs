@@ -56,6 +56,7 @@ impl Row {
         let is_remarked = |it: &Remark| matches!(it, Remark::OtherText(_) | Remark::OtherDraw(_));
         let edition = match self.edition {
             Some(Edition::Former) => Some(say!("class.note.former-edition")),
+            Some(Edition::Missing) => Some(say!("work.missing-edition")),
             Some(Edition::Unchecked) => Some(say!("class.note.unchecked-text")),
             Some(Edition::Changed)
                 if graded.is_some_and(|it| !it.remarks.iter().any(is_remarked)) =>

@@ -7,8 +7,7 @@ use crate::format::diagnostic::{Diagnostic, Findings, Place};
 use locale::{Tongue, say};
 use std::sync::{LazyLock, OnceLock};
 
-/// The name of a course's file.
-pub const FILE: &str = "curso.md";
+pub use course::FILE;
 
 /// One of our course's files in a language. A browser fetches it from beside the page.
 #[must_use]

@@ -14,7 +14,7 @@ pub use record::{Date, Record, StepRecord, Student};
 pub use replay::{Played, Replay, ReplayError, lesson_of, replay};
 pub use sense::Sense;
 
-use crate::format::attached;
+use crate::format::{attached, exam};
 use crate::player::script::{lab_config, prepare_for};
 use crate::{Lesson, Place};
 use api::Release;
@@ -128,6 +128,7 @@ pub struct Head {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
     /// Which text of one of our lessons it was ([`edition`]), where the text itself has no room.
+    /// A work that has both had to go on in another text, because that edition was missing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub edition: Option<u64>,
     /// A free lab: managers, and machines in all.
@@ -154,6 +155,12 @@ impl Head {
     #[must_use]
     pub fn tongue(&self) -> Tongue {
         self.text.as_deref().map(tongue_of).unwrap_or_default()
+    }
+
+    /// Whether the work says that it was done in another edition than this text.
+    #[must_use]
+    pub fn names_another(&self, text: &str) -> bool {
+        self.edition.is_some_and(|own| own != edition(&exam::playable(text)))
     }
 
     /// The beginning of a free lab with so many managers, and machines in all.
@@ -464,9 +471,11 @@ pub fn edition(text: &str) -> u64 {
     number.get()
 }
 
-/// The text of one of our lessons in which a work was done; one of form 1 does not say which, and
-/// was done in the first. `ours` gives a file of the lessons' folder, where texts that have been
-/// replaced are kept as `edicoes/NAME.1.md` and so on.
+/// The text of one of our lessons in which a work was done. One of form 1 does not say which, and
+/// was done in the first. `ours` gives a file by its name, also an edition ([`course::editions`]).
+///
+/// If the wanted edition is missing this is today's text, and the caller must tell its person
+/// ([`Head::names_another`]).
 pub fn text_of(
     wanted: Option<u64>,
     file: &str,
@@ -477,14 +486,8 @@ pub fn text_of(
     if wanted.is_some() && today.as_ref().is_some_and(is_it) {
         return today;
     }
-    let former = (1..).map_while(|number| ours(&former_file(file, number)));
+    let former = (1..).map_while(|number| ours(&course::editions::name(file, number)));
     former.into_iter().find(is_it).or(today)
-}
-
-/// Where a text of a lesson is kept after another one took its place.
-#[must_use]
-pub fn former_file(file: &str, number: u32) -> String {
-    format!("edicoes/{}.{number}.md", file.trim_end_matches(".md"))
 }
 
 /// A hash of texts, below 2^53: a browser's numbers hold it.

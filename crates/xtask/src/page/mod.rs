@@ -299,14 +299,14 @@ pub(crate) fn fingerprint(bytes: &[u8]) -> String {
 pub(crate) const LESSON_FILES: [&str; 3] = [".md", ".svg", ".png"];
 
 /// The lessons lie beside the page as they are, so that an instructor can read and link them. The
-/// folders of the languages hold words, of which the page gets whole files.
+/// folders of the languages and of the editions hold parts, of which the page gets whole files.
 fn lessons(from: &Path, to: &Path) -> Result<()> {
     // A lesson that was removed from the course is removed from the page too.
     let _ = fs::remove_dir_all(to);
     folder::copy(from, to, &|name| LESSON_FILES.iter().any(|ending| name.ends_with(ending)))
         .with_context(|| format!("cannot copy {} to {}", from.display(), to.display()))?;
-    for tongue in Tongue::ALL {
-        let _ = fs::remove_dir_all(to.join(tongue.short()));
+    for parts in Tongue::ALL.iter().map(|it| it.short()).chain([course::editions::EDITIONS]) {
+        let _ = fs::remove_dir_all(to.join(parts));
     }
     languages::write(to)
 }

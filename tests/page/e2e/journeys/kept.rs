@@ -1,8 +1,8 @@
 //! What a browser kept with an earlier release (`tests/lessons/kept/RELEASE/storage*.json`) opens
 //! whole.
 
-use crate::open;
-use anyhow::{Error, Result, ensure};
+use crate::{drop_on, open};
+use anyhow::{Context, Error, Result, ensure};
 use e2e::Journey;
 use e2e::kept::{SHOWN, entries, waits};
 use serde_json::{Value, json};
@@ -30,10 +30,14 @@ const GIVE: &str = "
     base.close();
     return kept.pieces.length;";
 
+fn corpora() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/kept")
+}
+
 /// The files of all releases that hold a browser's storage.
 fn storages() -> Result<Vec<PathBuf>> {
     let mut files = Vec::new();
-    for release in fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/kept"))? {
+    for release in fs::read_dir(corpora())? {
         let release = release?.path();
         files.push(release.join("storage.json"));
         files.extend(Some(release.join("storage-course.json")).filter(|file| file.exists()));
@@ -85,6 +89,25 @@ fn what_an_earlier_release_kept_opens_whole() -> Result<()> {
     }
     ensure!(opened > 0, "nothing was kept");
     Ok(())
+}
+
+#[test]
+fn a_link_opens_in_its_edition_and_a_work_without_its_edition_says_so() -> Result<()> {
+    const MISSING: &str = "uma edição da lição que esta página não tem";
+    let journey = Journey::start()?;
+    for (release, name) in [("5f62434", "24-unico-gerente "), ("0769c386", "visita-guiada.es ")] {
+        let links = fs::read_to_string(corpora().join(release).join("links.txt"))?;
+        open(&journey, links.lines().find_map(|it| it.strip_prefix(name)).context("no link")?)?;
+        crate::see(&journey, "[data-lesson-finished]")?;
+        ensure!(!journey.text("body")?.contains(MISSING), "{name}lacks its edition");
+    }
+    let head = json!({ "seed": 1, "edition": 1 });
+    let work = json!({ "enxame": 3, "lesson": "jobs.md", "head": head, "acts": [] });
+    drop_on(&journey, "body", &[("a.json", &work.to_string())])?;
+    journey.wait_for_text("[data-notice]", MISSING)?;
+    journey.wait_for_text("[data-pane=lesson] h1", "Jobs")?;
+    open(&journey, "")?;
+    journey.wait_for_text("[data-notice]", MISSING)
 }
 
 /// The same without ids, generated names, ages and times.

@@ -1,7 +1,7 @@
 //! The small browser: pages that containers serve, and what such a page cannot do.
 
 use crate::{by_link, drop_on, open, run, see};
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use e2e::key::{CONTROL, ENTER};
 use serde_json::json;
@@ -37,10 +37,9 @@ fn a_vote_changes_the_result_and_survives_a_reload_an_undo_and_a_link() -> Resul
     let journey = Journey::start()?;
     journey.viewport(1366, 768)?;
     // This former text has the whole voting app with its visualizer, and a link can name it.
-    let lesson =
-        concat!(env!("CARGO_MANIFEST_DIR"), "/../../../lessons/edicoes/primeira-stack.3.md");
+    let lesson = ::course::text("edicoes/primeira-stack.2.md").context("no such edition")?;
     open(&journey, "?cluster=1 machine")?;
-    journey.drop_file("21-stack-votacao.md", &std::fs::read(lesson)?)?;
+    journey.drop_file("21-stack-votacao.md", lesson.as_bytes())?;
     journey.wait_for_text("[data-pane=lesson] h1", "votação")?;
     see(&journey, "[data-terminal-input=manager1]")?;
     run(&journey, "docker stack deploy -c docker-stack.yml vote; sleep 30; echo pronto", "pronto")?;

@@ -78,6 +78,7 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         Notice::BadCourse => span(text!(tongue => "page.bad-course").to_owned()),
         Notice::UnknownDocker { docker } => span(say!(tongue => "page.unknown-docker", docker)),
         Notice::UnknownLesson { file } => span(say!(tongue => "page.unknown-lesson", file)),
+        Notice::MissingEdition => span(text!(tongue => "page.missing-edition").to_owned()),
         Notice::NewEdition => html! {
             <>
                 <span>{ text!(tongue => "page.new-edition") }</span>

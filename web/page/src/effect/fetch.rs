@@ -134,7 +134,7 @@ fn file_name(address: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wire::lessons::LIST;
+    use wire::lessons::list;
 
     #[test]
     fn a_lesson_from_elsewhere_is_a_file_of_its_own() {
@@ -148,7 +148,7 @@ mod tests {
         assert_eq!(raw(gist), "https://gist.githubusercontent.com/ana/0a1b2c3d4e5f/raw");
         assert_eq!(file_name(file), "malha.md");
         assert_eq!(file_name("https://a.b/texto?x=1.md"), "texto.md");
-        let ours = LIST[0].file;
+        let ours = list()[0].file;
         assert_eq!(file_name(&format!("https://a.b/{ours}")), format!("-{ours}"));
     }
 }

@@ -257,7 +257,13 @@ impl Effects {
         let mut work = work.unwrap_or_else(new);
         // Works of form 1 have no text of our lessons.
         let untold = !fresh && work.head.text.is_none() && text.is_some();
-        (work.head.text, work.head.edition) = (text, None);
+        // A missing edition stays in the head, so that the work says so each time that it opens.
+        if text.as_ref().is_some_and(|text| work.head.names_another(text)) {
+            self.out.push(Action::Notice(Notice::MissingEdition));
+        } else {
+            work.head.edition = None;
+        }
+        work.head.text = text;
         work.lesson.clone_from(&file);
         let lesson = match plan(&slot, &mut work.head) {
             Ok(lesson) => lesson,

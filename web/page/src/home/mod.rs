@@ -69,7 +69,7 @@ pub(crate) fn Home(props: &Props) -> Html {
     let is_begun = |it: &&Listed| {
         !lessons::is_in_course(it) && !course::is_night(it.file) && props.progress.passed(it) > 0
     };
-    let others = lessons::LIST.iter().filter(is_begun).map(|it| row(props, it));
+    let others = lessons::list().iter().filter(is_begun).map(|it| row(props, it));
     let others: Vec<Html> =
         others.chain(props.kept.lessons.iter().map(|it| kept(props, it))).collect();
     let act = |action: Intent| send(&props.dispatch, action);

@@ -4,7 +4,7 @@ use course::is_night;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
 use wire::LessonShown;
-use wire::lessons::LIST;
+use wire::lessons::list;
 
 /// How the last night with a cause went.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,7 +21,7 @@ enum Outcome {
 pub(crate) struct OnCall(LiteMap<String, Outcome>);
 
 fn nights() -> impl Iterator<Item = &'static str> + Clone {
-    LIST.iter().map(|lesson| lesson.file).filter(|file| is_night(file))
+    list().iter().map(|lesson| lesson.file).filter(|file| is_night(file))
 }
 
 /// The second word of a night's name: `blog` in `plantao-blog-vai-e-volta.md`.

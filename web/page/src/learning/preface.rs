@@ -39,7 +39,7 @@ pub(super) fn before(context: &Context, progress: &Progress, file: &str) -> Html
     if missing.is_empty() {
         return html! {};
     }
-    let all = missing.into_iter().filter_map(|place| lessons::LIST.get(place));
+    let all = missing.into_iter().filter_map(|place| lessons::list().get(place));
     html! {
         <div class="c-2 small" data-before="">{ text!(context.tongue => "page.before") }
             { for all.map(|it| open(context, it.file.to_owned(), it.title())) }

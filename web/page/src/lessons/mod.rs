@@ -6,7 +6,7 @@
 pub(crate) mod own_course;
 pub(crate) mod progress;
 
-pub(crate) use wire::lessons::{LIST, Listed, known};
+pub(crate) use wire::lessons::{Listed, known, list};
 
 use crate::storage::{self, Slot};
 use course::{ENTRANCE, is_night};
@@ -105,7 +105,8 @@ mod tests {
         assert_eq!(file_today("10-unico-gerente.md", own), "de-um-para-tres-gerentes.md");
         assert!(embedded("01-visita-guiada.md", own).is_some());
         assert!(
-            embedded(LIST[0].file, own).is_none() && embedded(ENTRANCE, Tongue::English).is_none()
+            embedded(list()[0].file, own).is_none()
+                && embedded(ENTRANCE, Tongue::English).is_none()
         );
     }
 }

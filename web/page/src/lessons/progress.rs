@@ -50,7 +50,7 @@ impl Progress {
     /// Lessons recommended before this one that are not done.
     pub(crate) fn missing(&self, lesson: &Listed) -> Vec<usize> {
         let is_due = |lesson: &Listed| lessons::is_in_course(lesson) && !self.is_done(lesson);
-        let open = |place: &usize| lessons::LIST.get(*place).is_some_and(is_due);
+        let open = |place: &usize| lessons::list().get(*place).is_some_and(is_due);
         let mut all: Vec<usize> = lesson.before.iter().copied().filter(open).collect();
         all.sort_unstable();
         all
@@ -114,8 +114,8 @@ mod tests {
 
     #[test]
     fn what_is_recommended_before_is_missing_until_it_is_done() {
-        let wants = lessons::LIST.iter().find(|l| !l.before.is_empty()).unwrap();
-        let first = &lessons::LIST[wants.before[0]];
+        let wants = lessons::list().iter().find(|l| !l.before.is_empty()).unwrap();
+        let first = &lessons::list()[wants.before[0]];
         assert_eq!(Progress::default().missing(wants).len(), wants.before.len());
         let progress = Progress::default().with_steps(first, first.steps).unwrap();
         assert!(!progress.missing(wants).contains(&wants.before[0]));

@@ -30,6 +30,8 @@ pub(crate) enum Notice {
     UnknownLesson { file: String },
     /// The lesson has been rewritten since this work was begun; the work goes on in its text.
     NewEdition,
+    /// This page lacks the text in which the work was done, so the work goes on in today's.
+    MissingEdition,
     /// A file held several works: so many were kept, so many had no room, and these lie beside
     /// what was here (slot and title).
     Works { kept: usize, lost: usize, beside: Vec<(Slot, String)> },

@@ -10,7 +10,7 @@ use lesson::Severity;
 use lesson::format::course::FILE;
 use locale::{Tongue, say, text};
 use wire::Way;
-use wire::lessons::LIST;
+use wire::lessons::list;
 use yew::prelude::*;
 
 /// Learning platforms and e-mail pass on links of this length; chats often do not.
@@ -29,7 +29,7 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
     let hand_out = |name, label, way| {
         button(name, label, Action::Build(Build::HandOut(way)), errors > 0 || *is_busy)
     };
-    let ours = LIST.iter().filter(|it| it.in_sequence).map(|lesson| {
+    let ours = list().iter().filter(|it| it.in_sequence).map(|lesson| {
         html! {
             <button type="button" class="item" data-add-lesson={lesson.file}
                 disabled={own.course.contains(&["(", lesson.file, ")"].concat())}
