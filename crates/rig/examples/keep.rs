@@ -3,7 +3,7 @@
 //! `cargo run -p enxame-rig --example keep -- tests/lessons/kept/NAME` is run once for a release;
 //! later releases must open what it wrote (`crates/rig/tests/kept.rs`).
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, bail};
 use api::Release;
 use lesson::format::attached::attach;
 use lesson::format::bundle::Bundle;
@@ -13,6 +13,7 @@ use lesson::player::script::step;
 use lesson::work::replay;
 use lesson::work::{Act, Date, Deed, Head, Record, Student, Work, seen};
 use lesson::{Lesson, Next, Player, Script, Step, ready_desk};
+use rayon::prelude::*;
 use rig::kept::Outcome;
 use rig::transcript::keys;
 use share::Rc;
@@ -244,11 +245,7 @@ fn our_lessons() -> Result<Vec<Kept>> {
         // The page leaves the text of its own lessons out of a link.
         Ok(Kept { link: kept.work.clone().without_text().to_link(), ..kept })
     };
-    let (kept, failed): (Vec<Result<Kept>>, _) =
-        rig::spread::map(0, &all, keep).into_iter().partition(Result::is_ok);
-    let failed: Vec<_> = failed.into_iter().filter_map(Result::err).collect();
-    ensure!(failed.is_empty(), "{failed:#?}");
-    kept.into_iter().collect()
+    all.par_iter().map(keep).collect()
 }
 
 /// A lesson of a teacher's own course, and her exam: once solved, and once with a skipped step.
