@@ -33,8 +33,7 @@ globalThis.texts = {
   files: {},
   async bring(tag) {
     const ending = short(tag) === "pt" ? "md" : short(tag) + ".md";
-    const wanted = [catalogue(tag), `texts/${short(tag)}.lab.txt`, "lessons/curso." + ending,
-      "lessons/visita-guiada." + ending];
+    const wanted = [catalogue(tag), "lessons/curso." + ending, "lessons/visita-guiada." + ending];
     await Promise.all(wanted.map(async (path) => {
       // The catalogue lists the lessons, so it must be as new as the page.
       const answer = this.files[path] ? undefined : await fetch(path, { cache: "no-cache" });

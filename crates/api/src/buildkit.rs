@@ -13,7 +13,7 @@ pub enum BuildSource {
         /// Its path; empty if only a Dockerfile came on standard input.
         path: String,
         /// Bytes of its `.dockerignore`, or what is wrong with that file.
-        ignore: Result<u64, String>,
+        ignore: Result<u64, crate::Complaint>,
     },
     /// An archive on standard input.
     Archive,

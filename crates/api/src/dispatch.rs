@@ -80,6 +80,8 @@ pub struct LogLine {
     pub stderr: bool,
     /// Without the line's end.
     pub text: String,
+    /// A note of the lab, which takes a line of its own. That line has no text.
+    pub note: Option<Box<crate::Note>>,
 }
 
 /// From the dispatcher to an agent.

@@ -1,6 +1,6 @@
 //! Errors that a daemon answers with.
 
-use crate::{ErrorKind, Noun, Release};
+use crate::{Complaint, ErrorKind, Note, Noun, Release};
 use serde::{Deserialize, Serialize};
 
 /// gRPC's code names, as they stand in `rpc error: code = …` texts.
@@ -31,6 +31,8 @@ pub struct ApiError {
     pub message: String,
     /// What went wrong, for those who act on it. The message may have more words around its own.
     pub kind: Option<Box<ErrorKind>>,
+    /// What the lab says about it. The client shows this below the error.
+    pub note: Option<Box<Note>>,
 }
 
 impl ApiError {
@@ -39,8 +41,9 @@ impl ApiError {
 
     /// An error of the daemon's own.
     #[must_use]
-    pub fn new(status: u16, message: impl Into<String>) -> Self {
-        Self { status, message: message.into(), kind: None }
+    pub fn new(status: u16, message: impl Into<Complaint>) -> Self {
+        let Complaint { text: message, note } = message.into().spelt_out();
+        Self { status, message, kind: None, note }
     }
 
     /// An error of a kind, in the words of a release.
@@ -65,7 +68,7 @@ impl ApiError {
     /// A gRPC error of the swarm's control API as the daemon passes it on:
     /// `rpc error: code = X desc = Y` with the HTTP status of the code (moby `errdefs`).
     #[must_use]
-    pub fn rpc(code: Code, desc: impl AsRef<str>) -> Self {
+    pub fn rpc(code: Code, desc: impl Into<Complaint>) -> Self {
         let status = match code {
             Code::InvalidArgument | Code::FailedPrecondition => 400,
             Code::NotFound => 404,
@@ -76,12 +79,15 @@ impl ApiError {
             Code::Unavailable => 503,
             Code::Unknown | Code::DeadlineExceeded | Code::Aborted | Code::Internal => 500,
         };
-        Self::new(status, format!("rpc error: code = {code:?} desc = {}", desc.as_ref()))
+        Self::new(
+            status,
+            desc.into().within(|it| format!("rpc error: code = {code:?} desc = {it}")),
+        )
     }
 
     /// An error that comes after the answer has begun: its HTTP status was sent already.
     #[must_use]
-    pub fn in_stream(message: impl Into<String>) -> Self {
+    pub fn in_stream(message: impl Into<Complaint>) -> Self {
         Self::new(Self::BEGUN, message)
     }
 
@@ -95,5 +101,11 @@ impl ApiError {
     #[must_use]
     pub const fn is_not_found(&self) -> bool {
         self.status == 404
+    }
+}
+
+impl From<ApiError> for Complaint {
+    fn from(error: ApiError) -> Self {
+        Self { text: error.message, note: error.note }
     }
 }

@@ -68,11 +68,15 @@ pub fn is_url(source: &str) -> bool {
 
 /// Why an address is not downloaded. No name outside the lab is known.
 #[must_use]
-pub fn no_download(url: &str) -> String {
+pub fn no_download(url: &str) -> crate::Complaint {
     let host = url.split(['/', ':']).nth(3).unwrap_or_default();
-    let why = match host.contains('.') && host.contains(char::is_alphabetic) {
-        true => format!("dial tcp: lookup {host} on 192.168.0.1:53: no such host"),
-        false => crate::not_modelled_but("um download feito pelo próprio docker", "use curl"),
+    let why: crate::Complaint = match host.contains('.') && host.contains(char::is_alphabetic) {
+        true => format!("dial tcp: lookup {host} on 192.168.0.1:53: no such host").into(),
+        false => crate::not_modelled_but(
+            crate::note!("note.build.download"),
+            crate::note!("note.use", tool = "curl"),
+        )
+        .into(),
     };
-    format!("Get \"{url}\": {why}")
+    why.within(|why| format!("Get \"{url}\": {why}"))
 }

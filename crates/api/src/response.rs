@@ -102,6 +102,8 @@ pub enum Item {
         stderr: bool,
         bytes: Vec<u8>,
     },
+    /// A note of the lab about what that program does.
+    Note(crate::Note),
     Event(Event),
     Stats(Box<Stats>),
     Build(crate::BuildItem),

@@ -33,7 +33,7 @@ mod tests;
 pub use launch::LaunchError;
 pub use passwords::credentials;
 
-use api::{ApiError, Digest, Request, Response, Timestamp};
+use api::{ApiError, Complaint, Digest, Note, Request, Response, Timestamp};
 use launch::{Starter, launch};
 use os::net::{HttpOutcome, HttpRequest, NetAnswer, NetRequest};
 use os::{FileAnswer, FileAsk, FileTree, signal};
@@ -117,6 +117,8 @@ pub enum Step {
     Out(Vec<u8>),
     /// Bytes for standard error.
     Err(Vec<u8>),
+    /// A note of the lab, for those who read either of them.
+    Note(Note),
     /// Resume with [`Input::Timer`] after so many microseconds; replaces an earlier one.
     Sleep(u64),
     /// A question to the network; the number comes back with the answer.
@@ -325,18 +327,48 @@ const fn default_reaction(number: i32, pid_one: bool) -> Reaction {
     }
 }
 
-/// What these steps print to standard output and to standard error, and their exit status.
-fn printed(steps: &[Step]) -> (String, String, i32) {
-    let (mut out, mut err, mut status) = (String::new(), String::new(), 1);
-    for step in steps {
-        if let Step::Out(bytes) | Step::Err(bytes) = step {
-            let stream = if matches!(step, Step::Out(_)) { &mut out } else { &mut err };
-            stream.push_str(&String::from_utf8_lossy(bytes));
-        } else if let Step::Exit(code) = step {
-            status = *code;
-        }
+/// All that a program has said, once it has ended.
+#[derive(Debug, Default)]
+pub struct Printed {
+    /// Its standard output.
+    pub out: String,
+    /// Its standard error.
+    pub err: String,
+    /// The lab's notes about it.
+    pub notes: Vec<Note>,
+    /// Its exit status.
+    pub status: i32,
+}
+
+impl Printed {
+    /// Adds a line to standard error, or a note of the lab.
+    pub fn complain(&mut self, why: Complaint) {
+        self.err += &String::from_utf8_lossy(&why.line());
+        self.notes.extend(why.note.map(|note| *note));
     }
-    (out, err, status)
+
+    fn by(steps: &[Step]) -> Self {
+        let mut all = Self { status: 1, ..Self::default() };
+        for step in steps {
+            if let Step::Out(bytes) | Step::Err(bytes) = step {
+                let stream = if matches!(step, Step::Out(_)) { &mut all.out } else { &mut all.err };
+                stream.push_str(&String::from_utf8_lossy(bytes));
+            } else if let Step::Note(note) = step {
+                all.notes.push(note.clone());
+            } else if let Step::Exit(code) = step {
+                all.status = *code;
+            }
+        }
+        all
+    }
+}
+
+impl Step {
+    /// The steps that put a line on standard error, and the lab's note below it.
+    fn complaining(why: Complaint) -> impl Iterator<Item = Self> {
+        let line = Some(why.line()).filter(|line| !line.is_empty());
+        line.map(Self::Err).into_iter().chain(why.note.map(|note| Self::Note(*note)))
+    }
 }
 
 /// The first number of a version.

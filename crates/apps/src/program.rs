@@ -121,6 +121,11 @@ impl Cx<'_> {
         self.step(Step::Err(text.as_ref().as_bytes().to_vec()));
     }
 
+    /// A line for standard error, or a note of the lab.
+    pub(crate) fn complain(&mut self, why: impl Into<api::Complaint>) {
+        self.steps.extend(Step::complaining(why.into()));
+    }
+
     pub(crate) fn exit(&mut self, code: i32) {
         self.step(Step::Exit(code));
     }

@@ -260,6 +260,7 @@ impl Run {
             match step {
                 sh::Step::Out(bytes) => cx.step(Step::Out(bytes)),
                 sh::Step::Err(bytes) => cx.step(Step::Err(bytes)),
+                sh::Step::Note(note) => cx.step(Step::Note(note)),
                 sh::Step::Ask(ticket, ask) => self.ask(cx, ticket, ask),
                 sh::Step::Cancel(ticket) => self.forget(Who::Own(ticket)),
                 sh::Step::Exec(ticket, exec) => self.start_child(cx, ticket, *exec),
@@ -374,6 +375,7 @@ impl Run {
             match (step, self.detached.contains(&ticket)) {
                 (Step::Out(bytes), false) => self.tell(cx, ticket, sh::Child::Out(bytes)),
                 (Step::Err(bytes), false) => self.tell(cx, ticket, sh::Child::Err(bytes)),
+                (Step::Note(note), false) => self.tell(cx, ticket, sh::Child::Note(note)),
                 (Step::Exit(code), _) => return self.end_child(cx, ticket, code),
                 (Step::Detach, _) => {
                     self.detached.push(ticket);

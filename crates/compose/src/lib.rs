@@ -28,8 +28,8 @@ pub mod value;
 
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
+pub use yaml::MOST_BYTES;
 use yaml::short_enough;
-pub use yaml::{MOST_BYTES, too_many};
 
 /// A mapping of the file.
 pub type Dict = Map<String, Value>;

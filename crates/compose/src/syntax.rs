@@ -1,6 +1,6 @@
 //! Small languages that files share with flags: ports, command lines and sizes.
 
-use api::Protocol;
+use api::{Complaint, Protocol};
 use template::scaled;
 
 /// A port mapping of the short form, one container port each.
@@ -36,7 +36,7 @@ pub fn port_range(text: &str) -> Option<(u16, u16)> {
 }
 
 /// nat.ParsePortSpec: `[[ip:]host:]container[/protocol]` with ranges.
-pub fn port_spec(raw: &str) -> Result<Vec<PortMapping>, String> {
+pub fn port_spec(raw: &str) -> Result<Vec<PortMapping>, Complaint> {
     let parts: Vec<&str> = raw.split(':').collect();
     let (ip, host, container) = match parts.as_slice() {
         [container] => (String::new(), "", *container),
@@ -46,14 +46,16 @@ pub fn port_spec(raw: &str) -> Result<Vec<PortMapping>, String> {
     };
     let (container, proto) = container.split_once('/').unwrap_or((container, "tcp"));
     if ip.contains(':') && !ip.starts_with('[') {
-        return Err(format!("Invalid ip address {ip}: address {ip}:: too many colons in address"));
+        return Err(
+            format!("Invalid ip address {ip}: address {ip}:: too many colons in address").into()
+        );
     }
     let ip = ip.trim_start_matches('[').trim_end_matches(']').to_owned();
     if !ip.is_empty() && ip.parse::<std::net::IpAddr>().is_err() {
-        return Err(format!("Invalid ip address: {ip}"));
+        return Err(format!("Invalid ip address: {ip}").into());
     }
     if container.is_empty() {
-        return Err(format!("No port specified: {raw}<empty>"));
+        return Err(format!("No port specified: {raw}<empty>").into());
     }
     let (first, last) =
         port_range(container).ok_or_else(|| format!("Invalid containerPort: {container}"))?;
@@ -67,7 +69,8 @@ pub fn port_spec(raw: &str) -> Result<Vec<PortMapping>, String> {
     {
         return Err(format!(
             "Invalid ranges specified for container and host Ports: {container} and {host}"
-        ));
+        )
+        .into());
     }
     let protocol = protocol(proto).ok_or_else(|| format!("Invalid proto: {proto}"))?;
     few_ports(usize::from(last - first))?;
@@ -90,11 +93,11 @@ pub fn port_spec(raw: &str) -> Result<Vec<PortMapping>, String> {
 const MOST_PORTS: usize = 5000;
 
 /// Refuses more ports than the lab takes.
-pub fn few_ports(count: usize) -> Result<(), String> {
+pub fn few_ports(count: usize) -> Result<(), Complaint> {
     if count <= MOST_PORTS {
         return Ok(());
     }
-    Err(crate::too_many(MOST_PORTS, "portas num contêiner ou serviço"))
+    api::lacking(api::note!("note.compose.ports", most = MOST_PORTS))
 }
 
 /// The words of a command line, quoted as in a shell (google/shlex).

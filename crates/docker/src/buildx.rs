@@ -95,7 +95,7 @@ pub(crate) const LS: Command = Command {
 
 fn ls(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if parsed.get("format").is_some_and(|format| format != "table") {
-        return refuse(api::not_modelled("docker buildx ls --format"));
+        return fail(api::not_modelled("docker buildx ls --format"));
     }
     let platforms = match parsed.bool("no-trunc") {
         true => "linux/amd64, linux/amd64/v2, linux/amd64/v3, linux/386",

@@ -387,5 +387,5 @@ pub(crate) fn usage_error(command: &Command, why: &str) -> Flow {
 }
 
 pub(crate) fn not_modelled(path: &str) -> Flow {
-    fail(api::not_modelled(&format!("docker {path}")))
+    fail(api::not_modelled(format!("docker {path}")))
 }

@@ -5,6 +5,7 @@
 //! ([`crate::Step::NoEffect`]).
 
 use crate::flags::{Flag, Parsed};
+use api::{Note, Words, note};
 
 /// The decision about one flag or key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,13 +25,36 @@ pub(crate) enum Rule {
     Unless(&'static [&'static str]),
     /// Like `Unless`, but the note also names the value, up to its `=`.
     ByValue(&'static [&'static str]),
-    /// Like `Unless`, where only a part of the effect is missing. The note names that part in
-    /// Portuguese.
-    Part(&'static str, &'static [&'static str]),
+    /// Like `Unless`, where only a part of the effect is missing. The note names that part.
+    Part(Part, &'static [&'static str]),
     /// A value of the form `a=1,b=2` that has one of these options.
     Options(&'static [&'static str]),
     /// A limit of memory that a program of the lab's images could reach.
     Memory,
+}
+
+/// The part of an effect that the lab leaves out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Part {
+    Permissions,
+    DnsQueries,
+    DnsSearch,
+    Credentials,
+    Domain,
+    Isolation,
+}
+
+impl Part {
+    fn phrase(self) -> Note {
+        match self {
+            Self::Permissions => note!("note.docker.user"),
+            Self::DnsQueries => note!("note.docker.dns"),
+            Self::DnsSearch => note!("note.docker.dns-search"),
+            Self::Credentials => note!("note.docker.socket"),
+            Self::Domain => note!("note.docker.domain"),
+            Self::Isolation => note!("note.docker.internal"),
+        }
+    }
 }
 
 /// No program of the lab's images needs so many bytes, so a real kernel would not kill it either.
@@ -42,14 +66,13 @@ const LONGEST: usize = 60;
 pub(crate) const ANY: &Rule = &Rule::Unless(&["false"]);
 pub(crate) const LIMIT: &Rule = &Rule::Unless(&["0", "-1"]);
 pub(crate) const MEMORY: &Rule = &Rule::Memory;
-pub(crate) const USER: &Rule =
-    &Rule::Part("permissões de arquivos", &["root", "0", "root:root", "0:0"]);
-pub(crate) const DNS: &Rule = &Rule::Part("consultas a esse servidor", &[]);
-pub(crate) const DNS_SEARCH: &Rule = &Rule::Part("busca por nomes curtos", &["."]);
-pub(crate) const API_SOCKET: &Rule = &Rule::Part("cópia das credenciais", &["false"]);
-pub(crate) const DOMAIN: &Rule = &Rule::Part("resposta de hostname -f", &[]);
+pub(crate) const USER: &Rule = &Rule::Part(Part::Permissions, &["root", "0", "root:root", "0:0"]);
+pub(crate) const DNS: &Rule = &Rule::Part(Part::DnsQueries, &[]);
+pub(crate) const DNS_SEARCH: &Rule = &Rule::Part(Part::DnsSearch, &["."]);
+pub(crate) const API_SOCKET: &Rule = &Rule::Part(Part::Credentials, &["false"]);
+pub(crate) const DOMAIN: &Rule = &Rule::Part(Part::Domain, &[]);
 pub(crate) const ENDPOINT: &Rule = &Rule::Options(&["driver-opt"]);
-pub(crate) const INTERNAL: &Rule = &Rule::Part("bloqueio da saída", &["false"]);
+pub(crate) const INTERNAL: &Rule = &Rule::Part(Part::Isolation, &["false"]);
 pub(crate) const LOG_DRIVER: &Rule = &Rule::ByValue(&["json-file", "local", "none"]);
 pub(crate) const NETWORK_DRIVER: &Rule = &Rule::ByValue(&["bridge", "overlay", "host", "null"]);
 pub(crate) const OPTION: &Rule = &Rule::ByValue(&[]);
@@ -63,7 +86,7 @@ pub(crate) const TRUST: &Rule = &Rule::Unless(&["true"]);
 
 impl Rule {
     /// How a note names the flag or key `name` with this value, if it needs one.
-    pub(crate) fn thing(&self, name: &str, value: &str) -> Option<String> {
+    pub(crate) fn thing(&self, name: &str, value: &str) -> Option<Words> {
         match self {
             _ if value.is_empty() => None,
             Self::Unless(usual) | Self::ByValue(usual) | Self::Part(_, usual)
@@ -71,22 +94,21 @@ impl Rule {
             {
                 None
             }
-            Self::Unless(_) => Some(name.to_owned()),
+            Self::Unless(_) => Some(name.into()),
             Self::ByValue(_) => {
                 let key: String = value.chars().take_while(|c| *c != '=').take(LONGEST).collect();
-                Some(format!("{name} {key}"))
+                Some(format!("{name} {key}").into())
             }
-            Self::Part(part, _) => Some(format!("{name} ({part})")),
+            Self::Part(part, _) => Some(note!("note.part", name, part = part.phrase()).into()),
             Self::Options(keys) => {
                 let options = value.split(',').filter_map(|option| option.split_once('='));
                 let asked = options.filter(|(key, _)| keys.contains(key));
                 let asked: Vec<&str> = asked.map(|(key, _)| key).take(keys.len()).collect();
-                (!asked.is_empty()).then(|| format!("{name} ({})", asked.join(", ")))
+                (!asked.is_empty()).then(|| format!("{name} ({})", asked.join(", ")).into())
             }
             Self::Memory => {
                 let bytes = compose::syntax::parse_bytes(value).ok()?;
-                let modelled = "bancos de dados, Traefik, WordPress, n8n e afins";
-                let others = || format!("{name} (salvo em {modelled}, em que o limite vale)");
+                let others = || note!("note.part", name, part = note!("note.docker.memory")).into();
                 (1..AMPLE_MEMORY).contains(&bytes).then(others)
             }
         }
@@ -94,7 +116,7 @@ impl Rule {
 }
 
 /// The flags of a command line that have no effect, in the order in which they were typed.
-pub(crate) fn of_flags(flags: &[Flag], parsed: &Parsed) -> Vec<String> {
+pub(crate) fn of_flags(flags: &[Flag], parsed: &Parsed) -> Vec<Words> {
     let thing =
         |(long, value): &(&str, String)| match flags.iter().find(|flag| flag.long == *long)?.effect
         {

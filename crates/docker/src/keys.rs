@@ -7,6 +7,7 @@ use crate::effect::{
     ANY, DNS, DNS_SEARCH, DOMAIN, INTERNAL, LIMIT, LOG_DRIVER, MEMORY, NETWORK_DRIVER, NOT_DEFAULT,
     NOT_PRIVATE, OPTION, PLATFORM, Rule, USER,
 };
+use api::Words;
 use compose::Dict;
 use compose::value::go_text;
 use serde_json::Value;
@@ -115,7 +116,7 @@ pub(crate) static NETWORK: &Keys = &[
 ];
 
 /// The keys of a table that an object has, as a note names them.
-pub(crate) fn without_effect(keys: &Keys, object: &Dict) -> Vec<String> {
+pub(crate) fn without_effect(keys: &Keys, object: &Dict) -> Vec<Words> {
     let mut things = Vec::new();
     for (path, rule) in keys {
         let mut steps = path.split('.');
@@ -144,9 +145,9 @@ fn items(value: &Value) -> &[Value] {
 }
 
 /// Like [`without_effect`], for all services and networks of a stack.
-pub(crate) fn of_stack(project: &compose::stack::Project) -> Vec<String> {
+pub(crate) fn of_stack(project: &compose::stack::Project) -> Vec<Words> {
     let services = project.services.values().filter_map(Value::as_object);
-    let mut things: Vec<String> =
+    let mut things: Vec<Words> =
         services.clone().flat_map(|service| without_effect(SERVICE, service)).collect();
     // A network that no service names is never made.
     let used = services.flat_map(crate::stack::convert::attached);

@@ -186,6 +186,9 @@ impl Logs {
 
     fn show(&self, prefix: &str, line: &LogLine, io: &mut Io<'_>) {
         let time = if self.timestamps { units::rfc3339_nano(line.at) + " " } else { String::new() };
+        if let Some(note) = line.note.clone() {
+            return io.steps.push(crate::Step::Note(note.behind(&(time + prefix))));
+        }
         let text = format!("{time}{prefix}{}\n", line.text);
         if line.stderr { io.err(text) } else { io.out(text) }
     }

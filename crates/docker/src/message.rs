@@ -6,7 +6,7 @@
 use crate::command::Args;
 use crate::wording::swarm::{self, BadPort};
 use crate::wording::usage;
-use api::{ApiError, ErrorKind, Noun, Release};
+use api::{ApiError, Complaint, ErrorKind, Note, Noun, Release};
 use serde::{Deserialize, Serialize};
 
 /// The words with which the client passes on a daemon's refusal.
@@ -171,6 +171,8 @@ pub(crate) struct Message {
     pub(crate) kinds: Vec<MessageKind>,
     /// The text is a daemon's refusal, behind [`FROM_DAEMON`].
     pub(crate) is_refusal: bool,
+    /// What the lab says about it. If the text is empty, the note says all.
+    pub(crate) note: Option<Box<Note>>,
 }
 
 impl Message {
@@ -199,7 +201,8 @@ impl Message {
 
     /// The same kinds in a text that is made from this one.
     pub(crate) fn map(self, text: impl FnOnce(&str) -> String) -> Self {
-        Self { text: text(&self.text), is_refusal: false, ..self }
+        let Complaint { text, note } = Complaint { text: self.text, note: self.note }.within(text);
+        Self { text, note, is_refusal: false, kinds: self.kinds }
     }
 
     /// The message after other words.
@@ -211,13 +214,15 @@ impl Message {
     pub(crate) fn lines(all: Vec<Self>) -> Self {
         let join = |mut all: Self, next: Self| {
             all.kinds.extend(next.kinds);
-            all.map(|text| format!("{text}\n{}", next.text))
+            let next = Complaint { text: next.text, note: next.note }.spelt_out();
+            let all = all.map(|text| format!("{text}\n{}", next.text));
+            Self { note: all.note.or(next.note), ..all }
         };
         all.into_iter().reduce(join).unwrap_or_default()
     }
 
     pub(crate) const fn is_empty(&self) -> bool {
-        self.text.is_empty()
+        self.text.is_empty() && self.note.is_none()
     }
 
     /// Whether it tells of an error of the daemon that passes a test.
@@ -241,6 +246,18 @@ impl From<&str> for Message {
 impl From<&String> for Message {
     fn from(text: &String) -> Self {
         text.clone().into()
+    }
+}
+
+impl From<Complaint> for Message {
+    fn from(Complaint { text, note }: Complaint) -> Self {
+        Self { note, ..text.into() }
+    }
+}
+
+impl From<Note> for Message {
+    fn from(note: Note) -> Self {
+        Complaint::from(note).into()
     }
 }
 

@@ -111,9 +111,11 @@ pub enum Step {
     },
     /// Terminal only: keys go to the command as bytes (`run -it`, `exec -it`, `attach`).
     Raw(bool),
+    /// A note of the lab, which goes to neither stream.
+    Note(api::Note),
     /// Flags and keys that were accepted and have no effect, named as they were typed. They are
     /// for a note beside the output, and go to neither stream.
-    NoEffect(Vec<String>),
+    NoEffect(Vec<api::Words>),
     /// The kind of a sentence that the command writes. It goes to neither stream.
     Kind(MessageKind),
     /// The end.

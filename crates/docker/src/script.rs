@@ -15,7 +15,7 @@ use crate::flags::Parsed;
 use crate::message::Message;
 use crate::process::{Call, Env, Input, Now, Step};
 use crate::sub::{Io, Sub};
-use api::{ApiError, ErrorKind, Noun, Release, Request, Response, Timestamp};
+use api::{ApiError, ErrorKind, Note, Noun, Release, Request, Response, Timestamp, Words};
 use serde::{Deserialize, Serialize};
 use share::{Derived, Rc};
 use std::any::Any;
@@ -43,7 +43,10 @@ pub struct Process {
     /// Flags and keys without effect. They are held back until it is known that the command is not
     /// refused.
     #[serde(default)]
-    ignored: Vec<String>,
+    ignored: Vec<Words>,
+    /// The notes that came with errors of the daemon. They follow the last words of the command.
+    #[serde(default)]
+    notes: Vec<Note>,
 }
 
 /// The results of [`Cx::once`] by the number of the call. Each comes with the counts of questions
@@ -149,7 +152,7 @@ pub(crate) struct Cx<'a> {
     onces: usize,
     /// While it is set, standard output is dropped.
     pub(crate) muted: bool,
-    ignored: &'a mut Vec<String>,
+    ignored: &'a mut Vec<Words>,
 }
 
 /// A command whose words have been parsed.
@@ -267,13 +270,16 @@ impl Cx<'_> {
 
     /// Writes a message to standard error as a line, and tells its kinds.
     pub(crate) fn complain(&mut self, message: Message) {
-        self.err_line(&message.text);
+        if !message.text.is_empty() || message.note.is_none() {
+            self.err_line(&message.text);
+        }
         self.tell_kinds(message);
     }
 
-    /// Tells the kinds of a message whose text was written in another way.
+    /// Tells the kinds and the note of a message whose text was written in another way.
     pub(crate) fn tell_kinds(&mut self, message: Message) {
         message.kinds.into_iter().for_each(|kind| self.step(Step::Kind(kind)));
+        message.note.into_iter().for_each(|note| self.step(Step::Note(*note)));
     }
 
     /// Logs a warning as the client does: in short form on a terminal, with the time elsewhere.
@@ -293,7 +299,7 @@ impl Cx<'_> {
 
     /// Remembers flags or keys that have no effect. The note about them comes when the command
     /// succeeds or is ended by a signal, or at [`Self::taken`].
-    pub(crate) fn no_effect(&mut self, things: impl FnOnce() -> Vec<String>) {
+    pub(crate) fn no_effect(&mut self, things: impl FnOnce() -> Vec<Words>) {
         if self.is_live() {
             self.ignored.extend(things());
         }
@@ -421,7 +427,7 @@ impl Cx<'_> {
     }
 }
 
-fn tell(ignored: &mut Vec<String>, steps: &mut Vec<Step>) {
+fn tell(ignored: &mut Vec<Words>, steps: &mut Vec<Step>) {
     if !ignored.is_empty() {
         steps.push(Step::NoEffect(std::mem::take(ignored)));
     }
@@ -454,6 +460,7 @@ pub fn start(argv: &[String], env: Env) -> Process {
         kept: Derived::default(),
         muted: false,
         ignored: Vec::new(),
+        notes: Vec::new(),
     }
 }
 
@@ -488,6 +495,10 @@ impl Process {
             Input::Start => self.started = Some(now),
             Input::Stdin(bytes) => self.stdin.extend_from_slice(bytes),
             Input::Eof => self.eof = true,
+            Input::Item(_, api::Item::Note(note)) => return vec![Step::Note(note.clone())],
+            Input::Answer(_, Err(ApiError { note: Some(note), .. })) => {
+                self.notes.push(Note::clone(note))
+            }
             Input::Resize(columns) => self.env.columns = *columns,
             Input::BrokenPipe => {
                 tell(&mut self.ignored, &mut steps);
@@ -611,9 +622,10 @@ impl Process {
     }
 
     fn end(&mut self, code: i32, message: Message, steps: &mut Vec<Step>) {
-        if !message.is_empty() {
+        if !message.text.is_empty() {
             steps.push(Step::Err(format!("{}\n", message.text).into_bytes()));
         }
+        steps.extend(message.note.map(|note| Step::Note(*note)));
         steps.extend(message.kinds.into_iter().map(Step::Kind));
         if code == 0 {
             tell(&mut self.ignored, steps);
@@ -622,6 +634,7 @@ impl Process {
     }
 
     fn quit(&mut self, code: i32, steps: &mut Vec<Step>) {
+        steps.extend(self.notes.drain(..).map(Step::Note));
         if let Some(sub) = self.sub.take() {
             steps.extend(sub.open_calls().into_iter().map(Step::Cancel));
             if sub.is_raw() {

@@ -133,7 +133,9 @@ pub(crate) fn check(release: Release, kind: Kind, text: &str) -> Result<(), Mess
         Kind::Ulimit => crate::service::parse::ulimit(text).map(drop),
         Kind::Port => return crate::service::parse::ports(release, text).map(drop),
         Kind::Mount => match crate::service::parse::mount(release, text) {
-            Err(why) if !why.starts_with(crate::service::parse::BAD_MOUNT_TYPE) => Err(why),
+            Err(why) if !why.text.starts_with(crate::service::parse::BAD_MOUNT_TYPE) => {
+                return Err(why.into());
+            }
             Ok(_) | Err(_) => Ok(()),
         },
         Kind::Network => crate::service::parse::network(text).map(drop),

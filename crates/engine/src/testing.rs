@@ -195,6 +195,7 @@ impl Bench {
         for item in self.items.get(&call).into_iter().flatten() {
             match item {
                 Item::Output { bytes, .. } => text.push_str(&String::from_utf8_lossy(bytes)),
+                Item::Note(note) => text.push_str(&(note.plain() + "\n")),
                 Item::Log(line) => text.push_str(&format!("{}\n", line.text)),
                 Item::Pull(api::PullItem::Line(line)) => text.push_str(&format!("{line}\n")),
                 Item::Pull(api::PullItem::Layer { id, status, .. }) => {

@@ -3,17 +3,17 @@
 //!
 //! Code names a text by its key, through [`say!`] or [`text!`] and always as a literal, so that
 //! `tests/catalogues.rs` can hold keys and placeholders against the catalogues. What the simulated
-//! programs print is not here: it is the same in every language, but for [`lab_notes`].
+//! programs print is not here: it is the same in every language. The lab's notes about it are here,
+//! and `api::note!` names them.
 
 pub mod format;
-mod notes;
+
 mod tongue;
 
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::sync::OnceLock;
 
-pub use notes::lab_notes;
 pub use tongue::Tongue;
 
 /// A text with its placeholders filled, as a `String`: `say!("key", name, count = list.len())` in
@@ -92,14 +92,20 @@ impl Text {
     /// The text in a language, with its placeholders filled. [`say!`] is the short way to it.
     #[must_use]
     pub fn fill(self, tongue: Tongue, values: &[(&str, &dyn Display)]) -> String {
-        let tongue = if find(tongue, self.0).is_some() { tongue } else { Tongue::default() };
-        let one = values.iter().any(|(name, value)| *name == "count" && value.to_string() == "1");
-        let singular = one.then(|| find(tongue, &format!("{}.one", self.0))).flatten();
-        let text = format::fill(singular.unwrap_or_else(|| self.of(tongue)), values);
-        if notes::is_quoted_in(tongue, &text) {
-            lab_notes(tongue, &text).into_owned()
-        } else {
-            text
+        tongue.wording()(self.0, values)
+    }
+}
+
+impl Tongue {
+    /// Gives the text of a key with its placeholders filled. The lab's notes are worded with this,
+    /// since their keys are data.
+    pub fn wording(self) -> impl Fn(&str, &[(&str, &dyn Display)]) -> String {
+        move |key, values| {
+            let tongue = if find(self, key).is_some() { self } else { Self::default() };
+            let one =
+                values.iter().any(|(name, value)| *name == "count" && value.to_string() == "1");
+            let singular = one.then(|| find(tongue, &format!("{key}.one"))).flatten();
+            format::fill(singular.or_else(|| find(tongue, key)).unwrap_or(key), values)
         }
     }
 }

@@ -42,16 +42,6 @@ macro_rules! tongues {
                     ),)*
                 }
             }
-
-            /// The text of the language's table for [`crate::lab_notes`].
-            pub(crate) fn lab_notes(self) -> Option<&'static str> {
-                match self {
-                    $(Self::$name => crate::file!(
-                        concat!("texts/", $file, ".lab.txt"),
-                        Some(include_str!(concat!("../texts/", $file, ".lab.txt")))
-                    ),)*
-                }
-            }
         }
     };
 }

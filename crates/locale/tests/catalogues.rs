@@ -22,7 +22,7 @@ fn catalogue(tongue: Tongue) -> BTreeMap<&'static str, BTreeSet<String>> {
     keys
 }
 
-/// A place where the source names a key. Only `say!` shows which values it gives.
+/// A place where the source names a key. Only `say!` and `note!` show which values it gives.
 struct Use {
     file: PathBuf,
     key: String,
@@ -40,13 +40,13 @@ fn uses() -> Vec<Use> {
         let source = fs::read_to_string(&file).unwrap();
         // The page's scripts call a function `say`.
         let is_script = file.extension().is_some_and(|kind| kind == "js");
-        for call in if is_script { &["say("][..] } else { &["say!(", "text!("] } {
+        for call in if is_script { &["say("][..] } else { &["say!(", "note!(", "text!("] } {
             for (at, _) in source.match_indices(call) {
                 let arguments = arguments(&source[at + call.len()..]);
                 let Some(key) = arguments[0].split(['"', '\'']).nth(1) else { continue };
                 let name = |value: &&str| value.split('=').next().unwrap().trim().to_owned();
                 let values = arguments[1..].iter().map(name).filter(|name| !name.is_empty());
-                let values = (*call == "say!(").then(|| values.collect());
+                let values = matches!(*call, "say!(" | "note!(").then(|| values.collect());
                 found.push(Use { file: file.clone(), key: key.to_owned(), values });
             }
         }

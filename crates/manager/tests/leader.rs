@@ -486,6 +486,7 @@ fn logs_come_from_the_nodes_that_have_them() {
     assert!(asked);
     let line = api::dispatch::LogLine {
         task: None,
+        note: None,
         at: Timestamp(world.now),
         stderr: false,
         text: "hello".into(),

@@ -25,7 +25,7 @@ pub use mount::{Medium, Mount};
 pub use pattern::matches;
 pub use room::{Dir, MOST, Weight};
 
-use api::Timestamp;
+use api::{Complaint, Timestamp};
 use serde::{Deserialize, Serialize};
 use share::Rc;
 
@@ -473,14 +473,12 @@ impl FileTree {
     }
 
     /// Whether [`Self::walk`] comes to the end of what is there. The error is the lab's word.
-    pub fn can_walk(&self, path: &str) -> Result<(), String> {
+    pub fn can_walk(&self, path: &str) -> Result<(), Complaint> {
         let room = (0..MOST_WALKED).fold(Weight::default(), |room, _| room.plus(MOST));
         match self.find(path).map(|entry| Weight { depth: 0, ..entry.weight() }) {
             Ok(weight) if !weight.fits(room) => {
                 let (files, mib) = (room.files, room.bytes >> 20);
-                Err(api::not_modelled(&format!(
-                    "{path}: mounts of over {files} files or {mib} MiB"
-                )))
+                api::lacking(api::note!("note.sh.mounts", path, files, mib))
             }
             Ok(_) | Err(_) => Ok(()),
         }

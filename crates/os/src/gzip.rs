@@ -21,11 +21,11 @@ pub enum Damage {
 impl Damage {
     /// What Go says of such a tar archive, and so Docker.
     #[must_use]
-    pub fn go_text(self) -> String {
+    pub fn go_text(self) -> api::Complaint {
         match self {
             Self::Format => "archive/tar: invalid tar header".into(),
             Self::Short => "unexpected EOF".into(),
-            Self::Large => api::not_modelled("an archive of over 16 MiB"),
+            Self::Large => api::not_modelled(api::note!("note.sh.file", most = "16 MiB")).into(),
         }
     }
 }

@@ -214,6 +214,8 @@ pub struct HttpResponse {
     pub body: Vec<u8>,
     /// The certificate of a server that was asked over TLS and speaks it.
     pub certificate: Option<Certificate>,
+    /// What the lab says about the answer. Whoever shows the body shows these beside it.
+    pub notes: Vec<api::Note>,
 }
 
 /// The outcome of a request that reached a container's address.

@@ -4,7 +4,7 @@
 use crate::endpoints::{self, Endpoint, ProbeResult};
 use crate::file::{Reason, Stack, is_file_like, is_system};
 use crate::stage::{SECOND, Stage};
-use api::{MountKind, RestartCondition, ServiceMode, Task, TaskState};
+use api::{MountKind, Note, RestartCondition, ServiceMode, Task, TaskState};
 use compose::Dict;
 use compose::value::text;
 use locale::say;
@@ -51,6 +51,8 @@ pub(crate) struct Service {
     pub(crate) status: ServiceStatus,
     /// The log of its newest container.
     pub(crate) log: Vec<String>,
+    /// What the lab lacks for that container.
+    pub(crate) notes: Vec<Note>,
     pub(crate) endpoint: Option<(Endpoint, ProbeResult)>,
     pub(crate) local_data: Vec<LocalData>,
     /// Sentences about mounts that may or may not lose data.
@@ -82,11 +84,13 @@ pub(crate) fn watch(stack: &Stack, mut stage: Stage) -> Baseline {
         let whole = stack.whole(name);
         let endpoint = endpoints.iter().position(|it| it.0 == *name).map(|at| endpoints.remove(at));
         let (local_data, doubts) = local_data_of(stack, &stage, &whole);
+        let (log, notes) = log(&stage, &whole);
         Service {
             name: name.clone(),
             status: status_of(&stage, &whole)
                 .unwrap_or_else(|| ServiceStatus::Fails(last_state(&stage, &whole))),
-            log: log(&stage, &whole),
+            log,
+            notes,
             endpoint: endpoint.map(|(_, endpoint, probe)| (endpoint, probe)),
             whole,
             local_data,
@@ -159,9 +163,9 @@ fn last_state(stage: &Stage, name: &str) -> String {
     last.map(end_of).unwrap_or_default()
 }
 
-/// The lines that a service's container has written, with those of its last health check. For a
-/// failing service, they come from a container that has ended.
-pub(crate) fn log(stage: &Stage, name: &str) -> Vec<String> {
+/// The lines that a service's container has written, with those of its last health check, and the
+/// lab's notes among them. For a failing service, they come from a container that has ended.
+pub(crate) fn log(stage: &Stage, name: &str) -> (Vec<String>, Vec<Note>) {
     let runs = status_of(stage, name) == Some(ServiceStatus::Runs);
     let started = stage.tasks(name).filter(|it| it.status.container.is_some());
     let task = started
@@ -170,14 +174,18 @@ pub(crate) fn log(stage: &Stage, name: &str) -> Vec<String> {
         let machine = stage.desk.view().machine_of(task.node_id?)?.machine;
         Some((stage.desk.lab().at(machine)?.engine(), task.status.container.as_ref()?.id))
     });
-    let Some((engine, container)) = found else { return Vec::new() };
-    let mut lines: Vec<String> =
-        engine.log_of(container).iter().map(|line| line.text.trim().to_owned()).collect();
+    let Some((engine, container)) = found else { return Default::default() };
+    let log = engine.log_of(container);
+    let mut lines: Vec<String> = log.iter().map(|line| line.text.trim().to_owned()).collect();
+    let mut notes: Vec<Note> = log.iter().filter_map(|it| it.note.as_deref().cloned()).collect();
     let health = engine.summary(container).and_then(|it| it.state.health);
     let failed = health.and_then(|mut it| it.log.pop()).filter(|(_, _, status, _)| *status != 0);
+    notes.extend(failed.as_ref().and(engine.probe_note_of(container)).cloned());
     lines.extend(failed.and_then(|(.., output)| output.lines().last().map(str::to_owned)));
     lines.retain(|line| !line.is_empty());
-    lines
+    notes.retain(|note| note.lacks().is_some());
+    notes.dedup();
+    (lines, notes)
 }
 
 /// What a service keeps on its node, and the doubts about its other mounts.
@@ -217,11 +225,6 @@ fn local_data_of(stack: &Stack, stage: &Stage, name: &str) -> (Vec<LocalData>, V
     (local_data, doubts)
 }
 
-/// Whether a line is one with which the lab says that it lacks something.
-pub(crate) fn is_remark(line: &str) -> bool {
-    line.contains(&api::not_modelled(""))
-}
-
 impl Service {
     /// The service's endpoint, if it gave a good answer before any fault.
     pub(crate) fn working_endpoint(&self) -> Option<&Endpoint> {
@@ -237,10 +240,9 @@ impl Service {
         self.status == ServiceStatus::Runs && self.endpoint.as_ref().is_some_and(is_bad)
     }
 
-    /// The end of its log, without the lab's own remarks.
+    /// The end of its log.
     pub(crate) fn last_words(&self) -> String {
-        let own: Vec<&str> =
-            self.log.iter().map(String::as_str).filter(|line| !is_remark(line)).collect();
+        let own: Vec<&str> = self.log.iter().map(String::as_str).collect();
         let errors = own.iter().rposition(|line| line.to_lowercase().starts_with("error"));
         let from = errors.unwrap_or(own.len().saturating_sub(2));
         own[from..]
@@ -265,14 +267,15 @@ impl Service {
             ["not found", "no such file"].iter().any(|it| said.to_lowercase().contains(it));
         let is_unpulled = state.contains("No such image");
         !is_unpulled
-            && (is_remark(&said)
+            && (!self.notes.is_empty()
                 || stack.is_guessed(&self.name, service)
                 || lacks_program && text(service, "image").contains('/')
                 || self.waits_for_others(stack, service, &said))
     }
 
     fn is_excused_while_running(&self, stack: &Stack, service: &Dict) -> bool {
-        let is_one_page = self.log.iter().any(|line| line.contains("o programa desta imagem"));
+        let program = api::note!("note.stand-in.program").into();
+        let is_one_page = self.notes.iter().any(|note| note.lacks() == Some(&program));
         // A router that the proxy refuses is the fault of its labels, whatever runs behind it.
         let is_reached = self.endpoint.as_ref().is_some_and(|(_, probe)| {
             matches!(probe, ProbeResult::Error(_) | ProbeResult::Refused)

@@ -74,9 +74,9 @@ fn relative(path: &str) -> String {
 }
 
 impl Host for Reader<'_> {
-    type Error = String;
+    type Error = api::Complaint;
 
-    fn read(&mut self, path: &str) -> Result<Result<Vec<u8>, String>, String> {
+    fn read(&mut self, path: &str) -> Result<Result<Vec<u8>, String>, Self::Error> {
         self.asked.push(relative(path));
         Ok(Ok(self.given.get(&relative(path)).cloned().unwrap_or_default().into_bytes()))
     }
@@ -112,12 +112,17 @@ impl Stack {
         if plan.text.len() > MOST_BYTES {
             return Err(say!("rehearse.too-large", bytes = MOST_BYTES, services = MOST_SERVICES));
         }
-        let raw = compose::stack::parse(plan.text.as_bytes(), plan.docker)?;
+        let worded = |why: api::Complaint| {
+            let notes = Vec::from_iter(why.note.map(|note| *note));
+            api::with_notes(&why.text, &notes, &locale::Tongue::reader().wording())
+        };
+        let raw = compose::stack::parse(plan.text.as_bytes(), plan.docker).map_err(worded)?;
         let mut variables: Vars = plan::variables(&plan.text).into_iter().collect();
         variables.extend(plan.variables.clone());
         let place = Place { dir: HOME, vars: &variables, interpolates: true, release: plan.docker };
         let mut reader = Reader { given: &plan.files, asked: Vec::new() };
-        let project = compose::stack::load(std::slice::from_ref(&raw), &place, &mut reader)?;
+        let project = compose::stack::load(std::slice::from_ref(&raw), &place, &mut reader)
+            .map_err(worded)?;
         match project.services.len() {
             0 => return Err(say!("rehearse.no-services")),
             1..=MOST_SERVICES => {}

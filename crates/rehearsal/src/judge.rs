@@ -1,6 +1,6 @@
 //! Turns what the trials showed into findings, each with the lines of the file that would cure it.
 
-use crate::baseline::{Baseline, LocalData, Service, ServiceStatus, is_remark};
+use crate::baseline::{Baseline, LocalData, Service, ServiceStatus};
 use crate::endpoints::ProbeResult;
 use crate::file::{Reason, Stack, is_system};
 use crate::proxy::{self, PROXY};
@@ -107,11 +107,12 @@ fn untested(stack: &Stack, service: &Service) -> Vec<String> {
         Some(Reason::Doubt(said)) if said.is_empty() => vec![say!("rehearse.doubt.silent")],
         Some(Reason::Doubt(said)) => vec![say!("rehearse.doubt", said)],
         None => service
-            .log
+            .notes
             .iter()
-            .filter(|line| is_remark(line))
             .take(3)
-            .map(|line| say!("rehearse.remark", line))
+            .map(|note| {
+                say!("rehearse.remark", line = note.worded(&locale::Tongue::reader().wording()))
+            })
             .collect(),
     };
     all.extend(service.doubts.iter().cloned());
@@ -182,7 +183,7 @@ fn no_answer(stack: &Stack, baseline: &Baseline, service: &Service) -> Option<Fi
             say!("rehearse.cure.port"),
         ),
     };
-    let proxy_log = crate::baseline::log(&baseline.stage, &endpoint.publisher);
+    let (proxy_log, _) = crate::baseline::log(&baseline.stage, &endpoint.publisher);
     let is_about = |line: &&String| {
         endpoint.is_routed
             && line.to_lowercase().contains("err")

@@ -64,7 +64,10 @@ impl Stage {
         let _forgotten = (self.desk.take_finished(), self.desk.take_events());
         match self.desk.take_lines().pop() {
             Some(line) if line.exit == 0 => Ok(()),
-            _ => Err(self.desk.screen(machine).trim().to_owned()),
+            _ => {
+                let (screen, notes) = (self.desk.screen(machine), self.desk.notes(machine));
+                Err(api::with_notes(screen.trim(), &notes, &locale::Tongue::reader().wording()))
+            }
         }
     }
 

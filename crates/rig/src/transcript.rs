@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, bail};
 use api::Release;
 use lab::{Fault, LabConfig};
-use shell::{Desk, DeskInput, FinishedLine, Key};
+use shell::{Desk, DeskInput, Key};
 
 const SECOND: u64 = 1_000_000;
 
@@ -118,12 +118,12 @@ impl Player {
         let mut interrupted = false;
         loop {
             if let Some(done) = self.desk.take_lines().into_iter().find(|l| l.terminal == machine) {
-                return (shown(&done), done.exit);
+                return (shown(&done.screen, &done.notes), done.exit);
             }
             let block = self.last_block(machine);
             if !self.desk.busy(machine) && block != before && block.is_some_and(|(_, over)| over) {
                 // The prompt itself answered, without running a command.
-                return (self.desk.screen(machine), 0);
+                return (shown(&self.desk.screen(machine), &self.desk.notes(machine)), 0);
             }
             if !self.desk.step(until) {
                 if interrupted {
@@ -201,7 +201,7 @@ impl Player {
         }
         let mut out = Vec::new();
         for done in self.desk.take_lines() {
-            out.extend(shown(&done).lines().map(str::to_owned));
+            out.extend(shown(&done.screen, &done.notes).lines().map(str::to_owned));
             if done.exit != 0 {
                 out.push(format!("[exit {}]", done.exit));
             }
@@ -210,7 +210,8 @@ impl Player {
         if let Some(screen) = &view.screen {
             out.extend(screen.iter().filter(|l| !l.trim().is_empty()).cloned());
         } else if view.busy {
-            out.extend(self.desk.screen(machine).lines().map(str::to_owned));
+            let screen = shown(&self.desk.screen(machine), &self.desk.notes(machine));
+            out.extend(screen.lines().map(str::to_owned));
         } else if !view.line.is_empty() {
             let at = view.line.char_indices().nth(view.cursor as usize);
             let (head, tail) = view.line.split_at(at.map_or(view.line.len(), |(at, _)| at));
@@ -246,13 +247,10 @@ pub fn keys(typed: &str) -> Vec<Key> {
     keys
 }
 
-/// A line's output, with the lab's note below it.
-fn shown(done: &FinishedLine) -> String {
-    match &done.note {
-        None => done.screen.clone(),
-        Some(note) if done.screen.is_empty() => format!("[note] {note}"),
-        Some(note) => format!("{}\n[note] {note}", done.screen),
-    }
+/// An output with the lab's notes below it, in Portuguese.
+fn shown(screen: &str, notes: &[api::Note]) -> String {
+    let marked: Vec<_> = notes.iter().map(|note| note.clone().behind("[note] ")).collect();
+    api::with_notes(screen, &marked, &locale::Tongue::Portuguese.wording())
 }
 
 /// `Tab`, `Ctrl-A`, `Alt-b`.

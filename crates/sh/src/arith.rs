@@ -2,6 +2,7 @@
 
 use super::array::Key;
 use super::env::Env;
+use api::Complaint;
 
 /// Binary operators and how strongly they bind. A longer one stands before its beginning.
 #[rustfmt::skip] // one operator a line would fill half a page
@@ -22,7 +23,7 @@ const MOST_READ: usize = 100_000;
 /// A carriage return is no blank.
 const BLANKS: [char; 3] = [' ', '\t', '\n'];
 
-type Computed = Result<i64, String>;
+type Computed = Result<i64, Complaint>;
 
 /// The value of an expression.
 pub(crate) fn evaluate(text: &str, env: &mut Env) -> Computed {
@@ -102,7 +103,7 @@ impl<'a> Parser<'a> {
             return Ok(0);
         }
         let value = self.list()?;
-        if self.rest().is_empty() { Ok(value) } else { Err(self.error()) }
+        if self.rest().is_empty() { Ok(value) } else { Err(self.error().into()) }
     }
 
     fn list(&mut self) -> Computed {
@@ -116,7 +117,7 @@ impl<'a> Parser<'a> {
     /// Reads an operand one level further down; `used` says whether its value counts.
     fn inner(&mut self, used: bool, read: impl FnOnce(&mut Self) -> Computed) -> Computed {
         if self.depth >= MOST_DEPTH {
-            return Err(api::not_modelled(&crate::parse::deeper_than(MOST_DEPTH)));
+            return api::lacking(crate::parse::deeper_than(MOST_DEPTH));
         }
         let before = (self.depth, self.unused);
         (self.depth, self.unused) = (self.depth + 1, self.unused || !used);
@@ -125,7 +126,7 @@ impl<'a> Parser<'a> {
         value
     }
 
-    fn target(&mut self) -> Result<Option<Target<'a>>, String> {
+    fn target(&mut self) -> Result<Option<Target<'a>>, Complaint> {
         let Some(name) = self.name() else { return Ok(None) };
         let key = if self.env.kind != crate::Kind::Bash || !self.eat("[") {
             None
@@ -138,7 +139,7 @@ impl<'a> Parser<'a> {
             Some(self.env.numbered(name, if self.unused { 0 } else { number })?)
         };
         if key.is_some() && !self.eat("]") {
-            return Err(self.error());
+            return Err(self.error().into());
         }
         self.blanks();
         Ok(Some((name, key)))
@@ -161,7 +162,7 @@ impl<'a> Parser<'a> {
         *self.read += text.len();
         if self.depth >= MOST_DEPTH || *self.read > MOST_READ {
             let why = "expression recursion level exceeded";
-            return Err(format!("{name}: {why} (error token is \"{name}\")"));
+            return Err(format!("{name}: {why} (error token is \"{name}\")").into());
         }
         let (env, read, depth) = (&mut *self.env, &mut *self.read, self.depth + 1);
         Parser::new(&text, env, depth, read).whole()
@@ -181,7 +182,7 @@ impl<'a> Parser<'a> {
         }
         let yes = self.inner(condition != 0, Self::list)?;
         if !self.eat(":") {
-            return Err(self.error());
+            return Err(self.error().into());
         }
         let no = self.inner(condition == 0, Self::conditional)?;
         Ok(if condition != 0 { yes } else { no })
@@ -225,7 +226,7 @@ impl<'a> Parser<'a> {
         }
         if self.eat("(") {
             let value = self.inner(true, Self::list)?;
-            return if self.eat(")") { Ok(value) } else { Err(self.error()) };
+            return if self.eat(")") { Ok(value) } else { Err(self.error().into()) };
         }
         match self.target()? {
             Some(target) => self.named(target),
@@ -266,7 +267,7 @@ impl<'a> Parser<'a> {
         let word = rest.get(..end).unwrap_or("");
         if word.is_empty() {
             let why = "syntax error: operand expected";
-            return Err(format!("{}: {why} (error token is \"{rest}\")", self.text));
+            return Err(format!("{}: {why} (error token is \"{rest}\")", self.text).into());
         }
         let wrong = |why: &str| format!("{word}: {why} (error token is \"{word}\")");
         let (base, digits) = match (word.split_once('#'), word.split_at_checked(2)) {
@@ -276,8 +277,8 @@ impl<'a> Parser<'a> {
         };
         match base {
             2..=36 => {}
-            37..=64 => return Err(api::not_modelled(word)),
-            _ => return Err(wrong("invalid arithmetic base")),
+            37..=64 => return api::lacking(word),
+            _ => return Err(wrong("invalid arithmetic base").into()),
         }
         let mut value = 0_i64;
         for c in digits.chars() {
@@ -295,7 +296,7 @@ impl<'a> Parser<'a> {
         }
         if matches!(operator, "/" | "%") && right == 0 {
             self.mistake = Mistake::DivisionByZero;
-            return Err(format!("{}: division by 0 (error token is \"{right}\")", self.text));
+            return Err(format!("{}: division by 0 (error token is \"{right}\")", self.text).into());
         }
         let shift = u32::try_from(right & 63).unwrap_or(0);
         Ok(match operator {
@@ -314,7 +315,7 @@ impl<'a> Parser<'a> {
             ">>" => left.wrapping_shr(shift),
             "**" => match u32::try_from(right) {
                 Ok(exponent) => left.wrapping_pow(exponent),
-                Err(_) => return Err(format!("{}: exponent less than 0", self.text)),
+                Err(_) => return Err(format!("{}: exponent less than 0", self.text).into()),
             },
             "+" => left.wrapping_add(right),
             "-" => left.wrapping_sub(right),

@@ -5,6 +5,7 @@
 
 use crate::arith;
 use crate::env::{Env, Kind, Var};
+use api::Complaint;
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
@@ -174,7 +175,7 @@ impl Env {
     }
 
     /// The key that a subscript means in an array. Negative numbers count from the end.
-    pub(crate) fn key(&mut self, name: &str, subscript: &str) -> Result<Key, String> {
+    pub(crate) fn key(&mut self, name: &str, subscript: &str) -> Result<Key, Complaint> {
         if self.array(name).associative {
             return Ok(Key::Name(subscript.to_owned()));
         }
@@ -182,10 +183,10 @@ impl Env {
         self.numbered(name, number)
     }
 
-    pub(crate) fn numbered(&self, name: &str, number: i64) -> Result<Key, String> {
+    pub(crate) fn numbered(&self, name: &str, number: i64) -> Result<Key, Complaint> {
         let from_start = if number < 0 { self.array(name).end() + number } else { number };
         if from_start < 0 {
-            return Err(format!("{name}: bad array subscript"));
+            return Err(format!("{name}: bad array subscript").into());
         }
         Ok(Key::Number(from_start))
     }
@@ -195,7 +196,7 @@ impl Env {
     }
 
     /// The value of `NAME` or `NAME[SUBSCRIPT]`.
-    pub(crate) fn named(&mut self, text: &str) -> Result<Option<String>, String> {
+    pub(crate) fn named(&mut self, text: &str) -> Result<Option<String>, Complaint> {
         Ok(match subscripted(text) {
             (name, None) => self.param(name),
             (name, Some("@" | "*")) => self.array(name).items.values().next().cloned(),
@@ -212,10 +213,10 @@ impl Env {
         name: &str,
         key: Option<Key>,
         value: String,
-    ) -> Result<(), String> {
+    ) -> Result<(), Complaint> {
         let is_set = self.writable(name)?;
         if value.len() > LONGEST {
-            return Err(no_memory(value.len()));
+            return Err(no_memory(value.len()).into());
         }
         let Some(key) = key else {
             self.set(name, value);
@@ -223,29 +224,29 @@ impl Env {
         };
         let array = self.vars.entry(name.to_owned()).or_default().elements(is_set);
         if array.bytes > LARGEST {
-            return Err(no_memory(array.bytes));
+            return Err(no_memory(array.bytes).into());
         }
         array.put(key, value);
         Ok(())
     }
 
     /// Whether a variable that may be changed is there already.
-    fn writable(&self, name: &str) -> Result<bool, String> {
+    fn writable(&self, name: &str) -> Result<bool, Complaint> {
         match self.vars.get(name) {
-            Some(var) if var.read_only => Err(format!("{name}: readonly variable")),
+            Some(var) if var.read_only => Err(format!("{name}: readonly variable").into()),
             var => Ok(var.is_some()),
         }
     }
 
     /// Makes a variable an array without elements, of the kind that it has.
-    pub(crate) fn empty(&mut self, name: &str) -> Result<(), String> {
+    pub(crate) fn empty(&mut self, name: &str) -> Result<(), Complaint> {
         self.writable(name)?;
         let array = self.vars.entry(name.to_owned()).or_default().elements(false);
         *array = Array::new(array.associative);
         Ok(())
     }
 
-    pub(crate) fn assign(&mut self, assignment: Assignment) -> Result<(), String> {
+    pub(crate) fn assign(&mut self, assignment: Assignment) -> Result<(), Complaint> {
         let Assignment { name, append, list, values } = assignment;
         if list && !append {
             self.empty(&name)?;

@@ -30,9 +30,9 @@ pub(crate) fn expand(word: Word, room: &mut usize) -> Vec<Word> {
             units.push(Unit::Part(part));
         }
     }
-    let refused = |what| vec![Word(vec![Part::Refused(api::not_modelled(what))])];
+    let refused = |what| vec![Word(vec![Part::Refused(api::not_modelled(what).into())])];
     if units.iter().filter(|unit| **unit == Unit::Char('{')).count() > MOST_PAIRS {
-        return refused("uma palavra com tantas chaves");
+        return refused(api::note!("note.sh.braces"));
     }
     let most = MOST.min(*room / units.len().max(1));
     let mut found = alternatives(&units, most + 1);
@@ -41,13 +41,13 @@ pub(crate) fn expand(word: Word, room: &mut usize) -> Vec<Word> {
     }
     let too_many = found.len() > most.max(1);
     if too_many && most < MOST {
-        return refused("chaves que geram tanto texto");
+        return refused(api::note!("note.sh.braces-text"));
     }
     found.truncate(MOST);
     let mut words: Vec<Word> = found.into_iter().map(join).collect();
     if let Some(first) = words.first_mut().filter(|_| too_many) {
-        let what = format!("{{…}} com mais de {MOST} palavras");
-        first.0.push(Part::Remark(api::not_modelled_but(&what, "valem só as primeiras")));
+        let what = api::note!("note.words", name = "{…}", most = MOST);
+        first.0.push(Part::Remark(api::not_modelled_but(what, api::note!("note.sh.first-only"))));
     }
     words
 }

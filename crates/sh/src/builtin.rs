@@ -65,8 +65,8 @@ impl Shell {
     pub(crate) fn builtin(&mut self, id: u32, thread: &mut Thread, run: &mut Run) -> Option<Flow> {
         run.prefixes += 1;
         if run.prefixes > MOST_PREFIXES {
-            let why = api::not_modelled(&crate::parse::deeper_than(MOST_PREFIXES));
-            run.take(Vec::new(), format!("{}{why}\n", thread.env.prefix()).into_bytes());
+            let why = api::not_modelled(crate::parse::deeper_than(MOST_PREFIXES));
+            run.complain(why.behind(&thread.env.prefix()));
             return Some(Flow::Exit(2));
         }
         let words = run.words.clone();
@@ -149,8 +149,7 @@ impl Shell {
                     match super::arith::evaluate(arg, &mut thread.env) {
                         Ok(n) => value = n,
                         Err(error) => {
-                            let text = format!("{}let: {error}\n", thread.env.prefix());
-                            run.take(Vec::new(), text.into_bytes());
+                            run.complain(error.behind("let: ").behind(&thread.env.prefix()));
                             return Some(Flow::Exit(1));
                         }
                     }

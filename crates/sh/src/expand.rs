@@ -10,6 +10,7 @@ use super::arith;
 use super::array::{OVERHEAD, no_memory};
 use super::env::Env;
 use super::syntax::{List, ParamOp, Part, Word};
+use api::Complaint;
 use serde::{Deserialize, Serialize};
 use share::Rc;
 use std::collections::VecDeque;
@@ -127,13 +128,13 @@ const MOST_MADE: usize = 8 << 20;
 pub(crate) struct Expander<'a> {
     pub(crate) env: &'a mut Env,
     pub(crate) outputs: VecDeque<String>,
-    /// Notes for standard error.
-    pub(crate) remarks: Vec<String>,
+    /// What is said although the expansion goes on.
+    pub(crate) remarks: Vec<Complaint>,
     /// Bytes that values have come to.
     pub(crate) made: usize,
 }
 
-type Expanded<T> = Result<T, String>;
+type Expanded<T> = Result<T, Complaint>;
 
 impl Expander<'_> {
     /// All fields of all words.
@@ -182,11 +183,13 @@ impl Expander<'_> {
                     out.text(&self.outputs.pop_front().unwrap_or_default(), true);
                 }
                 Part::Process { reads: true, .. } => {
-                    let instead = "use um redirecionamento, `> >(…)`, ou um pipe";
-                    return Err(api::not_modelled_but(">(…) como argumento", instead));
+                    let instead = api::note!("note.sh.redirect");
+                    return Err(
+                        api::not_modelled_but(api::note!("note.sh.as-argument"), instead).into()
+                    );
                 }
                 Part::Refused(why) => return Err(why.clone()),
-                Part::Remark(note) => self.remarks.push(note.clone()),
+                Part::Remark(note) => self.remarks.push(note.clone().into()),
             }
         }
         Ok(())
@@ -204,7 +207,7 @@ impl Expander<'_> {
 
     fn count(&mut self, bytes: usize) -> Expanded<()> {
         self.made += bytes;
-        if self.made > MOST_MADE { Err(no_memory(self.made)) } else { Ok(()) }
+        if self.made > MOST_MADE { Err(no_memory(self.made).into()) } else { Ok(()) }
     }
 
     fn number(&mut self, word: &Word) -> Expanded<i64> {

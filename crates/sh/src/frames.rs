@@ -17,6 +17,7 @@ use super::step::{Answer, Ask, Step};
 use super::syntax::{Command, Compound, Connector, Item, List, Pipeline, RedirectKind, Word};
 use super::thread::{Expansion, Fd, Fds, Frame, Job, Opening, Prepared, Stage, Thread, Wait};
 use super::tool::test;
+use api::Complaint;
 use leave::end_call;
 pub(crate) use leave::{Leave, leave, restore, unwind};
 use os::{FileAnswer, FileAsk};
@@ -67,7 +68,7 @@ impl Shell {
             Frame::Negate => thread.env.status = i32::from(thread.env.status == 0),
             Frame::Timed(since) => {
                 let text = super::run::times(self.now.since_us(since));
-                self.write_error(thread, text);
+                self.write_error(thread, text.trim_end());
             }
             Frame::Status(status) => thread.env.status = status,
             // a signal that came before `wait` ends it too
@@ -239,12 +240,11 @@ impl Shell {
         let Expander { remarks, made, .. } = expander;
         self.spend_on_bytes(made);
         for remark in remarks {
-            self.write_error(thread, format!("{}{remark}\n", thread.env.prefix()));
+            self.complain(thread, remark);
         }
         match check_memory(thread, made).and(prepared) {
             Err(text) => {
-                let text = format!("{}{text}\n", thread.env.prefix());
-                self.write_error(thread, text);
+                self.complain(thread, text);
                 // such an error ends the whole line
                 unwind(thread, 1);
             }
@@ -375,8 +375,7 @@ impl Shell {
                 match arith::evaluate(&text, &mut thread.env) {
                     Ok(value) => thread.env.ended(i32::from(value == 0)),
                     Err(error) => {
-                        let text = format!("{}((: {error}\n", thread.env.prefix());
-                        self.write_error(thread, text);
+                        self.complain(thread, error.behind("((: "));
                         thread.env.status = 1;
                     }
                 }
@@ -402,17 +401,25 @@ impl Shell {
     pub(crate) fn too_deep(&mut self, thread: &mut Thread, what: &str) -> bool {
         let deep = thread.frames.len() > DEEPEST;
         if deep {
-            let prefix = thread.env.prefix();
-            self.write_error(thread, format!("{prefix}maximum {what} nesting level exceeded\n"));
+            self.complain(thread, format!("maximum {what} nesting level exceeded"));
             unwind(thread, 1);
         }
         deep
     }
 
-    /// A text for a thread's standard error.
-    pub(crate) fn write_error(&mut self, thread: &Thread, text: String) {
-        let fd = thread.fds[2].clone();
-        self.write_now(&fd, text.into_bytes());
+    /// A line for a thread's standard error, or a note of the lab.
+    pub(crate) fn write_error(&mut self, thread: &Thread, why: impl Into<Complaint>) {
+        let why = why.into();
+        let line = why.line();
+        if !line.is_empty() {
+            self.write_now(&thread.fds[2], line);
+        }
+        self.steps.extend(why.note.map(|note| Step::Note(*note)));
+    }
+
+    /// Like [`Self::write_error`], with the shell's name before it.
+    pub(crate) fn complain(&mut self, thread: &Thread, why: impl Into<Complaint>) {
+        self.write_error(thread, why.into().behind(&thread.env.prefix()));
     }
 
     /// Writes without waiting for room: short texts of the shell's own.

@@ -23,7 +23,7 @@ pub enum ParseError {
     /// A token that cannot stand there; `newline` for a line's end.
     Unexpected(String),
     /// Sound bash that the lab lacks.
-    NotModelled(String),
+    NotModelled(api::Words),
 }
 
 type Parsed<T> = Result<T, ParseError>;
@@ -93,13 +93,13 @@ const fn is_meta(c: char) -> bool {
 }
 
 /// The name of the limit of nested constructs, for the error.
-pub(crate) fn deeper_than(most: u32) -> String {
-    format!("mais de {most} níveis, um dentro do outro")
+pub(crate) fn deeper_than(most: u32) -> api::Note {
+    api::note!("note.sh.deep", most)
 }
 
 /// A command that fails when its turn comes, because the lab lacks `what`.
 fn lacking(what: &str) -> Command {
-    let words = vec![Word(vec![Part::Refused(api::not_modelled(what))])];
+    let words = vec![Word(vec![Part::Refused(api::not_modelled(what).into())])];
     Command::Simple(Simple { words, ..Simple::default() })
 }
 
@@ -247,7 +247,7 @@ impl Parser {
     fn deeper(&mut self) -> Parsed<()> {
         self.depth += 1;
         if self.depth > MOST_DEPTH {
-            return Err(ParseError::NotModelled(deeper_than(MOST_DEPTH)));
+            return Err(ParseError::NotModelled(deeper_than(MOST_DEPTH).into()));
         }
         Ok(())
     }
@@ -426,7 +426,7 @@ impl Parser {
                 let kind = self.for_()?;
                 self.compound(kind).map(|_| lacking("select"))
             }
-            "coproc" if self.kind == Kind::Bash => Err(ParseError::NotModelled(word)),
+            "coproc" if self.kind == Kind::Bash => Err(ParseError::NotModelled(word.into())),
             "[[" => {
                 self.at += len;
                 let kind = self.double_bracket()?;

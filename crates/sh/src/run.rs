@@ -8,6 +8,7 @@ use super::shell::{Mode, NO_FORK, Shell, no_fork};
 use super::step::{Answer, Ask, Child, Exec, Ran, Step, Ticket};
 use super::thread::{Fd, Fds, Frame, Limit, Next, Prog, Run, Thread, Wait};
 use super::tool::{Ctx, Event, Flow, Tool};
+use api::Complaint;
 use os::FileAnswer;
 use share::Rc;
 use std::collections::VecDeque;
@@ -25,6 +26,8 @@ const SCREEN_BYTES: usize = 32 * 1024;
 const SCREEN_US: u64 = 160_000;
 /// How much of a program's output is remembered.
 const REMEMBERED: usize = 256 * 1024;
+/// Most notes about one command.
+const MOST_NOTES: usize = 64;
 
 impl Run {
     /// Queues output, and remembers its beginning.
@@ -37,6 +40,22 @@ impl Run {
             let room = REMEMBERED.saturating_sub(memory.len()).min(bytes.len());
             memory.extend(bytes.get(..room).unwrap_or_default());
             self.pending.push_back((stream, Pipe::filled(bytes)));
+        }
+    }
+
+    /// Queues a line for standard error, and the lab's note about it.
+    pub(crate) fn complain(&mut self, why: impl Into<Complaint>) {
+        let why = why.into();
+        self.take(Vec::new(), why.line());
+        self.note(why.note.map(|note| *note));
+    }
+
+    /// Queues notes, each once.
+    fn note(&mut self, notes: impl IntoIterator<Item = api::Note>) {
+        for note in notes {
+            if self.notes.0.len() < MOST_NOTES && !self.notes.0.contains(&note) {
+                self.notes.0.push(note);
+            }
         }
     }
 }
@@ -77,7 +96,7 @@ impl Shell {
     ) {
         let kept = export_for_now(&mut thread.env, assigns);
         if thread.env.xtrace {
-            let text = format!("+ {}\n", argv.join(" "));
+            let text = format!("+ {}", argv.join(" "));
             self.write_error(thread, text);
         }
         let docker = argv.first().is_some_and(|name| name == "docker");
@@ -92,6 +111,7 @@ impl Shell {
             next: Next::Flow(Flow::Ask(Ask::Sleep(start_us))),
             stdout: Vec::new(),
             stderr: Vec::new(),
+            notes: (Vec::new(), 0),
             changed: false,
             restore: kept,
             writing: false,
@@ -238,6 +258,9 @@ impl Shell {
                 Fd::Stdin | Fd::PipeIn(_) | Fd::Null => {}
             }
         }
+        let (notes, told) = &mut run.notes;
+        self.steps.extend(notes.iter().skip(*told).cloned().map(Step::Note));
+        *told = notes.len();
         true
     }
 
@@ -320,6 +343,7 @@ impl Shell {
             }
             Some(Child::Out(bytes)) => run.take(bytes, Vec::new()),
             Some(Child::Err(bytes)) => run.take(Vec::new(), bytes),
+            Some(Child::Note(note)) => self.steps.push(Step::Note(note)),
             Some(Child::Exit(status)) => run.next = Next::Flow(Flow::Exit(status)),
             Some(Child::NotFound) => {
                 let name = run.words.first().map_or("", String::as_str);
@@ -415,6 +439,7 @@ impl Shell {
             words: &run.words,
             out: Vec::new(),
             err: Vec::new(),
+            notes: Vec::new(),
             stdout_tty: self.options.stdout_tty && run.fds[1] == Fd::Stdout,
             stdin_tty: self.options.stdin_tty && run.fds[0] == Fd::Stdin,
             columns: self.options.columns,
@@ -423,9 +448,10 @@ impl Shell {
             changed: false,
         };
         let flow = tool.resume(&mut ctx, event);
-        let (out, err, changed) = (ctx.out, ctx.err, ctx.changed);
+        let Ctx { out, err, notes, changed, .. } = ctx;
         run.changed |= changed;
         run.take(out, err);
+        run.note(notes);
         run.next = Next::Flow(flow);
     }
 
@@ -446,6 +472,7 @@ impl Shell {
                 status,
                 stdout: run.stdout,
                 stderr: run.stderr,
+                notes: run.notes.0,
                 started: run.started,
                 changed_files: run.changed,
             })));

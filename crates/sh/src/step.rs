@@ -1,7 +1,7 @@
 //! What a shell is given and what it asks for: the same shape as the docker client's
 //! `process`, with tickets, because the members of a pipeline ask side by side.
 
-use api::Timestamp;
+use api::{Note, Timestamp};
 use os::net::{NetAnswer, NetRequest};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -63,6 +63,8 @@ pub enum Child {
     Out(Vec<u8>),
     /// Bytes on its standard error.
     Err(Vec<u8>),
+    /// A note of the lab about it.
+    Note(Note),
     /// The program ended with this status.
     Exit(i32),
 }
@@ -78,6 +80,8 @@ pub enum Step {
     Out(Vec<u8>),
     /// Bytes for standard error.
     Err(Vec<u8>),
+    /// A note of the lab. It goes past every pipe and redirection.
+    Note(Note),
     /// A program the shell does not have itself.
     Exec(Ticket, Box<Exec>),
     /// Bytes for the standard input of a program whose input is a pipe or a file.
@@ -153,6 +157,8 @@ pub struct Ran {
     pub stdout: Vec<u8>,
     /// Its standard error.
     pub stderr: Vec<u8>,
+    /// The lab's notes about it.
+    pub notes: Vec<Note>,
     /// When it started.
     pub started: Timestamp,
     /// Whether the command changed files.
@@ -226,9 +232,9 @@ impl Facts {
 
     /// The note behind a change of the host name: Docker and the map keep the old name.
     #[must_use]
-    pub fn old_name_stays() -> String {
-        let instead = "o Docker, o mapa e as outras máquinas continuam com o nome antigo";
-        api::not_modelled_but("docker: a new host name", instead)
+    pub fn old_name_stays() -> Note {
+        let instead = api::note!("note.host.old-name");
+        api::not_modelled_but(api::note!("note.host.new-name"), instead)
     }
 
     /// The first address that is not the loopback's, without its mask.

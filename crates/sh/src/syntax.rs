@@ -211,9 +211,9 @@ pub enum Part {
         quoted: bool,
     },
     /// An error that comes when the word is used, so that the rest of its script runs.
-    Refused(String),
-    /// A note that is printed when the word is used.
-    Remark(String),
+    Refused(api::Complaint),
+    /// A note that is given when the word is used.
+    Remark(api::Note),
 }
 
 /// What stands behind `$`, or between `${` and `}`.

@@ -136,7 +136,7 @@ pub(crate) enum Frame {
     /// The file of a `<( )` is needed for as long as this is there.
     Lent(String),
     /// The words for a mistake in a script, whose earlier lines run first.
-    Mistake(String),
+    Mistake(api::Complaint),
     /// The command above runs behind `sudo` or `su`.
     Sudo(Box<Caller>),
     /// The end of `fg`.
@@ -215,6 +215,8 @@ pub(crate) struct Run {
     pub(crate) next: Next,
     pub(crate) stdout: Vec<u8>,
     pub(crate) stderr: Vec<u8>,
+    /// The lab's notes about it, and how many of them the host has got.
+    pub(crate) notes: (Vec<api::Note>, usize),
     pub(crate) changed: bool,
     /// Variables as they were before `NAME=value` of this command.
     pub(crate) restore: Vec<(String, Option<Var>)>,

@@ -1,6 +1,6 @@
 //! What a terminal shows, as structure: blocks of a prompt, a command and the lines it printed.
 
-use api::Timestamp;
+use api::{Note, Timestamp, Words};
 use serde::{Deserialize, Serialize};
 use share::Rc;
 
@@ -11,6 +11,8 @@ pub struct Line {
     pub text: String,
     /// Whether it (its last part) came from standard error.
     pub stderr: bool,
+    /// A note of the lab, which takes a row of its own. That row has no text.
+    pub note: Option<Box<Note>>,
 }
 
 /// A command and what it printed.
@@ -31,10 +33,10 @@ pub struct Block {
     pub dropped: u64,
     /// Flags and keys of the line that were accepted and have no effect, each once.
     #[serde(default)]
-    pub without_effect: Vec<String>,
+    pub without_effect: Vec<Words>,
     /// The first thing in the line that only a later Docker knows.
     #[serde(default)]
-    pub only_newer: Option<String>,
+    pub only_newer: Option<Words>,
     /// Exit status, once it ended. Absent for an empty line too.
     pub status: Option<i32>,
     /// When Enter was pressed.
@@ -44,13 +46,20 @@ pub struct Block {
 }
 
 impl Block {
-    /// The lab's note under the answer. It is no part of what the command printed.
+    /// The lab's notes under the answer, which are about the whole line.
     #[must_use]
-    pub fn note(&self) -> Option<String> {
-        let things = &self.without_effect;
-        let ignored = (!things.is_empty()).then(|| api::without_effect(&things.join(", ")));
-        let notes = self.only_newer.as_deref().map(only_newer).into_iter().chain(ignored);
-        notes.reduce(|one, other| [one, other].join(". "))
+    pub fn notes_below(&self) -> Vec<Note> {
+        let list = |one: Words, other: Words| api::note!("note.list", one, other).into();
+        let ignored = self.without_effect.iter().cloned().reduce(list).map(api::without_effect);
+        let newer = self.only_newer.clone().map(|thing| api::note!("note.only-newer", thing));
+        newer.into_iter().chain(ignored).collect()
+    }
+
+    /// All its notes, from the top. They are no part of what the command printed.
+    #[must_use]
+    pub fn notes(&self) -> Vec<Note> {
+        let among = self.lines.iter().filter_map(|line| line.note.as_deref().cloned());
+        among.chain(self.notes_below()).collect()
     }
 }
 
@@ -123,10 +132,4 @@ pub(crate) const MARK: &str = "$ ";
 /// The prompt's upper line, as on Play with Docker.
 pub(crate) fn place(machine: &str, address: &str, dir: &str) -> String {
     format!("[{machine}] (local) root@{address} {dir}")
-}
-
-fn only_newer(what: &str) -> String {
-    format!(
-        "{what}: isto só existe no Docker 29, e este laboratório roda o 20.10 (only in Docker 29)"
-    )
 }

@@ -95,6 +95,8 @@ pub struct File {
     pub kind: String,
     /// Its content.
     pub bytes: Vec<u8>,
+    /// What the lab says about it.
+    pub notes: Vec<api::Note>,
 }
 
 /// Why there is no document.
@@ -144,7 +146,8 @@ enum Awaited {
 impl File {
     fn of(name: String, response: &HttpResponse) -> Self {
         let kind = response.content_type.split(';').next().unwrap_or_default();
-        Self { name, kind: kind.trim().to_ascii_lowercase(), bytes: response.body.clone() }
+        let (bytes, notes) = (response.body.clone(), response.notes.clone());
+        Self { name, kind: kind.trim().to_ascii_lowercase(), bytes, notes }
     }
 }
 

@@ -362,6 +362,13 @@ impl Desk {
         m.and_then(|m| self.terminals.get(&m)).map(|t| t.display.text()).unwrap_or_default()
     }
 
+    /// The lab's notes beside [`Self::screen`].
+    #[must_use]
+    pub fn notes(&self, machine: &str) -> Vec<api::Note> {
+        let terminal = self.seat(machine).and_then(|m| self.terminals.get(&m));
+        terminal.map(Terminal::last_notes).unwrap_or_default()
+    }
+
     /// All inputs with their times.
     #[must_use]
     pub fn log(&self) -> &InputLog {

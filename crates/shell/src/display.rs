@@ -3,6 +3,7 @@
 //! Lines are as long as they are: nothing wraps at any width, the page scrolls sideways.
 
 use crate::block::Line;
+use api::Note;
 use serde::{Deserialize, Serialize};
 
 /// No terminal is wider: the cursor stops there.
@@ -13,6 +14,9 @@ const LONGEST: u32 = 64 * 1024;
 
 /// Most lines one block keeps; a quarter goes at once when it is full.
 const MOST_LINES: usize = 4_000;
+
+/// Most notes in a row that a new one is compared with.
+const MOST_NOTES: usize = 64;
 
 /// The lines a command printed, and where the next character goes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,13 +49,33 @@ impl Display {
         self.changed = self.changed.min(row);
     }
 
-    /// The whole text, blanks at the ends of lines and empty lines at the end left out.
+    /// The whole text. Notes, blanks at the ends of lines and empty lines at the end are left out.
     pub(crate) fn text(&self) -> String {
-        let mut rows: Vec<&str> = self.lines.iter().map(|line| line.text.trim_end()).collect();
+        let printed = self.lines.iter().filter(|line| line.note.is_none());
+        let mut rows: Vec<&str> = printed.map(|line| line.text.trim_end()).collect();
         while rows.last().is_some_and(|row| row.is_empty()) {
             rows.pop();
         }
         rows.join("\n")
+    }
+
+    /// The notes among its lines.
+    pub(crate) fn notes(&self) -> Vec<Note> {
+        self.lines.iter().filter_map(|line| line.note.as_deref().cloned()).collect()
+    }
+
+    /// Puts a note of the lab above the row of the cursor, so that a line without its end and a
+    /// prompt go on as if there were none. A note that already stands right there is not repeated.
+    pub(crate) fn note(&mut self, note: Note) {
+        let row = (self.row as usize).min(self.lines.len());
+        let mut above = self.lines.iter().take(row).rev().map_while(|line| line.note.as_deref());
+        let is_new = above.by_ref().take(MOST_NOTES).all(|said| *said != note);
+        if is_new {
+            self.changes(self.row);
+            self.lines.insert(row, Line { note: Some(note.into()), ..Line::default() });
+            self.row += 1;
+            self.make_room();
+        }
     }
 
     pub(crate) fn clear(&mut self) {
@@ -74,7 +98,8 @@ impl Display {
                 (self.row, 0)
             }
         };
-        let new = lines.iter().map(|text| Line { text: text.trim_end().to_owned(), stderr: false });
+        let new =
+            lines.iter().map(|text| Line { text: text.trim_end().to_owned(), ..Line::default() });
         let from = (start as usize).min(self.lines.len());
         let to = ((start + count) as usize).min(self.lines.len());
         self.lines.splice(from..to, new);
@@ -163,6 +188,11 @@ impl Display {
         self.reach();
         self.row += 1;
         self.column = 0;
+        self.make_room();
+        self.measure();
+    }
+
+    fn make_room(&mut self) {
         if self.lines.len() > MOST_LINES {
             let gone = MOST_LINES / 4;
             self.lines.drain(..gone);
@@ -171,7 +201,6 @@ impl Display {
             self.row = self.row.saturating_sub(gone);
             self.drawn = None;
         }
-        self.measure();
     }
 
     fn print(&mut self, piece: &str, stderr: bool) {
@@ -181,7 +210,7 @@ impl Display {
         let piece = piece.get(..end).unwrap_or(piece);
         let count = u32::try_from(piece.chars().count()).unwrap_or(0);
         let Some(line) = self.lines.get_mut(self.row as usize) else { return };
-        line.stderr = stderr;
+        (line.stderr, line.note) = (stderr, None);
         if self.column == self.width {
             line.text.push_str(piece);
             self.width += count;

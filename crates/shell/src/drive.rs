@@ -163,6 +163,7 @@ impl Desk {
             }
             Step::Out(bytes) => self.shell_writes(terminal, session, bytes, false),
             Step::Err(bytes) => self.shell_writes(terminal, session, bytes, true),
+            Step::Note(note) => self.shell_notes(terminal, session, note),
             Step::Exec(ticket, exec) => self.exec(at(ticket), &exec),
             Step::Feed(ticket, bytes) => {
                 self.actions.push_back(Action::Program(at(ticket), In::Stdin(bytes)));
@@ -198,10 +199,10 @@ impl Desk {
 
     /// Notes things that were accepted and have no effect. The note goes past every shell to the
     /// terminal, so no pipe and no redirection sees it.
-    pub(crate) fn note(&mut self, terminal: Machine, things: Vec<String>) {
+    pub(crate) fn note(&mut self, terminal: Machine, things: Vec<impl Into<api::Words>>) {
         let now = self.now();
         if let Some(terminal) = self.terminals.get_mut(&terminal).filter(|_| !things.is_empty()) {
-            terminal.note(things, now);
+            terminal.note(things.into_iter().map(Into::into).collect(), now);
         }
     }
 
@@ -253,6 +254,42 @@ impl Desk {
             Some(_) => self.program_writes(at, bytes, stderr),
             None => {}
         }
+    }
+
+    /// Passes a note of the lab on, like [`Self::shell_writes`].
+    fn shell_notes(&mut self, terminal: Machine, session: u32, note: api::Note) {
+        let now = self.now();
+        let Some(open) = self.session(terminal, session) else { return };
+        match open.parent.filter(|_| !open.interactive) {
+            Some((outer, ticket)) => {
+                let at = At { terminal, session: outer, ticket };
+                // The screen of `watch` holds only text, and hides the blocks until it ends.
+                if let Some(Child { program: Program::Watch(watch), .. }) = self.child_mut(at)
+                    && note.lacks().is_some()
+                {
+                    watch.shown.feed((note.plain() + "\n").as_bytes(), true);
+                }
+                self.program_notes(at, note);
+            }
+            None => {
+                if let Some(terminal) = self.terminals.get_mut(&terminal) {
+                    terminal.show_note(note, now);
+                }
+            }
+        }
+    }
+
+    /// A note about a program. It goes through the program's shell, and so keeps its place among
+    /// the output.
+    fn program_notes(&mut self, at: At, note: api::Note) {
+        if let Some(child) = self.child_mut(at) {
+            child.display.note(note.clone());
+            if let Some(Inside { running: Some((_, display, _)), .. }) = &mut child.inside {
+                display.note(note.clone());
+            }
+        }
+        let input = sh::Input::Child(at.ticket, sh::Child::Note(note));
+        self.actions.push_back(Action::Shell(at.terminal, at.session, input));
     }
 
     /// Bytes of a program, on their way to wherever its shell sends them.
@@ -310,6 +347,7 @@ impl Desk {
             stderr,
             screen,
             kinds,
+            notes: child.display.notes(),
             typed,
             started: child.started,
             ended: self.now(),
@@ -357,7 +395,7 @@ impl Desk {
         let Some(at) = open.running.iter().rposition(|r| r.session == session) else { return };
         let running = open.running.remove(at);
         open.close_block(Some(status), now);
-        let (screen, note) = (open.display.text(), open.last_note());
+        let (screen, notes) = (open.display.text(), open.last_notes());
         let machine = self.name(running.machine);
         let line = FinishedLine {
             terminal: name,
@@ -365,7 +403,7 @@ impl Desk {
             line: running.line,
             exit: status,
             screen,
-            note,
+            notes,
             started: running.started,
             ended: now,
         };

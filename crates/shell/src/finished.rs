@@ -32,6 +32,9 @@ pub struct Finished {
     /// The kinds of the sentences of Docker that it wrote or passed on.
     #[serde(default)]
     pub kinds: Vec<docker::MessageKind>,
+    /// The lab's notes about it, which are no part of its output.
+    #[serde(default)]
+    pub notes: Vec<api::Note>,
     /// When the line was typed.
     #[serde(default)]
     pub typed: Timestamp,
@@ -74,9 +77,9 @@ pub struct FinishedLine {
     pub exit: i32,
     /// The line's output on the terminal, after all redraws, unwrapped.
     pub screen: String,
-    /// The lab's note under that output ([`crate::Block::note`]).
+    /// The lab's notes beside that output ([`crate::Block::notes`]).
     #[serde(default)]
-    pub note: Option<String>,
+    pub notes: Vec<api::Note>,
     /// When Enter was pressed.
     pub started: Timestamp,
     /// When the prompt came back.

@@ -12,15 +12,17 @@ use crate::editor_program::Nano;
 use crate::finished::DeskEvent;
 use crate::interpreter::interpreter;
 use crate::session::{At, Program, Watch};
-use crate::words::{self, Refusal, Word, World};
+use crate::words::{self, Word, World};
 use crate::world::{self, Fault, FaultError, Machine};
+use api::{Complaint, Note};
+use lab::Printed;
 
 /// How a program begins.
 pub(crate) enum Start {
     /// The shell has no such program and neither has the host.
     NotFound,
     /// The program prints this and ends.
-    Done { out: String, err: String, status: i32 },
+    Done(Printed),
     /// The program goes on.
     Runs(Program),
     /// The program goes on, and wakes up after so many microseconds.
@@ -28,20 +30,32 @@ pub(crate) enum Start {
 }
 
 fn done(out: impl Into<String>) -> Start {
-    Start::Done { out: out.into(), err: String::new(), status: 0 }
+    Start::Done(Printed { out: out.into(), ..Printed::default() })
 }
 
 fn failed(err: impl Into<String>, status: i32) -> Start {
-    Start::Done { out: String::new(), err: err.into(), status }
+    Start::Done(Printed { err: err.into(), status, ..Printed::default() })
 }
 
 fn lacking(what: &str) -> Start {
-    failed(api::not_modelled(what) + "\n", 1)
+    refused(api::not_modelled(what), 1)
 }
 
-/// A program that ends well with a remark of the lab.
-fn noted(note: String) -> Start {
-    Start::Done { out: String::new(), err: note + "\n", status: 0 }
+/// A program that ends with a note of the lab, and prints nothing.
+fn refused(note: Note, status: i32) -> Start {
+    Start::Done(Printed { notes: vec![note], status, ..Printed::default() })
+}
+
+/// A program that ends with an error, which may be a note of the lab.
+fn complaining(why: Complaint, status: i32) -> Start {
+    let mut said = Printed { status, ..Printed::default() };
+    said.complain(why);
+    Start::Done(said)
+}
+
+/// A program that ends well with a note of the lab.
+fn noted(note: Note) -> Start {
+    refused(note, 0)
 }
 
 /// Whether the machines have a program.
@@ -110,7 +124,7 @@ impl Desk {
                 if wanted && world::view_of(self.lab(), on).is_some_and(|m| m.daemon) {
                     done(format!("{}\n", world::DOCKERD_PID))
                 } else {
-                    Start::Done { out: String::new(), err: String::new(), status: 1 }
+                    failed("", 1)
                 }
             }
             "kill" | "pkill" | "killall" => self.kill(on, argv),
@@ -121,8 +135,7 @@ impl Desk {
             }
             "man" => manual(&args),
             "apt" | "apt-get" | "apt-cache" | "dpkg" => {
-                let (out, err, status) = world::packages::on_machine(argv, &has);
-                Start::Done { out, err, status }
+                Start::Done(world::packages::on_machine(argv, &has))
             }
             "sh" | "bash" | "/bin/sh" | "/bin/bash" => self.shell(at, on, exec),
             path if path.contains('/') => self.script(at, on, exec),
@@ -132,7 +145,7 @@ impl Desk {
 
     fn lab_word(&mut self, terminal: Machine, word: Word, argv: &[String]) -> Start {
         match word {
-            Word::Usage(refusal) => failed(format!("{refusal}\n"), 2),
+            Word::Usage(note) => refused(note, 2),
             Word::World(World::Domain) => self.domain(&argv[0], &argv[1..]),
             Word::World(World::StandIn) => self.stand_in(&argv[0], &argv[1..]),
             Word::Lesson(word) => {
@@ -149,9 +162,9 @@ impl Desk {
                 match result {
                     Ok(()) => done(""),
                     Err(FaultError::NoSuchMachine(name)) => {
-                        failed(format!("{}\n", Refusal::UnknownMachine { name }), 1)
+                        refused(words::unknown_machine(&name), 1)
                     }
-                    Err(FaultError::AlreadySo) => failed(format!("{}\n", Refusal::AlreadySo), 1),
+                    Err(FaultError::AlreadySo) => refused(words::already_so(), 1),
                     Err(other) => failed(format!("{other}\n"), 1),
                 }
             }
@@ -266,7 +279,7 @@ impl Desk {
         let head = content.map(|content| content.part(0, 256)).unwrap_or_default();
         let mut argv = match interpreter(name, &String::from_utf8_lossy(&head)) {
             Ok(words) => words,
-            Err((text, status)) => return failed(text + "\n", status),
+            Err((text, status)) => return complaining(text, status),
         };
         argv.extend(exec.argv.iter().cloned());
         self.shell(at, on, &sh::Exec { argv, ..exec.clone() })
@@ -276,10 +289,10 @@ impl Desk {
     fn dockerd(&mut self, on: Machine, args: &[&str]) -> Start {
         if !args.is_empty() {
             let text = api::not_modelled_but(
-                &format!("dockerd {}", args.join(" ")),
-                "use /etc/docker/daemon.json",
+                format!("dockerd {}", args.join(" ")),
+                api::note!("note.use", tool = "/etc/docker/daemon.json"),
             );
-            return failed(format!("{text}\n"), 1);
+            return refused(text, 1);
         }
         if self.fault(&Fault::DaemonStart(world::name_of(self.lab(), on))).is_err() {
             let why = "pid file found, ensure docker is not running or delete /var/run/docker.pid";
@@ -387,7 +400,7 @@ fn watch(args: &[&str], exec: &sh::Exec) -> Start {
                 continue;
             }
             "-e" | "--errexit" | "-g" | "--chgexit" => {
-                return failed(format!("watch: {}\n", api::not_modelled(flag)), 1);
+                return lacking(&format!("watch {flag}"));
             }
             other => other.strip_prefix("-n").or_else(|| other.strip_prefix("--interval=")),
         };

@@ -56,4 +56,4 @@ pub use finished::{DeskEvent, Finished, FinishedLine};
 pub use input::{DeskInput, InputLog, Key, Logged};
 pub use os::absolute;
 pub use sh;
-pub use words::{Refusal, is_fault, lesson_word, port_number, spellings, typed_fault};
+pub use words::{is_fault, lesson_word, port_number, spellings, typed_fault};

@@ -4,7 +4,7 @@ use crate::block::{Block, TerminalView};
 use crate::display::Display;
 use crate::session::{Reading, Session};
 use crate::world::Machine;
-use api::Timestamp;
+use api::{Note, Timestamp, Words};
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -183,8 +183,15 @@ impl Terminal {
         self.sync_block();
     }
 
+    /// Like [`Self::show`], for a note of the lab.
+    pub(crate) fn show_note(&mut self, note: Note, now: Timestamp) {
+        self.reach_block(now);
+        self.display.note(note);
+        self.sync_block();
+    }
+
     /// Adds things that have no effect to the note of the block in which output would appear.
-    pub(crate) fn note(&mut self, things: Vec<String>, now: Timestamp) {
+    pub(crate) fn note(&mut self, things: Vec<Words>, now: Timestamp) {
         self.reach_block(now);
         let Some(block) = self.view.blocks.last_mut() else { return };
         let block = Rc::make_mut(block);
@@ -198,7 +205,7 @@ impl Terminal {
     }
 
     /// Like [`Self::note`], for a thing that only a later Docker knows.
-    pub(crate) fn note_newer(&mut self, what: String, now: Timestamp) {
+    pub(crate) fn note_newer(&mut self, what: Words, now: Timestamp) {
         self.reach_block(now);
         let Some(block) = self.view.blocks.last_mut() else { return };
         let block = Rc::make_mut(block);
@@ -207,9 +214,9 @@ impl Terminal {
         self.touch();
     }
 
-    /// The note of the last block.
-    pub(crate) fn last_note(&self) -> Option<String> {
-        self.view.blocks.last()?.note()
+    /// The notes of the last block.
+    pub(crate) fn last_notes(&self) -> Vec<Note> {
+        self.view.blocks.last().map(|block| block.notes()).unwrap_or_default()
     }
 
     /// Makes the last block the one that takes what a program has to say now.

@@ -159,7 +159,7 @@ fn what_is_left_of_a_paste_that_was_given_up_is_no_command() {
     for before in ["", "sleep 1\n"] {
         seat.text("node1", &format!("{before}cat > file <<EOF\n{lines}EOF\ntouch left\n"));
         seat.settle("node1");
-        assert!(seat.desk.screen("node1").contains("too long"), "{}", seat.desk.screen("node1"));
+        assert_eq!(seat.desk.notes("node1"), [api::note!("note.host.endless")]);
         assert_eq!(seat.line("node1", "ls"), "");
     }
     seat.text("node1", "cat <<EOF\nfirst\nEOF\n");
@@ -333,10 +333,8 @@ fn lab_words_reach_the_page_and_the_machines() {
     assert_eq!(events, [word("node1", "dica", &[]), word("node1", "solucao", &["2"])]);
     assert_eq!(seat.line("node1", "desligar node2; echo $?"), "0");
     assert!(seat.desk.terminal("node2").unwrap().off);
-    assert_eq!(
-        seat.line("node1", "turnon node2; ligar nada"),
-        "nada: máquina desconhecida / no such machine"
-    );
+    assert_eq!(seat.line("node1", "turnon node2; ligar nada"), "");
+    assert_eq!(seat.last().notes, [crate::words::unknown_machine("nada")]);
     assert!(!seat.desk.terminal("node2").unwrap().off);
 }
 

@@ -17,8 +17,6 @@ use sh::Edited;
 /// A command that is longer is given up: each line more takes longer to read than the one before.
 const MOST_BYTES: usize = 64 << 10;
 const MOST_LINES: usize = 1000;
-const ENDLESS: &str = "este laboratório não lê comandos com mais de 1000 linhas ou 64 kB: falta \
-                       fechar aspas, um `done` ou um EOF? (too long: is something left open?)\n";
 
 impl Desk {
     /// One key.
@@ -155,6 +153,7 @@ impl Desk {
             stderr: String::new(),
             screen: text,
             kinds: Vec::new(),
+            notes: display.notes(),
             typed: started,
             started,
             ended: self.now(),
@@ -323,7 +322,7 @@ impl Desk {
         let text = if more.is_empty() { line } else { format!("{more}\n{line}") };
         if text.len() > MOST_BYTES || text.split('\n').nth(MOST_LINES).is_some() {
             terminal.open_block(prompt_head(&prompt, &more), String::new(), now);
-            terminal.display.feed(ENDLESS.as_bytes(), true);
+            terminal.display.note(api::note!("note.host.endless"));
             terminal.sync_block();
             terminal.close_block(Some(2), now);
             terminal.ahead.clear();

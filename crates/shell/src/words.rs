@@ -1,11 +1,10 @@
 //! Lab words: what a learner types that is neither Docker's nor the shell's.
 //!
-//! These words and their answers are part of the lab's state, so they do not depend on the reader's
-//! language: every spelling works for everybody.
+//! These words are part of the lab's state, so they do not depend on the reader's language: every
+//! spelling works for everybody. They answer with notes.
 
-use crate::finished::Finished;
 use crate::world::Fault;
-use std::fmt;
+use api::{Note, note};
 
 /// What a lab word does.
 #[derive(Clone, Copy)]
@@ -61,61 +60,17 @@ pub(crate) enum Word {
     /// A word for the lesson or the page, under this name.
     Lesson(&'static str),
     /// The machine's name or the port is missing.
-    Usage(Refusal),
+    Usage(Note),
 }
 
-/// Why a lab word did nothing. `Display` gives the line that the terminal shows.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Refusal {
-    /// No machine was named.
-    NoMachine {
-        /// The lab word, as it was spelt.
-        word: String,
-    },
-    /// The machine is not followed by exactly one port.
-    NoPort {
-        /// The lab word, as it was spelt.
-        word: String,
-    },
-    /// The lab has no such machine.
-    UnknownMachine {
-        /// The name that was typed.
-        name: String,
-    },
-    /// The machine is in the state asked for.
-    AlreadySo,
+/// The note for a machine that the lab does not have.
+pub(crate) fn unknown_machine(name: &str) -> Note {
+    note!("note.word.unknown-machine", name)
 }
 
-impl Refusal {
-    /// The refusal with which a command ended, if it was a lab word.
-    #[must_use]
-    pub fn of(command: &Finished) -> Option<Self> {
-        let argv = command.words.strip_prefix(&["sudo".to_owned()]).unwrap_or(&command.words);
-        let possible = match find(argv)? {
-            Word::Usage(refusal) => vec![refusal],
-            Word::Fault(_) => {
-                vec![Self::UnknownMachine { name: argv.get(1)?.clone() }, Self::AlreadySo]
-            }
-            Word::World(_) | Word::Lesson(_) => return None,
-        };
-        possible.into_iter().find(|refusal| refusal.to_string() == command.stderr.trim_end())
-    }
-}
-
-impl fmt::Display for Refusal {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NoMachine { word } => write!(f, "{word}: qual máquina? / which machine?"),
-            Self::NoPort { word } => write!(
-                f,
-                "{word}: uma máquina e uma porta / one machine and one port: {word} node2 4789"
-            ),
-            Self::UnknownMachine { name } => {
-                write!(f, "{name}: máquina desconhecida / no such machine")
-            }
-            Self::AlreadySo => f.write_str("já está assim / already so"),
-        }
-    }
+/// The note for a word that asks for what is already the case.
+pub(crate) fn already_so() -> Note {
+    note!("note.word.already-so")
 }
 
 /// All words that can be typed, for completion.
@@ -164,13 +119,15 @@ pub(crate) fn find(argv: &[String]) -> Option<Word> {
     Some(match (meaning, args) {
         (Meaning::Lesson, _) => Word::Lesson(spellings.first()?),
         (Meaning::World(world), _) => Word::World(*world),
-        (Meaning::Machine(_) | Meaning::Port(_), []) => Word::Usage(Refusal::NoMachine { word }),
+        (Meaning::Machine(_) | Meaning::Port(_), []) => {
+            Word::Usage(note!("note.word.no-machine", word))
+        }
         (Meaning::Machine(fault), [machine, ..]) => Word::Fault(fault(machine.clone())),
         (Meaning::Port(fault), [machine, rest @ ..]) => {
             let port = if let [port] = rest { port_number(port) } else { None };
             match port {
                 Some(port) => Word::Fault(fault(machine.clone(), port)),
-                None => Word::Usage(Refusal::NoPort { word }),
+                None => Word::Usage(note!("note.word.no-port", word)),
             }
         }
     })

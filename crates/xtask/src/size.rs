@@ -112,10 +112,10 @@ fn report(folder: &Path) -> Result<[usize; 3]> {
 fn heaviest_language(folder: &Path) -> Result<Vec<String>> {
     let mut heaviest = (0, Vec::new());
     for tongue in Tongue::ALL {
-        let texts = [".txt", ".lab.txt"].map(|ending| ["texts/", tongue.short(), ending].concat());
+        let texts = ["texts/", tongue.short(), ".txt"].concat();
         let lessons =
             ["curso.md", course::ENTRANCE].map(|it| format!("lessons/{}", tongue.file(it)));
-        let names = [texts, lessons].concat();
+        let names = [&[texts], lessons.as_slice()].concat();
         let bytes = names.iter().map(|name| gzip(&fs::read(folder.join(name))?));
         heaviest = heaviest.max((bytes.sum::<Result<usize>>()?, names));
     }

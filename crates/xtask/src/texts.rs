@@ -55,10 +55,8 @@ pub(crate) fn write(page: &Path) -> Result<()> {
         let (later, main): (Vec<_>, Vec<_>) = all.partition(|(key, _)| locale::comes_later(key));
         let titles = languages::entries(&course, *tongue).into_iter();
         let titles = titles.map(|(key, text)| locale::format::line(&key, &text));
-        let (own, notes) =
-            (format!("{}.txt", tongue.short()), format!("{}.lab.txt", tongue.short()));
+        let own = format!("{}.txt", tongue.short());
         fs::write(page.join(FOLDER).join(own), written(&main) + &titles.collect::<String>())?;
-        fs::copy(root().join("crates/locale/texts").join(&notes), page.join(FOLDER).join(notes))?;
         fs::write(page.join(locale::later_file(*tongue)), written(&later))?;
     }
     Ok(())

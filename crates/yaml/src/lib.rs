@@ -21,10 +21,10 @@ mod scan;
 mod v4;
 pub mod write;
 
-use api::Release;
+use api::{Complaint, Release};
 use go::go_syntax;
 use keys::Keys;
-pub use limits::{MOST_BYTES, short_enough, too_many};
+pub use limits::{MOST_BYTES, short_enough};
 use resolve::resolve;
 use scan::{Mark, Scanner, Token};
 use serde_json::{Map, Value};
@@ -48,7 +48,7 @@ pub enum Dialect {
 }
 
 /// Parses a stack's file.
-pub fn parse(bytes: &[u8], release: Release) -> Result<Map<String, Value>, String> {
+pub fn parse(bytes: &[u8], release: Release) -> Result<Map<String, Value>, Complaint> {
     read(bytes, release.pick(Dialect::Stack, Dialect::Stack29), "")
 }
 
@@ -93,13 +93,14 @@ pub fn read_tagged(
     let report = reader.keys.report();
     report.map_err(|why| if dialect == Dialect::Plugin5 { v4::twice(file, &why) } else { why })?;
     match value {
-        Value::Object(map) => {
-            reader.bad_key.filter(|_| !python).map_or(Ok((map, reader.replaced)), Err)
-        }
-        other if python => Err(pyyaml::no_mapping(file, &other)),
-        other if dialect == Dialect::Plugin5 => Err(v4::no_mapping(&other)),
-        _ if dialect == Dialect::Stack29 => Err(NO_MAPPING.to_owned()),
-        _ => Err("Top-level object must be a mapping".to_owned()),
+        Value::Object(map) => reader
+            .bad_key
+            .filter(|_| !python)
+            .map_or(Ok((map, reader.replaced)), |why| Err(why.into())),
+        other if python => Err(pyyaml::no_mapping(file, &other).into()),
+        other if dialect == Dialect::Plugin5 => Err(v4::no_mapping(&other).into()),
+        _ if dialect == Dialect::Stack29 => Err(NO_MAPPING.into()),
+        _ => Err("Top-level object must be a mapping".into()),
     }
 }
 
@@ -196,7 +197,7 @@ struct Reader {
     /// Where in the file the reader is, as docker names places.
     path: String,
     /// The first mistake of meaning; mistakes of form anywhere in the file come before it.
-    later: Option<String>,
+    later: Option<Complaint>,
     bad_key: Option<String>,
     keys: Keys,
     /// The places with `!reset` or `!override`, and the last one with `!reset`.
@@ -207,7 +208,7 @@ struct Reader {
     copied: u64,
 }
 
-type Read<T = Value> = Result<T, String>;
+type Read<T = Value> = Result<T, Complaint>;
 
 impl Reader {
     fn peek(&mut self) -> Read<(Mark, &Token)> {
@@ -223,20 +224,20 @@ impl Reader {
     fn error<T>(&mut self, mark: Mark, problem: &str) -> Read<T> {
         if let Some(file) = self.scanner.python.clone() {
             let marks = [self.within, mark];
-            return Err(pyyaml::of_parser(&file, problem, marks, self.peek()?.1));
+            return Err(pyyaml::of_parser(&file, problem, marks, self.peek()?.1).into());
         }
         if self.dialect == Dialect::Plugin5 {
-            return Err(v4::of_parser(problem, [self.within, mark]));
+            return Err(v4::of_parser(problem, [self.within, mark]).into());
         }
         let began = self.dialect == Dialect::Stack29 && self.within.line > 0;
         match if began { self.within.line } else { mark.line } {
-            0 => Err(format!("yaml: {problem}")),
-            line => Err(format!("yaml: line {line}: {problem}")),
+            0 => Err(format!("yaml: {problem}").into()),
+            line => Err(format!("yaml: line {line}: {problem}").into()),
         }
     }
 
-    fn later(&mut self, why: String) {
-        self.later.get_or_insert(why);
+    fn later(&mut self, why: impl Into<Complaint>) {
+        self.later.get_or_insert(why.into());
     }
 
     fn document(&mut self) -> Read {
@@ -287,12 +288,12 @@ impl Reader {
         let (mark, token) = self.peek()?;
         let another = *token == Token::DocumentStart;
         if let Some(file) = self.scanner.python.as_ref().filter(|_| another) {
-            return Err(pyyaml::second_document(file, [first, mark]));
+            return Err(pyyaml::second_document(file, [first, mark]).into());
         }
         if another && self.dialect == Dialect::Plugin5 {
             self.scanner.skip();
             if !self.sees(&[Token::StreamEnd])? {
-                self.later(api::not_modelled("vários documentos (---) num arquivo do Compose"));
+                self.later(api::not_modelled(api::note!("note.compose.documents")));
             }
         }
         Ok(value)
@@ -328,10 +329,10 @@ impl Reader {
         let tagged = !tag.is_empty();
         if self.dialect == Dialect::Plugin5 && matches!(tag.as_str(), "!reset" | "!override") {
             if self.path.contains('[') || anchor.is_some() {
-                self.later(api::not_modelled(&format!("{tag} numa lista ou com uma âncora")));
+                self.later(api::not_modelled(api::note!("note.compose.tag", tag = &tag)));
             }
             if self.replaced.len() >= MOST_TAGS {
-                return Err(too_many(MOST_TAGS, "marcas !reset e !override num arquivo"));
+                return api::lacking(api::note!("note.compose.tags", most = MOST_TAGS));
             }
             self.replaced.push(self.path.clone());
             if std::mem::take(&mut tag) == "!reset" {
@@ -364,7 +365,7 @@ impl Reader {
     fn weigh(&mut self, weight: usize) -> Read<()> {
         self.weight += weight;
         if self.weight > MOST_WEIGHT {
-            return Err(too_many(MOST_WEIGHT, "bytes de valores num arquivo do Compose"));
+            return api::lacking(api::note!("note.compose.values", most = MOST_WEIGHT));
         }
         Ok(())
     }
@@ -398,9 +399,9 @@ impl Reader {
     fn alias(&mut self, name: &str, mark: Mark) -> Read {
         match self.anchors.get(name) {
             None => Err(match &self.scanner.python {
-                Some(file) => pyyaml::no_anchor(file, name, mark),
-                None if self.dialect == Dialect::Plugin5 => v4::no_anchor(name, mark),
-                None => format!("yaml: unknown anchor '{name}' referenced"),
+                Some(file) => pyyaml::no_anchor(file, name, mark).into(),
+                None if self.dialect == Dialect::Plugin5 => v4::no_anchor(name, mark).into(),
+                None => format!("yaml: unknown anchor '{name}' referenced").into(),
             }),
             Some(Anchor::Open) => {
                 self.later(format!("yaml: anchor '{name}' value contains itself"));

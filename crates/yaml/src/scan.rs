@@ -7,6 +7,7 @@
 mod scalar;
 
 use super::Dialect;
+use api::Complaint;
 use std::collections::VecDeque;
 
 /// A place in the text: characters from its start, lines and columns from 0.
@@ -56,8 +57,8 @@ struct SimpleKey {
 pub(super) const MAX_DEPTH: usize = 200;
 
 /// The lab's words for collections that are nested deeper.
-pub(super) fn too_deep() -> String {
-    crate::too_many(MAX_DEPTH, "níveis num arquivo YAML")
+pub(super) fn too_deep() -> Complaint {
+    api::not_modelled(api::note!("note.compose.deep", most = MAX_DEPTH)).into()
 }
 
 /// The scanner of one text.
@@ -82,7 +83,7 @@ pub(super) struct Scanner {
 
 const NO_COLON: &str = "could not find expected ':'";
 
-type Scan<T = ()> = Result<T, String>;
+type Scan<T = ()> = Result<T, Complaint>;
 
 const fn is_break(c: char) -> bool {
     matches!(c, '\r' | '\n' | '\u{85}' | '\u{2028}' | '\u{2029}')
@@ -159,15 +160,15 @@ impl Scanner {
         let key = self.keys.first().map_or(self.begun, |key| key.mark);
         if let Some(file) = &self.python {
             let marks = [key, self.begun, self.mark];
-            return Err(super::pyyaml::of_scanner(file, problem, marks, self.see(0)));
+            return Err(super::pyyaml::of_scanner(file, problem, marks, self.see(0)).into());
         }
         if self.dialect == Dialect::Plugin5 {
-            return Err(super::v4::of_scanner(problem, [key, self.begun, self.mark]));
+            return Err(super::v4::of_scanner(problem, [key, self.begun, self.mark]).into());
         }
         let began = if problem == NO_COLON { key.line } else { self.begun.line };
         match if self.dialect == Dialect::Stack29 && began > 0 { began } else { self.mark.line } {
-            0 => Err(format!("yaml: {problem}")),
-            line => Err(format!("yaml: line {}: {problem}", line + 1)),
+            0 => Err(format!("yaml: {problem}").into()),
+            line => Err(format!("yaml: line {}: {problem}", line + 1).into()),
         }
     }
 

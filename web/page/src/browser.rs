@@ -134,9 +134,16 @@ fn Document(props: &DocumentProps) -> Html {
             later::draw_page(&host, std::iter::once(file).chain(parts));
         }
     });
+    let notes = match &props.page.content {
+        Content::Document { file, .. } => file.notes.as_slice(),
+        Content::Blank | Content::Failed(_) => &[],
+    };
     html! {
         <>
             <div class="served" ref={host} data-title={text!(tongue => "page.browser.page")}></div>
+            { for notes.iter().map(|note| html! {
+                <p class="noted" data-note="">{ note.worded(&tongue.wording()) }</p>
+            }) }
             <p class="left-out">{ text!(tongue => "page.browser.left-out") }</p>
             <p class="missing">{ text!(tongue => "page.browser.missing") }</p>
         </>

@@ -104,10 +104,16 @@ impl Runner {
             let machine = view.machine_of(task.node_id?).filter(|it| it.powered)?;
             let engine = self.desk.lab().at(machine.machine)?.engine();
             let log = engine.log_of(task.status.container.as_ref()?.id);
-            let said = log.iter().rev().filter(|line| !line.text.trim().is_empty()).take(LOG);
-            let mut lines: Vec<String> = said.map(|line| line.text.trim().into()).collect();
-            lines.reverse();
-            (!lines.is_empty()).then(|| Log { machine: machine.name.clone(), lines })
+            let said =
+                log.iter().filter(|line| line.note.is_some() || !line.text.trim().is_empty());
+            let mut shown = Log { machine: machine.name.clone(), lines: vec![], notes: vec![] };
+            for line in said.rev().take(LOG) {
+                match line.note.as_deref() {
+                    Some(note) => shown.notes.insert(0, note.clone()),
+                    None => shown.lines.insert(0, line.text.trim().into()),
+                }
+            }
+            (!shown.lines.is_empty() || !shown.notes.is_empty()).then_some(shown)
         })
     }
 

@@ -103,6 +103,8 @@ pub struct Because {
 pub struct Log {
     pub machine: String,
     pub lines: Vec<String>,
+    /// The lab's notes among those lines.
+    pub notes: Vec<api::Note>,
 }
 
 /// The meaning of the error under a command.

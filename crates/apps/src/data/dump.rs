@@ -25,7 +25,7 @@ pub(super) fn open(
     match session.settings.get("format") {
         "" | "p" | "plain" => {}
         "c" | "custom" | "t" | "tar" => session.settings.set("archive", "1"),
-        other => return Err(run.fail(printed!("not-here", format!("--format={other}")), 1)),
+        other => return Err(run.lacking(format!("--format={other}"), 1)),
     }
     let file = all(options, "file").pop().unwrap_or_default();
     session.settings.set("output", &file);

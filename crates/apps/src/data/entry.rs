@@ -32,7 +32,7 @@ pub(super) fn start(run: &mut Run<'_, '_>) -> Result<(), End> {
     if first.starts_with('-') || run.kind == Kind::Redis && first.ends_with(".conf") {
         argv.insert(0, run.text(printed!("server")));
     }
-    let Some((program, args)) = argv.split_first() else { return Err(End(String::new(), 0)) };
+    let Some((program, args)) = argv.split_first() else { return Err(End("".into(), 0)) };
     let is_server = program == run.kind.server() || *program == run.text(printed!("server"));
     let fresh = match run.kind {
         _ if !is_server || run.version_or_help(args).is_err() => None,

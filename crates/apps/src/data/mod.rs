@@ -137,7 +137,7 @@ pub(super) struct Data {
 enum Role {
     New,
     /// A server that will end with these words and this code.
-    Failing(String, i32),
+    Failing(api::Complaint, i32),
     Server(Box<Server>),
     Client(Box<Session>),
 }

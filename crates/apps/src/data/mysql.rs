@@ -71,7 +71,7 @@ pub(super) fn set_up(run: &mut Run<'_, '_>, args: &[String]) -> Result<Option<Fr
     }
     run.say(printed!("initializing"));
     if is_hashed {
-        run.lacks("MARIADB_ROOT_PASSWORD_HASH", "root recebe uma senha aleatória");
+        run.lacks("MARIADB_ROOT_PASSWORD_HASH", api::note!("note.sql.random"));
     }
     if is_random || is_hashed {
         let drawn = Sha256::digest(run.text(printed!("password-seed")));
@@ -115,7 +115,7 @@ pub(super) fn start(
     args: &[String],
 ) -> Result<(), End> {
     entry::close_socket(run);
-    server.config = configuration(run, args).map_err(|why| End(why, 1))?;
+    server.config = configuration(run, args).map_err(|why| End(why.into(), 1))?;
     if !run.cx.files.is_dir(&run.path(&[server.config.get("dir"), "mysql"].join("/"))) {
         return Err(run.fail(printed!("not-initialized"), 1));
     }
@@ -174,7 +174,7 @@ pub(super) fn open(
         (_, [verb, name]) if among("create drop", verb) => format!("{verb} DATABASE `{name}`"),
         (_, [verb, ..]) if among("ping status version shutdown", verb) => ["\\", verb].concat(),
         (_, [verb, ..]) => {
-            return Err(run.fail(printed!("not-here", verb), 1));
+            return Err(run.lacking(verb, 1));
         }
     };
     Ok(Some(script))

@@ -160,7 +160,7 @@ impl Run<'_, '_> {
         };
         match (find("--version", version), find("--help", help)) {
             (Some(_), _) => Err(self.fail(printed!("version"), 0)),
-            (None, Some(flag)) => Err(self.fail(printed!("help", flag), 0)),
+            (None, Some(flag)) => Err(self.help(flag, 0)),
             (None, None) => Ok(()),
         }
     }

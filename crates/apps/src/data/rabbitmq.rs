@@ -52,9 +52,9 @@ pub(super) fn open(run: &mut Run<'_, '_>, options: &Headers) -> Result<Option<St
             written.map_err(|why| cannot_write(run, PLUGINS, why))?;
             Err(run.fail(printed!("enabled", words[1..].join("\n")), 0))
         }
-        None => Err(run.fail(printed!("help", run.name), 64)),
+        None => Err(run.help(run.name, 64)),
         Some(word) if run.text_for(word, printed!("answer", "", "", "")).is_none() => {
-            Err(run.fail(printed!("not-here", word), 64))
+            Err(run.lacking(word, 64))
         }
         Some(word) => Ok(Some(word.clone())),
     }
@@ -88,6 +88,7 @@ pub(super) fn page(run: &Run<'_, '_>, request: &HttpRequest) -> HttpResponse {
     let basic = base64::engine::general_purpose::STANDARD.encode(login(run).join(":"));
     let is_known = request.headers.get("Authorization").strip_prefix("Basic ") == Some(&basic);
     let path = request.path.split('?').next().unwrap_or_default();
+    let mut notes = None;
     let (status, body) = match path.strip_prefix("/api/").and_then(|path| path.split('/').next()) {
         None if path == "/" => return wire::page(200, "text/html", run.text(printed!("page"))),
         None => (404, printed!("api-missing")),
@@ -95,10 +96,14 @@ pub(super) fn page(run: &Run<'_, '_>, request: &HttpRequest) -> HttpResponse {
         Some("health" | "healthchecks" | "aliveness-test") => (200, printed!("api-ok")),
         Some("overview") => (200, printed!("api-overview")),
         Some("queues" | "connections" | "channels" | "consumers") => (200, printed!("api-none")),
-        Some(_) => (501, printed!("api-unmodelled", path)),
+        Some(_) => {
+            let note = notes.insert(api::not_modelled(path));
+            (501, printed!("api-unmodelled", note.plain()))
+        }
     };
     HttpResponse {
         server: "Cowboy".to_owned(),
+        notes: Vec::from_iter(notes),
         ..wire::page(status, "application/json", run.text(body))
     }
 }

@@ -6,6 +6,7 @@
 
 use super::Kind;
 use crate::program::Cx;
+use api::Complaint;
 use os::date::Civil;
 use os::files::{Errno, absolute};
 use os::net::Headers;
@@ -14,7 +15,7 @@ use os::texts::{Section, Text};
 use std::string::FromUtf8Error;
 
 /// A program's last words and its exit code. The words of a failure go to standard error.
-pub(super) struct End(pub(super) String, pub(super) i32);
+pub(super) struct End(pub(super) Complaint, pub(super) i32);
 
 pub(super) struct Run<'a, 'b> {
     pub(super) cx: &'a mut Cx<'b>,
@@ -101,12 +102,12 @@ impl<'a, 'b> Run<'a, 'b> {
         text.fill(lines, &|word| {
             let given = words.iter().find(|(name, _)| *name == word).map(|it| it.1.to_owned());
             let inner = || Some(self.fill(self.find(word)?, text, words));
-            given.or_else(|| self.word(word, text)).or_else(inner)
+            given.or_else(|| self.word(word)).or_else(inner)
         })
     }
 
     /// The value of a placeholder that every text may have.
-    fn word(&self, word: &str, text: &Text) -> Option<String> {
+    fn word(&self, word: &str) -> Option<String> {
         let micros = self.cx.now.0 % 1_000_000;
         Some(match word {
             "v" => self.version.to_owned(),
@@ -115,7 +116,7 @@ impl<'a, 'b> Run<'a, 'b> {
             "host" => self.cx.place.hostname.clone(),
             // editors drop a space at the end of a line
             "space" => " ".to_owned(),
-            "unmodelled" => api::not_modelled(text.values.first()?),
+
             "ms" => format!("{:03}", micros / 1000),
             "us" => format!("{micros:06}"),
             _ if word.starts_with('%') => Civil::at(self.cx.now).format(word),
@@ -134,13 +135,24 @@ impl<'a, 'b> Run<'a, 'b> {
     }
 
     /// Says that the lab lacks something that was asked for, and what happens instead.
-    pub(super) fn lacks(&mut self, what: &str, instead: &str) {
-        self.print(&api::not_modelled_but(what, instead), true);
+    pub(super) fn lacks(&mut self, what: &str, instead: api::Note) {
+        self.cx.complain(api::not_modelled_but(what, instead));
+    }
+
+    /// The end of a program that was asked for something which the lab lacks.
+    pub(super) fn lacking(&self, what: impl Into<api::Words>, code: i32) -> End {
+        End(api::not_modelled(what).behind(&self.text(printed!("own-name"))).into(), code)
+    }
+
+    /// The answer to a wish for help: the version, and that the lab has no more.
+    pub(super) fn help(&self, what: &str, code: i32) -> End {
+        let note = Some(api::not_modelled(what).into());
+        End(Complaint { text: self.text(printed!("version")), note }, code)
     }
 
     /// The end of a client whose input is more than the lab takes.
     pub(super) fn too_long(&self) -> End {
-        self.fail(printed!("not-here", "entrada de mais de 4 MB ou de mais de 200 arquivos"), 1)
+        self.lacking(api::note!("note.data.input"), 1)
     }
 
     /// Prints a text where this server logs.
@@ -161,11 +173,14 @@ impl<'a, 'b> Run<'a, 'b> {
     }
 
     pub(super) fn fail(&self, text: Text, code: i32) -> End {
-        End(self.text(text), code)
+        End(self.text(text).into(), code)
     }
 
-    pub(super) fn end(&mut self, End(text, code): &End) {
-        self.print(text, *code != 0);
+    pub(super) fn end(&mut self, End(why, code): &End) {
+        self.print(&why.text, *code != 0);
+        if let Some(note) = &why.note {
+            self.cx.complain(api::Note::clone(note));
+        }
         self.cx.exit(*code);
     }
 

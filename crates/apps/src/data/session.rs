@@ -360,7 +360,7 @@ impl Session {
 
     /// Takes a server's reply. False if the session does not go on now.
     fn take(&mut self, run: &mut Run<'_, '_>, response: HttpResponse) -> bool {
-        let HttpResponse { status, headers, body, .. } = response;
+        let HttpResponse { status, headers, body, notes, .. } = response;
         if status == NO_PASSWORD && !self.has("no-password") {
             self.ask_password(run);
             return false;
@@ -392,6 +392,7 @@ impl Session {
                 }
             }
         }
+        notes.into_iter().for_each(|note| run.cx.complain(note));
         for (name, value) in headers.0.iter().filter(|(name, _)| !among("error address", name)) {
             self.settings.set(name, value);
         }

@@ -62,19 +62,13 @@ impl Order {
     }
 
     /// Carries it out: the text for standard error, or that with a status.
-    fn run(&self, cx: &mut Cx<'_>, password: &str) -> Result<String, (i32, String)> {
+    fn run(&self, cx: &mut Cx<'_>, password: &str) -> Result<String, (i32, api::Complaint)> {
         let Self { file, user, cost, .. } = self;
         if !(4..=bcrypt::HIGHEST_COST).contains(cost) {
-            return Err((
-                3,
-                format!(
-                    "htpasswd: Unable to encode with bcrypt: {}",
-                    api::not_modelled(&bcrypt::too_costly())
-                ),
-            ));
+            return Err((3, bcrypt::too_costly().behind("htpasswd: ").into()));
         }
         if user.contains(':') {
-            return Err((6, "htpasswd: username contains illegal character ':'".to_owned()));
+            return Err((6, "htpasswd: username contains illegal character ':'".into()));
         }
         let salt = made_up(&format!("{} {} {user}", cx.place.hostname, cx.now.0));
         let line = || match (self.has('B'), self.has('s')) {
@@ -87,17 +81,19 @@ impl Order {
             return Ok(String::new());
         }
         let old = if self.has('c') { Some(String::new()) } else { cx.read(file) };
-        let old =
-            old.ok_or((1, format!("htpasswd: cannot modify file {file}; use '-c' to create it")))?;
+        let old = old.ok_or((
+            1,
+            format!("htpasswd: cannot modify file {file}; use '-c' to create it").into(),
+        ))?;
         let mut lines: Vec<String> = old.lines().map(str::to_owned).collect();
         let at = lines.iter().position(|line| line.starts_with(&format!("{user}:")));
         let said = match at {
             None if self.has('D') => return Ok(format!("User {user} not found\n")),
-            None if self.has('v') => return Err((6, format!("User {user} not found"))),
+            None if self.has('v') => return Err((6, format!("User {user} not found").into())),
             Some(at) if self.has('v') => {
                 return match passwords::verify(password, &lines[at][user.len() + 1..]) {
                     true => Ok(format!("Password for user {user} correct.\n")),
-                    false => Err((3, "password verification failed".to_owned())),
+                    false => Err((3, "password verification failed".into())),
                 };
             }
             Some(at) if self.has('D') => {
@@ -115,7 +111,7 @@ impl Order {
         };
         let text: String = lines.into_iter().map(|line| line + "\n").collect();
         let written = cx.files.write(&absolute(&cx.place.cwd, file), text.into_bytes(), cx.now);
-        written.map_err(|_| (1, format!("htpasswd: cannot create file {file}")))?;
+        written.map_err(|_| (1, format!("htpasswd: cannot create file {file}").into()))?;
         Ok(format!("{said} password for user {user}\n"))
     }
 }
@@ -153,7 +149,10 @@ impl Htpasswd {
         }
         match order.run(cx, if order.has('b') { &order.password } else { first }) {
             Ok(text) => cx.fail(0, text),
-            Err((status, text)) => cx.fail(status, text + "\n"),
+            Err((status, text)) => {
+                cx.complain(text);
+                cx.exit(status);
+            }
         }
     }
 }

@@ -51,7 +51,7 @@ pub fn htpasswd_on_machine(
     cwd: String,
     files: &mut FileTree,
     now: api::Timestamp,
-) -> (String, String, i32) {
+) -> crate::Printed {
     let kind = Kind::Distribution(share::Rc::new(Distribution::Htpasswd(Default::default())));
     let mut app = App {
         kind,
@@ -59,7 +59,7 @@ pub fn htpasswd_on_machine(
         argv: argv.to_vec(),
         asked: 0,
     };
-    crate::printed(&app.resume(now, Input::Start, files))
+    crate::Printed::by(&app.resume(now, Input::Start, files))
 }
 
 pub(super) fn install(software: &str, version: &str, tree: &mut FileTree) -> bool {

@@ -9,6 +9,7 @@ use super::store::Store;
 use super::v2::{Api, Code, Route, refusal, response, uuid, with};
 use crate::passwords::{bcrypt, credentials};
 use crate::program::Cx;
+use api::Complaint;
 use os::date::Civil;
 use os::tls::{Certificate, Issuer};
 use os::{HttpRequest, HttpResponse};
@@ -249,7 +250,13 @@ impl Server {
             let realm = format!("realm=\"{}\"", self.setting("AUTH_HTPASSWD_REALM"));
             let challenge =
                 format!("basic authentication challenge for {}", realm.replace('=', " "));
-            log(cx, "warning", &format!("error authorizing context: {challenge}: {why}"), fields);
+            log(
+                cx,
+                "warning",
+                &format!("error authorizing context: {challenge}: {}", why.plain()),
+                fields,
+            );
+            why.note.into_iter().for_each(|note| cx.complain(*note));
             let refused = refusal(Code::Unauthorized, Some(route.scope(&request.method)));
             return with(refused, "Www-Authenticate", &format!("Basic {realm}"));
         }
@@ -266,7 +273,7 @@ impl Server {
     }
 
     /// The file of users is read for each request: a new user needs no restart.
-    fn admit(&mut self, cx: &Cx<'_>, request: &HttpRequest) -> Result<(), String> {
+    fn admit(&mut self, cx: &Cx<'_>, request: &HttpRequest) -> Result<(), Complaint> {
         let path = self.setting("AUTH_HTPASSWD_PATH");
         if path.is_empty() {
             return Ok(());
@@ -276,12 +283,12 @@ impl Server {
         let hashed = users.lines().find_map(|line| line.trim().strip_prefix(&format!("{user}:")));
         let hashed = hashed.unwrap_or_default();
         if bcrypt::cost(hashed) > Some(bcrypt::HIGHEST_COST) {
-            return Err(api::not_modelled(&bcrypt::too_costly()));
+            return Err(bcrypt::too_costly().into());
         }
         let pair = format!("{hashed} {password}");
         if self.checked.0 != pair {
             self.checked = (pair, bcrypt::verify(&password, hashed));
         }
-        if self.checked.1 { Ok(()) } else { Err("authentication failure".to_owned()) }
+        if self.checked.1 { Ok(()) } else { Err("authentication failure".into()) }
     }
 }

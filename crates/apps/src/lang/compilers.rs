@@ -2,7 +2,7 @@
 
 use super::read::{Language, source, stem};
 use super::running::Running;
-use super::texts::{end, exit, not_modelled};
+use super::texts::{end, exit, not_modelled, pass_over, refuse, unknown_library};
 use super::{Started, command_line, exists, joined, numbers, save, whole};
 use crate::program::{Cx, put};
 use os::{options, printed};
@@ -33,7 +33,7 @@ pub(super) fn go(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
         "mod" | "clean" => return exit(cx, 0),
         "get" if words.has("-d") || module.is_some() => return exit(cx, 0),
         "test" | "vet" | "fmt" | "generate" => {
-            return end(cx, printed!("passed-over", format!("go {command}")));
+            return pass_over(cx, format!("go {command}"));
         }
         "build" | "run" | "install" | "get" => {}
         _ => return not_modelled(cx),
@@ -96,8 +96,14 @@ fn fetch(cx: &mut Cx<'_>, command: &str, address: &str, programs: &str) -> Start
             "built.go",
             &String::from_utf8_lossy(&source),
         ),
-        None if command == "get" => end(cx, printed!("unknown-library", path)),
-        None => end(cx, printed!("go-lacks-program", path)),
+        None if command == "get" => {
+            cx.complain(unknown_library(path));
+            exit(cx, 0)
+        }
+        None => refuse(
+            cx,
+            api::not_modelled_but(format!("go: {path}"), api::note!("note.lang.no-network")),
+        ),
     }
 }
 

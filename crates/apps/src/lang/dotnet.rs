@@ -3,7 +3,7 @@
 use super::java::{BUILT, sources, tag};
 use super::read::{Language, has, source, stem};
 use super::running::Running;
-use super::texts::{contents, end, not_modelled};
+use super::texts::{contents, end, not_modelled, pass_over};
 use super::{Started, command_line, files_below, joined, minor, save, whole};
 use crate::program::{Cx, put};
 use os::{options, printed};
@@ -66,7 +66,7 @@ pub(super) fn dotnet(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started
     let output = output.map_or(usual, |folder| whole(cx, folder));
     match command {
         "restore" => end(cx, printed!("dotnet-restored", project)),
-        "test" => end(cx, printed!("passed-over", "dotnet test")),
+        "test" => pass_over(cx, "dotnet test"),
         "run" => Some(Running::of_text(Language::Sharp, "Program.cs", &source, words.behind())),
         _ => {
             save(cx, &format!("{output}/{name}.dll"), &[BUILT, &source].concat());

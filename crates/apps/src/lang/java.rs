@@ -2,7 +2,7 @@
 
 use super::read::{Language, has, source, stem};
 use super::running::Running;
-use super::texts::{end, end_as, exit};
+use super::texts::{end, end_as, exit, pass_over};
 use super::{Started, command_line, exists, files_below, joined, save};
 use crate::program::Cx;
 use os::{options, printed};
@@ -126,5 +126,5 @@ pub(super) fn build(cx: &mut Cx<'_>, tool: &str, args: &[String]) -> Started {
         save(cx, &archive, &[BUILT, &sources].concat());
         return end_as(cx, tool, printed!("built", name, archive));
     }
-    end(cx, printed!("passed-over", format!("{tool} {}", words.operands(0).join(" "))))
+    pass_over(cx, format!("{tool} {}", words.operands(0).join(" ")))
 }

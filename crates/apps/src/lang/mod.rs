@@ -37,7 +37,7 @@ use os::printed;
 use read::{Language, has, source};
 use running::Running;
 use serde::{Deserialize, Serialize};
-use texts::{TEXTS, end, end_as};
+use texts::{TEXTS, end_as, pass_over};
 
 /// A tool that has done its work ends; a server or a script goes on.
 type Started = Option<Running>;
@@ -90,7 +90,7 @@ impl Lang {
             "java" | "javac" | "jshell" => java::java(cx, name, about, args),
             "mvn" | "gradle" => java::build(cx, name, args),
             "dotnet" => dotnet::dotnet(cx, about, args),
-            _ => end(cx, printed!("passed-over", name)),
+            _ => pass_over(cx, name),
         }
     }
 }

@@ -4,7 +4,7 @@
 
 use super::read::{Address, Language::Node, source};
 use super::running::Running;
-use super::texts::{end, end_as, exit, say};
+use super::texts::{end, end_as, exit, pass_over, refuse, say};
 use super::{Started, command_line, exists, files_below, npm, save, version_of, whole};
 use crate::program::Cx;
 use os::{options, printed};
@@ -84,12 +84,12 @@ pub(super) fn tool(cx: &mut Cx<'_>, name: &str, version: &str, args: &[String]) 
         }
         ("next", "build") => {
             save(cx, ".next/BUILD_ID", version);
-            return end(cx, printed!("passed-over", "next build"));
+            return pass_over(cx, "next build");
         }
         ("next", "" | "dev" | "start") => return Some(Running::default().serving(name, &address)),
         ("react-scripts", "start") => "public",
         ("react-scripts" | "vue-cli-service" | "ng" | "next" | "webpack", other) => {
-            return end(cx, printed!("passed-over", format!("{name} {other}")));
+            return pass_over(cx, format!("{name} {other}"));
         }
         ("vite", "preview") => "dist",
         ("vite", _) => ".",
@@ -120,6 +120,10 @@ fn config(cx: &Cx<'_>, stem: &str) -> String {
 /// Makes a folder of the files in `public` and of the page.
 fn bundle(cx: &mut Cx<'_>, tool: &str, version: &str, page: &str, folder: &str) -> Started {
     let Some(page) = source(cx, page) else {
+        if !matches!(tool, "vite" | "react-scripts") {
+            let what = api::note!("note.lang.no-page", page);
+            return refuse(cx, api::not_modelled_but(what, api::note!("note.lang.create")));
+        }
         return end_as(cx, tool, printed!("lacks-page", whole(cx, "public"), page));
     };
     let folder = &whole(cx, folder);

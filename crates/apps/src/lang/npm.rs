@@ -5,7 +5,9 @@
 
 use super::libraries::{Known, NODE_MODULES, NPM};
 use super::read::{has, source};
-use super::texts::{contents, end, end_as, exit, not_modelled, say, say_as};
+use super::texts::{
+    contents, end, end_as, exit, lacks_library, not_modelled, say_as, unknown_library,
+};
 use super::{Started, command_line, exists, numbers, save, whole};
 use crate::launch::which;
 use crate::program::{Cx, put};
@@ -70,7 +72,7 @@ pub(super) fn manager(cx: &mut Cx<'_>, name: &str, args: &[String]) -> Started {
         let is_there = exists(cx, &format!("node_modules/.bin/{command}"))
             || which(cx.files, command, cx.place).is_some();
         if !is_there && place(cx, "/root/.npm/_npx", command, "").is_none() {
-            return end(cx, printed!("npm-lacks-library", command));
+            return lacks_library(cx, printed!("npm-lacks-library", command), command, Some("@"));
         }
         return become_command(cx, &folder, words.tail.to_vec());
     }
@@ -120,7 +122,7 @@ fn place(cx: &mut Cx<'_>, folder: &str, name: &str, range: &str) -> Option<u32> 
         );
     }
     if known.is_none() && !name.starts_with("@types/") {
-        say(cx, printed!("unknown-library", name));
+        cx.complain(unknown_library(name));
     }
     Some(known.map_or(1, |it| it.packages))
 }
@@ -161,7 +163,7 @@ fn add(
         let (name, range) =
             wish.rsplit_once('@').filter(|it| !it.0.is_empty()).unwrap_or((wish, ""));
         let Some(packages) = place(cx, target, name, range) else {
-            return end(cx, printed!("npm-lacks-library", name));
+            return lacks_library(cx, printed!("npm-lacks-library", name), name, Some("@"));
         };
         count += packages;
         let range = known(name)

@@ -165,13 +165,15 @@ pub(super) fn of_reply(
 ) -> HttpResponse {
     if reply.is_unknown {
         let asked = escaped(&path_of(request));
-        let why =
-            api::not_modelled_but("Esta rota", "só aparecem respostas que são um texto simples");
+        let why = api::not_modelled_but(
+            api::note!("note.lang.route"),
+            api::note!("note.lang.plain-text"),
+        );
         let page = contents(
             "",
-            printed!("page", escaped(path), cx.place.hostname, request.method, asked, why),
+            printed!("page", escaped(path), cx.place.hostname, request.method, asked, why.plain()),
         );
-        return response(200, HTML, &page.unwrap_or_default());
+        return HttpResponse { notes: vec![why], ..response(200, HTML, &page.unwrap_or_default()) };
     }
     let status = reply.status.unwrap_or(200);
     match (reply.file, reply.body) {

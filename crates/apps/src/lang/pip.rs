@@ -5,7 +5,7 @@
 
 use super::libraries::{Known, PIP, PYTHON_MODULES};
 use super::read::{has, source};
-use super::texts::{end, end_as, exit, not_modelled, say};
+use super::texts::{end, end_as, exit, lacks_library, not_modelled, say, skipped, unknown_library};
 use super::{Started, command_line, exists, minor, save, whole};
 use crate::launch::which;
 use crate::program::{Cx, put};
@@ -138,7 +138,7 @@ fn add(cx: &mut Cx<'_>, version: &str, words: &Args, present: &[Library]) -> Sta
         let library = match (known(name), pinned) {
             _ if new.iter().any(|it| same(&it)) => continue,
             _ if wish.starts_with(['.', '/']) && wheel.is_none() => {
-                say(cx, printed!("passed-over", format!("pip install {wish}")));
+                cx.complain(skipped(format!("pip install {wish}")));
                 continue;
             }
             _ if has("pip setuptools wheel", name)
@@ -154,10 +154,10 @@ fn add(cx: &mut Cx<'_>, version: &str, words: &Args, present: &[Library]) -> Sta
                 (known.name.to_owned(), pinned.unwrap_or(known.version).to_owned())
             }
             (_, Some(pinned)) if !name.is_empty() => {
-                say(cx, printed!("unknown-library", name));
+                cx.complain(unknown_library(name));
                 (name.to_owned(), pinned.to_owned())
             }
-            _ => return end(cx, printed!("pip-lacks-library", wish)),
+            _ => return lacks_library(cx, printed!("pip-lacks-library", wish), &wish, Some("==")),
         };
         if !quiet {
             say(cx, printed!("pip-collects", wish, plain(&library.0), library.1));

@@ -2,7 +2,7 @@
 
 use super::read::{Address, Language::Python, has};
 use super::running::Running;
-use super::texts::{contents, end, end_as, exit, not_modelled, say};
+use super::texts::{contents, end, end_as, exit, not_modelled, pass_over, say};
 use super::{Started, command_line, exists, minor, pip, save, version_of, whole};
 use crate::program::{Cx, put};
 use os::{options, printed};
@@ -72,7 +72,7 @@ fn module(cx: &mut Cx<'_>, version: &str, name: &str, args: &[String]) -> Starte
             end(cx, printed!("python-lacks-module", name))
         }
         _ if has("flask gunicorn uvicorn fastapi", name) => server(cx, name, args),
-        _ => end(cx, printed!("passed-over", name)),
+        _ => pass_over(cx, name),
     }
 }
 
@@ -92,7 +92,7 @@ fn django(cx: &mut Cx<'_>, version: &str, args: &[String]) -> Started {
         return exit(cx, 1);
     }
     if words.operand(0) != "runserver" {
-        return end(cx, printed!("passed-over", format!("manage.py {}", words.operand(0))));
+        return pass_over(cx, format!("manage.py {}", words.operand(0)));
     }
     Some(
         Running::of_file(Python, version, "", &[])

@@ -5,7 +5,7 @@
 
 use super::read::{self, has};
 use super::read::{Address, Journal, Language, Listens, Question, Reader, Script, Stop, Variables};
-use super::texts::{TEXTS, end, end_as, say, say_as};
+use super::texts::{TEXTS, end_as, not_run, say, say_as};
 use super::{own_address, pages};
 use crate::program::Cx;
 use crate::web::effort;
@@ -149,7 +149,11 @@ impl Running {
 
     pub(super) fn resume(&mut self, cx: &mut Cx<'_>, input: Input) {
         match input {
-            Input::Start if self.reads_input && cx.place.tty => say(cx, printed!("no-prompt")),
+            Input::Start if self.reads_input && cx.place.tty => {
+                let (what, instead) =
+                    (api::note!("note.lang.prompt"), api::note!("note.lang.any-key"));
+                cx.complain(api::not_modelled_but(what, instead));
+            }
             // without a standard input only a shell's pipe can bring a source
             Input::Start if self.reads_input && !cx.place.stdin => cx.sleep(PIPE_US),
             Input::Timer if self.reads_input && self.script.text.is_none() => cx.exit(0),
@@ -158,7 +162,8 @@ impl Running {
             Input::Stdin(bytes) if self.reads_input && !cx.place.tty => {
                 let source = self.script.text.get_or_insert_default();
                 if source.len() + bytes.len() > read::LONGEST {
-                    end(cx, printed!("not-run", "<stdin>", "1"));
+                    cx.complain(not_run("<stdin>:1"));
+                    cx.exit(0);
                 } else {
                     source.push_str(&String::from_utf8_lossy(&bytes));
                 }
@@ -401,7 +406,7 @@ impl Running {
         if let Some((file, line)) = reader.unread().or(unread).filter(|_| !waits || reader.loops())
             && !std::mem::replace(&mut self.has_noted, true)
         {
-            say(reader.cx, printed!("not-run", file, line));
+            reader.cx.complain(not_run(&format!("{file}:{line}")));
         }
     }
 
@@ -421,6 +426,9 @@ impl Running {
             &self.framework,
             printed!("starts", host, port, module, debug, own, date, version),
         );
+        if self.framework == "fpm" {
+            cx.complain(api::not_modelled_but("FastCGI", api::note!("note.lang.apache")));
+        }
         say_as(cx, &self.framework, place);
         if debug == "on" {
             say_as(cx, &self.framework, printed!("debugs"));

@@ -4,7 +4,7 @@ use super::libraries::GEMS as KNOWN;
 use super::read::Language::{Php, Ruby};
 use super::read::{Address, source};
 use super::running::Running;
-use super::texts::{end, exit, not_modelled, say};
+use super::texts::{end, exit, lacks_library, not_modelled, say, unknown_library};
 use super::{Started, command_line, exists, save, whole};
 use crate::program::Cx;
 use os::{options, printed};
@@ -72,7 +72,9 @@ pub(super) fn ruby(cx: &mut Cx<'_>, name: &str, version: &str, args: &[String]) 
         }
         ("gem", "install") => {
             match words.operands(1).iter().find(|gem| !KNOWN.contains(&gem.as_str())) {
-                Some(unknown) => end(cx, printed!("gem-lacks-library", unknown)),
+                Some(unknown) => {
+                    lacks_library(cx, printed!("gem-lacks-library", unknown), unknown, None)
+                }
                 None => {
                     words.operands(1).iter().for_each(|gem| add(cx, gem));
                     exit(cx, 0)
@@ -93,12 +95,8 @@ pub(super) fn ruby(cx: &mut Cx<'_>, name: &str, version: &str, args: &[String]) 
 
 fn add(cx: &mut Cx<'_>, gem: &str) {
     save(cx, &format!("{GEMS}/{gem}/version"), "");
-    say(
-        cx,
-        if KNOWN.contains(&gem) {
-            printed!("gem-installed", gem)
-        } else {
-            printed!("unknown-library", gem)
-        },
-    );
+    match KNOWN.contains(&gem) {
+        true => say(cx, printed!("gem-installed", gem)),
+        false => cx.complain(unknown_library(gem)),
+    }
 }

@@ -6,7 +6,7 @@
 use super::table::{self, Family, Package};
 use crate::Step;
 use crate::program::write;
-use api::Timestamp;
+use api::{Complaint, Timestamp};
 use os::FileTree;
 use os::files::{Entry, Node};
 use os::getopt::Args;
@@ -66,17 +66,17 @@ impl<'a> Job<'a> {
         self.steps.push(Step::Out([line.as_ref(), "\n"].concat().into_bytes()));
     }
 
-    pub(super) fn warn(&mut self, line: impl AsRef<str>) {
-        self.steps.push(Step::Err([line.as_ref(), "\n"].concat().into_bytes()));
+    pub(super) fn warn(&mut self, line: impl Into<Complaint>) {
+        self.steps.extend(Step::complaining(line.into()));
     }
 
-    pub(super) fn fail(&mut self, status: i32, line: impl AsRef<str>) -> Done {
+    pub(super) fn fail(&mut self, status: i32, line: impl Into<Complaint>) -> Done {
         self.warn(line);
         Err(Stop::Status(status))
     }
 
     pub(super) fn not_modelled(&mut self, what: &str) -> Done {
-        self.fail(1, api::not_modelled(&format!("{} {what}", self.program)))
+        self.fail(1, api::not_modelled(format!("{} {what}", self.program)))
     }
 
     /// Asks whether to go on. The second run drops what the first has printed.
@@ -200,7 +200,7 @@ impl<'a> Job<'a> {
         for mut it in plan {
             let mut after = self.files.clone();
             if self.find(&it.name).is_some_and(|package| !package.unpack(&mut after)) {
-                let instead = "o pacote consta como instalado, mas não roda";
+                let instead = api::note!("note.lang.not-run");
                 self.warn(api::not_modelled_but(&it.name, instead));
             }
             if let Ok(root) = after.get("/") {

@@ -28,7 +28,8 @@ use api::Timestamp;
 use job::{Job, MOST_WORDS, Stop};
 use os::FileTree;
 use os::getopt::Args;
-use os::samples::DOCKER_IS_THERE;
+
+use crate::Printed;
 use serde::{Deserialize, Serialize};
 use table::{Family, Package};
 
@@ -83,7 +84,7 @@ impl Packages {
             }
             ("missing" | "check", _) => {
                 let name = cx.argv.first().map_or("", String::as_str);
-                cx.err(api::not_modelled(name) + "\n");
+                cx.complain(api::not_modelled(name));
                 Stop::Status(1)
             }
             ("as", _) => return run_as(cx),
@@ -169,7 +170,7 @@ fn manage(job: &mut Job<'_>, args: &[String]) -> Stop {
     let done = if args.len() > MOST_WORDS {
         job.fail(
             1,
-            api::not_modelled(&format!("{} com mais de {MOST_WORDS} palavras", job.program)),
+            api::not_modelled(api::note!("note.words", name = job.program, most = MOST_WORDS)),
         )
     } else {
         run(job)
@@ -206,9 +207,9 @@ fn run_as(cx: &mut Cx<'_>) {
     }
 }
 
-/// `apt`, `apt-get` or `dpkg` on a machine: its output, its errors and its status. A machine has
-/// Docker, the packages whose programs it `has`, and all libraries. It gets no others, and says so.
-pub fn on_machine(argv: &[String], has: &dyn Fn(&str) -> bool) -> (String, String, i32) {
+/// `apt`, `apt-get` or `dpkg` on a machine. A machine has Docker, the packages whose programs it
+/// `has`, and all libraries. It gets no others, and says so.
+pub fn on_machine(argv: &[String], has: &dyn Fn(&str) -> bool) -> Printed {
     let mut files = FileTree::new();
     write(&mut files, "/etc/os-release", "ID=debian\nVERSION_CODENAME=bookworm\n");
     write(&mut files, "/var/lib/apt/lists/Packages", "");
@@ -219,9 +220,10 @@ pub fn on_machine(argv: &[String], has: &dyn Fn(&str) -> bool) -> (String, Strin
     let is_docker = |name: &str| name.starts_with("docker") || name.starts_with("containerd");
     let mut remarks = Vec::new();
     if matches!(verb, "remove" | "purge") {
-        return (String::new(), api::without_effect(&format!("{program} {verb}")) + "\n", 0);
+        let notes = vec![api::without_effect(format!("{program} {verb}"))];
+        return Printed { notes, ..Printed::default() };
     } else if verb == "install" && names.iter().any(|name| is_docker(name)) {
-        remarks.push(DOCKER_IS_THERE.to_owned());
+        remarks.push(api::note!("note.host.has-docker"));
     }
     let (mut there, mut lacking) = (String::new(), Vec::new());
     for name in line.rest.iter().take(MOST_WORDS).map(|word| job::bare(word)) {
@@ -235,8 +237,8 @@ pub fn on_machine(argv: &[String], has: &dyn Fn(&str) -> bool) -> (String, Strin
         }
     }
     if !lacking.is_empty() {
-        let instead = "a máquina segue sem isso; programas se instalam em contêineres";
-        remarks.push(api::not_modelled_but(&lacking.join(", "), instead));
+        let instead = api::note!("note.host.packages");
+        remarks.push(api::not_modelled_but(lacking.join(", "), instead));
     }
     let mut kept = line.clone();
     kept.rest.retain(|word| !lacking.contains(&job::bare(word)));
@@ -244,7 +246,7 @@ pub fn on_machine(argv: &[String], has: &dyn Fn(&str) -> bool) -> (String, Strin
     let mut job = Job::new(program, &kept, &mut files, Timestamp(0));
     job.tty = true;
     let stop = manage(&mut job, args);
-    let (out, err, _) = crate::printed(&job.steps);
-    let err = remarks.iter().fold(err, |text, remark| text + remark + "\n");
-    (out, err, if let Stop::Status(status) = stop { status } else { 1 })
+    let mut printed = Printed::by(&job.steps);
+    printed.notes.extend(remarks);
+    Printed { status: if let Stop::Status(status) = stop { status } else { 1 }, ..printed }
 }

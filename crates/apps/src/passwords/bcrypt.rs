@@ -13,9 +13,9 @@ const SUBKEYS: usize = 18;
 /// Each step of the cost doubles the work, and the page stands still meanwhile.
 pub(crate) const HIGHEST_COST: u32 = 12;
 
-/// The words for a hash that would take the lab too long.
-pub(crate) fn too_costly() -> String {
-    format!("bcrypt com custo acima de {HIGHEST_COST}")
+/// The note about a hash that would take the lab too long.
+pub(crate) fn too_costly() -> api::Note {
+    api::not_modelled(api::note!("note.image.bcrypt", most = HIGHEST_COST))
 }
 const TEXT: GeneralPurpose = GeneralPurpose::new(&BCRYPT, NO_PAD);
 

@@ -174,6 +174,7 @@ impl World {
             Step::Out(bytes) | Step::Err(bytes) => {
                 process.output += &String::from_utf8_lossy(&bytes)
             }
+            Step::Note(note) => process.output += &(note.plain() + "\n"),
             Step::Sleep(us) => process.wakes = Some(self.now.saturating_add(us)),
             Step::Exit(status) => process.status = process.status.or(Some(status)),
             Step::Facts(number) => {

@@ -35,7 +35,7 @@ fn strings_and_counters() {
             ("-n 1 exists n", "(integer) 0"),
             ("select 16", "(error) ERR DB index is out of range"),
             ("sett a", "(error) ERR unknown command 'sett', with args beginning with: 'a' "),
-            ("zadd z 1 a", &format!("(error) ERR {}", api::not_modelled("ZADD"))),
+            ("zadd z 1 a", &format!("(error) ERR {0}\n{0}", api::not_modelled("ZADD").plain())),
         ],
     );
 }

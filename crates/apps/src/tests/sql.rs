@@ -124,7 +124,10 @@ fn what_is_not_modelled_says_so() {
         "delete from t returning n",
     ] {
         let (output, status) = world.status("db", &format!("{PSQL}'{sql}'"));
-        assert!(output.ends_with(&api::not_modelled("")) && status == 1, "{sql}: {output}");
+        assert!(
+            output.ends_with(&api::not_modelled("").plain()[2..]) && status == 1,
+            "{sql}: {output}"
+        );
     }
     expect(&mut world, PSQL, &[("select count(*) from t", "3")]);
 }

@@ -18,7 +18,7 @@ fn of_data_servers() {
         include_str!("../data/rabbitmq.txt"),
         include_str!("../data/memcached.txt"),
     ]);
-    let of_all = ["v", "name", "program", "host", "space", "unmodelled", "ms", "us"];
+    let of_all = ["v", "name", "program", "host", "space", "ms", "us"];
     let of_clients = ["peer", "port", "user", "database"];
     assert_eq!(faults_in("src/data", texts, &[&of_all[..], &of_clients].concat()), [""; 0]);
 }

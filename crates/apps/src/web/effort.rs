@@ -3,7 +3,7 @@
 //! Servers that ask one another in a circle can multiply a request without end. Each request and
 //! each response therefore carries the work so far, in steps of the reader of apps.
 
-use super::front::{TEXT, response};
+use super::front::refused;
 use os::net::{HttpRequest, HttpResponse, NetAnswer};
 
 /// The least that a server counts for a request, or for an answer to its own question.
@@ -27,8 +27,8 @@ pub(crate) fn after(effort: u32, answer: &NetAnswer) -> u32 {
 /// The response to a request that may cause no more work.
 pub(crate) fn refusal(request: &HttpRequest) -> Option<HttpResponse> {
     (request.effort >= MOST).then(|| {
-        let instead = "veja se os servidores chamam uns aos outros em círculo";
-        let why = api::not_modelled_but("requisição que gera tantas outras", instead);
-        response(508, TEXT, &(why + "\n"))
+        let instead = api::note!("note.web.circle");
+        let why = api::not_modelled_but(api::note!("note.web.effort"), instead);
+        refused(508, why)
     })
 }

@@ -294,6 +294,12 @@ pub(crate) fn response(status: u16, kind: &str, body: &str) -> HttpResponse {
     HttpResponse { status, content_type, body, ..HttpResponse::default() }
 }
 
+/// The answer to a request that needs something which the lab lacks.
+pub(crate) fn refused(status: u16, note: api::Note) -> HttpResponse {
+    let plain = response(status, TEXT, &(note.plain() + "\n"));
+    HttpResponse { notes: vec![note], ..plain }
+}
+
 /// A request's path without its query; `..` cannot lead above `/`.
 pub(crate) fn path_of(request: &HttpRequest) -> String {
     let path = request.path.split('?').next().unwrap_or_default();

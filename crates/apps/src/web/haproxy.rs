@@ -7,6 +7,7 @@
 use super::front::{HTML, Route, Rules, Turns, Upstream, in_turn, port_of, response, upstream};
 use crate::Input;
 use crate::program::Cx;
+use api::Complaint;
 use os::net::{HttpRequest, HttpResponse};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -57,14 +58,14 @@ impl Haproxy {
         Self { version, sections: Vec::new(), turns: Turns::new() }
     }
 
-    fn load(&mut self, cx: &Cx<'_>) -> Result<(), String> {
+    fn load(&mut self, cx: &Cx<'_>) -> Result<(), Complaint> {
         let path = cx.args().iter().skip_while(|word| *word != "-f").nth(1);
         let path = path.ok_or("No configuration file specified")?;
         let text = cx.read(path).ok_or_else(|| {
             format!("Cannot open configuration file/directory {path} : No such file or directory")
         })?;
         if text.len() > MOST_BYTES {
-            return Err(api::not_modelled("configuração de mais de 256 kB"));
+            return api::lacking(api::note!("note.web.config"));
         }
         let mut sections: Vec<Section> = Vec::new();
         for (number, line) in (1..).zip(text.lines()) {
@@ -97,8 +98,12 @@ impl Rules for Haproxy {
             match self.load(cx) {
                 Ok(()) if checks => cx.fail(0, "Configuration file is valid\n"),
                 Ok(()) => cx.err("[NOTICE]   (1) : Loading success.\n"),
-                Err(why) if starts => cx.fail(1, format!("[ALERT]    (1) : config : {why}\n")),
-                Err(why) => cx.err(format!("[ALERT]    (1) : config : {why}\n")),
+                Err(why) => {
+                    cx.complain(why.behind("[ALERT]    (1) : config : "));
+                    if starts {
+                        cx.exit(1);
+                    }
+                }
             }
         }
     }

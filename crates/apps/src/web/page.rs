@@ -52,7 +52,7 @@ impl Page {
     pub(super) fn new(name: &str, about: &str) -> Option<Self> {
         let mut parts = about.splitn(3, '|');
         let (ports, log, page) = match name {
-            "any" => ("", "", "<title>Substituto em {host}</title>".to_owned()),
+            "any" => ("", "", "<title>{host}</title>".to_owned()),
             "page" | "one-page" => (parts.next()?, parts.next()?, parts.next()?.to_owned()),
             "worker" => ("", about, String::new()),
             "flask" => {
@@ -82,25 +82,27 @@ impl Page {
     }
 
     fn stand_in_response(&self, cx: &Cx<'_>, request: &HttpRequest, found: bool) -> HttpResponse {
-        let (page, remark) = (fill(&self.page, cx, request), self.remark());
+        let (page, note) = (fill(&self.page, cx, request), self.remark());
         let title = page.strip_prefix("<title>").and_then(|it| it.strip_suffix("</title>"));
-        match (found, title, page.strip_suffix('}')) {
+        let remark = note.plain();
+        let sent = match (found, title, page.strip_suffix('}')) {
             (false, ..) => response(404, HTML, &format!("{NOT_FOUND}{remark}\n")),
-            (true, Some(title), _) => stand_in_page(request, title, &remark),
+            (true, Some(title), _) => return stand_in_page(request, title, note),
             (true, None, Some(open)) => {
                 response(200, "application/json", &format!("{open},\"enxame\":\"{remark}\"}}\n"))
             }
             (true, None, None) => response(200, HTML, &format!("{page}\n<p>{remark}</p>\n")),
-        }
+        };
+        HttpResponse { notes: vec![note], ..sent }
     }
 
-    fn remark(&self) -> String {
+    fn remark(&self) -> api::Note {
         let instead = match (self.part, self.ports.is_empty()) {
-            (Part::Unknown, _) => "este substituto responde com uma página em qualquer porta",
-            (_, true) => "este substituto só fica rodando",
-            (_, false) => "este substituto tem só uma página",
+            (Part::Unknown, _) => api::note!("note.stand-in.any-port"),
+            (_, true) => api::note!("note.stand-in.runs"),
+            (_, false) => api::note!("note.stand-in.one-page"),
         };
-        api::not_modelled_but("o programa desta imagem", instead)
+        api::not_modelled_but(api::note!("note.stand-in.program"), instead)
     }
 
     /// The page, or a 404 if it was not `found`. Flask logs the request.
@@ -147,13 +149,14 @@ fn drawn(line: &str) -> Option<HttpResponse> {
     Some(document(&title, CARD, &format!("<h1>{title}</h1><p><code>host={facts}</code></p>")))
 }
 
-/// The page of a stand-in: a title, and the lab's remark.
-pub(super) fn stand_in_page(request: &HttpRequest, title: &str, remark: &str) -> HttpResponse {
-    let title = escaped(title);
-    match is_wanted(request) {
-        true => document(&title, CARD, &format!("<h1>{title}</h1><p lang=pt-BR>{remark}</p>")),
+/// The page of a stand-in: a title, with the lab's note beside it.
+pub(super) fn stand_in_page(request: &HttpRequest, title: &str, note: api::Note) -> HttpResponse {
+    let (title, remark) = (escaped(title), note.plain());
+    let page = match is_wanted(request) {
+        true => document(&title, CARD, &format!("<h1>{title}</h1>")),
         false => response(200, HTML, &format!("<title>{title}</title>\n<p>{remark}</p>\n")),
-    }
+    };
+    HttpResponse { notes: vec![note], ..page }
 }
 
 pub(super) const NOT_FOUND: &str =
@@ -194,9 +197,11 @@ impl Program for Page {
             }
             cx.reply(*number, outcome);
         } else if matches!(input, Input::Start) {
-            let remark = (self.part != Part::Whole).then(|| self.remark());
-            for text in [self.log.clone()].into_iter().chain(remark).filter(|it| !it.is_empty()) {
-                cx.out(text + "\n");
+            if !self.log.is_empty() {
+                cx.out(format!("{}\n", self.log));
+            }
+            if self.part != Part::Whole {
+                cx.complain(self.remark());
             }
             if self.flask {
                 cx.err(FLASK_WARNING);

@@ -179,7 +179,9 @@ fn refusal(command: &str, shown: &Shown) -> String {
         return say!("import.unknown-program", program);
     }
     let errors = shown.finished.iter().map(|finished| finished.stderr.as_str());
-    match errors.chain([shown.screen.as_str()]).find_map(first_words) {
+    let notes = shown.finished.iter().flat_map(|finished| &finished.notes);
+    let noted = notes.last().map(|note| note.worded(&locale::Tongue::reader().wording()));
+    match errors.chain(noted.as_deref()).chain([shown.screen.as_str()]).find_map(first_words) {
         Some(says) => say!("import.command-fails", command, error = says),
         None => say!("import.command-fails-silently", command, status = shown.exit),
     }

@@ -67,8 +67,16 @@ impl Ended {
         };
         let shown = &self.entry.expected;
         ![0, INTERRUPTED].contains(&self.line.exit)
-            && (shown.is_empty() || !matches(shown, &self.line.screen))
+            && (shown.is_empty() || !self.shows(shown))
             && !step.check.lines.iter().flat_map(|line| &line.claims).any(expects)
+    }
+
+    /// Whether the line's output is this one, with or without the lab's notes in some language.
+    fn shows(&self, expected: &[String]) -> bool {
+        let FinishedLine { screen, notes, .. } = &self.line;
+        let noted = |tongue: &locale::Tongue| api::with_notes(screen, notes, &tongue.wording());
+        matches(expected, screen)
+            || locale::Tongue::ALL.iter().any(|it| matches(expected, &noted(it)))
     }
 
     /// The command waited for a service until the proof gave it up.
@@ -79,7 +87,8 @@ impl Ended {
 
     /// Docker's own words, and the explanation that a learner would get.
     pub(super) fn cause(&self, desk: &Desk) -> Cause {
-        let FinishedLine { line, screen, machine, .. } = &self.line;
+        let FinishedLine { line, screen, notes, machine, .. } = &self.line;
+        let screen = &api::with_notes(screen, notes, &locale::Tongue::reader().wording());
         let lines = || screen.lines().map(str::trim).filter(|line| !line.is_empty());
         let telling = ["Error", "unknown ", "No such", "no suitable", "non-zero"];
         let said = lines().find(|line| telling.iter().any(|word| line.contains(word)));
@@ -126,7 +135,7 @@ fn odd_sign(line: &str) -> Option<String> {
 /// The first line of an expected output that the lab does not print.
 pub(super) fn difference(ended: &Ended) -> Option<Cause> {
     let (Entry { expected, place, .. }, got) = (&ended.entry, &ended.line.screen);
-    if expected.is_empty() || matches(expected, got) {
+    if expected.is_empty() || ended.shows(expected) {
         return None;
     }
     let is_action = |line: &String| {

@@ -4,9 +4,10 @@ use super::Program::{Plugin, Standalone};
 use super::form::{self, Place};
 use super::strict;
 use super::variables::Expander;
+use crate::Dict;
 use crate::schema::{self, objections, validate};
 use crate::value::{items, sub};
-use crate::{Dict, too_many};
+use api::Complaint;
 use api::Release::{self, V29};
 use serde_json::{Value, json};
 use yaml::Dialect;
@@ -32,25 +33,28 @@ impl File {
         dir: &str,
         expander: &mut Expander,
         interpolate: bool,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, Complaint> {
         let (top, replaced) = read(bytes, name, expander)?;
         let versioned = top.contains_key("version");
         let mut top = valid(top, name, expander, interpolate)?;
         let home = expander.vars.get("HOME").map_or("/root", String::as_str);
-        lengthen(&mut top, &Place { dir, home }, expander.release)
-            .map_err(|why| expander.release.pick(why.clone(), strict::respelt(&why)))?;
+        lengthen(&mut top, &Place { dir, home }, expander.release).map_err(|why| {
+            expander
+                .release
+                .pick(why.clone(), Complaint { text: strict::respelt(&why.text), ..why })
+        })?;
         Ok(Self { path: path.to_owned(), top, versioned, replaced })
     }
 }
 
 /// A file's values, and the places that it replaces.
-fn read(bytes: &[u8], name: &str, expander: &Expander) -> Result<(Dict, Vec<String>), String> {
+fn read(bytes: &[u8], name: &str, expander: &Expander) -> Result<(Dict, Vec<String>), Complaint> {
     let (program, release) = (expander.program, expander.release);
     let dialect = program.pick(Dialect::Python, release.pick(Dialect::Plugin, Dialect::Plugin5));
     yaml::read_tagged(bytes, dialect, name).map_err(|why| match why {
         _ if program == Standalone || release == V29 => why,
-        _ if bytes.trim_ascii().is_empty() => "empty compose file".to_owned(),
-        _ => format!("parsing {name}: {why}"),
+        _ if bytes.trim_ascii().is_empty() => "empty compose file".into(),
+        _ => why.behind(&format!("parsing {name}: ")),
     })
 }
 
@@ -60,7 +64,7 @@ fn valid(
     name: &str,
     expander: &mut Expander,
     interpolate: bool,
-) -> Result<Dict, String> {
+) -> Result<Dict, Complaint> {
     let (program, release) = (expander.program, expander.release);
     let first_format = program == Standalone && objections::outline(&top, name)?;
     if first_format {
@@ -74,7 +78,7 @@ fn valid(
         expander.interpolate(&mut top)?;
     }
     if release == V29 {
-        return strict::check(top, name);
+        return Ok(strict::check(top, name)?);
     }
     if program == Plugin {
         validate::against(&top, schema::PLUGIN)
@@ -101,12 +105,12 @@ fn first_to_latest(mut services: Dict) -> Dict {
     Dict::from_iter([("version".to_owned(), "1".into()), ("services".to_owned(), services.into())])
 }
 
-fn lengthen(top: &mut Dict, place: &Place<'_>, release: Release) -> Result<(), String> {
+fn lengthen(top: &mut Dict, place: &Place<'_>, release: Release) -> Result<(), Complaint> {
     let mut ports = 0;
     for (section, entries) in top.iter_mut().filter(|(section, _)| !section.starts_with("x-")) {
         let Value::Object(entries) = entries else { continue };
         if entries.len() > super::MOST {
-            return Err(too_many(super::MOST, &format!("entradas em {section}")));
+            return api::lacking(api::note!("note.compose.entries", most = super::MOST, section));
         }
         for (name, entry) in entries {
             if entry.is_null() {

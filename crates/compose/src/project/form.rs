@@ -8,7 +8,7 @@ use crate::stack::short;
 use crate::syntax::{few_ports, port_spec};
 use crate::value::{flag, go_text, text, word};
 use crate::{Dict, absolute};
-use api::Release;
+use api::{Complaint, Release};
 use serde_json::{Value, json};
 
 /// Where a file's relative paths begin.
@@ -60,7 +60,7 @@ fn to_mapping(value: Option<&mut Value>, nothing: &Value) {
 }
 
 /// Makes a service's short forms long.
-pub fn service(spec: &mut Dict, place: &Place<'_>) -> Result<(), String> {
+pub fn service(spec: &mut Dict, place: &Place<'_>) -> Result<(), Complaint> {
     for (key, value) in spec.iter_mut() {
         match key.as_str() {
             "environment" | "networks" => to_mapping(Some(value), &Value::Null),
@@ -153,7 +153,7 @@ pub(super) fn object(name: &str, object: &mut Dict, place: &Place<'_>) {
     }
 }
 
-fn ports(list: &[Value]) -> Result<Vec<Value>, String> {
+fn ports(list: &[Value]) -> Result<Vec<Value>, Complaint> {
     let mut ports = Vec::new();
     for item in list {
         if item.is_object() {

@@ -5,7 +5,8 @@ use super::file::File;
 use super::variables::Expander;
 use super::{Program, form};
 use crate::value::{entries, items, maps, scoped, sub, text, word, words};
-use crate::{Dict, MOST_BYTES, Vars, too_many};
+use crate::{Dict, MOST_BYTES, Vars};
+use api::Complaint;
 use api::Release::{self, V29};
 use serde_json::{Value, json};
 use std::cmp::Reverse;
@@ -62,7 +63,7 @@ impl Sources {
         [path, name]: [&str; 2],
         release: Release,
         trail: &mut Vec<String>,
-    ) -> Result<Dict, String> {
+    ) -> Result<Dict, Complaint> {
         let file = self.known.iter().find(|file| file.path == path);
         let spec = file.and_then(|file| sub(sub(&file.top, "services")?, name));
         let missing = || {
@@ -80,10 +81,10 @@ impl Sources {
         let again = trail.contains(&here);
         trail.push(here);
         if again {
-            return Err(format!("Circular reference:\n  {}", trail.join("\n  extends ")));
+            return Err(format!("Circular reference:\n  {}", trail.join("\n  extends ")).into());
         }
         if trail.len() > DEEPEST {
-            return Err(too_many(DEEPEST, "níveis de extends"));
+            return api::lacking(api::note!("note.compose.extends", most = DEEPEST));
         }
         let from = extends["file"].as_str().unwrap_or(path);
         let mut base = self.extended([from, &word(&extends["service"])], release, trail)?;
@@ -196,7 +197,7 @@ pub struct Project {
 
 impl Project {
     /// The project of one file with nothing around it; the files that it names are empty.
-    pub fn alone(text: &[u8], program: Program, release: Release) -> Result<Self, String> {
+    pub fn alone(text: &[u8], program: Program, release: Release) -> Result<Self, Complaint> {
         let vars = Vars::from([("TAG".to_owned(), "latest".to_owned())]);
         let expander = &mut Expander::new(program, release, vars);
         let file =
@@ -249,20 +250,22 @@ impl Project {
         sources: &Sources,
         builds: bool,
         warnings: &mut Vec<String>,
-    ) -> Result<(), String> {
+    ) -> Result<(), Complaint> {
         let release = self.release;
         if release == V29
             && sources.laid.iter().all(|file| file.top.keys().all(|key| key == "version"))
         {
-            return Err("empty compose file".to_owned());
+            return Err("empty compose file".into());
         }
         let mut specs = Dict::new();
         let mut size = 0;
-        let mut weigh = |spec: Dict| {
+        let mut weigh = |spec: Dict| -> Result<Value, Complaint> {
             let spec = Value::Object(spec);
             size += spec.to_string().len();
             let fits = size <= 2 * MOST_BYTES;
-            fits.then_some(spec).ok_or_else(|| too_many(2 * MOST_BYTES, "bytes num projeto"))
+            fits.then_some(spec).ok_or_else(|| {
+                api::not_modelled(api::note!("note.compose.project", most = 2 * MOST_BYTES)).into()
+            })
         };
         for file in &sources.laid {
             form::forget(&mut specs, &file.replaced, "services.");
@@ -282,7 +285,11 @@ impl Project {
             }
         }
         if specs.len() > super::MOST {
-            return Err(too_many(super::MOST, "entradas em services"));
+            return api::lacking(api::note!(
+                "note.compose.entries",
+                most = super::MOST,
+                section = "services"
+            ));
         }
         if program == Standalone {
             super::checks::externals(self)?;
@@ -329,7 +336,8 @@ impl Project {
                 return Err(format!(
                     "build path {context} either does not exist, is not accessible, or is not a \
                      valid URL."
-                ));
+                )
+                .into());
             }
             super::checks::service(self, service, program)?;
         }
@@ -368,8 +376,8 @@ impl Project {
         program: Program,
         spec: &mut Dict,
         mut all: Dict,
-        weigh: &mut dyn FnMut(&str) -> Result<(), String>,
-    ) -> Result<(), String> {
+        weigh: &mut dyn FnMut(&str) -> Result<(), Complaint>,
+    ) -> Result<(), Complaint> {
         let from_files = spec.shift_remove("env_file").is_some();
         if from_files || spec.contains_key("environment") {
             all.extend(sub(spec, "environment").cloned().unwrap_or_default());
@@ -377,7 +385,8 @@ impl Project {
             {
                 return Err(format!(
                     "environment variable name '{name}' may not contain whitespace."
-                ));
+                )
+                .into());
             }
             spec.insert("environment".to_owned(), all.into());
         }
@@ -406,7 +415,7 @@ impl Project {
 
     /// Sorts the services as `docker-compose` does: from the last one on, each goes before all
     /// that need it.
-    fn order(&mut self, program: Program) -> Result<(), String> {
+    fn order(&mut self, program: Program) -> Result<(), Complaint> {
         if program == Plugin {
             self.services.sort_by(|a, b| a.name.cmp(&b.name));
         }
@@ -443,7 +452,7 @@ struct Walk<'a> {
 }
 
 impl<'a> Walk<'a> {
-    fn visit(&mut self, name: &'a str) -> Result<(), String> {
+    fn visit(&mut self, name: &'a str) -> Result<(), Complaint> {
         if self.left.contains_key(name) {
             return Ok(());
         }
@@ -459,15 +468,15 @@ impl<'a> Walk<'a> {
                         cycle.iter().enumerate().min_by_key(|(_, it)| **it).map_or(0, |(at, _)| at);
                     cycle.rotate_left(first);
                     cycle.extend(cycle.first().copied());
-                    format!("dependency cycle detected: {}", cycle.join(" -> "))
+                    format!("dependency cycle detected: {}", cycle.join(" -> ")).into()
                 }
                 _ if self.program == Plugin => {
-                    format!("cycle found: {} -> {name}", trail.join(" -> "))
+                    format!("cycle found: {} -> {name}", trail.join(" -> ")).into()
                 }
                 Some(last) if *last == name => {
-                    format!("A service can not depend on itself: {name}")
+                    format!("A service can not depend on itself: {name}").into()
                 }
-                _ => format!("Circular dependency between {}", trail.join(" and ")),
+                _ => format!("Circular dependency between {}", trail.join(" and ")).into(),
             });
         }
         self.trail.push(name);

@@ -5,8 +5,8 @@
 
 use super::Program::{self, Plugin, Standalone};
 use crate::stack::template::{cast, each_scalar, not_cast};
-use crate::{Dict, MOST_BYTES, Vars, too_many};
-use api::Release;
+use crate::{Dict, MOST_BYTES, Vars};
+use api::{Complaint, Release};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use template::quote;
@@ -112,7 +112,7 @@ impl Expander {
     }
 
     /// Replaces the variables in a file, and makes numbers and truths of texts where they belong.
-    pub(super) fn interpolate(&mut self, file: &mut Dict) -> Result<(), String> {
+    pub(super) fn interpolate(&mut self, file: &mut Dict) -> Result<(), Complaint> {
         let program = self.program;
         each_scalar(file, &mut Vec::new(), &mut |path, value| {
             let Value::String(text) = value else {
@@ -145,7 +145,7 @@ impl Expander {
 
     /// The entries of an `.env` file; a name alone has no value. A line that makes no sense is
     /// skipped. `adopt`: they become variables, unless the environment has them.
-    pub fn dotenv(&mut self, bytes: &[u8], path: &str, adopt: bool) -> Result<Dict, String> {
+    pub fn dotenv(&mut self, bytes: &[u8], path: &str, adopt: bool) -> Result<Dict, Complaint> {
         crate::short_enough(bytes)?;
         let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
         if self.program == Standalone {
@@ -170,7 +170,7 @@ impl Expander {
             }
             entries.insert(name.to_owned(), value.into());
             if entries.len() > MOST_ENTRIES {
-                return Err(too_many(MOST_ENTRIES, "variáveis num arquivo"));
+                return api::lacking(api::note!("note.compose.variables", most = MOST_ENTRIES));
             }
         }
         self.added = own.added;
@@ -182,7 +182,7 @@ impl Expander {
     }
 
     /// A value of an `.env` file. `docker-compose` replaces only variables in braces.
-    fn unquoted(&mut self, raw: &str, program: Program) -> Result<String, String> {
+    fn unquoted(&mut self, raw: &str, program: Program) -> Result<String, Complaint> {
         let quoted = |quote: char| Some(raw.strip_prefix(quote)?.rsplit_once(quote)?.0);
         let text = match (quoted('"'), quoted('\'')) {
             (Some(text), _) => text.replace("\\n", "\n").replace("\\\"", "\""),
@@ -246,37 +246,40 @@ fn legible_names(bytes: &[u8]) -> Result<(), String> {
     Ok(())
 }
 
-fn too_deep() -> String {
-    too_many(DEEPEST, "variáveis umas dentro das outras")
+fn too_deep() -> Complaint {
+    api::not_modelled(api::note!("note.compose.nested", most = DEEPEST)).into()
 }
 
-fn too_large() -> String {
-    too_many(MOST_BYTES, "bytes de variáveis num projeto")
+fn too_large() -> Complaint {
+    api::not_modelled(api::note!("note.compose.variable-bytes", most = MOST_BYTES)).into()
 }
 
-fn told(program: Program, path: &[String], text: &str, trouble: Trouble) -> String {
+fn told(program: Program, path: &[String], text: &str, trouble: Trouble) -> Complaint {
     let part = |at: usize| path.get(at).map_or("", String::as_str);
     let (key, place) = (part(2), format!("in {} \"{}\"", part(0).trim_end_matches('s'), part(1)));
     match trouble {
         Trouble::Size => too_large(),
         Trouble::Depth => too_deep(),
         Trouble::Format if program == Standalone => {
-            format!("Invalid interpolation format for \"{key}\" option {place}: \"{text}\"")
+            format!("Invalid interpolation format for \"{key}\" option {place}: \"{text}\"").into()
         }
         Trouble::Required(name, why) if program == Standalone => format!(
             "Missing mandatory value for \"{key}\" option interpolating {text} {place}: {}",
             if why.is_empty() { name } else { why }
-        ),
+        )
+        .into(),
         Trouble::Format => format!(
             "invalid interpolation format for {}.\nYou may need to escape any $ with another \
              $.\n{text}",
             path.join(".")
-        ),
+        )
+        .into(),
         Trouble::Required(name, why) => format!(
             "error while interpolating {}: required variable {name} is missing a value{}{why}",
             path.join("."),
             if why.is_empty() { "" } else { ": " }
-        ),
+        )
+        .into(),
     }
 }
 

@@ -218,7 +218,7 @@ fn is_port(text: &str) -> bool {
     let digits = |part: &str| part.chars().all(|c| c.is_ascii_digit() || c == '-');
     let mut parts = ports.rsplitn(3, ':');
     matches!(protocol, "tcp" | "udp" | "sctp")
-        && !port_spec(text).is_err_and(|why| why.starts_with("Invalid ranges"))
+        && !port_spec(text).is_err_and(|why| why.text.starts_with("Invalid ranges"))
         && parts.next().is_some_and(|inside| !inside.is_empty() && digits(inside))
         && parts.next().is_none_or(digits)
         && parts.all(|host| host.chars().all(|c| c.is_ascii_hexdigit() || ".:[]".contains(c)))

@@ -9,7 +9,7 @@ use crate::Dict;
 use crate::absolute;
 use crate::syntax::{parse_bytes, shell_words};
 use crate::value::{go_text, text};
-use api::Release;
+use api::{Complaint, Release};
 use serde_json::{Value, json};
 use template::parse_duration;
 
@@ -95,7 +95,7 @@ pub(super) fn at<'a>(service: &'a mut Dict, path: &str) -> Option<&'a mut Value>
 fn form(value: Value, form: Form, release: Release) -> Result<Value, Fault> {
     let list = |words: Vec<String>| Value::Array(words.into_iter().map(Value::String).collect());
     Ok(match (form, value) {
-        (Form::Words, Value::String(text)) => list(shell_words(&text).map_err(Fault::Said)?),
+        (Form::Words, Value::String(text)) => list(shell_words(&text).map_err(Fault::said)?),
         (Form::List, Value::String(text)) => list(vec![text]),
         (Form::Test, Value::String(text)) => list(vec!["CMD-SHELL".to_owned(), text]),
         (Form::Labels, value) => Value::Object(short::mapping(value, "")),
@@ -123,8 +123,8 @@ fn form(value: Value, form: Form, release: Release) -> Result<Value, Fault> {
             };
         }
         (Form::Count, value) => count(&value)?,
-        (Form::Size, Value::String(text)) => parse_bytes(&text).map_err(Fault::Said)?.into(),
-        (Form::Span, Value::String(text)) => parse_duration(&text).map_err(Fault::Said)?.into(),
+        (Form::Size, Value::String(text)) => parse_bytes(&text).map_err(Fault::said)?.into(),
+        (Form::Span, Value::String(text)) => parse_duration(&text).map_err(Fault::said)?.into(),
         (Form::Text, value @ Value::Number(_)) => {
             return Err(Fault::NoText(go_kind(&value), value.to_string()));
         }
@@ -269,7 +269,7 @@ fn objects(
     version: u8,
     place: &Place<'_>,
     host: &mut impl Host,
-) -> Result<(), String> {
+) -> Result<(), Complaint> {
     let mut faults = Faults::new();
     for (name, object) in section.iter_mut() {
         match object {
@@ -298,7 +298,8 @@ fn objects(
             } else if !file.is_empty() && place.release == Release::V29 {
                 return Err(format!(
                     "{kind} {name}: {kind}.driver and {kind}.file conflict; only use {kind}.driver"
-                ));
+                )
+                .into());
             }
             continue;
         }
@@ -309,7 +310,8 @@ fn objects(
                     return Err(format!(
                         "conflicting parameters \"external\" and \"{key}\" specified for volume \
                          \"{name}\""
-                    ));
+                    )
+                    .into());
                 }
             }
         }
@@ -320,7 +322,8 @@ fn objects(
                 return Err(format!(
                     "{kind} {name}: {kind}.external.name and {kind}.name conflict; only use \
                      {kind}.name"
-                ));
+                )
+                .into());
             }
             Some(old) => {
                 if version >= if kind == "volume" { 4 } else { 5 } {

@@ -24,14 +24,14 @@ pub use short::volume as volume_spec;
 
 use crate::schema::validate;
 use crate::{Dict, Vars};
-use api::Release;
+use api::{Complaint, Release};
 use serde_json::Value;
 use std::collections::BTreeSet;
 
 /// The surroundings that the reader of a file needs.
 pub trait Host {
     /// What ends a load: a mistake in a file, or a reason of the host's own.
-    type Error: From<String>;
+    type Error: From<String> + From<Complaint>;
     /// The contents of a file of the machine, or the system's words.
     fn read(&mut self, path: &str) -> Result<Result<Vec<u8>, String>, Self::Error>;
     /// A warning of the loader.
@@ -72,7 +72,7 @@ pub struct Place<'a> {
 }
 
 /// One file's text as a mapping.
-pub fn parse(bytes: &[u8], release: Release) -> Result<Dict, String> {
+pub fn parse(bytes: &[u8], release: Release) -> Result<Dict, Complaint> {
     yaml::parse(bytes, release)
 }
 

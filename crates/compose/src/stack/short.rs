@@ -8,6 +8,7 @@ use super::wording::{Fault, Faults};
 use crate::Dict;
 use crate::syntax::{few_ports, port_range, port_spec};
 use crate::value::go_text;
+use api::Complaint;
 use serde_json::{Value, json};
 
 /// A mapping or a list of `name=value` as a mapping of texts; `nothing` stands for no value.
@@ -61,7 +62,7 @@ pub(super) fn lists(service: &mut Dict, faults: &mut Faults, host: &mut impl Hos
             if let Value::String(text) = value {
                 match volume(text) {
                     Ok(volume) => *value = volume,
-                    Err(why) => faults.push((format!("Volumes[{index}]"), Fault::Said(why))),
+                    Err(why) => faults.push((format!("Volumes[{index}]"), Fault::Said(why.into()))),
                 }
             }
         }
@@ -91,7 +92,7 @@ pub(super) fn lists(service: &mut Dict, faults: &mut Faults, host: &mut impl Hos
             let numbers = limits.map_or_else(|| vec![&*value], |map| map.values().collect());
             if let Some(odd) = numbers.iter().find(|value| !value.is_i64()) {
                 let why = format!("invalid type {} for ulimits", go_kind(odd));
-                faults.push((format!("Ulimits[{name}]"), Fault::Said(why)));
+                faults.push((format!("Ulimits[{name}]"), Fault::Said(why.into())));
             }
         }
     }
@@ -110,7 +111,7 @@ fn counts(list: &mut [Value], name: &str, keys: &[(&str, &str)], faults: &mut Fa
     }
 }
 
-fn ports(list: &[Value], host: &mut impl Host) -> Result<Vec<Value>, String> {
+fn ports(list: &[Value], host: &mut impl Host) -> Result<Vec<Value>, Complaint> {
     let mut ports = Vec::new();
     for value in list {
         let text = match value {
@@ -120,7 +121,7 @@ fn ports(list: &[Value], host: &mut impl Host) -> Result<Vec<Value>, String> {
             }
             Value::String(text) => text.clone(),
             Value::Number(number) if !number.is_f64() => number.to_string(),
-            other => return Err(format!("invalid type {} for port", go_kind(other))),
+            other => return Err(format!("invalid type {} for port", go_kind(other)).into()),
         };
         let mut mappings = port_spec(&text)?;
         few_ports(mappings.len())?;

@@ -5,12 +5,13 @@
 //! without, so `$TAG-alpine` is TAG with the default `alpine`, here as there.
 
 use crate::Vars;
+use api::Complaint;
 use serde_json::{Map, Number, Value};
 use std::borrow::Cow;
 use template::quote;
 
 /// Replaces the variables everywhere in a file.
-pub(super) fn interpolate(file: &mut Map<String, Value>, vars: &Vars) -> Result<(), String> {
+pub(super) fn interpolate(file: &mut Map<String, Value>, vars: &Vars) -> Result<(), Complaint> {
     each_scalar(file, &mut Vec::new(), &mut |path, value| {
         let Some(text) = value.as_str().filter(|text| text.contains('$')) else { return Ok(()) };
         let new = substitute(text, vars).map_err(|what| {
@@ -34,14 +35,14 @@ pub(crate) fn not_cast(path: &[String], why: &str) -> String {
 }
 
 /// What is done to a scalar, given the names that lead to it.
-type Change<'a> = dyn FnMut(&[String], &mut Value) -> Result<(), String> + 'a;
+type Change<'a> = dyn FnMut(&[String], &mut Value) -> Result<(), Complaint> + 'a;
 
 /// Goes through all scalars below `path`; an item of a list has the name `[]`.
 pub(crate) fn each_scalar(
     map: &mut Map<String, Value>,
     path: &mut Vec<String>,
     change: &mut Change<'_>,
-) -> Result<(), String> {
+) -> Result<(), Complaint> {
     for (name, value) in map {
         path.push(name.clone());
         inner(value, path, change)?;
@@ -50,7 +51,11 @@ pub(crate) fn each_scalar(
     Ok(())
 }
 
-fn inner(value: &mut Value, path: &mut Vec<String>, change: &mut Change<'_>) -> Result<(), String> {
+fn inner(
+    value: &mut Value,
+    path: &mut Vec<String>,
+    change: &mut Change<'_>,
+) -> Result<(), Complaint> {
     match value {
         Value::Array(list) => {
             path.push("[]".to_owned());

@@ -1,11 +1,11 @@
 //! The decoder's complaints in 20.10 and in 29, side by side.
 
-use api::Release;
+use api::{Complaint, Release};
 
 /// What the decoder finds wrong with a value.
 pub(super) enum Fault {
     /// The value's own parser refuses it, in these words.
-    Said(String),
+    Said(Complaint),
     /// This number is below 0.
     Negative(String),
     /// A number stands for a text: Go's name of its type, and the number.
@@ -14,12 +14,18 @@ pub(super) enum Fault {
     NoMap(&'static str),
 }
 
+impl Fault {
+    pub(super) fn said(why: String) -> Self {
+        Self::Said(why.into())
+    }
+}
+
 /// Faults, each with the decoder's name for its place.
 pub(super) type Faults = Vec<(String, Fault)>;
 
 fn line(release: Release, place: &str, fault: &Fault) -> String {
     let (old, new) = match fault {
-        Fault::Said(why) => (format!("error decoding '{place}': {why}"), why.clone()),
+        Fault::Said(why) => (format!("error decoding '{place}': {}", why.plain()), why.plain()),
         Fault::Negative(number) => {
             let bits =
                 if place.starts_with("Deploy") || place.starts_with("Health") { 64 } else { 32 };
@@ -41,7 +47,7 @@ fn line(release: Release, place: &str, fault: &Fault) -> String {
 }
 
 /// Fails with all the faults, if there are any.
-pub(super) fn report(release: Release, faults: &Faults) -> Result<(), String> {
+pub(super) fn report(release: Release, faults: &Faults) -> Result<(), Complaint> {
     if faults.is_empty() {
         return Ok(());
     }
@@ -58,5 +64,8 @@ pub(super) fn report(release: Release, faults: &Faults) -> Result<(), String> {
             "decoding failed due to the following error(s)".to_owned()
         }
     };
-    Err(format!("{title}:\n\n{}", lines.join("\n")))
+    let note = faults
+        .iter()
+        .find_map(|(_, fault)| if let Fault::Said(why) = fault { why.note.clone() } else { None });
+    Err(Complaint { text: format!("{title}:\n\n{}", lines.join("\n")), note })
 }

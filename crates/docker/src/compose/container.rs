@@ -9,7 +9,7 @@ use crate::flags::Parsed;
 use crate::script::{Cx, Flow, fail};
 use crate::values::parse_duration;
 use crate::{flags, keys};
-use api::{ContainerConfig, EndpointSettings, HealthConfig, Mount, MountKind, Request};
+use api::{Complaint, ContainerConfig, EndpointSettings, HealthConfig, Mount, MountKind, Request};
 use compose::Dict;
 use compose::project::Program::Plugin;
 use compose::project::form::{Volume, port_word};
@@ -112,7 +112,7 @@ impl Run<'_> {
     }
 
     /// What a service says, as flags of `docker create`.
-    pub(super) fn create_words(&self, spec: &Dict) -> Result<Parsed, String> {
+    pub(super) fn create_words(&self, spec: &Dict) -> Result<Parsed, Complaint> {
         let mut all = Vec::new();
         let mut add = |flag: &str, value: String| all.push(format!("--{flag}={value}"));
         for &(path, flag) in FLAGS {
@@ -172,10 +172,10 @@ impl Run<'_> {
         }
         items(spec, "ports").for_each(|port| add("publish", port_word(port)));
         if all.len() > MOST_WORDS {
-            return Err(compose::too_many(MOST_WORDS, "opções num serviço"));
+            return api::lacking(api::note!("note.compose.options", most = MOST_WORDS));
         }
         flags::parse_any(crate::container::create::COMMAND.flags, &all, false)
-            .map_err(|why| why.text)
+            .map_err(|why| why.text.into())
     }
 
     /// What all containers of a service have in common.

@@ -5,12 +5,13 @@
 use super::words::Line;
 use super::{Member, Voice};
 use crate::script::{Cx, Flow, Stop, exit, fail};
+use api::Complaint;
 use compose::project::Program::{self, Plugin, Standalone};
 use compose::project::file::File;
 use compose::project::model::{Project, Sources};
 use compose::project::variables::Expander;
 use compose::value::{items, sub};
-use compose::{Dict, Vars, absolute, too_many};
+use compose::{Dict, Vars, absolute};
 use std::rc::Rc;
 
 /// The most files that are read for one project.
@@ -141,10 +142,10 @@ fn of_files(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Project> {
     }
     read?;
     let mut sources = reader.sources;
-    let wrong = |why: String| Stop::Fail { code: voice.status(WRONG), text: why.into() };
+    let wrong = |why: Complaint| Stop::Fail { code: voice.status(WRONG), text: why.into() };
     for path in cx.once(|_| Ok(sources.paths()))?.iter() {
         if sources.read.len() >= MOST_FILES {
-            return fail(too_many(MOST_FILES, "arquivos num projeto"));
+            return fail(api::not_modelled(api::note!("note.compose.files", most = MOST_FILES)));
         }
         let content = cx.once(|cx| cx.read_file(path))?;
         sources.read.insert(path.clone(), content);
@@ -168,7 +169,8 @@ fn of_files(cx: &mut Cx<'_>, voice: Voice, line: &Line) -> Flow<Project> {
     let mut warnings = Vec::new();
     let mut filled = project.fill(voice.program, &sources, builds, &mut warnings);
     if filled.is_ok() && voice.is(Standalone) && line.command != "config" {
-        filled = compose::project::checks::usable(&project, &sources, &mut warnings);
+        filled = compose::project::checks::usable(&project, &sources, &mut warnings)
+            .map_err(Complaint::from);
     }
     warnings.iter().for_each(|text| voice.warn(cx, text));
     filled.map(|()| project).map_err(wrong)
@@ -253,7 +255,7 @@ struct Reader<'a> {
 }
 
 /// A file, the variables that it missed, and its length.
-type Outcome = (Result<Rc<File>, String>, Vec<String>, usize);
+type Outcome = (Result<Rc<File>, Complaint>, Vec<String>, usize);
 
 impl Reader<'_> {
     /// Reads the named files, those that they include, and those that their services extend.
@@ -285,10 +287,13 @@ impl Reader<'_> {
     fn one(&mut self, cx: &mut Cx<'_>, name: &str, dir: &str) -> Flow<Rc<File>> {
         let voice = self.voice;
         if self.sources.known.len() >= MOST_FILES {
-            return fail(too_many(MOST_FILES, "arquivos num projeto"));
+            return fail(api::not_modelled(api::note!("note.compose.files", most = MOST_FILES)));
         }
         if self.bytes > compose::MOST_BYTES {
-            return fail(too_many(compose::MOST_BYTES, "bytes de arquivos num projeto"));
+            return fail(api::not_modelled(api::note!(
+                "note.compose.file-bytes",
+                most = compose::MOST_BYTES
+            )));
         }
         let outcome = cx.once(|cx| {
             let path = absolute(&cx.env.cwd, name);
@@ -339,7 +344,7 @@ impl Reader<'_> {
 /// # Errors
 ///
 /// The text that `docker-compose` or `docker compose` ends with.
-pub fn check(text: &[u8], program: Program, release: api::Release) -> Result<usize, String> {
+pub fn check(text: &[u8], program: Program, release: api::Release) -> Result<usize, Complaint> {
     let voice = Voice::of(program, release);
     let project = Project::alone(text, voice.program, release)?;
     let flags = &crate::flags::Parsed::default();

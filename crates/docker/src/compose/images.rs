@@ -364,7 +364,7 @@ impl Run<'_> {
         if build.contains_key("dockerfile_inline") {
             return fail(api::not_modelled_but(
                 "build.dockerfile_inline",
-                "use um arquivo Dockerfile",
+                api::note!("note.compose.dockerfile"),
             ));
         }
         cx.no_effect(|| keys::without_effect(keys::BUILD, &service.spec));

@@ -12,7 +12,7 @@ use api::{ContainerConfig, Request};
 use compose::project::MOST;
 use compose::project::Program::{Plugin, Standalone};
 use compose::project::model::Service;
-use compose::too_many;
+
 use compose::value::{items, text};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,17 +57,17 @@ impl Run<'_> {
         if services.iter().fold(0_u64, |sum, service| sum.saturating_add(scale(service)))
             > MOST as u64
         {
-            return fail(too_many(MOST, "contêineres num projeto"));
+            return fail(api::not_modelled(api::note!("note.compose.containers", most = MOST)));
         }
         let size = |service: &&Service| {
             serde_json::Value::from(service.spec.clone()).to_string().len() as u64
                 * scale(service).max(1)
         };
         if services.iter().map(size).sum::<u64>() > MOST_SETTINGS as u64 {
-            return fail(too_many(
-                MOST_SETTINGS,
-                "bytes de configuração nos contêineres de um projeto",
-            ));
+            return fail(api::not_modelled(api::note!(
+                "note.compose.config",
+                most = MOST_SETTINGS
+            )));
         }
         let images = self.image_ids(cx, services)?;
         let hashes = self.hashes(services, &images);

@@ -126,10 +126,20 @@ impl Watch {
     pub(super) fn resume(&mut self, input: &Input, io: &mut Io<'_>) -> Option<i32> {
         match input {
             Input::Item(_, Item::Event(event)) => self.hear(event, io),
-            Input::Item(call, Item::Log(line)) => self.show(*call, line.at, &line.text, io),
+            Input::Item(call, Item::Log(line)) => {
+                match (self.prefix(*call, line.at), line.note.clone()) {
+                    (Some(prefix), Some(note)) => {
+                        io.steps.push(crate::Step::Note(note.behind(&prefix)))
+                    }
+                    (Some(prefix), None) => io.out(format!("{prefix}{}\n", line.text)),
+                    (None, _) => {}
+                }
+            }
             Input::Item(call, Item::Output { bytes, .. }) => {
                 for line in String::from_utf8_lossy(bytes).lines() {
-                    self.show(*call, io.now, line, io);
+                    if let Some(prefix) = self.prefix(*call, io.now) {
+                        io.out(format!("{prefix}{line}\n"));
+                    }
                 }
             }
             _ => {}
@@ -160,14 +170,15 @@ impl Watch {
         self.aborts.filter(|abort| *abort == Abort::FirstExit || code != 0).map(|_| code)
     }
 
-    fn show(&mut self, call: Call, at: Timestamp, text: &str, io: &mut Io<'_>) {
-        let Some(tail) = self.tails.iter().find(|tail| tail.call == Some(call)) else { return };
+    /// What stands before a line of a log, unless nobody follows that log any more.
+    fn prefix(&mut self, call: Call, at: Timestamp) -> Option<String> {
+        let tail = self.tails.iter().find(|tail| tail.call == Some(call))?;
         if let Some(width) = self.width.as_mut().filter(|_| self.voice.is_5()) {
             *width = u32::try_from(tail.short.len().min(200) + 1).unwrap_or(0).max(*width);
         }
         let prefix = self.width.map(|width| format!("{:1$} | ", tail.short, width as usize));
         let time = if self.stamps { units::rfc3339_nano(at) + " " } else { String::new() };
-        io.out(format!("{}{time}{text}\n", prefix.unwrap_or_default()));
+        Some(prefix.unwrap_or_default() + &time)
     }
 
     fn hear(&mut self, event: &Event, io: &mut Io<'_>) {

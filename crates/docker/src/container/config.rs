@@ -9,7 +9,8 @@ use crate::service::{options, parse};
 use crate::values;
 use crate::wording::{local, swarm::sentence};
 use api::{
-    ContainerConfig, EndpointSettings, HostConfig, Mount, MountKind, PortBinding, Protocol, Release,
+    Complaint, ContainerConfig, EndpointSettings, HostConfig, Mount, MountKind, PortBinding,
+    Protocol, Release,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,7 +31,7 @@ pub(crate) fn config(cx: &mut Cx<'_>, parsed: &Parsed, detach: bool) -> Flow<Con
         labels.extend(lines.into_iter().filter(|line| line.contains('=')));
     }
     labels.extend(parsed.list("label"));
-    let (bindings, exposed) = ports(parsed).map_err(|why| local::bad_port(release, &why))?;
+    let (bindings, exposed) = ports(parsed).map_err(|why| local::bad_port(release, why))?;
     let mut attach: BTreeSet<String> =
         parsed.list("attach").iter().map(|stream| stream.to_lowercase()).collect();
     if let Some(bad) = attach.iter().find(|s| !matches!(s.as_str(), "stdin" | "stdout" | "stderr"))
@@ -123,7 +124,7 @@ fn spell_out(cwd: &str, parsed: &Parsed, host: &mut HostConfig) {
 type Bindings = BTreeMap<(u16, Protocol), Vec<PortBinding>>;
 type Exposed = BTreeSet<(u16, Protocol)>;
 
-fn ports(parsed: &Parsed) -> Result<(Bindings, Exposed), String> {
+fn ports(parsed: &Parsed) -> Result<(Bindings, Exposed), Complaint> {
     let (mut bindings, mut exposed) = (Bindings::new(), Exposed::new());
     for value in parsed.list("publish") {
         for mapping in compose::syntax::port_spec(&value)? {
@@ -137,7 +138,7 @@ fn ports(parsed: &Parsed) -> Result<(Bindings, Exposed), String> {
     }
     for value in parsed.list("expose") {
         if value.contains(':') {
-            return Err(format!("invalid port format for --expose: {value}"));
+            return Err(format!("invalid port format for --expose: {value}").into());
         }
         let specs = compose::syntax::port_spec(&value)
             .map_err(|_| format!("invalid range format for --expose: {value}"))?;
@@ -261,7 +262,8 @@ fn host(
             Ok(mount) => mounts.push(mount),
             // a type that only the daemon refuses
             Err(why) => {
-                let kind = why.trim_start_matches(parse::BAD_MOUNT_TYPE).trim_start_matches(": ");
+                let kind =
+                    why.text.trim_start_matches(parse::BAD_MOUNT_TYPE).trim_start_matches(": ");
                 let why = format!("invalid mount config for type {kind}: mount type unknown");
                 return fail(Message::refusal(why));
             }

@@ -78,7 +78,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         );
     }
     if cx.env.vars.get("DOCKER_BUILDKIT").is_some_and(|on| values::parse_bool(on) == Ok(true)) {
-        cx.err_line(api::not_modelled_but("BuildKit", "o construtor clássico constrói a imagem"));
+        cx.complain(api::not_modelled_but("BuildKit", api::note!("note.build.classic")).into());
     }
     let mut options = context::prepare(cx, parsed.arg(0), parsed.str("file"))?;
     if parsed.bool("compress") && !os::gzip::is_gzip(&options.context) {

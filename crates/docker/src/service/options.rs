@@ -255,7 +255,7 @@ pub(crate) fn mounts(cx: &Cx<'_>, parsed: &Parsed, flag: &str) -> Flow<Vec<Mount
                     .push(Mount { source: compose::absolute(&cx.env.cwd, &mount.source), ..mount });
             }
             Ok(mount) => mounts.push(mount),
-            Err(why) => return fail(format!("Error response from daemon: {why}")),
+            Err(why) => return fail(Message::refusal(why)),
         }
     }
     Ok(mounts)

@@ -5,8 +5,8 @@ use crate::message::{Message, MessageKind};
 use crate::values::{parse_bool, parse_uint, quote};
 use crate::wording::swarm::{self as wording, BadPort};
 use api::{
-    FileReference, Labels, Mount, MountKind, NetworkAttachmentConfig, PortConfig, PublishMode,
-    Release, Ulimit,
+    Complaint, FileReference, Labels, Mount, MountKind, NetworkAttachmentConfig, PortConfig,
+    PublishMode, Release, Ulimit,
 };
 use compose::syntax::{few_ports, parse_bytes, port_range, port_spec, protocol};
 
@@ -28,7 +28,7 @@ pub(crate) fn ports(release: Release, text: &str) -> Result<Vec<PortConfig>, Mes
         ]);
     }
     let mut ports = Vec::new();
-    for mapping in port_spec(text).map_err(|why| crate::wording::local::bad_port(release, &why))? {
+    for mapping in port_spec(text).map_err(|why| crate::wording::local::bad_port(release, why))? {
         if !mapping.ip.is_empty() {
             return Err("hostip is not supported".into());
         }
@@ -92,10 +92,10 @@ fn put(map: &mut Labels, text: &str) {
 pub(crate) const BAD_MOUNT_TYPE: &str = "invalid MountType";
 
 /// `--mount` (opts/mount.go). A `type` that docker does not know is an error here already.
-pub(crate) fn mount(release: Release, text: &str) -> Result<Mount, String> {
+pub(crate) fn mount(release: Release, text: &str) -> Result<Mount, Complaint> {
     let text = release.pick(text, text.trim());
     if release == Release::V29 && text.is_empty() {
-        return Err("value is empty".to_owned());
+        return Err("value is empty".into());
     }
     let mut mount = Mount::default();
     let mut kind = "volume".to_owned();
@@ -115,7 +115,9 @@ pub(crate) fn mount(release: Release, text: &str) -> Result<Mount, String> {
                 groups.push("volume");
             }
             ("bind-nonrecursive", None) => groups.push("bind"),
-            (_, None) => return Err(format!("invalid field '{field}' must be a key=value pair")),
+            (_, None) => {
+                return Err(format!("invalid field '{field}' must be a key=value pair").into());
+            }
             ("type", Some(value)) => kind = value.to_ascii_lowercase(),
             ("source" | "src", Some(value)) => mount.source = value.to_owned(),
             ("target" | "dst" | "destination", Some(value)) => mount.target = value.to_owned(),
@@ -130,16 +132,16 @@ pub(crate) fn mount(release: Release, text: &str) -> Result<Mount, String> {
         "tmpfs" => MountKind::Tmpfs,
         "npipe" => MountKind::NamedPipe,
         "cluster" | "image" if release == Release::V29 => {
-            return Err(api::not_modelled(&format!("type={kind}")));
+            return api::lacking(format!("type={kind}"));
         }
-        other => return Err(format!("{BAD_MOUNT_TYPE}: {}", quote(other))),
+        other => return Err(format!("{BAD_MOUNT_TYPE}: {}", quote(other)).into()),
     };
     if mount.target.is_empty() && release == Release::V20_10 {
-        return Err("target is required".to_owned());
+        return Err("target is required".into());
     }
     for group in ["volume", "bind", "tmpfs"] {
         if group != kind && groups.contains(&group) {
-            return Err(format!("cannot mix '{group}-*' options with mount type '{kind}'"));
+            return Err(format!("cannot mix '{group}-*' options with mount type '{kind}'").into());
         }
     }
     Ok(mount)
@@ -147,10 +149,10 @@ pub(crate) fn mount(release: Release, text: &str) -> Result<Mount, String> {
 
 /// Makes the checks of a mount's field that only 29 has. A field that asks for what happens anyway
 /// is settled by them.
-fn is_settled_in_29(field: &str) -> Result<bool, String> {
+fn is_settled_in_29(field: &str) -> Result<bool, Complaint> {
     let (key, value) = field.split_once('=').unwrap_or((field, "true"));
     let invalid = format!("invalid value for '{key}'");
-    Err(match (key.to_ascii_lowercase().as_str(), value) {
+    let why = match (key.to_ascii_lowercase().as_str(), value) {
         _ if key != key.trim() => {
             format!(
                 "invalid option '{}' in '{field}': option should not have whitespace",
@@ -172,13 +174,16 @@ fn is_settled_in_29(field: &str) -> Result<bool, String> {
         }
         ("bind-recursive", "enabled") => return Ok(true),
         ("bind-recursive", "disabled" | "writable" | "readonly")
-        | ("bind-create-src" | "image-subpath" | "volume-subpath", _) => api::not_modelled(field),
+        | ("bind-create-src" | "image-subpath" | "volume-subpath", _) => {
+            return api::lacking(field);
+        }
         ("bind-recursive", _) => format!(
             "invalid value for {key}: {value} (must be \"enabled\", \"disabled\", \"writable\", or \
              \"readonly\")"
         ),
         _ => return Ok(false),
-    })
+    };
+    Err(why.into())
 }
 
 fn mount_field(

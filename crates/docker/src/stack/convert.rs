@@ -10,7 +10,7 @@ use crate::stack::NAMESPACE;
 use crate::values::{parse_cpus, quote};
 use crate::wording::swarm as wording;
 use api::{
-    Annotations, ContainerSpec, DnsConfig, EndpointMode, EndpointSpec, FailureAction,
+    Annotations, Complaint, ContainerSpec, DnsConfig, EndpointMode, EndpointSpec, FailureAction,
     FileReference, GenericResource, HealthConfig, IpamConfig, Labels, LogDriver, Mount, MountKind,
     NetworkAttachmentConfig, NetworkSpec, Placement, PortConfig, Protocol, PublishMode, Reference,
     Release, Resources, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, TaskSpec,
@@ -113,7 +113,7 @@ pub(crate) fn service(
     name: &str,
     service: &Dict,
     project: &Project,
-) -> Result<Service, String> {
+) -> Result<Service, Complaint> {
     let none = Dict::new();
     let deploy = sub(service, "deploy").unwrap_or(&none);
     let mode = mode(release, deploy)?;
@@ -458,7 +458,7 @@ fn endpoint(
     EndpointSpec { mode, ports }
 }
 
-fn mount(release: Release, stack: &str, volume: &Dict, volumes: &Dict) -> Result<Mount, String> {
+fn mount(release: Release, stack: &str, volume: &Dict, volumes: &Dict) -> Result<Mount, Complaint> {
     let source = text(volume, "source");
     let (name, kind) = match text(volume, "type") {
         "volume" | "" => ("volume", MountKind::Volume),
@@ -466,20 +466,20 @@ fn mount(release: Release, stack: &str, volume: &Dict, volumes: &Dict) -> Result
         "tmpfs" => ("tmpfs", MountKind::Tmpfs),
         "npipe" => ("npipe", MountKind::NamedPipe),
         kind @ ("cluster" | "image") if release == Release::V29 => {
-            return Err(api::not_modelled(&format!("type: {kind}")));
+            return api::lacking(format!("type: {kind}"));
         }
-        _ => return Err(wording::unknown_volume_type(release).to_owned()),
+        _ => return Err(wording::unknown_volume_type(release).into()),
     };
     let subpath = sub(volume, "volume").map_or("", |options| text(options, "subpath"));
     if release == Release::V29 && !subpath.is_empty() {
-        return Err(api::not_modelled("volume.subpath"));
+        return api::lacking("volume.subpath");
     }
     let wants_source = matches!(kind, MountKind::Bind | MountKind::NamedPipe);
     if wants_source && source.is_empty() {
-        return Err(format!("invalid {name} source, source cannot be empty"));
+        return Err(format!("invalid {name} source, source cannot be empty").into());
     }
     if kind == MountKind::Tmpfs && !source.is_empty() {
-        return Err("invalid tmpfs source, source must be empty".to_owned());
+        return Err("invalid tmpfs source, source must be empty".into());
     }
     let foreign: &[&str] = match kind {
         MountKind::Volume => &["tmpfs", "bind"],
@@ -488,7 +488,7 @@ fn mount(release: Release, stack: &str, volume: &Dict, volumes: &Dict) -> Result
         MountKind::NamedPipe => &["volume", "tmpfs"],
     };
     if let Some(option) = foreign.iter().find(|option| sub(volume, option).is_some()) {
-        return Err(format!("{option} options are incompatible with type {name}"));
+        return Err(format!("{option} options are incompatible with type {name}").into());
     }
     let mut mount = Mount {
         kind,
@@ -505,7 +505,7 @@ fn mount(release: Release, stack: &str, volume: &Dict, volumes: &Dict) -> Result
         return Ok(mount);
     }
     let Some(Value::Object(known)) = volumes.get(source) else {
-        return Err(format!("undefined volume {}", quote(source)));
+        return Err(format!("undefined volume {}", quote(source)).into());
     };
     mount.source = scoped(stack, source, volumes.get(source));
     mount.volume_no_copy = sub(volume, "volume").is_some_and(|options| flag(options, "nocopy"));
@@ -537,11 +537,11 @@ pub(crate) fn check_images(release: Release, project: &Project) -> Result<(), Me
 /// # Errors
 ///
 /// Why `docker stack deploy` refuses the file.
-pub fn check(text: &[u8], release: Release) -> Result<usize, String> {
+pub fn check(text: &[u8], release: Release) -> Result<usize, Complaint> {
     struct Alone;
     impl Host for Alone {
-        type Error = String;
-        fn read(&mut self, _: &str) -> Result<Result<Vec<u8>, String>, String> {
+        type Error = Complaint;
+        fn read(&mut self, _: &str) -> Result<Result<Vec<u8>, String>, Complaint> {
             Ok(Ok(Vec::new()))
         }
         fn warn(&mut self, _: String) {}

@@ -330,8 +330,8 @@ fn spec(
     Ok(service)
 }
 
-fn of_service<T>(name: &str, result: Result<T, String>) -> Flow<T> {
-    result.or_else(|why| fail(format!("service {name}: {why}")))
+fn of_service<T>(name: &str, result: Result<T, impl Into<Message>>) -> Flow<T> {
+    result.or_else(|why| fail(why.into().after(&format!("service {name}: "))))
 }
 
 /// Creates a service or updates the one of its name, and gives its id.

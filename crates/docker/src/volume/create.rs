@@ -73,7 +73,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     // All that 29 has added is about cluster volumes, which need a plugin for the storage.
     let mut added = FLAGS.iter().filter(|flag| !flag.releases.has(Release::V20_10));
     if let Some(flag) = added.find(|flag| parsed.changed(flag.long)) {
-        return fail(api::not_modelled(&format!("docker volume create --{}", flag.long)));
+        return fail(api::not_modelled(format!("docker volume create --{}", flag.long)));
     }
     let request = Request::VolumeCreate {
         name: if named.is_empty() { parsed.arg(0).to_owned() } else { named.to_owned() },

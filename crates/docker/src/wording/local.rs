@@ -31,8 +31,9 @@ pub(crate) fn no_terminal<T>(release: Release) -> Flow<T> {
 }
 
 /// A complaint of 20.10 about `--publish`, as a release says it.
-pub(crate) fn bad_port(release: Release, why: &str) -> String {
-    super::swarm::sentence(release, why).replacen(" ip ", release.pick(" ip ", " IP "), 1)
+pub(crate) fn bad_port(release: Release, why: api::Complaint) -> api::Complaint {
+    let text = super::swarm::sentence(release, &why.text);
+    api::Complaint { text: text.replacen(" ip ", release.pick(" ip ", " IP "), 1), ..why }
 }
 
 pub(crate) fn restart_and_rm(release: Release) -> &'static str {

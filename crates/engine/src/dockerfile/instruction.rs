@@ -2,7 +2,7 @@
 //! `parser/line_parsers.go`, `instructions/parse.go`).
 
 use super::{Document, suggest, truth};
-use api::{HealthConfig, Lines, Release};
+use api::{Complaint, HealthConfig, Lines, Release};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use template::quote;
@@ -74,20 +74,20 @@ pub(super) fn quoted_words(mut text: &str, escape: char) -> Vec<String> {
 }
 
 /// `["a", "b"]`; what follows the list does not count.
-fn list(text: &str) -> Result<Option<Vec<String>>, String> {
+fn list(text: &str) -> Result<Option<Vec<String>>, Complaint> {
     let mut values = serde_json::Deserializer::from_str(text).into_iter();
     let Some(Ok(Value::Array(values))) = values.next() else { return Ok(None) };
     let words: Option<_> = values.iter().map(|value| Some(value.as_str()?.to_owned())).collect();
     let why = "when using JSON array syntax, arrays must be comprised of strings only";
-    words.map(Some).ok_or_else(|| why.to_owned())
+    words.map(Some).ok_or_else(|| why.into())
 }
 
 /// `A=b C="d e"`, or one name and the rest of the line.
-fn pairs(name: &str, text: &str, escape: char) -> Result<Vec<String>, String> {
+fn pairs(name: &str, text: &str, escape: char) -> Result<Vec<String>, Complaint> {
     let words = quoted_words(text, escape);
     if words.first().is_some_and(|first| !first.contains('=')) {
         return match first_word(text) {
-            (_, "") => Err(format!("{name} must have two arguments")),
+            (_, "") => Err(format!("{name} must have two arguments").into()),
             (key, value) => Ok(vec![key.to_owned(), value.to_owned()]),
         };
     }
@@ -109,7 +109,7 @@ impl Instruction {
         text: &str,
         escape: char,
         release: Release,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, Complaint> {
         let (name, mut rest) = first_word(text);
         let name = name.to_ascii_uppercase();
         let (mut flags, mut args) = (Vec::new(), Vec::new());
@@ -143,7 +143,7 @@ impl Instruction {
             (None, _) => vec![rest.to_owned()],
         });
         if args.len() + flags.len() > MOST_ARGUMENTS {
-            return Err(api::not_modelled("uma instrução com mais de 1.000 argumentos"));
+            return api::lacking(api::note!("note.build.words"));
         }
         if name == "EXPOSE" {
             args.sort();
@@ -201,16 +201,16 @@ impl Instruction {
     }
 
     /// Refuses what is wrong whatever the variables hold.
-    pub(crate) fn check(&self) -> Result<(), String> {
+    pub(crate) fn check(&self) -> Result<(), Complaint> {
         let (name, count) = (self.name.as_str(), self.args.len());
         let today = self.release == Release::V29;
-        let needs = |what: &str| Err(format!("{name} requires {what}"));
+        let needs = |what: &str| Err(format!("{name} requires {what}").into());
         let flags: &[&str] = match name {
             "ADD" | "COPY" if count < 2 => {
-                return needs(
+                return Ok(needs(
                     "at least two arguments, but only one was provided. Destination could not be \
                      determined",
-                );
+                )?);
             }
             "MAINTAINER" | "STOPSIGNAL" | "USER" | "WORKDIR" if count != 1 => {
                 return needs("exactly one argument");
@@ -242,15 +242,15 @@ impl Instruction {
             _ if today => {
                 let (word, hint) = (self.keyword(), suggest(name, NAMES.split(' '), ""));
                 let hint = if word == word.to_lowercase() { hint.to_lowercase() } else { hint };
-                return Err(format!("unknown instruction: {word}{hint}"));
+                return Err(format!("unknown instruction: {word}{hint}").into());
             }
-            _ => return Err(format!("unknown instruction: {name}")),
+            _ => return Err(format!("unknown instruction: {name}").into()),
         };
         self.check_flags(flags)?;
         self.check_words()
     }
 
-    fn check_flags(&self, known: &[&str]) -> Result<(), String> {
+    fn check_flags(&self, known: &[&str]) -> Result<(), Complaint> {
         let (release, mut seen) = (self.release, Vec::new());
         for flag in &self.flags {
             let (key, value) = flag.split_once('=').unzip();
@@ -258,7 +258,7 @@ impl Instruction {
             if !known.contains(&key) {
                 let hint = suggest(key, known.iter().copied(), "");
                 let today = format!("unknown flag: --{key}{hint}");
-                return Err(release.pick(format!("Unknown flag: {key}"), today));
+                return Err(release.pick(format!("Unknown flag: {key}").into(), today.into()));
             }
             let why = match value {
                 _ if seen.contains(&key) && !matches!(key, "mount" | "exclude") => {
@@ -268,40 +268,45 @@ impl Instruction {
                     release.pick("Missing a value on flag: ", "missing a value on flag: --")
                 }
                 Some(value) if SWITCHES.contains(&key) && truth(value).is_none() => {
-                    return Err(format!("expecting boolean value for flag --{key}, not: {value}"));
+                    return Err(
+                        format!("expecting boolean value for flag --{key}, not: {value}").into()
+                    );
                 }
                 Some(_) | None => {
                     seen.push(key);
                     continue;
                 }
             };
-            return Err(format!("{why}{key}"));
+            return Err(format!("{why}{key}").into());
         }
         match self.flag("network") {
             "" | "default" | "host" | "none" => Ok(()),
-            other => release.pick(Ok(()), Err(format!("invalid network mode {}", quote(other)))),
+            other => {
+                release.pick(Ok(()), Err(format!("invalid network mode {}", quote(other)).into()))
+            }
         }
     }
 
-    fn check_words(&self) -> Result<(), String> {
+    fn check_words(&self) -> Result<(), Complaint> {
         let name = self.name.as_str();
-        let blank = || Err(format!("{name} names can not be blank"));
+        let blank = || Err(format!("{name} names can not be blank").into());
         match name {
             "ARG" if self.args.iter().any(|word| word.starts_with('=')) => blank(),
             "ENV" | "LABEL" if self.args.iter().step_by(2).any(String::is_empty) => blank(),
             "VOLUME" if self.args.iter().any(|place| place.trim().is_empty()) => {
-                Err("VOLUME specified can not be an empty string".to_owned())
+                Err("VOLUME specified can not be an empty string".into())
             }
             "HEALTHCHECK" => self.health().map(drop),
             "FROM" if self.args.len() == 3 && !is_stage_name(self.arg(2)) => Err(format!(
                 "invalid name for build stage: {}, name can't start with a number or contain \
                  symbols",
                 quote(self.arg(2))
-            )),
+            )
+            .into()),
             "ONBUILD" => match first_word(self.arg(0)).0.to_ascii_uppercase().as_str() {
-                "ONBUILD" => Err("Chaining ONBUILD via `ONBUILD ONBUILD` isn't allowed".to_owned()),
+                "ONBUILD" => Err("Chaining ONBUILD via `ONBUILD ONBUILD` isn't allowed".into()),
                 trigger @ ("FROM" | "MAINTAINER") => {
-                    Err(format!("{trigger} isn't allowed as an ONBUILD trigger"))
+                    Err(format!("{trigger} isn't allowed as an ONBUILD trigger").into())
                 }
                 _ => Ok(()),
             },
@@ -310,16 +315,18 @@ impl Instruction {
     }
 
     /// The check that a `HEALTHCHECK` describes.
-    pub(super) fn health(&self) -> Result<HealthConfig, String> {
+    pub(super) fn health(&self) -> Result<HealthConfig, Complaint> {
         let mut test = self.args.clone();
         match (test.as_mut_slice(), self.arg(0)) {
             ([_], "NONE") => return Ok(HealthConfig { test, ..HealthConfig::default() }),
-            (_, "NONE") => return Err("HEALTHCHECK NONE takes no arguments".to_owned()),
-            ([_], "CMD") => return Err("Missing command after HEALTHCHECK CMD".to_owned()),
+            (_, "NONE") => return Err("HEALTHCHECK NONE takes no arguments".into()),
+            ([_], "CMD") => return Err("Missing command after HEALTHCHECK CMD".into()),
             ([kind, ..], "CMD") if !self.listed => "CMD-SHELL".clone_into(kind),
             (_, "CMD") => {}
             (_, other) => {
-                return Err(format!("Unknown type {} in HEALTHCHECK (try CMD)", quote(other)));
+                return Err(
+                    format!("Unknown type {} in HEALTHCHECK (try CMD)", quote(other)).into()
+                );
             }
         }
         let time = |name: &str| match self.flag(name) {
@@ -337,11 +344,15 @@ impl Instruction {
             (_, Ok(count @ 1..)) => count.into(),
             (_, Ok(0)) if self.release == Release::V29 => 0,
             (_, Ok(count)) if self.release == Release::V29 => {
-                return Err(format!("--retries cannot be negative ({count})"));
+                return Err(format!("--retries cannot be negative ({count})").into());
             }
-            (_, Ok(count)) => return Err(format!("--retries must be at least 1 (not {count})")),
+            (_, Ok(count)) => {
+                return Err(format!("--retries must be at least 1 (not {count})").into());
+            }
             (text, Err(_)) => {
-                return Err(format!("strconv.ParseInt: parsing {}: invalid syntax", quote(text)));
+                return Err(
+                    format!("strconv.ParseInt: parsing {}: invalid syntax", quote(text)).into()
+                );
             }
         };
         let start_interval_ns = time("start-interval")?;

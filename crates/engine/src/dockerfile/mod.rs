@@ -25,7 +25,7 @@ pub(crate) use settings::{MOST_CONFIG, apply, command, shell, told_by_buildkit, 
 pub(crate) use style::{Seen, Style};
 pub(crate) use words::{Expander, Reading};
 
-use api::{Lines, Release};
+use api::{Complaint, Lines, Release};
 use document::Document;
 
 /// Instructions of a file, and steps of a build with its triggers.
@@ -45,25 +45,31 @@ const MOST_GUESSES: usize = 200;
 /// What is wrong with a file.
 #[derive(Debug)]
 pub(crate) struct Mistake {
-    pub(crate) text: String,
+    pub(crate) text: Complaint,
     /// Where, if BuildKit shows the place.
     pub(crate) lines: Option<Lines>,
 }
 
 impl From<String> for Mistake {
     fn from(text: String) -> Self {
+        Complaint::from(text).into()
+    }
+}
+
+impl From<Complaint> for Mistake {
+    fn from(text: Complaint) -> Self {
         Self { text, lines: None }
     }
 }
 
-impl From<Mistake> for String {
+impl From<Mistake> for Complaint {
     fn from(mistake: Mistake) -> Self {
         mistake.text
     }
 }
 
 /// Makes a text the mistake of these lines. A trigger of a base image has none.
-pub(crate) fn at(lines: Lines) -> impl Fn(String) -> Mistake + Copy {
+pub(crate) fn at(lines: Lines) -> impl Fn(Complaint) -> Mistake + Copy {
     move |text| Mistake { text, lines: (lines.0 != 0).then_some(lines) }
 }
 
@@ -141,7 +147,9 @@ impl Dockerfile {
         let directives = text.lines().map_while(|line| directive(line.trim_start(), release));
         for (line, (key, value)) in (1..).zip(directives) {
             if seen.contains(&key) {
-                return Err(at((1, 1))(format!("only one {key} parser directive can be used")));
+                return Err(at((1, 1))(
+                    format!("only one {key} parser directive can be used").into(),
+                ));
             }
             seen.push(key);
             match (key, value) {
@@ -162,9 +170,9 @@ impl Dockerfile {
     pub(crate) fn read(bytes: &[u8], release: Release) -> Result<Self, Mistake> {
         let text = String::from_utf8_lossy(bytes.get(..MOST_BYTES).unwrap_or(bytes));
         let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
-        let too_much = |what| Err(api::not_modelled(what).into());
+        let too_much = |what| Err(Complaint::from(api::not_modelled(what)).into());
         if bytes.len() > MOST_BYTES || text.lines().count() > MOST_LINES {
-            return too_much("um Dockerfile com mais de 100.000 linhas ou 4 MiB");
+            return too_much(api::note!("note.build.dockerfile"));
         }
         if text.lines().any(|line| line.len() > LONGEST_LINE) {
             let why = format!("dockerfile line greater than max allowed size of {LONGEST_LINE}");
@@ -186,10 +194,10 @@ impl Dockerfile {
             }
             whole += last;
             if whole.len() > LONGEST_INSTRUCTION {
-                return too_much("uma instrução com mais de 128 KiB");
+                return too_much(api::note!("note.build.instruction"));
             }
             if file.instructions.len() == MOST_INSTRUCTIONS {
-                return too_much("um Dockerfile com mais de 500 instruções");
+                return too_much(api::note!("note.build.instructions"));
             }
             if gap {
                 file.warnings +=
@@ -199,7 +207,7 @@ impl Dockerfile {
             let mut one = read.map_err(at((number, last_line)))?;
             for document in &mut one.documents {
                 loop {
-                    let open = || at((number, last_line))("unterminated heredoc".to_owned());
+                    let open = || at((number, last_line))("unterminated heredoc".into());
                     let (place, line) = lines.next().ok_or_else(open)?;
                     last_line = place;
                     if document.ends_with(line) {
@@ -209,7 +217,7 @@ impl Dockerfile {
                 }
             }
             if one.documents.iter().map(|it| it.text.len()).sum::<usize>() > LONGEST_INSTRUCTION {
-                return too_much("uma instrução com mais de 128 KiB");
+                return too_much(api::note!("note.build.instruction"));
             }
             file.instructions.push(Instruction { last_line, has_gap: gap, ..one });
         }
@@ -219,7 +227,7 @@ impl Dockerfile {
         }
         let last = u32::try_from(text.lines().count()).unwrap_or(0);
         match file.instructions.is_empty() {
-            true => Err(at((last, last))("file with no instructions".to_owned())),
+            true => Err(at((last, last))("file with no instructions".into())),
             false => Ok(file),
         }
     }
@@ -230,11 +238,13 @@ impl Dockerfile {
         for instruction in &self.instructions {
             let (line, here) = (instruction.line, at(instruction.lines()));
             let on = instruction.release.pick("", "on ");
-            let at_line = |why| here(format!("dockerfile parse error {on}line {line}: {why}"));
+            let at_line = |why: Complaint| {
+                here(why.behind(&format!("dockerfile parse error {on}line {line}: ")))
+            };
             instruction.check().map_err(at_line)?;
             in_stage |= instruction.name == "FROM";
             if !in_stage && instruction.name != "ARG" {
-                return Err(here("no build stage in current context".to_owned()));
+                return Err(here("no build stage in current context".into()));
             }
         }
         Ok(())
@@ -245,7 +255,7 @@ impl Dockerfile {
 ///
 /// # Errors
 /// The text that a build would end with.
-pub fn check(release: Release, bytes: &[u8]) -> Result<(), String> {
+pub fn check(release: Release, bytes: &[u8]) -> Result<(), Complaint> {
     let file = Dockerfile::read(bytes, release)?;
     Style::new(&file.checks)?.file(&file)?;
     let (mut config, mut has_cmd) = (crate::registry::ImageConfig::default(), false);

@@ -1,6 +1,7 @@
 //! The value of `RUN --mount` (BuildKit `instructions/commands_runmount.go`).
 
 use super::suggest;
+use api::Complaint;
 use serde::{Deserialize, Serialize};
 
 const KEYS: [&str; 15] = [
@@ -39,16 +40,16 @@ pub(crate) struct Mount {
     pub(crate) owner: (u32, u32),
 }
 
-fn kind(word: &str) -> Result<MountKind, String> {
+fn kind(word: &str) -> Result<MountKind, Complaint> {
     match word.to_ascii_lowercase().as_str() {
         "bind" => Ok(MountKind::Bind),
         "cache" => Ok(MountKind::Cache),
         "tmpfs" => Ok(MountKind::Tmpfs),
         "secret" => Ok(MountKind::Secret),
-        "ssh" => Err(api::not_modelled("RUN --mount=type=ssh")),
+        "ssh" => api::lacking("RUN --mount=type=ssh"),
         _ => {
             let hint = suggest(word, ["bind", "cache", "tmpfs", "secret", "ssh"], "");
-            Err(format!("unsupported mount type {}{hint}", template::quote(word)))
+            Err(format!("unsupported mount type {}{hint}", template::quote(word)).into())
         }
     }
 }
@@ -60,7 +61,7 @@ impl Mount {
     }
 
     /// Reads `type=cache,target=/a`, whose variables are filled in.
-    pub(crate) fn read(text: &str, working_dir: &str) -> Result<Self, String> {
+    pub(crate) fn read(text: &str, working_dir: &str) -> Result<Self, Complaint> {
         let (mut mount, mut writable) = (Self::default(), None);
         for field in text.split(',') {
             let (key, given) = field.split_once('=').unzip();
@@ -73,7 +74,7 @@ impl Mount {
                 "readwrite" | "rw" => writable = Some(truth()?),
                 "required" => mount.required = truth()?,
                 _ if given.is_none() => {
-                    return Err(format!("invalid field '{field}' must be a key=value pair"));
+                    return Err(format!("invalid field '{field}' must be a key=value pair").into());
                 }
                 "type" => mount.kind = kind(value)?,
                 "from" => value.clone_into(&mut mount.from),
@@ -86,11 +87,11 @@ impl Mount {
                 "gid" => mount.owner.1 = number(10)?,
                 // Each step gets a copy of its cache, so no step waits for another.
                 "sharing" if matches!(value, "shared" | "private" | "locked") => {}
-                "sharing" => return Err(format!("unsupported sharing value \"{value}\"")),
-                "size" => return Err(api::not_modelled("RUN --mount com size")),
+                "sharing" => return Err(format!("unsupported sharing value \"{value}\"").into()),
+                "size" => return api::lacking(api::note!("note.build.mount-size")),
                 _ => {
                     let hint = suggest(&key, KEYS, "");
-                    return Err(format!("unexpected key '{key}' in '{field}'{hint}"));
+                    return Err(format!("unexpected key '{key}' in '{field}'{hint}").into());
                 }
             }
         }
@@ -100,7 +101,7 @@ impl Mount {
     }
 
     /// Fills in the id and the target that were left out.
-    fn complete(mut self, working_dir: &str) -> Result<Self, String> {
+    fn complete(mut self, working_dir: &str) -> Result<Self, Complaint> {
         if self.kind == MountKind::Secret {
             let name = |path: &str| path.rsplit('/').next().unwrap_or_default().to_owned();
             let ids = [self.source.clone(), self.id.clone(), name(&self.target)];
@@ -113,11 +114,11 @@ impl Mount {
             }
         }
         if self.kind == MountKind::Cache && !self.from.is_empty() {
-            return Err(api::not_modelled("RUN --mount=type=cache com from"));
+            return api::lacking(api::note!("note.build.mount-from"));
         }
         self.target = os::absolute(working_dir, &self.target);
         if self.target == "/" {
-            return Err("invalid mount target \"/\"".to_owned());
+            return Err("invalid mount target \"/\"".into());
         }
         if self.id.is_empty() {
             self.id.clone_from(&self.target);

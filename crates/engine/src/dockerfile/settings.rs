@@ -3,7 +3,7 @@
 
 use super::Instruction;
 use crate::registry::ImageConfig;
-use api::{HealthConfig, Protocol, Release};
+use api::{Complaint, HealthConfig, Protocol, Release};
 use std::collections::BTreeSet;
 use template::{go_duration, quote};
 
@@ -42,14 +42,18 @@ fn health_text(check: &HealthConfig, release: Release) -> String {
 }
 
 /// `80`, `80/udp`, `8000-8010`. A port of the host in front is dropped.
-fn ports(word: &str, release: Release) -> Result<impl Iterator<Item = (u16, Protocol)>, String> {
+fn ports(word: &str, release: Release) -> Result<impl Iterator<Item = (u16, Protocol)>, Complaint> {
     let own = word.rsplit(':').next().unwrap_or(word);
     let (range, protocol) = own.split_once('/').unwrap_or((own, "tcp"));
     let (first, last) = range.split_once('-').unwrap_or((range, range));
     let numbers = match (first.parse::<u16>(), last.parse::<u16>()) {
         (Ok(first), Ok(last)) if first <= last => first..=last,
-        _ if range.is_empty() => return Err(format!("No port specified: {word}<empty>")),
-        _ => return Err(format!("{} containerPort: {range}", release.pick("Invalid", "invalid"))),
+        _ if range.is_empty() => return Err(format!("No port specified: {word}<empty>").into()),
+        _ => {
+            return Err(
+                format!("{} containerPort: {range}", release.pick("Invalid", "invalid")).into()
+            );
+        }
     };
     let protocol = [Protocol::Tcp, Protocol::Udp, Protocol::Sctp]
         .into_iter()
@@ -61,7 +65,7 @@ fn ports(word: &str, release: Release) -> Result<impl Iterator<Item = (u16, Prot
     Ok(numbers.map(move |port| (port, protocol)))
 }
 
-fn expose(words: &str, release: Release, config: &mut ImageConfig) -> Result<(), String> {
+fn expose(words: &str, release: Release, config: &mut ImageConfig) -> Result<(), Complaint> {
     let mut all = BTreeSet::new();
     all.extend(config.ports.iter().copied());
     let mut named = all.len();
@@ -69,7 +73,7 @@ fn expose(words: &str, release: Release, config: &mut ImageConfig) -> Result<(),
         for port in ports(word, release)? {
             named += 1;
             if named > MOST_CONFIG / 4 {
-                return Err(api::not_modelled("uma imagem com mais de 16.384 portas"));
+                return api::lacking(api::note!("note.build.ports"));
             }
             all.insert(port);
         }
@@ -83,7 +87,7 @@ pub(crate) fn weight(words: &mut dyn Iterator<Item = &String>) -> usize {
     words.map(|word| word.len() + 16).sum()
 }
 
-fn check_weight(config: &ImageConfig) -> Result<(), String> {
+fn check_weight(config: &ImageConfig) -> Result<(), Complaint> {
     let ImageConfig { env, cmd, entrypoint, volumes, shell, on_build, labels, .. } = config;
     let mut words = [env, cmd, entrypoint, volumes, shell, on_build]
         .into_iter()
@@ -93,7 +97,7 @@ fn check_weight(config: &ImageConfig) -> Result<(), String> {
         .chain([&config.working_dir, &config.user])
         .chain(config.healthcheck.iter().flat_map(|check| &check.test));
     match weight(&mut words) > MOST_CONFIG {
-        true => Err(api::not_modelled("uma imagem com mais de 64 KiB de configuração")),
+        true => api::lacking(api::note!("note.build.config")),
         false => Ok(()),
     }
 }
@@ -104,7 +108,7 @@ pub(crate) fn apply(
     instruction: &Instruction,
     config: &mut ImageConfig,
     has_cmd: &mut bool,
-) -> Result<String, String> {
+) -> Result<String, Complaint> {
     let Instruction { name, args, release, .. } = instruction;
     let mut told = args.join(" ");
     match name.as_str() {
@@ -157,12 +161,12 @@ pub(crate) fn apply(
             told = format!("[{told}]");
         }
         "STOPSIGNAL" if os::signal::number(&told).is_none() => {
-            return Err(format!("{} signal: {told}", release.pick("Invalid", "invalid")));
+            return Err(format!("{} signal: {told}", release.pick("Invalid", "invalid")).into());
         }
         "STOPSIGNAL" => config.stop_signal.clone_from(&told),
         "USER" => config.user.clone_from(&told),
         "VOLUME" if args.iter().any(String::is_empty) => {
-            return Err("VOLUME specified can not be an empty string".to_owned());
+            return Err("VOLUME specified can not be an empty string".into());
         }
         "VOLUME" => {
             config.volumes.extend_from_slice(args);
@@ -170,7 +174,7 @@ pub(crate) fn apply(
             config.volumes.dedup();
             told = format!("[{told}]");
         }
-        "WORKDIR" if told.is_empty() => return Err("cannot normalize nothing".to_owned()),
+        "WORKDIR" if told.is_empty() => return Err("cannot normalize nothing".into()),
         "WORKDIR" => {
             if !told.starts_with('/') {
                 told = os::absolute(&config.working_dir, &told);

@@ -1,7 +1,7 @@
 //! BuildKit's remarks on a Dockerfile's style (`frontend/dockerfile/linter`).
 
 use super::{Dockerfile, Instruction, MOST_INSTRUCTIONS, Mistake, suggest};
-use api::{BuildWarning, Lines};
+use api::{BuildWarning, Complaint, Lines};
 use serde::{Deserialize, Serialize};
 use template::quote;
 
@@ -104,7 +104,7 @@ fn is_upper(word: &str) -> bool {
 
 impl Style {
     /// With the value of the directive `check`.
-    pub(crate) fn new(directive: &str) -> Result<Self, String> {
+    pub(crate) fn new(directive: &str) -> Result<Self, Complaint> {
         let mut style = Self::default();
         for option in directive.split(';').filter(|_| !directive.is_empty()) {
             let invalid =
@@ -113,8 +113,8 @@ impl Style {
             match key.trim() {
                 "skip" => style.skipped = value.split(',').map(|n| n.trim().to_owned()).collect(),
                 "error" => style.strict = super::truth(value.trim()).ok_or_else(invalid)?,
-                "experimental" => return Err(api::not_modelled("# check=experimental")),
-                _ => return Err(invalid()),
+                "experimental" => return api::lacking("# check=experimental"),
+                _ => return Err(invalid().into()),
             }
         }
         Ok(style)
@@ -136,12 +136,12 @@ impl Style {
     }
 
     /// Fails if there are remarks and the file has asked for that.
-    pub(crate) fn verdict(&self) -> Result<(), String> {
+    pub(crate) fn verdict(&self) -> Result<(), Complaint> {
         let mut rules = self.broken.clone();
         rules.sort();
         rules.dedup();
         match self.strict && !rules.is_empty() {
-            true => Err(format!("lint violation found for rules: {}", rules.join(", "))),
+            true => Err(format!("lint violation found for rules: {}", rules.join(", ")).into()),
             false => Ok(()),
         }
     }

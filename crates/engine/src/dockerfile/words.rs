@@ -1,7 +1,7 @@
 //! Quotes and variables in an instruction's words (BuildKit `shell/lex.go`).
 
 use super::{Instruction, MOST_CONFIG};
-use api::Release;
+use api::{Complaint, Release};
 use std::collections::BTreeMap;
 use std::iter::Peekable;
 use std::str::Chars;
@@ -51,14 +51,15 @@ impl<'v> Expander<'v> {
     }
 
     /// A text with its variables filled in.
-    pub(crate) fn text(&mut self, text: &str, reading: Reading) -> Result<String, String> {
+    pub(crate) fn text(&mut self, text: &str, reading: Reading) -> Result<String, Complaint> {
         (self.reading, self.depth) = (reading, 0);
-        self.until(&mut text.chars().peekable(), None)
-            .map_err(|why| format!("failed to process {}: {why}", template::quote(text)))
+        self.until(&mut text.chars().peekable(), None).map_err(|why| {
+            why.behind(&format!("failed to process {}: ", template::quote(text))).into()
+        })
     }
 
     /// The instruction with its words as they count. Commands are left to their shell.
-    pub(crate) fn instruction(&mut self, written: &Instruction) -> Result<Instruction, String> {
+    pub(crate) fn instruction(&mut self, written: &Instruction) -> Result<Instruction, Complaint> {
         let mut instruction = written.clone();
         let words = match written.name.as_str() {
             "LABEL" if written.listed => 0,
@@ -84,7 +85,7 @@ impl<'v> Expander<'v> {
     }
 
     /// The text up to its end, or up to `end`, which is dropped.
-    fn until(&mut self, text: &mut Text<'_>, end: Option<char>) -> Result<String, String> {
+    fn until(&mut self, text: &mut Text<'_>, end: Option<char>) -> Result<String, Complaint> {
         let (mut word, mut quote) = (String::new(), None);
         while let Some(c) = text.next() {
             let kept = (self.reading == Reading::Command).then_some(c);
@@ -111,18 +112,18 @@ impl<'v> Expander<'v> {
         }
         let kind = match (quote, end) {
             (None, None) => return Ok(word),
-            (_, Some(_)) => return Err(NO_BRACE.to_owned()),
+            (_, Some(_)) => return Err(NO_BRACE.into()),
             (Some('"'), None) => "double",
             (Some(_), None) => "single",
         };
-        Err(format!("unexpected end of statement while looking for matching {kind}-quote"))
+        Err(format!("unexpected end of statement while looking for matching {kind}-quote").into())
     }
 
     /// What stands for a `$` and the name or braces behind it.
-    fn variable(&mut self, text: &mut Text<'_>) -> Result<String, String> {
+    fn variable(&mut self, text: &mut Text<'_>) -> Result<String, Complaint> {
         let braces = text.next_if_eq(&'{').is_some();
         match text.peek() {
-            None if braces => return Err(NO_BRACE.to_owned()),
+            None if braces => return Err(NO_BRACE.into()),
             Some('{' | '}' | ':') if braces => return Err("syntax error: bad substitution".into()),
             _ => {}
         }
@@ -137,7 +138,7 @@ impl<'v> Expander<'v> {
         let mut word = String::new();
         if !modifier.is_empty() {
             if self.depth == DEEPEST {
-                return Err(api::not_modelled("mais de 32 variáveis uma dentro da outra"));
+                return api::lacking(api::note!("note.build.nested"));
             }
             self.depth += 1;
             word = self.until(text, Some('}'))?;
@@ -157,26 +158,26 @@ impl<'v> Expander<'v> {
             "?" | ":?" if missing => {
                 let state = if found.is_none() { "unset" } else { "empty" };
                 let usual = format!("is not allowed to be {state}");
-                Err(format!("{name}: {}", if word.is_empty() { usual } else { word }))
+                Err(format!("{name}: {}", if word.is_empty() { usual } else { word }).into())
             }
             "" | "+" | ":+" | "-" | ":-" | "?" | ":?" => Ok(value.to_owned()),
             "#" | "##" | "%" | "%%" => self.trimmed(value, &modifier, &word),
             "/" | "//" => self.replaced(value, &word, modifier == "//"),
             other => {
                 let other = other.get(self.release.pick(1, 0)..).unwrap_or(other);
-                Err(format!("unsupported modifier ({other}) in substitution"))
+                Err(format!("unsupported modifier ({other}) in substitution").into())
             }
         }
     }
 
-    fn spend(&mut self, bytes: usize) -> Result<(), String> {
-        let too_long = || api::not_modelled("mais de 64 KiB de variáveis numa instrução");
+    fn spend(&mut self, bytes: usize) -> Result<(), Complaint> {
+        let too_long = || api::not_modelled(api::note!("note.build.variables"));
         self.room = self.room.checked_sub(bytes).ok_or_else(too_long)?;
         Ok(())
     }
 
     /// The signs behind a name in braces; none if the braces end there.
-    fn modifier(&self, text: &mut Text<'_>) -> Result<String, String> {
+    fn modifier(&self, text: &mut Text<'_>) -> Result<String, Complaint> {
         let sign = text.next().unwrap_or(char::REPLACEMENT_CHARACTER);
         let second = match (sign, self.release) {
             ('}', _) => return Ok(String::new()),
@@ -184,17 +185,17 @@ impl<'v> Expander<'v> {
             ('?', _) | ('+' | '-', Release::V29) => None,
             ('#' | '%' | '/', Release::V29) => text.next_if_eq(&sign),
             (_, Release::V29) => {
-                return Err(format!("unsupported modifier ({sign}) in substitution"));
+                return Err(format!("unsupported modifier ({sign}) in substitution").into());
             }
-            (_, Release::V20_10) => return Err("missing ':' in substitution".to_owned()),
+            (_, Release::V20_10) => return Err("missing ':' in substitution".into()),
         };
         Ok(std::iter::once(sign).chain(second).collect())
     }
 
     /// `${A#pattern}` and its siblings: the value without its beginning, or for `%` its end.
-    fn trimmed(&mut self, value: &str, modifier: &str, pattern: &str) -> Result<String, String> {
+    fn trimmed(&mut self, value: &str, modifier: &str, pattern: &str) -> Result<String, Complaint> {
         if value.len() > LONGEST_TRIMMED {
-            return Err(api::not_modelled("um padrão sobre uma variável com mais de 256 bytes"));
+            return api::lacking(api::note!("note.build.pattern"));
         }
         self.spend(value.len() * pattern.len())?;
         let parts = (0..=value.len()).filter_map(|at| value.split_at_checked(at));
@@ -208,10 +209,10 @@ impl<'v> Expander<'v> {
     }
 
     /// `${A/old/new}`, or with `all` `${A//old/new}`.
-    fn replaced(&mut self, value: &str, word: &str, all: bool) -> Result<String, String> {
+    fn replaced(&mut self, value: &str, word: &str, all: bool) -> Result<String, Complaint> {
         let (old, new) = word.split_once('/').ok_or("syntax error: missing '/' in ${}")?;
         if old.contains(['*', '?']) {
-            return Err(api::not_modelled("${VAR/a/b} com * ou ?"));
+            return api::lacking(api::note!("note.build.replace"));
         }
         let count = if all { value.matches(old).count() } else { 1 };
         self.spend(count.saturating_mul(new.len()))?;

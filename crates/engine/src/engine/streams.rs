@@ -92,7 +92,8 @@ impl Engine {
         if logs {
             for line in container.log.as_ref().clone() {
                 let bytes = format!("{}\n", line.text).into_bytes();
-                self.item(call, Item::Output { stderr: line.stderr, bytes });
+                let output = Item::Output { stderr: line.stderr, bytes };
+                self.item(call, line.note.map_or(output, |note| Item::Note(*note)));
             }
         }
         self.container_event(now, id, "attach", &[]);
@@ -103,6 +104,13 @@ impl Engine {
             self.output(&key, false, &prompt, now);
         }
         Ok(None)
+    }
+
+    /// Sends the note of an error on a call's stream, and gives the words for the call's end.
+    pub(super) fn tell_note(&mut self, call: u64, why: api::Complaint) -> String {
+        let api::Complaint { text, note } = why.spelt_out();
+        note.into_iter().for_each(|note| self.item(call, Item::Note(*note)));
+        text
     }
 
     /// Calls attached to a container's main program.

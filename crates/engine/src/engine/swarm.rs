@@ -60,6 +60,12 @@ impl Engine {
         self.containers.get(&id).map(|c| share::Rc::clone(&c.log)).unwrap_or_default()
     }
 
+    /// The lab's last note about a container's health check.
+    #[must_use]
+    pub fn probe_note_of(&self, id: ContainerId) -> Option<&api::Note> {
+        self.containers.get(&id)?.probe_note.as_ref()
+    }
+
     /// Networks of the swarm that a container is on, for the time its start takes.
     pub(super) fn overlays_of(&self, id: ContainerId) -> usize {
         let endpoints = self.containers.get(&id).map(|c| &c.endpoints);

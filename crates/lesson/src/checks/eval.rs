@@ -6,6 +6,7 @@ use crate::checks::claim::{
 };
 use crate::checks::errors::{self, wordings};
 use crate::checks::facts::{Fact, facts};
+use crate::checks::notes::{noted, noted_error};
 use crate::checks::trial::{Tried, printed_by, rehearsed};
 use crate::checks::world::{Page, Reply, World};
 use crate::format::lesson::fill;
@@ -179,8 +180,9 @@ impl<'a> Scene<'a> {
             Claim::Output { glob: pattern, cmp, value } => {
                 let (pattern, wanted) = (self.value(pattern)?, self.value(value)?);
                 Some(self.done.iter().any(|d| {
-                    let Finished { screen, kinds, .. } = &d.finished;
-                    typed(&d.finished, &pattern) && printed(screen, kinds, *cmp, &wanted)
+                    let Finished { screen, kinds, notes, .. } = &d.finished;
+                    typed(&d.finished, &pattern)
+                        && printed(screen, kinds, noted(screen, notes), *cmp, &wanted)
                 }))
             }
             Claim::Http { at, port, path, cmp, wanted, .. } => self.holds_at(at, &|host| {
@@ -189,7 +191,8 @@ impl<'a> Scene<'a> {
             Claim::Try { command, on, cmp, value } => {
                 let (desk, line) = (self.world.desk()?, self.value(command)?);
                 let wanted = self.value(value)?;
-                let fits = |(text, kinds): (String, Vec<_>)| printed(&text, &kinds, *cmp, &wanted);
+                let fits =
+                    |(text, kinds): (String, Vec<_>)| printed(&text, &kinds, None, *cmp, &wanted);
                 self.holds_at(on, &|machine| {
                     Some(printed_by(desk, machine, &line).is_some_and(fits))
                 })
@@ -208,8 +211,9 @@ impl<'a> Scene<'a> {
             Claim::Error(cmp, value) => {
                 let wanted = self.value(value)?;
                 Some(self.done.last().is_some_and(|d| {
-                    let text = d.finished.stderr.trim_end();
-                    !text.is_empty() && printed(text, &d.finished.kinds, *cmp, &wanted)
+                    let (text, noted) = (d.finished.stderr.trim_end(), noted_error(&d.finished));
+                    (!text.is_empty() || noted.is_some())
+                        && printed(text, &d.finished.kinds, noted, *cmp, &wanted)
                 }))
             }
             Claim::ErrorIs(name, glob) => {
@@ -375,8 +379,15 @@ fn ordered(a: i64, cmp: Cmp, b: i64) -> bool {
 }
 
 /// Like [`compare`], for what a command printed, in the words of either release of Docker.
-fn printed(text: &str, kinds: &[MessageKind], cmp: Cmp, wanted: &str) -> bool {
-    let mut each = wordings(text, kinds).into_iter().map(|text| compare(&text, cmp, wanted));
+fn printed(
+    text: &str,
+    kinds: &[MessageKind],
+    noted: Option<String>,
+    cmp: Cmp,
+    wanted: &str,
+) -> bool {
+    let all = wordings(text, kinds).into_iter().chain(noted.map(Into::into));
+    let mut each = all.map(|text| compare(&text, cmp, wanted));
     if cmp == Cmp::Ne { each.all(|holds| holds) } else { each.any(|holds| holds) }
 }
 

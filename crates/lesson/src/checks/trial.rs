@@ -127,5 +127,6 @@ pub(super) fn printed_by(
         desk.advance(TICK_US);
     }
     let screen = desk.screen(machine);
-    Some((screen.trim().to_owned(), desk.kinds_in(&screen)))
+    let said = super::notes::noted("", &desk.notes(machine)).filter(|_| screen.is_empty());
+    Some((said.unwrap_or_else(|| screen.trim().to_owned()), desk.kinds_in(&screen)))
 }

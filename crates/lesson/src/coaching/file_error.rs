@@ -23,6 +23,8 @@ pub struct FileError {
     pub line: u32,
     /// Docker's words.
     pub message: String,
+    /// The lab's notes about them.
+    pub notes: Vec<api::Note>,
     /// The file's text when Docker read it.
     pub text: String,
 }
@@ -45,6 +47,7 @@ impl FileError {
                 path,
                 line,
                 message: message.into(),
+                notes: command.notes.clone(),
                 text,
             })
         })

@@ -19,7 +19,7 @@ use crate::coaching::waiting::{INTERRUPTED, unanswered};
 use crate::format::exam::Exam;
 use crate::format::lesson::{Step, fill};
 use locale::{Tongue, say};
-use shell::{Finished, Refusal};
+use shell::Finished;
 use std::borrow::Cow;
 use std::cell::Cell;
 
@@ -513,6 +513,7 @@ fn errors(finished: &Finished) -> impl Iterator<Item = Cow<'_, str>> {
         .map(str::trim_end)
         .filter(|text| !text.is_empty())
         .flat_map(|text| wordings(text, &finished.kinds))
+        .chain(crate::checks::notes::noted_error(finished).map(Cow::Owned))
 }
 
 /// Whether a rule of the step names this wrong option.
@@ -525,16 +526,9 @@ fn foresees(step: &Step, option: &str) -> bool {
 
 /// The sentence that quotes an error which no rule knows.
 fn failure(last: &Finished, tongue: Tongue) -> Option<String> {
-    let why = match Refusal::of(last) {
-        Some(Refusal::NoMachine { word }) => say!(tongue => "coach.failed.no-machine", word),
-        Some(Refusal::NoPort { word }) => say!(tongue => "coach.failed.no-port", word),
-        Some(Refusal::UnknownMachine { name }) => {
-            say!(tongue => "coach.failed.unknown-machine", name)
-        }
-        Some(Refusal::AlreadySo) => say!(tongue => "coach.failed.already-so"),
-        None => refusal(last)?,
-    };
-    Some(say!(tongue => "coach.failed", why = locale::lab_notes(tongue, &why)) + " ")
+    let note = last.notes.last().filter(|note| note.is_refusal() || last.stderr.is_empty());
+    let why = note.map(|note| note.worded(&tongue.wording())).or_else(|| refusal(last))?;
+    Some(say!(tongue => "coach.failed", why) + " ")
 }
 
 /// The reason in what a failed command wrote, without what the daemon puts before it.

@@ -149,7 +149,7 @@ fn a_script_names_machines_and_comments_what_was_printed() {
         line: line.into(),
         exit: 0,
         screen: screen.into(),
-        note: None,
+        notes: Vec::new(),
         started: api::Timestamp(0),
         ended: api::Timestamp(0),
     };

@@ -31,7 +31,7 @@ use share::Rc;
 /// An answer of the API.
 pub(crate) type Answer = Result<ControlResponse, ApiError>;
 
-fn refuse<T>(code: Code, text: impl AsRef<str>) -> Result<T, ApiError> {
+fn refuse<T>(code: Code, text: impl Into<api::Complaint>) -> Result<T, ApiError> {
     Err(ApiError::rpc(code, text))
 }
 

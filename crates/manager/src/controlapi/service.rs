@@ -138,7 +138,7 @@ fn validate(store: &Store, spec: &ServiceSpec) -> Result<(), ApiError> {
     if at_once > MOST_TASKS.saturating_mul(nodes) {
         return refuse(
             Code::Unimplemented,
-            api::not_modelled(&format!("mais de {MOST_TASKS} tarefas de um serviço por nó")),
+            api::not_modelled(api::note!("note.docker.tasks", most = MOST_TASKS)),
         );
     }
     for config in &spec.task.networks {

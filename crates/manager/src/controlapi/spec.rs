@@ -19,7 +19,7 @@ const MIN_MEMORY: i64 = 4 << 20;
 const MIN_NANO_CPUS: i64 = 1_000_000;
 const MILLISECOND_NS: i64 = 1_000_000;
 
-fn invalid(text: impl AsRef<str>) -> Checked {
+fn invalid(text: impl Into<api::Complaint>) -> Checked {
     refuse(Code::InvalidArgument, text)
 }
 

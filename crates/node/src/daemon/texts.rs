@@ -50,12 +50,12 @@ pub(crate) const BAD_KEY: &str = "swarm could not be unlocked: invalid key provi
 pub(crate) const NOT_LOCKED: &str = "swarm is not locked";
 
 /// 503 with a text.
-pub(crate) fn unavailable(text: impl Into<String>) -> ApiError {
+pub(crate) fn unavailable(text: impl Into<api::Complaint>) -> ApiError {
     ApiError::new(503, text)
 }
 
 /// 400 with a text.
-pub(crate) fn invalid(text: impl Into<String>) -> ApiError {
+pub(crate) fn invalid(text: impl Into<api::Complaint>) -> ApiError {
     ApiError::new(400, text)
 }
 

@@ -84,6 +84,8 @@ pub enum FileAnswer {
     Tool {
         out: Vec<u8>,
         err: Vec<u8>,
+        /// What the lab says about it.
+        notes: Vec<api::Note>,
         status: i32,
         /// Whether the program changed files.
         changed: bool,

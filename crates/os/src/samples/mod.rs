@@ -73,9 +73,8 @@ fn put(tree: &mut FileTree, path: &str, content: &str) {
     assert!(done.is_ok(), "a sample names a file as a folder");
 }
 
-/// What the lab answers to any way of installing Docker on a machine.
-pub const DOCKER_IS_THERE: &str =
-    "O Docker já está instalado nesta máquina: siga em frente (Docker is already installed).";
+/// What the installer of Docker prints, and its package list holds.
+const DOCKER_IS_THERE: &str = "Docker is already installed on this machine.";
 
 /// A file of the hosts from which tutorials install Docker, if `host` is one of them.
 #[must_use]

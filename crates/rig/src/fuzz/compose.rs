@@ -72,7 +72,7 @@ impl Files {
         self.slowest = self.slowest.max((us, seed));
         match loaded.map_err(|_| "broke the loader")? {
             Ok(_) => self.accepted += 1,
-            Err(why) if sort == Sort::Sound => return Err(format!("is refused: {why}")),
+            Err(why) if sort == Sort::Sound => return Err(format!("is refused: {}", why.plain())),
             Err(_) => {}
         }
         let desk = AssertUnwindSafe(desk);

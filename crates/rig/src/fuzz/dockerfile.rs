@@ -156,7 +156,9 @@ fn try_one(files: &mut Files, seed: u64, [old, new]: &[Desk; 2]) -> Result<(), S
     let checked = catch_unwind(|| Release::ALL.map(check).into_iter().collect());
     match checked.map_err(|_| "broke the reader")? {
         Ok(()) => files.accepted += 1,
-        Err(why) if is_sound(seed) => return Err(format!("is refused: {why}")),
+        Err(why) if is_sound(seed) => {
+            return Err(format!("is refused: {}", api::Complaint::plain(&why)));
+        }
         Err(_) => {}
     }
     if seed.is_multiple_of(BUILT_EVERY) {

@@ -316,9 +316,13 @@ fn block_rows(block: &Block, printed: u64) -> Vec<Row> {
         let lines = format!("{mark}{command}");
         all.extend(lines.lines().map(|line| Row::new(line, Style::Plain)));
     }
-    let shown = |text: &str| locale::lab_notes(locale::Tongue::reader(), text).into_owned();
-    all.extend(block.lines.iter().map(|line| Row::new(shown(&line.text), Style::Plain)));
-    all.extend(block.note().map(|note| Row::new(shown(&note), Style::Note)));
+    let noted =
+        |note: &api::Note| Row::new(note.worded(&locale::Tongue::reader().wording()), Style::Note);
+    let row = |line: &shell::Line| {
+        line.note.as_deref().map_or_else(|| Row::new(line.text.clone(), Style::Plain), noted)
+    };
+    all.extend(block.lines.iter().map(row));
+    all.extend(block.notes_below().iter().map(noted));
     // lines that the terminal has forgotten were printed long ago
     let printed = usize::try_from(printed.saturating_sub(block.dropped)).unwrap_or(usize::MAX);
     all.split_off(printed.min(all.len()))

@@ -7,7 +7,7 @@ use super::session::Session;
 use anyhow::Result;
 use lesson::format::transcript::{Action, Verb};
 use lesson::work::Deed;
-use locale::{Tongue, lab_notes, say};
+use locale::{Tongue, say};
 use std::io::{BufRead, Write};
 
 /// Text is as wide as a terminal usually is.
@@ -72,13 +72,10 @@ fn typed(out: &mut impl Write, session: &mut Session, line: &str) -> Result<()> 
     writeln!(out, "root@{machine} $ {line}")?;
     let text = line.to_owned();
     let ends = session.carry_out(&Action::Command { machine: machine.clone(), text });
-    let screen = session.desk.screen(&machine);
-    if !screen.is_empty() && !line.trim().is_empty() {
-        writeln!(out, "{}", lab_notes(Tongue::reader(), &screen))?;
-    }
-    let block = session.desk.terminal(&machine).and_then(|view| view.blocks.last());
-    if let Some(note) = block.and_then(|block| block.note()) {
-        writeln!(out, "{}", lab_notes(Tongue::reader(), &note))?;
+    let (screen, notes) = (session.desk.screen(&machine), session.desk.notes(&machine));
+    let shown = api::with_notes(&screen, &notes, &Tongue::reader().wording());
+    if !shown.is_empty() && !line.trim().is_empty() {
+        writeln!(out, "{shown}")?;
     }
     if !ends {
         writeln!(out, "{}", say!("enxame.play.endless-line", line))?;

@@ -62,6 +62,7 @@ pub(super) fn script(line: &str, state: &str, programs: &BTreeSet<String>, secon
 pub(super) fn begun(machine: &str, line: &str, now: Timestamp) -> Finished {
     Finished {
         number: 0,
+        notes: Vec::new(),
         machine: machine.to_owned(),
         terminal: machine.to_owned(),
         line: line.to_owned(),

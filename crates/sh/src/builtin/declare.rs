@@ -6,10 +6,11 @@ use crate::array::{Array, Assignment, subscripted};
 use crate::env::{Env, Var};
 use crate::thread::{Frame, Run, Thread};
 use crate::tool::Flow;
+use api::Complaint;
 
 /// Prints an error of a command, and gives its status.
-fn complain(env: &Env, run: &mut Run, why: &str) -> i32 {
-    run.take(Vec::new(), format!("{}{why}\n", env.prefix()).into_bytes());
+fn complain(env: &Env, run: &mut Run, why: impl Into<Complaint>) -> i32 {
+    run.complain(why.into().behind(&env.prefix()));
     1
 }
 
@@ -28,8 +29,8 @@ pub(super) fn declare(thread: &mut Thread, run: &mut Run, command: &str, args: &
         _ => {}
     }
     if let Some(letter) = on.chars().chain(off.chars()).find(|c| !"aAgiprx".contains(*c)) {
-        let why = api::not_modelled(&format!("{command} -{letter}"));
-        return Flow::Exit(complain(&thread.env, run, &why));
+        let why = api::not_modelled(format!("{command} -{letter}"));
+        return Flow::Exit(complain(&thread.env, run, why));
     }
     let names: Vec<&str> = args.iter().copied().filter(|it| !it.starts_with(['-', '+'])).collect();
     if names.is_empty() {
@@ -47,10 +48,10 @@ pub(super) fn declare(thread: &mut Thread, run: &mut Run, command: &str, args: &
                 run.take(declaration(arg, var).into_bytes(), Vec::new());
                 Ok(())
             }
-            None => Err(format!("{arg}: not found")),
+            None => Err(format!("{arg}: not found").into()),
         };
         if let Err(why) = done {
-            status = complain(&thread.env, run, &format!("{command}: {why}"));
+            status = complain(&thread.env, run, why.behind(&format!("{command}: ")));
         }
     }
     Flow::Exit(status)
@@ -63,7 +64,7 @@ fn one(
     arg: &str,
     [on, off]: [&str; 2],
     is_local: bool,
-) -> Result<(), String> {
+) -> Result<(), Complaint> {
     let (target, value) = arg.split_once('=').map_or((arg, None), |(it, value)| (it, Some(value)));
     let appended = target.strip_suffix('+');
     let target = appended.unwrap_or(target);
@@ -71,7 +72,7 @@ fn one(
     if !name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
         || !name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
     {
-        return Err(format!("`{arg}': not a valid identifier"));
+        return Err(format!("`{arg}': not a valid identifier").into());
     }
     let env = &mut thread.env;
     let call = thread.frames.iter_mut().rfind(|frame| matches!(frame, Frame::Call { .. }));
@@ -92,7 +93,7 @@ fn one(
         var.integer |= on.contains('i');
         match &var.array {
             Some(array) if on.contains('A') && !array.associative => {
-                return Err(format!("{name}: cannot convert indexed to associative array"));
+                return Err(format!("{name}: cannot convert indexed to associative array").into());
             }
             None if on.contains('A') => *var.elements(false) = Array::new(true),
             None if on.contains('a') => _ = var.elements(is_set),
@@ -150,7 +151,7 @@ pub(super) fn unset(thread: &mut Thread, run: &mut Run, args: &[&str]) -> Flow {
                 Ok(())
             }
             (Some(var), _) if var.read_only => {
-                Err(format!("{name}: cannot unset: readonly variable"))
+                Err(format!("{name}: cannot unset: readonly variable").into())
             }
             (Some(_), None) => {
                 env.vars.remove(name);
@@ -160,13 +161,13 @@ pub(super) fn unset(thread: &mut Thread, run: &mut Run, args: &[&str]) -> Flow {
             (Some(_), Some(subscript)) => unset_element(env, name, subscript),
         };
         if let Err(why) = done {
-            status = complain(env, run, &format!("unset: {why}"));
+            status = complain(env, run, why.behind("unset: "));
         }
     }
     Flow::Exit(status)
 }
 
-fn unset_element(env: &mut Env, name: &str, subscript: &str) -> Result<(), String> {
+fn unset_element(env: &mut Env, name: &str, subscript: &str) -> Result<(), Complaint> {
     // the subscript of `unset 'a[$i]'` is expanded only now
     let subscript = subscript.trim_matches('"');
     let variable =

@@ -3,16 +3,17 @@
 use crate::array::{Assignment, Element};
 use crate::env::{Env, Kind};
 use crate::tool::{Ctx, Event, Flow};
+use api::Complaint;
 use os::getopt::{Args, Given};
 use os::options;
 
-fn fail(ctx: &mut Ctx<'_>, why: &str) -> Flow {
-    ctx.complain(format!("{}{why}", ctx.env.prefix()));
+fn fail(ctx: &mut Ctx<'_>, why: impl Into<Complaint>) -> Flow {
+    ctx.complain(why.into().behind(&ctx.env.prefix()));
     Flow::Exit(2)
 }
 
 /// Adds values at the end of an array.
-fn append(env: &mut Env, name: &str, texts: Vec<String>) -> Result<(), String> {
+fn append(env: &mut Env, name: &str, texts: Vec<String>) -> Result<(), Complaint> {
     let values = texts.into_iter().map(|text| Element { subscript: None, text, glob: None });
     env.assign(Assignment { name: name.into(), append: true, list: true, values: values.collect() })
 }
@@ -30,7 +31,7 @@ pub(crate) fn read(ctx: &mut Ctx<'_>, event: Event) -> Flow {
             }
             let lacks = |it: &&Given| it.is("-d") || it.is("-u") && it.text() != "0";
             if let Some(option) = args.given.iter().find(lacks) {
-                return fail(ctx, &api::not_modelled(&format!("read {}", option.name)));
+                return fail(ctx, api::not_modelled(format!("read {}", option.name)));
             }
             if let Some(prompt) = args.value("-p").filter(|_| ctx.stdin_tty) {
                 ctx.err.extend(prompt.as_bytes());
@@ -55,7 +56,7 @@ pub(crate) fn read(ctx: &mut Ctx<'_>, event: Event) -> Flow {
     };
     match done {
         Ok(()) => Flow::Exit(i32::from(!line.ends_with(b"\n"))),
-        Err(why) => fail(ctx, &why),
+        Err(why) => fail(ctx, why),
     }
 }
 
@@ -87,7 +88,7 @@ pub(crate) fn mapfile(ctx: &mut Ctx<'_>, event: Event) -> Flow {
             return Flow::Exit(127);
         }
         Event::Start => match args.given.iter().find(|it| it.takes().is_some() && !it.is("-n")) {
-            Some(option) => Err(api::not_modelled(&format!("{} {}", ctx.name(), option.name))),
+            Some(option) => api::lacking(format!("{} {}", ctx.name(), option.name)),
             None => ctx.env.empty(name),
         },
         Event::Stdin(bytes) => {
@@ -101,6 +102,6 @@ pub(crate) fn mapfile(ctx: &mut Ctx<'_>, event: Event) -> Flow {
     match done {
         Ok(()) if most == Some(ctx.env.array(name).end()) => Flow::Exit(0),
         Ok(()) => Flow::Line,
-        Err(why) => fail(ctx, &why),
+        Err(why) => fail(ctx, why),
     }
 }

@@ -30,8 +30,8 @@ const ABOUT_CD: &str = "\nsudo: \"cd\" is a shell built-in command, it cannot be
                         sudo: the -s option may be used to run a privileged shell.\n\
                         sudo: the -D option may be used to run a command in a specific directory.";
 
-fn refuse(run: &mut Run, text: &str) -> Option<Flow> {
-    run.take(Vec::new(), format!("{text}\n").into_bytes());
+fn refuse(run: &mut Run, why: impl Into<api::Complaint>) -> Option<Flow> {
+    run.complain(why);
     Some(Flow::Exit(1))
 }
 
@@ -44,7 +44,7 @@ impl Shell {
         let wish = match if is_sudo { Wish::of_sudo(args, shell) } else { Wish::of_su(args, shell) }
         {
             Ok(wish) => wish,
-            Err(text) => return refuse(run, &text),
+            Err(text) => return refuse(run, text),
         };
         let Some(program) = wish.command.first() else { return Some(Flow::Exit(0)) };
         if super::NAMES.contains(&program.as_str()) && !PROGRAMS.contains(&program.as_str()) {
@@ -70,10 +70,9 @@ impl Shell {
             return refuse(run, &text);
         };
         if user != "root" {
-            let what = format!("as permissões de {user}");
-            let note =
-                api::not_modelled_but(&what, "o usuário muda, mas pode tudo o que root pode");
-            run.take(Vec::new(), format!("{note}\n").into_bytes());
+            let what = api::note!("note.sh.permissions", user = &user);
+            let note = api::not_modelled_but(what, api::note!("note.sh.as-root"));
+            run.complain(note);
         }
         let env = &mut thread.env;
         let given = env.exported();

@@ -71,7 +71,9 @@ impl Expander<'_> {
             (Which::Each | Which::Joined, _) => {
                 found.values = self.env.array(name).items().keys().map(Key::to_string).collect();
             }
-            (Which::One(_), None) => return Err(format!("{name}: invalid indirect expansion")),
+            (Which::One(_), None) => {
+                return Err(format!("{name}: invalid indirect expansion").into());
+            }
             (Which::One(_), Some(other)) => {
                 let (name, subscript) = subscripted(other);
                 return self.look_up(name, subscript);
@@ -103,7 +105,7 @@ impl Expander<'_> {
             ParamOp::Error { colon, word } if missing(colon) => {
                 let text = self.text(word)?;
                 let text = if text.is_empty() { "parameter null or not set" } else { &text };
-                return Err(format!("{}: {text}", found.name));
+                return Err(format!("{}: {text}", found.name).into());
             }
             ParamOp::Default { word, .. }
             | ParamOp::Alternative { word, .. }
@@ -137,7 +139,7 @@ impl Expander<'_> {
         let key = key.as_ref().map(|key| format!("[{key}]")).unwrap_or_default();
         let why =
             if self.env.kind == Kind::Bash { "unbound variable" } else { "parameter not set" };
-        Err(format!("{}{key}: {why}", found.name))
+        Err(format!("{}{key}: {why}", found.name).into())
     }
 
     /// The operations that make other values of those that are there.
@@ -224,7 +226,7 @@ fn substring(value: &str, from: i64, length: Option<i64>) -> String {
 /// So many elements from that number on.
 fn elements(array: &Array, from: i64, length: Option<i64>) -> Expanded<Vec<String>> {
     let most = match length {
-        Some(n) if n < 0 => return Err(format!("{n}: substring expression < 0")),
+        Some(n) if n < 0 => return Err(format!("{n}: substring expression < 0").into()),
         length => length.and_then(|n| usize::try_from(n).ok()).unwrap_or(usize::MAX),
     };
     let from = if from < 0 { array.end() + from } else { from };

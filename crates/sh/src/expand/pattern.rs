@@ -34,7 +34,7 @@ impl Search {
     fn spend(&mut self, work: usize) -> Expanded<()> {
         self.work = self.work.saturating_add(work);
         if self.work > MOST_WORK {
-            return Err(api::not_modelled("um padrão em ${…} com um texto tão longo"));
+            return api::lacking(api::note!("note.sh.long-text"));
         }
         Ok(())
     }

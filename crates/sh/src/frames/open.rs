@@ -48,8 +48,8 @@ impl Shell {
                     if let Some(place) = opening.fds.get_mut(slot) {
                         *place = opened;
                     } else if target != "-" {
-                        let note = api::without_effect(&format!("o descritor {slot}"));
-                        self.write_error(thread, format!("{}{note}\n", thread.env.prefix()));
+                        let note = api::without_effect(api::note!("note.sh.descriptor", slot));
+                        self.complain(thread, note);
                     }
                 }
                 Err(text) => {
@@ -66,8 +66,7 @@ impl Shell {
                         }
                         (Kind::Ash, ..) => format!("can't create {target}: {text}"),
                     };
-                    let text = format!("{}{why}\n", thread.env.prefix());
-                    self.write_error(thread, text);
+                    self.complain(thread, why);
                     thread.env.status = 1;
                     return;
                 }
@@ -154,7 +153,7 @@ impl Shell {
         if argv.is_empty() {
             let mut status = status.unwrap_or(0);
             if let Err(why) = assigns.into_iter().try_for_each(|it| thread.env.assign(it)) {
-                self.write_error(thread, format!("{}{why}\n", thread.env.prefix()));
+                self.complain(thread, why);
                 status = 1;
             }
             thread.env.ended(status);

@@ -3,6 +3,7 @@
 use super::{Command, Compound, Env, Expander, Frame, Prepared, Stage, Thread, Word, test};
 use crate::array::{Assignment, Element, LONGEST, bytes_of, no_memory};
 use crate::syntax::{Assign, Part, Redirect, Simple};
+use api::Complaint;
 
 /// The bytes that the variables of a thread and the arguments of its calls may hold together.
 const MEMORY: usize = 16 << 20;
@@ -10,7 +11,7 @@ const MEMORY: usize = 16 << 20;
 const SMALL: usize = 256;
 
 /// Refuses a command that has `made` so many bytes when the thread's memory is full.
-pub(super) fn check_memory(thread: &Thread, made: usize) -> Result<(), String> {
+pub(super) fn check_memory(thread: &Thread, made: usize) -> Result<(), Complaint> {
     if made < SMALL {
         return Ok(());
     }
@@ -21,7 +22,7 @@ pub(super) fn check_memory(thread: &Thread, made: usize) -> Result<(), String> {
             bytes += locals.values().flatten().map(|var| var.value.len()).sum::<usize>();
         }
     }
-    if bytes > MEMORY { Err(no_memory(made)) } else { Ok(()) }
+    if bytes > MEMORY { Err(no_memory(made).into()) } else { Ok(()) }
 }
 
 /// Words that a stage expands, in the order of [`prepare`].
@@ -60,7 +61,7 @@ pub(super) fn prepare(
     expander: &mut Expander<'_>,
     command: &Command,
     stage: Stage,
-) -> Result<Prepared, String> {
+) -> Result<Prepared, Complaint> {
     let mut out = Prepared::default();
     let redirects = match (command, stage) {
         (Command::Simple(simple), _) => {
@@ -102,13 +103,13 @@ pub(super) fn prepare(
     Ok(out)
 }
 
-fn simple_command(expander: &mut Expander<'_>, simple: &Simple) -> Result<Prepared, String> {
+fn simple_command(expander: &mut Expander<'_>, simple: &Simple) -> Result<Prepared, Complaint> {
     let mut out = Prepared::default();
     for word in &simple.words {
         if simple.declares() && matches!(word.0.first(), Some(Part::Text(it)) if it.contains('=')) {
             let text = expander.text(word)?;
             if text.len() > LONGEST {
-                return Err(no_memory(text.len()));
+                return Err(no_memory(text.len()).into());
             }
             out.argv.push((text, None));
         } else {
@@ -133,7 +134,7 @@ fn simple_command(expander: &mut Expander<'_>, simple: &Simple) -> Result<Prepar
     Ok(out)
 }
 
-fn assignment(expander: &mut Expander<'_>, assign: &Assign) -> Result<Assignment, String> {
+fn assignment(expander: &mut Expander<'_>, assign: &Assign) -> Result<Assignment, Complaint> {
     let mut values = Vec::new();
     for (subscript, word) in &assign.values {
         let subscript = subscript.as_ref().map(|word| expander.text(word)).transpose()?;
@@ -149,7 +150,7 @@ fn assignment(expander: &mut Expander<'_>, assign: &Assign) -> Result<Assignment
 }
 
 /// The words of `[[ … ]]` for `test`, which knows no variables: what concerns those is done here.
-fn condition(expander: &mut Expander<'_>, words: &[Word]) -> Result<Vec<String>, String> {
+fn condition(expander: &mut Expander<'_>, words: &[Word]) -> Result<Vec<String>, Complaint> {
     let (mut out, mut groups) = (Vec::<String>::new(), None);
     let mut operator = "";
     for word in words {

@@ -3,6 +3,7 @@
 use super::{Env, Frame, Rc, Shell, Step, Thread, Wait, push_list};
 use crate::env::{Call, Kind, shown};
 use crate::parse::{ParseError, parse_as, parse_script};
+use api::Complaint;
 
 /// Has a thread run a text next.
 pub(crate) fn push_script(thread: &mut Thread, text: &str) {
@@ -68,7 +69,7 @@ impl Shell {
 }
 
 /// The shell's words for a text that it cannot read at that line.
-fn syntax_error(env: &Env, error: &ParseError, text: &str, line: u32) -> String {
+fn syntax_error(env: &Env, error: &ParseError, text: &str, line: u32) -> Complaint {
     let in_script = env.kind == Kind::Bash && !env.interactive;
     let place = match env.file() {
         _ if !in_script => env.prefix(),
@@ -76,16 +77,18 @@ fn syntax_error(env: &Env, error: &ParseError, text: &str, line: u32) -> String 
         None => format!("{}: -c: line {line}: ", env.name),
     };
     match (error, env.kind) {
-        (ParseError::NotModelled(what), _) => format!("{place}{}\n", api::not_modelled(what)),
-        (ParseError::Incomplete, _) => format!("{place}syntax error: unexpected end of file\n"),
+        (ParseError::NotModelled(what), _) => api::not_modelled(what.clone()).behind(&place).into(),
+        (ParseError::Incomplete, _) => {
+            format!("{place}syntax error: unexpected end of file").into()
+        }
         (ParseError::Unexpected(token), Kind::Ash) => {
-            format!("{place}syntax error: unexpected \"{token}\"\n")
+            format!("{place}syntax error: unexpected \"{token}\"").into()
         }
         (ParseError::Unexpected(token), Kind::Bash) => {
-            let near = format!("{place}syntax error near unexpected token `{}'\n", shown(token));
+            let near = format!("{place}syntax error near unexpected token `{}'", shown(token));
             match text.split('\n').nth(line as usize - 1).filter(|_| in_script) {
-                Some(written) => format!("{near}{place}`{written}'\n"),
-                None => near,
+                Some(written) => format!("{near}\n{place}`{written}'").into(),
+                None => near.into(),
             }
         }
     }

@@ -52,8 +52,8 @@ impl Shell {
         }
         if std::mem::take(&mut expansion.lending) {
             let Some(Answer::File(FileAnswer::Lent(path))) = thread.answer.take() else {
-                let why = api::not_modelled("<(…) onde não se pode escrever em /dev/fd");
-                self.write_error(thread, format!("{}{why}\n", thread.env.prefix()));
+                let why = api::not_modelled(api::note!("note.sh.no-fd"));
+                self.complain(thread, why);
                 thread.env.ended(1);
                 return None;
             };

@@ -28,9 +28,9 @@ impl Parser {
                 || text.contains(['^', ','])
                 || text.starts_with('!') && stop == Some('*'));
         Ok(Part::Refused(match self.kind {
-            Kind::Ash => "syntax error: bad substitution".to_owned(),
-            Kind::Bash if is_sound => api::not_modelled(&format!("${{{text}")),
-            Kind::Bash => format!("${{{text}: bad substitution"),
+            Kind::Ash => "syntax error: bad substitution".into(),
+            Kind::Bash if is_sound => api::not_modelled(format!("${{{text}")).into(),
+            Kind::Bash => format!("${{{text}: bad substitution").into(),
         }))
     }
 

@@ -142,7 +142,7 @@ impl Parser {
         } else if self.eat("<>") {
             self.blanks();
             self.word()?.ok_or_else(|| ParseError::Unexpected("newline".into()))?;
-            let target = Word(vec![Part::Refused(api::not_modelled("<>"))]);
+            let target = Word(vec![Part::Refused(api::not_modelled("<>").into())]);
             return Ok(Some(Redirect { fd: Some(0), kind: RedirectKind::Read, target }));
         } else if self.eat("<") {
             (RedirectKind::Read, Some(0))

@@ -28,7 +28,7 @@ impl Parser {
                 && self.peek_at(2) != Some(')')
             {
                 self.at = self.closing(self.at + 1).ok_or(ParseError::Incomplete)? + 1;
-                parts.push(Part::Refused(api::not_modelled(&format!("{c}(…)"))));
+                parts.push(Part::Refused(api::not_modelled(format!("{c}(…)")).into()));
                 continue;
             }
             self.part(c, &mut parts)?;

@@ -63,7 +63,7 @@ impl Shell {
 
     /// A subshell or script that cannot fork ends, and a line at the prompt does.
     pub(super) fn give_up(&mut self, thread: &mut Thread) {
-        self.write_error(thread, no_fork(&thread.env));
+        self.write_error(thread, no_fork(&thread.env).trim_end());
         thread.wait = Wait::Ready;
         unwind(thread, NO_FORK);
     }

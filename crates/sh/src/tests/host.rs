@@ -73,6 +73,7 @@ impl Host {
                 queue.push_back(Input::Answer(ticket, Answer::Facts(Box::new(facts()))));
             }
             Step::Cancel(ticket) => self.timers.retain(|_, t| *t != ticket),
+            Step::Note(note) => self.out += &(note.plain() + "\n"),
             Step::Out(bytes) | Step::Err(bytes) => self.out += &String::from_utf8_lossy(&bytes),
             Step::Exec(ticket, exec) => {
                 self.execs.push(exec.argv.clone());
@@ -153,6 +154,7 @@ fn net(request: NetRequest) -> Option<NetAnswer> {
             addr: "192.168.0.14".into(),
             response: HttpResponse {
                 certificate: None,
+                notes: Vec::new(),
                 effort: 0,
                 headers: os::net::Headers::default(),
                 status: if request.path == "/" { 200 } else { 404 },

@@ -13,6 +13,7 @@ use super::Ctx;
 use super::escape::Escapes;
 use super::fuel::Fuel;
 use super::regex::Regex;
+use api::Complaint;
 use parse::Parser;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
@@ -83,7 +84,7 @@ pub(crate) struct Awk {
     /// Bytes that its arrays hold, roughly.
     stored: u64,
     /// Why it cannot go on, unless that is the lack of fuel.
-    fatal: Option<String>,
+    fatal: Option<Complaint>,
 }
 
 /// Bytes that all arrays hold.
@@ -125,7 +126,7 @@ impl Awk {
     pub(crate) fn new(
         words: &[String],
         file: Option<String>,
-    ) -> Result<(Self, Vec<String>), String> {
+    ) -> Result<(Self, Vec<String>), Complaint> {
         let mut vars = BTreeMap::new();
         let mut words = words.iter().peekable();
         while let Some(word) = words.next_if(|w| w.starts_with('-') && w.len() > 1) {
@@ -144,18 +145,18 @@ impl Awk {
                 }
                 "--" => break,
                 "-f" => drop(value()),
-                _ => return Err(format!("awk: {}", api::not_modelled(word))),
+                _ => return Err(api::not_modelled(word).behind("awk: ").into()),
             }
         }
         if vars.contains_key("RS") {
-            return Err(format!("awk: {}", api::not_modelled("RS")));
+            return Err(api::not_modelled("RS").behind("awk: ").into());
         }
         let Some(program) = file.as_ref().or_else(|| words.next()) else {
             return Err("Usage: awk [-F fs][-v var=value][prog | -f progfile][file ...]".into());
         };
         let rules = Parser::new(program).program().map_err(|text| {
             let shown: String = program.chars().take(500).collect();
-            format!("awk: cmd. line:1: {shown}\nawk: cmd. line:1: {text}")
+            text.within(|why| format!("awk: cmd. line:1: {shown}\nawk: cmd. line:1: {why}"))
         })?;
         let awk = Self {
             rules,
@@ -186,9 +187,9 @@ impl Awk {
     }
 
     /// Ends the program with an error.
-    fn fail(&mut self, why: String) {
+    fn fail(&mut self, why: impl Into<Complaint>) {
         if !self.fuel.is_spent() {
-            self.fatal = Some(why);
+            self.fatal = Some(why.into());
         }
         self.fuel.spend(usize::MAX);
     }
@@ -241,7 +242,8 @@ impl Awk {
     pub(crate) fn end(&mut self, ctx: &mut Ctx<'_>) -> i32 {
         self.all(ctx, |pattern| *pattern == Pattern::End);
         if self.fuel.is_spent() {
-            ctx.complain(format!("awk: {}", self.fatal.take().unwrap_or_else(Fuel::complaint)));
+            let why = self.fatal.take().unwrap_or_else(|| Fuel::complaint().into());
+            ctx.complain(why.behind("awk: "));
             return 2;
         }
         self.status
@@ -407,7 +409,7 @@ impl Awk {
         let old = self.arrays.entry(array.to_owned()).or_default().insert(key.clone(), value);
         self.stored -= old.map_or(0, |old| stored(&key, &old));
         if self.stored > MOST_STORED {
-            self.fail(api::not_modelled("arrays of over 64 MiB"));
+            self.fail(api::not_modelled(api::note!("note.awk.arrays")));
         }
     }
 
@@ -524,7 +526,7 @@ impl Awk {
 
     fn resize(&mut self, fields: usize) {
         if fields > MOST_FIELDS.max(self.fields.len()) {
-            return self.fail(api::not_modelled(&format!("a field outside of 0 to {MOST_FIELDS}")));
+            return self.fail(api::not_modelled(api::note!("note.awk.field", most = MOST_FIELDS)));
         }
         self.fields.resize(fields, String::new());
     }

@@ -15,7 +15,7 @@ mod ls;
 mod users;
 
 use crate::Disk;
-use api::Timestamp;
+use api::{Complaint, Timestamp};
 use copy::merge;
 pub(super) use git::sample;
 use os::FileAnswer;
@@ -56,6 +56,7 @@ struct Job<'a> {
     bytes: Vec<u8>,
     wants_input: bool,
     err: String,
+    notes: Vec<api::Note>,
     status: i32,
     changed: bool,
     read: u64,
@@ -84,6 +85,7 @@ pub(crate) fn run(
         bytes: Vec::new(),
         wants_input: false,
         err: String::new(),
+        notes: Vec::new(),
         status: 0,
         changed: false,
         read: 0,
@@ -121,6 +123,7 @@ pub(crate) fn run(
     FileAnswer::Tool {
         out: [job.out.into_bytes(), job.bytes].concat(),
         err: job.err.into_bytes(),
+        notes: job.notes,
         status: if job.wants_input { WANTS_INPUT } else { job.status },
         changed: job.changed,
     }
@@ -131,8 +134,15 @@ impl Job<'_> {
         absolute(self.cwd, path)
     }
 
-    fn error(&mut self, text: impl AsRef<str>) {
-        self.err.push_str(&format!("{}: {}\n", self.name, text.as_ref()));
+    /// A line for standard error, or a note of the lab.
+    fn complain(&mut self, why: impl Into<Complaint>) {
+        let why = why.into();
+        self.err += &String::from_utf8_lossy(&why.line());
+        self.notes.extend(why.note.map(|note| *note));
+    }
+
+    fn error(&mut self, why: impl Into<Complaint>) {
+        self.complain(why.into().behind(&format!("{}: ", self.name)));
         self.status = self.status.max(1);
     }
 
@@ -202,7 +212,7 @@ impl Job<'_> {
         let had_room = self.read <= MOST_READ;
         self.read += bytes;
         if had_room && self.read > MOST_READ {
-            self.error(api::not_modelled("so many or so large files in one command"));
+            self.error(api::not_modelled(api::note!("note.sh.many-files")));
         }
         self.read <= MOST_READ
     }

@@ -141,7 +141,8 @@ impl Filter {
                 let cwd = ctx.env.cwd.clone();
                 Some(Flow::Ask(Ask::File(FileAsk::Tool { argv, cwd, columns: None, caller: None })))
             }
-            Event::Answer(Answer::File(FileAnswer::Tool { out, err, status, .. })) => {
+            Event::Answer(Answer::File(FileAnswer::Tool { out, err, notes, status, .. })) => {
+                ctx.notes.extend(notes);
                 ctx.err.extend(err);
                 self.status = self.status.max(2 * status);
                 let found = String::from_utf8_lossy(&out).into_owned();
@@ -274,7 +275,7 @@ impl Filter {
     /// Bytes of the current file. `Some` when the filter wants no more.
     fn bytes(&mut self, ctx: &mut Ctx<'_>, bytes: &[u8]) -> Option<Flow> {
         if self.kind.held().max(self.partial.len()) > MOST_INPUT {
-            return Some(ctx.fail(api::not_modelled("over 32 MiB in one line or in memory")));
+            return Some(ctx.fail(api::not_modelled(api::note!("note.sh.held"))));
         }
         match &mut self.kind {
             Kind::Sed(sed) => sed.fuel = Fuel::default(),

@@ -48,7 +48,7 @@ impl Fuel {
     }
 
     /// What a tool says when it gives up.
-    pub(super) fn complaint() -> String {
-        api::not_modelled("so much work or nesting for one line")
+    pub(super) fn complaint() -> api::Note {
+        api::not_modelled(api::note!("note.sh.work"))
     }
 }

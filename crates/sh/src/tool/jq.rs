@@ -8,6 +8,7 @@ mod functions;
 mod json;
 mod parse;
 
+use super::fuel::Fuel;
 use super::{Ctx, Event, Flow};
 use crate::step::{Answer, Ask};
 use eval::{Machine, Stop};
@@ -152,7 +153,7 @@ impl Jq {
             Event::Interrupt => return Flow::Exit(130),
         };
         if self.held.len() > MOST_BYTES {
-            ctx.complain(api::not_modelled("jq: error: a value of over 4 MiB"));
+            ctx.complain(api::not_modelled(api::note!("note.jq.value")).behind("jq: "));
             return Flow::Exit(2);
         }
         let is_last = options.has('n') || at_end && self.done as usize + 1 >= options.files.len();
@@ -189,7 +190,7 @@ impl Jq {
         let filter = match parse::parse(&options.filter) {
             Ok(filter) => filter,
             Err(why) => {
-                self.fail(ctx, &refuse(&why), 3);
+                self.fail(ctx, why.within(refuse), 3);
                 return 0;
             }
         };
@@ -232,23 +233,27 @@ impl Jq {
                     ctx.complain(format!("jq: error (at {place}) (not a string): {what}"));
                 }
                 Err(Stop::Undefined(name)) => {
-                    self.fail(ctx, &refuse(&format!("{name} is not defined")), 3);
+                    self.fail(ctx, refuse(&format!("{name} is not defined")), 3);
+                    return machine.spent();
+                }
+                Err(Stop::Lacking(note)) => {
+                    self.fail(ctx, note.behind("jq: "), 5);
                     return machine.spent();
                 }
                 Err(Stop::TooMuch) => {
-                    self.fail(ctx, &api::not_modelled("jq: error: so much work or nesting"), 5);
+                    self.fail(ctx, Fuel::complaint().behind("jq: "), 5);
                     return machine.spent();
                 }
             }
         }
         if let Some(why) = damage {
-            self.fail(ctx, &format!("parse error: {why}"), 4);
+            self.fail(ctx, format!("parse error: {why}"), 4);
         }
         machine.spent()
     }
 
-    fn fail(&mut self, ctx: &mut Ctx<'_>, text: &str, status: i32) {
-        ctx.complain(text);
+    fn fail(&mut self, ctx: &mut Ctx<'_>, why: impl Into<api::Complaint>, status: i32) {
+        ctx.complain(why);
         self.end = Some(status);
     }
 

@@ -119,7 +119,7 @@ pub(super) fn check(ctx: &mut Ctx<'_>) -> Option<Flow> {
         return Some(Flow::Exit(2));
     }
     for letter in lacks.noted.chars().filter(given) {
-        ctx.complain(api::without_effect(&format!("{} -{letter}", lacks.tool)));
+        ctx.complain(api::without_effect(format!("{} -{letter}", lacks.tool)));
     }
     None
 }

@@ -202,7 +202,7 @@ fn expr(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
                 return Flow::Exit(2);
             }
             if words.len() > MOST_EXPR_WORDS {
-                ctx.fail(api::not_modelled(&format!("over {MOST_EXPR_WORDS} words")));
+                ctx.fail(api::not_modelled(api::note!("note.sh.words", most = MOST_EXPR_WORDS)));
                 return Flow::Exit(2);
             }
             if !words.iter().all(known) {

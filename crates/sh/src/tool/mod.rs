@@ -24,7 +24,7 @@ pub(crate) mod xargs;
 
 use super::env::{Env, Kind};
 use super::step::{Answer, Ask};
-use api::Timestamp;
+use api::{Complaint, Timestamp};
 use os::Content;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -72,6 +72,7 @@ pub(crate) struct Ctx<'a> {
     pub(crate) words: &'a [String],
     pub(crate) out: Vec<u8>,
     pub(crate) err: Vec<u8>,
+    pub(crate) notes: Vec<api::Note>,
     pub(crate) stdout_tty: bool,
     pub(crate) stdin_tty: bool,
     pub(crate) columns: u32,
@@ -92,9 +93,11 @@ impl Ctx<'_> {
         self.out.push(b'\n');
     }
 
-    pub(crate) fn complain(&mut self, text: impl AsRef<str>) {
-        self.err.extend(text.as_ref().as_bytes());
-        self.err.push(b'\n');
+    /// A line for standard error, or a note of the lab.
+    pub(crate) fn complain(&mut self, why: impl Into<Complaint>) {
+        let why = why.into();
+        self.err.extend(why.line());
+        self.notes.extend(why.note.map(|note| *note));
     }
 
     pub(crate) fn name(&self) -> &str {
@@ -106,9 +109,8 @@ impl Ctx<'_> {
     }
 
     /// An error of this tool: `name: text`, status 1.
-    pub(crate) fn fail(&mut self, text: impl AsRef<str>) -> Flow {
-        let text = format!("{}: {}", self.name(), text.as_ref());
-        self.complain(text);
+    pub(crate) fn fail(&mut self, why: impl Into<Complaint>) -> Flow {
+        self.complain(why.into().behind(&format!("{}: ", self.name())));
         Flow::Exit(1)
     }
 
@@ -228,13 +230,14 @@ fn files_tool(ctx: &mut Ctx<'_>, input: &mut Content, event: Event) -> Flow {
             Flow::Read
         }
         Event::Stdin(_) if input.len() > files::MOST_INPUT => {
-            ctx.fail(api::not_modelled("over 32 MiB of standard input"))
+            ctx.fail(api::not_modelled(api::note!("note.sh.input", most = "32 MiB")))
         }
         Event::Stdin(bytes) => {
             input.extend(&bytes);
             Flow::Read
         }
-        Event::Answer(Answer::File(FileAnswer::Tool { out, err, status, changed })) => {
+        Event::Answer(Answer::File(FileAnswer::Tool { out, err, notes, status, changed })) => {
+            ctx.notes = notes;
             ctx.out = out;
             ctx.err = err;
             ctx.changed = changed;

@@ -25,7 +25,8 @@ pub(super) fn openssl(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
             certificate(ctx, rest)
         }
         _ => {
-            let instead = "há `openssl rand` e `openssl req -x509`";
+            let instead =
+                api::note!("note.available", names = "`openssl rand`, `openssl req -x509`");
             ctx.fail(api::not_modelled_but(words.first().map_or("help", String::as_str), instead))
         }
     }

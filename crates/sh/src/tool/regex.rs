@@ -7,6 +7,7 @@
 mod parse;
 
 use super::fuel::Fuel;
+use api::Complaint;
 pub(super) use parse::named;
 use serde::{Deserialize, Serialize};
 use std::cell::Cell;
@@ -71,12 +72,12 @@ impl Regex {
     ///
     /// # Errors
     /// grep's texts.
-    pub fn new(text: &str, extended: bool, ignore_case: bool) -> Result<Self, String> {
+    pub fn new(text: &str, extended: bool, ignore_case: bool) -> Result<Self, Complaint> {
         Self::of(Syntax::Posix { extended }, text, ignore_case)
     }
 
     /// The same in any syntax.
-    pub(crate) fn of(syntax: Syntax, text: &str, ignore_case: bool) -> Result<Self, String> {
+    pub(crate) fn of(syntax: Syntax, text: &str, ignore_case: bool) -> Result<Self, Complaint> {
         parse::parse(text, syntax, ignore_case)
     }
 
@@ -140,7 +141,7 @@ impl Regex {
     }
 
     /// Compiles an expression in the syntax that Perl and Go share.
-    pub fn perl(text: &str) -> Result<Self, String> {
+    pub fn perl(text: &str) -> Result<Self, Complaint> {
         Self::of(Syntax::Perl, text, false)
     }
 

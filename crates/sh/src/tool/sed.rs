@@ -8,6 +8,7 @@ mod parse;
 use super::fuel::Fuel;
 use super::regex::Regex;
 use super::{Ctx, escape};
+use api::Complaint;
 use os::Content;
 use os::getopt::{Args, Given, Opt};
 use os::options;
@@ -151,14 +152,14 @@ impl Sed {
     pub(super) fn new(
         words: &[String],
         file: Option<String>,
-    ) -> Result<(Self, Vec<String>), String> {
+    ) -> Result<(Self, Vec<String>), Complaint> {
         let mut args = Args::new(words, SED);
         let backup = args.value("-i").unwrap_or_default().to_owned();
         if args.has("--version") {
             return Err("sed (GNU sed) 4.9".into());
         }
         if let Some(option) = args.unknown() {
-            return Err(format!("sed: {}", api::not_modelled(&option.name)));
+            return Err(api::not_modelled(&option.name).behind("sed: ").into());
         }
         let script = |it: &Given| match it.key() {
             "expression" => Some(it.text().to_owned()),
@@ -169,7 +170,7 @@ impl Sed {
         if scripts.is_empty() {
             if args.rest.is_empty() {
                 let usage = "sed [OPTION]... {script-only-if-no-other-script} [input-file]...";
-                return Err(format!("Usage: {usage}"));
+                return Err(format!("Usage: {usage}").into());
             }
             scripts.push(args.rest.remove(0));
         }
@@ -220,7 +221,7 @@ impl Sed {
         }
         self.print_appended(ctx);
         if self.fuel.is_spent() {
-            ctx.complain(format!("sed: {}", Fuel::complaint()));
+            ctx.complain(Fuel::complaint().behind("sed: "));
             (self.status, self.quit) = (4, true);
         }
     }

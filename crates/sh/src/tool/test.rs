@@ -2,6 +2,7 @@
 
 use super::fuel::Fuel;
 use super::regex::Regex;
+use api::Complaint;
 use os::FileAnswer;
 use os::files::{FileTree, absolute, matches};
 
@@ -25,7 +26,7 @@ pub(crate) fn run(tree: &FileTree, argv: &[String], cwd: &str) -> FileAnswer {
     let result = if let Some(closing) = closing
         && words.pop() != Some(closing)
     {
-        Err("missing `]'".to_owned())
+        Err("missing `]'".into())
     } else if words.is_empty() {
         Ok(false)
     } else {
@@ -33,14 +34,16 @@ pub(crate) fn run(tree: &FileTree, argv: &[String], cwd: &str) -> FileAnswer {
         let mut parser = Parser { words, at: 0, tree, cwd, double, depth: 0, fuel };
         parser.or().and_then(|value| match parser.peek() {
             None => Ok(value),
-            Some(_) => Err("too many arguments".to_owned()),
+            Some(_) => Err("too many arguments".into()),
         })
     };
-    let (status, err) = match result {
-        Ok(value) => (i32::from(!value), String::new()),
-        Err(text) => (2, format!("bash: {name}: {text}\n")),
+    let (status, why) = match result {
+        Ok(value) => (i32::from(!value), None),
+        Err(why) => (2, Some(why.behind(&format!("bash: {name}: ")))),
     };
-    FileAnswer::Tool { out: Vec::new(), err: err.into_bytes(), status, changed: false }
+    let err = why.as_ref().map(Complaint::line).unwrap_or_default();
+    let notes = Vec::from_iter(why.and_then(|why| Some(*why.note?)));
+    FileAnswer::Tool { out: Vec::new(), err, notes, status, changed: false }
 }
 
 struct Parser<'a> {
@@ -53,7 +56,7 @@ struct Parser<'a> {
     fuel: Fuel,
 }
 
-type Tested = Result<bool, String>;
+type Tested = Result<bool, Complaint>;
 
 impl<'a> Parser<'a> {
     fn peek(&self) -> Option<&'a str> {
@@ -88,7 +91,7 @@ impl<'a> Parser<'a> {
 
     fn not(&mut self) -> Tested {
         if self.depth == MOST_DEPTH {
-            return Err(api::not_modelled(&format!("a test over {MOST_DEPTH} levels deep")));
+            return api::lacking(api::note!("note.sh.deep", most = MOST_DEPTH));
         }
         self.depth += 1;
         let value = self.term();
@@ -137,7 +140,7 @@ impl<'a> Parser<'a> {
             "-s" => stat.is_ok_and(|s| s.size > 0),
             "-x" => stat.is_ok_and(|s| s.dir || s.mode & 0o111 != 0),
             "-L" | "-h" | "-p" | "-S" | "-b" | "-c" | "-t" => false,
-            _ => return Err(format!("{operator}: unary operator expected")),
+            _ => return Err(format!("{operator}: unary operator expected").into()),
         })
     }
 
@@ -153,7 +156,7 @@ impl<'a> Parser<'a> {
             "=~" => {
                 let found = Regex::new(right, true, false)?.find_at(left, 0, &self.fuel);
                 if self.fuel.is_spent() {
-                    return Err(Fuel::complaint());
+                    return Err(Fuel::complaint().into());
                 }
                 found.is_some()
             }

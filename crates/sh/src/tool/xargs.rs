@@ -18,7 +18,7 @@ impl Xargs {
         match event {
             Event::Start => Flow::Read,
             Event::Stdin(_) if self.read.len() > MOST_BYTES => {
-                ctx.fail(api::not_modelled("over 4 MiB of input"))
+                ctx.fail(api::not_modelled(api::note!("note.sh.input", most = "4 MiB")))
             }
             Event::Stdin(bytes) => {
                 self.read.extend(bytes);
@@ -51,7 +51,7 @@ impl Xargs {
                     if value() != Some("1") {
                         ctx.complain(api::not_modelled_but(
                             "xargs -P",
-                            "os comandos rodam um de cada vez",
+                            api::note!("note.sh.one-at-a-time"),
                         ));
                     }
                 }
@@ -71,7 +71,7 @@ impl Xargs {
         };
         let size = copies.saturating_mul(command.concat().len());
         if size.max(marks.saturating_mul(text.len())) > MOST_BYTES {
-            return ctx.fail(api::not_modelled("over 4 MiB of commands"));
+            return ctx.fail(api::not_modelled(api::note!("note.sh.commands")));
         }
         if let Some(mark) = replace {
             for item in text.split(separator.unwrap_or('\n')).filter(|l| !l.trim().is_empty()) {

@@ -134,6 +134,7 @@ impl Desk {
                     terminal.raw = on.then_some((at.session, at.ticket));
                 }
             }
+            Do::Note(note) => self.program_notes(at, note),
             Do::NoEffect(things) => self.note(at.terminal, things),
             Do::Kind(kind) => {
                 if let Some(child) = self.child_mut(at).filter(|it| !it.kinds.contains(&kind)) {
@@ -172,7 +173,11 @@ impl Desk {
         match self.file(at, path, os::FileAsk::Entry) {
             os::FileAnswer::Entry(entry) => match os::tar::members("", &entry) {
                 Ok(members) => Ok(os::tar::pack(&members)),
-                Err(damage) => Err(damage.go_text()),
+                Err(damage) => {
+                    let why = damage.go_text();
+                    why.note.iter().for_each(|note| self.program_notes(at, (**note).clone()));
+                    Err(why.plain())
+                }
             },
             other => Err(failed(&other).go_text()),
         }

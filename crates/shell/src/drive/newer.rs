@@ -2,24 +2,23 @@
 
 use super::Desk;
 use crate::session::At;
-use api::{ImageWork, Release, Request};
+use api::{ImageWork, Release, Request, Words};
 
-/// Versions of stack files that only 29 reads. The client calls a file without one `1.0`.
-const NEWER_FILES: [(&str, &str); 5] = [
-    ("1.0", "um arquivo de stack sem version"),
-    ("3.10", "version 3.10"),
-    ("3.11", "version 3.11"),
-    ("3.12", "version 3.12"),
-    ("3.13", "version 3.13"),
-];
+/// Versions of stack files that only 29 reads.
+const NEWER_FILES: [&str; 4] = ["3.10", "3.11", "3.12", "3.13"];
 
 impl Desk {
     /// Looks at the words of a command that has ended, and at its complaint.
     pub(super) fn note_newer_line(&mut self, at: At, words: &[String], stderr: &str) {
         self.note_newer(at, |release| {
             let refused = stderr.trim_end().strip_prefix("unsupported Compose file version: ");
-            let file = NEWER_FILES.iter().find(|(version, _)| refused == Some(version));
-            docker::only_newer(words, release).or(file.map(|(_, what)| (*what).to_owned()))
+            let file = match refused {
+                // The client calls a file without a version 1.0.
+                Some("1.0") => Some(api::note!("note.docker.no-version").into()),
+                Some(it) if NEWER_FILES.contains(&it) => Some(format!("version {it}").into()),
+                _ => None,
+            };
+            docker::only_newer(words, release).map(Words::from).or(file)
         });
     }
 
@@ -31,11 +30,11 @@ impl Desk {
             let members = os::tar::unpack(&build.context).ok()?;
             let (_, file) = members.iter().find(|(path, _)| *path == build.dockerfile)?;
             let os::files::Node::File(content) = &file.node else { return None };
-            lab::only_buildkit(&content.to_vec())
+            lab::only_buildkit(&content.to_vec()).map(Words::from)
         });
     }
 
-    fn note_newer(&mut self, at: At, find: impl FnOnce(Release) -> Option<String>) {
+    fn note_newer(&mut self, at: At, find: impl FnOnce(Release) -> Option<Words>) {
         let (release, now) = (self.lab.config().release, self.now());
         if release < Release::NEWEST
             && let Some(what) = find(release)

@@ -10,6 +10,7 @@ use super::{Action, Desk, Fault, In, Key, Timer, world};
 use crate::display::Display;
 use crate::host::Start;
 use crate::session::{At, Child, Inside, Program, Session};
+use lab::Printed;
 use std::collections::BTreeMap;
 
 /// Shells within shells of one terminal: a script that calls itself comes to an end.
@@ -82,9 +83,10 @@ impl Desk {
                 }
                 self.does_not_begin(at, sh::Child::NotFound);
             }
-            Start::Done { out, err, status } => {
+            Start::Done(Printed { out, err, notes, status }) => {
                 self.program_writes(at, out.into_bytes(), false);
                 self.program_writes(at, err.into_bytes(), true);
+                notes.into_iter().for_each(|note| self.program_notes(at, note));
                 self.actions.push_back(Action::End(at, status));
             }
             Start::Runs(program) => {

@@ -225,7 +225,7 @@ impl Desk {
         terminal.ahead.clear();
         terminal.editor.set("");
         terminal.switch_editor(from);
-        let (screen, note) = (terminal.display.text(), terminal.last_note());
+        let (screen, notes) = (terminal.display.text(), terminal.last_notes());
         if terminal.view.blocks.last().is_some_and(|b| b.ended.is_none()) {
             terminal.close_block(None, now);
         }
@@ -248,7 +248,7 @@ impl Desk {
                 line: running.line,
                 exit: 137,
                 screen: screen.clone(),
-                note: note.clone(),
+                notes: notes.clone(),
                 started: running.started,
                 ended: now,
             });

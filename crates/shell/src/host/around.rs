@@ -1,9 +1,10 @@
 //! The lab's words for what lies around the machines: `dominio` and `substituir`.
 
-use super::{Start, done, failed};
+use super::{Start, done, failed, noted, refused};
 use crate::desk::Desk;
-use crate::words::Refusal;
+use crate::words::{already_so, unknown_machine};
 use crate::world;
+use api::note;
 use lab::registry::Reference;
 
 impl Desk {
@@ -13,7 +14,7 @@ impl Desk {
             [] if self.lab.domains().next().is_some() => done(self.domain_list()),
             [name, target] if target == "-" => match self.lab.remove_domain(name) {
                 true => done(""),
-                false => failed(format!("{}\n", Refusal::AlreadySo), 1),
+                false => refused(already_so(), 1),
             },
             [name, target]
                 if lab::is_domain(name) && self.lab.domains().count() < lab::MOST_DOMAINS =>
@@ -22,21 +23,14 @@ impl Desk {
                     self.lab.machine(target).map(|it| world::address_of(&self.lab, it));
                 let typed = target.parse::<std::net::Ipv4Addr>().ok().map(|it| it.to_string());
                 let Some(address) = of_machine.or(typed) else {
-                    return failed(
-                        format!("{}\n", Refusal::UnknownMachine { name: target.clone() }),
-                        1,
-                    );
+                    return refused(unknown_machine(target), 1);
                 };
                 self.lab.set_domain(name, address);
                 done("")
             }
             _ => {
-                let first = world::name_of(&self.lab, world::Machine(0));
-                let usage = format!(
-                    "{word}: um nome e uma máquina / one name and one machine: \
-                     {word} padaria.com.br {first}\n"
-                );
-                failed(usage, 2)
+                let machine = world::name_of(&self.lab, world::Machine(0));
+                refused(note!("note.word.no-domain", word, machine), 2)
             }
         }
     }
@@ -56,20 +50,16 @@ impl Desk {
     /// Gives an image that the lab does not know a stand-in.
     pub(super) fn stand_in(&mut self, word: &str, args: &[String]) -> Start {
         let [image] = args else {
-            return failed(format!("{word}: qual imagem? / which image?\n"), 2);
+            return refused(note!("note.word.no-image", word), 2);
         };
         match Reference::parse(image) {
             Err(_) => failed(format!("{image}: invalid reference format\n"), 1),
-            Ok(reference) if self.lab.has_image(&reference) => failed(
-                format!("{image}: o laboratório já tem essa imagem / the lab has that image\n"),
-                1,
-            ),
+            Ok(reference) if self.lab.has_image(&reference) => {
+                refused(note!("note.word.has-image", image), 1)
+            }
             Ok(reference) => {
                 self.lab.add_stand_in(&reference);
-                done(format!(
-                    "{image}: agora é um substituto, com uma página em qualquer porta / \
-                     now a stand-in, with one page on any port\n"
-                ))
+                noted(note!("note.word.stand-in", image))
             }
         }
     }

@@ -3,9 +3,10 @@
 //! **Left out:** the time that a copy takes and its progress bar; patterns in a remote path; keys,
 //! ports and users, as for `ssh`.
 
-use super::{Start, done, failed};
+use super::{Start, failed};
 use crate::desk::Desk;
 use crate::world::Machine;
+use api::Complaint;
 use os::getopt::{Args, Opt};
 use os::{FileAnswer, FileAsk, options};
 
@@ -30,19 +31,21 @@ impl Desk {
         if sources.is_empty() {
             return failed(USAGE, 1);
         }
-        let mut errors = String::new();
+        let mut said = lab::Printed::default();
         for source in sources {
             let places = self
                 .place(on, &exec.cwd, source)
                 .and_then(|from| Ok((from, self.place(on, &exec.cwd, target)?)));
             match places {
-                Ok((from, to)) => errors.extend(
-                    self.copy(&from, to, args.has("-r")).err().map(|why| format!("scp: {why}\n")),
-                ),
+                Ok((from, to)) => {
+                    let Err(why) = self.copy(&from, to, args.has("-r")) else { continue };
+                    said.complain(why.behind("scp: "));
+                    said.status = 1;
+                }
                 Err(start) => return *start,
             }
         }
-        if errors.is_empty() { done("") } else { failed(errors, 1) }
+        Start::Done(said)
     }
 
     /// Reads `PATH` or `[USER@]HOST:PATH`. The error is how `ssh` fails.
@@ -56,11 +59,13 @@ impl Desk {
         Ok(Place { machine, path: os::absolute("/root", path) })
     }
 
-    fn copy(&mut self, from: &Place, to: Place, takes_folders: bool) -> Result<(), String> {
+    fn copy(&mut self, from: &Place, to: Place, takes_folders: bool) -> Result<(), Complaint> {
         let entry = match self.lab.serve_files(from.machine, &FileAsk::Entry(from.path.clone())) {
             Some(FileAnswer::Entry(entry)) if takes_folders || !entry.stat().dir => entry,
-            Some(FileAnswer::Entry(_)) => return Err(format!("{}: not a regular file", from.path)),
-            _ => return Err(format!("{}: No such file or directory", from.path)),
+            Some(FileAnswer::Entry(_)) => {
+                return Err(format!("{}: not a regular file", from.path).into());
+            }
+            _ => return Err(format!("{}: No such file or directory", from.path).into()),
         };
         let is_folder =
             |desk: &Self, path: &str| desk.lab.files(to.machine).is_some_and(|it| it.is_dir(path));
@@ -70,13 +75,13 @@ impl Desk {
             false => (os::absolute(&to.path, ".."), last(&to.path)),
         };
         if !is_folder(self, &path) {
-            return Err(format!("dest open \"{}\": No such file or directory", to.path));
+            return Err(format!("dest open \"{}\": No such file or directory", to.path).into());
         }
         let members = os::tar::members(&name, &entry)
-            .map_err(|_| api::not_modelled("uma cópia tão grande"))?;
+            .map_err(|_| api::not_modelled(api::note!("note.host.large-copy")))?;
         let archive = os::tar::pack(&members);
         match self.lab.serve_files(to.machine, &FileAsk::Unpack { path, archive }) {
-            Some(FileAnswer::Failed(why)) => Err(format!("{}: {why}", to.path)),
+            Some(FileAnswer::Failed(why)) => Err(format!("{}: {why}", to.path).into()),
             _ => Ok(()),
         }
     }

@@ -1,7 +1,7 @@
 //! The programs on the first page of a tutorial, which prepare a machine. The lab's machines are
 //! prepared, so these programs let the tutorial go on, or say what to do instead.
 
-use super::{Start, done, failed, lacking, noted};
+use super::{Start, done, lacking, noted, refused};
 use crate::desk::Desk;
 use crate::session::At;
 use crate::world::{self, Machine};
@@ -22,26 +22,16 @@ pub(crate) const NAMES: &[&str] = &[
     "vagrant",
 ];
 
-/// Programs of other machines, each with what to do here instead.
-const ADVICE: [(&[&str], &str); 4] = [
-    (
-        &["yum", "dnf", "apk", "snap", "amazon-linux-extras"],
-        "as máquinas são Debian e já têm o Docker, então pule este passo",
-    ),
-    (&["code", "gedit", "emacs"], "edite com `nano ARQUIVO`, ou no painel Arquivos"),
-    (&["python", "python3", "node", "npm"], "rode o programa num contêiner, com `docker run`"),
-    (
-        &["exportfs", "showmount", "mount"],
-        "as máquinas não compartilham pastas; prenda o serviço a um nó, ou copie com `scp`",
-    ),
-];
-
 /// What a program of other machines says here, if it is one.
 pub(super) fn advice(name: &str) -> Start {
-    let found = ADVICE.iter().find(|(names, _)| names.contains(&name));
-    found.map_or(Start::NotFound, |(_, instead)| {
-        failed(api::not_modelled_but(name, instead) + "\n", 127)
-    })
+    let instead = match name {
+        "yum" | "dnf" | "apk" | "snap" | "amazon-linux-extras" => api::note!("note.host.debian"),
+        "code" | "gedit" | "emacs" => api::note!("note.host.edit"),
+        "python" | "python3" | "node" | "npm" => api::note!("note.host.run"),
+        "exportfs" | "showmount" | "mount" => api::note!("note.host.share"),
+        _ => return Start::NotFound,
+    };
+    refused(api::not_modelled_but(name, instead), 127)
 }
 
 /// `gpg --dearmor -o FILE` only passes a key on to where `apt` would look for it.
@@ -69,10 +59,9 @@ impl Desk {
             "htpasswd" if has_letter('i') => self.run_script(at, on, exec, READ_PASSWORD, args),
             "htpasswd" => self.run_script(at, on, exec, ASK_PASSWORD, args),
             "lsb_release" => lsb_release(args),
-            "ssh-keygen" | "ssh-copy-id" => noted(api::not_modelled_but(
-                name,
-                "o `ssh` entre as máquinas já funciona sem senha",
-            )),
+            "ssh-keygen" | "ssh-copy-id" => {
+                noted(api::not_modelled_but(name, api::note!("note.host.keys")))
+            }
             "sysctl"
                 if !args.iter().any(|it| it.contains('=') || matches!(*it, "-p" | "--system")) =>
             {
@@ -89,26 +78,22 @@ impl Desk {
         let other = machines.last().copied().unwrap_or_default();
         let instead = match args.first().copied().unwrap_or_default() {
             "ssh" | "shell" | "exec" | "env" => {
-                format!("use o terminal da máquina, ou `ssh {other}`, com ou sem um comando")
+                api::note!("note.host.enter", other)
             }
-            "ip" | "info" => format!("o endereço de uma máquina sai de `ssh {other} hostname -i`"),
+            "ip" | "info" => api::note!("note.host.address", other),
             "halt" | "stop" | "kill" | "suspend" => {
-                format!("use `desligar {other}`, e depois `ligar {other}`")
+                api::note!("note.host.power", other)
             }
-            "scp" | "transfer" | "upload" => format!("use `scp ARQUIVO {other}:`"),
-            _ => format!(
-                "pule este passo, pois as máquinas já existem e têm o Docker: {}",
-                machines.join(", ")
-            ),
+            "scp" | "transfer" | "upload" => api::note!("note.host.copy", other),
+            _ => api::note!("note.host.exist", machines = machines.join(", ")),
         };
-        failed(api::not_modelled_but(name, &instead) + "\n", 1)
+        refused(api::not_modelled_but(name, instead), 1)
     }
 
     fn htpasswd(&mut self, on: Machine, exec: &sh::Exec) -> Start {
         let (now, host) = (self.now(), world::name_of(&self.lab, on));
         let Some(files) = self.lab.files_mut(on) else { return Start::NotFound };
-        let (out, err, status) = lab::htpasswd(&exec.argv, host, exec.cwd.clone(), files, now);
-        Start::Done { out, err, status }
+        Start::Done(lab::htpasswd(&exec.argv, host, exec.cwd.clone(), files, now))
     }
 }
 

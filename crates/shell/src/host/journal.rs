@@ -32,11 +32,10 @@ impl Desk {
         let dated = |(at, line): &(Timestamp, String)| {
             format!("{} {host} {line}\n", Civil::at(*at).format("%b %d %T"))
         };
-        let err = api::not_modelled_but(
-            "o resto do log do dockerd",
-            "veja `docker events` e `docker service ps --no-trunc`",
-        );
-        Start::Done { out: lines.iter().map(dated).collect(), err: err + "\n", status: 0 }
+        let note =
+            api::not_modelled_but(api::note!("note.host.journal"), api::note!("note.host.events"));
+        let out = lines.iter().map(dated).collect();
+        Start::Done(lab::Printed { out, notes: vec![note], ..lab::Printed::default() })
     }
 
     fn journal(&self, on: Machine) -> Vec<(Timestamp, String)> {

@@ -6,6 +6,7 @@ use super::{Start, daemon, done, failed, lacking, noted};
 use crate::desk::Desk;
 use crate::session::{At, Program};
 use crate::world::{self, Fault, Machine};
+use lab::Printed;
 
 /// Verbs that need a unit.
 #[rustfmt::skip] // one name a line would fill a page
@@ -24,6 +25,11 @@ const HARMLESS: [&str; 6] = ["--no-pager", "-l", "--full", "--system", "-f", "--
 
 fn operands<'a>(args: &[&'a str]) -> Vec<&'a str> {
     args.iter().copied().filter(|word| !word.starts_with('-')).collect()
+}
+
+/// An answer on standard output, with a status that may say no.
+fn told(out: &str, status: i32) -> Start {
+    Start::Done(Printed { out: out.to_owned(), status, ..Printed::default() })
 }
 
 impl Desk {
@@ -56,10 +62,8 @@ impl Desk {
             (_, Some(unit)) => self.service(at, on, verb, unit),
         };
         match start {
-            Start::Done { err, status, .. } if quiet => {
-                Start::Done { out: String::new(), err, status }
-            }
-            Start::Done { .. } | Start::NotFound | Start::Runs(_) | Start::Sleeps(..) => start,
+            Start::Done(said) if quiet => Start::Done(Printed { out: String::new(), ..said }),
+            Start::Done(_) | Start::NotFound | Start::Runs(_) | Start::Sleeps(..) => start,
         }
     }
 
@@ -72,9 +76,7 @@ impl Desk {
         if !matches!(name, "docker" | "docker.socket" | "containerd") {
             return match verb {
                 "status" => failed(format!("Unit {name}.service could not be found.\n"), 4),
-                "is-active" => {
-                    Start::Done { out: "inactive\n".into(), err: String::new(), status: 3 }
-                }
+                "is-active" => told("inactive\n", 3),
                 _ => {
                     let why = format!("Unit {name}.service not found.");
                     failed(format!("Failed to {verb} {name}.service: {why}\n"), 5)
@@ -103,7 +105,7 @@ impl Desk {
                 Start::Sleeps(daemon(false, true), 100_000)
             }
             "is-active" if runs => done("active\n"),
-            "is-active" => Start::Done { out: "inactive\n".into(), err: String::new(), status: 3 },
+            "is-active" => told("inactive\n", 3),
             "status" => {
                 let refusal = self.lab().start_refusal(on);
                 let state = match (runs, &refusal) {
@@ -123,14 +125,14 @@ impl Desk {
                 } else if let Some(why) = refusal {
                     out.push_str(&format!("\n{machine} dockerd[{}]: {why}\n", world::DOCKERD_PID));
                 }
-                Start::Done { out, err: String::new(), status: if runs { 0 } else { 3 } }
+                told(&out, if runs { 0 } else { 3 })
             }
             "enable" => done(""),
             "is-enabled" => done("enabled\n"),
             "is-failed" if !runs && self.lab().start_refusal(on).is_some() => done("failed\n"),
             "is-failed" => {
                 let out = if runs { "active\n" } else { "inactive\n" }.to_owned();
-                Start::Done { out, err: String::new(), status: 1 }
+                told(&out, 1)
             }
             "reload-or-restart" if !runs => self.service(at, on, "start", unit),
             "reload" if !runs => failed("docker.service is not active, cannot reload.\n", 1),
@@ -153,8 +155,8 @@ impl Desk {
             ([], None) => self.power_off(on),
             ([], Some(option)) => lacking(&format!("{verb} {option}")),
             ([word], _) if verb == "reboot" => {
-                let instead = "`reboot` reinicia a máquina em que é digitado, e nada foi feito";
-                failed(api::not_modelled_but(&format!("reboot {word}"), instead) + "\n", 1)
+                let instead = api::note!("note.host.reboot");
+                super::refused(api::not_modelled_but(format!("reboot {word}"), instead), 1)
             }
             _ => failed("Too many arguments.\n", 1),
         }
@@ -174,7 +176,13 @@ impl Desk {
             }
             None | Some("now" | "0" | "+0") => self.power_off(on),
             Some(time) if time.chars().all(|c| c.is_ascii_digit() || "+:".contains(c)) => {
-                failed(api::not_modelled_but(&format!("shutdown {time}"), "use `now`") + "\n", 1)
+                super::refused(
+                    api::not_modelled_but(
+                        format!("shutdown {time}"),
+                        api::note!("note.use", tool = "`now`"),
+                    ),
+                    1,
+                )
             }
             Some(other) => failed(format!("Failed to parse time specification: {other}\n"), 1),
         }
@@ -202,7 +210,7 @@ impl Desk {
                 "Local time", "Universal time", "Time zone"
             )),
             [verb @ ("set-timezone" | "set-ntp"), _] => {
-                noted(api::without_effect(&format!("timedatectl {verb}")))
+                noted(api::without_effect(format!("timedatectl {verb}")))
             }
             _ => lacking(&format!("timedatectl {}", args.join(" "))),
         }

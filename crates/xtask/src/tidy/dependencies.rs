@@ -115,6 +115,7 @@ const OURS: &[(&str, &[&str])] = &[
             "enxame-lab",
             "enxame-api",
             "enxame-sim",
+            "enxame-locale",
             "enxame-bench",
         ],
     ),

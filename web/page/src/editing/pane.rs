@@ -182,7 +182,7 @@ fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>
                             onclick={act(Action::Open(at.clone(), Some(error.line)))}>
                             { say!(tongue => "page.files.error-at", line = error.line) }
                                 </button></p>
-                    <code>{ &*locale::lab_notes(tongue, &error.message) }</code>
+                    <code>{ api::with_notes(&error.message, &error.notes, &tongue.wording()) }</code>
                     if error.message.contains("yaml:") {
                         <div>{ text!(tongue => "page.files.near") }</div>
                     }

@@ -100,6 +100,9 @@ fn content(props: &Props) -> Html {
             return html! {
                 <>
                     <pre class="answer" tabindex="0" data-answer-page="">{ readable(body) }</pre>
+                    { for reply.response.iter().flat_map(|it| &it.notes).map(|note| html! {
+                        <p data-note="">{ note.worded(&tongue.wording()) }</p>
+                    }) }
                     <p data-answered-by={on.to_owned()}>
                         { say!(tongue => "page.answered-by", task = who, machine = on) }</p>
                 </>

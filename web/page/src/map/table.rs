@@ -134,7 +134,7 @@ fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
             <td>{ word(task.state) }</td>
             <td>{ word(task.desired) }</td>
             <td>{ card.map_or(text!(props.tongue => "page.waiting-node"), |c| &c.name) }</td>
-            <td>{ &*locale::lab_notes(locale::Tongue::reader(), &task.error) }</td>
+            <td>{ &task.error }</td>
         </tr>
     }
 }

@@ -222,7 +222,7 @@ fn task(props: &Props, card: Option<&Card>, task: &TaskBox) -> Html {
                 if let Some(id) = task.container
                     { { fact(text!(tongue => "page.container"), &id.short()) } }
                 if !task.error.is_empty() {
-                    { fact(text!(tongue => "page.error"), &locale::lab_notes(tongue, &task.error)) }
+                    { fact(text!(tongue => "page.error"), &task.error) }
                 }
                 { fact(text!(tongue => "page.image"), &task.image) }
             </dl>

@@ -39,7 +39,8 @@ pub(super) fn log(props: &Props, service: &str) -> Html {
         <section tabindex="0" class="of-log">
             if let Some(log) = &props.log {
                 <h3>{ say!(tongue => "page.log-on", machine = log.machine) }</h3>
-                <pre data-log="">{ log.lines.join("\n") }</pre>
+                <pre data-log="">
+                    { api::with_notes(&log.lines.join("\n"), &log.notes, &tongue.wording()) }</pre>
             } else {
                 <h3>{ "Log" }</h3><p>{ text!(tongue => "page.log-empty") }</p>
             }

@@ -23,12 +23,8 @@ pub(crate) fn paint(editor: &Element) {
 
 /// Draws a document, which is the first of these files, inside an element.
 pub(crate) fn draw_page<'f>(host: &Element, files: impl Iterator<Item = &'f File>) {
-    let row = |File { name, kind, bytes }: &File| {
-        // The page of a stand-in holds notes of the lab.
-        let text = str::from_utf8(bytes).ok().filter(|_| kind.starts_with("text/"));
-        let text = text.map(|text| locale::lab_notes(locale::Tongue::reader(), text));
-        let bytes = text.as_deref().map_or(bytes.as_slice(), str::as_bytes);
-        Array::of3(&name.into(), &kind.into(), &Uint8Array::from(bytes))
+    let row = |File { name, kind, bytes, .. }: &File| {
+        Array::of3(&name.into(), &kind.into(), &Uint8Array::from(bytes.as_slice()))
     };
     call("browser", host, &files.map(row).collect::<Array>());
 }

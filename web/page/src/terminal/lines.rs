@@ -4,7 +4,7 @@
 use super::columns;
 use super::wide_table::WideTable;
 use crate::picture::pointed::speaks;
-use locale::{Tongue, lab_notes, say};
+use locale::{Tongue, say};
 use share::Rc;
 use shell::Block;
 use yew::prelude::*;
@@ -31,9 +31,10 @@ pub(super) fn lines(
             (false, true) => "row whole",
             (false, false) => "row",
         };
-        match heads.as_slice() {
-            [] => text_row(class, &lab_notes(tongue, &line.text)),
-            heads => header_row(&line.text, heads, tongue),
+        match (&line.note, heads.as_slice()) {
+            (Some(note), _) => note_row(note, tongue),
+            (None, []) => text_row(class, &line.text),
+            (None, heads) => header_row(&line.text, heads, tongue),
         }
     };
     let rows = html! { <>{ for block.lines.iter().zip(&heads).map(row) }</> };
@@ -56,6 +57,11 @@ pub(super) fn lines(
             }
         </>
     }
+}
+
+/// A note of the lab, in the reader's language.
+pub(super) fn note_row(note: &api::Note, tongue: Tongue) -> Html {
+    html! { <div class="row wrap means" data-note="">{ note.worded(&tongue.wording()) }</div> }
 }
 
 /// The screen of a program that draws all of it.

@@ -57,10 +57,6 @@ fn heard(tongue: Tongue, Ended { line, meaning }: &Ended) -> String {
         false => say!(tongue => "page.long-answer", count = lines),
     };
     let meaning = meaning.as_deref().unwrap_or_default();
-    let answer = match &line.note {
-        Some(note) => [answer.as_str(), note].join(" "),
-        None => answer,
-    };
-    let answer = locale::lab_notes(tongue, &answer).into_owned();
+    let answer = api::with_notes(&answer, &line.notes, &tongue.wording());
     [end, answer, meaning.replace('`', "").replace("**", "")].join(" ")
 }

@@ -201,10 +201,7 @@ fn Output(props: &OutputProps) -> Html {
             if !(block.lines.is_empty() && block.dropped == 0) {
                 { lines(props.tongue, block, props.sign.as_deref(), props.columns, &props.sought) }
             }
-            if let Some(note) = block.note() {
-                <div class="row wrap means" data-note="">
-                    { &*locale::lab_notes(props.tongue, &note) }</div>
-            }
+            { for block.notes_below().iter().map(|it| super::lines::note_row(it, props.tongue)) }
             if let Some(text) = &props.meaning {
                 <div class="row wrap means" data-meaning="">
                     { prose::sentence(text) }</div>

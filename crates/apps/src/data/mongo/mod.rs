@@ -64,7 +64,7 @@ pub(super) fn start(
         config.set(name, or(config.get(name), usual).to_owned().as_str());
     }
     if !config.get("replSet").is_empty() {
-        run.lacks("--replSet", "este servidor roda sozinho");
+        run.lacks("--replSet", api::note!("note.data.alone"));
     }
     let port = server.listen(run)?;
     run.log(printed!("ready", port));

@@ -4,10 +4,12 @@
 //! not UTF-8. A server holds about a megabyte.
 
 use super::command::{self, Command, Effect, OnHash, OnKeys, OnText, Typed, Unit};
+use super::lacking;
 use super::stored::{Stored, WRONG_TYPE, integer, sum};
 use super::value::Value;
 use super::words::{line, split};
 use crate::data::run::among;
+use api::Complaint;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -134,7 +136,7 @@ impl Keys {
         }
     }
 
-    fn make_room(&mut self, args: &[String]) -> Result<(), String> {
+    fn make_room(&mut self, args: &[String]) -> Result<(), Complaint> {
         let size =
             |texts: &[String]| texts.iter().map(|it| it.len() as u64 + OVERHEAD).sum::<u64>();
         if self.used + size(args) > ROOM {
@@ -143,7 +145,7 @@ impl Keys {
             self.used = sizes.sum();
         }
         if self.used + size(args) > ROOM {
-            return Err(["OOM ", &api::not_modelled("mais de 1 MB de chaves")].concat());
+            return Err(lacking("OOM", api::note!("note.redis.keys")));
         }
         self.used += size(args);
         Ok(())
@@ -156,7 +158,7 @@ impl Keys {
         database: u8,
         (command, effect): (OnKeys, Effect),
         args: &[String],
-    ) -> Result<Value, String> {
+    ) -> Result<Value, Complaint> {
         let now = unix_ms(now);
         self.expire(now);
         if effect == Effect::Adds {
@@ -167,7 +169,7 @@ impl Keys {
         if repeats
             && items.map(String::len).max().unwrap_or(0) as u64 * args.len() as u64 > 16 * ROOM
         {
-            return Err(["ERR ", &api::not_modelled("resposta de mais de 16 MB")].concat());
+            return Err(lacking("ERR", api::note!("note.redis.reply")));
         }
         let key = full_name(database, args.first().map_or("", String::as_str));
         let value = self.carry_out(now, database, command, &key, args)?;

@@ -23,6 +23,7 @@ use super::run::{End, Run, all, among, or};
 use super::session::{INPUT_LIMIT, Session};
 use super::{Kind, Server, wire};
 use crate::{Input, Step};
+use api::Complaint;
 use command::{Command, Effect, OnKeys, OnServer, Refusal};
 use os::Errno;
 use os::net::{Headers, HttpRequest, HttpResponse, NetRequest};
@@ -71,12 +72,15 @@ pub(super) fn start(
     server.config.set("dir", &run.path("."));
     for (index, line) in configuration(run, args)?.lines().map(str::trim).enumerate() {
         let words =
-            words::split(line).ok_or_else(|| "Unbalanced quotes in configuration line".to_owned());
+            words::split(line).ok_or_else(|| "Unbalanced quotes in configuration line".into());
         if !line.is_empty()
             && !line.starts_with('#')
             && let Err(why) = words.and_then(|words| configure(&mut server.config, run, &words))
         {
-            return Err(run.fail(printed!("bad-directive", index + 1, line, why), 1));
+            return Err(End(
+                why.within(|why| run.text(printed!("bad-directive", index + 1, line, why))),
+                1,
+            ));
         }
     }
     if server.config.get("daemonize") == "yes" {
@@ -103,7 +107,7 @@ pub(super) fn start(
     server.keys.mark_saved(run.cx.now.0);
     run.log(printed!("takes-connections"));
     if server.config.get("cluster-enabled") == "yes" {
-        run.lacks("cluster-enabled", "este servidor roda sozinho");
+        run.lacks("cluster-enabled", api::note!("note.data.alone"));
     }
     follow(server, run);
     Ok(())
@@ -112,7 +116,7 @@ pub(super) fn start(
 /// The config file with the options behind it, as redis reads them.
 fn configuration(run: &Run<'_, '_>, args: &[String]) -> Result<String, End> {
     if args.iter().any(|arg| arg == "--sentinel") {
-        return Err(run.fail(printed!("not-here", "--sentinel"), 1));
+        return Err(run.lacking("--sentinel", 1));
     }
     let (mut text, options) = match args.split_first() {
         Some((file, options)) if !file.starts_with('-') => {
@@ -136,7 +140,7 @@ fn configuration(run: &Run<'_, '_>, args: &[String]) -> Result<String, End> {
 }
 
 /// Takes one directive. Its default shows which kind of value it wants.
-fn configure(config: &mut Headers, run: &Run<'_, '_>, words: &[String]) -> Result<(), String> {
+fn configure(config: &mut Headers, run: &Run<'_, '_>, words: &[String]) -> Result<(), Complaint> {
     let name = words.first().map(|name| name.to_lowercase()).unwrap_or_default();
     let name = if name == "slaveof" { "replicaof" } else { &name };
     let (values, value) =
@@ -171,11 +175,11 @@ fn configure(config: &mut Headers, run: &Run<'_, '_>, words: &[String]) -> Resul
         ("port", _) if value.parse::<u16>().is_err() => {
             "argument must be between 0 and 65535 inclusive"
         }
-        _ if config.0.len() > 500 => return Err(api::not_modelled("mais de 500 diretivas")),
+        _ if config.0.len() > 500 => return api::lacking(api::note!("note.redis.directives")),
         _ => "",
     };
     if !why.is_empty() {
-        return Err(why.to_owned());
+        return Err(why.into());
     }
     config.set(name, if name == "replicaof" && among("no", &words[1]) { "" } else { &value });
     Ok(())
@@ -300,7 +304,7 @@ pub(super) fn serve(
     let is_exposed = wanted.is_empty() && server.config.get("protected-mode") == "yes";
     let is_stranger = !wanted.is_empty() && password != wanted;
     let result = match command::find(&words) {
-        _ if is_exposed && !wire::is_local(request) => Err(run.text(printed!("protected"))),
+        _ if is_exposed && !wire::is_local(request) => Err(run.text(printed!("protected")).into()),
         Err(why) => Err(refusal(run, &why, &words)),
         Ok((command, _)) if is_stranger && command != Command::Server(OnServer::Auth) => {
             Err("NOAUTH Authentication required.".into())
@@ -315,8 +319,9 @@ pub(super) fn serve(
     let is_pretty = !headers.get("no-raw").is_empty();
     response.body = match result {
         Ok(value) => value.show(is_pretty),
-        Err(why) => {
+        Err(Complaint { text: why, note }) => {
             response.status = wire::FAILED;
+            response.notes.extend(note.map(|note| *note));
             if headers.get("client").is_empty() || !headers.get("stop-code").is_empty() {
                 response.headers.set("error", &why);
                 return response;
@@ -328,6 +333,11 @@ pub(super) fn serve(
     response
 }
 
+/// The error for something that the lab lacks. Programs get it too, so it has a text of its own.
+fn lacking(code: &str, what: impl Into<api::Words>) -> Complaint {
+    Complaint::from(api::not_modelled(what)).within(|why| [code, " ", why].concat())
+}
+
 fn log_in(run: &Run<'_, '_>, wanted: &str, given: &str) -> Result<(), String> {
     match wanted {
         "" => Err(run.text(printed!("no-password"))),
@@ -336,18 +346,20 @@ fn log_in(run: &Run<'_, '_>, wanted: &str, given: &str) -> Result<(), String> {
     }
 }
 
-fn refusal(run: &Run<'_, '_>, why: &Refusal, words: &[String]) -> String {
+fn refusal(run: &Run<'_, '_>, why: &Refusal, words: &[String]) -> Complaint {
     let name = words[0].to_lowercase();
     match why {
         Refusal::Unknown if among(run.raw(printed!("other-commands")), &name) => {
-            ["ERR ", &api::not_modelled(&name.to_uppercase())].concat()
+            lacking("ERR", name.to_uppercase())
         }
         Refusal::Unknown => {
             let args: String = words[1..].iter().map(|word| ["'", word, "' "].concat()).collect();
-            format!("ERR unknown command '{}', with args beginning with: {args}", words[0])
+            format!("ERR unknown command '{}', with args beginning with: {args}", words[0]).into()
         }
-        Refusal::WrongNumber => format!("ERR wrong number of arguments for '{name}' command"),
-        Refusal::TooMany => ["ERR ", &api::not_modelled("mais de 1000 argumentos")].concat(),
+        Refusal::WrongNumber => {
+            format!("ERR wrong number of arguments for '{name}' command").into()
+        }
+        Refusal::TooMany => lacking("ERR", api::note!("note.redis.arguments")),
     }
 }
 
@@ -358,7 +370,7 @@ fn on_server(
     command: OnServer,
     words: &[String],
     settings: &mut Headers,
-) -> Result<Value, String> {
+) -> Result<Value, Complaint> {
     let (now, args) = (run.cx.now.0, &words[1..]);
     let first = args.first().map(|word| word.to_lowercase()).unwrap_or_default();
     Ok(match command {
@@ -366,8 +378,8 @@ fn on_server(
             let given = match args {
                 [given] => given,
                 [user, given] if user == "default" => given,
-                [_, _] => return Err(run.text(printed!("wrong-pair"))),
-                _ => return Err("ERR syntax error".to_owned()),
+                [_, _] => return Err(run.text(printed!("wrong-pair")).into()),
+                _ => return Err("ERR syntax error".into()),
             };
             log_in(run, server.config.get("requirepass"), given)?;
             settings.set("password", given);
@@ -416,7 +428,8 @@ fn on_server(
             Value::Plain([state, dump].join("\n"))
         }
         OnServer::ReplicaOf => {
-            configure(&mut server.config, run, words).map_err(|why| ["ERR ", &why].concat())?;
+            configure(&mut server.config, run, words)
+                .map_err(|why| why.within(|why| ["ERR ", why].concat()))?;
             follow(server, run);
             Value::ok()
         }
@@ -424,9 +437,11 @@ fn on_server(
             ("get", [_, pattern]) => config_get(&server.config, pattern),
             ("set", [_, name, _]) => {
                 configure(&mut server.config, run, &args[1..]).map_err(|why| {
-                    run.text(match run.knows_setting(name) {
-                        true => printed!("bad-value", name, why),
-                        false => printed!("no-setting", name),
+                    why.within(|why| {
+                        run.text(match run.knows_setting(name) {
+                            true => printed!("bad-value", name, why),
+                            false => printed!("no-setting", name),
+                        })
                     })
                 })?;
                 if is_logged(server) {
@@ -434,7 +449,7 @@ fn on_server(
                 }
                 Value::ok()
             }
-            _ => return Err(["ERR ", &api::not_modelled(&words.join(" "))].concat()),
+            _ => return Err(lacking("ERR", words.join(" "))),
         },
     })
 }
@@ -454,10 +469,10 @@ fn on_keys(
     database: u8,
     command: (OnKeys, Effect),
     words: &[String],
-) -> Result<Value, String> {
+) -> Result<Value, Complaint> {
     let (now, writes) = (run.cx.now.0, command.1 != Effect::Reads);
     if writes && !server.config.get("replicaof").is_empty() {
-        return Err("READONLY You can't write against a read only replica.".to_owned());
+        return Err("READONLY You can't write against a read only replica.".into());
     }
     let value = server.keys.run(now, database, command, &words[1..])?;
     if writes && is_logged(server) {
@@ -528,7 +543,7 @@ pub(super) fn open(
         session.settings.set("no-raw", "1");
     }
     if let Some((name, _)) = options.0.iter().find(|(name, _)| LACKING.contains(&name.as_str())) {
-        return Err(run.fail(printed!("not-here", ["opção ", name].concat()), 1));
+        return Err(run.lacking(api::note!("note.option", name), 1));
     }
     let words = all(options, "");
     if session.has("scan") {

@@ -192,7 +192,7 @@ impl Sql<'_, '_, '_> {
             while !self.is("(") && self.skip() {}
             let targets = self.targets(table)?;
             if !is_primary && targets.len() > 1 {
-                self.no_effect("UNIQUE de várias colunas");
+                self.no_effect(api::note!("note.sql.unique"));
             }
             for at in targets.iter().filter(|_| is_primary || targets.len() == 1) {
                 set_key(&mut table.columns[*at], is_primary);
@@ -201,7 +201,7 @@ impl Sql<'_, '_, '_> {
             self.no_effect(if self.is("check") { "CHECK" } else { "FOREIGN KEY" });
         } else if !is_index {
             if table.columns.len() >= COLUMN_LIMIT {
-                return Err(self.unmodelled("tabela de mais de 100 colunas"));
+                return Err(self.unmodelled(api::note!("note.sql.columns")));
             }
             let column = self.column()?;
             let value = if table.rows.is_empty() { None } else { self.default(&column)? };
@@ -260,7 +260,7 @@ impl Sql<'_, '_, '_> {
             } else {
                 let lacking = LACKING.iter().find(|words| self.eat(words));
                 match lacking {
-                    Some(words) => self.no_effect(&words.to_uppercase()),
+                    Some(words) => self.no_effect(words.to_uppercase()),
                     None => _ = self.skip(),
                 }
             }
@@ -397,7 +397,7 @@ impl Sql<'_, '_, '_> {
                 return Err(self.stuck());
             } else {
                 if self.is_among("nologin valid lock expire require") {
-                    self.no_effect(&self.tokens[self.at].text.to_uppercase());
+                    self.no_effect(self.tokens[self.at].text.to_uppercase());
                 }
                 self.skip();
             }
@@ -422,8 +422,8 @@ impl Sql<'_, '_, '_> {
         while !self.eat("on") && self.skip() {}
         let database = if self.eat("*") { "*".to_owned() } else { self.name()? };
         if !(gives_all && self.eat(". *")) {
-            let instead = "o usuário recebe todos os privilégios do banco";
-            self.remark(&api::not_modelled_but("GRANT de só alguns privilégios", instead));
+            let instead = api::note!("note.sql.all-granted");
+            self.note(api::not_modelled_but(api::note!("note.sql.grant"), instead));
         }
         while !self.eat("to") && self.skip() {}
         let mut users = self.users();

@@ -136,7 +136,7 @@ impl Sql<'_, '_, '_> {
                 Ok(Done::Lines(format!("Expanded display is {}.", state[1])))
             }
             ("echo", _) => Ok(Done::Lines(line[command.len()..].trim().replace('\'', ""))),
-            _ => Err(self.unmodelled(&["\\", command].concat())),
+            _ => Err(self.unmodelled(["\\", command].concat())),
         }
     }
 

@@ -23,7 +23,7 @@ impl Sql<'_, '_, '_> {
     /// Counts work against the statement's fuel.
     pub(super) fn burn(&mut self, steps: usize) -> Result<(), String> {
         self.fuel = self.fuel.saturating_sub(steps);
-        if self.fuel == 0 { Err(self.unmodelled("comando tão demorado")) } else { Ok(()) }
+        if self.fuel == 0 { Err(self.unmodelled(api::note!("note.sql.slow"))) } else { Ok(()) }
     }
 
     pub(super) fn expr(&mut self, scope: Scope<'_>) -> Result<Value, String> {
@@ -54,7 +54,7 @@ impl Sql<'_, '_, '_> {
     fn operation(&mut self, scope: Scope<'_>, least: usize) -> Result<Value, String> {
         self.depth += 1;
         if self.depth > DEPTH_LIMIT {
-            return Err(self.unmodelled("tantas expressões aninhadas"));
+            return Err(self.unmodelled(api::note!("note.sql.nested")));
         }
         let (start, mut left) = (self.at, self.operand(scope)?);
         while !self.is_mysql && self.eat("::") {
@@ -294,7 +294,7 @@ impl Sql<'_, '_, '_> {
             {
                 return self.round(value, places);
             }
-            _ => return Err(self.unmodelled(&[name, "()"].concat())),
+            _ => return Err(self.unmodelled([name, "()"].concat())),
         }))
     }
 }

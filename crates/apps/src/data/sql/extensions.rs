@@ -181,9 +181,7 @@ impl Sql<'_, '_, '_> {
             Some((_, extension)) if !has(&self.extensions(), extension) => {
                 return Err(self.fail_at(at, printed!("no-type", word)));
             }
-            Some(_) => {
-                self.remark(&api::not_modelled_but(word, "os valores são guardados como texto"))
-            }
+            Some(_) => self.note(api::not_modelled_but(word, api::note!("note.sql.as-text"))),
             None => {}
         }
         Ok(())

@@ -41,6 +41,8 @@ const COLUMN_LIMIT: usize = 100;
 
 /// Steps of one statement.
 const FUEL: usize = 1_000_000;
+/// Most notes of the lab about one statement.
+const MOST_NOTES: usize = 16;
 
 /// The columns of [`USERS`].
 const NAME: usize = 0;
@@ -62,7 +64,8 @@ struct Sql<'r, 'a, 'b> {
     at: usize,
     fuel: usize,
     depth: u32,
-    is_unmodelled: bool,
+    /// What the statement has failed on, if the lab lacks that.
+    lacks: Option<api::Words>,
     variables: Variables,
     reply: HttpResponse,
 }
@@ -124,7 +127,7 @@ pub(super) fn serve(
         at: 0,
         fuel: FUEL,
         depth: 0,
-        is_unmodelled: false,
+        lacks: None,
         variables: Variables::default(),
         reply: wire::done(String::new()),
     };
@@ -246,15 +249,14 @@ impl<'r> Sql<'r, '_, '_> {
         }
         self.variables =
             Variables::read(&self.request.headers).unwrap_or_else(|| self.first_variables());
-        match self.carry_out() {
-            Ok(done) => self.reply.body = self.show(done, is_vertical).into_bytes(),
-            Err(why) if self.is_unmodelled && self.is_set_up() => {
-                let why = why.split_once(": ").map_or("", |(_, why)| why.trim_start());
-                let skipped = format!("{why}; a linha {} foi pulada", self.setting("line"));
-                let notice = self.run.text(printed!("remark", skipped));
-                self.reply.headers.set("error", &notice);
+        match (self.carry_out(), self.lacks.take()) {
+            (Ok(done), _) => self.reply.body = self.show(done, is_vertical).into_bytes(),
+            (Err(_), Some(what)) if self.is_set_up() => {
+                let skipped = api::note!("note.sql.skipped", line = self.setting("line"));
+                self.note(api::not_modelled_but(what, skipped));
             }
-            Err(why) => {
+            (Err(why), lacks) => {
+                self.reply.notes.extend(lacks.map(api::not_modelled));
                 self.log(printed!(
                     "log-error",
                     why.lines().next().unwrap_or_default(),
@@ -278,7 +280,7 @@ impl<'r> Sql<'r, '_, '_> {
 
     fn carry_out(&mut self) -> Result<Done, String> {
         if self.source.len() > SIZE_LIMIT {
-            return Err(self.unmodelled("comando de mais de 256 kB"));
+            return Err(self.unmodelled(api::note!("note.sql.long")));
         } else if let Some(command) = self.source.strip_prefix('\\') {
             return self.client_command(command);
         }
@@ -317,10 +319,7 @@ impl<'r> Sql<'r, '_, '_> {
             "reset" if !self.is_mysql => self.reset()?,
             "begin" | "start" if verb == "begin" || self.is("transaction") => {
                 let tag = if verb == "begin" { "BEGIN" } else { "START TRANSACTION" };
-                self.remark(&api::not_modelled_but(
-                    tag,
-                    "cada comando vale na hora, e nada é desfeito",
-                ));
+                self.note(api::not_modelled_but(tag, api::note!("note.sql.at-once")));
                 self.skip_rest(tag)
             }
             "commit" => self.skip_rest("COMMIT"),
@@ -448,7 +447,9 @@ impl<'r> Sql<'r, '_, '_> {
 
     fn stuck_at(&mut self, at: usize) -> String {
         match self.tokens.get(at) {
-            Some(token) => self.unmodelled(&format!("SQL perto de \"{}\"", token.text)),
+            Some(token) => {
+                self.unmodelled(api::note!("note.data.near", language = "SQL", token = &token.text))
+            }
             None if self.source.ends_with(';') && !self.is_mysql => {
                 self.fail_at(at, printed!("syntax", ";"))
             }
@@ -456,9 +457,9 @@ impl<'r> Sql<'r, '_, '_> {
         }
     }
 
-    fn unmodelled(&mut self, what: &str) -> String {
-        self.is_unmodelled = true;
-        self.fail(printed!("not-supported", what))
+    fn unmodelled(&mut self, what: impl Into<api::Words>) -> String {
+        let plain = api::not_modelled(self.lacks.insert(what.into()).clone()).plain();
+        self.fail(printed!("not-supported", plain))
     }
 
     /// A notice of postgres, unless the session wants none.
@@ -470,8 +471,15 @@ impl<'r> Sql<'r, '_, '_> {
         }
     }
 
-    fn no_effect(&mut self, what: &str) {
-        self.remark(&api::without_effect(what));
+    fn no_effect(&mut self, what: impl Into<api::Words>) {
+        self.note(api::without_effect(what));
+    }
+
+    /// Adds a note of the lab, once, to the reply.
+    fn note(&mut self, note: api::Note) {
+        if !self.reply.notes.contains(&note) && self.reply.notes.len() < MOST_NOTES {
+            self.reply.notes.push(note);
+        }
     }
 
     /// Adds a line, once, to what the client prints before the result.

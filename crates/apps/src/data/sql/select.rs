@@ -108,8 +108,8 @@ impl Sql<'_, '_, '_> {
             if column.kind == "timestamp with time zone" {
                 let offset = format!("{:+03}", self.zone_hours());
                 if table.rows.iter().flat_map(|row| &row[at]).any(|it| !it.ends_with(&offset)) {
-                    let instead = "as horas aparecem como foram gravadas";
-                    self.remark(&api::not_modelled_but("conversão de fuso", instead));
+                    let instead = api::note!("note.sql.as-stored");
+                    self.note(api::not_modelled_but(api::note!("note.sql.zones"), instead));
                 }
             }
         }
@@ -161,7 +161,7 @@ impl Sql<'_, '_, '_> {
         let mut result = Rows { rows: vec![Vec::new(); groups.len()], ..Rows::default() };
         while result.heads.is_empty() || self.eat(",") {
             if result.heads.len() > COLUMN_LIMIT {
-                return Err(self.unmodelled("resultado de mais de 100 colunas"));
+                return Err(self.unmodelled(api::note!("note.sql.result")));
             }
             if !table.columns.is_empty() && self.eat("*") {
                 result

@@ -191,7 +191,7 @@ impl Sql<'_, '_, '_> {
 
     pub(super) fn store(&mut self, path: &str, text: &str, rows: usize) -> Result<(), String> {
         if text.len() > SIZE_LIMIT || rows > ROW_LIMIT {
-            return Err(self.unmodelled("tabela de mais de 2000 linhas ou 256 kB"));
+            return Err(self.unmodelled(api::note!("note.sql.rows")));
         }
         let written = self.run.write(path, text);
         self.on_disk(written)

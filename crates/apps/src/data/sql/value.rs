@@ -153,12 +153,12 @@ impl Sql<'_, '_, '_> {
     fn as_number(&mut self, value: &Value) -> Result<Value, String> {
         let (Some(text), Type::Text) = (&value.cell, value.kind) else { return Ok(value.clone()) };
         let number =
-            self.number(text).ok_or_else(|| self.unmodelled("conta com textos ou datas"))?;
+            self.number(text).ok_or_else(|| self.unmodelled(api::note!("note.sql.arithmetic")))?;
         Ok(if self.is_mysql { Type::Double.of(number.cell) } else { number })
     }
 
     fn too_fine(&mut self) -> String {
-        self.unmodelled("número tão grande ou com tantas casas")
+        self.unmodelled(api::note!("note.sql.number"))
     }
 
     pub(super) fn calculate(
@@ -309,7 +309,7 @@ impl Sql<'_, '_, '_> {
         let value = match value {
             Some(value) if !(needs_digits && text.contains(['.', 'e', 'E'])) => value,
             None if text.trim().parse::<f64>().is_ok() || among("t f", text) => {
-                return Err(self.unmodelled(&format!("'{text}' como {word}")));
+                return Err(self.unmodelled(api::note!("note.sql.cast", text, word)));
             }
             _ => return Err(self.fail_at(at, printed!("no-number", text, word, column.name))),
         };

@@ -169,7 +169,10 @@ impl Sql<'_, '_, '_> {
     fn hours_of(&mut self, zone: &str) -> i64 {
         let written = zones::written(zone).filter(|_| self.is_mysql);
         written.or_else(|| zones::named(zone).map(|(_, hours)| hours)).unwrap_or_else(|| {
-            self.remark(&api::not_modelled_but(&format!("fuso {zone}"), "as horas ficam em UTC"));
+            self.note(api::not_modelled_but(
+                api::note!("note.sql.zone", zone),
+                api::note!("note.sql.utc"),
+            ));
             0
         })
     }
@@ -204,7 +207,7 @@ impl Sql<'_, '_, '_> {
         if setting.form == Form::Zone && !among("system", value) {
             self.hours_of(value);
         } else if matches!(setting.faithful, Faithful::With(word) if !shown.contains(word)) {
-            self.no_effect(&format!("{name} = '{value}'"));
+            self.no_effect(format!("{name} = '{value}'"));
         }
         Ok(shown)
     }
@@ -226,7 +229,7 @@ impl Sql<'_, '_, '_> {
 
     fn keep(&mut self, name: &str, value: String) -> Result<(), String> {
         if encoded(&self.variables.own).len() + name.len() + value.len() > MOST_BYTES {
-            return Err(self.unmodelled("mais de 16 kB de variáveis"));
+            return Err(self.unmodelled(api::note!("note.sql.variables")));
         }
         self.variables.own.insert(name.to_owned(), value);
         Ok(())
@@ -413,7 +416,7 @@ impl Sql<'_, '_, '_> {
         if self.user[GRANTS] != "*" {
             return Err(self.fail(printed!("not-super")));
         } else if self.server.config.0.len() > MOST_GLOBAL {
-            return Err(self.unmodelled("mais de 200 variáveis globais"));
+            return Err(self.unmodelled(api::note!("note.sql.globals")));
         }
         let value = match value {
             Some(value) if self.of_server().contains_key(name) => {

@@ -121,7 +121,8 @@ impl Hosted {
         };
         let mut roles = (0..).zip(self.software().roles);
         let Some((at, role)) = roles.find(|(_, role)| role.words.iter().any(is_said)) else {
-            return cx.fail(1, api::not_modelled(&cx.argv.join(" ")) + "\n");
+            cx.complain(api::not_modelled(cx.argv.join(" ")));
+            return cx.exit(1);
         };
         self.role = at;
         match role.demands.iter().find(|(demand, _)| !holds(cx, &self.version, demand)) {
@@ -197,14 +198,14 @@ impl Hosted {
         if role.is_job {
             return cx.exit(0);
         }
-        cx.out(self.remark() + "\n");
+        cx.complain(self.remark());
         self.stage = Stage::Serving;
     }
 
     /// What page and log say about the lab's part in this app.
-    fn remark(&self) -> String {
-        let what = format!("o que o {} faz", self.software().name);
-        api::not_modelled_but(&what, "este substituto só confere o banco de dados e o cache")
+    fn remark(&self) -> api::Note {
+        let what = api::note!("note.stand-in.app", name = self.software().name);
+        api::not_modelled_but(what, api::note!("note.stand-in.checks"))
     }
 
     /// Goes on with a request, whose page has the needs before that place behind it.
@@ -223,12 +224,11 @@ impl Hosted {
                 return self.open.push(Open { number, request, need, question });
             }
             (None, Some(page)) if page.body.starts_with('{') => self.page(200, page.body),
-            (None, Some(page)) => stand_in_page(&request, page.body, &self.remark()),
-            (None, None) => response(
-                404,
-                HTML,
-                &format!("Cannot GET {}\n{}\n", super::html::escaped(&path), self.remark()),
-            ),
+            (None, Some(page)) => stand_in_page(&request, page.body, self.remark()),
+            (None, None) => {
+                let body = format!("Cannot GET {}\n", super::html::escaped(&path));
+                os::HttpResponse { notes: vec![self.remark()], ..response(404, HTML, &body) }
+            }
         };
         cx.reply(number, answer(&request, sent, PAGE_US));
     }

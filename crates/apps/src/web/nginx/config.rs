@@ -1,5 +1,6 @@
 //! nginx's configuration: its grammar, `include`, and the mistakes that keep nginx from starting.
 
+use api::Complaint;
 use os::files::{FileTree, absolute};
 use serde::{Deserialize, Serialize};
 
@@ -67,7 +68,7 @@ pub(super) struct Reader<'a> {
     files: &'a FileTree,
     bytes: usize,
     /// The directives that the lab ignores, with their places.
-    pub(super) warnings: Vec<String>,
+    pub(super) warnings: Vec<api::Note>,
 }
 
 /// The rest of a file.
@@ -129,22 +130,27 @@ impl<'a> Reader<'a> {
     }
 
     /// The whole configuration, as the block of one directive.
-    pub(super) fn read(&mut self, path: &str) -> Result<Directive, String> {
+    pub(super) fn read(&mut self, path: &str) -> Result<Directive, Complaint> {
         let main = Directive { block: self.file(path, "main", 0)?, ..Directive::default() };
         if main.all("events").next().is_none() {
-            return Err("no \"events\" section in configuration".to_owned());
+            return Err("no \"events\" section in configuration".into());
         }
         Ok(main)
     }
 
-    fn file(&mut self, path: &str, within: &str, depth: usize) -> Result<Vec<Directive>, String> {
+    fn file(
+        &mut self,
+        path: &str,
+        within: &str,
+        depth: usize,
+    ) -> Result<Vec<Directive>, Complaint> {
         let bytes = self.files.read(path).map_err(|why| match why == os::Errno::IsDir {
             true => format!("pread() \"{path}\" failed (21: Is a directory)"),
             false => format!("open() \"{path}\" failed (2: No such file or directory)"),
         })?;
         self.bytes += bytes.len() + path.len();
         if self.bytes > MOST_BYTES {
-            return Err(api::not_modelled("configuração de mais de 256 kB"));
+            return api::lacking(api::note!("note.web.config"));
         }
         let text = String::from_utf8_lossy(&bytes);
         self.block(&mut Text { rest: text.chars().peekable(), path, line: 1 }, within, None, depth)
@@ -157,12 +163,12 @@ impl<'a> Reader<'a> {
         within: &str,
         end: Option<char>,
         depth: usize,
-    ) -> Result<Vec<Directive>, String> {
+    ) -> Result<Vec<Directive>, Complaint> {
         let mut all = Vec::new();
         loop {
             let (mut args, sign) = text.words();
             let at = text.at();
-            let fail = |why: &str| Err(format!("{why} in {at}"));
+            let fail = |why: &str| Err(format!("{why} in {at}").into());
             match (args.is_empty(), sign) {
                 (true, _) if sign == end => return Ok(all),
                 (true, None) => return fail("unexpected end of file, expecting \"}\""),
@@ -171,9 +177,7 @@ impl<'a> Reader<'a> {
                     return fail(&format!("unexpected \"{sign}\""));
                 }
                 _ if depth > DEEPEST => {
-                    return Err(api::not_modelled(&format!(
-                        "tantos blocos e arquivos aninhados em {at}"
-                    )));
+                    return api::lacking(api::note!("note.web.nested", at = &at));
                 }
                 _ => {}
             }
@@ -192,13 +196,17 @@ impl<'a> Reader<'a> {
                 checked.map_err(|why| format!("{why} in {at}"))?;
             }
             if IGNORED.split(' ').any(|word| word == name) {
-                self.warnings.push(api::without_effect(&format!("\"{name}\" em {at}")));
+                self.warnings.push(api::without_effect(api::note!(
+                    "note.in",
+                    name = format!("\"{name}\""),
+                    place = &at
+                )));
             }
             if let ("location", [kind, pattern]) = (name.as_str(), args.as_slice())
                 && kind.starts_with('~')
                 && sh::Regex::new(pattern, true, false).is_err()
             {
-                self.warnings.push(api::without_effect(&format!("a expressão regular em {at}")));
+                self.warnings.push(api::without_effect(api::note!("note.web.regex", at = &at)));
             }
             let block = match sign {
                 Some('{') => self.block(text, &name, Some('}'), depth + 1)?,

@@ -95,10 +95,10 @@ impl Nginx {
         let (read, warnings) = (reader.read(&config_path(cx)), reader.warnings);
         let main = match read {
             Ok(main) => main,
-            Err(why) => return self.refuse(cx, &why),
+            Err(why) => return self.refuse(cx, why),
         };
         for warning in warnings {
-            cx.err(format!("nginx: [warn] {warning}\n"));
+            cx.complain(warning.behind("nginx: "));
         }
         let http = main.all("http").next().cloned().unwrap_or_default();
         let foreground = main.all("daemon").any(|it| it.arg(0) == "off")
@@ -136,8 +136,8 @@ impl Nginx {
     }
 
     /// A running nginx keeps its old configuration.
-    fn refuse(&self, cx: &mut Cx<'_>, why: &str) {
-        cx.err(format!("nginx: [emerg] {why}\n"));
+    fn refuse(&self, cx: &mut Cx<'_>, why: api::Complaint) {
+        cx.complain(why.behind("nginx: [emerg] "));
         if option(cx, "-t").is_some() {
             cx.err(format!("nginx: configuration file {} test failed\n", config_path(cx)));
         }
@@ -150,7 +150,8 @@ impl Nginx {
         let Some(mut loaded) = self.loading.take() else { return };
         let (name, at) = loaded.unknown.pop().unwrap_or_default();
         let NetAnswer::Addresses { addrs, .. } = answer else {
-            return self.refuse(cx, &format!("host not found in upstream \"{name}\" in {at}"));
+            return self
+                .refuse(cx, format!("host not found in upstream \"{name}\" in {at}").into());
         };
         loaded.addresses.insert(name, addrs);
         self.go_on(cx, loaded);

@@ -4,8 +4,7 @@ use super::config::Directive;
 use super::{Loaded, PAGES};
 use crate::program::Cx;
 use crate::web::front::{
-    HTML, Route, TEXT, Turns, Upstream, file, host_of, in_turn, path_of, port_of, response,
-    upstream,
+    HTML, Route, Turns, Upstream, file, host_of, in_turn, path_of, port_of, response, upstream,
 };
 use os::net::{HttpRequest, HttpResponse, reason};
 use std::cell::Cell;
@@ -188,8 +187,8 @@ impl<'a> At<'a> {
 
     /// The answer to a request whose variables were too much to fill in.
     fn refusal(&self) -> Option<HttpResponse> {
-        let why = || api::not_modelled("mais de 1 MB de variáveis em uma requisição") + "\n";
-        (self.spent.get() > FUEL).then(|| response(500, TEXT, &why()))
+        let why = || api::not_modelled(api::note!("note.web.variables"));
+        (self.spent.get() > FUEL).then(|| crate::web::front::refused(500, why()))
     }
 
     /// The file that a path names.

@@ -122,10 +122,7 @@ impl Resolver {
         if names.is_empty() {
             return None;
         } else if self.keys.has("dnschallenge") {
-            return Some(Line::lacks(
-                "dnsChallenge",
-                "vale o certificado padrão; use httpChallenge ou tlsChallenge",
-            ));
+            return Some(Line::lacks("dnsChallenge", api::note!("note.traefik.challenge")));
         }
         let token = made_up(&format!("{} {} {names:?}", cx.place.hostname, cx.now.0)).to_string();
         let order = Order {

@@ -111,11 +111,11 @@ impl Traefik {
 
     fn dashboard(&self, request: &HttpRequest) -> HttpResponse {
         let remark = api::not_modelled_but(
-            "o resto do painel",
-            "a lista de routers também está em /api/http/routers",
+            api::note!("note.traefik.dashboard"),
+            api::note!("note.traefik.routers"),
         );
         if !is_wanted(request) {
-            return stand_in_page(request, "Traefik", &remark);
+            return stand_in_page(request, "Traefik", remark);
         }
         let mut page = "<h1>Traefik: HTTP Routers</h1><table><tr><th>Status<th>Rule\
                         <th>Entrypoints<th>Name<th>Service"
@@ -132,7 +132,6 @@ impl Traefik {
             ];
             page += &format!("<tr class={status}><td>{}", cells.map(escaped).join("<td>"));
         }
-        page += &format!("</table><p lang=pt-BR>{remark}</p>");
-        document("Traefik", STYLE, &page)
+        HttpResponse { notes: vec![remark], ..document("Traefik", STYLE, &(page + "</table>")) }
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! **Left out:** the words in which Traefik gives the reason for a mistake in TOML.
 
-use api::Labels;
+use api::{Complaint, Labels};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
@@ -49,7 +49,7 @@ pub(super) fn switch(text: &str) -> Option<bool> {
 }
 
 /// Looks a key up. The error is Traefik's.
-pub(super) fn known(major: Major, part: Part, key: &str) -> Result<Known, String> {
+pub(super) fn known(major: Major, part: Part, key: &str) -> Result<Known, Complaint> {
     let mut parent = match part {
         Part::Static => "static".to_owned(),
         Part::Dynamic => "dynamic".to_owned(),
@@ -82,14 +82,14 @@ impl Keys {
         major: Major,
         part: Part,
         pairs: impl IntoIterator<Item = (String, String)>,
-    ) -> Result<Self, String> {
-        let check = |(key, value): (String, String)| {
+    ) -> Result<Self, Complaint> {
+        let check = |(key, value): (String, String)| -> Result<_, Complaint> {
             if major == Major::One {
                 return Ok((key.to_lowercase(), value));
             }
             let Known { key, is_switch } = known(major, part, &key)?;
             if is_switch && !value.is_empty() && switch(&value).is_none() {
-                return Err(format!("strconv.ParseBool: parsing {value:?}: invalid syntax"));
+                return Err(format!("strconv.ParseBool: parsing {value:?}: invalid syntax").into());
             }
             Ok((key, value))
         };
@@ -148,7 +148,7 @@ impl Keys {
 }
 
 /// The dotted keys of a file, which is TOML if its name says so and YAML otherwise.
-pub(super) fn of_file(path: &str, text: &str) -> Result<Vec<(String, String)>, String> {
+pub(super) fn of_file(path: &str, text: &str) -> Result<Vec<(String, String)>, Complaint> {
     let file = if path.ends_with(".toml") {
         yaml::short_enough(text.as_bytes())?;
         toml(text)?
@@ -160,7 +160,7 @@ pub(super) fn of_file(path: &str, text: &str) -> Result<Vec<(String, String)>, S
     let mut all = Vec::new();
     file.iter().for_each(|(key, value)| flatten(key.clone(), value, &mut all));
     if all.len() > MOST_KEYS {
-        return Err(api::not_modelled(&format!("configuração de mais de {MOST_KEYS} chaves")));
+        return api::lacking(api::note!("note.traefik.keys", most = MOST_KEYS));
     }
     Ok(all)
 }

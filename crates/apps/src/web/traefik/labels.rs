@@ -8,6 +8,7 @@ use super::rule;
 use crate::made_up;
 use crate::program::Cx;
 use crate::web::front::Upstream;
+use api::Complaint;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -138,8 +139,8 @@ impl Declared {
     fn note_others(&mut self, keys: &Keys) {
         for head in keys.heads().into_iter().filter(|head| *head != "http") {
             let line = match head {
-                "tls" => Line::lacks("tls.*", "sem Let's Encrypt, vale o certificado padrão"),
-                _ => Line::lacks(&format!("{head}.routers"), "essas conexões não são roteadas"),
+                "tls" => Line::lacks("tls.*", api::note!("note.traefik.certificate")),
+                _ => Line::lacks(&format!("{head}.routers"), api::note!("note.traefik.unrouted")),
             };
             self.say(line);
         }
@@ -168,7 +169,7 @@ impl Reader<'_> {
     }
 
     /// Takes the declarations of one item. After an error none of them counts.
-    fn read(&mut self, item: &Item, container: &str) -> Result<(), String> {
+    fn read(&mut self, item: &Item, container: &str) -> Result<(), Complaint> {
         let settings = &self.provider.settings;
         let constraints = settings.get("constraints");
         let is_enabled = keys::switch(item.label("enable"));
@@ -204,7 +205,7 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn keys_of(&self, item: &Item) -> Result<Keys, String> {
+    fn keys_of(&self, item: &Item) -> Result<Keys, Complaint> {
         if self.major == Major::One {
             return Ok(of_version_1(item));
         }
@@ -265,7 +266,7 @@ impl Reader<'_> {
         let rule = rule.replace("{{ ", "{{").replace(" }}", "}}");
         let rule = rule.replace("{{normalize .Name}}", &name).replace("{{.Name}}", &item.name);
         if rule.contains("{{") {
-            self.say(Line::lacks("defaultRule", "só há {{ .Name }} e {{ normalize .Name }}"));
+            self.say(Line::lacks("defaultRule", api::note!("note.traefik.template")));
         }
         rule
     }

@@ -5,6 +5,7 @@
 
 use super::keys::{Keys, Major};
 use crate::program::Cx;
+use api::{Complaint, Note, Words};
 use os::date::Civil;
 use serde::{Deserialize, Serialize};
 
@@ -17,8 +18,6 @@ pub(super) enum Level {
     Warning,
     #[default]
     Error,
-    /// The lab says what it lacks. No setting hides that.
-    Lab,
 }
 
 /// One line, without its time.
@@ -29,6 +28,8 @@ pub(super) struct Line {
     /// Version 3 has this as a field. Version 2 writes it behind the message.
     error: String,
     fields: Vec<(String, String)>,
+    /// What the lab lacks. No setting hides that.
+    note: Option<Box<Note>>,
 }
 
 impl Line {
@@ -37,22 +38,27 @@ impl Line {
     }
 
     /// A line that holds only an error.
-    pub(super) fn error(why: impl Into<String>) -> Self {
+    pub(super) fn error(why: impl Into<Complaint>) -> Self {
         Self::default().because(why)
     }
 
     /// Says that the lab lacks `what`, and what happens instead.
-    pub(super) fn lacks(what: &str, instead: &str) -> Self {
-        Self::new(Level::Lab, api::not_modelled_but(what, instead))
+    pub(super) fn lacks(what: impl Into<Words>, instead: Note) -> Self {
+        Self::noting(api::not_modelled_but(what, instead))
     }
 
     /// Says that the lab takes `what` without an effect.
-    pub(super) fn ignores(what: &str) -> Self {
-        Self::new(Level::Lab, api::without_effect(what))
+    pub(super) fn ignores(what: impl Into<Words>) -> Self {
+        Self::noting(api::without_effect(what))
     }
 
-    pub(super) fn because(self, why: impl Into<String>) -> Self {
-        Self { error: why.into(), ..self }
+    fn noting(note: Note) -> Self {
+        Self { note: Some(note.into()), ..Self::default() }
+    }
+
+    pub(super) fn because(self, why: impl Into<Complaint>) -> Self {
+        let Complaint { text: error, note } = why.into().spelt_out();
+        Self { error, note, ..self }
     }
 
     pub(super) fn with(mut self, field: &str, value: &str) -> Self {
@@ -64,7 +70,7 @@ impl Line {
     fn text(&self, major: Major, is_json: bool, time: &str) -> String {
         let (word, short) = match self.level {
             Level::Info => ("info", "INF"),
-            Level::Warning | Level::Lab => ("warning", "WRN"),
+            Level::Warning => ("warning", "WRN"),
             Level::Error => ("error", "ERR"),
         };
         let mut fields: Vec<(&str, &str)> = self.fields.iter().map(|(k, v)| (&**k, &**v)).collect();
@@ -124,20 +130,23 @@ impl Log {
     }
 
     pub(super) fn write(&self, cx: &mut Cx<'_>, line: &Line) {
-        if line.level >= self.least {
+        let is_only_note = line.note.is_some() && line.message.is_empty() && line.error.is_empty();
+        if line.level >= self.least && !is_only_note {
             let time = Civil::at(cx.now).format("%Y-%m-%dT%H:%M:%SZ");
-            let file = if line.level == Level::Lab { "" } else { &self.file };
-            append(cx, file, &line.text(self.major, self.is_json, &time));
+            append(cx, &self.file, &line.text(self.major, self.is_json, &time));
+        }
+        if let Some(note) = &line.note {
+            cx.complain(Note::clone(note));
         }
     }
 
     /// Ends Traefik with an error of its start.
-    pub(super) fn fail(&self, cx: &mut Cx<'_>, why: &str) {
-        let why = format!("command traefik error: {why}");
+    pub(super) fn fail(&self, cx: &mut Cx<'_>, why: Complaint) {
+        let why = why.behind("command traefik error: ");
         if self.major == Major::Three {
             self.write(cx, &Line::new(Level::Error, "Command error").because(why));
         } else {
-            cx.err(format!("{} {why}\n", Civil::at(cx.now).format("%Y/%m/%d %H:%M:%S")));
+            cx.complain(why.behind(&Civil::at(cx.now).format("%Y/%m/%d %H:%M:%S ")));
         }
         cx.exit(1);
     }

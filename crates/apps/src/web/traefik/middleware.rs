@@ -9,7 +9,9 @@ use super::log::Line;
 use super::routers::qualified;
 use crate::passwords::{self, bcrypt};
 use crate::program::Cx;
+use crate::web::front::refused;
 use crate::web::front::{TEXT, host_of, response};
+use api::Complaint;
 use os::net::{Headers, HttpRequest, HttpResponse, Range, reason};
 use serde::{Deserialize, Serialize};
 use sh::Regex;
@@ -90,25 +92,26 @@ impl<'a, 'b> Chain<'a, 'b> {
     }
 
     /// Adds a middleware by its whole name. The error is Traefik's.
-    pub(super) fn add(&mut self, name: &str) -> Result<(), String> {
+    pub(super) fn add(&mut self, name: &str) -> Result<(), Complaint> {
         let missing = || format!("middleware {name:?} does not exist");
         let all = self.declared.middlewares.get(name).ok_or_else(missing)?.clone();
         self.read += 1;
         if self.read > MOST {
-            return Err(api::not_modelled(&format!("mais de {MOST} middlewares num router")));
+            return api::lacking(api::note!("note.traefik.middlewares", most = MOST));
         } else if self.within.iter().any(|outer| outer == name) {
             let word = if self.major == Major::Three { "middleware:" } else { "" };
             let way = self.within.iter().map(String::as_str).chain([name]);
             let way = way.map(|it| format!("{word}{it}")).collect::<Vec<_>>().join("->");
             return Err(format!(
                 "could not instantiate middleware {name}: recursion detected in {way}"
-            ));
+            )
+            .into());
         }
         let [kind] = all.heads()[..] else {
             return Err(
                 "cannot create middleware: multi-types middleware not supported, consider \
                         declaring two different pieces of middleware instead"
-                    .to_owned(),
+                    .into(),
             );
         };
         let keys = all.below(kind);
@@ -121,18 +124,21 @@ impl<'a, 'b> Chain<'a, 'b> {
         let made = self.make(kind, keys)?;
         if let Middleware::Lacking(_) = made {
             let instead = match HARMLESS.contains(&kind) {
-                true => "as requisições passam sem ele",
-                false => "as requisições recebem 501",
+                true => api::note!("note.traefik.passes"),
+                false => api::note!("note.traefik.refuses"),
             };
-            self.declared.say(Line::lacks(&format!("o middleware {kind} ({name})"), instead));
+            self.declared.say(Line::lacks(
+                api::note!("note.traefik.middleware", kind = format!("{kind} ({name})")),
+                instead,
+            ));
         }
         self.all.push(made);
         Ok(())
     }
 
-    fn make(&self, kind: &str, keys: Keys) -> Result<Middleware, String> {
+    fn make(&self, kind: &str, keys: Keys) -> Result<Middleware, Complaint> {
         let regex =
-            || Regex::perl(keys.get("regex")).map_err(|why| format!("error parsing regexp: {why}"));
+            || Regex::perl(keys.get("regex")).map_err(|why| why.behind("error parsing regexp: "));
         Ok(match kind {
             "basicauth" => Middleware::BasicAuth { users: self.users(&keys)?, keys },
             "ipallowlist" | "ipwhitelist" if keys.has("ipstrategy.excludedips") => {
@@ -140,7 +146,7 @@ impl<'a, 'b> Chain<'a, 'b> {
             }
             "ipallowlist" | "ipwhitelist" => Middleware::AllowList { ranges: ranges(&keys)?, keys },
             "redirectscheme" if keys.get("scheme").is_empty() => {
-                return Err("you must provide a target scheme".to_owned());
+                return Err("you must provide a target scheme".into());
             }
             "redirectscheme" => Middleware::RedirectScheme(keys),
             "redirectregex" => Middleware::RedirectRegex(regex()?, keys),
@@ -158,7 +164,7 @@ impl<'a, 'b> Chain<'a, 'b> {
         })
     }
 
-    fn users(&self, keys: &Keys) -> Result<Vec<(String, String)>, String> {
+    fn users(&self, keys: &Keys) -> Result<Vec<(String, String)>, Complaint> {
         let mut lines = keys.list("users");
         if let Some(path) = keys.0.get("usersfile") {
             let text =
@@ -169,7 +175,7 @@ impl<'a, 'b> Chain<'a, 'b> {
         }
         let user = |line: &String| match line.split(':').collect::<Vec<_>>()[..] {
             [name, hashed] => Ok((name.to_owned(), hashed.to_owned())),
-            _ => Err(format!("error parsing BasicUser: {line}")),
+            _ => Err(format!("error parsing BasicUser: {line}").into()),
         };
         lines.iter().map(user).collect()
     }
@@ -188,8 +194,8 @@ fn ranges(keys: &Keys) -> Result<Vec<Range>, String> {
 }
 
 /// The answer to a request that needs something which the lab lacks.
-pub(super) fn lacking(what: &str) -> HttpResponse {
-    response(501, TEXT, &(api::not_modelled(what) + "\n"))
+pub(super) fn lacking(what: impl Into<api::Words>) -> HttpResponse {
+    refused(501, api::not_modelled(what))
 }
 
 /// A request on its way through middlewares.
@@ -240,10 +246,10 @@ impl Passage {
                 }
             }
             Middleware::Lacking(kind) if HARMLESS.contains(&kind.as_str()) => {
-                self.added.0.push((format!("X-Enxame-{kind}"), api::not_modelled(kind)));
+                self.added.0.push((format!("X-Enxame-{kind}"), api::not_modelled(kind).plain()));
             }
             Middleware::Lacking(kind) => {
-                return Err(Box::new(lacking(&format!("o middleware {kind}"))));
+                return Err(Box::new(lacking(api::note!("note.traefik.middleware", kind))));
             }
         }
         Ok(())
@@ -276,7 +282,7 @@ impl Passage {
         let (user, password) = passwords::credentials(&self.request).unwrap_or_default();
         let hashed = users.iter().find(|(name, _)| *name == user).map_or("", |(_, hashed)| hashed);
         if bcrypt::cost(hashed) > Some(bcrypt::HIGHEST_COST) {
-            return Err(Box::new(lacking(&bcrypt::too_costly())));
+            return Err(Box::new(refused(501, bcrypt::too_costly())));
         } else if !passwords::verify(&password, hashed) {
             let mut refusal = response(401, "text/plain", "401 Unauthorized\n");
             let realm = format!("Basic realm={:?}", keys.get_or("realm", "traefik"));

@@ -30,7 +30,7 @@ use super::front::{Route, Rules, TEXT, Turns, Upstream, in_turn, log_line, respo
 use crate::Input;
 use crate::program::Cx;
 use acme::Resolver;
-use api::{ApiError, Response, Timestamp};
+use api::{ApiError, Complaint, Response, Timestamp};
 use keys::{Keys, Major};
 use labels::Declared;
 use log::{Level, Line, Log};
@@ -96,7 +96,7 @@ impl Traefik {
             Some("healthcheck") => self.check_health(cx),
             _ => {
                 if let Err(why) = self.serve(cx) {
-                    self.log.fail(cx, &why);
+                    self.log.fail(cx, why);
                 }
             }
         }
@@ -135,7 +135,7 @@ impl Traefik {
         }
     }
 
-    fn serve(&mut self, cx: &mut Cx<'_>) -> Result<(), String> {
+    fn serve(&mut self, cx: &mut Cx<'_>) -> Result<(), Complaint> {
         let source;
         (self.settings, source) = settings::read(cx, cx.args(), self.major)?;
         if self.major != Major::Three {
@@ -143,7 +143,7 @@ impl Traefik {
                 .write(cx, &Line::new(Level::Info, format!("Configuration loaded from {source}")));
         } else if let Some(why) = settings::removed(&self.settings) {
             self.log.write(cx, &Line::new(Level::Error, why));
-            return Err("incompatible deprecated install configuration option found".to_owned());
+            return Err("incompatible deprecated install configuration option found".into());
         }
         self.log = Log::new(self.major, &self.settings);
         self.log.write(cx, &Line::new(Level::Info, format!("Traefik version {}", self.version)));
@@ -174,14 +174,14 @@ impl Traefik {
                     let is_far = keys.get("endpoint").starts_with("tcp://");
                     self.providers.push(Provider::new(name, is_swarm, keys));
                     is_far.then(|| {
-                        Line::lacks("endpoint tcp://", "o Traefik pergunta ao Docker do próprio nó")
+                        Line::lacks("endpoint tcp://", api::note!("note.traefik.own-node"))
                     })
                 }
                 "file" | "providersthrottleduration" | "precedence" if self.major != Major::One => {
                     None
                 }
                 "acme" | "entrypoints" | "defaultentrypoints" | "file" => {
-                    Some(Line::ignores(&format!("{name} do Traefik 1")))
+                    Some(Line::ignores(api::note!("note.traefik.first", name)))
                 }
                 _ => {
                     (self.major != Major::One).then(|| Line::ignores(&format!("providers.{name}")))
@@ -335,7 +335,11 @@ impl Traefik {
             return Route::Answer(not_found());
         };
         if let Some(kind) = service.keys.heads().into_iter().find(|kind| *kind != "loadbalancer") {
-            return Route::Answer(middleware::lacking(&format!("{kind} em {name}")));
+            return Route::Answer(middleware::lacking(api::note!(
+                "note.in",
+                name = kind,
+                place = name
+            )));
         }
         let mut servers = in_turn(service.servers.iter().collect(), &mut self.turns, name);
         servers.truncate(1);

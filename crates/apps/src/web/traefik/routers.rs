@@ -7,6 +7,7 @@ use super::middleware::{self, Middleware};
 use super::rule::Rule;
 use crate::program::Cx;
 use crate::web::front::port_of;
+use api::Complaint;
 use serde::{Deserialize, Serialize};
 
 /// The priority of Traefik's own routers, which is above that of any label.
@@ -48,7 +49,7 @@ pub(super) struct Ready {
 }
 
 /// The entry points of the settings. The error is Traefik's.
-pub(super) fn entries(major: Major, settings: &Keys) -> Result<Vec<Entry>, String> {
+pub(super) fn entries(major: Major, settings: &Keys) -> Result<Vec<Entry>, Complaint> {
     let mut members = settings.members("entrypoints");
     let at = |address: &str| Keys([("address".to_owned(), address.to_owned())].into());
     if members.is_empty() {
@@ -80,7 +81,7 @@ pub(super) fn entries(major: Major, settings: &Keys) -> Result<Vec<Entry>, Strin
         let port =
             port.ok_or_else(|| refused(format!(": address {address}: missing port in address")))?;
         if all.iter().any(|entry| entry.port == port) {
-            return Err(refused(format!(" {address}: bind: address already in use")));
+            return Err(refused(format!(" {address}: bind: address already in use")).into());
         }
         all.push(Entry { name, port, keys });
     }
@@ -134,7 +135,13 @@ impl Builder<'_, '_> {
         let routers = declared.into_iter().map(|(name, keys)| self.router(name, keys)).collect();
         for (name, service) in &self.declared.services {
             let used = IGNORED.iter().filter(|it| service.keys.has(&format!("loadbalancer.{it}")));
-            let lines = used.map(|it| Line::ignores(&format!("loadbalancer.{it} de {name}")));
+            let lines = used.map(|it| {
+                Line::ignores(api::note!(
+                    "note.in",
+                    name = format!("loadbalancer.{it}"),
+                    place = name
+                ))
+            });
             self.declared.lines.extend(lines);
         }
         (routers, self.declared)
@@ -230,10 +237,11 @@ impl Builder<'_, '_> {
             _ if used.is_empty() => {}
             Ok(ready) => router.ready = Some(ready),
             Err(why) => {
-                let lines =
-                    used.iter().map(|entry| Line::error(&why).with("entryPointName", &entry.name));
+                let lines = used
+                    .iter()
+                    .map(|entry| Line::error(why.clone()).with("entryPointName", &entry.name));
                 self.declared.lines.extend(lines.map(|line| line.with("routerName", &router.name)));
-                router.errors.push(why);
+                router.errors.push(why.plain());
             }
         }
         router
@@ -265,7 +273,7 @@ impl Builder<'_, '_> {
         used
     }
 
-    fn ready(&mut self, router: &Router, used: &[Entry]) -> Result<Ready, String> {
+    fn ready(&mut self, router: &Router, used: &[Entry]) -> Result<Ready, Complaint> {
         let (keys, name) = (&router.keys, &router.name);
         let service = qualified(keys.get("service"), name);
         if let Some(group) = service.strip_suffix("@internal") {
@@ -274,10 +282,10 @@ impl Builder<'_, '_> {
                 && !self.settings.has(&group)
                 && !shows_api(self.major, self.settings)
             {
-                return Err(format!("{group} is not enabled"));
+                return Err(format!("{group} is not enabled").into());
             }
         } else if !self.declared.services.contains_key(&service) {
-            return Err(format!("the service {service:?} does not exist"));
+            return Err(format!("the service {service:?} does not exist").into());
         }
         let mut ways = Vec::new();
         for entry in used {

@@ -3,7 +3,7 @@
 
 use super::keys::Major;
 use crate::web::front::host_of;
-use api::Labels;
+use api::{Complaint, Labels};
 use os::HttpRequest;
 use os::net::Range;
 use serde::{Deserialize, Serialize};
@@ -87,7 +87,7 @@ impl Reader<'_> {
         }
     }
 
-    fn any(&mut self, depth: u32) -> Result<Logic<Call>, String> {
+    fn any(&mut self, depth: u32) -> Result<Logic<Call>, Complaint> {
         let mut any = Vec::new();
         while any.is_empty() || self.eat("||") {
             let mut all = vec![self.one(depth)?];
@@ -99,26 +99,30 @@ impl Reader<'_> {
         Ok(Logic::Any(any))
     }
 
-    fn one(&mut self, depth: u32) -> Result<Logic<Call>, String> {
+    fn one(&mut self, depth: u32) -> Result<Logic<Call>, Complaint> {
         if depth > DEEPEST {
-            return Err(api::not_modelled(&format!("mais de {DEEPEST} níveis numa regra")));
+            return api::lacking(api::note!("note.traefik.rule", most = DEEPEST));
         } else if self.eat("!") {
             return Ok(Logic::Not(Box::new(self.one(depth + 1)?)));
         } else if self.eat("(") {
             let inner = self.any(depth + 1)?;
-            return if self.eat(")") { Ok(inner) } else { Err(self.expected("')'")) };
+            return if self.eat(")") { Ok(inner) } else { Err(self.expected("')'").into()) };
         }
         let name = self.word().ok_or_else(|| self.expected("operand"))?;
         if !self.eat("(") {
             let is_alone = self.rest.is_empty();
-            return Err(if is_alone { undefined(&name) } else { self.expected("'EOF'") });
+            return Err(if is_alone {
+                undefined(&name).into()
+            } else {
+                self.expected("'EOF'").into()
+            });
         }
         let mut args = Vec::new();
         while !self.eat(")") {
             args.push(self.text_argument()?);
             if !self.eat(",") && !self.rest.starts_with(')') {
                 let before = if self.rest.is_empty() { " before newline" } else { "" };
-                return Err(self.stuck(&format!("missing ','{before} in argument list")));
+                return Err(self.stuck(&format!("missing ','{before} in argument list")).into());
             }
         }
         Ok(Logic::One((name, args)))
@@ -132,15 +136,16 @@ impl Reader<'_> {
         Some(word.to_owned()).filter(|word| !word.is_empty())
     }
 
-    fn text_argument(&mut self) -> Result<String, String> {
+    fn text_argument(&mut self) -> Result<String, Complaint> {
         let (quote, kind) = match self.rest.chars().next() {
             Some('`') => ('`', "raw string"),
             Some('"') => ('"', "string"),
-            Some('\'') => return Err(self.stuck("illegal rune literal")),
+            Some('\'') => return Err(self.stuck("illegal rune literal").into()),
             _ => {
                 return Err(self
                     .word()
-                    .map_or_else(|| self.expected("operand"), |it| undefined(&it)));
+                    .map_or_else(|| self.expected("operand"), |it| undefined(&it))
+                    .into());
             }
         };
         let open = || self.stuck(&format!("{kind} literal not terminated"));
@@ -154,10 +159,10 @@ fn undefined(word: &str) -> String {
     format!("{word} is not defined")
 }
 
-fn parse(text: &str) -> Result<Logic<Call>, String> {
+fn parse(text: &str) -> Result<Logic<Call>, Complaint> {
     let mut reader = Reader { text, rest: text };
     let all = reader.any(0)?;
-    if reader.rest.is_empty() { Ok(all) } else { Err(reader.expected("'EOF'")) }
+    if reader.rest.is_empty() { Ok(all) } else { Err(reader.expected("'EOF'").into()) }
 }
 
 impl<T> Logic<T> {
@@ -179,7 +184,10 @@ impl<T> Logic<T> {
         }
     }
 
-    fn map<U>(&self, make: &dyn Fn(&T) -> Result<Logic<U>, String>) -> Result<Logic<U>, String> {
+    fn map<U>(
+        &self,
+        make: &dyn Fn(&T) -> Result<Logic<U>, Complaint>,
+    ) -> Result<Logic<U>, Complaint> {
         let each = |all: &[Self]| all.iter().map(|it| it.map(make)).collect::<Result<_, _>>();
         Ok(match self {
             Self::One(it) => make(it)?,
@@ -191,7 +199,7 @@ impl<T> Logic<T> {
 }
 
 /// The pattern of a text of version 2, in which `{name:pattern}` is a part that varies.
-fn template(text: &str, usual: &str, end: &str) -> Result<Regex, String> {
+fn template(text: &str, usual: &str, end: &str) -> Result<Regex, Complaint> {
     let (mut pattern, mut depth, mut part) = ("^".to_owned(), 0, String::new());
     for c in text.chars() {
         depth += i32::from(c == '{') - i32::from(c == '}');
@@ -208,19 +216,19 @@ fn template(text: &str, usual: &str, end: &str) -> Result<Regex, String> {
 }
 
 /// A call of version 2, which holds if one of its arguments does.
-fn call_of_2(name: &str, args: &[String]) -> Result<Rule, String> {
+fn call_of_2(name: &str, args: &[String]) -> Result<Rule, Complaint> {
     let odd =
         || format!("mux: number of parameters must be multiple of 2, got [{}]", args.join(" "));
-    let pair = |value: fn(&str) -> Result<Match, String>| match args {
+    let pair = |value: fn(&str) -> Result<Match, Complaint>| match args {
         [header, text] => Ok(Logic::One(Test::Header(header.clone(), value(text)?))),
-        _ => Err(odd()),
+        _ => Err(odd().into()),
     };
-    let test = |arg: &String| {
+    let test = |arg: &String| -> Result<Rule, Complaint> {
         Ok(Logic::One(match name {
             "Host" | "HostHeader" => Test::Host(arg.to_lowercase()),
             "HostRegexp" => Test::HostPattern(template(arg, "[^.]+", "$")?),
             "Path" | "PathPrefix" if !arg.starts_with('/') => {
-                return Err(format!("mux: path must start with a slash, got {arg:?}"));
+                return Err(format!("mux: path must start with a slash, got {arg:?}").into());
             }
             "Path" => Test::Path(Match::Pattern(template(arg, "[^/]+", "$")?)),
             "PathPrefix" => Test::Path(Match::Pattern(template(arg, "[^/]+", "")?)),
@@ -238,7 +246,7 @@ fn call_of_2(name: &str, args: &[String]) -> Result<Rule, String> {
                     (*key).to_owned(),
                     Match::Pattern(template(value, ".*", "$")?),
                 ))),
-                _ => Err(odd()),
+                _ => Err(odd().into()),
             };
             words.chunks(2).map(query).collect::<Result<_, _>>().map(Logic::All)
         }
@@ -247,19 +255,20 @@ fn call_of_2(name: &str, args: &[String]) -> Result<Rule, String> {
 }
 
 /// A call of version 3.
-fn call_of_3(name: &str, counts: &[usize], args: &[String]) -> Result<Test, String> {
+fn call_of_3(name: &str, counts: &[usize], args: &[String]) -> Result<Test, Complaint> {
     if !counts.contains(&args.len()) {
         let (got, wanted) = (args.len(), format!("{counts:?}").replace(',', ""));
         return Err(format!(
             "unexpected number of parameters; got {got}, expected one of {wanted}"
-        ));
+        )
+        .into());
     }
     let (first, second) = (args[0].clone(), args.get(1).cloned().unwrap_or_default());
     Ok(match name {
         "Host" => Test::Host(first.to_lowercase()),
         "HostRegexp" => Test::HostPattern(Regex::perl(&first)?),
         "Path" | "PathPrefix" if !first.starts_with('/') => {
-            return Err(format!("path {first:?} does not start with a '/'"));
+            return Err(format!("path {first:?} does not start with a '/'").into());
         }
         "Path" => Test::Path(Match::Whole(first)),
         "PathPrefix" => Test::Path(Match::Start(first)),
@@ -275,29 +284,33 @@ fn call_of_3(name: &str, counts: &[usize], args: &[String]) -> Result<Test, Stri
 
 impl Rule {
     /// Reads a rule that is written for version `syntax`. The error is in the words of `major`.
-    pub(super) fn read(text: &str, syntax: Major, major: Major) -> Result<Self, String> {
+    pub(super) fn read(text: &str, syntax: Major, major: Major) -> Result<Self, Complaint> {
         let (is_3, says_3) = (syntax == Major::Three, major == Major::Three);
-        let of_rule = |doing: &str, why: String| match (says_3, doing) {
-            (true, _) => format!("error while parsing rule {text}: {doing} rule {text}: {why}"),
-            (false, "parsing") => format!("error while parsing rule {text}: {why}"),
+        let of_rule = |doing: &str, why: Complaint| match (says_3, doing) {
+            (true, _) => {
+                why.behind(&format!("error while parsing rule {text}: {doing} rule {text}: "))
+            }
+            (false, "parsing") => why.behind(&format!("error while parsing rule {text}: ")),
             (false, _) => why,
         };
         parse(text).map_err(|why| of_rule("parsing", why))?.map(&|(called, args)| {
             let mut own = FUNCTIONS.iter().filter(|it| if is_3 { !it.2.is_empty() } else { it.1 });
-            let unknown = || of_rule("parsing", format!("unsupported function: {called}"));
+            let unknown = || of_rule("parsing", format!("unsupported function: {called}").into());
             let found = own.find(|(name, ..)| name.eq_ignore_ascii_case(called));
             let (name, _, counts) = found.ok_or_else(unknown)?;
             let made = if args.is_empty() || args.iter().any(String::is_empty) {
                 let which = if args.is_empty() { "no" } else { "empty" };
                 let why = format!("{which} args for matcher {name}, [{}]", args.join(" "));
-                Err(("checking", why))
+                Err(("checking", why.into()))
             } else if is_3 {
                 call_of_3(name, counts, args).map(Logic::One).map_err(|why| ("adding", why))
             } else {
                 call_of_2(name, args).map_err(|why| ("adding", why))
             };
             made.map_err(|(doing, why)| match says_3 {
-                true => of_rule("adding", format!("error while {doing} rule {name}: {why}")),
+                true => {
+                    of_rule("adding", why.behind(&format!("error while {doing} rule {name}: ")))
+                }
                 false => why,
             })
         })
@@ -341,14 +354,14 @@ impl Match {
 }
 
 /// Whether labels meet a provider's `constraints`, such as ``Label(`a`, `b`)``.
-pub(super) fn meets(constraints: &str, labels: &Labels) -> Result<bool, String> {
+pub(super) fn meets(constraints: &str, labels: &Labels) -> Result<bool, Complaint> {
     let tests =
         parse(constraints)?.map(&|(name, args)| match (name.as_str(), args.as_slice()) {
             ("Label", [key, value]) => Ok(Logic::One((key.clone(), Match::Whole(value.clone())))),
             ("LabelRegex", [key, value]) => {
                 Ok(Logic::One((key.clone(), Match::Pattern(Regex::perl(value)?))))
             }
-            _ => Err(format!("unsupported function: {name}")),
+            _ => Err(format!("unsupported function: {name}").into()),
         })?;
     Ok(tests.holds_if(&|(key, wanted)| wanted.fits(labels.get(key).map_or("", String::as_str))))
 }

@@ -3,6 +3,7 @@
 
 use super::keys::{self, Keys, Major, Part, known};
 use crate::program::Cx;
+use api::Complaint;
 
 const FILES: [&str; 2] = ["/etc/traefik/traefik", "/traefik"];
 
@@ -21,7 +22,11 @@ const REMOVED: [(&str, &str); 2] = [
 ];
 
 /// The settings, and the words in which the log names their source. The error is Traefik's.
-pub(super) fn read(cx: &Cx<'_>, args: &[String], major: Major) -> Result<(Keys, String), String> {
+pub(super) fn read(
+    cx: &Cx<'_>,
+    args: &[String],
+    major: Major,
+) -> Result<(Keys, String), Complaint> {
     let flags = flags(args, major)?;
     let named = flags.iter().find(|(key, _)| key.eq_ignore_ascii_case("configfile"));
     let usual =
@@ -48,12 +53,12 @@ pub(super) fn read(cx: &Cx<'_>, args: &[String], major: Major) -> Result<(Keys, 
     };
     let keys = Keys::checked(major, Part::Static, pairs);
     let keys =
-        keys.map_err(|why| format!("failed to decode configuration from {source}: {why}"))?;
+        keys.map_err(|why| why.behind(&format!("failed to decode configuration from {source}: ")))?;
     Ok((keys, format!("{source}.")))
 }
 
 /// The options up to the first other word. An option that Traefik lacks takes the next word.
-fn flags(args: &[String], major: Major) -> Result<Vec<(String, String)>, String> {
+fn flags(args: &[String], major: Major) -> Result<Vec<(String, String)>, Complaint> {
     let (mut all, mut words) = (Vec::new(), args.iter().peekable());
     while let Some(word) = words.next_if(|word| word.starts_with('-')) {
         let option = word.trim_start_matches('-');

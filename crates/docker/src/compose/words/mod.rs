@@ -55,7 +55,7 @@ pub(crate) struct Line {
     pub(super) command: &'static str,
     pub(super) flags: Parsed,
     /// The flags that have no effect, as a note names them.
-    pub(super) without_effect: Vec<String>,
+    pub(super) without_effect: Vec<api::Words>,
 }
 
 /// What is said in place of running a command.

@@ -46,7 +46,7 @@ fn manner(cx: &Cx<'_>, parsed: &Parsed) -> Flow<Manner> {
         "auto" | "tty" if cx.env.stderr_tty => Ok(Manner::Terminal),
         "auto" | "plain" => Ok(Manner::Plain),
         "tty" => refuse("failed to get console: provided file is not a console"),
-        "rawjson" => refuse(api::not_modelled("--progress rawjson")),
+        "rawjson" => fail(api::not_modelled("--progress rawjson")),
         other => refuse(format!("invalid progress mode {other}")),
     }
 }
@@ -101,7 +101,7 @@ fn pushes(parsed: &Parsed) -> Flow<bool> {
         match output.as_str() {
             "type=docker" | "type=image" => {}
             "type=registry" | "type=image,push=true" => push = true,
-            _ => return refuse(api::not_modelled(&format!("--output {output}"))),
+            _ => return fail(api::not_modelled(format!("--output {output}"))),
         }
     }
     Ok(push)
@@ -112,7 +112,7 @@ fn checks(parsed: &Parsed) -> Flow<bool> {
     match parsed.get("call").unwrap_or("build") {
         "build" => Ok(parsed.bool("check")),
         "check" => Ok(true),
-        other => refuse(api::not_modelled(&format!("--call {other}"))),
+        other => fail(api::not_modelled(format!("--call {other}"))),
     }
 }
 
@@ -164,7 +164,7 @@ pub(super) fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         return refuse(format!("invalid key-value pair {pair:?}: empty key"));
     }
     if let Some(flag) = ["build-context", "ssh"].into_iter().find(|flag| parsed.changed(flag)) {
-        return refuse(api::not_modelled(&format!("--{flag}")));
+        return fail(api::not_modelled(format!("--{flag}")));
     }
     let asked = parsed.list("secret");
     let asked: Vec<Secret<'_>> = asked.iter().map(|text| secret(text)).collect::<Flow<_>>()?;

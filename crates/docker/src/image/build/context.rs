@@ -18,12 +18,12 @@ const BOTH_FROM_STDIN: &str =
 
 type Members = Vec<(String, Entry)>;
 
-fn unprepared<T>(why: &str) -> Flow<T> {
-    fail(format!("unable to prepare context: {why}"))
+fn unprepared<T>(why: impl Into<Message>) -> Flow<T> {
+    fail(why.into().after("unable to prepare context: "))
 }
 
 fn no_dockerfile<T>(path: &str, why: &str) -> Flow<T> {
-    unprepared(&format!("unable to evaluate symlinks in Dockerfile path: lstat {path}: {why}"))
+    unprepared(format!("unable to evaluate symlinks in Dockerfile path: lstat {path}: {why}"))
 }
 
 fn file(name: &str, bytes: Vec<u8>) -> (String, Entry) {
@@ -55,28 +55,28 @@ fn repository(source: &str) -> Flow<Members> {
     let scheme = if address.starts_with("github.com/") { "https://" } else { "" };
     let name = format!("{scheme}{}", address.trim_end_matches(".git").to_ascii_lowercase());
     let Some(files) = os::samples::repository(&name) else {
-        return unprepared(&format!(
+        return unprepared(format!(
             "unable to 'git clone' to temporary context directory: error fetching: fatal: unable \
              to access '{scheme}{address}/': this lab has no network outside\n: exit status 128"
         ));
     };
     let root =
-        files.get(folder).or_else(|why| unprepared(&format!("{folder}: {}", why.go_text())))?;
-    tar::members("", &root).or_else(|why| unprepared(&why.go_text()))
+        files.get(folder).or_else(|why| unprepared(format!("{folder}: {}", why.go_text())))?;
+    tar::members("", &root).or_else(|why| unprepared(why.go_text()))
 }
 
 /// The files of a folder of the machine.
 fn folder(cx: &mut Cx<'_>, source: &str, place: &str) -> Flow<Members> {
     match cx.read_file(place)? {
         Err(why) if why == DIRECTORY => {}
-        Err(_) => return unprepared(&format!("path {source:?} not found")),
+        Err(_) => return unprepared(format!("path {source:?} not found")),
         Ok(_) if crate::buildx::answers(cx) => {
-            return unprepared(&format!("path {source:?} not found"));
+            return unprepared(format!("path {source:?} not found"));
         }
-        Ok(_) => return unprepared(&format!("context must be a directory: {place}")),
+        Ok(_) => return unprepared(format!("context must be a directory: {place}")),
     }
-    let packed = cx.read_tree(place)?.or_else(|why| unprepared(&why))?;
-    tar::unpack(&packed).or_else(|why| unprepared(&why.go_text()))
+    let packed = cx.read_tree(place)?.or_else(|why| unprepared(why))?;
+    tar::unpack(&packed).or_else(|why| unprepared(why.go_text()))
 }
 
 /// The Dockerfile that `--file` names; nothing if that is a folder.
@@ -111,7 +111,7 @@ pub(super) fn prepare(cx: &mut Cx<'_>, source: &str, wish: &str) -> Flow<BuildOp
     let (place, git) = (absolute(&cx.env.cwd, source), is_git(source));
     if api::is_url(source) && !git {
         let why = api::no_download(source);
-        return unprepared(&format!("unable to download remote context {source}: {why}"));
+        return unprepared(why.behind(&format!("unable to download remote context {source}: ")));
     }
     let mut members = if git { repository(source)? } else { folder(cx, source, &place)? };
     let has = |name: &str| members.iter().any(|(path, _)| path == name);
@@ -143,7 +143,7 @@ pub(super) fn prepare(cx: &mut Cx<'_>, source: &str, wish: &str) -> Flow<BuildOp
     let mut ignored = vec![dockerfile.clone(), IGNORE.to_owned()];
     let ignore = Ignore::read(&patterns);
     let applied = ignore.and_then(|ignore| ignore.apply(&mut members, &ignored).map(|()| ignore));
-    let ignore = applied.or_else(|why| fail(format!("error checking context: {why}")))?;
+    let ignore = applied.or_else(|why| fail(why.behind("error checking context: ")))?;
     ignored.retain(|path| path == GUEST || ignore.hides(path));
     Ok(BuildOptions {
         context: tar::pack(&members),
@@ -179,7 +179,7 @@ pub(super) fn for_buildkit(cx: &mut Cx<'_>, source: &str, wish: &str) -> Flow<Bu
         (repository(source)?, BuildSource::Git(source.to_owned()))
     } else if api::is_url(source) {
         let why = api::no_download(source);
-        return fail(format!("failed to solve: failed to load cache key: {why}"));
+        return fail(why.behind("failed to solve: failed to load cache key: "));
     } else {
         let place = absolute(&cx.env.cwd, source);
         (folder(cx, source, &place)?, folder_at(place))

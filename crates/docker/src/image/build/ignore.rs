@@ -3,6 +3,7 @@
 //!
 //! **Left out:** `**` within a name is taken as `*`; a backslash protects nothing.
 
+use api::Complaint;
 use os::files::{Entry, matches, parts};
 
 /// Bytes of patterns times bytes of paths. Each path is tried with each pattern.
@@ -46,16 +47,16 @@ pub(super) struct Ignore<'t> {
 }
 
 impl<'t> Ignore<'t> {
-    pub(super) fn read(text: &'t str) -> Result<Self, String> {
+    pub(super) fn read(text: &'t str) -> Result<Self, Complaint> {
         let mut all = Self { patterns: Vec::new(), weight: 0, thorough: false };
         let lines = text.trim_start_matches('\u{feff}').lines().filter(|l| !l.starts_with('#'));
         for line in lines.map(str::trim).filter(|line| !line.is_empty()) {
             let pattern = line.strip_prefix('!').map_or(line, str::trim_start);
             if pattern.is_empty() {
-                return Err("illegal exclusion pattern: \"!\"".to_owned());
+                return Err("illegal exclusion pattern: \"!\"".into());
             }
             if pattern.rfind('[') > pattern.rfind(']') {
-                return Err("syntax error in pattern".to_owned());
+                return Err("syntax error in pattern".into());
             }
             all.weight += line.len() + WEIGHT;
             let pattern = Pattern { parts: parts(pattern), exception: line.starts_with('!') };
@@ -80,7 +81,7 @@ impl<'t> Ignore<'t> {
         &self,
         members: &mut Vec<(String, Entry)>,
         needed: &[String],
-    ) -> Result<(), String> {
+    ) -> Result<(), Complaint> {
         let (mut skipped, mut work) = (String::new(), 0_usize);
         members.retain(|(path, _)| {
             if needed.contains(path) {
@@ -102,7 +103,7 @@ impl<'t> Ignore<'t> {
             false
         });
         match work > MOST_WORK {
-            true => Err(api::not_modelled("tantos padrões no .dockerignore para tantos arquivos")),
+            true => api::lacking(api::note!("note.build.ignore")),
             false => Ok(()),
         }
     }

@@ -1,7 +1,7 @@
 //! The variables of a build: `ARG` and `--build-arg` (moby `builder/dockerfile/buildargs.go`).
 
 use crate::dockerfile::{MOST_CONFIG, weight};
-use api::Labels;
+use api::{Complaint, Labels};
 use serde::{Deserialize, Serialize};
 
 /// Programs get these without an `ARG`, also in small letters. They are no part of the history.
@@ -50,7 +50,7 @@ impl Arguments {
     }
 
     /// Takes the words of an `ARG`.
-    pub(super) fn declare(&mut self, words: &[String], in_stage: bool) -> Result<(), String> {
+    pub(super) fn declare(&mut self, words: &[String], in_stage: bool) -> Result<(), Complaint> {
         for word in words {
             let (name, default) = word.split_once('=').unzip();
             let name = name.unwrap_or(word);
@@ -64,7 +64,7 @@ impl Arguments {
                 None => declared.remove(name),
             };
             if weight(&mut declared.keys().chain(declared.values())) > MOST_CONFIG {
-                return Err(api::not_modelled("um build com mais de 64 KiB de argumentos"));
+                return api::lacking(api::note!("note.build.arguments"));
             }
         }
         Ok(())
@@ -129,15 +129,15 @@ impl Variables {
         self.env.iter().find_map(|entry| entry.strip_prefix(name)?.strip_prefix('='))
     }
 
-    pub(super) fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
+    pub(super) fn set(&mut self, name: &str, value: &str) -> Result<(), Complaint> {
         self.env.retain(|entry| entry.split('=').next() != Some(name));
         self.env.push(format!("{name}={value}"));
         self.check_weight()
     }
 
-    fn check_weight(&self) -> Result<(), String> {
+    fn check_weight(&self) -> Result<(), Complaint> {
         match weight(&mut self.env.iter().chain(&self.declared)) > MOST_CONFIG {
-            true => Err(api::not_modelled("um build com mais de 64 KiB de argumentos")),
+            true => api::lacking(api::note!("note.build.arguments")),
             false => Ok(()),
         }
     }
@@ -148,7 +148,7 @@ impl Variables {
         words: &[String],
         given: &Labels,
         globals: Option<&Self>,
-    ) -> Result<String, String> {
+    ) -> Result<String, Complaint> {
         let mut told = "ARG".to_owned();
         for word in words {
             let (name, default) = word.split_once('=').unzip();

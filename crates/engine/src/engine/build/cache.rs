@@ -4,7 +4,7 @@
 
 use crate::engine::Engine;
 use crate::registry::{Layer, made_up};
-use api::{CacheKind, CachePrune, CacheRecord, Digest, Response, Timestamp};
+use api::{CacheKind, CachePrune, CacheRecord, Complaint, Digest, Response, Timestamp};
 use litemap::LiteMap;
 use os::files::FileTree;
 use serde::{Deserialize, Serialize};
@@ -124,9 +124,9 @@ impl Engine {
         &mut self,
         wish: &CachePrune,
         now: Timestamp,
-    ) -> Result<Response, String> {
+    ) -> Result<Response, Complaint> {
         if let Some(key) = wish.filters.keys().find(|key| NOT_MODELLED.contains(&key.as_str())) {
-            return Err(api::not_modelled(&format!("--filter {key}")));
+            return api::lacking(format!("--filter {key}"));
         }
         let values = |key: &str| wish.filters.get(key).into_iter().flatten();
         let mut unused_us = 0;

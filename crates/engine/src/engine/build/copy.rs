@@ -5,7 +5,7 @@ use crate::dockerfile::Instruction;
 use crate::engine::image::layers;
 use crate::engine::image::layers::{HEADER, Members};
 use crate::registry::ImageConfig;
-use api::{Digest, Timestamp};
+use api::{Complaint, Digest, Timestamp};
 use os::files::{Entry, Errno, FileTree, Node, absolute, matches};
 use sha2::{Digest as _, Sha256};
 use std::collections::BTreeMap;
@@ -23,10 +23,10 @@ pub(super) enum Builder {
 }
 
 /// Counts work against [`MOST_COPIED`].
-fn charge(copied: &mut u64, bytes: u64) -> Result<(), String> {
+fn charge(copied: &mut u64, bytes: u64) -> Result<(), Complaint> {
     *copied += bytes;
     match *copied > MOST_COPIED {
-        true => Err(api::not_modelled("um build que copia mais de 64 MiB ou 60.000 arquivos")),
+        true => api::lacking(api::note!("note.build.copies")),
         false => Ok(()),
     }
 }
@@ -59,7 +59,7 @@ fn checksum((path, entry): &(String, Entry), of_image: bool) -> String {
 }
 
 /// Paths that a pattern means. A `*` also takes names that begin with a dot.
-fn matching(tree: &FileTree, pattern: &str, copied: &mut u64) -> Result<Vec<String>, String> {
+fn matching(tree: &FileTree, pattern: &str, copied: &mut u64) -> Result<Vec<String>, Complaint> {
     let mut found = vec![String::new()];
     for part in pattern.split('/') {
         let mut next = Vec::new();
@@ -95,7 +95,7 @@ fn number(files: &FileTree, name: &str, [id, kind, list]: [&str; 3]) -> Result<u
 }
 
 /// The numbers of `user` or `user:group`. BuildKit takes root for a name that it does not find.
-fn owner_named(files: &FileTree, wish: &str, builder: Builder) -> Result<(u32, u32), String> {
+fn owner_named(files: &FileTree, wish: &str, builder: Builder) -> Result<(u32, u32), Complaint> {
     let (user, group) = wish.split_once(':').unwrap_or((wish, wish));
     let user = number(files, user, ["uid", "user", "/etc/passwd"]);
     let group = number(files, group, ["gid", "group", "/etc/group"]);
@@ -145,10 +145,10 @@ pub(super) fn make_working_dir(
     files: &mut FileTree,
     config: &ImageConfig,
     now: Timestamp,
-) -> Result<(), String> {
+) -> Result<(), Complaint> {
     let owner = owner_named(files, &config.user, Builder::BuildKit)?;
     let dir = absolute("/", &config.working_dir);
-    make_owned(files, &dir, owner, now).map_err(|why| no_folder(&dir, why))
+    make_owned(files, &dir, owner, now).map_err(|why| no_folder(&dir, why).into())
 }
 
 fn no_folder(dir: &str, why: Errno) -> String {
@@ -181,7 +181,7 @@ impl<'i> Sources<'i> {
         tree: &FileTree,
         builder: Builder,
         copied: &mut u64,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, Complaint> {
         let Instruction { name, args, documents, .. } = instruction;
         let last = args.len().saturating_sub(1);
         let destination = instruction.arg(last);
@@ -199,35 +199,36 @@ impl<'i> Sources<'i> {
             return Ok(all);
         }
         for word in words {
-            all.add(word, tree, copied).map_err(|why| format!("{name} failed: {why}"))?;
+            all.add(word, tree, copied).map_err(|why| why.behind(&format!("{name} failed: ")))?;
         }
         // only a slash at its end makes the destination a directory: `.` is none
         match all.found.len() {
-            0 => Err(format!("{name} failed: no source files were specified")),
+            0 => Err(format!("{name} failed: no source files were specified").into()),
             2.. if !all.destination.ends_with('/') => Err(format!(
                 "When using {name} with more than one source file, the destination must be a \
                  directory and end with a /"
-            )),
+            )
+            .into()),
             _ => Ok(all),
         }
     }
 
-    fn add(&mut self, word: &str, tree: &FileTree, copied: &mut u64) -> Result<(), String> {
+    fn add(&mut self, word: &str, tree: &FileTree, copied: &mut u64) -> Result<(), Complaint> {
         let of_image = !self.instruction.flag("from").is_empty();
         if api::is_url(word) {
             let adds = self.instruction.name == "ADD";
-            return Err(if adds { api::no_download(word) } else { NO_URL.to_owned() });
+            return Err(if adds { api::no_download(word) } else { NO_URL.into() });
         }
         let word = word.strip_prefix('/').unwrap_or(word);
         let word = word.strip_prefix("./").unwrap_or(word);
         if !of_image && self.builder == Builder::Classic && leaves_the_root(word) {
-            return Err(format!("forbidden path outside the build context: {word} ()"));
+            return Err(format!("forbidden path outside the build context: {word} ()").into());
         }
         let above = word.find(['*', '?', '[']).and_then(|at| word.get(..at)).map(|it| split(it).0);
         if let Some(above) =
             above.filter(|it| self.builder == Builder::BuildKit && !tree.exists(it))
         {
-            return Err(format!("lstat {}: no such file or directory", absolute("/", above)));
+            return Err(format!("lstat {}: no such file or directory", absolute("/", above)).into());
         }
         let paths = match above.is_some() {
             true => matching(tree, word, copied)?,
@@ -246,7 +247,7 @@ impl<'i> Sources<'i> {
         Ok(())
     }
 
-    fn take(&mut self, path: String, entry: Entry, copied: &mut u64) -> Result<(), String> {
+    fn take(&mut self, path: String, entry: Entry, copied: &mut u64) -> Result<(), Complaint> {
         let of_image = !self.instruction.flag("from").is_empty();
         let members = layers::changes(&path, None, &entry)?;
         charge(copied, weight(&members))?;
@@ -273,7 +274,7 @@ impl<'i> Sources<'i> {
     }
 
     /// Whose the copies are; absent if they stay their owners'.
-    fn owner(&self, files: &FileTree) -> Result<Option<(u32, u32)>, String> {
+    fn owner(&self, files: &FileTree) -> Result<Option<(u32, u32)>, Complaint> {
         let wish = self.instruction.flag("chown");
         if wish.is_empty() {
             return Ok(self.instruction.flag("from").is_empty().then_some((0, 0)));
@@ -289,7 +290,7 @@ impl<'i> Sources<'i> {
         alike: &FileTree,
         copied: &mut u64,
         now: Timestamp,
-    ) -> Result<(), String> {
+    ) -> Result<(), Complaint> {
         let owner = self.owner(files)?;
         let (by_kit, mode) = (self.builder == Builder::BuildKit, self.instruction.flag("chmod"));
         let unpacks = self.instruction.name == "ADD" && self.instruction.flag("unpack") != "false";

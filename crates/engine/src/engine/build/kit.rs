@@ -13,8 +13,8 @@ use crate::dockerfile::{Dockerfile, Mistake, MountKind, Style, at};
 use crate::engine::Engine;
 use crate::registry::{Committed, ImageData, Layer, Reference, Step, made_up};
 use api::{
-    BuildItem, BuildKitOptions, BuildSource, CacheKind, Digest, ErrorKind, Item, Lines, Request,
-    Response, StepEnd, Timestamp,
+    BuildItem, BuildKitOptions, BuildSource, CacheKind, Complaint, Digest, ErrorKind, Item, Lines,
+    Request, Response, StepEnd, Timestamp,
 };
 use serde::{Deserialize, Serialize};
 use share::Rc;
@@ -154,7 +154,7 @@ impl Engine {
         build: &mut Build,
         kit: &mut Kit,
         now: Timestamp,
-    ) -> Result<Next, String> {
+    ) -> Result<Next, Complaint> {
         let Some(task) = kit.todo.pop() else { return Ok(Next::End(Response::Done)) };
         kit.lines = None;
         let next = self.do_task(build, kit, task, now);
@@ -279,7 +279,7 @@ impl Engine {
         build: &Build,
         kit: &mut Kit,
         wanted: Wanted,
-    ) -> Result<Next, String> {
+    ) -> Result<Next, Complaint> {
         let name = wanted.name.clone();
         self.report(build, BuildItem::Begin(format!("[internal] load metadata for {name}")));
         if let (Ok(image), false) = (self.find_image(&name), build.options.pull) {
@@ -315,7 +315,11 @@ impl Engine {
     }
 
     /// Ends the step in which a registry was asked.
-    pub(super) fn base_resolved(&mut self, build: &Build, answer: Answer) -> Result<Next, String> {
+    pub(super) fn base_resolved(
+        &mut self,
+        build: &Build,
+        answer: Answer,
+    ) -> Result<Next, Complaint> {
         let asked = build.kit.as_ref().and_then(|kit| kit.asked.as_ref());
         let (Err(error), Some(Wanted { written, name, .. })) = (answer, asked) else {
             self.report(build, BuildItem::End(StepEnd::Done));
@@ -338,7 +342,7 @@ impl Engine {
             _ => error.message,
         };
         self.report(build, BuildItem::End(StepEnd::Error(why.clone())));
-        Err(format!("{written}: failed to resolve source metadata for {name}: {why}"))
+        Err(format!("{written}: failed to resolve source metadata for {name}: {why}").into())
     }
 
     fn make_plan(&mut self, build: &Build, kit: &mut Kit, now: Timestamp) -> Result<(), Mistake> {
@@ -432,7 +436,7 @@ impl Engine {
         name: String,
         [arrived, mut waiting]: [Vec<Layer>; 2],
         now: Timestamp,
-    ) -> Result<Next, String> {
+    ) -> Result<Next, Complaint> {
         let Some(base) = kit.bases.get(&name) else { return Ok(Next::Later(STEP_US.0)) };
         if self.disk_full && !arrived.is_empty() {
             return Err("write /var/lib/docker/buildkit/content: no space left on device".into());
@@ -486,7 +490,7 @@ impl Engine {
         Next::Later(STEP_US.1)
     }
 
-    fn name_built(&mut self, build: &Build, id: Digest, now: Timestamp) -> Result<Next, String> {
+    fn name_built(&mut self, build: &Build, id: Digest, now: Timestamp) -> Result<Next, Complaint> {
         let text = format!("sha256:{id}");
         self.find_image(&text).map_err(|why| why.message)?;
         self.part(build, format!("writing image {text}"), (0, 0), true);
@@ -494,7 +498,7 @@ impl Engine {
             let name = Reference::parse(tag)?;
             self.part(build, format!("naming to {name}"), (0, 0), true);
             if name.digest.is_some() {
-                return Err("refusing to create a tag with a digest reference".to_owned());
+                return Err("refusing to create a tag with a digest reference".into());
             }
             self.name_image(id, &name, now);
         }
@@ -508,9 +512,12 @@ impl Engine {
 fn frontend(file: &Dockerfile) -> Result<Vec<String>, Mistake> {
     let Some((written, line)) = &file.syntax else { return Ok(Vec::new()) };
     let here = at((*line, *line));
-    let reference = Reference::parse(written).map_err(here)?.with_default_tag();
+    let reference = Reference::parse(written).map_err(|why| here(why.into()))?.with_default_tag();
     if reference.familiar_name() != "docker/dockerfile" {
-        return Err(here(api::not_modelled_but(written, "use docker/dockerfile:1")));
+        return Err(here(
+            api::not_modelled_but(written, api::note!("note.use", tool = "docker/dockerfile:1"))
+                .into(),
+        ));
     }
     let digest = Some(reference.digest.unwrap_or_else(|| made_up(&reference.to_string())));
     let resolve = format!("resolve image config for docker-image://{reference}");

@@ -29,8 +29,8 @@ use super::{Engine, Job};
 use crate::dockerfile::{Dockerfile, Instruction};
 use crate::registry::{ImageConfig, ImageData, Reference};
 use api::{
-    ApiError, BuildItem, BuildOptions, ContainerId, Item, PullItem, Release, Request, Response,
-    StepEnd, Timestamp,
+    ApiError, BuildItem, BuildOptions, Complaint, ContainerId, Item, PullItem, Release, Request,
+    Response, StepEnd, Timestamp,
 };
 use arguments::Arguments;
 use kit::Kit;
@@ -144,38 +144,39 @@ fn definition(
     options: &BuildOptions,
     release: Release,
     now: Timestamp,
-) -> Result<Dockerfile, String> {
+) -> Result<Dockerfile, Complaint> {
     for tag in &options.tags {
         if Reference::parse(tag)?.digest.is_some() {
-            return Err("build tag cannot contain a digest".to_owned());
+            return Err("build tag cannot contain a digest".into());
         }
     }
     let name = &options.dockerfile;
     let small = name == "Dockerfile" && !context.exists(name);
     let text = match context.read(if small { "dockerfile" } else { name }) {
         Ok(text) if text.is_empty() => {
-            return Err(format!("the Dockerfile ({name}) cannot be empty"));
+            return Err(format!("the Dockerfile ({name}) cannot be empty").into());
         }
         Ok(text) => text,
         Err(Errno::IsDir) => {
             let path = format!("/var/lib/docker/tmp/docker-builder/{name}");
             return Err(format!(
                 "unexpected error reading Dockerfile: read {path}: is a directory"
-            ));
+            )
+            .into());
         }
-        Err(_) => return Err(format!("Cannot locate specified Dockerfile: {name}")),
+        Err(_) => return Err(format!("Cannot locate specified Dockerfile: {name}").into()),
     };
     for path in &options.ignored {
         let _absent = context.remove_file(path, now);
     }
     let file = Dockerfile::read(&text, release);
-    let file = file.map_err(|why| format!("failed to parse Dockerfile: {}", why.text))?;
+    let file = file.map_err(|why| why.text.behind("failed to parse Dockerfile: "))?;
     file.check()?;
     Ok(file)
 }
 
 /// The instructions up to the end of the target's stage, and one for each `--label`.
-fn plan(mut all: Vec<Instruction>, options: &BuildOptions) -> Result<Vec<Instruction>, String> {
+fn plan(mut all: Vec<Instruction>, options: &BuildOptions) -> Result<Vec<Instruction>, Complaint> {
     let target = &options.target;
     if !target.is_empty() {
         let is_from = |instruction: &Instruction| instruction.name == "FROM";
@@ -197,7 +198,7 @@ impl Engine {
         call: u64,
         mut options: BuildOptions,
         now: Timestamp,
-    ) -> Result<(), String> {
+    ) -> Result<(), Complaint> {
         let mut context = super::image::archive::unpack(
             self.release(),
             &std::mem::take(&mut options.context),
@@ -266,7 +267,7 @@ impl Engine {
             Item::Pull(PullItem::Layer { id, status, .. }) if build.options.quiet => {
                 self.say(&mut build, &format!("{id}: {status}"));
             }
-            Item::Pull(_) => self.item(build.call, item),
+            Item::Pull(_) | Item::Note(_) => self.item(build.call, item),
             Item::Log(_) | Item::Event(_) | Item::Stats(_) | Item::Build(_) => {}
         }
         self.builds.insert(number, build);
@@ -320,7 +321,10 @@ impl Engine {
                 .unwrap_or_else(|| self.begin_step(&mut build, now)),
             Some(answer) => self.go_on(&mut build, *answer, now),
         };
-        match next.unwrap_or_else(|why| build.fail(1, why)) {
+        match next.unwrap_or_else(|why| {
+            let why = self.tell_note(build.call, why);
+            build.fail(1, why)
+        }) {
             Next::Ask(wait, request) => {
                 let container = build.current.container.filter(|_| wait == Wait::Start);
                 build.wait = wait;
@@ -350,7 +354,12 @@ impl Engine {
     }
 
     /// What follows the answer that a build has waited for.
-    fn go_on(&mut self, build: &mut Build, answer: Answer, now: Timestamp) -> Result<Next, String> {
+    fn go_on(
+        &mut self,
+        build: &mut Build,
+        answer: Answer,
+        now: Timestamp,
+    ) -> Result<Next, Complaint> {
         let container = build.current.container.map(|id| id.to_string()).unwrap_or_default();
         let by_kit = build.kit.is_some();
         if build.wait == Wait::Exit {
@@ -359,7 +368,7 @@ impl Engine {
         match (build.wait, answer) {
             (Wait::Resolve, answer) => self.base_resolved(build, answer),
             (Wait::Create | Wait::Start, Err(why)) if by_kit => {
-                Err(self.not_started(build, &why.message))
+                Err(self.not_started(build, &why.message).into())
             }
             (Wait::Remove, removed) => {
                 let id = build.current.container.take().map(|id| id.short()).unwrap_or_default();
@@ -378,10 +387,8 @@ impl Engine {
                     None => self.end_step(build, STEP_US.1),
                 })
             }
-            (Wait::Pull, Err(why)) => {
-                Err(step::of_source(&build.current.instruction, &why.message))
-            }
-            (_, Err(why)) => Err(why.message),
+            (Wait::Pull, Err(why)) => Err(step::of_source(&build.current.instruction, why.into())),
+            (_, Err(why)) => Err(why.into()),
             (Wait::Create, Ok(Response::Created { id, warnings })) => {
                 for warning in warnings {
                     self.say(build, &format!(" ---> [Warning] {warning}"));
@@ -399,7 +406,7 @@ impl Engine {
             }
             (Wait::Exit, Ok(Response::Exit { code: 0, .. })) => self.keep_container(build, now),
             (Wait::Exit, Ok(Response::Exit { code, .. })) if by_kit => {
-                Err(operation::failed(build, &format!("exit code: {code}")))
+                Err(operation::failed(build, &format!("exit code: {code}")).into())
             }
             (Wait::Exit, Ok(Response::Exit { code, .. })) => {
                 let config = build.stage.as_ref().map(|stage| stage.config.clone());
@@ -422,7 +429,7 @@ impl Engine {
     }
 
     /// Shows the next instruction and begins with it.
-    fn begin_step(&mut self, build: &mut Build, now: Timestamp) -> Result<Next, String> {
+    fn begin_step(&mut self, build: &mut Build, now: Timestamp) -> Result<Next, Complaint> {
         let Some(instruction) = build.todo.pop() else {
             return self.finish(build, now);
         };
@@ -430,7 +437,7 @@ impl Engine {
             build.earlier.extend(build.stage.take());
             let name = instruction.stage();
             if !name.is_empty() && build.earlier.iter().any(|stage| stage.name == name) {
-                return Err(format!("{name} stage name already used"));
+                return Err(format!("{name} stage name already used").into());
             }
         }
         if instruction.line != 0 {
@@ -455,7 +462,7 @@ impl Engine {
         Next::Later(us)
     }
 
-    fn finish(&mut self, build: &mut Build, now: Timestamp) -> Result<Next, String> {
+    fn finish(&mut self, build: &mut Build, now: Timestamp) -> Result<Next, Complaint> {
         let unused = build.arguments.unused().join(" ");
         if !unused.is_empty() {
             self.say(

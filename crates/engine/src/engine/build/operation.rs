@@ -11,7 +11,7 @@ use crate::dockerfile::{self, Instruction, Mount, MountKind};
 use crate::engine::Engine;
 use crate::engine::image::layers;
 use crate::registry::{ImageConfig, ImageData, Layer, Step, made_up};
-use api::{BuildItem, CacheKind, ContainerId, Digest, Request, StepEnd, Timestamp};
+use api::{BuildItem, CacheKind, Complaint, ContainerId, Digest, Request, StepEnd, Timestamp};
 use os::files::{Entry, FileTree};
 use share::Rc;
 
@@ -66,7 +66,7 @@ impl Build {
         &mut self,
         kit: &Kit,
         operation: &'o Operation,
-    ) -> Result<(Digest, Option<Sources<'o>>), String> {
+    ) -> Result<(Digest, Option<Sources<'o>>), Complaint> {
         let Operation { instruction, config, env, .. } = operation;
         let below = self.image().layers.last().map(|top| top.chain);
         let place = (below, &config.working_dir);
@@ -101,7 +101,7 @@ impl Engine {
         kit: &mut Kit,
         operation: Box<Operation>,
         now: Timestamp,
-    ) -> Result<Next, String> {
+    ) -> Result<Next, Complaint> {
         let Operation { instruction, config, .. } = &*operation;
         kit.lines = (instruction.line != 0).then_some(instruction.lines());
         build.current = Current { instruction: instruction.clone(), ..Current::default() };
@@ -126,13 +126,13 @@ impl Engine {
         let (key, sources) = inputs.map_err(|why| {
             if instruction.args.iter().any(|word| api::is_url(word)) {
                 kit.lines = None;
-                return format!("failed to load cache key: {why}");
+                return why.behind("failed to load cache key: ");
             }
-            if !why.starts_with(copy::NO_CHECKSUM) {
+            if !why.text.starts_with(copy::NO_CHECKSUM) {
                 return why;
             }
-            self.report(build, BuildItem::End(StepEnd::Error(why.clone())));
-            format!("failed to compute cache key: {why}")
+            self.report(build, BuildItem::End(StepEnd::Error(why.plain())));
+            why.behind("failed to compute cache key: ")
         })?;
         kit.running = Some((operation.clone(), key));
         let mut files = build.image().files.clone();
@@ -212,7 +212,7 @@ impl Engine {
         kit: &mut Kit,
         mut files: FileTree,
         now: Timestamp,
-    ) -> Result<(), String> {
+    ) -> Result<(), Complaint> {
         let (Some((operation, key)), image) = (kit.running.take(), build.image()) else {
             unreachable!("a layer is kept without an operation");
         };
@@ -237,12 +237,12 @@ impl Engine {
         below: &[Layer],
         size: u64,
         created_by: String,
-    ) -> Result<Layer, String> {
+    ) -> Result<Layer, Complaint> {
         if self.disk_full {
-            return Err("write /var/lib/docker/overlay2: no space left on device".to_owned());
+            return Err("write /var/lib/docker/overlay2: no space left on device".into());
         }
         if below.len() >= layers::MOST_LAYERS {
-            return Err("max depth exceeded".to_owned());
+            return Err("max depth exceeded".into());
         }
         let [blob, diff, chain] =
             ["blob", "diff", "chain"].map(|part| made_up(&format!("{name} {part}")));
@@ -268,7 +268,7 @@ pub(super) fn failed(build: &mut Build, why: &str) -> String {
 }
 
 /// Asks for the container of a `RUN`.
-fn sandbox(build: &mut Build, kit: &Kit, operation: &Operation) -> Result<Next, String> {
+fn sandbox(build: &mut Build, kit: &Kit, operation: &Operation) -> Result<Next, Complaint> {
     let Operation { instruction, config, env, mounts, .. } = operation;
     let seen = ImageConfig { env: env.clone(), labels: api::Labels::new(), ..config.clone() };
     let mut container = build.container(&seen, dockerfile::command(instruction, config), true);
@@ -280,7 +280,9 @@ fn sandbox(build: &mut Build, kit: &Kit, operation: &Operation) -> Result<Next, 
         if mount.kind == MountKind::Secret {
             let value = match kit.options.secrets.get(&mount.id) {
                 Some(value) => String::from_utf8_lossy(value),
-                None if mount.required => return Err(format!("secret {}: not found", mount.id)),
+                None if mount.required => {
+                    return Err(format!("secret {}: not found", mount.id).into());
+                }
                 None => continue,
             };
             container.env.extend((!mount.env.is_empty()).then(|| format!("{}={value}", mount.env)));

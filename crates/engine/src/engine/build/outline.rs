@@ -5,7 +5,7 @@ use super::arguments::Variables;
 use super::step::check_platform;
 use crate::dockerfile::{Dockerfile, Expander, Instruction, Mistake, Reading, Style, at, suggest};
 use crate::registry::Reference;
-use api::{Labels, Lines, Release};
+use api::{Complaint, Labels, Lines, Release};
 use serde::{Deserialize, Serialize};
 use template::quote;
 
@@ -50,7 +50,7 @@ pub(super) struct Outline {
 }
 
 /// An image's name with its registry and its tag.
-pub(super) fn full_name(written: &str) -> Result<String, String> {
+pub(super) fn full_name(written: &str) -> Result<String, Complaint> {
     let parsed = Reference::parse_as(Release::V29, written).map_err(|error| error.message);
     let parsed =
         parsed.map_err(|why| format!("failed to parse stage name {}: {why}", quote(written)))?;
@@ -103,14 +103,14 @@ impl Outline {
         from: &Instruction,
         defaults: &Variables,
         style: &mut Style,
-    ) -> Result<Origin, String> {
+    ) -> Result<Origin, Complaint> {
         let mut expander = Expander::new(&self.globals.env, self.escape);
         let expanded = expander.instruction(from)?;
         let by_default = Expander::new(&defaults.env, self.escape).text(from.arg(0), Reading::Word);
         style.base(from, &by_default.unwrap_or_default(), &expander.unset, &self.globals.declared);
         check_platform(expanded.flag("platform"))?;
         match expanded.arg(0) {
-            "" => Err(format!("base name ({}) should not be blank", from.arg(0))),
+            "" => Err(format!("base name ({}) should not be blank", from.arg(0)).into()),
             name => Ok(self.named(name)),
         }
     }
@@ -164,7 +164,7 @@ impl Outline {
                 return Ok(origin);
             }
         };
-        Err(at(lines)(why))
+        Err(at(lines)(why.into()))
     }
 
     /// Marks the stages that `target` needs, or with `all` each one, and gives their images.
@@ -199,7 +199,7 @@ impl Outline {
                     Origin::Context | Origin::Scratch => {}
                 }
                 if images.len() > crate::dockerfile::MOST_INSTRUCTIONS {
-                    return Err(api::not_modelled("um build com mais de 500 imagens").into());
+                    return Ok(api::lacking(api::note!("note.build.images"))?);
                 }
             }
             self.stages.iter_mut().skip(index).take(1).for_each(|stage| stage.needed = true);

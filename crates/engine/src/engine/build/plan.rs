@@ -9,7 +9,7 @@ use crate::dockerfile::{
     self, Expander, Instruction, Mistake, Mount, MountKind, Reading, Seen, Style, at,
 };
 use crate::registry::ImageConfig;
-use api::{Labels, Release};
+use api::{Complaint, Labels, Release};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -91,15 +91,15 @@ impl Planner<'_> {
         Ok(self.tasks)
     }
 
-    fn base(&self, written: &str) -> Result<(String, &Base), String> {
+    fn base(&self, written: &str) -> Result<(String, &Base), Complaint> {
         let name = full_name(written)?;
-        let missing = || api::not_modelled("um ONBUILD que copia de outra imagem");
+        let missing = || api::not_modelled(api::note!("note.build.trigger-copy"));
         let base = self.bases.get(&name).ok_or_else(missing)?;
         Ok((name, base))
     }
 
     /// Gives an image its step, unless it has one.
-    fn fetch(&mut self, origin: &Origin, prefix: &str) -> Result<(), String> {
+    fn fetch(&mut self, origin: &Origin, prefix: &str) -> Result<(), Complaint> {
         let Origin::Image(written) = origin else { return Ok(()) };
         let (name, base) = self.base(written)?;
         let title = format!("{prefix}FROM {}", base.shown);
@@ -162,7 +162,7 @@ impl Planner<'_> {
         written: &Instruction,
         stage: &mut Planned,
         has_cmd: &mut bool,
-    ) -> Result<Operation, String> {
+    ) -> Result<Operation, Complaint> {
         let Planned { config, variables, seen } = stage;
         let mut expander = Expander::new(&variables.env, self.outline.escape);
         let instruction = expander.instruction(written);
@@ -197,7 +197,7 @@ impl Planner<'_> {
                 }
                 for mount in instruction.values("mount") {
                     if operation.mounts.len() == MOST_MOUNTS {
-                        return Err(api::not_modelled("um RUN com mais de 20 --mount"));
+                        return api::lacking(api::note!("note.build.mounts"));
                     }
                     let mount = Mount::read(mount, &config.working_dir)?;
                     operation.mounts.push((mount, Origin::Context));
@@ -225,23 +225,27 @@ impl Planned {
 }
 
 /// Refuses a `COPY` or an `ADD` that no files could make right.
-fn check_copy(copy: &Instruction) -> Result<(), String> {
+fn check_copy(copy: &Instruction) -> Result<(), Complaint> {
     let mode = copy.flag("chmod");
     if copy.name == "COPY" && copy.args.iter().any(|word| api::is_url(word)) {
-        Err(super::copy::NO_URL.to_owned())
+        Err(super::copy::NO_URL.into())
     } else if copy.args.last().is_some_and(|word| word.starts_with("<<")) {
-        Err(format!("{} cannot accept a heredoc as a destination", copy.name))
+        Err(format!("{} cannot accept a heredoc as a destination", copy.name).into())
     } else if let Some(open) =
         copy.args.iter().rev().skip(1).find(|it| it.rfind('[') > it.rfind(']'))
     {
-        Err(format!("invalid includepatterns: [{open}]: syntax error in pattern"))
+        Err(format!("invalid includepatterns: [{open}]: syntax error in pattern").into())
     } else if !copy.flag("exclude").is_empty() {
-        Err(api::not_modelled_but(&format!("{} --exclude", copy.name), "use um .dockerignore"))
+        Err(api::not_modelled_but(
+            format!("{} --exclude", copy.name),
+            api::note!("note.build.use-ignore"),
+        )
+        .into())
     } else if !copy.flag("checksum").is_empty() && !api::is_url(copy.arg(0)) {
-        Err("checksum requires HTTP(S) or Git sources".to_owned())
+        Err("checksum requires HTTP(S) or Git sources".into())
     } else if !mode.is_empty() && sh::new_mode(0, mode).is_none() {
         let how = "it should be octal string and between 0 and 07777";
-        Err(format!("invalid chmod parameter: '{mode}'. {how}"))
+        Err(format!("invalid chmod parameter: '{mode}'. {how}").into())
     } else {
         Ok(())
     }

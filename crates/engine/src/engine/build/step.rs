@@ -9,7 +9,7 @@ use crate::engine::Engine;
 use crate::engine::image::SCRATCH;
 use crate::engine::image::layers::Making;
 use crate::registry::{Committed, ImageConfig, ImageData, Reference};
-use api::{ContainerConfig, HealthConfig, Release, Request, Timestamp};
+use api::{Complaint, ContainerConfig, HealthConfig, Release, Request, Timestamp};
 use os::files::FileTree;
 use share::Rc;
 
@@ -19,10 +19,10 @@ const NO_PLATFORM: &str = "failed to parse platform : \"\" is an invalid compone
                            argument";
 
 /// Why the image that an instruction names cannot be had.
-pub(super) fn of_source(instruction: &Instruction, why: &str) -> String {
+pub(super) fn of_source(instruction: &Instruction, why: Complaint) -> Complaint {
     match instruction.flag("from") {
-        "" => why.to_owned(),
-        from => format!("invalid from flag value {from}: {why}"),
+        "" => why,
+        from => why.behind(&format!("invalid from flag value {from}: ")),
     }
 }
 
@@ -34,10 +34,10 @@ fn needs_buildkit(flag: &str) -> String {
     )
 }
 
-pub(super) fn check_platform(platform: &str) -> Result<(), String> {
+pub(super) fn check_platform(platform: &str) -> Result<(), Complaint> {
     match platform {
         "" | "linux" | "amd64" | "x86_64" | "linux/amd64" | "linux/x86_64" => Ok(()),
-        other => Err(api::not_modelled_but(other, "as imagens daqui são para linux/amd64")),
+        other => Err(api::not_modelled_but(other, api::note!("note.build.platform")).into()),
     }
 }
 
@@ -46,18 +46,18 @@ pub(super) fn triggers(
     texts: &[String],
     count: &mut u32,
     release: Release,
-) -> Result<Vec<Instruction>, String> {
+) -> Result<Vec<Instruction>, Complaint> {
     let mut all = Vec::new();
     for text in texts.iter().rev() {
         *count += 1;
         if *count as usize > MOST_INSTRUCTIONS {
-            return Err(api::not_modelled("um build com mais de 500 ONBUILD"));
+            return api::lacking(api::note!("note.build.triggers"));
         }
         let mut file = Dockerfile::read(text.as_bytes(), release)?;
         let trigger = file.instructions.pop().unwrap_or_default();
         trigger.check()?;
         if trigger.name == "FROM" {
-            return Err("FROM isn't allowed as an ONBUILD trigger".to_owned());
+            return Err("FROM isn't allowed as an ONBUILD trigger".into());
         }
         all.insert(0, Instruction { line: 0, ..trigger });
     }
@@ -127,7 +127,7 @@ impl Engine {
         &mut self,
         build: &mut Build,
         now: Timestamp,
-    ) -> Result<Next, String> {
+    ) -> Result<Next, Complaint> {
         let variables = match &build.stage {
             None => build.arguments.global(),
             Some(Stage { config, .. }) => {
@@ -162,7 +162,7 @@ impl Engine {
     }
 
     /// A stage or an image by its name.
-    fn stage_or_image(&self, build: &Build, name: &str) -> Result<Named, String> {
+    fn stage_or_image(&self, build: &Build, name: &str) -> Result<Named, Complaint> {
         let stage = build.earlier.iter().find(|stage| stage.name.eq_ignore_ascii_case(name));
         if stage.is_some() || name == "scratch" {
             return Ok(Named::Here(stage.and_then(|stage| stage.image.clone())));
@@ -171,11 +171,11 @@ impl Engine {
             Ok(image) if build.current.pulled || !build.options.pull => {
                 Ok(Named::Here(Some(image)))
             }
-            Err(why) if build.current.pulled => Err(why.message),
+            Err(why) if build.current.pulled => Err(why.into()),
             Ok(_) | Err(_) => {
                 let reference = Reference::parse(name)?.with_default_tag();
                 if reference.familiar_name() == "scratch" {
-                    return Err("'scratch' is a reserved name".to_owned());
+                    return Err("'scratch' is a reserved name".into());
                 }
                 let auth = build.options.logins.get(&reference.host).cloned().unwrap_or_default();
                 let pull =
@@ -185,18 +185,18 @@ impl Engine {
         }
     }
 
-    fn begin_stage(&mut self, build: &mut Build, from: &Instruction) -> Result<Next, String> {
+    fn begin_stage(&mut self, build: &mut Build, from: &Instruction) -> Result<Next, Complaint> {
         check_platform(&build.options.platform)?;
         check_platform(from.flag("platform"))?;
         if from.flag("platform").is_empty()
             && !build.current.instruction.flag("platform").is_empty()
         {
             // only BuildKit sets `$BUILDPLATFORM`
-            return Err(NO_PLATFORM.to_owned());
+            return Err(NO_PLATFORM.into());
         }
         if from.arg(0).is_empty() {
             let written = build.current.instruction.arg(0);
-            return Err(format!("base name ({written}) should not be blank"));
+            return Err(format!("base name ({written}) should not be blank").into());
         }
         let image = match self.stage_or_image(build, from.arg(0))? {
             Named::Here(image) => image,
@@ -220,9 +220,9 @@ impl Engine {
         Ok(self.end_step(build, STEP_US.0))
     }
 
-    fn run_step(&mut self, build: &mut Build, run: &Instruction) -> Result<Next, String> {
+    fn run_step(&mut self, build: &mut Build, run: &Instruction) -> Result<Next, Complaint> {
         if let Some(flag) = run.flags.first() {
-            return Err(needs_buildkit(flag));
+            return Err(needs_buildkit(flag).into());
         }
         let config = &build.stage.get_or_insert_default().config;
         let cmd = dockerfile::command(run, config);
@@ -240,24 +240,24 @@ impl Engine {
         build: &mut Build,
         copy: &Instruction,
         now: Timestamp,
-    ) -> Result<Next, String> {
+    ) -> Result<Next, Complaint> {
         if !copy.flag("chmod").is_empty() {
-            return Err(needs_buildkit("chmod"));
+            return Err(needs_buildkit("chmod").into());
         }
         if !copy.flag("exclude").is_empty() {
-            return Err(needs_buildkit("exclude"));
+            return Err(needs_buildkit("exclude").into());
         }
         let (from, stages) = (copy.flag("from"), build.earlier.len());
         let named = match from.parse::<usize>() {
             _ if from.is_empty() => Ok(None),
-            Ok(index) if index == stages => Err("refers to current build stage".to_owned()),
+            Ok(index) if index == stages => Err("refers to current build stage".into()),
             Ok(index) => match build.earlier.get(index) {
                 Some(stage) => Ok(Some(Named::Here(stage.image.clone()))),
-                None => Err("index out of bounds".to_owned()),
+                None => Err("index out of bounds".into()),
             },
             Err(_) => self.stage_or_image(build, from).map(Some),
         };
-        let source = match named.map_err(|why| of_source(copy, &why))? {
+        let source = match named.map_err(|why| of_source(copy, why))? {
             None => build.context.clone(),
             Some(Named::Here(image)) => image.map(|image| image.files.clone()).unwrap_or_default(),
             Some(Named::ToPull(pull)) => return Ok(Next::Ask(Wait::Pull, *pull)),
@@ -298,7 +298,12 @@ impl Engine {
     }
 
     /// Stores the step's image.
-    fn keep(&mut self, build: &mut Build, files: FileTree, now: Timestamp) -> Result<(), String> {
+    fn keep(
+        &mut self,
+        build: &mut Build,
+        files: FileTree,
+        now: Timestamp,
+    ) -> Result<(), Complaint> {
         let how = Committed {
             container: build.current.container,
             author: build.stage().author.clone(),
@@ -318,7 +323,7 @@ impl Engine {
         &mut self,
         build: &mut Build,
         now: Timestamp,
-    ) -> Result<Next, String> {
+    ) -> Result<Next, Complaint> {
         let id = build.current.container.filter(|id| self.containers.contains_key(id));
         let id = id.ok_or("the container of this step has been removed")?;
         let files = self.files_to_keep(id);

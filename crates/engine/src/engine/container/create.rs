@@ -169,6 +169,7 @@ impl Engine {
                 ports: Vec::new(),
                 unreleased: false,
                 log: Rc::default(),
+                probe_note: None,
                 log_files: Vec::new(),
                 partial: [Vec::new(), Vec::new()],
                 files: None,

@@ -120,6 +120,8 @@ pub(crate) struct Container {
     /// ports as if it ran (recording c_failures t=67 and t=231).
     pub(crate) unreleased: bool,
     pub(crate) log: Rc<Vec<LogLine>>,
+    /// The lab's last note about its health check.
+    pub(crate) probe_note: Option<api::Note>,
     /// Lines and bytes of each file of the log, if `max-size` limits them.
     pub(crate) log_files: Vec<(usize, u64)>,
     pub(crate) partial: [Vec<u8>; 2],
@@ -396,7 +398,7 @@ impl Container {
         for byte in bytes {
             if *byte == b'\n' {
                 let text = String::from_utf8_lossy(partial).into_owned();
-                lines.push(LogLine { task: None, at, stderr, text });
+                lines.push(LogLine { task: None, at, stderr, text, note: None });
                 partial.clear();
             } else if *byte != b'\r' && partial.len() < LOG_LINE_BYTES {
                 partial.push(*byte);
@@ -406,13 +408,21 @@ impl Container {
         lines
     }
 
+    /// Adds a note of the lab to the log, as a line without text.
+    pub(crate) fn log_note(&mut self, note: api::Note, at: Timestamp) -> LogLine {
+        let note = Some(note.into());
+        let line = LogLine { task: None, at, stderr: true, text: String::new(), note };
+        self.keep(std::slice::from_ref(&line));
+        line
+    }
+
     /// The program has ended: what waits for a line's end is a line.
     pub(crate) fn flush_log(&mut self, at: Timestamp) -> Vec<LogLine> {
         let mut lines = Vec::new();
         for (stderr, partial) in [false, true].into_iter().zip(&mut self.partial) {
             if !partial.is_empty() {
                 let text = String::from_utf8_lossy(partial).into_owned();
-                lines.push(LogLine { task: None, at, stderr, text });
+                lines.push(LogLine { task: None, at, stderr, text, note: None });
                 partial.clear();
             }
         }

@@ -34,7 +34,7 @@ pub(in crate::engine) fn apply(
     for written in &file.instructions {
         if !ALLOWED.contains(&written.name.as_str()) {
             let name = release.pick(written.name.to_ascii_lowercase(), written.name.clone());
-            return Err(bad(format!("{name} is not a valid change command")));
+            return Err(bad(format!("{name} is not a valid change command").into()));
         }
         written.check().map_err(bad)?;
         let change = Expander::new(&config.env, file.escape).instruction(written).map_err(bad)?;

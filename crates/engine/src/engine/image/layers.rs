@@ -5,7 +5,7 @@
 
 use crate::engine::Engine;
 use crate::registry::{Committed, ImageConfig, ImageData, Layer, Step, made_up};
-use api::{ContainerId, Digest, Timestamp};
+use api::{Complaint, ContainerId, Digest, Timestamp};
 use os::files::{Entry, FileTree, Node};
 use share::Rc;
 
@@ -29,7 +29,7 @@ pub(in crate::engine) fn changes(
     path: &str,
     old: Option<&Entry>,
     new: &Entry,
-) -> Result<Members, String> {
+) -> Result<Members, Complaint> {
     let (mut all, mut open) = (Members::new(), vec![(path.to_owned(), old, new)]);
     let (mut weight, mut differs) = (0, false);
     let gone = Entry::file(Vec::new(), new.modified);
@@ -66,7 +66,7 @@ pub(in crate::engine) fn changes(
             differs = true;
         }
         if weight > MOST_WEIGHT {
-            return Err(api::not_modelled("uma camada com mais de 30.000 arquivos"));
+            return api::lacking(api::note!("note.image.layer"));
         }
         if !path.is_empty() {
             all.push((path, member));
@@ -76,7 +76,7 @@ pub(in crate::engine) fn changes(
 }
 
 /// The layer that leads from one tree to another.
-pub(in crate::engine) fn between(old: &FileTree, new: &FileTree) -> Result<Members, String> {
+pub(in crate::engine) fn between(old: &FileTree, new: &FileTree) -> Result<Members, Complaint> {
     let new = new.get("/").map_err(|why| why.go_text())?;
     changes("", old.get("/").ok().as_ref(), &new)
 }
@@ -124,9 +124,9 @@ impl Engine {
         parent: &ImageData,
         Making { config, mut files, comment, how }: Making,
         now: Timestamp,
-    ) -> Result<Digest, String> {
+    ) -> Result<Digest, Complaint> {
         if self.disk_full {
-            return Err("write /var/lib/docker/overlay2: no space left on device".to_owned());
+            return Err("write /var/lib/docker/overlay2: no space left on device".into());
         }
         let members = between(&parent.files, &files)?;
         let created_by = how.command.join(" ");
@@ -141,7 +141,7 @@ impl Engine {
         if members.is_empty() {
             files.clone_from(&parent.files);
         } else if layers.len() >= MOST_LAYERS {
-            return Err("max depth exceeded".to_owned());
+            return Err("max depth exceeded".into());
         } else {
             let diff = digest("diff");
             let chain = if layers.is_empty() { diff } else { digest("chain") };

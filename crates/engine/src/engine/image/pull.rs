@@ -137,8 +137,14 @@ impl Engine {
                 talk.image = None;
             }
             Step::Blob => {
-                let unknown =
-                    || failure(api::not_modelled("uma imagem que não veio de `docker push`"));
+                // A task's error is only a string, so the text names the thing too.
+                let unknown = || {
+                    failure(api::Complaint {
+                        text: api::not_modelled("an image that did not come from docker push")
+                            .plain(),
+                        note: Some(api::not_modelled(api::note!("note.image.not-pushed")).into()),
+                    })
+                };
                 let image = talk.image.take().or(image).ok_or_else(unknown)?;
                 talk.blobs.pop();
                 let here = |blob: Digest| {

@@ -91,7 +91,7 @@ pub(in crate::engine) enum Next {
 /// A step's outcome; an error ends the conversation.
 pub(in crate::engine) type Said = Result<Next, ApiError>;
 
-pub(in crate::engine) fn failure(text: impl Into<String>) -> ApiError {
+pub(in crate::engine) fn failure(text: impl Into<api::Complaint>) -> ApiError {
     ApiError::new(500, text)
 }
 

@@ -238,6 +238,21 @@ impl Engine {
         }
     }
 
+    /// Gives a note of the lab to the caller of an exec. The result of a probe is a string, so it
+    /// gets the plain words, and the container keeps the note.
+    pub(super) fn exec_note(&mut self, name: &str, note: api::Note) {
+        let Some(exec) = self.execs.get(name) else { return };
+        let (id, is_probe) = (exec.container, exec.probe.is_some());
+        if let Some(call) = exec.call {
+            self.item(call, api::Item::Note(note));
+        } else if is_probe {
+            self.exec_output(name, true, (note.plain() + "\n").as_bytes());
+            if let Some(container) = self.containers.get_mut(&id) {
+                container.probe_note = Some(note);
+            }
+        }
+    }
+
     pub(in crate::engine) fn exec_ended(&mut self, name: &str, code: i32, now: Timestamp) {
         let Some(exec) = self.execs.get_mut(name) else {
             return;

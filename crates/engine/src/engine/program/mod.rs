@@ -96,6 +96,10 @@ impl Engine {
                     self.output(key, true, &bytes, now);
                     None
                 }
+                Step::Note(note) => {
+                    self.note(key, note, now);
+                    None
+                }
                 Step::Sleep(us) => {
                     self.next += 1;
                     let wake = self.next;
@@ -152,6 +156,7 @@ impl Engine {
                 FileAsk::Tool { argv, .. } => FileAnswer::Tool {
                     out: Vec::new(),
                     err: not_done(argv, error).into_bytes(),
+                    notes: Vec::new(),
                     status: 1,
                     changed: false,
                 },
@@ -270,6 +275,21 @@ impl Engine {
                 let tty = self.execs.get(exec).is_some_and(|exec| exec.config.tty);
                 self.exec_output(exec, stderr, &on_terminal(tty, bytes));
             }
+        }
+    }
+
+    /// A note of the lab about a program goes where the program's output goes.
+    fn note(&mut self, key: &Key, note: api::Note, now: Timestamp) {
+        match key {
+            Key::Main(id) => {
+                let Some(container) = self.containers.get_mut(id) else { return };
+                let line = container.log_note(note.clone(), now);
+                self.tell_lines(*id, &[line]);
+                for call in self.attached_to(*id) {
+                    self.item(call, Item::Note(note.clone()));
+                }
+            }
+            Key::Exec(exec) => self.exec_note(exec, note),
         }
     }
 

@@ -67,7 +67,7 @@ impl Engine {
         let mut put = |folder: &str, path: &str, entry: Entry| {
             let _shown = view.show(&format!("{LAYERS}/{folder}/{path}"), &entry, now);
         };
-        let no_files = api::not_modelled("os arquivos de cada camada") + "\n";
+        let no_files = api::not_modelled("the files of each layer").plain() + "\n";
         for layer in self.images.values().flat_map(|image| &image.data.layers) {
             put(
                 &format!("{}/diff", layer.diff),

@@ -1,5 +1,6 @@
 //! The command lines of `sudo` and `su`.
 
+use api::Complaint;
 use os::getopt::{self, Args, Opt, Style};
 use os::options;
 
@@ -55,17 +56,17 @@ const SU: Known = Known {
 type Given = Vec<(char, Option<String>)>;
 
 impl Known {
-    fn wrong(&self, why: &str) -> String {
-        format!("{}: {why}\n{}", self.program, self.usage)
+    fn wrong(&self, why: &str) -> Complaint {
+        format!("{}: {why}\n{}", self.program, self.usage).into()
     }
 
     /// Reads the options at the beginning of `words`, and leaves the rest there.
-    fn read(&self, words: &mut &[String]) -> Result<Given, String> {
+    fn read(&self, words: &mut &[String]) -> Result<Given, Complaint> {
         let args = Args::read(words, self.options, Style::Posix);
         *words = &words[words.len() - args.rest.len()..];
         let checked = |option: &getopt::Given| match option.key().parse::<char>() {
             Ok(letter) if self.lacking.contains(letter) => {
-                Err(api::not_modelled(&format!("{} {}", self.program, option.word)))
+                api::lacking(format!("{} {}", self.program, option.word))
             }
             Ok(letter) if option.lacks_value() => {
                 Err(self.wrong(&format!("option requires an argument -- '{letter}'")))
@@ -84,7 +85,7 @@ fn escaped(word: &str) -> String {
 }
 
 impl Wish {
-    pub(super) fn of_sudo(mut words: &[String], shell: &str) -> Result<Self, String> {
+    pub(super) fn of_sudo(mut words: &[String], shell: &str) -> Result<Self, Complaint> {
         let mut wish = Self { user: "root".into(), ..Self::default() };
         let (mut in_shell, mut may_be_alone) = (false, false);
         for option in SUDO.read(&mut words)? {
@@ -105,12 +106,12 @@ impl Wish {
         }
         if wish.login && (in_shell || wish.keeps_all) {
             let other = if in_shell { 's' } else { 'E' };
-            return Err(
-                SUDO.wrong(&format!("you may not specify both the -i and -{other} options"))
-            );
+            return Err(SUDO
+                .wrong(&format!("you may not specify both the -i and -{other} options"))
+                .into());
         }
         wish.command = match (wish.login || in_shell, words) {
-            (false, []) if !may_be_alone => return Err(SUDO.usage.to_owned()),
+            (false, []) if !may_be_alone => return Err(SUDO.usage.into()),
             (false, words) => words.to_vec(),
             (true, []) => vec![shell.to_owned()],
             (true, words) => {
@@ -121,7 +122,7 @@ impl Wish {
         Ok(wish)
     }
 
-    pub(super) fn of_su(mut words: &[String], shell: &str) -> Result<Self, String> {
+    pub(super) fn of_su(mut words: &[String], shell: &str) -> Result<Self, Complaint> {
         let mut wish = Self { command: vec![shell.to_owned()], sets_home: true, ..Self::default() };
         let mut rest = Vec::new();
         // options may also follow the user's name
@@ -130,7 +131,7 @@ impl Wish {
                 match option {
                     ('c', Some(text)) => wish.command.extend(["-c".to_owned(), text]),
                     ('s', Some(path)) if path.ends_with("/sh") || path.ends_with("/bash") => {}
-                    ('s', Some(path)) => return Err(api::not_modelled(&format!("su -s {path}"))),
+                    ('s', Some(path)) => return api::lacking(format!("su -s {path}")),
                     ('w', Some(names)) => wish.kept.extend(names.split(',').map(str::to_owned)),
                     ('l', _) => wish.login = true,
                     _ => wish.sets_home = false,

@@ -15,7 +15,7 @@ impl Awk {
         let text = self.eval(expr).text();
         self.fuel.spend(text.len());
         let read = Regex::of(Syntax::Awk, &text, false);
-        read.map(Cow::Owned).map_err(|why| self.fail(format!("fatal: invalid regexp: {why}"))).ok()
+        read.map(Cow::Owned).map_err(|why| self.fail(why.behind("fatal: invalid regexp: "))).ok()
     }
 
     /// A text cut as the field separator would cut it.
@@ -67,7 +67,7 @@ impl Awk {
                     self.arrays.get(array).map_or(0, |it| it.len() as Number) * ONE,
                 );
             }
-            ("match", _) => self.fail(api::not_modelled("match() without exactly two arguments")),
+            ("match", _) => self.fail(api::not_modelled(api::note!("note.awk.match"))),
             ("length", []) => return self.call(name, &[Expr::Field(Box::new(Expr::Number(0)))]),
             _ => {}
         }

@@ -3,6 +3,7 @@
 mod expr;
 
 use super::{Expr, ONE, Pattern, Statement};
+use api::Complaint;
 
 /// Statements and brackets within each other.
 const MOST_DEPTH: u32 = 64;
@@ -21,7 +22,7 @@ pub(super) struct Parser {
     operators: u32,
 }
 
-type Read<T> = Result<T, String>;
+type Read<T> = Result<T, Complaint>;
 
 impl Parser {
     pub(super) fn new(text: &str) -> Self {
@@ -31,7 +32,7 @@ impl Parser {
     /// Reads something that may hold more of its kind.
     fn nested<T>(&mut self, read: fn(&mut Self) -> Read<T>) -> Read<T> {
         if self.depth == MOST_DEPTH {
-            return Err(api::not_modelled(&format!("a program over {MOST_DEPTH} levels deep")));
+            return api::lacking(api::note!("note.sh.deep", most = MOST_DEPTH));
         }
         self.depth += 1;
         let result = read(self);
@@ -42,9 +43,7 @@ impl Parser {
     fn count_operator(&mut self) -> Read<()> {
         self.operators += 1;
         if self.operators > MOST_OPERATORS {
-            return Err(api::not_modelled(&format!(
-                "over {MOST_OPERATORS} operators in a statement"
-            )));
+            return api::lacking(api::note!("note.awk.operators", most = MOST_OPERATORS));
         }
         Ok(())
     }
@@ -229,7 +228,7 @@ impl Parser {
             self.no_greater = false;
         }
         if self.eat(">") || self.eat("|") {
-            return Err(api::not_modelled("`>` and `|` behind print"));
+            return api::lacking(api::note!("note.awk.print"));
         }
         Ok(out)
     }

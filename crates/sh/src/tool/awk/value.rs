@@ -1,5 +1,6 @@
 //! `awk`'s values: numbers in millionths, texts, and what came from input.
 
+use api::Complaint;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 
@@ -122,7 +123,7 @@ pub(super) fn boolean(value: bool) -> Value {
 }
 
 /// The error is the reason why the program ends.
-pub(super) fn arithmetic(operator: &str, left: Number, right: Number) -> Result<Number, String> {
+pub(super) fn arithmetic(operator: &str, left: Number, right: Number) -> Result<Number, Complaint> {
     let times = |a: Number, b: Number| Some(a.checked_mul(b)? / ONE);
     let over = |a: Number, b: Number| a.checked_mul(ONE)?.checked_div(b);
     let result = match operator {
@@ -133,12 +134,12 @@ pub(super) fn arithmetic(operator: &str, left: Number, right: Number) -> Result<
         "/" => over(left, right),
         "%" => left.checked_rem(right),
         _ if right % ONE != 0 || right.unsigned_abs() > 1_000 * ONE.unsigned_abs() => {
-            return Err(api::not_modelled(&format!("^{}", show(right))));
+            return api::lacking(format!("^{}", show(right)));
         }
         _ => {
             let power = (0..right.abs() / ONE).try_fold(ONE, |power, _| times(power, left));
             if right < 0 { power.and_then(|power| over(ONE, power)) } else { power }
         }
     };
-    result.ok_or_else(|| api::not_modelled("a number of over 26 digits"))
+    result.ok_or_else(|| api::not_modelled(api::note!("note.awk.number")).into())
 }

@@ -4,6 +4,7 @@
 
 use super::Job;
 use super::ls::permissions;
+use api::Complaint;
 use os::date::Civil;
 use os::files::{Entry, Errno, Node, matches};
 use os::getopt::{Args, Opt};
@@ -63,13 +64,14 @@ fn listed(path: &str, entry: &Entry) -> String {
     format!("{path}{slash}\n")
 }
 
-fn gzip_damage(name: &str, damage: Damage) -> String {
+fn gzip_damage(name: &str, damage: Damage) -> Complaint {
     let why = match damage {
         Damage::Format => "not in gzip format".into(),
         Damage::Short => "unexpected end of file".into(),
         Damage::Large => damage.go_text(),
     };
-    format!("\ngzip: {}: {why}\n", if name == "-" { "stdin" } else { name })
+    let gap = if why.note.is_none() { "\n" } else { "" };
+    why.behind(&format!("{gap}gzip: {}: ", if name == "-" { "stdin" } else { name }))
 }
 
 impl Job<'_> {
@@ -80,32 +82,33 @@ impl Job<'_> {
             self.out += "tar (GNU tar) 1.34\n";
             Ok(())
         } else if let Some(option) = args.unknown() {
-            Err(api::not_modelled(&option.name))
+            api::lacking(&option.name)
         } else if "cxt".chars().filter(|letter| args.has_letter(*letter)).count() != 1 {
             Err(format!(
                 "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options{TRY}"
-            ))
+            )
+            .into())
         } else if let Err(error) = self.stat_of(&format!("{dir}/")) {
-            Err(format!("{dir}: Cannot open: {error}{FATAL}"))
+            Err(format!("{dir}: Cannot open: {error}{FATAL}").into())
         } else if args.has("-c") {
             self.tar_create(&args, &self.path(dir))
         } else {
             self.tar_read(&args, &self.path(dir))
         };
-        if let Some(why) = done.err().or((self.status > 0).then(|| FAILED.to_owned())) {
+        if let Some(why) = done.err().or((self.status > 0).then(|| FAILED.into())) {
             self.error(why);
             self.status = 2;
         }
     }
 
-    fn tar_create(&mut self, args: &Args, dir: &str) -> Result<(), String> {
+    fn tar_create(&mut self, args: &Args, dir: &str) -> Result<(), Complaint> {
         let file = args.value("-f").unwrap_or("-");
         if args.rest.is_empty() {
-            return Err(format!("Cowardly refusing to create an empty archive{TRY}"));
+            return Err(format!("Cowardly refusing to create an empty archive{TRY}").into());
         }
         if file == "-" && self.columns.is_some() {
             let why = "Refusing to write archive contents to terminal (missing -f option?)";
-            return Err(format!("{why}{FATAL}"));
+            return Err(format!("{why}{FATAL}").into());
         }
         if args.rest.iter().any(|name| name.starts_with('/')) {
             self.err += "tar: Removing leading `/' from member names\n";
@@ -141,23 +144,26 @@ impl Job<'_> {
         if args.has("-z") || args.has("-a") && file.ends_with("gz") {
             bytes = gzip::compress(&bytes);
         }
-        self.output(file, bytes).map_err(|error| format!("{file}: Cannot open: {error}{FATAL}"))
+        self.output(file, bytes)
+            .map_err(|error| format!("{file}: Cannot open: {error}{FATAL}").into())
     }
 
-    fn tar_read(&mut self, args: &Args, dir: &str) -> Result<(), String> {
+    fn tar_read(&mut self, args: &Args, dir: &str) -> Result<(), Complaint> {
         let file = args.value("-f").unwrap_or("-");
         let bytes = self.input(file).map_err(|why| format!("{file}: Cannot open: {why}{FATAL}"))?;
         if args.has("-z") && !gzip::is_gzip(&bytes) {
-            self.err +=
-                &gzip_damage("-", if bytes.is_empty() { Damage::Short } else { Damage::Format });
-            return Err(format!("Child returned status 1{FATAL}"));
+            self.complain(gzip_damage(
+                "-",
+                if bytes.is_empty() { Damage::Short } else { Damage::Format },
+            ));
+            return Err(format!("Child returned status 1{FATAL}").into());
         }
         let members = tar::unpack(&bytes).map_err(|damage| match damage {
             Damage::Short if bytes.len() >= 512 || gzip::is_gzip(&bytes) => {
-                format!("Unexpected EOF in archive{FATAL}")
+                format!("Unexpected EOF in archive{FATAL}").into()
             }
             Damage::Large => damage.go_text(),
-            _ => format!("This does not look like a tar archive\ntar: {FAILED}"),
+            _ => format!("This does not look like a tar archive\ntar: {FAILED}").into(),
         })?;
         let strip = args.value("--strip").and_then(|count| count.parse().ok()).unwrap_or(0);
         let mut missing: Vec<&String> = args.rest.iter().collect();
@@ -227,12 +233,13 @@ impl Job<'_> {
                 _ if tests => Ok("/dev/null".to_owned()),
                 _ if shows || file == "-" => Ok("-".to_owned()),
                 Some(plain) if unpacks => Ok(plain),
-                Some(_) => Err((format!("{file} already has .gz suffix -- unchanged"), 0)),
-                None if unpacks => Err((format!("{file}: unknown suffix -- ignored"), 2)),
+                Some(_) => Err((format!("{file} already has .gz suffix -- unchanged").into(), 0)),
+                None if unpacks => Err((format!("{file}: unknown suffix -- ignored").into(), 2)),
                 None => Ok(format!("{file}.gz")),
             };
             if let Err((why, status)) = self.gzip_one(&file, to, unpacks, force, args.has("-k")) {
-                self.err += &if why.starts_with('\n') { why } else { format!("gzip: {why}\n") };
+                let is_whole = why.note.is_some() || why.text.starts_with('\n');
+                self.complain(if is_whole { why } else { why.behind("gzip: ") });
                 self.status = self.status.max(status);
             }
         }
@@ -246,19 +253,19 @@ impl Job<'_> {
         unpacks: bool,
         force: bool,
         keep: bool,
-    ) -> Result<(), (String, i32)> {
+    ) -> Result<(), (Complaint, i32)> {
         if file == "-" && !unpacks && !force && self.columns.is_some() {
             let why = "compressed data not written to a terminal. Use -f to force compression.";
-            return Err((format!("{why}\nFor help, type: gzip -h"), 1));
+            return Err((format!("{why}\nFor help, type: gzip -h").into(), 1));
         }
         let bytes = self.input(file).map_err(|error| match error {
-            Errno::IsDir => (format!("{file} is a directory -- ignored"), 2),
-            _ => (format!("{file}: {error}"), 1),
+            Errno::IsDir => (format!("{file} is a directory -- ignored").into(), 2),
+            _ => (format!("{file}: {error}").into(), 1),
         })?;
-        let to = to?;
+        let to = to.map_err(|(why, status)| (why.into(), status))?;
         let replaces = !matches!(to.as_str(), "-" | "/dev/null");
         if replaces && !force && self.stat_of(&to).is_ok() {
-            return Err((format!("{to} already exists;\tnot overwritten"), 2));
+            return Err((format!("{to} already exists;\tnot overwritten").into(), 2));
         }
         let made = match bytes.len() + self.bytes.len() {
             size if size > gzip::MOST_BYTES => Err(Damage::Large),
@@ -266,10 +273,10 @@ impl Job<'_> {
             _ => Ok(gzip::compress(&bytes)),
         };
         let made = made.map_err(|damage| (gzip_damage(file, damage), 1))?;
-        self.output(&to, made).map_err(|error| (format!("{to}: {error}"), 1))?;
+        self.output(&to, made).map_err(|error| (format!("{to}: {error}").into(), 1))?;
         if replaces && !keep {
             let gone = self.tree.remove_file(&self.path(file), self.now);
-            gone.map_err(|error| (format!("{file}: {error}"), 1))?;
+            gone.map_err(|error| (format!("{file}: {error}").into(), 1))?;
         }
         Ok(())
     }

@@ -49,7 +49,7 @@ impl Job<'_> {
             self.changed = true;
         }
         if self.columns.is_some() {
-            self.err += &(api::not_modelled_but("ln", "foi feita uma cópia") + "\n");
+            self.complain(api::not_modelled_but("ln", api::note!("note.sh.copied")));
         }
     }
 

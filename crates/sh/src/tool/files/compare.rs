@@ -193,7 +193,7 @@ impl Job<'_> {
             let Some(bytes) = self.readable(name) else { continue };
             size += bytes.len();
             if size > super::MOST_INPUT {
-                return self.error(api::not_modelled("over 32 MiB in one check"));
+                return self.error(api::not_modelled(api::note!("note.sh.input", most = "32 MiB")));
             }
             let fits = hex_sum(self.name, &bytes).eq_ignore_ascii_case(sum);
             wrong += u32::from(!fits);

@@ -31,7 +31,7 @@ impl Job<'_> {
         let most = block.saturating_mul(count);
         let mut bytes = match from {
             "/dev/zero" | "/dev/urandom" | "/dev/random" if most > MOST_INPUT => {
-                return self.error(api::not_modelled("a file of over 32 MiB"));
+                return self.error(api::not_modelled(api::note!("note.sh.file", most = "32 MiB")));
             }
             "/dev/zero" => vec![0; most],
             "/dev/urandom" | "/dev/random" => crate::tool::noise(self.now, most),

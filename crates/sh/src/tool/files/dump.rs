@@ -105,11 +105,11 @@ impl Job<'_> {
                 ("skip", Ok(number), _) => from = number,
                 ("A", ..) if matches!(value, "o" | "d" | "x" | "n") => radix = value,
                 ("t", _, Some(form)) => forms.push(form),
-                _ => return self.error(api::not_modelled(&format!("{} {value}", option.name))),
+                _ => return self.error(api::not_modelled(format!("{} {value}", option.name))),
             }
         }
         if self.name == "xxd" && args.rest.len() > 1 {
-            return self.error(api::not_modelled("a file for the output"));
+            return self.error(api::not_modelled(api::note!("note.sh.output-file")));
         }
         let mut bytes = Vec::new();
         for file in args.files() {
@@ -124,7 +124,7 @@ impl Job<'_> {
         bytes.truncate(from.saturating_add(most));
         let bytes = bytes.get(from..).unwrap_or_default();
         if bytes.len() > MOST_BYTES {
-            return self.error(api::not_modelled("over 1 MiB of input"));
+            return self.error(api::not_modelled(api::note!("note.sh.input", most = "1 MiB")));
         }
         if self.status == 0 || !bytes.is_empty() {
             self.dump_rows(&args, bytes, from, radix, forms);

@@ -3,6 +3,7 @@
 //! **Left out:** brackets, `-exec`, and the tests of times, sizes and owners. Each says so.
 
 use super::Job;
+use api::Complaint;
 use os::files::{Stat, matches};
 
 /// Tests of one command.
@@ -25,11 +26,11 @@ enum Test<'a> {
 type Row<'a> = Vec<(Test<'a>, bool)>;
 
 /// The rows, and the least and the greatest depth.
-fn read<'a>(words: &'a [String]) -> Result<(Vec<Row<'a>>, [usize; 2]), String> {
+fn read<'a>(words: &'a [String]) -> Result<(Vec<Row<'a>>, [usize; 2]), Complaint> {
     let (mut rows, mut row, mut depths) = (Vec::new(), Row::new(), [0, usize::MAX]);
     let (mut words, mut wanted) = (words.iter().map(String::as_str), true);
     if words.len() > 2 * MOST_TESTS {
-        return Err(api::not_modelled(&format!("over {MOST_TESTS} tests")));
+        return api::lacking(api::note!("note.sh.tests", most = MOST_TESTS));
     }
     while let Some(word) = words.next() {
         let mut value = || words.next().ok_or_else(|| format!("missing argument to `{word}'"));
@@ -52,8 +53,8 @@ fn read<'a>(words: &'a [String]) -> Result<(Vec<Row<'a>>, [usize; 2]), String> {
                     "!" | "-not" => wanted = !wanted,
                     "-o" | "-or" => rows.push(std::mem::take(&mut row)),
                     "-a" | "-and" => {}
-                    _ if word.starts_with(['-', '(']) => return Err(api::not_modelled(word)),
-                    _ => return Err(format!("paths must precede expression: `{word}'")),
+                    _ if word.starts_with(['-', '(']) => return api::lacking(word),
+                    _ => return Err(format!("paths must precede expression: `{word}'").into()),
                 }
                 continue;
             }

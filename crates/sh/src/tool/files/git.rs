@@ -7,6 +7,7 @@
 
 use super::compare::{differences, hex_sum};
 use super::{Job, merge};
+use api::Complaint;
 use os::files::{Errno, FileTree, absolute};
 use os::getopt::Args;
 use os::options;
@@ -25,7 +26,7 @@ struct Repository {
 }
 
 /// An error is a whole text; the status is 128.
-type Done = Result<(), String>;
+type Done = Result<(), Complaint>;
 
 /// The sample at an address, in any of the ways to write one of GitHub.
 pub(in crate::tool) fn sample(url: &str) -> Option<FileTree> {
@@ -37,8 +38,8 @@ pub(in crate::tool) fn sample(url: &str) -> Option<FileTree> {
     samples::repository(&format!("https://github.com/{name}")).filter(|_| is_host)
 }
 
-fn fatal(error: Errno) -> String {
-    format!("fatal: {error}")
+fn fatal(error: Errno) -> Complaint {
+    format!("fatal: {error}").into()
 }
 
 impl Job<'_> {
@@ -66,11 +67,14 @@ impl Job<'_> {
             }
             _ => {
                 let verbs = VERBS.replace(' ', ", ");
-                return self.error(api::not_modelled_but(verb, &format!("há {verbs}")));
+                return self.error(api::not_modelled_but(
+                    verb,
+                    api::note!("note.available", names = verbs),
+                ));
             }
         };
         if let Err(text) = done {
-            self.err += &format!("{text}\n");
+            self.complain(text);
             self.status = 128;
         }
     }
@@ -83,20 +87,20 @@ impl Job<'_> {
         if self.tree.stat(&root).is_ok_and(|stat| !stat.dir || stat.entries > 0) {
             return Err(format!(
                 "fatal: destination path '{name}' already exists and is not an empty directory."
-            ));
+            )
+            .into());
         }
         if !url.contains(':') {
-            return Err(format!("fatal: repository '{url}' does not exist"));
+            return Err(format!("fatal: repository '{url}' does not exist").into());
         }
         let mut told = format!("Cloning into '{name}'...\n");
         let Some(sample) = sample(url) else {
-            let known: String =
-                samples::names().map(|name| format!("\n  https://github.com/{name}")).collect();
-            return Err(format!(
-                "{told}fatal: unable to access '{url}': this lab has no network outside\n\
-                 Este laboratório não tem acesso à internet: baixe o repositório e solte a pasta \
-                 no terminal.\nEle traz exemplos de:{known}"
-            ));
+            let known = samples::names().map(|name| format!("https://github.com/{name}"));
+            let note =
+                api::note!("note.sh.no-internet", names = known.collect::<Vec<_>>().join(", "));
+            let text =
+                format!("{told}fatal: unable to access '{url}': this lab has no network outside");
+            return Err(Complaint { text, note: Some(note.into()) });
         };
         let config = format!("[remote \"origin\"]\n\turl = {url}\n");
         self.tree.mkdir_all(&format!("{root}/.git"), self.now).map_err(fatal)?;
@@ -115,7 +119,7 @@ impl Job<'_> {
     /// Puts a clone on a branch, which is made if need be. `own`: it is none of the origin's.
     fn switch(&mut self, root: &str, branch: &str, own: bool) -> Done {
         if branch.is_empty() || branch.contains("..") || branch.contains(char::is_whitespace) {
-            return Err(format!("fatal: '{branch}' is not a valid branch name"));
+            return Err(format!("fatal: '{branch}' is not a valid branch name").into());
         }
         let mark = format!("{root}/.git/refs/heads/{branch}");
         if !own && !self.tree.exists(&mark) && !matches!(branch, "main" | "master") {
@@ -129,7 +133,7 @@ impl Job<'_> {
     }
 
     /// The clone in which a directory lies.
-    fn repository(&self, dir: &str) -> Result<Repository, String> {
+    fn repository(&self, dir: &str) -> Result<Repository, Complaint> {
         let above = |dir: &String| (dir != "/").then(|| absolute(dir, ".."));
         let found = std::iter::successors(Some(dir.to_owned()), above).find_map(|root| {
             let url = self.text(&format!("{root}/.git/config")).split_once("url = ")?.1.to_owned();
@@ -138,7 +142,7 @@ impl Job<'_> {
             Some(Repository { sample: sample(&url)?, root, url, branch })
         });
         let why = "fatal: not a git repository (or any of the parent directories): .git";
-        found.ok_or_else(|| why.to_owned())
+        found.ok_or_else(|| why.into())
     }
 
     fn git_verb(
@@ -213,7 +217,7 @@ impl Job<'_> {
                 self.err += &format!("{how} '{name}'\n");
                 return Ok(());
             }
-            _ => return Err(api::not_modelled(&format!("git: this use of '{verb}'"))),
+            _ => return api::lacking(api::note!("note.use-of", name = format!("git {verb}"))),
         };
         self.out += &text;
         Ok(())

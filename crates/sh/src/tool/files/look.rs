@@ -81,7 +81,7 @@ impl Job<'_> {
                 let mut signs = format.split("%%").flat_map(|part| part.split('%').skip(1));
                 if let Some(other) = signs.find(|it| !it.starts_with(|c| "nsaAFugUGYy".contains(c)))
                 {
-                    return self.error(api::not_modelled(&format!("%{other}")));
+                    return self.error(api::not_modelled(format!("%{other}")));
                 }
                 let text = text.replace("%%", "%");
                 self.out.push_str(&format!("{text}\n"));

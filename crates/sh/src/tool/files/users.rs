@@ -27,7 +27,7 @@ fn field(row: &Row, at: usize) -> &str {
 }
 
 /// A refusal, and the status that `useradd` gives it.
-type Done<T = ()> = Result<T, (String, i32)>;
+type Done<T = ()> = Result<T, (api::Complaint, i32)>;
 
 impl Job<'_> {
     /// The lines of `passwd` or `group`.
@@ -104,7 +104,7 @@ impl Job<'_> {
     fn account(&mut self, words: &[String]) -> Done {
         let args = Args::new(words, ACCOUNT);
         if let Some(option) = args.unknown() {
-            return Err((api::not_modelled(&option.name), 2));
+            return Err((api::not_modelled(&option.name).into(), 2));
         }
         let value = |names: &[&'static str]| names.iter().find_map(|name| args.value(name));
         let (system, busybox) = (args.has("-r"), self.name == "adduser");
@@ -115,7 +115,7 @@ impl Job<'_> {
         };
         let odd = name.is_empty() || name.contains(|c: char| c == ':' || c.is_whitespace());
         if odd || args.given.iter().any(|it| it.text().contains([':', '\n'])) {
-            return Err((format!("invalid name or field for '{name}'"), 3));
+            return Err((format!("invalid name or field for '{name}'").into(), 3));
         }
         // `-g` and `-G` mean other things to `adduser`
         let (group, others, about): (&[_], &[_], &[_]) = match busybox {
@@ -163,7 +163,9 @@ impl Job<'_> {
                     let owner = (uid.parse().unwrap_or(0), gid.parse().unwrap_or(0));
                     let made = self.tree.mkdir_all(&home, self.now);
                     let made = made.and_then(|()| self.tree.set_owner(&home, owner, self.now));
-                    made.map_err(|error| (format!("cannot create directory {home}: {error}"), 12))?;
+                    made.map_err(|error| {
+                        (format!("cannot create directory {home}: {error}").into(), 12)
+                    })?;
                 }
             }
         }
@@ -174,7 +176,7 @@ impl Job<'_> {
     fn known(&self, list: &str, who: &str) -> Done<Row> {
         let kind = if list == "group" { list } else { "user" };
         let row = self.row(list, who).filter(|row| row.len() > 3);
-        row.ok_or_else(|| (format!("{kind} '{who}' does not exist"), 6))
+        row.ok_or_else(|| (format!("{kind} '{who}' does not exist").into(), 6))
     }
 
     /// The number for a new name: the one that is asked for, or the first that is free.
@@ -188,20 +190,20 @@ impl Job<'_> {
     ) -> Done<String> {
         let (kind, id) = if list == "group" { (list, "GID") } else { ("user", "UID") };
         if self.row(list, name).is_some() {
-            return Err((format!("{kind} '{name}' already exists"), 9));
+            return Err((format!("{kind} '{name}' already exists").into(), 9));
         }
         let taken: Vec<u32> =
             self.rows(list).iter().flat_map(|row| field(row, 2).parse()).collect();
         let free = |id: &u32| !taken.contains(id);
         let found = match asked.map(|text| (text, text.parse())) {
-            Some((text, Err(_))) => return Err((format!("invalid {kind} ID '{text}'"), 3)),
+            Some((text, Err(_))) => return Err((format!("invalid {kind} ID '{text}'").into(), 3)),
             Some((_, Ok(number))) if shared || free(&number) => Some(number),
-            Some((text, Ok(_))) => return Err((format!("{id} {text} is not unique"), 4)),
+            Some((text, Ok(_))) => return Err((format!("{id} {text} is not unique").into(), 4)),
             None if !system => (1000..2000).find(free),
             None if self.name.starts_with("add") => (100..1000).find(free),
             None => (100..1000).rfind(free),
         };
-        found.map(|id| id.to_string()).ok_or_else(|| (format!("no {id} is free"), 4))
+        found.map(|id| id.to_string()).ok_or_else(|| (format!("no {id} is free").into(), 4))
     }
 
     fn join(&mut self, user: &str, group: &str) -> Done {
@@ -227,6 +229,6 @@ impl Job<'_> {
     fn put_rows(&mut self, list: &str, rows: &[Row]) -> Done {
         let text: String = rows.iter().map(|row| row.join(":") + "\n").collect();
         let path = format!("/etc/{list}");
-        self.output(&path, text.into()).map_err(|error| (format!("{path}: {error}"), 1))
+        self.output(&path, text.into()).map_err(|error| (format!("{path}: {error}").into(), 1))
     }
 }

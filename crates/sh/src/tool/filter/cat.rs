@@ -55,7 +55,7 @@ pub(super) fn cat_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
 pub(super) fn nl_settings(ctx: &mut Ctx<'_>, words: &[String]) -> (Kind, Vec<String>) {
     let args = Args::new(words, options! { "-b": Value });
     for style in args.values("-b").filter(|style| !matches!(*style, "a" | "t")) {
-        ctx.complain(api::without_effect(&format!("nl -b {style}")));
+        ctx.complain(api::without_effect(format!("nl -b {style}")));
     }
     let all = args.value("-b") == Some("a");
     let numbers = if all { Numbers::All } else { Numbers::NotBlankIndented };

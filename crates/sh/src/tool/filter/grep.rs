@@ -104,7 +104,7 @@ pub(super) fn grep_settings(
         match regex {
             Ok(regex) => list.push(regex),
             Err(text) => {
-                ctx.complain(format!("grep: {text}"));
+                ctx.complain(text.behind("grep: "));
                 return Err(2);
             }
         }

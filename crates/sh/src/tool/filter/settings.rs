@@ -84,7 +84,7 @@ impl Filter {
                 let options = options! { "-w" "--wrap": Value, "-d" "-D" "--decode" };
                 let args = Args::new(&words, options);
                 if let Some(width) = args.value("-w").filter(|it| !matches!(*it, "0" | "76")) {
-                    ctx.complain(api::without_effect(&format!("base64 -w {width}")));
+                    ctx.complain(api::without_effect(format!("base64 -w {width}")));
                 }
                 let decode = args.has("-d");
                 (Kind::Base64 { decode, held: Content::default() }, args.rest)

@@ -23,7 +23,7 @@ pub(super) fn sort_settings(ctx: &mut Ctx<'_>, words: &[String]) -> Settings {
     let separator = args.value("-t").and_then(|value| value.chars().next());
     for value in args.values("-k") {
         if key.is_some() || value.contains('.') {
-            ctx.complain(api::without_effect(&format!("sort -k {value}")));
+            ctx.complain(api::without_effect(format!("sort -k {value}")));
             if key.is_some() {
                 continue;
             }

@@ -27,6 +27,14 @@ pub(super) enum Stop {
     Break(u32),
     Undefined(String),
     TooMuch,
+    /// `try` does not catch what the lab lacks: the filter would give a wrong answer.
+    Lacking(Box<api::Note>),
+}
+
+impl From<api::Complaint> for Stop {
+    fn from(why: api::Complaint) -> Self {
+        why.note.map_or_else(|| why.text.into(), Self::Lacking)
+    }
 }
 
 impl From<String> for Stop {

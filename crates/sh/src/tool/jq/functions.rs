@@ -71,7 +71,7 @@ pub(super) fn slot<'a>(
             &mut items[at]
         }
         (_, Value::Object(_)) => {
-            return Err(api::not_modelled("changing a slice").into());
+            return Err(Stop::Lacking(api::not_modelled(api::note!("note.jq.slice")).into()));
         }
         (of, _) => return Err(no_index(of, key)),
     };

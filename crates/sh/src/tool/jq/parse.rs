@@ -1,5 +1,6 @@
 //! Reads a filter of `jq`. Operators and keywords become calls under their own spelling.
 
+use api::Complaint;
 use serde_json::Value;
 
 /// Bytes of a filter, and brackets within brackets: both bound the depth of what is read.
@@ -13,7 +14,7 @@ pub(super) enum Expr {
     Call(String, Vec<Expr>),
 }
 
-type Parsed = Result<Expr, String>;
+type Parsed = Result<Expr, Complaint>;
 
 /// Operators from the loosest to the tightest. Longer ones stand before their beginnings.
 const LEVELS: [&str; 9] =
@@ -35,11 +36,11 @@ fn string(text: &str) -> Expr {
 
 pub(super) fn parse(text: &str) -> Parsed {
     if text.len() > MOST_BYTES {
-        return Err(api::not_modelled(&format!("a filter of over {MOST_BYTES} bytes")));
+        return api::lacking(api::note!("note.sh.script", most = format!("{MOST_BYTES} bytes")));
     }
     let mut parser = Parser { rest: text, depth: 0 };
     let filter = if parser.peek().is_empty() { named(".") } else { parser.level(0)? };
-    if parser.peek().is_empty() { Ok(filter) } else { Err(parser.unexpected()) }
+    if parser.peek().is_empty() { Ok(filter) } else { Err(parser.unexpected().into()) }
 }
 
 struct Parser<'a> {
@@ -94,8 +95,8 @@ impl<'a> Parser<'a> {
         self.peek() == token && !self.next().is_empty()
     }
 
-    fn expect(&mut self, token: &str) -> Result<(), String> {
-        if self.eat(token) { Ok(()) } else { Err(self.unexpected()) }
+    fn expect(&mut self, token: &str) -> Result<(), Complaint> {
+        if self.eat(token) { Ok(()) } else { Err(self.unexpected().into()) }
     }
 
     fn unexpected(&mut self) -> String {
@@ -116,7 +117,7 @@ impl<'a> Parser<'a> {
     fn level(&mut self, least: usize) -> Parsed {
         self.depth += 1;
         if self.depth > MOST_DEPTH {
-            return Err(api::not_modelled(&format!("a filter over {MOST_DEPTH} levels deep")));
+            return api::lacking(api::note!("note.sh.deep", most = MOST_DEPTH));
         }
         let mut left = self.operand()?;
         loop {
@@ -147,11 +148,15 @@ impl<'a> Parser<'a> {
     }
 
     fn variable(&mut self) -> Parsed {
-        if self.peek().starts_with('$') { Ok(named(self.next())) } else { Err(self.unexpected()) }
+        if self.peek().starts_with('$') {
+            Ok(named(self.next()))
+        } else {
+            Err(self.unexpected().into())
+        }
     }
 
     /// `(a; b)`, or nothing.
-    fn arguments(&mut self) -> Result<Vec<Expr>, String> {
+    fn arguments(&mut self) -> Result<Vec<Expr>, Complaint> {
         let mut args = Vec::new();
         while self.eat(if args.is_empty() { "(" } else { ";" }) {
             args.push(self.level(0)?);
@@ -234,7 +239,7 @@ impl<'a> Parser<'a> {
                 // `term` alone counts no depth
                 self.depth += 1;
                 if self.depth > MOST_DEPTH {
-                    return Err(self.unexpected());
+                    return Err(self.unexpected().into());
                 }
                 let source = self.term()?;
                 self.depth -= 1;
@@ -249,7 +254,7 @@ impl<'a> Parser<'a> {
                 }
                 _ => {
                     self.rest = before;
-                    return Err(self.unexpected());
+                    return Err(self.unexpected().into());
                 }
             },
         })
@@ -278,7 +283,7 @@ impl<'a> Parser<'a> {
             } else if token.trim_start_matches('$').starts_with(is_word) {
                 string(self.next().trim_start_matches('$'))
             } else {
-                return Err(self.unexpected());
+                return Err(self.unexpected().into());
             };
             let value = if self.eat(":") {
                 let mut value = self.level(MEMBER)?;
@@ -291,7 +296,7 @@ impl<'a> Parser<'a> {
             } else if let Expr::Value(_) = key {
                 call(".[k]", vec![named("."), key.clone()])
             } else {
-                return Err(self.unexpected());
+                return Err(self.unexpected().into());
             };
             members.extend([key, value]);
             if self.peek() != "}" {

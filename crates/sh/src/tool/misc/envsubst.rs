@@ -31,7 +31,10 @@ pub(in crate::tool) fn envsubst(ctx: &mut Ctx<'_>, text: &str) -> i32 {
         ctx.print([value, rest].concat());
         if ctx.out.len() > MOST_BYTES {
             ctx.out.clear();
-            ctx.complain(api::not_modelled("envsubst: a text of over 16 MiB"));
+            ctx.complain(
+                api::not_modelled(api::note!("note.sh.output", most = "16 MiB"))
+                    .behind("envsubst: "),
+            );
             return 1;
         }
     }

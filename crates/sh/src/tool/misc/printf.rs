@@ -169,7 +169,7 @@ pub(super) fn printf_tool(ctx: &mut Ctx<'_>, words: &[String]) -> Flow {
         });
         let Some(text) = text.filter(|_| ctx.out.len() <= MOST_BYTES) else {
             ctx.out.clear();
-            return ctx.fail(api::not_modelled("over 16 MiB of output"));
+            return ctx.fail(api::not_modelled(api::note!("note.sh.output", most = "16 MiB")));
         };
         ctx.print(text);
         if args.peek().is_none() || args.len() == before {

@@ -219,6 +219,7 @@ impl Fetch {
                 status: 200,
                 content_type,
                 body,
+                notes: vec![api::note!("note.host.has-docker")],
                 ..HttpResponse::default()
             });
         }
@@ -338,6 +339,7 @@ impl Fetch {
 
     fn page(&mut self, ctx: &mut Ctx<'_>, addr: &str, response: HttpResponse) -> Flow {
         let code = response.status;
+        ctx.notes.extend(response.notes.iter().cloned());
         if self.wget && code >= 400 {
             ctx.complain(format!("wget: server returned error: HTTP/1.1 {code} {}", reason(code)));
             self.status = 1;

@@ -4,16 +4,17 @@
 
 use crate::step::{Facts, Interface};
 use crate::tool::{Ctx, Flow};
+use api::Complaint;
 use std::net::Ipv4Addr;
 
 const OTHER_OBJECTS: [&str; 8] =
     ["neighbour", "rule", "netns", "maddress", "tunnel", "monitor", "xfrm", "tuntap"];
 
 /// A complaint, and the exit status.
-type Done<T = ()> = Result<T, (String, i32)>;
+type Done<T = ()> = Result<T, (Complaint, i32)>;
 
 fn lacking<T>(what: &str) -> Done<T> {
-    Err((format!("ip: {}", api::not_modelled(what)), 1))
+    Err((api::not_modelled(what).behind("ip: ").into(), 1))
 }
 
 #[derive(Clone, Copy, Default)]
@@ -59,9 +60,10 @@ impl<'a> Selectors<'a> {
         }
         match all.scope {
             None | Some("global" | "host" | "link" | "site") => Ok(all),
-            Some(scope) => {
-                Err((format!("Error: argument \"{scope}\" is wrong: invalid \"scope\"\n"), 255))
-            }
+            Some(scope) => Err((
+                format!("Error: argument \"{scope}\" is wrong: invalid \"scope\"\n").into(),
+                255,
+            )),
         }
     }
 }
@@ -98,7 +100,7 @@ fn run(ctx: &mut Ctx<'_>, facts: &Facts) -> Done {
         Some("route") => routes(ctx, facts, &Selectors::read(rest)?),
         Some(whole) => cards(ctx, facts, &Selectors::read(rest)?, style, whole == "address"),
         None if OTHER_OBJECTS.iter().any(|whole| whole.starts_with(object)) => lacking(object),
-        None => Err((format!("Object \"{object}\" is unknown, try \"ip help\"."), 1)),
+        None => Err((format!("Object \"{object}\" is unknown, try \"ip help\".").into(), 1)),
     }
 }
 
@@ -111,7 +113,7 @@ fn cards(
 ) -> Done {
     let device = wanted.device.or(wanted.name);
     if let Some(device) = device.filter(|name| facts.interfaces.iter().all(|i| i.name != *name)) {
-        return Err((format!("Device \"{device}\" does not exist."), 1));
+        return Err((format!("Device \"{device}\" does not exist.").into(), 1));
     }
     for i in &facts.interfaces {
         let scope = if i.name == "lo" { "host" } else { "global" };
@@ -145,7 +147,7 @@ fn routes(ctx: &mut Ctx<'_>, facts: &Facts, wanted: &Selectors<'_>) -> Done {
     if let Some(device) =
         wanted.device.filter(|name| facts.interfaces.iter().all(|i| i.name != *name))
     {
-        return Err((format!("Cannot find device \"{device}\""), 1));
+        return Err((format!("Cannot find device \"{device}\"").into(), 1));
     }
     let to = wanted
         .to
@@ -183,7 +185,10 @@ fn way_to(ctx: &mut Ctx<'_>, facts: &Facts, words: &[&str]) -> Done {
     let zeros = ".0".repeat(3_usize.saturating_sub(typed.matches('.').count()));
     let to = format!("{typed}{zeros}");
     if to.parse::<Ipv4Addr>().is_err() {
-        return Err((format!("Error: any valid prefix is expected rather than \"{typed}\"."), 1));
+        return Err((
+            format!("Error: any valid prefix is expected rather than \"{typed}\".").into(),
+            1,
+        ));
     }
     let near = facts.interfaces.iter().find(|i| network(&i.cidr, &to) == network(&i.cidr, &i.cidr));
     let far = facts.default_route.as_ref().and_then(|(via, device)| {

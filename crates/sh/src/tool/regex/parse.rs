@@ -2,11 +2,12 @@
 
 use super::{Node, Regex, Syntax};
 use crate::tool::escape::{Escapes, of_byte};
+use api::Complaint;
 
 /// Groups within groups, and repetitions of repetitions.
 const MOST_DEPTH: u32 = 30;
 
-pub(super) fn parse(text: &str, syntax: Syntax, ignore_case: bool) -> Result<Regex, String> {
+pub(super) fn parse(text: &str, syntax: Syntax, ignore_case: bool) -> Result<Regex, Complaint> {
     let (extended, escapes) = match syntax {
         Syntax::Posix { extended } => (extended, None),
         Syntax::Sed { extended } => (extended, Some(Escapes::Sed)),
@@ -22,8 +23,8 @@ pub(super) fn parse(text: &str, syntax: Syntax, ignore_case: bool) -> Result<Reg
     Ok(Regex { alternatives, groups: parser.groups, ignore_case })
 }
 
-fn too_deep() -> String {
-    api::not_modelled(&format!("a regular expression over {MOST_DEPTH} levels deep"))
+fn too_deep() -> Complaint {
+    api::not_modelled(api::note!("note.sh.regex-deep", most = MOST_DEPTH)).into()
 }
 
 struct Parser {
@@ -61,7 +62,7 @@ impl Parser {
         found
     }
 
-    fn alternatives(&mut self) -> Result<Vec<Vec<Node>>, String> {
+    fn alternatives(&mut self) -> Result<Vec<Vec<Node>>, Complaint> {
         if self.depth > MOST_DEPTH {
             return Err(too_deep());
         }
@@ -72,7 +73,7 @@ impl Parser {
         Ok(out)
     }
 
-    fn sequence(&mut self) -> Result<Vec<Node>, String> {
+    fn sequence(&mut self) -> Result<Vec<Node>, Complaint> {
         let mut out: Vec<Node> = Vec::new();
         while self.at < self.chars.len() {
             let here = self.at;
@@ -87,7 +88,7 @@ impl Parser {
         Ok(out)
     }
 
-    fn repeated(&mut self, mut node: Node) -> Result<Node, String> {
+    fn repeated(&mut self, mut node: Node) -> Result<Node, Complaint> {
         // `a**` is valid, but nobody writes more
         for _ in 0..4 {
             let (min, max) = if self.peek(0) == Some('*') {
@@ -110,17 +111,17 @@ impl Parser {
                 Node::Repeat { node: node_box, min, max }
             };
         }
-        Err(api::not_modelled("a repetition of a repetition of a repetition"))
+        api::lacking(api::note!("note.sh.repetition"))
     }
 
-    fn bounds(&mut self) -> Result<(u32, u32), String> {
+    fn bounds(&mut self) -> Result<(u32, u32), Complaint> {
         let mut text = String::new();
         while !self.operator('}') {
             text.push(self.peek(0).ok_or("Unmatched { or \\{")?);
             self.at += 1;
         }
         let bad = "Invalid content of \\{\\}";
-        let number = |t: &str| t.parse::<u32>().map_err(|_| bad.to_owned());
+        let number = |t: &str| t.parse::<u32>().map_err(|_| Complaint::from(bad));
         match text.split_once(',') {
             None => number(&text).map(|n| (n, n)),
             Some((low, "")) => Ok((number(low)?, u32::MAX)),
@@ -129,7 +130,7 @@ impl Parser {
         }
     }
 
-    fn atom(&mut self, first: bool) -> Result<Node, String> {
+    fn atom(&mut self, first: bool) -> Result<Node, Complaint> {
         if self.perl && self.peek(0) == Some('(') && self.peek(1) == Some('?') {
             return self.special();
         }
@@ -175,7 +176,7 @@ impl Parser {
     }
 
     /// `(?:…)`, `(?=…)`, `(?!…)`, `(?<=…)`
-    fn special(&mut self) -> Result<Node, String> {
+    fn special(&mut self) -> Result<Node, Complaint> {
         let rest: String = self.chars.iter().skip(self.at + 2).take(2).collect();
         let (kind, length) = match (rest.chars().next(), rest.as_str()) {
             (Some(kind @ (':' | '=' | '!')), _) => (kind, 3),
@@ -205,7 +206,7 @@ impl Parser {
         matches!((self.peek(0), self.peek(1)), (None, _) | (Some('\\'), Some(')' | '|')))
     }
 
-    fn class(&mut self) -> Result<Node, String> {
+    fn class(&mut self) -> Result<Node, Complaint> {
         let open = "Unmatched [, [^, [:, [., or [=";
         let negated = self.peek(0) == Some('^');
         self.at += usize::from(negated);

@@ -3,6 +3,7 @@
 use super::{Act, Address, Case, Command, Piece, Verb};
 use crate::tool::escape::Escapes;
 use crate::tool::regex::{Regex, Syntax};
+use api::Complaint;
 use std::collections::BTreeMap;
 
 /// Characters of a script, and those that its empty expressions repeat.
@@ -26,13 +27,13 @@ const PLAIN: [(char, Act); 14] = [
     ('z', Act::Clear),
 ];
 
-type Read<T> = Result<T, String>;
+type Read<T> = Result<T, Complaint>;
 
 /// The error is a whole message.
 pub(super) fn script(text: &str, extended: bool) -> Read<Vec<Command>> {
     let mut parser = Parser { chars: text.chars().collect(), extended, ..Parser::default() };
     let read = parser.commands();
-    read.map_err(|why| format!("sed: -e expression #1, char {}: {why}", parser.at))?;
+    read.map_err(|why| why.behind(&format!("sed: -e expression #1, char {}: ", parser.at)))?;
     for (place, label) in parser.jumps {
         let end = label.is_empty().then_some(u32::MAX);
         let target = end.or_else(|| parser.labels.get(&label).copied());
@@ -95,7 +96,7 @@ impl Parser {
         loop {
             self.take_while(|c| c == ';' || c.is_whitespace());
             if self.chars.len() + self.repeated > MOST_CHARS {
-                return Err(api::not_modelled("a script of over 1 MiB"));
+                return api::lacking(api::note!("note.sh.script", most = "1 MiB"));
             }
             let here = self.out.len() as u32;
             if self.peek().is_none() {
@@ -166,9 +167,9 @@ impl Parser {
                 Verb::Branch { to: 0, if_replaced: (letter != 'b').then_some(letter == 't') }
             }
             'r' | 'R' | 'w' | 'W' | 'e' | 'F' => {
-                return Err(api::not_modelled(&format!("command `{letter}'")));
+                return api::lacking(api::note!("note.sed.command", letter));
             }
-            other => return Err(format!("unknown command: `{other}'")),
+            other => return Err(format!("unknown command: `{other}'").into()),
         })
     }
 
@@ -301,7 +302,7 @@ impl Parser {
                 Some('p') => print = true,
                 Some('i' | 'I') => fold = true,
                 Some(flag @ ('w' | 'e' | 'm' | 'M')) => {
-                    return Err(api::not_modelled(&format!("flag `{flag}' of `s'")));
+                    return api::lacking(api::note!("note.sed.flag", flag));
                 }
                 _ => return Err("unknown option to `s'".into()),
             }
@@ -314,7 +315,7 @@ impl Parser {
             if let Piece::Group(number) = piece
                 && u32::from(*number) > regex.groups()
             {
-                return Err(format!("invalid reference \\{number} on `s' command's RHS"));
+                return Err(format!("invalid reference \\{number} on `s' command's RHS").into());
             }
         }
         Ok(Verb::Substitute { regex, with, nth, all, print })

@@ -71,10 +71,14 @@ pub(super) fn run(
         Ok(last) if has("prints") || !has("script") => script.print(&last),
         Ok(_) => {}
         // the server of an init file starts in spite of what is not modelled
-        Err(Failure::Unmodelled(why)) if server.ports.is_empty() => {
-            script.reply.headers.set("error", &[&why, "; o resto do arquivo foi pulado"].concat());
+        Err(Failure::Unmodelled(what)) if server.ports.is_empty() => {
+            script.reply.notes.push(api::not_modelled_but(what, api::note!("note.mongo.skipped")));
         }
-        Err(Failure::Thrown(why) | Failure::Unmodelled(why)) => {
+        Err(Failure::Unmodelled(what)) => {
+            script.reply.status = wire::FAILED;
+            script.reply.notes.push(api::not_modelled(what));
+        }
+        Err(Failure::Thrown(why)) => {
             script.reply.status = wire::FAILED;
             script.reply.headers.set("error", &why);
         }
@@ -87,14 +91,14 @@ fn object(fields: &[(&str, Value)]) -> Value {
     Value::Object(fields.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect())
 }
 
-/// Why a script stops, with the words that the shell prints.
+/// Why a script stops: the words that the shell prints, or what the lab lacks.
 enum Failure {
     Thrown(String),
-    Unmodelled(String),
+    Unmodelled(api::Words),
 }
 
-fn unmodelled(what: &str) -> Failure {
-    Failure::Unmodelled(["Error: ", &api::not_modelled(what)].concat())
+fn unmodelled(what: impl Into<api::Words>) -> Failure {
+    Failure::Unmodelled(what.into())
 }
 
 fn is_true(value: &Value) -> bool {
@@ -110,7 +114,11 @@ impl Script<'_, '_, '_> {
 
     fn stuck(&self) -> Failure {
         match self.tokens.get(self.at) {
-            Some(token) => unmodelled(&format!("JavaScript perto de \"{}\"", token.text)),
+            Some(token) => unmodelled(api::note!(
+                "note.data.near",
+                language = "JavaScript",
+                token = &token.text
+            )),
             None => Failure::Thrown("SyntaxError: Unexpected end of input".to_owned()),
         }
     }
@@ -125,7 +133,7 @@ impl Script<'_, '_, '_> {
 
     fn statements(&mut self, source: &str) -> Result<Thing, Failure> {
         if source.len() > SIZE_LIMIT {
-            return Err(unmodelled("script de mais de 256 kB"));
+            return Err(unmodelled(api::note!("note.sh.script", most = "256 kB")));
         }
         self.tokens = lex::tokens(source, Kind::Mongo).collect();
         let mut last = Thing::Nothing;
@@ -150,7 +158,7 @@ impl Script<'_, '_, '_> {
             if among("collections tables", &what) {
                 return text(self.list(&self.database.clone(), "listCollections")?.join("\n"));
             } else if !among("dbs databases", &what) {
-                return Err(unmodelled(&["show ", &what].concat()));
+                return Err(unmodelled(["show ", &what].concat()));
             }
             let mut names = ["admin", "config", "local"].map(str::to_owned).to_vec();
             for name in self.list("", "listDatabases")? {
@@ -189,7 +197,7 @@ impl Script<'_, '_, '_> {
     fn expression(&mut self) -> Result<Thing, Failure> {
         self.depth += 1;
         if self.depth > DEPTH_LIMIT {
-            return Err(unmodelled("tantos valores aninhados"));
+            return Err(unmodelled(api::note!("note.mongo.nested")));
         }
         let mut thing = self.operand()?;
         if let Thing::Data(value) = &mut thing {
@@ -308,7 +316,7 @@ impl Script<'_, '_, '_> {
             (Thing::Data(Value::Array(items)), "limit") => {
                 items.into_iter().take(first.as_u64().unwrap_or(0) as usize).collect()
             }
-            _ => return Err(unmodelled(&[name, "()"].concat())),
+            _ => return Err(unmodelled([name, "()"].concat())),
         };
         Ok(Thing::Data(value))
     }

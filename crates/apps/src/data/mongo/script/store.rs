@@ -34,7 +34,7 @@ impl Script<'_, '_, '_> {
 
     fn write(&mut self, path: &str, text: &str) -> Result<(), Failure> {
         if text.len() > SIZE_LIMIT {
-            return Err(unmodelled("coleção de mais de 256 kB"));
+            return Err(unmodelled(api::note!("note.mongo.collection")));
         }
         self.run
             .write(path, text)
@@ -81,7 +81,7 @@ impl Script<'_, '_, '_> {
                 self.write(&path, &format!("{known}{database} {user} {password}\n"))?;
                 vec![ok]
             }
-            _ => return Err(unmodelled(&[name, "()"].concat())),
+            _ => return Err(unmodelled([name, "()"].concat())),
         };
         Ok(object(&fields))
     }
@@ -102,7 +102,8 @@ impl Script<'_, '_, '_> {
         let text = self.run.read(&path).unwrap_or_default();
         let cost = (text.len() + 1000)
             .saturating_mul(1 + args.first().map_or(0, |it| it.to_string().len() / 1000));
-        self.fuel = self.fuel.checked_sub(cost).ok_or_else(|| unmodelled("script tão demorado"))?;
+        self.fuel =
+            self.fuel.checked_sub(cost).ok_or_else(|| unmodelled(api::note!("note.mongo.slow")))?;
         let mut documents: Vec<Value> = text.lines().flat_map(serde_json::from_str).collect();
         let mut chosen = Vec::new();
         for (index, document) in documents.iter().enumerate() {
@@ -130,11 +131,11 @@ impl Script<'_, '_, '_> {
             }
             "update" => {
                 let set = args.get(1).and_then(|change| change.get("$set")?.as_object());
-                let set = set.ok_or_else(|| unmodelled("update sem $set"))?;
+                let set = set.ok_or_else(|| unmodelled(api::note!("note.mongo.update")))?;
                 if Value::from(set.clone()).to_string().len().saturating_mul(chosen.len())
                     > SIZE_LIMIT
                 {
-                    return Err(unmodelled("coleção de mais de 256 kB"));
+                    return Err(unmodelled(api::note!("note.mongo.collection")));
                 }
                 for index in chosen {
                     documents[index]
@@ -144,7 +145,7 @@ impl Script<'_, '_, '_> {
                 }
                 object(&[done, ("matchedCount", count.clone()), ("modifiedCount", count)])
             }
-            _ => return Err(unmodelled(&["este uso de ", name, "()"].concat())),
+            _ => return Err(unmodelled(api::note!("note.use-of", name = [name, "()"].concat()))),
         };
         let lines: String = documents.iter().map(|document| document.to_string() + "\n").collect();
         self.write(&path, &lines).map(|()| result)

@@ -8,7 +8,7 @@ use crate::engine::build::kit;
 use crate::engine::image::layers;
 use crate::engine::image::layers::WHITEOUT;
 use crate::registry::{ImageData, Layer, Reference, Step, made_up};
-use api::{Digest, Item, PullItem, Timestamp};
+use api::{Complaint, Digest, Item, PullItem, Timestamp};
 use os::files::{FileTree, Node};
 use serde_json::Value;
 use share::Rc;
@@ -17,21 +17,21 @@ use share::Rc;
 const PLACE: &str = "/var/lib/docker/tmp/docker-import";
 
 impl Archive {
-    fn file(&mut self, path: &str) -> Result<Vec<u8>, String> {
+    fn file(&mut self, path: &str) -> Result<Vec<u8>, Complaint> {
         let found = self.files.read(path);
         let bytes = found.map_err(|why| format!("open {PLACE}/{path}: {}", why.go_text()))?;
         self.count(bytes.len() as u64)?;
         Ok(bytes)
     }
 
-    fn json(&mut self, path: &str) -> Result<Value, String> {
+    fn json(&mut self, path: &str) -> Result<Value, Complaint> {
         let bytes = self.file(path)?;
         serde_json::from_str(&String::from_utf8_lossy(&bytes))
-            .map_err(|why| format!("{path}: {why}"))
+            .map_err(|why| format!("{path}: {why}").into())
     }
 
     /// Lays a layer over an image's files. Gives the bytes of its contents and of its file.
-    fn lay(&mut self, path: &str, files: &mut FileTree) -> Result<(u64, u64), String> {
+    fn lay(&mut self, path: &str, files: &mut FileTree) -> Result<(u64, u64), Complaint> {
         let bytes = self.file(path)?;
         let members =
             os::tar::unpack(&bytes).map_err(|why| damaged(self.release, why.go_text()))?;
@@ -57,7 +57,7 @@ impl Archive {
     }
 
     /// The image that an entry of the manifest describes, and the bytes that each layer shows.
-    fn image(&mut self, entry: &Value) -> Result<(ImageData, Vec<u64>), String> {
+    fn image(&mut self, entry: &Value) -> Result<(ImageData, Vec<u64>), Complaint> {
         let name = text(&entry["Config"]);
         let file = self.json(&name)?;
         let (paths, diffs) = (texts(&entry["Layers"]), texts(&file["rootfs"]["diff_ids"]));
@@ -67,7 +67,8 @@ impl Archive {
             let (expected, found) = (paths.len(), with_layer.min(diffs.len()));
             return Err(format!(
                 "invalid manifest, layers length mismatch: expected {expected}, got {found}"
-            ));
+            )
+            .into());
         }
         let id = Digest::parse(name.trim_start_matches(oci::BLOBS).trim_end_matches(".json"));
         let id = id.unwrap_or_else(|| made_up(&file.to_string()));
@@ -114,7 +115,7 @@ impl Engine {
         bytes: &[u8],
         quiet: bool,
         now: Timestamp,
-    ) -> Result<(), String> {
+    ) -> Result<(), Complaint> {
         let release = self.release();
         let mut archive = Archive { release, files: unpack(release, bytes, now)?, work: 0, now };
         if !archive.files.exists("manifest.json") {

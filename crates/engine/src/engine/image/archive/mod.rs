@@ -20,7 +20,7 @@ use super::layers;
 use super::layers::{Making, Members};
 use crate::engine::Engine;
 use crate::registry::{Committed, ImageConfig, ImageData, Reference, made_up};
-use api::{ApiError, ErrorKind, ImageWork, Release, Response, Timestamp};
+use api::{ApiError, Complaint, ErrorKind, ImageWork, Release, Response, Timestamp};
 use json::object;
 use os::files::{Entry, FileTree};
 use os::tar::{self, Damage};
@@ -42,8 +42,8 @@ struct Archive {
     now: Timestamp,
 }
 
-fn damaged(release: Release, why: String) -> String {
-    ErrorKind::DamagedArchive(why).worded(release)
+fn damaged(release: Release, why: impl Into<Complaint>) -> Complaint {
+    why.into().within(|why| ErrorKind::DamagedArchive(why.to_owned()).worded(release))
 }
 
 /// The files of an archive.
@@ -51,7 +51,7 @@ pub(in crate::engine) fn unpack(
     release: Release,
     bytes: &[u8],
     now: Timestamp,
-) -> Result<FileTree, String> {
+) -> Result<FileTree, Complaint> {
     let mut files = FileTree::new();
     for member in tar::unpack(bytes).map_err(|why| damaged(release, why.go_text()))? {
         tar::extract(&mut files, "/", &member, now)
@@ -61,7 +61,7 @@ pub(in crate::engine) fn unpack(
 }
 
 /// An archive that can be read again.
-fn pack(members: &Members) -> Result<Vec<u8>, String> {
+fn pack(members: &Members) -> Result<Vec<u8>, Complaint> {
     let headers = 3 * layers::HEADER * members.len();
     match layers::size(members) + headers as u64 > tar::MOST_BYTES as u64 {
         true => Err(Damage::Large.go_text()),
@@ -93,22 +93,26 @@ fn about_path(path: &str) -> String {
 }
 
 impl Archive {
-    fn count(&mut self, bytes: u64) -> Result<(), String> {
+    fn count(&mut self, bytes: u64) -> Result<(), Complaint> {
         self.work += bytes + 4096;
         match self.work > MOST_WORK {
-            true => Err(api::not_modelled("um arquivo com mais de 64 MiB de imagens")),
+            true => api::lacking(api::note!("note.image.archive")),
             false => Ok(()),
         }
     }
 
-    fn put(&mut self, path: &str, bytes: Vec<u8>) -> Result<(), String> {
+    fn put(&mut self, path: &str, bytes: Vec<u8>) -> Result<(), Complaint> {
         self.count(bytes.len() as u64)?;
         let member = (path.to_owned(), Entry::file(bytes, self.now));
-        tar::extract(&mut self.files, "/", &member, self.now).map_err(|why| why.go_text())
+        Ok(tar::extract(&mut self.files, "/", &member, self.now).map_err(|why| why.go_text())?)
     }
 
     /// Writes an image's layers. Gives their names.
-    fn put_layers(&mut self, release: Release, image: &ImageData) -> Result<Vec<String>, String> {
+    fn put_layers(
+        &mut self,
+        release: Release,
+        image: &ImageData,
+    ) -> Result<Vec<String>, Complaint> {
         let (mut folders, mut below) = (Vec::<String>::new(), FileTree::new());
         for (layer, tree) in image.layers.iter().zip(trees(image)) {
             let bytes = pack(&layers::between(&below, &tree)?)?;
@@ -138,7 +142,7 @@ impl Archive {
 }
 
 /// The archive of a whole tree.
-fn pack_tree(files: &FileTree) -> Result<Response, String> {
+fn pack_tree(files: &FileTree) -> Result<Response, Complaint> {
     pack(&layers::between(&FileTree::new(), files)?).map(Response::Bytes)
 }
 
@@ -157,7 +161,7 @@ impl Engine {
             ImageWork::Save { images } => self.save(&images, now).map_err(refused),
             ImageWork::Load { archive, quiet } => Ok(match self.load(call, &archive, quiet, now) {
                 Ok(()) => Response::Done,
-                Err(error) => Response::Exit { code: 1, error },
+                Err(why) => Response::Exit { code: 1, error: self.tell_note(call, why) },
             }),
             ImageWork::Export { container } => self.find(&container).and_then(|id| {
                 let archive = pack_tree(&self.files_to_keep(id)).map_err(refused)?;
@@ -186,10 +190,15 @@ impl Engine {
         })
     }
 
-    fn import(&mut self, making: Making, name: &str, now: Timestamp) -> Result<Response, String> {
+    fn import(
+        &mut self,
+        making: Making,
+        name: &str,
+        now: Timestamp,
+    ) -> Result<Response, Complaint> {
         let name = (!name.is_empty()).then(|| Reference::parse(name)).transpose()?;
         if name.as_ref().is_some_and(|name| name.digest.is_some()) {
-            return Err("cannot import digest reference".to_owned());
+            return Err("cannot import digest reference".into());
         }
         let digest = self.derive(&ImageData::default(), making, now)?;
         if let Some(name) = name {
@@ -202,7 +211,7 @@ impl Engine {
 
     /// The images that words mean, each with the names that go into the archive. A repository
     /// without a tag means all its tags.
-    fn to_save(&self, words: &[String]) -> Result<Vec<Saved>, String> {
+    fn to_save(&self, words: &[String]) -> Result<Vec<Saved>, Complaint> {
         let mut all: Vec<Saved> = Vec::new();
         for word in words {
             let mut found = Vec::new();
@@ -236,7 +245,7 @@ impl Engine {
         Ok(all)
     }
 
-    fn save(&mut self, words: &[String], now: Timestamp) -> Result<Response, String> {
+    fn save(&mut self, words: &[String], now: Timestamp) -> Result<Response, Complaint> {
         let mut archive = Archive { release: self.release(), files: FileTree::new(), work: 0, now };
         let (mut manifest, mut repositories) = (Vec::new(), Map::new());
         let (release, mut index) = (self.release(), Vec::new());

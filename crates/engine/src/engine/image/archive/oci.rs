@@ -2,6 +2,7 @@
 
 use super::Archive;
 use crate::registry::{Reference, made_up};
+use api::Complaint;
 use serde_json::{Value, json};
 
 /// The folder of everything that is named by a digest.
@@ -25,7 +26,7 @@ impl Archive {
         config: &str,
         layers: &[String],
         names: &[String],
-    ) -> Result<Vec<Value>, String> {
+    ) -> Result<Vec<Value>, Complaint> {
         let layers = layers.iter().map(|layer| self.descriptor("layer.v1.tar", layer));
         let manifest = json!({
             "schemaVersion": 2,
@@ -50,7 +51,7 @@ impl Archive {
     }
 
     /// Writes the index of all manifests, and the file that names the layout.
-    pub(super) fn put_index(&mut self, manifests: Vec<Value>) -> Result<(), String> {
+    pub(super) fn put_index(&mut self, manifests: Vec<Value>) -> Result<(), Complaint> {
         let kind = format!("{TYPES}.index.v1+json");
         let index = json!({ "schemaVersion": 2, "mediaType": kind, "manifests": manifests });
         self.put("index.json", index.to_string().into_bytes())?;

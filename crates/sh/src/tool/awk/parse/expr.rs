@@ -224,7 +224,7 @@ impl Parser {
                     "sub", "gsub", "split",
                 ];
                 if LACKING.contains(&name.as_str()) {
-                    return Err(api::not_modelled(&name));
+                    return api::lacking(&name);
                 }
                 if FUNCTIONS.contains(&name.as_str()) {
                     let args = if self.peek(0) == Some('(') {
@@ -240,7 +240,7 @@ impl Parser {
                     return Ok(Expr::Index(name, self.list("]")?));
                 }
                 if self.peek(0) == Some('(') {
-                    return Err(format!("function `{name}' not defined"));
+                    return Err(format!("function `{name}' not defined").into());
                 }
                 Ok(Expr::Var(name))
             }

@@ -43,9 +43,10 @@ impl Fetch {
         let args = Args::new(&ctx.args(), CURL);
         if let Some(option) = args.unknown().map(|it| &it.name) {
             let is_real = Args::new(std::slice::from_ref(option), CURL_LACKS).unknown().is_none();
-            let why =
-                if is_real { api::not_modelled(option) } else { format!("{option}: is unknown") };
-            ctx.complain(format!("curl: option {why}\n{TRY}"));
+            match is_real {
+                true => ctx.complain(api::not_modelled(option).behind("curl: ")),
+                false => ctx.complain(format!("curl: option {option}: is unknown\n{TRY}")),
+            }
             return Some(2);
         }
         if ctx.stdout_tty && ctx.words.iter().any(|word| word == "--retry") {
