@@ -20,7 +20,7 @@ use base64::engine::general_purpose::STANDARD;
 use locale::Tongue;
 use sha2::{Digest, Sha256, Sha384};
 
-use crate::common::{find, root, say, target_dir};
+use crate::common::{WASM, cargo, find, root, run, say, target_dir};
 use crate::setup::{self, PageTools};
 use crate::{flags, languages, offline, one_file, split, texts};
 pub(crate) use for_trunk::hold_marks;
@@ -36,7 +36,8 @@ pub(crate) const PACKAGES: [&str; 2] = ["enxame-page", "enxame-simulator"];
 pub(crate) enum Edition {
     /// Quick to build again, and a panic names its line.
     Debug,
-    /// Optimised, but neither shrunk nor split: for a browser on the same machine.
+    /// The same programs, and the one-file edition for a teacher's course. The browser is on the
+    /// same machine, so bytes cost nothing, and the wait for the build does.
     Local,
     /// As small as it can be, and the simulator in parts.
     Published,
@@ -80,8 +81,10 @@ pub(crate) fn build(tools: &PageTools, out: &Path) -> Result<()> {
 
 /// Builds the page for a browser on this machine into `out`.
 pub(crate) fn build_local(tools: &PageTools, out: &Path, edition: Edition) -> Result<()> {
+    // One call compiles the two programs side by side.
+    run(cargo().args(["build", "--target", WASM]).args(PACKAGES.map(|it| format!("-p{it}"))))?;
     bundle(tools, &root().join("index.html"), out, edition)?;
-    // A debug build is too large to pack at each change.
+    // Packing takes too long to do it at each change.
     if edition != Edition::Debug {
         one_file::write(out)?;
     }

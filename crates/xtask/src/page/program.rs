@@ -1,7 +1,7 @@
 //! A program of the page: compiled, given its script, made small.
 //!
-//! The compiler is told to leave this machine's folders out of the program, so the same source
-//! gives the same page anywhere.
+//! The compiler is told to leave this machine's folders out of a published program, so the same
+//! source gives the same page anywhere.
 
 use std::env;
 use std::fs;
@@ -36,16 +36,12 @@ pub(super) fn build(
 ) -> Result<Program> {
     let manifest = page.with_file_name("").join(mark.get("href"));
     let name = mark.get("data-bin");
-    let profile = match edition {
-        Edition::Debug => "dev",
-        Edition::Local => "local",
-        Edition::Published => mark.get("data-cargo-profile-release"),
-    };
-    let debug = edition == Edition::Debug;
+    let is_published = edition == Edition::Published;
+    let profile = if is_published { mark.get("data-cargo-profile-release") } else { "dev" };
     let mut compile = cargo();
     compile.args(["rustc", "--target", WASM, "--profile", profile, "--bin", name]);
     compile.arg("--manifest-path").arg(manifest);
-    if !debug {
+    if is_published {
         if tools.small_std.is_some() {
             // The one place where a stable compiler is asked for what is not stable yet.
             compile.env("RUSTC_BOOTSTRAP", "1");
@@ -55,22 +51,22 @@ pub(super) fn build(
         compile.env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
     }
     let is_worker = mark.get("data-type") == "worker";
-    if is_worker && edition == Edition::Published {
+    if is_worker && is_published {
         compile.arg("--").args(split::LINKER_FLAGS);
     }
     run(&mut compile)?;
-    let folder = if debug { "debug" } else { profile };
+    let folder = if is_published { profile } else { "debug" };
     let linked = target_dir().join(WASM).join(folder).join(format!("{name}.wasm"));
     let linked =
         fs::read(&linked).with_context(|| format!("no program at {}", linked.display()))?;
 
     let bound = target_dir().join("bound").join(name);
-    let mut bindgen = Bindgen::new();
+    let (mut bindgen, debug) = (Bindgen::new(), edition == Edition::Debug);
     bindgen.input_bytes(name, linked.clone()).out_name(name).typescript(false).debug(debug);
     if is_worker { bindgen.no_modules(true)? } else { bindgen.web(true)? }.generate(&bound)?;
     let mut script = fs::read_to_string(bound.join(format!("{name}.js")))?;
     let wasm = bound.join(format!("{name}_bg.wasm"));
-    if edition == Edition::Published {
+    if is_published {
         shrink(tools, &wasm, mark)?;
         fs::write(&wasm, super::imports::numbered(fs::read(&wasm)?, &mut script)?)?;
     }
