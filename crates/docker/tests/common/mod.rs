@@ -439,6 +439,8 @@ pub fn run(daemon: &Daemon, line: &[String], tty: bool, columns: u32, now: Times
                 Step::Ask(call, request) | Step::Follow(call, request) => {
                     more.push(Input::Answer(call, daemon.answer(&request)));
                 }
+                // A kind is for the coach, and prints nothing.
+                Step::Kind(_) => {}
                 other => panic!("unexpected {other:?}"),
             }
         }
