@@ -107,8 +107,9 @@ fn completed(folder: Folder, release: &str, source: Source<'_>) -> Result<Folder
         let is_whole = then.sources().contains_key(&text.file);
         for name in if is_whole { vec![text.file.clone()] } else { text.parts() } {
             // An empty file hides shared names that the release did not have yet.
-            let file = then.sources().get(&name).cloned().unwrap_or_default();
-            sources.insert(format!("{EDITIONS}{release}/{name}"), file);
+            let empty = sources.keys().any(|path| path.ends_with(&name)).then(String::new);
+            let file = then.sources().get(&name).cloned().or(empty);
+            sources.extend(file.map(|file| (format!("{EDITIONS}{release}/{name}"), file)));
         }
     }
     Ok(Folder::new(sources)?)
