@@ -94,7 +94,8 @@ fn thirty_students_pass_their_own_exam_and_nobody_elses() {
     for row in rows(&text, &works) {
         assert_eq!((&*row.mark, &row.remarks[..], &row.notes[..]), ("10,0", &[][..], &[][..]));
     }
-    let passed = works.par_iter().map(|victim| {
+    let victims = sweep::share(&works);
+    let passed = victims.par_iter().map(|victim| {
         let lesson = exam::keyed("prova.md", &text, victim.head.seed);
         let passes = |other: &&Work| {
             let mut copy = Work::clone(other);
@@ -105,7 +106,7 @@ fn thirty_students_pass_their_own_exam_and_nobody_elses() {
     });
     assert_eq!(
         passed.collect::<Vec<_>>(),
-        works.iter().map(|work| vec![work.name.clone()]).collect::<Vec<_>>()
+        victims.iter().map(|work| vec![work.name.clone()]).collect::<Vec<_>>()
     );
 }
 
