@@ -280,7 +280,8 @@ fn teachers_course() -> Result<Vec<Kept>> {
 }
 
 fn free_labs() -> Result<Vec<Kept>> {
-    let typed: [(&str, Release, &[(&str, &str)]); 9] = [
+    type Lines<'a> = &'a [(&'a str, &'a str)];
+    let typed: [(&str, Release, Lines<'_>); 9] = [
         ("livre", Release::V20_10, &FREE),
         ("livre-quebrado", Release::V20_10, &BROKEN),
         ("livre-editores", Release::V20_10, &EDITORS),

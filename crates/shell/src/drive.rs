@@ -40,6 +40,7 @@ pub(crate) enum Action {
 
 /// The receiver of a timer.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[allow(clippy::large_enum_variant, reason = "a desk has a timer or two for each terminal")]
 pub(crate) enum Timer {
     /// A question of a shell is answered.
     Shell(At, sh::Answer),

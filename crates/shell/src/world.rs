@@ -18,6 +18,7 @@ pub(crate) type NetAnswer = os::NetAnswer;
 const SERVER: &str = "192.168.0.1";
 
 /// How a question to the network goes on.
+#[allow(clippy::large_enum_variant, reason = "it is only returned, and never kept")]
 pub(crate) enum Way {
     /// The answer, after so many microseconds.
     After(u64, NetAnswer),

@@ -207,10 +207,10 @@ impl Instruction {
         let needs = |what: &str| Err(format!("{name} requires {what}").into());
         let flags: &[&str] = match name {
             "ADD" | "COPY" if count < 2 => {
-                return Ok(needs(
+                return needs(
                     "at least two arguments, but only one was provided. Destination could not be \
                      determined",
-                )?);
+                );
             }
             "MAINTAINER" | "STOPSIGNAL" | "USER" | "WORKDIR" if count != 1 => {
                 return needs("exactly one argument");

@@ -53,9 +53,8 @@ impl<'v> Expander<'v> {
     /// A text with its variables filled in.
     pub(crate) fn text(&mut self, text: &str, reading: Reading) -> Result<String, Complaint> {
         (self.reading, self.depth) = (reading, 0);
-        self.until(&mut text.chars().peekable(), None).map_err(|why| {
-            why.behind(&format!("failed to process {}: ", template::quote(text))).into()
-        })
+        self.until(&mut text.chars().peekable(), None)
+            .map_err(|why| why.behind(&format!("failed to process {}: ", template::quote(text))))
     }
 
     /// The instruction with its words as they count. Commands are left to their shell.

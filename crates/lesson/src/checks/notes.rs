@@ -67,7 +67,8 @@ mod tests {
         typed(desk, "printf 'FROM alpine\\nRUN echo | xargs -P 2\\n' > Dockerfile");
         typed(
             desk,
-            "echo \"services: {a: {image: alpine, command: sh -c 'echo | xargs -P 2'}}\" > compose.yml",
+            "echo \"services: {a: {image: alpine, command: sh -c 'echo | xargs -P 2'}}\" \
+             > compose.yml",
         );
         for line in [
             "echo | xargs -P 2 >/dev/null 2>&1",

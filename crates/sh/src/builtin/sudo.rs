@@ -49,7 +49,7 @@ impl Shell {
         let Some(program) = wish.command.first() else { return Some(Flow::Exit(0)) };
         if super::NAMES.contains(&program.as_str()) && !PROGRAMS.contains(&program.as_str()) {
             let more = if program == "cd" { ABOUT_CD } else { "" };
-            return refuse(run, &format!("sudo: {program}: command not found{more}"));
+            return refuse(run, format!("sudo: {program}: command not found{more}"));
         }
         let user = &wish.user;
         let home = match thread.answer.take() {

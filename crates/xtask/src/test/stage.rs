@@ -59,7 +59,7 @@ pub(super) fn counted(command: &mut Command) -> Result<Count> {
 fn count(printed: &str, is_success: bool) -> Count {
     let passed = |line: &str| {
         let rust =
-            || line.split_once("test result: ")?.1.split_once(" passed")?.0.split(' ').last();
+            || line.split_once("test result: ")?.1.split_once(" passed")?.0.rsplit(' ').next();
         line.strip_prefix("# pass ").or_else(rust)?.parse::<u64>().ok()
     };
     // The first such heading stands over the tests' output, and the last over their names.

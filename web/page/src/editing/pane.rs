@@ -152,7 +152,7 @@ fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>
         <div class="file" key={[&at.machine, ":", &at.path].concat()}>
             <TextEditor {tongue} id={FIELD} label={at.path.clone()} text={text.to_owned()}
                 language={Language::of(&at.path)} marks={Vec::from_iter(error.map(mark))}
-                ontyped={dispatch.reform(|text| Action::Typed(text))}
+                ontyped={dispatch.reform(Action::Typed)}
                 onsave={dispatch.reform(|()| Action::Save)}>
                 <button type="button" class="btn q s i to-list"
                     aria-label={text!(tongue => "page.files")}
@@ -182,7 +182,9 @@ fn editor(props: &Props, Opened { at, folder, .. }: &Opened, saved: Option<&str>
                             onclick={act(Action::Open(at.clone(), Some(error.line)))}>
                             { say!(tongue => "page.files.error-at", line = error.line) }
                                 </button></p>
-                    <code>{ api::with_notes(&error.message, &error.notes, &tongue.wording()) }</code>
+                    <code>
+                        { api::with_notes(&error.message, &error.notes, &tongue.wording()) }
+                    </code>
                     if error.message.contains("yaml:") {
                         <div>{ text!(tongue => "page.files.near") }</div>
                     }

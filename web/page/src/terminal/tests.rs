@@ -36,9 +36,12 @@ fn what_is_typed_while_the_history_is_searched_is_looked_for() {
 
 #[test]
 fn a_paste_loses_its_prompt_only_where_a_command_begins() {
-    let pasted = |view| match effects(view, Action::Paste("$ ls \u{2014}a\r\n".into())).remove(0) {
-        Effect::Desk(Order::Input(DeskInput::Text { text, .. })) => text,
-        other => panic!("{other:?}"),
+    let pasted = |view| {
+        let first = effects(view, Action::Paste("$ ls \u{2014}a\r\n".into())).remove(0);
+        let Effect::Desk(Order::Input(DeskInput::Text { text, .. })) = first else {
+            panic!("{first:?}")
+        };
+        text
     };
     assert_eq!(pasted(TerminalView::default()), "ls --a\n");
     assert_eq!(pasted(TerminalView { raw: true, ..TerminalView::default() }), "$ ls --a\n");

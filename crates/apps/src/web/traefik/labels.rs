@@ -140,7 +140,7 @@ impl Declared {
         for head in keys.heads().into_iter().filter(|head| *head != "http") {
             let line = match head {
                 "tls" => Line::lacks("tls.*", api::note!("note.traefik.certificate")),
-                _ => Line::lacks(&format!("{head}.routers"), api::note!("note.traefik.unrouted")),
+                _ => Line::lacks(format!("{head}.routers"), api::note!("note.traefik.unrouted")),
             };
             self.say(line);
         }

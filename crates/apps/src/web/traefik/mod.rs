@@ -183,9 +183,7 @@ impl Traefik {
                 "acme" | "entrypoints" | "defaultentrypoints" | "file" => {
                     Some(Line::ignores(api::note!("note.traefik.first", name)))
                 }
-                _ => {
-                    (self.major != Major::One).then(|| Line::ignores(&format!("providers.{name}")))
-                }
+                _ => (self.major != Major::One).then(|| Line::ignores(format!("providers.{name}"))),
             };
             lacks.iter().for_each(|line| self.log.write(cx, line));
         }

@@ -106,9 +106,9 @@ impl Wish {
         }
         if wish.login && (in_shell || wish.keeps_all) {
             let other = if in_shell { 's' } else { 'E' };
-            return Err(SUDO
-                .wrong(&format!("you may not specify both the -i and -{other} options"))
-                .into());
+            return Err(
+                SUDO.wrong(&format!("you may not specify both the -i and -{other} options"))
+            );
         }
         wish.command = match (wish.login || in_shell, words) {
             (false, []) if !may_be_alone => return Err(SUDO.usage.into()),

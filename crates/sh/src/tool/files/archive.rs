@@ -233,8 +233,8 @@ impl Job<'_> {
                 _ if tests => Ok("/dev/null".to_owned()),
                 _ if shows || file == "-" => Ok("-".to_owned()),
                 Some(plain) if unpacks => Ok(plain),
-                Some(_) => Err((format!("{file} already has .gz suffix -- unchanged").into(), 0)),
-                None if unpacks => Err((format!("{file}: unknown suffix -- ignored").into(), 2)),
+                Some(_) => Err((format!("{file} already has .gz suffix -- unchanged"), 0)),
+                None if unpacks => Err((format!("{file}: unknown suffix -- ignored"), 2)),
                 None => Ok(format!("{file}.gz")),
             };
             if let Err((why, status)) = self.gzip_one(&file, to, unpacks, force, args.has("-k")) {
