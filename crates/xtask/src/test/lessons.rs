@@ -43,7 +43,9 @@ fn prove(run: &Run, files: &[PathBuf]) -> Result<Done> {
 }
 
 fn originals() -> Result<Vec<PathBuf>> {
-    files(Path::new(FOLDER), "md")
+    let mut files = files(Path::new(FOLDER), "md")?;
+    files.retain(|file| !file.ends_with("README.md"));
+    Ok(files)
 }
 
 fn translations() -> Result<Vec<PathBuf>> {

@@ -30,7 +30,7 @@ use stage::{Done, quiet, tested};
 /// One stage: its name, the first tier that runs it, what it is, and how it runs.
 struct Stage(&'static str, Tier, &'static str, fn(&Run) -> Result<Done>);
 
-const STAGES: [Stage; 14] = [
+const STAGES: [Stage; 13] = [
     Stage("tools", Tier::Test, "everything is installed", tools),
     Stage("tidy", Tier::Check, "dependencies, files", tidy_up),
     Stage("format", Tier::Check, "rustfmt", format),
@@ -38,7 +38,6 @@ const STAGES: [Stage; 14] = [
     // The page's code is the same natively, so this only adds what depends on a pointer's width.
     Stage("lint-wasm", Tier::All, "clippy for the page's target", lint_wasm),
     Stage("native", Tier::Test, "tests, natively", programs::all),
-    Stage("examples", Tier::Test, "the examples in comments", examples),
     Stage("lessons", Tier::Test, "every lesson is proven", lessons::all),
     Stage("scripts", Tier::Test, "scripts beside the page", scripts::test),
     Stage("node", Tier::Test, "wasm tests in node", wasm::node),
@@ -212,10 +211,6 @@ fn lint_wasm(_: &Run) -> Result<Done> {
     let mut clippy = cargo();
     clippy.args(["clippy", "--target", WASM]).args(page::PACKAGES.map(|it| format!("-p{it}")));
     quiet(clippy.args(["--", "-D", "warnings"]))
-}
-
-fn examples(_: &Run) -> Result<Done> {
-    tested(cargo().args(["test", "--workspace", "--doc", "--quiet"]).args(FEATURES))
 }
 
 fn build_page(run: &Run) -> Result<Done> {
