@@ -60,7 +60,9 @@ fn a_lesson_changes_its_words_and_keeps_its_work_and_its_names() -> Result<()> {
     let journey = Journey::start()?;
     open(&journey, "?licao=primeira-stack&lang=en")?;
     speaks(&journey, "en")?;
-    run(&journey, "sysctl -a", "not modelled in this lab")?;
+    // A student's own words stay as they are, and the lab's note comes in the reader's language.
+    run(&journey, "echo a etapa foi pulada; sysctl -a", "a etapa foi pulada")?;
+    journey.wait_for_text("[role=log] [data-note]", "not modelled in this lab")?;
     ensure!(!journey.text("[role=log]")?.contains("laboratório"));
 
     open(&journey, &format!("{LESSON}&lang=pt"))?;
