@@ -1,7 +1,7 @@
 //! The lab's own remarks, as data that travels beside a program's output.
 //!
 //! A note names its sentence by a key of the catalogues (`crates/locale/texts`). The lab's state
-//! therefore holds no language, and whoever shows a note words it for the reader.
+//! therefore holds no language, and the page or `enxame` looks the sentence up in the reader's.
 
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;

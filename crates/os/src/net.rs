@@ -214,7 +214,7 @@ pub struct HttpResponse {
     pub body: Vec<u8>,
     /// The certificate of a server that was asked over TLS and speaks it.
     pub certificate: Option<Certificate>,
-    /// What the lab says about the answer. Whoever shows the body shows these beside it.
+    /// The lab's notes about this response. The terminal and the browser show them by the body.
     pub notes: Vec<api::Note>,
 }
 
