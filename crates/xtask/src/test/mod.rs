@@ -18,7 +18,7 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use sweep::{Sweep, Tier};
 
 use crate::common::{WASM, cargo, git, say};
@@ -49,6 +49,9 @@ const STAGES: [Stage; 13] = [
 
 /// Stages that look at what the stage `page` built, and so bring it along.
 const NEED_THE_PAGE: [&str; 2] = ["size", "journeys"];
+
+/// Stages whose tests have names, among which `--only` chooses.
+const HAVE_NAMES: [&str; 3] = ["native", "lessons", "journeys"];
 
 /// The journeys are compiled only with this feature, so that a plain `cargo test` needs no browser.
 const FEATURES: [&str; 2] = ["--features", "enxame-e2e/journeys"];
@@ -150,9 +153,7 @@ struct Row {
 /// `cargo xtask test`
 pub(crate) fn command(flags: flags::Test) -> Result<()> {
     let flags::Test { stage: mut names, all, seed, program, only } = flags;
-    if let Some(name) = names.iter().find(|name| STAGES.iter().all(|stage| stage.0 != *name)) {
-        bail!("no stage `{name}`; there are: {}", STAGES.map(|stage| stage.0).join(" "));
-    }
+    hold_choice(&names, program.is_some(), only.is_some())?;
     if names.iter().any(|name| NEED_THE_PAGE.contains(&name.as_str())) {
         names.push("page".to_owned());
     }
@@ -170,6 +171,20 @@ pub(crate) fn command(flags: flags::Test) -> Result<()> {
     }
     let rows = stages.iter().map(|Stage(name, _, what, work)| run.stage(name, what, || work(&run)));
     run.end(&Vec::from_iter(rows));
+    Ok(())
+}
+
+/// Refuses a stage that does not exist, and an option that one of the stages would ignore.
+fn hold_choice(names: &[String], has_program: bool, has_only: bool) -> Result<()> {
+    if let Some(name) = names.iter().find(|name| STAGES.iter().all(|stage| stage.0 != *name)) {
+        bail!("no stage `{name}`; there are: {}", STAGES.map(|stage| stage.0).join(" "));
+    }
+    let are_among = |stages: &[&str]| {
+        !names.is_empty() && names.iter().all(|name| stages.contains(&name.as_str()))
+    };
+    ensure!(!has_program || are_among(&["native"]), "--program needs the stage `native` alone");
+    let with_names = HAVE_NAMES.join(" ");
+    ensure!(!has_only || are_among(&HAVE_NAMES), "--only needs stages among: {with_names}");
     Ok(())
 }
 
@@ -222,4 +237,21 @@ fn build_page(run: &Run) -> Result<Done> {
 
 fn weigh(_: &Run) -> Result<Done> {
     size::hold(&page::scratch()).map(Done)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_option_that_a_stage_would_ignore_is_refused() {
+        let is_taken = |names: &str, has_program, has_only| {
+            let names = Vec::from_iter(names.split_whitespace().map(str::to_owned));
+            hold_choice(&names, has_program, has_only).is_ok()
+        };
+        assert!(is_taken("", false, false) && is_taken("native", true, true));
+        assert!(is_taken("lessons journeys", false, true));
+        assert!(!is_taken("nativ", false, false) && !is_taken("native lessons", true, false));
+        assert!(!is_taken("", false, true) && !is_taken("native lint", false, true));
+    }
 }
