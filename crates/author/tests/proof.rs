@@ -1,4 +1,4 @@
-//! What a proof tells an author about a lesson's questions.
+//! What a proof tells an author about a lesson.
 
 use author::proof;
 use lesson::Lesson;
@@ -38,4 +38,16 @@ fn an_author_hears_of_choices_that_cannot_happen() {
     let place = misspelt.unwrap_err()[0].place;
     assert!(TEXT.lines().nth(place.line as usize - 1).unwrap().ends_with("/1\""));
     assert_eq!(place.column, 8);
+}
+
+#[test]
+fn a_transcript_may_quote_a_note_in_one_language_or_in_both() {
+    let differs = |quoted: &str| {
+        let text =
+            TEXT.replace("solution\n", &format!("solution\nroot@node1 $ ligar node1\n{quoted}\n"));
+        let found = proof::prove("x.md", &Lesson::parse("x.md", &text).unwrap());
+        found.iter().any(|finding| finding.code == "P206")
+    };
+    assert!(!differs("[..]já está assim") && !differs("já está assim / already so"));
+    assert!(differs("já está assim / not so"));
 }

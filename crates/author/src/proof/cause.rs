@@ -5,6 +5,7 @@ use super::{Run, play};
 use lesson::Step;
 use lesson::checks::claim::{Claim, Cmp, Kind, Line, Object, Response, Rule, Select, Value, Where};
 use lesson::checks::eval::{Scene, typed};
+use lesson::checks::notes::noted;
 use lesson::coaching::common;
 use lesson::coaching::waiting::INTERRUPTED;
 use lesson::format::diagnostic::{Place, meant_or_all, nearest};
@@ -71,12 +72,13 @@ impl Ended {
             && !step.check.lines.iter().flat_map(|line| &line.claims).any(expects)
     }
 
-    /// Whether the line's output is this one, with or without the lab's notes in some language.
+    /// Whether the line's output is this one, with or without the lab's notes: in one language, or
+    /// in both of those that released lessons quote.
     fn shows(&self, expected: &[String]) -> bool {
         let FinishedLine { screen, notes, .. } = &self.line;
-        let noted = |tongue: &locale::Tongue| api::with_notes(screen, notes, &tongue.wording());
+        let worded = Tongue::ALL.iter().map(|it| api::with_notes(screen, notes, &it.wording()));
         matches(expected, screen)
-            || locale::Tongue::ALL.iter().any(|it| matches(expected, &noted(it)))
+            || worded.chain(noted(screen, notes)).any(|text| matches(expected, &text))
     }
 
     /// The command waited for a service until the proof gave it up.

@@ -7,7 +7,7 @@ mod during;
 pub mod errors;
 pub mod eval;
 pub mod facts;
-pub(crate) mod notes;
+pub mod notes;
 pub mod subject;
 pub(crate) mod trial;
 pub mod world;

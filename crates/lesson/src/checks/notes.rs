@@ -8,7 +8,8 @@ use locale::Tongue;
 use shell::Finished;
 
 /// A text that a command printed, followed by its notes, if it has any.
-pub(crate) fn noted(printed: &str, notes: &[Note]) -> Option<String> {
+#[must_use]
+pub fn noted(printed: &str, notes: &[Note]) -> Option<String> {
     let both = |note: &Note| {
         [Tongue::Portuguese, Tongue::English].map(|it| note.worded(&it.wording())).join(" / ")
     };
