@@ -237,7 +237,16 @@ fn endpoint(endpoint: &EndpointSpec) -> Checked {
 
 #[cfg(test)]
 mod tests {
-    use super::cpus;
+    use super::{Resources, cpus, resources};
+
+    #[test]
+    fn the_least_memory_and_processor_that_the_errors_name_are_accepted() {
+        let accepts = |memory_bytes, nano_cpus| {
+            resources(&Resources { memory_bytes, nano_cpus, ..Resources::default() }).is_ok()
+        };
+        assert!(accepts(4 << 20, 1_000_000));
+        assert!(!accepts((4 << 20) - 1, 0) && !accepts(0, 999_999));
+    }
 
     #[test]
     fn cpu_numbers_print_as_in_go() {

@@ -59,6 +59,7 @@ fn first_lesson_by_typing() -> Result<()> {
     // The document alone shows that it is being opened; the program takes that away.
     journey.wait_until("document.getElementById('wait') === null")?;
     crate::see(&journey, "[data-terminal-input]")?;
+    crate::see(&journey, "[data-solution-button]")?;
 
     run(&journey, "node2", "docker run -d -p 5000:5000 sposigor/app-flask-teste:1")?;
     run(&journey, "node2", "docker ps")?;
