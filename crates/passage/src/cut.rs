@@ -1,6 +1,8 @@
 //! Finds the passages of a file: all that a person reads and no machine plays.
 
-use crate::lines::{At, is_choice, is_condition, is_outcome, lines, split_message, strip_comment};
+use crate::lines::{
+    At, is_choice, is_condition, is_outcome, lines, picked, split_message, strip_comment,
+};
 use crate::offset;
 use std::ops::Range;
 

@@ -96,6 +96,19 @@ fn a_changed_sentence_leaves_its_translation_stale_and_a_rewrapped_one_does_not(
 }
 
 #[test]
+fn a_translators_comments_stay_with_their_entries() {
+    let file = words(LESSON, &[("Outra.", "Another.")]).updated(LESSON, "Old:");
+    let entry = file.lines().find(|line| line.ends_with("Another.")).unwrap();
+    let file =
+        format!("# Mine.\n{}\n# The end.\n", file.replace(entry, &format!("# Why.\n{entry}")));
+    assert_eq!(Words::read(&file).unwrap().updated(LESSON, "Old:"), file);
+    let changed = LESSON.replace("Outra.", "Mais uma.");
+    let later = Words::read(&file).unwrap().updated(&changed, "Old:");
+    assert!(later.ends_with(&format!("# Old:\n# Why.\n{entry}\n\n# The end.\n")), "{later}");
+    assert_eq!(Words::read(&later).unwrap().updated(&changed, "Old:"), later);
+}
+
+#[test]
 fn a_long_text_is_wrapped_and_read_as_it_was() {
     let long = "# a \\\\n b ".repeat(40);
     let words = words(LESSON, &[("Outra.", &long)]);

@@ -21,6 +21,8 @@ pub struct Words {
     pub names: Names,
     /// The keys and texts, in the file's order.
     texts: Vec<(String, String)>,
+    /// The translators' comments, each with the key that it stands above; empty for the last ones.
+    comments: Vec<(String, String)>,
 }
 
 impl Words {
@@ -29,8 +31,9 @@ impl Words {
     /// # Errors
     /// The number of the first line that has no key.
     pub fn read(file: &str) -> Result<Self, usize> {
-        let mut words = Self::default();
-        for (key, text) in format::read(file.trim_start_matches('\u{feff}'))? {
+        let file = file.trim_start_matches('\u{feff}');
+        let mut words = Self { comments: comments(file), ..Self::default() };
+        for (key, text) in format::read(file)? {
             match key.strip_prefix(NAME).map(str::trim) {
                 _ if text.is_empty() => {}
                 Some(old) if !old.is_empty() => _ = words.names.0.insert(old.to_owned(), text),
@@ -87,25 +90,55 @@ impl Words {
     }
 
     /// The file for the original as it is today. A passage without a translation has its own text
-    /// in a comment, and stale texts stand last, below the comment `stale`.
+    /// in a comment, and stale texts stand last, below the comment `stale`. A translator's comment
+    /// stays above its entry, or goes to the end if that entry is gone.
     #[must_use]
     pub fn updated(&self, original: &str, stale: &str) -> String {
         let all = passages(original);
-        let names = self.names.iter().map(|(old, new)| format::line(&[NAME, old].concat(), new));
+        let heading = format!("# {stale}\n");
+        let mut comments: Vec<_> = self.comments.iter().filter(|it| it.1 != heading).collect();
+        let mut commented = |key: &str, entry: String| {
+            let own = comments.extract_if(.., |it| it.0 == key).map(|it| it.1.as_str());
+            own.collect::<String>() + &entry
+        };
+        let names = self.names.iter().map(|(old, new)| {
+            let key = [NAME, old].concat();
+            commented(&key, format::line(&key, new))
+        });
         let mut parts = vec![names.collect::<String>()];
         let (mut texts, mut written) = (String::new(), BTreeSet::new());
         for passage in all.iter().filter(|passage| written.insert(passage.key())) {
-            texts += &match self.of(passage) {
-                Some(text) => wrapped(&passage.key(), text),
-                None => format!("# {}\n{} =\n", passage.text.replace('\\', "\\\\"), passage.key()),
+            let key = passage.key();
+            let entry = match self.of(passage) {
+                Some(text) => wrapped(&key, text),
+                None => format!("# {}\n{key} =\n", passage.text.replace('\\', "\\\\")),
             };
+            texts += &commented(&key, entry);
         }
         parts.push(texts);
-        let old: String = self.stale(&all).map(|(key, text)| wrapped(key, text)).collect();
-        parts.extend((!old.is_empty()).then(|| format!("# {stale}\n{old}")));
+        let old = self.stale(&all).map(|(key, text)| commented(key, wrapped(key, text)));
+        let old: String = old.collect();
+        parts.extend((!old.is_empty()).then(|| heading.clone() + &old));
+        parts.push(comments.iter().map(|it| it.1.as_str()).collect());
         parts.retain(|part| !part.is_empty());
         parts.join("\n")
     }
+}
+
+/// The comment lines of a file with the key below each. The original's text, which
+/// [`Words::updated`] puts above its own key, is no translator's comment.
+fn comments(file: &str) -> Vec<(String, String)> {
+    let (mut all, mut below) = (Vec::new(), "");
+    for line in file.lines().rev() {
+        match line.strip_prefix('#') {
+            Some(text) if crate::cut::key(&text.trim().replace("\\\\", "\\")) == below => {}
+            Some(_) => all.push((below.to_owned(), format!("{line}\n"))),
+            None if line.starts_with(' ') => {}
+            None => below = line.split_once(" =").map_or(below, |(key, _)| key),
+        }
+    }
+    all.reverse();
+    all
 }
 
 /// An entry, broken at single spaces, which are all that reading puts back.
