@@ -115,8 +115,7 @@ fn two_tabs_do_not_write_over_each_other() -> Result<()> {
 
     journey.switch_to(&first)?;
     run(&journey, "echo de novo", "de novo")?;
-    journey.wait_for_text(".time", "Aberto em outra aba")?;
-    journey.click("[data-way-out]")?;
+    journey.wait_for_text("[data-notice]", "outra aba")?;
     journey.wait_until("document.querySelector('[data-saved]').dataset.saved === 'true'")?;
     // what the other tab did lies beside it
     journey.click("[data-notice] [data-do]")?;

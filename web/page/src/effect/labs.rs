@@ -338,6 +338,7 @@ impl Effects {
 
     /// Keeps a change of the work in the lab that the simulator is in.
     pub(super) fn keep_change(&mut self, change: Keep) {
+        let works_on = matches!(&change, Keep::Act(act) if act.deed.runs());
         let Open { journal, work, command, .. } = &mut self.labs[0];
         match change {
             Keep::Act(act) => {
@@ -365,6 +366,10 @@ impl Effects {
                 let whole = work.clone();
                 self.put_beside(&whole);
             }
+        }
+        if works_on {
+            // Whoever goes on working in this tab must not lose that work at a reload.
+            self.keep_here();
         }
         self.labs[0].describe();
     }
