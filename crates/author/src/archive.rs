@@ -14,7 +14,7 @@ const MOST_ALL: usize = 256_000_000;
 /// A file's path, and its bytes or why they cannot be read.
 pub type Unpacked = (String, Result<Vec<u8>, String>);
 
-/// The files of an archive whose names are `wanted`.
+/// The entries of an archive whose names are `wanted`. A folder's name ends in a slash.
 ///
 /// # Errors
 /// When the bytes are no whole archive: a sentence says so.
@@ -24,7 +24,7 @@ pub fn unpack(bytes: &[u8], wanted: fn(&str) -> bool) -> Result<Vec<Unpacked>, S
     let (mut entries, mut files, mut left) = (archive.entries(), Vec::new(), MOST_ALL);
     while let Some(entry) = entries.next_entry().map_err(damaged)? {
         let path = decode(entry.file_path().as_bytes()).unwrap_or_default();
-        if entry.is_dir() || !wanted(&path) {
+        if !wanted(&path) {
             continue;
         }
         let packed = archive.get_entry(entry.wayfinder()).map_err(damaged)?.data();
@@ -51,6 +51,10 @@ pub fn pack(files: &[(String, Vec<u8>)]) -> Result<Vec<u8>, String> {
     let write = || -> Result<Vec<u8>, rawzip::Error> {
         let mut archive = ZipArchiveWriter::new(Vec::new());
         for (name, bytes) in files {
+            if name.ends_with('/') {
+                archive.new_dir(name.as_str()).create()?;
+                continue;
+            }
             let (mut entry, config) = archive.new_file(name.as_str()).start()?;
             let mut data = config.wrap(&mut entry);
             data.write_all(bytes)?;

@@ -6,7 +6,7 @@ use crate::clock;
 use crate::teach::{Table, lesson_text};
 use anyhow::{Context, Result, ensure};
 use author::Graded;
-use author::class::{Class, Report, Row, belongs, has_ending};
+use author::class::{Class, Report, Row, has_ending, is_visible};
 use lesson::format::exam::plain_identity;
 use locale::{say, text};
 use serde_json::{Value, json};
@@ -15,7 +15,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
-/// Grades files, and every `.json` and `.zip` under folders. Whether nothing was remarked.
+/// Grades files, and the works and archives under folders. Whether nothing was remarked.
 ///
 /// # Errors
 /// When a folder cannot be read. A file that is no work says so in its place.
@@ -28,22 +28,20 @@ pub fn run(out: &mut impl Write, table: Table, lessons: &Path, paths: &[PathBuf]
         } else {
             text!("enxame.grade.no-file").read()
         };
-        class.add(&file.display().to_string(), bytes.as_deref().map_err(|_| why));
+        let add = if paths.contains(&file) { Class::add_named } else { Class::add };
+        add(&mut class, &file.display().to_string(), bytes.as_deref().map_err(|_| why));
     }
-    ensure!(
-        class.progress().1 > 0,
-        say!("enxame.error.no-work-files", paths = format!("{paths:?}"))
-    );
+    ensure!(!class.is_empty(), say!("enxame.error.no-work-files", paths = format!("{paths:?}")));
     let start = Instant::now();
     let course = |file: &str| lesson_text(file, lessons);
     while class.step(&course, u64::try_from(start.elapsed().as_millis())?) {}
     let report = class.report();
     match table {
         Table::Json => report.rows.iter().try_for_each(|row| writeln!(out, "{}", as_json(row)))?,
-        Table::Csv => out.write_all(report.csv().as_bytes())?,
+        Table::Csv(decimal) => out.write_all(report.csv(decimal).as_bytes())?,
         Table::Moodle => {
-            // This sheet has no place for a remark, and an empty cell looks like a missing work.
-            for row in report.rows.iter().filter(|row| row.graded.is_err()) {
+            // This sheet has no place for a remark.
+            for row in report.rows.iter().filter(|row| !row.remarks.is_empty()) {
                 writeln!(std::io::stderr(), "{}: {}", row.file, row.remarks.join(" "))?;
             }
             out.write_all(report.moodle().as_bytes())?;
@@ -72,7 +70,7 @@ pub fn run(out: &mut impl Write, table: Table, lessons: &Path, paths: &[PathBuf]
 /// The teacher's folder comes first, so its lessons count before one that a learner handed in.
 fn files(lessons: &Path, paths: &[PathBuf]) -> Result<Vec<PathBuf>> {
     let own = fs::read_dir(lessons).into_iter().flatten().flatten().map(|entry| entry.path());
-    let is_lesson = |name: &str| belongs(name) && has_ending(name, "md");
+    let is_lesson = |name: &str| is_visible(name) && has_ending(name, "md");
     let mut own: Vec<PathBuf> = own.filter(|file| is_lesson(&file.to_string_lossy())).collect();
     own.sort();
     let mut files = Vec::new();
@@ -89,7 +87,7 @@ fn collect(path: &Path, named: bool, files: &mut Vec<PathBuf>) -> Result<()> {
         for entry in fs::read_dir(path)? {
             collect(&entry?.path(), false, files)?;
         }
-    } else if named || belongs(&path.to_string_lossy()) {
+    } else if named || is_visible(&path.to_string_lossy()) {
         files.push(path.to_owned());
     }
     Ok(())

@@ -121,6 +121,9 @@ pub enum Teach {
         json: bool,
         #[arg(long, help = say!("enxame.help.grade.csv"))]
         csv: bool,
+        #[arg(long, requires = "csv", value_parser = ["comma", "point"])]
+        #[arg(help = say!("enxame.help.grade.decimal"))]
+        decimal: Option<String>,
         #[arg(long, conflicts_with_all = ["json", "csv"])]
         #[arg(help = say!("enxame.help.grade.certificates"))]
         certificates: bool,
@@ -146,8 +149,8 @@ pub enum Table {
     Human,
     /// One JSON object a file.
     Json,
-    /// Values between semicolons, with a head.
-    Csv,
+    /// A spreadsheet with a row a work.
+    Csv(Decimal),
     /// A page to print.
     Certificates,
     /// A row a student and a column a lesson.
@@ -240,10 +243,21 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
             };
             deliver(out, output.as_deref(), &text)?;
         }
-        Teach::Grade { json, csv, certificates, moodle, student, lessons, output, paths } => {
+        Teach::Grade {
+            json,
+            csv,
+            decimal,
+            certificates,
+            moodle,
+            student,
+            lessons,
+            output,
+            paths,
+        } => {
+            let sign = |word: String| if word == "point" { Decimal::Point } else { Decimal::Comma };
             let table = match (json, csv) {
                 (true, _) => Table::Json,
-                (_, true) => Table::Csv,
+                (_, true) => Table::Csv(decimal.map_or_else(Decimal::usual, sign)),
                 _ if certificates => Table::Certificates,
                 _ if moodle => Table::Moodle,
                 _ => student.map_or(Table::Human, Table::Student),

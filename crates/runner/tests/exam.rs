@@ -10,8 +10,9 @@ use lesson::work::{Act, Date, Deed, Head, Record, Student, Work, replay};
 use rayon::prelude::*;
 use shell::DeskInput;
 use std::fs;
+use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
 
 const BEGUN: Date = Date { ms: 1_798_336_800_000, zone: -180 };
 
@@ -206,4 +207,37 @@ fn a_platforms_archive_gives_a_row_a_student_and_a_column_a_lesson() {
     let lesson = Lesson::parse("prova.md", &exam).unwrap().for_seed(sits(&exam, 1, 9).head.seed);
     assert_eq!(trail.drawn, draw::worded(&lesson.drawn));
     assert_eq!((trail.commands.len(), trail.answers.len()), (2, 1));
+}
+
+/// Whether `enxame play` took these lines in the exam, and all that it said.
+fn played(flags: &[&str], lines: &str) -> (bool, String) {
+    let mut play = Command::new(env!("CARGO_BIN_EXE_enxame"));
+    play.args(["play", "--lang", "pt"]).arg(folder().join("prova.md")).args(flags);
+    let play = play.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut child = play.spawn().unwrap();
+    // A program that refuses its flags reads nothing.
+    let _ = child.stdin.take().unwrap().write_all(lines.as_bytes());
+    let ran = child.wait_with_output().unwrap();
+    (ran.status.success(), String::from_utf8([ran.stdout, ran.stderr].concat()).unwrap())
+}
+
+#[test]
+fn an_exam_in_the_terminal_refuses_a_slip_takes_a_correction_and_gives_no_advice() {
+    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("exam-in-the-terminal.json");
+    let _ = fs::remove_file(&file);
+    let save = file.to_str().unwrap();
+    let lines = "pular\nanswer memorai\nanswer imagem\nanswer memoria\nanswer memoria\n@wait 2m\n";
+    let (_, said) = played(&["--name", "Ana", "--save", save], lines);
+    assert!(said.contains("pular") && said.contains("«memorai» não é uma das opções"), "{said}");
+    assert!(!said.lines().any(|line| line.starts_with('»')), "{said}");
+    let work = Work::from_text(&fs::read_to_string(&file).unwrap()).unwrap();
+    let answers = work.acts.iter().filter_map(|act| match &act.deed {
+        Deed::Answer { value, .. } => Some(value.as_str()),
+        Deed::Input(_) | Deed::Hint | Deed::Skip => None,
+    });
+    assert_eq!(Vec::from_iter(answers), ["imagem", "memoria", "memoria"]);
+
+    let (is_taken, said) = played(&["--name", "Bia", "--save", save], "");
+    assert!(!is_taken && said.contains("o trabalho de «Ana»"), "{said}");
+    assert!(played(&["--name", "ana", "--save", save], "").0);
 }

@@ -3,7 +3,7 @@
 
 use author::class::Class;
 use author::skeleton;
-use lesson::work::{Act, Deed, Head, Work};
+use lesson::work::{Act, Deed, Head, Student, Work};
 use serde_json::Value;
 use shell::DeskInput;
 use std::fs;
@@ -76,6 +76,67 @@ fn a_class_is_counted_in_the_teachers_text() {
     assert!(csv.starts_with("\u{feff}nome;lição;passou;de;"), "{csv}");
     assert!(csv.contains("\r\nAna;Três;1;1;0;1;0;;./ana.json;\"10,0\";;2;2;;0;0;;\r\n"), "{csv}");
     assert_eq!(csv.lines().count(), 8, "{csv}");
+}
+
+#[test]
+fn every_folder_of_moodles_archive_gets_a_row() {
+    let text = skeleton("aula", "Três");
+    let of = |name: &str| work("aula.md", &text, &[CREATE]).signed(name, 1).to_text();
+    let handed = [
+        ("Ana", "a.txt", of("Ana")),
+        ("Ana", "tela.png", "PNG".into()),
+        ("Bia", "a.json.txt", of("Bia")),
+        ("Caio", "trabalho", of("Caio")),
+        ("Davi", "a.md", of("Davi")),
+        ("Eva", "relatorio.docx", "PK".into()),
+        ("Gil", "work.json", String::new()),
+        ("Ivo", "work.txt", of("Ivo").chars().take(900).collect()),
+        ("Lia", "", String::new()),
+    ];
+    let path = |name, file| format!("{name}_7_assignsubmission_file/{file}");
+    let packed = handed.map(|(name, file, text)| (path(name, file), text.into_bytes()));
+    let files = [
+        ("aula.md", text.clone().into()),
+        ("figuras/rede.png", "PNG".into()),
+        ("turma.zip", author::archive::pack(&packed).unwrap()),
+    ];
+    let sheet = "ID number,Nome,Três\r\n,Ana,10.0\r\n,Bia,10.0\r\n,Caio,10.0\r\n,Davi,10.0\r\n\
+                 ,Eva,\r\n,Gil,\r\n,Ivo,\r\n,Lia,\r\n";
+    assert_eq!(grade("moodle", &files, &["--moodle"]), (1, sheet.into()));
+    let (_, told) = grade("moodle", &files, &[]);
+    for words in ["só relatorio.docx", "arquivo cortado", "a pasta está vazia"] {
+        assert!(told.contains(words), "{words}\n{told}");
+    }
+    assert!(!told.contains(".png"), "{told}");
+}
+
+#[test]
+fn two_students_with_one_id_both_appear_and_one_student_with_two_spellings_once() {
+    let text = skeleton("aula", "Três");
+    let sheet = |names: [&str; 2]| {
+        let of = |name| work("aula.md", &text, &[CREATE]).signed(Student::new(name, "26"), 1);
+        let [a, b] = names.map(|name| of(name).to_text().into_bytes());
+        grade(
+            "ids",
+            &[("aula.md", text.clone().into()), ("a.json", a), ("b.json", b)],
+            &["--moodle"],
+        )
+    };
+    let head = "ID number,Nome,Três\r\n";
+    let both = format!("{head}26,Student A,10.0\r\n26,Student B,10.0\r\n");
+    assert_eq!(sheet(["Student A", "Student B"]), (1, both));
+    assert_eq!(sheet(["João", "joao Lima"]), (0, format!("{head}26,João,10.0\r\n")));
+}
+
+#[test]
+fn a_teacher_chooses_the_decimal_sign() {
+    let text = skeleton("aula", "Três");
+    let work = work("aula.md", &text, &[CREATE]).signed("Ana", 1).to_text();
+    let files = [("aula.md", text.into()), ("a.json", work.into())];
+    let sheet =
+        |more: &[&str]| grade("decimal", &files, &[&["--csv", "--lang=es"], more].concat()).1;
+    assert!(sheet(&[]).contains(";./a.json;\"10,0\";"));
+    assert!(sheet(&["--decimal", "point"]).contains(",./a.json,10.0,"));
 }
 
 #[test]

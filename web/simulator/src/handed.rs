@@ -1,7 +1,7 @@
 //! Files that a person handed in: put on a machine, or counted as a class.
 
 use super::{Runner, host};
-use author::class::{Class, Report, has_ending};
+use author::class::{Class, Decimal, Report, has_ending};
 use gloo_timers::future::TimeoutFuture;
 use lesson::work::Deed;
 use locale::text;
@@ -56,7 +56,10 @@ impl Runner {
     pub(super) fn export(&mut self, export: &Export) {
         let report = self.folder.report.borrow().clone();
         match export {
-            Export::Works => self.offer(text!("page.file.class").read(), &report.csv()),
+            Export::Works(decimal) => {
+                let sheet = report.csv(decimal.unwrap_or_else(Decimal::usual));
+                self.offer(text!("page.file.class").read(), &sheet);
+            }
             Export::Moodle => self.offer(text!("page.file.grades").read(), &report.moodle()),
             Export::Certificates(today) => {
                 self.offer(
@@ -134,8 +137,9 @@ async fn count(files: Vec<Read>, outdated: Rc<Cell<bool>>, news: Box<dyn Fn(Coun
     };
     show(Counted::Running(0, files.len()));
     let mut class = Class::default();
-    for Read { path, bytes } in files {
-        class.add(&path, bytes.as_deref().map_err(String::as_str));
+    for file in files {
+        let add = if file.in_folder() { Class::add } else { Class::add_named };
+        add(&mut class, &file.path, file.bytes.as_deref().map_err(String::as_str));
         TimeoutFuture::new(0).await;
     }
     let mut texts = BTreeMap::new();

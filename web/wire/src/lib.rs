@@ -281,7 +281,8 @@ pub enum Origin {
 /// The files that are made of a counted class.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Export {
-    Works,
+    /// With another decimal sign than that of the language, if one is given.
+    Works(Option<author::class::Decimal>),
     Moodle,
     /// With today's date, as it is to be read.
     Certificates(String),

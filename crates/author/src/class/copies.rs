@@ -21,6 +21,8 @@ pub(super) enum Likeness {
     Draw,
     /// The other one is like this one, and says that it was first this learner's.
     Source,
+    /// They have the same e-mail or number under different names.
+    Key,
 }
 
 /// Notes in each row the files of other learners whose work is like its own.
@@ -40,7 +42,10 @@ pub(super) fn mark(works: &[&Work], rows: &mut [Row]) {
             let is_same_draw = !row.id.is_empty()
                 && (&row.id, work.head.seed) == (&other.id, theirs.head.seed)
                 && (row.differs || is_same_start);
-            let likeness = match (is_same_log(log, their_log), is_same_draw) {
+            // Piped lines come at the same instants for everybody, and a copy keeps its draw.
+            let has_draws = row.graded.as_ref().is_ok_and(|it| !it.trail.drawn.is_empty());
+            let may_be_copy = !has_draws || work.head.seed == theirs.head.seed;
+            let likeness = match (may_be_copy && is_same_log(log, their_log), is_same_draw) {
                 (false, false) => return None,
                 _ if began(work, row) && began(theirs, row) && !began(theirs, other) => {
                     Likeness::Source
@@ -53,7 +58,7 @@ pub(super) fn mark(works: &[&Work], rows: &mut [Row]) {
         like.collect()
     };
     let found: Vec<_> = all().map(like).collect();
-    rows.iter_mut().zip(found).for_each(|(row, like)| row.like = like);
+    rows.iter_mut().zip(found).for_each(|(row, like)| row.like.extend(like));
 }
 
 /// Whether a work says that it was first signed by the learner of a row.

@@ -29,7 +29,7 @@ pub enum Edition {
 /// A text of a lesson, with what tells the lesson.
 #[derive(Debug)]
 pub(super) struct Own {
-    file: String,
+    pub(super) file: String,
     text: String,
     id: String,
     title: String,

@@ -5,46 +5,34 @@ mod certificate;
 mod copies;
 mod edition;
 pub(crate) mod grade;
+mod handed;
 mod remarks;
 mod report;
 mod spreadsheet;
 mod trail;
 
 pub use edition::Edition;
+pub use handed::{has_ending, is_visible, may_hold_work};
 pub use report::{Report, Row, Sheet, Total};
+pub use spreadsheet::Decimal;
 pub use trail::Trail;
 
 use crate::archive;
 use crate::class::grade::{Graded, Remark};
 use edition::{Other, Own, Plan};
+use handed::base;
 use lesson::format::course;
 use lesson::format::encoding::decode;
 use lesson::work::{self, Work, WorkError};
 use lesson::work::{Replay, ReplayError};
 use locale::{Tongue, say};
+use std::collections::BTreeMap;
 
 /// Real milliseconds that one replay may take; the rest of the class does not wait for it.
 const LIMIT_MS: u64 = 20_000;
 
 /// Gives a file of the course's folder, former editions too.
 pub type Course<'c> = &'c dyn Fn(&str) -> Option<String>;
-
-/// Whether a file that lies in a class's folder is a work, a lesson or an archive, by its name.
-#[must_use]
-pub fn belongs(file: &str) -> bool {
-    // macOS leaves a hidden twin beside each file of an archive.
-    !base(file).starts_with('.') && ["json", "md", "zip"].iter().any(|it| has_ending(file, it))
-}
-
-/// Whether a file's name ends so behind its last dot, in capitals or not.
-#[must_use]
-pub fn has_ending(file: &str, ending: &str) -> bool {
-    file.rsplit_once('.').is_some_and(|(_, own)| own.eq_ignore_ascii_case(ending))
-}
-
-fn base(file: &str) -> &str {
-    file.rsplit(['/', '\\']).next().unwrap_or(file)
-}
 
 /// A class that is being counted.
 #[derive(Debug, Default)]
@@ -56,6 +44,8 @@ pub struct Class {
     order: Vec<String>,
     /// Each work with its file, or why the file has none.
     works: Vec<(String, Result<Work, String>)>,
+    /// The names of the files that are no works, by the beginning of the paths of one student.
+    others: BTreeMap<String, Vec<String>>,
     /// A row for each of the first works.
     rows: Vec<Row>,
     count: Option<Count>,
@@ -63,7 +53,7 @@ pub struct Class {
 
 impl Class {
     /// Takes a file of works, a lesson or the course of the teacher, or an archive of such files.
-    /// Of two texts of a lesson the first counts.
+    /// Of two texts of a lesson the first counts. A work is known by its content.
     pub fn add(&mut self, file: &str, bytes: Result<&[u8], &str>) {
         self.add_within(0, file, bytes);
     }
@@ -72,7 +62,7 @@ impl Class {
     fn add_within(&mut self, archives: u8, file: &str, bytes: Result<&[u8], &str>) {
         // A platform packs the archives that learners have handed in.
         if let Some(bytes) = bytes.ok().filter(|_| has_ending(file, "zip") && archives < 2) {
-            match archive::unpack(bytes, belongs) {
+            match archive::unpack(bytes, is_visible) {
                 Ok(files) if files.is_empty() => self.refuse(file, say!("class.file.empty-zip")),
                 Ok(files) => files.into_iter().for_each(|(path, bytes)| {
                     let bytes = bytes.as_deref().map_err(String::as_str);
@@ -87,14 +77,63 @@ impl Class {
                 let (course, _) = lesson::Course::read(file, &text, &|_| true);
                 self.order.extend(course.lessons().map(|file| base(file).to_owned()));
             }
+            Ok(text) if is_work(&text) => self.add_works(file, Ok(text)),
             Ok(text) if has_ending(file, "md") => {
+                let lesson = Own::read(file, text).filter(Own::can_grade);
+                if lesson.is_none() || handed::submission(file).is_some() {
+                    self.add_other(archives, file);
+                }
                 let lessons = if archives == 0 { &mut self.own } else { &mut self.packed };
-                lessons.extend(Own::read(file, text).filter(Own::can_grade));
+                lessons.extend(lesson);
             }
-            text => match text.and_then(|text| works_in(&text)) {
-                Ok(works) => self.works.extend(works.into_iter().map(|w| (file.into(), Ok(w)))),
-                Err(why) => self.refuse(file, why),
-            },
+            text if ["json", "zip"].iter().any(|it| has_ending(file, it)) => {
+                self.add_works(file, text);
+            }
+            Ok(_) | Err(_) => self.add_other(archives, file),
+        }
+    }
+
+    /// Takes a file that was named as a work, so it gets a row whatever it holds.
+    pub fn add_named(&mut self, file: &str, bytes: Result<&[u8], &str>) {
+        let known = self.works.len();
+        self.add(file, bytes);
+        if self.works.len() == known && !has_ending(file, "md") && !has_ending(file, "zip") {
+            self.add_works(file, bytes.map_err(str::to_owned).and_then(decode));
+        }
+    }
+
+    fn add_works(&mut self, file: &str, text: Result<String, String>) {
+        match text.and_then(|text| works_in(&text)) {
+            Ok(works) => self.works.extend(works.into_iter().map(|it| (file.into(), Ok(it)))),
+            Err(why) => self.refuse(file, why),
+        }
+    }
+
+    /// Notes a file that is no work, or a folder of an archive. What lies about in the teacher's
+    /// own folders is nobody's.
+    fn add_other(&mut self, archives: u8, file: &str) {
+        let packed = (archives > 0).then(|| handed::folder(file));
+        if let Some(owner) = handed::submission(file).or(packed) {
+            let name = Some(base(file).to_owned()).filter(|name| !name.is_empty());
+            self.others.entry(owner.to_owned()).or_default().extend(name);
+        }
+    }
+
+    /// Gives a row to each student who has handed in no work, but other files or an empty folder.
+    fn refuse_others(&mut self) {
+        let others = std::mem::take(&mut self.others);
+        // The folders within a folder come first, and their rows also stand for it.
+        for (owner, names) in others.into_iter().rev() {
+            let is_lessons = || self.packed.iter().any(|it| it.file.starts_with(&owner));
+            let has_row = self.works.iter().any(|(file, _)| file.starts_with(&owner));
+            if has_row || names.is_empty() && is_lessons() {
+                continue;
+            }
+            let why = match names.as_slice() {
+                [] => say!("class.file.empty-folder"),
+                names => say!("class.file.only-others", files = report::plain(&names.join(", "))),
+            };
+            self.refuse(&owner, why);
         }
     }
 
@@ -117,9 +156,16 @@ impl Class {
         (self.rows.len(), self.works.len())
     }
 
+    /// Whether nobody has handed in anything.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.works.is_empty() && self.others.is_empty()
+    }
+
     /// Counts for one event of a lab; `ms` is the real time spent on the class so far. Whether
     /// there is more to count.
     pub fn step(&mut self, course: Course<'_>, ms: u64) -> bool {
+        self.refuse_others();
         let Some((file, work)) = self.works.get(self.rows.len()) else { return false };
         let counted = match (work, &mut self.count) {
             (Err(why), _) => Err(why.clone()),
@@ -149,6 +195,12 @@ impl Class {
         copies::mark(&works, &mut self.rows);
         Report::new(self.rows, &self.order)
     }
+}
+
+/// Whether a text is meant as a work, even if it is cut off or damaged.
+#[must_use]
+pub fn is_work(text: &str) -> bool {
+    text.trim_start().starts_with('{') && text.contains("\"enxame\":")
 }
 
 fn works_in(text: &str) -> Result<Vec<Work>, String> {

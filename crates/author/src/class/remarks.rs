@@ -13,6 +13,10 @@ impl Row {
         };
         out.extend(self.files(Likeness::Log).map(|files| say!("class.remark.copy", files)));
         out.extend(self.files(Likeness::Draw).map(|files| say!("class.remark.same-draw", files)));
+        let key = super::report::plain(&self.key);
+        out.extend(
+            self.files(Likeness::Key).map(|files| say!("class.remark.same-key", key, files)),
+        );
         // Whoever is stuck may look at a solution; a work that is mostly made of them is named.
         if let Some(graded) =
             self.graded.as_ref().ok().filter(|it| 2 * it.solutions() > it.steps.len())

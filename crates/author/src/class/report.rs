@@ -1,9 +1,10 @@
 //! A counted class: by work, by lesson, and by learner.
 
-use super::base;
 use super::copies::Likeness;
 use super::edition::{Edition, Plan};
+use super::handed::{base, name_in};
 use crate::Graded;
+use lesson::format::exam::plain_identity;
 use lesson::work::Work;
 use locale::{say, text};
 use serde::{Deserialize, Serialize};
@@ -39,6 +40,8 @@ pub struct Row {
     pub(super) like: Vec<(Likeness, String)>,
     /// Whether the lesson draws different values for each learner.
     pub(super) differs: bool,
+    /// Whether the learner has written the name.
+    pub(super) is_signed: bool,
     /// Who first signed the work, or began the exam.
     pub(super) begun_by: String,
     /// The lesson's id, which its editions and translations share.
@@ -49,16 +52,6 @@ pub struct Row {
     pub(super) print: u64,
     /// Equal for all works of a learner: the key, the signed name, or else the file.
     pub(super) person: String,
-}
-
-/// A learner's name from a file's path. The page's own names tell nothing; a school's platform then
-/// has a folder for each learner.
-fn name_in(file: &str) -> &str {
-    let mut parts = file.rsplit(['/', '\\']);
-    let name = parts.next().unwrap_or(file);
-    let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
-    let ours = matches!(stem, "enxame" | "enxame-trabalho" | "enxame-work" | "enxame-trabajo");
-    parts.next().filter(|folder| ours && !folder.starts_with('.')).unwrap_or(stem)
 }
 
 /// Makes a stranger's text safe to print on a teacher's terminal.
@@ -86,6 +79,7 @@ impl Row {
             name: plain(signed.unwrap_or_else(|| name_in(file))),
             key: work.and_then(|work| work.key.clone()).unwrap_or_default(),
             differs: lesson.is_some_and(|it| it.seed.is_none() || !it.draws.is_empty()),
+            is_signed: signed.is_some(),
             begun_by: plain(
                 work.and_then(|it| it.record.student.as_ref()).map_or("", |it| &it.name),
             ),
@@ -123,7 +117,7 @@ impl Row {
         self.graded.as_ref().ok()?.steps.iter().position(|step| !step.passed)
     }
 
-    /// The files of other learners with the same commands, or with the same draw.
+    /// The files of other learners with the same commands, the same draw or the same key.
     pub fn like(&self) -> impl Iterator<Item = &str> {
         self.like.iter().map(|(_, file)| file.as_str())
     }
@@ -133,7 +127,7 @@ impl Row {
 pub(super) fn join_people(rows: &mut [Row]) {
     let keyed = rows.iter().filter(|row| !row.key.is_empty());
     let keys: Vec<_> = keyed.map(|row| (row.person.clone(), row.key.clone())).collect();
-    for row in rows {
+    for row in &mut *rows {
         let mut own = keys.iter().filter(|(name, _)| *name == row.person).map(|(_, key)| key);
         let only = own.next().filter(|first| own.all(|other| other.eq_ignore_ascii_case(first)));
         if let Some(key) = only.filter(|_| row.key.is_empty()) {
@@ -143,6 +137,25 @@ pub(super) fn join_people(rows: &mut [Row]) {
             row.person = row.key.to_lowercase();
         }
     }
+    let keyed: Vec<Row> = rows.iter().filter(|row| !row.key.is_empty()).cloned().collect();
+    for row in rows {
+        let same_key = || keyed.iter().filter(|it| it.key.eq_ignore_ascii_case(&row.key));
+        let others = same_key().filter(|it| !may_be_one(it, row)).map(|it| it.file.clone());
+        let others: Vec<String> = others.collect();
+        if !others.is_empty() {
+            row.person = [row.person.as_str(), &plain_identity(&row.name)].join(" ");
+            row.like.extend(others.into_iter().map(|file| (Likeness::Key, file)));
+        }
+    }
+}
+
+/// Whether two rows may be of one person, who has once left out a part of the name, or all of it.
+fn may_be_one(one: &Row, other: &Row) -> bool {
+    let words = |row: &Row| Vec::from_iter(row.name.split_whitespace().map(plain_identity));
+    let is_within = |short: &Row, long: &Row| {
+        !short.is_signed || words(short).iter().all(|word| words(long).contains(word))
+    };
+    is_within(one, other) || is_within(other, one)
 }
 
 /// The counted works of one lesson that have the same steps.

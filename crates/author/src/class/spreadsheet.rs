@@ -2,14 +2,36 @@
 
 use super::report::{Report, Sheet, group};
 use crate::Graded;
-use locale::text;
+use locale::{Tongue, text};
+use serde::{Deserialize, Serialize};
+
+/// The decimal sign of a sheet. It also decides the separator, because Excel parts cells at `;`
+/// where the comma is the decimal sign.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Decimal {
+    /// `7,5`, as in Brazil and Spain.
+    Comma,
+    /// `7.5`, as in Mexico and in English.
+    Point,
+}
+
+impl Decimal {
+    /// The usual one of the reader's language.
+    #[must_use]
+    pub fn usual() -> Self {
+        if Tongue::reader() == Tongue::English { Self::Point } else { Self::Comma }
+    }
+
+    fn mark(self, tenths: usize) -> String {
+        format!("{}{}{}", tenths / 10, if self == Self::Comma { ',' } else { '.' }, tenths % 10)
+    }
+}
 
 impl Report {
-    /// A row a work. Excel parts cells at `;` where the comma is the decimal sign, knows UTF-8 only
-    /// by its mark, and would take `3/7` for a date.
+    /// A row a work. Excel knows UTF-8 only by its mark, and would take `3/7` for a date.
     #[must_use]
-    pub fn csv(&self) -> String {
-        let separator = text!("class.csv-separator").read();
+    pub fn csv(&self, decimal: Decimal) -> String {
+        let separator = if decimal == Decimal::Comma { ";" } else { "," };
         let head = text!("class.csv-head").read().replace(';', separator);
         let mut out = format!("\u{feff}{head}\r\n");
         for row in &self.rows {
@@ -26,7 +48,7 @@ impl Report {
                 number(|g| g.seconds.to_string()),
                 cell(&[&row.remarks[..], &row.notes].concat().join("; ")),
                 cell(&row.file),
-                cell(&row.mark),
+                cell(&row.tenths().map(|it| decimal.mark(it)).unwrap_or_default()),
                 cell(row.stuck_at().and_then(|at| row.headings.get(at)).map_or("", String::as_str)),
                 total.map(|total| total.passed.to_string()).unwrap_or_default(),
                 total.map(|total| total.steps.to_string()).unwrap_or_default(),
@@ -44,10 +66,17 @@ impl Report {
 
     /// A row a learner and a column a lesson, as Moodle imports grades: commas, UTF-8 without a
     /// mark, and a decimal point. A lesson that was not begun has no grade. Learners without a key
-    /// come last, for the teacher to fill in.
+    /// come last, for the teacher to fill in, and so do those of whom nothing could be counted.
     #[must_use]
     pub fn moodle(&self) -> String {
         let mut people = group(&self.rows, |one, other| one.person == other.person);
+        for row in self.rows.iter().filter(|row| row.graded.is_err()) {
+            let is_theirs =
+                |it: &Sheet<'_>| it.first.person == row.person || it.first.name == row.name;
+            if !people.iter().any(is_theirs) {
+                people.push(Sheet { first: row, rows: Vec::new() });
+            }
+        }
         people.sort_by_key(|own| (own.first.key.is_empty(), own.first.name.to_lowercase()));
         let mut keys = people.iter().map(|own| &own.first.key).filter(|key| !key.is_empty());
         let by_mail = keys.any(|key| key.contains('@'));
@@ -60,7 +89,7 @@ impl Report {
         for Sheet { first, rows } in people {
             let mark = |id: &String| {
                 let best = rows.iter().filter(|row| row.id == *id).filter_map(|row| row.tenths());
-                best.max().map(|it| format!("{}.{}", it / 10, it % 10)).unwrap_or_default()
+                best.max().map(|it| Decimal::Point.mark(it)).unwrap_or_default()
             };
             let who = [cell(&first.key), cell(&first.name)].into_iter();
             lines.push(who.chain(self.lessons.iter().map(mark)).collect::<Vec<_>>());

@@ -1,6 +1,7 @@
 //! A question of a lesson: an `ask` block as a value.
 
 use crate::checks::claim::{Check, Claim, Rule, Value};
+use crate::checks::eval::bare;
 use crate::format::diagnostic::{Findings, Place};
 use crate::format::grammar::{Lines, outcomes};
 use locale::say;
@@ -74,6 +75,17 @@ impl Ask {
             .map(|value| choice(value).map_or(value, |c| &c.1))
             .collect::<Vec<_>>()
             .join("; ")
+    }
+
+    /// Whether the page could have given this answer: a typed one, or values of its choices.
+    #[must_use]
+    pub fn offers(&self, answer: &str) -> bool {
+        let is_choice = |value: &str| {
+            self.choices.iter().any(|(own, _)| bare(own).eq_ignore_ascii_case(&bare(value)))
+        };
+        self.choices.is_empty()
+            || is_choice(answer)
+            || self.several && answer.split('+').all(is_choice)
     }
 
     /// Whether this question is a guess in a step with that check.

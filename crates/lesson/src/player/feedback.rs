@@ -484,7 +484,9 @@ impl Player {
             return Reason { author: String::new(), fact };
         }
         let reason = explain::reason(line, scene);
-        if self.lesson.is_mystery && !reason.author.is_empty() {
+        // What the lab sees of a task would name the cause that an exam asks for.
+        let is_exam = self.lesson.exam == Some(Exam::Student);
+        if is_exam || self.lesson.is_mystery && !reason.author.is_empty() {
             return Reason { fact: String::new(), ..reason };
         }
         match self.lines.get(index).and_then(|progress| progress.tried.as_ref()) {

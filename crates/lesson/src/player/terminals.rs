@@ -4,6 +4,7 @@
 use super::{Ground, MessageFrom, Player};
 use crate::coaching::misread::misread;
 use crate::coaching::waiting::{hang, with_way_out};
+use crate::format::exam::Exam;
 use api::Timestamp;
 use lab::MachineView;
 use locale::say;
@@ -16,6 +17,7 @@ impl Player {
     /// Tells, once each time, what a terminal waits for. Whether a message came or went.
     pub(super) fn tell_waits(&mut self, desk: &Desk) -> bool {
         let tongue = self.scene(desk, 0).tongue;
+        let is_exam = self.lesson.exam == Some(Exam::Student);
         let waits = desk.view().machines.iter().find_map(|machine| {
             let name = &machine.name;
             if let Some(text) = desk.unfinished(name).filter(|text| open_quote(text)) {
@@ -28,7 +30,7 @@ impl Player {
                 return Some((format!("{name} {text}"), why));
             }
             let (line, since) = desk.running(name)?;
-            if let Some(why) = hang(desk, name, tongue) {
+            if let Some(why) = hang(desk, name, tongue).filter(|_| !is_exam) {
                 let key = format!("{name} {}", since.0);
                 let new = self.told_wait.as_ref() != Some(&key);
                 let own = new.then(|| self.after_interrupt(desk, name)).flatten();

@@ -179,8 +179,8 @@ impl Live<'_> {
                 None => self.say(&say!("enxame.play.no-machine", machine)),
             },
             Own::Answer { id, value } => {
-                if !self.session.answer(id, value) {
-                    self.say(&say!("enxame.play.no-question"));
+                if let Err(why) = self.session.answer(id.as_deref(), value) {
+                    self.say(&why.to_string());
                 }
             }
             Own::Verb(Verb::Wait { ms }) => self.session.pass(ms.saturating_mul(1000)),

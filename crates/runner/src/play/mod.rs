@@ -26,7 +26,7 @@ use crate::teach::{find_lesson, parse_cluster, parse_lesson, read_work};
 use anyhow::{Context, Result, bail, ensure};
 use lesson::Lesson;
 use lesson::Work;
-use lesson::format::exam;
+use lesson::format::exam::{self, plain_identity};
 use lesson::work::{Head, Record, Student};
 use locale::say;
 use session::Session;
@@ -53,6 +53,7 @@ pub fn lesson(
             bail!(say!("enxame.error.work-of-another-lesson", name, saved = work.lesson))
         }
         Some(work) => {
+            let work = signed(work, student)?;
             // The lesson may have changed its Docker since; the work goes on with its own.
             let own = work.head.text.as_ref().map(|text| Lesson::read(&name, text).0.release);
             Session::resume(work, Lesson { release: own.unwrap_or_default(), ..lesson })?
@@ -70,6 +71,21 @@ pub fn lesson(
     };
     play(out, session, save, speed)?;
     Ok(())
+}
+
+/// A saved work under the name that was given now. Somebody else's is refused.
+fn signed(work: Work, student: Student) -> Result<Work> {
+    let [name, key] = [&work.name, &work.key].map(|it| it.clone().unwrap_or_default());
+    let differs = |saved: &str, given: &str| {
+        !saved.is_empty() && !given.is_empty() && plain_identity(saved) != plain_identity(given)
+    };
+    if differs(&name, &student.name) || differs(&key, &student.key) {
+        bail!(say!("enxame.error.work-of-another-student", saved = [name, key].join(" ").trim()));
+    }
+    let or_saved = |given: String, saved: String| if saved.is_empty() { given } else { saved };
+    let student = Student { name: or_saved(student.name, name), key: or_saved(student.key, key) };
+    let passed = work.passed.unwrap_or(0);
+    Ok(work.signed(student, passed))
 }
 
 /// Plays a free lab; what was done in it.

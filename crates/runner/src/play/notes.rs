@@ -31,6 +31,9 @@ impl Notes {
         if view.current == 0 {
             out.extend(rows(&view.intro, width));
         }
+        if view.is_exam {
+            out.extend(said("·", &say!("enxame.play.exam"), width, Style::Note));
+        }
         self.messages = player.last_said();
         out.extend(self.news(player, world, width));
         out

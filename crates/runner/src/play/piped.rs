@@ -36,8 +36,8 @@ pub(super) fn run(
                 None => writeln!(out, "{}", say!("enxame.play.no-machine", machine))?,
             },
             Some(Own::Answer { id, value }) => {
-                if !session.answer(id, value) {
-                    writeln!(out, "{}", say!("enxame.play.no-question"))?;
+                if let Err(why) = session.answer(id.as_deref(), value) {
+                    writeln!(out, "{why}")?;
                 }
             }
             Some(Own::Slip(why)) => writeln!(out, "{why}")?,

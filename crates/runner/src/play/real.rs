@@ -4,7 +4,7 @@ use super::notes::Notes;
 use super::own::{self, Own};
 use super::piped::{WIDTH, print};
 use super::prose::rows;
-use super::session::{find_machine, open_question, solution};
+use super::session::{answered, find_machine, solution};
 use crate::real::{Class, Options};
 use crate::teach::{find_lesson, parse_lesson};
 use anyhow::{Context, Result, bail};
@@ -125,8 +125,7 @@ impl Seat {
                 self.typed(out, &line)?;
             }
             Some(Own::Answer { id, value }) => {
-                let id = open_question(&self.class.player, id.as_deref());
-                let id = id.with_context(|| say!("enxame.play.no-question"))?;
+                let id = answered(&self.class.player, id.as_deref(), &value)?;
                 self.class.carry_out(&Action::Answer { id, value }, out)?;
             }
             Some(Own::Verb(verb)) => {

@@ -1,7 +1,7 @@
 //! A lab being played, with everything that was done in it: the page's own way of keeping it.
 
 use crate::clock;
-use anyhow::Result;
+use anyhow::{Context, Result, bail};
 use api::Timestamp;
 use lesson::checks::world::World;
 use lesson::format::transcript::{Action, Entry, Transcript};
@@ -9,6 +9,7 @@ use lesson::player::script::step;
 use lesson::work::replay;
 use lesson::work::{Act, Deed, seen};
 use lesson::{Lesson, Next, Player, Script, StepView, Work, ready_desk};
+use locale::say;
 use share::Rc;
 use shell::{Desk, DeskEvent, DeskInput};
 
@@ -116,12 +117,11 @@ impl Session {
         solution(&self.player, &self.desk)
     }
 
-    /// Answers a question of the step; without an id, the first one that has no answer. Whether
-    /// there is one.
-    pub(super) fn answer(&mut self, id: Option<String>, value: String) -> bool {
-        let Some(id) = open_question(&self.player, id.as_deref()) else { return false };
+    /// Answers a question of the step, or says why not.
+    pub(super) fn answer(&mut self, id: Option<&str>, value: String) -> Result<()> {
+        let id = answered(&self.player, id, &value)?;
         self.act(Deed::Answer { id, value });
-        true
+        Ok(())
     }
 
     /// Types a whole line at a machine.
@@ -197,10 +197,22 @@ pub(super) fn solution(player: &Player, world: &dyn World) -> Option<String> {
     Some(out)
 }
 
-/// The id of a question of the open step: this one, or the first that has no answer.
-pub(super) fn open_question(player: &Player, id: Option<&str>) -> Option<String> {
-    let mut ids = player.step()?.asks.iter().map(|ask| &ask.id);
-    ids.find(|ask| id.map_or(!player.answers().contains_key(*ask), |id| *ask == id)).cloned()
+/// The id of the question that an answer is for: the named one, the first that has no answer, or
+/// the step's only one. An exam tells nobody that an answer is wrong, so it refuses a slip.
+pub(super) fn answered(player: &Player, id: Option<&str>, value: &str) -> Result<String> {
+    let asks = player.step().map_or(&[][..], |step| &step.asks);
+    let open = asks.iter().find(|ask| !player.answers().contains_key(&ask.id));
+    let ask = match (id, open, asks) {
+        (Some(id), ..) => asks.iter().find(|ask| ask.id == id),
+        (None, None, [first, _, ..]) => bail!(say!("enxame.play.which-question", id = first.id)),
+        (None, ..) => open.or(asks.first()),
+    };
+    let ask = ask.with_context(|| say!("enxame.play.no-question"))?;
+    if player.lesson().exam.is_some() && !ask.offers(value) {
+        let choices = Vec::from_iter(ask.choices.iter().map(|(value, _)| value.as_str()));
+        bail!(say!("enxame.play.no-choice", value, choices = choices.join(", ")));
+    }
+    Ok(ask.id.clone())
 }
 
 /// The machine with that name or number.

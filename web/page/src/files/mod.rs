@@ -10,7 +10,7 @@ use crate::shared::{Aim, Intent, Keeping, Notice, Screen};
 use crate::state::Action;
 use crate::teaching::building::Build;
 use crate::{rehearsing, teaching};
-use author::class::{belongs, has_ending};
+use author::class::{self, has_ending, is_visible};
 use lesson::format::attached::{attach, missing_figures};
 use lesson::format::bundle::file_name;
 use lesson::format::encoding::document;
@@ -19,7 +19,7 @@ use wire::files::{FOR_MACHINE, Read, Told, figures, refused};
 
 /// A truncated work counts, and a `daemon.json` does not.
 fn is_work(file: &Read) -> bool {
-    has_ending(&file.path, "json") && file.text().is_ok_and(|text| text.contains("\"enxame\":"))
+    file.text().is_ok_and(|text| class::is_work(&text))
 }
 
 /// Notepad and Word put `.txt` behind the name of a lesson.
@@ -69,7 +69,7 @@ pub(crate) fn sort_out(aim: Aim, files: Vec<Read>) -> Vec<Action> {
         }
         Some(machine) if !is_class => open_or_put(machine, files),
         machine => {
-            files.retain(|file| !file.in_folder() || belongs(&file.path));
+            files.retain(|file| !file.in_folder() || is_visible(&file.path));
             let count = teaching::Action::Count { files, new_class: machine.is_some() };
             vec![Action::Page(Intent::Screen(Screen::Class)), Action::Teach(count)]
         }

@@ -1,6 +1,6 @@
 //! Reads the files and folders that a person handed to the page.
 
-use author::class::belongs;
+use author::class::may_hold_work;
 use js_sys::{Array, Function, Promise, Uint8Array};
 use locale::{Text, text};
 use wasm_bindgen::prelude::*;
@@ -88,11 +88,11 @@ async fn bytes(entry: Entry, path: &str) -> Result<Vec<u8>, Text> {
     } else {
         entry.unchecked_into()
     };
-    if belongs(path) && file.size() > LARGEST {
+    if may_hold_work(path) && file.size() > LARGEST {
         return Err(text!("page.file-too-large"));
     }
     // The start of any other file tells what it is, and whether a machine takes it.
-    let end = if belongs(path) { LARGEST } else { (FOR_MACHINE + 1) as f64 };
+    let end = if may_hold_work(path) { LARGEST } else { (FOR_MACHINE + 1) as f64 };
     let part = file.slice_with_f64_and_f64(0.0, end).map_err(|_| UNREAD)?;
     let buffer = JsFuture::from(part.array_buffer()).await.map_err(|_| UNREAD)?;
     Ok(Uint8Array::new(&buffer).to_vec())

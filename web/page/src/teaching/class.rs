@@ -6,7 +6,7 @@ use super::Action;
 use crate::shared::{Aim, Intent, Screen};
 use crate::widgets::{chooser, send, yes};
 use author::Graded;
-use author::class::{Report, Row, Sheet};
+use author::class::{Decimal, Report, Row, Sheet};
 use locale::{Tongue, say, text};
 use wire::{Counted, Export};
 use yew::prelude::*;
@@ -50,7 +50,13 @@ fn Class(props: &Props) -> Html {
             )
         }
         Counted::Done(report) if !report.rows.is_empty() => {
-            acts.push(button("csv", text!(tongue => "files.csv"), Action::Export(Export::Works)));
+            let sheet = |decimal| Action::Export(Export::Works(decimal));
+            acts.push(button("csv", text!(tongue => "files.csv"), sheet(None)));
+            // Spain writes a decimal comma, and Mexico a point.
+            if tongue == Tongue::Spanish {
+                let label = text!(tongue => "files.csv-with-point");
+                acts.push(button("csv-with-point", label, sheet(Some(Decimal::Point))));
+            }
             let label = text!(tongue => "files.moodle");
             acts.push(button("moodle", label, Action::Export(Export::Moodle)));
             if report.rows.iter().any(Row::earns_certificate) {
