@@ -53,6 +53,7 @@ pub use step::{
     Answer, Ask, Child, Exec, FOREVER, Facts, Input, Interface, Listener, Ran, Step, Ticket,
 };
 pub use tool::files::new_mode;
+pub use tool::net::fetch::curl_failure;
 pub use tool::regex::Regex;
 pub use tty::Tty;
 

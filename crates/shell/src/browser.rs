@@ -247,7 +247,8 @@ impl Desk {
         let response = response.and_then(|it| Some(it).filter(fits).ok_or(Failure::TooLarge));
         match awaited.remove(place).1 {
             Awaited::Document(redirections) => {
-                self.map_request(reply, at, None);
+                let hello = self.browser.at.as_ref().and_then(|to| self.hello(to));
+                self.map_request(reply, hello.as_ref(), at, None);
                 let failure = response.and_then(|it| self.take_document(it, redirections)).err();
                 if let Some(failure) = failure {
                     self.show(self.browser.page.address.clone(), Content::Failed(failure));

@@ -458,7 +458,7 @@ impl Desk {
                 let input = sh::Input::Answer(at.ticket, sh::Answer::Net(answer));
                 self.actions.push_back(Action::Shell(at.terminal, at.session, input));
             }
-            Some(Asker::Map { at, from }) => self.map_request(&reply, at, from),
+            Some(Asker::Map { at, from }) => self.map_request(&reply, None, at, from),
             // The map draws the way of a document, and not those of its parts.
             Some(Asker::Browser { at }) if !self.browsed(id, &reply, at) => return,
             Some(Asker::Browser { .. }) | None => {}

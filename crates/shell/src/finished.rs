@@ -16,7 +16,7 @@ pub struct Finished {
     /// The whole line it was part of, as typed.
     pub line: String,
     /// Its words after the shell's expansion. Inside a nested prompt: `docker exec CONTAINER …`.
-    /// A request made on the map: `curl http://MACHINE:PORT/PATH`.
+    /// A request made on the map: `curl URL`.
     pub words: Vec<String>,
     /// The canonical line (lesson format, "Met"), if the client's parser took the words;
     /// for `curl` the canonical address `curl http://MACHINE:PORT/PATH`.

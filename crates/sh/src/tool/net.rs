@@ -1,6 +1,6 @@
 //! Tools that use the network: `curl`, `wget`, `ping`, `nslookup`, `nc`, `ip` …
 
-mod fetch;
+pub(crate) mod fetch;
 mod ip;
 mod names;
 mod ping;

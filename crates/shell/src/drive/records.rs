@@ -87,23 +87,32 @@ impl Desk {
         });
     }
 
-    /// A request made on the map counts like a `curl`.
+    /// A request made on the map or in the browser counts like the same request from `curl`.
     pub(crate) fn map_request(
         &mut self,
         reply: &HttpReply,
+        hello: Option<&os::tls::Hello>,
         started: Timestamp,
         from: Option<Machine>,
     ) {
-        let host = self.lab.resolve(&reply.host).map(|m| self.name(m));
-        let host = host.unwrap_or_else(|| reply.host.clone());
-        let url = format!("http://{host}:{}{}", reply.port, reply.url_path);
-        let (exit, body) = match &reply.outcome {
-            HttpOutcome::Ok { body, .. } => (0, String::from_utf8_lossy(body).into_owned()),
-            HttpOutcome::Refused | HttpOutcome::Unreachable => (7, String::new()),
-            HttpOutcome::NoAnswer => (28, String::new()),
-            HttpOutcome::Empty => (52, String::new()),
-            HttpOutcome::UnknownHost => (6, String::new()),
+        let HttpReply { host: named, port, url_path: path, .. } = reply;
+        let host = self.lab.resolve(named).map_or_else(|| named.clone(), |it| self.name(it));
+        let url = match (hello, port) {
+            (Some(_), 443) => format!("https://{named}{path}"),
+            (Some(_), _) => format!("https://{named}:{port}{path}"),
+            (None, 80) => format!("http://{named}{path}"),
+            (None, _) => format!("http://{named}:{port}{path}"),
         };
+        let answer = crate::world::net_answer(reply, false);
+        let failure = sh::curl_failure(&answer, (named, *port), hello, reply.took_us / 1000);
+        let (exit, body, stderr) = match (failure, &reply.outcome) {
+            (Some((code, why)), _) => (code, String::new(), format!("curl: ({code}) {why}\n")),
+            (None, HttpOutcome::Ok { body, .. }) => {
+                (0, String::from_utf8_lossy(body).into_owned(), String::new())
+            }
+            (None, _) => Default::default(),
+        };
+        let canonical = format!("curl http://{host}:{port}{path}");
         let machine = from.map(|m| self.name(m)).unwrap_or_else(|| host.clone());
         self.finished_count += 1;
         self.finished.push(Finished {
@@ -111,13 +120,13 @@ impl Desk {
             terminal: machine.clone(),
             machine,
             line: String::new(),
-            words: vec!["curl".into(), url.clone()],
-            canonical: Some(format!("curl {url}")),
+            words: vec!["curl".into(), url],
+            canonical: Some(canonical),
             exit,
-            screen: body.trim_end().to_owned(),
+            screen: [&*body, &stderr].concat().trim_end().to_owned(),
             notes: reply.response.iter().flat_map(|it| it.notes.clone()).collect(),
             stdout: body,
-            stderr: String::new(),
+            stderr,
             kinds: Vec::new(),
             typed: started,
             started,

@@ -5,8 +5,12 @@
 //!
 //! **Left out:** forms, uploads, proxies, a cookie jar, unix sockets, trying again.
 
+mod failure;
 mod options;
 mod tls;
+
+pub use failure::curl_failure;
+use failure::wget_failure;
 
 use super::super::files::{MOST_INPUT, sample};
 use super::super::misc;
@@ -256,79 +260,28 @@ impl Fetch {
     fn answered(&mut self, ctx: &mut Ctx<'_>, answer: NetAnswer) -> Flow {
         let (host, port) = (self.host.clone(), self.port);
         let ms = ctx.now.since_us(self.started) / 1000;
-        match answer {
-            NetAnswer::Http { response, .. }
-                if self
-                    .request()
-                    .tls
-                    .is_some_and(|it| !it.accepts(response.certificate.as_ref())) =>
-            {
-                self.refuse(ctx, response.certificate.as_ref());
+        let failure = curl_failure(&answer, (&host, port), self.request().tls.as_ref(), ms);
+        match (answer, failure) {
+            (NetAnswer::Http { addr, response, .. }, None) => {
+                return self.page(ctx, &addr, response);
             }
-            NetAnswer::Http { addr, response, .. } => return self.page(ctx, &addr, response),
-            NetAnswer::UnknownName { .. } => {
-                if self.wget {
-                    ctx.complain(format!("wget: bad address '{host}'"));
-                } else {
-                    self.error(ctx, 6, &format!("Could not resolve host: {host}"));
-                }
-            }
-            NetAnswer::NoAnswer { .. } => {
-                if self.wget {
+            (_, None) => {}
+            (answer, Some(_)) if self.wget => ctx.complain(wget_failure(&answer, &host)),
+            (answer, Some((code, why))) => {
+                if let (NetAnswer::Refused { addr }, true) = (&answer, self.verbose) {
                     ctx.complain(format!(
-                        "wget: can't connect to remote host ({host}): Operation timed out"
+                        "*   Trying {addr}:{port}...\n\
+                         * connect to {addr} port {port} failed: Connection refused\n\
+                         * {why}\n\
+                         * Closing connection 0"
                     ));
-                } else {
+                }
+                if !matches!(answer, NetAnswer::UnknownName { .. } | NetAnswer::Unreachable { .. })
+                {
                     self.meter(ctx, 0);
-                    self.error(ctx, 28, &format!(
-                        "Failed to connect to {host} port {port} after {ms} ms: Couldn't connect \
-                            to server"
-                    ));
                 }
+                self.error(ctx, code, &why);
             }
-            NetAnswer::EmptyReply { .. } => {
-                if self.wget {
-                    ctx.complain("wget: error getting response");
-                } else {
-                    self.meter(ctx, 0);
-                    self.error(ctx, 52, "Empty reply from server");
-                }
-            }
-            NetAnswer::Refused { addr } => {
-                if self.wget {
-                    ctx.complain(format!(
-                        "wget: can't connect to remote host ({addr}): Connection refused"
-                    ));
-                } else {
-                    if self.verbose {
-                        ctx.complain(format!(
-                            "*   Trying {addr}:{port}...\n\
-                             * connect to {addr} port {port} failed: Connection refused\n\
-                             * Failed to connect to {host} port {port} after {ms} ms: \
-                             Couldn't connect to server\n\
-                             * Closing connection 0"
-                        ));
-                    }
-                    self.meter(ctx, 0);
-                    self.error(ctx, 7, &format!(
-                        "Failed to connect to {host} port {port} after {ms} ms: Couldn't connect \
-                            to server"
-                    ));
-                }
-            }
-            NetAnswer::Unreachable { addr } => {
-                if self.wget {
-                    ctx.complain(format!(
-                        "wget: can't connect to remote host ({addr}): Network unreachable"
-                    ));
-                } else {
-                    self.error(ctx, 7, &format!(
-                        "Failed to connect to {host} port {port} after {ms} ms: Couldn't connect \
-                            to server"
-                    ));
-                }
-            }
-            NetAnswer::Addresses { .. } | NetAnswer::Name { .. } | NetAnswer::Reached { .. } => {}
         }
         if self.wget {
             self.status = 1;

@@ -21,25 +21,19 @@ const fn verdict(flaw: Flaw) -> (&'static str, u8) {
     }
 }
 
-impl Fetch {
-    /// Ends a connection whose server has no certificate, or one with a flaw.
-    pub(super) fn refuse(&mut self, ctx: &mut Ctx<'_>, certificate: Option<&Certificate>) {
-        if self.wget {
-            let reset = "wget: error getting response: Connection reset by peer";
-            return ctx.complain(format!("ssl_client: SSL_connect\n{reset}"));
-        }
-        self.meter(ctx, 0);
-        let why = match certificate.and_then(|it| it.flaw(&self.host)) {
-            None => return self.error(ctx, 35, WRONG_VERSION),
-            Some(Flaw::OtherName) => format!(
-                "SSL: no alternative certificate subject name matches target host name '{}'",
-                self.host
-            ),
-            Some(flaw) => format!("SSL certificate problem: {}", verdict(flaw).0),
-        };
-        self.error(ctx, 60, &format!("{why}\n{ADVICE}"));
-    }
+/// curl's exit status and words for a server that has no certificate, or one with a flaw.
+pub(super) fn refusal(host: &str, certificate: Option<&Certificate>) -> (i32, String) {
+    let why = match certificate.and_then(|it| it.flaw(host)) {
+        None => return (35, WRONG_VERSION.to_owned()),
+        Some(Flaw::OtherName) => format!(
+            "SSL: no alternative certificate subject name matches target host name '{host}'"
+        ),
+        Some(flaw) => format!("SSL certificate problem: {}", verdict(flaw).0),
+    };
+    (60, format!("{why}\n{ADVICE}"))
+}
 
+impl Fetch {
     /// The lines of `-v` about a certificate.
     pub(super) fn tell_certificate(&self, ctx: &mut Ctx<'_>, certificate: &Certificate) {
         let subject = format!("CN={}", certificate.subject());
