@@ -159,6 +159,13 @@ pub(super) fn stand_in_page(request: &HttpRequest, title: &str, note: api::Note)
     HttpResponse { notes: vec![note], ..page }
 }
 
+/// A page that lists the lines of a text.
+pub(super) fn list_page(title: &str, lines: &str) -> HttpResponse {
+    let item = |line| ["<li>", &escaped(line), "</li>\n"].concat();
+    let items: String = lines.lines().map(item).collect();
+    document(title, CARD, &format!("<h1>{title}</h1>\n<ul>\n{items}</ul>"))
+}
+
 pub(super) const NOT_FOUND: &str =
     "<html><head><title>404 Not Found</title></head><body><h1>404 Not Found</h1></body></html>\n";
 

@@ -34,6 +34,8 @@ pub(super) enum Failure {
     /// The server's words about the user or the password.
     Denied(String),
     NoDatabase(String),
+    /// The app was not installed in this database.
+    NoTable,
     Other(String),
 }
 
@@ -51,6 +53,7 @@ impl Failure {
             (Some(Err(text)), _) if has(&text, &["Unknown database", "database \""]) => {
                 Self::NoDatabase(text)
             }
+            (Some(Err(text)), _) if has(&text, &["ERROR 1146"]) => Self::NoTable,
             (Some(Err(text)), _) => Self::Other(text),
             (None, NetAnswer::NoAnswer { addr } | NetAnswer::Unreachable { addr }) => {
                 Self::Silent(addr.clone())
@@ -145,6 +148,7 @@ impl Login {
             Failure::Silent(address) => (words.silent, address.as_str(), ""),
             Failure::Denied(error) => (words.denied, "", error.as_str()),
             Failure::NoDatabase(error) => (words.no_database, "", error.as_str()),
+            Failure::NoTable => ("", "", ""),
             Failure::Other(error) => ("{error}", "", error.as_str()),
         };
         let values = [

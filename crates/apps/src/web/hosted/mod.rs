@@ -1,6 +1,7 @@
 //! Apps that need a database or a cache, such as n8n and WordPress. One mechanism plays them all:
 //! it logs into what the app's row of the `table` needs, fails as the row says, and then serves
 //! the row's few pages. A page that reads the database asks it again for each request.
+//! WordPress lists the titles in `wp_posts`, and offers its installer where that table is missing.
 //!
 //! **Left out:** what the apps do; their own files and SQLite; options on the command line in place
 //! of variables; a configuration that an installation has written; n8n's end when Redis goes away
@@ -11,7 +12,7 @@ mod row;
 mod table;
 
 use super::front::{HTML, hung_up, path_of, response};
-use super::page::{PAGE_US, answer, stand_in_page};
+use super::page::{PAGE_US, answer, list_page, stand_in_page};
 use crate::program::{Cx, Program, ends_in_order, first_word, put, write};
 use crate::{Input, Reaction};
 use api::Timestamp;
@@ -248,8 +249,12 @@ impl Hosted {
             }
         } else if let Some(at) = self.open.iter().position(|open| open.question == number) {
             let Open { number, request, need, .. } = self.open.remove(at);
+            let listing = self.role().listing.filter(|_| path_of(&request) == "/");
+            if let (Some(title), Some(Ok(rows))) = (listing, crate::data::reply_text(heard)) {
+                return cx.reply(number, answer(&request, list_page(title, &rows), PAGE_US));
+            }
             match Failure::of(heard) {
-                None => return self.serve(cx, number, request, need + 1),
+                None | Some(Failure::NoTable) => return self.serve(cx, number, request, need + 1),
                 Some(Failure::Other(error)) => cx.err(error + "\n"),
                 Some(_) => {}
             }

@@ -31,6 +31,8 @@ pub(super) struct Role {
     /// It does one job and ends.
     pub(super) is_job: bool,
     pub(super) pages: &'static [Page],
+    /// The title of a first page that lists the rows which the need's query finds.
+    pub(super) listing: Option<&'static str>,
     /// Status and body of a page that reads the database, when that fails.
     pub(super) broken: (u16, &'static str),
 }
@@ -157,6 +159,7 @@ pub(super) const ROLE: Role = Role {
     ports: &[],
     is_job: false,
     pages: &[],
+    listing: None,
     broken: (500, "Internal Server Error"),
 };
 

@@ -35,6 +35,7 @@ const WORDPRESS: Software = Software {
             page("/wp-admin/install.php", "WordPress - Installation"),
             page("/wp-login.php", "WordPress - Installation"),
         ],
+        listing: Some("WordPress"),
         broken: (
             500,
             "<title>Database Error</title>\n<h1>Error establishing a database connection</h1>",
@@ -55,6 +56,7 @@ const WORDPRESS_DB: Need = Need {
         ..LOGIN
     },
     statement: "SELECT 1",
+    query: "SELECT post_title FROM wp_posts",
     words: &Words { frame: "", ..WORDS },
     outcome: Outcome::Breaks,
     ..NEED
