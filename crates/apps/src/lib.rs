@@ -152,6 +152,18 @@ pub enum Reaction {
     Catches,
 }
 
+/// Something that a lesson looks for in a data server, without the server's noticing.
+#[derive(Clone, Copy, Debug)]
+pub struct Wanted<'a> {
+    /// A table of postgres or mysql, perhaps with its database and a dot before it, or a key of
+    /// redis.
+    pub name: &'a str,
+    /// The present instant, for keys that expire.
+    pub now: Timestamp,
+    /// Only the database that another container has used since this instant counts.
+    pub used_since: Option<Timestamp>,
+}
+
 /// A running program.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct App {
@@ -297,6 +309,12 @@ impl App {
     #[must_use]
     pub fn megabytes(&self) -> u32 {
         self.kind.program().megabytes()
+    }
+
+    /// The rows of a table, each on a line with `|` between its cells, or the items of a key.
+    #[must_use]
+    pub fn data(&self, files: &FileTree, wanted: Wanted<'_>) -> Option<String> {
+        self.kind.program().data(files, wanted)
     }
 
     /// Whether keys of its terminal go to it one by one, Ctrl+C and Ctrl+D among them.

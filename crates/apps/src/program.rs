@@ -3,7 +3,7 @@
 //! A program's file holds a mark: `FAMILY NAME ABOUT`. Copying the file copies the program, so
 //! builds, archives and package managers need no list of programs.
 
-use super::{Input, Place, Reaction, Step};
+use super::{Input, Place, Reaction, Step, Wanted};
 use api::Timestamp;
 use os::files::{FileTree, absolute};
 use os::net::{HttpOutcome, NetRequest};
@@ -52,6 +52,11 @@ pub(crate) trait Program {
     /// The memory that it cannot run without. A small program names none.
     fn megabytes(&self) -> u32 {
         0
+    }
+
+    /// What it holds under a name, if it is a data server.
+    fn data(&self, _files: &FileTree, _wanted: Wanted<'_>) -> Option<String> {
+        None
     }
 
     /// The effect of a signal for which it has a handler.

@@ -103,6 +103,10 @@ impl Program for Run {
         self.children.values().map(App::megabytes).sum()
     }
 
+    fn data(&self, files: &FileTree, wanted: crate::Wanted<'_>) -> Option<String> {
+        self.children.values().find_map(|child| child.data(files, wanted))
+    }
+
     /// An interrupt goes to what runs; other signals need a trap.
     fn signal(&self, number: i32) -> Option<Reaction> {
         if number == 2 && (!self.shell.is_program() || self.shell.hears_interrupt()) {

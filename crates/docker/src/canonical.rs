@@ -169,6 +169,20 @@ const READERS: &[&str] = &[
     "show",
 ];
 
+/// Whether a command line of Docker or Compose prints a help in place of its work.
+#[must_use]
+pub fn asks_help(argv: &[String]) -> bool {
+    let is_help = |word: &String| word == "--help" || word == "-h";
+    if let Some(words) = of_compose(argv) {
+        return words::Line::taken(words).is_none() && argv.iter().any(is_help);
+    }
+    let Some((_, words)) = argv.split_first().filter(|(program, _)| *program == "docker") else {
+        return false;
+    };
+    flags::parse_any(GLOBAL_FLAGS, words, false).is_ok_and(|global| global.help)
+        || resolve(argv).map_or_else(|| words.iter().any(is_help), |(_, parsed)| parsed.help)
+}
+
 /// Whether a command line may change a container, an image or the swarm.
 #[must_use]
 pub fn changes_state(argv: &[String]) -> bool {

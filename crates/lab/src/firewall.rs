@@ -23,6 +23,9 @@ use node::Node;
 /// The address from which the person's own computer comes.
 pub(crate) const OUTSIDE: &str = "192.168.0.1";
 
+/// An address of the internet, from which anybody may come.
+const STRANGER: &str = "198.51.100.7";
+
 const CONTROL: u16 = 2377;
 const GOSSIP: u16 = 7946;
 const DATA: u16 = 4789;
@@ -103,19 +106,54 @@ impl Lab {
         address: &str,
         port: u16,
     ) -> bool {
-        let is_published = |node: &Node| {
-            node.mesh().ports().contains_key(&(port, Protocol::Tcp))
-                || node.engine().port_owner(address, port, Protocol::Tcp).is_some()
-        };
         let by_ufw = |ufw: &Ufw| {
             let sender = match from {
                 Origin::Machine(machine) => self.config_of(machine).map_or("", |it| &it.ip),
                 Origin::Outside => OUTSIDE,
             };
-            ufw.drops(sender, port, Protocol::Tcp) && !self.at(to).is_some_and(is_published)
+            ufw.drops(sender, port, Protocol::Tcp)
+                && !self.publishes(to, address, port, Protocol::Tcp)
         };
         from != Origin::Machine(to)
             && (self.closed.contains(&(to, port)) || self.ufw(to).is_some_and(by_ufw))
+    }
+
+    fn publishes(&self, machine: Machine, address: &str, port: u16, protocol: Protocol) -> bool {
+        self.at(machine).is_some_and(|node| {
+            node.mesh().ports().contains_key(&(port, protocol))
+                || node.engine().port_owner(address, port, protocol).is_some()
+        })
+    }
+
+    /// Whether something listens on a machine's port and both firewalls let a sender through to
+    /// it. Without a machine, the sender is a stranger on the internet. The swarm's ports count on
+    /// every node, because a worker may be promoted.
+    #[must_use]
+    pub fn is_open(
+        &self,
+        from: Option<Machine>,
+        to: Machine,
+        port: u16,
+        protocol: Protocol,
+    ) -> bool {
+        let address = |machine| self.config_of(machine).map_or("", |it| it.ip.as_str());
+        let is_udp = protocol == Protocol::Udp;
+        let is_published = self.publishes(to, address(to), port, protocol);
+        let listens = is_published
+            || self.own_ports(to).iter().any(|own| (own.0, own.1) == (port, is_udp))
+            || self.at(to).is_some_and(|node| {
+                node.swarm().is_some() && [CONTROL, GOSSIP, self.data_port()].contains(&port)
+                    || !is_udp && node.engine().at_host_port(port).is_some()
+            });
+        let sender = from.map_or(STRANGER, address);
+        let by_ufw =
+            !is_published && self.ufw(to).is_some_and(|it| it.drops(sender, port, protocol));
+        self.is_on(to) && listens && !by_ufw && !self.closed.contains(&(to, port))
+    }
+
+    fn data_port(&self) -> u16 {
+        let cluster = self.view.swarm.as_ref().and_then(|swarm| swarm.cluster.as_ref());
+        cluster.map_or(DATA, |cluster| cluster.data_path_port)
     }
 
     pub(crate) fn drops_calls(&self, from: Machine, to: Machine) -> bool {
@@ -128,8 +166,7 @@ impl Lab {
     }
 
     pub(crate) fn drops_overlay(&self, one: Machine, other: Machine) -> bool {
-        let cluster = self.view.swarm.as_ref().and_then(|swarm| swarm.cluster.as_ref());
-        let port = cluster.map_or(DATA, |cluster| cluster.data_path_port);
+        let port = self.data_port();
         let drops = |from, to| self.drops_packet(from, to, port, Protocol::Udp);
         drops(one, other) || drops(other, one)
     }

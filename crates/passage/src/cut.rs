@@ -32,7 +32,7 @@ impl Passage {
     /// Eight hexadecimal digits that change with its words, but not with how its lines are broken.
     #[must_use]
     pub fn key(&self) -> String {
-        format!("{:08x}", share::fnv32(self.text.bytes()))
+        key(&self.text)
     }
 
     /// A text as it is written in this passage's place.
@@ -45,6 +45,10 @@ impl Passage {
             Setting::Drawing => text.replace('&', "&amp;").replace('<', "&lt;"),
         }
     }
+}
+
+pub(crate) fn key(text: &str) -> String {
+    format!("{:08x}", share::fnv32(text.bytes()))
 }
 
 /// The passages of a Markdown file or of an SVG drawing, in their order.
@@ -172,7 +176,11 @@ impl Cutter<'_> {
     fn question(&mut self, line: &str) {
         if let Some(choice) = line.trim_start().strip_prefix("- ") {
             self.begin(choice.split_once(':').map_or("", |(_, text)| text), Setting::Plain);
-        } else if !(line.starts_with("id ") || line.trim() == "long" || is_outcome(line)) {
+        } else if !(line.starts_with("id ")
+            || line.trim() == "long"
+            || picked(line).is_some()
+            || is_outcome(line))
+        {
             self.add(line, "");
         }
     }

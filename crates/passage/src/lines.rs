@@ -129,6 +129,12 @@ pub fn strip_comment(text: &str) -> &str {
     text
 }
 
+/// The number of a question's line `pick N`.
+#[must_use]
+pub fn picked(line: &str) -> Option<usize> {
+    line.trim().strip_prefix("pick ")?.parse().ok()
+}
+
 /// Whether a line of an `ask` block is an indented `when` line.
 #[must_use]
 pub fn is_outcome(line: &str) -> bool {

@@ -58,6 +58,12 @@ fn noted(note: Note) -> Start {
     refused(note, 0)
 }
 
+/// Whether a name is that of a program of the machines, Docker's among them.
+#[must_use]
+pub fn is_program(name: &str) -> bool {
+    matches!(name, "docker" | "docker-compose") || has(name)
+}
+
 /// Whether the machines have a program.
 fn has(name: &str) -> bool {
     NAMES.contains(&name) || elsewhere::NAMES.contains(&name) || sh::names().contains(&name)

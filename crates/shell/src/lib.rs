@@ -53,6 +53,7 @@ pub use browser::Browse;
 pub use desk::Desk;
 pub use editor_program::CARET;
 pub use finished::{DeskEvent, Finished, FinishedLine};
+pub use host::is_program;
 pub use input::{DeskInput, InputLog, Key, Logged};
 pub use os::absolute;
 pub use sh;

@@ -119,11 +119,14 @@ pub(crate) fn find(argv: &[String]) -> Option<Word> {
     Some(match (meaning, args) {
         (Meaning::Lesson, _) => Word::Lesson(spellings.first()?),
         (Meaning::World(world), _) => Word::World(*world),
-        (Meaning::Machine(_) | Meaning::Port(_), []) => {
+        (Meaning::Machine(_) | Meaning::Port(_), _)
+            if args.is_empty() || args.iter().any(|arg| arg == "--help") =>
+        {
             Word::Usage(note!("note.word.no-machine", word))
         }
-        (Meaning::Machine(fault), [machine, ..]) => Word::Fault(fault(machine.clone())),
-        (Meaning::Port(fault), [machine, rest @ ..]) => {
+        (Meaning::Machine(fault), _) => Word::Fault(fault(args.first()?.clone())),
+        (Meaning::Port(fault), _) => {
+            let (machine, rest) = args.split_first()?;
             let port = if let [port] = rest { port_number(port) } else { None };
             match port {
                 Some(port) => Word::Fault(fault(machine.clone(), port)),

@@ -28,7 +28,7 @@ pub(super) use install::install;
 pub(crate) use wire::{redis_request, reply_text, sql_request};
 
 use super::program::{Cx, Program, first_word};
-use super::{Input, Reaction};
+use super::{Input, Reaction, Wanted};
 use api::Timestamp;
 use os::net::{Headers, HttpOutcome, HttpRequest};
 use os::printed;
@@ -36,6 +36,7 @@ use os::texts::Texts;
 use run::{End, Run};
 use serde::{Deserialize, Serialize};
 use session::Session;
+use std::collections::BTreeMap;
 
 /// How long a server takes to find out that it cannot start, microseconds.
 const FAILS_AFTER_US: u64 = 500_000;
@@ -150,6 +151,8 @@ struct Server {
     since: Timestamp,
     requests: u64,
     keys: redis::Keys,
+    /// When each database was last used from outside the server's container.
+    used: BTreeMap<String, Timestamp>,
 }
 
 impl Data {
@@ -184,6 +187,21 @@ impl Program for Data {
             (_, Kind::Mysql, "mariadb") | (_, Kind::Mongo | Kind::Rabbit, _) => 70,
             (_, Kind::Mysql, "old") => 170,
             (_, Kind::Mysql, _) => 350,
+        }
+    }
+
+    fn data(&self, files: &os::FileTree, wanted: Wanted<'_>) -> Option<String> {
+        let Role::Server(server) = &self.role else { return None };
+        let counts = |database: &str| {
+            let used = server.used.get(database);
+            wanted.used_since.is_none_or(|since| used.is_some_and(|at| *at >= since))
+        };
+        let directory = server.config.get("dir");
+        match Kind::of(&self.name) {
+            Kind::Redis => server.keys.items(wanted.name, wanted.now.0).filter(|_| counts("")),
+            Kind::Postgres => sql::rows(files, &format!("{directory}/base"), wanted.name, &counts),
+            Kind::Mysql => sql::rows(files, directory, wanted.name, &counts),
+            Kind::Mongo | Kind::Rabbit | Kind::Memcached => None,
         }
     }
 
@@ -287,6 +305,12 @@ impl Server {
             }
         };
         if request.method == run.kind.method() {
+            let is_in = !matches!(response.status, wire::DENIED | wire::NO_PASSWORD);
+            if is_in && !wire::is_local(request) {
+                let named = request.headers.get("database");
+                let database = if run.kind == Kind::Redis { "" } else { named };
+                self.used.insert(database.to_owned(), run.cx.now);
+            }
             response.server.clone_from(&request.method);
             response.headers.set("address", &request.to);
         }

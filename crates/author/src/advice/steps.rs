@@ -29,7 +29,10 @@ const STATES: &[&str] = &[
 ];
 
 /// Columns that have one of a few values.
-pub(crate) const VALUES: [(Kind, &str, &[&str]); 16] = [
+pub(crate) const VALUES: [(Kind, &str, &[&str]); 19] = [
+    (Kind::Machine, "firewall", &["on", "off"]),
+    (Kind::Image, "built", &["yes", "no"]),
+    (Kind::Service, "exposed", &["yes", "no"]),
     (Kind::Node, "status", &["ready", "down", "unknown", "disconnected"]),
     (Kind::Node, "availability", &["active", "pause", "drain"]),
     (Kind::Node, "role", &["manager", "worker"]),
@@ -258,13 +261,18 @@ impl<'a> Look<'a> {
         if let Claim::Http { port, wanted: Response::Status(_) | Response::Body(_), .. } = claim {
             self.port(*port);
         }
-        if let Claim::Http { cmp, wanted: Response::Body(value), .. }
+        if let Claim::Http {
+            cmp, wanted: Response::Body(value) | Response::Data(_, value), ..
+        }
         | Claim::Try { cmp, value, .. } = claim
         {
             self.star(*cmp, value);
         }
         match claim {
-            Claim::Let { object, .. } | Claim::Exists(object) | Claim::Count(object, ..) => {
+            Claim::Let { object, .. }
+            | Claim::Exists(object)
+            | Claim::Count(object, ..)
+            | Claim::Changed(object, _) => {
                 self.object(object);
             }
             Claim::Field { object, field, cmp, value, .. } => {

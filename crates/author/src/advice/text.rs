@@ -259,7 +259,7 @@ fn references(
         match (kinds.iter().find(|(name, _)| *name == var), field) {
             (Some((_, kind)), Some(field)) => {
                 let known: Vec<&str> = columns::names(*kind).collect();
-                if !known.contains(&field) && !field.starts_with("label.") {
+                if !columns::has(*kind, field) {
                     let message =
                         say!("advice.unknown-field", variable = var, kind = kind.word(), field);
                     let other = bound.and_then(|(_, at)| other_kinds(field, at));

@@ -279,6 +279,7 @@ pub(super) fn lax(step: &Step) -> String {
             Claim::Let { .. }
             | Claim::Count(..)
             | Claim::Field { .. }
+            | Claim::Changed(..)
             | Claim::Output { .. }
             | Claim::Http { .. }
             | Claim::Try { .. }
@@ -353,6 +354,8 @@ fn instead(claim: &Claim, then: bool, origins: &Origins<'_>, run: &Run) -> Optio
             None => say!("proof.instead.no-answer", id),
         },
         Claim::Http { at: Where::Site { .. }, .. }
+        | Claim::Http { wanted: Response::Data(..), .. }
+        | Claim::Changed(..)
         | Claim::Try { .. }
         | Claim::Rehearsal { .. } => return None,
         Claim::Http { port, .. } => ports(*port, origins, &scene)?,

@@ -49,7 +49,9 @@ pub fn markdown(tongue: Tongue) -> String {
         for column in columns::names(kind).filter(|column| *column != "id") {
             let values = all.iter().filter_map(|fact| fact.field(column));
             let value = values.filter(|value| !value.is_empty()).min_by_key(String::len);
-            let drawn = column.ends_with("-id") || ["container", "content"].contains(&column);
+            let drawn = column.ends_with("-id")
+                || ["container", "content", "code", "ca"].contains(&column)
+                || column.ends_with("-token");
             let test = match value.filter(|_| !drawn) {
                 Some(value) => format!("{column} == {value:?}"),
                 None => format!("{column} != \"\""),

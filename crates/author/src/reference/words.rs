@@ -52,6 +52,12 @@ const CHECK: &[Word] = &[
         "during kill web losing 1 http GET any:8080 == 200",
         text!("reference.check.losing"),
     ),
+    (
+        "after",
+        r#"after "docker stack deploy -c loja.yml loja" on node1 service loja_web replicas == 2/2"#,
+        text!("reference.check.after"),
+    ),
+    ("reboot", "after reboot node2 http GET any:8080 == 200", text!("reference.check.reboot")),
     ("commands", "commands <= 3", text!("reference.check.commands")),
 ];
 
@@ -68,6 +74,10 @@ const CLAIM: &[Word] = &[
     (">=", "swarm managers >= 3", text!("reference.claim.compare")),
     ("~", r#"service web ports ~ "*:8080->*""#, text!("reference.claim.glob")),
     ("label.", "node node2 label.zona == sul", text!("reference.claim.label")),
+    ("data.", r#"service banco data.pedidos ~ "*412|broa*""#, text!("reference.claim.data")),
+    ("file.", r#"image padaria:1 file./etc/aviso ~ "*broa*""#, text!("reference.claim.file")),
+    ("open-to.", "machine node2 open-to.7946 != outside", text!("reference.claim.open-to")),
+    ("changed", "swarm worker-token changed", text!("reference.claim.changed")),
     (".Spec", "service web .Spec.UpdateConfig.Parallelism == 2", text!("reference.claim.path")),
     ("5s", "service web .Spec.UpdateConfig.Delay == 5s", text!("reference.claim.duration")),
     ("let", "let t = task[service == web, slot == 1]", text!("reference.claim.let")),
@@ -78,6 +88,7 @@ const CLAIM: &[Word] = &[
     ("output", r#"output "docker service ps*" ~ "*Failed*""#, text!("reference.claim.output")),
     ("http", "http GET every:8080 == 200", text!("reference.claim.http")),
     ("body", r#"http GET node1:8080/saude body ~ "*ok*""#, text!("reference.claim.body")),
+    ("data.", r#"http GET any:8080 data.pedidos ~ "*broa*""#, text!("reference.claim.data-behind")),
     ("refused", "http GET node2:8080 == refused", text!("reference.claim.refused")),
     ("https://", "http GET https://padaria.com.br/ == 200", text!("reference.claim.site")),
     ("try", r#"try "cat /srv/pedidos" on node1 ~ "*broa*""#, text!("reference.claim.try")),

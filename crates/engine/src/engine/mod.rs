@@ -24,6 +24,7 @@ mod build;
 mod container;
 mod daemon;
 mod disk;
+mod evidence;
 mod filters;
 mod image;
 mod network;

@@ -69,6 +69,8 @@ pub struct Committed {
     pub at: Timestamp,
     /// The container that it was made of.
     pub container: Option<ContainerId>,
+    /// It comes from a Dockerfile. An archive does not keep this.
+    pub is_built: bool,
     /// `--author` or `MAINTAINER`.
     pub author: String,
     /// The command of its last step, by which the builder's cache knows it.

@@ -33,6 +33,8 @@ pub struct Line {
     pub mode: Mode,
     /// The claim must go on holding while this happens in a copy of the lab.
     pub during: Option<During>,
+    /// The claim must hold once this has happened in a copy of the lab.
+    pub after: Option<After>,
     /// One of these must hold.
     pub claims: Vec<Claim>,
     /// `as "…"`: the text in the list of steps; `Some("")` hides it.
@@ -42,10 +44,18 @@ pub struct Line {
 }
 
 impl Line {
-    /// Whether the line is a `during` or a `rehearsal`, whose result is kept for a while.
+    /// Whether the line is a `during`, an `after` or a `rehearsal`, whose result is kept.
     #[must_use]
     pub fn is_trial(&self) -> bool {
-        self.during.is_some() || matches!(self.claims.as_slice(), [Claim::Rehearsal { .. }])
+        self.during.is_some()
+            || self.after.is_some()
+            || matches!(self.claims.as_slice(), [Claim::Rehearsal { .. }])
+    }
+
+    /// Whether the line is about the answer to a question.
+    #[must_use]
+    pub fn judges_answer(&self) -> bool {
+        self.claims.iter().any(|claim| matches!(claim, Claim::Answer { .. }))
     }
 
     /// `commands <= N` is a challenge's par and never blocks.
@@ -77,6 +87,15 @@ pub struct During {
     pub target: Value,
     /// So many requests may be lost.
     pub losing: i64,
+}
+
+/// `after (reboot MACHINE | "COMMAND" [on MACHINE])`
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum After {
+    /// The machine is switched off for half a minute.
+    Reboot(Value),
+    /// The command is typed on that machine, or else on the leader.
+    Command(Value, Option<Value>),
 }
 
 /// What a service can be put through.
@@ -113,6 +132,8 @@ pub enum Response {
     Refused,
     /// `body …`: the answer's text.
     Body(Value),
+    /// `data.NAME …`: that table or key, in the databases that were used for the answer.
+    Data(String, Value),
 }
 
 /// Something that can be true or false.
@@ -144,6 +165,8 @@ pub enum Claim {
         /// With what.
         value: Value,
     },
+    /// `object FIELD changed`: it is not what it was when the line's turn came.
+    Changed(Object, String),
     /// `ran "GLOB" [on WHERE] [failing]`
     Ran {
         /// Matched against the words typed and the canonical line.
@@ -162,7 +185,7 @@ pub enum Claim {
         /// With what.
         value: Value,
     },
-    /// `http METHOD (WHERE:PORT[/PATH] | URL) (CMP (STATUS|refused) | body CMP value)`
+    /// `http METHOD (WHERE:PORT[/PATH] | URL) (CMP (STATUS|refused) | (body|data.NAME) CMP value)`
     Http {
         /// `GET` and the like.
         method: String,

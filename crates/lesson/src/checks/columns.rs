@@ -4,13 +4,56 @@
 //! program that reads objects has loaded.
 
 use crate::checks::claim::Kind;
+use crate::checks::exposure;
 use crate::checks::facts::hostname;
 use api::{Availability, NodeRole, NodeState, Reachability, ServiceMode, Timestamp};
-use lab::{ContainerView, MachineView, ServiceView, SwarmView, View};
+use lab::registry::ImageData;
+use lab::{ContainerView, Lab, MachineView, ServiceView, SwarmView, View};
 use os::files::FileTree;
+use std::collections::BTreeSet;
 
 /// Columns of every kind.
 pub(crate) const COMMON: [&str; 2] = ["id", "name"];
+
+/// Columns whose name goes on behind a dot, with the kinds that have them.
+const OPEN: [(Kind, &str); 5] = [
+    (Kind::Node, "label."),
+    (Kind::Service, "data."),
+    (Kind::Container, "data."),
+    (Kind::Image, "file."),
+    (Kind::Machine, "open-to."),
+];
+
+/// Columns that only the lab can fill, and no driver of real machines.
+const ONLY_IN_LAB: [&str; 14] = [
+    "content",
+    "code",
+    "exposed",
+    "built",
+    "versions",
+    "volume",
+    "firewall",
+    "worker-token",
+    "manager-token",
+    "unlock-key",
+    "ca",
+    "data.",
+    "file.",
+    "open-to.",
+];
+
+/// Whether a kind has a column, or one whose name begins so.
+#[must_use]
+pub fn has(kind: Kind, column: &str) -> bool {
+    let is_open = |row: &(Kind, &str)| row.0 == kind && column.starts_with(row.1);
+    names(kind).any(|name| name == column) || OPEN.iter().any(is_open)
+}
+
+/// Whether real machines cannot be asked for a column.
+#[must_use]
+pub fn is_only_in_lab(column: &str) -> bool {
+    ONLY_IN_LAB.contains(&column.split_inclusive('.').next().unwrap_or(column))
+}
 
 /// One row a column: its name, and its value in `$thing`. `None` says that the object has no value
 /// there.
@@ -27,7 +70,7 @@ macro_rules! columns {
     };
 }
 
-/// The columns of a kind, beside [`COMMON`], the labels of nodes and the paths of `docker inspect`.
+/// The columns of a kind, beside [`COMMON`], [`OPEN`] and the paths of `docker inspect`.
 const fn own(kind: Kind) -> &'static [&'static str] {
     match kind {
         Kind::Node => NODE,
@@ -36,7 +79,8 @@ const fn own(kind: Kind) -> &'static [&'static str] {
         Kind::Container => CONTAINER,
         Kind::Network => NETWORK,
         Kind::Volume => VOLUME,
-        Kind::Secret | Kind::Config => STORED,
+        Kind::Secret => SECRET,
+        Kind::Config => CONFIG,
         Kind::Stack => STACK,
         Kind::Swarm => SWARM,
         Kind::Image => IMAGE,
@@ -59,7 +103,7 @@ columns!(NODE, node(node: &api::Node) {
     "engine-version" => node.description.as_ref().map(|d| d.engine_version.clone()),
 });
 
-columns!(SERVICE, service((view, all): (&ServiceView, &View)) {
+columns!(SERVICE, service((view, lab): (&ServiceView, &Lab)) {
     "mode" => Some(mode(&view.service.spec.mode).into()),
     "replicas" => Some(format!("{}/{}", view.running, view.desired)),
     "image" => Some(familiar(&view.service.spec.task.container.image)),
@@ -69,7 +113,9 @@ columns!(SERVICE, service((view, all): (&ServiceView, &View)) {
     "env" => Some(view.service.spec.task.container.env.join(",")),
     "secret" => Some(file_names(&view.service.spec.task.container.secrets)),
     "config" => Some(file_names(&view.service.spec.task.container.configs)),
-    "network" => Some(service_networks(&view.service, all.swarm.as_deref()?)),
+    "network" => Some(service_networks(&view.service, lab.view().swarm.as_deref()?)),
+    "versions" => Some(versions(&view.service, lab.view().swarm.as_deref()?).to_string()),
+    "exposed" => Some(yes(exposure::is_exposed(&view.service, lab))),
 });
 
 columns!(TASK, task((task, view): (&api::Task, &View)) {
@@ -91,18 +137,22 @@ columns!(TASK, task((task, view): (&api::Task, &View)) {
     "ports" => Some(docker::task_ports(task)),
 });
 
-columns!(CONTAINER, container((machine, container, view): (&MachineView, &ContainerView, &View)) {
+columns!(CONTAINER, container((machine, container, lab): (&MachineView, &ContainerView, &Lab)) {
     "node" => Some(machine.name.clone()),
     "image" => Some(familiar(&container.image)),
     "state" => Some(container.status.as_str().to_owned()),
-    "status" => Some(container_status(container, view.now)),
+    "status" => Some(container_status(container, lab.view().now)),
     "health" => Some(if container.health.is_empty() { "none" } else { &container.health }.into()),
     "container-id" => Some(short(&container.id.to_string())),
     "names" => Some(container.name.clone()),
-    "created" => Some(ago(view, container.created)),
+    "created" => Some(ago(lab.view(), container.created)),
     "networks" => Some(container.networks.join(",")),
     "ports" => Some(docker::container_ports(&container.ports)),
     "command" => Some(container.command.clone()),
+    "volume" => {
+        let node = lab.nodes().find(|node| node.machine() == machine.machine)?;
+        Some(node.engine().volumes_of(container.id).collect::<Vec<_>>().join(","))
+    },
 });
 
 columns!(NETWORK, network((id, driver, machine): (&str, &str, Option<&MachineView>)) {
@@ -113,9 +163,16 @@ columns!(NETWORK, network((id, driver, machine): (&str, &str, Option<&MachineVie
     "node" => Some(machine?.name.clone()),
 });
 
-columns!(STORED, stored((meta, view): (&api::Meta, &View)) {
-    "created" => Some(ago(view, meta.created_at)),
-    "updated" => Some(ago(view, meta.updated_at)),
+columns!(SECRET, secret((secret, view): (&api::Secret, &View)) {
+    "created" => Some(ago(view, secret.meta.created_at)),
+    "updated" => Some(ago(view, secret.meta.updated_at)),
+    "content" => Some(text(&secret.spec.data)),
+});
+
+columns!(CONFIG, config((config, view): (&api::Config, &View)) {
+    "created" => Some(ago(view, config.meta.created_at)),
+    "updated" => Some(ago(view, config.meta.updated_at)),
+    "content" => Some(text(&config.spec.data)),
 });
 
 columns!(VOLUME, volume((machine, volume): (&MachineView, &api::VolumeResource)) {
@@ -139,11 +196,16 @@ columns!(SWARM, swarm((swarm, view): (&SwarmView, &View)) {
     "managers" => Some(swarm.members.to_string()),
     "reachable" => Some(swarm.alive.to_string()),
     "nodes" => Some(swarm.nodes.len().to_string()),
+    "worker-token" => Some(swarm.cluster.as_ref()?.worker_token.clone()),
+    "manager-token" => Some(swarm.cluster.as_ref()?.manager_token.clone()),
+    "unlock-key" => Some(swarm.cluster.as_ref()?.unlock_key.clone().unwrap_or_default()),
+    "ca" => Some(swarm.cluster.as_ref()?.ca_root.digest.to_string()),
 });
 
-columns!(IMAGE, image((machine, name, id, size): (&MachineView, &str, api::Digest, u64)) {
-    "image-id" => Some(short(&id.to_string())),
+columns!(IMAGE, image((machine, name, data, size): (&MachineView, &str, &ImageData, u64)) {
+    "image-id" => Some(short(&data.id.to_string())),
     "size" => Some(docker::human_size(size)),
+    "built" => Some(yes(data.committed.as_ref().is_some_and(|how| how.is_built))),
     "node" => Some(machine.name.clone()),
     "repository" => name.rsplit_once(':').map(|(repository, _)| repository.to_owned()),
     "tag" => name.rsplit_once(':').map(|(_, tag)| tag.to_owned()),
@@ -152,13 +214,18 @@ columns!(IMAGE, image((machine, name, id, size): (&MachineView, &str, api::Diges
 columns!(FILE, file((machine, files, path): (&MachineView, &FileTree, &str)) {
     "node" => Some(machine.name.clone()),
     "path" => Some(path.to_owned()),
-    "content" => Some(String::from_utf8_lossy(&files.read(path).ok()?).trim_end().to_owned()),
+    "content" => Some(text(&files.read(path).ok()?)),
+    "code" => Some(without_comments(&text(&files.read(path).ok()?))),
 });
 
-columns!(MACHINE, machine(machine: &MachineView) {
+columns!(MACHINE, machine((machine, lab): (&MachineView, &Lab)) {
     "power" => Some(if machine.powered { "on" } else { "off" }.into()),
     "cable" => Some(if machine.link.plugged { "in" } else { "cut" }.into()),
     "closed" => Some(closed_ports(&machine.closed)),
+    "firewall" => {
+        let is_on = lab.ufw(machine.machine).is_some_and(|ufw| ufw.is_active);
+        Some(if is_on { "on" } else { "off" }.into())
+    },
     "docker" => Some(if machine.daemon { "running" } else { "stopped" }.into()),
     "swarm" => Some(machine.swarm.as_str().to_owned()),
     "role" => machine.role.map(|role: NodeRole| role.as_str().to_owned()),
@@ -169,6 +236,60 @@ columns!(MACHINE, machine(machine: &MachineView) {
 pub fn closed_ports<'p>(ports: impl IntoIterator<Item = &'p u16>) -> String {
     let ports: Vec<String> = ports.into_iter().map(u16::to_string).collect();
     if ports.is_empty() { "none".into() } else { ports.join(",") }
+}
+
+/// The column `open-to.PORT[/udp]`: the other machines that reach that port, and `outside` if
+/// anybody on the internet does.
+pub(crate) fn open_to(lab: &Lab, to: &MachineView, port: &str) -> Option<String> {
+    let (port, protocol) = match port.split_once('/') {
+        None => (port, api::Protocol::Tcp),
+        Some((port, "tcp")) => (port, api::Protocol::Tcp),
+        Some((port, "udp")) => (port, api::Protocol::Udp),
+        Some(_) => return None,
+    };
+    let port = port.parse().ok()?;
+    let others = lab.machines().filter(|it| it.0 != to.machine).map(|it| (Some(it.0), it.1));
+    let senders = others.chain([(None, "outside")]);
+    let let_in = senders.filter(|(from, _)| lab.is_open(*from, to.machine, port, protocol));
+    Some(let_in.map(|(_, name)| name).collect::<Vec<_>>().join(","))
+}
+
+pub(crate) fn text(bytes: &[u8]) -> String {
+    String::from_utf8_lossy(bytes).trim_end().to_owned()
+}
+
+fn yes(is_so: bool) -> String {
+    if is_so { "yes" } else { "no" }.into()
+}
+
+/// A text without what stands behind a `#`, as YAML, the shell and a Dockerfile read it.
+fn without_comments(text: &str) -> String {
+    let code = |line: &'_ str| {
+        let (mut quote, mut before) = (None, ' ');
+        let is_comment = |c: char| {
+            let begins = quote.is_none() && before.is_whitespace();
+            match (quote, c) {
+                (Some(open), _) if open == c => quote = None,
+                (None, '"' | '\'') if !before.is_alphanumeric() => quote = Some(c),
+                _ => {}
+            }
+            before = c;
+            begins && c == '#'
+        };
+        line.split(is_comment).next().unwrap_or_default().trim_end().to_owned()
+    };
+    text.lines().map(code).filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
+}
+
+/// How many images answer for a service. A task that is being stopped gets no more requests.
+fn versions(service: &api::Service, swarm: &SwarmView) -> usize {
+    let answers = |task: &&share::Rc<api::Task>| {
+        let running = api::TaskState::Running;
+        task.service_id == Some(service.id)
+            && [task.desired_state, task.status.state] == [running; 2]
+    };
+    let images = swarm.tasks.iter().filter(answers).map(|task| &task.spec.container.image);
+    images.collect::<BTreeSet<_>>().len()
 }
 
 fn short(id: &str) -> String {

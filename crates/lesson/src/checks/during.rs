@@ -75,10 +75,7 @@ pub(super) fn run(line: &Line, scene: &Scene<'_>) -> Option<Tried> {
 /// The input that begins a trial; none if the lab lacks its target.
 fn input(strike: Strike, target: String, desk: &Desk) -> Option<DeskInput> {
     let view = desk.view();
-    let typed = |line| {
-        let typist = view.machines.iter().filter(|it| it.powered).min_by_key(|it| !it.leads)?;
-        Some(DeskInput::Line { machine: typist.name.clone(), line })
-    };
+    let typed = |line| Some(DeskInput::Line { machine: typist(desk)?, line });
     match strike {
         Strike::Update => typed(format!("docker service update -d --force {target}")),
         Strike::Drain => typed(format!("docker node update --availability drain {target}")),
@@ -91,6 +88,12 @@ fn input(strike: Strike, target: String, desk: &Desk) -> Option<DeskInput> {
             view.machine(&target).map(|_| DeskInput::Fault(Fault::PowerOff(target.clone())))
         }
     }
+}
+
+/// The machine on which a trial types: the leader, or else the first that is on.
+pub(super) fn typist(desk: &Desk) -> Option<String> {
+    let on = desk.view().machines.iter().filter(|it| it.powered);
+    on.min_by_key(|it| !it.leads).map(|it| it.name.clone())
 }
 
 fn until_over<A: Address>(desk: &mut Desk, all: &mut [Traffic<A>], typist: Option<&str>) -> End {

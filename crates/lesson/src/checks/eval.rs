@@ -4,11 +4,12 @@ use crate::checks::capture::Words;
 use crate::checks::claim::{
     Claim, Cmp, Kind, Loss, Object, Reference, Response, Select, Value, Where,
 };
+use crate::checks::deed::{is_deed, repeats_itself};
 use crate::checks::errors::{self, wordings};
-use crate::checks::facts::{Fact, facts};
+use crate::checks::facts::{Fact, NO_TAG, facts};
 use crate::checks::notes::{noted, noted_error};
 use crate::checks::trial::{Tried, printed_by, rehearsed};
-use crate::checks::world::{Page, Reply, World};
+use crate::checks::world::{Page, Reply, World, data_behind};
 use crate::format::lesson::fill;
 use docker::MessageKind;
 use lab::MachineView;
@@ -60,6 +61,8 @@ pub struct Scene<'a> {
     pub(crate) tongue: Tongue,
     /// The texts behind the placeholders of a `when` rule.
     pub(crate) words: &'a [(String, String)],
+    /// What the `changed` claims of the line saw when its turn came.
+    pub(crate) was: &'a [(Claim, String)],
 }
 
 impl<'a> Scene<'a> {
@@ -127,6 +130,12 @@ impl<'a> Scene<'a> {
         Some(list)
     }
 
+    /// What some objects have in a column; none while nothing has a value there.
+    pub(crate) fn values(&self, object: &Object, field: &str) -> Option<String> {
+        let list = self.select(object)?;
+        list.iter().filter_map(|fact| fact.field(field)).reduce(|all, more| all + "\n" + &more)
+    }
+
     fn holds(&self, fact: &Fact<'_>, field: &str, cmp: Cmp, value: &Value) -> bool {
         let Some(actual) = fact.field(field) else { return false };
         let short = fact.short_forms(field);
@@ -142,6 +151,10 @@ impl<'a> Scene<'a> {
             };
         }
         let Some(mut wanted) = self.value(value) else { return false };
+        // An image without a tag has no tag that could differ from one.
+        if field == "tag" && actual == NO_TAG && wanted != NO_TAG {
+            return false;
+        }
         // `docker inspect` prints a duration as a number of nanoseconds.
         if field.starts_with('.')
             && actual.parse::<i64>().is_ok()
@@ -173,6 +186,10 @@ impl<'a> Scene<'a> {
                 let mut each = list.iter().map(|f| self.holds(f, field, *cmp, value));
                 Some(if *every { !list.is_empty() && each.all(|x| x) } else { each.any(|x| x) })
             }
+            Claim::Changed(object, field) => {
+                let (_, was) = self.was.iter().find(|(own, _)| own == claim)?;
+                self.values(object, field).map(|now| now != *was)
+            }
             Claim::Ran { glob: pattern, on, failing } => {
                 let pattern = self.value(pattern)?;
                 Some(self.done.iter().any(|d| self.ran(d, &pattern, on.as_ref(), *failing, true)))
@@ -181,9 +198,17 @@ impl<'a> Scene<'a> {
                 let (pattern, wanted) = (self.value(pattern)?, self.value(value)?);
                 Some(self.done.iter().any(|d| {
                     let Finished { screen, kinds, notes, .. } = &d.finished;
-                    typed(&d.finished, &pattern)
+                    is_deed(&d.finished, &pattern, &wanted)
+                        && !(*cmp == Cmp::Glob && repeats_itself(&d.finished, &wanted))
                         && printed(screen, kinds, noted(screen, notes), *cmp, &wanted)
                 }))
+            }
+            Claim::Http { at, port, path, cmp, wanted: Response::Data(name, value), .. } => {
+                let (desk, wanted) = (self.world.desk()?, self.value(value)?);
+                self.holds_at(at, &|host| {
+                    let held = data_behind(desk, host, Page::new(at, *port, path), name);
+                    Some(held.is_some_and(|held| compare(&held, *cmp, &wanted)))
+                })
             }
             Claim::Http { at, port, path, cmp, wanted, .. } => self.holds_at(at, &|host| {
                 Some(self.fits(&self.world.http(host, Page::new(at, *port, path))?, *cmp, wanted))
@@ -257,6 +282,7 @@ impl<'a> Scene<'a> {
             | Claim::Exists(_)
             | Claim::Count(..)
             | Claim::Field { .. }
+            | Claim::Changed(..)
             | Claim::Http { .. }
             | Claim::Try { .. }
             | Claim::Rehearsal { .. }
@@ -270,8 +296,8 @@ impl<'a> Scene<'a> {
         }
     }
 
-    /// Whether a finished command is the one a `ran` names. In a `check`, without `failing`, the
-    /// exit status must be 0.
+    /// Whether a finished command is the one a `ran` names. In a `check` it must have done its
+    /// work, and without `failing` its exit status must be 0. A rule speaks of whatever was typed.
     pub(crate) fn ran(
         &self,
         done: &Done,
@@ -293,7 +319,7 @@ impl<'a> Scene<'a> {
             Some(Where::Manager) => done.role == "manager",
             Some(Where::Worker) => done.role == "worker",
         };
-        status && place && typed(f, pattern)
+        status && place && if checked { is_deed(f, pattern, "") } else { typed(f, pattern) }
     }
 
     /// Whether a machine answers well, or for `every` each of them.
@@ -318,7 +344,9 @@ impl<'a> Scene<'a> {
             (Reply::Answer(_, body), Response::Body(value)) => {
                 self.value(value).is_some_and(|wanted| compare(body.trim(), cmp, &wanted))
             }
-            (Reply::Silence, Response::Refused) | (_, Response::Body(_)) => false,
+            (Reply::Silence, Response::Refused) | (_, Response::Body(_) | Response::Data(..)) => {
+                false
+            }
             _ => cmp == Cmp::Ne,
         }
     }

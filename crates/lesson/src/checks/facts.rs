@@ -4,15 +4,19 @@
 //! has committed; containers and images are the machines'; `machine` is the lab's own truth.
 
 use crate::checks::claim::Kind;
-use crate::checks::columns;
 use crate::checks::world::{Row, Source, World};
+use crate::checks::{columns, data};
 use api::{Task, Timestamp};
 use docker::Inspected;
-use lab::{ContainerView, MachineView, ServiceView, SwarmView, View};
+use lab::registry::ImageData;
+use lab::{ContainerView, Lab, MachineView, ServiceView, SwarmView, View};
 use os::files::FileTree;
 use share::Rc;
 use shell::Desk;
 use std::collections::BTreeMap;
+
+/// What Docker shows as the tag of an image that has none.
+pub(crate) const NO_TAG: &str = "<none>";
 
 /// One object.
 #[derive(Clone)]
@@ -27,6 +31,8 @@ pub struct Fact<'a> {
     slot: u64,
     thing: Thing<'a>,
     view: &'a View,
+    /// Absent on real machines.
+    lab: Option<&'a Lab>,
 }
 
 #[derive(Clone, Copy)]
@@ -43,8 +49,8 @@ enum Thing<'a> {
     Config(&'a api::Config),
     Swarm(&'a SwarmView),
     Machine(&'a MachineView),
-    /// With the image's id and size.
-    Image(&'a MachineView, api::Digest, u64),
+    /// With the image's size.
+    Image(&'a MachineView, &'a ImageData, u64),
     File(&'a MachineView, &'a FileTree),
     Volume(&'a MachineView, &'a api::VolumeResource),
 }
@@ -59,6 +65,7 @@ pub fn facts<'a>(kind: Kind, world: &'a dyn World) -> Option<Vec<Fact<'a>>> {
         slot: row.slot,
         thing: Thing::Outside(row),
         view: world.view(),
+        lab: None,
     };
     match world.source() {
         Source::Desk(desk) => of_desk(kind, desk),
@@ -76,6 +83,7 @@ fn of_desk<'a>(kind: Kind, desk: &'a Desk) -> Option<Vec<Fact<'a>>> {
         slot,
         thing,
         view,
+        lab: Some(desk.lab()),
     };
     let zero = Timestamp(0);
     match kind {
@@ -106,7 +114,8 @@ fn of_desk<'a>(kind: Kind, desk: &'a Desk) -> Option<Vec<Fact<'a>>> {
             machines(view)
                 .flat_map(|m| desk.lab().volumes(m.machine).map(move |v| (m, v)))
                 .map(|(m, v)| {
-                    let id = format!("{}/{}", m.name, v.name);
+                    // A volume that was removed and made again is another one.
+                    let id = format!("{}/{}/{}", m.name, v.name, v.created.0);
                     make(id, &v.name, v.created, 0, Thing::Volume(m, v))
                 })
                 .collect(),
@@ -133,13 +142,14 @@ fn images<'a>(desk: &'a Desk, make: Make<'_, 'a>) -> Vec<Fact<'a>> {
     let mut all = Vec::new();
     for (machine, node) in machines(desk.view()).zip(desk.lab().nodes()) {
         for mut image in node.engine().image_summaries() {
+            let Some(data) = node.engine().image(image.id) else { continue };
             if image.repo_tags.is_empty() {
                 let repository = image.repo_digests.first().map_or("<none>", |(name, _)| name);
-                image.repo_tags.push(format!("{repository}:<none>"));
+                image.repo_tags.push(format!("{repository}:{NO_TAG}"));
             }
             for name in &image.repo_tags {
-                let thing = Thing::Image(machine, image.id, image.size);
-                all.push(make(format!("{}/{name}", machine.name), name, Timestamp(0), 0, thing));
+                let thing = Thing::Image(machine, data, image.size);
+                all.push(make(format!("{}/{name}", machine.name), name, image.created, 0, thing));
             }
         }
     }
@@ -300,7 +310,8 @@ impl Fact<'_> {
             (Kind::Container, "status") => "state",
             (Kind::Task, "current-state") => "current",
             (Kind::Image, "name") => "repository",
-            (_, "secret" | "config" | "network" | "networks") => field,
+            (_, "secret" | "config" | "network" | "networks" | "volume") => field,
+            (Kind::Machine, _) if field.starts_with("open-to.") => field,
             _ => return None,
         })
     }
@@ -315,26 +326,48 @@ impl Fact<'_> {
         match self.thing {
             Thing::Outside(row) => row.field(field),
             _ if field.starts_with('.') => self.inspected()?.at(field),
-            Thing::Node(node) => match field.strip_prefix("label.") {
-                Some(label) => node.spec.annotations.labels.get(label).cloned(),
-                None => columns::node(node, field),
-            },
-            Thing::Service(service) => columns::service((service, self.view), field),
+            _ if field.contains('.') => self.open_field(field),
+            Thing::Node(node) => columns::node(node, field),
+            Thing::Service(service) => columns::service((service, self.lab?), field),
             Thing::Task(task) => columns::task((task, self.view), field),
             Thing::Container(machine, container) => {
-                columns::container((machine, container, self.view), field)
+                columns::container((machine, container, self.lab?), field)
             }
             Thing::Network(driver, machine) => columns::network((&self.id, driver, machine), field),
             Thing::Stack(services) => columns::stack(services, field),
-            Thing::Secret(secret) => columns::stored((&secret.meta, self.view), field),
-            Thing::Config(config) => columns::stored((&config.meta, self.view), field),
+            Thing::Secret(secret) => columns::secret((secret, self.view), field),
+            Thing::Config(config) => columns::config((config, self.view), field),
             Thing::Swarm(swarm) => columns::swarm((swarm, self.view), field),
-            Thing::Machine(machine) => columns::machine(machine, field),
+            Thing::Machine(machine) => columns::machine((machine, self.lab?), field),
             Thing::File(machine, files) => columns::file((machine, files, &self.name), field),
             Thing::Volume(machine, volume) => columns::volume((machine, volume), field),
-            Thing::Image(machine, id, size) => {
-                columns::image((machine, &self.name, id, size), field)
+            Thing::Image(machine, data, size) => {
+                columns::image((machine, &self.name, data, size), field)
             }
+        }
+    }
+
+    /// A column whose name goes on behind a dot.
+    fn open_field(&self, field: &str) -> Option<String> {
+        let (lab, (column, rest)) = (self.lab?, field.split_once('.')?);
+        match (self.thing, column) {
+            (Thing::Node(node), "label") => node.spec.annotations.labels.get(rest).cloned(),
+            (Thing::Container(_, container), "data") => {
+                data::held(lab, &|id| id == container.id, rest, None)
+            }
+            (Thing::Service(view), "data") => {
+                let tasks = self.view.swarm.as_deref()?.tasks.iter().filter(|task| {
+                    task.service_id == Some(view.service.id)
+                        && task.desired_state == api::TaskState::Running
+                });
+                let own = tasks.filter_map(|task| Some(task.status.container.as_ref()?.id));
+                data::held(lab, &|id| own.clone().any(|it| it == id), rest, None)
+            }
+            (Thing::Image(_, data, _), "file") => {
+                Some(columns::text(&data.files.read(&os::absolute("/", rest)).ok()?))
+            }
+            (Thing::Machine(machine), "open-to") => columns::open_to(lab, machine, rest),
+            _ => None,
         }
     }
 }

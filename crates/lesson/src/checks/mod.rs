@@ -1,11 +1,15 @@
 //! Checks: the claims that a lesson can make, the facts that they speak of, and their judgement.
 
+mod after;
 pub mod capture;
 pub mod claim;
 pub mod columns;
+mod data;
+mod deed;
 mod during;
 pub mod errors;
 pub mod eval;
+mod exposure;
 pub mod facts;
 pub mod notes;
 pub mod subject;

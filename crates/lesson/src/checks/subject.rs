@@ -45,6 +45,7 @@ impl Claim {
             Self::Let { object, .. }
             | Self::Exists(object)
             | Self::Count(object, ..)
+            | Self::Changed(object, _)
             | Self::Field { object, .. } => Subject::Object(object),
             Self::Ran { glob, .. } | Self::Output { glob, .. } => Subject::Command(glob),
             Self::Error(..) | Self::ErrorIs(..) => Subject::Error,
@@ -69,15 +70,18 @@ impl Claim {
         self.object().map(|object| object.kind)
     }
 
-    /// Whether the claim reads this column of its objects.
-    #[must_use]
-    pub fn reads(&self, column: &str) -> bool {
-        let selects = |object: &Object| {
-            let Select::Where(all) = &object.select else { return false };
-            all.iter().any(|it| it.0 == column)
+    /// The columns that the claim reads of its objects.
+    pub fn columns(&self) -> impl Iterator<Item = &str> {
+        let conditions = match self.object().map(|object| &object.select) {
+            Some(Select::Where(all)) => all.as_slice(),
+            Some(Select::All | Select::Name(_)) | None => &[],
         };
-        matches!(self, Self::Field { field, .. } if field == column)
-            || self.object().is_some_and(selects)
+        let own = if let Self::Field { field, .. } | Self::Changed(_, field) = self {
+            Some(field)
+        } else {
+            None
+        };
+        conditions.iter().map(|it| &it.0).chain(own).map(String::as_str)
     }
 
     /// The variable that a `let` binds, with its object.

@@ -1,8 +1,8 @@
-//! Checks that live through time in another lab: `during`, `try` and `rehearsal`.
+//! Checks that live through time in another lab: `during`, `after`, `try` and `rehearsal`.
 
 use crate::checks::claim::{Claim, Line};
-use crate::checks::during;
 use crate::checks::eval::Scene;
+use crate::checks::{after, during};
 use crate::rehearse;
 use api::NodeRole;
 use docker::MessageKind;
@@ -21,6 +21,8 @@ const TICK_US: u64 = 100_000;
 pub(crate) enum Tried {
     /// So many requests were lost, of so many.
     Lost(u32, u32),
+    /// Whether the claim of an `after` line held.
+    Afterwards(bool),
     /// A rehearsal has come to its end. This is the first finding that the line forbids.
     Rehearsed(Option<Finding>),
     /// Docker's words for a stack file that it does not deploy.
@@ -37,6 +39,7 @@ impl Tried {
             Self::Lost(lost, _) => {
                 line.during.as_ref().is_some_and(|during| i64::from(*lost) <= during.losing)
             }
+            Self::Afterwards(holds) => *holds,
             Self::Rehearsed(finding) => finding.is_none(),
             Self::Refused(_) | Self::Endless | Self::Impossible => false,
         }
@@ -46,7 +49,7 @@ impl Tried {
     pub(crate) fn told(&self, tongue: Tongue) -> String {
         match self {
             Self::Lost(lost, sent) => say!(tongue => "coach.unmet.lost", count = lost, sent),
-            Self::Rehearsed(None) => String::new(),
+            Self::Afterwards(_) | Self::Rehearsed(None) => String::new(),
             Self::Rehearsed(Some(Finding { code, service, message, .. })) => {
                 let (code, message) = (code.name(), message.trim_end_matches('.'));
                 say!(tongue => "coach.unmet.finding", code, service, message)
@@ -59,7 +62,7 @@ impl Tried {
 }
 
 /// A number that changes when a line's trial must run again: a hash of the stack file for a
-/// `rehearsal`, and the count of the step's changes for a `during`.
+/// `rehearsal`, and the count of the step's changes for any other.
 pub(crate) fn grounds(line: &Line, scene: &Scene<'_>) -> u64 {
     let [Claim::Rehearsal { machine, path, .. }] = line.claims.as_slice() else {
         return scene.changes.unsigned_abs();
@@ -74,7 +77,10 @@ pub(crate) fn trial(line: &Line, scene: &Scene<'_>) -> Tried {
         [Claim::Rehearsal { machine, path, without }] => {
             scene.world.desk().and_then(|desk| rehearsed(desk, machine, path, without))
         }
-        _ => during::run(line, scene),
+        claims => match &line.after {
+            Some(after) => after::run(after, claims, scene),
+            None => during::run(line, scene),
+        },
     };
     tried.unwrap_or(Tried::Impossible)
 }

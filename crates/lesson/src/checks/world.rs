@@ -4,7 +4,7 @@ use crate::checks::claim::{Kind, Line, Where};
 use api::{NodeRole, Timestamp};
 use lab::os::HttpRequest;
 use lab::os::tls::Hello;
-use lab::{HttpOutcome, HttpReply, Origin, View};
+use lab::{HttpOutcome, HttpReply, Lab, Origin, View};
 use shell::{Desk, DeskInput};
 
 /// How long a copy of the lab is given to answer: longer than any connect time-out a lesson
@@ -173,6 +173,27 @@ impl Row {
     }
 }
 
+/// Makes a request from outside, and lets the lab run until the reply.
+fn visit(lab: &mut Lab, host: &str, page: Page<'_>) -> Reply {
+    let id = lab.request_with(Origin::Outside, host, page.port, page.request(host));
+    let until = Timestamp(lab.now().0 + HTTP_PATIENCE_US);
+    loop {
+        if let Some((_, reply)) = lab.take_replies().into_iter().find(|(r, _)| *r == id) {
+            return page.reply(&reply);
+        }
+        if !lab.step(until) {
+            return Reply::Silence;
+        }
+    }
+}
+
+/// A table or a key in the databases that a site uses to answer a request without an error.
+pub(super) fn data_behind(desk: &Desk, host: &str, page: Page<'_>, name: &str) -> Option<String> {
+    let mut lab = desk.lab().clone();
+    let is_well = matches!(visit(&mut lab, host, page), Reply::Answer(..400, _));
+    super::data::held(&lab, &|_| is_well, name, Some(desk.now()))
+}
+
 impl World for Desk {
     fn view(&self) -> &View {
         self.lab().view()
@@ -196,17 +217,7 @@ impl World for Desk {
 
     /// Asks a copy of the lab, so that no counter moves.
     fn http(&self, host: &str, page: Page<'_>) -> Option<Reply> {
-        let mut lab = self.lab().clone();
-        let id = lab.request_with(Origin::Outside, host, page.port, page.request(host));
-        let until = Timestamp(lab.now().0 + HTTP_PATIENCE_US);
-        loop {
-            if let Some((_, reply)) = lab.take_replies().into_iter().find(|(r, _)| *r == id) {
-                return Some(page.reply(&reply));
-            }
-            if !lab.step(until) {
-                return Some(Reply::Silence);
-            }
-        }
+        Some(visit(&mut self.lab().clone(), host, page))
     }
 
     fn inputs(&self) -> usize {

@@ -2,7 +2,8 @@
 //! should be, with the model's own reason.
 
 use crate::checks::claim::{
-    Claim, Cmp, During, Kind, Line, Object, Reference, Response, Select, Strike, Value, Where,
+    After, Claim, Cmp, During, Kind, Line, Object, Reference, Response, Select, Strike, Value,
+    Where,
 };
 use crate::checks::columns::capital;
 use crate::checks::eval::Scene;
@@ -84,6 +85,17 @@ pub(crate) fn label(line: &Line, tongue: Tongue, look: Look<'_>) -> String {
             Strike::Command => say!(tongue => "coach.label.during-command", target, claim = text),
         };
     }
+    match &line.after {
+        Some(After::Reboot(machine)) => {
+            let machine = value(machine, look);
+            return say!(tongue => "coach.label.after-reboot", machine, claim = text);
+        }
+        Some(After::Command(command, _)) => {
+            let command = value(command, look);
+            return say!(tongue => "coach.label.after-command", command, claim = text);
+        }
+        None => {}
+    }
     match (line.mode.keep, line.mode.never) {
         (true, _) => say!(tongue => "coach.label.always", claim = text),
         (_, true) => say!(tongue => "coach.label.never", claim = text),
@@ -151,6 +163,9 @@ fn sentence(claim: &Claim, tongue: Tongue, look: Look<'_>) -> String {
                 false => format!("{name}: {field} {wanted}"),
             }
         }
+        Claim::Changed(object, field) => {
+            say!(tongue => "coach.label.changed", object = named(object), field)
+        }
         Claim::Ran { glob, on, failing } => {
             let command = value(glob, look);
             let on = meant(on.as_ref().unwrap_or(&Where::Any), tongue, look);
@@ -173,6 +188,10 @@ fn sentence(claim: &Claim, tongue: Tongue, look: Look<'_>) -> String {
                 Response::Body(v) => {
                     let status = quoted_amount(*cmp, &value(v, look), tongue);
                     say!(tongue => "coach.label.port-answers", status)
+                }
+                Response::Data(name, v) => {
+                    let wanted = quoted_amount(*cmp, &value(v, look), tongue);
+                    say!(tongue => "coach.label.port-uses", name, wanted)
                 }
                 Response::Status(status) if *cmp == Cmp::Ne => {
                     say!(tongue => "coach.label.port-does-not-answer", status)
@@ -215,6 +234,13 @@ fn unmet(claim: &Claim, scene: &Scene<'_>) -> String {
                 let name = object_name(object, tongue, &look);
                 return say!(tongue => "coach.unmet.no-object", object = name);
             }
+            // A secret stays one, and data or a file is no short value.
+            if object.kind == Kind::Secret
+                || field.starts_with("data.")
+                || field.starts_with("file.")
+            {
+                return String::new();
+            }
             let mut shown: Vec<String> = list.iter().filter_map(|f| f.field(field)).collect();
             // JSON, whole files, bytes and nanoseconds tell a learner nothing.
             let raw = |now: &String| {
@@ -254,6 +280,7 @@ fn unmet(claim: &Claim, scene: &Scene<'_>) -> String {
             }
             None => nobody(tongue),
         },
+        Claim::Http { wanted: Response::Data(..), .. } => String::new(),
         Claim::Http { at, port, .. } => {
             let look = |r: &Reference| scene.look_up(r);
             let at = meant(at, tongue, &look);
@@ -263,7 +290,8 @@ fn unmet(claim: &Claim, scene: &Scene<'_>) -> String {
             Some(_) => String::new(),
             None => nobody(tongue),
         },
-        Claim::Ran { .. }
+        Claim::Changed(..)
+        | Claim::Ran { .. }
         | Claim::Output { .. }
         | Claim::Try { .. }
         | Claim::Rehearsal { .. }

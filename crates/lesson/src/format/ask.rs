@@ -3,9 +3,10 @@
 use crate::checks::claim::{Check, Claim, Rule, Value};
 use crate::checks::eval::bare;
 use crate::format::diagnostic::{Findings, Place};
+use crate::format::draw::mixed;
 use crate::format::grammar::{Lines, outcomes};
 use locale::say;
-use passage::lines::is_outcome;
+use passage::lines::{is_outcome, picked};
 use serde::{Deserialize, Serialize};
 
 /// A question.
@@ -23,6 +24,8 @@ pub struct Ask {
     pub several: bool,
     /// The line `long`: the answer is some sentences, and gets a field of several lines.
     pub is_long: bool,
+    /// The line `pick N`: each learner sees so many of the choices, in an order of their own.
+    pub pick: Option<usize>,
     /// Blocks of the step's text that stand above it.
     pub after: usize,
     /// The answer is wanted or compared, and any answer will do. An empty one passes over it.
@@ -41,6 +44,8 @@ impl Ask {
                 ask.place = Place::of(number);
             } else if line.trim() == "long" {
                 ask.is_long = true;
+            } else if let Some(count) = picked(line) {
+                ask.pick = Some(count);
             } else if let Some(choice) = line.trim_start().strip_prefix("- ") {
                 let ticked = choice.strip_prefix("[ ] ");
                 ask.several |= ticked.is_some();
@@ -61,6 +66,23 @@ impl Ask {
             found.warn(ask.place, "W409", say!("finding.ask.long-with-choices"), help);
         }
         ask
+    }
+
+    /// Leaves of the choices those that a check names, and others that the seed draws.
+    pub(crate) fn draw(&mut self, check: &Check, seed: u64) {
+        let Some(count) = self.pick else { return };
+        let is_named = |choice: &str| {
+            check.lines.iter().flat_map(|line| &line.claims).any(|claim| {
+                matches!(claim, Claim::Answer { id, value: Value::Word(own) | Value::Text(own), .. }
+                    if *id == self.id && own.split('+').any(|it| it == choice))
+            })
+        };
+        let mut choices = self.choices.clone();
+        let lot = |salt: u64, value: &str| mixed(mixed(seed ^ salt) ^ share::fnv(value.as_bytes()));
+        choices.sort_by_key(|(value, _)| (!is_named(value), lot(1, value)));
+        choices.truncate(count.max(choices.iter().filter(|it| is_named(&it.0)).count()));
+        choices.sort_by_key(|(value, _)| lot(2, value));
+        self.choices = choices;
     }
 
     /// An answer as a learner reads it: the texts of its choices, or the typed words.

@@ -142,10 +142,13 @@ fn to_u32(n: usize) -> u32 {
 }
 
 impl Lesson {
-    /// A lesson with a par: what its lines count, they count from the end of `setup`.
+    /// A lesson with a par: what its lines count, they count from the end of `setup`. A mystery
+    /// that minds a wrong answer is one too, since a learner must be able to guess again.
     #[must_use]
     pub fn is_challenge(&self) -> bool {
-        self.steps.iter().flat_map(|step| &step.check.lines).any(Line::is_par)
+        let minds = |line: &Line| line.mode.never && line.judges_answer();
+        let mut lines = self.steps.iter().flat_map(|step| &step.check.lines);
+        lines.any(|line| line.is_par() || self.is_mystery && minds(line))
     }
 
     /// The machines of the cluster, and those that a transcript adds.
@@ -275,6 +278,12 @@ impl Lesson {
         if !found.has_errors() {
             scoped.push((Scope::default(), Scoped::Rules(for_all)));
             scope::deal(scoped, &mut lesson.steps, &mut found);
+        }
+        for Step { asks, check, .. } in &mut lesson.steps {
+            for ask in asks.iter_mut().filter(|ask| ask.pick.is_some()) {
+                ask.draw(check, seed);
+                lesson.source.get_or_insert_with(|| whole.to_owned());
+            }
         }
         if lesson.exam == Some(Exam::Student) {
             exam::lint(&lesson, &mut found);

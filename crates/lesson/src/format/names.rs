@@ -106,7 +106,9 @@ fn variables(claim: &Claim, place: Place, vars: &mut BTreeSet<String>, found: &m
             used.extend(object_vars(object));
             bound = Some(var.clone());
         }
-        Claim::Exists(object) | Claim::Count(object, ..) => used.extend(object_vars(object)),
+        Claim::Exists(object) | Claim::Count(object, ..) | Claim::Changed(object, _) => {
+            used.extend(object_vars(object));
+        }
         Claim::Field { object, value, .. } => {
             used.extend(object_vars(object));
             used.extend(value_var(value));
@@ -114,7 +116,7 @@ fn variables(claim: &Claim, place: Place, vars: &mut BTreeSet<String>, found: &m
         Claim::Ran { on, .. } => used.extend(on.as_ref().and_then(where_var)),
         Claim::Http { at, wanted, .. } => {
             used.extend(where_var(at));
-            if let Response::Body(value) = wanted {
+            if let Response::Body(value) | Response::Data(_, value) = wanted {
                 used.extend(value_var(value));
             }
         }

@@ -403,6 +403,7 @@ impl Player {
                 | Claim::Exists(_)
                 | Claim::Count(..)
                 | Claim::Field { .. }
+                | Claim::Changed(..)
                 | Claim::Http { .. }
                 | Claim::Try { .. }
                 | Claim::Rehearsal { .. }

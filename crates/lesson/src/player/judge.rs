@@ -36,13 +36,15 @@ impl Player {
     }
 
     /// Whether a line is judged now. It waits for all cheaper lines, and a trial also waits for the
-    /// trials above it.
+    /// trials above it. In a mystery nothing waits for a question, since the cause is named last.
     fn is_due(&self, index: usize, line: &Line) -> bool {
         let lines = self.step().into_iter().flat_map(|step| &step.check.lines);
         let own = cost(line);
         lines.enumerate().all(|(k, other)| {
             let is_before = cost(other) < own || own == Cost::Trial && k < index;
-            !is_before || self.counts_as_met(k, other)
+            !is_before
+                || self.lesson.is_mystery && other.judges_answer()
+                || self.counts_as_met(k, other)
         })
     }
 
@@ -92,7 +94,9 @@ impl Player {
         if line.is_trial() {
             return self.judge_trial(index, line, world);
         }
-        let scene = self.scene(world, from);
+        self.note_values(index, line, world);
+        let Some(progress) = self.lines.get(index) else { return };
+        let scene = Scene { was: &progress.was, ..self.scene(world, from) };
         let words: Vec<_> = line.claims.iter().filter_map(|c| scene.about_commands(c)).collect();
         let (known, looked_at) = &*progress.vain;
         let new = if *known == words { from.max(*looked_at) } else { from };
@@ -128,6 +132,18 @@ impl Player {
         let long = line.mode.stable_ms.is_none_or(|ms| now.since_us(held_since) >= ms * 1000);
         p.state = if long { State::Met } else { State::Waiting };
         p.latched = long && stays;
+    }
+
+    /// Notes what each `changed` claim of a line sees at first.
+    fn note_values(&mut self, index: usize, line: &Line, world: &dyn World) {
+        for claim in &line.claims {
+            let Claim::Changed(object, field) = claim else { continue };
+            let value = self.scene(world, 0).values(object, field);
+            let Some(progress) = self.lines.get_mut(index) else { continue };
+            if progress.was.iter().all(|(own, _)| own != claim) {
+                progress.was.extend(value.map(|value| (claim.clone(), value)));
+            }
+        }
     }
 
     /// A trial lives through minutes of a lab, so its result is kept until [`grounds`] changes.
@@ -186,11 +202,11 @@ impl Player {
 /// A line that is watched over time cannot wait for others, whatever it costs.
 fn cost(line: &Line) -> Cost {
     let watched = line.mode.keep || line.mode.never || line.mode.stable_ms.is_some();
-    let during = line.during.as_ref().map(|_| Cost::Trial);
+    let trial = line.is_trial().then_some(Cost::Trial);
     line.claims
         .iter()
         .map(Claim::cost)
-        .chain(during)
+        .chain(trial)
         .filter(|_| !watched)
         .max()
         .unwrap_or(Cost::Look)

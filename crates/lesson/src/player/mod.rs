@@ -62,6 +62,8 @@ struct Progress {
     holds_since: Option<Timestamp>,
     /// The line's last trial, with what `trial::grounds` gave at that time.
     tried: Option<(u64, Tried)>,
+    /// What its `changed` claims saw when its turn came.
+    was: Vec<(Claim, String)>,
     /// The pause of a slow line since it was last judged.
     rests: Option<Rest>,
     /// What the words of its claims about commands stood for, and how many commands of the step
@@ -555,6 +557,7 @@ impl Player {
             attempts: self.attempts,
             tongue: Tongue::of(&self.lesson.lang),
             words: &[],
+            was: &[],
         }
     }
 

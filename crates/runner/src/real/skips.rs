@@ -5,6 +5,7 @@ use super::survey::{Answers, objects, text};
 use super::tables::ingress_ports;
 use super::typing::pattern;
 use lesson::checks::claim::{Claim, Line, Response, Where};
+use lesson::checks::columns::is_only_in_lab;
 use lesson::checks::subject::Subject;
 use locale::text;
 
@@ -15,12 +16,12 @@ pub(super) fn reason(line: &Line, mesh: &[String], options: &Options) -> Option<
     }
     // What only a desk can show must be skipped here, or its line is reported as false.
     let needs_desk = |claim: &Claim| {
-        claim.reads("content")
+        claim.columns().any(is_only_in_lab)
             || claim.subject() == Subject::Trial
-            || matches!(claim, Claim::Http { wanted: Response::Body(_), .. })
+            || matches!(claim, Claim::Http { wanted: Response::Body(_) | Response::Data(..), .. })
             || matches!(claim, Claim::Http { at: Where::Site { .. }, .. })
     };
-    if line.during.is_some() || line.claims.iter().any(needs_desk) {
+    if line.is_trial() || line.claims.iter().any(needs_desk) {
         return Some(text!("enxame.real.skipped.only-lab").read());
     }
     let needs = |claim: &Claim| match claim.subject() {

@@ -71,6 +71,12 @@ impl Keys {
         self.saved = (self.changes, now);
     }
 
+    /// The items of a key of database 0, each on a line.
+    pub(in crate::data) fn items(&self, key: &str, now: u64) -> Option<String> {
+        let entry = self.entries.get(&full_name(0, key))?;
+        entry.expires.is_none_or(|at| at > unix_ms(now)).then(|| entry.stored.items().join("\n"))
+    }
+
     /// The commands that make all keys again.
     pub(super) fn dump(&self) -> String {
         let mut out = String::new();

@@ -22,6 +22,8 @@ mod value;
 mod variables;
 mod zones;
 
+pub(super) use table::rows;
+
 use super::lex::{self, Class, Token};
 use super::run::{Run, among, or};
 use super::wire::{self, DENIED, FAILED, NO_PASSWORD};

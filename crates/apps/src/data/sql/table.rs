@@ -152,6 +152,28 @@ pub(super) fn decode(line: &str) -> Row {
     line.split('\t').map(cell).collect()
 }
 
+/// The rows of `TABLE` or `DATABASE.TABLE` in those databases of a folder that count.
+pub(in crate::data) fn rows(
+    files: &os::FileTree,
+    folder: &str,
+    name: &str,
+    counts: &dyn Fn(&str) -> bool,
+) -> Option<String> {
+    let (named, table) = name.split_once('.').map_or((None, name), |it| (Some(it.0), it.1));
+    let of = |database: &String| {
+        let path = os::absolute("/", &format!("{folder}/{database}/{table}{ENDING}"));
+        let text = String::from_utf8_lossy(&files.read(&path).ok()?).into_owned();
+        let [_, width] = texts(decode(text.lines().next()?));
+        let cells = |line| decode(line).into_iter().map(Option::unwrap_or_default);
+        let rows = text.lines().skip(1 + width.parse::<usize>().ok()?);
+        Some(rows.map(|line| cells(line).collect::<Vec<_>>().join("|")).collect::<Vec<_>>())
+    };
+    let databases = files.list(&os::absolute("/", folder)).ok()?;
+    let wanted = databases.iter().filter(|it| named.is_none_or(|own| own == *it) && counts(it));
+    let found: Vec<_> = wanted.filter_map(of).collect();
+    (!found.is_empty()).then(|| found.concat().join("\n"))
+}
+
 impl Sql<'_, '_, '_> {
     /// The path of something in the data directory.
     pub(super) fn file(&self, name: &str) -> String {

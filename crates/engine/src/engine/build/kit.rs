@@ -482,7 +482,8 @@ impl Engine {
         if !image.layers.is_empty() {
             self.part(build, "exporting layers".to_owned(), (0, 0), true);
         }
-        let committed = Some(Box::new(Committed { at, author, steps, ..Committed::default() }));
+        let committed =
+            Some(Box::new(Committed { at, author, steps, is_built: true, ..Committed::default() }));
         let manifest = made_up(&format!("{id} manifest"));
         let image = ImageData { id, manifest, config, committed, ..ImageData::clone(&image) };
         self.add_image(image, None);

@@ -309,6 +309,7 @@ impl Engine {
             author: build.stage().author.clone(),
             command: std::mem::take(&mut build.current.command),
             base: build.base(),
+            is_built: true,
             ..Committed::default()
         };
         let stage = build.stage();

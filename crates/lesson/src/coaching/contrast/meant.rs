@@ -39,6 +39,8 @@ pub(super) fn commands(step: &Step, scene: &Scene<'_>) -> Vec<Meant> {
 
 /// The simple commands of a line, without their quotes.
 pub(super) fn simple(machine: &str, line: &str) -> Vec<Meant> {
+    // The lines of a here-document are no words of its command.
+    let line = line.lines().next().filter(|first| first.contains("<<")).unwrap_or(line);
     let (mut all, mut words, mut word) = (Vec::new(), Vec::new(), String::new());
     let (mut files, mut quote, mut redirected) = (Vec::new(), None, false);
     for sign in line.chars().chain([';']) {

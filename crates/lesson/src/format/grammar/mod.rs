@@ -7,7 +7,7 @@ mod rules;
 
 pub(crate) use rules::{feedback_block, outcomes};
 
-use crate::checks::claim::{Check, Claim, Line};
+use crate::checks::claim::{Check, Claim, Line, Response};
 use crate::format::diagnostic::{Findings, Place};
 use crate::format::token::{Cure, Slip, tokens};
 use locale::{say, text};
@@ -142,7 +142,7 @@ fn push_text(to: &mut String, text: &str) {
     to.push_str(text);
 }
 
-/// `[then] [mode] [during …] claim {or claim} [as STRING] [-> message]`
+/// `[then] [mode] [during … | after …] claim {or claim} [as STRING] [-> message]`
 fn line(text: &str) -> Result<Line, Slip> {
     let (source, message) = split_message(text);
     let source = strip_comment(source).trim_end();
@@ -151,14 +151,33 @@ fn line(text: &str) -> Result<Line, Slip> {
     let then = reader.take_word("then");
     let mode = reader.mode()?;
     let during = reader.during()?;
+    let after = reader.after()?;
     let mut claims = vec![reader.claim(false)?];
     while reader.take_word("or") {
         claims.push(reader.claim(false)?);
     }
     let is_timed = mode.keep || mode.never || mode.stable_ms.is_some();
-    if during.is_some() && (is_timed || !matches!(claims.as_slice(), [Claim::Http { .. }])) {
+    let is_request = match claims.as_slice() {
+        [Claim::Http { wanted, .. }] => !matches!(wanted, Response::Data(..)),
+        _ => false,
+    };
+    if during.is_some() && (is_timed || !is_request) {
         let help = say!("finding.check.bad-during.help");
         return Err(Slip::syntax(0, say!("finding.check.bad-during"), help));
+    }
+    let is_of_state = |claim: &Claim| {
+        matches!(
+            claim,
+            Claim::Exists(_)
+                | Claim::Count(..)
+                | Claim::Field { .. }
+                | Claim::Http { .. }
+                | Claim::Try { .. }
+        )
+    };
+    if after.is_some() && (is_timed || during.is_some() || !claims.iter().all(is_of_state)) {
+        let help = say!("finding.check.bad-after.help");
+        return Err(Slip::syntax(0, say!("finding.check.bad-after"), help));
     }
     let rehearses = claims.iter().any(|claim| matches!(claim, Claim::Rehearsal { .. }));
     if rehearses && (is_timed || claims.len() > 1) {
@@ -177,6 +196,7 @@ fn line(text: &str) -> Result<Line, Slip> {
         then,
         mode,
         during,
+        after,
         claims,
         label,
         message: message.trim().to_owned(),

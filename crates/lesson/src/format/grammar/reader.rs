@@ -2,7 +2,8 @@
 
 use super::{FOLLOWERS, OPENERS, parse_duration_ms};
 use crate::checks::claim::{
-    Claim, Cmp, During, Kind, Loss, Mode, Object, Response, Select, Strike, Value, Wanted, Where,
+    After, Claim, Cmp, During, Kind, Loss, Mode, Object, Response, Select, Strike, Value, Wanted,
+    Where,
 };
 use crate::checks::columns;
 use crate::checks::errors;
@@ -112,6 +113,26 @@ impl<'a> Reader<'a> {
         let target = self.value()?;
         let losing = if self.take_word("losing") { self.int()? } else { 0 };
         Ok(Some(During { strike, target, losing }))
+    }
+
+    /// `after (reboot MACHINE | "COMMAND" [on MACHINE])`
+    pub(super) fn after(&mut self) -> Result<Option<After>, Slip> {
+        let next = self.tokens.get(self.at + 1).map(|(_, token)| token);
+        // `after 3 attempts` belongs to rules, and gets its own error in a check.
+        let counts = matches!(next, Some(Token::Word(word)) if word.parse::<i64>().is_ok());
+        if counts || !self.take_word("after") {
+            return Ok(None);
+        }
+        if self.take_word("reboot") {
+            return Ok(Some(After::Reboot(self.value()?)));
+        }
+        if !matches!(self.peek(), Some(Token::Text(_))) {
+            return self
+                .slip(say!("finding.check.bad-after"), say!("finding.check.bad-after.help"));
+        }
+        let command = self.value()?;
+        let machine = if self.take_word("on") { Some(self.value()?) } else { None };
+        Ok(Some(After::Command(command, machine)))
     }
 
     fn duration(&mut self) -> Result<u64, Slip> {
@@ -258,7 +279,7 @@ impl<'a> Reader<'a> {
             "not" | "não" => {
                 self.slip(say!("finding.check.negation"), say!("finding.check.negation.help"))
             }
-            _ => self.object_claim(),
+            _ => self.object_claim(feedback),
         }
     }
 
@@ -397,9 +418,13 @@ impl<'a> Reader<'a> {
             return self.slip(say!("finding.check.bad-port", port), help);
         };
         let is_body = self.take_word("body");
+        let data = self.peek_word().and_then(|word| word.strip_prefix("data."));
+        self.at += usize::from(data.is_some());
         let cmp = self.cmp()?;
         let wanted = if is_body {
             Response::Body(self.value()?)
+        } else if let Some(name) = data {
+            Response::Data(name.to_owned(), self.value()?)
         } else if self.take_word("refused") {
             Response::Refused
         } else {
@@ -505,13 +530,12 @@ impl<'a> Reader<'a> {
                 say!("finding.check.expected-column.help", kind = kind.word(), columns = columns());
             return self.slip(say!("finding.check.expected-column"), help);
         };
-        let label = kind == Kind::Node && field.starts_with("label.");
         let path = field.starts_with('.');
         if path && !kind.is_inspected() {
             let help = say!("finding.check.no-inspect.help", columns = columns());
             return self.slip(say!("finding.check.no-inspect"), help);
         }
-        if !path && !label && !columns::names(kind).any(|column| column == field) {
+        if !path && !columns::has(kind, field) {
             let help = match did_you_mean(field, columns::names(kind).chain(["exists", "count"])) {
                 _ if ["not", "não", "nao", "absent", "removed"].contains(&field) => {
                     say!("finding.check.negation.help")
@@ -547,7 +571,7 @@ impl<'a> Reader<'a> {
         Ok(field.to_owned())
     }
 
-    fn object_claim(&mut self) -> Result<Claim, Slip> {
+    fn object_claim(&mut self, feedback: bool) -> Result<Claim, Slip> {
         let every = self.take_word("every");
         let mut object = self.object()?;
         // In `every node status == ready` the word behind the kind is the field.
@@ -564,6 +588,9 @@ impl<'a> Reader<'a> {
             return Ok(Claim::Count(object, cmp, self.int()?));
         }
         let field = self.field(object.kind)?;
+        if !every && !feedback && self.take_word("changed") {
+            return Ok(Claim::Changed(object, field));
+        }
         Ok(Claim::Field { every, object, field, cmp: self.cmp()?, value: self.value()? })
     }
 }

@@ -1,0 +1,26 @@
+//! What a lesson's check may look at without the daemon's noticing: data, and files of images.
+
+use super::Engine;
+use crate::registry::ImageData;
+use api::{ContainerId, Digest};
+
+impl Engine {
+    /// What the data server in a container holds under a name.
+    #[must_use]
+    pub fn data(&self, id: ContainerId, wanted: apps::Wanted<'_>) -> Option<String> {
+        let process = self.containers.get(&id)?.process.as_ref()?;
+        process.app.data(&self.view_of(id)?, wanted)
+    }
+
+    /// The names of the volumes that a container mounts.
+    pub fn volumes_of(&self, id: ContainerId) -> impl Iterator<Item = &str> {
+        let mounts = self.containers.get(&id).into_iter().flat_map(|it| &it.mounts);
+        mounts.map(|mount| mount.name.as_str()).filter(|name| !name.is_empty())
+    }
+
+    /// An image of this machine.
+    #[must_use]
+    pub fn image(&self, id: Digest) -> Option<&ImageData> {
+        self.images.get(&id).map(|image| &*image.data)
+    }
+}
