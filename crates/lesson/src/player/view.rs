@@ -24,6 +24,8 @@ pub struct LessonView {
     pub minutes: u32,
     /// It is an exam: it has no help, and a step can be skipped.
     pub is_exam: bool,
+    /// Whether it has `clues: no`, as a night on call has.
+    pub is_mystery: bool,
     /// Real minutes in which the steps are to be passed.
     pub limit: Option<u32>,
     /// Parts of the page that the lesson asks for.
@@ -119,6 +121,7 @@ impl Player {
             title: lesson.title.clone(),
             minutes: lesson.minutes,
             is_exam: lesson.exam.is_some(),
+            is_mystery: lesson.is_mystery,
             limit: lesson.limit,
             show: lesson.show.clone(),
             intro: lesson.intro.clone(),
@@ -222,6 +225,7 @@ impl Lesson {
             title: self.title.clone(),
             minutes: self.minutes,
             is_exam: self.exam.is_some(),
+            is_mystery: self.is_mystery,
             limit: self.limit,
             show: self.show.clone(),
             intro: self.intro.clone(),

@@ -103,6 +103,7 @@ fn a_night_on_call_explains_its_cause_at_the_end_and_leads_to_another() -> Resul
     journey.click("[data-show-me]")?;
     crate::go_on(&journey)?;
     journey.wait_for_text("[data-lesson-finished]", "O que aconteceu")?;
+    see(&journey, "#address")?;
     ensure!(!journey.has("[data-next-lesson]")?, "a night leads to a lesson");
     journey.click("[data-draw-night]")?;
     journey.wait_until(&format!("{NIGHT}?.startsWith('plantao-') && {NIGHT} !== {first}"))?;

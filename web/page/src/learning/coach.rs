@@ -35,7 +35,7 @@ pub(crate) fn Coach(props: &Props) -> Html {
     };
     let due = props.lesson.iter().flat_map(|lesson| &lesson.due).filter(|(line, _)| is_open(*line));
     let due = due.map(|(_, at)| *at).max();
-    let is_exam = props.lesson.as_ref().is_some_and(|lesson| lesson.view.is_exam);
+    let view = props.lesson.as_ref().map(|lesson| &lesson.view);
     html! {
         <div class={if passed.is_some() { "coach passed" } else { "coach" }}>
             if let Some((step, lesson)) = open.zip(props.lesson.as_ref()) {
@@ -47,7 +47,7 @@ pub(crate) fn Coach(props: &Props) -> Html {
                 </ul>
             }
             <div role="status" data-message="">
-                if let Some(step) = passed { { result::step_result(context, step, is_exam) } }
+                { passed.zip(view).map(|(step, view)| result::step_result(context, step, view)) }
                 if let Some(text) = message(props) { <div class="note w prose">{ text }</div> }
             </div>
         </div>

@@ -90,7 +90,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                 <p class="lz c-2 small">{ text!(tongue => "page.simulated") }</p>
             </div>
             if let Some(step) = lesson.step().filter(|step| step.passed) {
-                { result::step_result(&props.context, step, view.is_exam) }
+                { result::step_result(&props.context, step, view) }
             }
         </section>
     }

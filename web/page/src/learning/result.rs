@@ -1,17 +1,27 @@
 //! The end of a step: each guess beside its outcome, the sentence that stays, "Continuar".
 
 use crate::shared::Intent;
+use crate::widgets::coloured;
 use crate::widgets::prose::{Context, sentence};
-use crate::widgets::{coloured, send};
-use lesson::{Comparison, State, StepView};
+use lesson::format::markdown::Block;
+use lesson::format::open::Opened;
+use lesson::{Comparison, LessonView, State, StepView};
 use locale::text;
+use shell::Browse;
 use yew::prelude::*;
 
 /// The result of a step that the learner has not left yet.
-pub(super) fn step_result(context: &Context, step: &StepView, is_exam: bool) -> Html {
+pub(super) fn step_result(context: &Context, step: &StepView, lesson: &LessonView) -> Html {
     let tongue = context.tongue;
+    // Whoever has saved a site sees it beside the account of what happened.
+    let saved = site(step).filter(|_| lesson.is_mystery && !lesson.is_exam);
+    let dispatch = context.dispatch.clone();
+    let go_on = Callback::from(move |_| {
+        saved.iter().for_each(|site| dispatch.emit(Intent::Browse(Browse::Open(site.clone()))));
+        dispatch.emit(Intent::TurnPage);
+    });
     // The students' edition of an exam does not know whether an answer is right.
-    let said = match is_exam {
+    let said = match lesson.is_exam {
         _ if step.skipped => text!(tongue => "page.exam.skipped"),
         true if !step.asks.is_empty() => text!(tongue => "page.exam.answered"),
         true | false => text!(tongue => "page.step-passed"),
@@ -20,11 +30,21 @@ pub(super) fn step_result(context: &Context, step: &StepView, is_exam: bool) -> 
         <div class="result">
             <p class="pair">{ coloured("c-ok", "c-done", 16) }<b>{ said }</b></p>
             { learnt(context, step) }
-            <button type="button" class="btn p" data-continue=""
-                onclick={send(&context.dispatch, Intent::TurnPage)}>
+            <button type="button" class="btn p" data-continue="" onclick={go_on}>
                 { text!(tongue => "page.go-on") }</button>
         </div>
     }
+}
+
+/// The first page that a step offers to open.
+fn site(step: &StepView) -> Option<String> {
+    step.body.iter().find_map(|block| {
+        let Block::Fence { info, text, .. } = block else { return None };
+        text.lines().filter(|_| info == "open").find_map(|line| match Opened::of(line)? {
+            Opened::Page(address) => Some(address.to_owned()),
+            Opened::File { .. } => None,
+        })
+    })
 }
 
 /// The comparisons and the conclusion of a passed step.
