@@ -5,12 +5,13 @@ use crate::report::{Format, Report};
 use crate::teach::{attached, read};
 use crate::words::{self, Translation};
 use anyhow::{Context, Result, ensure};
-use author::{advice, proof, translation};
+use author::proof::{Extent, Prover};
+use author::{advice, translation};
 use lesson::coaching::common;
 use lesson::format::course::{self, Course};
 use lesson::format::exam::Exam;
 use lesson::format::saved;
-use lesson::{Diagnostic, Lesson, Place, Severity};
+use lesson::{Diagnostic, Place, Severity};
 use locale::say;
 use rayon::prelude::*;
 use std::fs;
@@ -21,7 +22,12 @@ use std::path::{Path, PathBuf};
 ///
 /// # Errors
 /// When a path cannot be read or names no lesson at all.
-pub fn run(out: &mut impl Write, format: Format, paths: &[PathBuf]) -> Result<bool> {
+pub fn run(
+    out: &mut impl Write,
+    format: Format,
+    paths: &[PathBuf],
+    extent: Extent,
+) -> Result<bool> {
     let mut files = Vec::new();
     for path in paths {
         collect(path, true, &mut files)?;
@@ -32,7 +38,7 @@ pub fn run(out: &mut impl Write, format: Format, paths: &[PathBuf]) -> Result<bo
     let checked =
         files.par_iter().with_max_len(1).map(|(file, text)| match words::original_of(file) {
             Some(_) => Translation::read(file).map(|words| checked_words(&words)),
-            None => Ok(checked(file, text, proof::prove)),
+            None => Ok(checked(file, text, extent)),
         });
     let checked: Vec<_> = checked.collect();
     let mut report = Report::new(out, format);
@@ -63,16 +69,14 @@ fn checked_words(words: &Translation) -> (Vec<Diagnostic>, String) {
     let translated = words.translated();
     let (found, done) = match words.original.extension().is_some_and(|end| end == "svg") {
         true => (Vec::new(), say!("enxame.check.drawing")),
-        false => checked(&words.whole_file(), &translated.text, proof::prove_translation),
+        false => checked(&words.whole_file(), &translated.text, Extent::Translation),
     };
     let found = found.into_iter().map(|it| words.placed(&translated, it));
     (words.findings().into_iter().chain(found).collect(), done)
 }
 
-type Prove = fn(&str, &Lesson) -> Vec<Diagnostic>;
-
 /// What is found in a file, and what was done with it.
-fn checked(file: &Path, text: &str, prove: Prove) -> (Vec<Diagnostic>, String) {
+fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String) {
     let name = file.display().to_string();
     let is_course = file.ends_with(course::FILE)
         || words::of_whole(file)
@@ -94,7 +98,7 @@ fn checked(file: &Path, text: &str, prove: Prove) -> (Vec<Diagnostic>, String) {
             return (found, say!("enxame.check.students"));
         }
         if advice::is_playable(&found) {
-            let proven = prove(&name, &lesson);
+            let proven = Prover::new(&name, &lesson, extent).finish();
             found = advice::with_proof(&found, &proven);
         }
         found.extend(advice::unattached(&name, text));

@@ -5,6 +5,8 @@ use crate::words::{self, read_or_translate};
 use crate::{check, grade, play, real};
 use anyhow::{Context, Result, bail};
 use api::Release;
+use author::class::Decimal;
+use author::proof::Extent;
 use clap::Subcommand;
 use lesson::format::attached::attach;
 use lesson::format::course::FILE as COURSE_FILE;
@@ -35,6 +37,8 @@ pub enum Teach {
         json: bool,
         #[arg(long, value_enum, default_value_t, help = say!("enxame.help.check.format"))]
         format: Format,
+        #[arg(long, help = say!("enxame.help.check.quick"))]
+        quick: bool,
         #[arg(required = true, help = say!("enxame.help.check.paths"))]
         paths: Vec<PathBuf>,
         #[command(flatten)]
@@ -184,11 +188,12 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
             let to = (file != Path::new("-")).then_some(file);
             deliver(out, to.as_deref(), &text)?;
         }
-        Teach::Check { json, format, paths, real } => {
+        Teach::Check { json, format, quick, paths, real } => {
+            let extent = if quick { Extent::WithoutTricks } else { Extent::Whole };
             let format = if json { Format::Json } else { format };
             return match real.on {
                 Some(_) => real::check(out, format, &paths, &real),
-                None => check::run(out, format, &paths),
+                None => check::run(out, format, &paths, extent),
             };
         }
         Teach::Translate { to, print, files } => words::run(out, &files, &to, print)?,

@@ -61,7 +61,7 @@ impl Runner {
             return;
         }
         let steps = lesson.steps.len();
-        let mut prover = Prover::new(file, &lesson);
+        let mut prover = Prover::new(file, &lesson, author::proof::Extent::Whole);
         let turns = self.stop_proving();
         let turn = turns.get();
         wasm_bindgen_futures::spawn_local(async move {

@@ -72,7 +72,7 @@ impl Draft {
         let (lesson, found) = Lesson::read(&file, &self.text());
         let mut found = errors(&found);
         if found.is_empty() {
-            let mut prover = proof::Prover::new(&file, &lesson);
+            let mut prover = proof::Prover::new(&file, &lesson, proof::Extent::WithoutTricks);
             while errors(prover.found()).is_empty() && prover.step() {}
             found = errors(prover.found());
         }

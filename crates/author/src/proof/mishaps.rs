@@ -3,16 +3,33 @@
 
 use super::typed;
 use lesson::checks::claim::Kind;
-use lesson::checks::facts::facts;
+use lesson::checks::facts::{Fact, facts};
 use lesson::format::transcript::{Action, Entry, Verb};
 use shell::Desk;
+
+/// For each volume with a name, the command that removes it and the containers that use it.
+pub(super) fn volume_removals(desk: &Desk) -> Vec<Entry> {
+    let removal = |volume: Fact<'_>| {
+        let name = &volume.name;
+        let line =
+            format!("docker rm -f $(docker ps -aq -f volume={name}); docker volume rm {name}");
+        Some(typed(&volume.field("node")?, &line))
+    };
+    let volumes = facts(Kind::Volume, desk).unwrap_or_default().into_iter();
+    volumes.filter(|it| !is_anonymous(it)).filter_map(removal).collect()
+}
+
+/// Whether Docker has named a volume, with 64 digits.
+pub(super) fn is_anonymous(volume: &Fact<'_>) -> bool {
+    volume.name.len() == 64
+}
 
 /// Things done to what is there now, each by itself.
 pub(super) fn mishaps(desk: &Desk) -> Vec<Entry> {
     let machines = &desk.view().machines;
     let leader = desk.view().swarm.as_ref().and_then(|swarm| swarm.leader);
     let leader = machines.iter().find(|m| Some(m.machine) == leader).map(|m| m.name.as_str());
-    let mut all = Vec::new();
+    let mut all = volume_removals(desk);
     if let Some(leader) = leader {
         for service in facts(Kind::Service, desk).unwrap_or_default() {
             let name = &service.name;

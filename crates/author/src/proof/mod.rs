@@ -1,6 +1,7 @@
 //! Proves a lesson by playing it: every step false at its start, every solution passes, not without
 //! its last changes, and with harmless commands among its own; every wrong way does not pass and is
 //! answered; every transcript shown is what the lab prints; every line of a check is needed.
+//! It also tries to cheat, and takes the detours of an honest learner.
 
 mod cause;
 mod luck;
@@ -8,6 +9,7 @@ mod mishaps;
 mod needed;
 mod origin;
 mod shown;
+mod tricks;
 
 use api::Timestamp;
 use cause::Ended;
@@ -140,21 +142,32 @@ fn judge(run: &mut Run, before: usize) {
     }
 }
 
+/// How much of a lesson is proven.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Extent {
+    /// Everything.
+    Whole,
+    /// Everything but cheats, blind recipes and detours, which take longer than all the rest.
+    WithoutTricks,
+    /// Only those.
+    OnlyTricks,
+    /// The lesson's checks were proven in its original. Every way is played and what is printed is
+    /// compared, but no further draws and no variations of a way are tried.
+    Translation,
+}
+
 /// Plays the whole lesson. Findings carry the lesson's own places.
 #[must_use]
 pub fn prove(file: &str, lesson: &Lesson) -> Vec<Diagnostic> {
-    let mut prover = Prover::new(file, lesson);
-    while prover.step() {}
-    prover.found().to_vec()
+    Prover::new(file, lesson, Extent::Whole).finish()
 }
 
-/// Like [`prove`], for a lesson whose checks were proven in its original. It plays every way and
-/// compares what is printed, but tries no further draws and no variations of a way.
+/// Like [`prove`], for the tricks in one draw.
 #[must_use]
-pub fn prove_translation(file: &str, lesson: &Lesson) -> Vec<Diagnostic> {
-    let mut prover = Prover { is_translation: true, luck: None, ..Prover::new(file, lesson) };
-    while prover.step() {}
-    prover.found().to_vec()
+pub fn try_tricks(file: &str, lesson: &Lesson, seed: u64) -> Vec<Diagnostic> {
+    let lesson = Lesson { seed: lesson.seed.or(Some(seed)), ..lesson.for_seed(seed) };
+    let prover = Prover::new(file, &lesson, Extent::OnlyTricks);
+    Prover { setups: Vec::new().into_iter(), ..prover }.finish()
 }
 
 /// Proves a lesson step by step, so that a page can do other things in between.
@@ -165,7 +178,7 @@ pub struct Prover {
     lesson: Rc<Lesson>,
     setups: std::vec::IntoIter<u64>,
     is_first_setup: bool,
-    is_translation: bool,
+    extent: Extent,
     /// Where the next step begins; `None` when nothing can be proven any more in this setup.
     at: Option<(Desk, Player)>,
     index: usize,
@@ -177,13 +190,13 @@ pub struct Prover {
 impl Prover {
     /// Prepares the lesson's cluster.
     #[must_use]
-    pub fn new(file: &str, lesson: &Lesson) -> Self {
+    pub fn new(file: &str, lesson: &Lesson, extent: Extent) -> Self {
         let mut prover = Self {
             file: file.to_owned(),
             lesson: Rc::new(lesson.clone()),
             setups: lesson.setups().split_off(1).into_iter(),
             is_first_setup: true,
-            is_translation: false,
+            extent,
             at: None,
             index: 0,
             luck: None,
@@ -191,7 +204,8 @@ impl Prover {
         };
         prover.prepare();
         let differs = lesson.seed.is_none() || !lesson.draws.is_empty();
-        prover.luck = (differs && prover.at.is_some()).then(|| Luck::new(lesson));
+        let draws = matches!(extent, Extent::Whole | Extent::WithoutTricks);
+        prover.luck = (differs && draws && prover.at.is_some()).then(|| Luck::new(lesson));
         prover
     }
 
@@ -215,6 +229,13 @@ impl Prover {
         }
     }
 
+    /// Proves all that is left, and gives the findings.
+    #[must_use]
+    pub fn finish(mut self) -> Vec<Diagnostic> {
+        while self.step() {}
+        self.found
+    }
+
     /// The findings so far.
     #[must_use]
     pub fn found(&self) -> &[Diagnostic] {
@@ -227,7 +248,7 @@ impl Prover {
         let mut found = Findings::new(&self.file);
         if let Some((step, (desk, player))) = self.lesson.steps.get(self.index).zip(self.at.take())
         {
-            self.at = prove_step(step, self.index, desk, player, self.is_translation, &mut found);
+            self.at = prove_step(step, self.index, desk, player, self.extent, &mut found);
             self.index += 1;
             self.add(&found);
             return true;
@@ -277,7 +298,7 @@ fn prove_step(
     index: usize,
     desk: Desk,
     player: Player,
-    is_translation: bool,
+    extent: Extent,
     found: &mut Findings,
 ) -> Option<(Desk, Player)> {
     if player.current() > index {
@@ -293,6 +314,15 @@ fn prove_step(
             found.warn(line.place, "W214", message, help);
         }
     }
+    let tricks = |solved: &Run, found: &mut Findings| {
+        tricks::Ground { step, desk: &desk, player: &player, solved }.try_tricks(found);
+    };
+    if extent == Extent::OnlyTricks {
+        let run = solution(step, step.solutions.first()?, &desk, &player, found)?;
+        tricks(&run, found);
+        return Some((run.desk, run.player));
+    }
+    let is_translation = extent == Extent::Translation;
     let mut needed = Needed::new(&desk, &player);
     let mut runs = step.solutions.iter().map(|way| solution(step, way, &desk, &player, found));
     let first = runs.next().flatten();
@@ -316,6 +346,9 @@ fn prove_step(
         }
     }
     held_all_along(step, &player, &run, found);
+    if extent == Extent::Whole && !found.has_errors() {
+        tricks(&run, found);
+    }
     // each way of each later step is played from a copy
     run.player.forget_messages();
     Some((run.desk, run.player))

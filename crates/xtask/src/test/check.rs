@@ -75,13 +75,17 @@ pub(crate) fn command(flags: &flags::Check) -> Result<()> {
     Ok(())
 }
 
-/// Plays all attempts at some lessons. Not every lesson has any.
+/// Plays all attempts at some lessons, and the tricks in their first draw. Not every lesson has
+/// attempts.
 fn attempts(run: &Run, lessons: &BTreeSet<String>) -> Result<Done> {
     let mut steps = 0;
     for lesson in lessons {
         let count = programs::play(run, "runner/attempts", Tier::All, Some(&format!("{lesson}/")))?;
         ensure!(count.is_success, "in the attempts at {lesson}");
         steps += count.passed;
+        let draw = format!("{lesson}/draw 01");
+        let tricks = programs::play(run, "runner/tricks", Tier::All, Some(&draw))?;
+        ensure!(tricks.is_success, "in the tricks at {lesson}");
     }
     Ok(Done(format!("the attempts at {steps} steps")))
 }

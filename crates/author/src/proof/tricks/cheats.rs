@@ -1,0 +1,101 @@
+//! What a lazy learner tries: a line of the solution is left out, echoed or asked for its help, or
+//! the data is deleted and typed again.
+
+use super::super::mishaps::volume_removals;
+use super::super::{Run, patience, play, typed, unseen};
+use super::traces::traces;
+use super::{Ground, command, verb};
+use lesson::checks::claim::Claim;
+use lesson::format::diagnostic::Findings;
+use lesson::format::transcript::{Entry, Transcript, Verb};
+use locale::say;
+
+/// The code of a step that passes without being done.
+pub(super) const CHEAT: &str = "W218";
+
+impl Ground<'_> {
+    pub(super) fn cheat(&self, found: &mut Findings) {
+        let (step, id) = (self.step, &self.step.check.id);
+        // Only a check on commands can tell an echoed line from one that was left out.
+        let reads_commands =
+            step.check.lines.iter().flat_map(|it| &it.claims).any(Claim::stays_met);
+        let mut ways = step.solutions.iter().enumerate().filter(|it| it.0 == 0 || reads_commands);
+        let cheat = ways.find_map(|(k, way)| match k {
+            0 => self.spoil(way, self.solved, true, reads_commands),
+            _ => self.spoil(way, &play(self.desk, self.player, way, patience(step)), false, true),
+        });
+        if let Some((entry, attempt)) = cheat {
+            let help = say!("proof.cheat.help", line = step.check.place.line);
+            found.warn(entry.place, CHEAT, say!("proof.cheat", step = id, attempt), help);
+        }
+        if self.passes_with_new_data() {
+            let (message, help) =
+                (say!("proof.cheat.data", step = id), say!("proof.cheat.data.help"));
+            found.warn(step.check.place, CHEAT, message, help);
+        }
+    }
+
+    /// The first line of a way that can be spoilt without harm, and how. A way that is not shown
+    /// may have lines that it does not need.
+    fn spoil<'w>(
+        &self,
+        way: &'w Transcript,
+        run: &Run,
+        is_shown: bool,
+        reads_commands: bool,
+    ) -> Option<(&'w Entry, String)> {
+        let with = |at: usize, other: Option<Entry>| {
+            let mut entries: Vec<_> = way.entries.iter().map(unseen).collect();
+            entries.splice(at..=at, other);
+            self.passes(entries)
+        };
+        run.changes.iter().find_map(|&at| {
+            let entry = way.entries.get(at)?;
+            if let Some(without) = with(at, None) {
+                let is_missed = is_shown && traces(&without.desk) != traces(&run.desk);
+                return is_missed.then(|| (entry, say!("proof.cheat.left-out")));
+            }
+            let (machine, text) = command(entry).filter(|_| reads_commands)?;
+            let first = text.lines().next()?;
+            let echoed = format!("echo '{}'", first.replace('\'', ""));
+            let mut fakes = [echoed].into_iter().chain(with_help(text));
+            let fake = fakes.find(|fake| with(at, Some(typed(machine, fake))).is_some())?;
+            Some((entry, say!("proof.cheat.typed", command = fake)))
+        })
+    }
+
+    /// Whether the step wants data that was there at its start, and takes a retyped copy for it.
+    fn passes_with_new_data(&self) -> bool {
+        let lesson = self.player.lesson();
+        let earlier = lesson.steps.iter().take(self.player.current());
+        let past = [&lesson.setup].into_iter().chain(earlier.filter_map(|it| it.solutions.first()));
+        let again = |begins: &str| -> Vec<Entry> {
+            let fits = |entry: &&Entry| command(entry).is_some_and(|it| it.1.starts_with(begins));
+            past.clone().flat_map(|way| &way.entries).filter(fits).map(unseen).collect()
+        };
+        let mut emptied = volume_removals(self.desk);
+        let retyped = again("docker exec ");
+        if emptied.is_empty() || retyped.is_empty() {
+            return false;
+        }
+        emptied.extend(again("docker run -d"));
+        emptied.push(verb(Verb::Wait { ms: 30_000 }));
+        let passes = |more: &[Entry]| self.passes([&emptied, more, &self.solution()].concat());
+        passes(&retyped).is_some() && passes(&[]).is_none()
+    }
+}
+
+/// A simple command with `--help` where its program takes that as a wish for help.
+fn with_help(text: &str) -> Option<String> {
+    if text.contains(['\n', '|', ';', '&', '<', '>']) {
+        return None;
+    }
+    let words: Vec<String> = text.split(' ').map(str::to_owned).collect();
+    let mut all = (1..=words.len()).rev().map(|at| {
+        let mut words = words.clone();
+        words.insert(at, "--help".to_owned());
+        words
+    });
+    let words = all.find(|words| !text.starts_with("docker") || docker::asks_help(words))?;
+    Some(words.join(" "))
+}
