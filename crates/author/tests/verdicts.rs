@@ -150,6 +150,14 @@ fn two_versions_never_answer_together() {
 }
 
 #[test]
+fn no_request_has_failed_since_the_step_began() {
+    let setup = "docker service create --name w -p 80:80 nginx";
+    let check = "never http GET node1:80 != 200\nservice w replicas == 2/2";
+    let gap = "docker service scale w=0; docker service scale w=2";
+    only_first(setup, check, &["docker service scale w=2", gap]);
+}
+
+#[test]
 fn a_password_is_readable_nowhere_and_a_comment_is_no_code() {
     let create = "docker service create -d --name w --secret senha_v1";
     let ways = [
