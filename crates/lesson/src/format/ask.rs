@@ -77,12 +77,16 @@ impl Ask {
                     if *id == self.id && own.split('+').any(|it| it == choice))
             })
         };
-        let mut choices = self.choices.clone();
-        let lot = |salt: u64, value: &str| mixed(mixed(seed ^ salt) ^ share::fnv(value.as_bytes()));
-        choices.sort_by_key(|(value, _)| (!is_named(value), lot(1, value)));
-        choices.truncate(count.max(choices.iter().filter(|it| is_named(&it.0)).count()));
-        choices.sort_by_key(|(value, _)| lot(2, value));
-        self.choices = choices;
+        let lot = |value: &str| mixed(mixed(seed) ^ share::fnv(value.as_bytes()));
+        while self.choices.len() > count {
+            let others = self.choices.iter().enumerate().filter(|(_, it)| !is_named(&it.0));
+            let Some((at, _)) = others.max_by_key(|(_, it)| lot(&it.0)) else { break };
+            self.choices.remove(at);
+        }
+        for last in 1..self.choices.len() {
+            let other = mixed(lot(&self.id) ^ last as u64) % (last as u64 + 1);
+            self.choices.swap(last, other as usize);
+        }
     }
 
     /// An answer as a learner reads it: the texts of its choices, or the typed words.
