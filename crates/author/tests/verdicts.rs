@@ -240,3 +240,16 @@ fn each_draw_of_a_night_offers_the_cause_among_other_choices_and_marks_a_wrong_g
         assert_eq!((run.passed.is_some(), run.player.harmed(0, never)), (true, is_marked));
     }
 }
+
+#[test]
+fn a_night_calls_a_rollback_first_aid_and_goes_on() {
+    let text = course::text("plantao-fila-antes-de-abrir.md").unwrap();
+    let night = Rc::new(Lesson::parse("", text).unwrap());
+    let (desk, mut player) = (ready_desk(&night, 1), Player::new(night));
+    player.observe(&desk, &[]);
+    let way = "for s in $(docker service ls -q); do docker service rollback -d $s; done";
+    let way = lesson("", "swarm exists", way).steps.remove(0).solutions.remove(0);
+    let run = proof::play(&desk, &player, &way, 30_000);
+    assert!(run.passed.is_none());
+    assert!(run.messages.last().unwrap().text.contains("primeiro socorro"), "{:?}", run.messages);
+}

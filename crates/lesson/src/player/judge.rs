@@ -152,7 +152,12 @@ impl Player {
         let grounds = grounds(line, &scene);
         let known = self.lines.get(index).and_then(|progress| progress.tried.clone());
         let known = known.filter(|(then, _)| *then == grounds).map(|(_, tried)| tried);
+        let is_new = known.is_none();
         let tried = known.unwrap_or_else(|| trial(line, &scene));
+        if is_new && line.after.is_some() && !tried.passes(line) {
+            // All looks well at this instant, so the learner would not know what is missing.
+            self.later = Some(world.now());
+        }
         if let Some(progress) = self.lines.get_mut(index) {
             progress.state = if tried.passes(line) { State::Met } else { State::Pending };
             progress.tried = Some((grounds, tried));
