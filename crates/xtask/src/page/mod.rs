@@ -127,7 +127,7 @@ fn bundle(tools: &PageTools, index: &Path, out: &Path, edition: Edition) -> Resu
             }
             "css" => {
                 let style = read(mark.get("href"))?;
-                let style = if publish { slim(&without_comments(&style)) } else { style };
+                let style = if publish { tight(&slim(&without_comments(&style))) } else { style };
                 let name = files.named(mark.get("href"), style.as_bytes());
                 let hash = integrity(&style);
                 format!("<link rel=\"stylesheet\" href=\"./{name}\" integrity=\"{hash}\">")
@@ -279,6 +279,17 @@ fn without_comments(style: &str) -> String {
     pieces.fold(first, |text, piece| text + piece.split_once("*/").map_or("", |(_, rest)| rest))
 }
 
+/// A style sheet without the blanks around its punctuation. Its texts, which all stand between
+/// double quotes, stay as they are.
+fn tight(style: &str) -> String {
+    let blanks = [(": ", ":"), (" { ", "{"), ("; }", "}"), ("; ", ";"), (", ", ",")];
+    let pieces = style.split('"').enumerate().map(|(k, piece)| {
+        let own = blanks.iter().filter(|_| k % 2 == 0);
+        own.fold(piece.to_owned(), |piece, (wide, narrow)| piece.replace(wide, narrow))
+    });
+    pieces.collect::<Vec<_>>().join("\"")
+}
+
 /// The value of an element's `integrity`.
 fn integrity(text: &str) -> String {
     format!("sha384-{}", STANDARD.encode(Sha384::digest(text)))
@@ -322,6 +333,12 @@ pub(crate) fn scratch() -> PathBuf {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_tight_style_keeps_its_texts() {
+        let style = "a :hover, b { content: \"x: y, z\"; margin: 0 1px; }";
+        assert_eq!(super::tight(style), "a :hover,b{content:\"x: y, z\";margin:0 1px}");
+    }
 
     #[test]
     fn a_build_replaces_the_last_one_and_nothing_else() {
