@@ -106,7 +106,8 @@ fn a_student_downloads_one_language_and_has_it_without_a_network() -> Result<()>
     fs::remove_dir_all(&copy)?;
     open(&journey, "?licao=overlay-e-dns")?;
     speaks(&journey, "es")?;
-    run(&journey, "apagar worker9", "worker9")?;
+    run(&journey, "echo hola; apagar worker9", "hola")?;
+    journey.wait_for_text("[role=log] [data-note]", "worker9: esa máquina no existe")?;
     see(&journey, "[data-meaning], .coach")?;
     // A language that was never fetched cannot be had now, and the page opens in the one that was.
     open(&journey, "?lang=en")?;
