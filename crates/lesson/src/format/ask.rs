@@ -68,7 +68,8 @@ impl Ask {
         ask
     }
 
-    /// Leaves of the choices those that a check names, and others that the seed draws.
+    /// Keeps `pick` choices, among them those that the check names, and shuffles them. A check that
+    /// names none, as in the students' copy of an exam, keeps all, or the right one could be lost.
     pub(crate) fn draw(&mut self, check: &Check, seed: u64) {
         let Some(count) = self.pick else { return };
         let is_named = |choice: &str| {
@@ -78,7 +79,7 @@ impl Ask {
             })
         };
         let lot = |value: &str| mixed(mixed(seed) ^ share::fnv(value.as_bytes()));
-        while self.choices.len() > count {
+        while self.choices.len() > count && self.choices.iter().any(|it| is_named(&it.0)) {
             let others = self.choices.iter().enumerate().filter(|(_, it)| !is_named(&it.0));
             let Some((at, _)) = others.max_by_key(|(_, it)| lot(&it.0)) else { break };
             self.choices.remove(at);
@@ -133,6 +134,20 @@ impl Ask {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_question_whose_check_names_no_choice_keeps_them_all() {
+        let count = |wanted: &str| {
+            let mut found = Findings::new("t.md");
+            let lines = |text| Lines { first_line: 1, column: 0, text };
+            let mut ask = Ask::read(&lines("id q\npick 2\n- a: A\n- b: B\n- c: C\n"), &mut found);
+            let text = format!("step s\nanswer q {wanted}\n");
+            let lines = Lines { first_line: 1, column: 0, text: &text };
+            ask.draw(&crate::format::grammar::check_block(&lines, &mut found), 1);
+            ask.choices.len()
+        };
+        assert_eq!((count("== b"), count("~ \"*\"")), (2, 3));
+    }
 
     #[test]
     fn long_is_only_for_a_question_without_choices() {
