@@ -37,7 +37,7 @@ pub enum Teach {
         json: bool,
         #[arg(long, value_enum, default_value_t, help = say!("enxame.help.check.format"))]
         format: Format,
-        #[arg(long, help = say!("enxame.help.check.quick"))]
+        #[arg(long, conflicts_with = "on", help = say!("enxame.help.check.quick"))]
         quick: bool,
         #[arg(required = true, help = say!("enxame.help.check.paths"))]
         paths: Vec<PathBuf>,

@@ -418,7 +418,7 @@ impl<'a> Reader<'a> {
             return self.slip(say!("finding.check.bad-port", port), help);
         };
         let is_body = self.take_word("body");
-        let data = self.peek_word().and_then(|word| word.strip_prefix("data."));
+        let data = self.peek_word().filter(|_| !is_body).and_then(|it| it.strip_prefix("data."));
         self.at += usize::from(data.is_some());
         let cmp = self.cmp()?;
         let wanted = if is_body {
