@@ -130,6 +130,8 @@ fn a_port_is_open_to_some_and_not_to_others() {
     let check = "machine[name == node1, open-to.7946 == node2, open-to.7946 != outside] exists";
     let own = "ufw allow from 192.168.0.0/24 to any port 7946; ufw --force enable";
     only_first("", check, &[own, "ufw --force enable", "ufw allow 7946; ufw --force enable"]);
+    let check = "ran \"ls\"\nmachine node1 open-to.22 == node2";
+    only_first("", check, &["ls", "@cut node2\nls", "@poweroff node2\nls"]);
 }
 
 #[test]

@@ -125,9 +125,9 @@ impl Lab {
         })
     }
 
-    /// Whether something listens on a machine's port and both firewalls let a sender through to
-    /// it. Without a machine, the sender is a stranger on the internet. The swarm's ports count on
-    /// every node, because a worker may be promoted.
+    /// Whether a sender reaches something that listens on a machine's port, past cables and both
+    /// firewalls. Without a machine, the sender is a stranger on the internet. The swarm's ports
+    /// count on every node, because a worker may be promoted.
     #[must_use]
     pub fn is_open(
         &self,
@@ -148,7 +148,11 @@ impl Lab {
         let sender = from.map_or(STRANGER, address);
         let by_ufw =
             !is_published && self.ufw(to).is_some_and(|it| it.drops(sender, port, protocol));
-        self.is_on(to) && listens && !by_ufw && !self.closed.contains(&(to, port))
+        let host = |machine: Machine| sim::Host(machine.0);
+        let has_way = from.map_or(!self.net.is_cut(host(to)), |from| {
+            self.is_on(from) && self.net.reachable(host(from), host(to))
+        });
+        self.is_on(to) && has_way && listens && !by_ufw && !self.closed.contains(&(to, port))
     }
 
     fn data_port(&self) -> u16 {
