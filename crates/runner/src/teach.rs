@@ -8,6 +8,7 @@ use api::Release;
 use author::class::Decimal;
 use author::proof::Extent;
 use clap::Subcommand;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use lesson::format::attached::attach;
 use lesson::format::course::FILE as COURSE_FILE;
 use lesson::format::exam;
@@ -125,9 +126,9 @@ pub enum Teach {
         json: bool,
         #[arg(long, help = say!("enxame.help.grade.csv"))]
         csv: bool,
-        #[arg(long, requires = "csv", value_parser = ["comma", "point"])]
+        #[arg(long, requires = "csv", value_parser = decimal_sign())]
         #[arg(help = say!("enxame.help.grade.decimal"))]
-        decimal: Option<String>,
+        decimal: Option<Decimal>,
         #[arg(long, conflicts_with_all = ["json", "csv"])]
         #[arg(help = say!("enxame.help.grade.certificates"))]
         certificates: bool,
@@ -144,6 +145,11 @@ pub enum Teach {
         #[arg(required = true, help = say!("enxame.help.grade.paths"))]
         paths: Vec<PathBuf>,
     },
+}
+
+fn decimal_sign() -> impl TypedValueParser<Value = Decimal> {
+    let sign = |word: String| if word == "point" { Decimal::Point } else { Decimal::Comma };
+    PossibleValuesParser::new(["comma", "point"]).map(sign)
 }
 
 /// How grades are printed.
@@ -259,10 +265,9 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
             output,
             paths,
         } => {
-            let sign = |word: String| if word == "point" { Decimal::Point } else { Decimal::Comma };
             let table = match (json, csv) {
                 (true, _) => Table::Json,
-                (_, true) => Table::Csv(decimal.map_or_else(Decimal::usual, sign)),
+                (_, true) => Table::Csv(decimal.unwrap_or_else(Decimal::usual)),
                 _ if certificates => Table::Certificates,
                 _ if moodle => Table::Moodle,
                 _ => student.map_or(Table::Human, Table::Student),

@@ -1,6 +1,7 @@
 //! Judges an `after` line: a copy of the lab goes through a command or a reboot and comes to rest.
 
 use crate::checks::claim::{After, Claim};
+use crate::checks::during::{PROXY_US, typist};
 use crate::checks::eval::Scene;
 use crate::checks::trial::Tried;
 use lab::Fault;
@@ -13,9 +14,6 @@ const OFF_US: u64 = 30 * SECOND;
 
 /// The time that the swarm gets to come to rest. One whose tasks keep failing never does.
 const REST_US: u64 = 40 * SECOND;
-
-/// A proxy reads its labels every 15 s, and until then the old ones answer.
-const PROXY_US: u64 = 16 * SECOND;
 
 /// The claim is looked at so often at most, with a pause after each look.
 const LOOKS: u32 = 15;
@@ -42,7 +40,7 @@ pub(super) fn run(after: &After, claims: &[Claim], scene: &Scene<'_>) -> Option<
         After::Command(line, machine) => {
             let machine = match machine {
                 Some(machine) => scene.value(machine)?,
-                None => super::during::typist(&desk)?,
+                None => typist(&desk)?,
             };
             desk.input(DeskInput::Line { machine: machine.clone(), line: scene.value(line)? });
             wait(&mut desk, &|desk| !desk.busy(&machine));

@@ -262,23 +262,10 @@ fn yes(is_so: bool) -> String {
     if is_so { "yes" } else { "no" }.into()
 }
 
-/// A text without what stands behind a `#`, as YAML, the shell and a Dockerfile read it.
+/// A text without its `#` comments and its empty lines.
 fn without_comments(text: &str) -> String {
-    let code = |line: &'_ str| {
-        let (mut quote, mut before) = (None, ' ');
-        let is_comment = |c: char| {
-            let begins = quote.is_none() && before.is_whitespace();
-            match (quote, c) {
-                (Some(open), _) if open == c => quote = None,
-                (None, '"' | '\'') if !before.is_alphanumeric() => quote = Some(c),
-                _ => {}
-            }
-            before = c;
-            begins && c == '#'
-        };
-        line.split(is_comment).next().unwrap_or_default().trim_end().to_owned()
-    };
-    text.lines().map(code).filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
+    let lines = text.lines().map(|line| passage::lines::strip_comment(line).trim_end());
+    lines.filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
 }
 
 /// How many images answer for a service. A task that is being stopped gets no more requests.

@@ -54,9 +54,7 @@ fn idle_option(words: &[String]) -> Option<&'static str> {
         return Some("--help");
     }
     let is_given = |option: &&str| words.iter().any(|word| word == option);
-    match words.first().map(String::as_str) {
-        // Other options of these may belong to the command that they carry.
-        Some("docker" | "docker-compose" | "ssh") => Some("--dry-run").filter(is_given),
-        _ => IDLE.into_iter().find(is_given),
-    }
+    // The other options may belong to the command that a carrier runs.
+    let is_carrier = words.first().is_some_and(|program| CARRIERS.contains(&program.as_str()));
+    IDLE.into_iter().filter(|option| !is_carrier || *option == "--dry-run").find(is_given)
 }

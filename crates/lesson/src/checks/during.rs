@@ -9,7 +9,7 @@ use rehearsal::traffic::{Address, End, SLOW_US, TICK_US, Traffic, Watch};
 use shell::{Desk, DeskInput};
 
 /// A proxy takes up to 15 s to read the labels that a learner has just deployed.
-const PROXY_US: u64 = 16_000_000;
+pub(super) const PROXY_US: u64 = 16_000_000;
 
 /// The request of an `http` claim.
 #[derive(Clone, Copy)]
