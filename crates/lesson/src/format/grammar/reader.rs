@@ -1,14 +1,14 @@
 //! Reads the tokens of one line into modes and claims.
 
+mod objects;
+
 use super::{FOLLOWERS, OPENERS, parse_duration_ms};
 use crate::checks::claim::{
-    After, Claim, Cmp, During, Kind, Loss, Mode, Object, Response, Select, Strike, Value, Wanted,
-    Where,
+    After, Claim, Cmp, During, Kind, Loss, Mode, Response, Strike, Value, Wanted, Where,
 };
-use crate::checks::columns;
 use crate::checks::errors;
-use crate::format::diagnostic::{did_you_mean, meant_or_all, nearest};
-use crate::format::token::{Cure, Slip, Token, any_variable};
+use crate::format::diagnostic::{did_you_mean, nearest};
+use crate::format::token::{Slip, Token, any_variable};
 use locale::{Text, say, text};
 use rehearsal::Code;
 
@@ -468,130 +468,6 @@ impl<'a> Reader<'a> {
             }
             self.at += 1;
         }
-    }
-
-    fn object(&mut self) -> Result<Object, Slip> {
-        let Some(kind) = self.kind() else {
-            let word = self.peek_word().unwrap_or("");
-            let kinds = Kind::ALL.map(|(word, _)| word);
-            let cure = match nearest(word, kinds.into_iter().chain(OPENERS)) {
-                _ if word == "docker" || word.starts_with("root@") => {
-                    Cure::Advice(say!("finding.check.unknown-word.command"))
-                }
-                _ if word == "step" || word == "done" => {
-                    Cure::Advice(say!("finding.check.unknown-word.no-text", word))
-                }
-                Some(meant) => Cure::Meant(meant),
-                None => Cure::Advice(meant_or_all(word, &kinds)),
-            };
-            let message = say!("finding.check.unknown-word", word);
-            return Err(Slip { column: self.column(), code: "E102", message, cure });
-        };
-        self.at += 1;
-        let select = match self.peek() {
-            _ if kind == Kind::Swarm => Select::All,
-            Some(Token::Open) => Select::Where(self.selector(kind)?),
-            Some(Token::Word(w)) if w == "exists" || w == "count" => Select::All,
-            Some(Token::Word(_) | Token::Text(_) | Token::Ref(_)) => Select::Name(self.value()?),
-            Some(_) | None => {
-                return self.slip(
-                    say!("finding.check.expected-selector"),
-                    say!("finding.check.expected-claim.help"),
-                );
-            }
-        };
-        Ok(Object { kind, select })
-    }
-
-    fn selector(&mut self, kind: Kind) -> Result<Vec<(String, Cmp, Value)>, Slip> {
-        let mut conditions = Vec::new();
-        loop {
-            self.at += 1;
-            let field = self.field(kind)?;
-            conditions.push((field, self.cmp()?, self.value()?));
-            match self.next() {
-                Some(Token::Comma) => self.at -= 1,
-                Some(Token::Close) => return Ok(conditions),
-                Some(_) | None => {
-                    self.at -= 1;
-                    return self.slip(
-                        say!("finding.check.open-selector"),
-                        say!("finding.check.open-selector.help"),
-                    );
-                }
-            }
-        }
-    }
-
-    fn field(&mut self, kind: Kind) -> Result<String, Slip> {
-        let columns = || columns::names(kind).collect::<Vec<_>>().join(", ");
-        let Some(field) = self.peek_word() else {
-            let help =
-                say!("finding.check.expected-column.help", kind = kind.word(), columns = columns());
-            return self.slip(say!("finding.check.expected-column"), help);
-        };
-        let path = field.starts_with('.');
-        if path && !kind.is_inspected() {
-            let help = say!("finding.check.no-inspect.help", columns = columns());
-            return self.slip(say!("finding.check.no-inspect"), help);
-        }
-        if !path && !columns::has(kind, field) {
-            let help = match did_you_mean(field, columns::names(kind).chain(["exists", "count"])) {
-                _ if ["not", "não", "nao", "absent", "removed"].contains(&field) => {
-                    say!("finding.check.negation.help")
-                }
-                _ if ["exists", "count"].contains(&field) => {
-                    say!("finding.check.unknown-column.every", word = field)
-                }
-                _ if field.contains('.') => say!("finding.check.unknown-column.path"),
-                none if none.is_empty() => {
-                    let has =
-                        |row: &&(&str, Kind)| columns::names(row.1).any(|column| column == field);
-                    match Kind::ALL.iter().find(has) {
-                        Some((owner, _)) => say!(
-                            "finding.check.unknown-column.of-another",
-                            column = field,
-                            kind = owner,
-                            columns = columns()
-                        ),
-                        None => say!("finding.check.unknown-column.help", columns = columns()),
-                    }
-                }
-                meant => meant,
-            };
-            let message = say!("finding.check.unknown-column", kind = kind.word(), column = field);
-            return Err(Slip {
-                column: self.column(),
-                code: "E104",
-                message,
-                cure: Cure::Advice(help),
-            });
-        }
-        self.at += 1;
-        Ok(field.to_owned())
-    }
-
-    fn object_claim(&mut self, feedback: bool) -> Result<Claim, Slip> {
-        let every = self.take_word("every");
-        let mut object = self.object()?;
-        // In `every node status == ready` the word behind the kind is the field.
-        if every && matches!((&object.select, self.peek()), (Select::Name(_), Some(Token::Cmp(_))))
-        {
-            object.select = Select::All;
-            self.at -= 1;
-        }
-        if !every && self.take_word("exists") {
-            return Ok(Claim::Exists(object));
-        }
-        if !every && self.take_word("count") {
-            let cmp = self.cmp()?;
-            return Ok(Claim::Count(object, cmp, self.int()?));
-        }
-        let field = self.field(object.kind)?;
-        if !every && !feedback && self.take_word("changed") {
-            return Ok(Claim::Changed(object, field));
-        }
-        Ok(Claim::Field { every, object, field, cmp: self.cmp()?, value: self.value()? })
     }
 }
 
