@@ -92,3 +92,12 @@ pub(super) fn difference(typed: &[String], meant: &[String]) -> (Vec<String>, Ve
     let spelt = spelt.map(|(typed, meant)| between(&typed.words, &meant.words));
     spelt.filter(|(a, b)| a.len() + b.len() <= plain.0.len() + plain.1.len()).unwrap_or(plain)
 }
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_here_document_gives_no_commands() {
+        let all = super::simple("node1", "cat > Dockerfile <<'EOF'\nCMD [\"app.py\"]; x\nEOF");
+        assert_eq!(Vec::from_iter(all.iter().map(|it| it.words.join(" "))), ["cat"]);
+    }
+}
