@@ -44,7 +44,7 @@ pub struct Class {
     order: Vec<String>,
     /// Each work with its file, or why the file has none.
     works: Vec<(String, Result<Work, String>)>,
-    /// The names of the files that are no works, by the beginning of the paths of one student.
+    /// For each student's folder, the names of the files in it that are no works.
     others: BTreeMap<String, Vec<String>>,
     /// A row for each of the first works.
     rows: Vec<Row>,
@@ -119,7 +119,7 @@ impl Class {
         }
     }
 
-    /// Gives a row to each student who has handed in no work, but other files or an empty folder.
+    /// Gives a row to each student whose folder holds no work.
     fn refuse_others(&mut self) {
         let others = std::mem::take(&mut self.others);
         // The folders within a folder come first, and their rows also stand for it.

@@ -149,7 +149,7 @@ pub(super) fn join_people(rows: &mut [Row]) {
     }
 }
 
-/// Whether two rows may be of one person, who has once left out a part of the name, or all of it.
+/// Whether two rows may be of one person: one name is a part of the other, or is missing.
 fn may_be_one(one: &Row, other: &Row) -> bool {
     let words = |row: &Row| Vec::from_iter(row.name.split_whitespace().map(plain_identity));
     let is_within = |short: &Row, long: &Row| {

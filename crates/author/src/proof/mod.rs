@@ -147,9 +147,9 @@ fn judge(run: &mut Run, before: usize) {
 pub enum Extent {
     /// Everything.
     Whole,
-    /// Everything but cheats, blind recipes and detours, which take longer than all the rest.
+    /// Everything but cheats, blind recipes and detours.
     WithoutTricks,
-    /// Only those.
+    /// Only cheats, blind recipes and detours.
     OnlyTricks,
     /// The lesson's checks were proven in its original. Every way is played and what is printed is
     /// compared, but no further draws and no variations of a way are tried.

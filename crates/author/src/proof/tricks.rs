@@ -25,7 +25,7 @@ pub(super) struct Ground<'a> {
 }
 
 impl Ground<'_> {
-    /// Plays all derived ways. A finding is a warning, and a step gets one of each kind at most.
+    /// Plays all derived ways. Every finding is a warning.
     pub(super) fn try_tricks(&self, found: &mut Findings) {
         self.cheat(found);
         self.play_blind(found);

@@ -151,7 +151,7 @@ impl<'a> Scene<'a> {
             };
         }
         let Some(mut wanted) = self.value(value) else { return false };
-        // An image without a tag has no tag that could differ from one.
+        // Otherwise `tag != latest` would match an image that has lost its tag.
         if field == "tag" && actual == NO_TAG && wanted != NO_TAG {
             return false;
         }

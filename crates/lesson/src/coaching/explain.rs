@@ -234,7 +234,7 @@ fn unmet(claim: &Claim, scene: &Scene<'_>) -> String {
                 let name = object_name(object, tongue, &look);
                 return say!(tongue => "coach.unmet.no-object", object = name);
             }
-            // A secret stays one, and data or a file is no short value.
+            // The coach shows no secret, and a table or a file is too long to quote.
             if object.kind == Kind::Secret
                 || field.starts_with("data.")
                 || field.starts_with("file.")

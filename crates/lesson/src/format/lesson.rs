@@ -143,7 +143,7 @@ fn to_u32(n: usize) -> u32 {
 
 impl Lesson {
     /// A lesson with a par: what its lines count, they count from the end of `setup`. A mystery
-    /// that minds a wrong answer is one too, since a learner must be able to guess again.
+    /// with a `never answer` line is one too, so that a wrong guess is marked and blocks nothing.
     #[must_use]
     pub fn is_challenge(&self) -> bool {
         let minds = |line: &Line| line.mode.never && line.judges_answer();

@@ -368,7 +368,7 @@ impl Effects {
             }
         }
         if works_on {
-            // Whoever goes on working in this tab must not lose that work at a reload.
+            // If another tab has written into this lab, a reload would lose this tab's new act.
             self.keep_here();
         }
         self.labs[0].describe();

@@ -13,7 +13,7 @@ use yew::prelude::*;
 /// The result of a step that the learner has not left yet.
 pub(super) fn step_result(context: &Context, step: &StepView, lesson: &LessonView) -> Html {
     let tongue = context.tongue;
-    // Whoever has saved a site sees it beside the account of what happened.
+    // After a night, the browser shows the mended site beside the account of what happened.
     let saved = site(step).filter(|_| lesson.is_mystery && !lesson.is_exam);
     let dispatch = context.dispatch.clone();
     let go_on = Callback::from(move |_| {

@@ -35,8 +35,8 @@ impl Ground<'_> {
         }
     }
 
-    /// The first line of a way that can be spoilt without harm, and how. A way that is not shown
-    /// may have lines that it does not need.
+    /// The first line of a solution that can be left out or faked while the step still passes, and
+    /// how. Only the first solution must need all its lines.
     fn spoil<'w>(
         &self,
         way: &'w Transcript,

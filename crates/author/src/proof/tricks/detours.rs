@@ -63,6 +63,7 @@ impl Ground<'_> {
         let other = way.split_off(at).first().and_then(command).map(|(machine, text)| {
             typed(machine, &text.replacen("build", "build --label try=1", 1))
         });
+        // The solution is played again from the home folder, as its own `cd` expects.
         let homes = other.iter().filter_map(command).map(|(machine, _)| typed(machine, "cd"));
         let homes: Vec<_> = homes.collect();
         way.into_iter().chain(other).chain(homes).collect()
