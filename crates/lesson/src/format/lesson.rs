@@ -474,9 +474,10 @@ fn fence(
             step.console.entries.extend(transcript(&lines, found).entries);
             step.body.push(Block::Fence { info, text, at });
         }
+        _ if FENCES.contains(&word) => step.body.push(Block::Fence { info, text, at }),
         _ => {
             let help = did_you_mean(word, FENCES);
-            if !help.is_empty() && !FENCES.contains(&word) {
+            if !help.is_empty() {
                 let at = Place { column: place.column + 3, ..place };
                 found.warn(at, "W401", say!("finding.block.unknown", block = word), help);
             }

@@ -387,7 +387,7 @@ impl<'a> Reader<'a> {
             return self.slip(say!("finding.check.expected-method"), "http GET node1:5000 == 200");
         };
         self.at += 1;
-        let help = say!("finding.check.expected-address.help");
+        let help = || say!("finding.check.expected-address.help");
         let (at, rest) = match (self.peek(), self.tokens.get(self.at + 1).map(|(_, t)| t)) {
             (Some(Token::Word(w)), Some(Token::Ref(_))) if w.ends_with(':') => {
                 let help = say!("finding.check.variable-port.help");
@@ -396,7 +396,7 @@ impl<'a> Reader<'a> {
             (Some(Token::Word(w) | Token::Text(w)), _) => match w.split_once(':') {
                 Some((scheme @ ("http" | "https"), rest)) => {
                     let Some(site) = site(scheme == "https", rest) else {
-                        return self.slip(say!("finding.check.expected-address"), help);
+                        return self.slip(say!("finding.check.expected-address"), help());
                     };
                     self.at += 1;
                     site
@@ -405,17 +405,17 @@ impl<'a> Reader<'a> {
                     self.at += 1;
                     (machine(host), port.to_owned())
                 }
-                None => return self.slip(say!("finding.check.no-port"), help),
+                None => return self.slip(say!("finding.check.no-port"), help()),
             },
             (Some(Token::Ref(r)), Some(Token::Word(w))) if w.starts_with(':') => {
                 self.at += 2;
                 (Where::Ref(r.clone()), w.trim_start_matches(':').to_owned())
             }
-            _ => return self.slip(say!("finding.check.expected-address"), help),
+            _ => return self.slip(say!("finding.check.expected-address"), help()),
         };
         let (port, path) = rest.split_once('/').unwrap_or((&rest, ""));
         let Ok(port) = port.parse() else {
-            return self.slip(say!("finding.check.bad-port", port), help);
+            return self.slip(say!("finding.check.bad-port", port), help());
         };
         let is_body = self.take_word("body");
         let data = self.peek_word().filter(|_| !is_body).and_then(|it| it.strip_prefix("data."));
@@ -428,10 +428,10 @@ impl<'a> Reader<'a> {
         } else if self.take_word("refused") {
             Response::Refused
         } else {
-            let help = say!("finding.check.expected-status.help");
+            let help = || say!("finding.check.expected-status.help");
             let status = self.int();
             Response::Status(
-                status.or_else(|_| self.slip(say!("finding.check.expected-status"), help))?,
+                status.or_else(|_| self.slip(say!("finding.check.expected-status"), help()))?,
             )
         };
         Ok(Claim::Http { method, at, port, path: format!("/{path}"), cmp, wanted })
@@ -446,14 +446,14 @@ impl<'a> Reader<'a> {
 
     fn rehearsal(&mut self) -> Result<Claim, Slip> {
         self.at += 1;
-        let help = say!("finding.check.bad-rehearsal.help");
+        let help = || say!("finding.check.bad-rehearsal.help");
         let file = self.peek_word().and_then(|word| word.split_once(':'));
         let Some((machine, path)) = file.filter(|(_, path)| path.starts_with('/')) else {
-            return self.slip(say!("finding.check.expected-stack-file"), help);
+            return self.slip(say!("finding.check.expected-stack-file"), help());
         };
         self.at += 1;
         if !self.take_word("without") {
-            return self.slip(say!("finding.check.expected-findings"), help);
+            return self.slip(say!("finding.check.expected-findings"), help());
         }
         let mut without = Vec::new();
         loop {
