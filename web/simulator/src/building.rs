@@ -6,7 +6,7 @@ use lesson::Severity;
 use lesson::format::bundle::{Bundle, in_document};
 use locale::{say, text};
 use serde::Deserialize;
-use wire::browser::file_of_page;
+use wire::browser::{file_of_page, files_of_page};
 use wire::{Built, News, Notice, Way, lessons};
 
 /// The list of the page's files, which `cargo xtask` writes beside them.
@@ -55,8 +55,7 @@ async fn folder(link: &str) -> Result<Vec<u8>, String> {
     let own = [("index.html", index.into()), ("sw.js", worker.into()), (SITE, listed)];
     let own = own.into_iter().chain([(".nojekyll", Vec::new())]);
     let mut files: Vec<(String, Vec<u8>)> = own.map(|(name, bytes)| (name.into(), bytes)).collect();
-    for name in site.files {
-        files.push((name.clone(), file_of_page(&name.replace('%', "%25")).await?));
-    }
+    let addresses: Vec<String> = site.files.iter().map(|name| name.replace('%', "%25")).collect();
+    files.extend(site.files.into_iter().zip(files_of_page(&addresses).await?));
     archive::pack(&files)
 }

@@ -32,6 +32,19 @@ pub async fn file_of_page(address: &str) -> Result<Vec<u8>, String> {
     bytes_of(fetch_beside(address), address).await.map_err(|error| reason(&error))
 }
 
+/// Like [`file_of_page`], for many files. Some are on their way at a time, so that a slow line's
+/// delay is not paid for each one.
+pub async fn files_of_page(addresses: &[String]) -> Result<Vec<Vec<u8>>, String> {
+    let mut files = Vec::new();
+    for batch in addresses.chunks(24) {
+        let asked: Vec<_> = batch.iter().map(|address| fetch_beside(address)).collect();
+        for (answer, address) in asked.into_iter().zip(batch) {
+            files.push(bytes_of(answer, address).await.map_err(|error| reason(&error))?);
+        }
+    }
+    Ok(files)
+}
+
 /// A lesson with those of its figures that can be fetched from its folder.
 pub async fn with_figures(
     text: String,
