@@ -17,7 +17,9 @@ const address = (selector) => document.querySelector(selector)?.href;
 const offered = root.dataset.languages.split(" ");
 const short = (tag) => tag.split("-")[0].toLowerCase();
 const known = (tag) => offered.find((own) => tag && short(own) === short(tag));
-const linked = known(/[?&]lang=([\w-]+)/.exec(location.search)?.[1]);
+const asked = new URLSearchParams(location.search).get("lang");
+const linked = known(asked);
+if (asked && !linked) root.dataset.unknownLanguage = asked.slice(0, 20);
 const listed = navigator.languages.map(known).filter(Boolean);
 const language = linked ?? known(setting("language")) ??
   (listed.includes(offered[0]) ? offered[0] : listed[0]) ?? known("en") ?? offered[0];
@@ -31,15 +33,16 @@ if (linked && !/[?&]embed=/.test(location.search)) {
 const catalogue = (tag) => `texts/${short(tag)}.txt`;
 globalThis.texts = {
   files: {},
+  async fetch(path) {
+    // The catalogue lists the lessons, so it must be as new as the page.
+    const answer = this.files[path] ? undefined : await fetch(path, { cache: "no-cache" });
+    if (answer && !answer.ok) throw new Error(answer.status + " " + path);
+    this.files[path] ??= await answer.text();
+  },
   async bring(tag) {
     const ending = short(tag) === "pt" ? "md" : short(tag) + ".md";
     const wanted = [catalogue(tag), "lessons/curso." + ending, "lessons/visita-guiada." + ending];
-    await Promise.all(wanted.map(async (path) => {
-      // The catalogue lists the lessons, so it must be as new as the page.
-      const answer = this.files[path] ? undefined : await fetch(path, { cache: "no-cache" });
-      if (answer && !answer.ok) throw new Error(answer.status + " " + path);
-      this.files[path] ??= await answer.text();
-    }));
+    await Promise.all(wanted.map((path) => this.fetch(path)));
     root.lang = tag;
     if ("offline" in root.dataset && !globalThis.oneFile) keepLanguage();
   },
@@ -206,8 +209,8 @@ async function keepLanguage() {
   else await keepLanguage();
 }
 
-// A link to somebody's work, lesson or course that is put into this page's address.
-addEventListener("hashchange", () => /^#[vlc]1\./.test(location.hash) && location.reload());
+// A link to somebody's work, lesson, course or stack that is put into this page's address.
+addEventListener("hashchange", () => /^#[vlcs]1\./.test(location.hash) && location.reload());
 addEventListener("error", (event) => crash(event.error));
 addEventListener("unhandledrejection", (event) => crash(event.reason));
 

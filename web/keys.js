@@ -51,14 +51,14 @@ function toLesson() {
   document.querySelector("[data-open-tab=lesson]")?.click();
   // A narrow screen shows the pane when the page is drawn again.
   setTimeout(() =>
-    AWAITED.map((css) => document.querySelector(".lesson " + css)).find(Boolean)?.focus());
+    AWAITED.map((css) => document.querySelector(".guide " + css)).find(Boolean)?.focus());
 }
 addEventListener("keydown", (event) => {
   if (event.altKey || event.ctrlKey || event.key !== "F2" && event.key !== "F4") return;
   event.preventDefault();
   const terminal = document.getElementById("prompt")?.closest("[data-terminal]");
   if (event.key === "F4") [...terminal?.querySelectorAll("[data-fold]") ?? []].at(-1)?.click();
-  else if (event.target.closest?.(".lesson")) document.querySelector("[data-open-tab=terminal]").click();
+  else if (event.target.closest?.(".guide")) document.querySelector("[data-open-tab=terminal]").click();
   else if (!("embed" in root.dataset)) toLesson();
 });
 

@@ -35,6 +35,9 @@ async function persist() {
   asked = true;
   if (!await navigator.storage?.persist?.().catch(() => false)) root.dataset.loose = "";
 }
+// Safari, and so every browser of an iPhone, deletes a site's storage after seven days without a
+// visit, unless the site was added to the home screen.
+if (navigator.vendor?.startsWith("Apple") && !navigator.standalone) root.dataset.sevenDays = "";
 const from = (slot, k) => IDBKeyRange.bound([slot, k], [slot, Infinity]);
 globalThis.shelf = {
   async read(slot, place) {
@@ -84,4 +87,4 @@ addEventListener("beforeunload", (event) => {
   if (lost && !("embed" in root.dataset)) event.preventDefault();
 });
 
-addEventListener("click", (event) => event.target.closest?.("[data-share]") && persist());
+addEventListener("click", (event) => event.target.closest?.("[data-menu=share]") && persist());

@@ -116,22 +116,24 @@ impl Display for Text {
     }
 }
 
-/// Whether a key belongs to "Por quê?", to the tools for authors or to a program outside the page.
-/// Neither the page's own program nor a first answer says one of these, so a published page has
-/// them in [`later_file`], which the simulator fetches when it needs one.
+/// Whether a key belongs to "Por quê?", to a lesson's errors, to the course's search, to the tools
+/// for authors or to a program outside the page. No first answer needs one of these, so a published
+/// page has them in [`later_file`], which is fetched when one is needed.
 #[must_use]
 pub fn comes_later(key: &str) -> bool {
-    const GROUPS: [&str; 12] = [
+    const GROUPS: [&str; 14] = [
         "advice",
         "class",
         "draft",
         "embed",
         "enxame",
+        "finding",
         "import",
         "paper",
         "proof",
         "reference",
         "rehearse",
+        "topics",
         "translation",
         "why",
     ];

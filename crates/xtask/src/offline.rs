@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use crate::common::root;
 use crate::languages::needs;
 use crate::one_file;
-use crate::page::fingerprint;
+use crate::page::{fingerprint, is_lesson_page};
 
 /// The file that lists all others.
 pub(crate) const SITE: &str = "site.json";
@@ -67,7 +67,7 @@ pub(crate) fn write(out: &Path) -> Result<()> {
 }
 
 /// All files below a folder, each with a fingerprint of what it holds; but not the worker, the
-/// page, what is made of these files and what is meant for the host.
+/// page with its copies, what is made of these files and what is meant for the host.
 fn list(folder: &Path, prefix: &str, files: &mut Vec<(String, String)>) -> Result<()> {
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
@@ -76,6 +76,7 @@ fn list(folder: &Path, prefix: &str, files: &mut Vec<(String, String)>) -> Resul
             list(&entry.path(), &format!("{name}/"), files)?;
         } else if !["sw.js", "index.html", SITE, one_file::NAME].contains(&name.as_str())
             && !name.starts_with('.')
+            && !is_lesson_page(&name)
         {
             files.push((name, fingerprint(&fs::read(entry.path())?)));
         }
@@ -99,6 +100,7 @@ mod tests {
         let there = [
             ".nojekyll",
             "index.html",
+            "visita-guiada.html",
             "sw.js",
             "icon.svg",
             "web-00000000000000aa.wasm",

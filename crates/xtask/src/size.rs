@@ -80,6 +80,7 @@ fn report(folder: &Path) -> Result<[usize; 3]> {
     let spoken = heaviest_language(folder)?;
     // The other lessons are many, and nobody waits for them.
     files.retain(|(name, _)| spoken.contains(name) || !name.starts_with("lessons/"));
+    files.retain(|(name, _)| !page::is_lesson_page(name));
     let mut weights = Vec::new();
     for (name, path) in files {
         let bytes = fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?;

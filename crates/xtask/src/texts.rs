@@ -52,22 +52,26 @@ pub(crate) fn write(page: &Path) -> Result<()> {
     let course = languages::course()?;
     for tongue in Tongue::ALL {
         let all = texts(*tongue)?.into_iter().chain(lacking(*tongue)?);
-        let (later, main): (Vec<_>, Vec<_>) = all.partition(|(key, _)| locale::comes_later(key));
-        let titles = languages::entries(&course, *tongue).into_iter();
-        let titles = titles.map(|(key, text)| locale::format::line(&key, &text));
-        let own = format!("{}.txt", tongue.short());
-        fs::write(page.join(FOLDER).join(own), written(&main) + &titles.collect::<String>())?;
-        fs::write(page.join(locale::later_file(*tongue)), written(&later))?;
+        let all = all.map(|(key, text)| (key.to_owned(), text));
+        let (mut main, mut later) = (String::new(), String::new());
+        for (key, text) in all.chain(languages::entries(&course, *tongue)) {
+            let file = if locale::comes_later(&key) { &mut later } else { &mut main };
+            file.push_str(&locale::format::line(&key, &text));
+        }
+        fs::write(page.join(FOLDER).join(format!("{}.txt", tongue.short())), main)?;
+        fs::write(page.join(locale::later_file(*tongue)), later)?;
     }
     Ok(())
 }
 
 /// A key of those later texts that stands in a program. The page's own program could not say its
-/// text.
+/// text. The findings are no such keys: the page reads lessons, but has the simulator say their
+/// errors.
 pub(crate) fn later_key_in(program: &[u8]) -> Result<Option<&'static str>> {
     let program = String::from_utf8_lossy(program);
     let mut keys = texts(Tongue::default())?.into_iter().map(|(key, _)| key);
-    Ok(keys.find(|key| locale::comes_later(key) && program.contains(key)))
+    let is_later = |key: &str| locale::comes_later(key) && !key.starts_with("finding.");
+    Ok(keys.find(|key| is_later(key) && program.contains(key)))
 }
 
 fn texts(tongue: Tongue) -> Result<Vec<(&'static str, String)>> {

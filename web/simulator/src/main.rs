@@ -196,6 +196,7 @@ impl Runner {
             Order::Draft(origin) => self.draft(origin),
             Order::Look(file, text) => self.look(&file, text),
             Order::Prove(file, text) => self.prove(&file, text),
+            Order::Refuse(file, text) => self.refuse(file, text),
             Order::Import(file, text) => self.import(file, &text),
             Order::Rehearse(asked) => self.rehearse(asked),
             Order::StopHere => self.stop_here(),

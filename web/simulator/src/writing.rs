@@ -53,6 +53,12 @@ impl Runner {
         self.out.push(News::Found(text, findings));
     }
 
+    /// Says why a lesson cannot be played.
+    pub(super) fn refuse(&mut self, file: String, text: String) {
+        let findings = lesson::Lesson::parse(&file, &text).err().unwrap_or_default();
+        self.out.push(News::Notice(Notice::LessonErrors { file, text, findings }));
+    }
+
     /// Plays the lesson's solutions and wrong ways, a step at a time: the lab goes on meanwhile.
     pub(super) fn prove(&mut self, file: &str, text: String) {
         let (lesson, findings) = advice::review(file, &text, &|_| true);

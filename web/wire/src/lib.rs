@@ -99,6 +99,8 @@ pub enum Order {
     Look(String, String),
     /// Its solutions and wrong ways are to be played.
     Prove(String, String),
+    /// The errors of a lesson that cannot be played are to be said: its file, the text.
+    Refuse(String, String),
     /// A page of a course is to become a lesson: its file, the text.
     Import(String, String),
     Rehearse(Asked),
@@ -120,6 +122,7 @@ impl Order {
                 | Self::Export(_)
                 | Self::Build(..)
                 | Self::Rehearse(_)
+                | Self::Refuse(..)
         )
     }
 

@@ -75,6 +75,7 @@ pub(crate) fn build(tools: &PageTools, out: &Path) -> Result<()> {
     bundle(tools, &root().join("index.html"), out, Edition::Published)?;
     // GitHub Pages would make HTML of the lessons otherwise, where it publishes a branch.
     fs::write(out.join(".nojekyll"), "")?;
+    lesson_pages(out)?;
     one_file::write(out)?;
     offline::write(out)
 }
@@ -84,11 +85,31 @@ pub(crate) fn build_local(tools: &PageTools, out: &Path, edition: Edition) -> Re
     // One call compiles the two programs side by side.
     run(cargo().args(["build", "--target", WASM]).args(PACKAGES.map(|it| format!("-p{it}"))))?;
     bundle(tools, &root().join("index.html"), out, edition)?;
+    lesson_pages(out)?;
     // Packing takes too long to do it at each change.
     if edition != Edition::Debug {
         one_file::write(out)?;
     }
     offline::forget(out)
+}
+
+/// The attribute by which a document says that each lesson has a page beside it.
+pub(crate) const HAS_PAGES: &str = " data-pages";
+
+/// Puts a copy of the page at each lesson's address. The page reads the lesson's name from there.
+fn lesson_pages(out: &Path) -> Result<()> {
+    let index = out.join("index.html");
+    let page = fs::read_to_string(&index)?.replacen("<html", &["<html", HAS_PAGES].concat(), 1);
+    let names = course::lessons().map(|(file, _)| out.join(file).with_extension("html"));
+    for path in names.chain([index]) {
+        fs::write(&path, &page).with_context(|| format!("cannot write {}", path.display()))?;
+    }
+    Ok(())
+}
+
+/// Whether a file of the built page is one of those copies.
+pub(crate) fn is_lesson_page(name: &str) -> bool {
+    name.strip_suffix(".html").is_some_and(|stem| course::lesson(stem).is_some())
 }
 
 /// Builds the page that does nothing, by the same means.

@@ -11,7 +11,7 @@ use serde_json::json;
 fn lessons_open_from_the_list_and_by_link() -> Result<()> {
     let journey = Journey::start()?;
     journey.goto("")?;
-    journey.wait_until("!!document.querySelector('nav [aria-expanded]')")?;
+    journey.wait_until("!!document.querySelector('[data-lesson-menu]')")?;
     let field = open_overlay_lesson(&journey)?;
     journey.type_into(
         field,
@@ -25,9 +25,9 @@ fn lessons_open_from_the_list_and_by_link() -> Result<()> {
     // a link opens its lesson, and does not bring it back later; the address names what is open
     journey.goto("?licao=secrets-e-configs")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Secrets e configs")?;
-    journey.wait_until("location.search === '?licao=secrets-e-configs'")?;
+    journey.wait_until("location.href.endsWith('/secrets-e-configs.html')")?;
     open_overlay_lesson(&journey)?;
-    journey.wait_until("location.search === '?licao=overlay-e-dns'")?;
+    journey.wait_until("location.href.endsWith('/overlay-e-dns.html')")?;
     journey.reload()?;
     journey.wait_for_text("[data-pane=lesson] h1", "Redes overlay e DNS")?;
     let errors = journey.console_errors()?;
@@ -46,7 +46,7 @@ fn a_lesson_of_ones_own_travels_in_a_link() -> Result<()> {
     crate::open(&journey, "?cluster=1 machine")?;
     journey.drop_file("aula.md", OWN.as_bytes())?;
     journey.wait_for_text("[data-pane=lesson] h1", "A aula da Ana")?;
-    journey.click("[data-share]")?;
+    journey.click("[data-menu=share]")?;
     journey.click(".pop .item:nth-of-type(2)")?;
     journey.wait_until("!!document.querySelector('[data-link]')")?;
     let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;

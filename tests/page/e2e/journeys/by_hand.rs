@@ -65,12 +65,8 @@ fn the_mouse_parts_the_network_and_moves_borders() -> Result<()> {
     type_there("seq 300", "299300")?;
     type_there("echo short", "shortshort")?;
     ensure!(shown("299")?, "a long output is gone from above a short one");
-    journey.script("document.querySelector(arguments[0]).scrollTop = 0", &json!([log]))?;
+    journey.script("document.querySelector(arguments[0]).scrollTop = -1e6", &json!([log]))?;
     journey.wait_for_text(log, "hostname")?;
     type_there("echo back", "backback")?;
-    journey.wait_until(
-        "(({ scrollTop, clientHeight, scrollHeight }) => scrollTop + clientHeight > \
-            scrollHeight - 4)(document.querySelector('.panel:last-child .log'))",
-    )?;
-    Ok(())
+    journey.wait_until("document.querySelector('.panel:last-child .log').scrollTop === 0")
 }

@@ -1,8 +1,10 @@
-//! A step of the first lesson without a mouse: what is reached by Tab, and done by Enter.
+//! Lessons without a mouse: what is reached by Tab, and done by Enter.
 
-use anyhow::Result;
+use crate::{in_view, see};
+use anyhow::{Result, ensure};
 use e2e::Journey;
-use e2e::key::{ENTER, F2, LEFT, SHIFT, TAB};
+use e2e::key::{CONTROL, ENTER, ESCAPE, F2, LEFT, SHIFT, TAB};
+use serde_json::json;
 
 /// Goes back from control to control until one fits: in a terminal Tab completes, Shift+Tab leaves.
 fn back_to(journey: &Journey, css: &str) -> Result<()> {
@@ -45,4 +47,45 @@ fn a_step_is_played_without_a_mouse() -> Result<()> {
     crate::see(&journey, "[data-continue]:focus")?;
     journey.chord(&[ENTER])?;
     journey.wait_until("!!document.querySelector('[data-step=o-trabalhador-recusa][aria-current]')")
+}
+
+const WITH_EDITOR: &str = "## Um\nEscreva:\n```text\nbom dia\n```\n\
+    ```open\nnode1:/root/a.txt\n```\n\
+    ```check\nstep um\noutput \"cat a.txt\" ~ \"*bom dia*\" as \"Ler o arquivo\"\n\
+    ran \"echo fim\" as \"Terminar\"\n```\n```solution\nroot@node1 $ echo fim\n```\n";
+
+#[test]
+fn a_lesson_with_an_editor_is_played_and_heard_at_twice_the_size() -> Result<()> {
+    let journey = crate::teach(WITH_EDITOR)?;
+    // 1366 by 768 at a zoom of 200 %.
+    journey.viewport(683, 384)?;
+    journey.chord(&[F2])?;
+    see(&journey, ".now h2:focus")?;
+    for button in ["[data-copy]:focus", "[data-opens]:focus"] {
+        journey.chord(&[TAB])?;
+        in_view(&journey, button)?;
+        journey.chord(&[ENTER])?;
+    }
+    see(&journey, "[data-painted] #file:focus")?;
+    journey.chord(&[CONTROL, 'v'])?;
+    in_view(&journey, ".draft")?;
+    journey.chord(&[CONTROL, 's'])?;
+    see(&journey, "[data-saved-file=true]")?;
+    journey.chord(&[ESCAPE])?;
+    back_to(&journey, "[data-open-tab=terminal]")?;
+    journey.chord(&[ENTER])?;
+    see(&journey, "#prompt:focus")?;
+    for _ in 0..2 {
+        journey.keys(&format!("cat a.txt{ENTER}"))?;
+    }
+    journey.keys(&format!("echo fim{ENTER}"))?;
+    in_view(&journey, "[data-continue]")?;
+    let heard =
+        journey.script("return document.querySelector('[data-spoken]').textContent", &json!([]))?;
+    let times = |words| heard.to_string().matches(words).count();
+    ensure!((times("bom dia"), times("feito: Ler o arquivo")) == (2, 1), "{heard}");
+    journey.chord(&[F2])?;
+    see(&journey, "[data-continue]:focus")?;
+    journey.chord(&[ENTER])?;
+    see(&journey, "[data-lesson-finished] h2:focus")
 }

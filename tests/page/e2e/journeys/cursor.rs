@@ -98,10 +98,7 @@ fn after_each_arrival_the_next_key_goes_to_the_terminal_of_the_step() -> Result<
         let machine = lesson(&journey, "Curta")?;
         next_key_goes_to(&journey, &machine)?;
         journey.keys(&format!("echo oi{ENTER}"))?;
-        // On a tablet the lesson is always in sight, and has the only button.
-        let go_on = if width == 768 { ".lesson [data-continue]" } else { ".coach [data-continue]" };
-        crate::see(&journey, go_on)?;
-        journey.click(go_on)?;
+        crate::go_on(&journey)?;
         crate::see(&journey, "[data-next-lesson]")?;
         journey.click("[data-next-lesson]")?;
         let machine = lesson(&journey, "Onde ficam os dados")?;
@@ -140,11 +137,7 @@ fn after_each_arrival_the_next_key_goes_to_the_terminal_of_the_step() -> Result<
             next_key_goes_to(&journey, &machine)?;
         }
 
-        if width < 700 {
-            journey.click("[data-open-tab=terminal]")?;
-        }
-        journey.script("document.querySelector('[data-models]').focus()", &json!([]))?;
-        journey.keys(&ENTER.to_string())?;
+        crate::more(&journey, "tool")?;
         journey.click(".term .menu .item")?;
         journey.wait_until("!!document.querySelector('[data-terminal=manager1]')")?;
         next_key_goes_to(&journey, "manager1")?;

@@ -74,20 +74,20 @@ fn each_mistake_in_the_guided_tour_gets_a_sign() -> Result<()> {
     run(&journey, "curl -s node5", "")?;
     told(&journey, "5000")?;
     run(&journey, "curl -s node5:5000", "Hello")?;
-    journey.wait_for_text(".lesson > .result", "Aconteceu: Responde")?;
+    journey.wait_for_text(".result", "Aconteceu: Responde")?;
     go_on(&journey)?;
 
     // The container dies before the guess: the next line says what it waits for.
     journey.click("[data-task='site.2']")?;
+    in_view(&journey, "[data-fault=kill]")?;
     journey.click("[data-fault=kill]")?;
     journey.wait_for_text(".ticks", "depois de “Dar um palpite”")?;
     journey.click("[data-ask=p2] [value=ninguem]")?;
     journey.wait_for_text("[data-check-state=met]", "Esperar o resultado")?;
     run(&journey, "sleep 10; docker service ps site", "non-zero exit")?;
-    journey
-        .wait_for_text(".lesson > .result", "Você disse: O site fica com uma réplica a menos")?;
+    journey.wait_for_text(".result", "Você disse: O site fica com uma réplica a menos")?;
     journey.chord(&[F4])?;
-    journey.wait_for_text("[data-column=ERROR]", "(137)")?;
+    journey.wait_for_text(".folded td", "(137)")?;
     in_view(&journey, ".folded tr:last-child td:last-child")?;
     go_on(&journey)?;
     see(&journey, "[aria-current=step][data-step=libere-a-tomada]")

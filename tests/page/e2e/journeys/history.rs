@@ -66,10 +66,10 @@ fn the_work_travels_by_link_and_by_file() -> Result<()> {
     crate::keep_downloads(&journey)?;
     // The menu gains a line when the page is ready to work offline, which would move its items.
     journey.wait_until("'offline' in document.documentElement.dataset")?;
-    journey.click("[data-share]")?;
+    journey.click("[data-menu=share]")?;
     journey.click(".pop .item:nth-of-type(2)")?;
     let file = crate::offered(&journey)?;
-    journey.click("[data-share]")?;
+    journey.click("[data-menu=share]")?;
     journey.click(".pop .item:nth-of-type(1)")?;
     journey.wait_until("!!document.querySelector('[data-link]')")?;
     let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
@@ -89,7 +89,8 @@ fn the_work_travels_by_link_and_by_file() -> Result<()> {
             open(&journey, &rest)?;
         }
         journey.wait_for_text("[role=log] .row", "Leader")?;
-        ensure!(journey.text("[role=log]")? == before, "it is another lab");
+        let now = journey.text("[role=log]")?;
+        ensure!(now == before, "it is another lab:\n{now}\ninstead of\n{before}");
         ensure!(!journey.has("[data-notice]")?, "{}", journey.text(".notices")?);
     }
     // It goes on from there, and a reload keeps that.
@@ -142,7 +143,7 @@ fn fifty_reloads_at_any_moment_lose_nothing() -> Result<()> {
     let numbers = "[...document.querySelectorAll('[role=log] .row:not(.wrap):not(.pl)')] \
         .map(r => r.textContent).filter(t => /^[0-9]+$/.test(t)).join()";
     // What is far above is drawn when one goes up to it.
-    journey.script("document.querySelector('[role=log]').scrollTop = 0", &json!([]))?;
+    journey.script("document.querySelector('[role=log]').scrollTop = -1e6", &json!([]))?;
     journey.wait_until(&format!("{numbers}.startsWith('0,')"))?;
     let seen = journey.script(&format!("return {numbers}"), &json!([]))?;
     let all: Vec<String> = (0..50).map(|n| n.to_string()).collect();
@@ -159,7 +160,7 @@ fn all_lessons_go_to_another_computer() -> Result<()> {
     journey.wait_for_text("[data-pane=lesson] h1", "Serviço")?;
     run(&journey, "echo seis", "seis")?;
     crate::keep_downloads(&journey)?;
-    journey.click("[data-share]")?;
+    journey.click("[data-menu=share]")?;
     journey.type_into("[data-all-works] input", &format!("Ana Lima{ENTER}"))?;
     let file = crate::offered(&journey)?;
     let all: serde_json::Value = serde_json::from_str(&file)?;
@@ -186,7 +187,7 @@ fn all_lessons_go_to_another_computer() -> Result<()> {
     journey.drop_file("enxame-ana-lima.json", file.as_bytes())?;
     journey.wait_for_text("[role=log] .row:not(.wrap)", "seis")?;
     crate::keep_downloads(&journey)?;
-    journey.click("[data-share]")?;
+    journey.click("[data-menu=share]")?;
     journey.type_into("[data-all-works] input", &ENTER.to_string())?;
     let again = crate::offered(&journey)?;
     for lesson in ["servico-e-convergencia", "remover-gerente"] {

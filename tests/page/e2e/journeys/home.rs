@@ -3,7 +3,7 @@
 use crate::{in_view, keep_downloads, offered, open, see};
 use anyhow::{Result, ensure};
 use e2e::Journey;
-use e2e::key::{ENTER, TAB};
+use e2e::key::{CONTROL, ENTER, TAB};
 
 #[test]
 fn a_beginner_reaches_the_first_containers_in_two_clicks() -> Result<()> {
@@ -27,7 +27,11 @@ fn a_lesson_is_found_by_keyboard_and_without_accents() -> Result<()> {
     open(&journey, "")?;
     journey.type_into("[data-lesson-menu]", &ENTER.to_string())?;
     see(&journey, ".home h2:focus")?;
-    journey.type_into("[data-search]", "recuperar QUORUM")?;
+    // These words stand only in the heading of a step.
+    journey.type_into("[data-search]", "quem e quem")?;
+    see(&journey, "[data-open-lesson='visita-guiada.md']")?;
+    journey.chord(&[CONTROL, 'a'])?;
+    journey.keys("recuperar QUORUM")?;
     journey.wait_until("document.querySelectorAll('[data-open-lesson]').length === 1")?;
     journey.keys(&format!("{TAB}{ENTER}"))?;
     journey.wait_for_text("[data-pane=lesson] h1", "Perder e recuperar o quórum")
@@ -38,7 +42,7 @@ fn the_last_lesson_leads_to_the_certificate() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(1366, 768)?;
     open(&journey, "?licao=projeto-final")?;
-    journey.click("[data-show-time]")?;
+    crate::more(&journey, "clock")?;
     journey.click(".speed button:nth-of-type(4)")?;
     while !journey.has("[data-lesson-finished]")? {
         see(&journey, "[data-step-state=current]")?;
@@ -80,7 +84,7 @@ fn a_former_address_opens_the_lessons_successor() -> Result<()> {
     let journey = Journey::start()?;
     open(&journey, "?licao=29-recuperar-o-cluster")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Perder e recuperar o quórum")?;
-    journey.wait_until("location.search === '?licao=perder-o-quorum'")
+    journey.wait_until("location.href.endsWith('/perder-o-quorum.html')")
 }
 
 #[test]
@@ -96,7 +100,7 @@ fn a_night_on_call_explains_its_cause_at_the_end_and_leads_to_another() -> Resul
     let first = journey.script(&format!("return {NIGHT}"), &serde_json::json!([]))?;
     see(&journey, "[data-terminal-input]")?;
     ensure!(!journey.text(".lesson")?.contains("O que aconteceu"), "{first} tells its cause");
-    journey.click("[data-show-time]")?;
+    crate::more(&journey, "clock")?;
     journey.click(".speed button:nth-of-type(4)")?;
     journey.click("[data-solution-button]")?;
     see(&journey, "[data-show-me]")?;

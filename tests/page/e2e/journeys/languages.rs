@@ -1,6 +1,6 @@
 //! The page in the language of its reader, who may change it in the middle of a lesson.
 
-use crate::{in_view, open, run, see};
+use crate::{open, run, see, speak};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use serde_json::json;
@@ -39,18 +39,17 @@ fn the_browser_decides_until_an_address_or_the_reader_does() -> Result<()> {
 
     open(&journey, LESSON)?;
     journey.viewport(390, 844)?;
-    journey.click("[data-help-menu]")?;
-    in_view(&journey, ".help button[lang=pt-BR]")?;
-    journey.click(".help button[lang=pt-BR]")?;
+    speak(&journey, "pt-BR")?;
     speaks(&journey, "pt-BR")?;
-    open(&journey, "?licao=visita-guiada")?;
-    in_view(&journey, ".lesson button[lang=en]")?;
+    open(&journey, "?licao=visita-guiada&lang=fr")?;
+    journey.wait_for_text("[data-notice]", "idioma “fr”")?;
+    speaks(&journey, "pt-BR")?;
 
     // The lesson that comes in the new language does not take the reader from the home.
     open(&journey, LESSON)?;
     journey.viewport(1366, 768)?;
     journey.click("[data-lesson-menu]")?;
-    journey.click(".bar button[lang=en]")?;
+    speak(&journey, "en")?;
     journey.wait_for_text(".bar .lbl", "Scaling")?;
     journey.wait_for_text(".home h2", "in practice")
 }
@@ -71,19 +70,19 @@ fn a_lesson_changes_its_words_and_keeps_its_work_and_its_names() -> Result<()> {
     run(&journey, "docker service ps web", "web.8")?;
     see(&journey, "[data-current-step='1']")?;
     let portuguese = journey.text(TITLE)?;
-    journey.click("button[lang=es]")?;
+    speak(&journey, "es")?;
     speaks(&journey, "es")?;
     see(&journey, "[data-current-step='1']")?;
     ensure!(journey.text(TITLE)? != portuguese && journey.text("[role=log]")?.contains("web.8"));
 
-    journey.click("button[lang=en]")?;
+    speak(&journey, "en")?;
     journey.reload()?;
     speaks(&journey, "en")?;
     see(&journey, "[data-current-step='1']")?;
     run(&journey, "docker service scale -d web=6", "scaled to 6")?;
     run(&journey, "docker service ps web", "web.6")?;
     see(&journey, "[data-current-step='2']")?;
-    journey.click(".lesson [data-continue]")?;
+    journey.click("[data-continue]")?;
     // An English lab would call this service `catalog`.
     journey.wait_for_text("[data-step-state=current]", "--name catalogo ")?;
     journey.click("[data-lesson-menu]")?;

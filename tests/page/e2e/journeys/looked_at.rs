@@ -1,7 +1,7 @@
 //! Every screen as a program that judges accessibility sees it, in both themes, and as people see
 //! it: pictures for whoever changes the page.
 
-use crate::{open, open_overlay_lesson, run};
+use crate::{more, open, open_overlay_lesson, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use serde_json::json;
@@ -30,21 +30,25 @@ fn no_screen_has_a_barrier() -> Result<()> {
     run(&journey, "docker run -d -p 5000:5000 sposigor/app-flask-teste:1", "Downloaded newer")?;
     run(&journey, "docker run -d -p 5000:5000 sposigor/app-flask-teste:1", "already allocated")?;
     look("an error")?;
-    for menu in [
-        "[data-share]",
-        "[data-faults]",
-        "[data-lesson-menu]",
-        "[data-project]",
-        "[data-help-menu]",
+    for menu in ["share", "help", "more"].map(|name| format!("[data-menu={name}]")) {
+        journey.click(&menu)?;
+        look(&menu)?;
+        journey.click(&menu)?;
+    }
+    for (item, back) in [
+        ("bolt", "[data-faults]"),
+        ("screen", "[data-project]"),
+        ("table", "[data-mode=map]"),
+        ("file", "[data-mode=map]"),
+        ("web", "[data-mode=map]"),
     ] {
-        journey.click(menu)?;
-        look(menu)?;
-        journey.click(menu)?;
+        more(&journey, item)?;
+        look(item)?;
+        journey.click(back)?;
     }
-    for mode in ["table", "files", "browser", "map"] {
-        journey.click(&format!("[data-mode={mode}]"))?;
-        look(mode)?;
-    }
+    journey.click("[data-lesson-menu]")?;
+    look("the home")?;
+    journey.click("[data-to-lab]")?;
     // Its head is the button, not its middle.
     let pick = "document.querySelector('[data-machine=node1] [role=button]') \
         .dispatchEvent(new MouseEvent('click', { bubbles: true }))";
@@ -57,10 +61,10 @@ fn no_screen_has_a_barrier() -> Result<()> {
     run(&journey, "docker network create -d overlay loja; docker network ls", "loja")?;
     run(&journey, "docker service ps --no-trunc $(docker service ls -q)", "Running")?;
     journey.click("[data-fold]")?;
-    journey.click("[data-show-time]")?;
+    more(&journey, "clock")?;
     crate::see(&journey, "[data-continue]")?;
     look("a finished step, a request, a folded table, the clock")?;
-    journey.click("[data-mode=raft]")?;
+    more(&journey, "star")?;
     look("raft")?;
     let slip = "printf 'services:\\n  a:\\n    imagem: x' > a.yml; docker stack deploy -c a.yml a";
     run(&journey, slip, "not allowed")?;
@@ -87,6 +91,12 @@ fn no_screen_has_a_barrier() -> Result<()> {
     look("the home on a phone")?;
     journey.click("[data-teachers]")?;
     look("the teachers' place")?;
+    journey.viewport(1366, 768)?;
+    for view in ["?stack=", "?tela=turma", "?tela=montar-curso", "projeto-final.html"] {
+        journey.goto(view)?;
+        crate::see(&journey, "[data-simulator=here]")?;
+        look(view)?;
+    }
     ensure!(found.is_empty(), "{} barriers:\n{}", found.len(), found.join("\n"));
     Ok(())
 }
@@ -102,7 +112,7 @@ fn the_first_lesson_can_be_listened_to() -> Result<()> {
     journey.wait_until("'offline' in document.documentElement.dataset")?;
     let first = journey.spoken()?;
     run(&journey, "docker pull hello-wrld", "denied")?;
-    let status = journey.text("[data-summary]")?;
+    let status = journey.text("[data-spoken] > :last-child")?;
     let heard = format!("{first}\nAfter a command that fails:\n{status}\n");
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("journeys/heard.txt");
     if std::env::var_os("ENXAME_BLESS").is_some() {

@@ -1,9 +1,11 @@
 //! The journeys: what only a real browser can show. `cargo xtask test journeys` runs them.
 
+mod addresses;
 mod another_lesson;
 mod authoring;
 mod by_hand;
 mod by_keyboard;
+mod calm;
 mod class;
 mod course;
 mod cursor;
@@ -27,9 +29,12 @@ mod phone;
 mod predict;
 mod quiet;
 mod releases;
+mod safari;
 mod served;
 mod settings;
+mod snippets;
 mod something_broke;
+mod terminal;
 mod time;
 mod truth;
 mod whole_lesson;
@@ -46,7 +51,7 @@ const FIRST_SERVICE: &str = "?licao=primeiro-servico";
 
 /// Opens the lesson on overlay networks from the list, with its first terminal; that one's field.
 fn open_overlay_lesson(journey: &Journey) -> Result<&'static str> {
-    journey.click("nav [aria-expanded]")?;
+    journey.click("[data-lesson-menu]")?;
     journey.wait_until("document.querySelectorAll('[data-open-lesson]').length > 20")?;
     journey.click("[data-open-lesson=\"overlay-e-dns.md\"]")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Redes overlay e DNS")?;
@@ -97,9 +102,21 @@ fn teachers_tool(journey: &Journey, tool: &str) -> Result<()> {
     Ok(())
 }
 
+/// Chooses an item of the bar's last menu, by the name of its icon.
+fn more(journey: &Journey, item: &str) -> Result<()> {
+    journey.click("[data-menu=more]")?;
+    journey.click(&format!("[data-item={item}]"))
+}
+
+/// Chooses a language in that menu.
+fn speak(journey: &Journey, tag: &str) -> Result<()> {
+    journey.click("[data-menu=more]")?;
+    journey.click(&format!(".more [lang={tag}]"))
+}
+
 /// Makes a link of the work, and opens it in a browser that keeps nothing.
 fn by_link(journey: &Journey) -> Result<()> {
-    journey.click("[data-share]")?;
+    journey.click("[data-menu=share]")?;
     journey.click(".pop .item:nth-of-type(1)")?;
     see(journey, "[data-link]")?;
     let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
@@ -112,8 +129,8 @@ fn by_link(journey: &Journey) -> Result<()> {
 
 /// Presses "Continuar" when the step has ended.
 fn go_on(journey: &Journey) -> Result<()> {
-    see(journey, ".lesson [data-continue]")?;
-    journey.click(".lesson [data-continue]")
+    see(journey, "[data-continue]")?;
+    journey.click("[data-continue]")
 }
 
 /// Opens a lesson with these steps, on three managers and a worker.

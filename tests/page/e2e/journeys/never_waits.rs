@@ -39,7 +39,7 @@ fn still_answers(journey: &Journey) -> Result<()> {
     field_holds(journey, "echo um doi")?;
     journey.click("[data-lesson-menu]")?;
     see(journey, "[data-free-lab]")?;
-    journey.click("[data-lesson-menu]")?;
+    journey.click("[data-to-lab]")?;
     journey.click(FIELD)
 }
 
@@ -73,7 +73,7 @@ fn each_lesson_opens_by_its_link_before_the_simulator_has_come() -> Result<()> {
 #[test]
 fn first_commands_need_only_the_first_part_and_a_rare_one_waits_for_its_own() -> Result<()> {
     let journey = Journey::start()?;
-    journey.block(&[SECOND]);
+    journey.block(&[SECOND, ".later.txt"]);
     open(&journey, "")?;
     run(&journey, "docker node ls", "MANAGER STATUS")?;
     run(&journey, "docker service inspect --pretty site", "Service Mode:")?;
@@ -116,7 +116,7 @@ fn a_newer_page_that_came_during_the_first_visit_opens_by_a_reload() -> Result<(
     let other = "simulator.0-00000000000000aa.wasm";
     let built = env::var("ENXAME_PAGE").context("no page")?;
     fs::copy(format!("{built}/{part}"), copy.join(other))?;
-    for file in ["index.html", "sw.js"] {
+    for file in ["index.html", "visita-guiada.html", "sw.js"] {
         let text = fs::read_to_string(copy.join(file))?;
         fs::write(copy.join(file), text.replace(&part, other))?;
     }

@@ -40,7 +40,7 @@ fn choose(journey: &Journey, lesson: &str) -> Result<()> {
 /// Downloads all lessons.
 fn all(journey: &Journey) -> Result<String> {
     journey.script("delete window.offered", &json!([]))?;
-    journey.click("[data-share]")?;
+    journey.click("[data-menu=share]")?;
     journey.type_into("[data-all-works] input", &format!("Ana{ENTER}"))?;
     offered(journey)
 }
@@ -117,7 +117,7 @@ fn a_file_is_opened_with_a_button() -> Result<()> {
     open(&journey, "?cluster=1 machine")?;
     run(&journey, "echo guardado", "guardado")?;
     keep_downloads(&journey)?;
-    journey.click("[data-share]")?;
+    journey.click("[data-menu=share]")?;
     journey.wait_for_text("[data-how-long]", "7 dias")?;
     journey.click(".pop .item:nth-of-type(2)")?;
     let file = env::temp_dir().join(format!("enxame-{}.json", process::id()));

@@ -29,7 +29,7 @@ fn an_editor_has_its_own_undo_and_a_link_holds_what_came_after_it() -> Result<()
     journey.keys(&format!("ndocker service create -d --name web nginx{ENTER}"))?;
     journey.wait_until("document.querySelectorAll('.block[data-exit=\"0\"]').length === 2")?;
     run(&journey, "docker service ls", "replicated")?;
-    journey.click("[data-share]")?;
+    journey.click("[data-menu=share]")?;
     journey.click(".pop .item:nth-of-type(1)")?;
     see(&journey, "[data-link]")?;
     let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;

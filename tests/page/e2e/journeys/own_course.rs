@@ -128,8 +128,6 @@ fn an_exam_from_a_link_is_sat_and_graded() -> Result<()> {
     let work = offered(&ana)?;
     ensure!(!work.contains("SEGREDO") && !work.contains("--constraint-rm"), "{work}");
 
-    // The course's button first leads from the builder back to the lab.
-    teacher.click("[data-lesson-menu]")?;
     teachers_tool(&teacher, "class")?;
     drop_on(&teacher, "body", &[("ana.json", &work)])?;
     press(&teacher, "[role=group]:last-of-type [data-open-work]")?;

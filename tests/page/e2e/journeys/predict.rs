@@ -62,8 +62,7 @@ fn a_command_waits_for_the_guess_and_the_step_for_the_learner() -> Result<()> {
     journey.click(".now .cmd code")?;
     journey.wait_until("document.querySelector('#prompt').value === 'desligar node4'")?;
     run(&journey, "desligar node4", "")?;
-    journey
-        .wait_for_text(".lesson > .result", "Você disse: O node3; O node4Aconteceu: O node3Uma")?;
+    journey.wait_for_text(".result", "Você disse: O node3; O node4Aconteceu: O node3Uma")?;
     ensure!(journey.has("[aria-current=step][data-step=um]")?, "the finished step is gone");
     go_on(&journey)?;
     in_view(&journey, "[aria-current=step][data-step=dois] h2")?;
@@ -73,7 +72,7 @@ fn a_command_waits_for_the_guess_and_the_step_for_the_learner() -> Result<()> {
     run(&journey, "ligar node4", "")?;
     see(&journey, "[data-check-state=met]")?;
     journey.click("[data-pass-over]")?;
-    see(&journey, ".lesson > .result")?;
+    see(&journey, ".result")?;
     ensure!(!journey.has(".result [data-compared]")?, "a question without checks is compared");
     journey.reload()?;
     see(&journey, "[data-lesson-finished]")

@@ -60,7 +60,7 @@ fn a_vote_changes_the_result_and_survives_a_reload_an_undo_and_a_link() -> Resul
     shows(&journey, "Dogs 100.0%")?;
     journey.click("[data-undo]")?;
     shows(&journey, "Dogs ✓")?;
-    journey.click("[aria-label=Refazer]")?;
+    journey.click("[data-redo]")?;
     shows(&journey, "1 vote")?;
     by_link(&journey)?;
     shows(&journey, "Dogs 100.0%")

@@ -19,8 +19,8 @@ fn english_dark_and_still() -> Result<()> {
     journey.devtools("Emulation.setEmulatedMedia", &still)?;
     open(&journey, "?cluster=2 machines")?;
     let light = token(&journey, "--pane")?;
-    journey.click("button[lang=en]")?;
-    journey.click("[data-theme-toggle]")?;
+    crate::speak(&journey, "en")?;
+    crate::more(&journey, "theme")?;
     journey.reload()?;
     journey.wait_until("!!document.querySelector('[data-terminal-input]')")?;
     journey.wait_for_text(".map", "no swarm")?;

@@ -39,6 +39,6 @@ fn time_lingers_runs_with_a_watcher_and_can_be_skipped() -> Result<()> {
     ensure!(!journey.has("[data-skip-time]")?, "waiting is offered where it does not help");
     run(&journey, "desligar node4", "")?;
     journey.wait_until("document.querySelector('[data-due]')?.dataset.due > 150")?;
-    journey.click("[data-skip-time]")?;
+    journey.click(".term [data-skip-time]")?;
     see(&journey, "[data-continue]")
 }

@@ -80,7 +80,6 @@ fn a_request_crosses_no_text_moves_no_machine_and_fades() -> Result<()> {
         ensure!(crossed == json!([]), "the way from {address} crosses {crossed}");
     }
     run(&journey, "curl -s node2", "Thank you for using nginx")?;
-    ensure!(!journey.has("[data-room=output]")?, "the page of a request takes the map's room");
     let after = journey.place("[data-machine=node3] .mc")?;
     ensure!(after == before, "the map moved from {before:?} to {after:?}");
     see(&journey, "[data-flow=fresh]")?;

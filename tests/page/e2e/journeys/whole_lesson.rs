@@ -30,7 +30,7 @@ fn step(journey: &Journey, id: &str) -> Result<()> {
 /// Speeds up the lab's clock.
 fn hurry(journey: &Journey) -> Result<()> {
     if journey.has("[data-time=false]")? {
-        journey.click("[data-show-time]")?;
+        crate::more(journey, "clock")?;
     }
     journey.click(".speed button:nth-of-type(3)")
 }

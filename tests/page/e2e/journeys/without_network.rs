@@ -34,7 +34,7 @@ fn after_the_first_visit_no_server_is_needed_and_a_newer_page_is_offered() -> Re
     at_node1(&journey)?;
     run(&journey, "echo com rede", "com rede")?;
     journey.wait_until("document.documentElement.dataset.offline !== undefined")?;
-    journey.click("[data-show-time]")?;
+    crate::more(&journey, "clock")?;
     ensure!(journey.text(".time .offline")?.contains("sem internet"));
 
     let worker = fs::read_to_string(copy.join("sw.js"))?;
@@ -46,8 +46,11 @@ fn after_the_first_visit_no_server_is_needed_and_a_newer_page_is_offered() -> Re
     // The first visit ran neither awk nor the builder, which come in the last two parts.
     run(&journey, "echo 6 7 | awk '{ print \"produto\", $1 * $2 }'", "produto 42")?;
     run(&journey, "printf 'FROM nginx' | docker build -", "writing image")?;
-    journey.click("nav [aria-expanded]")?;
+    journey.click("[data-lesson-menu]")?;
     journey.click("[data-open-lesson=\"overlay-e-dns.md\"]")?;
+    journey.wait_for_text("[data-pane=lesson] h1", "Redes overlay e DNS")?;
+    // A lesson's own address is there without a server too.
+    journey.reload()?;
     journey.wait_for_text("[data-pane=lesson] h1", "Redes overlay e DNS")?;
 
     // another build: the same page but for a mark that the program leaves alone (the title is the

@@ -1,4 +1,4 @@
-//! The editor, the diagnosis and the room that each gets.
+//! The editor and the diagnosis.
 
 use crate::{by_link, in_view, open, run, see};
 use anyhow::{Result, ensure};
@@ -111,7 +111,7 @@ fn edits_survive_a_reload_an_undo_and_a_link() -> Result<()> {
     holds(&journey, "um dois")?;
     journey.click("[data-undo]")?;
     holds(&journey, "um")?;
-    journey.click("[aria-label=Refazer]")?;
+    journey.click("[data-redo]")?;
     holds(&journey, "um dois")?;
     by_link(&journey)?;
     holds(&journey, "um dois")
@@ -136,39 +136,4 @@ fn a_crashing_service_shows_its_cause_without_scrolling() -> Result<()> {
     }
     journey.click(".of-log .cmd button")?;
     journey.wait_until("document.querySelector('#prompt').value.startsWith('docker service logs')")
-}
-
-#[test]
-fn space_follows_the_task() -> Result<()> {
-    let journey = Journey::start()?;
-    journey.viewport(1366, 768)?;
-    open(&journey, "?cluster=1 manager, 2 workers")?;
-    let height = || journey.place("[data-pane=terminal]").map(|[_, top, _, bottom]| bottom - top);
-    see(&journey, "[data-room=empty]")?;
-    let beside_empty = height()?;
-    run(&journey, "docker service create -d --name web --replicas 40 nginx; echo ok", "ok")?;
-    see(&journey, "[data-room=even]")?;
-    let usual = height()?;
-    journey.wait_until("document.querySelectorAll('.canvas [data-task]').length === 40")?;
-    run(&journey, "seq 22", "22")?;
-    see(&journey, "[data-room=output]")?;
-    ensure!(beside_empty > usual && height()? > usual, "{beside_empty}, {usual}, {}", height()?);
-    in_view(&journey, ".block:not(:has(~ .block)) .row.wrap")?;
-
-    journey.viewport(820, 1180)?;
-    for pane in [".canvas [data-machine=node3]", "#prompt", ".lesson h1"] {
-        in_view(&journey, pane)?;
-    }
-    journey.viewport(390, 844)?;
-    open(&journey, "?licao=visita-guiada")?;
-    journey.click("[data-open-tab=terminal]")?;
-    in_view(&journey, ".instruction [data-command='docker node ls']")?;
-
-    journey.viewport(1920, 1080)?;
-    journey.wait_until("document.querySelectorAll('.panel').length === 1")?;
-    journey.click("[data-project]")?;
-    let size = "parseFloat(getComputedStyle(document.querySelector('.log')).fontSize)";
-    journey
-        .wait_until(&format!("{size} > 24 && !document.querySelector('.lesson').offsetParent"))?;
-    in_view(&journey, ".canvas [data-machine=node5]")
 }

@@ -14,8 +14,7 @@ use serde_json::{Value, json};
 use xtask::{folder, server};
 
 use crate::device::Line;
-use crate::marionette;
-use crate::webdriver::Session;
+use crate::webdriver::{Browser, Session};
 
 /// How long a wait goes on before it fails. The same for every wait: how fast something comes is a
 /// figure (`cargo xtask figures`), and a busy machine is no fault of the page.
@@ -26,6 +25,9 @@ const POLL: Duration = Duration::from_millis(50);
 /// WebDriver's errors for an element that is still to be drawn, or was drawn again meanwhile.
 const NOT_YET: [&str; 4] =
     ["no such element", "stale element", "element not interactable", "element click intercepted"];
+
+/// The system chooses the port, since a server stays until all journeys have ended.
+const ANY_PORT: u16 = 0;
 
 /// Where the page stands on its server: an address in it that is not relative finds nothing.
 const PREFIX: &str = "/some/where/";
@@ -86,7 +88,7 @@ impl Journey {
     }
 
     fn begin(folder: PathBuf) -> Result<Self> {
-        let listener = server::bind(8200)?;
+        let listener = server::bind(ANY_PORT)?;
         let address = format!("http://127.0.0.1:{}{PREFIX}", listener.local_addr()?.port());
         let journey = Self { session: Session::start()?, address, line: Arc::default() };
         let line = journey.line.clone();
@@ -128,7 +130,7 @@ impl Journey {
     /// When it cannot be made, or does not load.
     pub fn visit(&self, make: impl FnOnce(&str) -> Result<PathBuf>) -> Result<()> {
         let folder = make(&self.address)?;
-        let listener = server::bind(8300)?;
+        let listener = server::bind(ANY_PORT)?;
         let address = format!("http://127.0.0.1:{}/", listener.local_addr()?.port());
         thread::spawn(move || server::serve(&listener, &folder, "/"));
         self.load("url", &json!({ "url": address }))
@@ -188,7 +190,11 @@ impl Journey {
     /// # Errors
     /// When there is none.
     pub fn text(&self, css: &str) -> Result<String> {
-        let text = self.on(css, |element| self.session.get(&format!("element/{element}/text")))?;
+        // The drivers' own answers will not do: WebKit's has hidden text and no line ends, and
+        // Chromium's lacks the rows above the top of a terminal.
+        let shown = "const it = document.querySelector(arguments[0]); \
+            return it?.getClientRects().length ? it.innerText : ''";
+        let text = self.on(css, |_| self.script(shown, &json!([css])))?;
         Ok(text.as_str().unwrap_or("").to_owned())
     }
 
@@ -237,9 +243,9 @@ impl Journey {
     /// # Errors
     /// When there is none, or it takes no keys.
     pub fn type_into(&self, css: &str, text: &str) -> Result<()> {
-        if marionette::is_wanted() {
+        if Browser::wanted() != Browser::Chromium {
             self.on(css, Ok)?;
-            // Firefox's own way sends all keys at once, faster than any page is drawn again.
+            // The other browsers' own way sends all keys at once, faster than a page is drawn.
             self.script("document.querySelector(arguments[0]).focus()", &json!([css]))?;
             return self.keys(text);
         }
@@ -469,7 +475,7 @@ impl Journey {
     /// # Errors
     /// When the browser is gone.
     pub fn viewport(&self, width: u32, height: u32) -> Result<()> {
-        if marionette::is_wanted() {
+        if Browser::wanted() != Browser::Chromium {
             return self.window(width, height);
         }
         let size = json!({
@@ -478,7 +484,7 @@ impl Journey {
         self.devtools("Emulation.setDeviceMetricsOverride", &size).map(drop)
     }
 
-    /// Firefox has a frame around the visible part, also without a screen.
+    /// Firefox and WebKit have a frame around the visible part, also without a screen.
     fn window(&self, width: u32, height: u32) -> Result<()> {
         let body = "return [outerWidth - innerWidth, outerHeight - innerHeight]";
         let frame = self.script(body, &json!([]))?;
@@ -511,7 +517,11 @@ impl Journey {
     /// When the file cannot be written.
     pub fn screenshot(&self, name: &str, width: u32, height: u32) -> Result<PathBuf> {
         self.viewport(width, height)?;
-        let name = if marionette::is_wanted() { format!("{name}-firefox") } else { name.into() };
+        let name = match Browser::wanted() {
+            Browser::Chromium => name.to_owned(),
+            Browser::Firefox => format!("{name}-firefox"),
+            Browser::WebKit => format!("{name}-webkit"),
+        };
         let bytes = self.picture()?;
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("shots");
         fs::create_dir_all(&folder)?;
@@ -520,12 +530,12 @@ impl Journey {
         Ok(file)
     }
 
-    /// Errors in the console since the last call. Firefox tells none.
+    /// Errors in the console since the last call. Only Chromium tells them.
     ///
     /// # Errors
     /// When the browser is gone.
     pub fn console_errors(&self) -> Result<Vec<String>> {
-        if marionette::is_wanted() {
+        if Browser::wanted() != Browser::Chromium {
             return Ok(Vec::new());
         }
         let entries = self.session.post("se/log", &json!({ "type": "browser" }))?;

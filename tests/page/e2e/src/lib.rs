@@ -16,5 +16,7 @@ pub mod kept;
 pub mod key;
 mod marionette;
 mod webdriver;
+mod webkit;
 
 pub use journey::Journey;
+pub use webdriver::Browser;

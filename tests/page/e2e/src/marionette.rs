@@ -3,7 +3,6 @@
 //! Source: Firefox's `remote/marionette`; the same commands reach it through geckodriver, which
 //! would have to be built for this alone.
 
-use std::env;
 use std::fs;
 use std::io::{Read, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
@@ -136,7 +135,6 @@ impl Driver for Firefox {
             ("POST", ["element"]) => "FindElement",
             ("POST", ["element", _, "click"]) => "ElementClick",
             ("POST", ["element", _, "value"]) => "ElementSendKeys",
-            ("GET", ["element", _, "text"]) => "GetElementText",
             ("POST", ["actions"]) => "PerformActions",
             ("POST", ["execute", "sync"]) => "ExecuteScript",
             ("GET", ["title"]) => "GetTitle",
@@ -170,9 +168,4 @@ fn remove(profile: &Path) {
         }
         sleep(Duration::from_millis(50));
     }
-}
-
-/// Whether the journeys are to be made in Firefox.
-pub(crate) fn is_wanted() -> bool {
-    env::var_os("FIREFOX").is_some()
 }

@@ -1,4 +1,4 @@
-//! A browser of our own: ChromeDriver, one session, and what WebDriver can ask of it.
+//! A browser of our own: its driver, one session, and what WebDriver can ask of it.
 //!
 //! Source: W3C WebDriver; `goog:` is Chrome's own and reaches the DevTools protocol.
 
@@ -17,10 +17,33 @@ use serde_json::{Value, json};
 use xtask::chromium;
 
 use crate::http::request;
-use crate::marionette::{self, Firefox};
+use crate::marionette::Firefox;
+use crate::webkit::WebKit;
 
 /// How WebDriver spells an element in JSON.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
+
+/// The browsers in which journeys are made.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Browser {
+    /// It makes all of them.
+    Chromium,
+    /// It makes those that need none of Chromium's own tools.
+    Firefox,
+    /// The engine of Safari and of every iPhone, as GTK's port has it.
+    WebKit,
+}
+
+impl Browser {
+    /// The one whose program the environment names.
+    pub fn wanted() -> Self {
+        let others = [("WEBKIT_DRIVER", Self::WebKit), ("FIREFOX", Self::Firefox)];
+        others
+            .iter()
+            .find(|(name, _)| env::var_os(name).is_some())
+            .map_or(Self::Chromium, |it| it.1)
+    }
+}
 
 /// Carries WebDriver's commands to a browser.
 pub(crate) trait Driver {
@@ -32,18 +55,18 @@ pub(crate) trait Driver {
 pub(crate) struct Session(Box<dyn Driver>);
 
 impl Session {
-    /// Chromium, or Firefox if that is wanted.
+    /// The browser that is wanted.
     pub(crate) fn start() -> Result<Self> {
         static COUNT: AtomicU32 = AtomicU32::new(0);
         let name =
             format!("enxame-{}-{}", std::process::id(), COUNT.fetch_add(1, Ordering::SeqCst));
-        Ok(if marionette::is_wanted() {
+        Ok(Self(match Browser::wanted() {
+            Browser::Chromium => Box::new(start_chromium(env::temp_dir().join(name))?),
             // Ubuntu's Firefox is a snap, which cannot see the temporary folder. This program lies
             // under `target`.
-            Self(Box::new(Firefox::start(env::current_exe()?.with_file_name(name))?))
-        } else {
-            Self(Box::new(Chromium::start(env::temp_dir().join(name))?))
-        })
+            Browser::Firefox => Box::new(Firefox::start(env::current_exe()?.with_file_name(name))?),
+            Browser::WebKit => Box::new(WebKit::start(env::temp_dir().join(name))?),
+        }))
     }
 
     /// A command of the session with arguments.
@@ -73,8 +96,8 @@ impl Session {
     }
 }
 
-/// ChromeDriver with its Chromium.
-struct Chromium {
+/// A program that speaks WebDriver over HTTP, with its one browser.
+pub(crate) struct Remote {
     driver: Child,
     port: u16,
     /// `/session/ID`
@@ -82,20 +105,19 @@ struct Chromium {
     profile: PathBuf,
 }
 
-impl Chromium {
-    fn start(profile: PathBuf) -> Result<Self> {
-        let driver = program("CHROMEDRIVER")?;
+impl Remote {
+    /// Starts a driver, and has it open a browser with these capabilities. The profile is deleted
+    /// at the end.
+    pub(crate) fn start(mut driver: Command, wanted: &Value, profile: PathBuf) -> Result<Self> {
         let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();
-        let child = Command::new(&driver)
-            .arg(format!("--port={port}"))
-            .stdout(Stdio::null())
-            .stderr(Stdio::null())
-            .spawn()
-            .with_context(|| format!("cannot start {}", driver.display()))?;
-        let mut chromium = Self { driver: child, port, path: String::new(), profile };
-        chromium.wait_ready()?;
-        chromium.open()?;
-        Ok(chromium)
+        driver.arg(format!("--port={port}")).stdout(Stdio::null()).stderr(Stdio::null());
+        let driver = driver.spawn().with_context(|| format!("cannot start {driver:?}"))?;
+        let mut remote = Self { driver, port, path: String::new(), profile };
+        remote.wait_ready()?;
+        let wanted = json!({ "capabilities": { "alwaysMatch": wanted } });
+        let session = request(port, "POST", "/session", Some(&wanted))?;
+        remote.path = format!("/session/{}", session["sessionId"].as_str().context("no session")?);
+        Ok(remote)
     }
 
     fn wait_ready(&self) -> Result<()> {
@@ -104,36 +126,21 @@ impl Chromium {
             match request(self.port, "GET", "/status", None) {
                 Ok(status) if status["ready"] == true => return Ok(()),
                 Ok(_) | Err(_) if Instant::now() < deadline => sleep(Duration::from_millis(20)),
-                Ok(status) => bail!("ChromeDriver is not ready: {status}"),
-                Err(error) => return Err(error.context("ChromeDriver does not answer")),
+                Ok(status) => bail!("the driver is not ready: {status}"),
+                Err(error) => return Err(error.context("the driver does not answer")),
             }
         }
     }
-
-    fn open(&mut self) -> Result<()> {
-        let mut args = chromium::ARGS.map(str::to_owned).to_vec();
-        args.push(format!("--user-data-dir={}", self.profile.display()));
-        let options = json!({ "binary": program("CHROMIUM")?, "args": args });
-        let wanted = json!({ "capabilities": { "alwaysMatch": {
-            "pageLoadStrategy": "none",
-            "goog:chromeOptions": options,
-            "goog:loggingPrefs": { "browser": "ALL" },
-        } } });
-        let session = request(self.port, "POST", "/session", Some(&wanted))?;
-        let id = session["sessionId"].as_str().context("no session")?;
-        self.path = format!("/session/{id}");
-        Ok(())
-    }
 }
 
-impl Driver for Chromium {
+impl Driver for Remote {
     fn command(&self, method: &str, path: &str, body: &Value) -> Result<Value> {
         let body = Some(body).filter(|body| !body.is_null());
         request(self.port, method, &format!("{}/{path}", self.path), body)
     }
 }
 
-impl Drop for Chromium {
+impl Drop for Remote {
     fn drop(&mut self) {
         if !self.path.is_empty() {
             // Closes the browser; whatever is left ends with its driver.
@@ -143,6 +150,17 @@ impl Drop for Chromium {
         let _ = self.driver.wait();
         let _ = fs::remove_dir_all(&self.profile);
     }
+}
+
+fn start_chromium(profile: PathBuf) -> Result<Remote> {
+    let mut args = chromium::ARGS.map(str::to_owned).to_vec();
+    args.push(format!("--user-data-dir={}", profile.display()));
+    let wanted = json!({
+        "pageLoadStrategy": "none",
+        "goog:chromeOptions": { "binary": program("CHROMIUM")?, "args": args },
+        "goog:loggingPrefs": { "browser": "ALL" },
+    });
+    Remote::start(Command::new(program("CHROMEDRIVER")?), &wanted, profile)
 }
 
 /// A program named in the environment, as `cargo xtask test` does.

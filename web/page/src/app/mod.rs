@@ -1,6 +1,7 @@
 //! The page: state, effects and clock tied together.
 
-mod room;
+mod clock;
+mod history;
 mod screens;
 mod split;
 
@@ -10,17 +11,18 @@ use crate::effect::Effects;
 use crate::files::drop;
 use crate::platform::dom::{self, Part};
 use crate::platform::frame;
-use crate::shared::{Effect, Intent, Screen, Tab};
+use crate::shared::{Effect, Intent, Mode, Place, Screen, Tab};
 use crate::state::{Action, Panes, State, reduce};
 use crate::teaching::building::Building;
-use crate::widgets::yes;
+use crate::widgets::{send, yes};
 use crate::{
     certificate, editing, learning, map, rehearsing, storage, teaching, terminal, timeline,
 };
-use gloo::render::{AnimationFrame, request_animation_frame};
+use clock::Clock;
+use history::History;
 use lesson::work::Student;
 use locale::{Tongue, text};
-use room::Room;
+use share::Rc;
 use std::collections::VecDeque;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -32,9 +34,8 @@ pub(crate) struct App {
     effects: Effects,
     dispatch: Callback<Action>,
     to: Senders,
-    /// The running request for the next picture; dropping it would cancel it.
-    frame: Option<AnimationFrame>,
-    last_ms: f64,
+    clock: Clock,
+    history: History,
     /// Real time that the simulator has not been given, because it was behind.
     owed_ms: u32,
     /// The cursor goes to the prompt when the page is drawn: before that, the prompt may be
@@ -95,6 +96,7 @@ impl Component for App {
         state.learning = learning::State::kept(kept);
         state.time.wanted = (kept("time") == "true").then_some(true);
         state.teaching.building = Building::from_text(&kept(Building::SETTING));
+        state.rehearsing.plan.text = storage::stack().unwrap_or_default();
         let (effects, mut actions) = Effects::new(dispatch.clone());
         if frame::is_held() {
             actions.push(Action::Tab(Tab::Terminal));
@@ -105,9 +107,9 @@ impl Component for App {
             owed_ms: 0,
             effects,
             to: Senders::new(&dispatch),
+            history: History::new(dispatch.clone()),
             dispatch,
-            frame: None,
-            last_ms: 0.0,
+            clock: Clock::default(),
             aim: true,
             aim_again: false,
             reveal: Vec::new(),
@@ -117,18 +119,25 @@ impl Component for App {
         app
     }
 
-    fn update(&mut self, ctx: &Context<Self>, action: Action) -> bool {
-        let Action::Tick(ms) = action else { return self.apply(vec![action]) };
-        self.owed_ms = self.owed_ms.saturating_add(ms);
-        let mut actions: Vec<Action> = self.effects.watch().into_iter().collect();
+    fn update(&mut self, _ctx: &Context<Self>, action: Action) -> bool {
+        let tick = if let Action::Tick(ms) = action {
+            self.owed_ms = self.owed_ms.saturating_add(ms);
+            Action::Tick(self.owed_ms)
+        } else if matches!(action, Action::Rested(_)) {
+            action
+        } else {
+            return self.apply(vec![action]);
+        };
+        let mut actions = Vec::from_iter(self.effects.watch());
         if !self.effects.is_behind() {
-            actions.push(Action::Tick(std::mem::take(&mut self.owed_ms)));
+            self.owed_ms = 0;
+            actions.push(tick);
         }
-        self.ask_for_picture(ctx);
+        self.clock.wind(&self.dispatch);
         self.apply(actions)
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+    fn rendered(&mut self, _ctx: &Context<Self>, first: bool) {
         if std::mem::take(&mut self.aim) {
             dom::focus_prompt();
             self.aim_again = true;
@@ -140,8 +149,9 @@ impl Component for App {
             }
             self.reveal.drain(..).for_each(dom::reveal);
         }
+        self.history.entitle(self.page_title());
         if first {
-            self.ask_for_picture(ctx);
+            self.clock.wind(&self.dispatch);
         }
     }
 
@@ -149,33 +159,37 @@ impl Component for App {
         let (state, shared) = (&self.state, &self.state.shared);
         let tongue = shared.language;
         let seconds = shared.frame.now.0 / 1_000_000;
-        let room = Room::of(state);
         html! {
             <div class="app" data-tab={shared.tab.name()} data-ready="true"
                 data-writing={state.teaching.open_draft().map(|_| "true")}
                 data-time={yes(state.time.is_shown(shared))}
                 data-simulator={loading::name(&state.simulator, shared.frame.wait)}
-                data-room={room.name()} data-folded={state.is_folded().then_some("")}
-                data-projector={shared.projector.then_some("")} style={sizes(state.panes, room)}
-                onclick={self.outside()} onkeydown={self.escape()}>
-                if shared.screen == Screen::Lab
-                    { <a class="skip" href="#prompt">{ text!(tongue => "page.skip") }</a> }
+                data-editor={(shared.mode == Mode::Files).then_some("")}
+                data-folded={state.is_folded().then_some("")}
+                data-projector={shared.projector.then_some("")} style={sizes(state.panes)}
+                onclick={self.click()} onkeydown={self.escape()}>
+                if shared.screen == Screen::Lab {
+                    <button type="button" class="skip"
+                        onclick={send(&self.dispatch, Action::Tab(Tab::Terminal))}>
+                        { text!(tongue => "page.skip") }</button>
+                }
                 { self.bar(seconds) }
                 <Notices {tongue} notices={shared.notices.clone()} dropping={state.dropping}
                     past={shared.frame.past.then_some(shared.frame.now)}
                     simulator={state.simulator.clone()} dispatch={self.dispatch.clone()} />
                 { self.screen(seconds) }
+                <div class="vh" aria-live="polite" data-spoken="">
+                    { for shared.spoken.iter().map(|(number, sentence)| html! {
+                        <p key={*number}>{ sentence }</p>
+                    }) }</div>
             </div>
         }
     }
 }
 
-/// The sizes that somebody gave the panes and the lines of a long output, for the style sheet.
-fn sizes(panes: Panes, room: Room) -> Option<String> {
+/// The sizes that somebody gave the panes, for the style sheet.
+fn sizes(panes: Panes) -> Option<String> {
     let mut out = String::new();
-    if let Room::Output(lines) = room {
-        out.push_str(&format!("--lines:{lines};"));
-    }
     if panes.lesson > 0 {
         out.push_str(&format!("--w-lesson:clamp(15rem,{}px,60vw);", panes.lesson));
     }
@@ -198,49 +212,65 @@ impl App {
     /// Reduces actions and runs their effects until nothing follows. Whether something changed.
     fn apply(&mut self, actions: Vec<Action>) -> bool {
         let mut queue = VecDeque::from(actions);
-        let mut changed = false;
+        let (mut changed, mut stirs) = (false, false);
+        let shared = &self.state.shared;
+        let before = (shared.picture.clone(), shared.frame.terminals.clone());
         while let Some(action) = queue.pop_front() {
-            changed |= !matches!(action, Action::Tick(_) | Action::Heard(_));
+            let is_time = matches!(action, Action::Tick(_) | Action::Rested(_) | Action::Heard(_));
+            changed |= !is_time;
+            // The simulator sends a frame for each tick, and only its parts tell what is new.
+            stirs |= !is_time && !matches!(action, Action::Frame(_));
             for effect in reduce(&mut self.state, action) {
                 self.aim |= matches!(effect, Effect::Focus);
                 if let Effect::Reveal(part) = effect {
+                    // WebKit would scroll to a screen's heading after the place was restored.
+                    let is_restored = matches!(part, Part::Scrolled(_));
+                    self.reveal.retain(|earlier| !(is_restored && *earlier == Part::Screen));
                     self.reveal.push(part);
                 }
                 queue.extend(self.effects.run(effect));
             }
         }
+        let shared = &self.state.shared;
+        stirs |= !Rc::ptr_eq(&before.0, &shared.picture) || before.1 != shared.frame.terminals;
+        if stirs || clock::is_lively(&self.state) {
+            self.clock.stir(&self.dispatch);
+        }
+        if changed {
+            self.history.name(self.place(), self.effects.coming().is_some());
+        }
         changed
     }
 
-    fn ask_for_picture(&mut self, ctx: &Context<Self>) {
-        let link = ctx.link().clone();
-        let last = self.last_ms;
-        self.last_ms = dom::milliseconds();
-        let passed = if last == 0.0 { 0.0 } else { self.last_ms - last };
-        self.frame = Some(request_animation_frame(move |_| {
-            // Between nothing and a few seconds.
-            #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "small")]
-            let ms = passed.clamp(0.0, 10_000.0) as u32;
-            link.send_message(Action::Tick(ms));
-        }));
+    fn place(&self) -> Place {
+        match self.state.shared.screen {
+            Screen::Lab => Place::Lab(self.effects.slot()),
+            Screen::Gate => Place::Lab(self.state.learning.gate.slot.clone()),
+            screen @ (Screen::Home
+            | Screen::Teachers
+            | Screen::Class
+            | Screen::Certificate
+            | Screen::Rehearsal
+            | Screen::Builder) => Place::Screen(screen),
+        }
     }
 
-    /// A click beside an open list closes it.
-    fn outside(&self) -> Option<Callback<MouseEvent>> {
-        self.state.shared.menu?;
-        let dispatch = self.dispatch.clone();
-        Some(Callback::from(move |event: MouseEvent| {
+    /// A click on a link to a view goes there, and a click beside an open menu closes it.
+    fn click(&self) -> Callback<MouseEvent> {
+        let (dispatch, has_menu) = (self.dispatch.clone(), self.state.shared.menu.is_some());
+        Callback::from(move |event: MouseEvent| {
             let target = event.target().and_then(|t| t.dyn_into::<Element>().ok());
-            let inside = target.and_then(|t| t.closest(".hang").ok().flatten()).is_some();
-            if !inside {
+            if has_menu && target.and_then(|t| t.closest(".hang").ok().flatten()).is_none() {
                 dispatch.emit(Action::Page(Intent::Menu(None)));
             }
-        }))
+            history::followed(&event).into_iter().for_each(|to| dispatch.emit(Action::Go(to)));
+        })
     }
 
     /// Escape closes an open menu. Without one, it leads from the home back to the lab.
     fn escape(&self) -> Option<Callback<KeyboardEvent>> {
-        let leaves = (self.state.shared.screen == Screen::Home).then_some(Action::ToggleHome);
+        let is_home = self.state.shared.screen == Screen::Home;
+        let leaves = is_home.then_some(Action::Page(Intent::Screen(Screen::Lab)));
         let action = self.state.shared.menu.map(|_| Action::Page(Intent::Menu(None))).or(leaves)?;
         let dispatch = self.dispatch.clone();
         Some(Callback::from(move |event: KeyboardEvent| {

@@ -7,11 +7,12 @@ use crate::browser::Browser;
 use crate::certificate::CertificateScreen;
 use crate::editing::FilesPane;
 use crate::home::Home;
-use crate::learning::{Coach, LessonPane, gate};
-use crate::map::Map;
+use crate::learning::{Coach, LessonPane, countdown, gate};
+use crate::lessons;
+use crate::map::{Map, Same};
 use crate::platform::frame;
 use crate::rehearsing::rehearsal;
-use crate::shared::{Mode, Screen, Tab};
+use crate::shared::{Mode, Place, Screen, Tab};
 use crate::state::{Action, State};
 use crate::teaching::writer::writer_pane;
 use crate::teaching::{builder, class_pane, teachers};
@@ -31,7 +32,8 @@ impl App {
             Screen::Home => html! {
                 <Home {tongue} file={self.file()} title={self.title()} dispatch={&to.page}
                     nights={learning.on_call.score()} progress={learning.progress.clone()}
-                    kept={self.state.home.clone()} student={shared.student.clone()} />
+                    kept={self.state.home.clone()} student={shared.student.clone()}
+                    lab={Place::Lab(self.effects.slot())} />
             },
             Screen::Teachers => teachers(tongue, &to.teaching),
             Screen::Rehearsal => rehearsal(tongue, &self.state.rehearsing, &to.rehearsing),
@@ -79,19 +81,40 @@ impl App {
         self.state.shared.frame.lesson.as_ref().map_or(free, |lesson| &lesson.view.title).to_owned()
     }
 
+    /// The name of the browser's tab, and of this view in its history.
+    pub(super) fn page_title(&self) -> String {
+        let tongue = self.state.shared.language;
+        let title = match self.state.shared.screen {
+            Screen::Lab if self.state.shared.frame.terminals.is_empty() => "",
+            Screen::Lab => return self.title(),
+            Screen::Home => &lessons::course().title,
+            Screen::Teachers => text!(tongue => "page.teachers"),
+            Screen::Class => text!(tongue => "files.grade"),
+            Screen::Certificate => text!(tongue => "page.certificate.mine"),
+            Screen::Rehearsal => text!(tongue => "page.rehearsal"),
+            Screen::Builder => text!(tongue => "page.build"),
+            Screen::Gate => &self.state.learning.gate.title,
+        };
+        title.to_owned()
+    }
+
     /// The lab: lesson, map, terminals and timeline.
     fn panes(&self, seconds: u64) -> Html {
         let (State { shared, map, terminal, .. }, to) = (&self.state, &self.to);
         let (tongue, frame, menu) = (shared.language, &shared.frame, shared.menu);
-        let coach = html! {
-            <Coach context={self.prose()} lesson={frame.lesson.clone()} {seconds}
-                hang={frame.hang.clone()} undone={frame.undone.clone()} dispatch={&to.learning} />
-        };
+        let wait = frame.lesson.as_ref().map(|it| countdown(tongue, it, seconds, &to.learning));
         html! {
             <>
                 { self.tabs() }
-                { self.lesson() }
-                <Map {tongue} picture={shared.picture.clone()} view={frame.view.clone()}
+                <div class="guide">
+                    { self.lesson() }
+                    <Coach context={self.prose()} lesson={frame.lesson.clone()} {seconds}
+                        edits={shared.mode == Mode::Files && shared.tab == Tab::Map}
+                        hang={frame.hang.clone()} undone={frame.undone.clone()}
+                        dispatch={&to.learning} />
+                </div>
+                <Map {tongue} picture={shared.picture.clone()} view={Same(frame.view.clone())}
+                    tools={shared.tools.clone()}
                     mode={shared.mode} size={map.room(shared)} zoom={map.zoom(shared)}
                     {menu} bench={self.bench()} log={frame.log.clone()} coming={frame.preview}
                     here={shared.tab == Tab::Map || shared.projector && shared.tab == Tab::Lesson}
@@ -102,7 +125,8 @@ impl App {
                 <Terminals {tongue} picture={shared.picture.clone()} release={frame.view.release}
                     terminals={frame.terminals.clone()} meanings={frame.meanings.clone()}
                     open={terminal.open.clone()} beside={terminal.shown_beside(shared)}
-                    signs={map.signs.clone()} {menu} summary={shared.summary.clone()} {coach}
+                    signs={map.signs.clone()} {menu} tools={shared.tools.clone()}
+                    countdown={wait.unwrap_or_default()}
                     can_split={terminal.can_split(shared)} error={frame.error.clone()}
                     sought={self.sought()} here={shared.tab == Tab::Terminal}
                     dispatch={&to.terminal} />
@@ -155,6 +179,7 @@ impl App {
                 undo={shared.frame.undo} redo={shared.frame.redo} simulator={simulator.clone()}
                 wait={shared.frame.wait} stuck={shared.stuck} playing={shared.frame.playing}
                 held={frame::is_held()} student={shared.student.clone()}
+                tools={shared.tools.clone()} lab={Place::Lab(self.effects.slot())}
                 dispatch={&self.dispatch} />
         }
     }

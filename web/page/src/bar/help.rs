@@ -1,9 +1,6 @@
 //! The help: what the page is, the words on its screen, and its keys.
 
 use super::Props;
-use crate::shared::Intent;
-use crate::state::Action;
-use crate::widgets::{icon, narrow_languages, send};
 use locale::text;
 use yew::prelude::*;
 
@@ -31,22 +28,15 @@ pub(super) fn help(props: &Props) -> Html {
         ("Esc, Tab", text!(tongue => "page.help-editor")),
     ];
     let row = |term: Html, text: &'static str| html! { <><dt>{ term }</dt><dd>{ text }</dd></> };
-    let act = |action: Action| send(&props.dispatch, action);
     html! {
         <div class="pop menu help" role="region" aria-label={text!(tongue => "page.help")}
             tabindex="0">
-            { narrow_languages(tongue, &props.dispatch.reform(Action::Page)) }
             <p>{ text!(tongue => "page.help-about") }</p>
             <h2>{ text!(tongue => "page.help-screen") }</h2>
             <dl>{ for words.map(|(word, text)| row(html! { <b>{ word }</b> }, text)) }</dl>
             <h2>{ text!(tongue => "page.help-title") }</h2>
             <dl>{ for keys.map(|(key, text)| row(html! { <kbd>{ key }</kbd> }, text)) }</dl>
             <p>{ text!(tongue => "page.help-words-lab") }</p>
-            <button type="button" class="btn s narrow" disabled={!props.undo}
-                onclick={act(Action::Page(Intent::Undo(1)))}>
-                { icon("undo", 14) }{ text!(tongue => "page.undo") }</button>
-            <button type="button" class="btn s narrow" onclick={act(Action::ToggleTheme)}>
-                { icon("theme", 14) }{ text!(tongue => "page.theme") }</button>
         </div>
     }
 }

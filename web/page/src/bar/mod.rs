@@ -1,16 +1,17 @@
-//! The bar: the way to the course, simulated time, undo, language, theme, help.
+//! The bar: the way to the course, simulated time, undo, and three menus.
 
 mod help;
 pub(crate) mod loading;
+mod more;
 pub(crate) mod notices;
 mod share_menu;
 
 use crate::lessons::{course, own_course};
 use crate::platform::worker::Simulator;
-use crate::shared::{Intent, Menu, Screen};
+use crate::shared::{Intent, Menu, Place, Screen, Tool, Tools};
 use crate::state::Action;
 use crate::timeline;
-use crate::widgets::{icon, languages, send, yes};
+use crate::widgets::{icon, send, yes};
 use lesson::work::Student;
 use locale::{Tongue, say, text};
 use wire::Wait;
@@ -27,6 +28,9 @@ pub(crate) struct Props {
     pub(crate) title: AttrValue,
     pub(crate) file: AttrValue,
     pub(crate) screen: Screen,
+    /// The lab that is open, also behind another screen.
+    pub(crate) lab: Place,
+    pub(crate) tools: Tools,
     pub(crate) projector: bool,
     pub(crate) undo: bool,
     pub(crate) redo: bool,
@@ -44,11 +48,7 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn TopBar(props: &Props) -> Html {
     let tongue = props.tongue;
-    let act = |action: Action| send(&props.dispatch, action);
     let page = props.dispatch.reform(Action::Page);
-    let ask = |intent: Intent| send(&page, intent);
-    let help_open = props.menu == Some(Menu::Help);
-    let share_open = props.menu == Some(Menu::Share);
     let lessons = course().lessons().count();
     let course_of = match own_course::get() {
         Some(_) => say!(tongue => "page.course-of.own", count = lessons),
@@ -60,60 +60,67 @@ pub(crate) fn TopBar(props: &Props) -> Html {
                 <span class="wide" aria-hidden="true">{ "Enxame" }</span></div>
             <span class="sep wide" aria-hidden="true"></span>
             <nav aria-label={text!(tongue => "page.lessons")}>
-                <button type="button" class="btn" aria-expanded={yes(props.screen != Screen::Lab)}
-                    data-lesson-menu="" onclick={act(Action::ToggleHome)}>
+                <a class="btn" href={Place::Screen(Screen::Home).address()} data-lesson-menu=""
+                    aria-current={(props.screen == Screen::Home).then_some("page")}>
                     { icon("book", 16) }<span>{ text!(tongue => "page.course") }
-                        <span class="wide">{ course_of }</span></span>
-                </button>
-                <span class="lbl">{ &props.title }</span>
+                        <span class="wide">{ course_of }</span></span></a>
+                if props.screen == Screen::Lab {
+                    <span class="lbl">{ &props.title }</span>
+                } else {
+                    <a class="lbl" href={props.lab.address()} data-to-lab="">{ &props.title }</a>
+                }
             </nav>
             <span class="grow"></span>
             if props.held { { outside(props) } }
             { self::loading::line(props) }
             { timeline::controls(tongue, &props.clock, props.seconds,
                 &props.dispatch.reform(Action::Time)) }
-            <button type="button" class="btn i q" aria-label={text!(tongue => "page.show-time")}
-                title={text!(tongue => "page.show-time")}
-                aria-expanded={yes(props.time)} data-show-time=""
-                onclick={act(Action::Time(timeline::Action::Toggle))}>{ icon("clock", 16) }</button>
-            <span class="sep wide" aria-hidden="true"></span>
-            <button type="button" class="btn i q wide"
-                aria-label={text!(tongue => "page.undo")}
-                title={text!(tongue => "page.undo")} data-undo=""
-                disabled={!props.undo} onclick={ask(Intent::Undo(1))}>{ icon("undo", 16) }</button>
-            <button type="button" class="btn i q wide" aria-label={text!(tongue => "page.redo")}
-                title={text!(tongue => "page.redo")}
-                disabled={!props.redo} onclick={act(Action::Redo)}>{ icon("redo", 16) }</button>
-            <div class="hang">
-                <button type="button" class="btn i q" aria-label={text!(tongue => "page.share")}
-                    title={text!(tongue => "page.share")}
-                    aria-expanded={yes(share_open)} data-share=""
-                    onclick={ask(Intent::Menu(Some(Menu::Share)))}>{ icon("share", 16) }</button>
-                if share_open {
-                    { self::share_menu::menu(tongue, &props.file, &props.student, &page) }
-                }
-            </div>
-            <div class="seg sm wide" role="group" aria-label={text!(tongue => "page.language")}>
-                { languages(tongue, &page, |tongue| tongue.short().to_ascii_uppercase()) }
-            </div>
-            if !props.held {
+            if props.time || props.tools.has(Tool::Clock) {
+                <button type="button" class="btn i q wide" data-show-time=""
+                    aria-label={text!(tongue => "page.show-time")}
+                    title={text!(tongue => "page.show-time")} aria-expanded={yes(props.time)}
+                    onclick={send(&page, Intent::Tool(Tool::Clock))}>{ icon("clock", 16) }</button>
+            }
+            if !props.held && (props.projector || props.tools.has(Tool::Projector)) {
                 <button type="button" class="btn i q wide" aria-pressed={yes(props.projector)}
                     aria-label={text!(tongue => "page.projector")} data-project=""
                     title={text!(tongue => "page.projector")}
-                    onclick={ask(Intent::ToggleProjector)}>{ icon("screen", 16) }</button>
+                    onclick={send(&page, Intent::Tool(Tool::Projector))}>
+                    { icon("screen", 16) }</button>
             }
-            <button type="button" class="btn i q wide" aria-label={text!(tongue => "page.theme")}
-                title={text!(tongue => "page.theme")}
-                data-theme-toggle="" onclick={act(Action::ToggleTheme)}>{ icon("theme", 16)
-                    }</button>
-            <div class="hang">
-                <button type="button" class="btn i q" aria-label={text!(tongue => "page.help")}
-                    title={text!(tongue => "page.help")}
-                    aria-expanded={yes(help_open)} data-help-menu=""
-                    onclick={ask(Intent::Menu(Some(Menu::Help)))}>{ icon("help", 16) }</button>
-                if help_open { { self::help::help(props) } }
-            </div>
+            <button type="button" class="btn i q wide" aria-label={text!(tongue => "page.undo")}
+                title={text!(tongue => "page.undo")} data-undo="" disabled={!props.undo}
+                onclick={send(&page, Intent::Undo(1))}>{ icon("undo", 16) }</button>
+            <button type="button" class="btn i q wide" aria-label={text!(tongue => "page.redo")}
+                title={text!(tongue => "page.redo")} data-redo="" disabled={!props.redo}
+                onclick={send(&props.dispatch, Action::Redo)}>{ icon("redo", 16) }</button>
+            { hanging(props, Menu::Share, "share", text!(tongue => "page.share"), |props| {
+                let page = props.dispatch.reform(Action::Page);
+                share_menu::menu(props.tongue, &props.file, &props.student, &page)
+            }) }
+            { hanging(props, Menu::Help, "help", text!(tongue => "page.help"), help::help) }
+            { hanging(props, Menu::More, "more", text!(tongue => "page.more"), more::menu) }
         </header>
+    }
+}
+
+/// A button with an icon of this name, and its menu if that is open.
+fn hanging(
+    props: &Props,
+    menu: Menu,
+    name: &'static str,
+    label: &'static str,
+    inside: fn(&Props) -> Html,
+) -> Html {
+    let is_open = props.menu == Some(menu);
+    html! {
+        <div class="hang">
+            <button type="button" class="btn i q" aria-label={label} title={label} data-menu={name}
+                aria-expanded={yes(is_open)}
+                onclick={send(&props.dispatch, Action::Page(Intent::Menu(Some(menu))))}>
+                { icon(name, 16) }</button>
+            if is_open { { inside(props) } }
+        </div>
     }
 }
 

@@ -77,6 +77,8 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         Notice::BadWork { newer: false } => span(text!(tongue => "page.bad-work").to_owned()),
         Notice::BadCourse => span(text!(tongue => "page.bad-course").to_owned()),
         Notice::UnknownDocker { docker } => span(say!(tongue => "page.unknown-docker", docker)),
+        Notice::UnknownLanguage { tag } => span(say!(tongue => "page.unknown-language", tag)),
+        Notice::NotKeptHere => span(text!(tongue => "page.not-kept-here").to_owned()),
         Notice::UnknownLesson { file } => span(say!(tongue => "page.unknown-lesson", file)),
         Notice::MissingEdition => span(text!(tongue => "page.missing-edition").to_owned()),
         Notice::NewEdition => html! {

@@ -2,9 +2,9 @@
 
 use super::{Action, State};
 use crate::platform::dom;
-use crate::shared::{Intent, Screen};
+use crate::shared::Intent;
 use crate::widgets::prose::{self, Context};
-use crate::widgets::{icon, on_submit, send};
+use crate::widgets::{icon, on_submit, send, to_home};
 use lesson::format::markdown::Block;
 use locale::{say, text};
 use wire::Counted;
@@ -60,9 +60,7 @@ pub(crate) fn CertificateScreen(props: &Props) -> Html {
                 <button type="button" class="btn" data-proof="" disabled={!is_ready}
                     onclick={send(dispatch, download)}>
                     { text!(tongue => "page.certificate.proof") }</button>
-                <button type="button" class="btn q"
-                    onclick={send(dispatch, Intent::Screen(Screen::Home))}>
-                    { text!(tongue => "page.home.all") }</button>
+                { to_home(tongue) }
             </form>
             <p class="lead" role="status">{ status }</p>
             if !sheet.is_empty() {

@@ -46,7 +46,6 @@ impl State {
             }
             Action::Arrived => set(&mut self.line, None),
             Action::Typed(text) => {
-                shared.long = 0;
                 let mut effects = self.set(Some(text));
                 effects.extend(self.settle(shared));
                 effects

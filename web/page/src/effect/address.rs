@@ -1,11 +1,13 @@
-//! Which lab the page's address asks for.
+//! What the page's address asks for when the page opens, and where a link leads.
 
-use crate::lessons::own_course;
-use crate::platform::{dom, frame};
-use crate::rehearsing;
-use crate::shared::{Intent, Keeping, Notice, Screen};
+use super::Effects;
+use crate::lessons::{self, own_course};
+use crate::platform::{dom, frame, location};
+use crate::shared::{Intent, Keeping, Notice, Place, Screen};
 use crate::state::Action;
 use crate::storage::{self, Slot};
+use crate::teaching::building::Build;
+use crate::{rehearsing, teaching};
 use api::Release;
 use lesson::work::{LESSON_LINK, LINK};
 
@@ -25,9 +27,14 @@ const LABS: [&str; 6] = [LINK, LESSON_LINK, LESSON, CLUSTER, DOCKER, EMBED];
 /// The address of a stack file to rehearse. Without one, only the screen for that opens.
 const STACK: &str = "?stack=";
 
+/// The notice for a language that the address names and `web/boot.js` did not find.
+pub(super) fn unknown_language() -> Option<Notice> {
+    dom::root("data-unknown-language").map(|tag| Notice::UnknownLanguage { tag })
+}
+
 /// The actions for an address that brings a stack file, or names one.
 pub(super) fn stack() -> Vec<Action> {
-    let Some(asked) = dom::take_address(&[wire::rehearsing::LINK, STACK]) else {
+    let Some(asked) = location::take(&[wire::rehearsing::LINK, STACK]) else {
         return Vec::new();
     };
     let then =
@@ -41,42 +48,74 @@ pub(super) fn stack() -> Vec<Action> {
                 Err(why) => Action::Notice(Notice::plain(why.to_string())),
             }),
         };
-    [Action::Page(Intent::Screen(Screen::Rehearsal))].into_iter().chain(then).collect()
+    [Action::Rehearse(rehearsing::Action::Open)].into_iter().chain(then).collect()
 }
 
-/// Chooses the page's course. A teacher's begins at its home, unless the address names a lab.
+/// Chooses the page's course. A teacher's begins at its home, unless the address names a view.
 pub(super) fn course() -> Vec<Action> {
     let damaged = own_course::choose().err().map(|_| Action::Notice(Notice::BadCourse));
-    let is_home = own_course::get().is_some() && dom::asked(&LABS).is_none();
+    let is_home = own_course::get().is_some()
+        && location::asked(&LABS).is_none()
+        && Place::of(&location::whole()).is_none();
     damaged
         .into_iter()
         .chain(is_home.then_some(Action::Page(Intent::Screen(Screen::Home))))
         .collect()
 }
 
-/// The order that opens the first lab, and the question that goes with it, if any.
-pub(super) fn asked() -> (Keeping, Option<Notice>) {
-    let asked = dom::take_address(&LABS);
-    let asked = asked.map(held).unwrap_or_default();
-    // A lesson names its own Docker, so it counts also behind `?docker=`.
-    let lesson = asked.strip_prefix(DOCKER).and_then(|rest| rest.split_once("&licao="));
-    let asked = lesson.map_or_else(|| asked.clone(), |(_, name)| [LESSON, name].concat());
-    if let Some(free) = free_lab(&asked) {
-        return free;
-    }
-    let asked = own_part(&asked);
-    if asked.starts_with(LINK) || asked.starts_with(LESSON_LINK) {
-        return (Keeping::OpenWork(asked), None);
-    }
+/// The order that opens the first lab, and what follows it.
+pub(super) fn asked() -> (Keeping, Option<Action>) {
     let is_ours = own_course::get().is_none();
     let first = || is_ours.then(|| Slot::Lesson(course::ENTRANCE.to_owned()));
-    let file = |name: &str| Slot::from_key(&[name.trim_end_matches(".md"), ".md"].concat());
-    let last = || storage::last_open().or_else(first).unwrap_or_default();
-    match asked.strip_prefix(LESSON) {
-        Some(address) if address.starts_with("https://") => {
-            (Keeping::Open(last()), Some(Notice::AskLesson { address: address.to_owned() }))
+    let last = || Keeping::Open(storage::last_open().or_else(first).unwrap_or_default());
+    let place = match location::asked(&LABS).map(held) {
+        None => Place::of(&location::whole()),
+        Some(asked) => {
+            // A lesson names its own Docker, so it counts also behind `?docker=`.
+            let lesson = asked.strip_prefix(DOCKER).and_then(|rest| rest.split_once("&licao="));
+            let asked = lesson.map_or_else(|| asked.clone(), |(_, name)| [LESSON, name].concat());
+            if let Some((order, notice)) = free_lab(&asked) {
+                return (order, notice.map(Action::Notice));
+            }
+            let asked = own_part(&asked);
+            match asked.strip_prefix(LESSON) {
+                _ if asked.starts_with('#') => return (Keeping::OpenWork(asked), None),
+                Some(address) if address.starts_with("https://") => {
+                    let question = Notice::AskLesson { address: address.to_owned() };
+                    return (last(), Some(Action::Notice(question)));
+                }
+                name => name.map(Place::lesson),
+            }
         }
-        name => (Keeping::Open(name.map_or_else(last, file)), None),
+    };
+    match place {
+        Some(Place::Lab(slot)) if can_open(&slot) => (Keeping::Open(slot), None),
+        Some(Place::FreeLab) => (Keeping::FreeLab, None),
+        other => (last(), other.map(Action::Go)),
+    }
+}
+
+/// Whether a slot can be opened in this browser. A lesson that is unknown says so itself.
+fn can_open(slot: &Slot) -> bool {
+    matches!(slot, Slot::FirstFree | Slot::Lesson(_)) || slot.is_shape() || storage::is_kept(slot)
+}
+
+impl Effects {
+    /// Shows a place. The lab that is open is not played again for it.
+    pub(super) fn go(&mut self, place: Place) {
+        let show = |screen| Action::Page(Intent::Screen(screen));
+        let action = match place {
+            Place::FreeLab if storage::free_lab() == self.slot() => show(Screen::Lab),
+            Place::FreeLab => Action::labs(Keeping::FreeLab),
+            Place::Lab(slot) if lessons::place(slot.clone()) == self.slot() => show(Screen::Lab),
+            Place::Lab(slot) if can_open(&slot) => Action::labs(Keeping::Open(slot)),
+            Place::Lab(_) => Action::Notice(Notice::NotKeptHere),
+            Place::Screen(Screen::Certificate) => Action::Page(Intent::Certificate),
+            Place::Screen(Screen::Builder) => Action::Teach(teaching::Action::Build(Build::Open)),
+            Place::Screen(Screen::Rehearsal) => Action::Rehearse(rehearsing::Action::Open),
+            Place::Screen(screen) => show(screen),
+        };
+        self.out.push(action);
     }
 }
 

@@ -12,53 +12,29 @@ use wire::lessons::{fetch, fetch_editions, file_today, known};
 use yew::Callback;
 
 /// Brings a lesson from beside the page, in a language. If it does not come, `own` will do, which
-/// is the text that its work holds. Without that, and with nothing open, the free lab opens.
-pub(super) fn bring(
-    slot: &Slot,
-    tongue: Tongue,
-    own: Option<String>,
-    nothing_open: bool,
-    dispatch: &Callback<Action>,
-) {
+/// is the text that its work holds.
+pub(super) fn bring(slot: &Slot, tongue: Tongue, own: Option<String>, dispatch: &Callback<Action>) {
     let file = file_today(slot.file(), tongue);
     let (slot, dispatch) = (slot.clone(), dispatch.clone());
     wasm_bindgen_futures::spawn_local(async move {
         let text = fetch(&file).await.or_else(|reason| own.ok_or(reason));
-        came(slot, file, text, nothing_open, &dispatch);
+        dispatch.emit(came(slot, file, text));
     });
 }
 
 /// Brings the text in which a work was done, as [`bring`] does today's.
-pub(super) fn bring_former(
-    slot: &Slot,
-    wanted: Option<u64>,
-    nothing_open: bool,
-    dispatch: &Callback<Action>,
-) {
+pub(super) fn bring_former(slot: &Slot, wanted: Option<u64>, dispatch: &Callback<Action>) {
     let file = file_today(slot.file(), Tongue::default());
     let (slot, dispatch) = (slot.clone(), dispatch.clone());
     wasm_bindgen_futures::spawn_local(async move {
         let text = fetch_former(wanted, &file).await;
-        came(slot, file, text, nothing_open, &dispatch);
+        dispatch.emit(came(slot, file, text));
     });
 }
 
-fn came(
-    slot: Slot,
-    file: String,
-    text: Result<String, String>,
-    nothing_open: bool,
-    dispatch: &Callback<Action>,
-) {
-    match text {
-        Ok(text) => dispatch.emit(Action::Fetched(slot, text)),
-        Err(reason) => {
-            dispatch.emit(Action::Notice(wire::Notice::LessonFetch { file, reason }.into()));
-            if nothing_open {
-                dispatch.emit(Action::labs(Keeping::FreeLab));
-            }
-        }
-    }
+fn came(slot: Slot, file: String, text: Result<String, String>) -> Action {
+    let text = text.map_err(|reason| wire::Notice::LessonFetch { file, reason });
+    Action::labs(Keeping::Came(slot, text))
 }
 
 /// The text in which a work was done, or today's if the course has no such text.

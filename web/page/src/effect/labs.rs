@@ -2,7 +2,7 @@
 
 use super::{Effects, fetch, preview};
 use crate::platform::worker::{self, Simulator};
-use crate::platform::{self, dom, frame};
+use crate::platform::{self, frame};
 use crate::shared::{Gate, Keeping, Model, Notice, Reopen};
 use crate::state::Action;
 use crate::storage::shelf::Pieces;
@@ -265,16 +265,10 @@ impl Effects {
         }
         work.head.text = text;
         work.lesson.clone_from(&file);
-        let lesson = match plan(&slot, &mut work.head) {
-            Ok(lesson) => lesson,
-            Err(findings) => {
-                let text = work.head.text.unwrap_or_default();
-                self.out.push(Action::Notice(
-                    wire::Notice::LessonErrors { file, text, findings }.into(),
-                ));
-                self.open_something();
-                return;
-            }
+        let Ok(lesson) = plan(&slot, &mut work.head) else {
+            self.open_something();
+            // The page comes without the words for a lesson's errors, so the simulator says them.
+            return self.link.give(Order::Refuse(file, work.head.text.unwrap_or_default()));
         };
         if fresh && lesson.exam.is_some() {
             let (title, limit, text) =
@@ -301,10 +295,9 @@ impl Effects {
             self.starting = None;
             self.starting = Some(Starting::of(&slot));
         }
-        let translated = lessons::find(&file).filter(|_| work.head.tongue() != Tongue::reader());
-        let is_named = matches!(&slot, Slot::Lesson(it) if Tongue::of_file(it).1.is_some());
-        let translated = translated.filter(|_| !is_named);
-        remember_open(&slot, translated.map_or(&lesson.title, |it| it.title()));
+        if !frame::is_held() {
+            storage::set_last_open(&slot);
+        }
         let kept = (!untouched).then(|| storage::passed(&slot));
         self.link.hold(preview::of(&file, &lesson, kept));
         let foreign = !matches!(slot, Slot::FirstFree | Slot::Lesson(_));
@@ -423,7 +416,8 @@ impl Effects {
 
     /// Fetches a lesson and starts it from its beginning. The open lab goes on meanwhile.
     pub(super) fn bring_anew(&mut self, slot: Slot) {
-        fetch::bring(&slot, Tongue::reader(), None, false, &self.dispatch);
+        fetch::bring(&slot, Tongue::reader(), None, &self.dispatch);
+        self.fetching = Some(slot.clone());
         self.anew = Some(slot);
     }
 
@@ -442,14 +436,38 @@ impl Effects {
     }
 
     fn fetch(&mut self, slot: &Slot) {
-        let nothing_open = !self.open_lab().exists();
+        self.fetching = Some(slot.clone());
         match lessons::former(slot, self.brought_head(slot)) {
-            Some(wanted) => fetch::bring_former(slot, wanted, nothing_open, &self.dispatch),
+            Some(wanted) => fetch::bring_former(slot, wanted, &self.dispatch),
             None => {
                 let own = self.head_of(slot).and_then(|head| head.text);
-                fetch::bring(slot, self.tongue_of(slot), own, nothing_open, &self.dispatch);
+                fetch::bring(slot, self.tongue_of(slot), own, &self.dispatch);
             }
         }
+    }
+
+    /// Opens a lesson that was fetched, unless another lab was wanted meanwhile.
+    pub(super) fn take_fetched(&mut self, slot: Slot, text: Result<String, wire::Notice>) {
+        if self.fetching.take_if(|wanted| *wanted == slot).is_none() {
+            return;
+        }
+        match text {
+            Ok(text) => self.out.push(Action::Fetched(slot, text)),
+            Err(notice) => {
+                self.out.push(Action::Notice(notice.into()));
+                self.open_something();
+            }
+        }
+    }
+
+    /// The slot of the lab that is on its way, if one is.
+    pub(crate) fn coming(&self) -> Option<&Slot> {
+        self.fetching.as_ref().or_else(|| self.opening.as_ref()?.slot())
+    }
+
+    /// The slot of the lab that is on its way, or else of the open one.
+    pub(crate) fn slot(&self) -> Slot {
+        self.coming().or(self.labs.back().map(|open| &open.slot)).cloned().unwrap_or_default()
     }
 
     fn brought_head(&self, slot: &Slot) -> Option<&Head> {
@@ -471,18 +489,6 @@ fn plan(slot: &Slot, head: &mut Head) -> Result<Lesson, Vec<lesson::Diagnostic>>
     }
     head.free = head.free.or_else(|| Model::of_slot(slot).head(0, head.docker).free);
     Ok(head.free_lab())
-}
-
-/// Lets the page's title and address name the open lab, and the next visit come back to it.
-fn remember_open(slot: &Slot, title: &str) {
-    dom::set_title(title);
-    if frame::is_held() {
-        return;
-    }
-    storage::set_last_open(slot);
-    // A work from elsewhere has another place than the lesson's own.
-    let is_listed = matches!(slot, Slot::Lesson(file) if lessons::find(file).is_some());
-    dom::set_address(is_listed.then(|| slot.file()));
 }
 
 /// A seed for a lab whose lesson has none. The browser's randomness chooses among labs; each lab

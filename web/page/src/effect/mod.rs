@@ -3,7 +3,7 @@
 //!
 //! | file | job |
 //! |---|---|
-//! | `address` | which lab the page's address asks for |
+//! | `address` | what the page's address asks for, and where a link leads |
 //! | `labs`, `free_labs` | opens a lab, and keeps what is done in it |
 //! | `fetch` | brings a lesson's text |
 //! | `works` | works as files and links, and those of other tabs |
@@ -20,7 +20,7 @@ mod preview;
 mod works;
 
 use crate::files::{self, sort_out};
-use crate::platform::{dom, frame, texts, worker};
+use crate::platform::{dom, frame, location, texts, worker};
 use crate::shared::{Effect, Intent, Keeping, Menu, Mode, Notice, Reopen};
 use crate::state::Action;
 use crate::storage::shelf::Pieces;
@@ -63,6 +63,8 @@ pub(crate) struct Effects {
     brought: Option<(Slot, Work)>,
     /// The slot of a lesson that starts anew when its text has come.
     anew: Option<Slot>,
+    /// The slot of the lesson whose text is on its way.
+    fetching: Option<Slot>,
     /// The slot and the inputs that were last noted as not kept yet.
     unkept: (Slot, Vec<DeskInput>),
     /// How the work was kept when the page was told last.
@@ -80,7 +82,7 @@ impl Effects {
         // The page listens to the origin that the address names, so the address is read first.
         let course = address::course();
         let stack = address::stack();
-        let (first, notice) = address::asked();
+        let (first, then) = address::asked();
         worker::listen(dispatch.reform(Action::Heard), dispatch.reform(Action::Simulator));
         let mut effects = Self {
             link: Link::new(worker::send),
@@ -92,9 +94,10 @@ impl Effects {
             reopen: Reopen::Whole,
             brought: None,
             anew: None,
+            fetching: None,
             unkept: Default::default(),
             told: Save::default(),
-            out: notice.map(Action::Notice).into_iter().collect(),
+            out: Vec::from_iter(address::unknown_language().map(Action::Notice)),
             _around: frame::listen(dispatch.reform(Action::Quote)),
             dispatch,
         };
@@ -102,7 +105,7 @@ impl Effects {
             effects.out.push(Action::Saved(Save::Absent));
         }
         let mut actions = effects.run(Effect::Labs(first));
-        actions.extend(course.into_iter().chain(stack));
+        actions.extend(course.into_iter().chain(then).chain(stack));
         (effects, actions)
     }
 
@@ -164,6 +167,8 @@ impl Effects {
                     None => self.link.give(Order::Draft(origin)),
                 }
             }
+            Effect::KeepStack(text) => storage::set_stack(&text),
+            Effect::Go(place) => self.go(place),
             Effect::Labs(order) => self.keep(order),
             Effect::Desk(order) => self.link.give(order),
             Effect::Listens(listens) => self.link.listens(listens),
@@ -178,9 +183,6 @@ impl Effects {
         language.choose();
         storage::set_setting("language", language.tag());
         self.link.give(Order::Language(language));
-        if let Some(lesson) = lessons::find(self.open_lab().slot.file()) {
-            dom::set_title(lesson.title());
-        }
         self.follow_language();
     }
 
@@ -214,10 +216,10 @@ impl Effects {
             News::OneFile(link) => return offer_one_file(link, self.dispatch.clone()),
             News::Built(built) => Action::Teach(teaching::Action::Build(Build::Heard(built))),
             News::Download(name, text) => return self.out.extend(download(&name, &text)),
-            News::Outside(end) => return dom::open_tab(&(dom::address() + &end)),
-            News::Link(end) => Action::Notice(Notice::Link { address: dom::address() + &end }),
+            News::Outside(end) => return dom::open_tab(&(location::base() + &end)),
+            News::Link(end) => Action::Notice(Notice::Link { address: location::base() + &end }),
             News::SecretLink(end) => {
-                Action::Notice(Notice::SecretLink { address: dom::address() + &end })
+                Action::Notice(Notice::SecretLink { address: location::base() + &end })
             }
             News::Rehearsed(told) => Action::Rehearse(rehearsing::Action::Heard(told)),
             News::Frame(frame) => Action::Frame(frame),
@@ -247,6 +249,7 @@ impl Effects {
 
     fn keep(&mut self, mut order: Keeping) {
         if order.opens_another() {
+            self.fetching = None;
             self.anew.take_if(
                 |slot| !matches!(&order, Keeping::ReadLesson { slot: it, .. } if it == slot),
             );
@@ -271,6 +274,7 @@ impl Effects {
             Keeping::FreeLab => self.open(&storage::free_lab()),
             Keeping::Open(slot) => self.open(&lessons::place(slot)),
             Keeping::ReadLesson { slot, text } => self.read(slot, text),
+            Keeping::Came(slot, text) => self.take_fetched(slot, text),
             Keeping::OpenWork(text) => self.open_work(&text),
             Keeping::FetchLesson(address) => {
                 fetch::bring_from(&address, &self.dispatch, |name, text| {

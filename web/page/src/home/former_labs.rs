@@ -1,7 +1,7 @@
 //! The list of the free labs that are kept beside the open one.
 
 use super::FreeLab;
-use crate::shared::{Intent, Keeping, Model};
+use crate::shared::{Intent, Keeping, Model, Place};
 use crate::widgets::{icon, send};
 use js_sys::Date;
 use locale::{Tongue, say, text};
@@ -22,12 +22,11 @@ pub(super) fn former_labs(tongue: Tongue, labs: &[FreeLab], dispatch: &Callback<
         };
         html! {
             <li key={lab.slot.key()}>
-                <button type="button" class="item" data-former-lab=""
-                    onclick={act(Keeping::Open(lab.slot.clone()))}>
+                <a class="item" data-former-lab="" href={Place::Lab(lab.slot.clone()).address()}>
                     <span class="grow">{ shape }{ " · Docker " }{ lab.docker.name() }
                         <code>{ &lab.command }</code></span>
                     <small class="c-3 tn">{ lab.changed_ms.map(|ms| date(ms, tongue)) }</small>
-                </button>
+                </a>
                 <details>
                     <summary class="btn q s i" aria-label={text!(tongue => "page.delete")}
                         title={text!(tongue => "page.delete")}>

@@ -4,7 +4,8 @@ mod former_labs;
 
 use crate::lessons::progress::Progress;
 use crate::lessons::{self, course, own_course};
-use crate::shared::{Aim, Intent, Keeping, Model, Screen};
+use crate::platform::texts;
+use crate::shared::{Aim, Intent, Keeping, Model, Place, Screen};
 use crate::storage::Slot;
 use crate::widgets::{chooser, coloured, draw_night, icon, prose, send, student};
 use former_labs::former_labs;
@@ -42,6 +43,7 @@ pub(crate) struct Props {
     /// The open lesson's file; empty in a free lab.
     pub(crate) file: AttrValue,
     pub(crate) title: AttrValue,
+    pub(crate) lab: Place,
     pub(crate) progress: Rc<Progress>,
     pub(crate) kept: State,
     /// The nights on call that were solved without help, and all of them.
@@ -55,6 +57,14 @@ pub(crate) struct Props {
 pub(crate) fn Home(props: &Props) -> Html {
     let tongue = props.tongue;
     let sought = use_state(String::new);
+    // The search finds titles at once, and the headings of steps as soon as they have come.
+    let draw_again = use_force_update();
+    use_effect_with(tongue, move |&tongue| {
+        wasm_bindgen_futures::spawn_local(async move {
+            texts::bring_later(tongue).await;
+            draw_again.force_update();
+        });
+    });
     let search = {
         let sought = sought.setter();
         Callback::from(move |event: InputEvent| {
@@ -70,8 +80,7 @@ pub(crate) fn Home(props: &Props) -> Html {
         !lessons::is_in_course(it) && !course::is_night(it.file) && props.progress.passed(it) > 0
     };
     let others = lessons::list().iter().filter(is_begun).map(|it| row(props, it));
-    let others: Vec<Html> =
-        others.chain(props.kept.lessons.iter().map(|it| kept(props, it))).collect();
+    let others: Vec<Html> = others.chain(props.kept.lessons.iter().map(kept)).collect();
     let act = |action: Intent| send(&props.dispatch, action);
     html! {
         <main class="screen home"><div class="column">
@@ -102,12 +111,11 @@ pub(crate) fn Home(props: &Props) -> Html {
             <div class="acts">
                 { chooser("btn", text!(tongue => "page.open-file"), false, Aim::Any(String::new()),
                     &props.dispatch) }
-                <button type="button" class="btn" data-certificate=""
-                    onclick={act(Intent::Certificate)}>
-                    { text!(tongue => "page.certificate.mine") }</button>
-                <button type="button" class="btn" data-teachers=""
-                    onclick={act(Intent::Screen(Screen::Teachers))}>
-                    { text!(tongue => "page.teachers") }</button>
+                <a class="btn" data-certificate=""
+                    href={Place::Screen(Screen::Certificate).address()}>
+                    { text!(tongue => "page.certificate.mine") }</a>
+                <a class="btn" data-teachers="" href={Place::Screen(Screen::Teachers).address()}>
+                    { text!(tongue => "page.teachers") }</a>
                 if own_course::get().is_some_and(|own| own.can_leave) {
                     <button type="button" class="btn q" data-leave-course=""
                         onclick={act(Intent::Labs(Keeping::LeaveCourse))}>
@@ -127,10 +135,6 @@ fn plain(text: &str) -> String {
     text.trim().to_lowercase().chars().map(bare).collect()
 }
 
-fn open(lesson: &Listed) -> Intent {
-    Intent::lesson(lesson.file)
-}
-
 /// The way back to the open lab, and on to the lesson that is next.
 fn go_on(props: &Props) -> Html {
     let tongue = props.tongue;
@@ -141,18 +145,16 @@ fn go_on(props: &Props) -> Html {
     html! {
         <div class="acts">
             if let Some(next) = next {
-                <button type="button" class="btn p" data-go-on="" onclick={act(match here {
-                    Some(here) if here == next => Intent::Screen(Screen::Lab),
-                    _ => open(next),
-                })}>
+                <a class="btn p" data-go-on="" href={match here == Some(next) {
+                    true => props.lab.address(),
+                    false => Place::lesson(next.file).address(),
+                }}>
                     { icon("play", 12) }
                     { say!(tongue => "page.home.go-on", title = next.title()) }
-                </button>
+                </a>
             }
             if next.is_none() || next != here {
-                <button type="button" class="btn" data-back=""
-                    onclick={act(Intent::Screen(Screen::Lab))}>
-                    { back }</button>
+                <a class="btn" data-back="" href={props.lab.address()}>{ back }</a>
             }
             <button type="button" class="btn q" data-restart=""
                 onclick={act(Intent::Labs(Keeping::Restart))}>
@@ -164,25 +166,24 @@ fn go_on(props: &Props) -> Html {
 fn doors(props: &Props) -> Html {
     let tongue = props.tongue;
     let (solved, all) = props.nights;
-    let door = |label: &str, about: &str, file: Option<&str>, action: Intent| {
+    let door = |label: &str, about: &str, file: Option<&str>| {
         html! {
-            <button type="button" class="door" data-door={file.map(str::to_owned)}
-                data-free-lab={file.is_none().then_some("")}
-                onclick={send(&props.dispatch, action)}>
-                <b>{ label }</b><span>{ prose::sentence(about) }</span></button>
+            <a class="door" href={file.map_or(Place::FreeLab, Place::lesson).address()}
+                data-door={file.map(str::to_owned)} data-free-lab={file.is_none().then_some("")}>
+                <b>{ label }</b><span>{ prose::sentence(about) }</span></a>
         }
     };
-    let own = course().doors.iter().filter_map(|it| {
-        Some(door(&it.label, &it.about, Some(&it.file), open(lessons::find(&it.file)?)))
-    });
+    let own = course()
+        .doors
+        .iter()
+        .filter_map(|it| Some(door(&it.label, &it.about, Some(lessons::find(&it.file)?.file))));
     html! {
         <div class="doors">{ for own }
-            { door(text!(tongue => "page.free-lab"), text!(tongue => "page.home.free"), None,
-                Intent::Labs(Keeping::FreeLab)) }
-            <button type="button" class="door" data-rehearsal-door=""
-                onclick={send(&props.dispatch, Intent::Screen(Screen::Rehearsal))}>
+            { door(text!(tongue => "page.free-lab"), text!(tongue => "page.home.free"), None) }
+            <a class="door" data-rehearsal-door=""
+                href={Place::Screen(Screen::Rehearsal).address()}>
                 <b>{ text!(tongue => "page.rehearsal") }</b>
-                <span>{ text!(tongue => "page.home.rehearsal") }</span></button>
+                <span>{ text!(tongue => "page.home.rehearsal") }</span></a>
             if own_course::get().is_none() {
                 <button type="button" class="door" data-draw-night=""
                     onclick={draw_night(&props.dispatch)}>
@@ -223,12 +224,11 @@ fn unit(props: &Props, (number, unit): (u32, &Unit), sought: &str) -> Option<Htm
     })
 }
 
-fn kept(props: &Props, (title, slot): &(String, Slot)) -> Html {
-    let open = Intent::Labs(Keeping::Open(slot.clone()));
+fn kept((title, slot): &(String, Slot)) -> Html {
     html! {
-        <li key={slot.key()}><button type="button" class="item" data-open-lesson={slot.key()}
-            onclick={send(&props.dispatch, open)}>
-            { coloured("c-3", "book", 15) }<span class="grow">{ title }</span></button></li>
+        <li key={slot.key()}><a class="item" data-open-lesson={slot.key()}
+            href={Place::Lab(slot.clone()).address()}>
+            { coloured("c-3", "book", 15) }<span class="grow">{ title }</span></a></li>
     }
 }
 
@@ -245,13 +245,13 @@ fn row(props: &Props, lesson: &'static Listed) -> Html {
     let minutes = (lesson.minutes > 0).then(|| format!("{} min", lesson.minutes));
     let facts: Vec<String> = part.into_iter().chain(minutes).collect();
     html! {
-        <li key={lesson.file}><button type="button" class="item" data-open-lesson={lesson.file}
+        <li key={lesson.file}><a class="item" data-open-lesson={lesson.file}
             aria-current={(lessons::find(&props.file) == Some(lesson)).then_some("true")}
-            onclick={send(&props.dispatch, open(lesson))}>
+            href={Place::lesson(lesson.file).address()}>
             { coloured(class, sign, 15) }<span class="vh">{ said }</span>
             <span class="grow">{ lesson.title() }</span>
             if untranslated { <span class="pill">{ text!(tongue => "page.untranslated") }</span> }
             <small class="c-3 tn">{ facts.join(" · ") }</small>
-        </button></li>
+        </a></li>
     }
 }

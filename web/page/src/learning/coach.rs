@@ -1,9 +1,9 @@
-//! Help beside the terminal: the step's ticks, the one message that counts, the way on.
+//! Help below the lesson: the step's ticks, the one message that counts, the way on.
 
 use super::{Action, result};
 use crate::widgets::prose::{self, Context};
 use crate::widgets::{coloured, icon, send};
-use api::Timestamp;
+use lesson::format::markdown::Block;
 use lesson::{CheckView, State, StepView};
 use locale::{Tongue, say, text};
 use share::Rc;
@@ -16,12 +16,14 @@ pub(crate) struct Props {
     pub(crate) lesson: Option<Rc<LessonShown>>,
     /// The lab's clock.
     pub(crate) seconds: u64,
+    /// The editor of files is open.
+    pub(crate) edits: bool,
     pub(crate) hang: Option<String>,
     pub(crate) undone: Option<String>,
     pub(crate) dispatch: Callback<Action>,
 }
 
-/// The strip above the terminals. A narrow screen shows it below the lesson and the map too.
+/// The foot of the lesson's column. A narrow screen shows it with each of its panes.
 #[component]
 pub(crate) fn Coach(props: &Props) -> Html {
     let (context, tongue) = (&props.context, props.context.tongue);
@@ -29,41 +31,50 @@ pub(crate) fn Coach(props: &Props) -> Html {
     let (passed, open) = (step.filter(|step| step.passed), step.filter(|step| !step.passed));
     // A tick that is green from the start gives outcomes away.
     let shown = |check: &&CheckView| !check.guard || check.state == State::Broken;
-    // Several lines may only need time to pass. One countdown runs until the last of them.
-    let is_open = |line| {
-        open.is_some_and(|it| it.checks.iter().any(|c| c.line == line && c.state != State::Met))
-    };
-    let due = props.lesson.iter().flat_map(|lesson| &lesson.due).filter(|(line, _)| is_open(*line));
-    let due = due.map(|(_, at)| *at).max();
     let view = props.lesson.as_ref().map(|lesson| &lesson.view);
     html! {
-        <div class={if passed.is_some() { "coach passed" } else { "coach" }}>
+        <aside class="coach" aria-label={text!(tongue => "page.check")}>
             if let Some((step, lesson)) = open.zip(props.lesson.as_ref()) {
-                { instruction(context, lesson, step) }
-                <ul class="ticks" aria-label={text!(tongue => "page.check")}>
+                { instruction(props, lesson, step) }
+                <ul class="ticks">
                     { for step.checks.iter().filter(shown).map(|check| tick(props, step, check)) }
-                    { for due.map(|at| countdown(props, at)) }
                     if let Some(id) = lesson.late_guess() { { without_guess(props, id) } }
                 </ul>
+                { countdown(tongue, lesson, props.seconds, &props.dispatch) }
             }
             <div role="status" data-message="">
                 { passed.zip(view).map(|(step, view)| result::step_result(context, step, view)) }
                 if let Some(text) = message(props) { <div class="note w prose">{ text }</div> }
             </div>
-        </div>
+        </aside>
     }
 }
 
 /// What the step asks for now. Only a phone shows it, where the lesson is in another tab.
-fn instruction(context: &Context, lesson: &LessonShown, step: &StepView) -> Html {
-    let held = step.asks.iter().any(|(ask, given)| ask.guess && given.is_none());
+fn instruction(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
+    let blocks = if props.edits { about_file(&step.body) } else { &lesson.instruction };
+    let held = awaits_guess(step);
     html! {
         <details class="instruction" open=true key={step.id.clone()} lang={lesson.lang.clone()}>
             <summary>{ &step.heading }</summary>
             <div class="prose" tabindex="0">
-                { prose::blocks(&Context { held, ..context.clone() }, &lesson.instruction) }</div>
+                { prose::blocks(&Context { held, ..props.context.clone() }, blocks) }</div>
         </details>
     }
+}
+
+/// The part of a step's text that an editor needs beside it: from the words that lead to its first
+/// snippet on, or else all of it.
+fn about_file(body: &[Block]) -> &[Block] {
+    let is_snippet = |block: &Block| {
+        let Block::Fence { info, .. } = block else { return false };
+        info != "console" && info != "open"
+    };
+    &body[body.iter().position(is_snippet).unwrap_or(0).saturating_sub(1)..]
+}
+
+fn awaits_guess(step: &StepView) -> bool {
+    step.asks.iter().any(|(ask, given)| ask.guess && given.is_none())
 }
 
 fn without_guess(props: &Props, id: &str) -> Html {
@@ -114,12 +125,16 @@ fn tick(props: &Props, step: &StepView, check: &CheckView) -> Html {
         let above = open.clone().rfind(|other| other.line < check.line);
         above.or_else(|| open.find(|other| !other.later))
     });
+    // The list shows the order. Only a guess is worth a word, since a learner may overlook it and
+    // do the rest, and the first line that waits says it for all.
+    let is_first = step.checks.iter().find(|it| it.later).is_some_and(|it| it.line == check.line);
+    let before = before.flatten().filter(|_| is_first && awaits_guess(step));
     html! {
         <li data-check-state={name}>
             { coloured(class, shape, 15) }
             <span>
                 <span class="vh">{ said }</span>{ prose::sentence(&check.text) }
-                if let Some(before) = before.flatten() {
+                if let Some(before) = before {
                     <small>{ prose::sentence(&say!(tongue => "page.after-line", line =
                         before.text)) }</small>
                 }
@@ -131,16 +146,26 @@ fn tick(props: &Props, step: &StepView, check: &CheckView) -> Html {
     }
 }
 
-fn countdown(props: &Props, at: Timestamp) -> Html {
-    let tongue = props.context.tongue;
-    let left = (at.0 / 1_000_000).saturating_sub(props.seconds).max(1).to_string();
+/// The wait that the open step needs. Several lines may only need time to pass, and one countdown
+/// runs until the last of them.
+pub(crate) fn countdown(
+    tongue: Tongue,
+    lesson: &LessonShown,
+    seconds: u64,
+    dispatch: &Callback<Action>,
+) -> Html {
+    let checks = lesson.step().filter(|step| !step.passed).map_or(&[][..], |step| &step.checks);
+    let is_open = |line| checks.iter().any(|it| it.line == line && it.state != State::Met);
+    let due = lesson.due.iter().filter(|(line, _)| is_open(*line)).map(|(_, at)| *at).max();
+    let Some(at) = due else { return html! {} };
+    let left = (at.0 / 1_000_000).saturating_sub(seconds).max(1).to_string();
     html! {
-        <li class="on">
+        <div class="due">
             <small class="tn" data-due={left.clone()}>
                 { say!(tongue => "page.seconds-left", seconds = left) }</small>
             <button type="button" class="btn s" data-skip-time=""
-                onclick={send(&props.dispatch, Action::Skip(at))}>
+                onclick={send(dispatch, Action::Skip(at))}>
                 { icon("next", 12) }{ text!(tongue => "page.skip-time") }</button>
-        </li>
+        </div>
     }
 }

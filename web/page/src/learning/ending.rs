@@ -3,8 +3,8 @@
 
 use super::pane::Props;
 use crate::lessons::{self, course, own_course};
-use crate::shared::{Intent, Keeping, Screen};
-use crate::widgets::{coloured, draw_night, prose, send, student};
+use crate::shared::{Intent, Keeping, Place, Screen};
+use crate::widgets::{coloured, draw_night, prose, send, seven_days, student, to_home};
 use locale::{say, text};
 use wire::LessonShown;
 use wire::lessons::Listed;
@@ -32,18 +32,19 @@ pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
             if lesson.view.is_exam {
                 <p><b>{ text!(tongue => "page.exam.hand-in") }</b></p>
                 { student::all_works(tongue, &props.student, &context.dispatch) }
+            } else {
+                { seven_days(tongue) }
             }
             { own.and_then(|own| outcome(props, own, is_last)) }
             <div class="acts ways">
                 if let Some(next) = next {
-                    <button type="button" class="btn p" data-next-lesson=""
-                        onclick={act(Intent::lesson(&next))}>
-                        { say!(tongue => "page.next-lesson", title = title(&next)) }</button>
+                    <a class="btn p" data-next-lesson="" href={Place::lesson(&next).address()}>
+                        { say!(tongue => "page.next-lesson", title = title(&next)) }</a>
                 }
                 if is_last {
-                    <button type="button" class="btn p" data-certificate=""
-                        onclick={act(Intent::Certificate)}>
-                        { text!(tongue => "page.certificate.mine") }</button>
+                    <a class="btn p" data-certificate=""
+                        href={Place::Screen(Screen::Certificate).address()}>
+                        { text!(tongue => "page.certificate.mine") }</a>
                 }
                 if is_last && own_course::get().is_none() {
                     <button type="button" class="btn" data-draw-night=""
@@ -51,9 +52,9 @@ pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
                         { text!(tongue => "page.night.first") }</button>
                 }
                 { for course().doors.iter().filter(|door| is_other(&door.file)).map(|door| html! {
-                    <button type="button" class="btn" data-door={door.file.clone()}
-                        onclick={act(Intent::lesson(&door.file))}>
-                        { &door.label }{ ": " }{ title(&door.file) }</button>
+                    <a class="btn" data-door={door.file.clone()}
+                        href={Place::lesson(&door.file).address()}>
+                        { &door.label }{ ": " }{ title(&door.file) }</a>
                 }) }
             </div>
             <div class="prose">{ prose::blocks(context, &lesson.view.closing) }</div>
@@ -64,8 +65,7 @@ pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
                         onclick={draw_night(&context.dispatch)}>
                         { text!(tongue => "page.night.another") }</button>
                 }
-                <button type="button" class="btn" onclick={act(Intent::Screen(Screen::Home))}>
-                    { text!(tongue => "page.home.all") }</button>
+                { to_home(tongue) }
                 <button type="button" class="btn q"
                     onclick={act(Intent::Labs(Keeping::Restart))}>
                     { text!(tongue => "page.restart") }</button>

@@ -1,9 +1,9 @@
 //! The screen at which an exam asks who its student is.
 
 use super::Action;
-use crate::shared::{Gate, Intent, Screen};
-use crate::widgets::send;
+use crate::shared::Gate;
 use crate::widgets::student::{StudentFields, on_student};
+use crate::widgets::to_home;
 use lesson::work::Student;
 use locale::{Tongue, say, text};
 use yew::prelude::*;
@@ -15,7 +15,6 @@ pub(crate) fn gate(
     student: &Student,
     dispatch: &Callback<Action>,
 ) -> Html {
-    let back = Action::Page(Intent::Screen(Screen::Home));
     html! {
         <main class="screen"><div class="column">
             <h2 tabindex="-1">{ &gate.title }</h2>
@@ -28,9 +27,7 @@ pub(crate) fn gate(
                 <div class="acts">
                     <button type="submit" class="btn p">
                         { text!(tongue => "page.exam.begin") }</button>
-                    <button type="button" class="btn"
-                        onclick={send(dispatch, back)}>
-                        { text!(tongue => "page.home.all") }</button>
+                    { to_home(tongue) }
                 </div>
             </form>
         </div></main>

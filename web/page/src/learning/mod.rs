@@ -11,7 +11,7 @@ mod question;
 mod result;
 mod solution;
 
-pub(crate) use coach::Coach;
+pub(crate) use coach::{Coach, countdown};
 pub(crate) use gate::gate;
 pub(crate) use pane::LessonPane;
 
@@ -21,6 +21,7 @@ use crate::platform::dom::Part;
 use crate::shared::{Effect, Gate, Intent, Keeping, Screen, Shared, Tab, and, set};
 use crate::storage::Slot;
 use api::Timestamp;
+use lesson::CheckView;
 use lesson::work::Student;
 use locale::text;
 use on_call::OnCall;
@@ -64,7 +65,6 @@ pub(crate) enum Action {
     SkipStep,
     /// Steps passed of lessons, as a file says.
     Passed(Vec<(String, usize)>),
-    Page(Intent),
 }
 
 const PROGRESS: &str = "progress";
@@ -99,13 +99,12 @@ impl State {
             }
             Action::SkipStep => vec![Effect::Desk(Order::SkipStep), Effect::Desk(Order::TurnPage)],
             Action::Passed(lessons) => vec![self.take_passed(lessons)],
-            Action::Page(intent) => vec![Effect::Ask(intent)],
         }
     }
 
     /// Whether the column beside a free lab is folded away. A large lab needs its room.
     pub(crate) fn is_folded(&self, shared: &Shared) -> bool {
-        let is_large = shared.picture.cards.len() > 6 || shared.picture.services.len() > 2;
+        let is_large = shared.picture.cards.len() > 6;
         shared.frame.lesson.is_none() && self.folded.unwrap_or(is_large)
     }
 
@@ -174,20 +173,31 @@ fn answer(id: String, value: String) -> Vec<Effect> {
     std::iter::once(Effect::Desk(Order::Answer { id, value })).chain(focus).collect()
 }
 
-/// A new step begins at its title, and a step that ends shows its result.
+/// A new step begins at its title, a check that is met is read aloud, and a step that ends shows
+/// its result.
 fn follow_step(shared: &mut Shared, before: &Frame) -> Vec<Effect> {
-    let (Some(old), Some(new)) = (&before.lesson, &shared.frame.lesson) else { return Vec::new() };
+    let (Some(old), Some(new)) = (&before.lesson, shared.frame.lesson.clone()) else {
+        return Vec::new();
+    };
     if (&old.file, old.page) != (&new.file, new.page) {
-        shared.summary = new
-            .step()
-            .map_or(text!(shared.language => "page.finished"), |step| &step.heading)
-            .to_owned();
+        let end = text!(shared.language => "page.finished");
+        shared.announce(new.step().map_or(end, |step| &step.heading).to_owned());
         let ends = old.file == new.file && !old.view.steps.is_empty() && new.step().is_none();
         return [Part::Title]
             .into_iter()
             .chain(ends.then_some(Part::End))
             .map(Effect::Reveal)
             .collect();
+    }
+    // The result of a step that has ended speaks for its last lines.
+    if let Some((old, new)) = old.step().zip(new.step()).filter(|(_, new)| !new.passed) {
+        let is_met = |line: &CheckView| line.state == lesson::State::Met && !line.guard;
+        for (_, line) in
+            old.checks.iter().zip(&new.checks).filter(|it| !is_met(it.0) && is_met(it.1))
+        {
+            let met = text!(shared.language => "page.met");
+            shared.announce([met, &line.text.replace('`', "")].concat());
+        }
     }
     let ends = old.view.current == old.page && new.view.current > new.page;
     ends.then_some(Effect::Reveal(Part::Result)).into_iter().collect()

@@ -66,8 +66,8 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                         }
                     </p>
                     if lesson.page == 0 {
-                        { preface::before(&props.context, &props.progress, &lesson.file) }
-                        { preface::other_doors(&props.context, &lesson.file) }
+                        { preface::before(tongue, &props.progress, &lesson.file) }
+                        { preface::other_doors(&lesson.file) }
                     }
                     if !view.intro.is_empty() && lesson.page == 0 {
                         <div class="prose">{ prose::blocks(&props.context, &view.intro) }</div>
@@ -89,9 +89,6 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                 { for view.steps.iter().skip(lesson.page + 1).map(|step| later(props, step)) }
                 <p class="lz c-2 small">{ text!(tongue => "page.simulated") }</p>
             </div>
-            if let Some(step) = lesson.step().filter(|step| step.passed) {
-                { result::step_result(&props.context, step, view) }
-            }
         </section>
     }
 }

@@ -2,47 +2,41 @@
 
 use crate::lessons;
 use crate::lessons::progress::Progress;
-use crate::shared::Intent;
-use crate::widgets::prose::Context;
-use crate::widgets::{narrow_languages, send};
-use locale::text;
+use crate::shared::Place;
+use locale::{Tongue, say, text};
 use yew::prelude::*;
 
-fn open(context: &Context, file: String, title: &'static str) -> Html {
-    html! {
-        <button type="button" class="link" data-open-lesson={file.clone()}
-            onclick={send(&context.dispatch, Intent::lesson(&file))}>{ title
-                }</button>
-    }
+fn link(file: &str, title: &str) -> Html {
+    let href = Place::lesson(file).address();
+    html! { <a {href} data-open-lesson={file.to_owned()}>{ title }</a> }
 }
 
-/// Links to the course's other first lessons, and on a phone to its other languages. Only the
-/// lesson of a first visit shows them.
-pub(super) fn other_doors(context: &Context, file: &str) -> Html {
-    if file != course::ENTRANCE {
-        return html! {};
-    }
+/// Links to the course's other first lessons. Only the lesson of a first visit shows them.
+pub(super) fn other_doors(file: &str) -> Html {
     let doors = lessons::course().doors.iter().filter(|door| door.file != file);
     html! {
-        <>
+        if file == course::ENTRANCE {
             <div class="c-2 small" data-doors="">
-                { for doors.map(|door| open(context, door.file.clone(), &door.label)) }
-            </div>
-            { narrow_languages(context.tongue, &context.dispatch) }
-        </>
+                { for doors.map(|door| link(&door.file, &door.label)) }</div>
+        }
     }
 }
 
-/// The recommended lessons before this one that are not done.
-pub(super) fn before(context: &Context, progress: &Progress, file: &str) -> Html {
+/// The recommended lessons before this one that are not done, in one line.
+pub(super) fn before(tongue: Tongue, progress: &Progress, file: &str) -> Html {
     let missing = lessons::find(file).map(|lesson| progress.missing(lesson)).unwrap_or_default();
-    if missing.is_empty() {
-        return html! {};
-    }
-    let all = missing.into_iter().filter_map(|place| lessons::list().get(place));
-    html! {
-        <div class="c-2 small" data-before="">{ text!(context.tongue => "page.before") }
-            { for all.map(|it| open(context, it.file.to_owned(), it.title())) }
-        </div>
+    let all = missing.iter().filter_map(|place| lessons::list().get(*place));
+    let links = all.map(|it| link(it.file, it.title()));
+    match missing.len() {
+        0 => html! {},
+        1 => html! {
+            <p class="c-2 small cut-text" data-before="">
+                { text!(tongue => "page.before") }{ " " }{ for links }</p>
+        },
+        count => html! {
+            <details class="c-2 small" data-before="">
+                <summary>{ say!(tongue => "page.before-several", count) }</summary>{ for links }
+            </details>
+        },
     }
 }

@@ -3,7 +3,7 @@
 //! It is chosen once, when the page starts. Its lessons are kept under their course's name, so they
 //! meet neither ours nor another teacher's.
 
-use crate::platform::dom;
+use crate::platform::{dom, location};
 use crate::storage;
 use lesson::format::bundle::{Bundle, LINK, META};
 use lesson::format::course::FILE;
@@ -32,12 +32,12 @@ pub(crate) fn get() -> Option<&'static Own> {
 
 /// The setting that keeps a course's link. Pages on one host share their storage.
 fn setting() -> String {
-    ["course ", &dom::address()].concat()
+    ["course ", &location::base()].concat()
 }
 
 /// Takes the course of the address, or the one that an address brought before, or the document's.
 pub(crate) fn choose() -> Result<(), WorkError> {
-    let asked = dom::take_address(&[LINK]);
+    let asked = location::take(&[LINK]);
     let asked = asked.as_deref().and_then(|link| link.split('&').next());
     let brought = asked.map(Bundle::from_link).transpose();
     if let (Ok(_), Some(link)) = (&brought, asked) {
@@ -55,7 +55,7 @@ pub(crate) fn choose() -> Result<(), WorkError> {
 /// Forgets the course of a link. The work that was done in it stays.
 pub(crate) fn leave() {
     storage::set_setting(&setting(), "");
-    dom::set_address(None);
+    location::replace(&location::base(), &wasm_bindgen::JsValue::NULL);
     dom::reload();
 }
 

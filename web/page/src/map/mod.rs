@@ -2,7 +2,7 @@
 
 mod cut;
 mod flow;
-pub(crate) mod layout;
+mod layout;
 mod legend;
 mod marks;
 mod pane;
@@ -11,6 +11,7 @@ mod raft;
 mod raft_ring;
 mod request;
 mod requests;
+mod same;
 mod shapes;
 mod shelves;
 mod side;
@@ -22,6 +23,7 @@ mod thing;
 mod trouble;
 
 pub(crate) use pane::Map;
+pub(crate) use same::Same;
 
 use crate::picture::pointed;
 use crate::shared::{Effect, Intent, Mode, Shared, and, input, set};
@@ -78,8 +80,6 @@ impl State {
             Action::Request { host, port } => self.request(shared, host, port),
             Action::Burst { host, port } => self.burst(host, port),
             Action::CloseRequest => and(self.close_request(), Effect::Focus),
-            // The pane grows for the panel of a clicked thing. The cards stay as they are.
-            Action::Size(width, _) if self.picked.is_some() && self.size.0 == width => Vec::new(),
             Action::Size(width, height) => set(&mut self.size, (width, height)),
             Action::Page(intent) => vec![Effect::Ask(intent)],
         }
@@ -112,7 +112,7 @@ impl State {
     }
 
     fn pick(&mut self, shared: &mut Shared, picked: Option<Picked>) -> Vec<Effect> {
-        (shared.menu, shared.long) = (None, 0);
+        shared.menu = None;
         // The panel stands below the map.
         let is_hidden = picked.is_some() && matches!(shared.mode, Mode::Files | Mode::Browser);
         let mut effects = Vec::from_iter(is_hidden.then_some(Effect::Ask(Intent::Mode(Mode::Map))));

@@ -5,10 +5,10 @@ use super::legend::legend;
 use super::raft::raft_pane;
 use super::side::side_sheet;
 use super::table::tables;
-use super::{Action, Burst, Cut, Shown, svg};
+use super::{Action, Burst, Cut, Same, Shown, svg};
 use crate::picture::{Picture, ServiceRow, manager_groups, managers_up};
 use crate::platform::dom;
-use crate::shared::{Intent, Menu, Mode, Speed};
+use crate::shared::{Intent, Menu, Mode, Speed, Tool, Tools};
 use crate::widgets::{coloured, icon, machine_icon, send, service_class, to_come, use_size, yes};
 use lab::{Fault, SwarmView, View};
 use locale::{Tongue, say, text};
@@ -20,8 +20,9 @@ use yew::prelude::*;
 pub(crate) struct Props {
     pub(crate) tongue: Tongue,
     pub(crate) picture: Rc<Picture>,
-    pub(crate) view: Rc<View>,
+    pub(crate) view: Same<View>,
     pub(crate) mode: Mode,
+    pub(crate) tools: Tools,
     /// In the map's own pixels, which are drawn at so many percent.
     pub(crate) size: (u32, u32),
     pub(crate) zoom: u32,
@@ -48,7 +49,7 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Map(props: &Props) -> Html {
     let tongue = props.tongue;
-    let pane = use_node_ref();
+    let (pane, no_view) = (use_node_ref(), use_state(Same::<View>::default));
     let dispatch = props.dispatch.clone();
     let mut last = (0, 0);
     use_size(&pane, move |pane| {
@@ -66,7 +67,7 @@ pub(crate) fn Map(props: &Props) -> Html {
         Mode::Map | Mode::Browser => {
             // The view changes with every heartbeat, the picture only when there is news.
             let still = Props {
-                view: Rc::default(),
+                view: (*no_view).clone(),
                 why: Rc::default(),
                 bench: Html::default(),
                 log: None,
@@ -99,7 +100,11 @@ pub(crate) fn Map(props: &Props) -> Html {
 fn bar(props: &Props) -> Html {
     let tongue = props.tongue;
     let ask = |intent| send(&props.dispatch, Action::Page(intent));
+    let has = |mode| props.tools.has(Tool::View(mode));
     let mode = |mode: Mode, icon_name: &'static str, label: &'static str, id: &'static str| {
+        if mode != Mode::Map && !has(mode) {
+            return html! {};
+        }
         html! {
             <button type="button" aria-pressed={yes(props.mode == mode)} data-mode={id}
                 title={(mode == Mode::Raft).then(|| text!(tongue => "page.word.raft"))}
@@ -107,6 +112,7 @@ fn bar(props: &Props) -> Html {
                 if !icon_name.is_empty() { { icon(icon_name, 13) } }{ label }</button>
         }
     };
+    let faults_open = props.menu == Some(Menu::Faults);
     let legend_open = props.menu == Some(Menu::Legend);
     html! {
         <div class="ph mapbar">
@@ -116,34 +122,35 @@ fn bar(props: &Props) -> Html {
                 Mode::Map | Mode::Raft | Mode::Table => text!(tongue => "page.map"),
             } }</h2>
             <span class="grow"></span>
-            <div class="hang wide">
-                <button type="button" class="btn q \
-                    s" aria-expanded={yes(props.menu == Some(Menu::Faults))}
-                    data-faults="" title={text!(tongue => "page.word.faults")}
-                    onclick={ask(Intent::Menu(Some(Menu::Faults)))}>
-                    { icon("bolt", 14) }{ text!(tongue => "page.faults") }
-                        { icon("down", 10) }</button>
-                if props.menu == Some(Menu::Faults) {
-                    { faults(props) }
-                }
-            </div>
-            <div class="hang wide">
-                <button type="button" class="btn q s" aria-expanded={yes(legend_open)}
-                    onclick={ask(Intent::Menu(Some(Menu::Legend)))}>
-                    { icon("legend", 14) }{ text!(tongue => "page.legend") }</button>
-                if legend_open {
-                    { legend(tongue) }
-                }
-            </div>
-            <div class="seg sm" role="group" aria-label={text!(tongue => "page.view-as")}>
-                { mode(Mode::Map, "map", text!(tongue => "page.map"), "map") }
-                if props.picture.swarm || props.mode == Mode::Raft {
-                    { mode(Mode::Raft, "", "Raft", "raft") }
-                }
-                { mode(Mode::Table, "table", text!(tongue => "page.table"), "table") }
-                { mode(Mode::Files, "file", text!(tongue => "page.files"), "files") }
-                { mode(Mode::Browser, "web", text!(tongue => "page.browser"), "browser") }
-            </div>
+            if props.tools.has(Tool::Faults) {
+                <div class="hang wide">
+                    <button type="button" class="btn q s" aria-expanded={yes(faults_open)}
+                        data-faults="" title={text!(tongue => "page.word.faults")}
+                        onclick={ask(Intent::Menu(Some(Menu::Faults)))}>
+                        { icon("bolt", 14) }{ text!(tongue => "page.faults") }{ icon("down", 10) }
+                    </button>
+                    if faults_open { { faults(props) } }
+                </div>
+            }
+            if props.tools.has(Tool::Legend) {
+                <div class="hang wide">
+                    <button type="button" class="btn q s" aria-expanded={yes(legend_open)}
+                        onclick={ask(Intent::Menu(Some(Menu::Legend)))}>
+                        { icon("legend", 14) }{ text!(tongue => "page.legend") }</button>
+                    if legend_open { { legend(tongue) } }
+                </div>
+            }
+            if [Mode::Raft, Mode::Table, Mode::Files, Mode::Browser].into_iter().any(has) {
+                <div class="seg sm" role="group" aria-label={text!(tongue => "page.view-as")}>
+                    { mode(Mode::Map, "map", text!(tongue => "page.map"), "map") }
+                    if props.picture.swarm || props.mode == Mode::Raft {
+                        { mode(Mode::Raft, "", "Raft", "raft") }
+                    }
+                    { mode(Mode::Table, "table", text!(tongue => "page.table"), "table") }
+                    { mode(Mode::Files, "file", text!(tongue => "page.files"), "files") }
+                    { mode(Mode::Browser, "web", text!(tongue => "page.browser"), "browser") }
+                </div>
+            }
         </div>
     }
 }

@@ -1,7 +1,7 @@
 //! Raft: each manager by its own belief, the quorum, what works now.
 
 use super::raft_ring::ring;
-use super::{Action, pane};
+use super::{Action, Same, pane};
 use crate::picture::{manager_groups, managers_up};
 use crate::shared::{Intent, Speed};
 use crate::widgets::{coloured, icon, machine_icon, send, yes};
@@ -15,7 +15,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 struct Props {
     tongue: Tongue,
-    view: Rc<View>,
+    view: Same<View>,
     flights: Rc<Flights>,
     /// Time goes slowly, for the messages.
     slow: bool,

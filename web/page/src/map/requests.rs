@@ -92,8 +92,6 @@ impl State {
             }
             let (host, port, picture) = (reply.host.clone(), reply.port, shared.picture.clone());
             self.request = Some(Shown { host, port, reply: Some(Rc::new(reply)), picture });
-            // What `curl` prints takes no room from the map, which draws that request's way.
-            shared.long = 0;
         }
         Vec::new()
     }

@@ -1,10 +1,10 @@
 //! The panel of a machine, a service or a task that was clicked: what is wrong with it, its state,
 //! its log and its history, and what can be broken.
 
-use super::Action;
 use super::side::close;
 use super::standing::trouble;
 use super::trouble::{diagnosis, log};
+use super::{Action, Same};
 use crate::picture::{Card, Picture, ServiceRow, Standing, TaskBox, word};
 use crate::shared::Intent;
 use crate::widgets::{clock, icon, machine_icon, prose, send, service_class};
@@ -21,7 +21,7 @@ pub(crate) struct Props {
     pub(crate) picture: Rc<Picture>,
     pub(crate) picked: Picked,
     pub(crate) why: Rc<Vec<Because>>,
-    pub(crate) view: Rc<View>,
+    pub(crate) view: Same<View>,
     pub(crate) log: Option<Rc<Log>>,
     pub(crate) dispatch: Callback<Action>,
 }

@@ -1,5 +1,6 @@
 //! Measuring, selecting, focusing, downloading.
 
+use gloo::events::{EventListener, EventListenerOptions};
 use js_sys::Array;
 use wasm_bindgen::prelude::*;
 use web_sys::{
@@ -142,6 +143,12 @@ pub(crate) enum Part {
     Screen,
     /// The address line of the small browser.
     Address,
+    /// The button of the open menu.
+    Menu,
+    /// The button of what the map's pane shows.
+    View,
+    /// The place so many pixels down a screen, where a person has left it.
+    Scrolled(i32),
 }
 
 /// Brings a part of the page into view.
@@ -152,10 +159,13 @@ pub(crate) fn reveal(part: Part) {
         Part::Title => return pane.iter().for_each(|pane| pane.set_scroll_top(0)),
         Part::Screen => return focus(find(".screen h2, .class h2")),
         Part::Address => return focus(find("#address")),
+        Part::Menu => return focus(find(".hang > [aria-expanded=true]")),
+        Part::View => return focus(find(".mapbar [aria-pressed=true]")),
+        Part::Scrolled(top) => return find(".screen").iter().for_each(|it| it.set_scroll_top(top)),
         Part::End => return focus(find("[data-lesson-finished] h2")),
         // Someone who answered the last question goes on from there; a prompt keeps its cursor.
-        Part::Result if find(":focus:not(.lesson *)").is_some() => return,
-        Part::Result => return focus(find(".lesson [data-continue]")),
+        Part::Result if find(":focus:not(.guide *)").is_some() => return,
+        Part::Result => return focus(find("[data-continue]")),
         Part::Step => (".step.now", 0.0),
         Part::Hint => ("[data-hint]:last-child", 0.5),
         Part::Solution => ("[data-solution]", 0.5),
@@ -180,7 +190,7 @@ pub(crate) fn focus_terminal(click: &web_sys::Event) {
 pub(crate) fn show_answer(click: &web_sys::Event) {
     let button = click.target().and_then(|target| target.dyn_into::<Element>().ok());
     let block = button.and_then(|button| button.previous_element_sibling());
-    if let Some((block, log)) = block.and_then(|it| Some((it.clone(), it.parent_element()?))) {
+    if let Some((block, log)) = block.and_then(|it| Some((it.clone(), it.closest(".log").ok()??))) {
         let top = |element: &Element| element.get_bounding_client_rect().top();
         log.scroll_by_with_x_and_y(0.0, top(&block) - top(&log));
     }
@@ -281,52 +291,10 @@ pub(crate) fn root(name: &str) -> Option<String> {
     gloo::utils::document().document_element()?.get_attribute(name)
 }
 
-/// What the page's address asks for behind its path, if it begins with one of these (a lesson, a
-/// cluster, somebody's work). It is taken out of the address: a reload goes on with what is open
-/// by then.
-pub(crate) fn take_address(starts: &[&str]) -> Option<String> {
-    asked(starts).inspect(|_| set_address(None))
-}
-
-/// Like [`take_address`], and the address stays as it is.
-pub(crate) fn asked(starts: &[&str]) -> Option<String> {
-    let window = gloo::utils::window();
-    let location = window.location();
-    let search = location.search().ok()?.replace('+', "%20");
-    let search = js_sys::decode_uri_component(&search).map_or(search, String::from);
-    let asked = [location.hash().ok()?, without_language(&search)];
-    asked.into_iter().find(|a| starts.iter().any(|start| a.starts_with(start)))
-}
-
-/// The end of an address without `lang=…`, which `web/boot.js` has read and which may stand first.
-fn without_language(search: &str) -> String {
-    let parts = search.trim_start_matches('?').split('&');
-    ["?", &parts.filter(|part| !part.starts_with("lang=")).collect::<Vec<_>>().join("&")].concat()
-}
-
-/// Lets the page's address name a lesson of the course, or nothing.
-pub(crate) fn set_address(lesson: Option<&str>) {
-    let window = gloo::utils::window();
-    let Ok(mut address) = window.location().pathname() else { return };
-    if let Some(lesson) = lesson {
-        address.push_str(&["?licao=", lesson.trim_end_matches(".md")].concat());
-    }
-    if let Ok(history) = window.history() {
-        // Where an address may not change it names the same again.
-        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&address));
-    }
-}
-
 /// Names the page after what is open.
 pub(crate) fn set_title(name: &str) {
     let title = if name.is_empty() { "Enxame".to_owned() } else { [name, " – Enxame"].concat() };
     gloo::utils::document().set_title(&title);
-}
-
-/// The page's address without what stands behind it.
-pub(crate) fn address() -> String {
-    let whole = gloo::utils::window().location().href().unwrap_or_default();
-    whole.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
 /// Opens an address in a tab that knows nothing of this one.
@@ -336,8 +304,8 @@ pub(crate) fn open_tab(address: &str) {
         gloo::utils::window().open_with_url_and_target_and_features(address, "_blank", "noopener");
 }
 
-/// Puts a text where a paste takes it from. Plain http has no clipboard: there the field that shows
-/// the text is copied from.
+/// Puts a text where a paste takes it from. Plain http has no `navigator.clipboard`: there the text
+/// goes into a copy that the page itself asks for.
 pub(crate) fn copy(text: &str) {
     let navigator = gloo::utils::window().navigator();
     let clipboard = js_sys::Reflect::get(&navigator, &"clipboard".into());
@@ -346,13 +314,15 @@ pub(crate) fn copy(text: &str) {
         let _ = clipboard.write_text(text);
         return;
     }
-    let document: HtmlDocument = gloo::utils::document().unchecked_into();
-    let field = document.query_selector("[data-link]").ok().flatten();
-    if let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) {
-        field.select();
-        // Without success the text stays selected.
-        let _ = document.exec_command("copy");
-    }
+    let (document, text) = (gloo::utils::document(), text.to_owned());
+    let options = EventListenerOptions::enable_prevent_default();
+    let _fills = EventListener::new_with_options(&document, "copy", options, move |event| {
+        if let Some(data) = event.dyn_ref().and_then(ClipboardEvent::clipboard_data) {
+            let _ = data.set_data("text/plain", &text);
+            event.prevent_default();
+        }
+    });
+    let _ = document.unchecked_into::<HtmlDocument>().exec_command("copy");
 }
 
 /// Offers bytes as a file.

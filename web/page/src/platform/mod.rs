@@ -4,6 +4,7 @@ pub(crate) mod crash;
 pub(crate) mod dom;
 pub(crate) mod frame;
 pub(crate) mod later;
+pub(crate) mod location;
 pub(crate) mod texts;
 pub(crate) mod worker;
 

@@ -10,6 +10,9 @@ use wasm_bindgen_futures::JsFuture;
 extern "C" {
     #[wasm_bindgen(js_namespace = texts, js_name = bring)]
     fn bring_catalogue(tag: &str) -> Promise;
+
+    #[wasm_bindgen(js_namespace = texts, js_name = fetch)]
+    fn fetch(path: &str) -> Promise;
 }
 
 /// A catalogue that has come.
@@ -23,4 +26,9 @@ pub(crate) fn file(path: &str) -> Option<&'static str> {
 /// Fetches the texts of a language. Whether they have come.
 pub(crate) async fn bring(tongue: Tongue) -> bool {
     JsFuture::from(bring_catalogue(tongue.tag())).await.is_ok()
+}
+
+/// Fetches the texts that the page does not start with. It can do without them.
+pub(crate) async fn bring_later(tongue: Tongue) {
+    let _ = JsFuture::from(fetch(&locale::later_file(tongue))).await;
 }

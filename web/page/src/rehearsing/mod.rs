@@ -1,7 +1,7 @@
 //! "Ensaiar a stack": the person's file and answers, and what the simulator has made of them.
 //!
-//! **Invariant:** the file goes only to the simulator. It leaves the tab in a link that the person
-//! asks for, and in no other way.
+//! **Invariant:** the file goes only to the simulator and to its tab's own storage. It leaves the
+//! tab in a link that the person asks for, and in no other way.
 
 mod screen;
 
@@ -31,6 +31,8 @@ impl Default for State {
 /// What a person does on the screen, and what the simulator tells it.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Action {
+    /// The screen is wanted, as it was left.
+    Open,
     /// A file was dropped, linked or typed.
     Text(String),
     /// The file at this address is to be fetched.
@@ -50,11 +52,16 @@ impl State {
     pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
         let Self { plan, needs, stand } = self;
         let ask = |asked| Effect::Desk(Order::Rehearse(asked));
+        let show = Effect::Ask(Intent::Screen(Screen::Rehearsal));
         match action {
+            // The simulator has not yet read a text that has outlasted a reload.
+            Action::Open if *stand == Stand::Waiting && !plan.text.is_empty() => {
+                return vec![show, ask(Asked::Needs(plan.clone()))];
+            }
+            Action::Open => return vec![show],
             Action::Text(text) => {
-                (plan.text, *stand) = (text, Stand::Waiting);
-                let asked = ask(Asked::Needs(plan.clone()));
-                return vec![Effect::Ask(Intent::Screen(Screen::Rehearsal)), asked];
+                (plan.text, *stand) = (text.clone(), Stand::Waiting);
+                return vec![show, ask(Asked::Needs(plan.clone())), Effect::KeepStack(text)];
             }
             Action::Fetch(address) => {
                 shared.notices.clear();

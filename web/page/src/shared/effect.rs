@@ -1,6 +1,6 @@
 //! What follows from an action outside the state. [`crate::effect`] carries it out.
 
-use super::{Aim, Intent, Model};
+use super::{Aim, Intent, Model, Place};
 use crate::platform::dom::Part;
 use crate::storage::shelf::Pieces;
 use crate::storage::{Slot, Unsaved};
@@ -47,6 +47,9 @@ pub(crate) enum Effect {
     Draft(Origin),
     /// A lesson's text is to be kept and read: its file, the text.
     Look(String, String),
+    /// The text of the rehearsal is to outlast a reload of this tab.
+    KeepStack(String),
+    Go(Place),
     Labs(Keeping),
     /// The desk gets an order.
     Desk(Order),
@@ -65,6 +68,8 @@ pub(crate) enum Keeping {
         slot: Slot,
         text: String,
     },
+    /// The text of one of our lessons has come for a slot, or the reason why it has not.
+    Came(Slot, Result<String, wire::Notice>),
     /// A work from a link or a file.
     OpenWork(String),
     Restart,

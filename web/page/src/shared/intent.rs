@@ -1,8 +1,7 @@
 //! What a feature may ask of the rest of the page. Features do not know each other: their
 //! components and reducers send an [`Intent`], and [`crate::state`] passes it to those concerned.
 
-use super::{Keeping, Menu, Mode, Screen, Speed};
-use crate::storage::Slot;
+use super::{Keeping, Menu, Mode, Screen, Speed, Tool};
 use locale::Tongue;
 use shell::Browse;
 use wasm_bindgen::JsValue;
@@ -14,7 +13,8 @@ pub(crate) enum Intent {
     Screen(Screen),
     Mode(Mode),
     Menu(Option<Menu>),
-    ToggleProjector,
+    /// A tool is used, and keeps its button from then on.
+    Tool(Tool),
     Language(Tongue),
     /// Something about which lab is open, or about what is kept.
     Labs(Keeping),
@@ -51,13 +51,6 @@ pub(crate) enum Intent {
         name: &'static str,
         text: String,
     },
-}
-
-impl Intent {
-    /// Opens the learner's own work in a lesson.
-    pub(crate) fn lesson(file: &str) -> Self {
-        Self::Labs(Keeping::Open(Slot::Lesson(file.to_owned())))
-    }
 }
 
 /// The purpose for which files were handed in.

@@ -5,11 +5,15 @@ mod effect;
 mod intent;
 mod model;
 mod notice;
+mod place;
+mod tools;
 
 pub(crate) use effect::{Effect, Gate, Keeping, Reopen, and, input, set};
 pub(crate) use intent::{Aim, Intent};
 pub(crate) use model::Model;
 pub(crate) use notice::Notice;
+pub(crate) use place::Place;
+pub(crate) use tools::{Tool, Tools};
 
 use crate::picture::Picture;
 use lesson::work::Student;
@@ -17,6 +21,9 @@ use locale::Tongue;
 use share::Rc;
 use shell::TerminalView;
 use wire::Frame;
+
+/// So many sentences stay in the page, because several may be made before it is drawn again.
+const SPOKEN: usize = 6;
 
 /// The part of the state that every feature may read and change.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -27,13 +34,13 @@ pub(crate) struct Shared {
     pub(crate) tab: Tab,
     pub(crate) mode: Mode,
     pub(crate) menu: Option<Menu>,
-    /// The lines that the last command needs beyond the usual room; 0 if it needs none.
-    pub(crate) long: u32,
+    /// The tools that have a button of their own in this lab.
+    pub(crate) tools: Tools,
     /// Large type, the map and one terminal.
     pub(crate) projector: bool,
     pub(crate) notices: Vec<Notice>,
-    /// One sentence on the last command or the new step, for a screen reader.
-    pub(crate) summary: String,
+    /// The last sentences for a screen reader, each with its running number.
+    pub(crate) spoken: Vec<(usize, String)>,
     /// The name and the key that were given last.
     pub(crate) student: Student,
     /// The simulator has been computing for seconds without a word.
@@ -46,6 +53,13 @@ impl Shared {
     /// A machine's terminal.
     pub(crate) fn terminal_of(&self, machine: &str) -> Option<&Rc<TerminalView>> {
         self.frame.terminals.iter().find(|(name, _)| name == machine).map(|(_, t)| t)
+    }
+
+    /// A screen reader says a sentence once, even if it has just said the same one.
+    pub(crate) fn announce(&mut self, sentence: String) {
+        let number = self.spoken.last().map_or(0, |(number, _)| number + 1);
+        self.spoken.retain(|(old, _)| old + SPOKEN > number);
+        self.spoken.push((number, sentence));
     }
 
     /// The forms that ask for a name offer this one from now on.
@@ -120,5 +134,6 @@ pub(crate) enum Menu {
     Legend,
     Help,
     Share,
+    More,
     Ways,
 }

@@ -51,6 +51,10 @@ pub(crate) enum Notice {
     Link { address: String },
     /// The address names a Docker that the lab does not have.
     UnknownDocker { docker: String },
+    /// The address names a language that the page does not have.
+    UnknownLanguage { tag: String },
+    /// The address names a lab that only another browser keeps.
+    NotKeptHere,
 }
 
 impl From<wire::Notice> for Notice {

@@ -19,14 +19,19 @@ impl State {
                 shared.picture = Rc::new(picture);
             }
         }
+        let step = |it: &Frame| it.lesson.as_ref().map(|it| (it.page, it.view.steps.len()));
+        if frame.preview || self.terminal.open.is_empty() || step(frame) != step(&before) {
+            shared.tools.follow(frame.lesson.as_deref());
+        }
         // Who types in the past begins a branch of their own, and its time runs.
         self.time.paused &= frame.past || !before.past;
-        let mut effects = self.learning.take_frame(shared, &before);
-        effects.extend(self.map.take_frame(shared));
+        let mut effects = Vec::from_iter(self.map.take_frame(shared));
         effects.extend(self.editing.settle(shared));
         // Another lab was asked for, and here it is.
         let arrives = self.terminal.open.is_empty();
         effects.extend(self.terminal.take_frame(shared, &before));
+        // A screen reader hears an answer before the check that it meets.
+        effects.extend(self.learning.take_frame(shared, &before));
         // Who writes a lesson goes on writing.
         if arrives && !self.terminal.open.is_empty() && self.teaching.open_draft().is_none() {
             effects.push(Effect::Focus);

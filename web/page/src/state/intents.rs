@@ -3,10 +3,10 @@
 use super::State;
 use crate::platform::dom::Part;
 use crate::shared::{
-    Aim, Effect, Intent, Keeping, Menu, Mode, Notice, Screen, Speed, Tab, and, set,
+    Aim, Effect, Intent, Keeping, Menu, Mode, Notice, Screen, Speed, Tab, Tool, Tools, and, set,
 };
 use crate::teaching::draft::Write;
-use crate::{certificate, editing, teaching};
+use crate::{certificate, editing, teaching, terminal, timeline};
 use shell::DeskInput;
 use wire::{Form, Order, Path};
 
@@ -17,11 +17,12 @@ impl State {
             Intent::Screen(screen) => self.show_screen(screen),
             Intent::Mode(mode) => self.open_mode(mode),
             Intent::Menu(menu) => self.open_menu(menu),
-            Intent::ToggleProjector => {
-                shared.projector = !shared.projector;
-                and(self.show_screen(Screen::Lab), Effect::Focus)
+            Intent::Tool(tool) => self.use_tool(tool),
+            Intent::Language(language) => {
+                shared.notices.retain(|it| !matches!(it, Notice::UnknownLanguage { .. }));
+                shared.menu = None;
+                vec![Effect::BringLanguage(language), Effect::Focus]
             }
-            Intent::Language(language) => vec![Effect::BringLanguage(language)],
             Intent::Labs(order) => self.keep(order),
             Intent::DrawNight(random) => self.learning.draw_night(shared, random),
             Intent::TurnPage => self.turn_page(),
@@ -65,9 +66,37 @@ impl State {
         is_new.then_some(focus).into_iter().collect()
     }
 
+    fn use_tool(&mut self, tool: Tool) -> Vec<Effect> {
+        let shared = &mut self.shared;
+        shared.menu = None;
+        shared.tools.show(tool);
+        let mut drop_down = |tab, menu| {
+            (shared.tab, shared.menu) = (tab, Some(menu));
+            vec![Effect::Reveal(Part::Menu)]
+        };
+        match tool {
+            Tool::Faults => drop_down(Tab::Map, Menu::Faults),
+            Tool::Legend => drop_down(Tab::Map, Menu::Legend),
+            Tool::Models => drop_down(Tab::Terminal, Menu::Models),
+            Tool::View(mode) => {
+                shared.tab = Tab::Map;
+                and(self.open_mode(mode), Effect::Reveal(Part::View))
+            }
+            Tool::AddMachine => {
+                and(self.terminal.reduce(shared, terminal::Action::AddMachine), Effect::Focus)
+            }
+            Tool::Clock => and(self.time.reduce(shared, timeline::Action::Toggle), Effect::Focus),
+            Tool::Projector => {
+                shared.projector = !shared.projector;
+                and(self.show_screen(Screen::Lab), Effect::Focus)
+            }
+        }
+    }
+
     fn open_mode(&mut self, mode: Mode) -> Vec<Effect> {
         let was_editing = std::mem::replace(&mut self.shared.mode, mode) == Mode::Files;
-        (self.shared.menu, self.shared.long) = (None, 0);
+        self.shared.menu = None;
+        self.shared.tools.show(Tool::View(mode));
         // Slow motion belongs to raft's messages.
         if self.time.speed == Speed::Messages && mode != Mode::Raft {
             self.time.speed = Speed::Auto;
@@ -93,7 +122,7 @@ impl State {
     /// The next step begins with a clear map.
     fn turn_page(&mut self) -> Vec<Effect> {
         self.map.clear();
-        (self.terminal.split, self.shared.long, self.shared.tab) = (None, 0, Tab::Lesson);
+        (self.terminal.split, self.shared.tab) = (None, Tab::Lesson);
         vec![Effect::Desk(Order::Why(None)), Effect::Desk(Order::TurnPage), Effect::Focus]
     }
 
@@ -138,10 +167,11 @@ impl State {
     /// Another lab begins: what was open in the old one is closed.
     pub(super) fn leave_lab(&mut self) {
         let shared = &mut self.shared;
-        (shared.menu, shared.screen, shared.long) = (None, Screen::Lab, 0);
+        (shared.menu, shared.screen, shared.tools) = (None, Screen::Lab, Tools::default());
         if matches!(shared.mode, Mode::Files | Mode::Browser) {
             shared.mode = Mode::Map;
         }
+        shared.tools.show(Tool::View(shared.mode));
         shared.notices.retain(|it| {
             let is_past = matches!(
                 it,

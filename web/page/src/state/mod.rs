@@ -9,8 +9,9 @@ mod intents;
 
 use crate::home::{self, FreeLab};
 use crate::picture::Hues;
+use crate::platform::dom::Part;
 use crate::platform::worker::Simulator;
-use crate::shared::{Effect, Intent, Keeping, Notice, Screen, Shared, Tab, and, set};
+use crate::shared::{Effect, Intent, Keeping, Notice, Place, Shared, Tab, and, set};
 use crate::storage::{Save, Slot};
 use crate::{certificate, editing, learning, map, rehearsing, teaching, terminal, timeline};
 use lab::HttpReply;
@@ -64,17 +65,20 @@ pub(crate) enum Action {
     Rehearse(rehearsing::Action),
     /// Real milliseconds that went by.
     Tick(u32),
+    /// So many have gone by while the page rested.
+    Rested(u32),
     /// The desk has changed.
     Frame(Box<Frame>),
     /// Replies to requests from the map.
     Replies(Vec<HttpReply>),
-    /// The course's home is shown, or the lab again.
-    ToggleHome,
+    /// A link was followed, or Back or Forward was pressed.
+    Go(Place),
     ToggleTheme,
     Tab(Tab),
     Panes(Panes),
     /// The cursor goes back to the prompt.
     Type,
+    Reveal(Part),
     /// The texts of a language have come.
     Speak(Tongue),
     /// A message of the course page that holds this one.
@@ -140,10 +144,10 @@ impl State {
             Action::Certify(action) => self.certificate.reduce(shared, action),
             Action::Rehearse(action) => self.rehearsing.reduce(shared, action),
             Action::Tick(ms) => self.time.tick(shared, ms),
+            Action::Rested(ms) => self.time.rested(ms),
             Action::Frame(frame) => self.take_frame(*frame),
             Action::Replies(replies) => self.map.take_replies(shared, replies),
-            Action::ToggleHome if shared.screen == Screen::Lab => self.show_screen(Screen::Home),
-            Action::ToggleHome => self.show_screen(Screen::Lab),
+            Action::Go(place) => vec![Effect::Go(place)],
             Action::ToggleTheme => {
                 self.dark = !self.dark;
                 vec![Effect::Theme(self.dark)]
@@ -157,6 +161,7 @@ impl State {
                 and(set(&mut self.panes, panes), Effect::Keep("panes", kept))
             }
             Action::Type => vec![Effect::Focus],
+            Action::Reveal(part) => vec![Effect::Reveal(part)],
             Action::Speak(language) => {
                 and(set(&mut shared.language, language), Effect::Language(language))
             }

@@ -1,7 +1,6 @@
 //! The page's reducer: what follows from what.
 
 use super::*;
-use crate::platform::dom::Part;
 use crate::shared::{Menu, Speed};
 use crate::teaching::draft::Write;
 

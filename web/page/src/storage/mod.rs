@@ -153,6 +153,20 @@ pub(crate) fn set_setting(name: &str, value: &str) -> bool {
     storage().is_some_and(|s| s.set_item(&["enxame.", name].concat(), value).is_ok())
 }
 
+const STACK: &str = "enxame.stack";
+
+/// The text of the rehearsal. It may hold passwords, so it lasts only as long as its tab.
+pub(crate) fn stack() -> Option<String> {
+    gloo::utils::window().session_storage().ok()??.get_item(STACK).ok()?
+}
+
+pub(crate) fn set_stack(text: &str) {
+    if let Ok(Some(storage)) = gloo::utils::window().session_storage() {
+        // Without room the text lasts as long as the page.
+        let _ = storage.set_item(STACK, text);
+    }
+}
+
 /// The acts kept of a lab, piece by piece, from wherever they are. From now on this page writes it.
 pub(crate) async fn pieces(slot: &Slot) -> Pieces {
     let mut journal = Journal::of(slot);

@@ -3,7 +3,7 @@
 //! **Invariant:** every text is the key of one slot, and that slot gives the same text back. So
 //! whatever an earlier release has stored is found again.
 
-use lesson::Work;
+use lesson::{Cluster, Work};
 
 /// Where one lab is kept.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -73,6 +73,12 @@ impl Slot {
             Self::Lesson(file) | Self::Second { file, .. } | Self::Beside { file, .. } => file,
             Self::FirstFree | Self::Free(_) | Self::Linked(_) => "",
         }
+    }
+
+    /// Whether its name is nothing but machines, from which any browser can begin the same lab.
+    /// Other names end with a Docker in brackets, or tell works apart.
+    pub(crate) fn is_shape(&self) -> bool {
+        matches!(self, Self::Linked(name) if !name.contains('(') && Cluster::parse(name).is_some())
     }
 
     /// Whether its work goes into the file of all the learner's works.

@@ -2,8 +2,8 @@
 
 use super::Action;
 use super::building::{Build, Building};
-use crate::platform::dom;
-use crate::shared::{Aim, Intent, Screen};
+use crate::platform::location;
+use crate::shared::{Aim, Intent, Place, Screen};
 use crate::widgets::text_editor::{Language, TextEditor, mark};
 use crate::widgets::{chooser, finding, send};
 use lesson::Severity;
@@ -69,7 +69,7 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
                 { hand_out("file", text!(tongue => "page.build.file"), Way::File) }
                 { hand_out("folder", text!(tongue => "page.build.folder"), Way::Folder) }
             </div>
-            if let Some(address) = link.as_ref().map(|end| dom::address() + end) {
+            if let Some(address) = link.as_ref().map(|end| location::base() + end) {
                 <div class="acts">
                     <label class="field grow">
                         <span>{ text!(tongue => "page.build.its-link") }</span>
@@ -87,9 +87,8 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
                 }
             }
             <div class="acts">
-                { button("back", text!(tongue => "page.teachers"),
-                    Action::Page(Intent::Screen(Screen::Teachers)),
-                    false) }
+                <a class="btn" href={Place::Screen(Screen::Teachers).address()}>
+                    { text!(tongue => "page.teachers") }</a>
                 <details><summary>{ text!(tongue => "page.build.new") }</summary>
                     { button("new", text!(tongue => "page.build.new.sure"),
                         Action::Build(Build::New), false) }</details>

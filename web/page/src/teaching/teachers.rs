@@ -1,10 +1,9 @@
 //! The teachers' place: each of their tools, with a sentence on what it is for.
 
 use super::Action;
-use super::building::Build;
 use super::draft::Write;
-use crate::shared::{Aim, Intent, Screen};
-use crate::widgets::{chooser, send};
+use crate::shared::{Aim, Intent, Place, Screen, Tool};
+use crate::widgets::{chooser, send, to_home};
 use locale::{Tongue, text};
 use wire::Origin;
 use yew::prelude::*;
@@ -19,6 +18,12 @@ pub(crate) fn teachers(tongue: Tongue, dispatch: &Callback<Action>) -> Html {
                 <b>{ label }</b><span>{ about }</span></button>
         }
     };
+    let screen = |name: &'static str, label: &'static str, about: &'static str, screen: Screen| {
+        html! {
+            <a class="door" data-teach={name} href={Place::Screen(screen).address()}>
+                <b>{ label }</b><span>{ about }</span></a>
+        }
+    };
     html! {
         <main class="screen"><div class="column">
             <h2 tabindex="-1">{ text!(tongue => "page.teachers") }</h2>
@@ -27,21 +32,18 @@ pub(crate) fn teachers(tongue: Tongue, dispatch: &Callback<Action>) -> Html {
                 { tool("write", text!(tongue => "page.write"),
                     text!(tongue => "page.teachers.write"),
                     Action::Write(Write::From(Origin::Last))) }
-                { tool("course", text!(tongue => "page.build"),
-                    text!(tongue => "page.teachers.build"), Action::Build(Build::Open)) }
-                { tool("class", text!(tongue => "files.grade"),
-                    text!(tongue => "page.teachers.grade"),
-                    Action::Page(Intent::Screen(Screen::Class))) }
+                { screen("course", text!(tongue => "page.build"),
+                    text!(tongue => "page.teachers.build"), Screen::Builder) }
+                { screen("class", text!(tongue => "files.grade"),
+                    text!(tongue => "page.teachers.grade"), Screen::Class) }
                 { tool("projector", text!(tongue => "page.projector"),
                     text!(tongue => "page.teachers.projector"),
-                    Action::Page(Intent::ToggleProjector)) }
+                    Action::Page(Intent::Tool(Tool::Projector))) }
             </div>
             <div class="acts">
                 { chooser("btn", text!(tongue => "page.open-file"), false, Aim::Any(String::new()),
                     &page) }
-                <button type="button" class="btn"
-                    onclick={send(&page, Intent::Screen(Screen::Home))}>
-                    { text!(tongue => "page.home.all") }</button>
+                { to_home(tongue) }
             </div>
         </div></main>
     }

@@ -9,14 +9,14 @@ use share::Rc;
 use shell::Block;
 use yew::prelude::*;
 
-/// The rows of a command; those with the word `sign` are marked. A table begins folded if a column
-/// that the lesson's words in `sought` name would be out of sight.
+/// The rows of a command; those with the word `sign` are marked. The lesson's words in `sought`
+/// may name columns of a table.
 pub(super) fn lines(
     tongue: Tongue,
     block: &Rc<Block>,
     sign: Option<&str>,
     width: u32,
-    sought: &str,
+    sought: &AttrValue,
 ) -> Html {
     let heads: Vec<_> = block.lines.iter().map(|line| columns::headers(&line.text)).collect();
     // Only a table keeps its lines whole, and is moved sideways.
@@ -39,11 +39,6 @@ pub(super) fn lines(
     };
     let rows = html! { <>{ for block.lines.iter().zip(&heads).map(row) }</> };
     let wide = |line: &shell::Line| line.text.trim_end().chars().count() > width as usize;
-    let is_missed = |(line, heads): (&shell::Line, &Vec<(usize, usize)>)| {
-        let mut beyond = heads.iter().filter(|(_, end)| *end > width as usize);
-        beyond.any(|(start, end)| line.text.get(*start..*end).is_some_and(|it| speaks(sought, it)))
-    };
-    let folded = block.lines.iter().zip(&heads).any(is_missed);
     html! {
         <>
             if block.dropped > 0 {
@@ -51,7 +46,7 @@ pub(super) fn lines(
                     { say!(tongue => "page.lines-dropped", count = block.dropped) }</div>
             }
             if table && block.lines.iter().any(wide) {
-                <WideTable {tongue} block={block.clone()} {rows} {folded} />
+                <WideTable {tongue} block={block.clone()} {rows} width={width as usize} {sought} />
             } else {
                 { rows }
             }

@@ -15,7 +15,6 @@ mod typing;
 mod view;
 mod wide_table;
 
-pub(crate) use output::EDITOR;
 pub(crate) use pane::Terminals;
 
 use crate::shared::{Effect, Intent, Keeping, Shared, Tab, and, input};
@@ -123,12 +122,11 @@ impl State {
         self.resize(shared)
     }
 
-    fn open(&mut self, shared: &mut Shared, machine: String) -> Vec<Effect> {
+    fn open(&mut self, shared: &Shared, machine: String) -> Vec<Effect> {
         if self.is_split(shared) && machine == self.beside {
             self.beside_left = !self.beside_left;
         }
         if machine != self.open {
-            shared.long = 0;
             let before = std::mem::replace(&mut self.open, machine);
             let is_needed =
                 shared.frame.lesson.as_ref().is_some_and(|it| it.machines.contains(&before));

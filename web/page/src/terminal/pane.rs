@@ -2,10 +2,10 @@
 
 use super::Action;
 use super::models::Models;
-use super::view::{Terminal, busy_mark, plus};
+use super::view::{Terminal, busy_mark};
 use crate::picture::Picture;
 use crate::platform::dom;
-use crate::shared::{Intent, Menu};
+use crate::shared::{Intent, Menu, Tool, Tools};
 use crate::widgets::{icon, machine_icon, send, use_size, yes};
 use lesson::coaching::file_error::FileError;
 use locale::{Tongue, say, text};
@@ -34,9 +34,9 @@ pub(crate) struct Props {
     pub(crate) sought: AttrValue,
     pub(crate) error: Option<Rc<FileError>>,
     pub(crate) menu: Option<Menu>,
-    pub(crate) summary: AttrValue,
-    /// The help that stands above the terminals.
-    pub(crate) coach: Html,
+    pub(crate) tools: Tools,
+    /// The wait that the step needs, with the button that skips it.
+    pub(crate) countdown: Html,
     /// A narrow screen shows this pane.
     pub(crate) here: bool,
     pub(crate) dispatch: Callback<Action>,
@@ -62,25 +62,26 @@ pub(crate) fn Terminals(props: &Props) -> Html {
     html! {
         <section ref={pane} class="term" role={props.here.then_some("main")}
             aria-label={text!(tongue => "page.terminals")} data-pane="terminal">
-            { props.coach.clone() }
             <div class="tabs">
                 <div role="tablist" aria-label={text!(tongue => "page.machines")}
                     onkeydown={walk(props)}>
                     { for props.terminals.iter().enumerate().map(|(k, t)| tab(props, k, t)) }
                 </div>
-                <button type="button" class="btn q s" data-add-machine=""
-                    onclick={act(Action::AddMachine)}>{ plus() }
-                        { text!(tongue => "page.add-machine") }</button>
-                <div class="hang">
-                    <button type="button" class="btn q s" aria-expanded={yes(models_open)}
-                        data-models="" title={text!(tongue => "page.word.models")}
-                        onclick={act(Action::Page(Intent::Menu(Some(Menu::Models))))}>
-                        { icon("tool", 13) }{ text!(tongue => "page.models") }{ icon("down", 10) }
-                    </button>
-                    if models_open {
-                        <Models {tongue} dispatch={props.dispatch.clone()} />
-                    }
-                </div>
+                if props.tools.has(Tool::AddMachine) {
+                    <button type="button" class="btn q s" data-add-machine=""
+                        onclick={act(Action::AddMachine)}>
+                        { icon("plus", 12) }{ text!(tongue => "page.add-machine") }</button>
+                }
+                if props.tools.has(Tool::Models) {
+                    <div class="hang">
+                        <button type="button" class="btn q s" aria-expanded={yes(models_open)}
+                            data-models="" title={text!(tongue => "page.word.models")}
+                            onclick={act(Action::Page(Intent::Menu(Some(Menu::Models))))}>
+                            { icon("tool", 13) }{ text!(tongue => "page.models") }
+                            { icon("down", 10) }</button>
+                        if models_open { <Models {tongue} dispatch={props.dispatch.clone()} /> }
+                    </div>
+                }
                 if props.can_split {
                     <button type="button" class="btn q s" aria-pressed={yes(props.beside.is_some())}
                         data-split="" onclick={act(Action::Split(props.beside.is_none()))}>
@@ -89,6 +90,7 @@ pub(crate) fn Terminals(props: &Props) -> Html {
                 <span class="release" data-release={props.release.name()}
                     title={say!(tongue => "page.docker-here", release = props.release)}>
                     { "Docker " }{ props.release.name() }</span>
+                { props.countdown.clone() }
                 { ports(props) }
             </div>
             <div class="panels">
@@ -96,7 +98,6 @@ pub(crate) fn Terminals(props: &Props) -> Html {
             </div>
             <button type="button" class="skip" data-to-lesson="">
                 { text!(tongue => "page.to-lesson") }</button>
-            <p class="vh" role="status" data-summary="">{ &props.summary }</p>
         </section>
     }
 }

@@ -1,101 +1,74 @@
 //! The end of a terminal's log stays in sight, unless its reader goes up.
+//!
+//! The style sheet lays the log out from its end: `scrollTop` is 0 there, and negative above. So
+//! the browser itself holds the end in sight when rows come and go or the pane changes its size. A
+//! script that scrolled after each change could not tell the browser's own corrections from the
+//! reader's moves.
 
 use crate::platform::dom;
-use crate::widgets::use_size;
 use gloo::events::EventListener;
 use shell::TerminalView;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// How a log was seen last.
-#[derive(Default)]
-struct Seen {
-    machine: AttrValue,
-    blocks: usize,
-    /// The reader has gone up, or searches the page.
-    up: bool,
-    search: bool,
-    /// All blocks are drawn.
-    whole: bool,
-    /// The pixels above what is in sight, and those from its upper edge to the end.
-    top: i32,
-    under: i32,
-}
+/// A reader who is within so many pixels of the end is at the end.
+const NEAR: i32 = 24;
 
-impl Seen {
-    fn note(&mut self, log: &Element) {
-        (self.top, self.under) = (log.scroll_top(), log.scroll_height() - log.scroll_top());
-    }
-
-    fn follow(&mut self, log: &Element) {
-        if !self.up {
-            log.set_scroll_top(log.scroll_height());
-            self.note(log);
-        }
-    }
-
-    /// The log was scrolled. The event of our own scrolling may come when more has been printed, so
-    /// only a move upward counts as the reader's.
-    fn scrolled(&mut self, log: &Element) {
-        let rises = log.scroll_top() < self.top;
-        self.note(log);
-        self.up = self.search || (self.up || rises) && self.under - log.client_height() >= 24;
-    }
-}
-
-/// Keeps the end in sight, unless the reader scrolled up; a new command comes back to it. Whether
-/// all blocks are wanted: by who went up, and by the browser's search.
+/// Follows the reader of a log; a new command brings the end back. Gives whether the reader is away
+/// from the end, by scrolling or by the browser's search, and the click that leads back.
 #[hook]
-pub(super) fn use_end_in_sight(log: &NodeRef, machine: &AttrValue, view: &TerminalView) -> bool {
-    let seen = use_mut_ref(Seen::default);
-    let whole = use_state_eq(|| false);
-    let resized = seen.clone();
-    use_size(log, move |log| resized.borrow_mut().follow(log));
-    {
-        let (log, seen, whole) = (log.clone(), seen.clone(), whole.setter());
-        use_effect_with((), move |()| {
-            let listeners = log.cast::<Element>().map(|log| {
-                let element = log.clone();
-                let look = move |search: bool| {
-                    let mut seen = seen.borrow_mut();
-                    seen.search |= search;
-                    seen.scrolled(&log);
-                    let is_up = seen.up;
-                    drop(seen);
-                    whole.set(is_up);
-                };
-                let find = look.clone();
-                let page = gloo::utils::document();
-                (
-                    EventListener::new(&element, "scroll", move |_| look(false)),
-                    EventListener::new(&page, "keydown", move |event| {
-                        if event.dyn_ref::<KeyboardEvent>().is_some_and(dom::searches) {
-                            find(true);
-                        }
-                    }),
-                )
+pub(super) fn use_end_in_sight(
+    log: &NodeRef,
+    machine: &AttrValue,
+    view: &TerminalView,
+) -> (bool, Callback<MouseEvent>) {
+    let (is_up, searches) = (use_state_eq(|| false), use_state_eq(|| false));
+    let is_away = *is_up || *searches;
+    use_effect_with((), {
+        let (log, is_up, searches) = (log.clone(), is_up.setter(), searches.setter());
+        move |()| {
+            let scrolls = log.cast::<Element>().map(|log| {
+                EventListener::new(&log.clone(), "scroll", move |_| {
+                    is_up.set(log.scroll_top() < -NEAR);
+                })
             });
-            move || drop(listeners)
-        });
-    }
-    let (log, machine, blocks) = (log.clone(), machine.clone(), view.blocks.len());
-    let setter = whole.setter();
-    use_effect_with((machine, view.revision, *whole), move |(machine, _, whole)| {
-        let Some(log) = log.cast::<Element>() else { return };
-        let mut seen = seen.borrow_mut();
-        if seen.blocks != blocks || seen.machine != *machine {
-            (seen.up, seen.search) = (false, false);
+            let keys = EventListener::new(&gloo::utils::document(), "keydown", move |event| {
+                if event.dyn_ref::<KeyboardEvent>().is_some_and(dom::searches) {
+                    searches.set(true);
+                }
+            });
+            move || drop((scrolls, keys))
         }
-        if seen.up && *whole && !seen.whole {
-            // Now more stands above it.
-            log.set_scroll_top(log.scroll_height() - seen.under);
-        }
-        seen.follow(&log);
-        (seen.machine, seen.blocks, seen.whole) = (machine.clone(), blocks, *whole);
-        let is_up = seen.up;
-        drop(seen);
-        setter.set(is_up);
     });
-    *whole
+    let to_end = {
+        let (log, is_up, searches) = (log.clone(), is_up.setter(), searches.setter());
+        Callback::from(move |()| {
+            log.cast::<Element>().iter().for_each(|log| log.set_scroll_top(0));
+            is_up.set(false);
+            searches.set(false);
+        })
+    };
+    use_place_kept(log, view.revision, is_away);
+    use_effect_with((machine.clone(), view.blocks.last().map(|block| block.id)), {
+        let to_end = to_end.clone();
+        move |_| to_end.emit(())
+    });
+    (is_away, to_end.reform(|_| dom::focus_prompt()))
+}
+
+/// Rows that come below a reader who has gone up do not move the rows that are being read.
+#[hook]
+fn use_place_kept(log: &NodeRef, revision: u64, is_away: bool) {
+    let (log, height) = (log.clone(), use_mut_ref(|| None));
+    use_effect_with((revision, is_away), move |_| {
+        // Measuring makes the browser lay the page out, which a reader at the end can do without.
+        let log = log.cast::<Element>().filter(|_| is_away);
+        let now = log.as_ref().map(Element::scroll_height);
+        if let (Some(log), Some(now), Some(before)) = (log, now, height.replace(now))
+            && log.scroll_top() < -NEAR
+        {
+            log.set_scroll_top(log.scroll_top() - (now - before));
+        }
+    });
 }

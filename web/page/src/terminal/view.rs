@@ -8,7 +8,7 @@ use super::sight::use_end_in_sight;
 use crate::picture::pointed::block_of;
 use crate::platform::dom;
 use crate::shared::Intent;
-use crate::widgets::{icon, machine_class, machine_icon, prose, send, use_size, yes};
+use crate::widgets::{machine_class, machine_icon, prose, send, use_size, yes};
 use lesson::coaching::file_error::FileError;
 use locale::{Tongue, say, text};
 use share::Rc;
@@ -48,7 +48,7 @@ pub(crate) fn Terminal(props: &Props) -> Html {
             dispatch.emit(Action::Size(columns, rows));
         }
     });
-    let whole = use_end_in_sight(&log, &props.machine, view);
+    let (whole, to_end) = use_end_in_sight(&log, &props.machine, view);
     // More than fits: the log takes all the room there is, and its height need not follow from what
     // is in it, which takes long to lay out.
     let full = view.rows > 0 && fitting(view, view.rows as usize) < view.blocks.len();
@@ -69,12 +69,17 @@ pub(crate) fn Terminal(props: &Props) -> Html {
                 aria-label={say!(tongue => "page.output-of", machine = props.machine)}
                 onmouseover={props.dispatch.reform(|event| point(row(&event)))}
                 onmouseleave={send(&props.dispatch, point(String::new()))}>
-                <span class="probe" aria-hidden="true">{ "0000000000" }</span>
-                if view.dropped > 0 {
-                    <div class="row d">{ text!(tongue => "page.commands-dropped") }</div>
-                }
-                { rows }
-                if view.screen.is_none() { { above(props) } }
+                // The log is laid out from its end, so its first child is the lowest.
+                <button type="button" class="way to-end" data-to-end="" hidden={!whole}
+                    aria-label={text!(tongue => "page.to-end")} onclick={to_end} />
+                <div class="rows">
+                    <span class="probe" aria-hidden="true">{ "0000000000" }</span>
+                    if view.dropped > 0 {
+                        <div class="row d">{ text!(tongue => "page.commands-dropped") }</div>
+                    }
+                    { rows }
+                    if view.screen.is_none() { { above(props) } }
+                </div>
             </div>
             <Prompt {tongue} machine={props.machine.clone()} view={view.clone()}
                 active={props.active}
@@ -260,11 +265,6 @@ fn above(props: &Props) -> Html {
 /// The icon of a running command beside a tab's name.
 pub(crate) fn busy_mark(tongue: Tongue) -> Html {
     html! { <span class="busy" role="img" aria-label={text!(tongue => "page.busy")}></span> }
-}
-
-/// The plus of `+ instance`.
-pub(crate) fn plus() -> Html {
-    icon("plus", 12)
 }
 
 const fn point(words: String) -> Action {

@@ -79,6 +79,11 @@ impl State {
         set(&mut self.speed, speed)
     }
 
+    /// Real milliseconds have gone by in one piece, because nothing moved on the page.
+    pub(crate) fn rested(&self, ms: u32) -> Vec<Effect> {
+        Vec::from_iter((!self.paused).then_some(Effect::Desk(Order::Auto(ms))))
+    }
+
     /// Real milliseconds have gone by.
     pub(crate) fn tick(&self, shared: &Shared, ms: u32) -> Vec<Effect> {
         if self.paused {

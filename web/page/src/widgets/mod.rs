@@ -5,7 +5,7 @@ pub(crate) mod student;
 pub(crate) mod text_editor;
 
 use crate::platform::dom;
-use crate::shared::{Aim, Intent};
+use crate::shared::{Aim, Intent, Place, Screen};
 use js_sys::Array;
 use lesson::Diagnostic;
 use locale::{Tongue, text};
@@ -149,6 +149,20 @@ pub(crate) fn clock(seconds: u64) -> String {
     [two(seconds / 3600), two(seconds / 60 % 60), two(seconds % 60)].join(":")
 }
 
+/// A link to the course's home that looks like a button.
+pub(crate) fn to_home(tongue: Tongue) -> Html {
+    html! {
+        <a class="btn" href={Place::Screen(Screen::Home).address()}>
+            { text!(tongue => "page.home.all") }</a>
+    }
+}
+
+/// What Safari does to work that is not downloaded. `web/shelf.js` says where it holds, and the
+/// style sheet shows it there.
+pub(crate) fn seven_days(tongue: Tongue) -> Html {
+    html! { <p class="note w seven-days">{ text!(tongue => "page.seven-days") }</p> }
+}
+
 /// The click that draws a night on call.
 pub(crate) fn draw_night(dispatch: &Callback<Intent>) -> Callback<MouseEvent> {
     dispatch.reform(|_| Intent::DrawNight(crate::platform::random()))
@@ -160,34 +174,6 @@ fn chosen(field: &HtmlInputElement) -> Vec<JsValue> {
     // The same file may be chosen again after it was edited.
     field.set_value("");
     files.unwrap_or_default()
-}
-
-/// A button for each language that the page holds.
-pub(crate) fn languages(
-    spoken: Tongue,
-    dispatch: &Callback<Intent>,
-    label: fn(Tongue) -> String,
-) -> Html {
-    let button = |tongue: &Tongue| {
-        html! {
-            <button type="button" aria-pressed={yes(spoken == *tongue)} lang={tongue.tag()}
-                onclick={send(dispatch, Intent::Language(*tongue))}>
-                { label(*tongue) }</button>
-        }
-    };
-    // A one-file edition may hold a single language.
-    let offered = dom::root("data-languages").unwrap_or_default();
-    let is_offered = |tongue: &&Tongue| offered.split(' ').any(|tag| tag == tongue.tag());
-    Tongue::ALL.iter().filter(is_offered).map(button).collect()
-}
-
-/// Like [`languages`], by their names, for a screen whose bar has no room for them.
-pub(crate) fn narrow_languages(tongue: Tongue, dispatch: &Callback<Intent>) -> Html {
-    html! {
-        <div class="seg narrow" role="group" aria-label={text!(tongue => "page.language")}>
-            { languages(tongue, dispatch, |tongue| tongue.name().to_owned()) }
-        </div>
-    }
 }
 
 /// Text or lesson: two ways to see what is written.

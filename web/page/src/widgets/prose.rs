@@ -46,14 +46,57 @@ fn block(context: &Context, block: &Block) -> Html {
         Block::Fence { info, text, .. } if info == "open" => {
             text.lines().filter_map(Opened::of).map(|it| opener(context, it)).collect()
         }
-        Block::Fence { text, .. } => {
-            html! { <pre tabindex="0"><code>{ text.trim_end() }</code></pre> }
-        }
+        Block::Fence { text, .. } => html! {
+            <Snippet tongue={context.tongue} text={text.trim_end().to_owned()} />
+        },
         Block::Table(head, rows) => table(head, rows),
         Block::Rule => html! { <hr /> },
         Block::Details { summary, body, .. } => html! {
             <details><summary>{ summary }</summary>{ blocks(context, body) }</details>
         },
+    }
+}
+
+/// Lines of a file or of an answer. One that is too long goes on below, behind its own indentation.
+fn listing(text: &str) -> Html {
+    let line = |line: &str| {
+        let indentation = line.len() - line.trim_start_matches(' ').len();
+        html! { <span style={format!("--hang:{}ch", indentation + 2)}>{ line }</span> }
+    };
+    html! { <pre><code>{ for text.split_inclusive('\n').map(line) }</code></pre> }
+}
+
+#[derive(Properties, PartialEq)]
+struct SnippetProps {
+    tongue: Tongue,
+    text: AttrValue,
+}
+
+/// Lines to be copied. The learner chooses where they go, and how far they are indented there.
+#[component]
+fn Snippet(SnippetProps { tongue, text }: &SnippetProps) -> Html {
+    let is_copied = use_state(|| false);
+    let copy = {
+        let (text, is_copied) = (text.clone(), is_copied.clone());
+        move |_: MouseEvent| {
+            dom::copy(&text);
+            is_copied.set(true);
+        }
+    };
+    let forget = {
+        let is_copied = is_copied.clone();
+        move |_: FocusEvent| is_copied.set(false)
+    };
+    html! {
+        <div class="snippet">
+            <button type="button" class="btn s q" title={text!(*tongue => "page.copy-snippet")}
+                data-copy="" aria-live="polite" onclick={copy} onblur={forget}>
+                { match *is_copied {
+                    true => text!(*tongue => "page.copied"),
+                    false => text!(*tongue => "page.copy"),
+                } }</button>
+            { listing(text) }
+        </div>
     }
 }
 
@@ -112,10 +155,17 @@ fn Gloss(term: &Term) -> Html {
         let is_open = is_open.clone();
         move |_: MouseEvent| is_open.set(!*is_open)
     };
+    let press = |key: KeyboardEvent| {
+        if matches!(key.key().as_str(), "Enter" | " ") {
+            key.prevent_default();
+            key.target_unchecked_into::<web_sys::HtmlElement>().click();
+        }
+    };
     html! {
         <>
-            <button type="button" class="gloss" aria-expanded={super::yes(*is_open)}
-                onclick={toggle}>{ inlines(&term.words) }</button>
+            // A line may break between a `button` and the full stop behind it.
+            <span role="button" tabindex="0" class="gloss" aria-expanded={super::yes(*is_open)}
+                onclick={toggle} onkeydown={press}>{ inlines(&term.words) }</span>
             if *is_open {
                 <span class="meaning" role="note">
                     { "(" }{ sentence(term.meaning.trim_end_matches('.')) }{ ")" }</span>
@@ -159,9 +209,14 @@ fn opener(context: &Context, opened: Opened<'_>) -> Html {
             ("web", label, Intent::Browse(Browse::Open(address.to_owned())))
         }
     };
+    // Someone without a mouse needs the cursor in the file. A finger would get a keyboard with it.
+    let onclick = context.dispatch.reform(move |click: MouseEvent| {
+        let (Intent::OpenFile(at, _), 0) = (&action, click.detail()) else { return action.clone() };
+        Intent::OpenFile(at.clone(), Some(1))
+    });
     html! {
         <p><button type="button" class="btn opens" data-opens={sign} disabled={context.held}
-            onclick={send(&context.dispatch, action)}>
+            {onclick}>
             { icon(sign, 14) }{ label }
             if context.held { <small>{ text!(context.tongue => "page.guess-first") }</small> }
         </button></p>
@@ -185,7 +240,7 @@ fn console(context: &Context, text: &str) -> Html {
     html! { <>{ for commands(text).into_iter().map(|(machine, line, output)| html! {
         <>
             { command(context, &machine, &line) }
-            if !output.is_empty() { <pre tabindex="0"><code>{ output }</code></pre> }
+            if !output.is_empty() { { listing(&output) } }
         </>
     }) }</> }
 }

@@ -47,6 +47,7 @@ pub(crate) fn all_works(tongue: Tongue, student: &Student, dispatch: &Callback<I
         <form class="all" data-all-works=""
             onsubmit={on_student(dispatch, |student| Intent::Share(Form::All(student)))}>
             <p class="c-2">{ text!(tongue => "page.all-note") }</p>
+            { super::seven_days(tongue) }
             <StudentFields {tongue} student={student.clone()} />
             <div class="line"><button type="submit" class="btn s">
                 { text!(tongue => "page.all-download") }</button></div>

@@ -126,6 +126,9 @@ fn main() -> Result<()> {
         "200 ms",
     );
     drop(endless);
+    for view in ["visita-guiada.html", "?tela=curso", "projeto-final.html"] {
+        println!("{:<44} {:>7.1} % of a processor", format!("idle in {view}"), idle(view)?);
+    }
 
     let journey = Journey::start()?;
     journey.goto("?cluster=3 managers, 6 workers")?;
@@ -163,6 +166,24 @@ fn main() -> Result<()> {
     journey.click("[data-past-notice] [data-do]")?;
     say("undo", &figures(&journey, UNTIL_SHOWN, &json!(["[data-undo]"]))?, "");
     Ok(())
+}
+
+/// The percent of a processor that an idle page's process takes, with its worker.
+fn idle(view: &str) -> Result<f64> {
+    let journey = Journey::start()?;
+    journey.goto(view)?;
+    journey.wait_until("document.querySelector('[data-offline] [data-simulator=here]')")?;
+    journey.devtools("Performance.enable", &json!({}))?;
+    let after = |seconds: u32| -> Result<f64> {
+        let wait = "return new Promise((done) => setTimeout(done, arguments[0] * 1000))";
+        journey.script(wait, &json!([seconds]))?;
+        let all = journey.devtools("Performance.getMetrics", &json!({}))?;
+        let mut metrics = all["metrics"].as_array().into_iter().flatten();
+        let time = metrics.find(|it| it["name"] == "ProcessTime");
+        time.and_then(|it| it["value"].as_f64()).context("no ProcessTime")
+    };
+    let before = after(15)?;
+    Ok((after(20)? - before) / 20.0 * 100.0)
 }
 
 /// The page, opened seven times by a browser that has nothing of it.

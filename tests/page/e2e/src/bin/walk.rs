@@ -130,7 +130,7 @@ fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<(
         journey.script(PRESS, &json!(["[data-solution-button]"]))?;
         journey.wait_until("!!document.querySelector('[data-show-me]')")?;
         journey.script(PRESS, &json!(["[data-show-me]"]))?;
-        let passed = "document.querySelector('[data-showing=false] [data-continue]')";
+        let passed = "document.querySelector('[data-showing=false] + .coach [data-continue]')";
         journey.wait_until(passed).with_context(|| format!("step {}", step + 1))?;
         journey.script(PRESS, &json!([".speed button"]))?;
         read += journey.script(READ, &json!([]))?.as_str().context("no text")?;
@@ -143,7 +143,7 @@ fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<(
             let bytes: Vec<u8> = serde_json::from_value(journey.script(MAP, &json!([]))?)?;
             fs::write(folder.join(format!("slides/{slide}.png")), bytes)?;
         }
-        journey.click(".lesson [data-continue]")?;
+        journey.click("[data-continue]")?;
         // The next step's buttons come with the simulator's answer.
         journey.wait_until("!document.querySelector('[data-continue]')")?;
     }

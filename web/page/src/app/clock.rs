@@ -1,0 +1,63 @@
+//! When the page gives the simulator more time: for each picture while something moves, and twice
+//! a second while nothing does. A hidden page draws no picture, so its time stands still.
+
+use crate::platform::dom;
+use crate::shared::{Mode, Speed};
+use crate::state::{Action, State};
+use gloo::render::{AnimationFrame, request_animation_frame};
+use gloo::timers::callback::Timeout;
+use std::cell::Cell;
+use std::rc::Rc;
+use yew::Callback;
+
+/// The page rests when nothing has stirred for so many milliseconds.
+const QUIET_MS: f64 = 1000.0;
+
+/// The length of one rest.
+const REST_MS: u32 = 500;
+
+#[derive(Default)]
+pub(super) struct Clock {
+    /// The requests for the next tick. Dropping one cancels it.
+    picture: Rc<Cell<Option<AnimationFrame>>>,
+    rest: Option<Timeout>,
+    wound_ms: f64,
+    stirred_ms: f64,
+}
+
+impl Clock {
+    /// Something has happened that a person did or can see. A rest ends at once.
+    pub(super) fn stir(&mut self, dispatch: &Callback<Action>) {
+        self.stirred_ms = dom::milliseconds();
+        if self.rest.is_some() {
+            self.wound_ms = self.stirred_ms;
+            self.wind(dispatch);
+        }
+    }
+
+    /// Asks for the next tick.
+    pub(super) fn wind(&mut self, dispatch: &Callback<Action>) {
+        let now = dom::milliseconds();
+        let passed = now - std::mem::replace(&mut self.wound_ms, now);
+        let (picture, dispatch) = (self.picture.clone(), dispatch.clone());
+        let with_next_picture = move |action: Action| {
+            picture.set(Some(request_animation_frame(move |_| dispatch.emit(action))));
+        };
+        self.rest = if now - self.stirred_ms > QUIET_MS {
+            Some(Timeout::new(REST_MS, move || with_next_picture(Action::Rested(REST_MS))))
+        } else {
+            with_next_picture(Action::Tick(passed.clamp(0.0, 10_000.0) as u32));
+            None
+        };
+    }
+}
+
+/// Whether something on the page needs time to go by smoothly, though nothing may change for a
+/// while.
+pub(super) fn is_lively(State { shared, time, .. }: &State) -> bool {
+    let frame = &shared.frame;
+    let runs = frame.terminals.iter().any(|(_, view)| view.busy && !view.edits());
+    let waits = frame.lesson.as_ref().is_some_and(|it| it.showing || !it.due.is_empty());
+    let is_watched = time.speed != Speed::Auto || shared.mode == Mode::Raft;
+    frame.playing.is_some() || !time.paused && (runs || waits || is_watched)
+}

@@ -1,0 +1,74 @@
+//! The address and the title follow what the page shows, and the page follows links, Back and
+//! Forward.
+
+use crate::platform::dom::{self, Part};
+use crate::platform::{frame, location};
+use crate::shared::Place;
+use crate::state::Action;
+use gloo::events::EventListener;
+use gloo::utils::{document, window};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, MouseEvent};
+use yew::Callback;
+
+/// The page's part in the browser's history.
+pub(super) struct History {
+    /// The place that the address was made for.
+    named: Option<Place>,
+    /// That place may still turn out to be another one, which then takes its entry.
+    is_unsettled: bool,
+    title: Option<String>,
+    _moves: EventListener,
+}
+
+impl History {
+    pub(super) fn new(dispatch: Callback<Action>) -> Self {
+        let moves = EventListener::new(&window(), "popstate", move |_| {
+            let address = location::whole();
+            // `web/boot.js` loads the page anew for a link that was put behind the address.
+            let Some(place) = Place::of(&address).filter(|_| !address.contains('#')) else {
+                return;
+            };
+            let left_at = window().history().and_then(|it| it.state()).ok();
+            dispatch.emit(Action::Go(place));
+            if let Some(top) = left_at.and_then(|state| state.as_f64()) {
+                dispatch.emit(Action::Reveal(Part::Scrolled(top as i32)));
+            }
+        });
+        Self { named: None, is_unsettled: true, title: None, _moves: moves }
+    }
+
+    /// Lets the address name a place, which `is_coming` or is there. A lab in a course's frame
+    /// keeps the address that the course gave it.
+    pub(super) fn name(&mut self, place: Place, is_coming: bool) {
+        let was_unsettled = std::mem::replace(&mut self.is_unsettled, is_coming);
+        if self.named.as_ref() == Some(&place) || frame::is_held() {
+            return;
+        }
+        let (now, address) = (location::whole(), place.address());
+        // After Back or Forward the address has moved first.
+        if was_unsettled || Place::of(&now) != self.named {
+            location::replace(&address, &JsValue::NULL);
+        } else {
+            let screen = document().query_selector(".screen").ok().flatten();
+            location::replace(&now, &screen.map(|screen| screen.scroll_top()).into());
+            location::push(&address);
+        }
+        (self.named, self.title) = (Some(place), None);
+    }
+
+    pub(super) fn entitle(&mut self, title: String) {
+        if self.title.as_ref() != Some(&title) {
+            dom::set_title(self.title.insert(title));
+        }
+    }
+}
+
+/// The place that a click leads to inside the page. A click that asks for another tab, and a link
+/// to elsewhere, are left to the browser.
+pub(super) fn followed(click: &MouseEvent) -> Option<Place> {
+    let is_plain = !(click.ctrl_key() || click.meta_key() || click.shift_key() || click.alt_key());
+    let target: Element = click.target()?.dyn_into().ok()?;
+    let link = target.closest("a:not([target])").ok()?.filter(|_| is_plain)?;
+    Place::of(&link.get_attribute("href")?).inspect(|_| click.prevent_default())
+}

@@ -1,0 +1,68 @@
+//! The one menu for what a lesson does not show: its tools, the language and the theme.
+
+use super::Props;
+use crate::platform::dom;
+use crate::shared::{Intent, Mode, Screen, Tool};
+use crate::state::Action;
+use crate::widgets::{icon, send, yes};
+use locale::{Tongue, text};
+use yew::prelude::*;
+
+/// The menu. An item's class says on which screens the style sheet shows it.
+pub(super) fn menu(props: &Props) -> Html {
+    let tongue = props.tongue;
+    let item = |class: &'static str, name: &'static str, label: &'static str, action: Action| {
+        html! {
+            <button type="button" class={["item ", class].concat()} data-item={name}
+                onclick={send(&props.dispatch, action)}>{ icon(name, 14) }{ label }</button>
+        }
+    };
+    let tool =
+        |class, name, label, tool| item(class, name, label, Action::Page(Intent::Tool(tool)));
+    let view = |name, label, mode| tool("of-map", name, label, Tool::View(mode));
+    html! {
+        <div class="pop menu more">
+            if props.screen == Screen::Lab {
+                { view("file", text!(tongue => "page.files"), Mode::Files) }
+                { view("web", text!(tongue => "page.browser"), Mode::Browser) }
+                { view("table", text!(tongue => "page.table"), Mode::Table) }
+                { view("star", "Raft", Mode::Raft) }
+                { tool("of-map wide", "bolt", text!(tongue => "page.faults"), Tool::Faults) }
+                { tool("of-map wide", "legend", text!(tongue => "page.legend"), Tool::Legend) }
+                { tool("", "plus", text!(tongue => "page.more.add-machine"), Tool::AddMachine) }
+                { tool("", "tool", text!(tongue => "page.more.models"), Tool::Models) }
+                { tool("", "clock", text!(tongue => "page.show-time"), Tool::Clock) }
+                if !props.held {
+                    { tool("wide", "screen", text!(tongue => "page.projector"), Tool::Projector) }
+                }
+                if props.undo {
+                    { item("narrow", "undo", text!(tongue => "page.undo"),
+                        Action::Page(Intent::Undo(1))) }
+                }
+                if props.redo {
+                    { item("narrow", "redo", text!(tongue => "page.redo"), Action::Redo) }
+                }
+                <hr />
+            }
+            { item("", "theme", text!(tongue => "page.theme"), Action::ToggleTheme) }
+            { languages(props) }
+        </div>
+    }
+}
+
+/// A button for each language that the page holds. A one-file edition may hold a single one.
+fn languages(props: &Props) -> Html {
+    let button = |tongue: &Tongue| {
+        html! {
+            <button type="button" aria-pressed={yes(props.tongue == *tongue)} lang={tongue.tag()}
+                onclick={send(&props.dispatch, Action::Page(Intent::Language(*tongue)))}>
+                { tongue.name() }</button>
+        }
+    };
+    let offered = dom::root("data-languages").unwrap_or_default();
+    let is_offered = |tongue: &&Tongue| offered.split(' ').any(|tag| tag == tongue.tag());
+    html! {
+        <div class="seg" role="group" aria-label={text!(props.tongue => "page.language")}>
+            { for Tongue::ALL.iter().filter(is_offered).map(button) }</div>
+    }
+}

@@ -1,0 +1,85 @@
+//! The views that have an address.
+//!
+//! One of our lessons is `NAME.html`, so that a real page can stand there. Every other view is a
+//! query behind the page's own address, which needs nothing of a host.
+
+use super::Screen;
+use crate::lessons::{self, own_course};
+use crate::platform::location;
+use crate::storage::Slot;
+
+/// Where a link leads, and where Back returns to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Place {
+    Lab(Slot),
+    /// The free lab that was open last.
+    FreeLab,
+    Screen(Screen),
+}
+
+/// The places with a query of their own.
+const QUERIES: [(&str, Place); 7] = [
+    ("lab=livre", Place::FreeLab),
+    ("stack=", Place::Screen(Screen::Rehearsal)),
+    ("tela=curso", Place::Screen(Screen::Home)),
+    ("tela=professores", Place::Screen(Screen::Teachers)),
+    ("tela=turma", Place::Screen(Screen::Class)),
+    ("tela=montar-curso", Place::Screen(Screen::Builder)),
+    ("tela=certificado", Place::Screen(Screen::Certificate)),
+];
+
+impl Place {
+    /// The learner's own work in a lesson, which is named with or without `.md`.
+    pub(crate) fn lesson(name: &str) -> Self {
+        Self::Lab(Slot::from_key(&[name.trim_end_matches(".md"), ".md"].concat()))
+    }
+
+    pub(crate) fn address(&self) -> String {
+        let base = location::base();
+        let query = |key: &str, value: &str| {
+            let value = String::from(js_sys::encode_uri_component(value));
+            [&base, key, &value.replace("%20", "+").replace("%2C", ",")].concat()
+        };
+        match self {
+            Self::Lab(Slot::Lesson(file)) if lessons::find(file).is_some() => {
+                let name = file.trim_end_matches(".md");
+                match has_page(file) {
+                    true => [location::folder_and_name(&base).0, name, ".html"].concat(),
+                    false => query("?licao=", name),
+                }
+            }
+            // Whoever gets this address gets the same machines.
+            Self::Lab(slot @ Slot::Linked(name)) if slot.is_shape() => query("?cluster=", name),
+            Self::Lab(slot) => query("?lab=", &slot.key()),
+            Self::FreeLab | Self::Screen(_) => {
+                let own = QUERIES.into_iter().find(|(_, place)| place == self);
+                [base.as_str(), "?", own.map_or("", |(query, _)| query)].concat()
+            }
+        }
+    }
+
+    /// The place of an address that [`Self::address`] has made. Other sites may have added to it.
+    pub(crate) fn of(address: &str) -> Option<Self> {
+        let of_part = |part: &str| {
+            let own = QUERIES.into_iter().find(|(query, _)| *query == part);
+            own.map(|(_, place)| place).or_else(|| match part.split_once('=')? {
+                ("licao", name) => Some(Self::lesson(name)),
+                ("cluster", shape) => Some(Self::Lab(Slot::Linked(shape.to_owned()))),
+                ("lab", key) => Some(Self::Lab(Slot::from_key(key))),
+                _ => None,
+            })
+        };
+        location::query(address)[1..].split('&').find_map(of_part).or_else(|| {
+            // Some hosts take `.html` off an address.
+            let name = location::folder_and_name(address).1.trim_end_matches(".html");
+            let is_page = location::has_lesson_pages() && lessons::known(&[name, ".md"].concat());
+            is_page.then(|| Self::lesson(name))
+        })
+    }
+}
+
+/// A translation's name and a former name have no page, and a teacher's copy of the site has none.
+fn has_page(file: &str) -> bool {
+    let is_todays = lessons::find(file).is_some_and(|lesson| lesson.file == file);
+    is_todays && own_course::get().is_none() && location::has_lesson_pages()
+}
