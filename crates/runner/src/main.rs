@@ -88,6 +88,13 @@ fn main() -> ExitCode {
     asked.unwrap_or_else(system_language).choose();
     let cli = Cli::from_arg_matches(&described().get_matches());
     let cli = cli.unwrap_or_else(|error| error.exit());
+    if let (None, Ok(tag)) = (cli.lang, env::var("ENXAME_LANG"))
+        && let (false, Err(why)) = (tag.is_empty(), language(&tag))
+    {
+        // Scripts that set it have always gone on, so this is no error.
+        let warning = say!("enxame.error.language-ignored", tag, why);
+        let _ = writeln!(std::io::stderr(), "enxame: {warning}");
+    }
     // Spreadsheets and scripts read these tables, and must find the same columns on any computer.
     if matches!(&cli.command, Command::Teach(teach) if teach.writes_table()) {
         cli.lang.or(asked).unwrap_or_default().choose();

@@ -35,6 +35,20 @@ fn enxame(folder: &Path, line: &str) -> String {
 }
 
 #[test]
+fn an_unknown_language_in_the_environment_is_said_and_changes_nothing_else() {
+    let run = |tag: &str| {
+        let mut program = Command::new(env!("CARGO_BIN_EXE_enxame"));
+        program.env("ENXAME_LANG", tag).env("LANGUAGE", "en_US").arg("reference");
+        let ended = program.output().unwrap();
+        (ended.status.code(), ended.stdout, String::from_utf8(ended.stderr).unwrap())
+    };
+    let (known, unknown) = (run("en"), run("fr"));
+    assert_eq!((known.0, known.2.as_str()), (Some(0), ""));
+    assert!(unknown.2.contains("ENXAME_LANG=fr was ignored"), "{}", unknown.2);
+    assert!((unknown.0, unknown.1) == (known.0, known.1));
+}
+
+#[test]
 fn every_passage_of_the_course_is_translated_and_none_is_stale() {
     let is_original = |name: &str| name.matches(['.', '/']).count() == 1 && name != "README.md";
     let mut wrong = Vec::new();
