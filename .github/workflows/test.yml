@@ -38,6 +38,8 @@ jobs:
             ${{ runner.os }}-
       # The cache holds an earlier commit's page, and no file of that one may be published.
       - run: rm -rf target/page
+      - if: contains(inputs.arguments, '--all')
+        run: sudo apt-get update -qq && sudo apt-get install -qq -y webkit2gtk-driver xvfb
       - run: .ci/run ${{ inputs.arguments }}
         id: test
         # Shorter than the job's limit, so that there is time to save the cache.

@@ -1,4 +1,4 @@
-//! Chromium and its driver, for the tests that only a browser can run.
+//! Browsers and their drivers, for the tests that only a browser can run.
 //!
 //! Found ones are used. On Debian and Ubuntu, as root, the system's packages are installed;
 //! elsewhere one line says what a person has to install.
@@ -7,7 +7,7 @@ use std::env;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail};
 
 use crate::common::{find, run, say};
 
@@ -24,20 +24,8 @@ pub(crate) struct Browser {
 /// Finds or installs them.
 pub(crate) fn ensure() -> Result<Browser> {
     let packages = ["chromium", "chromium-driver", "firefox-esr"];
-    if found().is_none() && find("apt-get").is_some() && is_root() {
-        say("installing two browsers: the tests drive real ones; about two minutes");
-        let apt = |args: &[&str]| {
-            let mut command = Command::new("apt-get");
-            command.args(args).env("DEBIAN_FRONTEND", "noninteractive");
-            // dpkg would tell of forty packages; what goes wrong comes on stderr.
-            run(command.stdout(Stdio::null()))
-        };
-        let install =
-            [&["install", "-qq", "-y", "--no-install-recommends"], &packages[..]].concat();
-        if apt(&install).is_err() {
-            apt(&["update", "-qq"])?;
-            apt(&install)?;
-        }
+    if found().is_none() {
+        install("two browsers", &packages)?;
     }
     match found() {
         Some(browser) => Ok(browser),
@@ -47,6 +35,34 @@ pub(crate) fn ensure() -> Result<Browser> {
             packages.join(" ")
         ),
     }
+}
+
+/// Finds or installs WebKit's driver, and the screen that its browser needs.
+pub(crate) fn webkit() -> Result<PathBuf> {
+    let packages = ["webkit2gtk-driver", "xvfb"];
+    let found = || find("Xvfb").and_then(|_| find("WebKitWebDriver"));
+    if found().is_none() {
+        install("WebKit", &packages)?;
+    }
+    found().with_context(|| {
+        format!("these tests need WebKit (Debian: `sudo apt-get install {}`)", packages.join(" "))
+    })
+}
+
+/// Installs the system's packages, where that is possible.
+fn install(what: &str, packages: &[&str]) -> Result<()> {
+    if find("apt-get").is_none() || !is_root() {
+        return Ok(());
+    }
+    say(&format!("installing {what} for the tests; about two minutes"));
+    let apt = |args: &[&str]| {
+        let mut command = Command::new("apt-get");
+        command.args(args).env("DEBIAN_FRONTEND", "noninteractive");
+        // dpkg would tell of forty packages; what goes wrong comes on stderr.
+        run(command.stdout(Stdio::null()))
+    };
+    let install = [&["install", "-qq", "-y", "--no-install-recommends"], packages].concat();
+    apt(&install).or_else(|_| apt(&["update", "-qq"]).and_then(|()| apt(&install)))
 }
 
 fn found() -> Option<Browser> {

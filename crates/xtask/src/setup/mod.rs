@@ -16,7 +16,7 @@ use std::path::PathBuf;
 
 use anyhow::{Result, bail};
 
-pub(crate) use browser::{Browser, ensure as browser};
+pub(crate) use browser::{Browser, ensure as browser, webkit};
 pub(crate) use mkdocs::ensure as python;
 pub(crate) use sysroot::SMALL;
 

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Result, ensure};
+use sweep::Tier;
 
 use super::Run;
 use super::programs::JOURNEYS;
@@ -17,13 +18,28 @@ use crate::{one_file, page, setup};
 const IN_FIREFOX: [&str; 6] =
     ["first_lesson::", "by_hand", "one_file", "the_work_travels", "undone", "nothing_of_a_served"];
 
+/// Journeys that `--all` makes in WebKit too: a first visit with typing, the editor, kept work, a
+/// link, Back, a served page, and no network.
+const IN_WEBKIT: [&str; 8] = [
+    "first_lesson::",
+    "deployed_by_mouse",
+    "edits_survive",
+    "the_work_travels",
+    "back_forward",
+    "nothing_of_a_served",
+    "without_network::",
+    "safari::",
+];
+
 /// The journeys of this run's sweep, in the published page.
 pub(super) fn all(run: &Run) -> Result<Done> {
     let listed = output(run.command(JOURNEYS)?.args(["--list", "--format=terse"]))?;
     let mut names: Vec<&str> = listed.lines().filter_map(|it| it.strip_suffix(": test")).collect();
     names.retain(|name| run.only.as_ref().is_none_or(|text| name.contains(text)));
-    let is_for_firefox = |name: &&str| IN_FIREFOX.iter().any(|text| name.contains(text));
-    let mut for_firefox: Vec<&str> = names.iter().copied().filter(is_for_firefox).collect();
+    let among = |texts: &[&str]| -> Vec<&str> {
+        names.iter().copied().filter(|name| texts.iter().any(|it| name.contains(it))).collect()
+    };
+    let (mut for_firefox, for_webkit) = (among(&IN_FIREFOX), among(&IN_WEBKIT));
     if run.only.is_none() {
         // A file of journeys is about one feature, and no feature is left out.
         let mut features = BTreeMap::<_, Vec<&str>>::new();
@@ -37,15 +53,20 @@ pub(super) fn all(run: &Run) -> Result<Done> {
     let page = page::scratch();
     let mut chromium = in_chromium(run, &page)?;
     chromium.env("ENXAME_AXE", setup::axe()?).env("ENXAME_PYTHON", setup::python()?);
-    let first = play(run, chromium.arg("--exact").args(names));
-    if for_firefox.is_empty() {
-        return Done::tested(first?);
+    let mut played = vec![play(run, chromium.arg("--exact").args(names))];
+    if !for_firefox.is_empty() {
+        say("and in Firefox");
+        let mut firefox = command(run, &page)?;
+        firefox.env("FIREFOX", setup::browser()?.firefox);
+        played.push(play(run, firefox.arg("--exact").args(for_firefox)));
     }
-    say("and in Firefox");
-    let mut firefox = command(run, &page)?;
-    firefox.env("FIREFOX", setup::browser()?.firefox);
-    let second = play(run, firefox.arg("--exact").args(for_firefox));
-    Done::tested(first? + second?)
+    if run.sweep.tier == Tier::All && !for_webkit.is_empty() {
+        say("and in WebKit");
+        let mut webkit = command(run, &page)?;
+        webkit.env("WEBKIT_DRIVER", setup::webkit()?);
+        played.push(play(run, webkit.arg("--exact").args(for_webkit)));
+    }
+    Done::tested(played.into_iter().sum::<Result<u64>>()?)
 }
 
 /// The first lesson alone, in a page that is quick to build again.
