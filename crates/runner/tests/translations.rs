@@ -38,7 +38,7 @@ fn enxame(folder: &Path, line: &str) -> String {
 fn an_unknown_language_in_the_environment_is_said_and_changes_nothing_else() {
     let run = |tag: &str| {
         let mut program = Command::new(env!("CARGO_BIN_EXE_enxame"));
-        program.env("ENXAME_LANG", tag).env("LANGUAGE", "en_US").arg("reference");
+        program.env("ENXAME_LANG", tag).env("LANGUAGE", "en_US").arg("coverage");
         let ended = program.output().unwrap();
         (ended.status.code(), ended.stdout, String::from_utf8(ended.stderr).unwrap())
     };
