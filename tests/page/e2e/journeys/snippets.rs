@@ -20,6 +20,7 @@ fn a_snippet_is_whole_is_copied_and_stands_beside_the_editor_on_a_phone() -> Res
     ensure!(journey.script(is_cut, &json!([]))? == false, "the snippet is cut off");
     journey.click("[data-opens=file]")?;
     see(&journey, "[data-painted] #file")?;
+    journey.screenshot("editor", 1366, 768)?;
 
     // What a phone's keyboard leaves of its screen.
     journey.viewport(390, 500)?;
@@ -30,5 +31,6 @@ fn a_snippet_is_whole_is_copied_and_stands_beside_the_editor_on_a_phone() -> Res
     journey.click("#file")?;
     journey.chord(&[CONTROL, 'v'])?;
     journey.wait_until(&format!("file.value === {}", json!(SNIPPET)))?;
+    journey.screenshot("phone-editor", 390, 500)?;
     in_view(&journey, ".draft")
 }

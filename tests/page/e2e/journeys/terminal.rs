@@ -66,6 +66,7 @@ fn a_phone_shows_the_leader_in_a_table() -> Result<()> {
     }
     let head = journey.text(".folded tr")?.trim().to_owned();
     ensure!(head.starts_with("HOSTNAME") && head.contains("MANAGER STATUS"), "{head}");
+    journey.screenshot("phone-table", 390, 844)?;
     journey.click("[data-fold]")?;
     journey.wait_for_text(".row.whole", "ENGINE VERSION")
 }
