@@ -7,7 +7,7 @@ use std::path::Path;
 use anyhow::{Result, ensure};
 
 use super::marks::marks;
-use super::{PART, named};
+use super::{PART, is_lesson_page, named};
 use crate::common::root;
 use crate::{offline, one_file};
 
@@ -45,7 +45,10 @@ fn differing(html: &str, built: &[String]) -> Vec<String> {
         Some(fingerprint) => name.replace(&format!("-{fingerprint}"), ""),
         None => name.clone(),
     };
-    let shared = |name: &String| !ONLY_OURS.contains(&name.as_str()) && !name.starts_with(PART);
+    // Trunk's page has no pages for its lessons, and names them by `?licao=`.
+    let shared = |name: &String| {
+        !ONLY_OURS.contains(&name.as_str()) && !name.starts_with(PART) && !is_lesson_page(name)
+    };
     let built: BTreeSet<String> = built.iter().map(plain).filter(shared).collect();
     built.symmetric_difference(&marked).cloned().collect()
 }
@@ -58,7 +61,8 @@ mod tests {
     fn a_folder_without_a_mark_and_a_mark_without_a_file_are_named() {
         let html = "<link data-trunk rel=\"css\" href=\"web/a.css\">\
             <link data-trunk rel=\"copy-file\" href=\"web/icon.svg\">";
-        let built = ["index.html", "a-0123456789abcdef.css", "sw.js", "lessons"].map(String::from);
+        let built = ["index.html", "a-0123456789abcdef.css", "sw.js", "jobs.html", "lessons"]
+            .map(String::from);
         assert_eq!(differing(html, &built), ["icon.svg", "lessons"]);
     }
 }
