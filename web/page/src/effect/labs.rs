@@ -109,6 +109,8 @@ impl Effects {
         for input in storage::unkept(slot) {
             self.link.give(Order::Input(input));
         }
+        // A lab may be opened again while this page still starts it, and that start is not frozen.
+        self.starting = None;
         if starting::never_ended(slot) {
             self.out.push(Action::Notice(Notice::NeverEnded { slot: slot.clone() }));
         } else {
