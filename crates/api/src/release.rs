@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// Which Docker answers in a lab. The swarm decides alike in both; flags and words differ.
+/// Which Docker answers in a lab. The swarm decides alike in all; flags and words differ.
 ///
 /// The default is the release of everything that names none, such as older lessons and works.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -15,14 +15,17 @@ pub enum Release {
     /// Client 29.5 with engine 28.5, Compose 5.5 and BuildKit.
     #[serde(rename = "29")]
     V29,
+    /// The same client with engine 29.7 as a fresh install has it, and the registries of its day.
+    #[serde(rename = "29.7")]
+    V29_7,
 }
 
 impl Release {
     /// All releases, oldest first.
-    pub const ALL: [Self; 2] = [Self::V20_10, Self::V29];
+    pub const ALL: [Self; 3] = [Self::V20_10, Self::V29, Self::V29_7];
 
     /// The release of new labs and new lessons.
-    pub const NEWEST: Self = Self::V29;
+    pub const NEWEST: Self = Self::V29_7;
 
     /// The name by which people choose the release.
     #[must_use]
@@ -30,6 +33,7 @@ impl Release {
         match self {
             Self::V20_10 => "20.10",
             Self::V29 => "29",
+            Self::V29_7 => "29.7",
         }
     }
 
@@ -39,12 +43,12 @@ impl Release {
         Self::ALL.into_iter().find(|release| release.name() == name)
     }
 
-    /// Chooses between the value of 20.10 and that of 29.
+    /// Chooses between the value of 20.10 and that of the later releases.
     #[must_use]
     pub fn pick<T>(self, v20_10: T, v29: T) -> T {
         match self {
             Self::V20_10 => v20_10,
-            Self::V29 => v29,
+            Self::V29 | Self::V29_7 => v29,
         }
     }
 
@@ -57,13 +61,21 @@ impl Release {
     /// The engine's version, as `docker node ls` prints it.
     #[must_use]
     pub fn engine(self) -> &'static str {
-        self.pick("20.10.24", "28.5.2")
+        match self {
+            Self::V20_10 => "20.10.24",
+            Self::V29 => "28.5.2",
+            Self::V29_7 => "29.7.2",
+        }
     }
 
     /// The version of the API that client and engine agree on.
     #[must_use]
     pub fn api(self) -> &'static str {
-        self.pick("1.41", "1.51")
+        match self {
+            Self::V20_10 => "1.41",
+            Self::V29 => "1.51",
+            Self::V29_7 => "1.54",
+        }
     }
 }
 

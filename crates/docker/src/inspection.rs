@@ -166,14 +166,14 @@ fn shown(release: Release, response: &Response, size: bool) -> Option<Found> {
         let json = inspect::service(service);
         return Some(match release {
             Release::V20_10 => (json, swarm::SERVICE),
-            Release::V29 => inspect_29::service(json),
+            Release::V29 | Release::V29_7 => inspect_29::service(json),
         });
     }
     if let Response::Task(task, networks) = response {
         let json = inspect::task(task, networks);
         return Some(match release {
             Release::V20_10 => (json, swarm::TASK),
-            Release::V29 => inspect_29::task(json),
+            Release::V29 | Release::V29_7 => inspect_29::task(json),
         });
     }
     if let Response::Node(node) = response {

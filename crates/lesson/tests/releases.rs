@@ -70,7 +70,7 @@ fn explained(desk: &mut Desk, line: &str) -> Option<String> {
 
 #[test]
 fn mistakes_are_explained_alike() {
-    let [mut old, mut new] = Release::ALL.map(|release| {
+    let [mut old, mut new] = [Release::V20_10, Release::NEWEST].map(|release| {
         let mut desk = ready_desk(&Head::free(1, (1, 1), release).free_lab(), 1);
         SETUP.into_iter().for_each(|line| assert_eq!(explained(&mut desk, line), None));
         desk

@@ -14,7 +14,7 @@ const SLOW_MS: u128 = 500;
 
 #[test]
 fn random_lines_end_with_a_status() {
-    let [older, newer] = api::Release::ALL.map(lines::desk_of);
+    let [older, newer] = [api::Release::V20_10, api::Release::NEWEST].map(lines::desk_of);
     let mut sum = lines::Report::default();
     let of_older = sweep::share(SEEDS).into_iter().chain(FAILED).map(|seed| (&older, seed));
     let of_newer = sweep::share(SEEDS.step_by(2)).into_iter().map(|seed| (&newer, seed));

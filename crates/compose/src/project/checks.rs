@@ -34,7 +34,7 @@ pub(super) fn service(
     service: &Service,
     program: Program,
 ) -> Result<(), String> {
-    let (Service { name, spec, .. }, of_5) = (service, project.release == V29);
+    let (Service { name, spec, .. }, of_5) = (service, project.release >= V29);
     let wrong = |standalone: String, plugin: String| {
         Err(program
             .pick(standalone, format!("service \"{name}\" {plugin}: invalid compose project")))

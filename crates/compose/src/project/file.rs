@@ -52,7 +52,7 @@ fn read(bytes: &[u8], name: &str, expander: &Expander) -> Result<(Dict, Vec<Stri
     let (program, release) = (expander.program, expander.release);
     let dialect = program.pick(Dialect::Python, release.pick(Dialect::Plugin, Dialect::Plugin5));
     yaml::read_tagged(bytes, dialect, name).map_err(|why| match why {
-        _ if program == Standalone || release == V29 => why,
+        _ if program == Standalone || release >= V29 => why,
         _ if bytes.trim_ascii().is_empty() => "empty compose file".into(),
         _ => why.behind(&format!("parsing {name}: ")),
     })
@@ -77,7 +77,7 @@ fn valid(
     if interpolate {
         expander.interpolate(&mut top)?;
     }
-    if release == V29 {
+    if release >= V29 {
         return Ok(strict::check(top, name)?);
     }
     if program == Plugin {
@@ -119,7 +119,7 @@ fn lengthen(top: &mut Dict, place: &Place<'_>, release: Release) -> Result<(), C
             match entry {
                 Value::Object(spec) if section == "services" => {
                     form::service(spec, place)?;
-                    if release == V29 {
+                    if release >= V29 {
                         form::tidy(spec, place);
                     }
                     ports += items(spec, "ports").count();

@@ -252,7 +252,7 @@ impl Project {
         warnings: &mut Vec<String>,
     ) -> Result<(), Complaint> {
         let release = self.release;
-        if release == V29
+        if release >= V29
             && sources.laid.iter().all(|file| file.top.keys().all(|key| key == "version"))
         {
             return Err("empty compose file".into());
@@ -277,7 +277,7 @@ impl Project {
             }
             for (key, value) in &file.top {
                 match (self.top.get_mut(key), value) {
-                    _ if key == "services" || (key.starts_with("x-") && release != V29) => {}
+                    _ if key == "services" || (key.starts_with("x-") && release < V29) => {}
                     (Some(Value::Object(old)), Value::Object(new)) => old.extend(new.clone()),
                     (Some(_), _) => {}
                     (None, value) => drop(self.top.insert(key.clone(), value.clone())),
@@ -327,7 +327,7 @@ impl Project {
             })?;
             self.services.push(Service::new(name, spec));
         }
-        if release == V29 {
+        if release >= V29 {
             self.drop_optional_needs();
         }
         for service in &self.services {
@@ -459,7 +459,7 @@ impl<'a> Walk<'a> {
         let trail = &self.trail;
         if trail.contains(&name) {
             return Err(match trail.last() {
-                _ if self.release == V29 => {
+                _ if self.release >= V29 => {
                     // The walk goes against the dependencies, and Compose begins at the first name.
                     let mut cycle: Vec<&str> =
                         trail.iter().copied().skip_while(|it| *it != name).collect();

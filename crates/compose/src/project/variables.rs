@@ -92,7 +92,7 @@ impl Expander {
     fn value(&mut self, name: &str, rule: &str, depth: usize) -> Result<String, Trouble> {
         let value = self.vars.get(name).filter(|value| !value.is_empty() || !rule.starts_with(':'));
         if rule.is_empty() {
-            let again = self.release == Release::V29 && self.unset.len() < MOST_ENTRIES;
+            let again = self.release >= Release::V29 && self.unset.len() < MOST_ENTRIES;
             if value.is_none() && (self.seen.insert(name.to_owned()) || again) {
                 self.unset.push(name.to_owned());
             }

@@ -17,7 +17,7 @@ pub(crate) fn validate(
     let Some(version) = (0..=latest(release)).find(|minor| format!("3.{minor}") == version) else {
         return Err(format!("unsupported Compose file version: {version}"));
     };
-    let checks_ports = release == Release::V29;
+    let checks_ports = release >= Release::V29;
     Outcome { version, checks_ports, errors: Vec::new(), score: 0 }.file(file).map(|()| version)
 }
 
@@ -31,7 +31,7 @@ pub(crate) fn version(file: &Map<String, Value>, release: Release) -> String {
     match (release, file.get("version").map(crate::value::go_text).as_deref()) {
         (Release::V20_10, None) => "1.0".to_owned(),
         (Release::V20_10, Some("3")) => "3.0".to_owned(),
-        (Release::V29, None | Some("" | "3")) => format!("3.{LATEST}"),
+        (Release::V29 | Release::V29_7, None | Some("" | "3")) => format!("3.{LATEST}"),
         (_, Some(text)) => text.to_owned(),
     }
 }

@@ -101,7 +101,7 @@ fn form(value: Value, form: Form, release: Release) -> Result<Value, Fault> {
         (Form::Labels, value) => Value::Object(short::mapping(value, "")),
         (Form::Build, Value::String(context)) => json!({"context": context}),
         (Form::Variables, value) => Value::Object(short::environment(value)),
-        (Form::Hosts, Value::Array(hosts)) if release == Release::V29 => {
+        (Form::Hosts, Value::Array(hosts)) if release >= Release::V29 => {
             list(hosts.iter().filter_map(|host| host_of_29(host.as_str()?)).collect())
         }
         (Form::Hosts, Value::Object(map)) => {
@@ -119,7 +119,7 @@ fn form(value: Value, form: Form, release: Release) -> Result<Value, Fault> {
             hosts.sort();
             return match release {
                 Release::V20_10 => Ok(list(hosts)),
-                Release::V29 => self::form(list(hosts), form, release),
+                Release::V29 | Release::V29_7 => self::form(list(hosts), form, release),
             };
         }
         (Form::Count, value) => count(&value)?,
@@ -210,7 +210,7 @@ fn service<H: Host>(service: &mut Dict, place: &Place<'_>, host: &mut H) -> Resu
             return Err(why.to_owned().into());
         }
         let drive = source.get(1..3).is_some_and(|rest| matches!(rest, ":/" | ":\\"));
-        if drive && place.release == Release::V29 {
+        if drive && place.release >= Release::V29 {
             continue;
         }
         let source = match (source.strip_prefix('~'), place.vars.get("HOME")) {
@@ -295,7 +295,7 @@ fn objects(
             } else if text(object, "driver").is_empty() {
                 let file = absolute(place.dir, file);
                 object.insert("file".to_owned(), file.into());
-            } else if !file.is_empty() && place.release == Release::V29 {
+            } else if !file.is_empty() && place.release >= Release::V29 {
                 return Err(format!(
                     "{kind} {name}: {kind}.driver and {kind}.file conflict; only use {kind}.driver"
                 )

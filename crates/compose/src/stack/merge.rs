@@ -43,7 +43,7 @@ const REPLACED: [&str; 7] = [
 ];
 
 fn service(old: &mut Dict, mut new: Dict, release: Release) {
-    for path in REPLACED.into_iter().filter(|_| release == Release::V29) {
+    for path in REPLACED.into_iter().filter(|_| release >= Release::V29) {
         let given = at(&mut new, path).filter(|value| value.is_number() || !is_empty(value));
         if let (Some(old), Some(new)) = (at(old, path), given) {
             *old = new.take();
@@ -54,7 +54,7 @@ fn service(old: &mut Dict, mut new: Dict, release: Release) {
     }
     for (name, key, since) in KEYED {
         // 29 takes a list as it is if the earlier file has none.
-        if release < since || (release == Release::V29 && !old.contains_key(name)) {
+        if release < since || (release >= Release::V29 && !old.contains_key(name)) {
             continue;
         }
         let mut list: Vec<Value> = Vec::new();

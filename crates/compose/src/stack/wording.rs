@@ -58,7 +58,7 @@ pub(super) fn report(release: Release, faults: &Faults) -> Result<(), Complaint>
             lines.sort();
             format!("{} error(s) decoding", lines.len())
         }
-        Release::V29 => {
+        Release::V29 | Release::V29_7 => {
             // A service's fields are decoded in the order of their names; so is the table of forms.
             lines.sort_by_key(|line| line.split(['.', '[', ' ']).next().map(str::to_lowercase));
             "decoding failed due to the following error(s)".to_owned()

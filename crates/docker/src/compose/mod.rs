@@ -92,7 +92,7 @@ impl Voice {
 
     /// Whether the plugin 5.5 speaks.
     fn is_5(self) -> bool {
-        self.release == V29
+        self.release >= V29
     }
 
     /// The status of a kind of failure: only the plugin 2.21 has its own for each.
@@ -295,7 +295,7 @@ fn carry_out(cx: &mut Cx<'_>, voice: Voice, line: &words::Line) -> Flow {
 
 /// The status and the last words of `docker-compose` when Ctrl+C ends it.
 pub(crate) fn aborted(env: &Env) -> (i32, String) {
-    if env.release == V29 {
+    if env.release >= V29 {
         return (130, String::new());
     }
     let progress = if env.stderr_tty { Progress::Terminal } else { Progress::Plain };

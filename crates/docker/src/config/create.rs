@@ -26,7 +26,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     let file = parsed.arg(1);
     let data = match cx.release() {
         Release::V20_10 => objects::content(cx, file, "read ")?,
-        Release::V29 => stored::data(cx, "config", file)?
+        Release::V29 | Release::V29_7 => stored::data(cx, "config", file)?
             .map_err(|why| format!("error reading content from {}: {why}", quote(file)))?,
     };
     let spec = ConfigSpec {

@@ -55,7 +55,7 @@ pub(crate) fn config(cx: &mut Cx<'_>, parsed: &Parsed, detach: bool) -> Flow<Con
     let mut host = host(release, parsed, bindings, mode)?;
     match release {
         Release::V20_10 => warn(cx, &host),
-        Release::V29 => spell_out(&cx.env.cwd, parsed, &mut host),
+        Release::V29 | Release::V29_7 => spell_out(&cx.env.cwd, parsed, &mut host),
     }
     Ok(ContainerConfig {
         image: parsed.arg(0).to_owned(),

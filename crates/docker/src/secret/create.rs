@@ -30,7 +30,9 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         return fail(wording::sentence(cx.release(), why));
     }
     let data = match (cx.release(), parsed.args.get(1)) {
-        (Release::V29, _) if driver.is_empty() => stored::data(cx, "secret", parsed.arg(1))??,
+        (Release::V29 | Release::V29_7, _) if driver.is_empty() => {
+            stored::data(cx, "secret", parsed.arg(1))??
+        }
         (_, Some(file)) => objects::content(cx, file, "")?,
         (_, None) => Vec::new(),
     };

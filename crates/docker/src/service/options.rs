@@ -250,7 +250,7 @@ pub(crate) fn mounts(cx: &Cx<'_>, parsed: &Parsed, flag: &str) -> Flow<Vec<Mount
     let mut mounts = Vec::new();
     for value in parsed.list(flag) {
         match parse::mount(cx.release(), &value) {
-            Ok(mount) if cx.release() == Release::V29 && mount.source.starts_with('.') => {
+            Ok(mount) if cx.release() >= Release::V29 && mount.source.starts_with('.') => {
                 mounts
                     .push(Mount { source: compose::absolute(&cx.env.cwd, &mount.source), ..mount });
             }
@@ -384,7 +384,7 @@ pub(crate) fn to_service(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow<ServiceSpec> 
     let env = given_environment(cx, parsed, "env")?;
     // To 20.10 a start period alone is no check, and no contradiction either.
     let checks = ["health-cmd", "health-interval", "health-timeout", "health-retries"];
-    let healthcheck = if cx.release() == Release::V29 || parsed.any_changed(&checks) {
+    let healthcheck = if cx.release() >= Release::V29 || parsed.any_changed(&checks) {
         ok(healthcheck(parsed, None, parsed.duration("health-start-interval")))?
     } else {
         parsed.bool("no-healthcheck").then(no_healthcheck)

@@ -94,14 +94,14 @@ pub(crate) const BAD_MOUNT_TYPE: &str = "invalid MountType";
 /// `--mount` (opts/mount.go). A `type` that docker does not know is an error here already.
 pub(crate) fn mount(release: Release, text: &str) -> Result<Mount, Complaint> {
     let text = release.pick(text, text.trim());
-    if release == Release::V29 && text.is_empty() {
+    if release >= Release::V29 && text.is_empty() {
         return Err("value is empty".into());
     }
     let mut mount = Mount::default();
     let mut kind = "volume".to_owned();
     let mut groups: Vec<&str> = Vec::new();
     for field in csv(text) {
-        if release == Release::V29 && is_settled_in_29(&field)? {
+        if release >= Release::V29 && is_settled_in_29(&field)? {
             continue;
         }
         let (key, value) = match field.split_once('=') {
@@ -131,7 +131,7 @@ pub(crate) fn mount(release: Release, text: &str) -> Result<Mount, Complaint> {
         "bind" => MountKind::Bind,
         "tmpfs" => MountKind::Tmpfs,
         "npipe" => MountKind::NamedPipe,
-        "cluster" | "image" if release == Release::V29 => {
+        "cluster" | "image" if release >= Release::V29 => {
             return api::lacking(format!("type={kind}"));
         }
         other => return Err(format!("{BAD_MOUNT_TYPE}: {}", quote(other)).into()),

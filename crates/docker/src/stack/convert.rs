@@ -142,7 +142,7 @@ pub(crate) fn service(
     annotations.labels.insert(IMAGE.to_owned(), text(service, "image").to_owned());
     let mut container = container(service, stack);
     container.mounts = mounts;
-    if release == Release::V29 {
+    if release >= Release::V29 {
         container.dns.nameservers.retain(|server| server.parse::<std::net::IpAddr>().is_ok());
     }
     container.healthcheck = healthcheck;
@@ -251,14 +251,14 @@ fn mode(release: Release, deploy: &Dict) -> Result<ServiceMode, String> {
     let replicas = given.unwrap_or(1);
     let mode = match (text(deploy, "mode"), release) {
         ("replicated" | "", _) => return Ok(ServiceMode::Replicated { replicas }),
-        ("replicated-job", Release::V29) => {
+        ("replicated-job", Release::V29 | Release::V29_7) => {
             return Ok(ServiceMode::ReplicatedJob {
                 max_concurrent: replicas,
                 total_completions: replicas,
             });
         }
         ("global", _) => ServiceMode::Global,
-        ("global-job", Release::V29) => ServiceMode::GlobalJob,
+        ("global-job", Release::V29 | Release::V29_7) => ServiceMode::GlobalJob,
         (other, _) => return Err(wording::sentence(release, &format!("Unknown mode: {other}"))),
     };
     if given.is_some() { Err(wording::no_replicas(release).to_owned()) } else { Ok(mode) }
@@ -465,13 +465,13 @@ fn mount(release: Release, stack: &str, volume: &Dict, volumes: &Dict) -> Result
         "bind" => ("bind", MountKind::Bind),
         "tmpfs" => ("tmpfs", MountKind::Tmpfs),
         "npipe" => ("npipe", MountKind::NamedPipe),
-        kind @ ("cluster" | "image") if release == Release::V29 => {
+        kind @ ("cluster" | "image") if release >= Release::V29 => {
             return api::lacking(format!("type: {kind}"));
         }
         _ => return Err(wording::unknown_volume_type(release).into()),
     };
     let subpath = sub(volume, "volume").map_or("", |options| text(options, "subpath"));
-    if release == Release::V29 && !subpath.is_empty() {
+    if release >= Release::V29 && !subpath.is_empty() {
         return api::lacking("volume.subpath");
     }
     let wants_source = matches!(kind, MountKind::Bind | MountKind::NamedPipe);

@@ -127,7 +127,7 @@ fn prepare(cx: &mut Cx<'_>, parsed: &Parsed, stack: &str, project: &Project) -> 
 fn load(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow<Project> {
     let (files, project) = files::load(cx, parsed, Purpose::Deploy)?;
     cx.err(compose::stack::ignored(&files));
-    if cx.release() == Release::V29 {
+    if cx.release() >= Release::V29 {
         convert::check_images(cx.release(), &project)?;
     }
     cx.no_effect(|| crate::keys::of_stack(&project));

@@ -37,7 +37,7 @@ impl Host for Machine<'_, '_> {
         match self.0.release() {
             Release::V20_10 => self.0.warning(&text),
             // The logger of 29 does not see that it writes to a terminal.
-            Release::V29 => self.0.long_warning(&text),
+            Release::V29 | Release::V29_7 => self.0.long_warning(&text),
         }
     }
 

@@ -38,7 +38,7 @@ pub(crate) fn filters(parsed: &Parsed, stack: &str) -> api::Filters {
 /// `--orchestrator` and the shape of a stack's name.
 pub(crate) fn check(cx: &mut Cx<'_>, parsed: &Parsed, names: &[String]) -> Flow {
     match parsed.get("orchestrator") {
-        Some(_) if cx.release() == Release::V29 => {}
+        Some(_) if cx.release() >= Release::V29 => {}
         None | Some("" | "swarm") => {}
         Some("all") if parsed.get("compose-file").is_some() => {
             return fail("no orchestrator specified: use either \"kubernetes\" or \"swarm\"");

@@ -51,7 +51,7 @@ pub(crate) fn remove(cx: &mut Cx<'_>, parts: Vec<Part>) -> Flow<bool> {
         let line = format!("Removing {} {}", part.kind, part.name);
         match cx.release() {
             Release::V20_10 => cx.err_line(line),
-            Release::V29 => cx.line(line),
+            Release::V29 | Release::V29_7 => cx.line(line),
         }
         if let Err(error) = cx.try_ask(part.request)? {
             let why = not_found_text(cx.release(), &error, part.kind, &part.id);

@@ -186,7 +186,7 @@ pub(crate) fn tell_kept_login(cx: &mut Cx<'_>, user: &str) {
     let other = "To login with a different account, run 'docker logout' followed by 'docker login'";
     match cx.release() {
         Release::V20_10 => cx.line(trying),
-        Release::V29 => {
+        Release::V29 | Release::V29_7 => {
             cx.err_line(format!(
                 "{trying} [Username: {user}]\n{}\n",
                 info(cx.env.stderr_tty, other)

@@ -35,7 +35,7 @@ pub(crate) const fn facts(release: Release) -> &'static Facts {
             containerd: "1.6.20~ds1-1+deb12u3",
             seccomp: "default",
         },
-        Release::V29 => &Facts {
+        Release::V29 | Release::V29_7 => &Facts {
             commit: "79eb04c",
             go: "go1.26.3",
             built: "Wed May 20 14:33:30 2026",

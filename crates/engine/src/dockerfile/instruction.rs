@@ -151,7 +151,7 @@ impl Instruction {
         let mut documents = Vec::new();
         if name == "ONBUILD" && !first_word(rest).0.eq_ignore_ascii_case("ONBUILD") {
             documents = Self::read(line, rest, escape, release)?.documents;
-        } else if release == Release::V29 && !listed && ["ADD", "COPY", "RUN"].contains(&&*name) {
+        } else if release >= Release::V29 && !listed && ["ADD", "COPY", "RUN"].contains(&&*name) {
             documents = Document::begun(rest);
         }
         let (last_line, text, has_gap) = (line, text.to_owned(), false);
@@ -203,7 +203,7 @@ impl Instruction {
     /// Refuses what is wrong whatever the variables hold.
     pub(crate) fn check(&self) -> Result<(), Complaint> {
         let (name, count) = (self.name.as_str(), self.args.len());
-        let today = self.release == Release::V29;
+        let today = self.release >= Release::V29;
         let needs = |what: &str| Err(format!("{name} requires {what}").into());
         let flags: &[&str] = match name {
             "ADD" | "COPY" if count < 2 => {
@@ -332,7 +332,7 @@ impl Instruction {
         let time = |name: &str| match self.flag(name) {
             "" => Ok(0),
             text => match template::parse_duration(text)? {
-                0 if self.release == Release::V29 => Ok(0),
+                0 if self.release >= Release::V29 => Ok(0),
                 ..1_000_000 => Err(format!("Interval \"{name}\" cannot be less than 1ms")),
                 ns => Ok(ns),
             },
@@ -342,8 +342,8 @@ impl Instruction {
         let retries = match (self.flag("retries"), self.flag("retries").parse::<i32>()) {
             ("", _) => 0,
             (_, Ok(count @ 1..)) => count.into(),
-            (_, Ok(0)) if self.release == Release::V29 => 0,
-            (_, Ok(count)) if self.release == Release::V29 => {
+            (_, Ok(0)) if self.release >= Release::V29 => 0,
+            (_, Ok(count)) if self.release >= Release::V29 => {
                 return Err(format!("--retries cannot be negative ({count})").into());
             }
             (_, Ok(count)) => {

@@ -261,7 +261,7 @@ pub fn check(release: Release, bytes: &[u8]) -> Result<(), Complaint> {
     let (mut config, mut has_cmd) = (crate::registry::ImageConfig::default(), false);
     for instruction in &file.instructions {
         let instruction = Expander::new(&config.env, file.escape).instruction(instruction)?;
-        for mount in instruction.values("mount").filter(|_| release == Release::V29) {
+        for mount in instruction.values("mount").filter(|_| release >= Release::V29) {
             // The base image is not known, and with it the folder of a relative target.
             Mount::read(mount, "/unknown")?;
         }

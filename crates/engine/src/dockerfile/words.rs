@@ -181,9 +181,9 @@ impl<'v> Expander<'v> {
         let second = match (sign, self.release) {
             ('}', _) => return Ok(String::new()),
             (':', _) => Some(text.next().unwrap_or_default()),
-            ('?', _) | ('+' | '-', Release::V29) => None,
-            ('#' | '%' | '/', Release::V29) => text.next_if_eq(&sign),
-            (_, Release::V29) => {
+            ('?', _) | ('+' | '-', Release::V29 | Release::V29_7) => None,
+            ('#' | '%' | '/', Release::V29 | Release::V29_7) => text.next_if_eq(&sign),
+            (_, Release::V29 | Release::V29_7) => {
                 return Err(format!("unsupported modifier ({sign}) in substitution").into());
             }
             (_, Release::V20_10) => return Err("missing ':' in substitution".into()),

@@ -124,7 +124,7 @@ fn desk(release: Release) -> Desk {
 
 /// Tries the files of some seeds.
 pub fn run(seeds: impl Iterator<Item = u64>) -> Files {
-    let [old, new] = Release::ALL.map(desk);
+    let [old, new] = [Release::V20_10, Release::NEWEST].map(desk);
     let mut files = Files::default();
     for seed in seeds {
         let desk = files::release(seed).pick(&old, &new);

@@ -180,7 +180,7 @@ fn try_one(files: &mut Files, seed: u64, [old, new]: &[Desk; 2]) -> Result<(), S
 /// Tries the files of some seeds. Those that were built count as deployed.
 pub fn run(seeds: impl Iterator<Item = u64>) -> Files {
     let context = "docker pull alpine; mkdir sub; echo a > a.txt; echo b > sub/b; tar cf a.tar sub";
-    let desks = Release::ALL.map(|release| {
+    let desks = [Release::V20_10, Release::NEWEST].map(|release| {
         let mut desk = Desk::new(lab::LabConfig { release, ..cases::selftest::config(1) });
         let ready = type_line(&mut desk, context);
         assert!(matches!(ready, Some((_, 0))), "no context to build in: {ready:?}");

@@ -45,7 +45,7 @@ pub(super) fn list(voice: Voice) -> String {
 pub(super) fn flags(command: &Command, release: Release) -> Vec<Flag> {
     let shown = command.flags.iter().filter(|flag| !flag.hidden && flag.releases.has(release));
     let mut shown: Vec<Flag> = shown.copied().collect();
-    if release == Release::V29 {
+    if release >= Release::V29 {
         shown.iter_mut().for_each(|flag| *flag = wording::shown_by_5(command.name, *flag));
         shown.sort_by_key(|flag| flag.long);
     }
@@ -61,7 +61,7 @@ fn plugin(command: &Command, release: Release, columns: usize) -> String {
         (Release::V20_10, Some(alias)) => {
             text += &format!("\nAliases:\n  {path}, docker compose {alias}\n");
         }
-        (Release::V29, _) if *name == "rm" => text += wording::MORE_OF_RM,
+        (Release::V29 | Release::V29_7, _) if *name == "rm" => text += wording::MORE_OF_RM,
         _ => {}
     }
     let columns = release.pick(usize::MAX, columns);

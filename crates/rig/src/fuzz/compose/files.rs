@@ -31,7 +31,7 @@ impl Sort {
 
 /// The release that reads the file of a seed; each reads files of all three sorts.
 pub(super) const fn release(seed: u64) -> Release {
-    if (seed / 3).is_multiple_of(2) { Release::V20_10 } else { Release::V29 }
+    if (seed / 3).is_multiple_of(2) { Release::V20_10 } else { Release::NEWEST }
 }
 
 /// The file of a seed.
