@@ -3,7 +3,7 @@
 //! Any other error is only a text, beside the rule that raises it.
 
 use crate::Release::{self, V20_10};
-use crate::{ContainerId, ContainerStatusWord, Protocol};
+use crate::{ApiVersion, ContainerId, ContainerStatusWord, Protocol};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -60,6 +60,8 @@ impl fmt::Display for Noun {
 #[rustfmt::skip]
 pub enum ErrorKind {
     NoDaemon { address: String },
+    ApiTooOld { spoken: ApiVersion, least: ApiVersion },
+    ApiTooNew { spoken: ApiVersion, most: ApiVersion },
     // Names.
     NotFound { noun: Noun, name: String },
     /// A manager has also looked among the cluster's volumes.
@@ -168,6 +170,13 @@ impl ErrorKind {
                      or directory"
                 ),
             },
+            (Self::ApiTooOld { spoken, least }, _) => format!(
+                "client version {spoken} is too old. Minimum supported API version is {least}, \
+                 please upgrade your client to a newer version"
+            ),
+            (Self::ApiTooNew { spoken, most }, _) => format!(
+                "client version {spoken} is too new. Maximum supported API version is {most}"
+            ),
 
             (Self::NotFound { noun: noun @ (Noun::Container | Noun::Image), name }, _) => {
                 format!("No such {noun}: {name}")

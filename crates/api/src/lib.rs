@@ -24,6 +24,7 @@ pub mod spec;
 pub mod task;
 pub mod time;
 pub mod unmodelled;
+pub mod version;
 
 pub use buildkit::*;
 pub use container::*;
@@ -42,3 +43,4 @@ pub use spec::*;
 pub use task::*;
 pub use time::{EPOCH_UNIX_S, Timestamp, date, days};
 pub use unmodelled::{lacking, not_modelled, not_modelled_but, without_effect};
+pub use version::ApiVersion;

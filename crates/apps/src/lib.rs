@@ -32,6 +32,7 @@ mod tests;
 
 pub use launch::LaunchError;
 pub use passwords::credentials;
+pub use web::traefik::version::Version as TraefikVersion;
 
 use api::{ApiError, Complaint, Digest, Note, Request, Response, Timestamp};
 use launch::{Starter, launch};
@@ -128,7 +129,8 @@ pub enum Step {
     /// The program's user, host name and addresses.
     Facts(u64),
     /// A request to the machine's daemon, through its socket.
-    Docker(u64, Box<Request>),
+    /// The version is the one that the program speaks; with `None` it negotiates.
+    Docker(u64, Option<api::ApiVersion>, Box<Request>),
     /// The answer to an [`Input::Request`].
     Reply(u64, HttpOutcome),
     /// Goes on in the background: the starter sees a program that has ended well.

@@ -310,7 +310,7 @@ impl Run {
         if let Step::Net(number, _)
         | Step::File(number, _)
         | Step::Facts(number)
-        | Step::Docker(number, _) = &mut step
+        | Step::Docker(number, ..) = &mut step
         {
             let own = std::mem::replace(number, cx.number());
             self.asks.insert(*number, (who, own));

@@ -41,7 +41,7 @@ pub use dns::{MOST_DOMAINS, is_domain};
 pub use engine::apps::distribution::htpasswd_on_machine as htpasswd;
 pub use engine::apps::packages;
 pub use engine::apps::program;
-pub use engine::apps::{Printed, Wanted};
+pub use engine::apps::{Printed, TraefikVersion, Wanted};
 pub use engine::dockerfile::{check as check_dockerfile, only_buildkit};
 pub use engine::names::is_generated;
 /// The parts of a registry, for callers that bring one of their own.

@@ -71,6 +71,11 @@ impl Lab {
         self.at(machine).map(|node| node.engine().ignored_settings()).unwrap_or_default()
     }
 
+    /// A machine's systemd reads the unit of dockerd again.
+    pub fn load_unit(&mut self, machine: Machine) {
+        self.act(machine, |node, _| node.load_unit());
+    }
+
     /// A machine's dockerd reads its `daemon.json` again. Gives [`Self::ignored_settings`].
     pub fn reload_settings(&mut self, machine: Machine) -> Vec<String> {
         self.act(machine, |node, _| node.reload_settings());

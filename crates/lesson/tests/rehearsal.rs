@@ -53,6 +53,34 @@ fn a_sound_stack_has_no_finding_and_each_of_its_cures_is_needed() {
 }
 
 #[test]
+fn an_old_traefik_is_blamed_where_the_engine_refuses_it() {
+    let old = stack("sound").replace("v3.6", "v3.5");
+    let alone = old.split("  site:").next().expect("the proxy");
+    for text in [old.as_str(), alone] {
+        let rehearsal = on((3, 3), text);
+        assert_eq!(found(&rehearsal), ["no-answer:traefik"]);
+        assert_eq!(rehearsal.report().findings[0].cures[0].line, 4);
+    }
+    let unread =
+        "services: {a: {image: 'traefik:v3.5', volumes: ['/a/t.yml:/etc/traefik/traefik.yml']}}";
+    assert!(untested(&on((1, 1), unread)).contains("1.24 is too old"));
+    let before = Plan { docker: api::Release::V29, ..Plan::new(old, (3, 3)) };
+    assert_eq!(found(&whole(before).expect("a sound file")), [""; 0]);
+}
+
+#[test]
+fn the_label_of_a_cure_fits_those_that_the_service_has() {
+    let with = |label: &str| stack("sound").replace("traefik.swarm.lbswarm=true", label);
+    let cure = |text: &str| on((3, 3), text).report().findings[0].cures[0].text.clone();
+    assert!(cure(&with("a=b")).contains("traefik.swarm.lbswarm=true"));
+    assert!(cure(&with("traefik.docker.network=a")).contains("traefik.docker.lbswarm=true"));
+    assert!(cure(&(with("a=b") + "      endpoint_mode: dnsrr\n")).contains("dnsrr"));
+    let beside = |label: &str| with(&format!("traefik.docker.network=a\n        - {label}=true"));
+    assert_eq!(found(&on((3, 3), &beside("traefik.docker.lbswarm"))), [""; 0]);
+    assert_eq!(found(&on((3, 3), &beside("traefik.swarm.lbswarm"))), ["no-answer:site"]);
+}
+
+#[test]
 fn a_service_that_never_starts_is_told_from_one_that_the_lab_cannot_run() {
     for keys in [
         "image: 'nginx:99'",

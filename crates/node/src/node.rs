@@ -374,6 +374,11 @@ impl Node {
         self.engine.reload_settings();
     }
 
+    /// Makes systemd read the daemon's unit again.
+    pub fn load_unit(&mut self) {
+        self.engine.load_unit();
+    }
+
     /// Starts dockerd, which answers a little later.
     pub fn start_daemon(&mut self, cx: &mut dyn World) {
         self.boot += 1;

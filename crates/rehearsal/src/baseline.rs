@@ -53,6 +53,8 @@ pub(crate) struct Service {
     pub(crate) log: Vec<String>,
     /// What the lab lacks for that container.
     pub(crate) notes: Vec<Note>,
+    /// The daemon's words, if it refuses the version of the API that the program speaks.
+    pub(crate) api_refusal: Option<String>,
     pub(crate) endpoint: Option<(Endpoint, ProbeResult)>,
     pub(crate) local_data: Vec<LocalData>,
     /// Sentences about mounts that may or may not lose data.
@@ -91,6 +93,7 @@ pub(crate) fn watch(stack: &Stack, mut stage: Stage) -> Baseline {
                 .unwrap_or_else(|| ServiceStatus::Fails(last_state(&stage, &whole))),
             log,
             notes,
+            api_refusal: api_refusal(&stage, &whole),
             endpoint: endpoint.map(|(_, endpoint, probe)| (endpoint, probe)),
             whole,
             local_data,
@@ -186,6 +189,14 @@ pub(crate) fn log(stage: &Stage, name: &str) -> (Vec<String>, Vec<Note>) {
     notes.retain(|note| note.lacks().is_some());
     notes.dedup();
     (lines, notes)
+}
+
+fn api_refusal(stage: &Stage, name: &str) -> Option<String> {
+    stage.tasks(name).find_map(|task| {
+        let machine = stage.desk.view().machine_of(task.node_id?)?.machine;
+        let container = task.status.container.as_ref()?.id;
+        Some(stage.desk.lab().at(machine)?.engine().api_refusal_of(container)?.message)
+    })
 }
 
 /// What a service keeps on its node, and the doubts about its other mounts.
@@ -339,7 +350,7 @@ impl Baseline {
             let said =
                 Some(own.last_words()).filter(|it| !it.is_empty()).unwrap_or(state.to_owned());
             let is_new = !stack.stand_ins.contains_key(&own.name);
-            (is_new && own.is_excused(stack, service))
+            (is_new && own.api_refusal.is_none() && own.is_excused(stack, service))
                 .then(|| (own.name.clone(), Reason::Doubt(said)))
         };
         self.services.iter().zip(stack.services()).filter_map(doubt).collect()

@@ -34,7 +34,14 @@ pub(crate) fn at_rest(stack: &Stack, baseline: &Baseline) -> Vec<Finding> {
     for service in &baseline.services {
         let name = &service.name;
         all.extend(untested(stack, service).into_iter().map(|message| not_tested(name, message)));
+        all.extend(old_stand_in(stack, baseline, service));
         match &service.status {
+            status if let Some(said) = &service.api_refusal => {
+                let code =
+                    if *status == ServiceStatus::Runs { Code::NoAnswer } else { Code::NeverStarts };
+                let finding = Finding::new(name, code, say!("rehearse.old-api", said));
+                all.push(finding.cure(stack.line(name, &["image"]), say!("rehearse.cure.api")));
+            }
             ServiceStatus::Unplaced(why) => {
                 let finding = Finding::new(name, Code::NeverStarts, say!("rehearse.unplaced", why));
                 let wishes = !stack.wishes().is_empty()
@@ -55,6 +62,15 @@ pub(crate) fn at_rest(stack: &Stack, baseline: &Baseline) -> Vec<Finding> {
         }
     }
     all
+}
+
+/// A Traefik that has a stand-in never asks the daemon, so only its tag tells of a refusal.
+fn old_stand_in(stack: &Stack, baseline: &Baseline, service: &Service) -> Option<Finding> {
+    stack.stand_ins.get(&service.name)?;
+    let spoken = proxy::version(stack.project.services[&service.name].as_object()?)?.fixed_api();
+    let said = baseline.stage.desk.lab().nodes().next()?.engine().api_refusal(spoken)?.message;
+    let sentences = [say!("rehearse.old-api", said), say!("rehearse.cure.api")];
+    Some(not_tested(&service.name, sentences.join(" ")))
 }
 
 const CONSTRAINTS: &[&str] = &["deploy", "placement", "constraints"];
@@ -155,6 +171,12 @@ fn failing(stack: &Stack, service: &Service, state: &str) -> Finding {
 fn no_answer(stack: &Stack, baseline: &Baseline, service: &Service) -> Option<Finding> {
     let ((endpoint, probe), name) = (service.endpoint.as_ref()?, &service.name);
     let url = endpoint.url(endpoint.only_at.as_ref().unwrap_or(&baseline.stage.machines[0]));
+    // The labels are not to blame when the proxy cannot read them, and the proxy has its finding.
+    if baseline.services.iter().any(|it| it.whole == endpoint.publisher && it.api_refusal.is_some())
+    {
+        return Some(not_tested(name, say!("rehearse.no-answer.status", url, status = 404)));
+    }
+    let label = proxy::label(stack, &spec(baseline, service)?.annotations.labels, "network");
     let labels = stack.line(name, &["deploy", "labels"]);
     let (message, line, cure) = match (probe, endpoint.is_routed) {
         (ProbeResult::Error(502), true) => (
@@ -165,7 +187,7 @@ fn no_answer(stack: &Stack, baseline: &Baseline, service: &Service) -> Option<Fi
         (ProbeResult::Error(504) | ProbeResult::Silent, true) => (
             say!("rehearse.no-answer.silent", url),
             stack.line(name, &["networks"]),
-            say!("rehearse.cure.network"),
+            say!("rehearse.cure.network", label),
         ),
         (ProbeResult::Error(status), _) => (
             say!("rehearse.no-answer.status", url, status),
@@ -190,7 +212,11 @@ fn no_answer(stack: &Stack, baseline: &Baseline, service: &Service) -> Option<Fi
             && line.contains(name.as_str())
             && !line.contains("ACME")
     };
-    let message = match proxy_log.iter().rfind(is_about) {
+    // Traefik does not name a service that it skips.
+    let is_skip =
+        |line: &&String| *probe == ProbeResult::NotRouted && line.contains("Skip container");
+    let message = match proxy_log.iter().rfind(is_about).or_else(|| proxy_log.iter().rfind(is_skip))
+    {
         Some(said) => format!("{message} {}", say!("rehearse.proxy-said", said)),
         None => message,
     };
@@ -445,11 +471,14 @@ impl Case<'_> {
     fn dropped(&self, spec: &ServiceSpec, order: u32) -> Finding {
         let what = noticed(self.trial, self.service, self.seen).unwrap_or_default();
         let endpoint = self.service.working_endpoint();
-        let balances = spec
-            .annotations
-            .labels
-            .iter()
-            .any(|(key, it)| key.to_lowercase().ends_with(".lbswarm") && it == "true");
+        let labels = &spec.annotations.labels;
+        let label = proxy::label(self.stack, labels, "lbswarm");
+        let balances =
+            labels.iter().any(|(key, it)| key.eq_ignore_ascii_case(&label) && it == "true");
+        let balance = match spec.endpoint.mode {
+            api::EndpointMode::Vip => say!("rehearse.cure.lbswarm", label),
+            api::EndpointMode::Dnsrr => say!("rehearse.cure.vip", label),
+        };
         let is_host_port = endpoint.is_some_and(|it| !it.is_routed && it.only_at.is_some());
         let starts_first =
             spec.update.as_ref().is_some_and(|it| it.order == UpdateOrder::StartFirst);
@@ -462,7 +491,7 @@ impl Case<'_> {
                 .is_none()
                 .then(|| (self.line(&["healthcheck"]), say!("rehearse.cure.healthcheck"))),
             (endpoint.is_some_and(|it| it.is_routed) && !balances)
-                .then(|| (self.line(&["deploy", "labels"]), say!("rehearse.cure.lbswarm"))),
+                .then(|| (self.line(&["deploy", "labels"]), balance)),
         ];
         let finding = self.finding(Code::UpdateDropsRequests, &what);
         let finding = cures

@@ -4,6 +4,7 @@ use crate::file::{Stack, deploy_labels};
 use crate::stage::{Stage, quoted};
 use compose::Dict;
 use compose::value::text;
+use lab::TraefikVersion;
 
 /// The name of the lab's own Traefik in the swarm.
 pub(crate) const PROXY: &str = "traefik-do-ensaio";
@@ -56,18 +57,32 @@ pub(crate) fn routers(service: &Dict) -> Vec<Router> {
     named.filter(|_| is_enabled).filter_map(router).collect()
 }
 
+/// The version that a service's image names, if it is Traefik's.
+pub(crate) fn version(service: &Dict) -> Option<TraefikVersion> {
+    let named = text(service, "image").split('@').next()?.rsplit('/').next()?;
+    let (name, tag) = named.split_once(':').unwrap_or((named, ""));
+    (name == "traefik").then(|| TraefikVersion::of(tag))
+}
+
 /// The services of the file that are Traefik, and run as such.
 pub(crate) fn own(stack: &Stack) -> impl Iterator<Item = &String> {
-    let is_traefik = |service: &Dict| {
-        text(service, "image")
-            .rsplit('/')
-            .next()
-            .is_some_and(|it| it.split([':', '@']).next() == Some("traefik"))
-    };
     let all = stack
         .services()
-        .filter(move |(name, it)| is_traefik(it) && !stack.stand_ins.contains_key(*name));
+        .filter(|(name, it)| version(it).is_some() && !stack.stand_ins.contains_key(*name));
     all.map(|(name, _)| name)
+}
+
+/// The whole name that a new label `network` or `lbswarm` must have beside these labels. Traefik
+/// skips a service that mixes its two groups, and an older one knows only `traefik.docker`.
+pub(crate) fn label(stack: &Stack, labels: &api::Labels, key: &str) -> String {
+    let has = |group| labels.keys().any(|it| it.to_lowercase().starts_with(group));
+    // Where the file's Traefik is unknown, the old group is the one that works in all versions.
+    let is_new = match stack.services().find_map(|(_, it)| version(it)) {
+        Some(version) => version.has_swarm_labels(),
+        None => has("traefik.swarm."),
+    };
+    let group = if is_new && !has("traefik.docker.") { "swarm" } else { "docker" };
+    format!("traefik.{group}.{key}")
 }
 
 /// Whether the stack has routers and no Traefik for them.
@@ -126,7 +141,7 @@ pub(crate) fn command(stack: &Stack, stage: &Stage) -> String {
     options.dedup();
     let options: Vec<String> = options.iter().map(|option| quoted(option)).collect();
     format!(
-        "docker service create -d --name {PROXY} --constraint node.hostname=={} {} traefik:v3.5 {}",
+        "docker service create -d --name {PROXY} --constraint node.hostname=={} {} traefik:v3.6 {}",
         stage.machines[0],
         flags.join(" "),
         options.join(" ")

@@ -294,7 +294,7 @@ impl Desk {
     }
 
     /// Bytes of a program, on their way to wherever its shell sends them.
-    fn program_writes(&mut self, at: At, bytes: Vec<u8>, stderr: bool) {
+    pub(crate) fn program_writes(&mut self, at: At, bytes: Vec<u8>, stderr: bool) {
         if bytes.is_empty() {
             // the end of a drawn block: the next one stands below it
             if let Some(child) = self.child_mut(at) {

@@ -71,6 +71,8 @@ pub(crate) enum Program {
         process: Box<docker::Process>,
         /// The machine whose daemon it asks.
         target: Target,
+        /// The version of the API that it speaks, unless it negotiates.
+        api: Option<api::ApiVersion>,
         calls: BTreeMap<docker::Call, CallId>,
     },
     /// Waits for the session it opened, on another machine (`ssh`) or on its own (`bash`).

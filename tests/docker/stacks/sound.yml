@@ -1,7 +1,7 @@
 # Behind its own Traefik, with all that an update without a loss needs.
 services:
   traefik:
-    image: traefik:v3.5
+    image: traefik:v3.6
     command:
       - --providers.swarm.exposedbydefault=false
       - --entrypoints.web.address=:80

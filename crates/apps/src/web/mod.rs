@@ -23,7 +23,7 @@ mod httpd;
 mod nginx;
 pub(super) mod page;
 mod stand_in;
-mod traefik;
+pub(super) mod traefik;
 mod visualizer;
 mod voting;
 mod whoami;

@@ -44,7 +44,7 @@ impl Visualizer {
 
     fn ask(&mut self, cx: &mut Cx<'_>, request: Request, waiting: Waiting) {
         let question = cx.number();
-        cx.step(Step::Docker(question, Box::new(request)));
+        cx.step(Step::Docker(question, None, Box::new(request)));
         self.waiting.push(Waiting { question, ..waiting });
     }
 

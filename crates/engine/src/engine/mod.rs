@@ -226,6 +226,7 @@ pub struct Engine {
     /// Repositories that images came from or went to, the latest last.
     visited: Vec<String>,
     settings: daemon::settings::Settings,
+    unit: daemon::unit::Unit,
     daemon: daemon::Daemon,
     disk_full: bool,
     /// Somebody here can ask a swarm for places on its networks.
@@ -268,6 +269,7 @@ impl Engine {
             registry_tickets: LiteMap::new(),
             visited: Vec::new(),
             settings: daemon::settings::Settings::default(),
+            unit: daemon::unit::Unit::default(),
             daemon: daemon::Daemon::Up,
             disk_full: false,
             in_swarm: false,

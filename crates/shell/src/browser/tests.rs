@@ -80,7 +80,7 @@ fn https_warns_of_the_default_certificate_until_the_name_has_its_own() {
         -l 'traefik.http.routers.a.rule=Host(`a.com.br`) || Host(`node1`)' \
         -l traefik.http.routers.a.tls.certresolver=le \
         -l 'traefik.http.routers.a.tls.domains[0].main=a.com.br' traefik/whoami; \
-        docker run -d -p 443:443 -v /var/run/docker.sock:/var/run/docker.sock traefik:v3.5 \
+        docker run -d -p 443:443 -v /var/run/docker.sock:/var/run/docker.sock traefik:v3.6 \
         --providers.docker --entrypoints.safe.address=:443 \
         --certificatesresolvers.le.acme.tlschallenge";
     desk.input(DeskInput::Line { machine: "node1".into(), line: line.into() });

@@ -4,6 +4,7 @@
 
 use super::{Action, Desk, Do, In, Machine, Timer, world};
 use crate::session::{At, Child, Program, Reading, Target};
+use api::{ApiError, ApiVersion};
 use docker::Unreached;
 
 impl Desk {
@@ -47,16 +48,45 @@ impl Desk {
         Target::Unreached(address, why)
     }
 
+    /// The version of the API that a command's variable chooses. A daemon refuses it or answers as
+    /// always, so a version that is served gets a note.
+    pub(super) fn chosen_api(
+        &mut self,
+        at: At,
+        target: &Target,
+        exec: &sh::Exec,
+    ) -> Option<ApiVersion> {
+        let text = exec.vars.get(ApiVersion::VARIABLE).filter(|it| !it.is_empty())?;
+        let release = self.lab.config().release;
+        // Client 29 comes down to the daemon's newest version even from a chosen one.
+        let api = ApiVersion::parse(text)
+            .map(|api| release.pick(api, api.min(*release.served_apis().end())));
+        if text != release.api() && self.api_refusal(target, api).is_none() {
+            self.note(at.terminal, vec![ApiVersion::VARIABLE.to_owned()]);
+        }
+        api
+    }
+
+    fn api_refusal(&self, target: &Target, api: Option<ApiVersion>) -> Option<ApiError> {
+        let Target::Machine(to) = target else { return None };
+        self.lab.at(*to)?.engine().api_refusal(api)
+    }
+
     pub(super) fn docker_step(&mut self, at: At, step: Do) {
         match step {
             Do::Ask(call, request) | Do::Follow(call, request) => {
                 self.note_newer_build(at, &request);
                 let on = self.session(at.terminal, at.session).map(|s| s.machine);
-                let target = match self.child_mut(at).map(|c| &c.program) {
-                    Some(Program::Docker { target, .. }) => target.clone(),
+                let (target, api) = match self.child_mut(at).map(|c| &c.program) {
+                    Some(Program::Docker { target, api, .. }) => (target.clone(), *api),
                     _ => return,
                 };
                 let Some(on) = on else { return };
+                if let Some(error) = self.api_refusal(&target, api) {
+                    return self
+                        .actions
+                        .push_back(Action::Program(at, In::Answer(call, Err(error))));
+                }
                 let asked = match target {
                     Target::Machine(to) => world::call(&mut self.lab, on, to, request),
                     Target::Nobody => None,

@@ -62,7 +62,8 @@ impl Desk {
                 order: self.client_order.clone(),
             };
             let process = Box::new(docker::start(&exec.argv, env));
-            child.program = Program::Docker { process, target, calls: BTreeMap::new() };
+            let api = self.chosen_api(at, &target, exec);
+            child.program = Program::Docker { process, target, api, calls: BTreeMap::new() };
             self.insert_child(at, child);
             if docker::reads_lines(&exec.argv) {
                 self.reads_input(at);

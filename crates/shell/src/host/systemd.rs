@@ -22,6 +22,10 @@ const LACKING: &[&str] = &[
 ];
 /// Options that change nothing in what the lab prints or does.
 const HARMLESS: [&str; 6] = ["--no-pager", "-l", "--full", "--system", "-f", "--force"];
+/// The file that `systemctl edit docker` would write.
+const DROP_IN: &str = "/etc/systemd/system/docker.service.d/override.conf";
+const STALE_UNIT: &str = "Warning: The unit file, source configuration file or drop-ins of \
+    docker.service changed on disk. Run 'systemctl daemon-reload' to reload units.\n";
 
 fn operands<'a>(args: &[&'a str]) -> Vec<&'a str> {
     args.iter().copied().filter(|word| !word.starts_with('-')).collect()
@@ -51,7 +55,15 @@ impl Desk {
         let start = match (*verb, unit) {
             ("reboot" | "poweroff" | "halt", _) => self.power(on, verb, units),
             ("daemon-reload" | "daemon-reexec", Some(_)) => failed("Too many arguments.\n", 1),
-            ("daemon-reload" | "daemon-reexec" | "reset-failed", _) => done(""),
+            ("daemon-reload" | "daemon-reexec", None) => {
+                self.lab.load_unit(on);
+                done("")
+            }
+            ("reset-failed", _) => done(""),
+            ("edit", Some("docker" | "docker.service")) => {
+                let instead = api::note!("note.use", tool = DROP_IN);
+                super::refused(api::not_modelled_but("systemctl edit", instead), 1)
+            }
             ("is-system-running", None) => done("running\n"),
             ("status", None) => lacking("systemctl status"),
             _ if LACKING.contains(verb) => lacking(&format!("systemctl {verb}")),
@@ -84,6 +96,11 @@ impl Desk {
             };
         }
         let machine = world::name_of(self.lab(), on);
+        // The restart of a stopped daemon comes here again as a start.
+        let starts = verb == "start" || verb == "restart" && runs;
+        if starts && self.lab.at(on).is_some_and(|node| node.engine().is_unit_stale()) {
+            self.program_writes(at, STALE_UNIT.into(), true);
+        }
         match verb {
             "stop" => {
                 if self.fault(&Fault::DaemonStop(machine)).is_err() {

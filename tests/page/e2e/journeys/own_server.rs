@@ -81,7 +81,7 @@ fn the_small_browser_warns_of_traefiks_own_certificate() -> Result<()> {
     journey.viewport(1366, 768)?;
     open(&journey, "?cluster=1 server")?;
     let lines = "dominio padaria.com.br node1; \
-        docker run -d -p 443:443 -v /var/run/docker.sock:/var/run/docker.sock traefik:v3.5 \
+        docker run -d -p 443:443 -v /var/run/docker.sock:/var/run/docker.sock traefik:v3.6 \
         --providers.docker --entrypoints.safe.address=:443 --entrypoints.safe.http.tls; \
         docker run -d -h loja -l 'traefik.http.routers.a.rule=Host(`padaria.com.br`)' \
         traefik/whoami; sleep 3; echo pronto$?";

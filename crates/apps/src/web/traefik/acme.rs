@@ -4,7 +4,7 @@
 //! As the real Traefik does, a resolver tries a failed name again only when the configuration
 //! changes or Traefik starts.
 //!
-//! **Left out:** the DNS challenge and so wildcards; accounts, rate limits and expiry.
+//! **Left out:** the DNS challenge and so wildcards; rate limits and expiry.
 
 use super::keys::{Keys, Major};
 use super::log::{Level, Line};
@@ -21,8 +21,11 @@ pub(super) const PATH: &str = "/.well-known/acme-challenge/";
 const PROBLEM: &str = "urn:ietf:params:acme:error";
 
 /// Last words of names that no public DNS has.
-const PRIVATE_ENDS: [&str; 8] =
-    ["localhost", "local", "test", "lab", "lan", "home", "internal", "invalid"];
+const PRIVATE_ENDS: [&str; 10] =
+    ["localhost", "local", "test", "lab", "lan", "home", "internal", "invalid", "example", "tld"];
+
+/// Domains at which Let's Encrypt takes no e-mail address (Boulder's `policy/pa.go`).
+const FORBIDDEN: [&str; 3] = ["example.com", "example.net", "example.org"];
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Resolver {
@@ -121,8 +124,6 @@ impl Resolver {
         });
         if names.is_empty() {
             return None;
-        } else if self.keys.has("dnschallenge") {
-            return Some(Line::lacks("dnsChallenge", api::note!("note.traefik.challenge")));
         }
         let token = made_up(&format!("{} {} {names:?}", cx.place.hostname, cx.now.0)).to_string();
         let order = Order {
@@ -132,7 +133,19 @@ impl Resolver {
             token: token[..43].to_owned(),
             router: router.to_owned(),
         };
-        if !self.keys.has("httpchallenge") && !self.keys.has("tlschallenge") {
+        // A store that holds certificates also holds an account, which is not registered again.
+        if let Some(why) =
+            bad_contact(self.keys.get("email")).filter(|_| self.certificates.is_empty())
+        {
+            let server = self.keys.get_or("caserver", DIRECTORY).trim_end_matches("/directory");
+            let why = format!(
+                "cannot get ACME client acme: error: 400 :: POST :: {server}/acme/new-acct :: \
+                 {PROBLEM}:invalidContact :: Error validating contact(s) :: {why}"
+            );
+            return Some(self.failure(&order, &why));
+        } else if self.keys.has("dnschallenge") {
+            return Some(Line::lacks("dnsChallenge", api::note!("note.traefik.challenge")));
+        } else if !self.keys.has("httpchallenge") && !self.keys.has("tlschallenge") {
             let why = "cannot get ACME client ACME challenge not specified, \
                        please select TLS or HTTP or DNS Challenge";
             return Some(self.failure(&order, why));
@@ -255,6 +268,25 @@ impl Resolver {
             .with("providerName", &format!("{}.acme", self.name))
             .with("routerName", &order.router)
     }
+}
+
+/// Let's Encrypt's objection to an account's e-mail address. An account may have none.
+fn bad_contact(email: &str) -> Option<String> {
+    let is_part = |part: &str| !part.is_empty() && !part.contains(['@', ' ', ',', '"', '[', ']']);
+    let parts = email.split_once('@').filter(|(user, domain)| is_part(user) && is_part(domain));
+    let Some(domain) = parts.map(|(_, domain)| domain.to_lowercase()) else {
+        return (!email.is_empty()).then(|| "unable to parse email address".to_owned());
+    };
+    let why = if !email.is_ascii() {
+        "contains non-ASCII characters".to_owned()
+    } else if FORBIDDEN.contains(&domain.as_str()) {
+        format!("has forbidden domain {domain:?}")
+    } else if domain.contains(|c: char| !c.is_ascii_alphanumeric() && !".-".contains(c)) {
+        "has invalid domain: Domain name contains an invalid character".to_owned()
+    } else {
+        format!("has invalid domain: Domain name {}", rejection(&domain)?)
+    };
+    Some(format!("contact email {why}"))
 }
 
 /// What is wrong with a name that can be in no public DNS.

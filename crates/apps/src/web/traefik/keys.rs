@@ -20,13 +20,15 @@ pub(super) enum Major {
     Three,
 }
 
-/// The two configurations of Traefik.
+/// The configurations of Traefik.
 #[derive(Clone, Copy)]
 pub(super) enum Part {
     /// Options, read once at the start.
     Static,
     /// Routers, services and middlewares.
     Dynamic,
+    /// The labels that tell a provider how to take a service or a container.
+    Provider,
 }
 
 /// Keys with their values. Traefik's own words are in lower case, and chosen names as written.
@@ -36,7 +38,45 @@ pub(super) struct Keys(pub(super) Labels);
 /// A key that the table has.
 pub(super) struct Known {
     pub(super) key: String,
-    pub(super) is_switch: bool,
+    pub(super) kind: Kind,
+}
+
+/// The type of a key's value.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Kind {
+    Text,
+    Switch,
+    Number,
+    Duration,
+}
+
+/// The signs that stand for the types in the table.
+const SIGNS: [(char, Kind); 3] = [('?', Kind::Switch), ('#', Kind::Number), ('~', Kind::Duration)];
+
+impl Kind {
+    /// Go's words for a value of another type.
+    fn refusal(self, value: &str) -> Option<String> {
+        let invalid = |function| format!("strconv.{function}: parsing {value:?}: invalid syntax");
+        match self {
+            Self::Text => None,
+            Self::Switch => switch(value).is_none().then(|| invalid("ParseBool")),
+            Self::Number | Self::Duration if value.parse::<i64>().is_ok() => None,
+            Self::Number => Some(invalid("ParseInt")),
+            Self::Duration => {
+                let is_digit = |c: char| c.is_ascii_digit() || c == '.';
+                let bare = value.trim_start_matches(['-', '+']);
+                let is_unit =
+                    |it: &str| matches!(it, "" | "ns" | "us" | "µs" | "ms" | "s" | "m" | "h");
+                let why = match bare.split(is_digit).find(|it| !is_unit(it)) {
+                    _ if !bare.starts_with(is_digit) => "invalid".to_owned(),
+                    Some(unit) => format!("unknown unit {unit:?} in"),
+                    None if bare.ends_with(is_digit) => "missing unit in".to_owned(),
+                    None => return None,
+                };
+                Some(format!("time: {why} duration {value:?}"))
+            }
+        }
+    }
 }
 
 /// A switch as Go reads it.
@@ -53,9 +93,10 @@ pub(super) fn known(major: Major, part: Part, key: &str) -> Result<Known, Compla
     let mut parent = match part {
         Part::Static => "static".to_owned(),
         Part::Dynamic => "dynamic".to_owned(),
+        Part::Provider => "provider".to_owned(),
     };
     let other_version = if major == Major::Three { "@2" } else { "@3" };
-    let (mut words, mut is_switch, mut is_open) = (Vec::new(), false, false);
+    let (mut words, mut kind, mut is_open) = (Vec::new(), Kind::Text, false);
     for word in key.split('.') {
         let lower = word.to_lowercase();
         if is_open {
@@ -66,18 +107,20 @@ pub(super) fn known(major: Major, part: Part, key: &str) -> Result<Known, Compla
         let lines = TABLE.lines().filter_map(|line| line.strip_prefix(&parent)?.strip_prefix(": "));
         let children = lines.flat_map(|line| line.split(' '));
         let mut children = children.filter(|child| !child.ends_with(other_version));
-        let name_of = |child: &'static str| child.split(['?', '+', '@']).next().unwrap_or_default();
+        let name_of =
+            |child: &'static str| child.split(['?', '#', '~', '+', '@']).next().unwrap_or_default();
         let child = children.find(|child| *child == "*" || name_of(child) == wanted);
         let child = child.ok_or_else(|| format!("field not found, node: {word}"))?;
-        (is_switch, is_open) = (child.contains('?'), child.contains('+'));
+        kind = SIGNS.iter().find(|it| child.contains(it.0)).map_or(Kind::Text, |it| it.1);
+        is_open = child.contains('+');
         parent = format!("{parent}.{}", name_of(child));
         words.push(if child == "*" { word.to_owned() } else { lower });
     }
-    Ok(Known { key: words.join("."), is_switch })
+    Ok(Known { key: words.join("."), kind })
 }
 
 impl Keys {
-    /// Checks keys and switches. A switch without a value, as a file has it, is on.
+    /// Checks keys and values. A switch without a value, as a file has it, is on.
     pub(super) fn checked(
         major: Major,
         part: Part,
@@ -87,11 +130,12 @@ impl Keys {
             if major == Major::One {
                 return Ok((key.to_lowercase(), value));
             }
-            let Known { key, is_switch } = known(major, part, &key)?;
-            if is_switch && !value.is_empty() && switch(&value).is_none() {
-                return Err(format!("strconv.ParseBool: parsing {value:?}: invalid syntax").into());
+            let Known { key, kind } = known(major, part, &key)?;
+            let is_given = !value.is_empty() || matches!(part, Part::Provider);
+            match kind.refusal(&value).filter(|_| is_given) {
+                Some(why) => Err(why.into()),
+                None => Ok((key, value)),
             }
-            Ok((key, value))
         };
         pairs.into_iter().map(check).collect::<Result<_, _>>().map(Self)
     }

@@ -65,13 +65,15 @@ struct Reader<'a> {
     declared: &'a mut Declared,
     routers: Claims,
     middlewares: Claims,
+    services: Claims,
 }
 
 impl Declared {
     /// Adds what a provider has found.
     pub(super) fn add(&mut self, major: Major, provider: &Provider) {
-        let (routers, middlewares) = Default::default();
-        let mut reader = Reader { major, provider, declared: self, routers, middlewares };
+        provider.lines.iter().for_each(|line| self.say(line.clone()));
+        let (routers, middlewares, services) = Default::default();
+        let mut reader = Reader { major, provider, declared: self, routers, middlewares, services };
         for item in &provider.items {
             let container = normalized(&format!("{}-{}", item.name, item.id));
             if let Err(why) = reader.read(item, &container) {
@@ -80,8 +82,14 @@ impl Declared {
         }
         let routers = std::mem::take(&mut reader.routers);
         let middlewares = std::mem::take(&mut reader.middlewares);
+        let services = std::mem::take(&mut reader.services);
+        let mut disputed: Vec<String> = services.keys().map(|name| reader.whole(name)).collect();
+        for (name, _) in reader.agreed("Service", services) {
+            disputed.retain(|other| *other != name);
+        }
         let routers = reader.agreed("Router", routers);
         let middlewares = reader.agreed("Middleware", middlewares);
+        self.services.retain(|name, _| !disputed.contains(name));
         self.routers.extend(routers);
         self.middlewares.extend(middlewares);
     }
@@ -154,6 +162,17 @@ impl Declared {
     }
 }
 
+/// What all who declare a service must agree on: its keys, but for its server and the defaults.
+fn options(service: &Keys) -> Keys {
+    let mut all = service.clone();
+    all.0.retain(|key, value| match key.as_str() {
+        "loadbalancer.passhostheader" => keys::switch(value) != Some(true),
+        "loadbalancer.strategy" => value != "wrr",
+        _ => !key.starts_with("loadbalancer.server."),
+    });
+    all
+}
+
 fn is_dynamic((key, _): &(String, String)) -> bool {
     let head = key.split('.').next().unwrap_or_default();
     ["http", "tcp", "udp", "tls"].iter().any(|it| it.eq_ignore_ascii_case(head))
@@ -199,6 +218,7 @@ impl Reader<'_> {
         }
         for ((name, keys), server) in services.into_iter().zip(servers) {
             let service = self.declared.services.entry(self.whole(&name)).or_default();
+            self.services.entry(name).or_default().push((container.to_owned(), options(&keys)));
             service.keys = keys;
             service.servers.push(server);
         }
@@ -272,19 +292,23 @@ impl Reader<'_> {
     }
 
     fn server(&mut self, item: &Item, keys: &Keys) -> Result<Server, String> {
-        if let Some(url) = keys.0.get("loadbalancer.server.url") {
+        let own = keys.below("loadbalancer.server");
+        if let Some(url) = own.0.get("url").filter(|_| self.provider.version.has_url_label()) {
+            if !own.get("port").is_empty() || !own.get("scheme").is_empty() {
+                return Err("defining scheme or port is not allowed when URL is defined".into());
+            }
             return Ok(Server::of_url(url));
         }
-        let port = keys.get("loadbalancer.server.port").parse().ok().or(item.port);
+        let port = own.get("port").parse().ok().or(item.port);
         let port = port.ok_or("port is missing")?;
-        let is_tls = keys.get("loadbalancer.server.scheme") == "https";
+        let is_tls = own.get("scheme") == "https";
         Ok(Server { is_tls, place: (self.address(item)?, port) })
     }
 
     /// The item's address on the network that a label or the provider names. Without one, Traefik
     /// takes the first of a Go map, so it may take another network at each round.
     fn address(&mut self, item: &Item) -> Result<String, String> {
-        let wanted = match item.own_label("network") {
+        let wanted = match item.wishes.get("network") {
             "" => self.provider.settings.get("network"),
             named => named,
         };
@@ -319,8 +343,12 @@ impl Reader<'_> {
             items.sort_unstable();
             let (words, lower) =
                 ("defined multiple times with different configurations", kind.to_lowercase());
+            let kind = match self.provider.version.names_protocol() {
+                true => format!("HTTP {lower}"),
+                false => kind.to_owned(),
+            };
             let line = match self.major {
-                Major::Three => Line::new(Level::Error, format!("HTTP {lower} {words}"))
+                Major::Three => Line::new(Level::Error, format!("{kind} {words}"))
                     .with("configuration", &format!("{items:?}").replace(' ', "")),
                 Major::One | Major::Two => {
                     Line::new(Level::Error, format!("{kind} {words} in [{}]", items.join(" ")))

@@ -12,8 +12,9 @@
 //! containers by their events; this one asks for them again when a request comes.
 //!
 //! **Left out:** TCP and UDP routers, certificates from files, sticky sessions, health checks of
-//! servers, weighted services, other providers than `docker`, `swarm` and `file`, and differences
-//! between minor versions. Of version 1 there are only rules, ports and passwords over HTTP.
+//! servers, weighted services, other providers than `docker`, `swarm` and `file`, and the differences
+//! between minor versions that `version` does not name.
+//! Of version 1 there are only rules, ports and passwords over HTTP.
 
 mod acme;
 mod dashboard;
@@ -25,12 +26,13 @@ mod provider;
 mod routers;
 mod rule;
 mod settings;
+pub(crate) mod version;
 
 use super::front::{Route, Rules, TEXT, Turns, Upstream, in_turn, log_line, response};
 use crate::Input;
 use crate::program::Cx;
 use acme::Resolver;
-use api::{ApiError, Complaint, Response, Timestamp};
+use api::{ApiError, ApiVersion, Complaint, ErrorKind, Response, Timestamp};
 use keys::{Keys, Major};
 use labels::Declared;
 use log::{Level, Line, Log};
@@ -40,6 +42,7 @@ use os::tls::{Certificate, Hello};
 use provider::Provider;
 use routers::{Builder, Entry, OWN_ENTRY, Router};
 use serde::{Deserialize, Serialize};
+use version::Version;
 
 /// The list of containers counts as fresh for so long, and a request waits as long for a new one.
 const FRESH_US: u64 = 1_000_000;
@@ -166,13 +169,16 @@ impl Traefik {
         } else {
             self.settings.below("providers")
         };
+        let chosen = cx.place.env.iter().rfind(|(name, _)| name == ApiVersion::VARIABLE);
+        let version = Version::of(&self.version);
+        let api = version.fixed_api().or_else(|| ApiVersion::parse(&chosen?.1));
         for name in all.heads().into_iter().filter(|name| all.has(name)) {
             let keys = all.below(name);
             let lacks = match name {
                 "docker" | "swarm" => {
                     let is_swarm = name == "swarm" || keys.is("swarmmode", false);
                     let is_far = keys.get("endpoint").starts_with("tcp://");
-                    self.providers.push(Provider::new(name, is_swarm, keys));
+                    self.providers.push(Provider::new(name, is_swarm, keys, version, api));
                     is_far.then(|| {
                         Line::lacks("endpoint tcp://", api::note!("note.traefik.own-node"))
                     })
@@ -215,7 +221,15 @@ impl Traefik {
             "Cannot connect to the Docker daemon at {endpoint}. Is the docker daemon running?"
         );
         provider.asked = cx.now;
-        self.provider_failed(cx, at, &why);
+        self.not_connected(cx, at, &why);
+    }
+
+    /// Traefik's first question is for the daemon's version, and its failure has a line of its own.
+    fn not_connected(&mut self, cx: &mut Cx<'_>, at: usize, why: &str) {
+        let message = "Failed to retrieve information of the docker client and server host";
+        let line = Line::new(Level::Error, message).because(why);
+        self.log.write(cx, &line.with("providerName", &self.providers[at].name));
+        self.provider_failed(cx, at, why);
     }
 
     fn provider_failed(&mut self, cx: &mut Cx<'_>, at: usize, why: &str) {
@@ -233,16 +247,18 @@ impl Traefik {
         let Some(at) = self.providers.iter().position(|it| it.awaits(number)) else { return };
         match answer {
             Ok(answer) => {
-                if self.providers[at].take(cx, number, answer) {
+                if self.providers[at].take(cx, self.major, number, answer) {
                     self.rebuild(cx);
                 }
             }
             Err(error) => {
-                self.provider_failed(
-                    cx,
-                    at,
-                    &format!("Error response from daemon: {}", error.message),
-                );
+                let why = format!("Error response from daemon: {}", error.message);
+                match error.kind.as_deref() {
+                    Some(ErrorKind::ApiTooOld { .. } | ErrorKind::ApiTooNew { .. }) => {
+                        self.not_connected(cx, at, &why);
+                    }
+                    _ => self.provider_failed(cx, at, &why),
+                }
             }
         }
     }

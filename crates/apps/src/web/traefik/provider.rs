@@ -1,10 +1,14 @@
 //! Traefik's providers `docker` and `swarm`: a round of questions to the daemon, and the
 //! containers or tasks that it finds.
 
-use super::keys::Keys;
+use super::keys::{Keys, Major, Part};
+use super::log::{Level, Line};
+use super::version::Version;
 use crate::Step;
 use crate::program::Cx;
-use api::{Filters, Labels, NetworkId, Request, Response, ServiceId, TaskState, Timestamp};
+use api::{
+    ApiVersion, Filters, Labels, NetworkId, Request, Response, ServiceId, TaskState, Timestamp,
+};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -18,6 +22,8 @@ pub(super) struct Item {
     pub(super) name: String,
     pub(super) id: String,
     pub(super) labels: Labels,
+    /// Its labels below `traefik.docker` or `traefik.swarm`, whichever count.
+    pub(super) wishes: Keys,
     pub(super) networks: Vec<Attachment>,
     /// The lowest port that a container exposes. A task must name its port in a label.
     pub(super) port: Option<u16>,
@@ -30,8 +36,13 @@ pub(super) struct Provider {
     /// Whether it reads services. Otherwise it reads containers.
     pub(super) is_swarm: bool,
     pub(super) settings: Keys,
+    pub(super) version: Version,
+    /// The version of the API that it speaks, unless it negotiates.
+    api: Option<ApiVersion>,
     /// What the last whole round has found.
     pub(super) items: Vec<Item>,
+    /// What the log says about that round.
+    pub(super) lines: Vec<Line>,
     /// When the last round began.
     pub(super) asked: Timestamp,
     round: Round,
@@ -46,6 +57,7 @@ struct Round {
     /// The services whose tasks are wanted.
     services: Vec<(ServiceId, Item)>,
     found: Vec<Item>,
+    lines: Vec<Line>,
 }
 
 fn bare(address: &str) -> String {
@@ -59,17 +71,17 @@ impl Item {
             |own: &str| own.strip_prefix("traefik.").is_some_and(|it| it.eq_ignore_ascii_case(key));
         self.labels.iter().find(|(own, _)| is_it(own)).map_or("", |(_, value)| value)
     }
-
-    /// A label that has `swarm.` before it since version 3, and `docker.` in all.
-    pub(super) fn own_label(&self, key: &str) -> &str {
-        let labels = ["swarm", "docker"].map(|group| self.label(&format!("{group}.{key}")));
-        labels.into_iter().find(|value| !value.is_empty()).unwrap_or_default()
-    }
 }
 
 impl Provider {
-    pub(super) fn new(name: &str, is_swarm: bool, settings: Keys) -> Self {
-        Self { name: name.to_owned(), is_swarm, settings, ..Self::default() }
+    pub(super) fn new(
+        name: &str,
+        is_swarm: bool,
+        settings: Keys,
+        version: Version,
+        api: Option<ApiVersion>,
+    ) -> Self {
+        Self { name: name.to_owned(), is_swarm, settings, version, api, ..Self::default() }
     }
 
     pub(super) const fn is_asking(&self) -> bool {
@@ -107,12 +119,18 @@ impl Provider {
     fn ask(&mut self, cx: &mut Cx<'_>, request: Request) {
         let number = cx.number();
         self.round.open.push(number);
-        cx.step(Step::Docker(number, Box::new(request)));
+        cx.step(Step::Docker(number, self.api, Box::new(request)));
     }
 
     /// Takes an answer. Returns true when the round is over.
     #[expect(clippy::wildcard_enum_match_arm, reason = "only these were asked for")]
-    pub(super) fn take(&mut self, cx: &mut Cx<'_>, number: u64, answer: Response) -> bool {
+    pub(super) fn take(
+        &mut self,
+        cx: &mut Cx<'_>,
+        major: Major,
+        number: u64,
+        answer: Response,
+    ) -> bool {
         self.round.open.retain(|own| *own != number);
         match answer {
             Response::Networks(networks) => {
@@ -123,7 +141,7 @@ impl Provider {
                 self.ask(cx, Request::ServiceList { filters: Filters::new(), status: false });
             }
             Response::Services(services) => {
-                services.iter().for_each(|(service, _)| self.take_service(service));
+                services.iter().for_each(|(service, _)| self.take_service(major, service));
                 self.ask(cx, Request::TaskList { filters: Filters::new() });
             }
             Response::Tasks(tasks) => tasks.iter().for_each(|task| self.take_task(task)),
@@ -133,11 +151,12 @@ impl Provider {
                     self.ask(cx, Request::ContainerInspect { container, size: false });
                 }
             }
-            Response::Container(container) => self.take_container(&container),
+            Response::Container(container) => self.take_container(major, &container),
             _ => {}
         }
         if !self.is_asking() {
-            self.items = std::mem::take(&mut self.round).found;
+            let round = std::mem::take(&mut self.round);
+            (self.items, self.lines) = (round.found, round.lines);
         }
         !self.is_asking()
     }
@@ -146,12 +165,60 @@ impl Provider {
         Some((self.round.networks.get(&network)?.clone(), bare(address)))
     }
 
-    fn take_service(&mut self, service: &api::Service) {
+    /// Reads the labels that speak to the provider (Traefik's `shared_labels.go`). A mistake in
+    /// them makes it skip the whole item.
+    fn with_wishes(&mut self, major: Major, item: Item) -> Option<Item> {
+        let has_both = self.is_swarm && self.version.has_swarm_labels();
+        let own = item.labels.iter().filter_map(|(key, value)| {
+            let key = key.strip_prefix("traefik.")?;
+            // Traefik compares beginnings, so `traefik.enabled` is a mistake and not another label.
+            let begins = |start| key.to_lowercase().starts_with(start);
+            (begins("enable") || begins("docker.") || has_both && begins("swarm."))
+                .then(|| (key.to_owned(), value.clone()))
+        });
+        let why = match Keys::checked(major, Part::Provider, own) {
+            Ok(keys) if keys.has("docker") && keys.has("swarm") => {
+                "both Docker and Swarm labels are defined".into()
+            }
+            Ok(keys) => {
+                if has_both && keys.has("docker") {
+                    let message = "Labels traefik.docker.* for Swarm provider are deprecated. \
+                                   Please use traefik.swarm.* labels instead";
+                    self.round.lines.push(Line::new(Level::Warning, message));
+                }
+                let wishes = keys.below(if keys.has("swarm") { "swarm" } else { "docker" });
+                return Some(Item { wishes, ..item });
+            }
+            Err(why) if has_both => why.behind("decoding Swarm labels: "),
+            Err(why) if self.version.has_swarm_labels() => why.behind("decoding Docker labels: "),
+            Err(why) => why,
+        };
+        // For a service, Traefik has lost the name by the time that it writes this line.
+        let name = if self.is_swarm { "" } else { &item.name };
+        self.say(Line::new(Level::Error, format!("Skip container {name}")).because(why));
+        None
+    }
+
+    fn say(&mut self, line: Line) {
+        self.round.lines.push(line.with("providerName", &self.name));
+    }
+
+    fn take_service(&mut self, major: Major, service: &api::Service) {
         let named = &service.spec.annotations;
         let (name, labels) = (named.name.clone(), named.labels.clone());
-        let mut item = Item { name, id: service.id.to_string(), labels, ..Item::default() };
+        let item = Item { name, id: service.id.to_string(), labels, ..Item::default() };
+        let Some(mut item) = self.with_wishes(major, item) else { return };
         // With `lbswarm` the swarm balances, and Traefik knows only the virtual address.
-        if super::keys::switch(item.own_label("lbswarm")) == Some(true) {
+        if item.wishes.is("lbswarm", false) {
+            if service.spec.endpoint.mode == api::EndpointMode::Dnsrr {
+                // Despite these words, Traefik drops a service that has no virtual address.
+                let message = format!(
+                    "Ignored dnsrr endpoint-mode not supported, service name: {}. Fallback to \
+                     Traefik load balancing",
+                    item.name
+                );
+                return self.say(Line::new(Level::Warning, message));
+            }
             let all = service.endpoint.iter().flat_map(|it| it.virtual_ips.iter());
             item.networks = all.filter_map(|it| self.attachment(it.network, &it.addr)).collect();
             self.round.found.push(item);
@@ -173,14 +240,15 @@ impl Provider {
         }
     }
 
-    fn take_container(&mut self, container: &api::ContainerInspect) {
+    fn take_container(&mut self, major: Major, container: &api::ContainerInspect) {
         let summary = &container.summary;
         if summary.state.health.as_ref().is_some_and(|health| health.status != "healthy") {
             return;
         }
         let label = |key: &str| summary.labels.get(&format!("com.docker.compose.{key}"));
         let networks = container.networks.iter();
-        self.round.found.push(Item {
+        let item = Item {
+            wishes: Keys::default(),
             name: match label("service").zip(label("project")) {
                 Some((service, project)) => format!("{service}-{project}"),
                 None => summary.names.concat(),
@@ -189,6 +257,8 @@ impl Provider {
             labels: summary.labels.clone(),
             networks: networks.map(|(name, it)| (name.clone(), it.ip_address.clone())).collect(),
             port: summary.ports.iter().map(|port| port.private_port).min(),
-        });
+        };
+        let item = self.with_wishes(major, item);
+        self.round.found.extend(item);
     }
 }

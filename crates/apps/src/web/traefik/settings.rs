@@ -69,7 +69,8 @@ fn flags(args: &[String], major: Major) -> Result<Vec<(String, String)>, Complai
                 (option, words.next().ok_or_else(missing)?.as_str())
             }
             None => {
-                let takes_value = known(major, Part::Static, option).is_ok_and(|it| !it.is_switch);
+                let takes_value = known(major, Part::Static, option)
+                    .is_ok_and(|it| it.kind != keys::Kind::Switch);
                 let value = words.next_if(|next| takes_value && !next.starts_with('-'));
                 (option, value.map_or("true", String::as_str))
             }

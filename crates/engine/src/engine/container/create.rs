@@ -168,6 +168,7 @@ impl Engine {
                 mounts,
                 ports: Vec::new(),
                 unreleased: false,
+                refused_api: None,
                 log: Rc::default(),
                 probe_note: None,
                 log_files: Vec::new(),

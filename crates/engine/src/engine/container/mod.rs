@@ -119,6 +119,8 @@ pub(crate) struct Container {
     /// No daemon was there when its last run ended: its network was never released, and it shows
     /// ports as if it ran (recording c_failures t=67 and t=231).
     pub(crate) unreleased: bool,
+    /// The version of the API in which the daemon has refused its program.
+    pub(crate) refused_api: Option<api::ApiVersion>,
     pub(crate) log: Rc<Vec<LogLine>>,
     /// The lab's last note about its health check.
     pub(crate) probe_note: Option<api::Note>,

@@ -5,12 +5,12 @@ mod events;
 mod generic_resources;
 pub(super) mod settings;
 pub(super) mod system;
+pub(super) mod unit;
 
 use super::container::{Busy, Container};
 use super::{Engine, Job, timing};
 use api::{ContainerId, ContainerStatusWord, Timestamp};
 use serde::{Deserialize, Serialize};
-use settings::Settings;
 use sim::Streams;
 
 /// The state of dockerd.
@@ -65,6 +65,7 @@ impl Engine {
     /// Cuts the power: programs die, calls are lost, the disk stays.
     pub fn power_off(&mut self) {
         system::load_hostname(&mut self.files);
+        self.load_unit();
         self.forget();
         self.jobs.clear();
         self.execs.clear();
@@ -140,7 +141,7 @@ impl Engine {
     /// Why dockerd would not start now, in its words.
     #[must_use]
     pub fn start_refusal(&self) -> Option<String> {
-        Settings::read(&self.files).err()
+        self.read_settings().err()
     }
 
     /// The daemon starts: [`Engine::is_up`] turns true once it answers. Programs that outlived
@@ -149,7 +150,7 @@ impl Engine {
         if self.daemon != Daemon::Down {
             return;
         }
-        let Ok(settings) = Settings::read(&self.files) else { return };
+        let Ok(settings) = self.read_settings() else { return };
         self.settings = settings;
         self.daemon = Daemon::Starting;
         let drawn = timing::draw(timing::DAEMON_START, &self.facts.hostname, rng);

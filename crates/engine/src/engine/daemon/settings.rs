@@ -5,7 +5,7 @@
 //! are shown and never asked.
 
 use crate::engine::network::{cidr, ip_number, mask};
-use os::FileTree;
+use api::{ApiError, ApiVersion, ErrorKind, Release};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -14,7 +14,8 @@ const FILE: &str = "/etc/docker/daemon.json";
 const LOOPBACK: &str = "127.0.0.0/8";
 
 /// The keys that the lab obeys.
-const OBEYED: [&str; 3] = ["insecure-registries", "labels", "node-generic-resources"];
+const OBEYED: [&str; 4] =
+    ["insecure-registries", "labels", "min-api-version", "node-generic-resources"];
 
 /// Keys with the value, as JSON, that asks for what a machine of the lab does anyway. For all
 /// other keys that value is `false` or an empty one.
@@ -46,12 +47,49 @@ impl crate::engine::Engine {
         entries
             .filter(|(key, value)| !OBEYED.contains(&key.as_str()) && asks(key, &value.to_string()))
             .map(|(key, _)| format!("{key} (daemon.json)"))
+            .chain(self.unit.ignored.iter().map(|name| format!("{name} (docker.service)")))
             .collect()
+    }
+
+    /// The configuration of a daemon that would start now, or dockerd's reason not to start.
+    pub(super) fn read_settings(&self) -> Result<Settings, String> {
+        let bytes = self.files.read(FILE).unwrap_or_else(|_| b"{}".to_vec());
+        let mut settings = Settings::parse(&bytes).map_err(|why| {
+            format!("unable to configure the Docker daemon with file {FILE}: {why}")
+        })?;
+        let of_unit =
+            ApiVersion::parse(&self.unit.least_api).filter(|_| self.release() >= Release::V29);
+        settings.least_api = settings.least_api.or(of_unit);
+        Ok(settings)
+    }
+
+    /// The oldest version of the API that the daemon serves.
+    pub(super) fn least_api(&self) -> ApiVersion {
+        self.settings.least_api.unwrap_or(*self.release().served_apis().start())
+    }
+
+    /// The answer of a running daemon to every request in a version that it does not serve (moby
+    /// `daemon/server/middleware/version.go`). A client without a version negotiates one.
+    #[must_use]
+    pub fn api_refusal(&self, spoken: Option<ApiVersion>) -> Option<ApiError> {
+        let (least, most) = (self.least_api(), *self.release().served_apis().end());
+        let kind = match spoken.filter(|_| self.is_up())? {
+            spoken if spoken < least => ErrorKind::ApiTooOld { spoken, least },
+            spoken if spoken > most => ErrorKind::ApiTooNew { spoken, most },
+            _ => return None,
+        };
+        Some(self.error(400, kind))
+    }
+
+    /// The refusal that a container's program gets for the version of the API that it speaks.
+    #[must_use]
+    pub fn api_refusal_of(&self, container: api::ContainerId) -> Option<ApiError> {
+        self.api_refusal(self.containers.get(&container)?.refused_api)
     }
 
     /// Reads the file again, as on SIGHUP. A file with a mistake leaves all as it was.
     pub fn reload_settings(&mut self) {
-        if let Ok(read) = Settings::read(&self.files) {
+        if let Ok(read) = self.read_settings() {
             let own = &mut self.settings;
             (own.insecure, own.mirrors, own.labels) = (read.insecure, read.mirrors, read.labels);
         }
@@ -67,16 +105,11 @@ pub(crate) struct Settings {
     /// `KEY=VALUE`.
     pub(in crate::engine) labels: Vec<String>,
     pub(super) generic_resources: Vec<api::GenericResource>,
+    /// The floor of the API, if it is not that of the release.
+    least_api: Option<ApiVersion>,
 }
 
 impl Settings {
-    /// The configuration in a machine's files, or dockerd's reason not to start.
-    pub(in crate::engine) fn read(files: &FileTree) -> Result<Self, String> {
-        let Ok(bytes) = files.read(FILE) else { return Ok(Self::default()) };
-        Self::parse(&bytes)
-            .map_err(|why| format!("unable to configure the Docker daemon with file {FILE}: {why}"))
-    }
-
     fn parse(bytes: &[u8]) -> Result<Self, String> {
         let all: Value = serde_json::from_slice(bytes).map_err(|why| why.to_string())?;
         let all = all.as_object().ok_or("the file holds no JSON object")?;
@@ -99,7 +132,8 @@ impl Settings {
             mirror.push('/');
         }
         let generic_resources = super::generic_resources::parse(&list("node-generic-resources")?)?;
-        Ok(Self { insecure, mirrors, labels: list("labels")?, generic_resources })
+        let least_api = all.get("min-api-version").and_then(|it| ApiVersion::parse(it.as_str()?));
+        Ok(Self { least_api, insecure, mirrors, labels: list("labels")?, generic_resources })
     }
 
     /// The registries that need no TLS, as `docker info` lists them: hosts first.

@@ -83,7 +83,7 @@ impl Engine {
         VersionInfo {
             version: self.release().engine().to_owned(),
             api_version: self.release().api().to_owned(),
-            min_api_version: of("1.12", "1.24"),
+            min_api_version: self.least_api().to_string(),
             go_version: of("go1.19.8", "go1.27.1"),
             git_commit: of("5d6db84", "3ef3c07"),
             build_time: of("Thu May  7 21:09:36 2026", "Tue Sep 15 11:02:57 2026"),

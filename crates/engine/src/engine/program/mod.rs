@@ -127,10 +127,20 @@ impl Engine {
                     }
                     None
                 }
-                Step::Docker(number, request) => {
-                    self.ask_docker(key, number, request);
-                    None
-                }
+                Step::Docker(number, spoken, request) => match self.api_refusal(spoken) {
+                    Some(error) => {
+                        if let Some(container) =
+                            self.container_of(key).and_then(|id| self.containers.get_mut(&id))
+                        {
+                            container.refused_api = spoken;
+                        }
+                        Some(Input::Docker(number, Box::new(Err(error))))
+                    }
+                    None => {
+                        self.ask_docker(key, number, request);
+                        None
+                    }
+                },
                 Step::Reply(ticket, outcome) => {
                     self.reply(key, ticket, outcome, now);
                     None

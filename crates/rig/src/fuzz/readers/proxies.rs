@@ -41,11 +41,11 @@ pub(super) const SUBJECT: Subject = Subject {
         "docker create --name haproxy --network n -p 82:80 -v /root/c:/c haproxy \
                  haproxy -f /c/haproxy.cfg",
         "docker create --name traefik --network n -p 83:80 -v /root/c:/c \
-                 traefik:v3.1 --configfile=/c/traefik.yml",
+                 traefik:v3.6 --configfile=/c/traefik.yml",
         "docker create --name toml --network n -p 85:80 -v /root/c:/c \
-                 traefik:v3.1 --configfile=/c/traefik.toml",
+                 traefik:v3.6 --configfile=/c/traefik.toml",
         "docker run -d --network n -p 84:80 -v \
-                 /var/run/docker.sock:/var/run/docker.sock traefik:v3.1 --providers.docker \
+                 /var/run/docker.sock:/var/run/docker.sock traefik:v3.6 --providers.docker \
                  --entrypoints.web.address=:80",
     ],
     dialects: &[
