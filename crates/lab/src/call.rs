@@ -33,6 +33,8 @@ pub enum HttpOutcome {
         /// The task, if it is one.
         task: Option<TaskId>,
     },
+    /// A host outside the lab answered a machine. The reply has its response.
+    Outside,
     /// Nobody listens: refused at once.
     Refused,
     /// Nothing came back until the client gave up.

@@ -122,7 +122,7 @@ impl Lab {
             }
             Place::Nowhere => {
                 if self.outside_us(machine, &address).is_some() {
-                    web.target = Target::Back(HttpOutcome::Refused);
+                    self.answer_outside(machine, &mut web);
                 }
             }
         }

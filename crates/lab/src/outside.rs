@@ -1,8 +1,12 @@
 //! What is outside the machines: hosts that everybody knows, because tutorials begin with
-//! `ping docker.com`. They answer pings and refuse everything else: nothing leaves the lab.
+//! `ping docker.com`. They answer pings, and some tell a machine its public address. All else is
+//! refused: nothing leaves the lab.
 
-use crate::Machine;
 use crate::lab::Lab;
+use crate::request::{Target, WebRequest};
+use crate::{HttpOutcome, Machine};
+use os::HttpResponse;
+use os::tls::{Certificate, Issuer};
 use sim::Host;
 
 /// Name and address.
@@ -26,6 +30,25 @@ const HOSTS: &[(&str, &str)] = &[
     ("one.one.one.one", "1.1.1.1"),
 ];
 
+/// Sites that answer with the caller's address, from memory: the name, the pages that do so, and
+/// what follows the address.
+const MIRRORS: &[(&str, &[&str], &str)] = &[
+    ("api.ipify.org", &["/"], ""),
+    ("api64.ipify.org", &["/"], ""),
+    ("checkip.amazonaws.com", &["/"], "\n"),
+    ("icanhazip.com", &["/"], "\n"),
+    ("ident.me", &["/"], ""),
+    ("ifconfig.co", &["/", "/ip"], "\n"),
+    ("ifconfig.io", &["/", "/ip"], "\n"),
+    ("ifconfig.me", &["/", "/ip"], ""),
+    ("ipecho.net", &["/plain"], ""),
+    ("ipinfo.io", &["/ip"], ""),
+    ("ipv4.icanhazip.com", &["/"], "\n"),
+];
+
+/// The address of all those sites, from a range that is kept for examples.
+const MIRRORS_AT: &str = "198.51.100.80";
+
 /// There and back, microseconds.
 const ROUND_TRIP_US: u64 = 18_300;
 
@@ -33,10 +56,39 @@ impl Lab {
     /// The address of a host outside, by its name or address.
     #[must_use]
     pub fn outside(host: &str) -> Option<&'static str> {
-        let is_it = |(name, ip): &&(&str, &str)| {
+        let is_it = |(name, ip): &(&str, &str)| {
             if node::is_ipv4(host) { *ip == host } else { name.eq_ignore_ascii_case(host) }
         };
-        HOSTS.iter().find(is_it).map(|(_, ip)| *ip)
+        let mirrors = MIRRORS.iter().map(|(name, ..)| (*name, MIRRORS_AT));
+        HOSTS.iter().copied().chain(mirrors).find(is_it).map(|(_, ip)| ip)
+    }
+
+    /// Gives a request from a machine, or from one of its containers, the answer of a host outside.
+    pub(crate) fn answer_outside(&self, from: Machine, request: &mut WebRequest) {
+        let is_tls = request.port == 443;
+        let site = MIRRORS.iter().find(|it| it.0.eq_ignore_ascii_case(&request.host));
+        let site = site.filter(|_| is_tls || request.port == 80);
+        let Some(((name, pages, end), machine)) = site.zip(self.config_of(from)) else {
+            request.target = Target::Back(HttpOutcome::Refused);
+            return;
+        };
+        let path = request.http.path.as_str();
+        let (status, body, notes) = match pages.contains(&path) {
+            true => (200, [&machine.ip, *end].concat().into_bytes(), Vec::new()),
+            false => (501, Vec::new(), vec![api::not_modelled([name, path].concat())]),
+        };
+        let certificate = is_tls
+            .then(|| Certificate { names: vec![(*name).to_owned()], issuer: Issuer::LetsEncrypt });
+        let content_type = "text/plain".to_owned();
+        request.response = Some(HttpResponse {
+            status,
+            content_type,
+            body,
+            certificate,
+            notes,
+            ..HttpResponse::default()
+        });
+        request.target = Target::Back(HttpOutcome::Outside);
     }
 
     /// How long a ping to a host outside takes from a machine, if its cable is there.

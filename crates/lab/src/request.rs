@@ -128,8 +128,8 @@ impl Lab {
             request.target = Target::Container { machine, task: None, container, port };
         } else if let Some(machine) = found {
             request.target = Target::Port(machine, port);
-        } else if own.is_some_and(|own| self.outside_us(own, host).is_some()) {
-            request.target = Target::Back(HttpOutcome::Refused);
+        } else if let Some(own) = own.filter(|own| self.outside_us(*own, host).is_some()) {
+            self.answer_outside(own, &mut request);
         } else if !request.address.is_empty() {
             request.target = Target::Back(HttpOutcome::NoAnswer);
         }
@@ -444,9 +444,14 @@ fn net_answer(request: &WebRequest, outcome: HttpOutcome, took_us: u64) -> NetAn
             });
             NetAnswer::Http { addr, response, took_us }
         }
-        HttpOutcome::Empty if request.connect_only => {
+        HttpOutcome::Empty | HttpOutcome::Outside if request.connect_only => {
             NetAnswer::Reached { addr, name: None, took_us }
         }
+        HttpOutcome::Outside => NetAnswer::Http {
+            addr,
+            response: request.response.clone().unwrap_or_default(),
+            took_us,
+        },
         HttpOutcome::Empty => NetAnswer::EmptyReply { addr },
         HttpOutcome::Refused => NetAnswer::Refused { addr },
         HttpOutcome::NoAnswer => NetAnswer::NoAnswer { addr },

@@ -100,9 +100,10 @@ impl Endpoint {
             },
             HttpOutcome::Empty => ProbeResult::NoHttp,
             HttpOutcome::Refused => ProbeResult::Refused,
-            HttpOutcome::NoAnswer | HttpOutcome::UnknownHost | HttpOutcome::Unreachable => {
-                ProbeResult::Silent
-            }
+            HttpOutcome::NoAnswer
+            | HttpOutcome::Outside
+            | HttpOutcome::UnknownHost
+            | HttpOutcome::Unreachable => ProbeResult::Silent,
         }
     }
 }

@@ -230,7 +230,7 @@ impl Facts {
         name.len() <= 64 && name.split('.').all(is_label)
     }
 
-    /// The note behind a change of the host name: Docker and the map keep the old name.
+    /// The note behind a change of the host name: the map and the network keep the old name.
     #[must_use]
     pub fn old_name_stays() -> Note {
         let instead = api::note!("note.host.old-name");

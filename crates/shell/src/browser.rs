@@ -241,7 +241,7 @@ impl Desk {
             HttpOutcome::Empty => Err(Failure::Empty),
             HttpOutcome::Refused => Err(Failure::Refused),
             HttpOutcome::NoAnswer | HttpOutcome::Unreachable => Err(Failure::NoAnswer),
-            HttpOutcome::UnknownHost => Err(Failure::Outside),
+            HttpOutcome::UnknownHost | HttpOutcome::Outside => Err(Failure::Outside),
         };
         let fits = |response: &&HttpResponse| response.body.len() <= MOST;
         let response = response.and_then(|it| Some(it).filter(fits).ok_or(Failure::TooLarge));

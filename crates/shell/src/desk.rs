@@ -384,10 +384,6 @@ impl Desk {
         self.events.push(event);
     }
 
-    pub(crate) fn wake_machine_after(&mut self, machine: Machine, us: u64) {
-        self.set_timer(us, Timer::PowerOn(machine));
-    }
-
     pub(crate) fn set_timer(&mut self, us: u64, timer: Timer) {
         self.next_timer += 1;
         let at = Timestamp(self.now().0.saturating_add(us));

@@ -46,6 +46,8 @@ pub(crate) enum Timer {
     Shell(At, sh::Answer),
     /// A program has slept.
     Program(At),
+    /// A machine that shuts down looks whether its daemon has ended.
+    Shutdown { machine: Machine, reboots: bool, latest: api::Timestamp },
     /// A machine that reboots comes up.
     PowerOn(Machine),
 }
@@ -416,6 +418,9 @@ impl Desk {
 
     pub(crate) fn fire(&mut self, timer: Timer) {
         match timer {
+            Timer::Shutdown { machine, reboots, latest } => {
+                self.finish_shutdown(machine, reboots, latest)
+            }
             Timer::PowerOn(machine) => {
                 let name = self.name(machine);
                 let _ = self.fault(&Fault::PowerOn(name));
@@ -463,6 +468,9 @@ impl Desk {
             Some(Asker::Browser { at }) if !self.browsed(id, &reply, at) => return,
             Some(Asker::Browser { .. }) | None => {}
         }
-        self.replies.push((id, reply));
+        // The map has no place for a host outside.
+        if reply.outcome != lab::HttpOutcome::Outside {
+            self.replies.push((id, reply));
+        }
     }
 }

@@ -141,7 +141,7 @@ impl Desk {
             }
             "man" => manual(&args),
             "apt" | "apt-get" | "apt-cache" | "dpkg" => {
-                Start::Done(world::packages::on_machine(argv, &has))
+                Start::Done(world::packages::on_machine(argv, self.lab.config().release, &has))
             }
             "sh" | "bash" | "/bin/sh" | "/bin/bash" => self.shell(at, on, exec),
             path if path.contains('/') => self.script(at, on, exec),

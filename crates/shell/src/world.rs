@@ -154,10 +154,10 @@ pub(crate) fn ask_net(lab: &mut Lab, from: Machine, request: &NetRequest) -> Way
 pub(crate) fn net_answer(reply: &HttpReply, connect_only: bool) -> NetAnswer {
     let addr = if reply.address.is_empty() { reply.host.clone() } else { reply.address.clone() };
     match &reply.outcome {
-        HttpOutcome::Ok { .. } | HttpOutcome::Empty if connect_only => {
+        HttpOutcome::Ok { .. } | HttpOutcome::Outside | HttpOutcome::Empty if connect_only => {
             NetAnswer::Reached { addr, name: None, took_us: reply.took_us }
         }
-        HttpOutcome::Ok { .. } => NetAnswer::Http {
+        HttpOutcome::Ok { .. } | HttpOutcome::Outside => NetAnswer::Http {
             addr,
             response: reply.response.clone().unwrap_or_default(),
             took_us: reply.took_us,

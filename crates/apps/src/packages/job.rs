@@ -39,6 +39,8 @@ pub(super) struct Job<'a> {
     pub(super) now: Timestamp,
     pub(super) root: bool,
     pub(super) tty: bool,
+    /// The Docker of the machine that it runs on. A container has none.
+    pub(super) docker: Option<api::Release>,
     /// The answer to its question.
     pub(super) answer: Option<bool>,
     /// Its options, and its other words.
@@ -154,7 +156,12 @@ impl<'a> Job<'a> {
     /// A package's version as its distribution writes it.
     pub(super) fn version(&self, name: &str) -> String {
         let ending = if self.family == Family::Apk { "r0" } else { "1" };
-        self.find(name).map_or_else(|| "0".to_owned(), |it| format!("{}-{ending}", it.version()))
+        let version = match (self.docker, name) {
+            (Some(release), "docker" | "docker.io" | "docker-ce") => Some(release.engine().into()),
+            (Some(release), "docker-ce-cli") => Some(release.client().into()),
+            _ => self.find(name).map(|it| it.version()),
+        };
+        version.map_or_else(|| "0".to_owned(), |it| format!("{it}-{ending}"))
     }
 
     pub(super) fn kilobytes(&self, names: &[String]) -> u64 {

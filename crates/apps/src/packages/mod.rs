@@ -189,6 +189,7 @@ impl<'a> Job<'a> {
             now,
             root: true,
             tty: false,
+            docker: None,
             answer: None,
             options,
             words,
@@ -209,7 +210,7 @@ fn run_as(cx: &mut Cx<'_>) {
 
 /// `apt`, `apt-get` or `dpkg` on a machine. A machine has Docker, the packages whose programs it
 /// `has`, and all libraries. It gets no others, and says so.
-pub fn on_machine(argv: &[String], has: &dyn Fn(&str) -> bool) -> Printed {
+pub fn on_machine(argv: &[String], docker: api::Release, has: &dyn Fn(&str) -> bool) -> Printed {
     let mut files = FileTree::new();
     write(&mut files, "/etc/os-release", "ID=debian\nVERSION_CODENAME=bookworm\n");
     write(&mut files, "/var/lib/apt/lists/Packages", "");
@@ -236,6 +237,9 @@ pub fn on_machine(argv: &[String], has: &dyn Fn(&str) -> bool) -> Printed {
             _ => {}
         }
     }
+    if there.is_empty() {
+        there += "docker-ce\ndocker-ce-cli\n";
+    }
     if !lacking.is_empty() {
         let instead = api::note!("note.host.packages");
         remarks.push(api::not_modelled_but(lacking.join(", "), instead));
@@ -244,7 +248,7 @@ pub fn on_machine(argv: &[String], has: &dyn Fn(&str) -> bool) -> Printed {
     kept.rest.retain(|word| !lacking.contains(&job::bare(word)));
     write(&mut files, "/var/lib/dpkg/status", &there);
     let mut job = Job::new(program, &kept, &mut files, Timestamp(0));
-    job.tty = true;
+    (job.tty, job.docker) = (true, Some(docker));
     let stop = manage(&mut job, args);
     let mut printed = Printed::by(&job.steps);
     printed.notes.extend(remarks);

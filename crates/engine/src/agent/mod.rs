@@ -224,6 +224,10 @@ impl Agent {
             self.description.engine_labels = engine.labels();
             self.description.resources.generic = engine.generic_resources();
         }
+        // SwarmKit looks every 20 seconds. The lab looks at each heartbeat, and saves a timer.
+        if self.session.wakeup().is_some_and(|at| at <= now) {
+            self.set_hostname(engine.hostname());
+        }
         self.poll_session(now, rng);
         if self.has_seen(engine, now) {
             self.report();

@@ -110,6 +110,17 @@ impl Agent {
             return;
         }
         self.description.tls = Some(Box::new(*tls));
+        self.describe_anew();
+    }
+
+    pub(super) fn set_hostname(&mut self, hostname: String) {
+        if self.description.hostname != hostname {
+            self.description.hostname = hostname;
+            self.describe_anew();
+        }
+    }
+
+    fn describe_anew(&mut self) {
         if let State::Open { id, .. } = self.session.state {
             let description = self.description.clone();
             self.send(ToDispatcher::Session { node: self.node, description, session: Some(id) });

@@ -120,6 +120,7 @@ impl From<&HttpOutcome> for Reply {
             HttpOutcome::Refused => Self::Refused,
             HttpOutcome::NoAnswer
             | HttpOutcome::Empty
+            | HttpOutcome::Outside
             | HttpOutcome::UnknownHost
             | HttpOutcome::Unreachable => Self::Failed,
         }

@@ -170,7 +170,7 @@ impl Desk {
             let (ready, held): (Vec<_>, Vec<_>) =
                 std::mem::take(&mut self.held).into_iter().partition(|t| match t {
                     Timer::Shell(at, _) | Timer::Program(at) => self.awake(*at),
-                    Timer::PowerOn(_) => true,
+                    Timer::Shutdown { .. } | Timer::PowerOn(_) => true,
                 });
             self.held = held;
             changed |= !ready.is_empty();

@@ -4,9 +4,16 @@
 
 use super::{Start, daemon, done, failed, lacking, noted};
 use crate::desk::Desk;
+use crate::drive::Timer;
 use crate::session::{At, Program};
 use crate::world::{self, Fault, Machine};
+use api::Timestamp;
 use lab::Printed;
+
+/// systemd waits so long for a unit to stop.
+const STOP_TIMEOUT_US: u64 = 90_000_000;
+/// A machine that reboots is off for so long.
+const BOOT_US: u64 = 8_000_000;
 
 /// Verbs that need a unit.
 #[rustfmt::skip] // one name a line would fill a page
@@ -166,10 +173,13 @@ impl Desk {
     /// `reboot`, `poweroff` and `halt`. None takes the name of a machine.
     pub(super) fn power(&mut self, on: Machine, verb: &str, args: &[&str]) -> Start {
         let is_plain = |word: &&&str| matches!(**word, "-f" | "--force" | "-p" | "-h" | "-n");
+        let is_forced = args.contains(&"-f") || args.contains(&"--force");
         match (operands(args).as_slice(), args.iter().find(|word| !is_plain(word))) {
             // the real `reboot` hands one word to the firmware, and restarts the own machine
-            ([], None) | (["now"], Some(&"now")) if verb == "reboot" => self.reboot(on),
-            ([], None) => self.power_off(on),
+            ([], None) | (["now"], Some(&"now")) if verb == "reboot" => {
+                self.go_down(on, true, is_forced)
+            }
+            ([], None) => self.go_down(on, false, is_forced),
             ([], Some(option)) => lacking(&format!("{verb} {option}")),
             ([word], _) if verb == "reboot" => {
                 let instead = api::note!("note.host.reboot");
@@ -186,12 +196,9 @@ impl Desk {
             return lacking(&format!("shutdown {option}"));
         }
         match operands(args).first().copied() {
-            None | Some("now" | "0" | "+0")
-                if args.contains(&"-r") || args.contains(&"--reboot") =>
-            {
-                self.reboot(on)
+            None | Some("now" | "0" | "+0") => {
+                self.go_down(on, args.contains(&"-r") || args.contains(&"--reboot"), false)
             }
-            None | Some("now" | "0" | "+0") => self.power_off(on),
             Some(time) if time.chars().all(|c| c.is_ascii_digit() || "+:".contains(c)) => {
                 super::refused(
                     api::not_modelled_but(
@@ -205,16 +212,24 @@ impl Desk {
         }
     }
 
-    /// The power goes; after a moment it comes again.
-    fn reboot(&mut self, on: Machine) -> Start {
-        self.wake_machine_after(on, 8_000_000);
-        self.power_off(on)
+    /// systemd stops Docker, and with it the containers, before the power goes. `-f` skips that.
+    fn go_down(&mut self, on: Machine, reboots: bool, is_forced: bool) -> Start {
+        if !is_forced {
+            let _ = self.fault(&Fault::DaemonStop(world::name_of(self.lab(), on)));
+        }
+        let latest = Timestamp(self.now().0 + if is_forced { 0 } else { STOP_TIMEOUT_US });
+        self.finish_shutdown(on, reboots, latest);
+        Start::Runs(Program::Over)
     }
 
-    fn power_off(&mut self, on: Machine) -> Start {
-        let machine = world::name_of(self.lab(), on);
-        let _ = self.fault(&Fault::PowerOff(machine));
-        Start::Runs(Program::Over)
+    /// Takes the power of a machine that shuts down once its daemon has ended, or at `latest`.
+    pub(crate) fn finish_shutdown(&mut self, on: Machine, reboots: bool, latest: Timestamp) {
+        let is_stopping = self.lab.at(on).is_some_and(|node| node.engine().is_stopping());
+        if is_stopping && self.now() < latest {
+            self.set_timer(100_000, Timer::Shutdown { machine: on, reboots, latest });
+        } else if self.fault(&Fault::PowerOff(world::name_of(self.lab(), on))).is_ok() && reboots {
+            self.set_timer(BOOT_US, Timer::PowerOn(on));
+        }
     }
 
     /// The machines' clocks stay in UTC.

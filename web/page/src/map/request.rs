@@ -111,7 +111,9 @@ fn content(props: &Props) -> Html {
         HttpOutcome::Refused => say!(tongue => "page.refused", port, host = shown.host),
         HttpOutcome::NoAnswer => text!(tongue => "page.no-answer").to_owned(),
         HttpOutcome::Empty => text!(tongue => "page.empty-reply").to_owned(),
-        HttpOutcome::UnknownHost => say!(tongue => "page.unknown-host", host = shown.host),
+        HttpOutcome::UnknownHost | HttpOutcome::Outside => {
+            say!(tongue => "page.unknown-host", host = shown.host)
+        }
         HttpOutcome::Unreachable => say!(tongue => "page.unreachable", host = shown.host),
     };
     html! { <p class="c-err" data-answer-page="">{ words }</p> }

@@ -132,10 +132,10 @@ impl Engine {
             self.pin_network_owner(&mut config);
             let mut warnings = super::limits::warnings(&config.host);
             if config.host.uts_mode == "host" {
-                config.hostname.clone_from(&self.facts.hostname);
+                config.hostname = self.hostname();
             }
             if config.host.network_mode == "host" {
-                config.hostname.clone_from(&self.facts.hostname);
+                config.hostname = self.hostname();
                 if !config.host.port_bindings.is_empty() {
                     let why = "Published ports are discarded when using host network mode";
                     warnings.push(why.to_owned());

@@ -130,7 +130,7 @@ impl Engine {
             containers_stopped: all - running - paused,
             images: u32::try_from(self.images.len()).unwrap_or(u32::MAX),
             server_version: self.release().engine().to_owned(),
-            name: self.facts.hostname.clone(),
+            name: self.hostname(),
             cpus: self.facts.cpus,
             memory_bytes: self.facts.memory_bytes,
             kernel_version: KERNEL_VERSION.to_owned(),
@@ -141,6 +141,13 @@ impl Engine {
             mirrors: self.settings.mirrors.clone(),
             swarm: api::SwarmInfo::default(),
         }
+    }
+
+    /// The name that the kernel has now. Draws and ids keep to the machine's first name.
+    pub(crate) fn hostname(&self) -> String {
+        let bytes = self.files.read(sh::Facts::HOSTNAME_FILE).unwrap_or_default();
+        let name = String::from_utf8_lossy(&bytes).trim().to_owned();
+        if sh::Facts::is_hostname(&name) { name } else { self.facts.hostname.clone() }
     }
 
     /// The labels of `daemon.json`, for the node's description.
