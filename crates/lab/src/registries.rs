@@ -59,10 +59,10 @@ impl Lab {
         self.registry_off.then_some(refused)
     }
 
-    /// Why dockerd would not start on a machine now: a mistake in its `daemon.json`.
+    /// Why the last start of a machine's dockerd failed, if it did.
     #[must_use]
-    pub fn start_refusal(&self, machine: Machine) -> Option<String> {
-        self.at(machine)?.engine().start_refusal()
+    pub fn start_refusal(&self, machine: Machine) -> Option<&str> {
+        self.at(machine)?.starts().last_failure()
     }
 
     /// The keys of a machine's `daemon.json` that have no effect in the lab.

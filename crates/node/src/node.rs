@@ -42,6 +42,7 @@ pub struct Node {
     pub(crate) starting: bool,
     /// The daemon runs and waits for its node before it answers anybody.
     pub(crate) opening: bool,
+    pub(crate) starts: crate::Starts,
     pub(crate) engine: Engine,
     pub(crate) swarm: Option<SwarmNode>,
     /// What gossip has told it. History's points share it, because it grows with the swarm's tasks.
@@ -101,6 +102,7 @@ impl Node {
             swarm_files_left: false,
             starting: false,
             opening: false,
+            starts: crate::Starts::default(),
             engine,
             swarm: None,
             mesh: Rc::default(),
@@ -383,6 +385,7 @@ impl Node {
     pub fn start_daemon(&mut self, cx: &mut dyn World) {
         self.boot += 1;
         self.mesh = Rc::default();
+        self.starts.last = cx.now();
         self.after(cx, 0, Alarm::DaemonUp);
     }
 
@@ -395,8 +398,12 @@ impl Node {
             self.after(cx, STOPPING_US, Alarm::DaemonUp);
             return;
         }
+        if let Some(why) = self.engine.start_refusal(self.finds_swarm()) {
+            self.starting = false;
+            return self.starts.fail(why);
+        }
         self.engine.daemon_start(start_us, cx.now(), &mut self.rng);
-        self.starting = self.engine.start_refusal().is_none();
+        self.starting = true;
     }
 
     /// Starts the daemon's part in a swarm once the engine is up. Returns whether it did.

@@ -80,6 +80,12 @@ impl Node {
         }
     }
 
+    /// Whether a daemon that starts now is a node of a swarm.
+    pub(crate) fn finds_swarm(&self) -> bool {
+        let found = number(self.engine.files());
+        if found == self.swarm_files { self.swarm.is_some() } else { found.is_some() }
+    }
+
     /// Makes a starting daemon the node whose state files it finds.
     pub(crate) fn read_state_files(&mut self, cx: &dyn World) {
         self.swarm_files_left = false;

@@ -79,6 +79,7 @@ impl Node {
         }
         let (host, port, addr) = self.addresses(init)?;
         check_init(init)?;
+        self.engine.may_enter_swarm()?;
         address::can_listen(&self.config, &host, port)?;
         let node = new_node_id(&mut self.rng);
         let mut manager = Manager::new();
@@ -168,6 +169,7 @@ impl Node {
         if self.swarm.is_some() {
             return Err(unavailable(texts::ALREADY_PART));
         }
+        self.engine.may_enter_swarm()?;
         let (host, port) = address::listen(&self.config, &join.listen_addr)?;
         let remote = join.remote_addrs.first().map_or("", String::as_str);
         let (remote_host, remote_port) = (crate::host_of(remote), crate::port_of(remote));

@@ -49,15 +49,20 @@ impl Desk {
             .map(|line| (at, line))
         };
         let mut lines = started(Timestamp(0)).to_vec();
-        let mut last_start = None;
         for (at, line) in self.lab.trace().iter() {
             let (at, TraceEvent::Fault(fault)) = (Timestamp(at.0), &line.what) else { continue };
             if [Fault::DaemonStart, Fault::PowerOn]
                 .iter()
                 .any(|start| start(host.clone()) == *fault)
             {
-                last_start = Some((lines.len(), at));
-                lines.extend(started(at));
+                let failure = self.lab.at(on).and_then(|node| node.starts().failure(at));
+                lines.extend(failure.map_or_else(
+                    || started(at),
+                    |why| {
+                        [daemon(why), format!("systemd[1]: Failed to start {UNIT}")]
+                            .map(|line| (at, line))
+                    },
+                ));
             } else if *fault == Fault::DaemonStop(host.clone()) {
                 lines.push((at, format!("systemd[1]: Stopped {UNIT}")));
             } else if *fault == Fault::DaemonKill(host.clone()) {
@@ -67,14 +72,6 @@ impl Desk {
                         .to_owned(),
                 ));
             }
-        }
-        let refusal = self.lab.start_refusal(on).filter(|_| !world::daemon_runs(&self.lab, on));
-        if let Some((why, (place, at))) = refusal.zip(last_start) {
-            lines.truncate(place);
-            lines.extend(
-                [daemon(&why), format!("systemd[1]: Failed to start {UNIT}")]
-                    .map(|line| (at, line)),
-            );
         }
         lines
     }

@@ -31,10 +31,11 @@ impl Engine {
     /// `docker create`: refused at once or made a moment later.
     pub(in crate::engine) fn create(
         &mut self,
-        create: Create,
+        mut create: Create,
         now: Timestamp,
         rng: &mut Streams,
     ) -> Result<(), ApiError> {
+        self.settings.add_log_options(&mut create.config.host);
         self.check_create(&create)?;
         self.drawn(now, timing::CREATE, Job::Create(create), rng);
         Ok(())

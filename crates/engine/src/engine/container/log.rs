@@ -50,6 +50,13 @@ pub(in crate::engine) fn check(release: api::Release, host: &HostConfig) -> Resu
     let known = match driver {
         "" | "json-file" => LOG_OPTIONS.as_slice(),
         "local" => &["compress", "max-buffer-size", "max-file", "max-size", "mode"],
+        // These drivers write no files, so the options of rotation are a common mistake.
+        "fluentd" | "journald" | "syslog"
+            if let Some(key) =
+                ["max-file", "max-size"].iter().find(|it| host.log_options.contains_key(**it)) =>
+        {
+            return Err(format!("unknown log opt '{key}' for {driver} log driver"));
+        }
         _ => return Ok(()),
     };
     match host.log_options.keys().find(|key| !known.contains(&key.as_str())) {

@@ -6,11 +6,7 @@ use api::GenericResource;
 /// `card=2` is an amount, and `gpu=a` with `gpu=b` are two things with names. A real daemon lists
 /// the kinds in the order of a Go map; here they keep the order of the file.
 pub(in crate::engine) fn parse(terms: &[String]) -> Result<Vec<GenericResource>, String> {
-    let refuse = |why: String| {
-        Err(format!(
-            "configuration validation from file failed: could not parse GenericResource: {why}"
-        ))
-    };
+    let refuse = |why: String| Err(format!("could not parse GenericResource: {why}"));
     let mut kinds: Vec<(&str, Vec<&str>)> = Vec::new();
     for term in terms {
         let pair = term.split_once('=').filter(|(_, value)| !value.contains('='));

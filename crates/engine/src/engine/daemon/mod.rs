@@ -1,11 +1,13 @@
 //! Start and end of dockerd, and of the machine's power (moby `daemon/daemon.go`, `restore`,
 //! `Shutdown`; no live restore).
 
+mod directives;
 mod events;
 mod generic_resources;
 pub(super) mod settings;
 pub(super) mod system;
 pub(super) mod unit;
+mod validate;
 
 use super::container::{Busy, Container};
 use super::{Engine, Job, timing};
@@ -136,12 +138,6 @@ impl Engine {
     /// Whether restart policies apply now. They do not while the daemon starts or stops.
     pub(super) const fn follows_policies(&self) -> bool {
         matches!(self.daemon, Daemon::Up)
-    }
-
-    /// Why dockerd would not start now, in its words.
-    #[must_use]
-    pub fn start_refusal(&self) -> Option<String> {
-        self.read_settings().err()
     }
 
     /// The daemon starts: [`Engine::is_up`] turns true once it answers. Programs that outlived

@@ -1,15 +1,17 @@
 //! `/etc/docker/daemon.json`, as the daemon reads it at its start (moby `daemon/config`).
 //!
-//! **Left out:** all keys but `insecure-registries`, `registry-mirrors`, `labels` and
-//! `node-generic-resources`: the others are taken without a look, and a note names them. Mirrors
-//! are shown and never asked.
+//! **Left out:** the effect of all keys but those of [`OBEYED`] and the options of `json-file`. A note
+//! names the others. Mirrors are shown and never asked.
 
+use super::directives::Directives;
+use super::unit::Unit;
+use super::validate;
+use crate::engine::container::log;
 use crate::engine::network::{cidr, ip_number, mask};
-use api::{ApiError, ApiVersion, ErrorKind, Release};
+use api::{ApiError, ApiVersion, ErrorKind, HostConfig, Release};
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
-const FILE: &str = "/etc/docker/daemon.json";
+pub(super) const FILE: &str = "/etc/docker/daemon.json";
 /// Registries on the machine itself need no TLS.
 const LOOPBACK: &str = "127.0.0.0/8";
 
@@ -33,34 +35,51 @@ const USUAL: [(&str, &str); 10] = [
 ];
 
 impl crate::engine::Engine {
-    /// The keys of the file that have no effect, as a note names them. A file that dockerd refuses
-    /// has none.
+    /// The keys of the file and the settings of the unit that have no effect, as a note names them.
     #[must_use]
     pub fn ignored_settings(&self) -> Vec<String> {
-        let bytes = self.files.read(FILE).ok().filter(|_| self.start_refusal().is_none());
-        let all = bytes.and_then(|bytes| serde_json::from_slice::<Value>(&bytes).ok());
         let asks = |key: &str, value: &str| match USUAL.iter().find(|(own, _)| *own == key) {
+            _ if key == "log-opts" && !self.settings.log_options.is_empty() => false,
+            // Engine 29 leaves containerd's store for any driver that the file names.
+            _ if key == "storage-driver" && self.release() >= Release::V29_7 => true,
             Some((_, usual)) => value != *usual,
             None => !matches!(value, "false" | "null" | "\"\"" | "[]" | "{}"),
         };
-        let entries = all.iter().filter_map(Value::as_object).flatten();
-        entries
+        let file = self.directives().unwrap_or_default();
+        file.0
+            .iter()
             .filter(|(key, value)| !OBEYED.contains(&key.as_str()) && asks(key, &value.to_string()))
             .map(|(key, _)| format!("{key} (daemon.json)"))
             .chain(self.unit.ignored.iter().map(|name| format!("{name} (docker.service)")))
             .collect()
     }
 
+    fn directives(&self) -> Result<Directives, String> {
+        let Ok(bytes) = self.files.read(FILE) else { return Ok(Directives::default()) };
+        Directives::read(&bytes, self.release()).map_err(|why| validate::unreadable(&why))
+    }
+
     /// The configuration of a daemon that would start now, or dockerd's reason not to start.
     pub(super) fn read_settings(&self) -> Result<Settings, String> {
-        let bytes = self.files.read(FILE).unwrap_or_else(|_| b"{}".to_vec());
-        let mut settings = Settings::parse(&bytes).map_err(|why| {
-            format!("unable to configure the Docker daemon with file {FILE}: {why}")
-        })?;
-        let of_unit =
-            ApiVersion::parse(&self.unit.least_api).filter(|_| self.release() >= Release::V29);
-        settings.least_api = settings.least_api.or(of_unit);
-        Ok(settings)
+        Settings::of(&self.directives()?, &self.unit, self.release())
+    }
+
+    /// Why dockerd would not start now, in its words.
+    #[must_use]
+    pub fn start_refusal(&self, is_in_swarm: bool) -> Option<String> {
+        let step = self.release().pick("Error starting", "failed to start");
+        self.read_settings().map_or_else(Some, |settings| {
+            let why = settings.against_swarm().filter(|_| is_in_swarm)?;
+            Some(format!("{step} cluster component: {why}"))
+        })
+    }
+
+    /// Whether the running daemon's settings let it enter a swarm.
+    ///
+    /// # Errors
+    /// The daemon's answer to `swarm init` and `swarm join`.
+    pub fn may_enter_swarm(&self) -> Result<(), ApiError> {
+        self.settings.against_swarm().map_or(Ok(()), |why| Err(ApiError::new(500, why)))
     }
 
     /// The oldest version of the API that the daemon serves.
@@ -92,6 +111,7 @@ impl crate::engine::Engine {
         if let Ok(read) = self.read_settings() {
             let own = &mut self.settings;
             (own.insecure, own.mirrors, own.labels) = (read.insecure, read.mirrors, read.labels);
+            own.live_restore = read.live_restore;
         }
     }
 }
@@ -107,33 +127,54 @@ pub(crate) struct Settings {
     pub(super) generic_resources: Vec<api::GenericResource>,
     /// The floor of the API, if it is not that of the release.
     least_api: Option<ApiVersion>,
+    log_options: api::Labels,
+    live_restore: bool,
+    needs_nftables: bool,
 }
 
 impl Settings {
-    fn parse(bytes: &[u8]) -> Result<Self, String> {
-        let all: Value = serde_json::from_slice(bytes).map_err(|why| why.to_string())?;
-        let all = all.as_object().ok_or("the file holds no JSON object")?;
-        let list = |key: &str| {
-            let Some(value) = all.get(key) else { return Ok(Vec::new()) };
-            let text = |item: &Value| item.as_str().map(str::to_owned);
-            let texts = value.as_array().and_then(|items| items.iter().map(text).collect());
-            texts.ok_or_else(|| {
-                format!(
-                    "json: cannot unmarshal string into Go struct field Config.{key} of type \
-                     []string"
-                )
-            })
-        };
-        let (mut insecure, mut mirrors) = (list("insecure-registries")?, list("registry-mirrors")?);
+    fn of(file: &Directives, unit: &Unit, release: Release) -> Result<Self, String> {
+        validate::flags(file, unit)?;
+        validate::values(file, release)?;
+        let (mut insecure, mut mirrors) =
+            (file.list("insecure-registries"), file.list("registry-mirrors"));
         for host in &mut insecure {
             *host = host.trim_start_matches("http://").trim_start_matches("https://").to_owned();
         }
         for mirror in mirrors.iter_mut().filter(|mirror| !mirror.ends_with('/')) {
             mirror.push('/');
         }
-        let generic_resources = super::generic_resources::parse(&list("node-generic-resources")?)?;
-        let least_api = all.get("min-api-version").and_then(|it| ApiVersion::parse(it.as_str()?));
-        Ok(Self { least_api, insecure, mirrors, labels: list("labels")?, generic_resources })
+        let resources = super::generic_resources::parse(&file.list("node-generic-resources"));
+        Ok(Self {
+            insecure,
+            mirrors,
+            labels: file.list("labels"),
+            generic_resources: resources.map_err(|why| validate::invalid(release, &why))?,
+            log_options: log_options(file, release)?,
+            least_api: validate::least_api(file, unit, release)?,
+            live_restore: *file.get("live-restore") == true,
+            needs_nftables: file.text("firewall-backend") == Some("nftables")
+                && *file.get("iptables") != false
+                && file.get("features")["swarm-nftables"] != true,
+        })
+    }
+
+    /// Why a daemon with these settings can be no node (moby `IsSwarmCompatible`).
+    fn against_swarm(&self) -> Option<String> {
+        let setting = match (self.live_restore, self.needs_nftables) {
+            (true, _) => "--live-restore daemon configuration",
+            (_, true) => "--firewall-backend=nftables",
+            _ => return None,
+        };
+        Some(format!("{setting} is incompatible with swarm mode"))
+    }
+
+    /// Gives a new container those of the daemon's log options that it does not set itself.
+    pub(in crate::engine) fn add_log_options(&self, host: &mut HostConfig) {
+        if matches!(host.log_driver.as_str(), "" | "json-file") {
+            let own = std::mem::replace(&mut host.log_options, self.log_options.clone());
+            host.log_options.extend(own);
+        }
     }
 
     /// The registries that need no TLS, as `docker info` lists them: hosts first.
@@ -153,4 +194,25 @@ impl Settings {
             None => entry == host,
         })
     }
+}
+
+/// Checks `log-opts`, and returns them if they are those of `json-file`.
+fn log_options(file: &Directives, release: Release) -> Result<api::Labels, String> {
+    let driver = file.text("log-driver").unwrap_or("json-file");
+    // Every driver takes the options of the cache, which `json-file` does not use.
+    let all = file
+        .get("log-opts")
+        .as_object()
+        .into_iter()
+        .flatten()
+        .filter(|(key, _)| !key.starts_with("cache-"));
+    let log_options =
+        all.filter_map(|(key, it)| Some((key.clone(), it.as_str()?.to_owned()))).collect();
+    let host = HostConfig { log_driver: driver.to_owned(), log_options, ..HostConfig::default() };
+    // dockerd does not look for a plugin before a container needs it.
+    if log::log_drivers(release).any(|known| known == driver) {
+        let step = "failed to set log opts: ".repeat(release.pick(1, 2));
+        log::check(release, &host).map_err(|why| validate::unusable(&(step + &why)))?;
+    }
+    Ok(if driver == "json-file" { host.log_options } else { api::Labels::new() })
 }
