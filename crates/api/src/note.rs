@@ -64,6 +64,18 @@ impl Words {
 }
 
 impl Note {
+    /// The note that the real registry refuses an image too.
+    #[must_use]
+    pub fn gone_image(gone: &str, advice: Self) -> Self {
+        note!("note.image.gone", gone, advice)
+    }
+
+    /// Whether [`Self::gone_image`] made this note.
+    #[must_use]
+    pub fn is_gone_image(&self) -> bool {
+        self.value("gone").is_some()
+    }
+
     #[doc(hidden)]
     #[must_use]
     pub fn new(key: &'static str, values: Vec<(&'static str, Words)>) -> Self {

@@ -55,7 +55,7 @@ impl Bench {
             engine: Engine::new(facts),
             rng: Streams::new(7),
             now: Timestamp(1_000_000),
-            catalog: Catalog::hub(),
+            catalog: Catalog::hub(api::Release::V20_10),
             items: BTreeMap::new(),
             done: BTreeMap::new(),
             next: 0,

@@ -123,7 +123,7 @@ impl Lab {
             rng: Streams::new(config.seed),
             nodes,
             wakes: LiteMap::new(),
-            catalog: Rc::new(Catalog::hub()),
+            catalog: Rc::new(Catalog::hub(config.release)),
             registry_off: false,
             pull_fails: BTreeSet::new(),
             requests: LiteMap::new(),

@@ -6,7 +6,7 @@ use crate::lab::Lab;
 use crate::request::ReplyTo;
 use crate::{Machine, Origin, RequestId};
 use engine::FetchReply;
-use engine::registry::{Question, is_public};
+use engine::registry::{Question, Reference, is_public};
 use node::Node;
 use share::Rc;
 use sim::Host;
@@ -45,6 +45,13 @@ impl Lab {
             }
         };
         self.after(after_us, Event::Registry { machine, ticket, reply: Box::new(reply) });
+    }
+
+    /// The note about an image that the real registries refuse on the lab's day.
+    #[must_use]
+    pub fn gone_image(&self, reference: &Reference) -> Option<api::Note> {
+        let reply = self.catalog.fetch(&reference.clone().with_default_tag());
+        if let FetchReply::Gone { note, .. } = reply { Some(note) } else { None }
     }
 
     /// Why a machine does not reach the public registries, and when it notices.

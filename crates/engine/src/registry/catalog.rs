@@ -2,6 +2,7 @@
 
 use super::pushed::Pushed;
 use super::{FetchReply, ImageData, Reference, hub};
+use api::Release;
 use serde::{Deserialize, Serialize};
 use share::Rc;
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,35 +14,33 @@ pub(crate) const LAYER_US: u64 = 900_000;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Catalog {
     repositories: BTreeMap<String, BTreeMap<String, Rc<ImageData>>>,
-    /// Also what only `images.txt` names.
-    hub: bool,
+    /// Also what only `images.txt` names, as on the day of this release.
+    hub: Option<Release>,
     layer_us: u64,
     /// Hosts and paths of the repositories whose missing images have a stand-in.
     stand_ins: BTreeSet<(String, String)>,
     pub(super) pushed: Pushed,
 }
 
-impl Default for Catalog {
-    fn default() -> Self {
-        Self::hub()
-    }
-}
-
 impl Catalog {
-    /// Docker Hub as far as a course needs it.
+    /// Docker Hub as far as a course needs it, on the day of a release.
     #[must_use]
-    pub fn hub() -> Self {
-        let mut all = Self { hub: true, ..Self::of([]) };
+    pub fn hub(release: Release) -> Self {
+        let mut all = Self::of([]).and_hub(release);
         for (names, image) in hub::recorded() {
             all.add(&names, image);
+        }
+        for (path, tags, image) in hub::moved_on(release) {
+            let image = Rc::new(image);
+            tags.iter().for_each(|tag| all.tag(path, tag, &image));
         }
         all
     }
 
     /// The same registry, in which Docker Hub answers for all other images.
     #[must_use]
-    pub const fn and_hub(mut self) -> Self {
-        self.hub = true;
+    pub const fn and_hub(mut self, release: Release) -> Self {
+        self.hub = Some(release);
         self
     }
 
@@ -49,7 +48,7 @@ impl Catalog {
     #[must_use]
     pub fn of(images: impl IntoIterator<Item = (Vec<String>, ImageData)>) -> Self {
         let (repositories, stand_ins, pushed) = Default::default();
-        let mut all = Self { repositories, hub: false, layer_us: LAYER_US, stand_ins, pushed };
+        let mut all = Self { repositories, hub: None, layer_us: LAYER_US, stand_ins, pushed };
         for (names, image) in images {
             all.add(&names, image);
         }
@@ -60,10 +59,14 @@ impl Catalog {
         let image = Rc::new(image);
         for name in names {
             if let Some((path, tag)) = name.as_ref().rsplit_once(':') {
-                let tags = self.repositories.entry(path.to_owned()).or_default();
-                tags.insert(tag.to_owned(), Rc::clone(&image));
+                self.tag(path, tag, &image);
             }
         }
+    }
+
+    fn tag(&mut self, path: &str, tag: &str, image: &Rc<ImageData>) {
+        let tags = self.repositories.entry(path.to_owned()).or_default();
+        tags.insert(tag.to_owned(), Rc::clone(image));
     }
 
     /// From now on a repository has a stand-in for each image that it lacks.
@@ -99,12 +102,25 @@ impl Catalog {
             Some(digest) => image.manifest == digest,
             None => tag == wanted,
         };
+        match self.recorded(reference).into_iter().flatten().find(|(tag, image)| fits(tag, image)) {
+            Some((_, image)) => {
+                FetchReply::Found { image: Rc::clone(image), layer_us: self.layer_us }
+            }
+            None => self.look_up(reference),
+        }
+    }
+
+    /// The answer for an image that needs the tables.
+    #[inline(never)]
+    fn look_up(&self, reference: &Reference) -> FetchReply {
+        if let Some(gone) = self.hub.and_then(|release| hub::Gone::of(release, reference)) {
+            let is_denied = gone.lacks == hub::Lacks::Repository;
+            return FetchReply::Gone { is_denied, note: gone.note(reference) };
+        }
         let tags = self.recorded(reference);
-        let found = tags.into_iter().flatten().find(|(tag, image)| fits(tag, image));
-        let other = || if self.hub { hub::find(reference) } else { None };
-        let image = match found {
-            Some((_, image)) => Rc::clone(image),
-            None => match (other(), tags) {
+        let image = match tags.and_then(|tags| tags.get(&hub::full_tag(self.hub?, reference)?)) {
+            Some(image) => Rc::clone(image),
+            None => match (self.hub.and_then(|release| hub::find(release, reference)), tags) {
                 (Some(Some(image)), _) => Rc::new(image),
                 _ if self.stand_ins.contains(&(reference.host.clone(), reference.path.clone())) => {
                     Rc::new(hub::stand_in(reference))
@@ -122,7 +138,7 @@ mod tests {
     use super::*;
 
     fn get(name: &str) -> FetchReply {
-        Catalog::hub().fetch(&Reference::parse(name).unwrap().with_default_tag())
+        Catalog::hub(Release::V20_10).fetch(&Reference::parse(name).unwrap().with_default_tag())
     }
 
     fn image(name: &str) -> Rc<ImageData> {
@@ -147,7 +163,7 @@ mod tests {
 
     #[test]
     fn no_two_images_share_a_digest() {
-        let catalog = Catalog::hub();
+        let catalog = Catalog::hub(Release::NEWEST);
         let mut seen = BTreeMap::new();
         for (path, tags) in &catalog.repositories {
             for image in tags.values() {

@@ -65,6 +65,13 @@ pub enum FetchReply {
     Denied,
     /// The repository is there, the tag or digest is not.
     NoManifest,
+    /// The real registry refuses the image too.
+    Gone {
+        /// It refuses as with [`Self::Denied`], and otherwise as with [`Self::NoManifest`].
+        is_denied: bool,
+        /// What the lab says about it.
+        note: api::Note,
+    },
     /// Nobody answers under that host; the text of the failed dial, without `Get "URL": `.
     Unreachable {
         /// `dial tcp: lookup registry-1.docker.io on 192.168.0.1:53: no such host`

@@ -64,5 +64,5 @@ pub(crate) fn recorded() -> Catalog {
         }
         (one.names, ImageData { files, ..one.image })
     };
-    Catalog::of(all.images.into_iter().map(image)).and_hub()
+    Catalog::of(all.images.into_iter().map(image)).and_hub(api::Release::V20_10)
 }

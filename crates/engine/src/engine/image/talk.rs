@@ -360,6 +360,11 @@ impl Engine {
             FetchReply::Pushed => Ok(talk.ask_manifest()),
             FetchReply::Denied => Err(talk.denied()),
             FetchReply::NoManifest => Err(talk.no_manifest()),
+            FetchReply::Gone { is_denied, note } => {
+                // An item reaches the client also where the error becomes a service's warning.
+                self.item(talk.call, api::Item::Note(note));
+                Err(if is_denied { talk.denied() } else { talk.no_manifest() })
+            }
             FetchReply::Unreachable { reason } => {
                 Err(talk.unreached("Get", &format!("https://{}/v2/", talk.endpoint()), reason))
             }
@@ -436,7 +441,8 @@ impl Engine {
                 Err(ApiError::new(status, text))
             }
             Purpose::Search { limit, stars, official } if host == "docker.io" => {
-                let hits = search(&talk.reference.path).into_iter().take(limit as usize);
+                let hits =
+                    search(talk.release, &talk.reference.path).into_iter().take(limit as usize);
                 let hits = hits.filter(|hit| hit.stars >= stars);
                 let hits = hits.filter(|hit| official.is_none_or(|wanted| wanted == hit.official));
                 let rows = hits.map(|hit| (hit.name, hit.description, hit.stars, hit.official));

@@ -2,10 +2,11 @@
 //! (`tests/docker/recorded/g_local.jsonl`, `i_slow.jsonl`, `f_service_*.jsonl`); the others get
 //! digests made from their names.
 
+use super::day::{Everyday, Software, everyday};
 use super::files::{add_user, base};
 use super::make::blank;
 use crate::registry::{ImageConfig, ImageData, Layer, made_up};
-use api::{Digest, Protocol};
+use api::{Digest, Protocol, Release};
 use apps::install;
 use apps::program::{put, write};
 use os::FileTree;
@@ -58,10 +59,39 @@ pub(in crate::registry) fn recorded() -> Vec<Named> {
     let (debian, small) = (&base("debian", "12.2"), &base("alpine", "3.18.4"));
     let mut all = vec![flask_1(debian), flask(debian, "2", 2), flask_bad(debian)];
     all.extend(nginx_all(debian, small));
-    all.extend([redis(debian), alpine(small), busybox(), netshoot(small), visualizer(debian)]);
+    all.extend([
+        redis("7.2.3", debian),
+        alpine(small),
+        busybox(),
+        netshoot(small),
+        visualizer(debian),
+    ]);
     all.extend(voting(debian));
     all.push(hello());
     all
+}
+
+/// The images that have taken over tags of the recorded ones on the day of a release, each with its
+/// repository and tags. They are as small as the recorded ones, so that a pull takes as long.
+pub(in crate::registry) fn moved_on(
+    release: Release,
+) -> impl Iterator<Item = (&'static str, &'static [&'static str], ImageData)> {
+    everyday(release).iter().map(|&Everyday { software, version, on, tags }| {
+        let system = &base(on.0, on.1);
+        let (path, mut image) = match software {
+            Software::Alpine => ("library/alpine", alpine(system).1),
+            Software::Nginx => {
+                ("library/nginx", nginx(version, "", "", 0, layer("", "", "", 195, ""), system))
+            }
+            Software::Redis => ("library/redis", redis(version, system).1),
+        };
+        let name = [path, version, on.0].join(" ");
+        if let Some(top) = image.layers.get_mut(1) {
+            *top = layer("", "", "", top.size, &name);
+        }
+        let ImageData { id, manifest, .. } = blank(&name, 0);
+        (path, tags, ImageData { id, manifest, created_before_s: 21 * DAY, ..image })
+    })
 }
 
 /// A tree with some software, and the user who runs it.
@@ -236,7 +266,7 @@ fn nginx_all(debian: &FileTree, small: &FileTree) -> Vec<Named> {
     ]
 }
 
-fn redis(debian: &FileTree) -> Named {
+fn redis(version: &str, debian: &FileTree) -> Named {
     let image = ImageData {
         id: digest("cfc96fb0693158244527099da982b7c77c31cff9b2bfeab3f3159c395d828c8a", ""),
         manifest: digest("fd87da1e409c4b78b148f74fa7021c09c34d145ce1214c4f574f71ef9b19ff3c", ""),
@@ -252,7 +282,7 @@ fn redis(debian: &FileTree) -> Named {
             ),
         ],
         config: ImageConfig {
-            env: words(&[PATH, "REDIS_VERSION=7.2.3"]),
+            env: words(&[PATH, &format!("REDIS_VERSION={version}")]),
             entrypoint: words(&["docker-entrypoint.sh"]),
             cmd: words(&["redis-server"]),
             ports: vec![(6379, Protocol::Tcp)],
@@ -260,7 +290,7 @@ fn redis(debian: &FileTree) -> Named {
             volumes: vec!["/data".to_owned()],
             ..ImageConfig::default()
         },
-        files: with("redis", "7.2.3", "redis:999", debian),
+        files: with("redis", version, "redis:999", debian),
         ..ImageData::default()
     };
     (vec!["library/redis:7", "library/redis:latest"], image)

@@ -1,9 +1,10 @@
 //! The tags that a repository has: any that looks like a version of its own, with its variants.
 
+use super::day::{self, Versions};
 use super::files::codename_version;
 use super::row::Row;
 use crate::registry::made_up;
-use api::Digest;
+use api::{Digest, Release};
 
 /// The last number of a version may be so much higher than the table's.
 const MORE_PATCHES: u32 = 25;
@@ -80,9 +81,22 @@ fn complete<'a>(typed: &'a str, listed: &[&'a str]) -> Option<&'a str> {
     (major_fits && lesser_fit && !too_old && patch <= ANY_PATCH).then_some(typed)
 }
 
+/// The same on a later day, which has `newer` versions, and on which a short tag means the newest.
+fn complete_later<'a>(typed: &'a str, newer: &[&'a str], listed: &[&'a str]) -> Option<&'a str> {
+    let mut sorted: Vec<&str> = Vec::new();
+    for version in listed {
+        sorted.insert(sorted.partition_point(|it| numbers(it) >= numbers(version)), version);
+    }
+    // Where a row's one version stands for all earlier ones, so does the day's.
+    let latest = newer.get(..1).filter(|_| listed.len() == 1).unwrap_or_default();
+    [&[newer, &sorted].concat(), listed, latest].into_iter().find_map(|it| complete(typed, it))
+}
+
 impl<'a> Edition<'a> {
-    /// What a tag means in the repositories of a row.
-    pub(super) fn of(row: &Row, tag: &'a str) -> Option<Self> {
+    /// What a tag means in the repository `name` of a row, on the day of a release.
+    pub(super) fn of(release: Release, row: &Row, name: &str, tag: &'a str) -> Option<Self> {
+        let days = || Versions::of(release, name);
+        let newer: Vec<&str> = days().flat_map(|day| day.newest).copied().collect();
         let known = || row.field("tags").split(' ');
         let listed: Vec<&str> =
             known().filter(|it| !it.ends_with('*')).filter_map(as_version).collect();
@@ -97,6 +111,8 @@ impl<'a> Edition<'a> {
         let mut variants = Vec::new();
         for word in words {
             let meant = known().find_map(|it| it.strip_prefix(word)?.strip_prefix('='));
+            let moved = days().flat_map(|day| day.words).find(|(it, _)| *it == word);
+            let meant = moved.map(|(_, version)| *version).or(meant);
             let is_known = known().any(|it| it == word || it == stem(word))
                 || word == "latest"
                 || stem(word).is_empty() && !word.is_empty()
@@ -109,8 +125,9 @@ impl<'a> Edition<'a> {
             }
         }
         let version = match version {
+            Some(typed) if day::is_dated(release) => complete_later(typed, &newer, &listed)?,
             Some(typed) => complete(typed, &listed)?,
-            None => listed.first()?,
+            None => newer.first().or(listed.first())?,
         };
         Some(Self { version, variants })
     }
