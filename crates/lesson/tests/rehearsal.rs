@@ -53,6 +53,20 @@ fn a_sound_stack_has_no_finding_and_each_of_its_cures_is_needed() {
 }
 
 #[test]
+fn an_image_that_is_gone_gets_no_stand_in() {
+    for (image, cure) in [
+        ("bitnami/redis:7.2", "bitnamilegacy/redis"),
+        ("minio/minio", "quay.io/minio/minio"),
+        ("elasticsearch:99", "tag"),
+    ] {
+        let rehearsal = on((1, 1), &format!("services:\n  a: {{image: '{image}'}}\n"));
+        assert_eq!(found(&rehearsal), ["never-starts:a"], "{image}");
+        let cures = format!("{:?}", rehearsal.report().findings[0].cures);
+        assert!(cures.contains(cure), "{cures}");
+    }
+}
+
+#[test]
 fn a_service_that_never_starts_is_told_from_one_that_the_lab_cannot_run() {
     for keys in [
         "image: 'nginx:99'",

@@ -62,15 +62,15 @@ pub(crate) fn deploy(stack: &mut Stack, swarm: Desk) -> Result<Stage, String> {
 }
 
 /// Whether the lab cannot tell what an image does. It knows the tags of official images, so one
-/// that it lacks among those does not exist.
+/// that it lacks among those does not exist. Nor does an image that is gone.
 fn is_unknown(stage: &Stage, image: &str) -> bool {
     let Ok(reference) = Reference::parse(image) else { return false };
     let latest = Reference { tag: None, digest: None, ..reference.clone() };
     let lab = stage.desk.lab();
-    let is_official = reference.path.starts_with("library/")
-        && reference.digest.is_none()
-        && lab.has_image(&latest);
-    !is_official && !lab.has_image(&reference)
+    let is_known = |it| lab.has_image(it) || lab.gone_image(it).is_some();
+    let is_official =
+        reference.path.starts_with("library/") && reference.digest.is_none() && is_known(&latest);
+    !is_official && !is_known(&reference)
 }
 
 /// Puts the variables and the files beside the stack file, and the mounted folders on each machine.

@@ -47,7 +47,7 @@ pub(crate) fn at_rest(stack: &Stack, baseline: &Baseline) -> Vec<Finding> {
                 };
                 all.push(finding);
             }
-            ServiceStatus::Fails(state) => all.push(failing(stack, service, state)),
+            ServiceStatus::Fails(state) => all.push(failing(stack, baseline, service, state)),
             ServiceStatus::Runs if service.answers_badly() => {
                 all.extend(no_answer(stack, baseline, service))
             }
@@ -129,7 +129,15 @@ fn untested(stack: &Stack, service: &Service) -> Vec<String> {
     all
 }
 
-fn failing(stack: &Stack, service: &Service, state: &str) -> Finding {
+/// The lab's words about a service's image, if the real registry refuses it.
+fn gone_image(stack: &Stack, baseline: &Baseline, name: &str) -> Option<String> {
+    let (_, service) = stack.services().find(|(own, _)| *own == name)?;
+    let image = api::Reference::parse(compose::value::text(service, "image")).ok()?;
+    let note = baseline.stage.desk.lab().gone_image(&image)?;
+    Some(note.worded(&locale::Tongue::reader().wording()))
+}
+
+fn failing(stack: &Stack, baseline: &Baseline, service: &Service, state: &str) -> Finding {
     let (name, said) = (&service.name, service.last_words());
     let message = match said.as_str() {
         "" => say!("rehearse.fails", state),
@@ -148,6 +156,7 @@ fn failing(stack: &Stack, service: &Service, state: &str) -> Finding {
         _ if said.contains("in 18+") => (&["volumes"], say!("rehearse.cure.postgres")),
         _ => (&["environment"], say!("rehearse.cure.log")),
     };
+    let cure = gone_image(stack, baseline, name).unwrap_or(cure);
     Finding::new(name, Code::NeverStarts, message).cure(stack.line(name, keys), cure)
 }
 

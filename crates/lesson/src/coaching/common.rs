@@ -67,6 +67,10 @@ pub fn of_line(
     if line.line.starts_with("# docker ") {
         return Some(say!(tongue => "coach.comment-line"));
     }
+    // The terminal shows that note already.
+    if last.and_then(|last| gone_image(last, tongue)).is_some() {
+        return None;
+    }
     let no_container = |kind| errors::missing(kind, api::Noun::Container).is_some();
     let own = match line.exit {
         // `docker rm --force` complains of a missing container, and ends well.
@@ -80,6 +84,13 @@ pub fn of_line(
         _ => last.and_then(|last| slip(last, desk.view().release, tongue)),
     };
     own.or_else(|| meaning(tongue, &line.machine, &line.screen, &desk.kinds_in(&line.screen)))
+}
+
+/// The lab's note about an image that is gone. The rules would take its refusal for a misspelling,
+/// or advise a stand-in.
+pub(crate) fn gone_image(command: &Finished, tongue: Tongue) -> Option<String> {
+    let note = command.notes.iter().find(|note| note.is_gone_image())?;
+    Some(note.worded(&tongue.wording()))
 }
 
 /// Why `docker node ls` calls nodes Unknown: a new leader has not heard from them yet.

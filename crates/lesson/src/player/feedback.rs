@@ -164,7 +164,8 @@ impl Player {
         let last = self.done.last().filter(|_| by == Attempt::Command);
         let last = last.map(|done| done.finished.clone());
         let tongue = self.scene(world, 0).tongue;
-        if let Some(text) = last.as_ref().and_then(|last| misread(last, tongue)) {
+        let plain = |last| misread(last, tongue).or_else(|| common::gone_image(last, tongue));
+        if let Some(text) = last.as_ref().and_then(plain) {
             return Some((MessageFrom::Common, text));
         }
         // its effect may have been seen before it ended

@@ -58,6 +58,9 @@ impl Desk {
                 refused(note!("note.word.has-image", image), 1)
             }
             Ok(reference) => {
+                if let Some(gone) = self.lab.gone_image(&reference) {
+                    return refused(gone, 1);
+                }
                 self.lab.add_stand_in(&reference);
                 noted(note!("note.word.stand-in", image))
             }
