@@ -102,10 +102,13 @@ fn just_elected(command: &Finished, tongue: Tongue) -> Option<String> {
 
 /// Explains the error in a machine's output, by the first rule that is about nothing but an error.
 fn meaning(tongue: Tongue, machine: &str, text: &str, kinds: &[MessageKind]) -> Option<String> {
+    let texts = errors::wordings(text, kinds);
     rules(tongue).iter().find_map(|rule| {
         let words = match rule.when.as_slice() {
             [Claim::ErrorIs(name, glob)] => errors::is(kinds, name, glob.as_deref()),
-            [Claim::Error(Cmp::Glob, Value::Text(pattern))] => fits(pattern, text),
+            [Claim::Error(Cmp::Glob, Value::Text(pattern))] => {
+                texts.iter().find_map(|text| fits(pattern, text))
+            }
             _ => None,
         }?;
         let look_up = |reference: &Reference| match reference.var.as_str() {
