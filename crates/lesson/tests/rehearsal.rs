@@ -81,6 +81,20 @@ fn the_label_of_a_cure_fits_those_that_the_service_has() {
 }
 
 #[test]
+fn an_image_that_is_gone_gets_no_stand_in() {
+    for (image, cure) in [
+        ("bitnami/redis:7.2", "bitnamilegacy/redis"),
+        ("minio/minio", "quay.io/minio/minio"),
+        ("elasticsearch:99", "tag"),
+    ] {
+        let rehearsal = on((1, 1), &format!("services:\n  a: {{image: '{image}'}}\n"));
+        assert_eq!(found(&rehearsal), ["never-starts:a"], "{image}");
+        let cures = format!("{:?}", rehearsal.report().findings[0].cures);
+        assert!(cures.contains(cure), "{cures}");
+    }
+}
+
+#[test]
 fn a_service_that_never_starts_is_told_from_one_that_the_lab_cannot_run() {
     for keys in [
         "image: 'nginx:99'",

@@ -67,6 +67,10 @@ pub fn of_line(
     if line.line.starts_with("# docker ") {
         return Some(say!(tongue => "coach.comment-line"));
     }
+    // The terminal shows that note already.
+    if last.and_then(|last| gone_image(last, tongue)).is_some() {
+        return None;
+    }
     let no_container = |kind| errors::missing(kind, api::Noun::Container).is_some();
     let own = match line.exit {
         // `docker rm --force` complains of a missing container, and ends well.
@@ -82,6 +86,13 @@ pub fn of_line(
     own.or_else(|| meaning(tongue, &line.machine, &line.screen, &desk.kinds_in(&line.screen)))
 }
 
+/// The lab's note about an image that is gone. The rules would take its refusal for a misspelling,
+/// or advise a stand-in.
+pub(crate) fn gone_image(command: &Finished, tongue: Tongue) -> Option<String> {
+    let note = command.notes.iter().find(|note| note.is_gone_image())?;
+    Some(note.worded(&tongue.wording()))
+}
+
 /// Why `docker node ls` calls nodes Unknown: a new leader has not heard from them yet.
 fn just_elected(command: &Finished, tongue: Tongue) -> Option<String> {
     let lists = command.canonical.as_ref()?.starts_with("docker node ls");
@@ -91,10 +102,13 @@ fn just_elected(command: &Finished, tongue: Tongue) -> Option<String> {
 
 /// Explains the error in a machine's output, by the first rule that is about nothing but an error.
 fn meaning(tongue: Tongue, machine: &str, text: &str, kinds: &[MessageKind]) -> Option<String> {
+    let texts = errors::wordings(text, kinds);
     rules(tongue).iter().find_map(|rule| {
         let words = match rule.when.as_slice() {
             [Claim::ErrorIs(name, glob)] => errors::is(kinds, name, glob.as_deref()),
-            [Claim::Error(Cmp::Glob, Value::Text(pattern))] => fits(pattern, text),
+            [Claim::Error(Cmp::Glob, Value::Text(pattern))] => {
+                texts.iter().find_map(|text| fits(pattern, text))
+            }
             _ => None,
         }?;
         let look_up = |reference: &Reference| match reference.var.as_str() {
