@@ -102,7 +102,7 @@ pub(super) fn launch(
     let mut failure = "exec format error";
     for _ in 0..=INTERPRETERS {
         if let Some(kind) = mark(&text).and_then(|mark| kind(mark, files, &argv, &place)) {
-            return Ok(App { kind, place, argv, asked: 0 });
+            return Ok(App::new(kind, place, argv));
         }
         let line = match text.strip_prefix("#!") {
             Some(rest) => rest.split('\n').next().unwrap_or_default(),
@@ -127,7 +127,7 @@ pub(super) fn launch(
         argv.splice(0..0, words);
     }
     let text = format!("exec {called}: {failure}\n");
-    Ok(App { kind: Kind::Small(Small::Says { text, code: 1 }), place, argv, asked: 0 })
+    Ok(App::new(Kind::Small(Small::Says { text, code: 1 }), place, argv))
 }
 
 fn kind(mark: &str, files: &FileTree, argv: &[String], place: &Place) -> Option<Kind> {

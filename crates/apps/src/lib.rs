@@ -13,15 +13,19 @@
 //! | `packages NAME ABOUT` | `packages` | package managers |
 //! | `distribution NAME ABOUT` | `distribution` | the registry |
 //!
+//! What is known of an image beyond its programs stands in its [`profile`].
+//!
 //! **Invariant:** knows no engine, no container and no network: its files, its askers and the
 //! names it prints come in as arguments.
 
+mod address;
 mod data;
 pub mod distribution;
 mod lang;
 mod launch;
 pub mod packages;
 mod passwords;
+pub mod profile;
 pub mod program;
 mod shell;
 mod small;
@@ -38,6 +42,7 @@ use api::{ApiError, Complaint, Digest, Note, Request, Response, Timestamp};
 use launch::{Starter, launch};
 use os::net::{HttpOutcome, HttpRequest, NetAnswer, NetRequest};
 use os::{FileAnswer, FileAsk, FileTree, signal};
+use profile::gate::Gate;
 use program::{Cx, Program};
 use serde::{Deserialize, Serialize};
 use sh::Facts;
@@ -73,6 +78,8 @@ pub struct Place {
     pub stdin: bool,
     /// Process 1 of its container: signals without a handler do not end it.
     pub pid_one: bool,
+    /// Whether its loopback also has `::1`, as it does since Docker 26.
+    pub has_ipv6: bool,
     /// What the chance of a shell follows from ([`sh::Options::seed`]).
     pub seed: Option<u64>,
 }
@@ -174,6 +181,7 @@ pub struct App {
     argv: Vec<String>,
     /// The number of its last question.
     asked: u64,
+    gate: Gate,
 }
 
 /// The families are shared, so that a copy of a lab does not copy what a server holds in memory.
@@ -220,6 +228,10 @@ fn own<T: Program + Clone>(shared: &mut Rc<T>) -> &mut dyn Program {
 }
 
 impl App {
+    const fn new(kind: Kind, place: Place, argv: Vec<String>) -> Self {
+        Self { kind, place, argv, asked: 0, gate: Gate::NEW }
+    }
+
     /// Starts `argv` among a container's files. Nothing runs before the first [`App::resume`].
     pub fn launch(files: &FileTree, argv: &[String], place: Place) -> Result<Self, LaunchError> {
         launch(files, argv, place, Starter::Runc)
@@ -251,10 +263,10 @@ impl App {
     ) -> Vec<Step> {
         let mut all = Vec::new();
         for _ in 0..EXECS {
-            let Self { kind, place, argv, asked } = self;
+            let Self { kind, place, argv, asked, gate } = self;
             let steps = Vec::new();
             let mut cx = Cx { now, argv, place, files, steps, asked, room, next: None };
-            kind.program_mut().resume(&mut cx, input);
+            gate.resume(kind.program_mut(), &mut cx, input);
             all.append(&mut cx.steps);
             let Some((argv, place)) = cx.next else { return all };
             match launch(files, &argv, place, Starter::Shell) {
@@ -298,13 +310,25 @@ impl App {
     /// The ports that it listens on.
     #[must_use]
     pub fn ports(&self) -> Vec<u16> {
-        self.kind.program().ports()
+        if matches!(self.gate, Gate::Open { .. }) {
+            self.kind.program().ports()
+        } else {
+            Vec::new()
+        }
     }
 
     /// Whether it listens on that port.
     #[must_use]
     pub fn listens(&self, port: u16) -> bool {
-        self.kind.program().listens(port)
+        matches!(self.gate, Gate::Open { .. }) && self.kind.program().listens(port)
+    }
+
+    /// Like [`App::listens`], for a client that connects to `::1`.
+    #[must_use]
+    pub fn listens_on_ipv6(&self, port: u16) -> bool {
+        self.gate == Gate::Open { refuses_ipv6: false }
+            && self.listens(port)
+            && self.kind.program().takes_ipv6(port)
     }
 
     /// The megabytes of memory that it cannot run without. A small program names none.

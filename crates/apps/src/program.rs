@@ -3,6 +3,8 @@
 //! A program's file holds a mark: `FAMILY NAME ABOUT`. Copying the file copies the program, so
 //! builds, archives and package managers need no list of programs.
 
+use super::profile::Profile;
+use super::profile::condition::Situation;
 use super::{Input, Place, Reaction, Step, Wanted};
 use api::Timestamp;
 use os::files::{FileTree, absolute};
@@ -39,6 +41,11 @@ pub(crate) trait Program {
     /// Goes on. A program ignores the inputs that it did not ask for.
     fn resume(&mut self, cx: &mut Cx<'_>, input: Input);
 
+    /// The row that it must get past before it starts, and its version. A client has none.
+    fn profile(&self, _cx: &Cx<'_>) -> Option<(&'static Profile, String)> {
+        None
+    }
+
     /// The TCP ports that it listens on.
     fn ports(&self) -> Vec<u16> {
         Vec::new()
@@ -47,6 +54,11 @@ pub(crate) trait Program {
     /// Whether it listens on that port.
     fn listens(&self, port: u16) -> bool {
         self.ports().contains(&port)
+    }
+
+    /// Whether its own settings open one of its ports to IPv6 too.
+    fn takes_ipv6(&self, _port: u16) -> bool {
+        true
     }
 
     /// The memory that it cannot run without. A small program names none.
@@ -86,7 +98,8 @@ pub(crate) struct Cx<'a> {
     pub(crate) now: Timestamp,
     pub(crate) argv: &'a [String],
     pub(crate) place: &'a Place,
-    /// The container's files with its mounts. A change below a read-only mount is dropped.
+    /// The container's files with its mounts. A change below a read-only mount is dropped, so a
+    /// server asks [`Cx::may_write`] first.
     pub(crate) files: &'a mut FileTree,
     pub(super) steps: Vec<Step>,
     /// The number of the program's last question.
@@ -101,6 +114,12 @@ impl Cx<'_> {
     /// The words behind the program's name.
     pub(crate) fn args(&self) -> &[String] {
         self.argv.get(1..).unwrap_or_default()
+    }
+
+    /// What the conditions of a table look at, for a program of that version.
+    pub(crate) fn situation<'a>(&'a self, version: &'a str) -> Situation<'a> {
+        let (args, place, files) = (self.args(), self.place, &*self.files);
+        Situation { version, args, place, files, made_by: None }
     }
 
     /// A variable of the environment; empty if it is not set.

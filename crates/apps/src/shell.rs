@@ -4,6 +4,7 @@
 //! program like another: it runs here as a child, its questions under numbers of this one.
 
 use super::launch::{Starter, launch, which};
+use super::profile::furnish::EXTRAS;
 use super::program::{Cx, Program};
 use super::{App, Input, LaunchError, Place, Reaction, Step};
 use api::Timestamp;
@@ -26,10 +27,21 @@ const BUILT_IN: &str = ": . alias bg break builtin cd command continue declare e
 /// Those of the optional tools that busybox has, and so Alpine.
 const OF_BUSYBOX: [&str; 4] = ["dos2unix", "hexdump", "unix2dos", "xxd"];
 
+/// Whether an image's small tools are BusyBox's.
+pub(super) fn is_busybox(files: &FileTree) -> bool {
+    files.exists("/etc/alpine-release") || !files.exists("/bin/bash")
+}
+
+/// Whether an image's `wget` tries only `::1` for `localhost`. That of Alpine's BusyBox does, while
+/// GNU's, which brings `/etc/wgetrc`, goes on to the next address.
+pub(super) fn wget_prefers_ipv6(files: &FileTree) -> bool {
+    files.exists("/etc/alpine-release") && !files.exists("/etc/wgetrc")
+}
+
 /// Whether an image with a shell has a program of that name, without a file for it.
 pub(super) fn brings(files: &FileTree, name: &str) -> bool {
-    if OF_BUSYBOX.contains(&name) {
-        return files.exists("/etc/alpine-release") || !files.exists("/bin/bash");
+    if OF_BUSYBOX.contains(&name) || EXTRAS.contains(&name) {
+        return is_busybox(files);
     }
     let apart = OPTIONAL.contains(&name) || BUILT_IN.split(' ').any(|word| word == name);
     matches!(name, "ash" | "busybox" | "su") || !apart && sh::names().contains(&name)
@@ -97,6 +109,10 @@ impl Program for Run {
 
     fn listens(&self, port: u16) -> bool {
         self.children.values().any(|child| child.listens(port))
+    }
+
+    fn takes_ipv6(&self, port: u16) -> bool {
+        self.children.values().any(|child| child.listens_on_ipv6(port))
     }
 
     fn megabytes(&self) -> u32 {
@@ -168,7 +184,8 @@ impl Run {
             columns: 80,
             stdin_tty: place.tty,
             stdout_tty: place.tty,
-            without: OPTIONAL.iter().filter(lacks).map(|tool| (*tool).to_owned()).collect(),
+            without: OPTIONAL.iter().chain(&EXTRAS).filter(lacks).map(|&it| it.into()).collect(),
+            wget_prefers_ipv6: place.has_ipv6 && wget_prefers_ipv6(files),
             pid: if place.pid_one { 1 } else { 30 },
             seed: place.seed,
             user: place.user.clone(),

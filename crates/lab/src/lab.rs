@@ -461,6 +461,15 @@ impl Lab {
         matches!(reply, engine::FetchReply::Found { .. })
     }
 
+    /// What the lab cannot judge of a public image's use.
+    #[must_use]
+    pub fn unchecked(&self, reference: &Reference, usage: &crate::Usage) -> Vec<api::Words> {
+        let reply = self.catalog.fetch(&reference.clone().with_default_tag());
+        let engine::FetchReply::Found { image, .. } = reply else { return Vec::new() };
+        let origin = image.origin.iter();
+        origin.flat_map(|it| it.unchecked(usage, &image.files, &image.config.env)).collect()
+    }
+
     /// Puts an image there at once, as if the machine had always had it.
     pub fn preload(&mut self, machine: Machine, image: &str) {
         let Ok(reference) = Reference::parse(image) else { return };

@@ -40,6 +40,7 @@ pub use config::{LabConfig, MOST_MACHINES, machine_names};
 pub use dns::{MOST_DOMAINS, is_domain};
 pub use engine::apps::distribution::htpasswd_on_machine as htpasswd;
 pub use engine::apps::packages;
+pub use engine::apps::profile::Usage;
 pub use engine::apps::program;
 pub use engine::apps::{Printed, TraefikVersion, Wanted};
 pub use engine::dockerfile::{check as check_dockerfile, only_buildkit};

@@ -42,7 +42,7 @@ fn concerns(ask: &FileAsk) -> bool {
         | FileAsk::Write { path, .. }
         | FileAsk::Unpack { path, .. }
         | FileAsk::Stat(path) => named(path),
-        FileAsk::Lend(_) | FileAsk::TakeBack(_) => false,
+        FileAsk::Lend(_) | FileAsk::TakeBack(_) | FileAsk::Lock(_) => false,
         FileAsk::Glob { cwd, patterns: words } | FileAsk::Tool { argv: words, cwd, .. } => {
             named(cwd) || words.iter().any(|word| named(word))
         }

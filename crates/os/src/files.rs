@@ -8,8 +8,8 @@
 //!
 //! A tree holds at most [`MOST`]. A change that needs more is refused with [`Errno::NoSpace`].
 //!
-//! **Left out:** links, owners other than a number, permissions as a barrier (everything runs as
-//! root), devices.
+//! **Left out:** links, owners other than a number, permissions as a barrier (a server looks at
+//! them itself), devices.
 
 mod ask;
 mod content;
@@ -197,7 +197,13 @@ impl FileTree {
 
     /// Whether writes to that place are refused.
     fn is_locked(&self, path: &str) -> bool {
-        self.read_only && !self.mount_of(&absolute("/", path)).is_some_and(|mount| mount.writable)
+        self.read_only && self.is_read_only_at(path)
+    }
+
+    /// Whether a place lies in a read-only mount, or in none while the tree is read-only.
+    #[must_use]
+    pub fn is_read_only_at(&self, path: &str) -> bool {
+        self.mount_of(&absolute("/", path)).map_or(self.read_only, |mount| !mount.writable)
     }
 
     fn find(&self, path: &str) -> Result<&Entry, Errno> {

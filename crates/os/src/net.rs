@@ -7,6 +7,9 @@ use crate::tls::{Certificate, Hello};
 use serde::{Deserialize, Serialize};
 use std::net::Ipv4Addr;
 
+/// The one address of IPv6 that the lab has: a container's own loopback, as a URL writes it.
+pub const LOOPBACK_V6: &str = "[::1]";
+
 /// A question to the network, asked by a program.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum NetRequest {

@@ -68,6 +68,8 @@ pub struct Env {
     pub(crate) user: String,
     /// Its network tools are busybox's too.
     pub(crate) busybox: bool,
+    /// See [`crate::Options::wget_prefers_ipv6`].
+    pub(crate) wget_prefers_ipv6: bool,
     /// Commands of `trap`, by the signal's number; 0 is the shell's end.
     pub(crate) traps: BTreeMap<i32, String>,
     /// Signals that came for a trap whose turn has not come yet.

@@ -46,6 +46,8 @@ fn answer(tree: &mut FileTree, ask: &FileAsk, disk: Disk, now: Timestamp) -> Fil
                 tree.mkdir_all(LENT, now).and_then(|()| tree.write(&path, bytes.clone(), now));
             done.map_or_else(FileAnswer::Failed, |()| FileAnswer::Lent(path))
         }
+        // Only an engine knows of other containers.
+        FileAsk::Lock(_) => FileAnswer::Done,
         FileAsk::TakeBack(path) => {
             // the folder stays while another file is in it
             let _gone = tree.remove_file(path, now).and_then(|()| tree.remove_dir(LENT, now));

@@ -92,6 +92,7 @@ impl Shell {
             pid: options.pid,
             user: options.user.clone(),
             // an image made for looking at networks has their real tools
+            wget_prefers_ipv6: options.wget_prefers_ipv6,
             busybox: options.kind == Kind::Ash && options.without.contains("dig"),
             random: options.seed.unwrap_or(u64::from(options.pid)),
             seeded: options.seed.is_some(),

@@ -34,6 +34,9 @@ pub struct Block {
     /// Flags and keys of the line that were accepted and have no effect, each once.
     #[serde(default)]
     pub without_effect: Vec<Words>,
+    /// The images of the line, each with what it was given and the lab cannot judge.
+    #[serde(default)]
+    pub unchecked: Vec<Words>,
     /// The first thing in the line that only a later Docker knows.
     #[serde(default)]
     pub only_newer: Option<Words>,
@@ -45,14 +48,23 @@ pub struct Block {
     pub ended: Option<Timestamp>,
 }
 
+/// Some things with commas between them.
+pub(crate) fn listed(things: &[Words]) -> Option<Words> {
+    things.iter().cloned().reduce(|one, other| api::note!("note.list", one, other).into())
+}
+
 impl Block {
     /// The lab's notes under the answer, which are about the whole line.
     #[must_use]
     pub fn notes_below(&self) -> Vec<Note> {
-        let list = |one: Words, other: Words| api::note!("note.list", one, other).into();
-        let ignored = self.without_effect.iter().cloned().reduce(list).map(api::without_effect);
+        let ignored = listed(&self.without_effect).map(api::without_effect);
+        let summary = match (listed(&self.unchecked), ignored) {
+            (Some(things), Some(more)) => Some(api::note!("note.unchecked-and", things, more)),
+            (Some(things), None) => Some(api::note!("note.unchecked", things)),
+            (None, ignored) => ignored,
+        };
         let newer = self.only_newer.clone().map(|thing| api::note!("note.only-newer", thing));
-        newer.into_iter().chain(ignored).collect()
+        newer.into_iter().chain(summary).collect()
     }
 
     /// All its notes, from the top. They are no part of what the command printed.

@@ -7,6 +7,7 @@ mod newer;
 mod programs;
 mod records;
 mod sessions;
+mod unchecked;
 
 use crate::desk::Desk;
 use crate::finished::{Finished, FinishedLine};

@@ -192,24 +192,23 @@ impl Terminal {
 
     /// Adds things that have no effect to the note of the block in which output would appear.
     pub(crate) fn note(&mut self, things: Vec<Words>, now: Timestamp) {
-        self.reach_block(now);
-        let Some(block) = self.view.blocks.last_mut() else { return };
-        let block = Rc::make_mut(block);
-        for thing in things {
-            if block.without_effect.len() < MOST_NOTED && !block.without_effect.contains(&thing) {
-                block.without_effect.push(thing);
-            }
-        }
-        block.revision += 1;
-        self.touch();
+        self.annotate(now, |block| add_new(&mut block.without_effect, things));
+    }
+
+    /// Like [`Self::note`], for what an image was given and the lab cannot judge.
+    pub(crate) fn note_unchecked(&mut self, thing: Words, now: Timestamp) {
+        self.annotate(now, |block| add_new(&mut block.unchecked, vec![thing]));
     }
 
     /// Like [`Self::note`], for a thing that only a later Docker knows.
     pub(crate) fn note_newer(&mut self, what: Words, now: Timestamp) {
+        self.annotate(now, |block| block.only_newer = block.only_newer.take().or(Some(what)));
+    }
+
+    fn annotate(&mut self, now: Timestamp, change: impl FnOnce(&mut Block)) {
         self.reach_block(now);
-        let Some(block) = self.view.blocks.last_mut() else { return };
-        let block = Rc::make_mut(block);
-        block.only_newer.get_or_insert(what);
+        let Some(block) = self.view.blocks.last_mut().map(Rc::make_mut) else { return };
+        change(block);
         block.revision += 1;
         self.touch();
     }
@@ -237,6 +236,15 @@ impl Terminal {
                 self.open_block(Vec::new(), String::new(), now);
                 self.close_block(None, now);
             }
+        }
+    }
+}
+
+/// Adds the things that a note's list lacks, while it has room.
+fn add_new(list: &mut Vec<Words>, things: Vec<Words>) {
+    for thing in things {
+        if list.len() < MOST_NOTED && !list.contains(&thing) {
+            list.push(thing);
         }
     }
 }

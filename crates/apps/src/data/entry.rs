@@ -9,6 +9,9 @@ use os::printed;
 
 const INIT_FILES: &str = "/docker-entrypoint-initdb.d";
 
+/// The user and group to which a script that runs as root gives the data directory.
+const SERVER_IDS: (u32, u32) = (999, 999);
+
 /// Our names of settings, each with its variable in Bitnami's images.
 const BITNAMI: &[(&str, &str)] = &[
     ("POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD"),
@@ -47,6 +50,9 @@ pub(super) fn start(run: &mut Run<'_, '_>) -> Result<(), End> {
         Kind::Rabbit | Kind::Memcached => None,
     };
     if let Some(fresh) = fresh {
+        if run.cx.ids().0 == 0 {
+            let _given = run.cx.files.set_owner(&fresh.directory, SERVER_IDS, run.cx.now);
+        }
         match script(run, &fresh) {
             Some(script) => {
                 let socket = run.raw(printed!("socket"));

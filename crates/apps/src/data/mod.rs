@@ -27,6 +27,7 @@ mod wire;
 pub(super) use install::install;
 pub(crate) use wire::{redis_request, reply_text, sql_request};
 
+use super::profile::{Profile, rows};
 use super::program::{Cx, Program, first_word};
 use super::{Input, Reaction, Wanted};
 use api::Timestamp;
@@ -172,6 +173,30 @@ impl Program for Data {
             (Role::Client(session), input) => session.resume(run, input),
             (Role::New | Role::Failing(..), _) => {}
         }
+    }
+
+    fn profile(&self, cx: &Cx<'_>) -> Option<(&'static Profile, String)> {
+        let (kind, (version, edition)) = (Kind::of(&self.name), first_word(&self.about));
+        let starts_server = |first: &String| {
+            first.starts_with('-') || [kind.server(), "mariadbd"].contains(&first.as_str())
+        };
+        let serves = self.name == kind.server()
+            || self.name.ends_with("-entry") && cx.args().first().is_some_and(starts_server);
+        let only_asks = cx.args().iter().any(|it| ["--version", "-V", "--help"].contains(&&**it));
+        // Bitnami's images have other users and folders than those of the rows.
+        if !serves || only_asks || !cx.env("BITNAMI_APP_NAME").is_empty() {
+            return None;
+        }
+        let row = match kind {
+            Kind::Postgres => &rows::data::POSTGRES,
+            Kind::Mysql if edition == "mariadb" => &rows::data::MARIADB,
+            Kind::Mysql => &rows::data::MYSQL,
+            Kind::Mongo => &rows::data::MONGO,
+            Kind::Rabbit => &rows::data::RABBITMQ,
+            // These two start without writing anything.
+            Kind::Redis | Kind::Memcached => return None,
+        };
+        Some((row, version.to_owned()))
     }
 
     fn ports(&self) -> Vec<u16> {

@@ -1,7 +1,7 @@
 //! mysql and mariadb: their images' first start, the server's options and the clients.
 //!
-//! **Left out:** the server's option files, replication, authentication plugins, upgrades of a data
-//! directory. Of a server's option only the first word of its name is checked.
+//! **Left out:** the server's option files, replication, authentication plugins.
+//! Of a server's option only the first word of its name is checked.
 
 use super::entry::{self, Fresh, cannot_write, variable};
 use super::run::{End, Run, all, among, or};

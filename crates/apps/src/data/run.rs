@@ -69,6 +69,9 @@ impl<'a, 'b> Run<'a, 'b> {
     /// Writes a file, and the directories above it.
     pub(super) fn write(&mut self, path: &str, text: &str) -> Result<(), Errno> {
         let path = self.path(path);
+        if self.cx.files.is_read_only_at(&path) {
+            return Err(Errno::ReadOnly);
+        }
         self.cx.files.mkdir_all(&absolute(&path, ".."), self.cx.now)?;
         self.cx.files.write(&path, text.as_bytes().to_vec(), self.cx.now)
     }

@@ -8,6 +8,7 @@
 use super::run::{End, Run, among, or};
 use super::wire::{self, DONE, FAILED, NO_PASSWORD};
 use super::{Kind, Server, mongo, mysql, postgres, rabbitmq, redis, sql};
+use crate::address::{Parts, Rules};
 use crate::{Input, Step};
 use os::net::{Headers, HttpResponse, NetAnswer, NetRequest};
 use os::printed;
@@ -99,14 +100,12 @@ impl Session {
 
     /// Takes the settings of `scheme://user:password@host:port/database`. False for other words.
     pub(super) fn take_address(&mut self, address: &str) -> bool {
-        let Some((_, rest)) = address.split_once("://") else { return false };
-        let split = |text, at| str::split_once(text, at).unwrap_or((text, ""));
-        let (login, rest) = rest.rsplit_once('@').unwrap_or(("", rest));
-        let (user, password) = split(login, ':');
-        let (place, database) = split(split(rest, '?').0, '/');
-        let (host, port) = split(place, ':');
+        let rules = if address.starts_with("postgres") { Rules::Libpq } else { Rules::Url };
+        let Some(Parts { user, password, host, port, database }) = Parts::of(address, rules) else {
+            return false;
+        };
         let names = ["user", "password", "host", "port", "database"];
-        for (name, value) in names.into_iter().zip([user, password, host, port, database]) {
+        for (name, value) in names.into_iter().zip(&[user, password, host, port, database]) {
             if !value.is_empty() {
                 self.settings.set(name, value);
             }

@@ -53,12 +53,7 @@ pub fn htpasswd_on_machine(
     now: api::Timestamp,
 ) -> crate::Printed {
     let kind = Kind::Distribution(share::Rc::new(Distribution::Htpasswd(Default::default())));
-    let mut app = App {
-        kind,
-        place: Place { hostname, cwd, ..Place::default() },
-        argv: argv.to_vec(),
-        asked: 0,
-    };
+    let mut app = App::new(kind, Place { hostname, cwd, ..Place::default() }, argv.to_vec());
     crate::Printed::by(&app.resume(now, Input::Start, files))
 }
 

@@ -58,6 +58,7 @@ pub(super) struct Running {
     /// The server's name among the texts; empty while there is none.
     pub(super) framework: String,
     host: String,
+    pub(super) takes_ipv6: bool,
     port: u16,
     /// A folder that is served at `/`.
     pub(super) root: String,
@@ -125,6 +126,12 @@ impl Running {
         let usual = Address::parse(pages::about(framework).0);
         framework.clone_into(&mut self.framework);
         self.host = address.host.clone().or(usual.host).unwrap_or_default();
+        self.takes_ipv6 = match (framework, self.host.as_str()) {
+            // Go, Java and Apache open both families for any address, and Node if it is given none.
+            ("go" | "gin" | "java" | "spring" | "apache", "0.0.0.0") => true,
+            ("node" | "express" | "serve" | "next", _) if address.host.is_none() => true,
+            (_, host) => host.parse::<std::net::Ipv4Addr>().is_err(),
+        };
         self.port = address.port.or(usual.port).unwrap_or(0);
     }
 

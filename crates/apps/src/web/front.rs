@@ -3,6 +3,7 @@
 use super::effort;
 use super::page::{PAGE_US, answer};
 use super::{haproxy::Haproxy, httpd::Httpd, nginx::Nginx, traefik::Traefik, whoami::Whoami};
+use crate::profile::{Profile, rows};
 use crate::program::{Cx, Program, ends_in_order};
 use crate::{Input, Reaction};
 use api::Timestamp;
@@ -33,6 +34,11 @@ pub(super) trait Rules {
     fn resume(&mut self, cx: &mut Cx<'_>, input: Input);
 
     fn ports(&self) -> Vec<u16>;
+
+    /// See [`Program::takes_ipv6`].
+    fn takes_ipv6(&self, _port: u16) -> bool {
+        true
+    }
 
     /// The certificate that it shows to a client, if it speaks TLS.
     fn certificate(&self, _hello: &Hello) -> Option<Certificate> {
@@ -253,6 +259,17 @@ impl Program for Front {
         self.rules().ports()
     }
 
+    fn profile(&self, cx: &Cx<'_>) -> Option<(&'static Profile, String)> {
+        let Server::Httpd(Httpd { version }) = &self.server else { return None };
+        // A distribution's package has other folders than the image.
+        let is_image = cx.argv.first().is_some_and(|name| name.ends_with("httpd-foreground"));
+        is_image.then(|| (&rows::web::HTTPD, version.clone()))
+    }
+
+    fn takes_ipv6(&self, port: u16) -> bool {
+        self.rules().takes_ipv6(port)
+    }
+
     fn megabytes(&self) -> u32 {
         if matches!(self.server, Server::Traefik(_)) { 16 } else { 0 }
     }
@@ -355,4 +372,9 @@ pub(crate) fn log_line(cx: &Cx<'_>, request: &HttpRequest, sent: &HttpResponse) 
     let date = os::date::Civil::at(cx.now).format("%d/%b/%Y:%H:%M:%S +0000");
     let HttpRequest { method, path, from, .. } = request;
     format!("{from} - - [{date}] \"{method} {path} HTTP/1.1\" {} {}", sent.status, sent.body.len())
+}
+
+/// Whether an address to listen on, such as `[::]:80`, opens that port to IPv6.
+pub(super) fn opens_ipv6(address: &str, port: u16) -> bool {
+    address.contains("::") && port_of(address) == Some(port)
 }

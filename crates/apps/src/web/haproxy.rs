@@ -4,7 +4,9 @@
 //! **Left out:** health checks (a request goes on to the next server instead), algorithms other
 //! than round robin, the page of statistics, and protocols other than HTTP.
 
-use super::front::{HTML, Route, Rules, Turns, Upstream, in_turn, port_of, response, upstream};
+use super::front::{
+    HTML, Route, Rules, Turns, Upstream, in_turn, opens_ipv6, port_of, response, upstream,
+};
 use crate::Input;
 use crate::program::Cx;
 use api::Complaint;
@@ -106,6 +108,11 @@ impl Rules for Haproxy {
                 }
             }
         }
+    }
+
+    fn takes_ipv6(&self, port: u16) -> bool {
+        let mut binds = self.sections.iter().flat_map(|it| lines(it, "bind")).flatten();
+        binds.any(|address| opens_ipv6(address, port))
     }
 
     fn ports(&self) -> Vec<u16> {

@@ -5,6 +5,7 @@
 //! | `web page PORTS\|LOG\|PAGE` | any server: it writes LOG, and has PAGE at `/` of each port |
 //! | `web worker LOG` | writes LOG and runs until it is killed |
 //! | `web one-page PORTS\|LOG\|PAGE` | like those two, and says that it is a stand-in |
+//! | `web known REPOSITORY VERSION PORTS\|LOG\|PAGE` | a stand-in that obeys its image's profile |
 //! | `web any` | the stand-in for an image that the lab does not know: it listens on every port |
 //! | `web hosted NAME VERSION` | an app that needs a database |
 //! | `web flask GREETING`, `web visualizer [PAGE]` | the images of the course |
@@ -28,6 +29,7 @@ mod visualizer;
 mod voting;
 mod whoami;
 
+use super::profile::Profile;
 use super::program::{Cx, Program, put, write};
 use super::{Input, Reaction};
 use front::Front;
@@ -85,6 +87,14 @@ impl Program for Web {
             Self::VoteWorker(it) => it.resume(cx, input),
             Self::Front(it) => super::own(it).resume(cx, input),
         }
+    }
+
+    fn profile(&self, cx: &Cx<'_>) -> Option<(&'static Profile, String)> {
+        self.program().profile(cx)
+    }
+
+    fn takes_ipv6(&self, port: u16) -> bool {
+        self.program().takes_ipv6(port)
     }
 
     fn ports(&self) -> Vec<u16> {

@@ -3,7 +3,8 @@
 
 use super::front::{HTML, hung_up, response};
 use super::html::{document, escaped, is_wanted};
-use crate::program::{Cx, Program, ends_in_order};
+use crate::profile::Profile;
+use crate::program::{Cx, Program, ends_in_order, first_word};
 use crate::{Input, Reaction};
 use os::date::Civil;
 use os::net::{HttpOutcome, HttpRequest, HttpResponse};
@@ -46,10 +47,18 @@ pub(crate) struct Page {
     /// `i_ctrlc.jsonl` t=34.7).
     flask: bool,
     part: Part,
+    /// The repository and the version of an image that has a profile.
+    known: Option<(String, String)>,
 }
 
 impl Page {
     pub(super) fn new(name: &str, about: &str) -> Option<Self> {
+        if name == "known" {
+            let (repository, rest) = first_word(about);
+            let (version, rest) = first_word(rest);
+            let known = Some((repository.to_owned(), version.to_owned()));
+            return Some(Self { known, ..Self::new("one-page", rest)? });
+        }
         let mut parts = about.splitn(3, '|');
         let (ports, log, page) = match name {
             "any" => ("", "", "<title>{host}</title>".to_owned()),
@@ -72,12 +81,15 @@ impl Page {
             "any" => Part::Unknown,
             _ => Part::Whole,
         };
-        Some(Self { ports, log: log.to_owned(), page, flask: name == "flask", part })
+        Some(Self { ports, log: log.to_owned(), page, flask: name == "flask", part, known: None })
     }
 
     pub(super) fn answer(&self, cx: &mut Cx<'_>, request: &HttpRequest) -> HttpOutcome {
         let path = request.path.split('?').next().unwrap_or("/");
-        let check = !self.flask && CHECKS.iter().any(|word| path.contains(word));
+        let check = !self.flask && CHECKS.iter().any(|word| path.contains(word))
+            || self
+                .profile(cx)
+                .is_some_and(|(row, version)| row.answers(cx.situation(&version), path));
         answer(request, self.response(cx, request, check || has_page(path)), PAGE_US)
     }
 
@@ -214,6 +226,15 @@ impl Program for Page {
                 cx.err(FLASK_WARNING);
             }
         }
+    }
+
+    fn profile(&self, _: &Cx<'_>) -> Option<(&'static Profile, String)> {
+        let (repository, version) = self.known.as_ref()?;
+        Some((Profile::of(repository)?, version.clone()))
+    }
+
+    fn takes_ipv6(&self, _: u16) -> bool {
+        !self.flask
     }
 
     fn ports(&self) -> Vec<u16> {

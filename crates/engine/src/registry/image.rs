@@ -58,6 +58,9 @@ pub struct ImageData {
     /// Its files, programs among them ([`apps::program`]).
     #[serde(default)]
     pub files: FileTree,
+    /// Present if the lab's table made it, or its base, and its row may not cover a container.
+    #[serde(default)]
+    pub origin: Option<apps::profile::Origin>,
     /// Present if the image was made in the lab.
     pub committed: Option<Box<Committed>>,
 }

@@ -23,6 +23,9 @@ pub enum FileAsk {
     Lend(Vec<u8>),
     /// Removes such a file; answered by [`FileAnswer::Done`].
     TakeBack(String),
+    /// Keeps other containers from locking a folder while the program runs. Answered by
+    /// [`FileAnswer::Done`], or by [`Errno::Busy`].
+    Lock(String),
     /// A whole tool, answered by [`FileAnswer::Tool`].
     Tool {
         argv: Vec<String>,
@@ -51,6 +54,7 @@ impl FileAsk {
             | Self::Entry(path)
             | Self::Write { path, .. }
             | Self::Unpack { path, .. }
+            | Self::Lock(path)
             | Self::Stat(path) => reaches(path),
             Self::Lend(_) | Self::TakeBack(_) => reaches(LENT),
             Self::Glob { cwd, patterns: words } | Self::Tool { argv: words, cwd, .. } => {

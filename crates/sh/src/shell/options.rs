@@ -48,6 +48,8 @@ pub struct Options {
     pub stdout_tty: bool,
     /// Tools that this place does not have (an image without `curl`).
     pub without: BTreeSet<String>,
+    /// Its `wget` takes `localhost` for `::1`, and tries no other address.
+    pub wget_prefers_ipv6: bool,
     /// Its process id, `$$`.
     pub pid: u32,
     /// What its chance follows from. Without one, `$RANDOM` gives the numbers of the releases that
@@ -72,6 +74,7 @@ impl Default for Options {
             stdin_tty: true,
             stdout_tty: true,
             without: BTreeSet::new(),
+            wget_prefers_ipv6: false,
             pid: 1000,
             seed: None,
             user: "root".into(),

@@ -76,6 +76,7 @@ impl Desk {
         match step {
             Do::Ask(call, request) | Do::Follow(call, request) => {
                 self.note_newer_build(at, &request);
+                self.note_unchecked(at, &request);
                 let on = self.session(at.terminal, at.session).map(|s| s.machine);
                 let (target, api) = match self.child_mut(at).map(|c| &c.program) {
                     Some(Program::Docker { target, api, .. }) => (target.clone(), *api),

@@ -92,7 +92,12 @@ pub(super) fn start(
     run.log(if args.is_empty() { printed!("no-config") } else { printed!("config") });
     run.log(printed!("initialized", port));
     if let Ok(text) = run.read(&file(server, is_logged(server))) {
-        server.keys.load(&text, run.cx.now.0).ok_or_else(|| run.fail(printed!("bad-file"), 1))?;
+        let head = text.strip_prefix(MAGIC).and_then(|rest| rest.split_once('\n'));
+        let (format, text) = head.map_or((0, &*text), |(it, rest)| (it.parse().unwrap_or(0), rest));
+        if format > formats(run).1 {
+            return Err(run.fail(printed!("newer-file", format), 1));
+        }
+        server.keys.load(text, run.cx.now.0).ok_or_else(|| run.fail(printed!("bad-file"), 1))?;
         let count = server.keys.count();
         run.log(if is_logged(server) {
             printed!("loaded-changes")
@@ -111,6 +116,18 @@ pub(super) fn start(
     }
     follow(server, run);
     Ok(())
+}
+
+/// A file of keys begins so, and goes on with the number of its format.
+const MAGIC: &str = "REDIS";
+
+/// The format that a server writes, and the newest that its major version reads (from memory).
+fn formats(run: &Run<'_, '_>) -> (u32, u32) {
+    match crate::major(run.version) {
+        _ if run.edition == "valkey" => (11, 11),
+        ..7 => (9, 9),
+        _ => (10 + u32::from(run.since(7, 2)) + u32::from(run.since(7, 4)), 12),
+    }
 }
 
 /// The config file with the options behind it, as redis reads them.
@@ -196,7 +213,9 @@ fn file(server: &Server, of_changes: bool) -> String {
 }
 
 fn save(server: &mut Server, run: &mut Run<'_, '_>, of_changes: bool) -> Result<(), Errno> {
-    run.write(&file(server, of_changes), &server.keys.dump())?;
+    run.cx.may_write(server.config.get("dir"))?;
+    let text = format!("{MAGIC}{:04}\n{}", formats(run).0, server.keys.dump());
+    run.write(&file(server, of_changes), &text)?;
     if !of_changes {
         server.keys.mark_saved(run.cx.now.0);
     }

@@ -77,7 +77,9 @@ impl Address {
 
     fn take_url(&mut self, url: &str) {
         let rest = url.split_once("://").map_or(url, |(_, rest)| rest);
-        let (login, rest) = rest.split_once('@').unwrap_or(("", rest));
+        // A slash in a password ends the host's part, as it does for every driver.
+        let halves = rest.split_once('@').filter(|(login, _)| !login.contains('/'));
+        let (login, rest) = halves.unwrap_or(("", rest));
         let (place, database) = rest.split_once('/').unwrap_or((rest, ""));
         let (user, password) = login.split_once(':').unwrap_or((login, ""));
         let is_port = place.parse::<u16>().is_ok();

@@ -1,32 +1,16 @@
 //! An app's way into a database or a cache: the login that its variables give, and what a server
 //! makes of it.
 
-use super::row::{Condition, Need, Store, Variable};
+use super::row::{Need, Store};
+use crate::address::{Parts, Rules};
 use crate::data::{redis_request, reply_text, sql_request};
 use crate::program::Cx;
 use os::{NetAnswer, NetRequest};
 
-/// The value of a variable, of the file that `NAME_FILE` names, or else the usual one.
-pub(super) fn value(cx: &Cx<'_>, Variable(name, usual): Variable) -> String {
-    let filed = cx.read(cx.env(&format!("{name}_FILE"))).map(|text| text.trim_end().to_owned());
-    let own = filed.unwrap_or_else(|| cx.env(name).to_owned());
-    if own.is_empty() { usual.to_owned() } else { own }
-}
-
-/// Whether a condition holds for an app of that version.
-pub(super) fn holds(cx: &Cx<'_>, version: &str, condition: &Condition) -> bool {
-    match condition {
-        Condition::Always => true,
-        Condition::Is(variable, values) => values.contains(&value(cx, *variable).as_str()),
-        Condition::Set(names) => names.iter().all(|name| !value(cx, Variable(name, "")).is_empty()),
-        Condition::Since(major) => crate::major(version) >= *major,
-        Condition::All(all) => all.iter().all(|it| holds(cx, version, it)),
-        Condition::Any(any) => any.iter().any(|it| holds(cx, version, it)),
-    }
-}
-
 /// Why a server did not carry a statement out.
 pub(super) enum Failure {
+    /// The driver cannot read the address.
+    BadAddress,
     UnknownHost,
     /// The address refused, or spoke another protocol.
     Refused(String),
@@ -83,19 +67,17 @@ pub(super) struct Login {
     user: String,
     password: String,
     database: String,
+    /// What stands in the place of the address's port is no number.
+    pub(super) is_malformed: bool,
 }
 
 impl Login {
     pub(super) fn of(cx: &Cx<'_>, need: &'static Need) -> Self {
-        let split = |text, at| str::split_once(text, at).unwrap_or((text, ""));
-        let url = value(cx, need.login.url);
-        let rest = url.split_once("://").map_or("", |(_, rest)| split(rest, '?').0);
-        let (account, rest) = rest.rsplit_once('@').unwrap_or(("", rest));
-        let ((user, password), (place, database)) = (split(account, ':'), split(rest, '/'));
-        let either =
-            |own: &str, other| if own.is_empty() { value(cx, other) } else { decoded(own) };
-        let place = either(place, need.login.host);
-        let (host, port) = split(&place, ':');
+        let value = |setting| cx.situation("").value(setting);
+        let url = Parts::of(&value(need.login.url), Rules::Url).unwrap_or_default();
+        let either = |own: &str, other| if own.is_empty() { value(other) } else { own.to_owned() };
+        let place = either(&url.host, need.login.host);
+        let (host, port) = place.split_once(':').unwrap_or((&place, ""));
         let usual = match need.store {
             Store::Postgres => 5432,
             Store::Mysql => 3306,
@@ -104,10 +86,13 @@ impl Login {
         Self {
             need,
             host: if host.is_empty() { "localhost" } else { host }.to_owned(),
-            port: either(port, need.login.port).parse().unwrap_or(usual),
-            user: either(user, need.login.user),
-            password: either(password, need.login.password),
-            database: either(database, need.login.database),
+            port: either(if port.is_empty() { &url.port } else { port }, need.login.port)
+                .parse()
+                .unwrap_or(usual),
+            user: either(&url.user, need.login.user),
+            password: either(&url.password, need.login.password),
+            database: either(&url.database, need.login.database),
+            is_malformed: !url.port.is_empty() && url.port.parse::<u16>().is_err(),
         }
     }
 
@@ -143,6 +128,7 @@ impl Login {
     pub(super) fn complaint(&self, failure: &Failure) -> String {
         let words = self.need.words;
         let (cause, address, error) = match failure {
+            Failure::BadAddress => (words.bad_address, "", ""),
             Failure::UnknownHost => (words.unknown_host, "", ""),
             Failure::Refused(address) => (words.refused, address.as_str(), ""),
             Failure::Silent(address) => (words.silent, address.as_str(), ""),
@@ -162,17 +148,4 @@ impl Login {
         ];
         values.iter().fold(words.frame.to_owned(), |text, (name, value)| text.replace(name, value))
     }
-}
-
-/// A part of an address without its escapes, such as `%40` for `@`.
-fn decoded(text: &str) -> String {
-    let mut pieces = text.split('%');
-    let mut bytes = pieces.next().unwrap_or_default().as_bytes().to_vec();
-    for piece in pieces {
-        match piece.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok()) {
-            Some(byte) => bytes.extend([byte].iter().chain(&piece.as_bytes()[2..])),
-            None => bytes.extend([b'%'].iter().chain(piece.as_bytes())),
-        }
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
 }

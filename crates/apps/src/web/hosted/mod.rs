@@ -13,10 +13,11 @@ mod table;
 
 use super::front::{HTML, hung_up, path_of, response};
 use super::page::{PAGE_US, answer, list_page, stand_in_page};
+use crate::profile::Profile;
 use crate::program::{Cx, Program, ends_in_order, first_word, put, write};
 use crate::{Input, Reaction};
 use api::Timestamp;
-use login::{Failure, Login, holds, value};
+use login::{Failure, Login};
 use os::{FileTree, HttpRequest, HttpResponse, NetAnswer};
 use row::{Need, Outcome, Role, Software};
 use serde::{Deserialize, Serialize};
@@ -110,7 +111,7 @@ impl Hosted {
     fn next_need(&self, cx: &Cx<'_>, from: u8, wanted: fn(&Need) -> bool) -> Option<u8> {
         let mut needs = (0..).zip(self.role().needs).skip(from.into());
         needs
-            .find(|(_, need)| wanted(need) && holds(cx, &self.version, &need.when))
+            .find(|(_, need)| wanted(need) && cx.situation(&self.version).holds(&need.when))
             .map(|(at, _)| at)
     }
 
@@ -126,7 +127,7 @@ impl Hosted {
             return cx.exit(1);
         };
         self.role = at;
-        match role.demands.iter().find(|(demand, _)| !holds(cx, &self.version, demand)) {
+        match role.demands.iter().find(|(demand, _)| !cx.situation(&self.version).holds(demand)) {
             Some((_, complaint)) => cx.fail(1, format!("{complaint}\n")),
             None => self.go_on(cx, 0),
         }
@@ -145,6 +146,9 @@ impl Hosted {
 
     fn ask(&mut self, cx: &mut Cx<'_>, attempt: Attempt, is_creating: bool) {
         let login = Login::of(cx, self.need(attempt.need));
+        if login.is_malformed {
+            return self.heard(cx, attempt, Some(Failure::BadAddress));
+        }
         cx.sleep(PATIENCE_US);
         let question = cx.ask(if is_creating { login.create() } else { login.first() });
         self.stage = Stage::Asking { attempt, question, is_creating };
@@ -191,7 +195,11 @@ impl Hosted {
 
     fn begin_to_serve(&mut self, cx: &mut Cx<'_>) {
         let role = self.role();
-        self.ports = role.ports.iter().filter_map(|port| value(cx, *port).parse().ok()).collect();
+        self.ports = role
+            .ports
+            .iter()
+            .filter_map(|port| cx.situation("").value(*port).parse().ok())
+            .collect();
         let port = self.ports.first().map(u16::to_string).unwrap_or_default();
         for line in role.ready.replace("{v}", &self.version).replace("{port}", &port).lines() {
             cx.out(format!("{line}\n"));
@@ -277,6 +285,10 @@ impl Program for Hosted {
             },
             _ => {}
         }
+    }
+
+    fn profile(&self, _: &Cx<'_>) -> Option<(&'static Profile, String)> {
+        Some((self.software().profile, self.version.clone()))
     }
 
     fn ports(&self) -> Vec<u16> {

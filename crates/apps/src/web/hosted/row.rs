@@ -1,9 +1,13 @@
 //! What the table says about an app: its roles, what each needs, and how it fails.
 
+use crate::profile::Profile;
+use crate::profile::condition::{Condition, Variable};
+
 /// The software of an image.
 pub(super) struct Software {
     /// As `is` of `images.txt` names it.
     pub(super) name: &'static str,
+    pub(super) profile: &'static Profile,
     /// The files of its image that start it.
     pub(super) programs: &'static [&'static str],
     /// The path and the text of an entry script that asks `pg_isready`.
@@ -35,24 +39,6 @@ pub(super) struct Role {
     pub(super) listing: Option<&'static str>,
     /// Status and body of a page that reads the database, when that fails.
     pub(super) broken: (u16, &'static str),
-}
-
-/// A variable, with the value that holds without it. `NAME_FILE` may name a file with the value.
-#[derive(Clone, Copy)]
-pub(super) struct Variable(pub(super) &'static str, pub(super) &'static str);
-
-/// Something that holds of the variables.
-#[derive(Clone, Copy)]
-pub(super) enum Condition {
-    Always,
-    /// The variable has one of these values.
-    Is(Variable, &'static [&'static str]),
-    /// All of them are set.
-    Set(&'static [&'static str]),
-    /// The app has this major version or a later one.
-    Since(u32),
-    All(&'static [Condition]),
-    Any(&'static [Condition]),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -105,6 +91,7 @@ pub(super) enum Outcome {
 pub(super) struct Words {
     /// The whole entry, with one of the others as `{cause}`.
     pub(super) frame: &'static str,
+    pub(super) bad_address: &'static str,
     pub(super) unknown_host: &'static str,
     pub(super) refused: &'static str,
     pub(super) silent: &'static str,
@@ -129,6 +116,7 @@ pub(super) const LOGIN: Login =
 /// The words of an app that repeats what its driver says.
 pub(super) const WORDS: Words = Words {
     frame: "{cause}",
+    bad_address: "Invalid URL",
     unknown_host: "getaddrinfo ENOTFOUND {host}",
     refused: "connect ECONNREFUSED {address}:{port}",
     silent: "connect ETIMEDOUT {address}:{port}",

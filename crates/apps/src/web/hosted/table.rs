@@ -1,11 +1,13 @@
 //! The apps that people host on their own servers. Variables and most words follow each app's
 //! source and public logs. Times and sizes are estimates.
 
-use super::row::Condition::{All, Any, Is, Set, Since};
 use super::row::{
-    CACHE, Condition, LOGIN, Login, NEED, Need, Outcome, ROLE, Role, Software, Store, Variable,
-    WORDS, Words, alive, page,
+    CACHE, LOGIN, Login, NEED, Need, Outcome, ROLE, Role, Software, Store, WORDS, Words, alive,
+    page,
 };
+use crate::profile::condition::Condition::{All, Any, Is, Set, Since};
+use crate::profile::condition::{Condition, Variable};
+use crate::profile::rows::hosted as rows;
 
 pub(super) const SOFTWARE: &[Software] = &[
     WORDPRESS,
@@ -23,6 +25,7 @@ const APACHE: &str = "[core:notice] [pid 1:tid 1] AH00094: Command line: 'apache
 
 const WORDPRESS: Software = Software {
     name: "wordpress",
+    profile: &rows::WORDPRESS,
     programs: &["/usr/local/bin/apache2-foreground"],
     entry: None,
     megabytes: 24,
@@ -112,6 +115,7 @@ const N8N_MAIN: Role = Role {
 
 const N8N: Software = Software {
     name: "n8n",
+    profile: &rows::N8N,
     programs: &["/docker-entrypoint.sh", "/usr/local/bin/n8n"],
     entry: None,
     megabytes: 250,
@@ -141,6 +145,8 @@ const N8N: Software = Software {
 /// The words of Prisma, with which Evolution API and Typebot migrate their databases.
 const PRISMA: Words = Words {
     frame: "Error: {cause}",
+    bad_address: "P1013: The provided database string is invalid. invalid port number in database \
+                  URL.",
     unknown_host: UNREACHED,
     refused: UNREACHED,
     silent: UNREACHED,
@@ -170,6 +176,7 @@ const EVOLUTION_DB: Need = Need {
 
 const EVOLUTION: Software = Software {
     name: "evolution-api",
+    profile: &rows::EVOLUTION,
     programs: &["/usr/local/bin/evolution-api"],
     entry: None,
     megabytes: 150,
@@ -210,6 +217,8 @@ const EVOLUTION: Software = Software {
     }],
 };
 
+const BAD_URI: &str = "bad URI (is not URI?) (URI::InvalidURIError)";
+
 const CHATWOOT_DB: Need = Need {
     login: Login {
         url: Variable("DATABASE_URL", ""),
@@ -224,6 +233,7 @@ const CHATWOOT_DB: Need = Need {
     query: "SELECT 1 FROM installation_configs",
     words: &Words {
         frame: "{cause}",
+        bad_address: BAD_URI,
         unknown_host: "There is an issue connecting with your hostname: {host}. \
                        (ActiveRecord::DatabaseConnectionError)",
         refused: "connection to server at \"{address}\", port {port} failed: Connection refused \
@@ -246,6 +256,7 @@ const CHATWOOT_REDIS: Need = Need {
     },
     words: &Words {
         frame: "{cause} (redis://{host}:{port}) (RedisClient::CannotConnectError)",
+        bad_address: BAD_URI,
         unknown_host: "getaddrinfo: Name does not resolve",
         refused: "Connection refused - connect(2) for {address}:{port}",
         silent: "Connection timed out",
@@ -264,6 +275,7 @@ const CHATWOOT_ENTRY: &str = "#!/bin/sh\n\
 
 const CHATWOOT: Software = Software {
     name: "chatwoot",
+    profile: &rows::CHATWOOT,
     programs: &["/usr/local/bin/bundle", "/usr/local/bin/rails", "/app/bin/rails"],
     entry: Some(("/app/docker/entrypoints/rails.sh", CHATWOOT_ENTRY)),
     megabytes: 300,
@@ -278,7 +290,7 @@ const CHATWOOT: Software = Software {
                     ..CHATWOOT_DB
                 },
                 Need {
-                    when: Since(4),
+                    when: Since(&[4]),
                     statement: "CREATE EXTENSION IF NOT EXISTS vector",
                     ..CHATWOOT_DB
                 },
@@ -332,6 +344,7 @@ const TYPEBOT: Role = Role {
 
 const TYPEBOT_BUILDER: Software = Software {
     name: "typebot-builder",
+    profile: &rows::TYPEBOT,
     programs: &["/app/builder-entrypoint.sh"],
     entry: None,
     megabytes: 150,
@@ -340,6 +353,7 @@ const TYPEBOT_BUILDER: Software = Software {
 
 const TYPEBOT_VIEWER: Software = Software {
     name: "typebot-viewer",
+    profile: &rows::TYPEBOT,
     programs: &["/app/viewer-entrypoint.sh"],
     entry: None,
     megabytes: 100,
@@ -358,7 +372,7 @@ const GHOST_DB: Need = Need {
     when: All(&[
         Is(Variable("NODE_ENV", "production"), &["production"]),
         Is(Variable("database__client", "mysql"), &["mysql", "mysql2"]),
-        Since(5),
+        Since(&[5]),
     ]),
     store: Store::Mysql,
     login: Login {
@@ -381,6 +395,7 @@ const GHOST_DB: Need = Need {
 
 const GHOST: Software = Software {
     name: "ghost",
+    profile: &rows::GHOST,
     programs: &["/usr/local/bin/node"],
     entry: None,
     megabytes: 120,
@@ -430,6 +445,7 @@ const NEXTCLOUD_MYSQL: Need = Need {
 
 const NEXTCLOUD: Software = Software {
     name: "nextcloud",
+    profile: &rows::NEXTCLOUD,
     programs: &["/usr/local/bin/apache2-foreground"],
     entry: None,
     megabytes: 48,
@@ -507,6 +523,7 @@ const KEYCLOAK_DB: Need = Need {
 
 const KEYCLOAK: Software = Software {
     name: "keycloak",
+    profile: &rows::KEYCLOAK,
     programs: &["/opt/keycloak/bin/kc.sh"],
     entry: None,
     megabytes: 350,

@@ -7,7 +7,8 @@
 mod config;
 mod route;
 
-use super::front::{Route, Rules, Turns, Upstream, log_line};
+use super::front::{Route, Rules, Turns, Upstream, log_line, opens_ipv6};
+use crate::profile::access;
 use crate::program::{Cx, write};
 use crate::{Input, Step};
 use config::{Directive, Reader};
@@ -17,13 +18,15 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 const PAGES: &str = "/usr/share/nginx/html";
+const DEFAULT_SITE: (&str, &str) = ("/etc/nginx/conf.d/default.conf", include_str!("default.conf"));
+const CACHE: &str = "/var/cache/nginx";
 const TEMPLATES: &str = "/etc/nginx/templates";
 
 pub(super) fn write_files(tree: &mut FileTree) {
     for (path, text) in [
         ("/usr/share/nginx/html/index.html", include_str!("welcome.html")),
         ("/etc/nginx/nginx.conf", include_str!("nginx.conf")),
-        ("/etc/nginx/conf.d/default.conf", include_str!("default.conf")),
+        DEFAULT_SITE,
         ("/etc/nginx/mime.types", "types {\n    text/html  html htm;\n}\n"),
         ("/etc/nginx/fastcgi_params", "fastcgi_param  QUERY_STRING  $query_string;\n"),
     ] {
@@ -41,6 +44,8 @@ struct Loaded {
     unknown: Vec<(String, String)>,
     /// `daemon off`
     foreground: bool,
+    /// The entry script has opened the image's own site to IPv6. It leaves a changed one alone.
+    is_default_on_ipv6: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -70,6 +75,23 @@ fn fill_templates(cx: &mut Cx<'_>) {
         text = route::expand(&text, &value);
         write(cx.files, &format!("/etc/nginx/conf.d/{target}"), &text);
     }
+}
+
+/// Whether nginx may write its temporary files and its number where the configuration puts them.
+fn check_folders(cx: &Cx<'_>, main: &Directive, http: &Directive) -> Result<(), String> {
+    let check = |call: &str, path: &str| {
+        let words = |why| access::worded("failed ({errno}: {Why})", why);
+        cx.may_write(path).map_err(|why| format!("{call} \"{path}\" {}", words(why)))
+    };
+    match http.all("client_body_temp_path").next() {
+        Some(own) => check("mkdir()", own.arg(0))?,
+        // A distribution's package has its folders elsewhere.
+        None if !cx.files.is_dir(CACHE) => return Ok(()),
+        None => check("mkdir()", &format!("{CACHE}/client_temp"))?,
+    }
+    let is_given = option(cx, "-g").is_some_and(|it| it.contains("pid "));
+    let pid = main.all("pid").next().map_or("/var/run/nginx.pid", |it| it.arg(0));
+    if is_given { Ok(()) } else { check("open()", pid) }
 }
 
 impl Nginx {
@@ -103,10 +125,20 @@ impl Nginx {
         let http = main.all("http").next().cloned().unwrap_or_default();
         let foreground = main.all("daemon").any(|it| it.arg(0) == "off")
             || option(cx, "-g").is_some_and(|it| it.contains("daemon") && it.contains("off"));
+        if let Err(why) = check_folders(cx, &main, &http) {
+            return self.refuse(cx, why.into());
+        }
+        let (site, packaged) = DEFAULT_SITE;
+        let is_default_on_ipv6 = cx.read(site).is_some_and(|it| it == packaged)
+            && cx.may_write(site).is_ok()
+            && http.all("server").any(|it| it.at.starts_with(site));
         let mut unknown = Vec::new();
         route::upstream_names(&http, &http, &mut unknown);
         unknown.reverse();
-        self.go_on(cx, Loaded { http, addresses: BTreeMap::new(), unknown, foreground });
+        self.go_on(
+            cx,
+            Loaded { http, addresses: BTreeMap::new(), unknown, foreground, is_default_on_ipv6 },
+        );
     }
 
     /// Resolves the next name, or does what the configuration was read for.
@@ -174,6 +206,13 @@ impl Rules for Nginx {
         let mut ports: Vec<u16> = servers.flat_map(route::ports).collect();
         ports.dedup();
         ports
+    }
+
+    fn takes_ipv6(&self, port: u16) -> bool {
+        self.running.as_ref().is_some_and(|loaded| {
+            let mut listens = loaded.http.all("server").flat_map(|it| it.all("listen"));
+            loaded.is_default_on_ipv6 && port == 80 || listens.any(|it| opens_ipv6(it.arg(0), port))
+        })
     }
 
     fn route(&mut self, cx: &mut Cx<'_>, port: u16, request: &HttpRequest) -> Route {

@@ -18,8 +18,8 @@ impl Version {
     /// The one version of Docker's API that an older Traefik speaks. Newer ones negotiate.
     #[must_use]
     pub fn fixed_api(self) -> Option<ApiVersion> {
-        let negotiates = self.0 >= [3, 6, 1] || ([2, 11, 31]..[3, 0, 0]).contains(&self.0);
-        (!negotiates).then_some(ApiVersion(1, 24))
+        let [major, minor, patch] = self.0;
+        crate::profile::rows::web::TRAEFIK.api(&format!("{major}.{minor}.{patch}"))
     }
 
     /// Whether it knows the labels `traefik.swarm.*`.

@@ -63,6 +63,8 @@ pub(crate) struct Process {
     pub(crate) wake: u64,
     /// A wake-up that came while the container was paused.
     pub(crate) missed_wake: bool,
+    /// The folder of the machine that it has locked.
+    pub(crate) lock: Option<String>,
 }
 
 /// Somebody who waits for a container to end.

@@ -167,7 +167,7 @@ impl Engine {
         let pid = self.new_pid();
         if let Some(container) = self.containers.get_mut(&id) {
             container.busy = Busy::No;
-            container.process = Some(Process { app, pid, wake: 0, missed_wake: false });
+            container.process = Some(Process { app, pid, wake: 0, missed_wake: false, lock: None });
             container.state = ContainerState {
                 status: ContainerStatusWord::Running,
                 pid,
@@ -488,6 +488,8 @@ pub(in crate::engine) fn place_of(
         tty: config.tty,
         stdin: config.open_stdin,
         pid_one: pid_one && config.host.init != Some(true),
+        has_ipv6: container.release >= Release::V29
+            && config.host.sysctls.get("net.ipv6.conf.all.disable_ipv6").is_none_or(|it| it == "0"),
         seed,
     }
 }

@@ -186,7 +186,8 @@ impl Engine {
             Ok(app) => {
                 let pid = self.new_pid();
                 if let Some(exec) = self.execs.get_mut(name) {
-                    exec.process = Some(Process { app, pid, wake: 0, missed_wake: false });
+                    exec.process =
+                        Some(Process { app, pid, wake: 0, missed_wake: false, lock: None });
                 }
                 let key = Key::Exec(name.to_owned());
                 self.resume(&key, Input::Start, now, rng);

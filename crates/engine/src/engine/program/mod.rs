@@ -1,6 +1,7 @@
 //! Programs in containers: resumed, and their steps carried out.
 
 pub(super) mod exec;
+mod lock;
 mod serve;
 #[cfg(test)]
 mod tests;
@@ -159,6 +160,9 @@ impl Engine {
         let Some(id) = self.container_of(key) else {
             return FileAnswer::Failed(Errno::NoEnt);
         };
+        if let FileAsk::Lock(folder) = ask {
+            return self.lock(key, id, folder);
+        }
         let disk = self.disk_for(ask);
         match self.change_view(id, |tree| sh::serve(tree, ask, disk, now)) {
             Ok(answer) => answer,
@@ -175,6 +179,7 @@ impl Engine {
                 | FileAsk::Write { .. }
                 | FileAsk::Unpack { .. }
                 | FileAsk::Stat(_)
+                | FileAsk::Lock(_)
                 | FileAsk::Lend(_)
                 | FileAsk::TakeBack(_)
                 | FileAsk::Glob { .. } => FileAnswer::Failed(error),

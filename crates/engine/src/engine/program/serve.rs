@@ -3,7 +3,7 @@
 use crate::engine::{Engine, EngineEffect, Job, Key, PROGRAM_CALLS};
 use api::{ApiError, ContainerId, ContainerStatusWord, Request, Response, Timestamp};
 use apps::Input;
-use os::net::{HttpOutcome, HttpRequest, NetAnswer, NetRequest};
+use os::net::{HttpOutcome, HttpRequest, LOOPBACK_V6, NetAnswer, NetRequest};
 use sim::Streams;
 
 const LOOPBACK: &str = "127.0.0.1";
@@ -21,11 +21,21 @@ impl Engine {
         &mut self,
         key: &Key,
         number: u64,
-        request: NetRequest,
+        mut request: NetRequest,
         now: Timestamp,
         rng: &mut Streams,
     ) -> Option<NetAnswer> {
         let container = self.container_of(key)?;
+        if let NetRequest::Http { host, port, .. } = &mut request
+            && host == LOOPBACK_V6
+        {
+            let server = self.listener(container, *port).and_then(|key| self.process_mut(&key));
+            match server.map(|it| it.app.listens_on_ipv6(*port)) {
+                Some(true) => LOOPBACK.clone_into(host),
+                None if self.shares_host(container) => LOOPBACK.clone_into(host),
+                Some(false) | None => return Some(NetAnswer::Refused { addr: host.clone() }),
+            }
+        }
         let own = match &request {
             NetRequest::Ping { host }
             | NetRequest::Connect { host, .. }

@@ -135,6 +135,18 @@ impl Engine {
         all
     }
 
+    /// Where a container's path lies on the machine, if it is in a volume or a bound folder.
+    pub(in crate::engine) fn machine_path(&self, id: ContainerId, path: &str) -> Option<String> {
+        let laid =
+            self.mounts_of(self.container(id)?).into_iter().rfind(|it| it.mount.holds(path))?;
+        let top = match laid.source {
+            Source::Machine(top) => top,
+            Source::Volume(name) => format!("/var/lib/docker/volumes/{name}/_data"),
+            Source::Memory(_) | Source::Own(_) => return None,
+        };
+        Some(absolute("/", &(top + path.strip_prefix(&laid.mount.place)?)))
+    }
+
     /// The file or folder that is mounted, if it is there.
     fn mounted(&self, container: &Container, Laid { mount, source }: &Laid) -> Option<Entry> {
         match source {

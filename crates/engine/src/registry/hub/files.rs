@@ -65,6 +65,10 @@ pub(super) fn base(id: &str, version: &str) -> FileTree {
     for tool in TOOLS.iter().copied().chain(bash.then_some("bash")) {
         put(&mut tree, &format!("/bin/{tool}"), &format!("tool {tool}"));
     }
+    for tool in ["ifconfig", "netstat"].into_iter().filter(|_| bash) {
+        put(&mut tree, &format!("/sbin/{tool}"), &format!("tool {tool}"));
+    }
+    let _open = tree.set_mode("/tmp", 0o1777, Timestamp(0));
     let shell = if bash { "bash" } else { "sh" };
     let web = if id == "alpine" { "" } else { "www-data:x:33:33:www-data:/var/www:/bin/false\n" };
     let users = format!(

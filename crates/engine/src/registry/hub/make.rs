@@ -6,6 +6,7 @@ use super::row::Row;
 use super::tag::{Edition, stem};
 use crate::registry::{ImageConfig, ImageData, made_up};
 use api::{HealthConfig, Protocol, Timestamp};
+use apps::profile::{Origin, Profile, Variant};
 use apps::program::{first_word, put};
 use apps::{install, packages};
 use os::FileTree;
@@ -90,14 +91,34 @@ impl Recipe<'_> {
             (_, title) if !title.is_empty() => format!("<title>{title}</title>"),
             _ => format!("<title>{}</title>", self.short_name()),
         };
-        // A page that names its host is that of a demonstration, which has no other.
-        let is_whole =
-            page.contains("{host}") && !page.contains("\"version\"") || page.contains("{$");
-        format!("web {} {ports}|{log}|{page}", if is_whole { "page" } else { "one-page" })
+        let kind = match Profile::of(self.name) {
+            _ if self.is_demonstration() => "page".to_owned(),
+            Some(_) => format!("known {} {}", self.name, self.edition.version),
+            None => "one-page".to_owned(),
+        };
+        format!("web {kind} {ports}|{log}|{page}")
     }
 
-    /// Entry point and command. Programs that they name and no software brought are written.
-    fn start(&self, files: &mut FileTree, dir: &str) -> (Vec<String>, Vec<String>) {
+    /// A page that names its host is that of a demonstration, which has no other.
+    fn is_demonstration(&self) -> bool {
+        let page = self.field("page");
+        page.contains("{host}") && !page.contains("\"version\"") || page.contains("{$")
+    }
+
+    /// Gives the files what the image's profile states. Returns the user that it names.
+    fn furnish(&self, files: &mut FileTree) -> Option<&str> {
+        let variant = match (self.variant("alpine"), self.variant("slim")) {
+            _ if self.row.field("on").starts_with("alpine") => Variant::Usual,
+            (Some(_), _) => Variant::Alpine,
+            (None, Some(_)) => Variant::Slim,
+            (None, None) => Variant::Usual,
+        };
+        Profile::of(self.name)?.furnish(files, self.edition.version, variant)
+    }
+
+    /// Entry point and command, and whether their server is a page. Programs that they name and no
+    /// software brought are written.
+    fn start(&self, files: &mut FileTree, dir: &str) -> (Vec<String>, Vec<String>, bool) {
         let mut text = self.field("start");
         if text.is_empty() {
             text = format!("{} :", self.short_name());
@@ -114,14 +135,16 @@ impl Recipe<'_> {
             Some(name) if !packages::has_program(files, name) => {
                 let folder = if name.contains('/') { dir } else { "/usr/local/bin" };
                 put(files, &os::absolute(folder, name), mark);
+                true
             }
-            _ => {}
+            _ => false,
         };
         if is_script {
             write(entry.first(), &format!("entry {}", command.first().map_or("", String::as_str)));
         }
-        write(entry.first().filter(|_| !is_script).or(command.first()), &self.server());
-        (entry, command)
+        let has_page =
+            write(entry.first().filter(|_| !is_script).or(command.first()), &self.server());
+        (entry, command, has_page)
     }
 
     /// Gives an image its files and its configuration.
@@ -149,7 +172,13 @@ impl Recipe<'_> {
         for dir in words(&format!("{working_dir} {}", self.field("dirs"))) {
             let _made = files.mkdir_all(&dir, Timestamp(0));
         }
-        let (entrypoint, cmd) = self.start(&mut files, &working_dir);
+        let (entrypoint, cmd, has_page) = self.start(&mut files, &working_dir);
+        let user = self.furnish(&mut files).unwrap_or(&user);
+        let origin = (!matches!(&*is, "stand-in" | "hello")).then(|| Origin {
+            repository: self.name.to_owned(),
+            version: self.edition.version.to_owned(),
+            is_stand_in: has_page && !self.is_demonstration(),
+        });
         let path = match self.field("path").as_str() {
             "" => PATH.to_owned(),
             more => PATH.replacen('=', &format!("={more}:"), 1),
@@ -173,7 +202,7 @@ impl Recipe<'_> {
             }),
             ..ImageConfig::default()
         };
-        ImageData { config, files, ..image }
+        ImageData { config, files, origin, ..image }
     }
 }
 

@@ -8,6 +8,7 @@ use super::make::blank;
 use crate::registry::{ImageConfig, ImageData, Layer, made_up};
 use api::{Digest, Protocol, Release};
 use apps::install;
+use apps::profile::{Origin, furnish_everyday};
 use apps::program::{put, write};
 use os::FileTree;
 
@@ -99,7 +100,12 @@ fn with(software: &str, version: &str, user: &str, system: &FileTree) -> FileTre
     let mut tree = system.clone();
     install(software, version, &mut tree);
     add_user(&mut tree, user);
+    furnish_everyday(software, version, &mut tree);
     tree
+}
+
+fn origin(repository: &str, version: &str) -> Option<Origin> {
+    Some(Origin { repository: repository.into(), version: version.into(), is_stand_in: false })
 }
 
 /// A tree with tools of the shell that not every image has.
@@ -215,6 +221,7 @@ fn nginx(
             stop_signal: "SIGQUIT".to_owned(),
             ..ImageConfig::default()
         },
+        origin: origin("nginx", version),
         files: with("nginx", version, "nginx:101", &with_tools(&["curl", "envsubst"], system)),
         ..ImageData::default()
     }
@@ -290,6 +297,7 @@ fn redis(version: &str, debian: &FileTree) -> Named {
             volumes: vec!["/data".to_owned()],
             ..ImageConfig::default()
         },
+        origin: origin("redis", version),
         files: with("redis", version, "redis:999", debian),
         ..ImageData::default()
     };

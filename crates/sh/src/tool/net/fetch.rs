@@ -10,7 +10,7 @@ mod options;
 mod tls;
 
 pub use failure::curl_failure;
-use failure::wget_failure;
+use failure::{no_ipv6, wget_failure};
 
 use super::super::files::{MOST_INPUT, sample};
 use super::super::misc;
@@ -18,7 +18,7 @@ use super::super::{Ctx, Event, Flow};
 use crate::step::{Answer, Ask};
 use api::Timestamp;
 use os::date::Civil;
-use os::net::{HttpRequest, HttpResponse, NetAnswer, NetRequest, reason};
+use os::net::{HttpRequest, HttpResponse, LOOPBACK_V6, NetAnswer, NetRequest, reason};
 use os::tls::Hello;
 use os::{FileAnswer, FileAsk};
 use serde::{Deserialize, Serialize};
@@ -185,6 +185,11 @@ impl Fetch {
             self.error(ctx, 3, "URL using bad/illegal format or missing URL");
             return self.next(ctx);
         }
+        // Only a container has `::1`, and only a machine lacks no tool.
+        if host.starts_with('[') && (host != LOOPBACK_V6 || ctx.lacks.is_empty()) {
+            ctx.complain(no_ipv6(host));
+            return Flow::Exit(2);
+        }
         self.host = host.to_owned();
         self.port = port;
         self.secure = scheme == "https";
@@ -194,7 +199,7 @@ impl Fetch {
             return Flow::Ask(Ask::Sleep(SAMPLE_US));
         }
         let request = self.request();
-        let ask = Ask::Net(NetRequest::Http { host: self.connects_to(), port, request });
+        let ask = Ask::Net(NetRequest::Http { host: self.connects_to(ctx), port, request });
         match self.max_us {
             Some(us) => Flow::Within { ask, us },
             None => Flow::Ask(ask),
@@ -202,13 +207,16 @@ impl Fetch {
     }
 
     /// The host to connect to. curl itself knows that all names below `localhost` are local.
-    fn connects_to(&self) -> String {
+    fn connects_to(&self, ctx: &Ctx<'_>) -> String {
         let is_it = |(host, port, _): &&(String, u16, String)| {
             *port == self.port && (host == "*" || host.eq_ignore_ascii_case(&self.host))
         };
         match self.resolved.iter().find(is_it) {
             Some((.., address)) => address.clone(),
             None if !self.wget && self.host.ends_with(".localhost") => "localhost".to_owned(),
+            None if self.wget && self.host == "localhost" && ctx.env.wget_prefers_ipv6 => {
+                LOOPBACK_V6.to_owned()
+            }
             None => self.host.clone(),
         }
     }

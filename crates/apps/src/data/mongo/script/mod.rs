@@ -162,7 +162,7 @@ impl Script<'_, '_, '_> {
             }
             let mut names = ["admin", "config", "local"].map(str::to_owned).to_vec();
             for name in self.list("", "listDatabases")? {
-                if let (Err(at), false) = (names.binary_search(&name), name == USERS) {
+                if let (Err(at), false) = (names.binary_search(&name), name.starts_with(USERS)) {
                     names.insert(at, name);
                 }
             }

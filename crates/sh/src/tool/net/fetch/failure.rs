@@ -37,6 +37,9 @@ pub(super) fn wget_failure(answer: &NetAnswer, host: &str) -> String {
         }
         NetAnswer::UnknownName { .. } => format!("wget: bad address '{host}'"),
         NetAnswer::NoAnswer { .. } => unconnected(host, "Operation timed out"),
+        NetAnswer::Refused { addr } if addr == os::net::LOOPBACK_V6 => {
+            "wget: can't connect to remote host: Connection refused".into()
+        }
         NetAnswer::Refused { addr } => unconnected(addr, "Connection refused"),
         NetAnswer::Unreachable { addr } => unconnected(addr, "Network unreachable"),
         NetAnswer::EmptyReply { .. }
@@ -44,4 +47,9 @@ pub(super) fn wget_failure(answer: &NetAnswer, host: &str) -> String {
         | NetAnswer::Name { .. }
         | NetAnswer::Reached { .. } => "wget: error getting response".into(),
     }
+}
+
+/// The note for an option or an address that asks for IPv6.
+pub(super) fn no_ipv6(typed: &str) -> api::Note {
+    api::not_modelled_but(format!("IPv6 ({typed})"), api::note!("note.mesh.ipv6"))
 }

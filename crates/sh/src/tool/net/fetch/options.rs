@@ -22,6 +22,7 @@ const CURL: &[Opt] = options! {
     "-#" "--progress-bar", "-N" "--no-buffer", "-g" "--globoff", "--http1.1", "--tlsv1.2",
     "--basic", "--retry": Value, "--retry-delay": Value, "--retry-max-time": Value,
     "--max-redirs": Value, "--proto": Value, "--noproxy": Value, "--resolve": Value,
+    "-6" "--ipv6",
 };
 /// Options of the real curl that the lab lacks.
 const CURL_LACKS: &[Opt] = options! {
@@ -53,7 +54,10 @@ impl Fetch {
             ctx.complain(api::without_effect("curl --retry"));
         }
         let has = |name| args.has(name);
-        if has("-V") {
+        if has("-6") {
+            ctx.complain(super::no_ipv6("curl -6"));
+            return Some(2);
+        } else if has("-V") {
             ctx.print("curl 7.88.1 (x86_64-pc-linux-gnu) libcurl/7.88.1\n");
             return Some(0);
         }

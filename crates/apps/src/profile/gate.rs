@@ -1,0 +1,159 @@
+//! What a server must get past before it starts: the facts of its row, in their order.
+
+use super::condition::numbers;
+use super::{Fact, Profile, Second, access};
+use crate::program::{Cx, Program, write};
+use crate::{Input, Step};
+use api::{ApiVersion, Request};
+use os::{FileAnswer, FileAsk};
+use serde::{Deserialize, Serialize};
+
+/// How long a server takes to find out that it cannot start, microseconds.
+const FAILS_AFTER_US: u64 = 500_000;
+
+/// The pause between two tries for a lock.
+const RETRY_US: u64 = 1_000_000;
+
+/// How far a program has come with its start.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) enum Gate {
+    /// It has so many facts behind it, and has tried so often for the lock of the next one.
+    At { passed: u32, tries: u32 },
+    /// It ends with these words when its timer rings.
+    Failing(String),
+    /// It runs.
+    Open { refuses_ipv6: bool },
+}
+
+/// What one fact makes of a start.
+enum Outcome {
+    Passes,
+    Waits,
+    Ends(String),
+}
+
+impl Gate {
+    pub(crate) const NEW: Self = Self::At { passed: 0, tries: 0 };
+
+    /// Gives a program its input, once it is past its row.
+    pub(crate) fn resume(&mut self, program: &mut dyn Program, cx: &mut Cx<'_>, input: Input) {
+        match self {
+            Self::Open { .. } => program.resume(cx, input),
+            Self::Failing(words) if matches!(input, Input::Timer) => cx.fail(1, words),
+            Self::Failing(_) => {}
+            Self::At { .. } => match program.profile(cx) {
+                Some((profile, version)) => self.go_on(profile, &version, program, cx, input),
+                None => {
+                    *self = Self::Open { refuses_ipv6: false };
+                    program.resume(cx, input);
+                }
+            },
+        }
+    }
+
+    #[inline(never)]
+    fn go_on(
+        &mut self,
+        profile: &Profile,
+        version: &str,
+        program: &mut dyn Program,
+        cx: &mut Cx<'_>,
+        mut input: Input,
+    ) {
+        let Self::At { passed, tries } = self else { return };
+        let facts = profile.facts(cx.situation(version));
+        let stamp = profile.stamp(cx.situation(version));
+        for fact in facts.iter().skip(*passed as usize) {
+            match judge(fact, cx, version, std::mem::replace(&mut input, Input::Start), tries) {
+                Outcome::Passes => *passed += 1,
+                Outcome::Waits => return,
+                Outcome::Ends(words) => {
+                    let made = stamp.and_then(|path| cx.read(&path)).unwrap_or_default();
+                    *self = Self::Failing(with_versions(&words, version, made.trim()) + "\n");
+                    return cx.sleep(FAILS_AFTER_US);
+                }
+            }
+        }
+        *self = Self::Open { refuses_ipv6: facts.iter().any(|it| matches!(it, Fact::Ipv6(false))) };
+        program.resume(cx, Input::Start);
+        // A server that fails by itself has not touched the data.
+        if let Some(path) = stamp.filter(|_| !program.ports().is_empty()) {
+            write(cx.files, &path, &format!("{version}\n"));
+        }
+    }
+}
+
+fn with_versions(words: &str, version: &str, made: &str) -> String {
+    let id = |version| {
+        let [major, minor, patch] = numbers(version);
+        format!("{major}{minor:02}{patch:02}")
+    };
+    let words = words.replace("{v}", version).replace("{id}", &id(version));
+    words.replace("{made}", made).replace("{made-id}", &id(made))
+}
+
+/// Looks at one fact. `input` is [`Input::Start`], or what has come since the fact began to wait.
+fn judge(fact: &Fact, cx: &mut Cx<'_>, version: &str, input: Input, tries: &mut u32) -> Outcome {
+    let at = cx.situation(version);
+    match (fact, input) {
+        (Fact::Refuses(says), _) => Outcome::Ends((*says).to_owned()),
+        (Fact::Writes { folder, says }, _) => {
+            let folder = at.place_of(*folder);
+            if let Err(why) = cx.may_write(&folder) {
+                return Outcome::Ends(access::worded(says, why).replace("{folder}", &folder));
+            }
+            if !cx.files.exists(&folder) && cx.files.mkdir_all(&folder, cx.now).is_ok() {
+                let _given = cx.files.set_owner(&folder, cx.ids(), cx.now);
+            }
+            Outcome::Passes
+        }
+        (Fact::KeepsKey { key, file, says }, _) => match (at.read(file), at.value(*key)) {
+            (Some(kept), key) if key.is_empty() || kept.contains(&format!("{key:?}")) => {
+                Outcome::Passes
+            }
+            (Some(_), _) => Outcome::Ends((*says).to_owned()),
+            (None, key) => {
+                let drawn = crate::made_up(&cx.place.hostname).short();
+                let key = if key.is_empty() { drawn } else { key };
+                write(cx.files, file, &format!("{{\n\t\"encryptionKey\": {key:?}\n}}\n"));
+                Outcome::Passes
+            }
+        },
+        (Fact::OneWriter(folder, _), Input::Start | Input::Timer) => {
+            let (ask, number) = (FileAsk::Lock(at.place_of(*folder)), cx.number());
+            cx.step(Step::File(number, ask));
+            Outcome::Waits
+        }
+        (Fact::OneWriter(..), Input::File(_, FileAnswer::Done)) => Outcome::Passes,
+        (Fact::OneWriter(folder, Second::Damages), Input::File(..)) => {
+            cx.complain(api::note!("note.profile.damage", folder = at.place_of(*folder)));
+            Outcome::Passes
+        }
+        (Fact::OneWriter(folder, Second::Locked { says, tries: most }), Input::File(..)) => {
+            let words = says.replace("{folder}", &at.place_of(*folder));
+            *tries += 1;
+            if *tries >= *most {
+                return Outcome::Ends(words);
+            }
+            cx.err(words + "\n");
+            cx.sleep(RETRY_US);
+            Outcome::Waits
+        }
+        (Fact::Speaks { api, .. }, Input::Start) => {
+            let spoken = ApiVersion::parse(cx.env(ApiVersion::VARIABLE)).unwrap_or(*api);
+            let number = cx.number();
+            cx.step(Step::Docker(number, Some(spoken), Box::new(Request::Version)));
+            Outcome::Waits
+        }
+        (Fact::Speaks { says, ends, .. }, Input::Docker(_, answer)) => {
+            match answer.err().map(|refusal| says.replace("{why}", &refusal.message)) {
+                Some(words) if *ends => return Outcome::Ends(words),
+                Some(words) => cx.err(words + "\n"),
+                None => {}
+            }
+            Outcome::Passes
+        }
+        (Fact::OneWriter(..) | Fact::Speaks { .. }, _) => Outcome::Waits,
+        _ => Outcome::Passes,
+    }
+}

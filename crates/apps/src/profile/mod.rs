@@ -1,0 +1,164 @@
+//! What the lab knows of an image and of its server: a row of facts, each with its source.
+//!
+//! Three mechanisms act on every row. [`Profile::furnish`] gives an image its tools, user and
+//! folders. The `gate` keeps a server from starting where the real one would not.
+//! [`Origin::unchecked`] names what a container is given and no fact speaks of.
+//!
+//! A modelled program names its own row, so that the row is loaded with it.
+//!
+//! **Left out:** a user's further groups, the rights of the files inside a folder and of the
+//! folders above it, and locks between machines.
+
+pub(crate) mod access;
+pub(crate) mod condition;
+pub(crate) mod furnish;
+pub(crate) mod gate;
+pub(crate) mod rows;
+mod unchecked;
+
+pub use furnish::{Variant, furnish_everyday};
+pub use unchecked::{Origin, Usage};
+
+use api::ApiVersion;
+use condition::{Condition, Situation, Variable};
+
+/// The row of some images that are alike.
+pub struct Profile {
+    /// Their repositories, as `images.txt` writes them.
+    images: &'static [&'static str],
+    facts: &'static [Stated],
+}
+
+/// A fact, where it holds, and how it is known.
+struct Stated {
+    fact: Fact,
+    when: Condition,
+    #[cfg_attr(not(test), expect(dead_code, reason = "it is for whoever doubts the fact"))]
+    source: Source,
+}
+
+/// How a fact is known.
+#[derive(Clone, Copy)]
+#[cfg_attr(not(test), expect(dead_code, reason = "it is for whoever doubts the fact"))]
+enum Source {
+    /// A repository on GitHub, and the file that was read in it.
+    File(&'static str, &'static str),
+    /// A repository on GitHub, and the number of a report in it.
+    Report(&'static str, u32),
+    /// The fact says what the lab's own model of the program reads or checks.
+    Model,
+    /// Nobody has looked it up.
+    Memory,
+}
+
+/// Something that is known of an image. Names and paths in lists may have `*`.
+///
+/// A `says` is the end of the program's log. In it `{v}` is the version, `{folder}` the folder,
+/// and `{why}`, `{Why}`, `{ERRNO}` and `{errno}` are the error as Go, C, Node and a number spell
+/// it. `{made}` is the version in the [`Fact::Stamp`]; `{made-id}` and `{id}` are that and `{v}` as
+/// MySQL numbers them.
+enum Fact {
+    /// Which of `curl` and the [`furnish::EXTRAS`] it has. BusyBox always has the extras, so there
+    /// `wget` means GNU's. A variant `slim` has none, and a variant `alpine` those of BusyBox.
+    Tools(&'static [&'static str]),
+    /// It has neither a shell nor tools, unless it is a variant `alpine`.
+    NoShell,
+    /// The name, number and group of the user that it runs as, if that is not root.
+    User(&'static str, u32, u32),
+    /// A folder of the image, with its owner, group and mode. An empty volume takes them over.
+    Folder(&'static str, (u32, u32), u32),
+    /// A file of the image, with its text.
+    Holds(&'static str, &'static str),
+    /// The server ends unless it may write in that folder, which it makes if need be.
+    Writes { folder: Variable, says: &'static str },
+    /// The server needs to write nowhere else, so a read-only root holds no surprise.
+    WritesNoMore,
+    /// The folder takes one server at a time, and this happens to a second one.
+    OneWriter(Variable, Second),
+    /// The file in a folder where the server records its version, for [`Condition::DataSince`].
+    Stamp(Variable, &'static str),
+    /// The server keeps a key in a file at its first start, and ends if it later gets another.
+    KeepsKey { key: Variable, file: &'static str, says: &'static str },
+    /// The server ends at its start with these words. The fact's condition says when.
+    Refuses(&'static str),
+    /// The server speaks this version of Docker's API. `{why}` is the daemon's refusal.
+    Speaks { api: ApiVersion, says: &'static str, ends: bool },
+    /// Whether the server also listens on `::1`.
+    Ipv6(bool),
+    /// Paths that a health check can ask the server for.
+    Answers(&'static [&'static str]),
+    /// The only variables that the server reads. Without this fact, any may matter.
+    Reads(&'static [&'static str]),
+    /// Variables that the lab obeys, or whose values cannot keep the server from answering.
+    Variables(&'static [&'static str]),
+    /// Like [`Fact::Variables`], for the options and other words of its command.
+    Options(&'static [&'static str]),
+    /// The only places where a mounted file can stop the server without the lab's reading it.
+    /// Without this fact, that is any place but those of its folders.
+    Configuration(&'static [&'static str]),
+}
+
+/// What happens to the second server on a folder.
+enum Second {
+    /// It finds a lock, says so once a second for so many tries, and ends.
+    Locked { says: &'static str, tries: u32 },
+    /// It starts, and the two damage each other's data.
+    Damages,
+}
+
+impl Fact {
+    const fn by(self, source: Source) -> Stated {
+        Stated { fact: self, when: Condition::Always, source }
+    }
+}
+
+impl Stated {
+    const fn when(self, when: Condition) -> Self {
+        Self { when, ..self }
+    }
+}
+
+impl Profile {
+    /// The row of a repository. This loads all rows.
+    #[inline(never)]
+    #[must_use]
+    pub fn of(repository: &str) -> Option<&'static Self> {
+        rows::all().find(|row| row.images.contains(&repository))
+    }
+
+    /// The path of its [`Fact::Stamp`].
+    fn stamp(&self, at: Situation<'_>) -> Option<String> {
+        self.facts.iter().find_map(|it| {
+            let Fact::Stamp(folder, name) = it.fact else { return None };
+            Some(format!("{}/{name}", at.place_of(folder)))
+        })
+    }
+
+    /// The facts that hold in a situation.
+    fn facts(&self, at: Situation<'_>) -> Vec<&'static Fact> {
+        let stamp = self.stamp(at).and_then(|path| at.read(&path));
+        let at = Situation { made_by: stamp.as_deref(), ..at };
+        self.facts.iter().filter(|it| at.holds(&it.when)).map(|it| &it.fact).collect()
+    }
+
+    /// Whether a health check can ask the server for that path.
+    pub(crate) fn answers(&self, at: Situation<'_>, path: &str) -> bool {
+        self.facts(at).iter().any(|it| matches!(it, Fact::Answers(paths) if lists(paths, path)))
+    }
+
+    /// The API that a version of the server speaks; `None` if it negotiates.
+    pub(crate) fn api(&self, version: &str) -> Option<ApiVersion> {
+        let api = |it: &Fact| if let Fact::Speaks { api, .. } = it { Some(*api) } else { None };
+        self.facts_of(version).into_iter().find_map(api)
+    }
+
+    /// The facts that hold for a version without any setting.
+    fn facts_of(&self, version: &str) -> Vec<&'static Fact> {
+        let (place, files) = &Default::default();
+        self.facts(Situation { version, args: &[], place, files, made_by: None })
+    }
+}
+
+fn lists(patterns: &[&str], name: &str) -> bool {
+    patterns.iter().any(|pattern| os::files::matches(pattern, name))
+}

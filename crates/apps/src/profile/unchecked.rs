@@ -1,0 +1,220 @@
+//! What a container is given and its image's row does not speak of. The lab says yes to such a
+//! thing without knowing, so a note names it.
+
+use super::condition::Situation;
+use super::furnish::EXTRAS;
+use super::{Fact, Profile, Second, lists};
+use crate::Place;
+use api::{ContainerConfig, HealthConfig, Mount, MountKind, ServiceMode, ServiceSpec, Words, note};
+use os::FileTree;
+use serde::{Deserialize, Serialize};
+
+/// Variables that stop no server.
+const HARMLESS: &[&str] = &["TZ", "LANG", "LC_*", "PUID", "PGID", "UMASK"];
+
+/// Places that people mount into any container.
+const USUAL_MOUNTS: &[&str] = &["/etc/localtime", "/etc/timezone", "/run/secrets/*"];
+
+/// Which public image an image is.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Origin {
+    /// Its repository, as `images.txt` writes it.
+    pub repository: String,
+    /// Its version in full.
+    pub version: String,
+    /// Its server is a page that stands for the real program.
+    pub is_stand_in: bool,
+}
+
+/// What a service or a container gives its image.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct Usage {
+    env: Vec<String>,
+    args: Vec<String>,
+    /// The places of its configs and of what it binds from the machine.
+    bound: Vec<String>,
+    /// The places of the mounts that two of its tasks may have at once.
+    shared: Vec<String>,
+    check: String,
+    is_read_only: bool,
+}
+
+fn targets(mounts: &[Mount], is_meant: impl Fn(&Mount) -> bool) -> impl Iterator<Item = String> {
+    mounts.iter().filter(move |it| is_meant(it)).map(|it| os::absolute("/", &it.target))
+}
+
+fn command(check: Option<&HealthConfig>) -> String {
+    check.and_then(|it| it.test.get(1..)).unwrap_or_default().join(" ")
+}
+
+impl From<&ServiceSpec> for Usage {
+    fn from(service: &ServiceSpec) -> Self {
+        let spec = &service.task.container;
+        let configs = spec.configs.iter().map(|it| os::absolute("/", &it.target));
+        let overlaps = matches!(service.mode, ServiceMode::Replicated { replicas: 2.. })
+            || service.update.as_ref().is_some_and(|it| it.order == api::UpdateOrder::StartFirst);
+        let is_shared = |it: &Mount| overlaps && !it.source.is_empty() && !it.source.contains("{{");
+        Self {
+            env: spec.env.clone(),
+            args: spec.args.clone(),
+            bound: targets(&spec.mounts, |it| it.kind == MountKind::Bind).chain(configs).collect(),
+            shared: targets(&spec.mounts, |it| is_shared(it) && !it.read_only).collect(),
+            check: command(spec.healthcheck.as_ref()),
+            is_read_only: spec.read_only,
+        }
+    }
+}
+
+impl From<&ContainerConfig> for Usage {
+    fn from(config: &ContainerConfig) -> Self {
+        let host = &config.host;
+        let binds = host.binds.iter().filter(|it| it.starts_with('/'));
+        let binds = binds.filter_map(|it| Some(os::absolute("/", it.split(':').nth(1)?)));
+        Self {
+            env: config.env.clone(),
+            args: config.cmd.clone(),
+            bound: targets(&host.mounts, |it| it.kind == MountKind::Bind).chain(binds).collect(),
+            shared: Vec::new(),
+            check: command(config.healthcheck.as_ref()),
+            is_read_only: host.read_only,
+        }
+    }
+}
+
+/// What the facts of a row cover.
+#[derive(Default)]
+struct Covered {
+    tools: bool,
+    ipv6: bool,
+    all_writes: bool,
+    reads: Option<&'static [&'static str]>,
+    configuration: Option<&'static [&'static str]>,
+    variables: Vec<&'static str>,
+    options: Vec<&'static str>,
+    paths: Vec<&'static str>,
+    /// The folders that the server writes.
+    folders: Vec<String>,
+    /// The folder that takes one writer.
+    single: Option<(String, &'static Second)>,
+}
+
+impl Covered {
+    fn by(facts: Vec<&'static Fact>, at: Situation<'_>) -> Self {
+        let mut all = Self::default();
+        for fact in facts {
+            match fact {
+                Fact::Tools(_) | Fact::NoShell => all.tools = true,
+                Fact::Ipv6(_) => all.ipv6 = true,
+                Fact::WritesNoMore => all.all_writes = true,
+                Fact::Reads(names) => all.reads = Some(names),
+                Fact::Configuration(places) => all.configuration = Some(places),
+                Fact::Variables(names) => all.variables.extend(*names),
+                Fact::Options(names) => all.options.extend(*names),
+                Fact::Answers(paths) => all.paths.extend(*paths),
+                Fact::Writes { folder, .. } => all.folders.push(at.place_of(*folder)),
+                Fact::OneWriter(folder, second) => {
+                    all.single = Some((at.place_of(*folder), second));
+                }
+                Fact::User(..)
+                | Fact::Folder(..)
+                | Fact::Holds(..)
+                | Fact::Stamp(..)
+                | Fact::KeepsKey { .. }
+                | Fact::Refuses(_)
+                | Fact::Speaks { .. } => {}
+            }
+        }
+        all
+    }
+
+    fn has_variable(&self, name: &str) -> bool {
+        lists(HARMLESS, name)
+            || lists(&self.variables, name)
+            || self.reads.is_some_and(|read| !lists(read, name))
+    }
+
+    fn has_mount(&self, place: &str) -> bool {
+        lists(USUAL_MOUNTS, place)
+            || self.folders.iter().any(|folder| is_within(folder, place))
+            || self.configuration.is_some_and(|unread| !lists(unread, place))
+    }
+
+    /// The words of a health check on which its result rests, and that no fact covers.
+    fn of_check<'a>(&self, check: &'a str, is_stand_in: bool, files: &FileTree) -> Vec<&'a str> {
+        let words: Vec<&str> = check.split([' ', '"', '\'', ';']).collect();
+        let mut names = words.iter().filter_map(|word| word.rsplit('/').next());
+        let tool = names.find(|word| *word == "curl" || EXTRAS.contains(word));
+        let address = words
+            .iter()
+            .find(|word| ["://", "localhost", "127.0.0.1"].iter().any(|part| word.contains(part)));
+        let address = address.filter(|address| {
+            let rest = address.rsplit("://").next().unwrap_or_default();
+            let path = rest.find('/').map_or("/", |at| &rest[at..]);
+            let tries_ipv6 = tool == Some("wget")
+                && rest.starts_with("localhost")
+                && crate::shell::wget_prefers_ipv6(files);
+            tries_ipv6 && !self.ipv6 || is_stand_in && !lists(&self.paths, path)
+        });
+        let program = match tool {
+            Some(_) => tool.filter(|_| !self.tools),
+            None => words.first().copied().filter(|word| is_stand_in && !word.is_empty()),
+        };
+        program.into_iter().chain(address.copied()).collect()
+    }
+}
+
+fn is_within(inner: &str, outer: &str) -> bool {
+    os::files::parts(inner).starts_with(&os::files::parts(outer))
+}
+
+impl Origin {
+    /// The parts of a usage that the lab cannot judge. `files` and `env` are the image's own.
+    #[inline(never)]
+    #[must_use]
+    pub fn unchecked(&self, usage: &Usage, files: &FileTree, env: &[String]) -> Vec<Words> {
+        let pairs = usage.env.iter().chain(env).filter_map(|it| it.split_once('='));
+        let env = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+        let (place, args) = (&Place { env, ..Place::default() }, &usage.args[..]);
+        let at = Situation { version: &self.version, args, place, files, made_by: None };
+        let facts = Profile::of(&self.repository).map(|row| row.facts(at)).unwrap_or_default();
+        let covered = Covered::by(facts, at);
+
+        let mut all: Vec<Words> = Vec::new();
+        if let words @ [_, ..] = &covered.of_check(&usage.check, self.is_stand_in, files)[..] {
+            all.push(note!("note.profile.check", words = words.join(" ")).into());
+        }
+        // The image of a system or a language has no server of its own.
+        if !self.is_stand_in && covered.reads.is_none() {
+            return all;
+        }
+        if usage.is_read_only && !covered.all_writes {
+            all.push("read_only".into());
+        }
+        let may_clash = |place: &&String| match &covered.single {
+            Some((folder, second)) => is_within(folder, place) && matches!(second, Second::Damages),
+            None => self.is_stand_in && !covered.all_writes,
+        };
+        let clashes = usage.shared.iter().filter(may_clash);
+        all.extend(clashes.map(|folder| note!("note.profile.writers", folder).into()));
+        let mounts = usage.bound.iter().map(String::as_str).filter(|it| !covered.has_mount(it));
+        // Any word but an option or the first one may be a value, such as a password.
+        let is_named = |(at, word): &(usize, &String)| word.starts_with('-') || *at == 0;
+        let runs_other =
+            args.first().is_some_and(|it| is_tool(it.rsplit('/').next().unwrap_or(it)));
+        let options = args.iter().enumerate().filter(is_named).map(|(_, word)| name_of(word));
+        let options = options.filter(|it| !runs_other && !lists(&covered.options, it));
+        let variables = usage.env.iter().map(|it| name_of(it));
+        let variables = variables.filter(|it| !covered.has_variable(it));
+        all.extend(mounts.chain(options).chain(variables).map(Words::from));
+        all.dedup();
+        all
+    }
+}
+
+fn is_tool(name: &str) -> bool {
+    matches!(name, "sh" | "bash") || sh::names().contains(&name)
+}
+
+fn name_of(setting: &str) -> &str {
+    setting.split(['=', ' ']).next().unwrap_or_default()
+}
