@@ -37,6 +37,12 @@ impl Release {
         }
     }
 
+    /// The name as the page shows it. That of 29 alone would promise an engine that it lacks.
+    #[must_use]
+    pub const fn title(self) -> &'static str {
+        if matches!(self, Self::V29) { "29 (engine 28.5)" } else { self.name() }
+    }
+
     /// The release with this [name](Self::name).
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
@@ -50,6 +56,18 @@ impl Release {
             Self::V20_10 => v20_10,
             Self::V29 | Self::V29_7 => v29,
         }
+    }
+
+    /// Whether containerd keeps the images, and not the engine's own store with overlay2.
+    #[must_use]
+    pub fn has_containerd_store(self) -> bool {
+        self >= Self::V29_7
+    }
+
+    /// The storage driver, as `docker info` names it.
+    #[must_use]
+    pub fn storage_driver(self) -> &'static str {
+        if self.has_containerd_store() { "overlayfs" } else { "overlay2" }
     }
 
     /// The client's version, as `docker -v` prints it.

@@ -1,6 +1,6 @@
 //! What is asked about a command line, across the releases.
 
-use api::Release::{V20_10, V29};
+use api::Release::{V20_10, V29, V29_7};
 
 fn words(line: &str) -> Vec<String> {
     line.split(' ').map(str::to_owned).collect()
@@ -69,7 +69,7 @@ fn the_table_says_which_releases_have_a_flag() {
         let row = rows.iter().find(|row| row.command == "stop" && row.flag == flag);
         row.map(|row| (row.releases.since, row.releases.until))
     };
-    assert_eq!(of(""), Some((V20_10, V29)));
+    assert_eq!(of(""), Some((V20_10, V29_7)));
     assert_eq!(of("--time"), Some((V20_10, V20_10)));
-    assert_eq!(of("--timeout"), Some((V29, V29)));
+    assert_eq!(of("--timeout"), Some((V29, V29_7)));
 }

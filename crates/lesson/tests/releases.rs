@@ -70,7 +70,7 @@ fn explained(desk: &mut Desk, line: &str) -> Option<String> {
 
 #[test]
 fn mistakes_are_explained_alike() {
-    let [mut old, mut new] = [Release::V20_10, Release::NEWEST].map(|release| {
+    let [mut old, mut newer @ ..] = Release::ALL.map(|release| {
         let mut desk = ready_desk(&Head::free(1, (1, 1), release).free_lab(), 1);
         SETUP.into_iter().for_each(|line| assert_eq!(explained(&mut desk, line), None));
         desk
@@ -80,7 +80,9 @@ fn mistakes_are_explained_alike() {
     for line in MISTAKES {
         let wanted = beginning(explained(&mut old, line));
         assert!(wanted.is_some(), "{line}");
-        assert_eq!(beginning(explained(&mut new, line)), wanted, "{line}");
+        for new in &mut newer {
+            assert_eq!(beginning(explained(new, line)), wanted, "{line}");
+        }
     }
 }
 
@@ -101,6 +103,7 @@ fn a_header_and_a_free_work_name_their_docker() {
         |line: &str| Lesson::read("x.md", &format!("---\nid: x\ncluster: 1 machine\n{line}---\n"));
     assert_eq!(read("").0.release, Release::V20_10);
     assert_eq!(ready_desk(&read("docker: 29\n").0, 1).view().release, Release::V29);
+    assert_eq!(read("docker: 29.7\n").0.release, Release::V29_7);
     assert!(read("docker: 28\n").1.iter().any(|finding| finding.code == "E004"));
 
     let release =

@@ -313,7 +313,8 @@ pub fn play_as(unnamed: Release, text: &str) -> Result<String> {
             out.push(line.to_owned());
             let words: Vec<&str> = words.split_whitespace().collect();
             let release = value(&words, "docker").map_or(Some(unnamed), Release::named);
-            let release = release.with_context(|| format!("{line}: docker is 20.10 or 29"))?;
+            let release =
+                release.with_context(|| format!("{line}: docker is 20.10, 29 or 29.7"))?;
             player = Some(Player::new(&words, release));
         } else if line.starts_with('@') {
             out.push(line.to_owned());

@@ -158,10 +158,10 @@ fn a_page_is_imported_for_the_docker_that_it_shows() {
     let page =
         |last: &str| format!("# A\n\n```\n$ docker service create --name a nginx\n{last}\n```\n");
     has_all(&imported("of-20", &page("verify: Service converged")).0, &["docker: 20.10"]);
-    has_all(&imported("of-29", &page("verify: Service a converged")).0, &["docker: 29"]);
+    has_all(&imported("of-29", &page("verify: Service a converged")).0, &["docker: 29.7\n"]);
     let folder = folder("chosen");
     fs::write(folder.join("p.md"), page("")).unwrap();
-    has_all(&good(&folder, &["import", "p.md", "--docker", "29"], ""), &["docker: 29"]);
+    has_all(&good(&folder, &["import", "p.md", "--docker", "29"], ""), &["docker: 29\n"]);
 }
 
 #[test]

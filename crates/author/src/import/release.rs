@@ -27,7 +27,7 @@ pub(super) fn of_page(text: &str) -> Release {
         NEWER.iter().any(|sign| glob(sign, line.trim_end()))
             || version(line).is_some_and(|major| major >= FIRST_NEWER)
     };
-    if text.lines().any(is_newer) { Release::V29 } else { Release::V20_10 }
+    if text.lines().any(is_newer) { Release::NEWEST } else { Release::V20_10 }
 }
 
 /// The major version in a line of `docker -v` or `docker info`, or in a row of `docker node ls`.
@@ -45,11 +45,11 @@ mod tests {
     #[test]
     fn outputs_tell_the_release() {
         for (page, release) in [
-            ("$ docker service scale web=2\nverify: Service web converged", Release::V29),
+            ("$ docker service scale web=2\nverify: Service web converged", Release::NEWEST),
             ("$ docker service scale web=2\nverify: Service converged", Release::V20_10),
-            ("abc *   node1   Ready     Active   Leader   27.3.1", Release::V29),
+            ("abc *   node1   Ready     Active   Leader   27.3.1", Release::NEWEST),
             ("abc *   node1   Ready     Active   Leader   20.10.17", Release::V20_10),
-            ("Docker version 24.0.7, build afdd53b", Release::V29),
+            ("Docker version 24.0.7, build afdd53b", Release::NEWEST),
             ("Run 'docker COMMAND --help' for more information on a command.", Release::V20_10),
             ("$ docker ps", Release::V20_10),
         ] {

@@ -20,7 +20,7 @@ const HEADER: &[Word] = &[
     ("title:", "title: Três réplicas", text!("reference.header.title")),
     ("lang:", "lang: pt-BR", text!("reference.header.lang")),
     ("cluster:", "cluster: 1 manager, 2 workers", text!("reference.header.cluster")),
-    ("docker:", "docker: 29", text!("reference.header.docker")),
+    ("docker:", "docker: 29.7", text!("reference.header.docker")),
     ("seed:", "seed: 2026", text!("reference.header.seed")),
     ("draw:", "draw:", text!("reference.header.draw")),
     ("exam:", "exam: yes", text!("reference.header.exam")),

@@ -26,7 +26,9 @@ use serde::{Deserialize, Serialize};
 use shell::{Desk, DeskInput, FinishedLine, Key};
 
 /// Form of the text. A change that older pages cannot read gets the next number.
-const FORM: u32 = 3;
+const FORM: u32 = 4;
+/// The form of a work whose Docker is older than 29.7, so that pages without 29.7 still read it.
+const FORM_BEFORE_29_7: u32 = 3;
 /// The beginning of a link of this form, behind the page's address.
 pub const LINK: &str = "#v1.";
 /// The same for a lesson without any work.
@@ -163,6 +165,14 @@ impl Head {
         self.edition.is_some_and(|own| own != edition(&exam::playable(text)))
     }
 
+    /// The oldest form whose readers have this lab's Docker.
+    fn form(&self) -> u32 {
+        // A header's value may stand in quotes, or before a comment.
+        let named = self.text.as_deref().and_then(|text| course::field(text, "docker"));
+        let is_named = named.is_some_and(|value| value.contains(Release::V29_7.name()));
+        if is_named || self.docker >= Release::V29_7 { FORM } else { FORM_BEFORE_29_7 }
+    }
+
     /// The beginning of a free lab with so many managers, and machines in all.
     #[must_use]
     pub fn free(seed: u64, shape: (u32, u32), docker: Release) -> Self {
@@ -234,11 +244,11 @@ pub enum WorkError {
 }
 
 impl Work {
-    /// A work of the present form.
+    /// A work of the form that its Docker needs.
     #[must_use]
     pub fn new(lesson: &str, head: Head, acts: Vec<Act>, now: u64, seen: u64) -> Self {
         let lesson = lesson.to_owned();
-        Self { form: FORM, lesson, head, acts, now, seen, ..Self::default() }
+        Self { form: head.form(), lesson, head, acts, now, seen, ..Self::default() }
     }
 
     /// Whether something in it was typed with the names that the first release drew.
@@ -335,7 +345,8 @@ struct Works {
 /// Works as the text of one file.
 #[must_use]
 pub fn all_to_text(works: Vec<Work>) -> String {
-    serde_json::to_string(&Works { enxame: FORM, works }).unwrap_or_default()
+    let enxame = works.iter().map(|work| work.form).fold(FORM_BEFORE_29_7, u32::max);
+    serde_json::to_string(&Works { enxame, works }).unwrap_or_default()
 }
 
 /// The works of a file, which may also hold one alone.

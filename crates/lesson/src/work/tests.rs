@@ -159,3 +159,19 @@ fn a_script_names_machines_and_comments_what_was_printed() {
         "#!/bin/sh\n# T\n\n# === a ===\nls\n#> x\n#> y\npwd\n#> /root\n\n# === b ===\ntrue\n"
     );
 }
+
+#[test]
+fn only_works_of_29_7_have_form_4() {
+    let work = |head| Work::new("", head, Vec::new(), 0, 0);
+    let free = |docker| work(Head::free(1, (0, 1), docker));
+    for (docker, form) in [(Release::V20_10, 3), (Release::V29, 3), (Release::V29_7, 4)] {
+        let text = Some(format!("---\nid: x\ndocker: \"{docker}\"\n---\n"));
+        let of_lesson = work(Head { text, ..Head::default() });
+        for work in [free(docker), of_lesson.clone(), of_lesson.without_text()] {
+            assert_eq!(Work::from_link(&work.to_link()).unwrap().form, form, "{docker}");
+            for file in [work.to_text(), all_to_text(vec![free(Release::V29), work])] {
+                assert!(file.starts_with(&format!("{{\"enxame\":{form},")), "{file}");
+            }
+        }
+    }
+}

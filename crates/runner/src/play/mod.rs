@@ -59,8 +59,8 @@ pub fn lesson(
             Session::resume(work, Lesson { release: own.unwrap_or_default(), ..lesson })?
         }
         None => {
-            let mut work = Work::new(&name, Head::default(), Vec::new(), 0, 0);
-            work.head = Head { seed: seed(), text: Some(text), ..Head::default() };
+            let head = Head { seed: seed(), text: Some(text), ..Head::default() };
+            let mut work = Work::new(&name, head, Vec::new(), 0, 0);
             if lesson.exam.is_some() {
                 ensure!(!student.name.is_empty(), say!("enxame.error.exam-without-name"));
                 work.head.seed = exam::seed_of(&lesson.id, student.identity());

@@ -36,7 +36,7 @@ impl Desk {
 
     fn note_newer(&mut self, at: At, find: impl FnOnce(Release) -> Option<Words>) {
         let (release, now) = (self.lab.config().release, self.now());
-        if release < Release::NEWEST
+        if release < Release::V29
             && let Some(what) = find(release)
             && let Some(terminal) = self.terminals.get_mut(&at.terminal)
         {

@@ -1,4 +1,4 @@
-//! A free lab runs Docker 29 unless its address or a template chooses 20.10, and it remembers.
+//! A free lab runs Docker 29.7 unless its address or a template chooses another, and it remembers.
 
 use crate::{open, run, see};
 use anyhow::{Result, ensure};
@@ -8,7 +8,7 @@ use e2e::Journey;
 fn a_free_lab_runs_the_docker_that_was_chosen() -> Result<()> {
     let journey = Journey::start()?;
     open(&journey, "?cluster=1 manager")?;
-    see(&journey, "[data-release='29']")?;
+    see(&journey, "[data-release='29.7']")?;
     run(&journey, "docker -v", "Docker version 29")?;
 
     open(&journey, "?cluster=1 manager&docker=20.10")?;
@@ -35,6 +35,7 @@ fn the_images_of_29_are_a_table_with_explained_columns() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(1366, 768)?;
     open(&journey, "?docker=29")?;
+    journey.wait_for_text("[data-release='29']", "engine 28.5")?;
     run(&journey, "docker pull -q sposigor/app-flask-teste:1 && docker images", "DISK USAGE")?;
     journey.wait_for_text(".col[data-help*='descompactada']", "DISK USAGE")
 }

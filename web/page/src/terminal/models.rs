@@ -27,7 +27,7 @@ pub(super) fn Models(props: &Props) -> Html {
             <button type="button" aria-pressed={yes(release == docker)}
                 data-choose-docker={release.name()}
                 onclick={Callback::from(move |_| chosen.set(release))}>
-                { "Docker " }{ release.name() }</button>
+                { "Docker " }{ release.title() }</button>
         }
     };
     let all = [

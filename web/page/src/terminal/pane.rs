@@ -89,7 +89,7 @@ pub(crate) fn Terminals(props: &Props) -> Html {
                 }
                 <span class="release" data-release={props.release.name()}
                     title={say!(tongue => "page.docker-here", release = props.release)}>
-                    { "Docker " }{ props.release.name() }</span>
+                    { "Docker " }{ props.release.title() }</span>
                 { props.countdown.clone() }
                 { ports(props) }
             </div>
