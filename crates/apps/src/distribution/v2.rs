@@ -214,7 +214,7 @@ impl Api<'_> {
                 Err(_) => refusal(Code::NameUnknown, Some(json!({ "name": name }))),
             },
             (Kind::Manifest, "GET" | "HEAD") => self.manifest(name, last, ask),
-            (Kind::Manifest, "PUT") => self.put_manifest(name, last, &ask.body)?,
+            (Kind::Manifest, "PUT") => self.put_manifest(name, last, ask)?,
             (Kind::Manifest | Kind::Blob, "DELETE") => self.delete(route)?,
             (Kind::Blob, "GET" | "HEAD") => match self.blob(name, last) {
                 Some((blob, bytes)) => of_blob(200, "application/octet-stream", blob, bytes),
@@ -274,13 +274,21 @@ impl Api<'_> {
         of_blob(200, "application/vnd.docker.distribution.manifest.v1+prettyjws", sha256(&old), old)
     }
 
-    fn put_manifest(&mut self, name: &str, tag: &str, body: &[u8]) -> Result<HttpResponse, Errno> {
+    fn put_manifest(
+        &mut self,
+        name: &str,
+        tag: &str,
+        ask: &HttpRequest,
+    ) -> Result<HttpResponse, Errno> {
+        let body = &ask.body;
         let Some(blobs) = blobs_of(body) else { return Ok(refusal(Code::ManifestInvalid, None)) };
         let store = &mut self.store;
         if let Some(blob) = blobs.iter().find(|b| store.follow(&store.layer(name, **b)).is_none()) {
             return Ok(refusal(Code::ManifestBlobUnknown, Some(format!("sha256:{blob}").into())));
         }
-        let manifest = sha256(body);
+        // The lab's digests are made up, so one that an engine states is believed, as a blob's is.
+        let stated = digest(ask.headers.get("Docker-Content-Digest"));
+        let manifest = stated.unwrap_or_else(|| sha256(body));
         if digest(tag).is_some_and(|named| named != manifest) {
             return Ok(refusal(Code::DigestInvalid, None));
         }
