@@ -34,6 +34,8 @@ pub struct BuildKitOptions {
     pub uncached_stages: Vec<String>,
     /// The Dockerfile is checked, and nothing is built.
     pub check: bool,
+    /// The image gets an attestation of how it was built, if the store can hold one.
+    pub attests: bool,
 }
 
 /// The first and the last line of an instruction, counted from 1.

@@ -237,6 +237,7 @@ pub struct ContainerSummary {
 #[allow(missing_docs, reason = "the API's own field names")]
 pub struct ContainerInspect {
     pub summary: ContainerSummary,
+    pub image_manifest: Digest,
     pub config: ContainerConfig,
     pub path: String,
     pub args: Vec<String>,
@@ -262,12 +263,23 @@ pub struct MountPoint {
     pub propagation: String,
 }
 
+/// What containerd's store tells of an image beyond the older store.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ImageContent {
+    /// The manifest for this machine's platform. If the image's id differs, it is that of an index.
+    pub manifest: Digest,
+    /// Bytes of the packed layers.
+    pub size: u64,
+}
+
 /// An image as an engine keeps it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "the API's own field names")]
 pub struct ImageSummary {
     pub id: Digest,
-    /// `name:tag`, familiar form.
+    /// Present if containerd keeps the image.
+    pub content: Option<ImageContent>,
+    /// `name:tag`, familiar form. containerd also lists the names that were pulled with a digest.
     pub repo_tags: Vec<String>,
     /// (repository, digest).
     pub repo_digests: Vec<(String, Digest)>,
@@ -338,6 +350,8 @@ pub struct NetworkResource {
     pub labels: Labels,
     /// Endpoints on this engine: container id (or `lb-NAME`) → (name, endpoint).
     pub containers: BTreeMap<String, (String, EndpointSettings)>,
+    /// The addresses that the whole swarm has given out on it. Only a manager knows them.
+    pub allocated: Option<Vec<String>>,
     /// (node name, address) of the overlay's peers.
     pub peers: Vec<(String, String)>,
     /// Tasks on the overlay, by service; only with `--verbose`.

@@ -2,8 +2,8 @@
 //!
 //! Any other error is only a text, beside the rule that raises it.
 
-use crate::Release::{self, V20_10};
-use crate::{ContainerId, ContainerStatusWord, Protocol};
+use crate::Release::{self, V20_10, V29};
+use crate::{ContainerId, ContainerStatusWord, Protocol, Reference};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -96,7 +96,8 @@ pub enum ErrorKind {
     HostNetworkLater,
     OwnNetwork,
     NetworkOwnerStopped { name: String, id: ContainerId, status: ContainerStatusWord },
-    AddressOnPredefinedNetwork,
+    /// `outside` is the address, if the network does not have it either.
+    AddressOnPredefinedNetwork { outside: Option<String> },
     AddressWithoutSubnet,
     AddressOutsideSubnet(String),
     AliasOnPredefinedNetwork,
@@ -109,6 +110,13 @@ pub enum ErrorKind {
     DamagedArchive(String),
     SearchLimit { limit: i64, most: u32 },
     PullDenied { repository: String },
+    PushDenied,
+    /// The registry has the repository, but not that tag or digest.
+    NoManifest(Reference),
+    /// A task's node lacks its image. `why` is the error of the pull.
+    Unpulled { image: String, why: String },
+    /// The last name of an image that a container uses: as it was typed, and with its tag.
+    ImageInUse { typed: String, name: String, container: String, image: String },
     /// A registry wants a password. The sentence of a push has no `url`.
     NoCredentials { url: Option<String> },
     RegistryUnreached { verb: String, url: String, why: String },
@@ -139,6 +147,12 @@ impl ErrorKind {
         }
     }
 
+    /// Whether a task or a container lacks its image.
+    #[must_use]
+    pub const fn is_missing_image(&self) -> bool {
+        matches!(self, Self::Unpulled { .. } | Self::NotFound { noun: Noun::Image, .. })
+    }
+
     /// The sentence of a release. An arm for `_` holds for every release that has no arm above it.
     #[must_use]
     pub fn worded(&self, release: Release) -> String {
@@ -152,8 +166,12 @@ impl ErrorKind {
         const SUBNETS: &str = "only when connecting to networks with user configured subnets";
         const ALIAS: &str = "network-scoped alias is supported only for containers in user defined \
                              networks";
+        const NO_SUBNET: &str = "no configured subnet contains IP address";
         const OVERLAPS: &str = "Pool overlaps with other one on this address space";
         const X509: &str = "x509: certificate signed by unknown authority";
+        const DENIED: &str = "denied: requested access to the resource is denied";
+        const NO_ACCESS: &str =
+            "access denied, repository does not exist or may require authorization";
         // 29 begins some sentences with a small letter, and changes nothing else.
         let first = |word: &str| release.pick(word.to_owned(), word.to_ascii_lowercase());
         match (self, release) {
@@ -305,24 +323,37 @@ impl ErrorKind {
                 "cannot join network namespace of a non running container: container {name} is {}",
                 status.as_str()
             ),
-            (Self::AddressOnPredefinedNetwork, V20_10) => {
+            (Self::AddressOnPredefinedNetwork { .. }, V20_10) => {
                 format!("{ADDRESS} on user defined networks only")
             }
-            (Self::AddressOnPredefinedNetwork, _) => {
+            (Self::AddressOnPredefinedNetwork { .. }, V29) => {
                 format!(
                     "{ENDPOINT}* {ADDRESS} on user defined networks only\n* {ADDRESS} {SUBNETS}"
                 )
+            }
+            (Self::AddressOnPredefinedNetwork { outside }, _) => {
+                let only = "user-specified IP address is supported on user-defined networks only";
+                match outside {
+                    Some(ip) => format!("{ENDPOINT}* {only}\n* {NO_SUBNET} {ip}"),
+                    None => format!("{ENDPOINT}{only}"),
+                }
             }
             (Self::AddressWithoutSubnet, V20_10) => format!("{ADDRESS} {SUBNETS}"),
             (Self::AddressWithoutSubnet, _) => format!("{ENDPOINT}{ADDRESS} {SUBNETS}"),
             (Self::AddressOutsideSubnet(ip), V20_10) => {
                 format!("Invalid address {ip}: It does not belong to any of this network's subnets")
             }
-            (Self::AddressOutsideSubnet(ip), _) => {
+            (Self::AddressOutsideSubnet(ip), V29) => {
                 format!("{ENDPOINT}no configured subnet or ip-range contain the IP address {ip}")
             }
+            (Self::AddressOutsideSubnet(ip), _) => {
+                format!("{ENDPOINT}{NO_SUBNET} {ip}")
+            }
             (Self::AliasOnPredefinedNetwork, V20_10) => ALIAS.into(),
-            (Self::AliasOnPredefinedNetwork, _) => format!("{ENDPOINT}{ALIAS}"),
+            (Self::AliasOnPredefinedNetwork, V29) => format!("{ENDPOINT}{ALIAS}"),
+            (Self::AliasOnPredefinedNetwork, _) => format!(
+                "{ENDPOINT}network-scoped aliases are only supported for user-defined networks"
+            ),
             (Self::NetworkInUse { name, id, .. }, V20_10) => {
                 format!("error while removing network: network {name} id {id} has active endpoints")
             }
@@ -335,10 +366,13 @@ impl ErrorKind {
                 "Error starting userland proxy: listen {}4 {address}:{port}: bind: {why}",
                 protocol.as_str()
             ),
-            (Self::CannotBind { address, port, inside, protocol, why }, _) => format!(
+            (Self::CannotBind { address, port, inside, protocol, why }, V29) => format!(
                 "failed to bind host port for {address}:{port}:{inside}/{}: {why}",
                 protocol.as_str()
             ),
+            (Self::CannotBind { address, port, protocol, why, .. }, _) => {
+                format!("failed to bind host port {address}:{port}/{}: {why}", protocol.as_str())
+            }
 
             (Self::UppercaseRepository(_), V20_10) => {
                 "invalid reference format: repository name must be lowercase".into()
@@ -353,14 +387,42 @@ impl ErrorKind {
             (Self::SearchLimit { limit, most }, _) => {
                 format!("{} {limit} is outside the range of [1, {most}]", first("Limit"))
             }
+            (Self::PullDenied { .. }, V20_10 | V29) => {
+                format!("{}: {DENIED}", self.worded(Release::V29_7))
+            }
             (Self::PullDenied { repository }, _) => format!(
                 "pull access denied for {repository}, repository does not exist or may require \
-                 'docker login': denied: requested access to the resource is denied"
+                 'docker login'"
             ),
-            (Self::NoCredentials { url: None }, _) => "no basic auth credentials".into(),
-            (Self::NoCredentials { url: Some(url) }, _) => {
+            (Self::PushDenied, V20_10 | V29) => DENIED.into(),
+            (Self::PushDenied, _) => format!(
+                "push {NO_ACCESS}: server message: insufficient_scope: authorization failed"
+            ),
+            (Self::NoManifest(name), V20_10 | V29) => format!(
+                "manifest for {} not found: manifest unknown: manifest unknown",
+                name.familiar()
+            ),
+            (Self::NoManifest(name), _) => {
+                format!("failed to resolve reference \"{name}\": {name}: not found")
+            }
+            (Self::Unpulled { image, .. }, V20_10 | V29) => format!("No such image: {image}"),
+            (Self::Unpulled { why, .. }, _) => why.clone(),
+            (Self::ImageInUse { typed, container, image, .. }, V20_10 | V29) => format!(
+                "conflict: unable to remove repository reference \"{typed}\" (must force) - \
+                 container {container} is using its referenced image {image}"
+            ),
+            (Self::ImageInUse { name, container, image, .. }, _) => format!(
+                "conflict: unable to delete {name} (must be forced) - container {container} is \
+                 using its referenced image {image}"
+            ),
+            (Self::NoCredentials { url: None }, V20_10 | V29) => "no basic auth credentials".into(),
+            (Self::NoCredentials { url: Some(url) }, V20_10 | V29) => {
                 format!("Head \"{url}\": no basic auth credentials")
             }
+            (Self::NoCredentials { url }, _) => format!(
+                "{} {NO_ACCESS}: authorization failed: no basic auth credentials",
+                if url.is_some() { "pull" } else { "push" }
+            ),
             (Self::RegistryUnreached { verb, url, why }, _) => format!("{verb} \"{url}\": {why}"),
             (Self::UntrustedCertificate, V20_10) => X509.into(),
             (Self::UntrustedCertificate, _) => format!("tls: failed to verify certificate: {X509}"),

@@ -209,7 +209,7 @@ impl Flag {
 
     /// Later releases do not have the flag.
     pub(crate) const fn until(self, release: Release) -> Self {
-        Self { releases: Releases::until(release), ..self }
+        Self { releases: Releases { until: release, ..self.releases }, ..self }
     }
 
     /// Whether a release's help and completion show the flag.

@@ -4,7 +4,7 @@
 //! Docker: `cli/command/inspect/inspector.go`.
 
 use crate::flags::Parsed;
-use crate::format::{inspect, inspect_29, inspect_local, render};
+use crate::format::{inspect, inspect_29, inspect_29_7, inspect_local, render};
 use crate::message::Message;
 use crate::script::{Cx, Flow, Part, confused, exit, fail, not_found_text};
 use api::{Noun, Release, Request, Response};
@@ -149,13 +149,21 @@ fn shown_local(release: Release, response: &Response, size: bool) -> Option<Foun
         Response::Volume(volume) => (inspect_local::volume(volume), engine::VOLUME),
         _ => return None,
     };
-    Some(match response {
+    let (json, of) = match response {
         _ if release == Release::V20_10 => (json, of),
         Response::Container(container) => inspect_29::container(json, container),
         Response::Image(_) => inspect_29::image(json),
         Response::Network(_) => inspect_29::network(json),
         _ => inspect_29::volume(json),
-    })
+    };
+    let json = match response {
+        _ if release < Release::V29_7 => json,
+        Response::Container(container) => inspect_29_7::container(&json, container),
+        Response::Image(image) => inspect_29_7::image(&json, image),
+        Response::Network(network) => inspect_29_7::network(&json, network),
+        _ => json,
+    };
+    Some((json, of))
 }
 
 fn shown(release: Release, response: &Response, size: bool) -> Option<Found> {

@@ -49,6 +49,8 @@ pub(crate) struct Service {
     /// Its name in the swarm.
     pub(crate) whole: String,
     pub(crate) status: ServiceStatus,
+    /// A node could not pull its image.
+    pub(crate) is_unpulled: bool,
     /// The log of its newest container.
     pub(crate) log: Vec<String>,
     /// What the lab lacks for that container.
@@ -85,8 +87,12 @@ pub(crate) fn watch(stack: &Stack, mut stage: Stage) -> Baseline {
         let endpoint = endpoints.iter().position(|it| it.0 == *name).map(|at| endpoints.remove(at));
         let (local_data, doubts) = local_data_of(stack, &stage, &whole);
         let (log, notes) = log(&stage, &whole);
+        let is_unpulled = stage
+            .tasks(&whole)
+            .any(|task| task.status.kind.as_ref().is_some_and(|it| it.is_missing_image()));
         Service {
             name: name.clone(),
+            is_unpulled,
             status: status_of(&stage, &whole)
                 .unwrap_or_else(|| ServiceStatus::Fails(last_state(&stage, &whole))),
             log,
@@ -265,8 +271,7 @@ impl Service {
         let said = format!("{state} {}", self.log.join(" "));
         let lacks_program =
             ["not found", "no such file"].iter().any(|it| said.to_lowercase().contains(it));
-        let is_unpulled = state.contains("No such image");
-        !is_unpulled
+        !self.is_unpulled
             && (!self.notes.is_empty()
                 || stack.is_guessed(&self.name, service)
                 || lacks_program && text(service, "image").contains('/')

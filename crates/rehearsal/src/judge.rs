@@ -136,7 +136,7 @@ fn failing(stack: &Stack, service: &Service, state: &str) -> Finding {
         said => say!("rehearse.fails.said", state, said),
     };
     let (keys, cure): (&[&str], _) = match state {
-        _ if state.contains("No such image") => (&["image"], say!("rehearse.cure.image")),
+        _ if service.is_unpulled => (&["image"], say!("rehearse.cure.image")),
         _ if state.contains("unhealthy") || state == "starting" => {
             (&["healthcheck"], say!("rehearse.cure.health"))
         }

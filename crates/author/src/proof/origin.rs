@@ -159,7 +159,9 @@ impl<'a> Origins<'a> {
         let image = task.spec.container.image.split('@').next()?.trim_end_matches(":latest");
         let (error, constraints) = (&task.status.err, &task.spec.placement.constraints);
         let (word, help) = match constraints.last() {
-            _ if error.contains("No such image") => (image, image_help(image)),
+            _ if task.status.kind.as_ref().is_some_and(|kind| kind.is_missing_image()) => {
+                (image, image_help(image))
+            }
             Some(last) if !KEYS.iter().any(|key| last.starts_with(key)) => {
                 (last.as_str(), say!("proof.origin.bad-constraint", keys = KEYS.join(", ")))
             }

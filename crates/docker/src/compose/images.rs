@@ -43,7 +43,11 @@ impl Run<'_> {
     ) -> Flow<Vec<Option<String>>> {
         let inspect = |service: &&Service| Request::ImageInspect { image: self.image(service) };
         let id = |(answer, service): (_, &&Service)| match answer {
-            Ok(Response::Image(image)) => Ok(Some(image.summary.id.to_string())),
+            // An index changes with every build, so Compose goes by the manifest in it.
+            Ok(Response::Image(image)) => {
+                let api::ImageSummary { id, content, .. } = image.summary;
+                Ok(Some(content.map_or(id, |content| content.manifest).to_string()))
+            }
             Err(error) if !api::ApiError::is_not_found(&error) => {
                 let why = crate::script::error_text(&error);
                 let wrapped = self.voice.is_5() && error.status != crate::script::NO_DAEMON;

@@ -222,13 +222,22 @@ impl Run<'_> {
         let mut objects = Vec::new();
         let mut rows = vec![heads.split(',').map(str::to_owned).collect()];
         for (member, answer) in members.iter().zip(answers) {
-            let Ok(Response::Image(image)) = answer else { continue };
-            let (image, asked) = (image.summary, &member.0.config.image);
+            let (mut image, is_gone) = match answer {
+                Ok(Response::Image(image)) => (image.summary, false),
+                // A new build has replaced the container's image.
+                _ if self.voice.release.has_containerd_store() => {
+                    let id = member.0.summary.image_id;
+                    (api::ImageSummary { id, ..Default::default() }, true)
+                }
+                _ => continue,
+            };
+            image.size = image.content.map_or(image.size, |content| content.size);
+            let asked = &member.0.config.image;
             let own = image
                 .repo_tags
                 .iter()
                 .find(|tag| tag.trim_end_matches(":latest") == asked || *tag == asked);
-            let tag = own.or(image.repo_tags.first()).and_then(|tag| tag.rsplit_once(':'));
+            let tag = own.or(image.repo_tags.first()).and_then(|tag| crate::image::ls::tagged(tag));
             let (repository, tag) = tag.unwrap_or(("<none>", "<none>"));
             let mut size =
                 self.voice.pick(units::human_size_4(image.size), units::human_size(image.size));
@@ -237,11 +246,12 @@ impl Run<'_> {
                 size.insert(unit, ' ');
             }
             let id = units::short_id(&image.id.to_string());
-            let (name, platform) = (member.name(), "linux/amd64");
             let age = units::human_duration(crate::image::ls::age_s(&image, cx.now())) + " ago";
+            let (platform, age) = if is_gone { ("unknown", "N/A") } else { ("linux/amd64", &*age) };
+            let name = member.name();
             rows.push(self.voice.release.pick(
                 owned(&[name, repository, tag, &id, &size]),
-                owned(&[name, repository, tag, platform, &id, &size, &age]),
+                owned(&[name, repository, tag, platform, &id, &size, age]),
             ));
             objects.push(json!({
                 "ID": format!("sha256:{}", image.id), "ContainerName": name,

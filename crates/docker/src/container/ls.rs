@@ -168,8 +168,12 @@ pub(crate) fn row(
     if release >= Release::V29 {
         let probed =
             container.state.health.as_ref().filter(|_| container.state.status == Word::Running);
-        row.push(("HealthStatus", probed.map_or("", |health| &health.status).into()));
-        row.push(("Platform", Value::Null));
+        let (unprobed, platform) = match release >= Release::V29_7 {
+            true => ("none", crate::format::inspect_29_7::platform()),
+            false => ("", Value::Null),
+        };
+        row.push(("HealthStatus", probed.map_or(unprobed, |health| &health.status).into()));
+        row.push(("Platform", platform));
     }
     row
 }

@@ -13,18 +13,23 @@ pub(crate) fn as_read(answer: &Value, of: Type) -> Value {
 }
 
 /// Changes the object under a JSON pointer, if there is one.
-fn edit(json: &mut Value, pointer: &str, change: impl FnOnce(&mut Map<String, Value>)) {
+pub(super) fn edit(json: &mut Value, pointer: &str, change: impl FnOnce(&mut Map<String, Value>)) {
     if let Some(Value::Object(object)) = json.pointer_mut(pointer) {
         change(object);
     }
 }
 
-fn remove(object: &mut Map<String, Value>, keys: &[&str]) {
+pub(super) fn remove(object: &mut Map<String, Value>, keys: &[&str]) {
     object.retain(|key, _| !keys.contains(&key.as_str()));
 }
 
 /// Puts a field behind another one. Without a value, the field is one that the object has.
-fn place(object: &mut Map<String, Value>, key: &str, behind: &str, value: Option<Value>) {
+pub(super) fn place(
+    object: &mut Map<String, Value>,
+    key: &str,
+    behind: &str,
+    value: Option<Value>,
+) {
     let Some(value) = object.shift_remove(key).or(value) else { return };
     let at = object.keys().position(|other| other == behind).map_or(object.len(), |at| at + 1);
     object.shift_insert(at, key.to_owned(), value);

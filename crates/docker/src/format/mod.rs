@@ -2,6 +2,7 @@
 
 pub(crate) mod inspect;
 pub(crate) mod inspect_29;
+pub(crate) mod inspect_29_7;
 pub(crate) mod inspect_local;
 pub(crate) mod listing;
 pub(crate) mod render;

@@ -89,11 +89,16 @@ pub(crate) fn built_s(image: &ImageSummary) -> i64 {
     units::unix_s(image.created) - i64::try_from(image.created_before_s).unwrap_or(0)
 }
 
+/// The repository and the tag of one of an image's names, unless it has only a digest.
+pub(crate) fn tagged(name: &str) -> Option<(&str, &str)> {
+    name.split('@').next()?.rsplit_once(':').filter(|(_, tag)| !tag.contains('/'))
+}
+
 /// (repository, tag, digest) of each row of an image.
 fn names(image: &ImageSummary, digests: bool) -> Vec<(String, String, String)> {
     let none = || "<none>".to_owned();
     let mut named: Vec<(&str, &str)> = Vec::new();
-    named.extend(image.repo_tags.iter().map(|tag| tag.rsplit_once(':').unwrap_or((tag, "latest"))));
+    named.extend(image.repo_tags.iter().filter_map(|name| tagged(name)));
     for (repository, _) in &image.repo_digests {
         if named.iter().all(|(name, _)| name != repository) {
             named.push((repository, "<none>"));

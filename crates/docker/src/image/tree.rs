@@ -2,14 +2,16 @@
 //!
 //! Docker: `cli/command/image/tree.go`.
 //!
-//! **Left out:** colours, which the lab's terminal does not have. An engine with overlay2 knows no
-//! manifests, so there is no content to measure and no platform to show below an image.
+//! **Left out:** colours, which the lab's terminal does not have; the platforms of an image that
+//! were not pulled. An engine with overlay2 knows no manifests, so it shows no content or platform.
 
 use crate::format::units;
 use api::ImageSummary;
 
 /// The columns behind the names, each as wide as its heading.
 const HEADINGS: [&str; 4] = ["ID          ", "DISK USAGE", "CONTENT SIZE", "EXTRA"];
+/// The row below an image's names. The client counts its bytes, not its letters.
+const PLATFORM: &str = "└─ linux/amd64";
 const GAP: &str = "   ";
 /// Columns are dropped from the right until the names have so much room.
 const LEAST_ROOM: usize = 12;
@@ -29,6 +31,9 @@ pub(super) fn text(images: &[ImageSummary], joined: bool, columns: u32) -> Strin
     rows.sort_by_key(|(names, image)| (image.repo_tags.is_empty(), names.first().copied()));
     let names = rows.iter().flat_map(|(names, _)| names);
     let mut width = names.map(|name| name.len()).fold("IMAGE".len(), usize::max);
+    if joined && images.iter().any(|image| image.content.is_some()) {
+        width = width.max(PLATFORM.len());
+    }
     let (mut text, mut shown) = (String::new(), HEADINGS.len());
     if columns > 0 {
         let mut room = usize::try_from(columns.max(20)).unwrap_or(usize::MAX);
@@ -59,7 +64,12 @@ pub(super) fn text(images: &[ImageSummary], joined: bool, columns: u32) -> Strin
             _ => " U   ",
         };
         let size = format!("{:>10}", units::human_size(image.size));
-        text += &line(last, [&image.id.short(), &size, "          0B", used]);
+        let packed = format!("{:>12}", units::human_size(image.content.map_or(0, |it| it.size)));
+        text += &line(last, [&image.id.short(), &size, &packed, used]);
+        if let Some(content) = image.content.filter(|_| joined) {
+            text += &line(PLATFORM, [&content.manifest.short(), &size, &packed, used]);
+            text.push('\n');
+        }
     }
     text
 }

@@ -2,7 +2,7 @@
 
 use crate::effect;
 use crate::flags::{Flag, Kind, flag, hidden, short};
-use api::Release::V29;
+use api::Release::{V29, V29_7};
 
 /// All of them.
 pub(crate) static FLAGS: &[Flag] = &[
@@ -69,13 +69,18 @@ pub(crate) static FLAGS: &[Flag] = &[
         Kind::Uint,
         "Number of job tasks to run concurrently (default equal to --replicas)",
     ),
-    hidden("memory-swap", Kind::Bytes, "Swap Bytes (-1 for unlimited)").since(V29),
-    hidden(
+    hidden("memory-swap", Kind::Bytes, "").since(V29).until(V29),
+    flag("memory-swap", Kind::Bytes, "Swap Bytes (-1 for unlimited)")
+        .noted(effect::LIMIT)
+        .since(V29_7),
+    hidden("memory-swappiness", Kind::Int, "").since(V29).until(V29),
+    flag(
         "memory-swappiness",
         Kind::Int,
-        "Tune memory swappiness (0-100), -1 to reset to default",
+        "Tune memory swappiness (0-100), -1 to reset to default (default -1)",
     )
-    .since(V29),
+    .noted(effect::ANY)
+    .since(V29_7),
     flag(
         "mode",
         Kind::Str,

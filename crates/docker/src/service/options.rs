@@ -60,11 +60,11 @@ pub(crate) fn put_env(env: &mut Vec<String>, word: String) {
 /// Refuses the flags that the client has and the engine's API does not.
 pub(crate) fn check_api(cx: &Cx<'_>, parsed: &Parsed) -> Flow {
     match ["memory-swap", "memory-swappiness"].into_iter().find(|flag| parsed.changed(flag)) {
-        Some(flag) => fail(format!(
+        Some(flag) if cx.release() < Release::V29_7 => fail(format!(
             "\"--{flag}\" requires API version 1.52, but the Docker daemon API version is {}",
             cx.release().api()
         )),
-        None => Ok(()),
+        Some(_) | None => Ok(()),
     }
 }
 

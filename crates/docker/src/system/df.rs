@@ -82,7 +82,7 @@ fn cache_row(record: &CacheRecord, now: Timestamp) -> Row {
 
 fn image_row(release: Release, image: &ImageSummary, now: Timestamp) -> Row {
     let none = || ("<none>".to_owned(), "<none>".to_owned());
-    let named = image.repo_tags.first().and_then(|tag| tag.rsplit_once(':'));
+    let named = image.repo_tags.first().and_then(|tag| crate::image::ls::tagged(tag));
     let (repository, tag) = named.map_or_else(none, |(r, t)| (r.to_owned(), t.to_owned()));
     let age = units::human_duration(crate::image::ls::age_s(image, now));
     Row::from([

@@ -80,6 +80,13 @@ fn formatted(
             ("ClientInfo".to_owned(), client_data(release, debug)),
         ]);
     }
+    if release >= Release::V29_7 {
+        root["DriverStatus"] = json!(driver_status(release));
+        root["FirewallBackend"]["Info"] = json!(firewall(release));
+        if let Value::Object(config) = &mut root["RegistryConfig"] {
+            config.retain(|key, _| !key.starts_with("AllowNondistributable"));
+        }
+    }
     let data = Data { root: &root, kind: DataKind::Struct(template::types::engine::SYSTEM_INFO) };
     let text = template.execute(&data);
     cx.line(text.as_deref().unwrap_or(""));
@@ -116,14 +123,16 @@ fn client_data(release: Release, debug: bool) -> Value {
 
 fn text(release: Release, info: &SystemInfo, user: Option<String>) -> String {
     let Facts { log_drivers, runtimes, containerd, seccomp, .. } = facts(release);
-    let metacopy = release.pick("", "  Using metacopy: false\n");
+    let lines = |pairs: &[[&str; 2]]| -> String {
+        pairs.iter().map(|[key, value]| format!("  {key}: {value}\n")).collect()
+    };
+    let (driver, status) = (release.storage_driver(), lines(&driver_status(release)));
     let registry = release.pick(" Registry: https://index.docker.io/v1/\n", "");
     let labels = if info.labels.is_empty() && release >= Release::V29 { "" } else { " Labels:\n" };
     let user = user.map(|user| format!(" Username: {user}\n")).unwrap_or_default();
     let mut text = format!(
         " Containers: {}\n  Running: {}\n  Paused: {}\n  Stopped: {}\n Images: {}\n \
-         Server Version: {}\n Storage Driver: overlay2\n  Backing Filesystem: extfs\n  \
-         Supports d_type: true\n{metacopy}  Native Overlay Diff: true\n  userxattr: false\n \
+         Server Version: {}\n Storage Driver: {driver}\n{status} \
          Logging Driver: json-file\n Cgroup Driver: cgroupfs\n Cgroup Version: 1\n \
          Plugins:\n  Volume: local\n  Network: bridge host ipvlan macvlan null overlay\n  \
          Log: {log_drivers}\n",
@@ -161,7 +170,27 @@ fn text(release: Release, info: &SystemInfo, user: Option<String>) -> String {
     if !info.mirrors.is_empty() {
         text += &format!(" Registry Mirrors:\n{}", list(&info.mirrors));
     }
-    text + " Live Restore Enabled: false\n" + release.pick("\n", " Firewall Backend: iptables\n\n")
+    text += " Live Restore Enabled: false\n";
+    text + release.pick("", " Firewall Backend: iptables\n") + &lines(firewall(release)) + "\n"
+}
+
+fn driver_status(release: Release) -> Vec<[&'static str; 2]> {
+    if release.has_containerd_store() {
+        return vec![["driver-type", "io.containerd.snapshotter.v1"]];
+    }
+    let mut all = vec![["Backing Filesystem", "extfs"], ["Supports d_type", "true"]];
+    all.extend(release.pick(None, Some(["Using metacopy", "false"])));
+    all.extend([["Native Overlay Diff", "true"], ["userxattr", "false"]]);
+    all
+}
+
+const fn firewall(release: Release) -> &'static [[&'static str; 2]] {
+    match release {
+        Release::V20_10 | Release::V29 => &[],
+        Release::V29_7 => {
+            &[["EnableUserlandProxy", "true"], ["UserlandProxyPath", "/usr/bin/docker-proxy"]]
+        }
+    }
 }
 
 /// The swarm's part (`printSwarmInfo`).
@@ -283,7 +312,7 @@ fn data(release: Release, info: &SystemInfo) -> Value {
         "ContainersPaused": info.containers_paused,
         "ContainersStopped": info.containers_stopped,
         "Images": info.images,
-        "Driver": "overlay2",
+        "Driver": release.storage_driver(),
         "Plugins": {
             "Volume": ["local"],
             "Network": ["bridge", "host", "ipvlan", "macvlan", "null", "overlay"],

@@ -132,7 +132,7 @@ const SERVER_29: [&str; 7] =
 
 /// The values for templates; for `json` Go leaves out the false ones.
 fn data(release: Release, server: Option<&VersionInfo>, for_json: bool) -> Value {
-    let api = server.map_or(facts(release).api, |server| &server.api_version);
+    let api = server.map_or(facts(release).api, |_| release.api());
     let client = client(release, Some(api)).done();
     let server = server.map_or(Value::Null, |server| {
         let engine = json!({

@@ -2,7 +2,7 @@
 
 use api::Release;
 
-/// The newest version of the API that the client of 29 speaks; its engine speaks an older one.
+/// The newest version of the API that the client of 29 speaks; engine 28.5 speaks an older one.
 pub(crate) const NEWEST_API: &str = "1.54";
 
 /// The facts of a release that no machine changes.
@@ -20,6 +20,18 @@ pub(crate) struct Facts {
     pub(crate) seccomp: &'static str,
 }
 
+const OF_29: Facts = Facts {
+    commit: "79eb04c",
+    go: "go1.26.3",
+    built: "Wed May 20 14:33:30 2026",
+    api: NEWEST_API,
+    plugins: &[("buildx", "Docker Buildx", "v0.34.1"), ("compose", "Docker Compose", "v5.5.1")],
+    log_drivers: "awslogs fluentd gelf journald json-file local splunk syslog",
+    runtimes: "io.containerd.runc.v2 runc",
+    containerd: "",
+    seccomp: "builtin",
+};
+
 /// A release's facts.
 pub(crate) const fn facts(release: Release) -> &'static Facts {
     match release {
@@ -35,19 +47,10 @@ pub(crate) const fn facts(release: Release) -> &'static Facts {
             containerd: "1.6.20~ds1-1+deb12u3",
             seccomp: "default",
         },
-        Release::V29 | Release::V29_7 => &Facts {
-            commit: "79eb04c",
-            go: "go1.26.3",
-            built: "Wed May 20 14:33:30 2026",
-            api: NEWEST_API,
-            plugins: &[
-                ("buildx", "Docker Buildx", "v0.34.1"),
-                ("compose", "Docker Compose", "v5.5.1"),
-            ],
-            log_drivers: "awslogs fluentd gelf journald json-file local splunk syslog",
-            runtimes: "io.containerd.runc.v2 runc",
-            containerd: "",
-            seccomp: "builtin",
+        Release::V29 => &OF_29,
+        Release::V29_7 => &Facts {
+            log_drivers: "awslogs fluentd gcplogs gelf journald json-file local splunk syslog",
+            ..OF_29
         },
     }
 }

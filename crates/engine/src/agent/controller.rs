@@ -5,8 +5,8 @@ use super::worker::{Doing, RETRY_US};
 use super::{Agent, Purpose};
 use crate::engine::Engine;
 use api::{
-    ApiError, ContainerStatus, ContainerStatusWord, Network, NetworkId, PortConfig, PublishMode,
-    Request, Response, TaskId, TaskState, Timestamp,
+    ApiError, ContainerStatus, ContainerStatusWord, ErrorKind, Network, NetworkId, PortConfig,
+    PublishMode, Release, Request, Response, TaskId, TaskState, Timestamp,
 };
 use share::Rc;
 use sim::Streams;
@@ -153,6 +153,14 @@ impl Agent {
             return;
         }
         match (worker.doing, result) {
+            (Doing::Pulling { .. }, Err(error))
+                if engine.release() >= Release::V29_7
+                    && !engine.has_image(&worker.task.spec.container.image) =>
+            {
+                let image = worker.task.spec.container.image.clone();
+                let kind = ErrorKind::Unpulled { image, why: error.message };
+                self.refused(id, ApiError::of(error.status, kind, engine.release()), now);
+            }
             // a pull that fails does no harm if the image is there; else the create says so
             (Doing::Pulling { .. }, _) => worker.doing = Doing::Creating { call: 0 },
             (Doing::Creating { .. }, Ok(response)) => {

@@ -34,7 +34,8 @@ impl Engine {
     /// The bytes of all images. A layer that several of them share counts once.
     pub(super) fn layers_size(&self) -> u64 {
         let layers = self.images.values().flat_map(|image| &image.data.layers);
-        let sizes: BTreeMap<Digest, u64> = layers.map(|layer| (layer.chain, layer.size)).collect();
+        let sizes: BTreeMap<Digest, u64> =
+            layers.map(|layer| (layer.chain, self.on_disk(layer))).collect();
         sizes.values().sum()
     }
 

@@ -242,7 +242,7 @@ impl Engine {
     #[must_use]
     pub fn new(facts: MachineFacts) -> Self {
         let mut engine = Self {
-            files: daemon::system::machine_files(&facts.hostname),
+            files: daemon::system::machine_files(facts.release, &facts.hostname),
             facts,
             pace: timing::Pace::default(),
             shell_seed: None,

@@ -24,9 +24,23 @@ pub(super) fn probe_timeout(release: Release, timeout: &str, output: &[u8]) -> S
     format!("Health check exceeded timeout ({timeout}){colon}{output}")
 }
 
+/// The warning about `--link` on the default network.
+pub(super) fn old_links(release: Release, host: &HostConfig) -> Option<String> {
+    let is_default = matches!(host.network_mode.as_str(), "" | "default" | "bridge");
+    (release >= Release::V29_7 && is_default && !host.links.is_empty()).then(|| {
+        "Links on the default bridge network are deprecated and will be removed in a future \
+         release. Use a custom network instead."
+            .to_owned()
+    })
+}
+
 /// How the daemon introduces itself to a registry.
 pub(super) fn user_agent(release: Release) -> String {
-    let built = release.pick("go1.19.8 git-commit/5d6db84", "go1.25.3 git-commit/89c5e8f");
+    let built = match release {
+        Release::V20_10 => "go1.19.8 git-commit/5d6db84",
+        Release::V29 => "go1.25.3 git-commit/89c5e8f",
+        Release::V29_7 => "go1.26.5 git-commit/6a43e3d",
+    };
     format!("docker/{} go/{built} os/linux arch/amd64", release.engine())
 }
 

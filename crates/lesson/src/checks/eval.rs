@@ -139,7 +139,9 @@ impl<'a> Scene<'a> {
     fn holds(&self, fact: &Fact<'_>, field: &str, cmp: Cmp, value: &Value) -> bool {
         let Some(actual) = fact.field(field) else { return false };
         let short = fact.short_forms(field);
-        let mut forms = short.iter().flat_map(|short| short.split(',')).chain([actual.as_str()]);
+        let older = if field == "error" { fact.older_error() } else { None };
+        let short = short.iter().flat_map(|short| short.split(','));
+        let mut forms = short.chain([actual.as_str()]).chain(older.as_deref());
         // a bare {var} in a selector is that object: its id counts as much as its name
         if let Some(binding) = self.binding(value) {
             let name = self.value(value).unwrap_or_default();

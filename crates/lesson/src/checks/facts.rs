@@ -316,6 +316,19 @@ impl Fact<'_> {
         })
     }
 
+    /// The error of a task whose image could not be pulled, as engines before 29.7 word it.
+    pub(crate) fn older_error(&self) -> Option<String> {
+        if let Thing::Task(task) = self.thing {
+            let kind = task.status.kind.as_ref().filter(|kind| kind.is_missing_image())?;
+            return Some(kind.worded(api::Release::V20_10));
+        }
+        // A real machine tells no kind.
+        let (why, image) = (self.field("error")?, self.field("image")?);
+        let signs = ["pull access denied", "failed to resolve reference"];
+        let is_unpulled = signs.iter().any(|sign| why.contains(sign));
+        is_unpulled.then(|| api::ErrorKind::Unpulled { image, why }.worded(api::Release::V20_10))
+    }
+
     /// A field as text; `None`: it has no such field now.
     pub fn field(&self, field: &str) -> Option<String> {
         match field {

@@ -29,6 +29,7 @@ impl Node {
             }
             (Response::Network(mut network), work) if network.scope == "swarm" => {
                 network.peers = self.network_peers(cx, &network.id, network.ingress);
+                network.allocated = self.allocated_on(&network.id);
                 if let Some(Call::Swarm(work)) = work
                     && matches!(work.request, Request::NetworkInspect { verbose: true, .. })
                 {
@@ -45,6 +46,19 @@ impl Node {
             }
             (response, _) => response,
         }
+    }
+
+    /// The addresses of services, tasks and nodes on a network, if this node is a manager.
+    fn allocated_on(&self, id: &str) -> Option<Vec<String>> {
+        let store = &self.swarm.as_ref()?.manager.as_ref()?.store;
+        let living = store.tasks().filter(|task| task.status.state <= api::TaskState::Running);
+        let attached = living.flat_map(|task| task.networks.iter());
+        let attached = attached.chain(store.nodes().flat_map(|node| &node.attachments));
+        let attached = attached.filter(|it| it.network.as_str() == id).flat_map(|it| &it.addresses);
+        let virtual_ips =
+            store.services().flat_map(|it| &it.endpoint).flat_map(|it| it.virtual_ips.iter());
+        let virtual_ips = virtual_ips.filter(|it| it.network.as_str() == id).map(|it| &it.addr);
+        Some(attached.chain(virtual_ips).cloned().collect())
     }
 
     /// Another node as gossip knows it, if gossip hears it or has not given it up yet.

@@ -54,7 +54,8 @@ fn about(word: &str) -> Vec<MessageKind> {
         ErrorKind::UppercaseRepository(name()),
     ];
     let not_found = NOUNS.map(|noun| ErrorKind::NotFound { noun, name: name() });
-    let errors = errors.into_iter().chain(not_found).chain(port_in_use(word));
+    let no_manifest = api::Reference::parse(word).map(ErrorKind::NoManifest);
+    let errors = errors.into_iter().chain(not_found).chain(port_in_use(word)).chain(no_manifest);
     let own = NOUNS.map(|noun| MessageKind::NoSuch { noun, name: name() });
     let more =
         [MessageKind::NoImage { service: name() }, MessageKind::Converged { service: name() }];
@@ -113,6 +114,12 @@ mod tests {
                  path is correct and if the daemon is running: dial unix /var/run/docker.sock: \
                  connect: no such file or directory",
                 "Cannot connect to the Docker daemon",
+            ),
+            (
+                "docker pull nginx:no",
+                "failed to resolve reference \"docker.io/library/nginx:no\": \
+                 docker.io/library/nginx:no: not found",
+                "manifest for nginx:no not found",
             ),
             ("docker service scale web=2", "verify: Service web converged", "Service converged"),
         ] {

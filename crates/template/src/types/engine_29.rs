@@ -19,6 +19,7 @@ pub const NETWORK: Type = whole("network.Inspect", &[
     field("Options", Map(&Str)), field("Labels", Map(&Str)), field("Peers", List(&PEER_INFO)),
     field("Containers", Map(&ENDPOINT_RESOURCE)),
     field("Services", Map(&opaque("network.ServiceInfo"))),
+    field("Status", Pointer(&opaque("network.Status"))),
 ]);
 
 const IPAM: Type = whole("network.IPAM", &[
@@ -42,6 +43,12 @@ pub const CONTAINER: Type = partial("container.InspectResponse", &[
     field("SizeRw", Pointer(&Int)), field("SizeRootFs", Pointer(&Int)),
     field("Mounts", List(&MOUNT_POINT)), field("Config", Pointer(&CONTAINER_CONFIG)),
     field("NetworkSettings", Pointer(&NETWORK_SETTINGS)),
+    field("ImageManifestDescriptor", Pointer(&DESCRIPTOR)),
+]);
+
+const DESCRIPTOR: Type = partial("v1.Descriptor", &[
+    keyed("MediaType", "mediaType", Str), keyed("Digest", "digest", Str),
+    keyed("Size", "size", Int),
 ]);
 
 /// It has the other fields of 20.10's too.
@@ -94,6 +101,7 @@ pub const IMAGE: Type = whole("image.InspectResponse", &[
     field("Os", Str), field("OsVersion", Str), field("Size", Int),
     field("GraphDriver", Pointer(&opaque("storage.DriverData"))), field("RootFS", ROOT_FS),
     field("Metadata", whole("image.Metadata", &[field("LastTagTime", Time)])),
+    field("Descriptor", Pointer(&DESCRIPTOR)),
 ]);
 
 const ROOT_FS: Type = whole("image.RootFS", &[field("Type", Str), field("Layers", List(&Str))]);

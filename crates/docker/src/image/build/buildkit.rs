@@ -125,8 +125,18 @@ fn not_for_this_driver(what: &str, page: &str) -> Flow {
     ))
 }
 
+/// Whether the flags ask for an attestation or against one, if they do either.
+fn attests(parsed: &Parsed) -> Option<bool> {
+    let is_off = |value: &String| {
+        crate::values::parse_bool(value) == Ok(false) || value.contains("disabled=true")
+    };
+    let asked = ["attest", "provenance", "sbom"].map(|flag| parsed.list(flag));
+    let is_on = !asked.iter().flatten().all(is_off);
+    (is_on || parsed.any_changed(&["attest", "provenance"])).then_some(is_on)
+}
+
 /// Refuses what buildx finds wrong once its display is up.
-fn check_request(parsed: &Parsed, push: bool) -> Flow {
+fn check_request(release: Release, parsed: &Parsed, push: bool) -> Flow {
     for tag in parsed.list("tag") {
         if let Err(why) = Reference::parse(&tag) {
             let why = why.trim_start_matches("invalid reference format: ");
@@ -136,17 +146,17 @@ fn check_request(parsed: &Parsed, push: bool) -> Flow {
     if let Some(host) = parsed.strings("add-host").iter().find(|it| !it.contains([':', '='])) {
         return fail(format!("invalid host {host}"));
     }
-    let is_off = |value: &String| {
-        crate::values::parse_bool(value) == Ok(false) || value.contains("disabled=true")
-    };
-    let attested = ["attest", "provenance", "sbom"].map(|flag| parsed.list(flag));
-    let attests = !attested.iter().flatten().all(is_off);
     match parsed.str("network") {
         _ if push && !parsed.changed("tag") => fail("tag is needed when pushing to registry"),
+        _ if parsed.strings("platform").len() > 1 && release.has_containerd_store() => {
+            fail(api::not_modelled(format!("--platform {}", parsed.strings("platform").join(","))))
+        }
         _ if parsed.strings("platform").len() > 1 => {
             not_for_this_driver("Multi-platform build", "build-multi-platform")
         }
-        _ if attests => not_for_this_driver("Attestation", "attestations"),
+        _ if attests(parsed) == Some(true) && !release.has_containerd_store() => {
+            not_for_this_driver("Attestation", "attestations")
+        }
         "" | "default" | "host" | "none" => Ok(()),
         other => fail(format!(
             "network mode {other:?} not supported by buildkit - you can define a custom network \
@@ -172,10 +182,11 @@ pub(super) fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     crate::buildx::check_builder(parsed)?;
     let prepare = |cx: &mut Cx<'_>| -> Flow<BuildOptions> {
         let secrets = secrets(cx, &asked)?;
-        check_request(parsed, push)?;
+        check_request(cx.release(), parsed, push)?;
         let mut options = context::for_buildkit(cx, parsed.arg(0), parsed.str("file"))?;
         if let Some(kit) = &mut options.buildkit {
             (kit.secrets, kit.check) = (secrets, check);
+            kit.attests = attests(parsed).unwrap_or(true);
             kit.uncached_stages = parsed.strings("no-cache-filter");
         }
         options.host.extra_hosts = parsed.strings("add-host");

@@ -220,6 +220,7 @@ pub(super) fn for_buildkit(cx: &mut Cx<'_>, source: &str, wish: &str) -> Flow<Bu
         secrets: std::collections::BTreeMap::new(),
         uncached_stages: Vec::new(),
         check: false,
+        attests: true,
     });
     Ok(BuildOptions {
         context: tar::pack(&members),

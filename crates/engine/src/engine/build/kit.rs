@@ -11,7 +11,8 @@ use super::step::check_platform;
 use super::{Answer, Build, Next, STEP_US, Stage, Wait, copy, owner};
 use crate::dockerfile::{Dockerfile, Mistake, MountKind, Style, at};
 use crate::engine::Engine;
-use crate::registry::{Committed, ImageData, Layer, Reference, Step, made_up};
+use crate::engine::image::containerd::digest_of;
+use crate::registry::{ImageData, Layer, Reference, made_up};
 use api::{
     BuildItem, BuildKitOptions, BuildSource, CacheKind, Complaint, Digest, ErrorKind, Item, Lines,
     Request, Response, StepEnd, Timestamp,
@@ -73,7 +74,7 @@ pub(super) struct Base {
 pub(super) struct Kit {
     pub(super) options: BuildKitOptions,
     /// The next one is the last.
-    todo: Vec<Task>,
+    pub(super) todo: Vec<Task>,
     style: Style,
     outline: Outline,
     /// The image that a registry is asked for.
@@ -83,8 +84,8 @@ pub(super) struct Kit {
     stages: Vec<(u32, Rc<ImageData>)>,
     index: u32,
     /// The steps of images that the cache has. They show as `CACHED` only if a later step needs
-    /// their files, so they wait for that one.
-    unshown: Vec<String>,
+    /// their files, so they wait for that one. Each has its title and its image.
+    unshown: Vec<(String, String)>,
     /// The operation that is under way, and its key in the cache.
     pub(super) running: Option<(Box<Operation>, Digest)>,
     /// The lines that an error would be about.
@@ -131,7 +132,13 @@ impl Engine {
         self.item(build.call, Item::Build(item));
     }
 
-    fn part(&mut self, build: &Build, name: String, (current, total): (u64, u64), done: bool) {
+    pub(super) fn part(
+        &mut self,
+        build: &Build,
+        name: String,
+        (current, total): (u64, u64),
+        done: bool,
+    ) {
         self.report(build, BuildItem::Part { name, current, total, done });
     }
 
@@ -143,8 +150,15 @@ impl Engine {
 
     /// Reports the steps of images that have waited to learn whether their files are `needed`.
     pub(super) fn show_bases(&mut self, build: &Build, kit: &mut Kit, needed: bool) {
-        for title in std::mem::take(&mut kit.unshown) {
-            self.whole_step(build, title, if needed { StepEnd::Cached } else { StepEnd::Done });
+        for (title, image) in std::mem::take(&mut kit.unshown) {
+            self.report(build, BuildItem::Begin(title));
+            if self.release().has_containerd_store() {
+                self.part(build, format!("resolve {image}"), (0, 0), true);
+            }
+            self.report(
+                build,
+                BuildItem::End(if needed { StepEnd::Cached } else { StepEnd::Done }),
+            );
         }
     }
 
@@ -202,7 +216,7 @@ impl Engine {
                 return Ok(self.download(build, kit, name, [coming, waiting], now)?);
             }
             Task::Do(operation) => return Ok(self.operate(build, kit, operation, now)?),
-            Task::Export => return Ok(self.export(build, kit)),
+            Task::Export => return Ok(self.export(build, kit, now)),
             Task::Name(id) => return Ok(self.name_built(build, id, now)?),
         }
         Ok(Next::Later(STEP_US.0))
@@ -283,7 +297,11 @@ impl Engine {
         let name = wanted.name.clone();
         self.report(build, BuildItem::Begin(format!("[internal] load metadata for {name}")));
         if let (Ok(image), false) = (self.find_image(&name), build.options.pull) {
-            kit.bases.insert(name.clone(), Base { image, shown: name, layer_us: 0 });
+            let shown = match self.release().has_containerd_store() && !name.contains('@') {
+                true => format!("{name}@sha256:{}", image.id),
+                false => name.clone(),
+            };
+            kit.bases.insert(name, Base { image, shown, layer_us: 0 });
             self.report(build, BuildItem::End(StepEnd::Done));
             return Ok(Next::Later(STEP_US.0));
         }
@@ -302,12 +320,13 @@ impl Engine {
         image: &Rc<ImageData>,
         layer_us: u64,
     ) -> bool {
+        let digest = digest_of(self.release(), image);
         let build = owner(call).and_then(|number| self.builds.get_mut(&number));
         let Some(kit) = build.and_then(|build| build.kit.as_mut()) else { return false };
         let name = kit.asked.take().map(|wanted| wanted.name).unwrap_or_default();
         let shown = match name.contains('@') {
             true => name.clone(),
-            false => format!("{name}@sha256:{}", image.manifest),
+            false => format!("{name}@sha256:{digest}"),
         };
         kit.bases.insert(name, Base { image: Rc::clone(image), shown, layer_us });
         self.done(call, Ok(Response::Done));
@@ -402,7 +421,7 @@ impl Engine {
         let Some(Base { image, shown, .. }) = kit.bases.get(&name).cloned() else { return };
         if image.layers.last().is_none_or(|top| self.build_cache.has_layer(top.chain)) {
             self.keep_base(&image, &name, now);
-            return kit.unshown.push(title);
+            return kit.unshown.push((title, shown));
         }
         self.report(build, BuildItem::Begin(title));
         if shown != name {
@@ -457,55 +476,6 @@ impl Engine {
         let us = base.layer_us;
         kit.todo.push(Task::Download { name, coming, waiting });
         Ok(Next::Later(us))
-    }
-
-    /// Stores the last stage as an image. The same layers and rows make the same image again.
-    fn export(&mut self, build: &mut Build, kit: &mut Kit) -> Next {
-        self.show_bases(build, kit, true);
-        self.report(build, BuildItem::Begin("exporting to image".to_owned()));
-        let Stage { image, mut config, author, .. } = build.stage.take().unwrap_or_default();
-        let image = image.unwrap_or_default();
-        config.labels.extend(build.options.labels.clone());
-        // A row without a layer has no time of its own, and takes that of the next layer. An image
-        // without a layer of its own is as old as its base.
-        let made = |step: &Step| step.at != Timestamp(0);
-        let at = image.steps().iter().rfind(|step| made(step)).map_or(Timestamp(0), |step| step.at);
-        let (mut steps, mut next) = (image.steps().to_vec(), at);
-        for step in steps.iter_mut().rev() {
-            match made(step) {
-                true => next = step.at,
-                false => *step = Rc::new(Step { at: next, ..Step::clone(step) }),
-            }
-        }
-        let rows: Vec<&str> = steps.iter().map(|step| step.created_by.as_str()).collect();
-        let id = key(&(image.layers.last().map(|top| top.chain), &config, rows));
-        if !image.layers.is_empty() {
-            self.part(build, "exporting layers".to_owned(), (0, 0), true);
-        }
-        let committed =
-            Some(Box::new(Committed { at, author, steps, is_built: true, ..Committed::default() }));
-        let manifest = made_up(&format!("{id} manifest"));
-        let image = ImageData { id, manifest, config, committed, ..ImageData::clone(&image) };
-        self.add_image(image, None);
-        kit.todo.push(Task::Name(id));
-        Next::Later(STEP_US.1)
-    }
-
-    fn name_built(&mut self, build: &Build, id: Digest, now: Timestamp) -> Result<Next, Complaint> {
-        let text = format!("sha256:{id}");
-        self.find_image(&text).map_err(|why| why.message)?;
-        self.part(build, format!("writing image {text}"), (0, 0), true);
-        for tag in &build.options.tags {
-            let name = Reference::parse(tag)?;
-            self.part(build, format!("naming to {name}"), (0, 0), true);
-            if name.digest.is_some() {
-                return Err("refusing to create a tag with a digest reference".into());
-            }
-            self.name_image(id, &name, now);
-        }
-        self.image_event(now, "create", &text, &text);
-        self.report(build, BuildItem::End(StepEnd::Done));
-        Ok(Next::End(Response::Created { id: text, warnings: Vec::new() }))
     }
 }
 

@@ -19,6 +19,7 @@
 mod arguments;
 pub(super) mod cache;
 mod copy;
+mod export;
 pub(super) mod kit;
 mod operation;
 mod outline;

@@ -131,6 +131,7 @@ impl Engine {
             let mut config = complete(*create.config, &image, id);
             self.pin_network_owner(&mut config);
             let mut warnings = super::limits::warnings(&config.host);
+            warnings.extend(crate::engine::wording::old_links(self.release(), &config.host));
             if config.host.uts_mode == "host" {
                 config.hostname.clone_from(&self.facts.hostname);
             }

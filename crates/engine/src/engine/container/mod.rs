@@ -268,6 +268,7 @@ impl Container {
     pub(crate) fn inspect(&self) -> ContainerInspect {
         ContainerInspect {
             summary: self.summary(),
+            image_manifest: self.image.manifest,
             config: self.config.as_ref().clone(),
             path: self.path.clone(),
             args: self.args.clone(),

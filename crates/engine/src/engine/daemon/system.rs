@@ -24,8 +24,16 @@ pub(super) fn load_hostname(files: &mut FileTree) {
     }
 }
 
+/// Where the daemon mounts the files of containers.
+pub(in crate::engine) fn layers_folder(release: Release) -> &'static str {
+    match release.has_containerd_store() {
+        true => "/var/lib/docker/rootfs/overlayfs",
+        false => "/var/lib/docker/overlay2",
+    }
+}
+
 /// A Debian machine's files, as far as a terminal looks at them.
-pub(in crate::engine) fn machine_files(hostname: &str) -> FileTree {
+pub(in crate::engine) fn machine_files(release: Release, hostname: &str) -> FileTree {
     let at = Timestamp(0);
     let mut tree = FileTree::new();
     for dir in [
@@ -53,7 +61,7 @@ pub(in crate::engine) fn machine_files(hostname: &str) -> FileTree {
         "/var/lib/docker/containers",
         "/var/lib/docker/image",
         "/var/lib/docker/network",
-        "/var/lib/docker/overlay2",
+        layers_folder(release),
         "/var/lib/docker/volumes",
         "/var/log",
     ] {
@@ -80,7 +88,7 @@ impl Engine {
             (name.to_owned(), version.to_owned(), commit.to_owned())
         };
         let of = |old: &str, new: &str| self.release().pick(old, new).to_owned();
-        VersionInfo {
+        let older = VersionInfo {
             version: self.release().engine().to_owned(),
             api_version: self.release().api().to_owned(),
             min_api_version: of("1.12", "1.24"),
@@ -104,6 +112,18 @@ impl Engine {
                 component("runc", "1.1.5+ds1", "1.1.5+ds1-1+deb12u1"),
                 component("docker-init", "0.19.0", ""),
             ],
+        };
+        match self.release() {
+            Release::V20_10 | Release::V29 => older,
+            Release::V29_7 => VersionInfo {
+                api_version: "1.55".to_owned(),
+                min_api_version: "1.40".to_owned(),
+                go_version: "go1.26.5".to_owned(),
+                git_commit: "6a43e3d".to_owned(),
+                build_time: "Wed Aug  5 18:24:27 2026".to_owned(),
+                built_at: "2026-08-05T18:24:27.000000000+00:00".to_owned(),
+                ..older
+            },
         }
     }
 
@@ -189,7 +209,7 @@ impl Engine {
     }
 
     pub(in crate::engine) fn disk_usage(&self) -> DiskUsage {
-        let mut images = self.image_summaries();
+        let mut images = self.image_list(false, &api::Filters::new()).unwrap_or_default();
         for image in &mut images {
             image.shared_size = self.shared_size(image.id);
         }

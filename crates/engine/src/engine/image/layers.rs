@@ -148,7 +148,8 @@ impl Engine {
             let (size, created_by) = (size(&members), created_by.clone());
             layers.push(Layer { blob: digest("blob"), diff, chain, size, created_by });
         }
-        let (id, manifest) = (made_up(&name), digest("manifest"));
+        let id = made_up(&name);
+        let manifest = if self.release().has_containerd_store() { id } else { digest("manifest") };
         steps.push(Rc::new(Step { at: now, created_by, comment, below }));
         let committed = Some(Box::new(Committed { at: now, steps, ..how }));
         let image = ImageData { id, manifest, layers, config, files, committed, ..parent.clone() };

@@ -3,6 +3,7 @@
 pub(super) mod archive;
 mod changes;
 mod commit;
+pub(super) mod containerd;
 pub(super) mod layers;
 pub(super) mod pull;
 mod push;
@@ -76,6 +77,10 @@ impl Engine {
             let name = reference.familiar_name();
             let tagged = reference.familiar_tagged();
             let found = match reference.digest {
+                Some(digest) if self.release().has_containerd_store() => {
+                    let is_own = |other: &Reference| other.familiar_name() == name;
+                    self.images.get(&digest).filter(|image| image.references().iter().any(is_own))
+                }
                 Some(digest) => {
                     self.images.values().find(|i| i.digests.contains(&(name.clone(), digest)))
                 }
@@ -100,8 +105,9 @@ impl Engine {
         let mut repo_digests: Vec<_> = image.digests.iter().cloned().collect();
         repo_tags.sort_by_key(|tag| in_full(tag));
         repo_digests.sort_by_key(|(name, _)| in_full(name));
-        ImageSummary {
+        let summary = ImageSummary {
             id: image.data.id,
+            content: None,
             repo_tags,
             repo_digests,
             created,
@@ -110,7 +116,8 @@ impl Engine {
             shared_size: 0,
             labels: image.data.config.labels.clone(),
             containers: u32::try_from(users).unwrap_or(u32::MAX),
-        }
+        };
+        if self.release().has_containerd_store() { image.with_content(summary) } else { summary }
     }
 
     /// Images that others were made of.
@@ -124,6 +131,15 @@ impl Engine {
     fn listed(&self, all: bool) -> impl Iterator<Item = &Image> {
         let parents = self.parents();
         self.images.values().filter(move |i| all || i.is_named() || !parents.contains(&i.data.id))
+    }
+
+    /// Whether an image passes the filter `until`. containerd goes by when it got its name here.
+    fn is_old_enough(&self, image: &Image, filters: &Filters) -> bool {
+        let (created, before_s) = match (built(&image.data), image.tagged) {
+            ((at, _), tagged) if self.release().has_containerd_store() => (tagged.unwrap_or(at), 0),
+            (built, _) => built,
+        };
+        super::filters::is_before(filters, created, before_s)
     }
 
     /// Newest first.
@@ -148,10 +164,10 @@ impl Engine {
         let dangling = filters.get("dangling").is_some_and(|values| values.contains("true"));
         for image in self.listed(steps && !dangling) {
             let age = age(&image.data);
-            let (created, before_s) = built(&image.data);
-            let in_time = super::filters::is_before(filters, created, before_s)
+            let in_time = self.is_old_enough(image, filters)
                 && bounds.iter().all(|(before, b)| if *before { age > *b } else { age < *b });
-            let dangling = image.tags.is_empty();
+            let mut row = self.summary_of(image);
+            let dangling = row.repo_tags.is_empty();
             let wants = filters.get("dangling");
             let fits = wants
                 .is_none_or(|v| v.iter().any(|v| matches!(v.as_str(), "true" | "1") == dangling));
@@ -159,7 +175,6 @@ impl Engine {
             {
                 continue;
             }
-            let mut row = self.summary_of(image);
             if let Some(patterns) = filters.get("reference") {
                 row.repo_tags.retain(|tag| patterns.iter().any(|p| matches_reference(p, tag)));
                 row.repo_digests.retain(|(name, digest)| {
@@ -252,7 +267,7 @@ impl Engine {
         let shared = image.data.layers.iter().filter(|layer| {
             others.iter().any(|other| other.data.layers.iter().any(|l| l.chain == layer.chain))
         });
-        shared.map(|layer| layer.size).sum()
+        shared.map(|layer| self.on_disk(layer)).sum()
     }
 
     pub(super) fn image_event(&mut self, now: Timestamp, action: &str, actor: &str, name: &str) {
@@ -279,7 +294,11 @@ impl Engine {
             self.visit(reference.familiar_name());
         }
         self.images.add(data, None);
-        self.images.add_digest(id, reference.familiar_name(), manifest);
+        if !self.release().has_containerd_store() {
+            self.images.add_digest(id, reference.familiar_name(), manifest);
+        } else if reference.digest.is_some() {
+            self.images.add_digest(id, reference.familiar_tagged(), id);
+        }
         if reference.digest.is_none() {
             self.images.tag(id, &reference.clone().with_default_tag().familiar_tagged());
         }
@@ -288,7 +307,7 @@ impl Engine {
 
     /// Puts an image there at once, as a machine that came with it (lesson set-ups).
     pub fn preload(&mut self, data: Rc<ImageData>, reference: &Reference) {
-        self.store_image(data, reference);
+        self.store_image(containerd::as_stored(self.release(), data), reference);
     }
 
     /// Whether an image of that name is here.
@@ -297,10 +316,12 @@ impl Engine {
         self.lookup(text).is_ok()
     }
 
-    /// The images as `docker images` lists them.
+    /// The images as `docker images` lists them, with only those tags that name them alone.
     #[must_use]
     pub fn image_summaries(&self) -> Vec<ImageSummary> {
-        self.image_list(false, &Filters::new()).unwrap_or_default()
+        let mut all = self.image_list(false, &Filters::new()).unwrap_or_default();
+        all.iter_mut().for_each(|image| image.repo_tags.retain(|name| !name.contains('@')));
+        all
     }
 }
 
@@ -354,5 +375,9 @@ fn matches_reference(pattern: &str, tag: &str) -> bool {
         pattern.len() == name.len()
             && pattern.iter().zip(&name).all(|(p, n)| os::files::matches(p, n))
     };
-    matches(tag) || tag.rsplit_once(':').is_some_and(|(name, _)| matches(name))
+    let repository = match tag.contains('@') {
+        true => Reference::parse(tag).ok().map(|pinned| pinned.familiar_name()),
+        false => tag.rsplit_once(':').map(|(name, _)| name.to_owned()),
+    };
+    matches(tag) || repository.is_some_and(|name| matches(&name))
 }

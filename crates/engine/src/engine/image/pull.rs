@@ -1,6 +1,7 @@
 //! Fetching an image: the manifest, then its layers, three at a time, unpacked in order
 //! (moby `distribution/pull_v2.go`, `xfer`).
 
+use super::containerd::{as_stored, digest_of};
 use super::talk;
 use super::talk::{Next, Purpose, Said, Talk, failure};
 use crate::engine::{Engine, EngineAnswer, Job, timing};
@@ -58,12 +59,16 @@ impl Talk {
         self.ask_manifest()
     }
 
-    pub(super) fn ask_manifest(&mut self) -> Next {
+    pub(super) fn manifest_path(&self) -> String {
         let which = match self.reference.digest {
             Some(digest) => format!("sha256:{digest}"),
             None => self.reference.tag.clone().unwrap_or_default(),
         };
-        self.ask(talk::Step::Pull(Step::Manifest), "GET", &format!("manifests/{which}"))
+        format!("manifests/{which}")
+    }
+
+    pub(super) fn ask_manifest(&mut self) -> Next {
+        self.ask(talk::Step::Pull(Step::Manifest), "GET", &self.manifest_path())
     }
 
     pub(super) fn ask_tags(&mut self) -> Next {
@@ -74,7 +79,7 @@ impl Talk {
     pub(in crate::engine) fn found(&self, image: Rc<ImageData>, layer_us: u64) -> Next {
         match self.purpose == Purpose::Digest {
             true => digest_is(image.manifest),
-            false => Next::Layers(image, layer_us),
+            false => Next::Layers(as_stored(self.release, image), layer_us),
         }
     }
 
@@ -84,9 +89,7 @@ impl Talk {
     }
 
     pub(super) fn no_manifest(&self) -> ApiError {
-        let name = self.reference.familiar();
-        let text = format!("manifest for {name} not found: manifest unknown: manifest unknown");
-        ApiError::new(404, text)
+        ApiError::of(404, ErrorKind::NoManifest(self.reference.clone()), self.release)
     }
 }
 
@@ -109,6 +112,12 @@ impl Engine {
             let (code, error) = talk.refusal(&response);
             let name = talk.reference.familiar_name();
             match code.as_str() {
+                _ if talk.is_by_containerd()
+                    && step == Step::Manifest
+                    && response.status == 404 =>
+                {
+                    talk.no_manifest()
+                }
                 "DENIED" => talk.denied(),
                 "MANIFEST_UNKNOWN" => talk.no_manifest(),
                 "NAME_UNKNOWN" => error.within(&format!("repository {name} not found")),
@@ -134,7 +143,8 @@ impl Engine {
                     return Ok(digest_is(talk.manifest));
                 }
                 talk.blobs.reverse();
-                talk.image = None;
+                // The registry knows an image by its id, which for containerd is this digest.
+                talk.image = image;
             }
             Step::Blob => {
                 // A task's error is only a string, so the text names the thing too.
@@ -156,7 +166,8 @@ impl Engine {
         }
         Ok(match (talk.blobs.last(), &talk.image) {
             (None, Some(image)) => {
-                let image = ImageData { manifest: talk.manifest, ..ImageData::clone(image) };
+                let manifest = if talk.is_by_containerd() { image.manifest } else { talk.manifest };
+                let image = ImageData { manifest, ..ImageData::clone(image) };
                 let far = is_public(&talk.reference.host);
                 Next::Layers(Rc::new(image), if far { LAYER_US } else { NEAR_LAYER_US })
             }
@@ -173,9 +184,15 @@ impl Engine {
             talk.reference.tag = Some(tag);
             return talk.ask_image();
         }
-        let how = if talk.newer { "Downloaded newer image" } else { "Image is up to date" };
-        self.line(talk.call, format!("Status: {how} for {}", talk.asked_name()));
+        if !talk.release.has_containerd_store() {
+            self.pull_status(talk.call, talk.newer, &talk.asked_name());
+        }
         Next::Done(Response::Done)
+    }
+
+    fn pull_status(&mut self, call: u64, newer: bool, name: &str) {
+        let how = if newer { "Downloaded newer image" } else { "Image is up to date" };
+        self.line(call, format!("Status: {how} for {name}"));
     }
 
     pub(in crate::engine) fn line(&mut self, call: u64, text: String) {
@@ -215,12 +232,11 @@ impl Engine {
             let mut stages = Vec::new();
             for (k, layer) in image.layers.iter().enumerate() {
                 let here = self.has_layer(layer.chain);
-                self.layer(
-                    call,
-                    &image,
-                    k,
-                    if here { "Already exists" } else { "Pulling fs layer" },
-                );
+                if !here {
+                    self.layer(call, &image, k, "Pulling fs layer");
+                } else if !talk.is_by_containerd() {
+                    self.layer(call, &image, k, "Already exists");
+                }
                 stages.push(if here { Stage::Here } else { Stage::Waiting });
             }
             stages
@@ -270,9 +286,10 @@ impl Engine {
         match *stage {
             Stage::Coming { until } if until <= now => {
                 *stage = Stage::Arrived;
-                for word in ["Verifying Checksum", "Download complete"] {
-                    self.layer(pull.talk.call, &pull.image, k, word);
+                if !pull.talk.is_by_containerd() {
+                    self.layer(pull.talk.call, &pull.image, k, "Verifying Checksum");
                 }
+                self.layer(pull.talk.call, &pull.image, k, "Download complete");
             }
             Stage::Unpacking { until } if until <= now => {
                 *stage = Stage::Done;
@@ -319,8 +336,13 @@ impl Engine {
         let Pull { mut talk, image, .. } = pull;
         let before = self.find_image(&talk.reference.familiar()).ok().map(|image| image.id);
         talk.newer |= before != Some(image.id);
-        self.line(talk.call, format!("Digest: sha256:{}", image.manifest));
+        self.line(talk.call, format!("Digest: sha256:{}", digest_of(talk.release, &image)));
+        let id = image.id;
         self.store_image(image, &talk.reference);
+        if talk.is_by_containerd() {
+            self.images.set_tagged(id, now);
+            self.pull_status(talk.call, before != Some(id), &talk.reference.familiar());
+        }
         self.tag_done(&talk, "pull", now);
         let next = self.pull_next_tag(&mut talk);
         self.talk_on(talk, Ok(next), now, rng);

@@ -3,6 +3,7 @@
 //!
 //! **Left out:** five layers at a time (here one follows the other), bars of progress.
 
+use super::containerd::config_digest;
 use super::talk::{Next, Said, Talk, failure};
 use super::{Image, talk};
 use crate::engine::Engine;
@@ -38,7 +39,7 @@ pub(in crate::engine) enum Step {
 }
 
 /// The bytes of a layer in a registry: gzip halves a system, and tar adds to a small file.
-fn packed_size(layer: &Layer) -> u64 {
+pub(super) fn packed_size(layer: &Layer) -> u64 {
     if layer.size == 0 { 93 } else { layer.size / 13 * 7 + 120 }
 }
 
@@ -65,7 +66,7 @@ fn manifest(release: api::Release, image: &ImageData) -> Vec<u8> {
     indented(&json!({
         "schemaVersion": 2,
         "mediaType": MANIFEST,
-        "config": blob("container.image.v1+json", size, image.id),
+        "config": blob("container.image.v1+json", size, config_digest(release, image)),
         "layers": image.layers.iter().map(layer).collect::<Value>(),
     }))
 }
@@ -75,6 +76,11 @@ impl Talk {
     fn layer(&self) -> Option<&Layer> {
         let blob = self.blobs.last()?;
         self.image.as_ref()?.layers.iter().find(|layer| layer.blob == *blob)
+    }
+
+    /// The digest by which the lines of a push name a layer.
+    fn name_of(&self, layer: &Layer) -> Digest {
+        if self.is_by_containerd() { layer.blob } else { layer.diff }
     }
 
     /// Asks for the next blob; behind the last one the manifest goes.
@@ -99,7 +105,10 @@ impl Engine {
         let named = self.images.values().flat_map(|image| &image.tags);
         let own = named.filter_map(|tag| tag.rsplit_once(':')).filter(|(own, _)| *own == name);
         let tags: BTreeSet<&str> = own.map(|(_, tag)| tag).collect();
-        if tags.is_empty() {
+        if talk.is_by_containerd() && reference.tag.is_some() {
+            // containerd looks for the image before it meets the registry.
+            talk.blobs = self.image_to_push(talk)?.layers.iter().map(|it| it.blob).collect();
+        } else if tags.is_empty() {
             return Err(failure(format!("An image does not exist locally with the tag: {name}")));
         }
         talk.tags = match &reference.tag {
@@ -109,15 +118,20 @@ impl Engine {
         Ok(())
     }
 
+    fn image_to_push(&self, talk: &Talk) -> Result<share::Rc<ImageData>, ApiError> {
+        let name = talk.reference.familiar();
+        self.find_image(&name).map_err(|_| failure(format!("tag does not exist: {name}")))
+    }
+
     pub(super) fn push_next_tag(&mut self, talk: &mut Talk) -> Said {
         let Some(tag) = talk.tags.pop() else { return Ok(Next::Done(Response::Done)) };
         talk.reference.tag = Some(tag);
-        let name = talk.reference.familiar();
-        let image = self.find_image(&name);
-        let image = image.map_err(|_| failure(format!("tag does not exist: {name}")))?;
-        talk.blobs = [image.id].into_iter().chain(image.layers.iter().map(|l| l.blob)).collect();
+        let image = self.image_to_push(talk)?;
+        let layers = image.layers.iter().map(|layer| layer.blob);
+        talk.blobs = [config_digest(talk.release, &image)].into_iter().chain(layers).collect();
+        let status = if talk.is_by_containerd() { "Waiting" } else { "Preparing" };
         for layer in image.layers.iter().rev() {
-            self.status(talk.call, layer.diff, "Preparing");
+            self.status(talk.call, talk.name_of(layer), status);
         }
         talk.image = Some(image);
         Ok(talk.offer())
@@ -128,8 +142,9 @@ impl Engine {
     fn source(&self, talk: &Talk) -> Option<String> {
         let (blob, Reference { host, path, .. }) = (talk.layer()?.blob, &talk.reference);
         let has = |image: &&Image| image.data.layers.iter().any(|layer| layer.blob == blob);
-        let holders = self.images.values().filter(has).flat_map(|image| &image.digests);
-        let holders: BTreeSet<&str> = holders.map(|(name, _)| name.as_str()).collect();
+        let holders =
+            self.images.values().filter(has).flat_map(|image| self.summary_of(image).repo_digests);
+        let holders: BTreeSet<String> = holders.map(|(name, _)| name).collect();
         let sources = self.visited.iter().filter(|name| holders.contains(name.as_str()));
         let sources = sources.filter_map(|name| Reference::parse(name).ok());
         let sources = sources.filter(|source| source.host == *host && source.path != *path);
@@ -141,7 +156,7 @@ impl Engine {
 
     fn tell_layer(&mut self, talk: &Talk, status: &str) {
         if let Some(layer) = talk.layer() {
-            self.status(talk.call, layer.diff, status);
+            self.status(talk.call, talk.name_of(layer), status);
         }
     }
 
@@ -192,7 +207,8 @@ impl Engine {
             (_, Err(error)) => (String::new(), error),
         };
         talk.failures += 1;
-        let hopeless = matches!(code.as_str(), "UNAUTHORIZED" | "DENIED" | "UNSUPPORTED");
+        let hopeless = talk.is_by_containerd()
+            || matches!(code.as_str(), "UNAUTHORIZED" | "DENIED" | "UNSUPPORTED");
         if hopeless || talk.failures == ATTEMPTS || talk.layer().is_none() {
             return Err(error);
         }
@@ -227,7 +243,9 @@ impl Engine {
         let (Some(image), Some(tag)) = (&talk.image, &talk.reference.tag) else { return };
         let (name, size) = (talk.reference.familiar_name(), manifest(talk.release, image).len());
         self.line(talk.call, format!("{tag}: digest: sha256:{digest} size: {size}"));
-        self.images.add_digest(image.id, name.clone(), digest);
+        if !talk.is_by_containerd() {
+            self.images.add_digest(image.id, name.clone(), digest);
+        }
         self.visit(name);
         self.tag_done(talk, "push", now);
     }

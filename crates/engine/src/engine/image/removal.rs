@@ -1,19 +1,22 @@
 //! `docker rmi` and `docker image prune` (moby `daemon/images/image_delete.go`, `image_prune.go`).
 
-use super::{Image, built, in_full};
+use super::{Image, in_full};
 use crate::engine::Engine;
-use api::{ApiError, ContainerId, Digest, Filters, ImageDeletion, Response, Timestamp};
+use api::{
+    ApiError, ContainerId, Digest, ErrorKind, Filters, ImageDeletion, Reference, Response,
+    Timestamp,
+};
 
 /// What has gone so far.
 #[derive(Default)]
-struct Gone {
-    lines: Vec<ImageDeletion>,
+pub(super) struct Gone {
+    pub(super) lines: Vec<ImageDeletion>,
     bytes: u64,
 }
 
 impl Image {
     /// Its tags and digests, as people write them.
-    fn names(&self) -> Vec<String> {
+    pub(super) fn names(&self) -> Vec<String> {
         let digests = self.digests.iter().map(|(name, digest)| format!("{name}@sha256:{digest}"));
         let mut all: Vec<String> = self.tags.iter().cloned().chain(digests).collect();
         all.sort_by_key(|name| in_full(name));
@@ -54,17 +57,32 @@ impl Engine {
         gone: &mut Gone,
         now: Timestamp,
     ) -> Result<(), ApiError> {
+        let doomed = match self.release().has_containerd_store() {
+            true => self.remove_references(text, force, gone, now)?,
+            false => self.remove_names(text, force, gone, now)?,
+        };
+        let mut next = doomed.and_then(|id| self.delete_image(id, gone, now)).filter(|_| parents);
+        while let Some(id) =
+            next.filter(|id| !self.is_named(*id) && self.conflict(*id, false).is_none())
+        {
+            next = self.delete_image(id, gone, now);
+        }
+        Ok(())
+    }
+
+    /// Takes from an image the names that `docker rmi` means. Gives the image if it is to go too.
+    fn remove_names(
+        &mut self,
+        text: &str,
+        force: bool,
+        gone: &mut Gone,
+        now: Timestamp,
+    ) -> Result<Option<Digest>, ApiError> {
         let (image, by_name) = self.lookup(text)?;
         let (id, single, names) = (image.data.id, image.has_one_name(), image.names());
         if let Some(reference) = by_name {
             if let (true, Some((user, _))) = (single && !force, self.user_of(id)) {
-                let why = format!(
-                    "conflict: unable to remove repository reference \"{text}\" (must force) - \
-                     container {} is using its referenced image {}",
-                    user.short(),
-                    id.short()
-                );
-                return Err(ApiError::new(409, why));
+                return Err(self.in_use(text, &reference, user, id));
             }
             let own = reference.familiar_name();
             let name = match reference.digest {
@@ -80,38 +98,57 @@ impl Engine {
                 others().for_each(|digest| self.untag(id, digest, gone));
             }
             if self.is_named(id) || self.conflict(id, force).is_some() {
-                return Ok(());
+                return Ok(None);
             }
         } else {
-            let several = (!single && !force).then(|| {
-                ("must be forced", "image is referenced in multiple repositories".to_owned())
-            });
-            let found = self.conflict(id, true).or(several).or_else(|| self.conflict(id, force));
-            if let Some((how, why)) = found {
-                let why = format!("conflict: unable to delete {} ({how}) - {why}", id.short());
-                return Err(ApiError::new(409, why));
-            }
+            self.check_deletion(id, force, !single)?;
             for name in &names {
                 self.untag(id, name, gone);
                 self.untag_event(id, now);
             }
         }
-        let mut next = self.delete_image(id, gone, now).filter(|_| parents);
-        while let Some(id) =
-            next.filter(|id| !self.is_named(*id) && self.conflict(*id, false).is_none())
-        {
-            next = self.delete_image(id, gone, now);
+        Ok(Some(id))
+    }
+
+    pub(super) fn in_use(
+        &self,
+        typed: &str,
+        name: &Reference,
+        user: ContainerId,
+        id: Digest,
+    ) -> ApiError {
+        let (typed, name) = (typed.to_owned(), name.familiar());
+        self.error(
+            409,
+            ErrorKind::ImageInUse { typed, name, container: user.short(), image: id.short() },
+        )
+    }
+
+    /// Refuses to delete an image that something keeps. `several` says that other names do.
+    pub(super) fn check_deletion(
+        &self,
+        id: Digest,
+        force: bool,
+        several: bool,
+    ) -> Result<(), ApiError> {
+        let several = (several && !force)
+            .then(|| ("must be forced", "image is referenced in multiple repositories".to_owned()));
+        let found = self.conflict(id, true).or(several).or_else(|| self.conflict(id, force));
+        if let Some((how, why)) = found {
+            let why = format!("conflict: unable to delete {} ({how}) - {why}", id.short());
+            return Err(ApiError::new(409, why));
         }
         Ok(())
     }
 
-    fn is_named(&self, id: Digest) -> bool {
+    pub(super) fn is_named(&self, id: Digest) -> bool {
         self.images.get(&id).is_some_and(Image::is_named)
     }
 
     /// What keeps an image beside its names: whether force helps, and the reason.
     fn conflict(&self, id: Digest, force: bool) -> Option<(&'static str, String)> {
-        if self.images.values().any(|image| image.parent == Some(id)) {
+        let keeps_parents = !self.release().has_containerd_store();
+        if keeps_parents && self.images.values().any(|image| image.parent == Some(id)) {
             return Some(("cannot be forced", "image has dependent child images".to_owned()));
         }
         let (user, running) = self.user_of(id).filter(|(_, running)| *running || !force)?;
@@ -121,12 +158,12 @@ impl Engine {
     }
 
     /// A container made of that image, a running one first.
-    fn user_of(&self, id: Digest) -> Option<(ContainerId, bool)> {
+    pub(super) fn user_of(&self, id: Digest) -> Option<(ContainerId, bool)> {
         let users = self.containers.values().filter(|c| c.image.id == id);
         users.map(|c| (!c.is_running(), c.id)).min().map(|(stopped, id)| (id, !stopped))
     }
 
-    fn untag(&mut self, id: Digest, name: &str, gone: &mut Gone) {
+    pub(super) fn untag(&mut self, id: Digest, name: &str, gone: &mut Gone) {
         if self.images.contains_key(&id) {
             self.images.untag(id, name);
             gone.lines.push(ImageDeletion::Untagged(name.to_owned()));
@@ -140,7 +177,12 @@ impl Engine {
     }
 
     /// The image and those of its layers that no other image has, top first. Gives its parent.
-    fn delete_image(&mut self, id: Digest, gone: &mut Gone, now: Timestamp) -> Option<Digest> {
+    pub(super) fn delete_image(
+        &mut self,
+        id: Digest,
+        gone: &mut Gone,
+        now: Timestamp,
+    ) -> Option<Digest> {
         let image = self.images.remove(&id)?;
         let text = format!("sha256:{id}");
         self.image_event(now, "delete", &text, &text);
@@ -148,8 +190,10 @@ impl Engine {
         let mut freed = 0;
         for layer in image.data.layers.iter().rev().take_while(|layer| !self.has_layer(layer.chain))
         {
-            freed += layer.size;
-            gone.lines.push(ImageDeletion::Deleted(format!("sha256:{}", layer.chain)));
+            freed += self.on_disk(layer);
+            if !self.release().has_containerd_store() {
+                gone.lines.push(ImageDeletion::Deleted(format!("sha256:{}", layer.chain)));
+            }
         }
         gone.bytes += freed;
         self.free_space(freed);
@@ -175,14 +219,12 @@ impl Engine {
             .images
             .values()
             .filter(|image| match parents.contains(&image.data.id) {
+                _ if self.release().has_containerd_store() => all || !image.is_named(),
                 true => all && image.is_named(),
                 false => all || image.tags.is_empty(),
             })
             .filter(|image| crate::engine::filters::has_labels(filters, &image.data.config.labels))
-            .filter(|image| {
-                let (created, before_s) = built(&image.data);
-                crate::engine::filters::is_before(filters, created, before_s)
-            })
+            .filter(|image| self.is_old_enough(image, filters))
             .map(|image| (image.data.created_before_s, image.data.id))
             .collect();
         doomed.sort();
@@ -192,6 +234,10 @@ impl Engine {
         });
         let mut gone = Gone::default();
         for (_, id) in doomed {
+            if self.release().has_containerd_store() {
+                self.prune_references(id, &mut gone, now);
+                continue;
+            }
             let mut names = self.images.get(&id).map(Image::names).unwrap_or_default();
             if names.is_empty() {
                 names.push(id.to_string());

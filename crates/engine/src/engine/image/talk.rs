@@ -121,6 +121,21 @@ impl Talk {
         if self.all { self.reference.familiar_name() } else { self.reference.familiar() }
     }
 
+    /// Whether containerd speaks. The daemon itself still logs in, searches and lists tags.
+    pub(super) fn is_by_containerd(&self) -> bool {
+        let moves_image = self.purpose == Purpose::Push
+            || self.purpose == Purpose::Pull && !self.reference.is_name_only();
+        moves_image && self.release.has_containerd_store()
+    }
+
+    /// An error of containerd, behind the name that a pull was to resolve.
+    fn resolving(&self, error: ApiError) -> ApiError {
+        match self.is_by_containerd() && self.purpose == Purpose::Pull {
+            true => error.within(&format!("failed to resolve reference \"{}\"", self.reference)),
+            false => error,
+        }
+    }
+
     /// The host and, if it is named, the port to which requests go.
     fn endpoint(&self) -> &str {
         match self.reference.host.as_str() {
@@ -164,6 +179,9 @@ impl Talk {
             None => (named.as_str(), usual),
         };
         let image = self.image.clone().filter(|_| step == Step::Push(super::push::Step::Manifest));
+        if let Some(image) = image.as_ref().filter(|_| self.is_by_containerd()) {
+            request.headers.set("Docker-Content-Digest", &format!("sha256:{}", image.id));
+        }
         Next::Ask(Question::Web { host: host.to_owned(), port, request, image })
     }
 
@@ -202,6 +220,18 @@ impl Talk {
     }
 
     fn unreached(&self, verb: &str, url: &str, why: String) -> ApiError {
+        if self.is_by_containerd() {
+            // containerd sends no ping, so its first request fails.
+            let below = match self.blobs.last() {
+                Some(blob) => format!("blobs/sha256:{blob}"),
+                None => self.manifest_path(),
+            };
+            let scheme = if self.tls { "https" } else { "http" };
+            let url = format!("{scheme}://{}/v2/{}/{below}", self.endpoint(), self.reference.path);
+            let kind = ErrorKind::RegistryUnreached { verb: "Head".to_owned(), url, why };
+            let error = ApiError::of(500, kind, self.release);
+            return self.resolving(error.within("failed to do request"));
+        }
         let kind = ErrorKind::RegistryUnreached { verb: verb.to_owned(), url: url.to_owned(), why };
         ApiError::of(500, kind, self.release)
     }
@@ -209,6 +239,11 @@ impl Talk {
     /// The code of a registry's refusal, if it has one, and the daemon's error for it.
     pub(super) fn refusal(&self, response: &HttpResponse) -> (String, ApiError) {
         let status = response.status;
+        if self.is_by_containerd() && (status >= 500 || status == 401 && !self.auth.is_empty()) {
+            let (url, why) = (&self.url, reason(status));
+            let text = format!("unexpected status from HEAD request to {url}: {status} {why}");
+            return (String::new(), self.resolving(failure(text)).within("unknown"));
+        }
         if status >= 500 {
             let text = format!("received unexpected HTTP status: {status} {}", reason(status));
             return (String::new(), failure(text));
@@ -216,7 +251,7 @@ impl Talk {
         if status == 401 && self.auth.is_empty() {
             let url = (self.purpose != Purpose::Push).then(|| self.url.clone());
             let error = ApiError::of(500, ErrorKind::NoCredentials { url }, self.release);
-            return ("UNAUTHORIZED".to_owned(), error);
+            return ("UNAUTHORIZED".to_owned(), self.resolving(error));
         }
         let body: Value = serde_json::from_slice(&response.body).unwrap_or_default();
         let error = &body["errors"][0];
@@ -225,6 +260,9 @@ impl Talk {
             let kind = ErrorKind::NoRegistry { status, page };
             return ("UNSUPPORTED".to_owned(), ApiError::of(500, kind, self.release));
         };
+        if code == "DENIED" && self.purpose == Purpose::Push {
+            return (code.to_owned(), ApiError::of(500, ErrorKind::PushDenied, self.release));
+        }
         let mut text = code.to_lowercase().replace('_', " ");
         if let (Some(message), Some(_)) = (error["message"].as_str(), error.get("detail")) {
             text += &format!(": {message}");
@@ -411,9 +449,11 @@ impl Engine {
             | NetAnswer::Name { .. } => ("", None),
         };
         let (public, insecure) = (is_public(&host), self.settings.is_insecure(&host, addr));
+        // containerd does without TLS only where a server has answered.
+        let falls_back = !talk.is_by_containerd() || matches!(answer, NetAnswer::Http { .. });
         let unsafe_because = match certificate {
             _ if public || !talk.tls => None,
-            None if insecure => {
+            None if insecure && falls_back => {
                 talk.tls = false;
                 return Ok(talk.ping());
             }
@@ -441,6 +481,9 @@ impl Engine {
                 let hits = hits.filter(|hit| official.is_none_or(|wanted| wanted == hit.official));
                 let rows = hits.map(|hit| (hit.name, hit.description, hit.stars, hit.official));
                 Ok(Next::Done(Response::Search(rows.collect())))
+            }
+            Purpose::Search { .. } if talk.release >= Release::V29_7 => {
+                Err(failure("unexpected status code 404"))
             }
             Purpose::Search { .. } => Err(failure("Unexpected status code 404")),
         }

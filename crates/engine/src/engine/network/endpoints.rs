@@ -33,7 +33,7 @@ impl Engine {
             let network = self.find_network(name).filter(|_| self.release() >= Release::V29);
             let refusal = |network: &super::Network| {
                 let range = network.resource.ipam.first().and_then(|config| cidr(&config.subnet));
-                network.refuses(wish).or_else(|| outside(&wish.fixed_ip, range?))
+                network.refuses(self.release(), wish).or_else(|| outside(&wish.fixed_ip, range?))
             };
             if let Some(kind) = network.and_then(refusal) {
                 return Err(self
@@ -139,7 +139,7 @@ impl Engine {
             let name = own.map_or(name, |endpoint| endpoint.network_id.as_str());
             return Err(ApiError::not_found(Noun::Network, name));
         };
-        if let Some(kind) = network.refuses(wish) {
+        if let Some(kind) = network.refuses(self.release(), wish) {
             return Err(self.error(400, kind));
         }
         let resource = network.resource.clone();
@@ -376,7 +376,7 @@ impl Engine {
 }
 
 /// The complaint about an address that does not lie in a network's range.
-fn outside(wish: &str, (first, bits): (u32, u8)) -> Option<ErrorKind> {
+pub(super) fn outside(wish: &str, (first, bits): (u32, u8)) -> Option<ErrorKind> {
     (ip_number(wish)? & mask(bits) != first & mask(bits))
         .then(|| ErrorKind::AddressOutsideSubnet(wish.to_owned()))
 }

@@ -24,7 +24,7 @@ pub(crate) struct Network {
     pub(crate) resource: NetworkResource,
     /// Endpoints that are no containers (`ingress-sbox`, `lb-NAME`).
     pub(crate) sandboxes: LiteMap<String, (String, EndpointSettings)>,
-    /// Whether somebody chose its range: only there a container may choose its address.
+    /// Whether somebody chose its range: before 29.7 a container may choose its address only there.
     pub(crate) chosen_range: bool,
 }
 
@@ -34,11 +34,16 @@ impl Network {
     }
 
     /// Why a container cannot have what it wishes here (moby `validateNetworkingConfig`).
-    pub(super) fn refuses(&self, wish: &EndpointSettings) -> Option<ErrorKind> {
+    pub(super) fn refuses(&self, release: Release, wish: &EndpointSettings) -> Option<ErrorKind> {
+        let range = self.resource.ipam.first().and_then(|config| cidr(&config.subnet));
+        let is_outside = range.is_none_or(|it| endpoints::outside(&wish.fixed_ip, it).is_some());
         let address = !wish.fixed_ip.is_empty();
         match self.is_predefined() {
-            true if address => Some(ErrorKind::AddressOnPredefinedNetwork),
+            true if address => Some(ErrorKind::AddressOnPredefinedNetwork {
+                outside: is_outside.then(|| wish.fixed_ip.clone()),
+            }),
             true if !wish.aliases.is_empty() => Some(ErrorKind::AliasOnPredefinedNetwork),
+            false if release >= Release::V29_7 => None,
             false if address && !self.chosen_range && self.resource.scope == "local" => {
                 Some(ErrorKind::AddressWithoutSubnet)
             }

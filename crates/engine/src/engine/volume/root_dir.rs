@@ -7,18 +7,18 @@
 //! folders as sources of bind mounts, and in a search that begins at `/`.
 
 use crate::engine::Engine;
+use crate::engine::daemon::system::layers_folder;
 use crate::engine::image::layers;
 use api::Timestamp;
 use os::files::{Entry, FileTree};
 use os::{FileAnswer, FileAsk};
 
 const VOLUMES: &str = "/var/lib/docker/volumes";
-const LAYERS: &str = "/var/lib/docker/overlay2";
 
 impl Engine {
     /// Answers a question about the machine's files by a program outside of all containers.
     pub fn serve_own_files(&mut self, ask: &FileAsk, now: Timestamp) -> FileAnswer {
-        if ask.may_reach(VOLUMES) || ask.may_reach(LAYERS) {
+        if ask.may_reach(VOLUMES) || ask.may_reach(layers_folder(self.release())) {
             return self.serve_root_dir(ask, now);
         }
         let disk = self.disk_for(ask);
@@ -32,7 +32,8 @@ impl Engine {
             let place = &volume.resource.mountpoint;
             let _shown = volume.files.get("/").and_then(|root| view.show(place, &root, now));
         }
-        let own_layers = view.get(LAYERS).ok().filter(|_| ask.may_reach(LAYERS));
+        let layers = layers_folder(self.release());
+        let own_layers = view.get(layers).ok().filter(|_| ask.may_reach(layers));
         if own_layers.is_some() {
             self.show_layers(&mut view, now);
         }
@@ -51,8 +52,8 @@ impl Engine {
             }
             let _removed = view.remove_all(&format!("{VOLUMES}/{name}"), now);
         }
-        if let Some(own) = own_layers.filter(|_| view.is_dir(LAYERS)) {
-            let _shown = view.show(LAYERS, &own, now);
+        if let Some(own) = own_layers.filter(|_| view.is_dir(layers)) {
+            let _shown = view.show(layers, &own, now);
         }
         // a move among these folders can bring one of them more than it has room for
         if let Err(why) = kept.and(view.get("/")).and_then(|root| files.put("/", root, now)) {
@@ -64,8 +65,17 @@ impl Engine {
 
     /// A folder for each layer and each container, named as `docker inspect` names it.
     fn show_layers(&self, view: &mut FileTree, now: Timestamp) {
+        let all = layers_folder(self.release());
+        if self.release().has_containerd_store() {
+            // The layers are containerd's; the daemon only mounts the roots of running containers.
+            for (id, container) in self.containers.iter().filter(|(_, it)| it.is_running()) {
+                let root = container.own_files().get("/");
+                let _shown = root.and_then(|root| view.show(&format!("{all}/{id}"), &root, now));
+            }
+            return;
+        }
         let mut put = |folder: &str, path: &str, entry: Entry| {
-            let _shown = view.show(&format!("{LAYERS}/{folder}/{path}"), &entry, now);
+            let _shown = view.show(&format!("{all}/{folder}/{path}"), &entry, now);
         };
         let no_files = api::not_modelled("the files of each layer").plain() + "\n";
         for layer in self.images.values().flat_map(|image| &image.data.layers) {

@@ -132,7 +132,7 @@ impl Engine {
         for entry in archive.json("manifest.json")?.as_array().into_iter().flatten() {
             let (image, shown) = archive.image(entry)?;
             for (layer, total) in image.layers.iter().zip(shown) {
-                if !quiet && !self.has_layer(layer.chain) {
+                if !quiet && !release.has_containerd_store() && !self.has_layer(layer.chain) {
                     let (id, status) = (layer.diff.short(), "Loading layer".to_owned());
                     let item = PullItem::Layer { id, status, current: total, total };
                     self.item(call, Item::Pull(item));
@@ -144,7 +144,9 @@ impl Engine {
             for tag in texts(&entry["RepoTags"]) {
                 archive.count(0)?;
                 let name = Reference::parse(&tag)?.with_default_tag().familiar_tagged();
-                if let Some(old) = self.find_image(&name).ok().filter(|old| old.id != id) {
+                if let Some(old) = self.find_image(&name).ok().filter(|old| old.id != id)
+                    && !release.has_containerd_store()
+                {
                     lines.push(format!(
                         "The image {name} already exists, renaming the old one with ID sha256:{} \
                          to empty string",

@@ -229,6 +229,7 @@ impl Engine {
             }
             if found.is_empty() {
                 let image = self.find_image(word).map_err(|why| match &name {
+                    _ if self.release().has_containerd_store() => why.message,
                     Some(name) if name.is_name_only() => format!("No such image: {word}"),
                     Some(_) => "reference does not exist".to_owned(),
                     None => why.message,
@@ -274,7 +275,7 @@ impl Engine {
         if release >= Release::V29 {
             archive.put_index(index)?;
         }
-        if !repositories.is_empty() {
+        if !repositories.is_empty() && !release.has_containerd_store() {
             archive.put("repositories", format!("{}\n", Value::from(repositories)).into())?;
         }
         pack_tree(&archive.files)
