@@ -132,6 +132,7 @@ impl Engine {
             let mut config = complete(*create.config, &image, id);
             self.pin_network_owner(&mut config);
             let mut warnings = super::limits::warnings(&config.host);
+            warnings.extend(crate::engine::wording::old_links(self.release(), &config.host));
             if config.host.uts_mode == "host" {
                 config.hostname = self.hostname();
             }
