@@ -326,7 +326,7 @@ impl App {
     /// Like [`App::listens`], for a client that connects to `::1`.
     #[must_use]
     pub fn listens_on_ipv6(&self, port: u16) -> bool {
-        self.gate == Gate::Open { refuses_ipv6: false }
+        matches!(self.gate, Gate::Open { refuses_ipv6: false, .. })
             && self.listens(port)
             && self.kind.program().takes_ipv6(port)
     }

@@ -466,7 +466,9 @@ impl Lab {
     pub fn unchecked(&self, reference: &Reference, usage: &crate::Usage) -> Vec<api::Words> {
         let reply = self.catalog.fetch(&reference.clone().with_default_tag());
         let engine::FetchReply::Found { image, .. } = reply else { return Vec::new() };
-        let origin = image.origin.iter();
+        // A bare `nginx` is a first command, which must not wait for the rows.
+        let origin =
+            image.origin.iter().filter(|it| it.is_stand_in || *usage != Default::default());
         origin.flat_map(|it| it.unchecked(usage, &image.files, &image.config.env)).collect()
     }
 

@@ -27,6 +27,10 @@ pub(crate) enum Condition {
     Exists(Variable),
     /// The setting names a folder, as Docker makes one for a bound file that is missing.
     IsFolder(Variable),
+    /// The setting names a file that others than its owner may read or write.
+    IsOpenToOthers(Variable),
+    /// The setting names a place in a volume or a bound folder.
+    IsMounted(Variable),
     /// The program has this version or a later one.
     Since(&'static [u32]),
     Before(&'static [u32]),
@@ -35,6 +39,8 @@ pub(crate) enum Condition {
     DataBefore(&'static [u32]),
     /// The data is of a later series than the program, as 8.4 is to 8.0.
     DataIsNewer,
+    /// The data is two major versions behind the program, or more.
+    DataSkipsMajor,
     Not(&'static Condition),
     All(&'static [Condition]),
     Any(&'static [Condition]),
@@ -101,11 +107,19 @@ impl Situation<'_> {
             Condition::Word(word) => self.args.iter().any(|arg| arg == word),
             Condition::Exists(setting) => self.files.exists(&self.place_of(setting)),
             Condition::IsFolder(setting) => self.files.is_dir(&self.place_of(setting)),
+            Condition::IsOpenToOthers(setting) => self
+                .files
+                .stat(&self.place_of(setting))
+                .is_ok_and(|it| !it.dir && it.mode & 0o77 != 0),
+            Condition::IsMounted(setting) => self.files.mount_of(&self.place_of(setting)).is_some(),
             Condition::Since(version) => own[..] >= *version,
             Condition::Before(version) => own[..] < *version,
             Condition::DataSince(version) => data.is_some_and(|data| data[..] >= *version),
             Condition::DataBefore(version) => data.is_some_and(|data| data[..] < *version),
             Condition::DataIsNewer => data.is_some_and(|data| data[..2] > own[..2]),
+            Condition::DataSkipsMajor => {
+                data.is_some_and(|data| own[0].saturating_sub(data[0]) > 1)
+            }
             Condition::Not(other) => !self.holds(other),
             Condition::All(all) => all.iter().all(|it| self.holds(it)),
             Condition::Any(any) => any.iter().any(|it| self.holds(it)),

@@ -21,8 +21,8 @@ pub(crate) enum Gate {
     At { passed: u32, tries: u32 },
     /// It ends with these words when its timer rings.
     Failing(String),
-    /// It runs.
-    Open { refuses_ipv6: bool },
+    /// It runs. `stamp` has the path and the text of a [`Fact::Stamp`] that is not written yet.
+    Open { refuses_ipv6: bool, stamp: Option<(String, String)> },
 }
 
 /// What one fact makes of a start.
@@ -38,13 +38,19 @@ impl Gate {
     /// Gives a program its input, once it is past its row.
     pub(crate) fn resume(&mut self, program: &mut dyn Program, cx: &mut Cx<'_>, input: Input) {
         match self {
-            Self::Open { .. } => program.resume(cx, input),
+            Self::Open { stamp, .. } => {
+                program.resume(cx, input);
+                // A server that fails before it listens has not touched the data.
+                if let Some((path, text)) = stamp.take_if(|_| !program.ports().is_empty()) {
+                    write(cx.files, &path, &text);
+                }
+            }
             Self::Failing(words) if matches!(input, Input::Timer) => cx.fail(1, words),
             Self::Failing(_) => {}
             Self::At { .. } => match program.profile(cx) {
                 Some((profile, version)) => self.go_on(profile, &version, program, cx, input),
                 None => {
-                    *self = Self::Open { refuses_ipv6: false };
+                    *self = Self::Open { refuses_ipv6: false, stamp: None };
                     program.resume(cx, input);
                 }
             },
@@ -74,12 +80,10 @@ impl Gate {
                 }
             }
         }
-        *self = Self::Open { refuses_ipv6: facts.iter().any(|it| matches!(it, Fact::Ipv6(false))) };
-        program.resume(cx, Input::Start);
-        // A server that fails by itself has not touched the data.
-        if let Some(path) = stamp.filter(|_| !program.ports().is_empty()) {
-            write(cx.files, &path, &format!("{version}\n"));
-        }
+        let refuses_ipv6 = facts.iter().any(|it| matches!(it, Fact::Ipv6(false)));
+        *self =
+            Self::Open { refuses_ipv6, stamp: stamp.map(|path| (path, format!("{version}\n"))) };
+        self.resume(program, cx, Input::Start);
     }
 }
 

@@ -5,12 +5,16 @@ use super::condition::Situation;
 use super::furnish::EXTRAS;
 use super::{Fact, Profile, Second, lists};
 use crate::Place;
+use crate::packages::has_program;
 use api::{ContainerConfig, HealthConfig, Mount, MountKind, ServiceMode, ServiceSpec, Words, note};
 use os::FileTree;
 use serde::{Deserialize, Serialize};
 
 /// Variables that stop no server.
 const HARMLESS: &[&str] = &["TZ", "LANG", "LC_*", "PUID", "PGID", "UMASK"];
+
+/// The lab reads a script of these and does not run it.
+const LANGUAGES: &[&str] = &["node", "python*", "php", "ruby", "java"];
 
 /// Places that people mount into any container.
 const USUAL_MOUNTS: &[&str] = &["/etc/localtime", "/etc/timezone", "/run/secrets/*"];
@@ -30,6 +34,7 @@ pub struct Origin {
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Usage {
     env: Vec<String>,
+    /// Its command, behind its own entry point if it has one.
     args: Vec<String>,
     /// The places of its configs and of what it binds from the machine.
     bound: Vec<String>,
@@ -37,6 +42,19 @@ pub struct Usage {
     shared: Vec<String>,
     check: String,
     is_read_only: bool,
+    /// The image that wrote its data until this update, if that is another one.
+    former: Option<String>,
+}
+
+impl Usage {
+    /// The usage of a service that is updated.
+    #[must_use]
+    pub fn after(old: &ServiceSpec, new: &ServiceSpec) -> Self {
+        let [was, is] = [old, new].map(|it| it.task.container.image.split('@').next());
+        let keeps = |it: &Mount| !it.source.is_empty() && !it.read_only;
+        let has_data = new.task.container.mounts.iter().any(keeps);
+        Self { former: was.filter(|_| has_data && was != is).map(str::to_owned), ..new.into() }
+    }
 }
 
 fn targets(mounts: &[Mount], is_meant: impl Fn(&Mount) -> bool) -> impl Iterator<Item = String> {
@@ -56,11 +74,12 @@ impl From<&ServiceSpec> for Usage {
         let is_shared = |it: &Mount| overlaps && !it.source.is_empty() && !it.source.contains("{{");
         Self {
             env: spec.env.clone(),
-            args: spec.args.clone(),
+            args: [&spec.command[..], &spec.args].concat(),
             bound: targets(&spec.mounts, |it| it.kind == MountKind::Bind).chain(configs).collect(),
             shared: targets(&spec.mounts, |it| is_shared(it) && !it.read_only).collect(),
             check: command(spec.healthcheck.as_ref()),
             is_read_only: spec.read_only,
+            former: None,
         }
     }
 }
@@ -72,11 +91,12 @@ impl From<&ContainerConfig> for Usage {
         let binds = binds.filter_map(|it| Some(os::absolute("/", it.split(':').nth(1)?)));
         Self {
             env: config.env.clone(),
-            args: config.cmd.clone(),
+            args: [config.entrypoint.as_deref().unwrap_or_default(), &config.cmd].concat(),
             bound: targets(&host.mounts, |it| it.kind == MountKind::Bind).chain(binds).collect(),
             shared: Vec::new(),
             check: command(config.healthcheck.as_ref()),
             is_read_only: host.read_only,
+            former: None,
         }
     }
 }
@@ -87,6 +107,7 @@ struct Covered {
     tools: bool,
     ipv6: bool,
     all_writes: bool,
+    versions: bool,
     reads: Option<&'static [&'static str]>,
     configuration: Option<&'static [&'static str]>,
     variables: Vec<&'static str>,
@@ -106,6 +127,7 @@ impl Covered {
                 Fact::Tools(_) | Fact::NoShell => all.tools = true,
                 Fact::Ipv6(_) => all.ipv6 = true,
                 Fact::WritesNoMore => all.all_writes = true,
+                Fact::Stamp(..) => all.versions = true,
                 Fact::Reads(names) => all.reads = Some(names),
                 Fact::Configuration(places) => all.configuration = Some(places),
                 Fact::Variables(names) => all.variables.extend(*names),
@@ -118,7 +140,6 @@ impl Covered {
                 Fact::User(..)
                 | Fact::Folder(..)
                 | Fact::Holds(..)
-                | Fact::Stamp(..)
                 | Fact::KeepsKey { .. }
                 | Fact::Refuses(_)
                 | Fact::Speaks { .. } => {}
@@ -139,6 +160,29 @@ impl Covered {
             || self.configuration.is_some_and(|unread| !lists(unread, place))
     }
 
+    /// The options of a command that no fact covers. Any other word but the first may be a
+    /// password, and is never named.
+    fn of_command<'a>(
+        &self,
+        args: &'a [String],
+        is_stand_in: bool,
+        files: &FileTree,
+    ) -> Vec<&'a str> {
+        let Some(first) = args.first() else { return Vec::new() };
+        let name = first.rsplit('/').next().unwrap_or(first);
+        // A tool or a client has a model of its own, which judges its options.
+        let is_client = !is_stand_in && has_program(files, name) && !lists(&self.options, name);
+        if is_client || matches!(name, "sh" | "bash") || sh::names().contains(&name) {
+            return Vec::new();
+        }
+        // PostgreSQL takes its settings as `-c name=value`.
+        let is_named =
+            |it: &&[String]| it[1].starts_with('-') || it[0] == "-c" && it[1].contains('=');
+        let rest = args.windows(2).filter(is_named).map(|pair| &pair[1]);
+        let names = [first].into_iter().chain(rest).map(|word| name_of(word));
+        names.filter(|name| !lists(&self.options, name)).collect()
+    }
+
     /// The words of a health check on which its result rests, and that no fact covers.
     fn of_check<'a>(&self, check: &'a str, is_stand_in: bool, files: &FileTree) -> Vec<&'a str> {
         let words: Vec<&str> = check.split([' ', '"', '\'', ';']).collect();
@@ -157,7 +201,10 @@ impl Covered {
         });
         let program = match tool {
             Some(_) => tool.filter(|_| !self.tools),
-            None => words.first().copied().filter(|word| is_stand_in && !word.is_empty()),
+            None => words
+                .first()
+                .copied()
+                .filter(|word| is_stand_in && !word.is_empty() || lists(LANGUAGES, word)),
         };
         program.into_iter().chain(address.copied()).collect()
     }
@@ -177,6 +224,7 @@ impl Origin {
         let (place, args) = (&Place { env, ..Place::default() }, &usage.args[..]);
         let at = Situation { version: &self.version, args, place, files, made_by: None };
         let facts = Profile::of(&self.repository).map(|row| row.facts(at)).unwrap_or_default();
+        let is_unknown = facts.is_empty();
         let covered = Covered::by(facts, at);
 
         let mut all: Vec<Words> = Vec::new();
@@ -190,6 +238,10 @@ impl Origin {
         if usage.is_read_only && !covered.all_writes {
             all.push("read_only".into());
         }
+        if let Some(image) = usage.former.as_ref().filter(|_| self.is_stand_in && !covered.versions)
+        {
+            all.push(note!("note.profile.data", image).into());
+        }
         let may_clash = |place: &&String| match &covered.single {
             Some((folder, second)) => is_within(folder, place) && matches!(second, Second::Damages),
             None => self.is_stand_in && !covered.all_writes,
@@ -197,22 +249,15 @@ impl Origin {
         let clashes = usage.shared.iter().filter(may_clash);
         all.extend(clashes.map(|folder| note!("note.profile.writers", folder).into()));
         let mounts = usage.bound.iter().map(String::as_str).filter(|it| !covered.has_mount(it));
-        // Any word but an option or the first one may be a value, such as a password.
-        let is_named = |(at, word): &(usize, &String)| word.starts_with('-') || *at == 0;
-        let runs_other =
-            args.first().is_some_and(|it| is_tool(it.rsplit('/').next().unwrap_or(it)));
-        let options = args.iter().enumerate().filter(is_named).map(|(_, word)| name_of(word));
-        let options = options.filter(|it| !runs_other && !lists(&covered.options, it));
+        let options = covered.of_command(args, self.is_stand_in, files);
         let variables = usage.env.iter().map(|it| name_of(it));
         let variables = variables.filter(|it| !covered.has_variable(it));
         all.extend(mounts.chain(options).chain(variables).map(Words::from));
-        all.dedup();
+        if is_unknown && all.is_empty() {
+            all.push(note!("note.profile.start").into());
+        }
         all
     }
-}
-
-fn is_tool(name: &str) -> bool {
-    matches!(name, "sh" | "bash") || sh::names().contains(&name)
 }
 
 fn name_of(setting: &str) -> &str {

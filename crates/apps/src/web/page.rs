@@ -17,6 +17,9 @@ pub(super) const PAGE_US: u64 = 2_000;
 /// Words in the paths that health checks ask for.
 const CHECKS: [&str; 6] = ["health", "ping", "ready", "status", "login", "metrics"];
 
+/// Words that make a server check a running one and end.
+const SELF_CHECKS: [&str; 3] = ["health", "healthcheck", "health-check"];
+
 pub(super) const OWN_PAGE: &str = "host={host} from={from} to={to}";
 
 const FLASK_WARNING: &str = "WARNING: This is a development server. Do not use it in a production \
@@ -106,6 +109,12 @@ impl Page {
             (true, None, None) => response(200, HTML, &format!("{page}\n<p>{remark}</p>\n")),
         };
         HttpResponse { notes: vec![note], ..sent }
+    }
+
+    /// Whether a health check has started the image's own program, as in `/dozzle healthcheck`.
+    fn is_check(&self, cx: &Cx<'_>) -> bool {
+        let asks = |word: &String| SELF_CHECKS.contains(&word.trim_start_matches('-'));
+        self.part == Part::StandIn && !cx.place.pid_one && cx.args().iter().any(asks)
     }
 
     fn remark(&self) -> api::Note {
@@ -215,6 +224,8 @@ impl Program for Page {
                 response.certificate = certificate;
             }
             cx.reply(*number, outcome);
+        } else if self.is_check(cx) {
+            cx.exit(0);
         } else if matches!(input, Input::Start) {
             if !self.log.is_empty() {
                 cx.out(format!("{}\n", self.log));
@@ -228,8 +239,8 @@ impl Program for Page {
         }
     }
 
-    fn profile(&self, _: &Cx<'_>) -> Option<(&'static Profile, String)> {
-        let (repository, version) = self.known.as_ref()?;
+    fn profile(&self, cx: &Cx<'_>) -> Option<(&'static Profile, String)> {
+        let (repository, version) = self.known.as_ref().filter(|_| !self.is_check(cx))?;
         Some((Profile::of(repository)?, version.clone()))
     }
 

@@ -3,7 +3,7 @@
 use super::Desk;
 use crate::block::listed;
 use crate::session::At;
-use api::{Reference, Request, ServiceSpec, Words};
+use api::{Reference, Request, ServiceId, ServiceSpec, Words};
 use lab::Usage;
 
 /// The most things that the note names for one image.
@@ -12,24 +12,14 @@ const MOST: usize = 8;
 impl Desk {
     /// Looks at a service or a container on its way to the daemon.
     pub(super) fn note_unchecked(&mut self, at: At, request: &Request) {
-        let of_service =
-            |spec: &ServiceSpec| self.unchecked(&spec.task.container.image, &spec.into());
         let found = match request {
             Request::ContainerCreate { config, .. } => {
                 self.unchecked(&config.image, &(&**config).into())
             }
-            Request::ServiceCreate { spec, .. } => of_service(spec),
-            Request::ServiceUpdate { service, spec, .. } => {
-                of_service(spec).map(|(image, mut new)| {
-                    // What the service had before was named when it got it.
-                    let mut services = self.view().swarm.iter().flat_map(|it| &it.services);
-                    let old = services.find(|it| it.service.id == *service);
-                    let (_, old) =
-                        old.and_then(|it| of_service(&it.service.spec)).unwrap_or_default();
-                    new.retain(|thing| !old.contains(thing));
-                    (image, new)
-                })
+            Request::ServiceCreate { spec, .. } => {
+                self.unchecked(&spec.task.container.image, &(&**spec).into())
             }
+            Request::ServiceUpdate { service, spec, .. } => self.newly_unchecked(*service, spec),
             _ => None,
         };
         let Some((name, mut things)) = found else { return };
@@ -43,9 +33,21 @@ impl Desk {
         }
     }
 
+    /// Like [`Self::unchecked`], without what was named when the service got it.
+    fn newly_unchecked(&self, id: ServiceId, new: &ServiceSpec) -> Option<(String, Vec<Words>)> {
+        let services = &self.view().swarm.as_ref()?.services;
+        let old = &services.iter().find(|it| it.service.id == id)?.service.spec;
+        let (name, mut things) =
+            self.unchecked(&new.task.container.image, &Usage::after(old, new))?;
+        if let Some((former, named)) = self.unchecked(&old.task.container.image, &old.into()) {
+            things.retain(|thing| former != name || !named.contains(thing));
+        }
+        Some((name, things))
+    }
+
     /// The repository of an image, and what the lab cannot judge of its use.
     fn unchecked(&self, image: &str, usage: &Usage) -> Option<(String, Vec<Words>)> {
-        let reference = Reference::parse(image).ok().filter(|_| *usage != Usage::default())?;
+        let reference = Reference::parse(image).ok()?;
         Some((reference.familiar_name(), self.lab.unchecked(&reference, usage)))
     }
 }

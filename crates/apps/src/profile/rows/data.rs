@@ -39,7 +39,11 @@ pub(crate) static POSTGRES: Profile = Profile {
             .by(Model),
         Variables(&["PGDATABASE", "PGHOST"]).by(Model),
         Variables(&["PGTZ", "PG_*", "PGADMIN_*", "POSTGRES_HOST", "POSTGRES_PORT"]).by(Memory),
-        Options(&["*"]).by(Model),
+        // The models check only the first word of a setting's name, so the rows list the sure ones.
+        Options(&["postgres", "-c", "-p", "-D", "--version", "*port", "*listen_addresses"])
+            .by(Model),
+        Options(&["*max_connections", "*shared_buffers", "*work_mem", "*wal_level", "*timezone"])
+            .by(Memory),
         Configuration(&["*.conf", "/etc/postgresql*", "*.key"]).by(Model),
     ],
 };
@@ -47,6 +51,13 @@ pub(crate) static POSTGRES: Profile = Profile {
 const MYSQL_IMAGE: Source = File("docker-library/mysql", "8.4/Dockerfile.oracle");
 const DATADIR: Variable = Variable("--datadir", "/var/lib/mysql");
 const SOCKETS: &str = "/var/run/mysqld";
+#[rustfmt::skip]
+const SQL_OPTIONS: &[&str] = &[
+    "mysqld", "mariadbd", "--version", "--port", "--datadir", "--bind?address", "--log?bin",
+    "--default?authentication?plugin", "--character?set?server", "--collation?server",
+    "--max?connections", "--max?allowed?packet", "--transaction?isolation", "--binlog?format",
+    "--innodb?buffer?pool?size", "--skip?name?resolve", "--server?id",
+];
 const OPTION_FILES: &[&str] = &["/etc/mysql*", "/etc/my.cnf*"];
 
 /// MySQL and MariaDB share it, so that each knows the other's data.
@@ -124,9 +135,10 @@ pub(crate) static MYSQL: Profile = Profile {
         Ipv6(true).by(Memory),
         Reads(&["MYSQL_*", "TMPDIR"]).by(Memory),
         Variables(&["MYSQL_ROOT_*", "MYSQL_DATABASE*", "MYSQL_USER*", "MYSQL_PASSWORD*"]).by(Model),
-        Variables(&["MYSQL_ALLOW_EMPTY_PASSWORD", "MYSQL_RANDOM_ROOT_PASSWORD"]).by(Model),
+        Variables(&["MYSQL_ALLOW_EMPTY_PASSWORD", "MYSQL_RANDOM_ROOT_PASSWORD", "MYSQL_PWD"])
+            .by(Model),
         Variables(&["MYSQL_INITDB_SKIP_TZINFO", "MYSQL_PORT", "MYSQL_DB"]).by(Memory),
-        Options(&["*"]).by(Model),
+        Options(SQL_OPTIONS).by(Memory),
         Configuration(OPTION_FILES).by(MYSQL_IMAGE),
     ],
 };
@@ -187,10 +199,10 @@ pub(crate) static MARIADB: Profile = Profile {
         Reads(&["MARIADB_*", "MYSQL_*", "TMPDIR"]).by(Memory),
         Variables(&["*_ROOT_*", "*_DATABASE*", "*_ALLOW_EMPTY_PASSWORD", "MYSQL_USER*"]).by(Model),
         Variables(&["MYSQL_PASSWORD*", "MARIADB_USER*", "MARIADB_PASSWORD"]).by(Model),
-        Variables(&["MARIADB_PASSWORD_FILE"]).by(Model),
+        Variables(&["MARIADB_PASSWORD_FILE", "MYSQL_PWD"]).by(Model),
         Variables(&["*_INITDB_SKIP_TZINFO", "MARIADB_*UPGRADE*", "MYSQL_PORT", "MYSQL_DB"])
             .by(Memory),
-        Options(&["*"]).by(Model),
+        Options(SQL_OPTIONS).by(Memory),
         Configuration(OPTION_FILES).by(MARIADB_IMAGE),
     ],
 };
@@ -216,6 +228,9 @@ pub(crate) static MONGO: Profile = Profile {
             Not(&Any(&[Set(&["--keyFile"]), Set(&["--clusterAuthMode"])])),
             Not(&Any(&[Set(&["--config"]), Word("-f")])),
         ])),
+        Refuses("Read security file failed: permissions on the key file are too open")
+            .by(Memory)
+            .when(IsOpenToOthers(Variable("--keyFile", ""))),
         Writes {
             folder: DBPATH,
             says: "IllegalOperation: Attempted to create a lock file on a read-only directory: \
@@ -252,7 +267,17 @@ pub(crate) static MONGO: Profile = Profile {
         Ipv6(false).by(Memory).when(Not(&Word("--ipv6"))),
         Reads(&["MONGO_INITDB_*"]).by(Memory),
         Variables(&["MONGO_INITDB_*"]).by(Model),
-        Options(&["*"]).by(Model),
+        Options(&[
+            "mongod",
+            "--port",
+            "--dbpath",
+            "--bind_ip*",
+            "--*auth",
+            "--replSet",
+            "--version",
+        ])
+        .by(Model),
+        Options(&["--quiet", "--oplogSize", "--wiredTigerCacheSizeGB"]).by(Memory),
         Configuration(&["/etc/mongo*", "*.conf", "*key*", "*.pem"]).by(Memory),
     ],
 };
@@ -266,8 +291,13 @@ pub(crate) static REDIS: Profile = Profile {
         OneWriter(Variable("--dir", "/data"), Second::Damages).by(Memory),
         Reads(&["VALKEY_EXTRA_FLAGS", "REDISCLI_AUTH"]).by(Memory),
         Variables(&["REDISCLI_AUTH"]).by(Model),
-        Options(&["*"]).by(Model),
-        Configuration(&["*.acl", "*.so", "*.key"]).by(Memory),
+        Options(&["*-server", "*.conf", "--port", "--bind", "--dir", "--save", "--append*"])
+            .by(Model),
+        Options(&["--requirepass", "--masterauth", "--replicaof", "--slaveof", "--maxmemory*"])
+            .by(Model),
+        Options(&["--loglevel", "--protected-mode", "--daemonize", "--databases", "--version"])
+            .by(Model),
+        Configuration(&["*.conf", "*/redis", "*.acl", "*.so", "*.key"]).by(Memory),
     ],
 };
 
@@ -287,6 +317,12 @@ pub(crate) static RABBITMQ: Profile = Profile {
             says: "Failed to create cookie file '{folder}/.erlang.cookie': {why}",
         }
         .by(Memory),
+        Refuses("Cookie file /var/lib/rabbitmq/.erlang.cookie must be accessible by owner only")
+            .by(Report("docker-library/rabbitmq", 171))
+            .when(All(&[
+                IsOpenToOthers(fixed("/var/lib/rabbitmq/.erlang.cookie")),
+                Not(&Set(&["RABBITMQ_ERLANG_COOKIE"])),
+            ])),
         Reads(&["RABBITMQ_*"]).by(Memory),
         Variables(&["RABBITMQ_DEFAULT_USER*", "RABBITMQ_DEFAULT_PASS*"]).by(Model),
         Variables(&["RABBITMQ_DEFAULT_VHOST", "RABBITMQ_ERLANG_COOKIE"]).by(Memory),

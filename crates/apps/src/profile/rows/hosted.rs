@@ -238,6 +238,16 @@ pub(crate) static NEXTCLOUD: Profile = Profile {
         .by(Memory)
         .when(Since(&[25])),
         Writes { folder: APACHE_RUN, says: NO_PID }.by(Memory),
+        Stamp(fixed("/var/www/html"), "version.php").by(Model),
+        Refuses(
+            "Can't start Nextcloud because the version of the data ({made}) is higher than the \
+             docker image version ({v}) and downgrading is not supported.",
+        )
+        .by(Memory)
+        .when(DataIsNewer),
+        Refuses("Can't start Nextcloud because upgrading from {made} to {v} is not supported.")
+            .by(Memory)
+            .when(DataSkipsMajor),
         Reads(&["NEXTCLOUD_*", "MYSQL_*", "POSTGRES_*", "REDIS_*", "OBJECTSTORE_*", "APACHE_*"])
             .by(Memory),
         Variables(&["NEXTCLOUD_ADMIN_*", "MYSQL_*", "POSTGRES_*", "REDIS_HOST*"]).by(Model),

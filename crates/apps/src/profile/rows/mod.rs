@@ -2,6 +2,7 @@
 
 pub(crate) mod data;
 pub(crate) mod hosted;
+mod panels;
 mod stand_ins;
 mod systems;
 pub(crate) mod web;
@@ -10,7 +11,7 @@ use super::Profile;
 
 pub(super) fn all() -> impl Iterator<Item = &'static Profile> {
     let named = [data::ALL, hosted::ALL, web::ALL].into_iter().flatten().copied();
-    named.chain(stand_ins::ALL).chain(systems::ALL)
+    named.chain(panels::ALL).chain(stand_ins::ALL).chain(systems::ALL)
 }
 
 #[cfg(test)]

@@ -1,152 +1,26 @@
-//! The rows of the images whose server is a stand-in.
+//! The rows of the other images whose server is a stand-in.
 
 use crate::profile::Fact::*;
 use crate::profile::Source::{self, *};
 use crate::profile::condition::Condition::{self, *};
 use crate::profile::condition::{Variable, fixed};
 use crate::profile::{Fact, Profile, Second};
-use api::ApiVersion;
 
+#[rustfmt::skip]
 pub(super) static ALL: &[Profile] = &[
-    PORTAINER,
-    AGENT,
-    WATCHTOWER,
-    CAPROVER,
-    GRAFANA,
-    PROMETHEUS,
-    ALERTMANAGER,
-    EXPORTER,
-    LOKI,
-    ELASTIC,
-    PGADMIN,
-    JENKINS,
-    CADDY,
-    KUMA,
-    MINIO,
-    SQL_SERVER,
-    NODE_RED,
-    DOZZLE,
-    PHPMYADMIN,
-    QDRANT,
+    GRAFANA, PROMETHEUS, ALERTMANAGER, EXPORTER, LOKI, ELASTIC, PGADMIN, JENKINS, CADDY, KUMA,
+    MINIO, SQL_SERVER, NODE_RED, PHPMYADMIN, QDRANT, VAULTWARDEN,
 ];
 
-const fn speaks(minor: u16, says: &'static str, ends: bool) -> Fact {
-    Speaks { api: ApiVersion(1, minor), says, ends }
-}
-
-const fn writes(folder: Variable, says: &'static str) -> Fact {
+pub(super) const fn writes(folder: Variable, says: &'static str) -> Fact {
     Writes { folder, says }
 }
 
-const fn locks(folder: Variable, says: &'static str) -> Fact {
+pub(super) const fn locks(folder: Variable, says: &'static str) -> Fact {
     OneWriter(folder, Second::Locked { says, tries: 1 })
 }
 
-const SOCKET: Condition = Exists(fixed("/var/run/docker.sock"));
-const HOST: Condition = Any(&[Set(&["-H"]), Set(&["--host"])]);
-const NO_DOCKER: Condition = Not(&Any(&[SOCKET, HOST, Set(&["DOCKER_HOST"])]));
 const NOBODY: Fact = User("nobody", 65534, 65534);
-
-const STORE: Variable = Variable("--data", "/data");
-const PORTAINER: Profile = Profile {
-    images: &["portainer/portainer-ce", "portainer/portainer-ee", "portainer/portainer"],
-    facts: &[
-        NoShell.by(Memory),
-        writes(STORE, "FTL failed creating file service | error=\"{why}\"").by(Memory),
-        locks(STORE, "FTL failed opening store | error=timeout").by(Memory),
-        speaks(
-            37,
-            "unable to create snapshot | error=\"Error response from daemon: {why}\"",
-            false,
-        )
-        .by(Memory)
-        .when(All(&[Since(&[2]), Before(&[2, 19]), Any(&[SOCKET, HOST])])),
-        // The floor of engine 29.0 refused these versions, and that of 29.7 takes them again.
-        speaks(41, "Failed loading environment: {why}", false)
-            .by(Report("portainer/portainer", 12950))
-            .when(All(&[
-                SOCKET,
-                Since(&[2, 22]),
-                Any(&[Before(&[2, 33, 5]), All(&[Since(&[2, 34]), Before(&[2, 36])])]),
-            ])),
-        Ipv6(true).by(Memory),
-        Answers(&["/", "/api/status"]).by(Memory),
-        Answers(&["/api/system/status"]).by(Memory).when(Since(&[2, 17])),
-        Variables(&["AGENT_SECRET"]).by(Memory),
-        Options(&["--data", "--tlsskipverify", "--http-enabled", "--logo"]).by(Memory),
-        // Only the addresses of the makers' own stacks are known to be well formed.
-        Options(&["-H"]).by(Memory).when(Any(&[
-            Is(Variable("-H", ""), &["tcp://tasks.*:9001"]),
-            All(&[SOCKET, Word("unix:///var/run/docker.sock")]),
-        ])),
-        Configuration(&["/data/*"]).by(Memory),
-    ],
-};
-
-const AGENT: Profile = Profile {
-    images: &["portainer/agent"],
-    facts: &[
-        NoShell.by(Memory),
-        Refuses(
-            "FTL unable to retrieve information from Docker | error=\"Cannot connect to the Docker \
-             daemon at unix:///var/run/docker.sock. Is the docker daemon running?\"",
-        )
-        .by(File("portainer/agent", "cmd/agent/main.go"))
-        .when(NO_DOCKER),
-        // Later agents negotiate (portainer/agent#499), so no floor stops them.
-        speaks(24, "FTL unable to retrieve information from Docker | error=\"{why}\"", true)
-            .by(Report("portainer/portainer", 2841))
-            .when(Before(&[2, 19])),
-        Variables(&["AGENT_SECRET", "CAP_HOST_MANAGEMENT"]).by(Memory),
-        Configuration(&["/app*"]).by(Memory),
-    ],
-};
-
-const WATCHTOWER: Profile = Profile {
-    images: &["containrrr/watchtower"],
-    facts: &[
-        NoShell.by(Memory),
-        Refuses("level=fatal msg=\"Only schedule or interval can be defined, not both.\"")
-            .by(Memory)
-            .when(All(&[
-                Any(&[Set(&["WATCHTOWER_SCHEDULE"]), Set(&["--schedule"])]),
-                Any(&[
-                    Not(&Is(Variable("WATCHTOWER_POLL_INTERVAL", "86400"), &["86400"])),
-                    Set(&["--interval"]),
-                ]),
-            ])),
-        Refuses(
-            "level=error msg=\"Cannot connect to the Docker daemon at unix:///var/run/docker.sock. \
-             Is the docker daemon running?\"",
-        )
-        .by(Memory)
-        .when(NO_DOCKER),
-        speaks(25, "level=error msg=\"Error response from daemon: {why}\"", true)
-            .by(Report("containrrr/watchtower", 2126))
-            .when(Not(&Any(&[Set(&["--api-version"]), Set(&["-a"])]))),
-        WritesNoMore.by(Memory),
-        Variables(&["DOCKER_API_VERSION", "WATCHTOWER_CLEANUP", "WATCHTOWER_INCLUDE_*"]).by(Memory),
-        Variables(&["WATCHTOWER_POLL_INTERVAL", "WATCHTOWER_LABEL_ENABLE", "REPO_*"]).by(Memory),
-        Options(&["--cleanup", "--label-enable", "--debug", "--include-stopped"]).by(Memory),
-        Configuration(&[]).by(Memory),
-    ],
-};
-
-const UNEXPECTED: &str = "Error: (HTTP code 400) unexpected - {why}";
-const CAPTAIN_1_8: Source = Report("caprover/caprover", 797);
-const CAPTAIN_1_14: Source = Report("caprover/caprover", 2351);
-const CAPROVER: Profile = Profile {
-    images: &["caprover/caprover"],
-    facts: &[
-        Refuses("Error: connect ENOENT /var/run/docker.sock").by(Memory).when(NO_DOCKER),
-        speaks(30, UNEXPECTED, true).by(CAPTAIN_1_8).when(Before(&[1, 8])),
-        speaks(40, UNEXPECTED, true).by(CAPTAIN_1_8).when(All(&[Since(&[1, 8]), Before(&[1, 12])])),
-        speaks(43, UNEXPECTED, true)
-            .by(CAPTAIN_1_14)
-            .when(All(&[Since(&[1, 12]), Before(&[1, 14, 1])])),
-        speaks(44, UNEXPECTED, true).by(CAPTAIN_1_14).when(Since(&[1, 14, 1])),
-    ],
-};
 
 const GRAFANA_RUN: Source = File("grafana/grafana", "packaging/docker/run.sh");
 const GRAFANA_DATA: Variable = Variable("GF_PATHS_DATA", "/var/lib/grafana");
@@ -253,7 +127,6 @@ const EXPORTER: Profile = Profile {
 
 const LOKI_IMAGE: Source = File("grafana/loki", "cmd/loki/Dockerfile");
 const LOKI_FILE: Variable = Variable("-config.file", "/etc/loki/local-config.yaml");
-/// Its configuration decides where it writes, so the row does not say.
 const LOKI: Profile = Profile {
     images: &["grafana/loki"],
     facts: &[
@@ -267,6 +140,10 @@ const LOKI: Profile = Profile {
             .by(Memory)
             .when(Not(&Any(&[Exists(LOKI_FILE), Set(&["--config.file"])]))),
         Ipv6(true).by(Memory),
+        // Another configuration may put its files elsewhere.
+        writes(fixed("/loki"), "mkdir {folder}/rules: {why}")
+            .by(Report("grafana/loki", 9753))
+            .when(Not(&Any(&[Set(&[LOKI_FILE.0]), Set(&["--config.file"]), IsMounted(LOKI_FILE)]))),
         Answers(&["/ready", "/metrics"]).by(Memory),
         Options(&[LOKI_FILE.0]).by(Model),
     ],
@@ -318,7 +195,7 @@ const PGADMIN: Profile = Profile {
         .when(All(&[HAS_NO_USER, Not(&Set(&[EMAIL.0, "PGADMIN_DEFAULT_PASSWORD"]))])),
         Refuses("PGADMIN_DEFAULT_EMAIL does not appear to be a valid email address.")
             .by(Memory)
-            .when(All(&[HAS_NO_USER, Since(&[6]), Not(&Is(EMAIL, &["?*@?*"]))])),
+            .when(All(&[HAS_NO_USER, Since(&[6]), Not(&Is(EMAIL, &["?*@?*.?*"]))])),
         writes(PGADMIN_DATA, "[Errno {errno}] {Why}: '{folder}/sessions'").by(Memory),
         Ipv6(true).by(Memory).when(Not(&Set(&["PGADMIN_LISTEN_ADDRESS"]))),
         Answers(&["/", "/login", "/misc/ping"]).by(Memory),
@@ -443,19 +320,6 @@ const NODE_RED: Profile = Profile {
     ],
 };
 
-const DOZZLE: Profile = Profile {
-    images: &["amir20/dozzle", "ghcr.io/amir20/dozzle"],
-    facts: &[
-        NoShell.by(File("amir20/dozzle", "Dockerfile")),
-        Refuses("Could not connect to any Docker Engine").by(Memory).when(All(&[
-            NO_DOCKER,
-            Not(&Any(&[Set(&["DOZZLE_REMOTE_HOST"]), Set(&["DOZZLE_REMOTE_AGENT"])])),
-            Not(&Any(&[Set(&["--remote-host"]), Set(&["--remote-agent"])])),
-        ])),
-        Configuration(&["/data*"]).by(Memory),
-    ],
-};
-
 const PHPMYADMIN: Profile = Profile {
     images: &["phpmyadmin", "phpmyadmin/phpmyadmin"],
     facts: &[
@@ -472,5 +336,22 @@ const QDRANT: Profile = Profile {
         Tools(&[]).by(File("qdrant/qdrant", "Dockerfile")),
         Answers(&["/", "/healthz", "/livez", "/readyz"]).by(Memory),
         Variables(&["QDRANT__SERVICE__API_KEY"]).by(Memory),
+    ],
+};
+
+const VAULT: Variable = Variable("DATA_FOLDER", "/data");
+const VAULTWARDEN: Profile = Profile {
+    images: &["vaultwarden/server"],
+    facts: &[
+        Tools(&["curl"]).by(Memory),
+        Refuses("[vaultwarden][ERROR] No persistent volume!")
+            .by(Report("Qballjos/portainer_templates", 64))
+            .when(Not(&Any(&[
+                IsMounted(VAULT),
+                Set(&["DATA_FOLDER"]),
+                Set(&["I_REALLY_WANT_VOLATILE_STORAGE"]),
+            ]))),
+        writes(VAULT, "[vaultwarden][ERROR] Error creating private key: {Why}").by(Memory),
+        Answers(&["/", "/alive"]).by(Memory),
     ],
 };

@@ -125,7 +125,7 @@ static WHOAMI: Profile = Profile {
         Ipv6(true).by(Memory),
         Reads(&["WHOAMI_*"]).by(Memory),
         Variables(&["WHOAMI_NAME", "WHOAMI_PORT_NUMBER"]).by(Model),
-        Options(&["-port", "--port", "-name", "--name", "-verbose", "--verbose"]).by(Memory),
+        Options(&["*"]).by(Model),
         Configuration(&[]).by(Memory),
     ],
 };

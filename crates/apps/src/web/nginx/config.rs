@@ -190,6 +190,15 @@ impl<'a> Reader<'a> {
                 }
                 continue;
             }
+            if let ("ssl_certificate" | "ssl_certificate_key", [file]) = (&*name, &args[..])
+                && let path = absolute("/etc/nginx", file)
+                && !path.contains('$')
+                && !self.files.exists(&path)
+            {
+                let what =
+                    if name == "ssl_certificate" { "certificate" } else { "certificate key" };
+                return Err(format!("cannot load {what} \"{path}\": BIO_new_file() failed").into());
+            }
             // these blocks hold tables
             if !matches!(within, "types" | "map" | "geo") {
                 let checked = check(&name, args.len(), within, sign == Some('{'));
