@@ -10,7 +10,7 @@ use crate::{
 };
 use api::{Request, Timestamp, VolumeResource};
 use engine::Catalog;
-use engine::registry::Reference;
+use engine::registry::{Pulls, Reference};
 use litemap::LiteMap;
 use node::{Node, SwarmNode};
 use os::FileTree;
@@ -45,6 +45,7 @@ pub struct Lab {
     /// When each machine wants to be woken.
     pub(crate) wakes: LiteMap<Machine, (Timestamp, Ticket)>,
     pub(crate) catalog: Rc<Catalog>,
+    pub(crate) hub_pulls: Pulls,
     pub(crate) registry_off: bool,
     pub(crate) pull_fails: BTreeSet<String>,
     pub(crate) requests: LiteMap<RequestId, WebRequest>,
@@ -124,6 +125,7 @@ impl Lab {
             nodes,
             wakes: LiteMap::new(),
             catalog: Rc::new(Catalog::hub(config.release)),
+            hub_pulls: Pulls::default(),
             registry_off: false,
             pull_fails: BTreeSet::new(),
             requests: LiteMap::new(),

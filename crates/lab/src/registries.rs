@@ -44,6 +44,9 @@ impl Lab {
                 }
             }
         };
+        let admit = |wish| self.hub_pulls.admit(node.engine().release(), machine.0, wish, self.now);
+        let is_admitted = node.engine().hub_download(ticket, &reply).is_none_or(admit);
+        let reply = if is_admitted { reply } else { FetchReply::TooManyPulls };
         self.after(after_us, Event::Registry { machine, ticket, reply: Box::new(reply) });
     }
 

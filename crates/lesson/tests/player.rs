@@ -90,6 +90,19 @@ fn answers(when: &str, lines: &[&str]) -> bool {
 }
 
 #[test]
+fn the_coach_advises_a_stand_in_only_for_an_image_that_may_exist() {
+    for command in ["docker pull", "docker service create -d"] {
+        let said = |image: &str| {
+            let mut lab = begin("pt-BR\ndocker: 29.7", &step("web", ""));
+            act(&mut lab, "node1", &format!("{command} {image}")).1
+        };
+        assert!(said("ana/loja").contains("substituir"), "{command}");
+        let gone = said("minio/minio");
+        assert!(gone.contains("quay.io/minio/minio") && !gone.contains("substituir"), "{gone}");
+    }
+}
+
+#[test]
 fn a_rule_matches_the_kind_of_an_error_and_its_value() {
     for (when, line, holds) in [
         ("error is no-such-service", "docker service rm zz", true),

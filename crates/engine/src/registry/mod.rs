@@ -10,6 +10,7 @@
 mod catalog;
 mod hub;
 mod image;
+mod limit;
 mod pushed;
 
 pub use api::Reference;
@@ -18,6 +19,7 @@ pub(crate) use catalog::LAYER_US;
 pub(crate) use hub::search;
 pub use hub::{STAND_IN, has_host as is_public};
 pub use image::*;
+pub use limit::{Download, Pulls};
 
 use os::{HttpRequest, NetAnswer};
 use serde::{Deserialize, Serialize};
@@ -72,6 +74,8 @@ pub enum FetchReply {
         /// What the lab says about it.
         note: api::Note,
     },
+    /// Docker Hub's limit on pulls is reached.
+    TooManyPulls,
     /// Nobody answers under that host; the text of the failed dial, without `Get "URL": `.
     Unreachable {
         /// `dial tcp: lookup registry-1.docker.io on 192.168.0.1:53: no such host`

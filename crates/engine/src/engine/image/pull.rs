@@ -5,7 +5,7 @@ use super::containerd::{as_stored, digest_of};
 use super::talk;
 use super::talk::{Next, Purpose, Said, Talk, failure};
 use crate::engine::{Engine, EngineAnswer, Job, timing};
-use crate::registry::{ImageData, LAYER_US, Question, is_public};
+use crate::registry::{Download, FetchReply, ImageData, LAYER_US, Question, is_public};
 use api::{ApiError, Digest, ErrorKind, Item, Platform, PullItem, Response, Timestamp};
 use apps::distribution::{blobs_of, digest};
 use os::NetAnswer;
@@ -88,6 +88,19 @@ impl Talk {
         ApiError::of(404, ErrorKind::PullDenied { repository }, self.release)
     }
 
+    /// Docker Hub's sentence is that of docker/hub-feedback#2464, and after a login that of its
+    /// docs. moby's `translateRegistryError` puts its own words before it.
+    pub(super) fn too_many_pulls(&self) -> ApiError {
+        let limit = match self.user() {
+            None => "unauthenticated pull rate limit. https://www.docker.com/increase-rate-limit",
+            Some(_) => {
+                "pull rate limit. You may increase the limit by authenticating and upgrading: \
+                 https://www.docker.com/increase-rate-limits"
+            }
+        };
+        ApiError::new(429, format!("error from registry: You have reached your {limit}"))
+    }
+
     pub(super) fn no_manifest(&self) -> ApiError {
         ApiError::of(404, ErrorKind::NoManifest(self.reference.clone()), self.release)
     }
@@ -99,6 +112,31 @@ fn digest_is(digest: Digest) -> Next {
 }
 
 impl Engine {
+    /// The manifest that this engine will download from Docker Hub after that reply to a ticket.
+    #[must_use]
+    pub fn hub_download(&self, ticket: u64, reply: &FetchReply) -> Option<Download> {
+        let talk = self.registry_tickets.get(&ticket)?;
+        let is_cached = if let FetchReply::Found { image, .. } = reply {
+            // BuildKit keeps its bases in no list of images.
+            crate::engine::build::owner(talk.call).is_some()
+                && image.layers.iter().all(|layer| self.has_layer(layer.chain))
+        } else if matches!(reply, FetchReply::Pushed) {
+            false
+        } else {
+            return None;
+        };
+        let same =
+            |other: &Talk| other.purpose == Purpose::Pull && other.reference == talk.reference;
+        // To pin a service's image, a manager reads the manifest each time.
+        let is_here = talk.purpose == Purpose::Pull
+            && (is_cached
+                || self.has_image(&talk.reference.familiar())
+                || self.pulls.values().any(|pull| same(&pull.talk)));
+        let is_shared = self.registry_tickets.iter().any(|(own, it)| *own < ticket && same(it));
+        let counts = talk.reference.host == "docker.io" && !is_here;
+        counts.then(|| Download { user: talk.user(), is_shared })
+    }
+
     /// Manifest and blobs are asked for one by one; the time of the layers passes afterwards.
     pub(super) fn pull_hears(
         &mut self,

@@ -136,6 +136,16 @@ impl Talk {
         }
     }
 
+    /// The user whose login goes with the requests.
+    pub(super) fn user(&self) -> Option<String> {
+        if self.auth.is_empty() {
+            return None;
+        }
+        let mut request = HttpRequest::default();
+        request.headers.set("Authorization", &format!("Basic {}", self.auth));
+        apps::credentials(&request).map(|(user, _)| user)
+    }
+
     /// The host and, if it is named, the port to which requests go.
     fn endpoint(&self) -> &str {
         match self.reference.host.as_str() {
@@ -398,6 +408,7 @@ impl Engine {
             FetchReply::Pushed => Ok(talk.ask_manifest()),
             FetchReply::Denied => Err(talk.denied()),
             FetchReply::NoManifest => Err(talk.no_manifest()),
+            FetchReply::TooManyPulls => Err(talk.too_many_pulls()),
             FetchReply::Gone { is_denied, note } => {
                 // An item reaches the client also where the error becomes a service's warning.
                 self.item(talk.call, api::Item::Note(note));

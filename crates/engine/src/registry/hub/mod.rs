@@ -19,7 +19,7 @@ mod tag;
 #[cfg(test)]
 mod tests;
 
-pub(super) use day::{Gone, Lacks};
+pub(super) use day::{Gone, Lacks, limit};
 pub(super) use recorded::{moved_on, recorded};
 
 use super::{ImageData, Reference, made_up};

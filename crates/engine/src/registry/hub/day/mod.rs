@@ -18,6 +18,23 @@ pub(super) const fn everyday(release: Release) -> &'static [Everyday] {
     }
 }
 
+/// Docker Hub's limit on pulls in a release. The first pull needs it too.
+pub(in crate::registry) const fn limit(release: Release) -> Option<Limit> {
+    match release {
+        Release::V20_10 | Release::V29 => None,
+        Release::V29_7 => Some(september_2026::LIMIT),
+    }
+}
+
+/// The most pulls within some hours.
+pub(in crate::registry) struct Limit {
+    /// From one address.
+    pub(in crate::registry) anonymous: usize,
+    /// Of one free account.
+    pub(in crate::registry) logged_in: usize,
+    pub(in crate::registry) hours: u64,
+}
+
 /// What has changed since the day before.
 struct Day {
     /// The names of `images.txt` that earlier days lack.

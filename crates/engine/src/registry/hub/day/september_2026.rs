@@ -1,12 +1,15 @@
 //! The public registries in September 2026, the day of Docker 29.7.
 
-use super::{Day, Everyday, Gone, Instead, Lacks, Software, Versions, versions};
+use super::{Day, Everyday, Gone, Instead, Lacks, Limit, Software, Versions, versions};
 
 const OFFICIAL: &str = "docker-library/official-images up to 22 August 2026";
 const APP_STORE: &str = "1Panel-dev/appstore, 24 July 2026";
 const MEMORY: &str = "from memory";
 
 pub(super) static DAY: Day = Day { added: ADDED, versions: VERSIONS, gone: GONE };
+
+/// From Docker's docs, "Docker Hub pull usage and limits".
+pub(super) const LIMIT: Limit = Limit { anonymous: 100, logged_in: 200, hours: 6 };
 
 /// These follow [`OFFICIAL`].
 pub(super) const EVERYDAY: &[Everyday] = &[
