@@ -116,14 +116,18 @@ impl Display for Text {
     }
 }
 
-/// Whether a key belongs to "Por quê?", to a lesson's errors, to the course's search, to the tools
-/// for authors or to a program outside the page. No first answer needs one of these, so a published
-/// page has them in [`later_file`], which is fetched when one is needed.
+/// Whether a key belongs to "Por quê?", to the coach's rarer advice, to a lesson's errors, to the
+/// course's search, to the tools for authors or to a program outside the page. No first answer
+/// needs one of these, so a published page has them in [`later_file`], which is fetched when one is
+/// needed.
 #[must_use]
 pub fn comes_later(key: &str) -> bool {
-    const GROUPS: [&str; 14] = [
+    const GROUPS: [&str; 17] = [
         "advice",
         "class",
+        "coach.contrast",
+        "coach.misread",
+        "coach.waiting",
         "draft",
         "embed",
         "enxame",
@@ -137,7 +141,7 @@ pub fn comes_later(key: &str) -> bool {
         "translation",
         "why",
     ];
-    key.split_once('.').is_some_and(|(group, _)| GROUPS.contains(&group))
+    GROUPS.iter().any(|group| key.strip_prefix(group).is_some_and(|rest| rest.starts_with('.')))
 }
 
 /// The path of that file beside the page.
