@@ -39,7 +39,7 @@ impl Desk {
         let old = &services.iter().find(|it| it.service.id == id)?.service.spec;
         let (name, mut things) =
             self.unchecked(&new.task.container.image, &Usage::after(old, new))?;
-        if let Some((former, named)) = self.unchecked(&old.task.container.image, &old.into()) {
+        if let Some((former, named)) = self.unchecked(&old.task.container.image, &(&**old).into()) {
             things.retain(|thing| former != name || !named.contains(thing));
         }
         Some((name, things))
