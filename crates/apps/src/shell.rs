@@ -171,8 +171,12 @@ impl Run {
             (_, true) => format!("{sign} "),
             (_, false) => format!("\\w {sign} "),
         };
-        let lacks = |tool: &&&str| {
-            **tool != name && !brings(files, tool) && which(files, tool, place).is_none()
+        let wget_prefers_ipv6 = place.has_ipv6 && wget_prefers_ipv6(files);
+        let lacks = |tool: &&&str| match **tool {
+            own if own == name => false,
+            // It is looked for among the files each time, because `apk add` may replace it.
+            "wget" if wget_prefers_ipv6 => true,
+            other => !brings(files, other) && which(files, other, place).is_none(),
         };
         let shell = sh::Shell::new(sh::Options {
             kind: if name == "bash" { sh::Kind::Bash } else { sh::Kind::Ash },
@@ -185,7 +189,7 @@ impl Run {
             stdin_tty: place.tty,
             stdout_tty: place.tty,
             without: OPTIONAL.iter().chain(&EXTRAS).filter(lacks).map(|&it| it.into()).collect(),
-            wget_prefers_ipv6: place.has_ipv6 && wget_prefers_ipv6(files),
+            wget_prefers_ipv6,
             pid: if place.pid_one { 1 } else { 30 },
             seed: place.seed,
             user: place.user.clone(),
