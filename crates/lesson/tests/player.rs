@@ -128,6 +128,23 @@ fn a_rule_in_the_words_of_20_10_holds_under_29() {
 }
 
 #[test]
+fn rules_about_missing_images_hold_under_29_7() {
+    let task = "task[error ~ \"*No such image*\"] exists";
+    let manifest = "error ~ \"*manifest for nginx:no not found*\"";
+    for (when, line, holds) in [
+        (task, "docker service create -d nginx:no; sleep 20; false", true),
+        (task, "docker service create -d nosuch/x; sleep 20; false", true),
+        (task, "docker service create -d nginx false; sleep 20; false", false),
+        (manifest, "docker pull nginx:no", true),
+        (manifest, "docker pull nosuch", false),
+    ] {
+        let rule = format!("```feedback\nstep web\nwhen {when} -> Minha regra.\n```\n");
+        let mut lab = begin("pt-BR\ndocker: 29.7", &(step("web", "") + "\n" + &rule));
+        assert_eq!(act(&mut lab, "node1", line).1.ends_with("Minha regra."), holds, "{line}");
+    }
+}
+
+#[test]
 fn a_check_in_the_words_of_20_10_sees_what_was_passed_on() {
     let passes = |claim: &str, lines: &[&str]| {
         let solution = "```solution\nroot@node1 $ ls\n```";

@@ -48,7 +48,8 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         let columns = if cx.env.stdout_tty { cx.env.columns } else { 0 };
         cx.out(super::tree::text(&images, joined, columns));
     } else {
-        let digests = parsed.bool("digests");
+        let names_them = release >= Release::V29_7 && parsed.str("format").contains("{{.Digest}}");
+        let digests = parsed.bool("digests") || names_them;
         let listing = listing(release, &images, cx.now(), parsed.bool("no-trunc"), digests);
         objects::show(cx, parsed, &listing)?;
     }

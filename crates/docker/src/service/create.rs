@@ -26,6 +26,11 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
     if let Some(name) = parsed.str("credential-spec").strip_prefix("config://") {
         options::files(cx, &[name.to_owned()], FileKind::Config)?;
     }
+    // The lab's services keep no swap, so the daemon's refusal is made here.
+    let is_set = |flag| parsed.bytes(flag).is_some_and(|bytes| bytes != 0);
+    if is_set("memory-swap") && !is_set("limit-memory") {
+        return fail(Message::refusal("memory swap provided, but no memory-limit was set"));
+    }
     crate::logins::attach(cx, parsed, &mut spec);
     let request = Request::ServiceCreate {
         spec: Box::new(spec),

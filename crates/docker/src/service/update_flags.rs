@@ -89,11 +89,11 @@ pub(crate) static FLAGS: &[Flag] = &[
         "Number of job tasks to run concurrently (default equal to --replicas)",
     )
     .unseen(),
-    hidden("memory-swap", Kind::Bytes, "").since(V29).until(V29),
+    hidden("memory-swap", Kind::Bytes, "").noted(effect::ANY).since(V29).until(V29),
     flag("memory-swap", Kind::Bytes, "Swap Bytes (-1 for unlimited)")
-        .noted(effect::LIMIT)
+        .noted(effect::ANY)
         .since(V29_7),
-    hidden("memory-swappiness", Kind::Int, "").since(V29).until(V29),
+    hidden("memory-swappiness", Kind::Int, "").noted(effect::ANY).since(V29).until(V29),
     flag(
         "memory-swappiness",
         Kind::Int,

@@ -7,6 +7,11 @@ pub(super) fn cannot_kill(release: Release, name: &str, error: ApiError) -> ApiE
     error.within(&format!("{} kill container: {name}", release.pick("Cannot", "cannot")))
 }
 
+pub(super) fn already_paused(release: Release, id: api::ContainerId) -> String {
+    let noun = if release >= Release::V29_7 { "container" } else { "Container" };
+    format!("{noun} {id} is already paused")
+}
+
 /// Why a starting container does not get its networks or its ports.
 pub(super) fn no_networking(release: Release, error: ApiError) -> ApiError {
     release.pick(error.clone(), error.within("failed to set up container networking"))

@@ -351,7 +351,10 @@ impl Engine {
                 self.container_event(now, id, "unpause", &[]);
             }
             (ContainerStatusWord::Paused, true) => {
-                return Err(conflict(format!("Container {id} is already paused")));
+                return Err(conflict(crate::engine::wording::already_paused(
+                    container.release,
+                    id,
+                )));
             }
             (_, true) => return Err(container.not_running()),
             (_, false) => return Err(conflict(format!("Container {id} is not paused"))),

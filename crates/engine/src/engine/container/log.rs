@@ -1,14 +1,17 @@
 //! Log drivers: which options they take, and how much `json-file` keeps.
 
 use api::dispatch::LogLine;
-use api::{ErrorKind, HostConfig};
+use api::{ErrorKind, HostConfig, Release};
 
 /// Log drivers of the engine, beside `none` (moby `daemon/logdrivers_linux.go`).
-pub fn log_drivers(release: api::Release) -> impl Iterator<Item = &'static str> {
-    let names = release.pick(
-        "awslogs fluentd gcplogs gelf journald json-file local logentries splunk syslog",
-        "awslogs fluentd gelf journald json-file local splunk syslog",
-    );
+pub fn log_drivers(release: Release) -> impl Iterator<Item = &'static str> {
+    let names = match release {
+        Release::V20_10 => {
+            "awslogs fluentd gcplogs gelf journald json-file local logentries splunk syslog"
+        }
+        Release::V29 => "awslogs fluentd gelf journald json-file local splunk syslog",
+        Release::V29_7 => "awslogs fluentd gcplogs gelf journald json-file local splunk syslog",
+    };
     names.split(' ')
 }
 
@@ -27,7 +30,7 @@ const LOG_OPTIONS: [&str; 10] = [
 ];
 
 /// What is refused before the container exists.
-pub(in crate::engine) fn check(release: api::Release, host: &HostConfig) -> Result<(), String> {
+pub(in crate::engine) fn check(release: Release, host: &HostConfig) -> Result<(), String> {
     let driver = host.log_driver.as_str();
     if !matches!(driver, "" | "none") && !log_drivers(release).any(|known| known == driver) {
         return Err(format!(

@@ -178,6 +178,10 @@ impl Engine {
             if let Some(patterns) = filters.get("reference") {
                 row.repo_tags.retain(|tag| patterns.iter().any(|p| matches_reference(p, tag)));
                 row.repo_digests.retain(|(name, digest)| {
+                    if row.content.is_some() {
+                        // containerd derives the digests from the names that are left.
+                        return row.repo_tags.iter().any(|tag| matches_reference(name, tag));
+                    }
                     let pinned = format!("{name}@sha256:{digest}");
                     patterns
                         .iter()
