@@ -212,9 +212,13 @@ fn no_answer(stack: &Stack, baseline: &Baseline, service: &Service) -> Option<Fi
             && line.contains(name.as_str())
             && !line.contains("ACME")
     };
-    // Traefik does not name a service that it skips.
-    let is_skip =
-        |line: &&String| *probe == ProbeResult::NotRouted && line.contains("Skip container");
+    // Traefik does not name a service that it skips, so the line fits only a lone 404.
+    let unrouted = baseline
+        .services
+        .iter()
+        .filter(|it| matches!(it.endpoint, Some((_, ProbeResult::NotRouted))));
+    let is_lone = *probe == ProbeResult::NotRouted && unrouted.count() == 1;
+    let is_skip = |line: &&String| is_lone && line.contains("Skip container");
     let message = match proxy_log.iter().rfind(is_about).or_else(|| proxy_log.iter().rfind(is_skip))
     {
         Some(said) => format!("{message} {}", say!("rehearse.proxy-said", said)),

@@ -12,9 +12,9 @@
 //! containers by their events; this one asks for them again when a request comes.
 //!
 //! **Left out:** TCP and UDP routers, certificates from files, sticky sessions, health checks of
-//! servers, weighted services, other providers than `docker`, `swarm` and `file`, and the differences
-//! between minor versions that `version` does not name.
-//! Of version 1 there are only rules, ports and passwords over HTTP.
+//! servers, weighted services, other providers than `docker`, `swarm` and `file`, and those
+//! differences between minor versions that `version` does not name. Of version 1 there are only
+//! rules, ports and passwords over HTTP.
 
 mod acme;
 mod dashboard;
@@ -234,10 +234,13 @@ impl Traefik {
 
     fn provider_failed(&mut self, cx: &mut Cx<'_>, at: usize, why: &str) {
         self.providers[at].give_up();
+        let retry = format!("retrying in {}s", self.providers[at].period_us() / 1_000_000);
         let line = match self.major {
-            Major::Three => Line::new(Level::Error, "Provider error, retrying").because(why),
+            Major::Three => {
+                Line::new(Level::Error, format!("Provider error, {retry}")).because(why)
+            }
             Major::One | Major::Two => {
-                Line::error(format!("Provider connection error {why}, retrying"))
+                Line::error(format!("Provider connection error {why}, {retry}"))
             }
         };
         self.log.write(cx, &line.with("providerName", &self.providers[at].name));

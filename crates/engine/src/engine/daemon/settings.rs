@@ -1,7 +1,7 @@
 //! `/etc/docker/daemon.json`, as the daemon reads it at its start (moby `daemon/config`).
 //!
-//! **Left out:** the effect of all keys but those of [`OBEYED`] and the options of `json-file`. A note
-//! names the others. Mirrors are shown and never asked.
+//! **Left out:** the effect of all keys but those of [`OBEYED`] and the options of `json-file`.
+//! A note names the others. Mirrors are shown and never asked.
 
 use super::directives::Directives;
 use super::unit::Unit;

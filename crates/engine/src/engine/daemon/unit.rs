@@ -2,7 +2,7 @@
 //!
 //! systemd reads them when the machine starts and on `systemctl daemon-reload`.
 //!
-//! **Left out:** all but `DOCKER_MIN_API_VERSION` and the daemon's flag `-H`. A note names the rest.
+//! **Left out:** all but `DOCKER_MIN_API_VERSION` and dockerd's flag `-H`. A note names the rest.
 
 use crate::engine::Engine;
 use os::FileTree;

@@ -104,7 +104,9 @@ pub(super) fn values(file: &Directives, release: Release) -> Result<(), String> 
         release.pick(invalid(release, &why), unusable(&why))
     } else if let Some(name) = file.text("storage-driver").filter(is_removed) {
         if release >= V29_7 {
-            return Err(unusable(&format!("configured driver {name:?} not available: unavailable")));
+            return Err(unusable(&format!(
+                "configured driver {name:?} not available: unavailable"
+            )));
         }
         unusable(&format!(
             "error initializing graphdriver: [graphdriver] ERROR: the {name} storage-driver has \
