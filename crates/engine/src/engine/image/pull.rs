@@ -118,10 +118,11 @@ impl Engine {
         let talk = self.registry_tickets.get(&ticket)?;
         let is_cached = if let FetchReply::Found { image, .. } = reply {
             // BuildKit keeps its bases in no list of images.
-            crate::engine::build::owner(talk.call).is_some()
-                && image.layers.iter().all(|layer| self.has_layer(layer.chain))
+            let is_base = crate::engine::build::owner(talk.call).is_some()
+                && image.layers.iter().all(|layer| self.has_layer(layer.chain));
+            is_base || self.images.contains_key(&as_stored(talk.release, Rc::clone(image)).id)
         } else if matches!(reply, FetchReply::Pushed) {
-            false
+            self.has_image(&talk.reference.familiar())
         } else {
             return None;
         };
@@ -129,9 +130,7 @@ impl Engine {
             |other: &Talk| other.purpose == Purpose::Pull && other.reference == talk.reference;
         // To pin a service's image, a manager reads the manifest each time.
         let is_here = talk.purpose == Purpose::Pull
-            && (is_cached
-                || self.has_image(&talk.reference.familiar())
-                || self.pulls.values().any(|pull| same(&pull.talk)));
+            && (is_cached || self.pulls.values().any(|pull| same(&pull.talk)));
         let is_shared = self.registry_tickets.iter().any(|(own, it)| *own < ticket && same(it));
         let counts = talk.reference.host == "docker.io" && !is_here;
         counts.then(|| Download { user: talk.user(), is_shared })
