@@ -81,6 +81,16 @@ fn the_label_of_a_cure_fits_those_that_the_service_has() {
 }
 
 #[test]
+fn a_folder_that_the_rehearsal_makes_up_stops_nobody() {
+    let with = |mode: &str| {
+        let app = format!("{{image: n8nio/n8n, volumes: ['/srv/n8n:/home/node/.n8n:{mode}']}}");
+        found(&on((1, 1), &format!("services: {{app: {app}}}"))).join(" ")
+    };
+    assert!(!with("rw").contains("never-starts"));
+    assert!(with("ro").contains("never-starts"));
+}
+
+#[test]
 fn an_image_that_is_gone_gets_no_stand_in() {
     for (image, cure) in [
         ("bitnami/redis:7.2", "bitnamilegacy/redis"),

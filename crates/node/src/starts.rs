@@ -25,7 +25,7 @@ impl Starts {
         self.failed.iter().find(|(at, _)| *at == start).map(|(_, why)| why.as_str())
     }
 
-    /// The same for the last start.
+    /// Like [`Self::failure`], for the last start.
     #[must_use]
     pub fn last_failure(&self) -> Option<&str> {
         self.failure(self.last)

@@ -107,13 +107,9 @@ fn put_files(stack: &Stack, stage: &mut Stage) -> Result<(), String> {
         let missing = mounted.iter().filter(|path| files.is_some_and(|it| !it.exists(path)));
         let (files, folders): (Vec<&str>, Vec<&str>) = missing.partition(|path| is_file_like(path));
         if !folders.is_empty() {
-            stage.run_on(
-                machine,
-                &format!(
-                    "mkdir -p {}",
-                    folders.into_iter().map(quoted).collect::<Vec<_>>().join(" ")
-                ),
-            )?;
+            // Nobody knows who owns the real folders, so these must stop no image's user.
+            let all = folders.into_iter().map(quoted).collect::<Vec<_>>().join(" ");
+            stage.run_on(machine, &format!("mkdir -p {all} && chmod 777 {all}"))?;
         }
         files.into_iter().for_each(|path| stage.put(machine, path, ""));
     }

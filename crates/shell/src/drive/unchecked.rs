@@ -11,6 +11,7 @@ const MOST: usize = 8;
 
 impl Desk {
     /// Looks at a service or a container on its way to the daemon.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "no other request names an image to run")]
     pub(super) fn note_unchecked(&mut self, at: At, request: &Request) {
         let found = match request {
             Request::ContainerCreate { config, .. } => {

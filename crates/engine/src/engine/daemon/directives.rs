@@ -101,7 +101,9 @@ impl Directives {
         let all = match json(bytes, release).map_err(invalid)? {
             Value::Object(all) => all,
             Value::Null => Map::new(),
-            other => return Err(invalid(mismatch(&other, "Go value", "map[string]interface {}"))),
+            other @ (Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Array(_)) => {
+                return Err(invalid(mismatch(&other, "Go value", "map[string]interface {}")));
+            }
         };
         let type_of = |key: &str| {
             KEYS.iter().find(|(_, of, keys)| of.has(release) && keys.contains(&key)).map(|it| it.0)
