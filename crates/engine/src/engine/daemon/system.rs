@@ -116,8 +116,7 @@ impl Engine {
         match self.release() {
             Release::V20_10 | Release::V29 => older,
             Release::V29_7 => VersionInfo {
-                api_version: "1.55".to_owned(),
-                min_api_version: "1.40".to_owned(),
+                api_version: self.release().served_apis().end().to_string(),
                 go_version: "go1.26.5".to_owned(),
                 git_commit: "6a43e3d".to_owned(),
                 build_time: "Wed Aug  5 18:24:27 2026".to_owned(),
