@@ -81,7 +81,8 @@ fn complete<'a>(typed: &'a str, listed: &[&'a str]) -> Option<&'a str> {
     (major_fits && lesser_fit && !too_old && patch <= ANY_PATCH).then_some(typed)
 }
 
-/// The same on a later day, which has `newer` versions, and on which a short tag means the newest.
+/// Like [`complete`], on a later day, which has `newer` versions, and on which a short tag
+/// means the newest.
 fn complete_later<'a>(typed: &'a str, newer: &[&'a str], listed: &[&'a str]) -> Option<&'a str> {
     let mut sorted: Vec<&str> = Vec::new();
     for version in listed {
@@ -114,6 +115,7 @@ impl<'a> Edition<'a> {
             let moved = days().flat_map(|day| day.words).find(|(it, _)| *it == word);
             let meant = moved.map(|(_, version)| *version).or(meant);
             let is_known = known().any(|it| it == word || it == stem(word))
+                || days().any(|day| day.variants.contains(&word))
                 || word == "latest"
                 || stem(word).is_empty() && !word.is_empty()
                 || on_debian && codename_version(word).is_some();

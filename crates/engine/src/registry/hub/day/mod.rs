@@ -82,6 +82,8 @@ pub(super) struct Versions {
     pub(super) newest: &'static [&'static str],
     /// Words such as `stable` and `lts`, each with its version.
     pub(super) words: &'static [(&'static str, &'static str)],
+    /// New words of variants, such as `alpine`.
+    pub(super) variants: &'static [&'static str],
 }
 
 /// A row of a day. Its source is for the reader, and is not kept in the program.
@@ -90,7 +92,7 @@ const fn versions(
     newest: &'static [&'static str],
     _source: &str,
 ) -> Versions {
-    Versions { names, newest, words: &[] }
+    Versions { names, newest, words: &[], variants: &[] }
 }
 
 impl Versions {

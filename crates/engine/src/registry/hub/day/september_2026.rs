@@ -131,7 +131,14 @@ const VERSIONS: &[Versions] = &[
     )
     .and(&[("next", "2.39.5")]),
     versions(&["traefik/whoami"], &["1.11.0"], "gogolivan/docker-swarm-stacks"),
-    versions(&["amir20/dozzle", "ghcr.io/amir20/dozzle"], &["10.7.3"], "xfallme/homelab-swarm"),
+    Versions {
+        variants: &["alpine"],
+        ..versions(
+            &["amir20/dozzle", "ghcr.io/amir20/dozzle"],
+            &["10.7.3"],
+            "xfallme/homelab-swarm",
+        )
+    },
     // The weekly version is that of the row.
     versions(&["jenkins/jenkins"], &["2.580", "2.568.1"], APP_STORE).and(&[("lts", "2.568.1")]),
     versions(&["prom/prometheus", "quay.io/prometheus/prometheus"], &["3.13.1"], APP_STORE),
