@@ -84,10 +84,10 @@ fn the_label_of_a_cure_fits_those_that_the_service_has() {
 fn a_folder_that_the_rehearsal_makes_up_stops_nobody() {
     let with = |mode: &str| {
         let app = format!("{{image: n8nio/n8n, volumes: ['/srv/n8n:/home/node/.n8n:{mode}']}}");
-        found(&on((1, 1), &format!("services: {{app: {app}}}"))).join(" ")
+        untested(&on((1, 1), &format!("services: {{app: {app}}}")))
     };
-    assert!(!with("rw").contains("never-starts"));
-    assert!(with("ro").contains("never-starts"));
+    assert!(!with("rw").contains("EACCES"));
+    assert!(with("ro").contains("EROFS"));
 }
 
 #[test]

@@ -95,7 +95,7 @@ fn exec_sees_the_containers_files_and_name() {
     bench.answer(call).unwrap();
     let read = Request::ContainerReadFile { container: "web".into(), path: page.into() };
     assert_eq!(bench.ask(read), Ok(Response::Files(vec![(page.into(), b"new\n".to_vec())])));
-    let call = exec(&mut bench, "web", &["wget", "-qO-", "http://localhost/"], false);
+    let call = exec(&mut bench, "web", &["curl", "-s", "http://localhost/"], false);
     bench.answer(call).unwrap();
     assert_eq!(bench.outputs(call), "new\n");
     let call = exec(&mut bench, "web", &["nosuchcmd"], false);
