@@ -45,7 +45,7 @@ fn after_the_first_visit_no_server_is_needed_and_a_newer_page_is_offered() -> Re
     run(&journey, "echo sem rede", "sem rede")?;
     // The first visit ran neither awk nor the builder, which come in the last two parts.
     run(&journey, "echo 6 7 | awk '{ print \"produto\", $1 * $2 }'", "produto 42")?;
-    run(&journey, "printf 'FROM nginx' | docker build -", "writing image")?;
+    run(&journey, "printf 'FROM nginx' | docker build -", "exporting to image")?;
     journey.click("[data-lesson-menu]")?;
     journey.click("[data-open-lesson=\"overlay-e-dns.md\"]")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Redes overlay e DNS")?;
