@@ -4,7 +4,8 @@
 //! folders. The `gate` keeps a server from starting where the real one would not.
 //! [`Origin::unchecked`] names what a container is given and no fact speaks of.
 //!
-//! A modelled program names its own row, so that the row is loaded with it.
+//! A modelled program names its own row, so that the row is loaded with it. No function that
+//! reads the rows is inlined, or a first command would have to load them all.
 //!
 //! **Left out:** a user's further groups, the rights of the files inside a folder and of the
 //! folders above it, and locks between machines.
@@ -33,13 +34,13 @@ pub struct Profile {
 struct Stated {
     fact: Fact,
     when: Condition,
-    #[cfg_attr(not(test), expect(dead_code, reason = "it is for whoever doubts the fact"))]
+    #[cfg_attr(not(test), expect(dead_code, reason = "only people read a source"))]
     source: Source,
 }
 
 /// How a fact is known.
 #[derive(Clone, Copy)]
-#[cfg_attr(not(test), expect(dead_code, reason = "it is for whoever doubts the fact"))]
+#[cfg_attr(not(test), expect(dead_code, reason = "only people read a source"))]
 enum Source {
     /// A repository on GitHub, and the file that was read in it.
     File(&'static str, &'static str),
