@@ -47,7 +47,8 @@ fn is_special(c: char) -> bool {
     c.is_control() || matches!(c, '\u{feff}' | '\u{2028}' | '\u{2029}' | '\u{fffe}'..)
 }
 
-fn escaped(text: &str) -> String {
+/// The text in double quotes.
+pub(super) fn escaped(text: &str) -> String {
     let one = |c: char| match c {
         '"' | '\\' => format!("\\{c}"),
         '\0' => "\\0".to_owned(),

@@ -11,6 +11,7 @@
     reason = "a place in a file takes one or two kinds of values; all others are treated alike"
 )]
 
+pub mod edit;
 pub mod go;
 mod go_scalar;
 mod keys;

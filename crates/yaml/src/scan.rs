@@ -13,7 +13,9 @@ use std::collections::VecDeque;
 /// A place in the text: characters from its start, lines and columns from 0.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Mark {
-    at: usize,
+    pub(super) at: usize,
+    /// Where the scalar, anchor, alias or tag ends that begins here; 0 for other places.
+    pub(super) end: usize,
     pub(super) line: usize,
     pub(super) column: usize,
 }
@@ -456,6 +458,7 @@ impl Scanner {
         if name.is_empty() || !ends(self.see(0)) {
             return self.error("did not find expected alphabetic or numeric character");
         }
+        let mark = Mark { end: self.mark.at, ..mark };
         self.push(mark, if anchor { Token::Anchor(name) } else { Token::Alias(name) });
         Ok(())
     }
@@ -497,7 +500,7 @@ impl Scanner {
         if !is_gap(self.see(0)) {
             return self.error("did not find expected whitespace or line break");
         }
-        self.push(mark, Token::Tag(handle, suffix));
+        self.push(Mark { end: self.mark.at, ..mark }, Token::Tag(handle, suffix));
         Ok(())
     }
 }

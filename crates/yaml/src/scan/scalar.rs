@@ -1,6 +1,6 @@
 //! Scalars: plain, quoted and block ones, over one line or several.
 
-use super::{Scan, Scanner, Token, is_blank, is_break, is_gap};
+use super::{Mark, Scan, Scanner, Token, is_blank, is_break, is_gap};
 
 /// Spaces and line ends inside a scalar that is written over several lines.
 #[derive(Default)]
@@ -32,7 +32,7 @@ impl Scanner {
     pub(super) fn fetch_plain(&mut self) -> Scan {
         self.save_key()?;
         self.key_allowed = false;
-        let (mark, flow, indent) = (self.mark, self.in_flow(), self.indent + 1);
+        let (mut mark, flow, indent) = (self.mark, self.in_flow(), self.indent + 1);
         let (mut value, mut fold) = (String::new(), Fold::default());
         let shallow = |column: usize| isize::try_from(column).is_ok_and(|column| column < indent);
         loop {
@@ -49,6 +49,7 @@ impl Scanner {
                 }
                 fold.join(&mut value);
                 self.read(&mut value);
+                mark.end = self.mark.at;
             }
             if !is_blank(self.see(0)) && !is_break(self.see(0)) {
                 break;
@@ -129,7 +130,7 @@ impl Scanner {
             }
         }
         self.step(1);
-        self.push(mark, Token::Scalar(value, false));
+        self.push(Mark { end: self.mark.at, ..mark }, Token::Scalar(value, false));
         Ok(())
     }
 
@@ -177,7 +178,7 @@ impl Scanner {
     pub(super) fn fetch_block_scalar(&mut self, literal: bool) -> Scan {
         self.remove_key()?;
         self.key_allowed = true;
-        let mark = self.mark;
+        let mut mark = self.mark;
         self.step(1);
         let (mut chomping, mut increment) = (None, 0);
         for _ in 0..2 {
@@ -200,6 +201,7 @@ impl Scanner {
         if !is_break(self.see(0)) && self.see(0) != '\0' {
             return self.error("did not find expected comment or line break");
         }
+        mark.end = self.mark.at;
         self.read_break(&mut String::new());
         let mut indent = if increment > 0 { self.indent.max(0) + increment } else { 0 };
         let (mut value, mut last, mut more) = (String::new(), String::new(), String::new());
@@ -221,6 +223,7 @@ impl Scanner {
             while !is_break(self.see(0)) && self.see(0) != '\0' {
                 self.read(&mut value);
             }
+            mark.end = self.mark.at;
             self.read_break(&mut last);
             self.block_breaks(&mut indent, &mut more)?;
         }
@@ -228,6 +231,7 @@ impl Scanner {
             value.push_str(&last);
         }
         if chomping == Some('+') {
+            mark.end = mark.end.max(self.mark.at - self.mark.column);
             value.push_str(&more);
         }
         self.push(mark, Token::Scalar(value, false));
