@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 
 /// Time for gossip to take a task out of everybody's rings before it is stopped
 /// (`defaultGossipConvergeDelay`).
-const CONVERGE_US: u64 = 2_000_000;
+pub(super) const CONVERGE_US: u64 = 2_000_000;
 /// How long a task waits for its node's address on a network.
 const ATTACH_US: u64 = 30_000_000;
 

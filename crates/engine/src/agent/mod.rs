@@ -332,17 +332,25 @@ impl Agent {
     }
 
     /// The daemon is asked to end: the node gives up its assignments first (SwarmKit `Node.Stop`,
-    /// `Agent.Leave`). Nobody waits for the removals that this begins, so only such containers go
-    /// before the daemon does as need not wait for gossip. To be called before
+    /// `Agent.Leave`). Nobody waits for the removals that this begins, so a container that waits
+    /// for gossip goes only if the daemon's stop lasts longer than that wait. To be called before
     /// [`Engine::daemon_stop`].
     pub fn close(&mut self, engine: &mut Engine, now: Timestamp, rng: &mut Streams) {
         *self.read = None;
+        // Stored works of earlier releases must replay as they were saved.
+        let is_recent = engine.release() >= api::Release::V29_7;
+        if is_recent {
+            // The next daemon's first poll must not take the containers that are left for strays.
+            self.informed = false;
+        }
         for (_, worker) in std::mem::take(&mut self.workers) {
-            if !controller::has_service_binding(&worker.task, &self.networks)
-                && let Ok(container) = engine.find(&worker.task.name())
-            {
+            let Ok(container) = engine.find(&worker.task.name()) else { continue };
+            if !controller::has_service_binding(&worker.task, &self.networks) {
                 let call = self.new_call(Purpose::Nothing);
                 engine.remove_when_ended(call, container, now, rng);
+            } else if is_recent {
+                let call = self.new_call(Purpose::Nothing);
+                engine.remove_later(call, container, controller::CONVERGE_US, now);
             }
         }
     }

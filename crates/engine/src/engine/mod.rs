@@ -185,6 +185,8 @@ pub(crate) enum Job {
     Later { call: u64, request: Box<Request> },
     /// dockerd answers from now on.
     DaemonUp,
+    /// The removal of a task's container has waited for gossip.
+    RemoveLater { call: u64, id: ContainerId },
 }
 
 /// A machine's engine.
@@ -506,6 +508,7 @@ impl Engine {
                 self.done(call, result);
             }
             Job::DaemonUp => self.daemon_up(now, rng),
+            Job::RemoveLater { call, id } => self.remove_when_ended(call, id, now, rng),
         }
     }
 }

@@ -406,6 +406,11 @@ impl Engine {
         Ok(None)
     }
 
+    /// Calls [`Self::remove_when_ended`] after a delay, unless the daemon has ended by then.
+    pub(crate) fn remove_later(&mut self, call: u64, id: ContainerId, us: u64, now: Timestamp) {
+        self.after(now, us, Job::RemoveLater { call, id });
+    }
+
     /// Removes a container once its program has ended; whoever asks sees to that.
     pub(crate) fn remove_when_ended(
         &mut self,
