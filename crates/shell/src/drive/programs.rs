@@ -238,7 +238,10 @@ impl Desk {
         let runs = if running {
             world::daemon_runs(&self.lab, on)
         } else {
+            // systemd waits for the daemon's end. Works of earlier releases did not wait.
+            let waits = !then_start && self.lab.config().release >= api::Release::V29_7;
             world::view_of(&self.lab, on).is_some_and(|m| m.daemon)
+                || waits && self.lab.at(on).is_some_and(|node| node.engine().is_stopping())
         };
         if runs != running && !tired {
             self.set_timer(100_000, Timer::Program(at));
