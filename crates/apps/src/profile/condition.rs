@@ -4,7 +4,8 @@ use crate::Place;
 use os::FileTree;
 
 /// A setting, with the value that holds without it. A name that begins with `-` is an option of the
-/// command line. Any other is a variable, and `NAME_FILE` may name a file with its value.
+/// command line, and with a `*` it matches in any case. Any other is a variable, and `NAME_FILE`
+/// may name a file with its value.
 #[derive(Clone, Copy)]
 pub(crate) struct Variable(pub(crate) &'static str, pub(crate) &'static str);
 
@@ -76,7 +77,10 @@ impl Situation<'_> {
 
     /// The value of `--name=value` or `--name value`. An option without one is `true`.
     fn option(&self, name: &str) -> Option<&str> {
-        let at = self.args.iter().rposition(|word| word.split('=').next() == Some(name))?;
+        let is_it = |own: &str| {
+            own == name || name.contains('*') && super::lists(&[name], &own.to_ascii_lowercase())
+        };
+        let at = self.args.iter().rposition(|word| word.split('=').next().is_some_and(is_it))?;
         let next = self.args.get(at + 1).map(String::as_str).filter(|it| !it.starts_with('-'));
         self.args[at].split_once('=').map(|(_, value)| value).or(next).or(Some("true"))
     }

@@ -1,8 +1,9 @@
 //! What the lab knows of an image and of its server: a row of facts, each with its source.
 //!
-//! Three mechanisms act on every row. [`Profile::furnish`] gives an image its tools, user and
+//! Four mechanisms act on every row. [`Profile::furnish`] gives an image its tools, user and
 //! folders. The `gate` keeps a server from starting where the real one would not.
-//! [`Origin::unchecked`] names what a container is given and no fact speaks of.
+//! [`Origin::unchecked`] names what a container is given and no fact speaks of. [`Nature`] tells
+//! a rehearsal what the server keeps and reads.
 //!
 //! A modelled program names its own row, so that the row is loaded with it. No function that
 //! reads the rows is inlined, or a first command would have to load them all.
@@ -14,10 +15,12 @@ pub(crate) mod access;
 pub(crate) mod condition;
 pub(crate) mod furnish;
 pub(crate) mod gate;
+mod nature;
 pub(crate) mod rows;
 mod unchecked;
 
 pub use furnish::{Variant, furnish_everyday};
+pub use nature::{Kept, Nature, Writers};
 pub use unchecked::{Origin, Usage};
 
 use api::ApiVersion;
@@ -76,6 +79,17 @@ enum Fact {
     WritesNoMore,
     /// The folder takes one server at a time, and this happens to a second one.
     OneWriter(Variable, Second),
+    /// The server keeps data in this folder or file that its owner cannot do without.
+    Keeps(Variable, Writers),
+    /// Like [`Fact::Keeps`], but people also run the server on purpose without a volume there.
+    MayKeep(Variable, Writers),
+    /// Mounts at these places hold nothing to lose: caches, logs, or files that are only read.
+    /// What the server keeps counts first, so `*` means every other place.
+    Disposable(&'static [&'static str]),
+    /// The server asks the machine's Docker socket about the swarm, which only a manager answers.
+    ReadsSwarm,
+    /// Variables with which the server starts whatever word they hold, such as a first password.
+    AnyWord(&'static [&'static str]),
     /// The file in a folder where the server records its version, for [`Condition::DataSince`].
     Stamp(Variable, &'static str),
     /// The server keeps a key in a file at its first start, and ends if it later gets another.

@@ -11,7 +11,7 @@ use os::FileTree;
 use serde::{Deserialize, Serialize};
 
 /// Variables that stop no server.
-const HARMLESS: &[&str] = &["TZ", "LANG", "LC_*", "PUID", "PGID", "UMASK"];
+pub(super) const HARMLESS: &[&str] = &["TZ", "LANG", "LC_*", "PUID", "PGID", "UMASK"];
 
 /// The lab reads a script of these and does not run it.
 const LANGUAGES: &[&str] = &["node", "python*", "php", "ruby", "java"];
@@ -47,6 +47,12 @@ pub struct Usage {
 }
 
 impl Usage {
+    /// The same usage without its health check.
+    #[must_use]
+    pub fn without_check(self) -> Self {
+        Self { check: String::new(), ..self }
+    }
+
     /// The usage of a service that is updated.
     #[must_use]
     pub fn after(old: &ServiceSpec, new: &ServiceSpec) -> Self {
@@ -140,6 +146,11 @@ impl Covered {
                 Fact::User(..)
                 | Fact::Folder(..)
                 | Fact::Holds(..)
+                | Fact::Keeps(..)
+                | Fact::MayKeep(..)
+                | Fact::Disposable(_)
+                | Fact::ReadsSwarm
+                | Fact::AnyWord(_)
                 | Fact::KeepsKey { .. }
                 | Fact::Refuses(_)
                 | Fact::Speaks { .. } => {}

@@ -2,6 +2,7 @@
 
 use crate::profile::Fact::*;
 use crate::profile::Source::{self, *};
+use crate::profile::Writers::One;
 use crate::profile::condition::Condition::{self, *};
 use crate::profile::condition::{Variable, fixed};
 use crate::profile::{Profile, Second};
@@ -14,6 +15,10 @@ const SERVER: (u32, u32) = (999, 999);
 
 const POSTGRES_IMAGE: Source = File("docker-library/postgres", "Dockerfile-debian.template");
 const PGDATA: Variable = Variable("PGDATA", "/var/lib/postgresql/data");
+
+/// A database has its first scripts, configuration, logs and sockets here.
+pub(super) const BESIDE_DATA: &[&str] =
+    &["/docker-entrypoint-initdb.d*", "/etc/*", "*.conf", "/var/log*", "/var/run/*", "/run/*"];
 
 pub(crate) static POSTGRES: Profile = Profile {
     images: &["postgres", "postgis/postgis", "pgvector/pgvector", "ankane/pgvector"],
@@ -45,6 +50,12 @@ pub(crate) static POSTGRES: Profile = Profile {
         Options(&["*max_connections", "*shared_buffers", "*work_mem", "*wal_level", "*timezone"])
             .by(Memory),
         Configuration(&["*.conf", "/etc/postgresql*", "*.key"]).by(Model),
+        // The lab's PostGIS 18, which has no `PG_MAJOR`, still names the folder of 17.
+        Keeps(PGDATA, One)
+            .by(POSTGRES_IMAGE)
+            .when(All(&[Not(&Word("-D")), Any(&[Before(&[18]), Set(&["PG_MAJOR"])])])),
+        Disposable(BESIDE_DATA).by(Memory),
+        AnyWord(&["POSTGRES_PASSWORD*", "POSTGRES_USER*", "POSTGRES_DB*"]).by(Memory),
     ],
 };
 
@@ -65,6 +76,10 @@ const UPGRADE_INFO: &str = "mysql_upgrade_info";
 
 /// MariaDB counts from 10, and MySQL went from 9 to 26.
 const OF_MARIADB: Condition = All(&[DataSince(&[10]), DataBefore(&[26])]);
+
+/// The server is no member of a Galera cluster or a replication group.
+pub(super) const LONE_SQL: Condition =
+    Not(&Any(&[Set(&["--wsrep*"]), Set(&["--*group?replication*"])]));
 
 pub(crate) static MYSQL: Profile = Profile {
     images: &["mysql"],
@@ -140,6 +155,10 @@ pub(crate) static MYSQL: Profile = Profile {
         Variables(&["MYSQL_INITDB_SKIP_TZINFO", "MYSQL_PORT", "MYSQL_DB"]).by(Memory),
         Options(SQL_OPTIONS).by(Memory),
         Configuration(OPTION_FILES).by(MYSQL_IMAGE),
+        Keeps(DATADIR, One).by(MYSQL_IMAGE).when(LONE_SQL),
+        Disposable(BESIDE_DATA).by(Memory),
+        AnyWord(&["MYSQL_ROOT_PASSWORD*", "MYSQL_PASSWORD*", "MYSQL_USER*", "MYSQL_DATABASE*"])
+            .by(Memory),
     ],
 };
 
@@ -204,11 +223,31 @@ pub(crate) static MARIADB: Profile = Profile {
             .by(Memory),
         Options(SQL_OPTIONS).by(Memory),
         Configuration(OPTION_FILES).by(MARIADB_IMAGE),
+        Keeps(DATADIR, One).by(Memory).when(LONE_SQL),
+        Disposable(BESIDE_DATA).by(Memory),
+        AnyWord(&["MYSQL_ROOT_PASSWORD*", "MYSQL_PASSWORD*", "MYSQL_USER*", "MYSQL_DATABASE*"])
+            .by(Memory),
+        AnyWord(&["MARIADB_ROOT_PASSWORD", "MARIADB_ROOT_PASSWORD_FILE", "MARIADB_USER*"])
+            .by(Memory),
+        AnyWord(&["MARIADB_PASSWORD", "MARIADB_PASSWORD_FILE", "MARIADB_DATABASE*"]).by(Memory),
     ],
 };
 
 const MONGO_IMAGE: Source = File("docker-library/mongo", "8.0/Dockerfile");
 const DBPATH: Variable = Variable("--dbpath", "/data/db");
+
+/// It is neither a member of a cluster nor a client.
+const LONE_MONGO: Condition = Not(&Any(&[
+    Set(&["--replSet"]),
+    Set(&["--configsvr"]),
+    Set(&["--configdb"]),
+    Set(&["--host"]),
+    Set(&["--uri"]),
+    Word("mongosh"),
+    Word("mongo"),
+]));
+/// A configuration file may name another folder.
+const MONGO_FILE: Condition = Any(&[Set(&["--config"]), Set(&["-f"])]);
 
 pub(crate) static MONGO: Profile = Profile {
     images: &["mongo"],
@@ -279,8 +318,29 @@ pub(crate) static MONGO: Profile = Profile {
         .by(Model),
         Options(&["--quiet", "--oplogSize", "--wiredTigerCacheSizeGB"]).by(Memory),
         Configuration(&["/etc/mongo*", "*.conf", "*key*", "*.pem"]).by(Memory),
+        Keeps(DBPATH, One).by(MONGO_IMAGE).when(All(&[LONE_MONGO, Not(&MONGO_FILE)])),
+        Disposable(BESIDE_DATA).by(Memory),
+        Disposable(&["/data/configdb"]).by(Memory).when(All(&[LONE_MONGO, Not(&MONGO_FILE)])),
+        AnyWord(&["MONGO_INITDB_ROOT_*", "MONGO_INITDB_DATABASE"]).by(Memory),
     ],
 };
+
+const DUMPS: Variable = Variable("--dir", "/data");
+const APPENDS: Condition = Is(Variable("--appendonly", ""), &["yes"]);
+/// An empty `--save` switches the snapshots off.
+const NEVER_SAVES: Condition = All(&[Word("--save"), Not(&Set(&["--save"])), Not(&APPENDS)]);
+const LONE_REDIS: Condition = All(&[
+    Is(Variable("--dir", "/data"), &["/*"]),
+    Not(&Any(&[
+        Set(&["--replicaof"]),
+        Set(&["--slaveof"]),
+        Set(&["--sentinel"]),
+        Is(Variable("--cluster-enabled", ""), &["yes"]),
+        Word("redis-sentinel"),
+        Word("valkey-sentinel"),
+        Word("redis-cli"),
+    ])),
+]);
 
 pub(crate) static REDIS: Profile = Profile {
     images: &["redis", "valkey/valkey"],
@@ -298,6 +358,11 @@ pub(crate) static REDIS: Profile = Profile {
         Options(&["--loglevel", "--protected-mode", "--daemonize", "--databases", "--version"])
             .by(Model),
         Configuration(&["*.conf", "*/redis", "*.acl", "*.so", "*.key"]).by(Memory),
+        Keeps(DUMPS, One).by(Memory).when(All(&[LONE_REDIS, APPENDS])),
+        MayKeep(DUMPS, One).by(Memory).when(All(&[LONE_REDIS, Not(&Any(&[APPENDS, NEVER_SAVES]))])),
+        Disposable(&["/data"]).by(Memory).when(All(&[LONE_REDIS, NEVER_SAVES])),
+        Disposable(&["/usr/local/etc/*", "/etc/*", "*.conf", "/var/log*"]).by(Memory),
+        AnyWord(&["REDISCLI_AUTH"]).by(Memory),
     ],
 };
 
@@ -328,6 +393,14 @@ pub(crate) static RABBITMQ: Profile = Profile {
         Variables(&["RABBITMQ_DEFAULT_VHOST", "RABBITMQ_ERLANG_COOKIE"]).by(Memory),
         Options(&["rabbitmq-server"]).by(Model),
         Configuration(&["/etc/rabbitmq*", "*.erlang.cookie"]).by(Memory),
+        // Long node names are the only sign of a cluster outside its configuration file.
+        MayKeep(Variable("RABBITMQ_MNESIA_BASE", "/var/lib/rabbitmq/mnesia"), One)
+            .by(Memory)
+            .when(Not(&Set(&["RABBITMQ_USE_LONGNAME"]))),
+        Disposable(BESIDE_DATA).by(Memory),
+        AnyWord(&["RABBITMQ_DEFAULT_USER", "RABBITMQ_DEFAULT_PASS", "RABBITMQ_DEFAULT_VHOST"])
+            .by(Memory),
+        AnyWord(&["RABBITMQ_ERLANG_COOKIE"]).by(Memory),
     ],
 };
 

@@ -3,6 +3,7 @@
 use crate::profile::Fact::*;
 use crate::profile::Profile;
 use crate::profile::Source::{self, *};
+use crate::profile::Writers::{Many, One};
 use crate::profile::condition::Condition::{self, *};
 use crate::profile::condition::{Variable, fixed};
 
@@ -26,6 +27,9 @@ pub(crate) static WORDPRESS: Profile = Profile {
         Variables(&["*_TABLE_PREFIX", "*_DEBUG", "*_KEY", "*_KEY_FILE", "*_SALT*"]).by(Memory),
         Options(&["apache2-foreground", "php-fpm"]).by(Model),
         Configuration(&["/etc/apache2*", "*/wp-config.php", "*/.htaccess"]).by(Memory),
+        Keeps(fixed("/var/www/html/wp-content"), Many).by(Memory).when(Not(&Word("wp"))),
+        Disposable(&["/usr/local/etc/*", "/etc/*", "/var/log*"]).by(Memory),
+        AnyWord(&["WORDPRESS_*_KEY", "WORDPRESS_*_SALT", "WORDPRESS_TABLE_PREFIX"]).by(Memory),
     ],
 };
 
@@ -35,6 +39,12 @@ const N8N_SETTINGS: Source =
 const N8N_FOLDER: &str = "/home/node/.n8n";
 const N8N_CONFIG: &str = "/home/node/.n8n/config";
 const N8N_AT_HOME: Condition = Is(Variable("N8N_USER_FOLDER", "/home/node"), &["/home/node"]);
+
+const N8N_ON_SQLITE: Condition =
+    All(&[Is(Variable("DB_TYPE", "sqlite"), &["sqlite"]), Not(&Set(&["DB_TYPE_FILE"]))]);
+/// Without this, the key to the stored credentials is only in its folder.
+const N8N_HAS_KEY: Condition =
+    Any(&[Set(&["N8N_ENCRYPTION_KEY"]), Set(&["N8N_ENCRYPTION_KEY_FILE"])]);
 
 pub(crate) static N8N: Profile = Profile {
     images: &["n8nio/n8n", "docker.n8n.io/n8nio/n8n"],
@@ -94,8 +104,28 @@ pub(crate) static N8N: Profile = Profile {
         Options(&["start", "worker", "webhook"]).by(Model),
         Options(&["--concurrency"]).by(Memory),
         Configuration(&["/usr/local/*", "/home/node/.cache*"]).by(Memory),
+        Keeps(fixed(N8N_FOLDER), One).by(Memory).when(All(&[
+            Since(&[1]),
+            N8N_AT_HOME,
+            N8N_ON_SQLITE,
+        ])),
+        Keeps(fixed(N8N_FOLDER), Many).by(Memory).when(All(&[
+            Since(&[1]),
+            N8N_AT_HOME,
+            Not(&Any(&[N8N_ON_SQLITE, N8N_HAS_KEY])),
+        ])),
+        MayKeep(fixed(N8N_FOLDER), Many).by(Memory).when(All(&[
+            N8N_AT_HOME,
+            N8N_HAS_KEY,
+            Not(&Any(&[N8N_ON_SQLITE, Is(Variable("EXECUTIONS_MODE", ""), &["queue"])])),
+        ])),
+        Disposable(&["/home/node/.cache*"]).by(Memory),
+        AnyWord(&["N8N_ENCRYPTION_KEY*"]).by(Memory),
     ],
 };
+
+const EVOLUTION_KEYS: Source =
+    File("EvolutionAPI/evolution-api", "src/utils/use-multi-file-auth-state-prisma.ts");
 
 pub(crate) static EVOLUTION: Profile = Profile {
     images: &["atendai/evolution-api", "evoapicloud/evolution-api"],
@@ -115,6 +145,10 @@ pub(crate) static EVOLUTION: Profile = Profile {
             .by(Memory)
             .when(Is(Variable("PROVIDER_ENABLED", ""), &["false"])),
         Configuration(&["/evolution", "*/.env", "/evolution/dist*", "*/prisma*"]).by(Memory),
+        // With Redis, the keys of the sessions are not in files.
+        MayKeep(fixed("/evolution/instances"), Many)
+            .by(EVOLUTION_KEYS)
+            .when(Not(&Is(Variable("CACHE_REDIS_ENABLED", ""), &["true"]))),
     ],
 };
 
@@ -155,6 +189,12 @@ pub(crate) static CHATWOOT: Profile = Profile {
         Options(&["-p"]).by(Model).when(Is(Variable("-p", ""), &["3000"])),
         Options(&["-b"]).by(Model).when(Is(Variable("-b", ""), &["0.0.0.0"])),
         Configuration(&["/app", "/app/.env", "/app/config*", "*.rb"]).by(Memory),
+        // A task that only prepares the database needs no volume.
+        MayKeep(fixed("/app/storage"), Many)
+            .by(File("chatwoot/chatwoot", "config/storage.yml"))
+            .when(Is(Variable("ACTIVE_STORAGE_SERVICE", "local"), &["local"])),
+        Disposable(&["/app/log*", "/app/tmp*"]).by(Memory),
+        AnyWord(&["SECRET_KEY_BASE"]).by(Memory),
     ],
 };
 
@@ -200,6 +240,8 @@ pub(crate) static TYPEBOT: Profile = Profile {
 const GHOST_IMAGE: Source = File("docker-library/ghost", "5/debian/Dockerfile");
 const GHOST_CONTENT: Variable = Variable("paths__contentPath", "/var/lib/ghost/content");
 
+const GHOST_ON_SQLITE: Condition = Is(Variable("database__client", ""), &["sqlite*"]);
+
 pub(crate) static GHOST: Profile = Profile {
     images: &["ghost"],
     facts: &[
@@ -222,6 +264,11 @@ pub(crate) static GHOST: Profile = Profile {
         Variables(&["mail__*", "privacy__*", "security__*", "database__*__filename"]).by(Memory),
         Options(&["node"]).by(Model),
         Configuration(&["/var/lib/ghost/config.*", "/var/lib/ghost/current*"]).by(GHOST_IMAGE),
+        Keeps(GHOST_CONTENT, One).by(Memory).when(GHOST_ON_SQLITE),
+        Keeps(GHOST_CONTENT, Many)
+            .by(Memory)
+            .when(Not(&Any(&[GHOST_ON_SQLITE, Set(&["storage__active"])]))),
+        Disposable(&["/var/lib/ghost/config.*"]).by(Memory),
     ],
 };
 
@@ -255,6 +302,12 @@ pub(crate) static NEXTCLOUD: Profile = Profile {
             .by(Memory),
         Options(&["apache2-foreground", "php-fpm", "/cron.sh"]).by(Model),
         Configuration(&["/etc/apache2*", "*config.php", "/docker-entrypoint-hooks.d*"]).by(Memory),
+        Keeps(Variable("NEXTCLOUD_DATA_DIR", "/var/www/html/data"), Many)
+            .by(Memory)
+            .when(Not(&Any(&[Set(&["OBJECTSTORE_S3_BUCKET"]), Set(&["OBJECTSTORE_SWIFT_URL"])]))),
+        MayKeep(fixed("/var/www/html/config"), Many).by(Memory),
+        Disposable(&["/usr/local/etc/*", "/etc/*", "/var/log*"]).by(Memory),
+        AnyWord(&["NEXTCLOUD_ADMIN_*"]).by(Memory),
     ],
 };
 
@@ -332,5 +385,12 @@ pub(crate) static KEYCLOAK: Profile = Profile {
         Options(&["--hostname-strict"]).by(Model),
         Options(&["--proxy-headers", "--health-enabled", "--import-realm"]).by(Memory),
         Configuration(&["/opt/keycloak", "*/conf*", "*/providers*", "*/data/import*"]).by(Memory),
+        MayKeep(fixed("/opt/keycloak/data/h2"), One).by(Memory).when(All(&[
+            Is(Variable("KC_DB", "dev-file"), &["dev-file"]),
+            Is(Variable("--db", "dev-file"), &["dev-file"]),
+            Not(&Any(&[Set(&["KC_DB_URL"]), Set(&["--optimized"])])),
+        ])),
+        Disposable(&["*/conf*", "*/themes*", "*/providers*", "*/data/import*"]).by(Memory),
+        AnyWord(&["KC_BOOTSTRAP_ADMIN_USERNAME", "KC_BOOTSTRAP_ADMIN_PASSWORD"]).by(Memory),
     ],
 };

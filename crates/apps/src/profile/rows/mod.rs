@@ -5,6 +5,7 @@ pub(crate) mod hosted;
 mod panels;
 mod stand_ins;
 mod systems;
+mod unplayed;
 pub(crate) mod web;
 
 use super::Profile;
@@ -14,6 +15,11 @@ pub(super) fn all() -> impl Iterator<Item = &'static Profile> {
     named.chain(panels::ALL).chain(stand_ins::ALL).chain(systems::ALL)
 }
 
+/// Like [`all`], with the rows that only a [`Nature`](super::Nature) reads.
+pub(super) fn with_unplayed() -> impl Iterator<Item = &'static Profile> {
+    all().chain(unplayed::ALL)
+}
+
 #[cfg(test)]
 mod tests {
     use crate::profile::Source;
@@ -21,7 +27,7 @@ mod tests {
     #[test]
     fn an_image_has_one_row_and_a_source_can_be_found() {
         let mut seen = std::collections::BTreeSet::new();
-        for row in super::all() {
+        for row in super::with_unplayed() {
             assert!(row.images.iter().all(|name| seen.insert(name)), "{:?}", row.images);
             for stated in row.facts {
                 let is_whole = match stated.source {

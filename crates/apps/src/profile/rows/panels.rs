@@ -3,6 +3,7 @@
 use super::stand_ins::{locks, writes};
 use crate::profile::Fact::*;
 use crate::profile::Source::{self, *};
+use crate::profile::Writers::One;
 use crate::profile::condition::Condition::{self, *};
 use crate::profile::condition::{Variable, fixed};
 use crate::profile::{Fact, Profile};
@@ -55,6 +56,13 @@ const PORTAINER: Profile = Profile {
             All(&[SOCKET, Word("unix:///var/run/docker.sock")]),
         ])),
         Configuration(&["/data/*"]).by(Memory),
+        Keeps(STORE, One).by(Memory),
+        Disposable(&["/certs*"]).by(Memory),
+        ReadsSwarm.by(Memory).when(Not(&Any(&[
+            Is(Variable("-H", ""), &["tcp:*"]),
+            Is(Variable("--host", ""), &["tcp:*"]),
+        ]))),
+        AnyWord(&["AGENT_SECRET"]).by(Memory),
     ],
 };
 
@@ -74,6 +82,8 @@ const AGENT: Profile = Profile {
             .when(Before(&[2, 19])),
         Variables(&["AGENT_SECRET", "CAP_HOST_MANAGEMENT"]).by(Memory),
         Configuration(&["/app*"]).by(Memory),
+        Disposable(&["*"]).by(Memory),
+        AnyWord(&["AGENT_SECRET"]).by(Memory),
     ],
 };
 
@@ -104,6 +114,7 @@ const WATCHTOWER: Profile = Profile {
         Variables(&["WATCHTOWER_POLL_INTERVAL", "WATCHTOWER_LABEL_ENABLE", "REPO_*"]).by(Memory),
         Options(&["--cleanup", "--label-enable", "--debug", "--include-stopped"]).by(Memory),
         Configuration(&[]).by(Memory),
+        Disposable(&["*"]).by(Memory),
     ],
 };
 
@@ -120,6 +131,8 @@ const CAPROVER: Profile = Profile {
             .by(CAPTAIN_1_14)
             .when(All(&[Since(&[1, 12]), Before(&[1, 14, 1])])),
         speaks(44, UNEXPECTED, true).by(CAPTAIN_1_14).when(Since(&[1, 14, 1])),
+        MayKeep(fixed("/captain"), One).by(Memory),
+        ReadsSwarm.by(Memory),
     ],
 };
 

@@ -2,6 +2,7 @@
 
 use crate::profile::Fact::*;
 use crate::profile::Source::{self, *};
+use crate::profile::Writers::{Many, One};
 use crate::profile::condition::Condition::{self, *};
 use crate::profile::condition::{Variable, fixed};
 use crate::profile::{Fact, Profile, Second};
@@ -45,6 +46,12 @@ const GRAFANA: Profile = Profile {
         Variables(&["GF_SECURITY_ADMIN_*", "GF_USERS_ALLOW_*", "GF_AUTH_ANONYMOUS_*"]).by(Memory),
         Variables(&["GF_PATHS_DATA", "GF_ANALYTICS_*", "GF_LOG_LEVEL"]).by(Memory),
         Configuration(&["/etc/grafana*", "/usr/share/grafana*", "*.ini", "*.db"]).by(Memory),
+        MayKeep(GRAFANA_DATA, One).by(Memory).when(All(&[
+            Is(Variable("GF_DATABASE_TYPE", "sqlite3"), &["sqlite3"]),
+            Not(&Any(&[Set(&["GF_DATABASE_URL"]), Set(&["GF_DATABASE_URL__FILE"])])),
+        ])),
+        Disposable(&["/etc/*", "/var/log*", "*/dashboards*", "*/plugins*"]).by(Memory),
+        AnyWord(&["GF_SECURITY_ADMIN_*"]).by(Memory),
     ],
 };
 
@@ -86,6 +93,8 @@ const PROMETHEUS: Profile = Profile {
             Set(&[SCRAPES.0]),
             Is(Variable("--storage.tsdb.retention.time", ""), &["*[0-9][hdwy]"]),
         ])),
+        MayKeep(TSDB, One).by(Memory).when(All(&[Is(TSDB, &["/*"]), Not(&Word("--agent"))])),
+        Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(Memory),
     ],
 };
 
@@ -106,6 +115,10 @@ const ALERTMANAGER: Profile = Profile {
         Options(&["--storage.path"])
             .by(Memory)
             .when(All(&[Set(&[ROUTES.0]), Word("--storage.path=/alertmanager")])),
+        MayKeep(Variable("--storage.path", "/alertmanager"), One)
+            .by(Memory)
+            .when(Not(&Set(&["--cluster.peer"]))),
+        Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(Memory),
     ],
 };
 
@@ -122,6 +135,7 @@ const EXPORTER: Profile = Profile {
         Options(&["--path.procfs"]).by(Memory).when(Word("--path.procfs=/host/proc")),
         Options(&["--path.sysfs"]).by(Memory).when(Word("--path.sysfs=/host/sys")),
         Configuration(&[]).by(Memory),
+        Disposable(&["*"]).by(Memory),
     ],
 };
 
@@ -146,6 +160,12 @@ const LOKI: Profile = Profile {
             .when(Not(&Any(&[Set(&[LOKI_FILE.0]), Set(&["--config.file"]), IsMounted(LOKI_FILE)]))),
         Answers(&["/ready", "/metrics"]).by(Memory),
         Options(&[LOKI_FILE.0]).by(Model),
+        // Another configuration file may name an object store.
+        MayKeep(fixed("/loki"), One).by(Memory).when(All(&[
+            Is(LOKI_FILE, &[LOKI_FILE.1]),
+            Not(&Any(&[Set(&["--config.file"]), Set(&["-target"])])),
+        ])),
+        Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(Memory),
     ],
 };
 
@@ -172,6 +192,9 @@ const ELASTIC: Profile = Profile {
         Variables(&["discovery.type", SECURITY, "cluster.name", "node.name", "ELASTIC_PASSWORD"])
             .by(Memory)
             .when(IS_SINGLE),
+        Keeps(INDICES, One).by(Memory).when(IS_SINGLE),
+        Disposable(&["/usr/share/elasticsearch/config*", "*/logs"]).by(Memory),
+        AnyWord(&["ELASTIC_PASSWORD*"]).by(Memory),
     ],
 };
 
@@ -204,6 +227,11 @@ const PGADMIN: Profile = Profile {
         Variables(&[EMAIL.0])
             .by(Memory)
             .when(All(&[Is(EMAIL, &["*@*.*"]), Not(&Is(EMAIL, &["*.local*", "*.test"]))])),
+        MayKeep(PGADMIN_DATA, One)
+            .by(Memory)
+            .when(Not(&Set(&["PGADMIN_CONFIG_CONFIG_DATABASE_URI"]))),
+        Disposable(&["/pgadmin4/*", "/certs*"]).by(Memory),
+        AnyWord(&["PGADMIN_DEFAULT_PASSWORD*"]).by(Memory),
     ],
 };
 
@@ -222,6 +250,8 @@ const JENKINS: Profile = Profile {
         OneWriter(JENKINS_HOME, Second::Damages).by(Memory),
         Answers(&["/login"]).by(Memory),
         Configuration(&["/var/jenkins_home/*", "/usr/share/jenkins*"]).by(Memory),
+        Keeps(JENKINS_HOME, One).by(Memory).when(Not(&Set(&["CASC_JENKINS_CONFIG"]))),
+        MayKeep(JENKINS_HOME, One).by(Memory).when(Set(&["CASC_JENKINS_CONFIG"])),
     ],
 };
 
@@ -241,6 +271,8 @@ const CADDY: Profile = Profile {
             .when(All(&[Set(&["--config"]), IsFolder(CADDYFILE)])),
         Options(&["caddy", "--config"]).by(Model),
         Configuration(&["/etc/caddy*", "*Caddyfile*", "*.json"]).by(Memory),
+        MayKeep(fixed("/data"), Many).by(Memory),
+        Disposable(&["/config*", "/etc/*", "/var/log*"]).by(Memory),
     ],
 };
 
@@ -253,6 +285,9 @@ const KUMA: Profile = Profile {
         Ipv6(true).by(Memory),
         Answers(&["/"]).by(Memory),
         Configuration(&["/app*"]).by(Memory),
+        Keeps(Variable("DATA_DIR", "/app/data"), One)
+            .by(Memory)
+            .when(Is(Variable("UPTIME_KUMA_DB_TYPE", "sqlite"), &["sqlite"])),
     ],
 };
 
@@ -282,6 +317,9 @@ const MINIO: Profile = Profile {
         Variables(ROOT_KEYS).by(Model).when(Set(ROOT_KEYS)),
         Options(&["server"]).by(Memory).when(Word("/data")),
         Options(&["--console-address"]).by(Memory).when(Word(":9001")),
+        // A distributed server names addresses instead of this folder.
+        Keeps(fixed("/data"), One).by(Memory).when(Word("/data")),
+        AnyWord(&["MINIO_ROOT_USER"]).by(Memory),
     ],
 };
 
@@ -304,6 +342,7 @@ const SQL_SERVER: Profile = Profile {
         locks(MSSQL, "sqlservr: Another instance of the application is already running.")
             .by(Memory),
         Variables(&["ACCEPT_EULA", "MSSQL_AGENT_ENABLED"]).by(Memory),
+        Keeps(Variable("MSSQL_DATA_DIR", "/var/opt/mssql/data"), One).by(Memory),
     ],
 };
 
@@ -317,6 +356,7 @@ const NODE_RED: Profile = Profile {
         writes(fixed("/data"), "Error: {ERRNO}: {why}, copyfile '{folder}/settings.js'").by(Memory),
         Ipv6(false).by(Memory).when(Not(&Exists(fixed("/data/settings.js")))),
         Answers(&["/"]).by(NODE_RED_IMAGE),
+        Keeps(fixed("/data"), One).by(Memory),
     ],
 };
 
@@ -327,6 +367,7 @@ const PHPMYADMIN: Profile = Profile {
         Answers(&["/"]).by(Memory),
         Variables(&["PMA_HOST", "PMA_PORT", "PMA_USER", "PMA_PASSWORD"]).by(Memory),
         Variables(&["PMA_ARBITRARY", "MYSQL_ROOT_PASSWORD", "UPLOAD_LIMIT"]).by(Memory),
+        Disposable(&["/sessions", "/etc/*"]).by(Memory),
     ],
 };
 
@@ -336,6 +377,11 @@ const QDRANT: Profile = Profile {
         Tools(&[]).by(File("qdrant/qdrant", "Dockerfile")),
         Answers(&["/", "/healthz", "/livez", "/readyz"]).by(Memory),
         Variables(&["QDRANT__SERVICE__API_KEY"]).by(Memory),
+        Keeps(fixed("/qdrant/storage"), One).by(Memory).when(Not(&Any(&[
+            Set(&["QDRANT__CLUSTER__ENABLED"]),
+            Set(&["QDRANT__STORAGE__STORAGE_PATH"]),
+        ]))),
+        AnyWord(&["QDRANT__SERVICE__API_KEY"]).by(Memory),
     ],
 };
 
@@ -353,5 +399,12 @@ const VAULTWARDEN: Profile = Profile {
             ]))),
         writes(VAULT, "[vaultwarden][ERROR] Error creating private key: {Why}").by(Memory),
         Answers(&["/", "/alive"]).by(Memory),
+        Keeps(VAULT, One)
+            .by(Memory)
+            .when(Not(&Any(&[Set(&["DATABASE_URL"]), Set(&["DATABASE_URL_FILE"])]))),
+        MayKeep(VAULT, Many)
+            .by(Memory)
+            .when(Any(&[Set(&["DATABASE_URL"]), Set(&["DATABASE_URL_FILE"])])),
+        AnyWord(&["ADMIN_TOKEN"]).by(Memory),
     ],
 };

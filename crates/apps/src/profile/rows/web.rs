@@ -3,14 +3,28 @@
 use crate::profile::Fact::*;
 use crate::profile::Profile;
 use crate::profile::Source::{self, *};
-use crate::profile::condition::Condition::*;
-use crate::profile::condition::fixed;
+use crate::profile::Writers::Many;
+use crate::profile::condition::Condition::{self, *};
+use crate::profile::condition::{Variable, fixed};
 
 pub(super) const ALL: &[&Profile] = &[&NGINX, &UNPRIVILEGED, &HTTPD, &HAPROXY, &TRAEFIK, &WHOAMI];
 
 /// The lab fills in nginx's templates, but only in the usual way, and runs no further script.
 const TEMPLATE_SETTINGS: &[&str] = &["NGINX_ENVSUBST_*"];
 const START_SCRIPTS: &[&str] = &["/docker-entrypoint.d*"];
+
+/// A web server has its caches, logs, configuration and certificates here.
+pub(super) const BESIDE_PAGES: &[&str] = &[
+    "/var/cache/*",
+    "/var/log*",
+    "/etc/*",
+    "/certs*",
+    "/ssl*",
+    "*.conf",
+    "*.pem",
+    "*.crt",
+    "*.key",
+];
 
 pub(crate) static NGINX: Profile = Profile {
     images: &["nginx"],
@@ -24,6 +38,8 @@ pub(crate) static NGINX: Profile = Profile {
         Reads(TEMPLATE_SETTINGS).by(Memory),
         Options(&["*"]).by(Model),
         Configuration(START_SCRIPTS).by(Model),
+        Disposable(BESIDE_PAGES).by(Memory),
+        Disposable(START_SCRIPTS).by(Memory),
     ],
 };
 
@@ -65,6 +81,8 @@ static UNPRIVILEGED: Profile = Profile {
         Reads(TEMPLATE_SETTINGS).by(Memory),
         Options(&["*"]).by(Model),
         Configuration(START_SCRIPTS).by(Model),
+        Disposable(BESIDE_PAGES).by(Memory),
+        Disposable(START_SCRIPTS).by(Memory),
     ],
 };
 
@@ -83,6 +101,8 @@ pub(crate) static HTTPD: Profile = Profile {
         Reads(&[]).by(Memory),
         Options(&["httpd-foreground", "httpd", "-D*"]).by(Memory),
         Configuration(&["/usr/local/apache2/conf*", "/usr/local/apache2/modules*"]).by(Memory),
+        Disposable(BESIDE_PAGES).by(Memory),
+        Disposable(&["/usr/local/apache2/conf*", "/usr/local/apache2/logs*"]).by(Memory),
     ],
 };
 
@@ -97,8 +117,21 @@ pub(crate) static HAPROXY: Profile = Profile {
         Reads(&[]).by(Memory),
         Options(&["haproxy", "-f", "-c", "-W", "-db"]).by(Memory),
         Configuration(&["*.pem", "*.lua", "*.map", "*.http"]).by(Memory),
+        Disposable(BESIDE_PAGES).by(Memory),
+        Disposable(&["/usr/local/etc/*", "/var/lib/haproxy*"]).by(Memory),
     ],
 };
+
+const ACME: Variable = Variable("--*acme.storage", "");
+const NAMES_DOCKER: Condition =
+    Any(&[Set(&["--providers.docker*"]), Set(&["--docker*"]), Set(&["TRAEFIK_PROVIDERS_DOCKER"])]);
+const NAMES_SWARM: Condition = Any(&[
+    Set(&["--providers.swarm*"]),
+    Set(&["TRAEFIK_PROVIDERS_SWARM"]),
+    Set(&["TRAEFIK_PROVIDERS_SWARM_ENDPOINT"]),
+    Is(Variable("--*docker.swarmmode", ""), &["[tT1]*"]),
+    Is(Variable("TRAEFIK_PROVIDERS_DOCKER_SWARMMODE", ""), &["[tT1]*"]),
+]);
 
 pub(crate) static TRAEFIK: Profile = Profile {
     images: &["traefik", "ghcr.io/traefik/traefik", "traefik/traefik"],
@@ -114,6 +147,13 @@ pub(crate) static TRAEFIK: Profile = Profile {
         Variables(&["TRAEFIK_*"]).by(Model),
         Options(&["*"]).by(Model),
         Configuration(&["/plugins-local*"]).by(Memory),
+        MayKeep(ACME, Many).by(Memory).when(Set(&[ACME.0])),
+        Disposable(&["/var/log*", "*/log", "*/logs", "*.log", "*.yml", "*.yaml", "*.toml"])
+            .by(Memory),
+        Disposable(&["*/dynamic*", "*/rules", "*/conf.d", "*.pem", "*.crt", "*.key"]).by(Memory),
+        // These folders may hold a store of certificates that only a configuration file names.
+        Disposable(&["/etc/traefik*", "/config*", "/certs*"]).by(Memory).when(Set(&[ACME.0])),
+        ReadsSwarm.by(Memory).when(Any(&[NAMES_SWARM, Not(&NAMES_DOCKER)])),
     ],
 };
 
@@ -127,5 +167,6 @@ static WHOAMI: Profile = Profile {
         Variables(&["WHOAMI_NAME", "WHOAMI_PORT_NUMBER"]).by(Model),
         Options(&["*"]).by(Model),
         Configuration(&[]).by(Memory),
+        Disposable(&["*"]).by(Memory),
     ],
 };
