@@ -171,6 +171,7 @@ impl Engine {
                 ports: Vec::new(),
                 unreleased: false,
                 refused_api: None,
+                sought: Vec::new(),
                 log: Rc::default(),
                 probe_note: None,
                 log_files: Vec::new(),

@@ -123,6 +123,8 @@ pub(crate) struct Container {
     pub(crate) unreleased: bool,
     /// The version of the API in which the daemon has refused its program.
     pub(crate) refused_api: Option<api::ApiVersion>,
+    /// The first few other hosts that its programs have turned to.
+    pub(crate) sought: Vec<String>,
     pub(crate) log: Rc<Vec<LogLine>>,
     /// The lab's last note about its health check.
     pub(crate) probe_note: Option<api::Note>,

@@ -8,7 +8,33 @@ use sim::Streams;
 
 const LOOPBACK: &str = "127.0.0.1";
 
+/// How many hosts a container remembers. A proxy meets new addresses for as long as it runs.
+const MOST_SOUGHT: usize = 8;
+
 impl Engine {
+    /// The first few other hosts that a container's programs have turned to, by name or address.
+    #[must_use]
+    pub fn sought_by(&self, id: ContainerId) -> &[String] {
+        self.containers.get(&id).map_or(&[], |it| &it.sought)
+    }
+
+    fn note_sought(&mut self, id: ContainerId, request: &NetRequest) {
+        let (NetRequest::Dns { name: host }
+        | NetRequest::Ping { host }
+        | NetRequest::Connect { host, .. }
+        | NetRequest::Http { host, .. }) = request
+        else {
+            return;
+        };
+        let known = self.sought_by(id);
+        if known.len() < MOST_SOUGHT
+            && !known.contains(host)
+            && let Some(container) = self.containers.get_mut(&id)
+        {
+            container.sought.push(host.clone());
+        }
+    }
+
     /// Keeps a program's question under a number of the engine.
     fn note_question(&mut self, key: &Key, number: u64) -> u64 {
         let ticket = self.ticket();
@@ -58,6 +84,7 @@ impl Engine {
             }
             (Some(addr), _) => Some(NetAnswer::Reached { addr, name: None, took_us: 60 }),
             (None, request) => {
+                self.note_sought(container, &request);
                 let ticket = self.note_question(key, number);
                 self.effects.push(EngineEffect::Net { ticket, container, request });
                 None
