@@ -456,18 +456,23 @@ impl Lab {
         }
     }
 
+    /// The image that a pull finds.
+    #[must_use]
+    pub fn image(&self, reference: &Reference) -> Option<Rc<engine::registry::ImageData>> {
+        let reply = self.catalog.fetch(&reference.clone().with_default_tag());
+        if let engine::FetchReply::Found { image, .. } = reply { Some(image) } else { None }
+    }
+
     /// Whether a pull of that image finds one.
     #[must_use]
     pub fn has_image(&self, reference: &Reference) -> bool {
-        let reply = self.catalog.fetch(&reference.clone().with_default_tag());
-        matches!(reply, engine::FetchReply::Found { .. })
+        self.image(reference).is_some()
     }
 
     /// What the lab cannot judge of a public image's use.
     #[must_use]
     pub fn unchecked(&self, reference: &Reference, usage: &crate::Usage) -> Vec<api::Words> {
-        let reply = self.catalog.fetch(&reference.clone().with_default_tag());
-        let engine::FetchReply::Found { image, .. } = reply else { return Vec::new() };
+        let Some(image) = self.image(reference) else { return Vec::new() };
         // A bare `nginx` is a first command, which must not wait for the rows.
         let origin =
             image.origin.iter().filter(|it| it.is_stand_in || *usage != Default::default());

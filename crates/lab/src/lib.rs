@@ -40,7 +40,7 @@ pub use config::{LabConfig, MOST_MACHINES, machine_names};
 pub use dns::{MOST_DOMAINS, is_domain};
 pub use engine::apps::distribution::htpasswd_on_machine as htpasswd;
 pub use engine::apps::packages;
-pub use engine::apps::profile::Usage;
+pub use engine::apps::profile::{Kept, Nature, Usage, Writers};
 pub use engine::apps::program;
 pub use engine::apps::{Printed, TraefikVersion, Wanted};
 pub use engine::dockerfile::{check as check_dockerfile, only_buildkit};
@@ -55,7 +55,7 @@ pub use lab::Lab;
 /// A leader's decision and its reason.
 pub use manager::{NoRestart, Trace as Decision};
 pub use named::Named;
-pub use node::{Answer, CallId, Machine, MachineConfig, Note};
+pub use node::{Answer, CallId, Hardware, Machine, MachineConfig, Note};
 pub use os;
 pub use trace::{TraceEvent, TraceLine};
 pub use ufw::{Ufw, UfwAction, UfwRule};

@@ -11,6 +11,24 @@ pub struct MachineConfig {
     pub ip: String,
     /// Further interfaces: (`eth1`, `172.18.0.13`); not routed between machines.
     pub extra_ips: Vec<(String, String)>,
+    /// What its tasks can reserve.
+    #[serde(default)]
+    pub hardware: Hardware,
+}
+
+/// The size of a machine. The default is that of the recorded ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Hardware {
+    /// The number of its processors.
+    pub cpus: u32,
+    /// Its memory.
+    pub memory_bytes: u64,
+}
+
+impl Default for Hardware {
+    fn default() -> Self {
+        Self { cpus: 2, memory_bytes: 25_276_502_016 }
+    }
 }
 
 impl MachineConfig {
@@ -23,6 +41,7 @@ impl MachineConfig {
             name: name.into(),
             ip: format!("192.168.0.{last}"),
             extra_ips: vec![("eth1".into(), format!("172.18.0.{last}"))],
+            hardware: Hardware::default(),
         }
     }
 }

@@ -39,7 +39,7 @@ mod world;
 
 pub use address::is_ipv4;
 pub use alarm::{Alarm, SwarmStep};
-pub use config::MachineConfig;
+pub use config::{Hardware, MachineConfig};
 pub use node::{News, Node};
 pub use note::Note;
 pub use starts::Starts;

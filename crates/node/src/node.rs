@@ -14,10 +14,6 @@ use serde::{Deserialize, Serialize};
 use share::Rc;
 use sim::Streams;
 
-/// CPUs of every machine of a lab (as the recorded ones had).
-pub(crate) const CPUS: u32 = 2;
-/// Bytes of memory of every machine.
-pub(crate) const MEMORY_BYTES: u64 = 25_276_502_016;
 /// The most rounds that [`Node::drain`] may take at one instant; more are a bug.
 const MAX_ROUNDS: u32 = 10_000;
 /// A daemon that is to start checks at this interval whether the previous one has ended.
@@ -82,8 +78,8 @@ impl Node {
         let mut engine = Engine::new(MachineFacts {
             hostname: config.name.clone(),
             addresses,
-            cpus: CPUS,
-            memory_bytes: MEMORY_BYTES,
+            cpus: config.hardware.cpus,
+            memory_bytes: config.hardware.memory_bytes,
             release,
         });
         engine.seed_shells(shells);

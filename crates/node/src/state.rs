@@ -1,7 +1,6 @@
 //! A node's part in a swarm, as data: what is on its disk, what is in its memory.
 
 use crate::member::Caller;
-use crate::node::{CPUS, MEMORY_BYTES};
 use crate::wire::{Command, Raft, Rpc, Wire};
 use crate::{CallId, Machine, MachineConfig, address};
 use api::dispatch::Certificate;
@@ -149,8 +148,8 @@ pub(crate) fn description(
         hostname: config.name.clone(),
         platform: api::Platform { architecture: "x86_64".into(), os: "linux".into() },
         resources: api::Resources {
-            nano_cpus: i64::from(CPUS) * 1_000_000_000,
-            memory_bytes: i64::try_from(MEMORY_BYTES).unwrap_or(i64::MAX),
+            nano_cpus: i64::from(config.hardware.cpus) * 1_000_000_000,
+            memory_bytes: i64::try_from(config.hardware.memory_bytes).unwrap_or(i64::MAX),
             generic: Vec::new(),
         },
         engine_version: release.engine().to_owned(),

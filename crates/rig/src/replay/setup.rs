@@ -18,6 +18,7 @@ pub(super) fn config(recording: &Recording, seed: u64) -> LabConfig {
         .map(|host| MachineConfig {
             name: host.node.clone(),
             ip: host.ip.clone(),
+            hardware: lab::Hardware::default(),
             extra_ips: host
                 .extra
                 .iter()

@@ -34,6 +34,7 @@ pub(super) fn swarm(machines: u32, managers: u32) -> Desk {
         name: format!("node{}", k + 1),
         ip: format!("172.20.{}.{}", k / 200, 13 + k % 200),
         extra_ips: Vec::new(),
+        hardware: lab::Hardware::default(),
     };
     let all = (0..machines).map(machine).collect();
     let mut desk = Desk::new(LabConfig { seed: 1, machines: all, ..LabConfig::default() });
