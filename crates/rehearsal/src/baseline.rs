@@ -1,13 +1,14 @@
-//! The baseline: a deployed stack before any fault. It tells which services run, and what data each
-//! keeps on its node.
+//! The baseline: the deployed stacks before any fault. It tells which services run, and how the
+//! others fail.
 
+use crate::cause::Cause;
+use crate::data::{self, Data};
 use crate::endpoints::{self, Endpoint, ProbeResult};
-use crate::file::{Reason, Stack, is_file_like, is_system};
+use crate::setup::{Declared, Setup};
 use crate::stage::{SECOND, Stage};
-use api::{MountKind, Note, RestartCondition, ServiceMode, Task, TaskState};
-use compose::Dict;
-use compose::value::text;
-use locale::say;
+use crate::{ports, proxy};
+use api::{ContainerState, Note, RestartCondition, ServiceMode, ServiceSpec, Task, TaskState};
+use std::collections::BTreeSet;
 
 /// How long a task must run to count as started. The lab's failing apps give up sooner.
 const STEADY_US: u64 = 35 * SECOND;
@@ -18,49 +19,53 @@ const START_US: u64 = 240 * SECOND;
 /// How long a failing service may retry while its database starts.
 const FAILING_US: u64 = 90 * SECOND;
 
-/// Words in the paths of folders that several machines share.
-const SHARED: [&str; 8] = ["nfs", "gluster", "ceph", "cifs", "smb", "efs", "shared", "/nas"];
+/// The failed checks after which Docker calls a container unhealthy, unless the file says.
+const RETRIES: i64 = 3;
 
 /// The status of a service after its deployment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum ServiceStatus {
+pub(crate) enum Status {
     Runs,
     /// It has no task to run: it is a job that has ended, or has no replicas.
     Idle,
-    /// No node accepts one of its tasks. The text is Docker's reason.
-    Unplaced(String),
-    /// Its tasks end or never become healthy. The text is Docker's error, or the task's state.
-    Fails(String),
+    /// Its tasks were still starting when the time was over.
+    Slow,
+    /// The text is Docker's error, or the task's state.
+    Fails(Cause, String),
 }
 
-/// Data that a task keeps on its node.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum LocalData {
-    Volume(String),
-    Folder(String),
-    /// A folder of the container whose files lie in an anonymous volume.
-    Unnamed(String),
-}
-
-/// One service of the file in the lab.
-pub(crate) struct Service {
-    /// Its name in the file.
-    pub(crate) name: String,
-    /// Its name in the swarm.
-    pub(crate) whole: String,
-    pub(crate) status: ServiceStatus,
-    /// A node could not pull its image.
-    pub(crate) is_unpulled: bool,
-    /// The log of its newest container.
+/// What a service's newest container has left behind. For a failing service, that is a container
+/// that has ended.
+#[derive(Default)]
+pub(crate) struct Traces {
+    /// Its log, and the last line of a health check that failed.
     pub(crate) log: Vec<String>,
-    /// What the lab lacks for that container.
+    /// What the lab lacks for it.
     pub(crate) notes: Vec<Note>,
     /// The daemon's words, if it refuses the version of the API that the program speaks.
     pub(crate) api_refusal: Option<String>,
+    /// The other hosts that it has turned to.
+    pub(crate) sought: Vec<String>,
+    /// The places of its volumes without a name in which it has written something.
+    pub(crate) written: Vec<String>,
+    pub(crate) state: ContainerState,
+}
+
+/// One declared service in the lab.
+pub(crate) struct Service {
+    /// Its place among the services of the setup, and of the baseline.
+    pub(crate) at: usize,
+    /// Its name in the swarm.
+    pub(crate) whole: String,
+    pub(crate) spec: ServiceSpec,
+    pub(crate) status: Status,
+    pub(crate) traces: Traces,
+    /// Of the ports that its file or its image names, those on which it has listened.
+    pub(crate) listened: BTreeSet<u16>,
     pub(crate) endpoint: Option<(Endpoint, ProbeResult)>,
-    pub(crate) local_data: Vec<LocalData>,
-    /// Sentences about mounts that may or may not lose data.
-    pub(crate) doubts: Vec<String>,
+    pub(crate) data: Vec<Data>,
+    /// The slot and the machine of each replica that has got one, whether it runs or not.
+    pub(crate) places: Vec<(u64, String)>,
 }
 
 /// A lab some time after the deployment.
@@ -70,48 +75,56 @@ pub(crate) struct Baseline {
 }
 
 /// Advances the lab until each service either runs steadily or has clearly failed.
-pub(crate) fn watch(stack: &Stack, mut stage: Stage) -> Baseline {
+pub(crate) fn watch(setup: &Setup, mut stage: Stage) -> Baseline {
     let since = stage.desk.now();
+    let mut listened = vec![BTreeSet::new(); setup.services.len()];
     loop {
         stage.desk.advance(5 * SECOND);
+        for (ports, service) in listened.iter_mut().zip(&setup.services) {
+            ports.extend(ports::listening(&stage, service));
+        }
         let waited = stage.desk.now().since_us(since);
-        let is_settled = |(name, _): (&String, _)| match status_of(&stage, &stack.whole(name)) {
-            Some(ServiceStatus::Fails(_)) => waited >= FAILING_US,
+        let is_settled = |service| match status_of(&stage, service) {
+            Some(Status::Fails(Cause::Unplaced, _)) => waited >= STEADY_US,
+            Some(Status::Fails(..)) => waited >= FAILING_US,
             other => other.is_some() && waited >= STEADY_US,
         };
-        if waited >= START_US || stack.services().all(is_settled) {
+        if waited >= START_US || setup.services.iter().all(is_settled) {
             break;
         }
     }
-    let mut endpoints = endpoints::find(stack, &stage);
-    let service = |(name, _): (&String, _)| {
-        let whole = stack.whole(name);
-        let endpoint = endpoints.iter().position(|it| it.0 == *name).map(|at| endpoints.remove(at));
-        let (local_data, doubts) = local_data_of(stack, &stage, &whole);
-        let (log, notes) = log(&stage, &whole);
-        let is_unpulled = stage
-            .tasks(&whole)
-            .any(|task| task.status.kind.as_ref().is_some_and(|it| it.is_missing_image()));
+    let seen = setup.services.iter().zip(listened).zip(endpoints::find(setup, &stage));
+    let services = seen.enumerate().map(|(at, ((declared, listened), endpoint))| {
+        let whole = declared.whole.clone();
+        let status = status_of(&stage, declared).unwrap_or_else(|| late_status(&stage, &whole));
+        let serves = data::has_usual_command(declared)
+            || declared.stand_in.is_none() && !listened.is_empty();
         Service {
-            name: name.clone(),
-            is_unpulled,
-            status: status_of(&stage, &whole)
-                .unwrap_or_else(|| ServiceStatus::Fails(last_state(&stage, &whole))),
-            log,
-            notes,
-            api_refusal: api_refusal(&stage, &whole),
-            endpoint: endpoint.map(|(_, endpoint, probe)| (endpoint, probe)),
+            at,
+            spec: stage.service(&whole).map(|it| (*it.service.spec).clone()).unwrap_or_default(),
+            traces: traces(&stage, &whole, status == Status::Runs).unwrap_or_default(),
+            data: data::of(declared, serves),
+            places: places(&stage, &whole),
+            status,
+            listened,
+            endpoint,
             whole,
-            local_data,
-            doubts,
         }
-    };
-    let services = stack.services().map(service).collect();
-    Baseline { stage, services }
+    });
+    Baseline { services: services.collect(), stage }
+}
+
+fn places(stage: &Stage, name: &str) -> Vec<(u64, String)> {
+    let wanted = stage.tasks(name).filter(|it| it.desired_state <= TaskState::Running);
+    let mut all: Vec<_> =
+        wanted.filter_map(|it| Some((it.slot, stage.machine_of(it)?.name.clone()))).collect();
+    all.sort();
+    all
 }
 
 /// The status of a service, or `None` while it is too early to tell.
-fn status_of(stage: &Stage, name: &str) -> Option<ServiceStatus> {
+fn status_of(stage: &Stage, service: &Declared) -> Option<Status> {
+    let name = &service.whole;
     let (view, now) = (stage.service(name)?, stage.desk.now());
     let spec = &view.service.spec;
     let steady = stage
@@ -123,123 +136,106 @@ fn status_of(stage: &Stage, name: &str) -> Option<ServiceStatus> {
         .filter(|it| it.status.state > TaskState::Running)
         .max_by_key(|it| it.status.timestamp);
     let is_lasting = matches!(spec.mode, ServiceMode::Replicated { .. } | ServiceMode::Global);
+    // Nobody gives an address to a program that is meant to end.
+    let has_address = !spec.endpoint.ports.is_empty() || !proxy::routers(service).is_empty();
     let is_job = !is_lasting
-        || spec.task.restart.as_ref().is_some_and(|it| {
-            it.condition != RestartCondition::Any
-                || it.delay_ns.is_some_and(|ns| ns >= 60_000_000_000)
-        });
+        || !has_address
+            && spec.task.restart.as_ref().is_some_and(|it| {
+                it.condition != RestartCondition::Any
+                    || it.delay_ns.is_some_and(|ns| ns >= 60_000_000_000)
+            });
     let is_starting = stage
         .tasks(name)
         .any(|it| it.desired_state == TaskState::Running && it.status.state <= TaskState::Running);
-    match last {
-        _ if let Some(why) = stage.unplaced(name) => Some(ServiceStatus::Unplaced(why.to_owned())),
+    match last.map(|task| failure(stage, task)) {
+        _ if let Some(why) = stage.unplaced(name) => {
+            Some(Status::Fails(Cause::Unplaced, why.into()))
+        }
         _ if spec.mode == ServiceMode::Global && stage.tasks(name).next().is_none() => {
-            Some(ServiceStatus::Unplaced("no suitable node".to_owned()))
+            Some(Status::Fails(Cause::Unplaced, "no suitable node".to_owned()))
         }
-        _ if spec.mode == (ServiceMode::Replicated { replicas: 0 }) => Some(ServiceStatus::Idle),
+        _ if spec.mode == (ServiceMode::Replicated { replicas: 0 }) => Some(Status::Idle),
         _ if steady > 0 && steady as u64 >= view.desired => {
-            Some(if is_lasting { ServiceStatus::Runs } else { ServiceStatus::Idle })
+            Some(if is_lasting { Status::Runs } else { Status::Idle })
         }
-        Some(task) if task.status.state == TaskState::Complete && is_job && !is_starting => {
-            Some(ServiceStatus::Idle)
-        }
+        Some(Status::Fails(Cause::Ends, _)) if is_job && !is_starting => Some(Status::Idle),
         // A task that runs after failures may be the one that stays.
-        Some(_)
-            if stage
-                .running(name)
-                .any(|(task, _)| now.since_us(task.status.timestamp) < STEADY_US) =>
-        {
-            None
-        }
-        Some(task) => Some(ServiceStatus::Fails(end_of(task))),
-        None => None,
+        _ if stage.running(name).count() > steady => None,
+        failed => failed,
     }
 }
 
-fn end_of(task: &Task) -> String {
-    if task.status.err.is_empty() {
-        task.status.state.as_str().to_owned()
+fn failed_checks(stage: &Stage, task: &Task) -> i64 {
+    stage.state_of(task).and_then(|it| it.health).map_or(0, |it| it.failing_streak.into())
+}
+
+/// Why a task has ended. A server that Docker stops as unhealthy may well exit with 0, so the
+/// task's own state is asked last.
+fn failure(stage: &Stage, task: &Task) -> Status {
+    let state = stage.state_of(task).unwrap_or_default();
+    let retries =
+        task.spec.container.healthcheck.as_ref().map(|it| it.retries).filter(|it| *it > 0);
+    let cause = if task.status.kind.as_ref().is_some_and(|it| it.is_missing_image()) {
+        Cause::MissingImage
+    } else if state.oom_killed {
+        Cause::OutOfMemory
+    } else if failed_checks(stage, task) >= retries.unwrap_or(RETRIES) {
+        return Status::Fails(Cause::Unhealthy, "unhealthy".to_owned());
+    } else if task.status.state == TaskState::Complete {
+        Cause::Ends
+    } else if task.status.state == TaskState::Rejected || task.status.kind.is_some() {
+        Cause::Rejected
     } else {
-        task.status.err.clone()
+        Cause::Crashes
+    };
+    let words = Some(task.status.err.as_str()).filter(|it| !it.is_empty());
+    Status::Fails(cause, words.unwrap_or(task.status.state.as_str()).to_owned())
+}
+
+/// The status of a service that has neither run steadily nor clearly failed in all the time.
+fn late_status(stage: &Stage, name: &str) -> Status {
+    let ended = stage.tasks(name).filter(|it| it.status.state > TaskState::Running);
+    let fails_check = |task| {
+        let last = stage.state_of(task).and_then(|it| it.health?.log.pop());
+        last.is_some_and(|(_, _, status, _)| status != 0)
+    };
+    match ended.max_by_key(|it| it.status.timestamp) {
+        Some(task) => failure(stage, task),
+        None if stage.tasks(name).any(fails_check) => {
+            Status::Fails(Cause::Unhealthy, "starting".into())
+        }
+        None => Status::Slow,
     }
 }
 
-/// The error or state of the last task of a service that never ran steadily.
-fn last_state(stage: &Stage, name: &str) -> String {
-    let last = stage
-        .tasks(name)
-        .max_by_key(|it| (it.status.state > TaskState::Running, it.status.timestamp));
-    last.map(end_of).unwrap_or_default()
-}
-
-/// The lines that a service's container has written, with those of its last health check, and the
-/// lab's notes among them. For a failing service, they come from a container that has ended.
-pub(crate) fn log(stage: &Stage, name: &str) -> (Vec<String>, Vec<Note>) {
-    let runs = status_of(stage, name) == Some(ServiceStatus::Runs);
+pub(crate) fn traces(stage: &Stage, name: &str, runs: bool) -> Option<Traces> {
     let started = stage.tasks(name).filter(|it| it.status.container.is_some());
     let task = started
-        .max_by_key(|it| ((it.status.state > TaskState::Running) != runs, it.status.timestamp));
-    let found = task.and_then(|task| {
-        let machine = stage.desk.view().machine_of(task.node_id?)?.machine;
-        Some((stage.desk.lab().at(machine)?.engine(), task.status.container.as_ref()?.id))
-    });
-    let Some((engine, container)) = found else { return Default::default() };
-    let log = engine.log_of(container);
-    let mut lines: Vec<String> = log.iter().map(|line| line.text.trim().to_owned()).collect();
-    let mut notes: Vec<Note> = log.iter().filter_map(|it| it.note.as_deref().cloned()).collect();
-    let health = engine.summary(container).and_then(|it| it.state.health);
-    let failed = health.and_then(|mut it| it.log.pop()).filter(|(_, _, status, _)| *status != 0);
-    notes.extend(failed.as_ref().and(engine.probe_note_of(container)).cloned());
-    lines.extend(failed.and_then(|(.., output)| output.lines().last().map(str::to_owned)));
-    lines.retain(|line| !line.is_empty());
-    notes.retain(|note| note.lacks().is_some());
+        .max_by_key(|it| ((it.status.state > TaskState::Running) != runs, it.status.timestamp))?;
+    let engine = stage.desk.lab().at(stage.machine_of(task)?.machine)?.engine();
+    let container = task.status.container.as_ref()?.id;
+    let (lines, state) = (engine.log_of(container), stage.state_of(task)?);
+    let mut log: Vec<String> = lines.iter().map(|line| line.text.trim().to_owned()).collect();
+    let mut notes: Vec<Note> = lines.iter().filter_map(|it| it.note.as_deref().cloned()).collect();
+    let checked = state.health.as_ref().and_then(|it| it.log.last());
+    if let Some((.., output)) = checked.filter(|(_, _, status, _)| *status != 0) {
+        notes.extend(engine.probe_note_of(container).cloned());
+        log.extend(output.lines().last().map(str::to_owned));
+    }
+    log.retain(|line| !line.is_empty());
+    // The image's origin tells of a stand-in already.
+    let program = api::note!("note.stand-in.program").into();
+    notes.retain(|note| note.lacks().is_some_and(|it| *it != program));
     notes.dedup();
-    (lines, notes)
-}
-
-fn api_refusal(stage: &Stage, name: &str) -> Option<String> {
-    stage.tasks(name).find_map(|task| {
-        let machine = stage.desk.view().machine_of(task.node_id?)?.machine;
-        let container = task.status.container.as_ref()?.id;
-        Some(stage.desk.lab().at(machine)?.engine().api_refusal_of(container)?.message)
+    let written = engine.anonymous_mounts(container).filter(|(_, bytes)| *bytes > 0);
+    Some(Traces {
+        log,
+        notes,
+        api_refusal: engine.api_refusal_of(container).map(|it| it.message),
+        sought: engine.sought_by(container).to_vec(),
+        written: written.map(|(place, _)| place.to_owned()).collect(),
+        state,
     })
-}
-
-/// What a service keeps on its node, and the doubts about its other mounts.
-fn local_data_of(stack: &Stack, stage: &Stage, name: &str) -> (Vec<LocalData>, Vec<String>) {
-    let (mut local_data, mut doubts) = (Vec::new(), Vec::new());
-    let Some((task, machine)) = stage.running(name).next() else { return (local_data, doubts) };
-    let far: Vec<String> = stack.shared_volumes().into_iter().map(|it| stack.whole(it)).collect();
-    for mount in
-        task.spec.container.mounts.iter().filter(|it| !it.read_only && !it.source.is_empty())
-    {
-        let option = |key: &str| mount.volume_driver_options.get(key).map_or("", String::as_str);
-        let folder = if mount.kind == MountKind::Bind { &mount.source } else { option("device") };
-        if far.contains(&mount.source)
-            || option("type") == "tmpfs"
-            || is_system(folder)
-            || is_file_like(folder)
-        {
-            continue;
-        } else if SHARED.iter().any(|word| folder.to_lowercase().contains(word)) {
-            doubts.push(say!("rehearse.seems-shared", folder));
-        } else if folder.is_empty() {
-            local_data.push(LocalData::Volume(mount.source.clone()));
-        } else {
-            local_data.push(LocalData::Folder(folder.to_owned()));
-        }
-    }
-    let lab = stage.desk.lab();
-    let engine = lab.machine(machine).and_then(|it| lab.at(it)).map(|node| node.engine());
-    let container = engine.zip(task.status.container.as_ref());
-    for (folder, bytes) in container.into_iter().flat_map(|(on, it)| on.anonymous_mounts(it.id)) {
-        match bytes {
-            // The real program may write where the lab's does not.
-            0 => doubts.push(say!("rehearse.empty-volume", folder)),
-            _ => local_data.push(LocalData::Unnamed(folder.to_owned())),
-        }
-    }
-    (local_data, doubts)
 }
 
 impl Service {
@@ -253,124 +249,54 @@ impl Service {
 
     /// Whether the service runs, but its endpoint gives no good answer.
     pub(crate) fn answers_badly(&self) -> bool {
-        let is_bad = |(_, probe): &(Endpoint, ProbeResult)| *probe > ProbeResult::NoHttp;
-        self.status == ServiceStatus::Runs && self.endpoint.as_ref().is_some_and(is_bad)
+        let is_bad = |(_, probe): &(Endpoint, ProbeResult)| {
+            *probe > ProbeResult::NoHttp && *probe != ProbeResult::Moved
+        };
+        self.status == Status::Runs && self.endpoint.as_ref().is_some_and(is_bad)
     }
 
-    /// The end of its log.
+    pub(crate) fn works(&self) -> bool {
+        self.status == Status::Runs && !self.answers_badly()
+    }
+
+    /// Whether its containers have a health check, of the file or of the image.
+    pub(crate) const fn has_check(&self) -> bool {
+        self.traces.state.health.is_some()
+    }
+
+    pub(crate) fn update(&self) -> api::UpdateConfig {
+        self.spec.update.clone().unwrap_or_default()
+    }
+
+    /// The end of its log, for the report to quote.
     pub(crate) fn last_words(&self) -> String {
-        let own: Vec<&str> = self.log.iter().map(String::as_str).collect();
-        let errors = own.iter().rposition(|line| line.to_lowercase().starts_with("error"));
-        let from = errors.unwrap_or(own.len().saturating_sub(2));
-        own[from..]
-            .iter()
-            .take(2)
-            .copied()
-            .collect::<Vec<_>>()
-            .join(" ")
-            .chars()
-            .take(300)
-            .collect()
-    }
-
-    /// Whether the lab may be to blame for the service's failure: it made something up, it lacks a
-    /// program, or it lacks a server of another stack.
-    fn is_excused(&self, stack: &Stack, service: &Dict) -> bool {
-        let ServiceStatus::Fails(state) = &self.status else {
-            return self.is_excused_while_running(stack, service);
-        };
-        let said = format!("{state} {}", self.log.join(" "));
-        let lacks_program =
-            ["not found", "no such file"].iter().any(|it| said.to_lowercase().contains(it));
-        !self.is_unpulled
-            && (!self.notes.is_empty()
-                || stack.is_guessed(&self.name, service)
-                || lacks_program && text(service, "image").contains('/')
-                || self.waits_for_others(stack, service, &said))
-    }
-
-    fn is_excused_while_running(&self, stack: &Stack, service: &Dict) -> bool {
-        let program = api::note!("note.stand-in.program").into();
-        let is_one_page = self.notes.iter().any(|note| note.lacks() == Some(&program));
-        // A router that the proxy refuses is the fault of its labels, whatever runs behind it.
-        let is_reached = self.endpoint.as_ref().is_some_and(|(_, probe)| {
-            matches!(probe, ProbeResult::Error(_) | ProbeResult::Refused)
-        });
-        is_reached
-            && (is_one_page
-                || stack.is_guessed(&self.name, service)
-                || self.waits_for_others(stack, service, &self.log.join(" ")))
-    }
-
-    /// Whether the service needs a database that is a stand-in, or that may be outside of the file.
-    fn waits_for_others(&self, stack: &Stack, service: &Dict, said: &str) -> bool {
-        let environment = compose::value::labels(service, "environment");
-        let is_address = |(key, value): &(&String, &String)| {
-            key.to_uppercase().contains("HOST") || value.contains("://")
-        };
-        let is_about_data = |(key, _): &(&String, &String)| {
-            ["DB", "DATABASE", "POSTGRES", "MYSQL", "REDIS"]
-                .iter()
-                .any(|it| key.to_uppercase().contains(it))
-        };
-        let host = |(_, value): (&String, &'_ String)| {
-            let place = value
-                .rsplit(['@'])
-                .next()
-                .unwrap_or_default()
-                .rsplit("://")
-                .next()
-                .unwrap_or_default();
-            place.split([':', '/']).next().unwrap_or_default().to_owned()
-        };
-        let is_refusal = ["password", "Access denied", "does not exist", "P1000"]
-            .iter()
-            .any(|it| said.contains(it));
-        let is_other = |host: String| match stack
-            .services()
-            .find(|(name, _)| **name == host || stack.whole(name) == host)
-        {
-            Some((name, _)) => stack.stand_ins.contains_key(name),
-            None => {
-                !matches!(&*host, "" | "localhost" | "127.0.0.1")
-                    && (host.contains('.') || stack.looks_outside(service))
+        let log = &self.traces.log;
+        let from = match self.status {
+            Status::Fails(Cause::Unhealthy, _) => log.len().saturating_sub(1),
+            Status::Fails(..) | Status::Runs | Status::Idle | Status::Slow => {
+                let error = log.iter().rposition(|line| line.to_lowercase().starts_with("error"));
+                error.unwrap_or(log.len().saturating_sub(2))
             }
         };
-        !is_refusal
-            && environment.iter().filter(is_address).filter(is_about_data).map(host).any(is_other)
+        log[from..log.len().min(from + 2)].join(" ").chars().take(300).collect()
     }
 }
 
 impl Baseline {
-    /// The services that fail for a reason that may be the lab's, and so get a stand-in.
-    pub(crate) fn doubtful(&self, stack: &Stack) -> Vec<(String, Reason)> {
-        let doubt = |(own, (_, service)): (&Service, (_, &Dict))| {
-            let state = match &own.status {
-                ServiceStatus::Fails(state) => state.as_str(),
-                ServiceStatus::Runs if own.answers_badly() => "",
-                ServiceStatus::Runs | ServiceStatus::Idle | ServiceStatus::Unplaced(_) => {
-                    return None;
-                }
-            };
-            let said =
-                Some(own.last_words()).filter(|it| !it.is_empty()).unwrap_or(state.to_owned());
-            let is_new = !stack.stand_ins.contains_key(&own.name);
-            (is_new && own.api_refusal.is_none() && own.is_excused(stack, service))
-                .then(|| (own.name.clone(), Reason::Doubt(said)))
-        };
-        self.services.iter().zip(stack.services()).filter_map(doubt).collect()
+    /// The services that the faults are tried on.
+    pub(crate) fn running(&self) -> impl Iterator<Item = &Service> + Clone {
+        self.services.iter().filter(|it| it.status == Status::Runs)
     }
 
-    /// Removes the services that do not run, because their restarts would hide the end of a trial.
-    pub(crate) fn with_running_services_only(mut self) -> Self {
-        let (running, others): (Vec<_>, Vec<_>) =
-            self.services.into_iter().partition(|it| it.status == ServiceStatus::Runs);
-        let others: Vec<String> = others.into_iter().map(|it| it.whole).collect();
+    /// Removes the services that do not run from the lab, because their restarts would hide the end
+    /// of a trial.
+    pub(crate) fn remove_others(&mut self) -> Result<(), String> {
+        let others = self.services.iter().filter(|it| it.status != Status::Runs);
+        let others: Vec<&str> = others.map(|it| it.whole.as_str()).collect();
         if !others.is_empty() {
-            let removed = self.stage.run(&format!("docker service rm {}", others.join(" ")));
-            assert!(removed.is_ok(), "the services of a stack can be removed: {removed:?}");
+            self.stage.run(&format!("docker service rm {}", others.join(" ")))?;
             self.stage.desk.advance(15 * SECOND);
         }
-        Self { services: running, ..self }
+        Ok(())
     }
 }

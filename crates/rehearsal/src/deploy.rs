@@ -1,117 +1,106 @@
-//! Deploys a stack in a new lab, after all that its file expects to be there.
+//! Deploys a plan's stacks in a new lab, after all that their files expect to be there.
 
-use crate::file::{HOME, Reason, Stack, is_file_like};
-use crate::proxy;
+use crate::file::{Stack, binds};
+use crate::setup::Setup;
 use crate::stage::{Stage, quoted};
-use compose::value::text;
-use lab::registry::Reference;
+use crate::{data, edited, placement, proxy};
 use shell::Desk;
+use std::collections::BTreeMap;
 
-/// What stands in a file or a secret that the lab has made up.
+/// What stands in a secret that the lab has made up.
 const MADE_UP: &str = "exemplo";
 
-/// Deploys the stack. The error is what Docker printed when it refused.
-pub(crate) fn deploy(stack: &mut Stack, swarm: Desk) -> Result<Stage, String> {
-    let mut stage = Stage::new(swarm, stack.machine_names());
-    let unknown: Vec<String> = stack
-        .services()
-        .filter(|(_, it)| is_unknown(&stage, text(it, "image")))
-        .map(|it| it.0.clone())
-        .collect();
-    stack.stand_ins.extend(unknown.into_iter().map(|name| (name, Reason::UnknownImage)));
-    let unread: Vec<String> =
-        proxy::own(stack).filter(|name| stack.lacks_configuration(name)).cloned().collect();
-    stack.stand_ins.extend(unread.into_iter().map(|name| (name, Reason::NoConfiguration)));
-    put_files(stack, &mut stage)?;
-    if stack.plan.creates_external {
-        for (noun, name) in stack.external() {
-            stage.run(&match noun {
-                "network" => format!("docker network create -d overlay {}", quoted(&name)),
-                _ => format!("printf {MADE_UP} | docker {noun} create {} -", quoted(&name)),
-            })?;
+/// What stands in any other made-up file. Most formats read it as a comment.
+const EMPTY: &str = "# exemplo\n";
+
+/// Deploys the stacks. The error is what Docker printed when it refused.
+pub(crate) fn deploy(setup: &Setup, swarm: Desk) -> Result<Stage, String> {
+    let mut stage = Stage::new(swarm, setup.machines.clone());
+    for (at, machine) in setup.machines.iter().enumerate() {
+        let labels = placement::labels(setup, at).into_iter();
+        let mut options: String =
+            labels.map(|it| [" --label-add ", &quoted(&it)].concat()).collect();
+        if setup.plan.nodes.get(at).is_some_and(|it| !it.takes_tasks) {
+            options += " --availability drain";
+        }
+        if !options.is_empty() {
+            stage.run(&format!("docker node update{options} {machine}"))?;
         }
     }
-    let labels = stack.wishes().into_iter().filter(|_| stack.plan.fits_nodes);
-    for wish in labels {
-        if let Some(key) = wish.key.strip_prefix("node.labels.") {
-            let (label, machine) =
-                (quoted(&format!("{key}={}", wish.value)), &stage.machines[wish.machine]);
-            stage.run(&format!("docker node update --label-add {label} {machine}"))?;
-        }
+    if !setup.variables.is_empty() {
+        let lines =
+            setup.variables.iter().map(|(name, it)| [name, "=", &quoted(it), "\n"].concat());
+        stage.put(&setup.machines[0], "/root/variaveis.env", &lines.collect::<String>());
+        stage.run("set -a; . ./variaveis.env; set +a")?;
     }
-    let lab_has_proxy = proxy::is_lacking(stack);
-    let first = stage.machines[0].clone();
-    stage.put(&first, &format!("{HOME}/stack.yml"), &stack.plan.text);
-    let mut file = "stack.yml";
-    if let Some(text) = stack.edited(lab_has_proxy) {
-        file = "ensaio.yml";
-        stage.put(&first, &format!("{HOME}/{file}"), &text);
+    put_mounted(setup, &mut stage)?;
+    for (noun, name) in setup.external().into_iter().filter(|_| setup.plan.creates_external) {
+        stage.run(&match noun {
+            "network" => format!("docker network create -d overlay {}", quoted(&name)),
+            _ => format!("printf {MADE_UP} | docker {noun} create {} -", quoted(&name)),
+        })?;
     }
-    let said = stage.run(&format!("docker stack deploy -c {file} {}", stack.name));
-    let is_progress = |line: &&str| {
-        ["Creating ", "Since --detach", "In a future release"].iter().any(|it| line.starts_with(it))
-    };
-    said.map_err(|all| {
-        all.lines().filter(|line| !is_progress(line)).collect::<Vec<_>>().join("\n")
-    })?;
-    if lab_has_proxy {
-        let line = proxy::command(stack, &stage);
+    setup.stacks.iter().try_for_each(|stack| deploy_stack(setup, stack, &mut stage))?;
+    if proxy::is_lacking(setup) {
+        let line = proxy::command(setup, &stage);
         stage.run(&line)?;
     }
     Ok(stage)
 }
 
-/// Whether the lab cannot tell what an image does. It knows the tags of official images, so one
-/// that it lacks among those does not exist. Nor does an image that is gone.
-fn is_unknown(stage: &Stage, image: &str) -> bool {
-    let Ok(reference) = Reference::parse(image) else { return false };
-    let latest = Reference { tag: None, digest: None, ..reference.clone() };
-    let lab = stage.desk.lab();
-    let is_known = |it| lab.has_image(it) || lab.gone_image(it).is_some();
-    let is_official =
-        reference.path.starts_with("library/") && reference.digest.is_none() && is_known(&latest);
-    !is_official && !is_known(&reference)
-}
-
-/// Puts the variables and the files beside the stack file, and the mounted folders on each machine.
-fn put_files(stack: &Stack, stage: &mut Stage) -> Result<(), String> {
-    let machines = stage.machines.clone();
-    let is_secret = |file: &str| {
-        stack
-            .project
-            .secrets
-            .values()
-            .any(|it| it["file"].as_str().is_some_and(|own| own.ends_with(file)))
+fn deploy_stack(setup: &Setup, stack: &Stack, stage: &mut Stage) -> Result<(), String> {
+    let mut put = |path: &str, text: &str| {
+        stage.put(&setup.machines[0], &compose::absolute(&stack.folder, path), text);
     };
     for file in &stack.files {
-        let made_up = if is_secret(file) { MADE_UP } else { "# exemplo\n" };
-        stage.put(
-            &machines[0],
-            &compose::absolute(HOME, file),
-            stack.plan.files.get(file).map_or(made_up, String::as_str),
-        );
+        let mut secrets = stack.project.secrets.values().filter_map(|it| it["file"].as_str());
+        let made_up = if secrets.any(|it| stack.relative(it) == *file) { MADE_UP } else { EMPTY };
+        put(file, stack.file(file).map_or(made_up, String::as_str));
     }
-    if !stack.variables.is_empty() {
-        let lines: String =
-            stack.variables.iter().map(|(name, it)| format!("{name}={}\n", quoted(it))).collect();
-        stage.put(&machines[0], &format!("{HOME}/variaveis.env"), &lines);
-        stage.run("set -a; . ./variaveis.env; set +a")?;
+    let mut line = format!("cd {}; docker stack deploy", stack.folder);
+    let files = stack.given.sources.iter().zip(edited::edited(setup, stack));
+    for (at, (source, edited)) in files.enumerate() {
+        let ending = if at == 0 { ".yml".to_owned() } else { format!("-{}.yml", at + 1) };
+        let mut name = format!("stack{ending}");
+        put(&name, &source.text);
+        if let Some(text) = edited {
+            name = format!("ensaio{ending}");
+            put(&name, &text);
+        }
+        line.extend([" -c ", &name]);
     }
-    let mounted =
-        stack.services().flat_map(|(_, service)| Stack::binds(service)).chain(stack.devices());
-    let mut mounted: Vec<&str> = mounted.filter(|path| path.starts_with('/')).collect();
-    mounted.sort_unstable();
-    mounted.dedup();
-    for machine in &machines {
+    let is_progress = |line: &&str| {
+        ["Creating ", "Since --detach", "In a future release"].iter().any(|it| line.starts_with(it))
+    };
+    stage
+        .run(&format!("{line} {}", quoted(&stack.name)))
+        .map_err(|all| all.lines().filter(|line| !is_progress(line)).collect::<Vec<_>>().join("\n"))
+}
+
+/// Puts the bound files and folders on each machine.
+fn put_mounted(setup: &Setup, stage: &mut Stage) -> Result<(), String> {
+    let devices = setup.stacks.iter().flat_map(|it| it.devices());
+    // A file has its text here, and a folder has none.
+    let mut mounted: BTreeMap<&str, Option<&str>> = devices.map(|it| (it, None)).collect();
+    for service in &setup.services {
+        for (source, target) in binds(&service.body) {
+            let given = service.stack.file(source).map(String::as_str);
+            mounted.insert(source, given.or(data::seems_file(service, target).then_some("")));
+        }
+    }
+    for machine in &setup.machines {
+        let mut missing = mounted.clone();
         let files = stage.desk.lab().machine(machine).and_then(|it| stage.desk.lab().files(it));
-        let missing = mounted.iter().filter(|path| files.is_some_and(|it| !it.exists(path)));
-        let (files, folders): (Vec<&str>, Vec<&str>) = missing.partition(|path| is_file_like(path));
-        if !folders.is_empty() {
+        missing.retain(|path, _| path.starts_with('/') && files.is_some_and(|it| !it.exists(path)));
+        let folders = missing.iter().filter(|it| it.1.is_none()).map(|it| quoted(it.0));
+        let all = folders.collect::<Vec<_>>().join(" ");
+        if !all.is_empty() {
             // Nobody knows who owns the real folders, so these must stop no image's user.
-            let all = folders.into_iter().map(quoted).collect::<Vec<_>>().join(" ");
             stage.run_on(machine, &format!("mkdir -p {all} && chmod 777 {all}"))?;
         }
-        files.into_iter().for_each(|path| stage.put(machine, path, ""));
+        for (path, text) in missing {
+            text.into_iter().for_each(|text| stage.put(machine, path, text));
+        }
     }
     Ok(())
 }

@@ -1,11 +1,10 @@
 //! Where a service answers to the outside: through a router of Traefik, or at a published port.
 
-use crate::file::Stack;
 use crate::proxy::{self, PROXY};
+use crate::setup::{Declared, Setup};
 use crate::stage::{SECOND, Stage, quoted};
 use crate::traffic::Address;
 use api::{PortConfig, Protocol, PublishMode};
-use compose::Dict;
 use lab::os::HttpRequest;
 use lab::os::tls::Hello;
 use lab::{HttpOutcome, HttpReply, RequestId};
@@ -22,6 +21,8 @@ pub(crate) struct Endpoint {
     /// The one machine that listens on the port in host mode; `None` if all machines listen.
     pub(crate) only_at: Option<String>,
     pub(crate) is_routed: bool,
+    /// The request meets all conditions of its router, as far as the lab reads them.
+    pub(crate) fits_rule: bool,
     is_secure: bool,
     /// The request's host name. If it is empty, the request names the machine.
     host: String,
@@ -40,7 +41,7 @@ pub(crate) enum ProbeResult {
     Error(u16),
     /// The proxy has no router for the request.
     NotRouted,
-    /// The proxy sends the client to another endpoint.
+    /// The proxy sends the client to the same host by HTTPS.
     Moved,
     Silent,
     Refused,
@@ -64,7 +65,12 @@ impl Endpoint {
         if self.host.is_empty() { machine } else { &self.host }
     }
 
-    pub(crate) fn url(&self, machine: &str) -> String {
+    /// Its address as the report names it.
+    pub(crate) fn shown(&self, stage: &Stage) -> String {
+        self.url(self.only_at.as_ref().unwrap_or(&stage.machines[0]))
+    }
+
+    fn url(&self, machine: &str) -> String {
         let (scheme, usual) = if self.is_secure { ("https", 443) } else { ("http", 80) };
         let port = if self.port == usual { String::new() } else { format!(":{}", self.port) };
         format!("{scheme}://{}{port}{}", self.host_at(machine), self.path)
@@ -85,6 +91,11 @@ impl Endpoint {
 
     pub(crate) fn judge(&self, reply: &HttpReply) -> ProbeResult {
         let is_plain = |it: &lab::os::HttpResponse| it.certificate.is_none();
+        let is_upgrade = |it: &lab::os::HttpResponse| {
+            let place = it.headers.get("Location").strip_prefix("https://");
+            let host = place.and_then(|it| it.split([':', '/']).next());
+            !self.is_secure && host.is_some_and(|it| self.host.is_empty() || it == self.host)
+        };
         match &reply.outcome {
             HttpOutcome::Ok { .. }
                 if self.is_secure && reply.response.as_ref().is_some_and(is_plain) =>
@@ -93,7 +104,11 @@ impl Endpoint {
             }
             HttpOutcome::Ok { status, body, .. } => match status {
                 404 if self.is_routed && body == b"404 page not found\n" => ProbeResult::NotRouted,
-                301 | 302 | 307 | 308 if self.is_routed => ProbeResult::Moved,
+                301 | 302 | 307 | 308
+                    if self.is_routed && reply.response.as_ref().is_some_and(is_upgrade) =>
+                {
+                    ProbeResult::Moved
+                }
                 401 | 403 | 501 if self.is_routed => ProbeResult::Guarded(*status),
                 500.. => ProbeResult::Error(*status),
                 _ => ProbeResult::Answered,
@@ -116,6 +131,7 @@ fn ports(stage: &Stage, service: &str) -> Vec<Endpoint> {
         publisher: service.to_owned(),
         only_at: (port.publish_mode == PublishMode::Host).then(|| machine.to_owned()),
         is_routed: false,
+        fits_rule: true,
         is_secure: false,
         host: String::new(),
         port: port.published_port,
@@ -129,28 +145,40 @@ fn ports(stage: &Stage, service: &str) -> Vec<Endpoint> {
 }
 
 /// The addresses at which a service may answer. One that has routers is asked only through those.
-fn candidates(stack: &Stack, stage: &Stage, name: &str, service: &Dict) -> Vec<Endpoint> {
-    let proxies = proxy::own(stack).map(|own| stack.whole(own)).chain([PROXY.to_owned()]);
-    let entries: Vec<Endpoint> = proxies.flat_map(|proxy| ports(stage, &proxy)).collect();
+fn candidates(setup: &Setup, stage: &Stage, service: &Declared) -> Vec<Endpoint> {
+    let proxies = proxy::own(setup).map(|own| own.whole.as_str()).chain([PROXY]);
+    let entries: Vec<Endpoint> = proxies.flat_map(|proxy| ports(stage, proxy)).collect();
     let mut all = Vec::new();
     for router in proxy::routers(service) {
         for (entry, is_secure) in entries.iter().flat_map(|entry| [(entry, true), (entry, false)]) {
-            let (host, path) = (router.host.clone(), router.path.clone());
-            all.push(Endpoint { is_routed: true, is_secure, host, path, ..entry.clone() });
+            let (host, path, fits_rule) =
+                (router.host.clone(), router.path.clone(), router.is_plain());
+            all.push(Endpoint {
+                is_routed: true,
+                fits_rule,
+                is_secure,
+                host,
+                path,
+                ..entry.clone()
+            });
         }
     }
+    // No visitor asks port 80 by HTTPS, but the ports of the lab's own proxy are a guess.
+    all.retain(|it| {
+        it.publisher == PROXY || !matches!((it.port, it.is_secure), (80, true) | (443, false))
+    });
     all.sort_by_key(|endpoint| endpoint.is_secure != (endpoint.port == 443));
-    if all.is_empty() { ports(stage, &stack.whole(name)) } else { all }
+    if all.is_empty() { ports(stage, &service.whole) } else { all }
 }
 
 /// Probes all endpoints at once on a copy of the lab, and returns the best one of each service.
-pub(crate) fn find(stack: &Stack, stage: &Stage) -> Vec<(String, Endpoint, ProbeResult)> {
+pub(crate) fn find(setup: &Setup, stage: &Stage) -> Vec<Option<(Endpoint, ProbeResult)>> {
     let mut stage = stage.clone();
     let mut asked = Vec::new();
-    for (name, service) in stack.services() {
-        for endpoint in candidates(stack, &stage, name, service) {
+    for (at, service) in setup.services.iter().enumerate() {
+        for endpoint in candidates(setup, &stage, service) {
             let machine = endpoint.only_at.clone().unwrap_or_else(|| stage.machines[0].clone());
-            asked.push((name, endpoint.send(&mut stage.desk, &machine), endpoint));
+            asked.push((at, endpoint.send(&mut stage.desk, &machine), endpoint));
         }
     }
     let (mut replies, since) = (Vec::new(), stage.desk.now());
@@ -164,10 +192,10 @@ pub(crate) fn find(stack: &Stack, stage: &Stage) -> Vec<(String, Endpoint, Probe
     let probe = |id: RequestId, endpoint: &Endpoint| {
         replies.iter().find(|it| it.0 == id).map_or(ProbeResult::Silent, |it| endpoint.judge(&it.1))
     };
-    let best = |(name, _): (&String, &Dict)| {
+    let best = |at: usize| {
         let own = asked
             .iter()
-            .filter(|it| it.0 == name)
+            .filter(|it| it.0 == at)
             .map(|(_, id, endpoint)| (endpoint, probe(*id, endpoint)));
         // Through a proxy, silence tells more than the 404 of an entry point that the router lacks.
         let rank = |(endpoint, probe): &(&Endpoint, ProbeResult)| {
@@ -177,7 +205,7 @@ pub(crate) fn find(stack: &Stack, stage: &Stage) -> Vec<(String, Endpoint, Probe
                 probe.clone()
             }
         };
-        own.min_by_key(rank).map(|(endpoint, probe)| (name.clone(), endpoint.clone(), probe))
+        own.min_by_key(rank).map(|(endpoint, probe)| (endpoint.clone(), probe))
     };
-    stack.services().filter_map(best).collect()
+    (0..setup.services.len()).map(best).collect()
 }

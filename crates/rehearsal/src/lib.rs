@@ -1,126 +1,149 @@
-//! REHEARSAL: a person's stack file is deployed in a lab, and faults are tried on copies of it.
+//! REHEARSAL: a person's stack files are deployed in a lab, and faults are tried on copies of it.
 //!
 //! | module | what it does |
 //! |---|---|
-//! | [`plan`], `file` | what a file asks of its surroundings, and the file as the lab deploys it |
-//! | `stage`, `deploy`, `proxy` | a lab with the stack, and with what the stack expects beside it |
-//! | `baseline`, `endpoints` | which services run when nothing goes wrong, and where they answer |
-//! | `trial`, [`traffic`] | one fault under steady requests |
-//! | `judge`, [`report`] | what the trials have shown, in words and with the lines that cure it |
+//! | [`plan`], `nodes`, `variables`, `stated` | what the person gives |
+//! | `file`, `setup`, `data`, `ports` | the files as Docker reads them, with their images' rows |
+//! | `stage`, `deploy`, `edited`, `placement`, `proxy` | a lab with all that the stacks expect |
+//! | `baseline`, `endpoints`, `excuse` | what runs and answers when nothing goes wrong |
+//! | `fault`, `trial`, [`traffic`], `run` | each fault under steady requests |
+//! | `judge`, `cause`, [`report`], [`outline`] | what that has shown, as data and for a reader |
+//! | `cure` | changes of the files, each proven by another run |
 //!
 //! **Invariant:** every finding was seen in a lab, and has the inputs that show it again. What the
 //! lab had to make up or to leave out is a finding of its own, [`Code::NotTested`].
 
 mod baseline;
+mod cause;
+mod cure;
+mod data;
 mod deploy;
+mod edited;
 mod endpoints;
+mod excuse;
+mod fault;
 mod file;
 mod judge;
+mod nodes;
+pub mod outline;
+mod placement;
 pub mod plan;
+mod ports;
 mod proxy;
 pub mod report;
+mod run;
+mod setup;
 mod stage;
+mod stated;
 pub mod traffic;
 mod trial;
+mod variables;
 
-pub use plan::{Needs, Plan, has_passwords};
-pub use report::{Code, Finding, Report};
+pub use cause::Cause;
+pub use nodes::Node;
+pub use plan::{Deployment, Needs, Plan, Source};
+pub use report::{Accept, Code, Cure, Finding, Level, Report};
 pub use stage::Replay;
+pub use variables::has_passwords;
 
-use baseline::Baseline;
-use file::Stack;
+use cure::Search;
+use fault::Scope;
+use run::Run;
 use shell::Desk;
-use std::collections::VecDeque;
-use trial::Fault;
-
-/// The most deployments of one stack. Each new one has more stand-ins.
-const DEPLOYMENTS: u32 = 4;
 
 /// A rehearsal that is under way. It goes on in pieces, so that a page can show how far it is.
 pub struct Rehearsal {
-    stack: Stack,
-    /// The plan's swarm, with nothing in it.
-    swarm: Desk,
-    deployments: u32,
-    /// The lab before any fault. It is `None` until the last deployment is done.
-    baseline: Option<Baseline>,
-    faults: VecDeque<Fault>,
-    report: Report,
-    /// One for each of the report's trials.
-    replays: Vec<Replay>,
+    run: Run,
+    /// It is `None` until the first cure is looked for.
+    searches: Option<Vec<Search>>,
+}
+
+/// How far a rehearsal is. The numbers are those of the finished pieces, and of all.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Progress {
+    /// The stacks do not run yet.
+    Deploying,
+    /// The faults are being tried.
+    Trials(usize, usize),
+    /// The findings are complete, and their cures are being tried.
+    Cures(usize, usize),
 }
 
 impl Rehearsal {
-    /// Reads the plan's file. `swarm` is an empty swarm of the plan's shape and Docker.
+    /// Reads the plan's files. `swarm` is an empty swarm of the plan's machines and Docker.
     ///
     /// # Errors
-    /// Docker's words for a file that it refuses.
+    /// Docker's words for a file that it refuses, or ours for a mistake in what a file states.
     pub fn new(plan: Plan, swarm: Desk) -> Result<Self, String> {
-        let (faults, report, replays) = Default::default();
-        let stack = Stack::read(plan)?;
-        Ok(Self { stack, swarm, deployments: 0, baseline: None, faults, report, replays })
+        Ok(Self { run: Run::new(plan, swarm, Scope::All)?, searches: None })
     }
 
-    /// Does the next piece: a deployment, or a trial. Returns false when none is left.
+    /// Leaves out the faults that are not needed to find these codes.
+    #[must_use]
+    pub fn only_for(mut self, codes: &[Code]) -> Self {
+        if codes.iter().all(|it| it.is_basic()) {
+            self.run.scope = Scope::Basic;
+        }
+        self
+    }
+
+    /// Does the next deployment or trial. Returns false when the findings are complete.
     ///
     /// # Errors
     /// Docker's words for a stack that it does not deploy.
     pub fn advance(&mut self) -> Result<bool, String> {
-        let Some(baseline) = &self.baseline else { return self.deploy().map(|()| true) };
-        let Some(fault) = self.faults.pop_front() else { return Ok(false) };
-        let trial = trial::run(baseline, &fault);
-        let number = self.report.trials.len();
-        for finding in judge::findings(&self.stack, baseline, &trial) {
-            self.report.add(Finding { trial: Some(number), ..finding });
+        if !self.run.is_over() {
+            self.run.advance()?;
         }
-        self.report.trials.push(judge::told(baseline, &trial));
-        self.replays.push(trial::replay(baseline, &fault));
-        Ok(true)
+        Ok(!self.run.is_over())
     }
 
-    fn deploy(&mut self) -> Result<(), String> {
-        self.deployments += 1;
-        let stage = deploy::deploy(&mut self.stack, self.swarm.clone())?;
-        let seen = baseline::watch(&self.stack, stage);
-        let doubtful = seen.doubtful(&self.stack);
-        if !doubtful.is_empty() && self.deployments < DEPLOYMENTS {
-            self.stack.stand_ins.extend(doubtful);
-            return Ok(());
-        }
-        self.replays.push(seen.stage.replay());
-        for finding in judge::at_rest(&self.stack, &seen) {
-            self.report
-                .add(Finding { trial: (finding.code != Code::NotTested).then_some(0), ..finding });
-        }
-        self.report.trials.push(judge::told_at_rest(&seen));
-        let baseline = seen.with_running_services_only();
-        self.faults = trial::faults(&baseline).into();
-        self.baseline = Some(baseline);
-        Ok(())
+    /// Does all deployments and trials that are left.
+    ///
+    /// # Errors
+    /// Docker's words for a stack that it does not deploy.
+    pub fn finished(mut self) -> Result<Self, String> {
+        while self.advance()? {}
+        Ok(self)
     }
 
-    /// The number of finished trials, and of all trials. Before the stack runs, both are 0.
+    /// Does the next piece of a cure's proof, once the findings are complete. Returns false when
+    /// none was left.
+    pub fn try_cures(&mut self) -> bool {
+        let searches = self.searches.get_or_insert_with(|| cure::searches(&self.run));
+        let Some(search) = searches.iter_mut().find(|it| !it.is_over()) else { return false };
+        self.run.report.findings[search.finding].cure = search.advance(&self.run);
+        true
+    }
+
+    /// How far it is.
     #[must_use]
-    pub fn progress(&self) -> (usize, usize) {
-        let done = self.report.trials.len();
-        (done, done + self.faults.len())
+    pub fn progress(&self) -> Progress {
+        match (&self.searches, self.run.report.trials.len()) {
+            (Some(all), _) => {
+                Progress::Cures(all.iter().filter(|it| it.is_over()).count(), all.len())
+            }
+            (None, 0) => Progress::Deploying,
+            (None, done) => Progress::Trials(done - 1, self.run.faults.len()),
+        }
     }
 
     /// What is rehearsed.
     #[must_use]
     pub const fn plan(&self) -> &Plan {
-        &self.stack.plan
+        &self.run.setup.plan
     }
 
     /// What has been found so far.
     #[must_use]
     pub const fn report(&self) -> &Report {
-        &self.report
+        &self.run.report
     }
 
     /// A trial's title, and a lab at the instant of its fault with a terminal that makes requests.
+    /// It needs only the deployment to be done.
     #[must_use]
-    pub fn replay(&self, trial: usize) -> Option<(&str, &Replay)> {
-        Some((&self.report.trials.get(trial)?.title, self.replays.get(trial)?))
+    pub fn replay(&self, trial: usize) -> Option<(String, Replay)> {
+        self.run.replay(trial)
     }
 }

@@ -1,6 +1,9 @@
-//! What is rehearsed, and what its file asks of the person before that.
+//! What is rehearsed, and what its files ask of the person before that.
 
-use crate::file::Stack;
+use crate::nodes::Node;
+use crate::report::Accept;
+use crate::setup::Setup;
+use crate::variables::variables;
 use api::Release;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -8,196 +11,130 @@ use std::collections::BTreeMap;
 /// The most bytes of a stack file.
 pub const MOST_BYTES: usize = 100_000;
 
-/// Words in the names of variables and keys that hold a secret.
-const SECRETS: [&str; 7] = ["PASS", "SECRET", "TOKEN", "KEY", "SENHA", "PWD", "BASICAUTH.USERS"];
-
-/// A stack file, and the person's answers to its [`Needs`].
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Plan {
-    /// The stack file.
+/// One stack file.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Source {
+    /// The name by which the report calls it.
+    pub path: String,
+    /// Its text.
     pub text: String,
+}
+
+/// What one `docker stack deploy` is given.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Deployment {
+    /// The stack's name. Without one, the lab takes the name that the files seem to expect.
+    pub name: Option<String>,
+    /// Later files are laid over earlier ones.
+    pub sources: Vec<Source>,
+    /// Other files, by their paths from the first one's folder. Missing ones are made up.
+    pub files: BTreeMap<String, String>,
+}
+
+/// Stack files, and the person's answers to their [`Needs`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Plan {
+    /// The stacks in the order of their deployment. The last is the main one.
+    pub stacks: Vec<Deployment>,
     /// Managers, and machines in all.
     pub shape: (u32, u32),
+    /// The person's real nodes, managers first. If there are none, the lab uses its own.
+    pub nodes: Vec<Node>,
     /// The Docker of the machines.
     pub docker: Release,
     /// Values of variables. The lab makes up those that are missing.
     pub variables: BTreeMap<String, String>,
-    /// Files beside the stack file, by the paths that [`Needs::files`] has. Others are made up.
-    pub files: BTreeMap<String, String>,
-    /// The lab creates what the file calls external.
+    /// The lab creates what the files call external.
     pub creates_external: bool,
-    /// The lab gives its nodes the labels and the names that the file's constraints ask for.
+    /// The lab's own nodes get whatever the files' constraints and reservations ask for.
     pub fits_nodes: bool,
+    /// The stack is meant for a lesson's lab. Its machines are never larger than the rehearsal's,
+    /// and a learner cannot pass by stating facts.
+    pub is_exercise: bool,
+    /// Findings that are accepted beside those that the files accept.
+    pub accepted: Vec<Accept>,
 }
 
-/// What a stack file asks of its surroundings.
+/// What stack files ask of their surroundings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Needs {
     /// Variables without a default, each with the value that the lab would make up.
     pub variables: Vec<(String, String)>,
-    /// Files that `docker stack deploy` reads, as paths from the stack file's folder.
-    pub files: Vec<String>,
     /// Networks, secrets and configs that must exist before.
     pub external: Vec<String>,
     /// Labels and host names that nodes must have.
     pub constraints: Vec<String>,
 }
 
+impl Deployment {
+    /// The texts of all its stack files, one after the other.
+    #[must_use]
+    pub fn text(&self) -> String {
+        self.sources.iter().flat_map(|it| [&it.text, "\n"]).collect()
+    }
+}
+
 impl Plan {
-    /// The plan for a file when nobody has answered anything.
+    /// The plan for one file when nobody has answered anything.
     #[must_use]
     pub fn new(text: String, shape: (u32, u32)) -> Self {
-        let (variables, files) = Default::default();
+        let sources = vec![Source { path: "stack.yml".to_owned(), text }];
         Self {
-            text,
+            stacks: vec![Deployment { sources, ..Deployment::default() }],
             shape,
+            nodes: Vec::new(),
             docker: Release::NEWEST,
-            variables,
-            files,
+            variables: BTreeMap::new(),
             creates_external: true,
             fits_nodes: false,
+            is_exercise: false,
+            accepted: Vec::new(),
         }
     }
 
-    /// What the file asks for.
+    /// All stack files.
+    pub fn sources(&self) -> impl Iterator<Item = &Source> {
+        self.stacks.iter().flat_map(|it| &it.sources)
+    }
+
+    /// The same plan with new texts for some of its stack files.
+    #[must_use]
+    pub fn with(&self, changed: &[Source]) -> Self {
+        let mut plan = self.clone();
+        for own in plan.stacks.iter_mut().flat_map(|it| &mut it.sources) {
+            if let Some(new) = changed.iter().find(|it| it.path == own.path) {
+                own.clone_from(new);
+            }
+        }
+        plan
+    }
+
+    /// Fills in [`Deployment::files`]. `read` gets a stack's first file, and a path from its folder.
+    pub fn read_files(&mut self, read: &dyn Fn(&Source, &str) -> Option<String>) {
+        // The rehearsal itself tells of a file that Docker refuses.
+        let Ok(setup) = Setup::read(self.clone()) else { return };
+        for (own, stack) in self.stacks.iter_mut().zip(&setup.stacks) {
+            for path in stack.files.iter().cloned().chain(stack.bound_beside()) {
+                own.files.extend(read(&own.sources[0], &path).map(|text| (path, text)));
+            }
+        }
+    }
+
+    /// The variables without a default, each with the value that the lab would make up.
+    pub(crate) fn open_variables(&self) -> Vec<(String, String)> {
+        variables(&self.stacks.iter().map(Deployment::text).collect::<String>())
+    }
+
+    /// What the files ask for.
     ///
     /// # Errors
     /// Docker's words for a file that it refuses.
     pub fn needs(&self) -> Result<Needs, String> {
-        let stack = Stack::read(self.clone())?;
+        let setup = Setup::read(self.clone())?;
         Ok(Needs {
-            variables: variables(&self.text),
-            external: stack.external().into_iter().map(|(_, name)| name).collect(),
-            constraints: stack
-                .wishes()
-                .into_iter()
-                .map(|wish| format!("{} == {}", wish.key, wish.value))
-                .collect(),
-            files: stack.files,
+            variables: self.open_variables(),
+            external: setup.external().into_iter().map(|(_, name)| name).collect(),
+            constraints: crate::placement::wishes(&setup).iter().map(|it| it.rule()).collect(),
         })
-    }
-}
-
-/// The variables that a text names without a default, each with a made-up value.
-pub(crate) fn variables(text: &str) -> Vec<(String, String)> {
-    let mut all: Vec<(String, String)> = Vec::new();
-    for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
-        let line = line.split(" #").next().unwrap_or_default().replace("$$", "");
-        for (at, _) in line.match_indices('$') {
-            let rest = &line[at + 1..];
-            let inner = rest.strip_prefix('{').unwrap_or(rest);
-            let end = inner.find(|c: char| !c.is_ascii_alphanumeric() && c != '_');
-            let (name, after) = inner.split_at(end.unwrap_or(inner.len()));
-            let has_default =
-                rest.starts_with('{') && after.trim_start_matches(':').starts_with(['-', '+']);
-            // Names in lower case are mostly a hash with single dollar signs, which Docker empties.
-            let is_name = rest.starts_with('{') || name.chars().all(|c| !c.is_lowercase());
-            let is_new = all.iter().all(|(own, _)| own != name);
-            if name.starts_with(|c: char| !c.is_ascii_digit()) && is_name && !has_default && is_new
-            {
-                all.push((name.to_owned(), made_up(name, &line[..at], after, all.len())));
-            }
-        }
-    }
-    all
-}
-
-/// A value that fits a variable's name and the place where it first stands.
-fn made_up(name: &str, before: &str, after: &str, number: usize) -> String {
-    let upper = name.to_uppercase();
-    let has = |words: &[&str]| upper.split('_').any(|word| words.contains(&word));
-    let (key, own) =
-        (before.trim_matches([' ', '-', '"', '\'']), name.to_lowercase().replace('_', "-"));
-    match key {
-        _ if key.starts_with("image:") && key.len() > "image:".len() && key.ends_with(':') => {
-            "latest".into()
-        }
-        _ if key.starts_with("image:") => {
-            if has(&["TAG", "VERSION"]) {
-                "latest".into()
-            } else {
-                own
-            }
-        }
-        "replicas:" | "parallelism:" | "cpus:" | "max_attempts:" | "retries:" => "1".into(),
-        "memory:" => "1G".into(),
-        "mode:" => "replicated".into(),
-        _ if has(&["PORT"]) || key == "published:" || key == "target:" => {
-            (8000 + number).to_string()
-        }
-        _ if has(&["UID", "GID", "PUID", "PGID"]) => "1000".into(),
-        _ if has(&["EMAIL", "MAIL"]) => "eu@exemplo.com.br".into(),
-        _ if has(&["DOMAIN", "DOMINIO", "FQDN"]) || key.ends_with("Host(`") => {
-            format!("{own}.exemplo.com.br")
-        }
-        _ if has(&["DIR", "PATH", "ROOT", "FOLDER", "PWD", "HOME"])
-            && !SECRETS[..3].iter().any(|it| upper.contains(it)) =>
-        {
-            format!("/srv/{own}")
-        }
-        "" | "source:" | "device:" | "file:" if after.trim_start_matches('}').starts_with('/') => {
-            format!("/srv/{own}")
-        }
-        _ if has(&["TZ", "TIMEZONE"]) => "UTC".into(),
-        _ => "exemplo".into(),
-    }
-}
-
-/// Whether a file seems to hold a password: a value beside a name such as `DB_PASSWORD`, or in an
-/// address. A variable and the path of a secret are none.
-#[must_use]
-pub fn has_passwords(text: &str) -> bool {
-    text.lines().any(|line| {
-        let line = line.trim_matches([' ', '-', '"', '\'']);
-        let in_address =
-            line.split_once("://").and_then(|(_, rest)| rest.split_once('@')?.0.split_once(':'));
-        let named = line.split_once(['=', ':']).filter(|(name, _)| {
-            let name = name.to_uppercase();
-            SECRETS.iter().any(|word| name.contains(word))
-                && !name.ends_with("FILE")
-                && !name.contains("PASSHOST")
-        });
-        in_address.into_iter().chain(named).any(|(_, value)| {
-            let value = value.trim_matches([' ', '"', '\'']);
-            !value.is_empty()
-                && !value.starts_with(['$', '[', '{', '#'])
-                && !value.starts_with("/run/secrets")
-        })
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_variables_without_a_default_are_asked_for() {
-        let text = "image: nginx:${TAG}\n# ${OLD}\n- ${DATA}/a:/a\n\
-         - A=${B:-1} $$C ${D:?say} $E a:$apr1$x\n";
-        let names: Vec<_> =
-            variables(text).into_iter().map(|(name, it)| format!("{name}={it}")).collect();
-        assert_eq!(names, ["TAG=latest", "DATA=/srv/data", "D=exemplo", "E=exemplo"]);
-    }
-
-    #[test]
-    fn passwords_are_told_from_their_names_and_places() {
-        for line in [
-            "- DB_PASSWORD=x1",
-            "  N8N_ENCRYPTION_KEY: 'a'",
-            "URI: postgres://u:p@db/x",
-            "SENHA='a'",
-        ] {
-            assert!(has_passwords(line), "{line}");
-        }
-        for line in [
-            "- DB_PASSWORD=${P}",
-            "DB_PASSWORD_FILE: /a",
-            "secrets:",
-            "secrets: [a]",
-            "URL: http://db:80/x",
-            "- traefik.http.services.a.loadbalancer.passHostHeader=1",
-        ] {
-            assert!(!has_passwords(line), "{line}");
-        }
     }
 }

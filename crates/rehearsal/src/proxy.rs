@@ -1,9 +1,10 @@
 //! The routers in a stack's labels, and the Traefik that the lab adds when the file has none.
 
-use crate::file::{Stack, deploy_labels};
+use crate::data::{is_of_machine, is_within};
+use crate::file::{binds, deploy_labels};
+use crate::setup::{Declared, Setup};
 use crate::stage::{Stage, quoted};
-use compose::Dict;
-use compose::value::text;
+use compose::value::{labels, words};
 use lab::TraefikVersion;
 
 /// The name of the lab's own Traefik in the swarm.
@@ -11,6 +12,7 @@ pub(crate) const PROXY: &str = "traefik-do-ensaio";
 
 /// A router, as far as a request to it needs.
 pub(crate) struct Router {
+    pub(crate) name: String,
     pub(crate) host: String,
     pub(crate) path: String,
     rule: String,
@@ -19,10 +21,29 @@ pub(crate) struct Router {
     is_secure: bool,
 }
 
-/// The routers of a service that name a host or a path.
-pub(crate) fn routers(service: &Dict) -> Vec<Router> {
+impl Router {
+    /// Whether its rule asks for nothing but a host and a path.
+    pub(crate) fn is_plain(&self) -> bool {
+        !["!", "Regexp(", "Header", "Method(", "Query", "ClientIP(", "{"]
+            .iter()
+            .any(|it| self.rule.contains(it))
+    }
+}
+
+/// The routers of a service that name a host or a path, also if their labels are misplaced.
+pub(crate) fn routers(service: &Declared) -> Vec<Router> {
+    let own = routers_in(deploy_labels(&service.body));
+    if own.is_empty() { routers_in(labels(&service.body, "labels")) } else { own }
+}
+
+/// Whether a service's routers stand only in the labels of its containers.
+pub(crate) fn has_labels_outside(service: &Declared) -> bool {
+    routers_in(deploy_labels(&service.body)).is_empty() && !routers(service).is_empty()
+}
+
+fn routers_in(labels: api::Labels) -> Vec<Router> {
     let labels: api::Labels =
-        deploy_labels(service).into_iter().map(|(key, it)| (key.to_lowercase(), it)).collect();
+        labels.into_iter().map(|(key, it)| (key.to_lowercase(), it)).collect();
     let named = labels.iter().filter_map(|(key, rule)| {
         Some((key.strip_prefix("traefik.http.routers.")?.strip_suffix(".rule")?, rule))
     });
@@ -45,6 +66,7 @@ pub(crate) fn routers(service: &Dict) -> Vec<Router> {
         let resolver = option("tls.certresolver").cloned();
         let is_own = option("service").is_none_or(|it| !it.ends_with("@internal"));
         (is_own && (host.is_some() || path.is_some())).then(|| Router {
+            name: name.to_owned(),
             host: host.unwrap_or_default(),
             path: path.unwrap_or_else(|| "/".to_owned()),
             rule: rule.clone(),
@@ -58,26 +80,53 @@ pub(crate) fn routers(service: &Dict) -> Vec<Router> {
 }
 
 /// The version that a service's image names, if it is Traefik's.
-pub(crate) fn version(service: &Dict) -> Option<TraefikVersion> {
-    let named = text(service, "image").split('@').next()?.rsplit('/').next()?;
-    let (name, tag) = named.split_once(':').unwrap_or((named, ""));
-    (name == "traefik").then(|| TraefikVersion::of(tag))
+pub(crate) fn version(service: &Declared) -> Option<TraefikVersion> {
+    let image = service.reference.as_ref()?;
+    let is_traefik = matches!(image.path.as_str(), "library/traefik" | "traefik/traefik");
+    is_traefik.then(|| TraefikVersion::of(image.tag.as_deref().unwrap_or_default()))
 }
 
-/// The services of the file that are Traefik, and run as such.
-pub(crate) fn own(stack: &Stack) -> impl Iterator<Item = &String> {
-    let all = stack
-        .services()
-        .filter(|(name, it)| version(it).is_some() && !stack.stand_ins.contains_key(*name));
-    all.map(|(name, _)| name)
+/// The services that are Traefik, and run as such.
+pub(crate) fn own(setup: &Setup) -> impl Iterator<Item = &Declared> {
+    setup.services.iter().filter(|it| version(it).is_some() && it.stand_in.is_none())
+}
+
+/// Whether a service is a Traefik with a mount that the lab lacks at a place that Traefik reads.
+pub(crate) fn lacks_configuration(service: &Declared) -> bool {
+    let usual =
+        ["/etc/traefik", "/traefik.yml", "/traefik.yaml", "/traefik.toml"].map(String::from);
+    let env =
+        labels(&service.body, "environment").into_iter().map(|(key, it)| format!("{key}={it}"));
+    let named = words(&service.body, "command").into_iter().chain(env).filter_map(|word| {
+        let (key, path) = word.split_once('=')?;
+        let key = key.to_lowercase().replace('_', ".");
+        (key.contains("providers.file.") || key.ends_with("configfile")).then(|| path.to_owned())
+    });
+    let read: Vec<String> = named.chain(usual).collect();
+    let is_kept = |target: &str| service.nature.kept.iter().any(|it| is_within(&it.place, target));
+    let is_read = |target: &str| {
+        read.iter().any(|it| is_within(it, target) || is_within(target, it) && !is_kept(target))
+    };
+    // A configuration that is given may name further files.
+    let has_file = service.body.contains_key("configs")
+        || binds(&service.body).any(|it| service.stack.file(it.0).is_some());
+    let is_lacking = |mount: &compose::Dict| {
+        let [source, target] = ["source", "target"].map(|key| compose::value::text(mount, key));
+        service.stack.file(source).is_none()
+            && !is_of_machine(source)
+            && (is_read(target) || has_file && source.starts_with('/'))
+    };
+    version(service).is_some()
+        && (!crate::excuse::made_up_objects(service, "configs").is_empty()
+            || compose::value::maps(&service.body, "volumes").any(is_lacking))
 }
 
 /// The whole name that a new label `network` or `lbswarm` must have beside these labels. Traefik
 /// skips a service that mixes its two groups, and an older one knows only `traefik.docker`.
-pub(crate) fn label(stack: &Stack, labels: &api::Labels, key: &str) -> String {
+pub(crate) fn label(setup: &Setup, labels: &api::Labels, key: &str) -> String {
     let has = |group| labels.keys().any(|it| it.to_lowercase().starts_with(group));
     // Where the file's Traefik is unknown, the old group is the one that works in all versions.
-    let is_new = match stack.services().find_map(|(_, it)| version(it)) {
+    let is_new = match setup.services.iter().find_map(version) {
         Some(version) => version.has_swarm_labels(),
         None => has("traefik.swarm."),
     };
@@ -85,19 +134,22 @@ pub(crate) fn label(stack: &Stack, labels: &api::Labels, key: &str) -> String {
     format!("traefik.{group}.{key}")
 }
 
-/// Whether the stack has routers and no Traefik for them.
-pub(crate) fn is_lacking(stack: &Stack) -> bool {
-    own(stack).next().is_none() && stack.services().any(|(_, service)| !routers(service).is_empty())
+/// Whether the files have routers and no Traefik for them.
+pub(crate) fn is_lacking(setup: &Setup) -> bool {
+    own(setup).next().is_none() && setup.services.iter().any(|it| !routers(it).is_empty())
+}
+
+/// The machine of the lab's own Traefik: the first manager that takes tasks.
+pub(crate) fn machine(setup: &Setup) -> &str {
+    let real = setup.plan.nodes.iter().find(|it| it.is_manager && it.takes_tasks);
+    real.map_or(&setup.machines[0], |it| &it.name)
 }
 
 /// The command that creates a Traefik with the entry points, resolvers and networks that the
-/// deployed stack's routers name.
-pub(crate) fn command(stack: &Stack, stage: &Stage) -> String {
-    let routed: Vec<_> = stack
-        .services()
-        .map(|(name, it)| (name, routers(it)))
-        .filter(|it| !it.1.is_empty())
-        .collect();
+/// deployed routers name.
+pub(crate) fn command(setup: &Setup, stage: &Stage) -> String {
+    let routed: Vec<_> =
+        setup.services.iter().map(|it| (it, routers(it))).filter(|it| !it.1.is_empty()).collect();
     let all = || routed.iter().flat_map(|(_, routers)| routers);
     let mut options = vec!["--providers.swarm".to_owned()];
     let mut flags =
@@ -132,7 +184,7 @@ pub(crate) fn command(stack: &Stack, stage: &Stage) -> String {
             .extend(router.rule.contains("`,").then(|| "--core.defaultRuleSyntax=v2".to_owned()));
     }
     let mut networks: Vec<String> =
-        routed.iter().filter_map(|(name, _)| network(stack, stage, name)).collect();
+        routed.iter().filter_map(|(service, _)| network(service)).collect();
     networks.sort();
     networks.dedup();
     options.extend(networks.first().map(|name| format!("--providers.swarm.network={name}")));
@@ -142,7 +194,7 @@ pub(crate) fn command(stack: &Stack, stage: &Stage) -> String {
     let options: Vec<String> = options.iter().map(|option| quoted(option)).collect();
     format!(
         "docker service create -d --name {PROXY} --constraint node.hostname=={} {} traefik:v3.6 {}",
-        stage.machines[0],
+        machine(setup),
         flags.join(" "),
         options.join(" ")
     )
@@ -150,16 +202,10 @@ pub(crate) fn command(stack: &Stack, stage: &Stage) -> String {
 
 /// The network on which a proxy of another stack would reach a service: the one that its label
 /// names, or else an external one.
-fn network(stack: &Stack, stage: &Stage, service: &str) -> Option<String> {
-    let (swarm, spec) = (stage.swarm()?, &stage.service(&stack.whole(service))?.service.spec);
-    let is_attached = |network: &&api::Network| {
-        spec.task.networks.iter().any(|it| it.target == network.id.to_string())
-    };
-    let own = swarm.networks.iter().map(|it| &**it).filter(is_attached);
-    let is_named = |name: &str| {
-        spec.annotations.labels.iter().any(|(key, it)| key.ends_with(".network") && it == name)
-    };
-    let is_external = |name: &str| stack.external().iter().any(|it| it.1 == name);
-    own.map(|it| it.spec.annotations.name.clone())
-        .max_by_key(|name| (is_named(name), is_external(name)))
+fn network(service: &Declared) -> Option<String> {
+    let labels = deploy_labels(&service.body);
+    let is_named =
+        |name: &str| labels.iter().any(|(key, it)| key.ends_with(".network") && it == name);
+    let own = service.networks().into_iter().filter(|(name, _)| name != "host");
+    own.max_by_key(|(name, is_external)| (is_named(name), *is_external)).map(|it| it.0)
 }

@@ -1,7 +1,7 @@
 //! A lab in which things are typed, with the inputs that lead to it.
 
-use api::{Task, TaskState, Timestamp};
-use lab::{ServiceView, SwarmView};
+use api::{ContainerId, ContainerState, ContainerStatusWord, Task, TaskState, Timestamp};
+use lab::{MachineView, ServiceView, SwarmView};
 use shell::{Desk, DeskInput};
 
 pub(crate) const SECOND: u64 = 1_000_000;
@@ -94,17 +94,32 @@ impl Stage {
         all.map(|task| &**task).filter(move |task| task.service_annotations.name == service)
     }
 
+    pub(crate) fn machine_of(&self, task: &Task) -> Option<&MachineView> {
+        self.desk.view().machine_of(task.node_id?)
+    }
+
+    /// The state of a task's container.
+    pub(crate) fn state_of(&self, task: &Task) -> Option<ContainerState> {
+        let engine = self.desk.lab().at(self.machine_of(task)?.machine)?.engine();
+        Some(engine.summary(task.status.container.as_ref()?.id)?.state)
+    }
+
+    /// The tasks of a service whose containers run, whatever the swarm says of them.
+    pub(crate) fn alive(
+        &self,
+        service: &str,
+    ) -> impl Iterator<Item = (&Task, &MachineView, ContainerId)> {
+        self.tasks(service).filter_map(|task| {
+            let machine = self.machine_of(task).filter(|it| it.powered)?;
+            let own = machine.containers.iter().find(|it| it.task == Some(task.id))?;
+            (own.status == ContainerStatusWord::Running).then_some((task, machine, own.id))
+        })
+    }
+
     /// The tasks of a service that serve: the swarm says so, and their containers really run.
     pub(crate) fn running(&self, service: &str) -> impl Iterator<Item = (&Task, &str)> {
-        self.tasks(service).filter(|task| task.status.state == TaskState::Running).filter_map(
-            |task| {
-                let machine = self.desk.view().machine_of(task.node_id?).filter(|it| it.powered)?;
-                let runs = |it: &lab::ContainerView| {
-                    it.task == Some(task.id) && it.status == api::ContainerStatusWord::Running
-                };
-                machine.containers.iter().any(runs).then_some((task, machine.name.as_str()))
-            },
-        )
+        let serving = self.alive(service).filter(|it| it.0.status.state == TaskState::Running);
+        serving.map(|(task, machine, _)| (task, machine.name.as_str()))
     }
 
     /// Docker's words for a task of a service that no node takes.

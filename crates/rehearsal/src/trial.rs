@@ -2,221 +2,181 @@
 
 use crate::baseline::{Baseline, Service};
 use crate::endpoints::Endpoint;
+use crate::fault::{Blow, Fault, Outage};
 use crate::proxy::PROXY;
-use crate::stage::{Replay, Stage};
-use crate::traffic::{End, SLOW_US, TICK_US, Traffic, Watch};
-use api::{TaskId, UpdateState};
-use shell::DeskInput;
+use crate::stage::{Replay, SECOND, Stage};
+use crate::traffic::{End, PATIENCE_US, SLOW_US, TICK_US, Traffic, Watch};
+use api::{TaskId, TaskState, UpdateState};
 
-/// The fault of a trial. A number is the index of a service in the baseline.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Fault {
-    Kill(usize),
-    Update(usize),
-    Drain(String),
-    PowerOff(String),
-    /// Replaces `PowerOff` for a manager that the quorum needs: without it, no task could move.
-    Reboot(String),
-}
-
-/// What one service went through.
-pub(crate) struct Seen {
+/// What one running service went through.
+pub(crate) struct Seen<'a> {
+    pub(crate) service: &'a Service,
     pub(crate) traffic: Option<Traffic<Endpoint>>,
-    /// The time in which none of its tasks ran.
+    /// How many of its tasks serve at the end.
+    pub(crate) running: usize,
+    /// The time in which none of them did.
     pub(crate) away_us: u64,
-    /// Two of its tasks ran on one machine at once.
-    pub(crate) has_doubled: bool,
+    /// Those of its data that two of its containers had at once, by their places in its list.
+    pub(crate) doubled: Vec<usize>,
 }
 
 /// A trial that is over.
-pub(crate) struct Trial {
-    pub(crate) fault: Fault,
+pub(crate) struct Trial<'a> {
+    pub(crate) baseline: &'a Baseline,
+    pub(crate) fault: &'a Fault,
     pub(crate) stage: Stage,
-    /// One for each service of the baseline.
-    pub(crate) seen: Vec<Seen>,
+    pub(crate) seen: Vec<Seen<'a>>,
     /// The swarm had not come to rest when the time was over.
     pub(crate) is_cut_short: bool,
 }
 
-/// The faults to try. A machine that runs no task of the stack is spared.
-pub(crate) fn faults(baseline: &Baseline) -> Vec<Fault> {
-    let stage = &baseline.stage;
-    let has_task = |machine: &&String| {
-        baseline.services.iter().any(|it| stage.running(&it.whole).any(|(_, on)| on == *machine))
+/// The endpoint of a service and the machine at which requests enter, as a load balancer would
+/// choose it. There is none if the fault hits the lab's own proxy, which says nothing about the
+/// person's.
+fn way_in<'a>(
+    fault: &Fault,
+    stage: &Stage,
+    service: &'a Service,
+) -> Option<(&'a Endpoint, String)> {
+    let endpoint = service.working_endpoint()?;
+    let mut publishers = stage.running(&endpoint.publisher).map(|(_, machine)| machine);
+    let machine = match (&endpoint.only_at, publishers.find(|it| Some(*it) != fault.machine())) {
+        (_, None) if endpoint.publisher == PROXY => return None,
+        (Some(own), spared) => spared.unwrap_or(own).to_owned(),
+        (None, _) => fault.spared(stage),
     };
-    let managers = stage.swarm().map_or(0, |swarm| swarm.members as usize);
-    let off = |machine: &String| match managers < 3 && stage.machines[..managers].contains(machine)
-    {
-        true => Fault::Reboot(machine.clone()),
-        false => Fault::PowerOff(machine.clone()),
-    };
-    let (used, services) = (stage.machines.iter().filter(has_task), 0..baseline.services.len());
-    let kills = services.clone().map(Fault::Kill);
-    kills
-        .chain(used.clone().cloned().map(Fault::Drain))
-        .chain(used.map(off))
-        .chain(services.map(Fault::Update))
-        .collect()
+    Some((endpoint, machine))
 }
 
-impl Fault {
-    pub(crate) fn machine(&self) -> Option<&str> {
-        match self {
-            Self::Drain(name) | Self::PowerOff(name) | Self::Reboot(name) => Some(name),
-            Self::Kill(_) | Self::Update(_) => None,
-        }
-    }
-
-    pub(crate) const fn service(&self) -> Option<usize> {
-        if let Self::Kill(at) | Self::Update(at) = self { Some(*at) } else { None }
-    }
-
-    /// Causes the fault and types the command `then`, without waiting for either to end.
-    fn strike(&self, baseline: &Baseline, stage: &mut Stage, then: &str) {
-        let command = match self {
-            Self::Update(at) => {
-                format!("docker service update -d --force {}", baseline.services[*at].whole)
-            }
-            Self::Drain(machine) => format!("docker node update --availability drain {machine}"),
-            Self::Kill(at) => {
-                let service = baseline.services[*at].whole.clone();
-                stage.act(DeskInput::Fault(lab::Fault::KillContainer { service, slot: 0 }));
-                String::new()
-            }
-            Self::Reboot(machine) => {
-                stage.enter(machine, "reboot");
-                String::new()
-            }
-            Self::PowerOff(machine) => {
-                stage.act(DeskInput::Fault(lab::Fault::PowerOff(machine.clone())));
-                String::new()
-            }
+impl<'a> Seen<'a> {
+    fn new(fault: &Fault, stage: &Stage, service: &'a Service) -> Self {
+        let every_us = match (fault.blow(service), fault) {
+            (Some(Blow::Update), _) => Some(TICK_US),
+            (Some(Blow::Kill), _) => Some(SLOW_US / 2),
+            // A kill and an update have shown what the others notice of that service.
+            (None, Fault::Service(_, Blow::Stop | Blow::Crashes(_) | Blow::Release(_))) => None,
+            _ => Some(SLOW_US),
         };
-        let line = [command.as_str(), then]
-            .into_iter()
-            .filter(|it| !it.is_empty())
-            .collect::<Vec<_>>()
-            .join("; ");
-        let typist =
-            if command.is_empty() { self.spared(stage) } else { stage.machines[0].clone() };
-        if !line.is_empty() && stage.desk.view().machine(&typist).is_some_and(|it| it.powered) {
-            stage.enter(&typist, &line);
-        }
+        let way = way_in(fault, stage, service).zip(every_us);
+        let traffic =
+            way.map(|((endpoint, machine), us)| Traffic::new(endpoint.clone(), machine, us));
+        Self { service, traffic, running: 0, away_us: 0, doubled: Vec::new() }
     }
 
-    /// A machine that the fault spares, if there is one.
-    fn spared(&self, stage: &Stage) -> String {
-        let other = stage.machines.iter().find(|it| Some(it.as_str()) != self.machine());
-        other.unwrap_or(&stage.machines[0]).clone()
-    }
-
-    /// The endpoint of a service and the machine at which requests enter, as a load balancer would
-    /// choose it. There is none if the fault hits the lab's own proxy, which says nothing about
-    /// the person's.
-    fn way_in<'a>(&self, stage: &Stage, service: &'a Service) -> Option<(&'a Endpoint, String)> {
-        let endpoint = service.working_endpoint()?;
-        let mut publishers = stage.running(&endpoint.publisher).map(|(_, machine)| machine);
-        if endpoint.publisher == PROXY && self.machine() == Some(&stage.machines[0]) {
-            return None;
-        }
-        let machine = match &endpoint.only_at {
-            Some(own) => {
-                publishers.find(|it| Some(*it) != self.machine()).unwrap_or(own).to_owned()
+    fn count(&mut self, stage: &Stage) {
+        let alive: Vec<_> = stage.alive(&self.service.whole).collect();
+        self.running = alive.iter().filter(|it| it.0.status.state == TaskState::Running).count();
+        for (at, data) in self.service.data.iter().enumerate().filter(|_| alive.len() > 1) {
+            let files: Vec<_> =
+                alive.iter().filter_map(|it| data.files(&it.1.name, it.0.slot)).collect();
+            if (1..files.len()).any(|k| files[..k].contains(&files[k]))
+                && !self.doubled.contains(&at)
+            {
+                self.doubled.push(at);
             }
-            None => self.spared(stage),
-        };
-        Some((endpoint, machine))
+        }
     }
 }
 
-pub(crate) fn run(baseline: &Baseline, fault: &Fault) -> Trial {
-    let mut stage = baseline.stage.clone();
-    let seen = |(at, service)| {
-        let every_us = if *fault == Fault::Update(at) {
-            TICK_US
-        } else if fault.service() == Some(at) {
-            SLOW_US / 2
-        } else {
-            SLOW_US
+impl<'a> Trial<'a> {
+    pub(crate) fn run(baseline: &'a Baseline, fault: &'a Fault) -> Self {
+        let mut stage = baseline.stage.clone();
+        let seen = baseline.running().map(|it| Seen::new(fault, &stage, it)).collect();
+        fault.strike(baseline, &mut stage, "");
+        let mut trial = Self { baseline, fault, stage, seen, is_cut_short: false };
+        let (mut watch, mut revision, mut is_at_rest) = (Watch::default(), None, false);
+        loop {
+            let Self { stage, seen, .. } = &mut trial;
+            for traffic in seen.iter_mut().filter_map(|it| it.traffic.as_mut()) {
+                traffic.send(&mut stage.desk);
+            }
+            stage.desk.advance(TICK_US);
+            let (replies, now) = (stage.desk.take_replies(), stage.desk.now());
+            let has_changed = revision.replace(stage.desk.view().revision) != revision;
+            for seen in seen.iter_mut() {
+                if has_changed {
+                    seen.count(stage);
+                }
+                seen.traffic.iter_mut().for_each(|traffic| traffic.hear(&replies, now));
+                seen.away_us += if seen.running == 0 { TICK_US } else { 0 };
+            }
+            // Nobody needs to wait for the answers of a service that has no task.
+            let awaited =
+                seen.iter().filter(|it| it.running > 0).filter_map(|it| it.traffic.as_ref());
+            let good_us = awaited.map(|it| it.good_us(now)).min();
+            if has_changed || !is_at_rest {
+                is_at_rest = trial.is_at_rest();
+            }
+            if let Some(end) = watch.tick(is_at_rest, good_us) {
+                return Self { is_cut_short: end == End::CutShort, ..trial };
+            }
+        }
+    }
+
+    fn is_at_rest(&self) -> bool {
+        let (stage, lab) = (&self.stage, self.stage.desk.lab());
+        let is_settled = match *self.fault {
+            Fault::Service(at, Blow::Update) => lab.swarm_quiet() || self.is_stuck(at),
+            // The bad tasks of a release that stays are restarted for ever.
+            Fault::Service(at, Blow::Release(_)) => {
+                let stays = matches!(
+                    self.update_state(&self.baseline.services[at]),
+                    Some(
+                        UpdateState::Paused | UpdateState::Completed | UpdateState::RollbackPaused
+                    )
+                );
+                stays && !self.has_leaving(at) || lab.swarm_quiet() || self.is_stuck(at)
+            }
+            Fault::Machine(_, Outage::Reboot | Outage::DaemonRestart) => {
+                // Until its agent is back, the swarm believes in the tasks of that machine.
+                let is_known = |seen: &Seen<'_>| {
+                    let believed = stage
+                        .tasks(&seen.service.whole)
+                        .filter(|it| it.status.state == TaskState::Running);
+                    believed.count() == seen.running
+                };
+                stage.desk.view().machines.iter().all(|it| it.powered && it.daemon)
+                    && lab.swarm_quiet()
+                    && self.seen.iter().all(is_known)
+            }
+            Fault::Service(..) | Fault::Machine(..) => lab.swarm_quiet(),
         };
-        let way = fault.way_in(&stage, service);
-        Seen {
-            traffic: way
-                .map(|(endpoint, machine)| Traffic::new(endpoint.clone(), machine, every_us)),
-            away_us: 0,
-            has_doubled: false,
-        }
-    };
-    let mut seen: Vec<Seen> = baseline.services.iter().enumerate().map(seen).collect();
-    fault.strike(baseline, &mut stage, "");
-    let mut watch = Watch::default();
-    let mut looked = (u64::MAX, Vec::new(), false);
-    let is_cut_short = loop {
-        for traffic in seen.iter_mut().filter_map(|it| it.traffic.as_mut()) {
-            traffic.send(&mut stage.desk);
-        }
-        stage.desk.advance(TICK_US);
-        let (replies, now) = (stage.desk.take_replies(), stage.desk.now());
-        // The tasks are counted again only when the view has changed.
-        let revision = stage.desk.view().revision;
-        if looked.0 != revision || !looked.2 {
-            let counts = baseline.services.iter().map(|it| count(&stage, it)).collect();
-            looked = (revision, counts, stage.desk.lab().swarm_quiet());
-        }
-        for (seen, (running, is_doubled)) in seen.iter_mut().zip(&looked.1) {
-            seen.traffic.iter_mut().for_each(|traffic| traffic.hear(&replies, now));
-            seen.away_us += if *running == 0 { TICK_US } else { 0 };
-            seen.has_doubled |= is_doubled;
-        }
-        let is_off = matches!(fault, Fault::Reboot(_))
-            && stage.desk.view().machines.iter().any(|it| !it.powered || !it.daemon);
-        let has_leader = stage.swarm().is_some_and(|swarm| swarm.leader.is_some());
-        let is_at_rest = !is_off && has_leader && (looked.2 || is_stuck(baseline, &stage, fault));
-        let good_us =
-            seen.iter().filter_map(|it| it.traffic.as_ref()).map(|it| it.good_us(now)).min();
-        if let Some(end) = watch.tick(is_at_rest, good_us) {
-            break end == End::CutShort;
-        }
-    };
-    Trial { fault: fault.clone(), stage, seen, is_cut_short }
-}
+        is_settled && !stage.desk.any_busy() && stage.swarm().is_some_and(|it| it.leader.is_some())
+    }
 
-/// How many tasks of a service run, and whether two of them share a machine.
-fn count(stage: &Stage, service: &Service) -> (usize, bool) {
-    let mut machines: Vec<&str> =
-        stage.running(&service.whole).map(|(_, machine)| machine).collect();
-    let all = machines.len();
-    machines.sort_unstable();
-    machines.dedup();
-    (all, machines.len() < all)
-}
+    fn has_leaving(&self, at: usize) -> bool {
+        let mut tasks = self.stage.tasks(&self.baseline.services[at].whole);
+        tasks.any(|it| {
+            it.desired_state > TaskState::Running && it.status.state == TaskState::Running
+        })
+    }
 
-/// Whether an update waits for a task that no node takes, which it would do for ever.
-fn is_stuck(baseline: &Baseline, stage: &Stage, fault: &Fault) -> bool {
-    let Fault::Update(at) = fault else { return false };
-    let name = &baseline.services[*at].whole;
-    let is_leaving = |task: &api::Task| {
-        task.desired_state > api::TaskState::Running && task.status.state <= api::TaskState::Running
-    };
-    stage.unplaced(name).is_some() && !stage.tasks(name).any(is_leaving)
-}
+    /// Whether an update waits for a task that no node takes, which it would do for ever.
+    fn is_stuck(&self, at: usize) -> bool {
+        self.stage.unplaced(&self.baseline.services[at].whole).is_some() && !self.has_leaving(at)
+    }
 
-impl Trial {
-    /// The state of a service's update, if that has not come to a good end.
-    pub(crate) fn open_update(&self, service: &Service) -> Option<UpdateState> {
-        let status = self.stage.service(&service.whole)?.service.update_status.as_ref()?;
-        Some(status.state).filter(|state| *state != UpdateState::Completed)
+    pub(crate) fn update_state(&self, service: &Service) -> Option<UpdateState> {
+        Some(self.stage.service(&service.whole)?.service.update_status.as_ref()?.state)
+    }
+
+    /// Whether a service still loses requests at the end.
+    pub(crate) fn is_silent(&self, seen: &Seen<'_>) -> bool {
+        let now = self.stage.desk.now();
+        seen.traffic
+            .as_ref()
+            .is_some_and(|it| it.lost > 0 && it.good_us(now) <= PATIENCE_US + SECOND)
     }
 
     /// The machines of a replaced task and of its replacement. A task that moved to another
     /// machine is preferred.
-    pub(crate) fn replaced<'a>(
-        &'a self,
-        baseline: &'a Baseline,
-        service: &Service,
-    ) -> Option<(&'a str, &'a str)> {
-        let before: Vec<(TaskId, u64, &str)> =
-            baseline.stage.running(&service.whole).map(|(it, on)| (it.id, it.slot, on)).collect();
+    pub(crate) fn replaced(&self, service: &Service) -> Option<(&str, &str)> {
+        let before: Vec<(TaskId, u64, &str)> = self
+            .baseline
+            .stage
+            .running(&service.whole)
+            .map(|(it, on)| (it.id, it.slot, on))
+            .collect();
         let new = self
             .stage
             .running(&service.whole)
@@ -234,18 +194,17 @@ impl Trial {
 /// The lab at the instant of the fault, with a terminal that sends requests to an affected service.
 pub(crate) fn replay(baseline: &Baseline, fault: &Fault) -> Replay {
     let mut stage = baseline.stage.clone();
-    let is_hit = |(at, service): &(usize, &Service)| {
-        fault.service() == Some(*at)
-            || stage.running(&service.whole).any(|(_, on)| Some(on) == fault.machine())
+    let is_hit = |service: &&Service| {
+        fault.blow(service).is_some()
+            || service.places.iter().any(|it| Some(&*it.1) == fault.machine())
     };
     // A proxy's own endpoint answers 404, which would look like a fault.
     let routed =
-        || baseline.services.iter().filter_map(Service::working_endpoint).filter(|it| it.is_routed);
-    let is_app =
-        |(_, service): &(usize, &Service)| routed().all(|it| it.publisher != service.whole);
-    let apps = baseline.services.iter().enumerate().filter(is_app);
+        || baseline.running().filter_map(Service::working_endpoint).filter(|it| it.is_routed);
+    let apps =
+        baseline.running().filter(|service| routed().all(|it| it.publisher != service.whole));
     let (hit, others): (Vec<_>, Vec<_>) = apps.partition(is_hit);
-    let way = hit.into_iter().chain(others).find_map(|(_, service)| fault.way_in(&stage, service));
+    let way = hit.into_iter().chain(others).find_map(|service| way_in(fault, &stage, service));
     let requests = way.map(|(endpoint, machine)| {
         format!("for i in $(seq 60); do {}; sleep 1; done", endpoint.curl(&stage, &machine))
     });

@@ -316,3 +316,67 @@ fn a_rehearsal_fails_on_findings_that_are_not_accepted() {
     let refused = enxame(&folder, &["rehearse", "a.yml"], "");
     assert!(refused.status == 2 && refused.err.contains("imagem"), "{}", refused.err);
 }
+
+#[test]
+fn a_threshold_decides_what_fails_and_the_marks_stand_at_their_lines() {
+    let folder = folder("threshold");
+    let site = "services:\n  web:\n    image: nginx\n    deploy:\n      replicas: 2\n";
+    fs::write(
+        folder.join("a, b.yml"),
+        [site, "      restart_policy: {max_attempts: 1}\n"].concat(),
+    )
+    .unwrap();
+    let run = |more: &str| {
+        let words = ["rehearse", "./a, b.yml", "--lang", "en", "--no-cures"];
+        enxame(&folder, &Vec::from_iter(words.into_iter().chain(more.split_whitespace())), "")
+    };
+    assert_eq!(run("").status, 0, "a new code fails no script that names no level");
+    let failed = run("--fail-on serious --accept gives-up:db");
+    assert!(failed.status == 1 && failed.out.starts_with("Mend this"), "{}", failed.out);
+    assert!(failed.out.lines().last().unwrap().starts_with("Not tested: "));
+    assert!(failed.err.contains("gives-up:db"), "{}", failed.err);
+    assert_eq!(run("--fail-on serious --accept gives-up:web --strict").status, 0);
+    assert_eq!(run("--fail-on interruption --accept gives-up").status, 1);
+    assert_eq!(run("--fail-on unknown").status, 2);
+
+    let marks = run("--fail-on serious --format github").out;
+    assert!(marks.starts_with("::error file=a%2C b.yml,line=6,title=web%3A "), "{marks}");
+    let sarif: serde_json::Value =
+        serde_json::from_str(&run("--fail-on serious --format sarif").out).unwrap();
+    let result = &sarif["runs"][0]["results"][0];
+    let place = &result["locations"][0]["physicalLocation"];
+    assert!(result["ruleId"] == "gives-up" && result["level"] == "error", "{result}");
+    assert!(
+        place["artifactLocation"]["uri"] == "a%2C%20b.yml" && place["region"]["startLine"] == 6
+    );
+
+    fs::write(folder.join("a, b.yml"), site.replace("nginx", "ana/loja")).unwrap();
+    assert_eq!(["", "--strict"].map(|it| run(&format!("--fail-on serious {it}")).status), [0, 1]);
+}
+
+#[test]
+fn a_cure_is_written_into_the_file_that_has_the_mistake() {
+    let folder = folder("cure");
+    let sound = include_str!("../../../tests/docker/stacks/sound.yml");
+    let (proxy, site) = sound.split_once("  site:").unwrap();
+    let base = format!(
+        "networks: {{default: {{name: edge_default, external: true}}}}\nservices:\n  site:{site}"
+    );
+    let over = "\u{feff}services:\r\n  site:\r\n    deploy:\r\n      labels: # ours\r\n        \
+                traefik.http.services.site.loadbalancer.server.port: '81'\r\n";
+    for (name, text) in [("edge.yml", proxy), ("base.yml", &base), ("prod.yml", over)] {
+        fs::write(folder.join(name), text).unwrap();
+    }
+    let run = |more: &str| {
+        let line = format!(
+            "rehearse -c base.yml -c prod.yml loja --beside edge.yml --fail-on serious {more}"
+        );
+        enxame(&folder, &Vec::from_iter(line.split_whitespace()), "")
+    };
+    let text = |name: &str| fs::read_to_string(folder.join(name)).unwrap();
+    let found = run("--no-cures");
+    assert!(found.status == 1 && found.out.contains("prod.yml:4: site: "), "{}", found.out);
+    assert!(found.out.contains("edge_traefik") && text("prod.yml") == over, "{}", found.out);
+    assert_eq!(run("--write").status, 0);
+    assert_eq!([text("base.yml"), text("prod.yml")], [base, over.replace("81", "80")]);
+}

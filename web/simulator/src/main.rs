@@ -114,7 +114,7 @@ struct Runner {
     proofs: Rc<Cell<u32>>,
     folder: handed::Folder,
     /// The last rehearsal of a stack file. It outlives the labs that show its trials.
-    rehearsal: Option<rehearsal::Rehearsal>,
+    rehearsal: Option<(locale::Tongue, rehearsal::Rehearsal)>,
     /// A solution is being shown.
     show: Option<show::Show>,
     /// Messages of raft are being followed.

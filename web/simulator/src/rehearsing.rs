@@ -3,82 +3,123 @@
 use super::Runner;
 use lesson::rehearse;
 use locale::say;
-use rehearsal::{Code, Finding, Rehearsal, Report};
+use rehearsal::{Level, Plan, Progress, Rehearsal, Report, outline};
 use share::Rc;
 use wire::News;
-use wire::rehearsing::{Asked, Entry, LINK, Section, Stand, Told};
+use wire::rehearsing::{Asked, Entry, Form, LINK, Section, Stand, Told};
 
 impl Runner {
     pub(super) fn rehearse(&mut self, asked: Asked) {
         let told = match asked {
-            Asked::Needs(plan) => Told::Needs(plan.needs()),
-            Asked::Start(plan) => match rehearse::begin(plan) {
-                Ok(rehearsal) => {
-                    self.rehearsal = Some(rehearsal);
-                    Told::Stand(Stand::Running(0, 0))
-                }
-                Err(why) => Told::Stand(Stand::Refused(why)),
-            },
-            // The rehearsal is lost when the worker restarts.
-            Asked::Next => Told::Stand(self.rehearsal.as_mut().map_or(Stand::Waiting, next)),
-            Asked::Replay(trial) => {
-                match self.rehearsal.as_ref().and_then(|it| rehearse::work(it, trial)) {
-                    Some((title, work)) => Told::Replay(title.to_owned(), work.to_text()),
-                    None => Told::Needs(Err(say!("rehearse.gone"))),
-                }
+            Asked::Needs(form) => Some(Told::Needs(plan(&form).needs())),
+            Asked::Next(form) => {
+                let stand = self.rehearsal_of(&form).and_then(|it| next(&form, it));
+                let stand = stand.unwrap_or_else(|status| Stand { status, ..Stand::default() });
+                Some(Told::Stand(form, stand))
+            }
+            Asked::Stop(form) => {
+                let stand = self.rehearsal_of(&form).map(|it| stopped(&form, it));
+                Some(Told::Stand(form, stand.unwrap_or_default()))
+            }
+            Asked::Restore(kept) => {
+                serde_json::from_str(&kept).ok().map(|(form, stand)| Told::Restored(form, stand))
+            }
+            Asked::Replay(form, trial) => {
+                self.rehearsal_of(&form).ok().and_then(|it| replay(it, trial))
             }
             Asked::Link(text) => {
                 return self
                     .offer_link(lesson::work::pack(LINK, &text), rehearsal::has_passwords(&text));
             }
         };
-        self.out.push(News::Rehearsed(told));
+        self.out.extend(told.map(News::Rehearsed));
+    }
+
+    /// The rehearsal of a form in the reader's language. It begins anew after a change of either,
+    /// a reload or a restart of the worker.
+    fn rehearsal_of(&mut self, form: &Form) -> Result<&mut Rehearsal, String> {
+        let (plan, tongue) = (plan(form), locale::Tongue::reader());
+        let kept = self.rehearsal.take().filter(|it| (it.0, it.1.plan()) == (tongue, &plan));
+        let rehearsal = kept.map_or_else(|| rehearse::begin(plan), |it| Ok(it.1))?;
+        Ok(&mut self.rehearsal.insert((tongue, rehearsal)).1)
     }
 }
 
-fn next(rehearsal: &mut Rehearsal) -> Stand {
-    match rehearsal.advance() {
-        Ok(true) => {
-            let (done, all) = rehearsal.progress();
-            Stand::Running(done, all)
+fn plan(form: &Form) -> Plan {
+    let Form { text, shape, variables, creates_external, fits_nodes } = form.clone();
+    let variables = variables.into_iter().collect();
+    Plan { variables, creates_external, fits_nodes, ..Plan::new(text, shape) }
+}
+
+fn replay(rehearsal: &mut Rehearsal, trial: usize) -> Option<Told> {
+    while rehearsal.progress() == Progress::Deploying {
+        rehearsal.advance().ok()?;
+    }
+    rehearse::work(rehearsal, trial).map(|(title, work)| Told::Replay(title, work.to_text()))
+}
+
+fn next(form: &Form, rehearsal: &mut Rehearsal) -> Result<Stand, String> {
+    if !rehearsal.advance()? && !rehearsal.try_cures() {
+        return Ok(reported(form, rehearsal.report(), say!("rehearse.status.done")));
+    }
+    let (status, done, all) = match rehearsal.progress() {
+        Progress::Deploying => (say!("rehearse.status.deploying"), 0, 1),
+        Progress::Trials(done, all) => (say!("rehearse.status.trials", done, all), done, all),
+        Progress::Cures(done, all) => (say!("rehearse.status.cures", done, all), done, all),
+    };
+    // A reload stops the rehearsal, so what is kept says that.
+    Ok(Stand { status, progress: Some((done, all)), ..stopped(form, rehearsal) })
+}
+
+fn stopped(form: &Form, rehearsal: &Rehearsal) -> Stand {
+    match rehearsal.progress() {
+        Progress::Cures(..) => {
+            reported(form, rehearsal.report(), say!("rehearse.status.stopped-cures"))
         }
-        Ok(false) => Stand::Done(Rc::new(sections(rehearsal.report()))),
-        Err(why) => Stand::Refused(why),
+        Progress::Deploying | Progress::Trials(..) => {
+            Stand { status: say!("rehearse.status.stopped"), ..Stand::default() }
+        }
+    }
+}
+
+fn reported(form: &Form, report: &Report, status: String) -> Stand {
+    let stand = Stand { status, report: Rc::new(sections(report)), ..Stand::default() };
+    Stand { kept: serde_json::to_string(&(form, &stand)).unwrap_or_default(), ..stand }
+}
+
+fn entry(outline::Entry { finding, title, mut sentences }: outline::Entry<'_>) -> Entry {
+    let line = (finding.is_open() && finding.level < Level::TradeOff).then_some(finding.place.line);
+    let cure = finding.cure.as_ref();
+    sentences.extend(cure.map(|it| say!("rehearse.proven", text = it.text)));
+    // The diff's first two lines name a file, and the page has only one.
+    let hunks = |diff: &str| diff.split_inclusive('\n').skip(2).collect();
+    Entry {
+        code: finding.code.name().to_owned(),
+        title: line.map(|line| say!("rehearse.at-line", title, line)).unwrap_or(title),
+        sentences,
+        line,
+        cure: cure.and_then(|it| Some((hunks(&it.diff), it.sources.first()?.text.clone()))),
+        replay: finding.trial,
     }
 }
 
 fn sections(report: &Report) -> Vec<Section> {
-    let entry = |finding: &Finding| Entry {
-        code: finding.code.name().to_owned(),
-        title: if finding.code == Code::NotTested {
-            finding.service.clone()
-        } else {
-            format!("{}: {}", finding.service, finding.code.title())
-        },
-        sentences: vec![finding.message.clone()],
-        cures: finding.cures.iter().map(|cure| (cure.line, cure.text.clone())).collect(),
-        replay: finding.trial.filter(|_| finding.code != Code::NotTested),
-    };
-    let (untested, found): (Vec<_>, Vec<_>) =
-        report.findings.iter().partition(|it| it.code == Code::NotTested);
+    let sentence = |title| Section { title, ..Section::default() };
+    let gravest = report.findings.iter().find(|it| it.is_open()).map_or("", |it| it.level.name());
+    let mut all = vec![Section { level: gravest.to_owned(), ..sentence(report.verdict()) }];
+    all.extend(report.unmatched.iter().map(|it| sentence(it.unmatched())));
+    all.extend(report.sections().into_iter().map(|it| Section {
+        is_open: it.entries.iter().any(|it| it.finding.level < Level::Untested),
+        entries: it.entries.into_iter().map(entry).collect(),
+        ..sentence(it.title.to_owned())
+    }));
     let trials = report.trials.iter().enumerate().map(|(number, trial)| Entry {
-        code: String::new(),
         title: trial.title.clone(),
         sentences: trial.outcome.clone(),
-        cures: Vec::new(),
         replay: Some(number),
+        ..Entry::default()
     });
-    let title = if found.is_empty() {
-        say!("rehearse.nothing-found")
-    } else {
-        say!("rehearse.heading.findings")
-    };
-    vec![
-        Section { title, entries: found.into_iter().map(entry).collect() },
-        Section {
-            title: say!("rehearse.heading.untested"),
-            entries: untested.into_iter().map(entry).collect(),
-        },
-        Section { title: say!("rehearse.heading.trials"), entries: trials.collect() },
-    ]
+    all.push(Section { entries: trials.collect(), ..sentence(say!("rehearse.heading.trials")) });
+    all.push(sentence(report.coverage()));
+    all
 }

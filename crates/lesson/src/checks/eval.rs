@@ -225,8 +225,7 @@ impl<'a> Scene<'a> {
                 })
             }
             Claim::Rehearsal { machine, path, without } => Some(
-                rehearsed(self.world.desk()?, machine, path, without)
-                    == Some(Tried::Rehearsed(None)),
+                rehearsed(self.world.desk()?, machine, path, without) == Some(Tried::Rehearsed),
             ),
             Claim::Answer { id, cmp, value } => {
                 let Some(given) = self.answers.get(id) else { return Some(false) };

@@ -7,7 +7,7 @@ use crate::rehearse;
 use api::NodeRole;
 use docker::MessageKind;
 use locale::{Tongue, say};
-use rehearsal::{Code, Finding, Plan};
+use rehearsal::{Code, Plan};
 use serde::{Deserialize, Serialize};
 use shell::{Desk, DeskInput};
 
@@ -23,8 +23,10 @@ pub(crate) enum Tried {
     Lost(u32, u32),
     /// Whether the claim of an `after` line held.
     Afterwards(bool),
-    /// A rehearsal has come to its end. This is the first finding that the line forbids.
-    Rehearsed(Option<Finding>),
+    /// A rehearsal has come to its end. It has found nothing that the line forbids.
+    Rehearsed,
+    /// This is the first finding of a rehearsal that the line forbids.
+    Found { code: Code, service: String, message: String },
     /// Docker's words for a stack file that it does not deploy.
     Refused(String),
     /// The swarm did not come to rest.
@@ -40,8 +42,8 @@ impl Tried {
                 line.during.as_ref().is_some_and(|during| i64::from(*lost) <= during.losing)
             }
             Self::Afterwards(holds) => *holds,
-            Self::Rehearsed(finding) => finding.is_none(),
-            Self::Refused(_) | Self::Endless | Self::Impossible => false,
+            Self::Rehearsed => true,
+            Self::Found { .. } | Self::Refused(_) | Self::Endless | Self::Impossible => false,
         }
     }
 
@@ -49,8 +51,8 @@ impl Tried {
     pub(crate) fn told(&self, tongue: Tongue) -> String {
         match self {
             Self::Lost(lost, sent) => say!(tongue => "coach.unmet.lost", count = lost, sent),
-            Self::Afterwards(_) | Self::Rehearsed(None) => String::new(),
-            Self::Rehearsed(Some(Finding { code, service, message, .. })) => {
+            Self::Afterwards(_) | Self::Rehearsed => String::new(),
+            Self::Found { code, service, message } => {
                 let (code, message) = (code.name(), message.trim_end_matches('.'));
                 say!(tongue => "coach.unmet.finding", code, service, message)
             }
@@ -87,10 +89,15 @@ pub(crate) fn trial(line: &Line, scene: &Scene<'_>) -> Tried {
 
 /// Rehearses a stack file of a machine; none if there is no such file.
 pub(super) fn rehearsed(desk: &Desk, machine: &str, path: &str, without: &[Code]) -> Option<Tried> {
-    Some(match rehearse::whole(plan(desk, machine, path)?) {
+    let begun = rehearse::begin(plan(desk, machine, path)?);
+    Some(match begun.and_then(|it| it.only_for(without).finished()) {
         Ok(rehearsal) => {
-            let found = rehearsal.report().findings.iter().find(|it| without.contains(&it.code));
-            Tried::Rehearsed(found.cloned())
+            let found = rehearsal.report().findings.iter().filter(|it| without.contains(&it.code));
+            found.min_by_key(|it| it.code).cloned().map_or(Tried::Rehearsed, |it| Tried::Found {
+                code: it.code,
+                service: it.service,
+                message: it.message,
+            })
         }
         Err(why) => Tried::Refused(why),
     })
@@ -104,12 +111,9 @@ fn plan(desk: &Desk, machine: &str, path: &str) -> Option<Plan> {
     let count = |count: usize| u32::try_from(count).unwrap_or(1).max(1);
     let managers = roles().filter(|role| *role == NodeRole::Manager).count();
     let mut plan = Plan::new(read(path)?, (count(managers), count(roles().count())));
-    (plan.docker, plan.fits_nodes) = (desk.lab().config().release, true);
+    (plan.docker, plan.fits_nodes, plan.is_exercise) = (desk.lab().config().release, true, true);
     let folder = path.trim_end_matches(|c| c != '/');
-    for file in plan.needs().map(|needs| needs.files).unwrap_or_default() {
-        let beside = if file.starts_with('/') { file.clone() } else { [folder, &file].concat() };
-        plan.files.extend(read(&beside).map(|text| (file, text)));
-    }
+    plan.read_files(&|_, file| read(&os::absolute(folder, file)));
     Some(plan)
 }
 

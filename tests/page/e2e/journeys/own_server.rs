@@ -38,12 +38,33 @@ fn a_finding_of_a_rehearsal_opens_its_replay_and_leads_back() -> Result<()> {
     let barriers = journey.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:#?}");
 
+    journey.reload()?;
+    see(&journey, "[data-level=serious]")?;
+    journey.wait_until("document.querySelector('.variables input')?.value === 'segredo'")?;
     journey.click("article[data-code=data-left-behind] [data-replay]")?;
     journey.wait_for_text("[data-trial]", "Matar uma tarefa de db")?;
     journey.wait_for_text("[role=log]", "500 200")?;
     journey.wait_until("document.body.textContent.includes('Você matou um contêiner')")?;
     journey.click("[data-trial] ~ button")?;
     see(&journey, "article[data-code=data-left-behind]")
+}
+
+#[test]
+fn a_rehearsal_is_stopped_and_resumed_and_a_button_applies_its_cure() -> Result<()> {
+    let journey = with_file(&naive()?)?;
+    journey.click("[data-rehearse]")?;
+    see(&journey, "[data-stop] + progress")?;
+    journey.click("[data-stop]")?;
+    journey.wait_for_text("[data-rehearsal]", "parou antes")?;
+    journey.click("[data-rehearse]")?;
+    see(&journey, "[data-rehearsal=done]")?;
+    journey.click("article[data-code=data-left-behind] [data-cure]")?;
+    journey.wait_until(
+        "/^# A first[^]*node.hostname/.test(document.querySelector('#stack-file').value)",
+    )?;
+    see(&journey, "[data-rehearsal=done]")?;
+    ensure!(!journey.has("article[data-code=data-left-behind]")?);
+    Ok(())
 }
 
 #[test]

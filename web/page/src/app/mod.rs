@@ -96,7 +96,7 @@ impl Component for App {
         state.learning = learning::State::kept(kept);
         state.time.wanted = (kept("time") == "true").then_some(true);
         state.teaching.building = Building::from_text(&kept(Building::SETTING));
-        state.rehearsing.plan.text = storage::stack().unwrap_or_default();
+        [state.rehearsing.form.text, state.rehearsing.stand.kept] = storage::stack();
         let (effects, mut actions) = Effects::new(dispatch.clone());
         if frame::is_held() {
             actions.push(Action::Tab(Tab::Terminal));

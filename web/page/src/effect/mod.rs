@@ -167,7 +167,7 @@ impl Effects {
                     None => self.link.give(Order::Draft(origin)),
                 }
             }
-            Effect::KeepStack(text) => storage::set_stack(&text),
+            Effect::KeepStack(text, report) => storage::set_stack([&text, &report]),
             Effect::Go(place) => self.go(place),
             Effect::Labs(order) => self.keep(order),
             Effect::Desk(order) => self.link.give(order),

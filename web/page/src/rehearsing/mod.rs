@@ -8,14 +8,14 @@ mod screen;
 pub(crate) use screen::rehearsal;
 
 use crate::shared::{Effect, Intent, Keeping, Mode, Notice, Screen, Shared, Speed, Tab};
-use rehearsal::{Needs, Plan};
+use rehearsal::Needs;
 use wire::Order;
-use wire::rehearsing::{Asked, Stand, Told};
+use wire::rehearsing::{Asked, Form, Stand, Told};
 
 /// The screen's state.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct State {
-    pub(crate) plan: Plan,
+    pub(crate) form: Form,
     pub(crate) needs: Needs,
     pub(crate) stand: Stand,
 }
@@ -23,8 +23,14 @@ pub(crate) struct State {
 impl Default for State {
     fn default() -> Self {
         // The page shows the offer of labels, so there it can begin as taken.
-        let plan = Plan { fits_nodes: true, ..Plan::new(String::new(), (1, 3)) };
-        Self { plan, needs: Needs::default(), stand: Stand::Waiting }
+        let form = Form {
+            text: String::new(),
+            shape: (1, 3),
+            variables: Vec::new(),
+            creates_external: true,
+            fits_nodes: true,
+        };
+        Self { form, needs: Needs::default(), stand: Stand::default() }
     }
 }
 
@@ -42,6 +48,9 @@ pub(crate) enum Action {
     CreatesExternal(bool),
     FitsNodes(bool),
     Start,
+    Stop,
+    /// The file gets this cured text, and is rehearsed again.
+    Cure(String),
     Replay(usize),
     Link,
     Heard(Told),
@@ -50,52 +59,74 @@ pub(crate) enum Action {
 
 impl State {
     pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
-        let Self { plan, needs, stand } = self;
+        let Self { form, needs, stand } = self;
         let ask = |asked| Effect::Desk(Order::Rehearse(asked));
         let show = Effect::Ask(Intent::Screen(Screen::Rehearsal));
+        let mut effects = Vec::new();
         match action {
-            // The simulator has not yet read a text that has outlasted a reload.
-            Action::Open if *stand == Stand::Waiting && !plan.text.is_empty() => {
-                return vec![show, ask(Asked::Needs(plan.clone()))];
+            // The simulator has not yet read what has outlasted a reload.
+            Action::Open if stand.status.is_empty() && !form.text.is_empty() => {
+                return vec![
+                    show,
+                    ask(Asked::Needs(form.clone())),
+                    ask(Asked::Restore(stand.kept.clone())),
+                ];
             }
             Action::Open => return vec![show],
             Action::Text(text) => {
-                (plan.text, *stand) = (text.clone(), Stand::Waiting);
-                return vec![show, ask(Asked::Needs(plan.clone())), Effect::KeepStack(text)];
+                form.text = text;
+                effects = vec![show, ask(Asked::Needs(form.clone()))];
+            }
+            Action::Cure(text) => {
+                effects = self.reduce(shared, Action::Text(text));
+                effects.append(&mut self.reduce(shared, Action::Start));
+                return effects;
             }
             Action::Fetch(address) => {
                 shared.notices.clear();
                 return vec![Effect::Labs(Keeping::FetchStack(address))];
             }
-            Action::Shape(shape) => plan.shape = shape,
-            Action::Variable(name, value) if value.is_empty() => drop(plan.variables.remove(&name)),
-            Action::Variable(name, value) => drop(plan.variables.insert(name, value)),
-            Action::CreatesExternal(creates) => plan.creates_external = creates,
-            Action::FitsNodes(fits) => plan.fits_nodes = fits,
-            Action::Start => {
-                *stand = Stand::Running(0, 0);
-                return vec![ask(Asked::Start(plan.clone()))];
+            Action::Shape(shape) => form.shape = shape,
+            Action::Variable(name, value) => {
+                form.variables.retain(|it| it.0 != name);
+                if !value.is_empty() {
+                    form.variables.push((name, value));
+                }
             }
-            Action::Replay(trial) => return vec![ask(Asked::Replay(trial))],
-            Action::Link => return vec![ask(Asked::Link(plan.text.clone()))],
+            Action::CreatesExternal(creates) => form.creates_external = creates,
+            Action::FitsNodes(fits) => form.fits_nodes = fits,
+            Action::Start => {
+                stand.progress = Some((0, 1));
+                return vec![ask(Asked::Next(form.clone()))];
+            }
+            Action::Stop => return vec![ask(Asked::Stop(form.clone()))],
+            Action::Replay(trial) => return vec![ask(Asked::Replay(form.clone(), trial))],
+            Action::Link => return vec![ask(Asked::Link(form.text.clone()))],
             Action::Heard(Told::Needs(read)) => {
                 *needs = read.clone().unwrap_or_default();
-                if let (Err(why), false) = (read, plan.text.trim().is_empty()) {
-                    *stand = Stand::Refused(why);
+                if let (Err(why), false) = (read, form.text.trim().is_empty()) {
+                    stand.status = why;
                 }
-                return Vec::new();
+                return effects;
             }
-            // A change of the plan has ended the rehearsal of which this tells.
-            Action::Heard(Told::Stand(_)) if !matches!(stand, Stand::Running(..)) => {
-                return Vec::new();
-            }
-            Action::Heard(Told::Stand(new)) => {
+            Action::Heard(Told::Stand(own, new)) if own == *form && stand.progress.is_some() => {
+                if new.kept != stand.kept {
+                    effects.push(Effect::KeepStack(form.text.clone(), new.kept.clone()));
+                }
+                if new.progress.is_some() {
+                    effects.push(ask(Asked::Next(own)));
+                }
                 *stand = new;
-                return matches!(stand, Stand::Running(..))
-                    .then(|| ask(Asked::Next))
-                    .into_iter()
-                    .collect();
+                return effects;
             }
+            Action::Heard(Told::Restored(own, old))
+                if !stand.kept.is_empty() && stand.progress.is_none() =>
+            {
+                (*form, *stand) = (own, old);
+                return effects;
+            }
+            // The person has stopped that rehearsal, or has changed the form since.
+            Action::Heard(Told::Stand(..) | Told::Restored(..)) => return effects,
             Action::Heard(Told::Replay(trial, work)) => {
                 (shared.mode, shared.tab) = (Mode::Map, Tab::Map);
                 shared.notices.retain(|notice| !matches!(notice, Notice::Trial(_)));
@@ -105,29 +136,31 @@ impl State {
             }
             Action::Page(intent) => return vec![Effect::Ask(intent)],
         }
-        // A report must never stand beside another plan than its own.
-        *stand = Stand::Waiting;
-        Vec::new()
+        // A report must never stand beside another form than its own.
+        *stand = Stand::default();
+        effects.push(Effect::KeepStack(form.text.clone(), String::new()));
+        effects
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use share::Rc;
 
     #[test]
-    fn a_change_of_the_plan_ends_the_rehearsal_and_takes_its_report_away() {
+    fn a_change_of_the_form_ends_the_rehearsal_and_takes_its_report_away() {
         let (mut state, mut shared) = (State::default(), Shared::default());
-        state.reduce(&mut shared, Action::Start);
-        let running = Action::Heard(Told::Stand(Stand::Running(1, 9)));
-        assert_eq!(
-            state.reduce(&mut shared, running.clone()),
-            [Effect::Desk(Order::Rehearse(Asked::Next))]
-        );
+        let (first, next) = (state.form.clone(), state.reduce(&mut shared, Action::Start));
+        let told = |progress| {
+            let stand = Stand { status: "old".into(), progress, ..Stand::default() };
+            Action::Heard(Told::Stand(first.clone(), stand))
+        };
+        assert_eq!(state.reduce(&mut shared, told(Some((1, 9)))), next);
         state.reduce(&mut shared, Action::Shape((3, 3)));
-        assert_eq!(state.reduce(&mut shared, running), []);
-        state.reduce(&mut shared, Action::Heard(Told::Stand(Stand::Done(Rc::default()))));
-        assert_eq!(state.stand, Stand::Waiting);
+        assert_eq!(state.reduce(&mut shared, told(Some((2, 9)))), []);
+        assert_eq!(state.stand, Stand::default());
+        state.reduce(&mut shared, Action::Start);
+        state.reduce(&mut shared, told(None));
+        assert_eq!((state.stand.status.as_str(), state.stand.progress), ("", Some((0, 1))));
     }
 }

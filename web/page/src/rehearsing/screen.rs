@@ -4,25 +4,18 @@ use super::{Action, State};
 use crate::shared::Aim;
 use crate::widgets::text_editor::{Language, Mark, TextEditor};
 use crate::widgets::{chooser, prose, send, yes};
-use locale::{Tongue, say, text};
+use locale::{Tongue, text};
 use web_sys::HtmlInputElement;
 use wire::rehearsing::{Entry, Section, Stand};
 use yew::prelude::*;
 
 pub(crate) fn rehearsal(tongue: Tongue, state: &State, dispatch: &Callback<Action>) -> Html {
     let click = |what: Action| send(dispatch, what);
-    let sections: &[Section] = if let Stand::Done(all) = &state.stand { all } else { &[] };
-    let cures = sections.iter().flat_map(|it| &it.entries).flat_map(|it| &it.cures);
-    let marks: Vec<Mark> =
-        cures.map(|(line, _)| Mark { line: *line, column: None, text: None }).collect();
-    let status = match &state.stand {
-        Stand::Waiting => String::new(),
-        Stand::Refused(why) => why.clone(),
-        Stand::Running(_, 0) => say!(tongue => "page.rehearsal.deploying"),
-        Stand::Running(done, all) => say!(tongue => "page.rehearsal.running", done, all),
-        Stand::Done(_) => say!(tongue => "page.rehearsal.done"),
-    };
-    let is_idle = state.plan.text.trim().is_empty() || matches!(state.stand, Stand::Running(..));
+    let Stand { status, progress, report, .. } = &state.stand;
+    let lines = report.iter().flat_map(|it| &it.entries).filter_map(|it| it.line);
+    let marks: Vec<Mark> = lines.map(|line| Mark { line, column: None, text: None }).collect();
+    let is_idle = state.form.text.trim().is_empty() || progress.is_some();
+    let is_done = progress.is_none() && !report.is_empty();
     let shapes = [
         (text!(tongue => "page.model-server"), (1, 1)),
         (text!(tongue => "page.model-1-2"), (1, 3)),
@@ -31,7 +24,7 @@ pub(crate) fn rehearsal(tongue: Tongue, state: &State, dispatch: &Callback<Actio
     ];
     let shape = |(name, shape): (&str, (u32, u32))| {
         html! {
-            <button type="button" class="btn s" aria-pressed={yes(shape == state.plan.shape)}
+            <button type="button" class="btn s" aria-pressed={yes(shape == state.form.shape)}
                 onclick={click(Action::Shape(shape))}>{ name }</button>
         }
     };
@@ -43,7 +36,7 @@ pub(crate) fn rehearsal(tongue: Tongue, state: &State, dispatch: &Callback<Actio
                 <div class="stack-file">
                     <TextEditor {tongue} id="stack-file" language={Language::Yaml} {marks}
                         label={text!(tongue => "page.rehearsal.file")}
-                        text={state.plan.text.clone()} ontyped={dispatch.reform(Action::Text)}
+                        text={state.form.text.clone()} ontyped={dispatch.reform(Action::Text)}
                         onsave={dispatch.reform(|()| Action::Start)}>
                         { chooser("btn s", text!(tongue => "page.rehearsal.open"), false,
                             Aim::Rehearsal, &dispatch.reform(Action::Page)) }
@@ -58,32 +51,33 @@ pub(crate) fn rehearsal(tongue: Tongue, state: &State, dispatch: &Callback<Actio
                     <button type="button" class="btn" data-stack-link="" disabled={is_idle}
                         onclick={click(Action::Link)}>
                         { text!(tongue => "page.rehearsal.link") }</button>
+                    if let Some((done, all)) = progress {
+                        <button type="button" class="btn" data-stop=""
+                            onclick={click(Action::Stop)}>
+                            { text!(tongue => "page.rehearsal.stop") }</button>
+                        <progress aria-hidden="true" value={done.to_string()}
+                            max={all.to_string()} />
+                    }
                 </div>
-                <p role="status" data-rehearsal={if sections.is_empty() { "" } else { "done" }}>
-                    { status }</p>
+                <p role="status" data-rehearsal={if is_done { "done" } else { "" }}>{ status }</p>
             </div>
-            <div class="report">
-                { for sections.iter().map(|section| html! {
-                    <section><h3>{ &section.title }</h3>
-                        { for section.entries.iter().map(|it| entry(tongue, it, &click)) }</section>
-                }) }
-            </div>
+            <div class="report">{ for report.iter().map(|it| section(tongue, it, &click)) }</div>
         </div></main>
     }
 }
 
 /// The fields for the file's variables, and the lab's offers.
 fn answers(tongue: Tongue, state: &State, act: &Callback<Action>) -> Html {
-    let State { plan, needs, .. } = state;
+    let State { form, needs, .. } = state;
     let field = |event: &Event| event.target_unchecked_into::<HtmlInputElement>();
     let variable = |(name, made_up): &(String, String)| {
-        let own = name.clone();
+        let (own, given) = (name.clone(), form.variables.iter().find(|it| it.0 == *name));
         let oninput = act
             .reform(move |event: InputEvent| Action::Variable(own.clone(), field(&event).value()));
         html! {
             <label class="field"><span>{ name }</span>
                 <input autocomplete="off" autocapitalize="off" placeholder={made_up.clone()}
-                    value={plan.variables.get(name).cloned().unwrap_or_default()} {oninput} />
+                    value={given.map(|it| it.1.clone()).unwrap_or_default()} {oninput} />
             </label>
         }
     };
@@ -103,30 +97,44 @@ fn answers(tongue: Tongue, state: &State, act: &Callback<Action>) -> Html {
                 <div class="variables">{ for needs.variables.iter().map(variable) }</div>
             }
             { offer(text!(tongue => "page.rehearsal.external"), &needs.external,
-                plan.creates_external, Action::CreatesExternal) }
-            { offer(text!(tongue => "page.rehearsal.nodes"), &needs.constraints, plan.fits_nodes,
+                form.creates_external, Action::CreatesExternal) }
+            { offer(text!(tongue => "page.rehearsal.nodes"), &needs.constraints, form.fits_nodes,
                 Action::FitsNodes) }
         </>
     }
 }
 
-fn entry(tongue: Tongue, entry: &Entry, click: &dyn Fn(Action) -> Callback<MouseEvent>) -> Html {
-    let cure = |(line, text): &(u32, String)| {
-        html! {
-            <p class="cure"><b>{ say!(tongue => "page.rehearsal.line", line) }</b>{ " " }
-                { prose::sentence(text) }</p>
+type Click<'a> = &'a dyn Fn(Action) -> Callback<MouseEvent>;
+
+fn section(tongue: Tongue, section: &Section, click: Click<'_>) -> Html {
+    let Section { title, level, is_open, entries } = section;
+    html! {
+        if entries.is_empty() {
+            <p data-level={level.clone()}>{ prose::sentence(title) }</p>
+        } else {
+            <details open={*is_open}><summary><h3>{ title }</h3></summary>
+                { for entries.iter().map(|it| entry(tongue, it, click)) }</details>
         }
-    };
+    }
+}
+
+fn entry(tongue: Tongue, entry: &Entry, click: Click<'_>) -> Html {
+    let row = |row: &str| html! { <span data-sign={row.get(..1).map(String::from)}>{ row }</span> };
     html! {
         <article data-code={entry.code.clone()}>
-            if !entry.title.is_empty() { <h4>{ &entry.title }</h4> }
+            if !entry.title.is_empty() { <h4>{ prose::sentence(&entry.title) }</h4> }
             if let Some(trial) = entry.replay {
                 <button type="button" class="btn s" data-replay=""
                     onclick={click(Action::Replay(trial))}>
                     { text!(tongue => "page.rehearsal.replay") }</button>
             }
             { for entry.sentences.iter().map(|it| html! { <p>{ prose::sentence(it) }</p> }) }
-            { for entry.cures.iter().map(cure) }
+            if let Some((diff, cured)) = &entry.cure {
+                <pre>{ for diff.lines().map(row) }</pre>
+                <button type="button" class="btn s p" data-cure=""
+                    onclick={click(Action::Cure(cured.clone()))}>
+                    { text!(tongue => "page.rehearsal.cure") }</button>
+            }
         </article>
     }
 }

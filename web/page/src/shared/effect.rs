@@ -47,8 +47,8 @@ pub(crate) enum Effect {
     Draft(Origin),
     /// A lesson's text is to be kept and read: its file, the text.
     Look(String, String),
-    /// The text of the rehearsal is to outlast a reload of this tab.
-    KeepStack(String),
+    /// The file and the report of the rehearsal are to outlast a reload of this tab.
+    KeepStack(String, String),
     Go(Place),
     Labs(Keeping),
     /// The desk gets an order.

@@ -153,17 +153,19 @@ pub(crate) fn set_setting(name: &str, value: &str) -> bool {
     storage().is_some_and(|s| s.set_item(&["enxame.", name].concat(), value).is_ok())
 }
 
-const STACK: &str = "enxame.stack";
+const STACK: [&str; 2] = ["enxame.stack", "enxame.stack-report"];
 
-/// The text of the rehearsal. It may hold passwords, so it lasts only as long as its tab.
-pub(crate) fn stack() -> Option<String> {
-    gloo::utils::window().session_storage().ok()??.get_item(STACK).ok()?
+/// The rehearsal's file and report. They may hold passwords, so they last only as long as the tab.
+pub(crate) fn stack() -> [String; 2] {
+    let read = |key| gloo::utils::window().session_storage().ok()??.get_item(key).ok()?;
+    STACK.map(|key| read(key).unwrap_or_default())
 }
 
-pub(crate) fn set_stack(text: &str) {
-    if let Ok(Some(storage)) = gloo::utils::window().session_storage() {
-        // Without room the text lasts as long as the page.
-        let _ = storage.set_item(STACK, text);
+pub(crate) fn set_stack(texts: [&str; 2]) {
+    let Ok(Some(storage)) = gloo::utils::window().session_storage() else { return };
+    for (key, text) in STACK.into_iter().zip(texts) {
+        // Without room a text lasts as long as the page.
+        let _ = storage.set_item(key, text);
     }
 }
 

@@ -2,9 +2,13 @@
 
 #![allow(clippy::expect_used, reason = "a test that cannot go on should stop")]
 
+mod causes;
+mod cures;
+mod judged;
+
 use lesson::rehearse::{self, whole};
 use lesson::work::Deed;
-use rehearsal::{Code, Plan, Rehearsal};
+use rehearsal::{Code, Finding, Level, Plan, Rehearsal};
 
 fn stack(name: &str) -> String {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/docker/stacks");
@@ -15,10 +19,25 @@ fn on(shape: (u32, u32), text: &str) -> Rehearsal {
     whole(Plan::new(text.to_owned(), shape)).expect("a file that Docker deploys")
 }
 
-/// The findings but `not-tested`, as `code:service`.
+fn cured(mut rehearsal: Rehearsal) -> Rehearsal {
+    while rehearsal.try_cures() {}
+    rehearsal
+}
+
+/// The findings that a reader is shown, but for prices and assumptions.
+fn weighty(rehearsal: &Rehearsal) -> impl Iterator<Item = &Finding> {
+    rehearsal.report().findings.iter().filter(|it| it.is_open() && it.level < Level::TradeOff)
+}
+
+fn first(rehearsal: &Rehearsal, code: Code) -> &Finding {
+    rehearsal.report().findings.iter().find(|it| it.code == code).expect("such a finding")
+}
+
+/// The findings that fail a run without a threshold, as `code:service`.
 fn found(rehearsal: &Rehearsal) -> Vec<String> {
-    let all = rehearsal.report().findings.iter().filter(|it| it.code != Code::NotTested);
-    all.map(|it| format!("{}:{}", it.code.name(), it.service)).collect()
+    let mut all: Vec<_> = rehearsal.report().findings.iter().filter(|it| it.fails(None)).collect();
+    all.sort_by_key(|it| it.code);
+    all.iter().map(|it| format!("{}:{}", it.code.name(), it.service)).collect()
 }
 
 /// The findings for one service `a` on a manager with two workers.
@@ -37,7 +56,7 @@ fn a_first_stack_shows_its_weaknesses_with_their_lines() {
     let wanted =
         ["data-left-behind:db", "update-drops-requests:site", "single-copy:site", "single-copy:db"];
     assert_eq!(found(&rehearsal), wanted);
-    let line = rehearsal.report().findings[0].cures[0].line;
+    let line = first(&rehearsal, Code::DataLeftBehind).place.line;
     assert_eq!(stack("naive").lines().nth(line as usize - 1), Some("  db:"));
     assert!(untested(&rehearsal).contains("SENHA=exemplo"));
 }
@@ -59,7 +78,7 @@ fn an_old_traefik_is_blamed_where_the_engine_refuses_it() {
     for text in [old.as_str(), alone] {
         let rehearsal = on((3, 3), text);
         assert_eq!(found(&rehearsal), ["no-answer:traefik"]);
-        assert_eq!(rehearsal.report().findings[0].cures[0].line, 4);
+        assert_eq!(rehearsal.report().findings[0].place.line, 4);
     }
     let unread =
         "services: {a: {image: 'traefik:v3.5', volumes: ['/a/t.yml:/etc/traefik/traefik.yml']}}";
@@ -71,7 +90,10 @@ fn an_old_traefik_is_blamed_where_the_engine_refuses_it() {
 #[test]
 fn the_label_of_a_cure_fits_those_that_the_service_has() {
     let with = |label: &str| stack("sound").replace("traefik.swarm.lbswarm=true", label);
-    let cure = |text: &str| on((3, 3), text).report().findings[0].cures[0].text.clone();
+    let cure = |text: &str| {
+        let rehearsal = cured(on((3, 3), text));
+        rehearsal.report().findings[0].cure.clone().expect("a cure").diff
+    };
     assert!(cure(&with("a=b")).contains("traefik.swarm.lbswarm=true"));
     assert!(cure(&with("traefik.docker.network=a")).contains("traefik.docker.lbswarm=true"));
     assert!(cure(&(with("a=b") + "      endpoint_mode: dnsrr\n")).contains("dnsrr"));
@@ -84,10 +106,11 @@ fn the_label_of_a_cure_fits_those_that_the_service_has() {
 fn a_folder_that_the_rehearsal_makes_up_stops_nobody() {
     let with = |mode: &str| {
         let app = format!("{{image: n8nio/n8n, volumes: ['/srv/n8n:/home/node/.n8n:{mode}']}}");
-        untested(&on((1, 1), &format!("services: {{app: {app}}}")))
+        on((1, 1), &format!("services: {{app: {app}}}"))
     };
-    assert!(!with("rw").contains("EACCES"));
-    assert!(with("ro").contains("EROFS"));
+    let writable = with("rw");
+    assert!(weighty(&writable).next().is_none() && !untested(&writable).contains("EACCES"));
+    assert!(first(&with("ro"), Code::NeverStarts).message.contains("EROFS"));
 }
 
 #[test]
@@ -99,8 +122,8 @@ fn an_image_that_is_gone_gets_no_stand_in() {
     ] {
         let rehearsal = on((1, 1), &format!("services:\n  a: {{image: '{image}'}}\n"));
         assert_eq!(found(&rehearsal), ["never-starts:a"], "{image}");
-        let cures = format!("{:?}", rehearsal.report().findings[0].cures);
-        assert!(cures.contains(cure), "{cures}");
+        let said = rehearsal.report().sections()[0].entries[0].sentences.concat();
+        assert!(said.contains(cure), "{said}");
     }
 }
 
@@ -200,7 +223,7 @@ networks: {publica: {external: true}}";
 #[test]
 fn a_replay_shows_what_its_finding_says() {
     let rehearsal = on((1, 3), &stack("naive"));
-    let finding = &rehearsal.report().findings[0];
+    let finding = first(&rehearsal, Code::DataLeftBehind);
     let (_, work) =
         rehearse::work(&rehearsal, finding.trial.expect("a trial")).expect("its replay");
     let (mut desk, _) = work.prepare(&work.head.free_lab());

@@ -1,0 +1,175 @@
+//! Each cause from both sides: a file that has it, and a like one that must not.
+
+use crate::{on, weighty};
+use lesson::rehearse::whole;
+use rehearsal::Cause::{self, *};
+use rehearsal::{Level, Plan, Rehearsal};
+
+fn file(services: &str) -> String {
+    let rest = "volumes: {dados: }\nnetworks: {back: }\nsecrets: {key: {external: true}}";
+    format!("services: {{{services}}}\n{rest}\n")
+}
+
+fn causes(rehearsal: &Rehearsal) -> Vec<Cause> {
+    weighty(rehearsal).map(|it| it.cause).collect()
+}
+
+/// Fills each case into the `@` of the services, and compares the causes of what is found.
+fn check(shape: (u32, u32), services: &str, cases: &[(&str, &[Cause])]) {
+    for (case, wanted) in cases {
+        let rehearsal = on(shape, &file(&services.replace('@', case)));
+        assert_eq!(causes(&rehearsal), *wanted, "{case}: {:#?}", rehearsal.report().findings);
+    }
+}
+
+#[test]
+fn what_an_unknown_image_keeps_is_asked_and_can_be_stated() {
+    let app = "a: {image: ana/postgres-loja, volumes: ['dados:/cache'], x-enxame: {@}}";
+    check(
+        (1, 2),
+        app,
+        &[
+            ("", &[UnknownMoves]),
+            ("data: [dados]", &[Moves]),
+            ("cache: /cache", &[]),
+            ("data: [dados], shared: [dados]", &[]),
+            ("data: [dados], accept: {data-left-behind: it is a copy}", &[]),
+        ],
+    );
+    let overlapping =
+        app.replace("x-enxame", "deploy: {update_config: {order: start-first}}, x-enxame");
+    check((1, 1), &overlapping, &[("one-writer: [dados]", &[Overlaps]), ("data: [dados]", &[])]);
+    for mistake in ["cach: [dados]", "cache: [dado]", "accept: {single-copy: }", "accept: {a: b}"] {
+        let refusal = whole(Plan::new(file(&app.replace('@', mistake)), (1, 1))).err();
+        assert!(refusal.is_some_and(|it| it.starts_with("stack.yml:1: ")), "{mistake}");
+    }
+    let stated = Plan::new(file(&app.replace('@', "cache: [dados]")), (1, 2));
+    let exercise = whole(Plan { is_exercise: true, ..stated }).expect("a good file");
+    assert_eq!(causes(&exercise), [UnknownMoves]);
+}
+
+#[test]
+fn a_row_says_where_a_server_keeps_its_data() {
+    check(
+        (1, 2),
+        "a: {image: 'postgres:17', environment: [POSTGRES_PASSWORD=p], @}",
+        &[
+            ("volumes: ['/mnt/nfs/db:/var/lib/postgresql/data']", &[Moves]),
+            ("volumes: ['/mnt/db:/var/lib/postgresql/data'], x-enxame: {shared: [/mnt]}", &[]),
+            ("volumes: ['dados:/var/lib/postgresql']", &[Unmounted]),
+            ("command: sleep 1d", &[]),
+        ],
+    );
+    let twins = "a: {image: redis, volumes: ['dados:/data']}, b: {image: redis, volumes: ['@']}";
+    check((1, 1), twins, &[("dados:/data", &[SharesFiles]), ("/srv/b:/data", &[])]);
+}
+
+#[test]
+fn what_is_made_up_excuses_only_what_it_could_have_caused() {
+    let pair = "db: {image: 'postgres:17', environment: ['POSTGRES_PASSWORD=${P}'], \
+                     volumes: ['dados:/var/lib/postgresql/data']}, \
+                app: {image: n8nio/n8n, environment: [DB_TYPE=postgresdb, N8N_ENCRYPTION_KEY=k, \
+                      DB_POSTGRESDB_DATABASE=postgres, 'DB_POSTGRESDB_PASSWORD=${P}', @}";
+    check(
+        (1, 1),
+        pair,
+        &[
+            ("DB_POSTGRESDB_HOST=db]", &[]),
+            ("DB_POSTGRESDB_HOST=bd]", &[Unreached]),
+            ("DB_POSTGRESDB_HOST=db], networks: [back]", &[Unreached]),
+            ("DB_POSTGRESDB_HOST=db, DB_POSTGRESDB_USER=nobody]", &[Crashes]),
+            ("DB_POSTGRESDB_HOST=db, 'DB_POSTGRESDB_USER=${U}']", &[]),
+            ("'DB_POSTGRESDB_HOST=${H}']", &[]),
+            ("DB_POSTGRESDB_HOST=db.example.com]", &[]),
+        ],
+    );
+    check(
+        (1, 1),
+        "a: {image: 'postgres:17', volumes: ['dados:/var/lib/postgresql/data'], @}",
+        &[
+            ("secrets: [key], environment: ['TZ=${TZ}', 'POSTGRES_DB=${DB}']", &[Crashes]),
+            ("env_file: db.env", &[]),
+            ("environment: [POSTGRES_PASSWORD]", &[]),
+        ],
+    );
+}
+
+#[test]
+fn a_bad_release_tries_the_settings_of_an_update() {
+    check(
+        (1, 1),
+        "a: {image: ana/fila, deploy: {replicas: 2, update_config: {@}}}",
+        &[
+            ("failure_action: rollback", &[]),
+            ("delay: 10s", &[]),
+            ("", &[LateHalt]),
+            ("parallelism: 2", &[Unguarded]),
+            ("failure_action: rollback, max_failure_ratio: 1", &[Unguarded]),
+            ("failure_action: rollback, parallelism: 2, monitor: 1ms", &[Unguarded]),
+        ],
+    );
+    let site = "a: {image: nginx, ports: ['80:80'], healthcheck: {test: '@', interval: 2s}, \
+                deploy: {update_config: {order: start-first, failure_action: rollback}}}";
+    check((1, 1), site, &[("curl -f localhost", &[]), ("exit 0", &[Unwatched])]);
+}
+
+#[test]
+fn a_restart_policy_is_judged_by_what_the_program_is() {
+    check(
+        (1, 1),
+        "a: {image: nginx, deploy: {restart_policy: {@}}}",
+        &[
+            ("max_attempts: 10", &[Attempts]),
+            ("max_attempts: 3, window: 2m", &[]),
+            ("delay: 2m", &[LongDelay]),
+        ],
+    );
+    let job =
+        on((1, 1), &file("a: {image: ana/migra, deploy: {restart_policy: {condition: none}}}"));
+    assert_eq!(Vec::from_iter(weighty(&job).map(|it| it.level)), [Level::Unknown]);
+}
+
+#[test]
+fn a_port_of_one_machine_needs_its_task_to_stay() {
+    let site = "a: {image: nginx, ports: [{target: 80, published: 80, mode: host}], deploy: {@}}";
+    let pinned = "placement: {constraints: [node.role == manager]}";
+    check((1, 2), site, &[("", &[PortMoves]), (pinned, &[])]);
+}
+
+#[test]
+fn real_nodes_decide_what_fits() {
+    let nodes = include_str!("../../../../tests/docker/stacks/nodes.json");
+    let plan = |deploy: &str| {
+        Plan::new(file(&format!("a: {{image: nginx, deploy: {{{deploy}}}}}")), (1, 3))
+    };
+    let rule = |rule: &str| format!("placement: {{constraints: [{rule}]}}");
+    let cpus = |count: u32| format!("resources: {{reservations: {{cpus: '{count}'}}}}");
+    for (deploy, home) in [
+        (cpus(4), Some("Pi.lan")),
+        (cpus(9), None),
+        (rule("node.platform.arch == aarch64"), Some("Pi.lan")),
+        (rule("node.labels.disk == ssd"), Some("vps-1")),
+        (rule("engine.labels.zone == home"), Some("Pi.lan")),
+        (rule("node.id == 8t1xq0m3a5c7e9g2i4k6n8p0r"), Some("vps-1")),
+        (rule("node.hostname == old"), None),
+    ] {
+        let mut real = plan(&deploy);
+        real.take_nodes(nodes).expect("the output of docker node inspect");
+        assert_eq!((real.shape, real.docker), ((1, 3), api::Release::V29));
+        let rehearsal = whole(real).expect("a good file");
+        assert_eq!(causes(&rehearsal) == [Unplaced], home.is_none(), "{deploy}");
+        assert!(home.is_none_or(|it| rehearsal.report().trials[0].outcome[0].contains(it)));
+        let fitted = whole(Plan { fits_nodes: true, ..plan(&deploy) }).expect("a good file");
+        assert_eq!(causes(&fitted), [], "{deploy}");
+    }
+    for bad in [
+        "",
+        "[]",
+        "ID HOSTNAME",
+        "[{}]",
+        &nodes.replace("Pi.lan", "old"),
+        &nodes.replace("Pi.lan", "a b"),
+    ] {
+        assert!(plan("").take_nodes(bad).is_err(), "{bad}");
+    }
+}

@@ -1,0 +1,129 @@
+//! No cure of a generated stack file does harm. Each is rehearsed whole here, which its own proof
+//! does not do, and the writers are counted from the cured text alone.
+
+use crate::{cured, on, weighty};
+use rehearsal::{Code, Level};
+
+const SITES: &[&str] = &["nginx:1.27", "nginx:1.27-alpine", "httpd:2.4", "ana/loja"];
+
+/// An image with what it needs in order to start, and its data's folder.
+const STORES: &[(&str, &str)] = &[
+    ("postgres:17\n    environment: [POSTGRES_PASSWORD=p]", "/var/lib/postgresql/data"),
+    ("postgres:18\n    environment: [POSTGRES_PASSWORD=p]", "/var/lib/postgresql/data"),
+    ("mongo:7", "/data/db"),
+    ("couchdb:3\n    ports: ['5984:5984']", "/opt/couchdb/data"),
+    ("ana/banco\n    ports: ['9000:9000']", "/state"),
+];
+
+const ROUTE: &str = "labels:
+        - traefik.http.routers.a.rule=Host(`a.example.com`)
+        - traefik.http.services.a.loadbalancer.server.port=80";
+
+struct Dice(u64);
+
+impl Dice {
+    fn pick<T: Copy>(&mut self, all: &[T]) -> T {
+        self.0 = share::fnv(&self.0.to_le_bytes());
+        all[usize::from(self.0.to_le_bytes()[4]) % all.len()]
+    }
+
+    fn deploy(&mut self) -> String {
+        let lines = [
+            self.pick(&["replicas: 1 # one", "replicas: 1", "replicas: 2", "mode: global"]),
+            self.pick(&["", "placement: {constraints: [node.role == manager]}"]),
+            self.pick(&[
+                "",
+                "",
+                "update_config: {order: start-first}",
+                "update_config: {parallelism: 0, failure_action: continue}",
+            ]),
+            self.pick(&["", "", "restart_policy: {condition: on-failure}", "restart_policy: *few"]),
+        ];
+        format!("deploy:\n      {}", lines.join("\n      "))
+    }
+
+    fn file(&mut self) -> String {
+        let (site, (store, folder)) = (self.pick(SITES), self.pick(STORES));
+        let port = self.pick(&[
+            "'80:80'",
+            "'80:80'",
+            "'80:8080'",
+            "{target: 80, published: 80, mode: host}",
+        ]);
+        let check = self.pick(&[
+            "",
+            "healthcheck: {test: curl -f localhost, interval: 3s}",
+            "healthcheck: {test: 'curl -f localhost:81', interval: 3s}",
+        ]);
+        let (route, source) =
+            (self.pick(&["", "", ROUTE]), self.pick(&["near:", "far:", "/srv/db:", ""]));
+        format!(
+            "# A generated stack.
+x-few: &few {{max_attempts: 2}}
+volumes:
+  near: # on one machine
+  far: {{driver_opts: {{type: nfs, o: addr=192.0.2.1, device: ':/a'}}}}
+services:
+  site:
+    image: {site}
+    ports: [{port}]
+    {check}
+    {}
+      {route}
+  # The data.
+  store:
+    image: {store}
+    volumes: ['{source}{folder}']
+    {}
+",
+            self.deploy(),
+            self.deploy()
+        )
+    }
+}
+
+/// How many of the ways to two writers a file's `store` has: replicas, and overlapping updates.
+fn ways_to_two_writers(text: &str) -> usize {
+    let (_, store) = text.split_once("  store:").expect("the second service");
+    let has_volume =
+        ["near:", "far:", "/srv/db:", "store-data:"].iter().any(|it| store.contains(it));
+    let is_together = store.contains("constraints") || store.contains("far:");
+    let ways = [
+        !store.contains("replicas: 1") && !store.contains("global"),
+        store.contains("start-first"),
+    ];
+    ways.iter().filter(|it| **it && has_volume).count() * (1 + usize::from(is_together))
+}
+
+#[test]
+fn no_cure_makes_anything_worse() {
+    let mut proven = 0;
+    let seeds = sweep::share(0..60);
+    for &seed in &seeds {
+        let mut dice = Dice(seed);
+        let (text, shape) = (dice.file(), dice.pick(&[(1, 1), (1, 2), (1, 3)]));
+        let before = cured(on(shape, &text));
+        for (finding, cure) in weighty(&before).filter_map(|it| Some((it, it.cure.as_ref()?))) {
+            let (new, case) =
+                (&cure.sources[0].text, format!("seed {seed}:\n{text}\n{}", cure.diff));
+            let after = on(shape, new);
+            let (was, is) = (before.report(), after.report());
+            for found in &is.findings {
+                let key = (&found.service, found.code);
+                let is_old = was
+                    .findings
+                    .iter()
+                    .any(|it| (&it.service, it.code) == key && it.level <= found.level);
+                assert_ne!(key, (&finding.service, finding.code), "{case}");
+                let is_worse = found.level < finding.level || found.code == Code::TwoWriters;
+                assert!(is_old || !is_worse, "{case}\n{found:#?}");
+            }
+            assert!(finding.level <= Level::Interruption, "{case}");
+            assert!(was.answering.iter().all(|it| is.answering.contains(it)), "{case}");
+            assert!(ways_to_two_writers(new) <= ways_to_two_writers(&text), "{case}");
+            assert_eq!(new.matches('#').count(), text.matches('#').count(), "{case}");
+            proven += 1;
+        }
+    }
+    assert!(proven >= seeds.len() / 2, "only {proven} cures were looked at");
+}

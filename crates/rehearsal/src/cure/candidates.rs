@@ -1,0 +1,306 @@
+//! The changes that may cure each cause, the smallest first. None of them is trusted.
+
+use super::draft::Draft;
+use crate::baseline::{Baseline, Service};
+use crate::cause::{
+    ATTEMPTS, CHECK, CONDITION, CONSTRAINTS, Cause, DELAY, LABELS, ORDER, REPLICAS, VOLUMES,
+};
+use crate::data::{Reach, is_within};
+use crate::file::{deploy_labels, pairs};
+use crate::report::Cure;
+use crate::setup::{Declared, Setup};
+use crate::{excuse, placement, ports, proxy};
+use api::{EndpointMode, FailureAction, RestartCondition, ServiceMode, UpdateOrder};
+use lab::Writers;
+use locale::say;
+use serde_json::{Value, json};
+
+#[expect(clippy::wildcard_enum_match_arm, reason = "only a person can mend the other causes")]
+pub(super) fn of(setup: &Setup, baseline: &Baseline, at: usize, cause: Cause) -> Vec<Cure> {
+    let case = Case { setup, own: &setup.services[at], service: &baseline.services[at] };
+    let drafts = match cause {
+        Cause::Unmounted | Cause::Moves | Cause::Splits | Cause::SharesFiles | Cause::Overlaps => {
+            let loose = case.one_home();
+            loose.clone().into_iter().chain(loose.and_then(|it| case.pinned(it))).collect()
+        }
+        Cause::PortMoves => Vec::from_iter(case.pinned(case.draft())),
+        Cause::OnWorker => {
+            let draft = case.draft().push(CONSTRAINTS, "node.role == manager".to_owned());
+            vec![draft.say(say!("rehearse.cure.manager"))]
+        }
+        Cause::OldApi => Vec::from_iter(case.newer_traefik()),
+        Cause::Crashes => Vec::from_iter(case.remounted()),
+        Cause::WrongCheckPort | Cause::WrongPort | Cause::WrongPortLabel => {
+            case.service.listened.iter().filter_map(|port| case.at_port(cause, *port)).collect()
+        }
+        Cause::Unhealthy | Cause::Unwatched => case.checked(&case.draft()),
+        Cause::LabelsOutside => vec![case.labels_moved()],
+        Cause::NotRouted => Vec::from_iter(case.routed()),
+        Cause::WrongNetwork => Vec::from_iter(case.network_named()),
+        Cause::NoRestart | Cause::CleanExit | Cause::Attempts => vec![case.always_restarted()],
+        Cause::LongDelay => vec![case.draft().set(DELAY, "5s").say(say!("rehearse.cure.delay"))],
+        Cause::NoRoom => vec![stop_first(case.draft())],
+        Cause::Unguarded | Cause::LateHalt => case.with_checks(case.guarded(case.draft())),
+        Cause::Gap => {
+            let plain = case.seamless();
+            [case.with_checks(plain.clone()), case.with_checks(case.guarded(plain))].concat()
+        }
+        _ => Vec::new(),
+    };
+    drafts.into_iter().filter_map(|it| it.finish(setup.plan.docker)).collect()
+}
+
+fn stop_first(draft: Draft<'_>) -> Draft<'_> {
+    draft.set(ORDER, "stop-first").say(say!("rehearse.cure.stop-first"))
+}
+
+struct Case<'a> {
+    setup: &'a Setup,
+    own: &'a Declared,
+    service: &'a Service,
+}
+
+impl<'a> Case<'a> {
+    fn draft(&self) -> Draft<'a> {
+        Draft::new(self.own)
+    }
+
+    /// Gives a service's data a volume, and no more writers than they take.
+    fn one_home(&self) -> Option<Draft<'a>> {
+        let (mut draft, service) = (self.draft(), self.service);
+        let kept = || service.data.iter().filter(|it| it.writers.is_some());
+        let names = (1..).map(|k| {
+            format!("{}-data{}", self.own.key, if k == 1 { String::new() } else { format!("-{k}") })
+        });
+        let free = names.filter(|it| !self.own.stack.project.volumes.contains_key(it));
+        for (data, name) in kept().filter(|it| it.reach == Reach::Container).zip(free) {
+            let folder = &data.target;
+            draft = draft.volume(&name, folder).say(say!("rehearse.cure.volume", folder));
+        }
+        if service.places.len() > 1 {
+            draft = draft.set(REPLICAS, 1).say(say!("rehearse.cure.one-replica"));
+            if service.spec.mode == ServiceMode::Global {
+                draft =
+                    draft.set(&["deploy", "mode"], "replicated").say(say!("rehearse.cure.mode"));
+            }
+        }
+        if service.update().order == UpdateOrder::StartFirst
+            && kept().any(|it| it.writers == Some(Writers::One))
+        {
+            draft = stop_first(draft);
+        }
+        // Replicas that have data of their own on purpose must all stay.
+        (service.places.len() < 2 || !kept().any(|it| it.is_templated())).then_some(draft)
+    }
+
+    fn pinned(&self, draft: Draft<'a>) -> Option<Draft<'a>> {
+        let setup = self.setup;
+        // A program that asks about the swarm must not be tied to a worker.
+        let home = if self.own.nature.reads_swarm {
+            proxy::machine(setup)
+        } else {
+            &self.service.places.first()?.1
+        };
+        let mut wishes = placement::granted(setup).into_iter();
+        let real =
+            wishes.find(|it| it.key == placement::HOSTNAME && setup.machines[it.machine] == home);
+        let machine = real.map_or(home.to_owned(), |it| it.value);
+        let rule = format!("{} == {machine}", placement::HOSTNAME);
+        Some(draft.push(CONSTRAINTS, rule).say(say!("rehearse.cure.pin", machine)))
+    }
+
+    /// The nearest Traefik that negotiates the API. Another major version would read other options.
+    fn newer_traefik(&self) -> Option<Draft<'a>> {
+        proxy::version(self.own)?;
+        let reference = self.own.reference.as_ref()?;
+        let tag = match reference.tag.as_ref()?.trim_start_matches('v').split('.').next()? {
+            "2" => "v2.11",
+            "3" => "v3.6",
+            _ => return None,
+        };
+        let image = format!("{}:{tag}", reference.familiar_name());
+        Some(self.draft().say(say!("rehearse.cure.image", image)).set(&["image"], image))
+    }
+
+    /// Moves a mount that lies beside the server's data up to the volume that the image declares.
+    fn remounted(&self) -> Option<Draft<'a>> {
+        let data = || self.service.data.iter();
+        let folder =
+            &data().find(|it| it.reach == Reach::Container && it.writers.is_some())?.target;
+        let old = &data()
+            .find(|it| it.reach != Reach::Container && is_within(&it.target, folder))?
+            .target;
+        let draft = self
+            .draft()
+            .reword(VOLUMES, &|it| it.replace(&format!(":{old}"), &format!(":{folder}")));
+        Some(
+            retargeted(draft, "volumes", &json!(old), &json!(folder))
+                .say(say!("rehearse.cure.mount", folder)),
+        )
+    }
+
+    /// Names the port on which the program listens, where the file has another.
+    fn at_port(&self, cause: Cause, port: u16) -> Option<Draft<'a>> {
+        let draft = self.draft().say(say!("rehearse.cure.port", port));
+        if cause == Cause::WrongCheckPort {
+            let old = ports::asked_by_check(self.own)?.written;
+            let new = format!("{}:{port}", old.split(':').next()?);
+            Some(draft.reword(CHECK, &|it| it.replace(&old, &new)))
+        } else if cause == Cause::WrongPortLabel {
+            let [(key, _)] = ports::labelled(self.own).try_into().ok()?;
+            Some(draft.label(&key, &port.to_string()))
+        } else {
+            let [old] = ports::side(self.own, "target").try_into().ok()?;
+            let short = |it: &str| {
+                it.strip_suffix(&format!(":{old}"))
+                    .map_or(it.to_owned(), |it| format!("{it}:{port}"))
+            };
+            Some(retargeted(draft.reword(&["ports"], &short), "ports", &old.into(), &port.into()))
+        }
+    }
+
+    /// The draft with each health check that the image may be able to run. A check that asks for a
+    /// page is never replaced by one that asks for another.
+    fn checked(&self, draft: &Draft<'a>) -> Vec<Draft<'a>> {
+        let served =
+            ports::targets(self.own).into_iter().find(|it| self.service.listened.contains(it));
+        let url = match (ports::asked_by_check(self.own), served) {
+            _ if self.own.stand_in.is_some() => return Vec::new(),
+            (Some(asked), _) => format!("http://127.0.0.1:{}{}", asked.port, asked.path),
+            (None, Some(port)) if self.service.works() => format!("http://127.0.0.1:{port}/"),
+            (None, _) => return Vec::new(),
+        };
+        let tests = [
+            json!(["CMD", "curl", "-fsS", url]),
+            json!(["CMD", "wget", "-q", "-O", "/dev/null", url]),
+        ];
+        let with = |test: Value| {
+            let draft = draft.clone().say(say!("rehearse.cure.check"));
+            match self.service.has_check() {
+                true => draft.set(CHECK, test),
+                false => draft
+                    .set(&["healthcheck"], json!({"test": test, "interval": "10s", "retries": 6})),
+            }
+        };
+        tests.map(with).into()
+    }
+
+    /// The draft as it is, and then with a health check if the service has none.
+    fn with_checks(&self, draft: Draft<'a>) -> Vec<Draft<'a>> {
+        let checked = if self.service.has_check() { Vec::new() } else { self.checked(&draft) };
+        [vec![draft], checked].concat()
+    }
+
+    fn labels_moved(&self) -> Draft<'a> {
+        let mut draft = self.draft().remove(&["labels"]).say(say!("rehearse.cure.labels"));
+        let is_traefik = |key: &str| key.starts_with("traefik.");
+        for written in self.own.written("/labels") {
+            if deploy_labels(&self.own.body).is_empty()
+                && pairs(written).iter().all(|it| is_traefik(it.0))
+            {
+                draft = draft.set(LABELS, written.clone());
+            } else {
+                // Other programs may read the container's labels, so those are only copied.
+                let own = pairs(written).into_iter().filter(|it| is_traefik(it.0));
+                let all = compose::value::labels(&self.own.body, "labels");
+                let value = |(key, value): (&str, &str)| {
+                    if value.is_empty() {
+                        all.get(key).cloned().unwrap_or_default()
+                    } else {
+                        value.to_owned()
+                    }
+                };
+                let copied = own.fold(self.draft(), |draft, it| draft.label(it.0, &value(it)));
+                return copied.say(say!("rehearse.cure.labels"));
+            }
+        }
+        draft
+    }
+
+    /// Adds the labels that a router in a swarm cannot do without.
+    fn routed(&self) -> Option<Draft<'a>> {
+        let mut draft = self.draft().say(say!("rehearse.cure.route"));
+        if deploy_labels(&self.own.body).get("traefik.enable").is_none_or(|it| it != "true") {
+            draft = draft.label("traefik.enable", "true");
+        }
+        if ports::labelled(self.own).is_empty() {
+            // A stand-in answers on any port, so it would prove a wrong one.
+            let port = self.service.listened.first().filter(|_| self.own.stand_in.is_none())?;
+            let name = proxy::routers(self.own).pop()?.name;
+            draft = draft.label(
+                &format!("traefik.http.services.{name}.loadbalancer.server.port"),
+                &port.to_string(),
+            );
+        }
+        Some(draft)
+    }
+
+    fn network_named(&self) -> Option<Draft<'a>> {
+        let network = proxy::own(self.setup).find_map(|it| excuse::shared_network(self.own, it))?;
+        let label = proxy::label(self.setup, &deploy_labels(&self.own.body), "network");
+        Some(self.draft().label(&label, &network).say(say!("rehearse.cure.network", network)))
+    }
+
+    fn always_restarted(&self) -> Draft<'a> {
+        let (mut draft, policy) = (self.draft(), self.service.spec.task.restart.as_ref());
+        if policy.is_some_and(|it| it.condition != RestartCondition::Any) {
+            draft = draft.set(CONDITION, "any");
+        }
+        draft.remove(ATTEMPTS).say(say!("rehearse.cure.restart"))
+    }
+
+    /// Lets an update go one task at a time, and come back from a failure.
+    fn guarded(&self, mut draft: Draft<'a>) -> Draft<'a> {
+        let update = self.service.update();
+        if update.parallelism != 1 {
+            draft = draft.set(&["deploy", "update_config", "parallelism"], 1);
+        }
+        if update.failure_action != FailureAction::Rollback {
+            draft = draft.set(&["deploy", "update_config", "failure_action"], "rollback");
+        }
+        if update.monitor_ns.is_some_and(|ns| (1..api::defaults::MONITOR_NS).contains(&ns)) {
+            draft = draft.set(&["deploy", "update_config", "monitor"], "30s");
+        }
+        draft
+            .remove(&["deploy", "update_config", "max_failure_ratio"])
+            .say(say!("rehearse.cure.rollback"))
+    }
+
+    /// Keeps a task within reach during all of an update.
+    fn seamless(&self) -> Draft<'a> {
+        let (mut draft, service) = (self.draft(), self.service);
+        let update = service.update();
+        let is_covered = (1..service.places.len() as u64).contains(&update.parallelism);
+        let has_volume = service.data.iter().any(|it| it.reach != Reach::Container);
+        if update.order != UpdateOrder::StartFirst && !(is_covered && has_volume) {
+            draft = draft.set(ORDER, "start-first").say(say!("rehearse.cure.start-first"));
+        }
+        if service.working_endpoint().is_some_and(|it| it.is_routed) {
+            if service.spec.endpoint.mode == EndpointMode::Dnsrr {
+                draft =
+                    draft.set(&["deploy", "endpoint_mode"], "vip").say(say!("rehearse.cure.vip"));
+            }
+            let labels = deploy_labels(&self.own.body);
+            let label = proxy::label(self.setup, &labels, "lbswarm");
+            // Sticky sessions need Traefik to choose the task itself.
+            let is_sticky =
+                labels.keys().any(|it| it.to_lowercase().contains(".loadbalancer.sticky"));
+            if labels.get(&label).is_none_or(|it| it != "true") && !is_sticky {
+                draft = draft.label(&label, "true").say(say!("rehearse.cure.lbswarm", label));
+            }
+        }
+        if self.own.stand_in.is_some() && !service.has_check() {
+            draft = draft.say(say!("rehearse.cure.needs-check"));
+        }
+        draft
+    }
+}
+
+/// Changes the `target` of the ports or volumes that are written in the long form.
+fn retargeted<'a>(draft: Draft<'a>, list: &str, old: &Value, new: &Value) -> Draft<'a> {
+    draft.each(&[list], |items| {
+        let targets =
+            items.as_array_mut().into_iter().flatten().filter_map(|it| it.get_mut("target"));
+        targets.filter(|it| *it == old).for_each(|it| it.clone_from(new));
+    })
+}

@@ -1,0 +1,131 @@
+//! Changes to one service in its stack's files, and the diff that they make.
+
+use crate::cause::{Keys, LABELS};
+use crate::file::pairs;
+use crate::plan::Source;
+use crate::report::Cure;
+use crate::setup::Declared;
+use api::Release;
+use serde_json::{Value, json};
+use similar::TextDiff;
+use yaml::Dialect;
+
+/// The unchanged lines that a diff shows around a change.
+const CONTEXT: usize = 2;
+
+#[derive(Clone)]
+pub(super) struct Draft<'a> {
+    service: &'a Declared,
+    files: Vec<Value>,
+    sentences: Vec<String>,
+}
+
+impl<'a> Draft<'a> {
+    pub(super) fn new(service: &'a Declared) -> Self {
+        Self { service, files: service.stack.raws.clone(), sentences: Vec::new() }
+    }
+
+    pub(super) fn say(mut self, sentence: String) -> Self {
+        self.sentences.push(sentence);
+        self
+    }
+
+    /// The file that has most of these keys. A later one counts first, as it does for Docker.
+    fn file(&mut self, keys: Keys) -> &mut Value {
+        let path = [&["services", &self.service.key], keys].concat();
+        let depth = |at: &usize| {
+            let below = path.iter().scan(&self.files[*at], |value, key| {
+                *value = value.get(key)?;
+                Some(())
+            });
+            below.count()
+        };
+        let at = (0..self.files.len()).max_by_key(depth).unwrap_or_default();
+        &mut self.files[at]
+    }
+
+    /// The value at these keys. Those that are missing are added.
+    fn value(&mut self, keys: Keys) -> &mut Value {
+        let name = &self.service.key;
+        keys.iter().fold(&mut self.file(keys)["services"][name], |value, key| &mut value[key])
+    }
+
+    pub(super) fn set(mut self, keys: Keys, value: impl Into<Value>) -> Self {
+        *self.value(keys) = value.into();
+        self
+    }
+
+    pub(super) fn push(mut self, keys: Keys, item: String) -> Self {
+        let list = self.value(keys);
+        match list.as_array_mut() {
+            Some(items) => items.push(item.into()),
+            None => *list = json!([item]),
+        }
+        self
+    }
+
+    /// Changes the value at these keys in each file that has one.
+    pub(super) fn each(mut self, keys: &[&str], mut change: impl FnMut(&mut Value)) -> Self {
+        let path = [&["services", &self.service.key], keys].concat();
+        for file in &mut self.files {
+            path.iter()
+                .try_fold(file, |value, key| value.get_mut(key))
+                .into_iter()
+                .for_each(&mut change);
+        }
+        self
+    }
+
+    pub(super) fn remove(self, keys: Keys) -> Self {
+        let Some((last, above)) = keys.split_last() else { return self };
+        self.each(above, |it| drop(it.as_object_mut().map(|it| it.shift_remove(*last))))
+    }
+
+    /// Changes each text at these keys, whether it stands alone or in a list.
+    pub(super) fn reword(self, keys: Keys, change: &dyn Fn(&str) -> String) -> Self {
+        self.each(keys, |value| {
+            let texts =
+                if let Value::Array(all) = value { all } else { std::slice::from_mut(value) };
+            for text in texts {
+                if let Value::String(text) = text {
+                    *text = change(text);
+                }
+            }
+        })
+    }
+
+    /// Sets a label under `deploy`, in the form that the file uses.
+    pub(super) fn label(mut self, key: &str, value: &str) -> Self {
+        let labels = self.value(LABELS);
+        let at = pairs(labels).iter().position(|it| it.0 == key);
+        match (labels, at) {
+            (labels @ Value::Object(_), _) => labels[key] = value.into(),
+            (labels, Some(at)) => labels[at] = format!("{key}={value}").into(),
+            (_, None) => return self.push(LABELS, format!("{key}={value}")),
+        }
+        self
+    }
+
+    /// Declares a volume, and mounts it.
+    pub(super) fn volume(mut self, name: &str, target: &str) -> Self {
+        self.file(&["volumes"])["volumes"][name] = Value::Null;
+        self.push(&["volumes"], format!("{name}:{target}"))
+    }
+
+    /// The cure, unless nothing has changed or a file cannot keep its layout.
+    pub(super) fn finish(self, release: Release) -> Option<Cure> {
+        let (stack, dialect) =
+            (&self.service.stack, release.pick(Dialect::Stack, Dialect::Stack29));
+        let (mut sources, mut diff) = (Vec::new(), String::new());
+        for (Source { path, text: old }, wanted) in stack.given.sources.iter().zip(&self.files) {
+            let text = yaml::edit::rewrite(old, wanted, dialect)?;
+            if text != *old {
+                let lines = TextDiff::from_lines(old, &text);
+                diff +=
+                    &lines.unified_diff().context_radius(CONTEXT).header(path, path).to_string();
+                sources.push(Source { path: path.clone(), text });
+            }
+        }
+        (!sources.is_empty()).then(|| Cure { text: self.sentences.join(" "), diff, sources })
+    }
+}

@@ -1,0 +1,112 @@
+//! One pass over a plan: its deployment, and then a trial for each fault. It goes on in pieces.
+
+use crate::baseline::{self, Baseline};
+use crate::fault::{self, Fault, Scope};
+use crate::judge::{at_rest, in_trial, told, untested};
+use crate::plan::Plan;
+use crate::report::{Finding, Level, Report};
+use crate::setup::{Reason, Setup};
+use crate::stage::Replay;
+use crate::trial::{self, Trial};
+use crate::{data, deploy, excuse, proxy, stated};
+use locale::say;
+use shell::Desk;
+
+pub(crate) struct Run {
+    pub(crate) setup: Setup,
+    /// The plan's swarm, with nothing in it.
+    pub(crate) swarm: Desk,
+    pub(crate) scope: Scope,
+    /// The lab before any fault. It is `None` until the last deployment is done.
+    pub(crate) baseline: Option<Baseline>,
+    /// The way to the lab of that deployment, which still has the services that fail.
+    deployed: Option<Replay>,
+    pub(crate) faults: Vec<Fault>,
+    pub(crate) report: Report,
+}
+
+impl Run {
+    pub(crate) fn new(plan: Plan, swarm: Desk, scope: Scope) -> Result<Self, String> {
+        let mut setup = Setup::read(plan)?;
+        for service in &mut setup.services {
+            service.look_up(swarm.lab());
+            if proxy::lacks_configuration(service) {
+                service.stand_in = Some(Reason::NoConfiguration);
+            }
+            if let Some(name) = data::misstated(service) {
+                let place = service.stack.place(&service.key, &[stated::KEY]);
+                return Err(say!("rehearse.stated.no-mount", place, name));
+            }
+        }
+        let (baseline, deployed, faults, report) = Default::default();
+        Ok(Self { setup, swarm, scope, baseline, deployed, faults, report })
+    }
+
+    pub(crate) const fn is_over(&self) -> bool {
+        self.report.trials.len() > self.faults.len()
+    }
+
+    /// Does the next piece of a run that is not over: a deployment, or a trial.
+    pub(crate) fn advance(&mut self) -> Result<(), String> {
+        let number = self.report.trials.len();
+        let found = match &self.baseline {
+            None => self.deploy()?,
+            Some(baseline) => {
+                let trial = Trial::run(baseline, &self.faults[number - 1]);
+                self.report.trials.push(told::trial(&self.setup, &trial));
+                in_trial::findings(&self.setup, &trial)
+            }
+        };
+        for finding in found {
+            let trial = (finding.level != Level::Untested).then_some(number);
+            self.report.add(Finding { trial, ..finding });
+        }
+        if self.is_over() {
+            let stated = self.setup.services.iter().flat_map(|it| &it.stated.accepted);
+            self.report.close(self.setup.plan.accepted.iter().chain(stated));
+        }
+        Ok(())
+    }
+
+    /// Deploys the stacks. If a service fails and the lab may be to blame, it gets a stand-in, and
+    /// the next piece is another deployment.
+    fn deploy(&mut self) -> Result<Vec<Finding>, String> {
+        let setup = &mut self.setup;
+        let mut seen = baseline::watch(setup, deploy::deploy(setup, self.swarm.clone())?);
+        let mut is_last = true;
+        for at in 0..seen.services.len() {
+            if at_rest::is_behind_blind_proxy(setup, &seen, &seen.services[at]) {
+                seen.services[at].endpoint = None;
+            }
+            let service = &seen.services[at];
+            let cause =
+                at_rest::trouble(setup, service).filter(|_| setup.services[at].stand_in.is_none());
+            let lacks = cause.map(|it| excuse::suspects(setup, &seen, service, it).join(", "));
+            if let Some(lacks) = lacks.filter(|it| !it.is_empty()) {
+                setup.services[at].stand_in =
+                    Some(Reason::Doubt { lacks, said: service.last_words() });
+                is_last = false;
+            }
+        }
+        if !is_last {
+            return Ok(Vec::new());
+        }
+        let found = [at_rest::findings(setup, &seen), untested::findings(setup, &seen)].concat();
+        let answering = seen.running().filter(|it| it.working_endpoint().is_some());
+        self.report.answering = answering.map(|it| setup.services[it.at].name.clone()).collect();
+        self.report.trials.push(told::deployment(setup, &seen));
+        self.deployed = Some(seen.stage.replay());
+        seen.remove_others()?;
+        self.faults = fault::all(setup, &seen, self.scope);
+        self.baseline = Some(seen);
+        Ok(found)
+    }
+
+    pub(crate) fn replay(&self, trial: usize) -> Option<(String, Replay)> {
+        let Some(fault) = trial.checked_sub(1) else {
+            return Some((self.report.trials.first()?.title.clone(), self.deployed.clone()?));
+        };
+        let fault = self.faults.get(fault)?;
+        Some((fault.title(&self.setup), trial::replay(self.baseline.as_ref()?, fault)))
+    }
+}

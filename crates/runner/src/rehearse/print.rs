@@ -1,0 +1,175 @@
+//! A rehearsal's report for a person, for a script, as SARIF and as GitHub's annotations.
+
+use super::Options;
+use locale::say;
+use rehearsal::outline::Entry;
+use rehearsal::{Code, Finding, Level, Report};
+use serde_json::{Value, json};
+use std::io::{Result, Write};
+use std::path::Path;
+
+pub(super) fn text(out: &mut impl Write, report: &Report, options: &Options) -> Result<()> {
+    writeln!(out, "{}", report.verdict())?;
+    if options.fail_on.is_none()
+        && report.findings.iter().any(|it| it.fails(None) != it.fails(Some(Level::Serious)))
+    {
+        let failing = report.findings.iter().filter(|it| it.fails(None));
+        let names: Vec<_> =
+            failing.map(|it| format!("{}:{}", it.code.name(), it.service)).collect();
+        match names.join(", ").as_str() {
+            "" => writeln!(out, "{}", say!("enxame.rehearse.no-level.passes"))?,
+            list => writeln!(out, "{}", say!("enxame.rehearse.no-level.fails", list))?,
+        }
+    }
+    for section in report.sections() {
+        writeln!(out, "\n{}", section.title)?;
+        section.entries.iter().try_for_each(|it| entry(out, it))?;
+    }
+    if options.trials {
+        writeln!(out, "\n{}", say!("rehearse.heading.trials"))?;
+        for trial in &report.trials {
+            writeln!(out, "  {}", trial.title)?;
+            trial.outcome.iter().try_for_each(|line| writeln!(out, "    {line}"))?;
+        }
+    }
+    writeln!(out, "\n{}", report.coverage())
+}
+
+fn entry(out: &mut impl Write, Entry { finding, title, sentences }: &Entry<'_>) -> Result<()> {
+    let head = format!("{}: {title} [{}]", finding.place, finding.code.name());
+    match finding.level {
+        Level::Untested if title.is_empty() => writeln!(out, "  - {}", sentences.join(" "))?,
+        Level::Untested => writeln!(out, "  - {title}: {}", sentences.join(" "))?,
+        Level::TradeOff => writeln!(out, "  {}", [head, sentences.join(" ")].join(" ").trim_end())?,
+        Level::Serious | Level::Interruption | Level::Unknown => {
+            writeln!(out, "  {head}")?;
+            sentences.iter().try_for_each(|it| writeln!(out, "    {it}"))?;
+        }
+    }
+    let Some(cure) = &finding.cure else { return Ok(()) };
+    writeln!(out, "    {}", say!("rehearse.proven", text = cure.text))?;
+    cure.diff.lines().try_for_each(|line| writeln!(out, "      {line}"))
+}
+
+/// A script that names no level goes by codes, so it also gets the findings that others imply.
+pub(super) fn json(out: &mut impl Write, report: &Report, options: &Options) -> Result<()> {
+    for finding in report.findings.iter().filter(|it| !it.is_implied || options.fail_on.is_none()) {
+        let place = &finding.place;
+        let cures = finding
+            .cure
+            .iter()
+            .map(|it| json!({"line": place.line, "text": it.text, "diff": it.diff}));
+        let object = json!({
+            "service": finding.service,
+            "code": finding.code.name(),
+            "accepted": finding.accepted.is_some() || finding.code == Code::NotTested,
+            "message": finding.message,
+            "cures": cures.collect::<Vec<_>>(),
+            "level": finding.level.name(),
+            "fails": options.fails(finding),
+            "cause": finding.cause,
+            "explanation": finding.cause.explanation(),
+            "file": place.file,
+            "line": place.line,
+            "reason": finding.accepted,
+        });
+        writeln!(out, "{object}")?;
+    }
+    Ok(())
+}
+
+/// The findings that get a mark at their line.
+fn marked<'a>(report: &'a Report, options: &Options) -> impl Iterator<Item = &'a Finding> {
+    let is_marked =
+        |it: &&Finding| options.fails(it) || !it.is_implied && it.level < Level::Untested;
+    report.findings.iter().filter(is_marked)
+}
+
+/// The word for a mark's weight.
+fn weight(finding: &Finding, options: &Options) -> &'static str {
+    match (options.fails(finding), finding.level < Level::TradeOff) {
+        (true, _) => "error",
+        (false, true) => "warning",
+        (false, false) => "note",
+    }
+}
+
+/// All that is said of a finding, for a reader who sees no other.
+fn whole(finding: &Finding) -> String {
+    let cure = finding
+        .cure
+        .as_ref()
+        .map(|it| format!("{}\n{}", say!("rehearse.proven", text = it.text), it.diff));
+    let parts = [Some(finding.message.as_str()), finding.cause.explanation(), cure.as_deref()];
+    parts.into_iter().flatten().collect::<Vec<_>>().join("\n")
+}
+
+/// A finding's file as a repository names it, if the program runs at the repository's top.
+fn path(finding: &Finding) -> String {
+    let (file, here) =
+        (Path::new(&finding.place.file), std::env::current_dir().unwrap_or_default());
+    let below = file.strip_prefix(here).or_else(|_| file.strip_prefix(".")).unwrap_or(file);
+    below.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
+}
+
+/// Writes `%` and the characters that `is_special` names as `%XX`.
+fn escaped(text: &str, is_special: fn(char) -> bool) -> String {
+    let escape = |c: char| match c == '%' || is_special(c) {
+        true => c.to_string().bytes().map(|byte| format!("%{byte:02X}")).collect(),
+        false => c.to_string(),
+    };
+    text.chars().map(escape).collect()
+}
+
+pub(super) fn annotations(out: &mut impl Write, report: &Report, options: &Options) -> Result<()> {
+    let property = |text: &str| escaped(text, |c| "\r\n:,".contains(c));
+    // GitHub shows ten marks of a kind, and a price would take one at every change of the file.
+    let is_shown = |it: &&Finding| options.fails(it) || it.is_open() && it.level < Level::TradeOff;
+    for finding in marked(report, options).filter(is_shown) {
+        let (file, title) = (property(&path(finding)), property(&finding.title()));
+        let (weight, line) = (weight(finding, options), finding.place.line);
+        let message = escaped(&whole(finding), |c| "\r\n".contains(c));
+        writeln!(out, "::{weight} file={file},line={line},title={title}::{message}")?;
+    }
+    Ok(())
+}
+
+/// The report in SARIF 2.1.0.
+pub(super) fn sarif(report: &Report, options: &Options) -> Value {
+    let rule = |code: Code| json!({"id": code.name(), "shortDescription": {"text": code.title()}});
+    let result = |finding: &Finding| {
+        let uri = escaped(&path(finding), |c| !c.is_ascii_alphanumeric() && !"/._-".contains(c));
+        let kind = |reason: &str| if reason.is_empty() { "external" } else { "inSource" };
+        let accepted =
+            finding.accepted.iter().map(|it| json!({"kind": kind(it), "justification": it}));
+        json!({
+            "ruleId": finding.code.name(),
+            "level": weight(finding, options),
+            "message": {"text": format!("{}.\n{}", finding.title(), whole(finding))},
+            "locations": [{"physicalLocation": {
+                "artifactLocation": {"uri": uri},
+                "region": {"startLine": finding.place.line},
+            }}],
+            "suppressions": accepted.collect::<Vec<_>>(),
+            "properties": {"service": finding.service, "level": finding.level.name()},
+        })
+    };
+    json!({
+        "$schema": "https://json.schemastore.org/sarif-2.1.0.json",
+        "version": "2.1.0",
+        "runs": [{
+            "tool": {"driver": {
+                "name": "enxame",
+                "version": env!("CARGO_PKG_VERSION"),
+                "rules": Code::ALL.map(rule),
+            }},
+            "invocations": [{
+                "executionSuccessful": true,
+                "toolExecutionNotifications": [
+                    {"level": "note", "message": {"text": report.coverage()}},
+                ],
+            }],
+            "results": marked(report, options).map(result).collect::<Vec<_>>(),
+        }],
+    })
+}

@@ -1,0 +1,23 @@
+# RIGHT: A serious finding for site: the swarm provider reads only `deploy.labels`. Traefik 3.7.1 answers 404.
+# WITH: --cluster "3 managers"
+services:
+  proxy:
+    image: traefik:v3.7
+    command: [--providers.swarm.exposedbydefault=false, "--entrypoints.web.address=:80", --ping]
+    ports: ["80:80"]
+    volumes: [/var/run/docker.sock:/var/run/docker.sock:ro]
+    healthcheck: {test: traefik healthcheck --ping, interval: 5s}
+    deploy:
+      replicas: 2
+      placement: {constraints: [node.role == manager]}
+      update_config: {order: start-first}
+  site:
+    image: nginx:1.27
+    healthcheck: {test: curl -f localhost, interval: 5s}
+    labels:
+      - traefik.enable=true
+      - traefik.http.routers.site.rule=Host(`example.com`)
+      - traefik.http.services.site.loadbalancer.server.port=80
+    deploy:
+      replicas: 2
+      update_config: {order: start-first}
