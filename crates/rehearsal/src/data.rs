@@ -42,6 +42,8 @@ pub(crate) struct Data {
     pub(crate) reach: Reach,
     /// `None` if nobody has said that there are data.
     pub(crate) writers: Option<Writers>,
+    /// The server has data there that most people keep, and some do not.
+    pub(crate) is_usually_kept: bool,
 }
 
 /// Equal values mean the same files.
@@ -53,6 +55,15 @@ pub(crate) struct Files<'a> {
 }
 
 impl Data {
+    /// Its source as the person knows it, without the lab's own folder.
+    pub(crate) fn shown(&self, service: &Declared) -> String {
+        if self.source.starts_with('/') {
+            service.stack.relative(&self.source)
+        } else {
+            self.source.clone()
+        }
+    }
+
     /// Whether a template gives each task or node a source of its own, on purpose.
     pub(crate) fn is_templated(&self) -> bool {
         [".Task.", ".Node."].iter().any(|field| self.source.contains(field))
@@ -104,8 +115,14 @@ struct Mount<'a> {
 impl<'a> Mount<'a> {
     fn none_at(target: &str) -> Self {
         let (source, below) = Default::default();
-        let data =
-            Data { source, target: target.into(), below, reach: Reach::Container, writers: None };
+        let data = Data {
+            source,
+            target: target.into(),
+            below,
+            reach: Reach::Container,
+            writers: None,
+            is_usually_kept: false,
+        };
         Self { written: "", data, keeps_nothing: false }
     }
 
@@ -195,11 +212,13 @@ pub(crate) fn of(service: &Declared, serves: bool) -> Vec<Data> {
                 Some(kept.writers)
             }
             _ if is_stated(Statement::Data) => Some(Writers::Many),
-            // Whoever mounts only a part of the folder, such as the uploads, has chosen what to keep.
+            // Whoever mounts a part of the folder, such as the uploads, has chosen what to keep.
             (Some(kept), _) => {
                 let is_part =
                     |it: &Mount<'_>| is_named(it) && is_within(&it.data.target, &kept.place);
-                (serves && kept.needs_volume && !mounts.iter().any(is_part)).then_some(kept.writers)
+                let is_lost = serves && !mounts.iter().any(is_part);
+                data.is_usually_kept = is_lost && !service.nature.is_disposable(&kept.place);
+                (is_lost && kept.needs_volume).then_some(kept.writers)
             }
             _ if is_given || serves && service.nature.is_disposable(target) => return None,
             _ if data.source.starts_with('/') && is_of_machine(&data.source) => return None,

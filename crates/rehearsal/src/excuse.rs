@@ -12,6 +12,13 @@ use crate::setup::{Declared, Setup};
 use compose::value::{entries, maps, sub, text, words};
 use lab::Usage;
 
+/// The lab's images have these programs exactly where the real ones do.
+#[rustfmt::skip]
+const KNOWN_CHECKERS: [&str; 14] = [
+    "curl", "wget", "nc", "ping", "bash", "false", "exit", "test", "mongo", "mongosh", "mysql",
+    "mysqladmin", "pg_isready", "redis-cli",
+];
+
 /// What a made-up input can do to the program that reads it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Power {
@@ -49,8 +56,19 @@ fn inputs(setup: &Setup, service: &Declared) -> Vec<(String, Power)> {
         (name, if is_number { Power::Anything } else { Power::Word })
     };
     let scripts = ["/command", "/entrypoint", "/healthcheck/test", "/user", "/working_dir"];
-    let mut scripts: String =
-        scripts.iter().flat_map(|it| service.written(it)).map(|it| it.to_string() + "\n").collect();
+    let written = scripts.iter().flat_map(|it| service.written(it));
+    let parts =
+        written.flat_map(|it| it.as_array().map_or(std::slice::from_ref(it), Vec::as_slice));
+    let is_free = |part: &&str| {
+        part.split_once('=').is_some_and(|(key, value)| {
+            nature.takes_any_word(&key.to_lowercase()) && !value.contains(" -")
+        })
+    };
+    let mut scripts: String = parts
+        .filter_map(|it| it.as_str())
+        .filter(|it| !is_free(it))
+        .flat_map(|it| [it, "\n"])
+        .collect();
     let mut of_scripts = named_in(&scripts);
     // A given file can name a secret, and a template can name any variable.
     let configs = maps(body, "configs")
@@ -152,6 +170,25 @@ pub(crate) fn knows_check(setup: &Setup, baseline: &Baseline, service: &Service)
     setup.services[service.at].stand_in.is_none() && with == without
 }
 
+/// The program of a service's health check, and whether the lab's image has it.
+fn checker(service: &Declared) -> Option<(String, bool)> {
+    let test = words(sub(&service.body, "healthcheck")?, "test");
+    let name = test.get(1)?.split_whitespace().next()?.rsplit('/').next()?;
+    Some((name.to_owned(), lab::packages::has_program(&service.image.as_ref()?.files, name)))
+}
+
+/// Whether a note of the lab tells of a gap that can show as this cause. Each hosted app says that
+/// it only checks its database, which matters only to a health check that asks for another page.
+fn bears_on(note: &api::Note, own: &Declared, service: &Service, cause: Cause) -> bool {
+    let usual = note
+        .lacks()
+        .map(|it| api::not_modelled_but(it.clone(), api::note!("note.stand-in.checks")));
+    let asks_page = !service.listened.is_empty()
+        && checker(own).is_some_and(|it| it.1)
+        && ports::asked_by_check(own).is_none_or(|it| it.path.len() > 1);
+    usual.as_ref() != Some(note) || cause == Cause::Unhealthy && asks_page
+}
+
 /// What the lab made up or lacks, and could have caused this failure of a service.
 #[expect(clippy::wildcard_enum_match_arm, reason = "no other cause can be the lab's fault")]
 pub(crate) fn suspects(
@@ -188,6 +225,9 @@ pub(crate) fn suspects(
             // The lab knows the files of official images, and those only where it plays the server.
             let lacks_program = matches!(service.traces.state.exit_code, 126 | 127);
             all.extend((lacks_program && !(own.is_official() && own.is_modelled())).then(image));
+            let unsure =
+                checker(own).filter(|(name, has)| !has && !KNOWN_CHECKERS.contains(&&**name));
+            all.extend(unsure.filter(|_| cause == Cause::Unhealthy).map(|it| it.0));
             let is_seen = matches!(cause, Cause::Unhealthy | Cause::Errs);
             if is_seen && !(own.is_modelled() && knows_check(setup, baseline, service)) {
                 all.extend(unjudged());
@@ -196,7 +236,7 @@ pub(crate) fn suspects(
         }
         _ => return Vec::new(),
     };
-    all.extend((!service.traces.notes.is_empty()).then(image));
+    all.extend(service.traces.notes.iter().any(|it| bears_on(it, own, service, cause)).then(image));
     all.sort();
     all.dedup();
     all

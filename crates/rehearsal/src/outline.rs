@@ -55,7 +55,7 @@ impl Finding {
             _ if self.accepted.is_some() => {
                 (self.code, &self.accepted) == (other.code, &other.accepted)
             }
-            Level::TradeOff => self.cause == other.cause,
+            Level::TradeOff => self.cause == other.cause && self.cure == other.cure,
             Level::Untested => self.message == other.message,
             Level::Serious | Level::Interruption | Level::Unknown => self == other,
         }

@@ -109,7 +109,7 @@ impl Plan {
         plan
     }
 
-    /// Fills in [`Deployment::files`]. `read` gets a stack's first file, and a path from its folder.
+    /// Fills in [`Deployment::files`]. `read` gets a stack's first file and a path beside it.
     pub fn read_files(&mut self, read: &dyn Fn(&Source, &str) -> Option<String>) {
         // The rehearsal itself tells of a file that Docker refuses.
         let Ok(setup) = Setup::read(self.clone()) else { return };

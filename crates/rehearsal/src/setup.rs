@@ -171,10 +171,14 @@ impl Declared {
         self.reference.as_ref().is_some_and(|it| it.path.starts_with("library/"))
     }
 
-    /// Whether the lab plays its program, and not a page that stands for it.
+    /// Whether the lab has a model of its program, and not only a page that stands for it.
+    pub(crate) fn has_model(&self) -> bool {
+        self.image.as_ref().is_some_and(|it| it.origin.as_ref().is_none_or(|it| !it.is_stand_in))
+    }
+
+    /// Whether that model runs in this rehearsal.
     pub(crate) fn is_modelled(&self) -> bool {
-        let origin = self.image.as_ref().and_then(|it| it.origin.as_ref());
-        self.stand_in.is_none() && origin.is_none_or(|it| !it.is_stand_in)
+        self.stand_in.is_none() && self.has_model()
     }
 
     /// What each file has at a JSON pointer below the service, before variables are filled in.

@@ -45,6 +45,8 @@ fn made_up(name: &str, before: &str, after: &str, number: usize) -> String {
             }
         }
         "replicas:" | "parallelism:" | "cpus:" | "max_attempts:" | "retries:" => "1".into(),
+        // Two variables for host names must not come to mean one node.
+        _ if key.contains("node.hostname") => own,
         "memory:" => "1G".into(),
         "mode:" => "replicated".into(),
         _ if has(&["PORT"]) || key == "published:" || key == "target:" => {

@@ -357,7 +357,11 @@ fn a_threshold_decides_what_fails_and_the_marks_stand_at_their_lines() {
 #[test]
 fn a_cure_is_written_into_the_file_that_has_the_mistake() {
     let folder = folder("cure");
-    let sound = include_str!("../../../tests/docker/stacks/sound.yml");
+    let sound = fs::read_to_string(concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/../../tests/docker/stacks/sound.yml"
+    ))
+    .unwrap();
     let (proxy, site) = sound.split_once("  site:").unwrap();
     let base = format!(
         "networks: {{default: {{name: edge_default, external: true}}}}\nservices:\n  site:{site}"

@@ -84,11 +84,15 @@ enum Fact {
     /// Like [`Fact::Keeps`], but people also run the server on purpose without a volume there.
     MayKeep(Variable, Writers),
     /// Mounts at these places hold nothing to lose: caches, logs, or files that are only read.
-    /// What the server keeps counts first, so `*` means every other place.
+    /// What the server keeps in a volume counts first, so `*` means every other place.
     Disposable(&'static [&'static str]),
+    /// The server files its data under its host name, so another name finds none.
+    KeepsByHostname,
+    /// The real server of a stand-in exits with 0 on its stop signal.
+    EndsCleanly,
     /// The server asks the machine's Docker socket about the swarm, which only a manager answers.
     ReadsSwarm,
-    /// Variables with which the server starts whatever word they hold, such as a first password.
+    /// Variables and options with which the server starts whatever word they hold.
     AnyWord(&'static [&'static str]),
     /// The file in a folder where the server records its version, for [`Condition::DataSince`].
     Stamp(Variable, &'static str),

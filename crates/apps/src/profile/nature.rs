@@ -33,6 +33,10 @@ pub struct Nature {
     pub kept: Vec<Kept>,
     /// It asks the machine's Docker socket about the swarm.
     pub reads_swarm: bool,
+    /// It finds its data only under the host name that wrote them.
+    pub needs_hostname: bool,
+    /// It exits with 0 on its stop signal, although the lab plays only a stand-in.
+    pub ends_cleanly: bool,
     disposable: Vec<&'static str>,
     reads: Option<&'static [&'static str]>,
     any_word: Vec<&'static str>,
@@ -61,6 +65,8 @@ impl Nature {
                     all.kept.push(Kept { place, writers, needs_volume });
                 }
                 Fact::Disposable(places) => all.disposable.extend(*places),
+                Fact::KeepsByHostname => all.needs_hostname = true,
+                Fact::EndsCleanly => all.ends_cleanly = true,
                 Fact::ReadsSwarm => all.reads_swarm = true,
                 Fact::Reads(names) => all.reads = Some(names),
                 Fact::AnyWord(names) => all.any_word.extend(*names),
@@ -82,7 +88,7 @@ impl Nature {
         !lists(HARMLESS, variable) && self.reads.is_none_or(|read| lists(read, variable))
     }
 
-    /// Whether the server starts with any word in a variable.
+    /// Whether the server starts with any word in a variable or an option.
     #[must_use]
     pub fn takes_any_word(&self, variable: &str) -> bool {
         lists(&self.any_word, variable)

@@ -149,6 +149,8 @@ impl Covered {
                 | Fact::Keeps(..)
                 | Fact::MayKeep(..)
                 | Fact::Disposable(_)
+                | Fact::KeepsByHostname
+                | Fact::EndsCleanly
                 | Fact::ReadsSwarm
                 | Fact::AnyWord(_)
                 | Fact::KeepsKey { .. }

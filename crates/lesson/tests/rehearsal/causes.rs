@@ -138,7 +138,7 @@ fn a_port_of_one_machine_needs_its_task_to_stay() {
 
 #[test]
 fn real_nodes_decide_what_fits() {
-    let nodes = include_str!("../../../../tests/docker/stacks/nodes.json");
+    let nodes = &crate::input("nodes.json");
     let plan = |deploy: &str| {
         Plan::new(file(&format!("a: {{image: nginx, deploy: {{{deploy}}}}}")), (1, 3))
     };
@@ -172,4 +172,65 @@ fn real_nodes_decide_what_fits() {
     ] {
         assert!(plan("").take_nodes(bad).is_err(), "{bad}");
     }
+}
+
+#[test]
+fn only_a_known_program_is_said_to_exit_cleanly() {
+    let server =
+        "a: {image: @, ports: ['80:80'], deploy: {restart_policy: {condition: on-failure}}}";
+    check((1, 1), server, &[("nginx", &[CleanExit]), ("ana/loja", &[UnknownExit])]);
+}
+
+#[test]
+fn data_that_most_people_keep_are_asked_about() {
+    check(
+        (1, 1),
+        "a: {image: @}",
+        &[
+            ("grafana/grafana", &[UnknownLoss]),
+            ("grafana/grafana, x-enxame: {cache: [/var/lib/grafana]}", &[]),
+            ("redis", &[]),
+        ],
+    );
+    check(
+        (1, 1),
+        "a: {image: rabbitmq, volumes: ['dados:/var/lib/rabbitmq'], @}",
+        &[
+            ("", &[Renamed]),
+            ("hostname: fila, healthcheck: {test: gosu rabbitmq true, interval: 2s}", &[]),
+            (
+                "hostname: fila, healthcheck: {test: curl -f localhost:5672, interval: 2s}",
+                &[Unhealthy],
+            ),
+        ],
+    );
+}
+
+#[test]
+fn replicas_on_one_node_go_down_together() {
+    let site = "a: {image: nginx, deploy: {replicas: 2, update_config: {delay: 5s}, \
+                placement: {constraints: [node.role == @]}}}";
+    check((1, 3), site, &[("manager", &[OneNode]), ("worker", &[])]);
+}
+
+#[test]
+fn a_made_up_address_for_certificates_excuses_no_traefik() {
+    let proxy =
+        "a: {image: traefik, command: ['--certificatesResolvers.a.acme.email=${EMAIL}', @]}";
+    check((1, 1), proxy, &[("--providers.docker.swarmmode", &[Crashes]), ("--ping", &[])]);
+}
+
+#[test]
+fn an_app_that_the_lab_plays_in_part_is_still_judged_by_its_check() {
+    let app = "a: {image: n8nio/n8n, volumes: ['dados:/home/node/.n8n'], \
+               healthcheck: {test: '@', interval: 10s}}";
+    check(
+        (1, 1),
+        app,
+        &[
+            ("wget -qO- 127.0.0.1:80/healthz", &[WrongCheckPort]),
+            ("curl -f 127.0.0.1:5678/healthz", &[Unhealthy]),
+            ("wget -qO- 127.0.0.1:5678/rest/settings", &[]),
+        ],
+    );
 }

@@ -1,8 +1,8 @@
 //! No cure of a generated stack file does harm. Each is rehearsed whole here, which its own proof
 //! does not do, and the writers are counted from the cured text alone.
 
-use crate::{cured, on, weighty};
-use rehearsal::{Code, Level};
+use crate::{cured, on};
+use rehearsal::Code;
 
 const SITES: &[&str] = &["nginx:1.27", "nginx:1.27-alpine", "httpd:2.4", "ana/loja"];
 
@@ -103,7 +103,9 @@ fn no_cure_makes_anything_worse() {
         let mut dice = Dice(seed);
         let (text, shape) = (dice.file(), dice.pick(&[(1, 1), (1, 2), (1, 3)]));
         let before = cured(on(shape, &text));
-        for (finding, cure) in weighty(&before).filter_map(|it| Some((it, it.cure.as_ref()?))) {
+        for (finding, cure) in
+            before.report().findings.iter().filter_map(|it| Some((it, it.cure.as_ref()?)))
+        {
             let (new, case) =
                 (&cure.sources[0].text, format!("seed {seed}:\n{text}\n{}", cure.diff));
             let after = on(shape, new);
@@ -118,7 +120,6 @@ fn no_cure_makes_anything_worse() {
                 let is_worse = found.level < finding.level || found.code == Code::TwoWriters;
                 assert!(is_old || !is_worse, "{case}\n{found:#?}");
             }
-            assert!(finding.level <= Level::Interruption, "{case}");
             assert!(was.answering.iter().all(|it| is.answering.contains(it)), "{case}");
             assert!(ways_to_two_writers(new) <= ways_to_two_writers(&text), "{case}");
             assert_eq!(new.matches('#').count(), text.matches('#').count(), "{case}");

@@ -11,8 +11,12 @@ use lesson::work::Deed;
 use rehearsal::{Code, Finding, Level, Plan, Rehearsal};
 
 fn stack(name: &str) -> String {
+    input(&format!("{name}.yml"))
+}
+
+fn input(name: &str) -> String {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/docker/stacks");
-    std::fs::read_to_string(format!("{folder}/{name}.yml")).expect("the stack file")
+    std::fs::read_to_string(format!("{folder}/{name}")).expect("the file")
 }
 
 fn on(shape: (u32, u32), text: &str) -> Rehearsal {

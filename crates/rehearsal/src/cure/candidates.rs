@@ -37,11 +37,13 @@ pub(super) fn of(setup: &Setup, baseline: &Baseline, at: usize, cause: Cause) ->
         Cause::LabelsOutside => vec![case.labels_moved()],
         Cause::NotRouted => Vec::from_iter(case.routed()),
         Cause::WrongNetwork => Vec::from_iter(case.network_named()),
-        Cause::NoRestart | Cause::CleanExit | Cause::Attempts => vec![case.always_restarted()],
+        Cause::NoRestart | Cause::CleanExit | Cause::UnknownExit | Cause::Attempts => {
+            vec![case.always_restarted()]
+        }
         Cause::LongDelay => vec![case.draft().set(DELAY, "5s").say(say!("rehearse.cure.delay"))],
         Cause::NoRoom => vec![stop_first(case.draft())],
         Cause::Unguarded | Cause::LateHalt => case.with_checks(case.guarded(case.draft())),
-        Cause::Gap => {
+        Cause::Gap | Cause::UsualPause => {
             let plain = case.seamless();
             [case.with_checks(plain.clone()), case.with_checks(case.guarded(plain))].concat()
         }
@@ -289,7 +291,7 @@ impl<'a> Case<'a> {
                 draft = draft.label(&label, "true").say(say!("rehearse.cure.lbswarm", label));
             }
         }
-        if self.own.stand_in.is_some() && !service.has_check() {
+        if !self.own.is_modelled() && !service.has_check() {
             draft = draft.say(say!("rehearse.cure.needs-check"));
         }
         draft

@@ -23,7 +23,8 @@ pub(crate) struct Search {
     proof: Option<Run>,
 }
 
-/// A search for each finding that asks to be mended and has candidates, the gravest first.
+/// A search for each finding that has candidates, the gravest first. One that has lost its usual
+/// level may be no fault at all, and gets none.
 pub(crate) fn searches(run: &Run) -> Vec<Search> {
     let search = |(number, finding): (usize, &Finding)| {
         let service = run.setup.services.iter().position(|it| it.name == finding.service)?;
@@ -35,7 +36,7 @@ pub(crate) fn searches(run: &Run) -> Vec<Search> {
             .filter(|it| !it.is_over())
     };
     let all = run.report.findings.iter().enumerate();
-    all.filter(|it| it.1.fails(Some(Level::Interruption))).filter_map(search).collect()
+    all.filter(|it| it.1.is_open() && it.1.level == it.1.cause.row().1).filter_map(search).collect()
 }
 
 impl Search {
@@ -107,7 +108,11 @@ impl Search {
                 {
                     false
                 }
-                Level::Unknown => was_hidden,
+                // The cure's own text asks for that health check.
+                Level::Unknown => {
+                    was_hidden
+                        || found.cause == Cause::UnknownStart && target.level < Level::Unknown
+                }
                 Level::Serious | Level::Interruption | Level::TradeOff => {
                     found.level > target.level || found.level == target.level && was_hidden
                 }

@@ -178,7 +178,8 @@ impl Case<'_> {
         };
         let proxy = setup.services.iter().find(|it| it.whole == endpoint.publisher);
         let options = proxy.iter().flat_map(|it| it.written("/command")).flat_map(pairs);
-        let mut options = options.filter(|it| !it.0.to_lowercase().starts_with("--cert"));
+        let mut options = options
+            .filter(|it| proxy.is_some_and(|own| !own.nature.takes_any_word(&it.0.to_lowercase())));
         let is_guessed = own.written("/deploy/labels").flat_map(pairs).any(steers)
             || options.any(|it| !setup.made_up_in(it.1).is_empty());
         let names_others = deploy_labels(&own.body).iter().any(|(key, value)| {
@@ -244,7 +245,7 @@ impl Case<'_> {
             return Some(finding(
                 own,
                 Cause::SharesFiles,
-                say!("rehearse.shares-files", other, source = data.source),
+                say!("rehearse.shares-files", other, source = data.shown(own)),
             ));
         }
         let machines = service.places.iter().map(|it| &*it.1).collect::<Vec<_>>().join(", ");

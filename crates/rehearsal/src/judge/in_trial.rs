@@ -9,6 +9,7 @@ use crate::fault::{Blow, Fault, Flaw, Outage, attempts};
 use crate::report::{Code, Finding, Level};
 use crate::setup::{Declared, Setup};
 use crate::stage::SECOND;
+use crate::traffic::Traffic;
 use crate::trial::{Seen, Trial};
 use api::{FailureAction, PublishMode, RestartCondition, TaskState, UpdateOrder, UpdateState};
 use lab::Writers;
@@ -16,6 +17,9 @@ use locale::say;
 
 /// From this delay of a restart on, the visitors of a service call it down.
 const LONG_DELAY_NS: i64 = 60_000_000_000;
+
+/// Whoever runs one task expects a deploy to pause for less than this.
+const SHORT_PAUSE_US: u64 = 10 * SECOND;
 
 pub(crate) fn findings(setup: &Setup, trial: &Trial<'_>) -> Vec<Finding> {
     let (mut all, title) = (Vec::new(), trial.fault.title(setup));
@@ -85,7 +89,12 @@ impl Case<'_> {
     fn left_behind(&self, data: &Data) -> Option<Finding> {
         let (from, to) = self.trial.replaced(self.service)?;
         let Data { source, target: folder, .. } = data;
-        let moved = |cause| self.finding(cause, &say!("rehearse.data.moved", source, from, to));
+        let moved = |cause| {
+            self.finding(
+                cause,
+                &say!("rehearse.data.moved", source = data.shown(self.own), from, to),
+            )
+        };
         match (data.reach, data.writers) {
             (Reach::Container, Some(_)) => {
                 let found = self.finding(Cause::Unmounted, &say!("rehearse.data.unnamed", folder));
@@ -95,6 +104,12 @@ impl Case<'_> {
                     code: if is_seen { Code::DataLeftBehind } else { found.code },
                     ..found
                 })
+            }
+            (Reach::Container, None) if data.is_usually_kept => {
+                Some(self.finding(Cause::UnknownLoss, &say!("rehearse.data.unnamed", folder)))
+            }
+            (_, Some(_)) if self.is_renamed() => {
+                Some(self.finding(Cause::Renamed, &say!("rehearse.data.renamed")))
             }
             (Reach::Container | Reach::AllMachines, _) => None,
             (Reach::Machine, _) if from == to => None,
@@ -107,9 +122,20 @@ impl Case<'_> {
         }
     }
 
+    /// Whether each new task has a new host name, under which its server finds no data.
+    fn is_renamed(&self) -> bool {
+        let name = &self.service.spec.task.container.hostname;
+        let changes = name.is_empty() || name.contains(".Task.ID") || name.contains(".Task.Name");
+        self.own.nature.needs_hostname && changes
+    }
+
     fn unplaced(&self) -> Option<Finding> {
         let why = self.trial.stage.unplaced(&self.service.whole)?;
-        Some(self.finding(Cause::Tied, &say!("rehearse.cannot-move", why)))
+        // Replicas are there to outlast a machine, unless something on that machine holds them.
+        let is_held = self.own.body.contains_key("volumes") || self.setup.machines.len() == 1;
+        let is_needless = self.seen.running == 0 && self.service.places.len() > 1 && !is_held;
+        let cause = if is_needless { Cause::OneNode } else { Cause::Tied };
+        Some(self.finding(cause, &say!("rehearse.cannot-move", why)))
     }
 
     fn killed(&self) -> Vec<Finding> {
@@ -148,7 +174,11 @@ impl Case<'_> {
         let is_burst = matches!(trial.fault.blow(service), Some(Blow::Crashes(_)));
         let cause = match policy.condition {
             RestartCondition::None => Cause::NoRestart,
-            RestartCondition::OnFailure if last == TaskState::Complete => Cause::CleanExit,
+            RestartCondition::OnFailure if last == TaskState::Complete => {
+                // A stand-in exits with 0, which says nothing about the real program.
+                let is_known = self.own.has_model() || self.own.nature.ends_cleanly;
+                if is_known || self.may_be_job() { Cause::CleanExit } else { Cause::UnknownExit }
+            }
             _ if is_burst && policy.window_ns > Some(0) => Cause::Burst,
             RestartCondition::OnFailure | RestartCondition::Any => {
                 attempts(service).map(|_| Cause::Attempts)?
@@ -197,25 +227,33 @@ impl Case<'_> {
         } else if let Some(state) = state.filter(|_| !trial.is_cut_short) {
             all.push(self.finding(Cause::Halts, &say!("rehearse.stuck", state = state.as_str())));
         }
-        for Data { source, target, writers, .. } in seen.doubled.iter().map(|at| &service.data[*at])
+        let doubled = || seen.doubled.iter().map(|at| &service.data[*at]);
+        for (writers, cause) in
+            [(Some(Writers::One), Cause::Overlaps), (None, Cause::UnknownWriters)]
         {
-            let cause = match writers {
-                Some(Writers::One) => Cause::Overlaps,
-                None if !seems_file(own, target) => Cause::UnknownWriters,
-                Some(Writers::Many) | None => continue,
+            let is_meant = |it: &&Data| {
+                it.writers == writers && (writers.is_some() || !seems_file(own, &it.target))
             };
-            all.push(self.finding(cause, &say!("rehearse.two-writers", source)));
+            let source =
+                Vec::from_iter(doubled().filter(is_meant).map(|it| it.shown(own))).join("`, `");
+            all.extend(
+                (!source.is_empty())
+                    .then(|| self.finding(cause, &say!("rehearse.two-writers", source))),
+            );
         }
-        match seen.traffic.as_ref().map(|traffic| traffic.lost) {
-            Some(1..) => {
-                all.push(self.noticed(if must_pause(service) { Cause::Pause } else { Cause::Gap }))
-            }
+        let is_usual =
+            service.places.len() == 1 && service.update().order == UpdateOrder::StopFirst;
+        all.extend(match seen.traffic.as_ref().map(Traffic::lost_us) {
+            Some(1..) if must_pause(service) => Some(self.noticed(Cause::Pause)),
+            Some(1..SHORT_PAUSE_US) if is_usual => Some(self.noticed(Cause::UsualPause)),
+            Some(1..) => Some(self.noticed(Cause::Gap)),
             // The lab's programs start faster than real ones, so only a health check proves this.
             Some(0) if !service.has_check() => {
-                all.push(finding(own, Cause::Remark, say!("rehearse.no-check")))
+                let cause = if own.is_modelled() { Cause::Remark } else { Cause::UnknownStart };
+                Some(finding(own, cause, say!("rehearse.no-check")))
             }
-            Some(0) | None => {}
-        }
+            Some(0) | None => None,
+        });
         all
     }
 

@@ -1,4 +1,4 @@
-//! Turns what the lab has shown into findings. States, counts and rows decide; a log is only quoted.
+//! Turns what the lab has shown into findings. States and rows decide, and a log is only quoted.
 
 pub(crate) mod at_rest;
 pub(crate) mod in_trial;

@@ -360,7 +360,7 @@ pub(crate) static REDIS: Profile = Profile {
         Configuration(&["*.conf", "*/redis", "*.acl", "*.so", "*.key"]).by(Memory),
         Keeps(DUMPS, One).by(Memory).when(All(&[LONE_REDIS, APPENDS])),
         MayKeep(DUMPS, One).by(Memory).when(All(&[LONE_REDIS, Not(&Any(&[APPENDS, NEVER_SAVES]))])),
-        Disposable(&["/data"]).by(Memory).when(All(&[LONE_REDIS, NEVER_SAVES])),
+        Disposable(&["/data"]).by(Memory).when(LONE_REDIS),
         Disposable(&["/usr/local/etc/*", "/etc/*", "*.conf", "/var/log*"]).by(Memory),
         AnyWord(&["REDISCLI_AUTH"]).by(Memory),
     ],
@@ -400,6 +400,7 @@ pub(crate) static RABBITMQ: Profile = Profile {
         Disposable(BESIDE_DATA).by(Memory),
         AnyWord(&["RABBITMQ_DEFAULT_USER", "RABBITMQ_DEFAULT_PASS", "RABBITMQ_DEFAULT_VHOST"])
             .by(Memory),
+        KeepsByHostname.by(Memory).when(Not(&Is(Variable("RABBITMQ_NODENAME", ""), &["*@*"]))),
         AnyWord(&["RABBITMQ_ERLANG_COOKIE"]).by(Memory),
     ],
 };

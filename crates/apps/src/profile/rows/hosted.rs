@@ -119,6 +119,7 @@ pub(crate) static N8N: Profile = Profile {
             N8N_HAS_KEY,
             Not(&Any(&[N8N_ON_SQLITE, Is(Variable("EXECUTIONS_MODE", ""), &["queue"])])),
         ])),
+        Disposable(&[N8N_FOLDER]).by(Memory).when(All(&[N8N_HAS_KEY, Not(&N8N_ON_SQLITE)])),
         Disposable(&["/home/node/.cache*"]).by(Memory),
         AnyWord(&["N8N_ENCRYPTION_KEY*"]).by(Memory),
     ],

@@ -52,6 +52,7 @@ const GRAFANA: Profile = Profile {
         ])),
         Disposable(&["/etc/*", "/var/log*", "*/dashboards*", "*/plugins*"]).by(Memory),
         AnyWord(&["GF_SECURITY_ADMIN_*"]).by(Memory),
+        EndsCleanly.by(Memory),
     ],
 };
 
@@ -95,6 +96,7 @@ const PROMETHEUS: Profile = Profile {
         ])),
         MayKeep(TSDB, One).by(Memory).when(All(&[Is(TSDB, &["/*"]), Not(&Word("--agent"))])),
         Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(Memory),
+        EndsCleanly.by(Memory),
     ],
 };
 
@@ -119,6 +121,7 @@ const ALERTMANAGER: Profile = Profile {
             .by(Memory)
             .when(Not(&Set(&["--cluster.peer"]))),
         Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(Memory),
+        EndsCleanly.by(Memory),
     ],
 };
 
@@ -166,6 +169,7 @@ const LOKI: Profile = Profile {
             Not(&Any(&[Set(&["--config.file"]), Set(&["-target"])])),
         ])),
         Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(Memory),
+        EndsCleanly.by(Memory),
     ],
 };
 
@@ -273,6 +277,7 @@ const CADDY: Profile = Profile {
         Configuration(&["/etc/caddy*", "*Caddyfile*", "*.json"]).by(Memory),
         MayKeep(fixed("/data"), Many).by(Memory),
         Disposable(&["/config*", "/etc/*", "/var/log*"]).by(Memory),
+        EndsCleanly.by(Memory),
     ],
 };
 
@@ -288,6 +293,7 @@ const KUMA: Profile = Profile {
         Keeps(Variable("DATA_DIR", "/app/data"), One)
             .by(Memory)
             .when(Is(Variable("UPTIME_KUMA_DB_TYPE", "sqlite"), &["sqlite"])),
+        EndsCleanly.by(Memory),
     ],
 };
 
@@ -320,6 +326,7 @@ const MINIO: Profile = Profile {
         // A distributed server names addresses instead of this folder.
         Keeps(fixed("/data"), One).by(Memory).when(Word("/data")),
         AnyWord(&["MINIO_ROOT_USER"]).by(Memory),
+        EndsCleanly.by(Memory),
     ],
 };
 
@@ -357,6 +364,7 @@ const NODE_RED: Profile = Profile {
         Ipv6(false).by(Memory).when(Not(&Exists(fixed("/data/settings.js")))),
         Answers(&["/"]).by(NODE_RED_IMAGE),
         Keeps(fixed("/data"), One).by(Memory),
+        EndsCleanly.by(Memory),
     ],
 };
 

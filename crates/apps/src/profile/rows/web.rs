@@ -153,6 +153,7 @@ pub(crate) static TRAEFIK: Profile = Profile {
         Disposable(&["*/dynamic*", "*/rules", "*/conf.d", "*.pem", "*.crt", "*.key"]).by(Memory),
         // These folders may hold a store of certificates that only a configuration file names.
         Disposable(&["/etc/traefik*", "/config*", "/certs*"]).by(Memory).when(Set(&[ACME.0])),
+        AnyWord(&["--*acme.email", "*_ACME_EMAIL"]).by(Memory),
         ReadsSwarm.by(Memory).when(Any(&[NAMES_SWARM, Not(&NAMES_DOCKER)])),
     ],
 };
