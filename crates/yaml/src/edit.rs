@@ -3,8 +3,8 @@
 //! Each round mends the first difference and reads the text again. An anchor stands before its
 //! aliases, so later rounds give its other users their old values back.
 //!
-//! **Left out:** keys that are aliases or have anchors or tags; changing a tag; removing an anchor
-//! that is still in use, or giving a merged one a value that is no mapping.
+//! **Left out:** keys that have anchors or tags; changing a tag; removing an anchor that is still
+//! in use, or giving a merged one a value that is no mapping.
 
 mod outline;
 mod style;

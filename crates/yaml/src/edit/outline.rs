@@ -202,7 +202,15 @@ impl Walk<'_> {
         let (mut key, mut merges, mut bare) = (None, false, false);
         if of == Kind::Map {
             self.eat(&Token::Key);
-            let Token::Scalar(name, plain) = self.take()? else { return None };
+            let token = self.take()?;
+            let (name, plain) = if let Token::Alias(anchor) = &token {
+                let node = self.anchors.get(*self.names.get(anchor)?)?;
+                (self.text.get(node.start..node.end)?.trim_matches(['"', '\'']).to_owned(), false)
+            } else if let Token::Scalar(name, plain) = token {
+                (name, plain)
+            } else {
+                return None;
+            };
             merges = plain && name == "<<";
             key = Some(name);
             bare = self.eat(&Token::Value).is_none();
