@@ -288,6 +288,15 @@ impl Baseline {
         self.services.iter().filter(|it| it.status == Status::Runs)
     }
 
+    /// The services that mount one of this service's local sources, itself among them.
+    pub(crate) fn sharers(&self, service: &Service) -> impl Iterator<Item = &Service> {
+        let is_own = |data: &Data| {
+            data.reach == data::Reach::Machine
+                && service.data.iter().any(|it| it.source == data.source)
+        };
+        self.services.iter().filter(move |it| it.data.iter().any(is_own))
+    }
+
     /// Removes the services that do not run from the lab, because their restarts would hide the end
     /// of a trial.
     pub(crate) fn remove_others(&mut self) -> Result<(), String> {

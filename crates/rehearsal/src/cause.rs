@@ -15,6 +15,7 @@ pub enum Cause {
     Splits,
     SharesFiles,
     Overlaps,
+    RollbackOverlaps,
     Unplaced,
     MissingImage,
     OldApi,
@@ -77,6 +78,7 @@ pub(crate) const LABELS: Keys = &["deploy", "labels"];
 pub(crate) const REPLICAS: Keys = &["deploy", "replicas"];
 pub(crate) const CONSTRAINTS: Keys = &["deploy", "placement", "constraints"];
 pub(crate) const ORDER: Keys = &["deploy", "update_config", "order"];
+pub(crate) const ROLLBACK_ORDER: Keys = &["deploy", "rollback_config", "order"];
 pub(crate) const CONDITION: Keys = &["deploy", "restart_policy", "condition"];
 pub(crate) const ATTEMPTS: Keys = &["deploy", "restart_policy", "max_attempts"];
 pub(crate) const DELAY: Keys = &["deploy", "restart_policy", "delay"];
@@ -93,6 +95,7 @@ impl Cause {
             Self::Splits => (Code::SplitData, Level::Serious, REPLICAS),
             Self::SharesFiles => (Code::TwoWriters, Level::Serious, REPLICAS),
             Self::Overlaps => (Code::TwoWriters, Level::Serious, ORDER),
+            Self::RollbackOverlaps => (Code::TwoWriters, Level::Serious, ROLLBACK_ORDER),
             Self::Unplaced => (Code::NeverStarts, Level::Serious, CONSTRAINTS),
             Self::MissingImage | Self::OldApi => (Code::NeverStarts, Level::Serious, &["image"]),
             Self::Rejected | Self::Crashes => (Code::NeverStarts, Level::Serious, &[]),
@@ -145,7 +148,7 @@ impl Cause {
             Self::Renamed => text!("rehearse.why.renamed"),
             Self::Splits => text!("rehearse.why.splits"),
             Self::SharesFiles => text!("rehearse.why.shares-files"),
-            Self::Overlaps => text!("rehearse.why.overlaps"),
+            Self::Overlaps | Self::RollbackOverlaps => text!("rehearse.why.overlaps"),
             Self::Unplaced => text!("rehearse.why.unplaced"),
             Self::MissingImage => text!("rehearse.why.missing-image"),
             Self::OldApi => text!("rehearse.why.old-api"),

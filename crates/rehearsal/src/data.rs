@@ -15,10 +15,10 @@ pub(crate) const SOCKETS: [&str; 4] =
 
 /// What every machine has, and agents mount in order to watch it. Only the whole path counts.
 #[rustfmt::skip]
-const OF_MACHINE: [&str; 16] = [
+const OF_MACHINE: [&str; 17] = [
     "/", "/proc", "/sys", "/sys/fs/cgroup", "/dev", "/dev/disk", "/etc/localtime", "/etc/timezone",
     "/etc/hostname", "/etc/machine-id", "/var/lib/docker", "/var/lib/docker/volumes",
-    "/var/lib/docker/containers", "/var/log", "/usr/bin/docker", "/tmp",
+    "/var/lib/docker/containers", "/var/log", "/usr/bin/docker", "/tmp", "/etc/ssl/certs",
 ];
 
 /// Who else sees the files of a mount.
@@ -71,13 +71,20 @@ impl Data {
 
     /// The files that the task of a slot gets on a machine; `None` if they are its alone.
     pub(crate) fn files<'a>(&'a self, machine: &'a str, slot: u64) -> Option<Files<'a>> {
-        let is_local = self.reach == Reach::Machine || self.is_templated() && slot == 0;
+        let is_local = self.reach == Reach::Machine
+            || self.source.contains(".Node.")
+            || self.is_templated() && slot == 0;
         (self.reach != Reach::Container).then(|| Files {
             path: [parts(&self.source), parts(&self.below)].concat(),
             machine: is_local.then_some(machine),
-            slot: self.is_templated().then_some(slot),
+            slot: self.source.contains(".Task.").then_some(slot),
         })
     }
+}
+
+/// Whether a template in a name gives another result whenever a task is replaced.
+pub(crate) fn is_new_for_each_task(name: &str) -> bool {
+    name.contains(".Task.ID") || name.contains(".Task.Name")
 }
 
 pub(crate) fn is_within(inner: &str, outer: &str) -> bool {
@@ -130,13 +137,21 @@ impl<'a> Mount<'a> {
         let (stack, written) = (&service.stack, text(mount, "source"));
         let volume = stack.project.volumes.get(written).unwrap_or(&Value::Null);
         let option = |key: &str| volume["driver_opts"][key].as_str();
+        let name = stack.object_name(written, volume);
         let is_far = stack.shared_volumes().iter().any(|it| *it == written);
         let (source, reach) = match (text(mount, "type"), option("device")) {
             _ if written.is_empty() => (String::new(), Reach::Container),
             ("bind", _) => (written.to_owned(), Reach::Machine),
-            _ if is_far => (stack.object_name(written, volume), Reach::AllMachines),
+            _ if is_new_for_each_task(&name) => (name, Reach::Container),
+            // Two names may stand for one export.
+            (_, Some(device)) if is_far => {
+                let mut options = option("o").unwrap_or_default().split(',');
+                let server = options.find_map(|it| it.strip_prefix("addr=")).unwrap_or_default();
+                ([server, device].concat(), Reach::AllMachines)
+            }
+            _ if is_far => (name, Reach::AllMachines),
             (_, Some(device)) => (device.to_owned(), Reach::Machine),
-            (_, None) => (stack.object_name(written, volume), Reach::Machine),
+            (_, None) => (name, Reach::Machine),
         };
         let in_memory = text(mount, "type") == "tmpfs" || option("type") == Some("tmpfs");
         let data = Data { source, reach, ..Self::none_at(text(mount, "target")).data };
@@ -166,9 +181,15 @@ fn mounts(service: &Declared) -> Vec<Mount<'_>> {
             all.push(Mount::none_at(place));
         }
     }
-    for kept in &service.nature.kept {
-        if !all.iter().any(|it| is_within(&kept.place, &it.data.target)) {
-            all.push(Mount::none_at(&kept.place));
+    let stated = service.stated.mounts.iter().filter(|(statement, name)| {
+        matches!(statement, Statement::Data | Statement::OneWriter)
+            && name.starts_with('/')
+            && !all.iter().any(|it| it.is_called(service, name))
+    });
+    let kept = service.nature.kept.iter().map(|it| &it.place);
+    for place in Vec::from_iter(kept.chain(stated.map(|it| &it.1))) {
+        if !all.iter().any(|it| is_within(place, &it.data.target)) {
+            all.push(Mount::none_at(place));
         }
     }
     all
@@ -194,9 +215,19 @@ pub(crate) fn of(service: &Declared, serves: bool) -> Vec<Data> {
     let mounts = mounts(service);
     let is_named = |it: &Mount<'_>| it.data.reach != Reach::Container && !it.keeps_nothing;
     let holder = |place: &str| {
-        let around = mounts.iter().map(|it| &it.data.target).filter(|it| is_within(place, it));
-        around.max_by_key(|it| parts(it).len())
+        let around = mounts.iter().filter(|it| is_within(place, &it.data.target));
+        let nearest = around.max_by_key(|it| parts(&it.data.target).len())?;
+        // Another version may keep its data just where the file mounts a volume.
+        let mut within = mounts
+            .iter()
+            .filter(|it| is_named(it) && is_within(&it.data.target, &nearest.data.target));
+        let meant = within.next().filter(|_| service.is_version_open && !is_named(nearest));
+        Some(&meant.unwrap_or(nearest).data.target)
     };
+    let holds = |mount: &Mount<'_>| {
+        service.nature.kept.iter().any(|it| holder(&it.place) == Some(&mount.data.target))
+    };
+    let keeps_some = mounts.iter().any(|it| is_named(it) && holds(it));
     let judged = |mount: &Mount<'_>| {
         let (mut data, is_stated) = (mount.data.clone(), |what| mount.is_stated(service, what));
         let target = &mount.data.target;
@@ -208,16 +239,22 @@ pub(crate) fn of(service: &Declared, serves: bool) -> Vec<Data> {
             _ if mount.keeps_nothing || is_stated(Statement::Cache) => return None,
             _ if is_stated(Statement::OneWriter) => Some(Writers::One),
             (Some(kept), _) if is_named(mount) && serves => {
-                data.below = parts(&kept.place)[parts(target).len()..].join("/");
+                data.below =
+                    parts(&kept.place).get(parts(target).len()..).unwrap_or_default().join("/");
                 Some(kept.writers)
             }
             _ if is_stated(Statement::Data) => Some(Writers::Many),
             // Whoever mounts a part of the folder, such as the uploads, has chosen what to keep.
             (Some(kept), _) => {
-                let is_part =
-                    |it: &Mount<'_>| is_named(it) && is_within(&it.data.target, &kept.place);
+                let is_part = |it: &Mount<'_>| {
+                    kept.writers == Writers::Many
+                        && is_named(it)
+                        && is_within(&it.data.target, &kept.place)
+                        && service.stack.file(it.written).is_none()
+                };
                 let is_lost = serves && !mounts.iter().any(is_part);
-                data.is_usually_kept = is_lost && !service.nature.is_disposable(&kept.place);
+                data.is_usually_kept =
+                    is_lost && !keeps_some && !service.nature.is_disposable(&kept.place);
                 (is_lost && kept.needs_volume).then_some(kept.writers)
             }
             _ if is_given || serves && service.nature.is_disposable(target) => return None,

@@ -98,8 +98,12 @@ fn put_mounted(setup: &Setup, stage: &mut Stage) -> Result<(), String> {
             // Nobody knows who owns the real folders, so these must stop no image's user.
             stage.run_on(machine, &format!("mkdir -p {all} && chmod 777 {all}"))?;
         }
-        for (path, text) in missing {
-            text.into_iter().for_each(|text| stage.put(machine, path, text));
+        for (path, text) in missing.into_iter().filter_map(|(path, it)| Some((path, it?))) {
+            stage.put(machine, path, text);
+            // A plan has the texts of files, and not their modes.
+            if text.starts_with("#!") {
+                stage.run_on(machine, &format!("chmod 755 {}", quoted(path)))?;
+            }
         }
     }
     Ok(())

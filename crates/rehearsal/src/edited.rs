@@ -14,7 +14,7 @@ pub(crate) const SIZES: [(&str, &str); 2] =
 pub(crate) fn edited(setup: &Setup, stack: &Stack) -> Vec<Option<String>> {
     let mut files = stack.raws.clone();
     for file in &mut files {
-        for name in stack.shared_volumes() {
+        for name in stack.unplayed_volumes() {
             if let Some(volume) = file.get_mut("volumes").and_then(|it| it.get_mut(name)) {
                 *volume = json!({});
             }

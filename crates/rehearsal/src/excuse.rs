@@ -24,6 +24,8 @@ const KNOWN_CHECKERS: [&str; 14] = [
 enum Power {
     /// It is a first password or the like. Only a client that has another one notices.
     Credential,
+    /// It is an empty folder that a server starts without, such as that of its pages.
+    Content,
     /// It is a word that the program may refuse.
     Word,
     /// It is a whole file or a number, which can also change the program's port.
@@ -99,14 +101,25 @@ fn inputs(setup: &Setup, service: &Declared) -> Vec<(String, Power)> {
     of_scripts.retain(|name| all.iter().all(|it| it.0 != *name));
     all.extend(of_scripts.into_iter().map(by_value));
 
+    scripts.extend(service.written("/environment").map(ToString::to_string));
+    let is_server =
+        service.has_model() && service.image.as_ref().is_some_and(|it| !it.config.ports.is_empty());
+    // A database starts without its first scripts and its settings, unlike a web server.
+    let is_database = nature.kept.iter().any(|it| it.writers == lab::Writers::One);
+    let power_at = |target: &str| {
+        let is_needed =
+            !is_server || scripts.contains(target) || !is_database && nature.is_disposable(target);
+        if is_needed { Power::Anything } else { Power::Content }
+    };
     // A server fills an empty folder for its data by itself.
     let is_for_data = |target: &str| nature.kept.iter().any(|it| is_within(&it.place, target));
-    let bound =
-        binds(body).filter(|(source, target)| !is_of_machine(source) && !is_for_data(target));
-    let paths = bound.map(|it| it.0.to_owned()).chain(words(body, "env_file"));
-    let paths = paths.filter(|it| stack.file(it).is_none()).map(|it| stack.relative(&it));
-    let configs = made_up_objects(service, "configs").into_iter().map(|it| it.0.to_owned());
-    all.extend(paths.chain(configs).map(|name| (name, Power::Anything)));
+    let bound = binds(body)
+        .filter(|it| !is_of_machine(it.0) && !is_for_data(it.1) && stack.file(it.0).is_none());
+    all.extend(bound.map(|(source, target)| (stack.relative(source), power_at(target))));
+    let configs = made_up_objects(service, "configs").into_iter();
+    all.extend(configs.map(|(name, target)| (name.to_owned(), power_at(target))));
+    let lists = words(body, "env_file").into_iter().filter(|it| stack.file(it).is_none());
+    all.extend(lists.map(|path| (path, Power::Anything)));
     all
 }
 
@@ -215,7 +228,8 @@ pub(crate) fn suspects(
             [all, with(&[Power::Anything]), unjudged()].concat()
         }
         Cause::Unhealthy | Cause::Rejected | Cause::Crashes | Cause::Ends | Cause::Errs => {
-            let mut all = with(&[Power::Word, Power::Anything]);
+            let mut all =
+                [with(&[Power::Word, Power::Anything]), setup.made_up_at(own, "/image")].concat();
             for host in &service.traces.sought {
                 match peer(setup, own, host).map(|at| &setup.services[at]) {
                     Some(peer) if peer.is_modelled() => toggle_credentials(setup, peer, &mut all),
@@ -229,6 +243,10 @@ pub(crate) fn suspects(
                 checker(own).filter(|(name, has)| !has && !KNOWN_CHECKERS.contains(&&**name));
             all.extend(unsure.filter(|_| cause == Cause::Unhealthy).map(|it| it.0));
             let is_seen = matches!(cause, Cause::Unhealthy | Cause::Errs);
+            // The lab may have made up a folder where the real machine has a file.
+            if is_seen && checker(own).is_none_or(|it| it.1) || cause == Cause::Rejected {
+                all.extend(with(&[Power::Content]));
+            }
             if is_seen && !(own.is_modelled() && knows_check(setup, baseline, service)) {
                 all.extend(unjudged());
             }

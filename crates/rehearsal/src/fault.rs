@@ -9,10 +9,13 @@ use locale::say;
 use shell::DeskInput;
 
 /// The most crashes in a row that are tried.
-pub(crate) const MOST_CRASHES: u64 = 21;
+const MOST_CRASHES: u64 = 21;
 
-/// How long the crashes wait for the task that replaces the last one.
-const RESTART_US: u64 = 150 * SECOND;
+/// The most time that the delays of all those restarts may take.
+const MOST_DELAYS_US: u64 = 900 * SECOND;
+
+/// How long a fault waits for a task or an update before it goes on, beyond any delay.
+const WAIT_US: u64 = 150 * SECOND;
 
 /// The fault of a trial.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,6 +34,8 @@ pub(crate) enum Blow {
     Stop,
     /// The same replica is killed so many times.
     Crashes(u64),
+    /// A good update is taken back, so `rollback_config` replaces tasks that run.
+    Rollback,
     Release(Flaw),
 }
 
@@ -86,7 +91,12 @@ pub(crate) fn all(setup: &Setup, baseline: &Baseline, scope: Scope) -> Vec<Fault
         return all;
     }
     for service in services {
-        let crashes = attempts(service).filter(|it| *it < MOST_CRASHES).map_or(3, |it| it + 1);
+        let overlaps = service
+            .spec
+            .rollback
+            .as_ref()
+            .is_some_and(|it| it.order == api::UpdateOrder::StartFirst);
+        let rollback = (overlaps && !service.data.is_empty()).then_some(Blow::Rollback);
         let plays_check = setup.services[service.at].is_modelled()
             && crate::excuse::knows_check(setup, baseline, service);
         let sick = match (service.has_check(), service.working_endpoint()) {
@@ -96,7 +106,10 @@ pub(crate) fn all(setup: &Setup, baseline: &Baseline, scope: Scope) -> Vec<Fault
             (false, endpoint) => endpoint.filter(|_| plays_check).map(|_| Flaw::Hangs),
         };
         let releases = [Flaw::Missing, Flaw::Crashes].into_iter().chain(sick).map(Blow::Release);
-        let blows = [Blow::Stop, Blow::Crashes(crashes)].into_iter().chain(releases);
+        let blows = [Some(Blow::Stop), crashes(service).map(Blow::Crashes), rollback]
+            .into_iter()
+            .flatten()
+            .chain(releases);
         all.extend(blows.map(|blow| Fault::Service(service.at, blow)));
     }
     all.extend(used.clone().map(|it| Fault::Machine(it.clone(), Outage::DaemonRestart)));
@@ -109,6 +122,22 @@ pub(crate) fn all(setup: &Setup, baseline: &Baseline, scope: Scope) -> Vec<Fault
 /// A service's `max_attempts`, if that sets a limit.
 pub(crate) fn attempts(service: &Service) -> Option<u64> {
     service.spec.task.restart.as_ref()?.max_attempts.filter(|it| *it > 0)
+}
+
+fn delay_us(service: &Service) -> u64 {
+    service
+        .spec
+        .task
+        .restart
+        .as_ref()
+        .and_then(|it| it.delay_ns)
+        .map_or(0, |ns| ns.unsigned_abs() / 1000)
+}
+
+/// How many crashes use up a service's attempts; `None` if that would take too long.
+pub(crate) fn crashes(service: &Service) -> Option<u64> {
+    let times = attempts(service).map_or(3, |it| it.saturating_add(1));
+    (times <= MOST_CRASHES && times * delay_us(service) <= MOST_DELAYS_US).then_some(times)
 }
 
 /// The machine and the container of a service's first replica, if it has one now.
@@ -133,7 +162,7 @@ fn crash(stage: &mut Stage, service: &Service) -> Option<()> {
         if first_replica(stage, service).is_some() {
             return Some(());
         } else if wanted.count() < service.places.len()
-            || stage.desk.now().since_us(since) > RESTART_US
+            || stage.desk.now().since_us(since) > WAIT_US + delay_us(service)
         {
             return None;
         }
@@ -166,6 +195,7 @@ impl Fault {
                 match blow {
                     Blow::Kill => say!("rehearse.trial.kill", service),
                     Blow::Update => say!("rehearse.trial.update", service),
+                    Blow::Rollback => say!("rehearse.trial.rollback", service),
                     Blow::Stop => say!("rehearse.trial.stop", service),
                     Blow::Crashes(times) => say!("rehearse.trial.crashes", service, times),
                     Blow::Release(Flaw::Missing) => say!("rehearse.trial.missing", service),
@@ -216,6 +246,15 @@ impl Blow {
             Self::Crashes(times) => {
                 (1..times).try_for_each(|_| crash(stage, service))?;
                 return on_replica(stage, "kill");
+            }
+            Self::Rollback => {
+                stage.run(&format!("docker service update -d --force {whole}")).ok()?;
+                let since = stage.desk.now();
+                while !stage.desk.lab().swarm_quiet() && stage.desk.now().since_us(since) < WAIT_US
+                {
+                    stage.desk.advance(SECOND);
+                }
+                "--rollback"
             }
             Self::Update => "--force",
             Self::Release(Flaw::Missing) => &format!("--image {STAND_IN}:missing"),

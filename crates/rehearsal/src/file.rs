@@ -141,8 +141,16 @@ impl Stack {
         }
     }
 
-    /// The volumes that a driver or its options put outside of a node's own disk.
+    /// The volumes that all nodes can mount. A block device is one machine's own.
     pub(crate) fn shared_volumes(&self) -> Vec<&String> {
+        let device = |name: &str| self.project.volumes[name]["driver_opts"]["device"].as_str();
+        let mut all = self.unplayed_volumes();
+        all.retain(|name| !device(name).is_some_and(|it| it.starts_with("/dev/")));
+        all
+    }
+
+    /// The volumes with a driver or a file system that the lab does not have.
+    pub(crate) fn unplayed_volumes(&self) -> Vec<&String> {
         let is_far = |volume: &Dict| {
             let kind = sub(volume, "driver_opts").map_or("", |options| text(options, "type"));
             !matches!(text(volume, "driver"), "" | "local")

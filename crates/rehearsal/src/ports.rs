@@ -11,10 +11,15 @@ pub(crate) struct Asked {
     pub(crate) written: String,
     pub(crate) port: u16,
     pub(crate) path: String,
+    /// The check does nothing but ask for that page.
+    pub(crate) is_all: bool,
 }
 
 pub(crate) fn asked_by_check(service: &Declared) -> Option<Asked> {
     let test = words(sub(&service.body, "healthcheck")?, "test").join(" ");
+    let command = test.trim_end().trim_end_matches("|| exit 1").split_whitespace().skip(1);
+    let is_all =
+        command.filter(|it| !it.starts_with('-') && !it.ends_with("/dev/null")).count() == 2;
     let mut words = test.split([' ', '"', '\'', ';']);
     words.find(|it| matches!(it.rsplit('/').next(), Some("curl" | "wget")))?;
     words.find_map(|word| {
@@ -22,7 +27,7 @@ pub(crate) fn asked_by_check(service: &Declared) -> Option<Asked> {
         let (written, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
         let (host, port) = written.split_once(':').unwrap_or((written, "80"));
         let port = port.parse().ok().filter(|_| matches!(host, "localhost" | "127.0.0.1"))?;
-        Some(Asked { written: written.to_owned(), port, path: path.to_owned() })
+        Some(Asked { written: written.to_owned(), port, path: path.to_owned(), is_all })
     })
 }
 

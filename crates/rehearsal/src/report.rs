@@ -291,7 +291,9 @@ impl Finding {
 
     pub(crate) fn is_like(&self, other: &Self) -> bool {
         (&self.service, self.code) == (&other.service, other.code)
-            && (self.code != Code::NotTested || self.message == other.message)
+            && (self.code != Code::NotTested
+                || self.message == other.message
+                || self.level == Level::Unknown && self.cause == other.cause)
     }
 
     /// Whether the other finding tells nothing that this one does not.

@@ -13,7 +13,7 @@ use locale::say;
 use serde_json::Value;
 use share::Rc;
 
-/// The most services of a plan. Each costs up to seven trials.
+/// The most services of a plan. Each costs up to eight trials.
 const MOST_SERVICES: usize = 60;
 
 /// The version of an image whose tag names none.
@@ -45,6 +45,8 @@ pub(crate) struct Declared {
     pub(crate) body: Dict,
     pub(crate) stated: Stated,
     pub(crate) reference: Option<Reference>,
+    /// A made-up variable is part of its image's name, so the real version may be another.
+    pub(crate) is_version_open: bool,
     pub(crate) image: Option<Rc<ImageData>>,
     pub(crate) nature: Nature,
     pub(crate) stand_in: Option<Reason>,
@@ -93,6 +95,7 @@ impl Setup {
                     body: body.clone(),
                     stated,
                     reference: Reference::parse(text(body, "image")).ok(),
+                    is_version_open: false,
                     image: None,
                     nature: Nature::default(),
                     stand_in: None,
@@ -107,7 +110,12 @@ impl Setup {
             [] => lab::machine_names(plan.shape.0, plan.shape.1),
             nodes => nodes.iter().map(|it| it.name.clone()).collect(),
         };
-        Ok(Self { plan, stacks, services, variables, machines })
+        let mut setup = Self { plan, stacks, services, variables, machines };
+        for at in 0..setup.services.len() {
+            setup.services[at].is_version_open =
+                !setup.made_up_at(&setup.services[at], "/image").is_empty();
+        }
+        Ok(setup)
     }
 
     /// What must exist before and no earlier stack creates, as Docker's noun and name.
@@ -147,11 +155,12 @@ impl Declared {
         let knows_tags =
             self.is_official() && reference.digest.is_none() && is_known(&reference.name_only());
         self.stand_in = (!knows_tags && !is_known(reference)).then_some(Reason::UnknownImage);
-        // A digest hides nothing of what the tag's image keeps.
-        self.image = self
-            .image
-            .take()
-            .or_else(|| lab.image(&Reference { digest: None, ..reference.clone() }));
+        // Neither a digest nor a mirror changes what an image keeps.
+        let official =
+            reference.path.rsplit_once("library/").and_then(|it| Reference::parse(it.1).ok());
+        let plain = official.unwrap_or_else(|| reference.name_only());
+        let reference = &Reference { tag: reference.tag.clone(), ..plain };
+        self.image = self.image.take().or_else(|| lab.image(reference));
 
         let image = self.image.as_deref();
         let tag = reference.tag.as_deref().map(|it| it.trim_start_matches('v'));

@@ -116,7 +116,9 @@ impl<'a> Trial<'a> {
     fn is_at_rest(&self) -> bool {
         let (stage, lab) = (&self.stage, self.stage.desk.lab());
         let is_settled = match *self.fault {
-            Fault::Service(at, Blow::Update) => lab.swarm_quiet() || self.is_stuck(at),
+            Fault::Service(at, Blow::Update | Blow::Rollback) => {
+                lab.swarm_quiet() || self.is_stuck(at)
+            }
             // The bad tasks of a release that stays are restarted for ever.
             Fault::Service(at, Blow::Release(_)) => {
                 let stays = matches!(

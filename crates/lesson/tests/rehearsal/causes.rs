@@ -122,6 +122,7 @@ fn a_restart_policy_is_judged_by_what_the_program_is() {
             ("max_attempts: 10", &[Attempts]),
             ("max_attempts: 3, window: 2m", &[]),
             ("delay: 2m", &[LongDelay]),
+            ("delay: 3m, max_attempts: 2", &[Attempts, LongDelay]),
         ],
     );
     let job =
@@ -231,6 +232,63 @@ fn an_app_that_the_lab_plays_in_part_is_still_judged_by_its_check() {
             ("wget -qO- 127.0.0.1:80/healthz", &[WrongCheckPort]),
             ("curl -f 127.0.0.1:5678/healthz", &[Unhealthy]),
             ("wget -qO- 127.0.0.1:5678/rest/settings", &[]),
+        ],
+    );
+}
+
+const DATABASE: &str =
+    "environment: [POSTGRES_PASSWORD=p], volumes: ['dados:/var/lib/postgresql/data'";
+
+#[test]
+fn a_made_up_tag_is_an_excuse_and_an_unread_folder_is_none() {
+    check(
+        (1, 1),
+        &format!("a: {{{DATABASE}@}}"),
+        &[
+            ("], image: 'postgres:${V}'", &[]),
+            (
+                ", '/srv/b:/backups', './a:/docker-entrypoint-initdb.d'], image: 'postgres:18'",
+                &[Crashes],
+            ),
+        ],
+    );
+    let site = "a: {image: nginx, volumes: ['./a:@:ro'], \
+                healthcheck: {test: 'curl -f localhost:81', interval: 3s}}";
+    check(
+        (1, 1),
+        site,
+        &[("/usr/share/nginx/html", &[WrongCheckPort]), ("/etc/nginx/conf.d", &[])],
+    );
+}
+
+#[test]
+fn no_name_hides_lost_data_or_a_second_writer() {
+    let server = format!("image: 'mirror.example.com/library/postgres:17', {DATABASE}]");
+    let export = "{driver_opts: {type: nfs, o: addr=192.0.2.1, device: ':/a'}}";
+    let twin = format!("}}, b: {{{}", server.replace("dados", "outro"));
+    for (machines, more, volume, wanted) in [
+        (1, "", "{name: 'a-{{.Task.Slot}}'}", None),
+        (1, "", "{name: 'a-{{.Task.ID}}'}", Some(Unmounted)),
+        (1, "deploy: {replicas: 2}", "{name: 'a-{{.Node.ID}}'}", Some(SharesFiles)),
+        (1, "deploy: {rollback_config: {order: start-first}}", "{}", Some(RollbackOverlaps)),
+        (2, "", "{driver_opts: {type: ext4, device: /dev/sdb1}}", Some(Moves)),
+        (2, &twin, export, Some(SharesFiles)),
+    ] {
+        let text = format!(
+            "services: {{a: {{{server}, {more}}}}}\nvolumes: {{dados: {volume}, outro: {export}}}"
+        );
+        assert_eq!(causes(&on((1, machines), &text)).first(), wanted.as_ref(), "{text}");
+    }
+    check(
+        (1, 2),
+        "a: {@}",
+        &[
+            (
+                "image: redis, command: --appendonly yes, volumes: ['/a.acl:/data/a.acl:ro']",
+                &[Unmounted],
+            ),
+            ("image: ana/loja, x-enxame: {data: [/app/uploads]}", &[Unmounted]),
+            ("image: ana/loja, volumes: ['/srv/app.db:/app/app.db']", &[UnknownMoves]),
         ],
     );
 }

@@ -128,3 +128,32 @@ fn no_cure_makes_anything_worse() {
     }
     assert!(proven >= seeds.len() / 2, "only {proven} cures were looked at");
 }
+
+fn diffs(shape: (u32, u32), text: &str) -> Vec<String> {
+    let rehearsal = cured(on(shape, text));
+    rehearsal.report().findings.iter().filter_map(|it| Some(it.cure.clone()?.diff)).collect()
+}
+
+#[test]
+fn services_that_share_a_volume_are_tied_to_one_node() {
+    let text = "x-name: &name up\nvolumes: {*name : }\nservices:
+  a: {image: ana/a, volumes: ['up:/a'], x-enxame: {data: up}}
+  b: {image: ana/b, volumes: ['up:/b'], x-enxame: {data: up}}\n";
+    let diffs = diffs((1, 3), text);
+    let nodes = Vec::from_iter(diffs.iter().filter_map(|it| it.split_once("== node")?.1.get(..1)));
+    assert!(nodes.len() == 2 && nodes[0] == nodes[1], "{diffs:?}");
+}
+
+#[test]
+fn a_check_with_a_condition_of_its_own_is_never_replaced() {
+    let with = |test: &str| {
+        diffs(
+            (1, 1),
+            &format!(
+                "services: {{a: {{image: nginx, healthcheck: {{test: '{test}', interval: 3s}}}}}}"
+            ),
+        )
+    };
+    assert!(with("wget -q localhost || exit 1")[0].contains("curl"));
+    assert_eq!(with("curl -f localhost && test -f /ready"), [""; 0]);
+}

@@ -11,8 +11,10 @@ const PIN: &[&str] = &["node.hostname == "];
 const ONE_PINNED: &[&str] = &["replicas: 1", "node.hostname == "];
 
 /// The file, its machines, whether it has a serious finding, and all its weighty findings.
+type Row = (&'static str, (u32, u32), bool, &'static [Wanted]);
+
 #[rustfmt::skip]
-const FILES: [(&str, (u32, u32), bool, &[Wanted]); 17] = [
+const FILES: [Row; 17] = [
     ("bad-release", (1, 3), true, &[("worker", Unguarded, &["parallelism: 1", "rollback"])]),
     ("cure-hides-a-bad-check", (1, 3), true, &[("site", WrongCheckPort, &["localhost:80\""])]),
     ("cure-lbswarm", (1, 3), false, &[

@@ -3,23 +3,30 @@
 use super::draft::Draft;
 use crate::baseline::{Baseline, Service};
 use crate::cause::{
-    ATTEMPTS, CHECK, CONDITION, CONSTRAINTS, Cause, DELAY, LABELS, ORDER, REPLICAS, VOLUMES,
+    ATTEMPTS, CHECK, CONDITION, CONSTRAINTS, Cause, DELAY, Keys, LABELS, ORDER, REPLICAS,
+    ROLLBACK_ORDER, VOLUMES,
 };
 use crate::data::{Reach, is_within};
 use crate::file::{deploy_labels, pairs};
 use crate::report::Cure;
-use crate::setup::{Declared, Setup};
+use crate::setup::{Declared, Reason, Setup};
 use crate::{excuse, placement, ports, proxy};
 use api::{EndpointMode, FailureAction, RestartCondition, ServiceMode, UpdateOrder};
 use lab::Writers;
 use locale::say;
 use serde_json::{Value, json};
+use std::cmp::Reverse;
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "only a person can mend the other causes")]
 pub(super) fn of(setup: &Setup, baseline: &Baseline, at: usize, cause: Cause) -> Vec<Cure> {
-    let case = Case { setup, own: &setup.services[at], service: &baseline.services[at] };
+    let case = Case { setup, baseline, own: &setup.services[at], service: &baseline.services[at] };
     let drafts = match cause {
-        Cause::Unmounted | Cause::Moves | Cause::Splits | Cause::SharesFiles | Cause::Overlaps => {
+        Cause::Unmounted
+        | Cause::Moves
+        | Cause::Splits
+        | Cause::SharesFiles
+        | Cause::Overlaps
+        | Cause::RollbackOverlaps => {
             let loose = case.one_home();
             loose.clone().into_iter().chain(loose.and_then(|it| case.pinned(it))).collect()
         }
@@ -41,7 +48,7 @@ pub(super) fn of(setup: &Setup, baseline: &Baseline, at: usize, cause: Cause) ->
             vec![case.always_restarted()]
         }
         Cause::LongDelay => vec![case.draft().set(DELAY, "5s").say(say!("rehearse.cure.delay"))],
-        Cause::NoRoom => vec![stop_first(case.draft())],
+        Cause::NoRoom => vec![stop_first(case.draft(), ORDER)],
         Cause::Unguarded | Cause::LateHalt => case.with_checks(case.guarded(case.draft())),
         Cause::Gap | Cause::UsualPause => {
             let plain = case.seamless();
@@ -52,12 +59,13 @@ pub(super) fn of(setup: &Setup, baseline: &Baseline, at: usize, cause: Cause) ->
     drafts.into_iter().filter_map(|it| it.finish(setup.plan.docker)).collect()
 }
 
-fn stop_first(draft: Draft<'_>) -> Draft<'_> {
-    draft.set(ORDER, "stop-first").say(say!("rehearse.cure.stop-first"))
+fn stop_first(draft: Draft<'_>, keys: Keys) -> Draft<'_> {
+    draft.set(keys, "stop-first").say(say!("rehearse.cure.stop-first"))
 }
 
 struct Case<'a> {
     setup: &'a Setup,
+    baseline: &'a Baseline,
     own: &'a Declared,
     service: &'a Service,
 }
@@ -76,6 +84,12 @@ impl<'a> Case<'a> {
         });
         let free = names.filter(|it| !self.own.stack.project.volumes.contains_key(it));
         for (data, name) in kept().filter(|it| it.reach == Reach::Container).zip(free) {
+            // The real server failed here, perhaps for its mounts, and a stand-in would hide that.
+            if matches!(self.own.stand_in, Some(Reason::Doubt { .. }))
+                && self.own.body.contains_key("volumes")
+            {
+                return None;
+            }
             let folder = &data.target;
             draft = draft.volume(&name, folder).say(say!("rehearse.cure.volume", folder));
         }
@@ -86,10 +100,13 @@ impl<'a> Case<'a> {
                     draft.set(&["deploy", "mode"], "replicated").say(say!("rehearse.cure.mode"));
             }
         }
-        if service.update().order == UpdateOrder::StartFirst
-            && kept().any(|it| it.writers == Some(Writers::One))
+        for (keys, config) in
+            [(ORDER, &service.spec.update), (ROLLBACK_ORDER, &service.spec.rollback)]
         {
-            draft = stop_first(draft);
+            let overlaps = config.as_ref().is_some_and(|it| it.order == UpdateOrder::StartFirst);
+            if overlaps && kept().any(|it| it.writers == Some(Writers::One)) {
+                draft = stop_first(draft, keys);
+            }
         }
         // Replicas that have data of their own on purpose must all stay.
         (service.places.len() < 2 || !kept().any(|it| it.is_templated())).then_some(draft)
@@ -97,11 +114,17 @@ impl<'a> Case<'a> {
 
     fn pinned(&self, draft: Draft<'a>) -> Option<Draft<'a>> {
         let setup = self.setup;
+        // Services that share files must get one node, and one that is tied already decides.
+        let host = self
+            .baseline
+            .sharers(self.service)
+            .min_by_key(|it| Reverse(it.spec.task.placement.constraints.len()))
+            .unwrap_or(self.service);
         // A program that asks about the swarm must not be tied to a worker.
         let home = if self.own.nature.reads_swarm {
             proxy::machine(setup)
         } else {
-            &self.service.places.first()?.1
+            &host.places.first()?.1
         };
         let mut wishes = placement::granted(setup).into_iter();
         let real =
@@ -162,15 +185,19 @@ impl<'a> Case<'a> {
     }
 
     /// The draft with each health check that the image may be able to run. A check that asks for a
-    /// page is never replaced by one that asks for another.
+    /// page and nothing else is the only kind that is replaced.
     fn checked(&self, draft: &Draft<'a>) -> Vec<Draft<'a>> {
         let served =
             ports::targets(self.own).into_iter().find(|it| self.service.listened.contains(it));
         let url = match (ports::asked_by_check(self.own), served) {
             _ if self.own.stand_in.is_some() => return Vec::new(),
-            (Some(asked), _) => format!("http://127.0.0.1:{}{}", asked.port, asked.path),
-            (None, Some(port)) if self.service.works() => format!("http://127.0.0.1:{port}/"),
-            (None, _) => return Vec::new(),
+            (Some(asked), _) if asked.is_all => {
+                format!("http://127.0.0.1:{}{}", asked.port, asked.path)
+            }
+            (None, Some(port)) if self.service.works() && !self.service.has_check() => {
+                format!("http://127.0.0.1:{port}/")
+            }
+            _ => return Vec::new(),
         };
         let tests = [
             json!(["CMD", "curl", "-fsS", url]),
@@ -272,9 +299,9 @@ impl<'a> Case<'a> {
     fn seamless(&self) -> Draft<'a> {
         let (mut draft, service) = (self.draft(), self.service);
         let update = service.update();
-        let is_covered = (1..service.places.len() as u64).contains(&update.parallelism);
+
         let has_volume = service.data.iter().any(|it| it.reach != Reach::Container);
-        if update.order != UpdateOrder::StartFirst && !(is_covered && has_volume) {
+        if update.order != UpdateOrder::StartFirst && !has_volume {
             draft = draft.set(ORDER, "start-first").say(say!("rehearse.cure.start-first"));
         }
         if service.working_endpoint().is_some_and(|it| it.is_routed) {

@@ -27,6 +27,7 @@ impl<'a> Draft<'a> {
 
     pub(super) fn say(mut self, sentence: String) -> Self {
         self.sentences.push(sentence);
+        self.sentences.dedup();
         self
     }
 

@@ -1,14 +1,15 @@
 //! The findings of the deployment itself.
 
-use super::{blind_at, finding, of_stack};
+use super::{asks_socket, blind_at, finding, of_stack};
 use crate::baseline::{self, Baseline, Service, Status};
 use crate::cause::Cause;
-use crate::data::Data;
+use crate::data::{Data, Reach};
 use crate::endpoints::{Endpoint, ProbeResult};
 use crate::file::{deploy_labels, pairs};
 use crate::proxy::{self, PROXY};
 use crate::report::{Code, Finding, Level};
 use crate::setup::{Declared, Setup};
+use crate::stated::Statement;
 use crate::{excuse, ports};
 use lab::Writers;
 use locale::say;
@@ -54,6 +55,12 @@ const fn needs_others(cause: Cause) -> bool {
     matches!(cause, Cause::Crashes | Cause::Unhealthy | Cause::Errs)
 }
 
+/// The daemon's words for a Traefik that is too old. Its stand-in never asks, so its tag must tell.
+fn refusal_by_tag(baseline: &Baseline, service: &Declared) -> Option<String> {
+    let engine = baseline.stage.desk.lab().nodes().next()?.engine();
+    Some(engine.api_refusal(proxy::version(service)?.fixed_api())?.message)
+}
+
 /// Whether a service's requests pass a proxy that cannot read the swarm, and has its own finding.
 pub(crate) fn is_behind_blind_proxy(setup: &Setup, baseline: &Baseline, service: &Service) -> bool {
     let is_blind = |it: &Service| {
@@ -61,7 +68,9 @@ pub(crate) fn is_behind_blind_proxy(setup: &Setup, baseline: &Baseline, service:
             || blind_at(&baseline.stage, &setup.services[it.at]).is_some()
     };
     let publisher = service.endpoint.as_ref().filter(|it| it.0.is_routed).map(|it| &it.0.publisher);
+    let is_refused = |it: &Declared| asks_socket(it) && refusal_by_tag(baseline, it).is_some();
     baseline.services.iter().any(|it| Some(&it.whole) == publisher && is_blind(it))
+        || publisher.is_some_and(|it| it == PROXY) && setup.services.iter().any(is_refused)
 }
 
 pub(crate) fn findings(setup: &Setup, baseline: &Baseline) -> Vec<Finding> {
@@ -210,13 +219,18 @@ impl Case<'_> {
     fn of_stand_in(&self) -> Option<Finding> {
         let own = self.own;
         own.stand_in.as_ref()?;
-        let engine = self.baseline.stage.desk.lab().nodes().next()?.engine();
-        if let Some(refusal) = proxy::version(own).and_then(|it| engine.api_refusal(it.fixed_api()))
-        {
-            // Its unread configuration may name no provider that asks Docker.
-            let found =
-                finding(own, Cause::OldApi, say!("rehearse.old-api", said = refusal.message));
-            return Some(Finding { code: Code::NotTested, level: Level::Unknown, ..found });
+        if let Some(said) = refusal_by_tag(self.baseline, own) {
+            // Without the socket, its unread configuration may not ask Docker at all.
+            let (code, level) = if asks_socket(own) {
+                (Code::NoAnswer, Level::Serious)
+            } else {
+                (Code::NotTested, Level::Unknown)
+            };
+            return Some(Finding {
+                code,
+                level,
+                ..finding(own, Cause::OldApi, say!("rehearse.old-api", said))
+            });
         }
         let (asked, targets) = (ports::asked_by_check(own)?.port, ports::targets(own));
         let port = targets.first().filter(|_| !targets.contains(&asked))?;
@@ -235,7 +249,9 @@ impl Case<'_> {
             let kept = other.data.iter().filter(|it| it.writers == Some(Writers::One));
             let mut theirs =
                 kept.flat_map(|it| other.places.iter().map(|(slot, on)| it.files(on, *slot)));
-            image(&setup.services[other.at]) == image(own)
+            // Different programs in one folder write different files, unless the person says so.
+            (image(&setup.services[other.at]) == image(own)
+                || own.stated.mounts.iter().any(|it| it.0 == Statement::OneWriter))
                 && theirs.any(|it| it.is_some() && files.contains(&it))
         };
         let rival =
@@ -248,8 +264,19 @@ impl Case<'_> {
                 say!("rehearse.shares-files", other, source = data.shown(own)),
             ));
         }
-        let machines = service.places.iter().map(|it| &*it.1).collect::<Vec<_>>().join(", ");
-        let is_split = files.windows(2).any(|it| it[0] != it[1]) && !data.is_templated();
+        // Two services that are tied to different nodes never see each other's files.
+        let is_tied = |it: &Service| !it.spec.task.placement.constraints.is_empty();
+        let sharers = baseline
+            .sharers(service)
+            .filter(|it| it.at < service.at && is_tied(it) && is_tied(service));
+        let apart = sharers
+            .filter(|_| writers == Writers::Many)
+            .filter(|it| it.data.iter().any(|it| it.source == data.source));
+        let places: Vec<_> = apart.chain([service]).flat_map(|it| &it.places).collect();
+        let machines = places.iter().map(|it| &*it.1).collect::<Vec<_>>().join(", ");
+        let is_split = data.reach == Reach::Machine
+            && !data.is_templated()
+            && places.windows(2).any(|it| it[0].1 != it[1].1);
         is_split.then(|| finding(own, Cause::Splits, say!("rehearse.splits", machines, folder)))
     }
 }

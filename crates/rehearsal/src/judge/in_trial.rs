@@ -35,6 +35,9 @@ pub(crate) fn findings(setup: &Setup, trial: &Trial<'_>) -> Vec<Finding> {
             Some(Blow::Release(flaw)) => all.extend(case.released(flaw)),
             Some(Blow::Kill) => all.extend(case.killed()),
             Some(Blow::Update) => all.extend(case.updated()),
+            Some(Blow::Rollback) => {
+                all.extend(case.doubled(Some(Writers::One), Cause::RollbackOverlaps))
+            }
             Some(Blow::Stop | Blow::Crashes(_)) => {}
             None => all.extend(trial.fault.machine().and_then(|_| case.unplaced())),
         }
@@ -113,10 +116,16 @@ impl Case<'_> {
             }
             (Reach::Container | Reach::AllMachines, _) => None,
             (Reach::Machine, _) if from == to => None,
-            (Reach::Machine, Some(_)) => Some(moved(Cause::Moves)),
-            // The lab has made up an empty file there, and the report says so elsewhere.
+            (Reach::Machine, Some(_)) => {
+                let mut found = moved(Cause::Moves);
+                if crate::file::binds(&self.own.body).any(|it| !crate::data::is_of_machine(it.0)) {
+                    found.message.extend([" ", &say!("rehearse.data.or-rejected", to)]);
+                }
+                Some(found)
+            }
+            // What the lab has made up as a file is mostly a setting, which must fail no script.
             (Reach::Machine, None) if source.starts_with('/') && seems_file(self.own, folder) => {
-                None
+                Some(Finding { code: Code::NotTested, ..moved(Cause::UnknownMoves) })
             }
             (Reach::Machine, None) => Some(moved(Cause::UnknownMoves)),
         }
@@ -125,7 +134,7 @@ impl Case<'_> {
     /// Whether each new task has a new host name, under which its server finds no data.
     fn is_renamed(&self) -> bool {
         let name = &self.service.spec.task.container.hostname;
-        let changes = name.is_empty() || name.contains(".Task.ID") || name.contains(".Task.Name");
+        let changes = name.is_empty() || crate::data::is_new_for_each_task(name);
         self.own.nature.needs_hostname && changes
     }
 
@@ -185,6 +194,9 @@ impl Case<'_> {
             }
         };
         let mut found = self.finding(cause, &say!("rehearse.not-restarted"));
+        if cause == Cause::CleanExit && attempts(service).is_some() && policy.window_ns <= Some(0) {
+            found.message.extend([" ", &say!("rehearse.also-attempts")]);
+        }
         if self.may_be_job() && found.level == Level::Serious {
             found.level = Level::Unknown;
             found.message.extend([" ", &say!("rehearse.may-be-job")]);
@@ -218,6 +230,15 @@ impl Case<'_> {
         is_unexplained.then(|| self.noticed(Cause::NoReturn))
     }
 
+    /// The finding for data with so many writers that two containers had at once.
+    fn doubled(&self, writers: Option<Writers>, cause: Cause) -> Option<Finding> {
+        let all = self.seen.doubled.iter().map(|at| &self.service.data[*at]);
+        let source =
+            Vec::from_iter(all.filter(|it| it.writers == writers).map(|it| it.shown(self.own)))
+                .join("`, `");
+        (!source.is_empty()).then(|| self.finding(cause, &say!("rehearse.two-writers", source)))
+    }
+
     fn updated(&self) -> Vec<Finding> {
         let Self { trial, service, own, seen, .. } = *self;
         let mut all = Vec::new();
@@ -227,24 +248,17 @@ impl Case<'_> {
         } else if let Some(state) = state.filter(|_| !trial.is_cut_short) {
             all.push(self.finding(Cause::Halts, &say!("rehearse.stuck", state = state.as_str())));
         }
-        let doubled = || seen.doubled.iter().map(|at| &service.data[*at]);
-        for (writers, cause) in
-            [(Some(Writers::One), Cause::Overlaps), (None, Cause::UnknownWriters)]
-        {
-            let is_meant = |it: &&Data| {
-                it.writers == writers && (writers.is_some() || !seems_file(own, &it.target))
-            };
-            let source =
-                Vec::from_iter(doubled().filter(is_meant).map(|it| it.shown(own))).join("`, `");
-            all.extend(
-                (!source.is_empty())
-                    .then(|| self.finding(cause, &say!("rehearse.two-writers", source))),
-            );
-        }
+        all.extend(self.doubled(Some(Writers::One), Cause::Overlaps));
+        all.extend(self.doubled(None, Cause::UnknownWriters));
         let is_usual =
             service.places.len() == 1 && service.update().order == UpdateOrder::StopFirst;
         all.extend(match seen.traffic.as_ref().map(Traffic::lost_us) {
-            Some(1..) if must_pause(service) => Some(self.noticed(Cause::Pause)),
+            // Several tasks need never be away together.
+            Some(1..)
+                if must_pause(service) && (service.places.len() == 1 || seen.away_us == 0) =>
+            {
+                Some(self.noticed(Cause::Pause))
+            }
             Some(1..SHORT_PAUSE_US) if is_usual => Some(self.noticed(Cause::UsualPause)),
             Some(1..) => Some(self.noticed(Cause::Gap)),
             // The lab's programs start faster than real ones, so only a health check proves this.

@@ -28,10 +28,14 @@ fn of_stack(setup: &Setup, cause: Cause, message: String) -> Finding {
     new(String::new(), Place { file: main.unwrap_or_default(), line: 1 }, cause, message)
 }
 
+/// Whether a service's program asks its own machine about the swarm.
+fn asks_socket(service: &Declared) -> bool {
+    service.nature.reads_swarm && binds(&service.body).any(|it| is_among(it.0, &SOCKETS))
+}
+
 /// A worker on which a service runs although its program asks that machine about the swarm.
 fn blind_at<'a>(stage: &'a Stage, service: &'a Declared) -> Option<&'a str> {
-    let asks =
-        service.nature.reads_swarm && binds(&service.body).any(|it| is_among(it.0, &SOCKETS));
+    let asks = asks_socket(service);
     let mut machines = stage.alive(&service.whole).map(|it| it.1);
     Some(&machines.find(|it| asks && it.role == Some(api::NodeRole::Worker))?.name)
 }

@@ -5,7 +5,7 @@ use crate::baseline::{Baseline, Service, Status};
 use crate::cause::Cause;
 use crate::data::{Reach, is_of_machine};
 use crate::endpoints::ProbeResult;
-use crate::fault::{MOST_CRASHES, attempts};
+use crate::fault::crashes;
 use crate::file::binds;
 use crate::report::Finding;
 use crate::setup::{Declared, Reason, Setup};
@@ -108,7 +108,7 @@ fn remarks(setup: &Setup, baseline: &Baseline, service: &Service) -> Vec<String>
     };
     all.extend(unknown(true).map(|list| say!("rehearse.unknown-data", list)));
     all.extend(unknown(false).map(|list| say!("rehearse.empty-volume", list)));
-    all.extend((attempts(service) >= Some(MOST_CRASHES)).then(|| say!("rehearse.many-attempts")));
+    all.extend(crashes(service).is_none().then(|| say!("rehearse.many-attempts")));
     all.extend(match (&service.status, &service.endpoint) {
         (Status::Runs, None | Some((_, ProbeResult::NoHttp))) => Some(say!("rehearse.no-endpoint")),
         (Status::Runs, Some((_, ProbeResult::Guarded(status)))) => {
