@@ -244,7 +244,7 @@ pub(crate) fn of(service: &Declared, serves: bool) -> Vec<Data> {
                 Some(kept.writers)
             }
             _ if is_stated(Statement::Data) => Some(Writers::Many),
-            // Whoever mounts a part of the folder, such as the uploads, has chosen what to keep.
+            // A mount of one part, such as the uploads, means that the rest may be lost.
             (Some(kept), _) => {
                 let is_part = |it: &Mount<'_>| {
                     kept.writers == Writers::Many

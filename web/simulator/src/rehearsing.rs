@@ -35,8 +35,8 @@ impl Runner {
         self.out.extend(told.map(News::Rehearsed));
     }
 
-    /// The rehearsal of a form in the reader's language. It begins anew after a change of either,
-    /// a reload or a restart of the worker.
+    /// The rehearsal of a form in the reader's language. It begins anew after a new form or
+    /// language, a reload or a restart of the worker.
     fn rehearsal_of(&mut self, form: &Form) -> Result<&mut Rehearsal, String> {
         let (plan, tongue) = (plan(form), locale::Tongue::reader());
         let kept = self.rehearsal.take().filter(|it| (it.0, it.1.plan()) == (tongue, &plan));

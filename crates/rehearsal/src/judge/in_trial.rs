@@ -18,7 +18,7 @@ use locale::say;
 /// From this delay of a restart on, the visitors of a service call it down.
 const LONG_DELAY_NS: i64 = 60_000_000_000;
 
-/// Whoever runs one task expects a deploy to pause for less than this.
+/// A shorter pause in the update of a single task counts as a trade-off.
 const SHORT_PAUSE_US: u64 = 10 * SECOND;
 
 pub(crate) fn findings(setup: &Setup, trial: &Trial<'_>) -> Vec<Finding> {
