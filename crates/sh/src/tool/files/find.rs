@@ -1,13 +1,46 @@
 //! `find`: tests that must all hold, each perhaps negated, and `-o` between such rows.
 //!
-//! **Left out:** brackets, `-exec`, and the tests of times, sizes and owners. Each says so.
+//! **Left out:** brackets, `-exec`, `-newer`, fractions, and the tests of owners and of other times
+//! than the last modification. Each says so.
 
 use super::Job;
 use api::Complaint;
 use os::files::{Stat, matches};
+use std::cmp::Ordering;
 
 /// Tests of one command.
 const MOST_TESTS: usize = 40;
+
+const MINUTE_US: u64 = 60_000_000;
+const DAY_US: u64 = 24 * 60 * MINUTE_US;
+
+/// The letters of `-size`, with their bytes. Without a letter it counts blocks.
+const UNITS: [(char, u64); 6] =
+    [('c', 1), ('w', 2), ('b', BLOCK_BYTES), ('k', 1 << 10), ('M', 1 << 20), ('G', 1 << 30)];
+const BLOCK_BYTES: u64 = 512;
+
+/// `+3` is more than three, `-3` is less, and `3` is exactly three.
+#[derive(Clone, Copy)]
+struct Amount(Ordering, u64);
+
+impl Amount {
+    fn read(test: &str, text: &str) -> Result<Self, Complaint> {
+        let (side, digits) = match text.split_at_checked(1) {
+            Some(("+", digits)) => (Ordering::Greater, digits),
+            Some(("-", digits)) => (Ordering::Less, digits),
+            _ => (Ordering::Equal, text),
+        };
+        match digits.parse() {
+            Ok(number) => Ok(Self(side, number)),
+            Err(_) if digits.contains('.') => api::lacking(format!("{test} {text}")),
+            Err(_) => Err(format!("invalid argument `{text}' to `{test}'").into()),
+        }
+    }
+
+    fn fits(self, number: u64) -> bool {
+        number.cmp(&self.1) == self.0
+    }
+}
 
 enum Test<'a> {
     Name(&'a str),
@@ -17,6 +50,10 @@ enum Test<'a> {
     /// A letter such as `f` or `d`.
     Type(&'a str),
     Empty,
+    MinutesOld(Amount),
+    DaysOld(Amount),
+    /// In units of so many bytes, rounded up.
+    Size(Amount, u64),
     /// It writes the path and this end.
     Print(char),
     Delete,
@@ -40,6 +77,15 @@ fn read<'a>(words: &'a [String]) -> Result<(Vec<Row<'a>>, [usize; 2]), Complaint
             "-path" | "-wholename" => Test::Path(value()?),
             "-type" => Test::Type(value()?),
             "-empty" => Test::Empty,
+            "-mmin" => Test::MinutesOld(Amount::read(word, value()?)?),
+            "-mtime" => Test::DaysOld(Amount::read(word, value()?)?),
+            "-size" => {
+                let text = value()?;
+                let split =
+                    |&(letter, unit): &(char, u64)| Some((text.strip_suffix(letter)?, unit));
+                let (number, unit) = UNITS.iter().find_map(split).unwrap_or((text, BLOCK_BYTES));
+                Test::Size(Amount::read(word, number)?, unit)
+            }
             "-print" => Test::Print('\n'),
             "-print0" => Test::Print('\0'),
             "-delete" => Test::Delete,
@@ -102,6 +148,7 @@ impl Job<'_> {
 
     fn holds(&mut self, test: &Test<'_>, path: &str, stat: &Stat) -> bool {
         let name = path.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
+        let age_us = self.now.0.saturating_sub(stat.modified.0);
         let mut fits = |pattern: &str, text: &str| {
             self.spend((pattern.len() + text.len()) as u64) && matches(pattern, text)
         };
@@ -113,6 +160,12 @@ impl Job<'_> {
             Test::Empty => {
                 self.stat_of(path).is_ok_and(|it| it.entries == 0 && (it.dir || it.size == 0))
             }
+            // For GNU's find, an age of half a minute is both `-mmin -1` and `-mmin 1`.
+            Test::MinutesOld(amount) => {
+                amount.fits(age_us / MINUTE_US + u64::from(amount.0 != Ordering::Less))
+            }
+            Test::DaysOld(amount) => amount.fits(age_us / DAY_US),
+            Test::Size(amount, unit) => amount.fits(stat.size.div_ceil(*unit)),
             Test::Print(end) => {
                 self.out.extend(path.chars().chain([*end]));
                 true
