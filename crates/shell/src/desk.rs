@@ -8,6 +8,8 @@ use crate::block::TerminalView;
 use crate::browser::Browser;
 use crate::drive::{Action, Asker, Timer};
 use crate::finished::{DeskEvent, Finished, FinishedLine};
+use crate::host::cron::MINUTE_US;
+use crate::host::units::Units;
 use crate::input::{DeskInput, InputLog, Key, Logged};
 use crate::pending::Pending;
 use crate::session::At;
@@ -23,6 +25,14 @@ use std::collections::{BTreeMap, VecDeque};
 
 /// Terminals beside a machine's first one are counted in steps of this.
 pub(crate) const BESIDE: u32 = 1 << 16;
+
+/// The terminals of cron's jobs are counted from here.
+pub(crate) const UNATTENDED: u32 = 1 << 31;
+
+/// Whether a terminal is one of cron's, at which nobody sits.
+pub(crate) const fn is_unattended(terminal: Machine) -> bool {
+    terminal.0 >= UNATTENDED
+}
 
 /// The lab, its terminals and what was done in them. A value: clone, compare, save it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -47,6 +57,9 @@ pub struct Desk {
     pub(crate) replies: Vec<(RequestId, HttpReply)>,
     pub(crate) pending: Option<Pending>,
     pub(crate) browser: Browser,
+    pub(crate) units: LiteMap<Machine, Units>,
+    /// When cron next looks at its tables. That is no timer, since it leaves the desk quiet.
+    pub(crate) next_minute: Timestamp,
     log: InputLog,
     /// See [`Desk::set_client_order`].
     #[serde(skip)]
@@ -74,6 +87,8 @@ impl Desk {
             replies: Vec::new(),
             pending: None,
             browser: Browser::default(),
+            units: LiteMap::new(),
+            next_minute: Timestamp(MINUTE_US),
             log: InputLog { config, inputs: Vec::new() },
             client_order: Vec::new(),
         };
@@ -89,7 +104,7 @@ impl Desk {
     /// All terminals as new; what runs in one goes on in none.
     fn tidy(&mut self) {
         let machines: Vec<Machine> = self.terminals.keys().copied().collect();
-        for machine in machines {
+        for machine in machines.into_iter().filter(|it| !is_unattended(*it)) {
             self.close_terminal(machine);
             let Some(terminal) = self.terminals.get_mut(&machine) else { continue };
             let (columns, rows) = (terminal.view.columns, terminal.view.rows);
@@ -215,6 +230,17 @@ impl Desk {
     pub fn step(&mut self, until: Timestamp) -> bool {
         let timer = self.timers.first_key_value().map(|((at, _), _)| *at).filter(|at| *at <= until);
         let event = self.lab.next_event().filter(|at| *at <= until);
+        let comes_first = |at| at <= until && timer.into_iter().chain(event).all(|it| at < it);
+        while comes_first(self.next_minute) {
+            // This only moves the clock. A minute without a job is no event.
+            self.lab.step(self.next_minute.max(self.now()));
+            self.wake_cron();
+            if !self.actions.is_empty() {
+                self.drive();
+                self.refresh_views();
+                return true;
+            }
+        }
         let seen = self.lab.machine_changes();
         let mut fired = false;
         let happened = match (timer, event) {
@@ -246,11 +272,12 @@ impl Desk {
         happened
     }
 
-    /// When something is next due.
+    /// When something is next due. cron's jobs are not foreseen.
     #[must_use]
     pub fn next_event(&self) -> Option<Timestamp> {
         let timer = self.timers.first_key_value().map(|((at, _), _)| *at);
-        timer.into_iter().chain(self.lab.next_event()).min()
+        let minute = Some(self.now()).filter(|now| self.next_minute <= *now);
+        timer.into_iter().chain(minute).chain(self.lab.next_event()).min()
     }
 
     /// Nothing is under way but the lab's heartbeats, and no terminal is busy.
@@ -408,7 +435,7 @@ impl Desk {
     /// The terminal of that name.
     pub(crate) fn seat(&self, name: &str) -> Option<Machine> {
         let (machine, place) = name.split_once('#').unwrap_or((name, "1"));
-        let place = place.parse::<u32>().ok()?.checked_sub(1)?;
+        let place = u32::from(place.parse::<u8>().ok()?.checked_sub(1)?);
         Some(Machine(self.lab.machine(machine)?.0 + BESIDE * place))
     }
 

@@ -9,7 +9,7 @@ mod records;
 mod sessions;
 mod unchecked;
 
-use crate::desk::Desk;
+use crate::desk::{Desk, is_unattended};
 use crate::finished::{Finished, FinishedLine};
 use crate::input::Key;
 use crate::session::{At, Child, Inside, Program, Session};
@@ -129,7 +129,7 @@ impl Desk {
         }
     }
 
-    fn session_mut(&mut self, terminal: Machine, session: u32) -> Option<&mut Session> {
+    pub(crate) fn session_mut(&mut self, terminal: Machine, session: u32) -> Option<&mut Session> {
         self.terminals.get_mut(&terminal)?.sessions.get_mut(&session)
     }
 
@@ -146,11 +146,11 @@ impl Desk {
         false
     }
 
-    fn session(&self, terminal: Machine, session: u32) -> Option<&Session> {
+    pub(crate) fn session(&self, terminal: Machine, session: u32) -> Option<&Session> {
         self.terminals.get(&terminal)?.sessions.get(&session)
     }
 
-    fn child_mut(&mut self, at: At) -> Option<&mut Child> {
+    pub(crate) fn child_mut(&mut self, at: At) -> Option<&mut Child> {
         self.session_mut(at.terminal, at.session)?.children.get_mut(&at.ticket)
     }
 
@@ -184,6 +184,7 @@ impl Desk {
             Step::BrokenPipe(ticket) => {
                 self.actions.push_back(Action::Program(at(ticket), In::BrokenPipe));
             }
+            Step::Ran(_) if is_unattended(terminal) => {}
             Step::Ran(ran) => self.ran(terminal, session, *ran),
             Step::Clear => self.clear(terminal),
             Step::Idle(status) => self.line_ended(terminal, session, status),
@@ -251,7 +252,9 @@ impl Desk {
             }
             return;
         }
-        let Some((outer, ticket)) = open.parent else { return };
+        let Some((outer, ticket)) = open.parent else {
+            return self.job_printed(open.machine, session);
+        };
         let at = At { terminal, session: outer, ticket };
         match self.child_mut(at).map(|child| &mut child.program) {
             Some(Program::Watch(watch)) => watch.shown.feed(&bytes, stderr),
@@ -285,7 +288,7 @@ impl Desk {
 
     /// A note about a program. It goes through the program's shell, and so keeps its place among
     /// the output.
-    fn program_notes(&mut self, at: At, note: api::Note) {
+    pub(crate) fn program_notes(&mut self, at: At, note: api::Note) {
         if let Some(child) = self.child_mut(at) {
             child.display.note(note.clone());
             if let Some(Inside { running: Some((_, display, _)), .. }) = &mut child.inside {
@@ -332,6 +335,9 @@ impl Desk {
         self.actions.push_back(Action::Settle(at.terminal));
         let input = sh::Input::Child(at.ticket, sh::Child::Exit(status));
         self.actions.push_back(Action::Shell(at.terminal, at.session, input));
+        if is_unattended(at.terminal) {
+            return;
+        }
         let stderr = String::from_utf8_lossy(&child.stderr).into_owned();
         self.note_newer_line(at, &child.words, &stderr);
         let canonical = docker::canonical(&child.words).map(|line| line.to_string());

@@ -2,12 +2,15 @@
 
 mod around;
 mod copy;
+pub(crate) mod cron;
 mod elsewhere;
 mod journal;
+pub(crate) mod ssh;
 mod systemd;
 mod ufw;
+pub(crate) mod units;
 
-use crate::desk::Desk;
+use crate::desk::{Desk, is_unattended};
 use crate::editor_program::Nano;
 use crate::finished::DeskEvent;
 use crate::interpreter::interpreter;
@@ -16,6 +19,7 @@ use crate::words::{self, Word, World};
 use crate::world::{self, Fault, FaultError, Machine};
 use api::{Complaint, Note};
 use lab::Printed;
+use os::{Errno, FileAnswer, FileAsk};
 
 /// How a program begins.
 pub(crate) enum Start {
@@ -58,6 +62,14 @@ fn noted(note: Note) -> Start {
     refused(note, 0)
 }
 
+/// What systemd says of a unit that does not start.
+pub(crate) fn failed_job(unit: &str) -> String {
+    format!(
+        "Job for {unit}.service failed because the control process exited with error code.\nSee \
+         \"systemctl status {unit}.service\" and \"journalctl -xeu {unit}.service\" for details.\n"
+    )
+}
+
 /// Whether a name is that of a program of the machines, Docker's among them.
 #[must_use]
 pub fn is_program(name: &str) -> bool {
@@ -74,7 +86,11 @@ pub(crate) const NAMES: &[&str] = &[
     "docker",
     "docker-compose",
     "ssh",
+    "ssh-keygen",
+    "ssh-copy-id",
+    "sshd",
     "scp",
+    "crontab",
     "ufw",
     "journalctl",
     "hostnamectl",
@@ -104,13 +120,17 @@ impl Desk {
     /// Starts a program of the host on a machine.
     pub(crate) fn start_host_program(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
         let argv = &exec.argv;
-        if let Some(word) = words::find(argv) {
-            return self.lab_word(at.terminal, word, argv);
+        if let Some(word) = words::find(argv).filter(|_| !is_unattended(at.terminal)) {
+            return self.lab_word(at, word, argv);
         }
         let args: Vec<&str> = argv.iter().skip(1).map(String::as_str).collect();
         match argv.first().map_or("", String::as_str) {
-            "ssh" => self.ssh(at, on, &args),
-            "scp" => self.scp(on, exec),
+            "ssh" => self.ssh(at, on, exec),
+            "ssh-keygen" => self.ssh_keygen(at, on, exec),
+            "ssh-copy-id" => self.ssh_copy_id(at, on, exec),
+            "sshd" => self.sshd(at, on, &args),
+            "crontab" => self.crontab(at, on, exec),
+            "scp" => self.scp(at, on, exec),
             "ufw" => self.ufw(on, &args),
             "journalctl" => self.journalctl(on, argv),
             "timedatectl" => self.timedatectl(&args),
@@ -145,17 +165,31 @@ impl Desk {
             }
             "sh" | "bash" | "/bin/sh" | "/bin/bash" => self.shell(at, on, exec),
             path if path.contains('/') => self.script(at, on, exec),
-            name => elsewhere::advice(name),
+            name => match self.on_path(on, name, exec) {
+                Some(path) => {
+                    let argv = [&[path], &argv[1..]].concat();
+                    self.script(at, on, &sh::Exec { argv, ..exec.clone() })
+                }
+                None => elsewhere::advice(name),
+            },
         }
     }
 
-    fn lab_word(&mut self, terminal: Machine, word: Word, argv: &[String]) -> Start {
+    /// The file of a learner's script that lies in a folder of `PATH`.
+    fn on_path(&self, on: Machine, name: &str, exec: &sh::Exec) -> Option<String> {
+        let (files, folders) = (self.lab.files(on)?, exec.vars.get("PATH")?.split(':'));
+        let mut paths = folders.map(|folder| os::absolute(&exec.cwd, &format!("{folder}/{name}")));
+        paths.find(|path| files.stat(path).is_ok_and(|stat| !stat.dir))
+    }
+
+    fn lab_word(&mut self, at: At, word: Word, argv: &[String]) -> Start {
         match word {
             Word::Usage(note) => refused(note, 2),
             Word::World(World::Domain) => self.domain(&argv[0], &argv[1..]),
             Word::World(World::StandIn) => self.stand_in(&argv[0], &argv[1..]),
+            Word::World(World::Night) => self.begin_night(at, argv),
             Word::Lesson(word) => {
-                let machine = world::name_of(self.lab(), terminal);
+                let machine = world::name_of(self.lab(), at.terminal);
                 let args = argv.iter().skip(1).cloned().collect();
                 self.push_event(DeskEvent::Word { machine, word: word.to_owned(), args });
                 done("")
@@ -177,49 +211,35 @@ impl Desk {
         }
     }
 
-    /// The machine that `ssh` reaches under that name. The error is how it fails.
-    fn ssh_target(&self, on: Machine, host: &str) -> Result<Machine, Box<Start>> {
-        let routed = || self.lab().route(Some(on), &self.lab().translated(Some(on), host));
-        let Some(machine) = (if host == "localhost" { Some(on) } else { routed() }) else {
-            let text =
-                format!("ssh: Could not resolve hostname {host}: Name or service not known\n");
-            return Err(Box::new(failed(text, 255)));
-        };
-        let (why, us) = if world::round_trip_us(self.lab(), on, machine).is_none() {
-            // no answer to ARP on the same network: the kernel gives up after three seconds
-            ("No route to host", 3_000_000)
-        } else if self.lab().drops(on, machine, 22) {
-            ("Connection timed out", 127_000_000)
-        } else {
-            return Ok(machine);
-        };
-        let text = format!("ssh: connect to host {host} port 22: {why}\n");
-        Err(Box::new(Start::Sleeps(Program::SshFails { text }, us)))
+    /// The text of a machine's file.
+    fn text_of(&self, on: Machine, path: &str) -> Option<String> {
+        Some(String::from_utf8_lossy(&self.lab.files(on)?.read(path).ok()?).into_owned())
     }
 
-    fn ssh(&mut self, at: At, on: Machine, args: &[&str]) -> Start {
-        let mut rest = args.iter().peekable();
-        while let Some(flag) = rest.next_if(|a| a.starts_with('-')) {
-            if matches!(*flag, "-o" | "-p" | "-l" | "-i") {
-                rest.next();
-            }
+    /// Writes a file for a program, and makes its folder.
+    fn put_text(
+        &mut self,
+        at: At,
+        on: Machine,
+        path: &str,
+        text: &str,
+        mode: u32,
+    ) -> Result<(), Errno> {
+        let now = self.now();
+        self.lab.files_mut(on).ok_or(Errno::NoEnt)?.mkdir_all(&os::absolute(path, ".."), now)?;
+        let write = FileAsk::Write { path: path.to_owned(), bytes: text.into(), append: false };
+        if let Some(FileAnswer::Failed(why)) = self.lab.serve_files(on, &write) {
+            return Err(why);
         }
-        let Some(target) = rest.next() else {
-            return failed("usage: ssh destination [command [argument ...]]\n", 255);
-        };
-        let host = target.rsplit('@').next().unwrap_or("").to_owned();
-        let machine = match self.ssh_target(on, &host) {
-            Ok(machine) => machine,
-            Err(start) => return *start,
-        };
-        let command: Vec<&str> = rest.copied().collect();
-        let parent = Some((at.session, at.ticket));
-        if command.is_empty() {
-            self.open_session(at.terminal, machine, parent, None);
-        } else {
-            self.open_session(at.terminal, machine, parent, Some(command.join(" ")));
+        self.count_as_change(at);
+        self.lab.files_mut(on).ok_or(Errno::NoEnt)?.set_mode(path, mode, now)
+    }
+
+    /// Tells the lesson that a program has changed its machine, so that trials run again.
+    fn count_as_change(&mut self, at: At) {
+        if let Some(child) = self.child_mut(at) {
+            child.changed_files = true;
         }
-        Start::Runs(Program::Shell { host })
     }
 
     /// `bash`, `sh -c …`, `sh FILE`, `./FILE`.
@@ -239,7 +259,7 @@ impl Desk {
                 Some(Ok(bytes)) => text.push_str(&String::from_utf8_lossy(&bytes)),
                 Some(Err(why)) => {
                     let text = format!("bash: {file}: {}\n", why.text());
-                    return failed(text, if why == os::Errno::NoEnt { 127 } else { 126 });
+                    return failed(text, if why == Errno::NoEnt { 127 } else { 126 });
                 }
                 None => return Start::NotFound,
             }

@@ -2,6 +2,7 @@
 
 use crate::display::Display;
 use crate::editor_program::Nano;
+use crate::host::cron::Night;
 use crate::world::{CallId, Machine};
 use api::Timestamp;
 use litemap::LiteMap;
@@ -91,6 +92,12 @@ pub(crate) enum Program {
         tries: u32,
     },
     Nano(Box<Nano>),
+    /// `crontab -` reads a table.
+    Crontab {
+        on: Machine,
+        text: Vec<u8>,
+    },
+    Night(Night),
     /// All output is there; the program's exit is on the way.
     Over,
 }

@@ -26,6 +26,8 @@ pub(crate) enum World {
     Domain,
     /// The images that have a stand-in.
     StandIn,
+    /// The night, in which cron runs its jobs.
+    Night,
 }
 
 /// Each word with all its spellings.
@@ -40,6 +42,7 @@ const WORDS: &[(&[&str], Meaning)] = &[
     (&["abrir", "openport"], Meaning::Port(Fault::Open)),
     (&["dominio", "domínio", "domain"], Meaning::World(World::Domain)),
     (&["substituir", "standin", "sustituir"], Meaning::World(World::StandIn)),
+    (&["madrugada", "overnight"], Meaning::World(World::Night)),
     (&["ajuda", "helpme", "ayuda"], Meaning::Lesson),
     (&["dica", "hint", "pista"], Meaning::Lesson),
     (&["passo", "step", "paso"], Meaning::Lesson),

@@ -109,7 +109,7 @@ pub(crate) fn unreached(
             format!(
                 "command [ssh{options} -- {host} docker system dial-stdio] has exited with exit \
                  status 255, {please}make sure the URL is valid, and Docker 18.09 or later is \
-                 installed on the remote host: stderr=ssh: {why}\n"
+                 installed on the remote host: stderr={why}"
             )
         }
     };

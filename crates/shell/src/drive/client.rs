@@ -3,6 +3,7 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "only the client has calls")]
 
 use super::{Action, Desk, Do, In, Machine, Timer, world};
+use crate::host::ssh::Login;
 use crate::session::{At, Child, Program, Reading, Target};
 use api::{ApiError, ApiVersion};
 use docker::Unreached;
@@ -10,7 +11,7 @@ use docker::Unreached;
 impl Desk {
     /// The machine whose daemon a command asks. Each daemon also listens on port 2375, as on Play
     /// with Docker.
-    pub(super) fn docker_host(&self, on: Machine, exec: &sh::Exec) -> Target {
+    pub(super) fn docker_host(&self, at: At, on: Machine, exec: &sh::Exec) -> Target {
         let address = docker::daemon_address(&exec.argv, &exec.vars);
         let Some((protocol, place)) = address.split_once("://") else { return Target::Nobody };
         if protocol == "unix" {
@@ -18,25 +19,24 @@ impl Desk {
             return if own { Target::Machine(on) } else { Target::Nobody };
         }
         let place = place.split('/').next().unwrap_or(place);
-        let place = place.rsplit('@').next().unwrap_or(place);
         let (name, port) = place.split_once(':').unwrap_or((place, "2375"));
+        let (target, name) = (name, name.rsplit('@').next().unwrap_or(name));
+        if protocol == "ssh" {
+            let host = name.to_owned();
+            return match self.log_in(on, &Login::plain(at, target)) {
+                Ok(machine) => Target::Machine(machine),
+                Err(it) => Target::Unreached(address, Unreached::Ssh { host, why: it.text }),
+            };
+        }
         let found = match name {
             "localhost" | "127.0.0.1" => Some(on),
             _ => self.lab.route(Some(on), name),
         };
         let reached = found.filter(|to| world::round_trip_us(&self.lab, on, *to).is_some());
         let ip = |to: Machine| world::address_of(&self.lab, to);
-        let ssh_failed = |why| Unreached::Ssh { host: name.to_owned(), why };
         let why = match (protocol, found, reached) {
             ("tcp", _, Some(_)) if port != "2375" => return Target::Nobody,
             (_, _, Some(machine)) => return Target::Machine(machine),
-            ("ssh", None, None) => {
-                let why = format!("Could not resolve hostname {name}: Name or service not known");
-                ssh_failed(why)
-            }
-            ("ssh", Some(_), None) => {
-                ssh_failed(format!("connect to host {name} port 22: No route to host"))
-            }
             (_, None, None) if !name.bytes().all(|b| b == b'.' || b.is_ascii_digit()) => {
                 Unreached::UnknownName(name.to_owned())
             }

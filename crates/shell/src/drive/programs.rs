@@ -8,7 +8,7 @@
 use super::client::failed;
 use super::{Action, Desk, Fault, In, Key, Timer, world};
 use crate::display::Display;
-use crate::host::Start;
+use crate::host::{self, Start};
 use crate::session::{At, Child, Inside, Program, Session};
 use lab::Printed;
 use std::collections::BTreeMap;
@@ -19,6 +19,14 @@ const SESSIONS: usize = 200;
 impl Desk {
     /// Starts a program that the shell does not have.
     pub(super) fn exec(&mut self, at: At, exec: &sh::Exec) {
+        // A crontab often names a program with its folder.
+        let named = exec.argv.first().and_then(|path| path.rsplit_once('/'));
+        if let Some(("/usr/bin" | "/usr/sbin", name)) = named
+            && host::NAMES.contains(&name)
+        {
+            let argv = [&[name.to_owned()], &exec.argv[1..]].concat();
+            return self.exec(at, &sh::Exec { argv, ..exec.clone() });
+        }
         if !self.has_room(at) {
             return self.does_not_begin(at, sh::Child::NoRoom);
         }
@@ -44,7 +52,7 @@ impl Desk {
             inside: inside(&exec.argv),
         };
         if exec.argv.first().is_some_and(|name| name == "docker" || name == "docker-compose") {
-            let target = self.docker_host(on, exec);
+            let target = self.docker_host(at, on, exec);
             let columns = self.terminals.get(&at.terminal).map_or(80, |t| t.view.columns);
             let tty = interactive && !exec.background;
             let path = os::absolute(&exec.cwd, &docker::config_path(&exec.argv, &exec.vars));
@@ -84,12 +92,7 @@ impl Desk {
                 }
                 self.does_not_begin(at, sh::Child::NotFound);
             }
-            Start::Done(Printed { out, err, notes, status }) => {
-                self.program_writes(at, out.into_bytes(), false);
-                self.program_writes(at, err.into_bytes(), true);
-                notes.into_iter().for_each(|note| self.program_notes(at, note));
-                self.actions.push_back(Action::End(at, status));
-            }
+            Start::Done(printed) => self.end_with(at, printed),
             Start::Runs(program) => {
                 if piped && let Some(open) = self.terminals.get_mut(&at.terminal) {
                     let sessions = open.sessions.iter_mut().map(|(_, session)| session);
@@ -110,6 +113,14 @@ impl Desk {
                 self.set_timer(us, Timer::Program(at));
             }
         }
+    }
+
+    /// A program prints this and ends.
+    fn end_with(&mut self, at: At, Printed { out, err, notes, status }: Printed) {
+        self.program_writes(at, out.into_bytes(), false);
+        self.program_writes(at, err.into_bytes(), true);
+        notes.into_iter().for_each(|note| self.program_notes(at, note));
+        self.actions.push_back(Action::End(at, status));
     }
 
     fn has_room(&mut self, at: At) -> bool {
@@ -138,7 +149,7 @@ impl Desk {
         }
     }
 
-    fn set_program(&mut self, at: At, program: Program) {
+    pub(crate) fn set_program(&mut self, at: At, program: Program) {
         if let Some(child) = self.child_mut(at) {
             child.program = program;
         }
@@ -202,15 +213,32 @@ impl Desk {
                     self.actions.push_back(Action::Shell(at.terminal, inner, input));
                 }
             }
-            Program::SshFails { text } => {
-                let text = std::mem::take(text);
-                match input {
-                    In::Timer => {
-                        self.program_writes(at, text.into_bytes(), true);
-                        self.actions.push_back(Action::End(at, 255));
-                    }
-                    _ => self.actions.push_back(Action::End(at, 130)),
+            Program::SshFails { .. } | Program::Crontab { .. } | Program::Night(_)
+                if input == In::Interrupt =>
+            {
+                self.actions.push_back(Action::End(at, 130));
+            }
+            Program::SshFails { text } if input == In::Timer => {
+                let err = std::mem::take(text);
+                self.end_with(at, Printed { err, status: 255, ..Printed::default() });
+            }
+            Program::Crontab { on, text } => match input {
+                In::Stdin(bytes) if text.len() < host::cron::MOST_BYTES => text.extend(bytes),
+                In::Stdin(_) => {
+                    let err = "crontab is too long\n".to_owned();
+                    child.program = Program::Over;
+                    self.end_with(at, Printed { err, status: 1, ..Printed::default() });
                 }
+                In::Eof => {
+                    let (on, text) = (*on, String::from_utf8_lossy(text).into_owned());
+                    let printed = self.install_crontab(at, on, "-", &text);
+                    self.end_with(at, printed);
+                }
+                _ => {}
+            },
+            Program::Night(night) if input == In::Timer => {
+                let night = night.clone();
+                self.go_on_with_night(at, night);
             }
             Program::Daemon { running, then_start, tries } => match input {
                 In::Interrupt => self.actions.push_back(Action::End(at, 130)),
@@ -222,17 +250,14 @@ impl Desk {
                 }
                 _ => {}
             },
-            Program::Over => {}
+            Program::SshFails { .. } | Program::Night(_) | Program::Over => {}
         }
     }
 
     fn wait_for_daemon(&mut self, at: At, running: bool, then_start: bool, tired: bool) {
         let Some(on) = self.session(at.terminal, at.session).map(|s| s.machine) else { return };
         if running && self.lab.start_refusal(on).is_some() && !world::daemon_runs(&self.lab, on) {
-            let text = "Job for docker.service failed because the control process exited with \
-                        error code.\nSee \"systemctl status docker.service\" and \"journalctl -xeu \
-                        docker.service\" for details.\n";
-            self.program_writes(at, text.into(), true);
+            self.program_writes(at, host::failed_job("docker").into(), true);
             return self.actions.push_back(Action::End(at, 1));
         }
         let runs = if running {

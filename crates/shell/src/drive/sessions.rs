@@ -1,6 +1,7 @@
 //! Sessions: opened by a login, `ssh` or `watch`; closed by `exit` or by the power.
 
 use super::{Action, Desk, FinishedLine, Machine, Timer, world};
+use crate::desk::is_unattended;
 use crate::session::{At, Program, Session};
 use crate::terminal::Terminal;
 use litemap::LiteMap;
@@ -116,6 +117,10 @@ impl Desk {
                 open.switch_editor(from);
                 self.inner_ended(At { terminal, session: outer, ticket }, status);
             }
+            None if is_unattended(terminal) => {
+                let on = open.machine;
+                self.job_ended(on);
+            }
             // the terminal itself: a new login
             None => {
                 let at = open.machine;
@@ -193,7 +198,12 @@ impl Desk {
             let on = world::is_on(&self.lab, at);
             if terminal.off && on {
                 terminal.off = false;
-                self.open_session(machine, at, None, None);
+                if !is_unattended(machine) {
+                    self.open_session(machine, at, None, None);
+                }
+                if machine == at {
+                    self.boot_units(at);
+                }
                 changed = true;
             } else if !terminal.off && !on {
                 self.lose_terminal(machine);

@@ -1,10 +1,12 @@
 //! `scp`: files and folders from one machine to another.
 //!
-//! **Left out:** the time that a copy takes and its progress bar; patterns in a remote path; keys,
-//! ports and users, as for `ssh`.
+//! **Left out:** the time that a copy takes and its progress bar; patterns in a remote path; and what
+//! `ssh` leaves out.
 
+use super::ssh::{Login, Refusal};
 use super::{Start, failed};
 use crate::desk::Desk;
+use crate::session::At;
 use crate::world::Machine;
 use api::Complaint;
 use os::getopt::{Args, Opt};
@@ -23,7 +25,7 @@ struct Place {
 }
 
 impl Desk {
-    pub(super) fn scp(&mut self, on: Machine, exec: &sh::Exec) -> Start {
+    pub(super) fn scp(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
         let args = Args::new(&exec.argv[1..], OPTIONS);
         let ([sources @ .., target], None) = (&args.rest[..], args.unknown()) else {
             return failed(USAGE, 1);
@@ -33,28 +35,36 @@ impl Desk {
         }
         let mut said = lab::Printed::default();
         for source in sources {
-            let places = self
-                .place(on, &exec.cwd, source)
-                .and_then(|from| Ok((from, self.place(on, &exec.cwd, target)?)));
-            match places {
+            let place = |word| self.place(at, on, &args, &exec.cwd, word);
+            match place(source).and_then(|from| Ok((from, place(target)?))) {
                 Ok((from, to)) => {
-                    let Err(why) = self.copy(&from, to, args.has("-r")) else { continue };
+                    let Err(why) = self.copy(&from, to, args.has("-r")) else {
+                        self.count_as_change(at);
+                        continue;
+                    };
                     said.complain(why.behind("scp: "));
                     said.status = 1;
                 }
-                Err(start) => return *start,
+                Err(refusal) => return refusal.into(),
             }
         }
         Start::Done(said)
     }
 
-    /// Reads `PATH` or `[USER@]HOST:PATH`. The error is how `ssh` fails.
-    fn place(&self, on: Machine, cwd: &str, word: &str) -> Result<Place, Box<Start>> {
+    /// Reads `PATH` or `[USER@]HOST:PATH`.
+    fn place(
+        &self,
+        at: At,
+        on: Machine,
+        args: &Args,
+        cwd: &str,
+        word: &str,
+    ) -> Result<Place, Refusal> {
         let Some((target, path)) = word.split_once(':').filter(|(host, _)| !host.contains('/'))
         else {
             return Ok(Place { machine: on, path: os::absolute(cwd, word) });
         };
-        let machine = self.ssh_target(on, target.rsplit('@').next().unwrap_or_default())?;
+        let machine = self.log_in(on, &Login::new(at, target, args, cwd))?;
         let path = path.strip_prefix('~').map_or(path, |rest| rest.trim_start_matches('/'));
         Ok(Place { machine, path: os::absolute("/root", path) })
     }

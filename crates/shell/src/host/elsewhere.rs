@@ -16,8 +16,6 @@ pub(crate) const NAMES: &[&str] = &[
     "lsb_release",
     "multipass",
     "newgrp",
-    "ssh-copy-id",
-    "ssh-keygen",
     "sysctl",
     "vagrant",
 ];
@@ -59,9 +57,6 @@ impl Desk {
             "htpasswd" if has_letter('i') => self.run_script(at, on, exec, READ_PASSWORD, args),
             "htpasswd" => self.run_script(at, on, exec, ASK_PASSWORD, args),
             "lsb_release" => lsb_release(args),
-            "ssh-keygen" | "ssh-copy-id" => {
-                noted(api::not_modelled_but(name, api::note!("note.host.keys")))
-            }
             "sysctl"
                 if !args.iter().any(|it| it.contains('=') || matches!(*it, "-p" | "--system")) =>
             {

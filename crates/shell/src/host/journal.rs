@@ -1,7 +1,9 @@
 //! `journalctl -u docker`: when the daemon started and stopped, and why it does not start.
+//! `journalctl -u cron` has the jobs that ran.
 //!
 //! **Left out:** all else that a daemon logs, and other units. The journal says so at its end.
 
+use super::units::Unit;
 use super::{Start, lacking};
 use crate::desk::Desk;
 use crate::world::{self, DOCKERD_PID, Fault, Machine};
@@ -22,20 +24,30 @@ impl Desk {
     pub(super) fn journalctl(&self, on: Machine, argv: &[String]) -> Start {
         let args = Args::new(&argv[1..], OPTIONS);
         let value = |name| args.given.iter().find(|it| it.is(name)).map(|it| it.text());
-        if args.unknown().is_some() || !matches!(value("-u"), Some("docker" | "docker.service")) {
-            return lacking(&argv.join(" "));
-        }
-        let mut lines = self.journal(on);
+        let (mut lines, notes) = match value("-u").filter(|_| args.unknown().is_none()) {
+            Some("docker" | "docker.service") => {
+                let (what, instead) =
+                    (api::note!("note.host.journal"), api::note!("note.host.events"));
+                (self.journal(on), vec![api::not_modelled_but(what, instead)])
+            }
+            Some(unit) if Unit::named(unit) == Some(Unit::Cron) => {
+                let notes = self.units.get(&on).map(|it| it.cron.notes.clone());
+                (self.cron_journal(on), notes.unwrap_or_default())
+            }
+            _ => return lacking(&argv.join(" ")),
+        };
         let most = value("-n").and_then(|it| it.parse().ok()).unwrap_or(usize::MAX);
         lines.drain(..lines.len().saturating_sub(most));
         let host = world::name_of(&self.lab, on);
         let dated = |(at, line): &(Timestamp, String)| {
             format!("{} {host} {line}\n", Civil::at(*at).format("%b %d %T"))
         };
-        let note =
-            api::not_modelled_but(api::note!("note.host.journal"), api::note!("note.host.events"));
-        let out = lines.iter().map(dated).collect();
-        Start::Done(lab::Printed { out, notes: vec![note], ..lab::Printed::default() })
+        let out = if lines.is_empty() {
+            "-- No entries --\n".into()
+        } else {
+            lines.iter().map(dated).collect()
+        };
+        Start::Done(lab::Printed { out, notes, ..lab::Printed::default() })
     }
 
     fn journal(&self, on: Machine) -> Vec<(Timestamp, String)> {

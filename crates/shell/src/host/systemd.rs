@@ -1,7 +1,9 @@
-//! What systemd's commands do to a machine: its one unit `docker`, its power and its name.
+//! What systemd's commands do to a machine: its unit `docker`, its power and its name.
 //!
-//! **Left out:** other units, and whether a unit is enabled: Docker always starts with its machine.
+//! **Left out:** other units than this and those of `units`, and whether a unit is enabled: each
+//! starts with its machine.
 
+use super::units::Unit;
 use super::{Start, daemon, done, failed, lacking, noted};
 use crate::desk::Desk;
 use crate::drive::Timer;
@@ -39,7 +41,7 @@ fn operands<'a>(args: &[&'a str]) -> Vec<&'a str> {
 }
 
 /// An answer on standard output, with a status that may say no.
-fn told(out: &str, status: i32) -> Start {
+pub(super) fn told(out: &str, status: i32) -> Start {
     Start::Done(Printed { out: out.to_owned(), status, ..Printed::default() })
 }
 
@@ -87,6 +89,9 @@ impl Desk {
     }
 
     pub(super) fn service(&mut self, at: At, on: Machine, verb: &str, unit: &str) -> Start {
+        if let Some(unit) = Unit::named(unit) {
+            return self.control(at, on, verb, unit);
+        }
         let name = unit.trim_end_matches(".service");
         let runs = world::daemon_runs(self.lab(), on);
         if name == "containerd" && !matches!(verb, "enable" | "is-active" | "is-enabled") {

@@ -32,6 +32,11 @@ pub(in crate::engine) fn layers_folder(release: Release) -> &'static str {
     }
 }
 
+/// Debian's file without most of its comments, from a provider that lets root use a password.
+const SSHD_CONFIG: &str = "Include /etc/ssh/sshd_config.d/*.conf\n\nPermitRootLogin yes\n\
+    #PubkeyAuthentication yes\n#PasswordAuthentication yes\nKbdInteractiveAuthentication no\n\
+    UsePAM yes\n";
+
 /// A Debian machine's files, as far as a terminal looks at them.
 pub(in crate::engine) fn machine_files(release: Release, hostname: &str) -> FileTree {
     let at = Timestamp(0);
@@ -42,7 +47,10 @@ pub(in crate::engine) fn machine_files(release: Release, hostname: &str) -> File
         "/dev",
         "/etc/apt/keyrings",
         "/etc/apt/sources.list.d",
+        "/etc/cron.d",
+        "/etc/cron.daily",
         "/etc/docker",
+        "/etc/ssh/sshd_config.d",
         "/home",
         "/lib",
         "/media",
@@ -74,6 +82,7 @@ pub(in crate::engine) fn machine_files(release: Release, hostname: &str) -> File
     let _written = tree.write("/etc/hostname", format!("{hostname}\n").into_bytes(), at);
     let _written = tree.write("/etc/os-release", RELEASE.into(), at);
     let _written = tree.write("/etc/issue", b"Debian GNU/Linux 12 \\n \\l\n\n".to_vec(), at);
+    let _written = tree.write("/etc/ssh/sshd_config", SSHD_CONFIG.into(), at);
     // the daemon's socket, for mounts like the visualizer's
     let _made = tree.mkdir_all("/var/run", at);
     let _written = tree.write("/var/run/docker.sock", Vec::new(), at);

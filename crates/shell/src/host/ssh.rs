@@ -1,0 +1,157 @@
+//! `ssh`, and the login that `scp` and the docker client share with it.
+//!
+//! Where a server takes passwords, the lab types one for the person. A job of cron needs a key.
+//!
+//! **Left out:** host keys and `known_hosts`; `~/.ssh/config`; the agent; other ports than 22; the
+//! options in `authorized_keys`; the modes of key files. Every user gets root's shell.
+
+mod keys;
+pub(super) mod server;
+
+use super::{Start, failed};
+use crate::desk::{Desk, is_unattended};
+use crate::session::{At, Program};
+use crate::world::{self, Machine};
+use keys::PrivateKey;
+use os::getopt::{Args, Opt, Style};
+use os::options;
+use server::{RootLogin, Server};
+
+const OPTIONS: &[Opt] = options! { "-o": Value, "-p": Value, "-l": Value, "-i": Value };
+const USUAL_KEYS: [&str; 3] = ["/root/.ssh/id_ed25519", "/root/.ssh/id_ecdsa", "/root/.ssh/id_rsa"];
+
+/// What a client asks for, and what it has to offer.
+pub(crate) struct Login<'a> {
+    user: &'a str,
+    host: &'a str,
+    /// The files of its private keys.
+    keys: Vec<String>,
+    tries_password: bool,
+    /// Somebody is there to type a password or a passphrase.
+    may_ask: bool,
+    timeout_us: u64,
+}
+
+/// What `ssh` prints when it does not get in, and after how long.
+pub(crate) struct Refusal {
+    pub(crate) text: String,
+    after_us: u64,
+}
+
+impl From<Refusal> for Start {
+    fn from(Refusal { text, after_us }: Refusal) -> Self {
+        match after_us {
+            0 => failed(text, 255),
+            us => Self::Sleeps(Program::SshFails { text }, us),
+        }
+    }
+}
+
+impl<'a> Login<'a> {
+    /// The login of `ssh [USER@]HOST` without options.
+    pub(crate) fn plain(at: At, target: &'a str) -> Self {
+        let (user, host) = target.rsplit_once('@').unwrap_or(("root", target));
+        let (keys, may_ask) = (USUAL_KEYS.map(str::to_owned).to_vec(), !is_unattended(at.terminal));
+        Self { user, host, keys, tries_password: true, may_ask, timeout_us: 127_000_000 }
+    }
+
+    /// Like [`Self::plain`], with the options of a command line.
+    pub(super) fn new(at: At, target: &'a str, args: &'a Args, cwd: &str) -> Self {
+        let mut login = Self::plain(at, target);
+        login.user = args.value("-l").unwrap_or(login.user);
+        if args.has("-i") {
+            login.keys = args.values("-i").map(|file| os::absolute(cwd, file)).collect();
+        }
+        for option in args.values("-o").map(str::to_ascii_lowercase) {
+            match option.split_once(['=', ' ']).unwrap_or_default() {
+                ("batchmode", "yes") => login.may_ask = false,
+                ("passwordauthentication", "no") | ("preferredauthentications", "publickey") => {
+                    login.tries_password = false;
+                }
+                ("pubkeyauthentication", "no") | ("preferredauthentications", "password") => {
+                    login.keys.clear();
+                }
+                ("connecttimeout", seconds) => {
+                    let us = seconds.parse::<u8>().map(|it| u64::from(it) * 1_000_000);
+                    login.timeout_us = us.unwrap_or(login.timeout_us);
+                }
+                _ => {}
+            }
+        }
+        login
+    }
+
+    fn authorized_keys(&self) -> String {
+        let homes = if self.user == "root" { "" } else { "/home" };
+        format!("{homes}/{}/.ssh/authorized_keys", self.user)
+    }
+}
+
+impl Desk {
+    /// The machine that a login gets into.
+    pub(crate) fn log_in(&self, on: Machine, login: &Login<'_>) -> Result<Machine, Refusal> {
+        let Login { user, host, .. } = *login;
+        let routed = || self.lab.route(Some(on), &self.lab.translated(Some(on), host));
+        let is_own = matches!(host, "localhost" | "127.0.0.1");
+        let Some(to) = (if is_own { Some(on) } else { routed() }) else {
+            let text =
+                format!("ssh: Could not resolve hostname {host}: Name or service not known\n");
+            return Err(Refusal { text, after_us: 0 });
+        };
+        let unreached = |why, after_us| {
+            Err(Refusal { text: format!("ssh: connect to host {host} port 22: {why}\n"), after_us })
+        };
+        if world::round_trip_us(&self.lab, on, to).is_none() {
+            // Nothing answers ARP on the same network, and the kernel gives up after three seconds.
+            return unreached("No route to host", 3_000_000);
+        }
+        if self.lab.drops(on, to, 22) {
+            return unreached("Connection timed out", login.timeout_us);
+        }
+        let server = self.units.get(&to).map(|it| it.ssh).unwrap_or_default();
+        let Server::Runs { passwords, keys, root } = server else {
+            return unreached("Connection refused", 0);
+        };
+        let allowed = if user == "root" { root } else { RootLogin::Yes };
+        if passwords && allowed == RootLogin::Yes && login.tries_password && login.may_ask
+            || keys && allowed != RootLogin::No && self.has_key(on, to, login)
+        {
+            return Ok(to);
+        }
+        let methods = [keys.then_some("publickey"), passwords.then_some("password")];
+        let methods = methods.into_iter().flatten().collect::<Vec<_>>().join(",");
+        Err(Refusal {
+            text: format!("{user}@{host}: Permission denied ({methods}).\n"),
+            after_us: 0,
+        })
+    }
+
+    fn has_key(&self, on: Machine, to: Machine, login: &Login<'_>) -> bool {
+        let known = self.text_of(to, &login.authorized_keys()).unwrap_or_default();
+        let lines = || known.lines().filter(|line| !line.trim_start().starts_with('#'));
+        let keys = login.keys.iter().filter_map(|file| PrivateKey::read(&self.text_of(on, file)?));
+        keys.filter(|key| login.may_ask || !key.has_passphrase)
+            .any(|key| lines().any(|line| line.contains(&key.public)))
+    }
+
+    pub(super) fn ssh(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
+        let mut args = Args::read(&exec.argv[1..], OPTIONS, Style::Posix);
+        let Some((target, rest)) = args.rest.split_first() else {
+            return failed("usage: ssh destination [command [argument ...]]\n", 255);
+        };
+        // Options may also stand between the destination and the command.
+        let behind = Args::read(rest, OPTIONS, Style::Posix);
+        args.given.extend(behind.given);
+        let login = Login::new(at, target, &args, &exec.cwd);
+        let machine = match self.log_in(on, &login) {
+            Ok(machine) => machine,
+            Err(refusal) => return refusal.into(),
+        };
+        let command = Some(behind.rest.join(" ")).filter(|_| !behind.rest.is_empty());
+        // Without a terminal, the other side's shell reads its commands from standard input.
+        let has_terminal = exec.inherits_stdin && !is_unattended(at.terminal);
+        let command = command.or_else(|| (!has_terminal).then(|| "bash".to_owned()));
+        self.open_session(at.terminal, machine, Some((at.session, at.ticket)), command);
+        Start::Runs(Program::Shell { host: login.host.to_owned() })
+    }
+}

@@ -1,0 +1,178 @@
+//! `sshd`: its files, and the three settings in them that decide who gets in.
+
+use crate::desk::Desk;
+use crate::host::{Start, done, failed, lacking};
+use crate::session::At;
+use crate::world::Machine;
+use serde::{Deserialize, Serialize};
+
+const FILE: &str = "/etc/ssh/sshd_config";
+const FOLDER: &str = "/etc/ssh/sshd_config.d";
+
+/// The other keywords of OpenSSH 9.2. They get a note, and any word beyond them is a mistake.
+#[rustfmt::skip] // one name a line would fill two pages
+const WITHOUT_EFFECT: &[&str] = &[
+    "AddressFamily", "AllowAgentForwarding", "AllowGroups", "AllowStreamLocalForwarding",
+    "AllowTcpForwarding", "AllowUsers", "AuthenticationMethods", "AuthorizedKeysCommand",
+    "AuthorizedKeysCommandUser", "AuthorizedKeysFile", "AuthorizedPrincipalsCommand",
+    "AuthorizedPrincipalsCommandUser", "AuthorizedPrincipalsFile", "Banner",
+    "CASignatureAlgorithms", "ChallengeResponseAuthentication", "ChannelTimeout", "ChrootDirectory",
+    "Ciphers", "ClientAliveCountMax", "ClientAliveInterval", "Compression", "DebianBanner",
+    "DenyGroups", "DenyUsers", "DisableForwarding", "ExposeAuthInfo", "FingerprintHash",
+    "ForceCommand", "GSSAPIAuthentication", "GSSAPICleanupCredentials", "GSSAPIKexAlgorithms",
+    "GSSAPIKeyExchange", "GSSAPIStoreCredentialsOnRekey", "GSSAPIStrictAcceptorCheck",
+    "GatewayPorts", "HostCertificate", "HostKey", "HostKeyAgent", "HostKeyAlgorithms",
+    "HostbasedAcceptedAlgorithms", "HostbasedAuthentication", "HostbasedUsesNameFromPacketOnly",
+    "IPQoS", "IgnoreRhosts", "IgnoreUserKnownHosts", "Include", "KbdInteractiveAuthentication",
+    "KerberosAuthentication", "KerberosGetAFSToken", "KerberosOrLocalPasswd",
+    "KerberosTicketCleanup", "KexAlgorithms", "ListenAddress", "LogLevel", "LogVerbose",
+    "LoginGraceTime", "MACs", "MaxAuthTries", "MaxSessions", "MaxStartups", "ModuliFile",
+    "PerSourceMaxStartups", "PerSourceNetBlockSize", "PermitEmptyPasswords", "PermitListen",
+    "PermitOpen", "PermitTTY", "PermitTunnel", "PermitUserEnvironment", "PermitUserRC", "PidFile",
+    "Port", "PrintLastLog", "Protocol", "PubkeyAcceptedAlgorithms", "PubkeyAuthOptions",
+    "RekeyLimit", "RequiredRSASize", "RevokedKeys", "SecurityKeyProvider", "SetEnv",
+    "StreamLocalBindMask", "StreamLocalBindUnlink", "StrictModes", "SyslogFacility", "TCPKeepAlive",
+    "TrustedUserCAKeys", "UnusedConnectionTimeout", "UseDNS", "VersionAddendum", "X11DisplayOffset",
+    "X11UseLocalhost", "XAuthLocation",
+];
+
+/// A machine's server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Server {
+    Stopped,
+    /// The settings are those that it read when it was last started or reloaded.
+    Runs {
+        passwords: bool,
+        keys: bool,
+        root: RootLogin,
+    },
+}
+
+impl Default for Server {
+    /// A rented server begins by taking root's password.
+    fn default() -> Self {
+        Self::Runs { passwords: true, keys: true, root: RootLogin::Yes }
+    }
+}
+
+/// The values of `PermitRootLogin`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum RootLogin {
+    Yes,
+    KeyOnly,
+    No,
+}
+
+/// What the files say. Of each keyword, the first value counts.
+#[derive(Default)]
+pub(crate) struct Config {
+    passwords: Option<bool>,
+    keys: Option<bool>,
+    root: Option<RootLogin>,
+    ignored: Vec<&'static str>,
+}
+
+impl Config {
+    pub(crate) fn server(&self) -> Server {
+        Server::Runs {
+            passwords: self.passwords.unwrap_or(true),
+            keys: self.keys.unwrap_or(true),
+            root: self.root.unwrap_or(RootLogin::KeyOnly),
+        }
+    }
+}
+
+impl Desk {
+    /// Reads a machine's files. The error is what `sshd` prints.
+    pub(crate) fn read_sshd(&self, on: Machine) -> Result<Config, String> {
+        let mut config = Config::default();
+        self.read_sshd_file(on, FILE, &mut config)?;
+        Ok(config)
+    }
+
+    fn read_sshd_file(&self, on: Machine, file: &str, config: &mut Config) -> Result<(), String> {
+        let text = self.text_of(on, file).ok_or(format!("{file}: No such file or directory\n"))?;
+        let ended =
+            |why| format!("{file}{why}\n{file}: terminating, 1 bad configuration options\n");
+        for (number, line) in (1..).zip(text.lines()) {
+            let mut words = line.split([' ', '\t', '=', '"']).filter(|it| !it.is_empty());
+            let Some(key) = words.next().filter(|it| !it.starts_with('#')) else { continue };
+            let Some(value) = words.next() else {
+                return Err(ended(format!(" line {number}: no argument after keyword \"{key}\"")));
+            };
+            match (&*key.to_ascii_lowercase(), &*value.to_ascii_lowercase()) {
+                ("include", pattern) if file == FILE && pattern == format!("{FOLDER}/*.conf") => {
+                    let names = self.lab.files(on).and_then(|files| files.list(FOLDER).ok());
+                    for name in names.iter().flatten().filter(|name| name.ends_with(".conf")) {
+                        self.read_sshd_file(on, &format!("{FOLDER}/{name}"), config)?;
+                    }
+                }
+                ("passwordauthentication", it @ ("yes" | "no")) => {
+                    config.passwords = config.passwords.or(Some(it == "yes"));
+                }
+                ("pubkeyauthentication", it @ ("yes" | "no")) => {
+                    config.keys = config.keys.or(Some(it == "yes"));
+                }
+                ("permitrootlogin", "yes") => config.root = config.root.or(Some(RootLogin::Yes)),
+                ("permitrootlogin", "prohibit-password" | "without-password") => {
+                    config.root = config.root.or(Some(RootLogin::KeyOnly));
+                }
+                ("permitrootlogin", "no" | "forced-commands-only") => {
+                    config.root = config.root.or(Some(RootLogin::No));
+                }
+                ("passwordauthentication" | "pubkeyauthentication" | "permitrootlogin", _) => {
+                    return Err(format!("{file} line {number}: unsupported option \"{value}\".\n"));
+                }
+                // Debian's own file has these lines, and they change nothing that the lab shows.
+                ("usepam" | "x11forwarding" | "printmotd" | "acceptenv" | "subsystem", _)
+                | ("kbdinteractiveauthentication" | "challengeresponseauthentication", "no")
+                | ("port", "22") => {}
+                ("match", _) => {
+                    config.ignored.push("Match");
+                    break;
+                }
+                _ => {
+                    let known = WITHOUT_EFFECT.iter().find(|it| it.eq_ignore_ascii_case(key));
+                    let bad = || ended(format!(": line {number}: Bad configuration option: {key}"));
+                    config.ignored.push(known.ok_or_else(bad)?);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Gives the server the settings of its files, unless they have a mistake.
+    pub(in crate::host) fn start_sshd(&mut self, at: At, on: Machine) -> Start {
+        let Ok(config) = self.read_sshd(on) else {
+            return failed(crate::host::failed_job("ssh"), 1);
+        };
+        self.units_mut(on).ssh = config.server();
+        self.note(at.terminal, config.ignored);
+        done("")
+    }
+
+    /// `sshd -t` tests the files, and `sshd -T` also prints the settings that the lab has.
+    #[inline(never)] // A first command of the page needs none of this.
+    pub(in crate::host) fn sshd(&mut self, at: At, on: Machine, args: &[&str]) -> Start {
+        let config = match (args, self.read_sshd(on)) {
+            (["-t" | "-T"], Ok(config)) => config,
+            (["-t" | "-T"], Err(why)) => return failed(why, 255),
+            _ => return lacking(["sshd ", &args.join(" ")].concat().trim_end()),
+        };
+        let server = config.server();
+        self.note(at.terminal, config.ignored);
+        let (["-T"], Server::Runs { passwords, keys, root }) = (args, server) else {
+            return done("");
+        };
+        let [passwords, keys] = [passwords, keys].map(|it| if it { "yes" } else { "no" });
+        let root = match root {
+            RootLogin::Yes => "yes",
+            RootLogin::KeyOnly => "without-password",
+            RootLogin::No => "no",
+        };
+        done(format!(
+            "port 22\npermitrootlogin {root}\npubkeyauthentication {keys}\n\
+             passwordauthentication {passwords}\nkbdinteractiveauthentication no\n"
+        ))
+    }
+}

@@ -1,0 +1,94 @@
+//! The two units that a machine runs beside Docker: `cron` and `ssh`.
+
+use super::cron::Cron;
+use super::ssh::server::Server;
+use super::systemd::told;
+use super::{Start, done, failed, lacking, noted};
+use crate::desk::Desk;
+use crate::session::At;
+use crate::world::Machine;
+use serde::{Deserialize, Serialize};
+
+/// Their state on one machine.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Units {
+    pub(super) cron: Cron,
+    pub(super) ssh: Server,
+    /// `ssh-keygen` counts its keys, so that no two are alike.
+    pub(super) keys_made: u32,
+}
+
+/// One of them.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Unit {
+    Cron,
+    Ssh,
+}
+
+impl Unit {
+    pub(super) fn named(name: &str) -> Option<Self> {
+        match name.trim_end_matches(".service") {
+            "cron" => Some(Self::Cron),
+            "ssh" | "sshd" => Some(Self::Ssh),
+            _ => None,
+        }
+    }
+}
+
+impl Desk {
+    pub(super) fn units_mut(&mut self, on: Machine) -> &mut Units {
+        self.units.entry(on).or_default()
+    }
+
+    /// Starts the units of a machine that has come up.
+    pub(crate) fn boot_units(&mut self, on: Machine) {
+        self.units_mut(on).ssh = self.read_sshd(on).map_or(Server::Stopped, |it| it.server());
+        self.boot_cron(on);
+    }
+
+    /// A verb of `systemctl`.
+    #[inline(never)] // A first command of the page needs none of this.
+    pub(super) fn control(&mut self, at: At, on: Machine, verb: &str, unit: Unit) -> Start {
+        let units = self.units_mut(on);
+        let (name, about, runs) = match unit {
+            Unit::Cron => {
+                ("cron", "Regular background program processing daemon", !units.cron.is_stopped)
+            }
+            Unit::Ssh => ("ssh", "OpenBSD Secure Shell server", units.ssh != Server::Stopped),
+        };
+        let (mark, state, detail, status) =
+            if runs { ("●", "active", "running", 0) } else { ("○", "inactive", "dead", 3) };
+        match (verb, unit) {
+            ("is-active", _) => told(&format!("{state}\n"), status),
+            ("status", _) => {
+                let out = format!(
+                    "{mark} {name}.service - {about}\n     Loaded: loaded \
+                     (/lib/systemd/system/{name}.service; enabled; preset: enabled)\n     \
+                     Active: {state} ({detail})\n"
+                );
+                told(&out, status)
+            }
+            ("is-enabled", _) => done("enabled\n"),
+            ("enable", _) => done(""),
+            ("disable", _) => noted(api::without_effect(format!("disable {name}"))),
+            ("start", _) if runs => done(""),
+            ("start" | "restart" | "stop", Unit::Cron) => {
+                units.cron.is_stopped = verb == "stop";
+                self.count_as_change(at);
+                done("")
+            }
+            ("reload", Unit::Ssh) if !runs => {
+                failed("ssh.service is not active, cannot reload.\n", 1)
+            }
+            ("start" | "restart" | "stop" | "reload", Unit::Ssh) => {
+                // Only a reload tests the files before it ends the server that runs.
+                if verb != "reload" {
+                    units.ssh = Server::Stopped;
+                }
+                self.count_as_change(at);
+                if verb == "stop" { done("") } else { self.start_sshd(at, on) }
+            }
+            _ => lacking(&format!("{verb} {name}")),
+        }
+    }
+}
