@@ -110,7 +110,7 @@ impl Folder {
         };
         let all = self.sources.iter().map(|(name, text)| (name.as_str(), text.as_str()));
         let mut all: Vec<_> = all.filter(is_lesson).collect();
-        // A door links to a lesson too, so its place is that of the last link.
+        // A route links to a lesson too, so its place is that of the last link.
         let order = self.text(FILE).unwrap_or_default();
         all.sort_by_cached_key(|(name, _)| {
             order.rfind(&format!("]({name})")).unwrap_or(usize::MAX)

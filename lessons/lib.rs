@@ -139,9 +139,9 @@ mod tests {
     }
 
     #[test]
-    fn the_course_has_fifty_lessons_at_most_and_no_number_in_a_name() {
+    fn the_course_has_sixty_lessons_at_most_and_no_number_in_a_name() {
         let (nights, others): (Vec<_>, Vec<_>) = lessons().partition(|(name, _)| is_night(name));
-        assert!(others.len() <= 50 && nights.len() >= 20, "{} {}", others.len(), nights.len());
+        assert!(others.len() <= 60 && nights.len() >= 20, "{} {}", others.len(), nights.len());
         assert!(lessons().all(|(name, _)| !name.contains(|c: char| c.is_ascii_digit())));
         assert!(nights.iter().all(|(_, text)| !in_sequence(text) && field(text, "seed").is_none()));
         assert_eq!(others[0].0, "conteineres.md");

@@ -21,6 +21,8 @@ pub struct Listed {
     pub minutes: u32,
     /// A lesson outside the sequence is reached by its address.
     pub in_sequence: bool,
+    /// A night on call of level 2 has two causes. Any other lesson is of level 1.
+    pub level: u32,
     /// The languages in which it has a file.
     pub tongues: Vec<Tongue>,
     /// Those of its files that have editions, each with their number.
@@ -72,6 +74,7 @@ impl Folder {
                 steps: steps(text),
                 minutes: field(text, "minutes").and_then(|it| it.parse().ok()).unwrap_or(0),
                 in_sequence: in_sequence(text),
+                level: field(text, "level").and_then(|it| it.parse().ok()).unwrap_or(1),
                 editions: counted.filter(|(_, count)| *count > 0).collect(),
                 tongues,
                 formerly: formerly(text).map(former).collect(),
@@ -89,11 +92,14 @@ pub fn table(all: &[Listed]) -> String {
         all.iter().map(|(name, count)| format!("{name}:{count},")).collect::<String>()
     };
     let line = |it: &Listed| {
-        let Listed { file, steps, minutes, in_sequence, .. } = it;
+        let Listed { file, steps, minutes, in_sequence, level, .. } = it;
         let before: String = it.before.iter().map(|place| format!("{place},")).collect();
         let tongues: String = it.tongues.iter().map(|it| format!("{},", it.short())).collect();
         let (editions, formerly) = (pairs(&it.editions), pairs(&it.formerly));
-        format!("{file}|{steps}|{minutes}|{in_sequence}|{editions}|{formerly}|{tongues}|{before}\n")
+        format!(
+            "{file}|{steps}|{minutes}|{in_sequence}|{level}|{editions}|{formerly}|{tongues}|\
+             {before}\n"
+        )
     };
     all.iter().map(line).collect()
 }
@@ -108,6 +114,7 @@ fn read(table: &str) -> Option<Vec<Listed>> {
             steps: fields.next()?.parse().ok()?,
             minutes: fields.next()?.parse().ok()?,
             in_sequence: fields.next()? == "true",
+            level: fields.next()?.parse().ok()?,
             editions: pairs(fields.next()?)?,
             formerly: pairs(fields.next()?)?,
             tongues: Vec::new(),

@@ -4,6 +4,7 @@
 //! |---|---|---|
 //! | [`advice`] | a lesson's text | the slips that show without playing it |
 //! | [`proof`] | a lesson | what fails when it is played, at the line to change |
+//! | [`routes`] | a course and its lessons | what a route uses before it has explained it |
 //! | [`translation`] | two texts of a lesson | where they would play differently |
 //! | `draft` | what was done in a lab, or an id | a lesson to change: [`record`], [`skeleton`] |
 //! | `import` | a page of a course | a lesson, and what could not become one: [`Importer`] |
@@ -27,6 +28,7 @@ mod paper;
 pub mod proof;
 pub mod publish;
 pub mod reference;
+pub mod routes;
 pub mod translation;
 
 pub use class::grade::{Graded, Remark, StepGrade};

@@ -4,7 +4,7 @@
 use crate::advice;
 use lesson::format::attached::attach;
 use lesson::format::bundle::{Bundle, file_name};
-use lesson::format::course::FILE;
+use lesson::format::course::{FILE, Route};
 use lesson::format::exam::playable;
 use lesson::{Course, Diagnostic};
 
@@ -15,7 +15,7 @@ pub fn for_students(own: &Bundle, is_ours: &dyn Fn(&str) -> bool) -> (Bundle, Ve
     let exists = |file: &str| own.text(file).is_some() || is_ours(file);
     let (course, mut found) = Course::read(FILE, &own.course, &exists);
     let mut students = Bundle { course: own.course.clone(), lessons: Vec::new() };
-    let listed = || course.lessons().chain(course.doors.iter().map(|door| door.file.as_str()));
+    let listed = || course.lessons().chain(course.routes.iter().flat_map(Route::files));
     for (file, text) in &own.lessons {
         if listed().any(|listed| file_name(listed) == *file) {
             let text = attach(text, &|_| None, &course.glossary);

@@ -41,6 +41,12 @@ pub(crate) fn first_command(release: Release, words: &[&str]) -> Option<(usize, 
     (1..=3).find_map(|length| Some((length, command::find_in(release, words.get(..length)?)?)))
 }
 
+/// The shortest name of the command with which the words behind `docker` begin, whatever follows.
+#[must_use]
+pub fn command_name(words: &[&str]) -> Option<&'static str> {
+    Release::ALL.into_iter().find_map(|release| Some(shortest(first_command(release, words)?.1)))
+}
+
 /// The words that Compose gets of a line, if it is Compose's, and whether that is `docker-compose`.
 pub(crate) fn of_compose(argv: &[String]) -> Option<(&[String], Program)> {
     let (program, words) = argv.split_first()?;

@@ -122,11 +122,14 @@ impl Display for Text {
 /// needed.
 #[must_use]
 pub fn comes_later(key: &str) -> bool {
-    const GROUPS: [&str; 17] = [
+    const GROUPS: [&str; 20] = [
         "advice",
+        "certificate",
         "class",
+        "coach.argument",
         "coach.contrast",
         "coach.misread",
+        "coach.slip",
         "coach.waiting",
         "draft",
         "embed",

@@ -6,7 +6,7 @@ use crate::teach::{attached, read};
 use crate::words::{self, Translation};
 use anyhow::{Context, Result, ensure};
 use author::proof::{Extent, Prover};
-use author::{advice, translation};
+use author::{advice, routes, translation};
 use lesson::coaching::common;
 use lesson::format::course::{self, Course};
 use lesson::format::exam::Exam;
@@ -89,7 +89,15 @@ fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String)
             let is_ours = ::course::lessons().any(|(ours, _)| ours == lesson);
             is_ours || file.with_file_name(lesson.replace("%20", " ")).is_file()
         };
-        let (course, found) = Course::read(&name, text, &exists);
+        let (course, mut found) = Course::read(&name, text, &exists);
+        // A translation has the routes of its original.
+        if file.ends_with(course::FILE) {
+            let text_of = |lesson: &str| {
+                let own = read(&file.with_file_name(lesson.replace("%20", " "))).ok();
+                own.or_else(|| ::course::text(lesson).map(str::to_owned))
+            };
+            found.extend(routes::review(&name, text, &text_of));
+        }
         (found, say!("enxame.check.course", count = course.lessons().count()))
     } else {
         let text = &attached(file, text);

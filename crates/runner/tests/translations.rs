@@ -92,7 +92,8 @@ fn each_language_has_the_same_course_and_all_its_terms() {
     let own = Course::ours(Tongue::default());
     for course in translations().map(Course::ours) {
         assert!(course.lessons().eq(own.lessons()) && course.title != own.title);
-        assert!(course.doors.iter().map(|it| &it.file).eq(own.doors.iter().map(|it| &it.file)));
+        let routes = course.routes.iter().map(|it| course.along(it));
+        assert!(routes.eq(own.routes.iter().map(|it| own.along(it))));
         assert_eq!(course.glossary.len(), own.glossary.len());
     }
 }

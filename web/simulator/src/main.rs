@@ -185,6 +185,7 @@ impl Runner {
             Order::Choose(way) => self.choose(way),
             Order::Why(picked) => (self.why_of, self.shown.why) = (picked, Rc::default()),
             Order::Open(path) => self.open = path,
+            Order::Pack(folder) => host::tell(self.packed(&folder)),
             Order::Certify(files) => self.certify(files),
             Order::Export(export) => self.export(&export),
             Order::Build(own, way) => building::build(&own, way),

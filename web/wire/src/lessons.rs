@@ -18,6 +18,8 @@ pub struct Listed {
     pub tongues: &'static [Tongue],
     /// A lesson outside the sequence is reached by its address.
     pub in_sequence: bool,
+    /// How hard a night on call is, from 1.
+    pub level: u32,
     pub steps: usize,
     pub minutes: u32,
     /// The headings of a teacher's lesson. Ours have theirs in the catalogues.
@@ -36,6 +38,7 @@ pub fn list() -> &'static [Listed] {
         title: "",
         tongues: &it.tongues,
         in_sequence: it.in_sequence,
+        level: it.level,
         steps: it.steps,
         minutes: it.minutes,
         topics: "",
@@ -54,6 +57,7 @@ impl Listed {
             title: lesson.title.clone().leak(),
             tongues: &[],
             in_sequence: true,
+            level: 1,
             steps: lesson.steps.len(),
             minutes: lesson.minutes,
             topics: topics.join(" ").leak(),

@@ -75,6 +75,8 @@ pub enum Order {
     Why(Option<Picked>),
     /// The editor wants to know what stands at this path (or no longer).
     Open(Option<Path>),
+    /// A folder of a machine is wanted as a file.
+    Pack(Path),
     Share(Form),
     /// These files are counted for a certificate: the works, and the lessons of a teacher's course.
     Certify(Vec<Read>),

@@ -1,4 +1,4 @@
-//! A course's file, `curso.md`: its units with their lessons, the doors of its home page, and its
+//! A course's file, `curso.md`: its units with their lessons, the routes through them, and its
 //! glossary.
 //!
 //! The file is plain Markdown, so a site that shows it shows an index whose links work.
@@ -23,8 +23,8 @@ pub struct Course {
     pub title: String,
     /// What the course is, in a sentence.
     pub about: String,
-    /// The lessons at which different people begin.
-    pub doors: Vec<Door>,
+    /// The ways through the course for people who want different things.
+    pub routes: Vec<Route>,
     /// The units, in their order.
     pub units: Vec<Unit>,
     /// What a learner can do at the course's end: the text of a last section without lessons.
@@ -64,15 +64,24 @@ impl Term {
     }
 }
 
-/// A link above the first unit.
+/// A link above the first unit, with the list of links that is indented below it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Door {
+pub struct Route {
     /// The link's text.
     pub label: String,
-    /// The lesson's file.
-    pub file: String,
+    /// The file of its first lesson.
+    pub first: String,
     /// The text behind the link.
     pub about: String,
+    /// The files of the lessons that follow. Without any, the route goes on as the course does.
+    pub further: Vec<String>,
+}
+
+impl Route {
+    /// The files that the route names itself.
+    pub fn files(&self) -> impl Iterator<Item = &str> {
+        std::iter::once(&self.first).chain(&self.further).map(String::as_str)
+    }
 }
 
 /// A section with lessons.
@@ -123,6 +132,7 @@ impl Course {
     pub fn read(file: &str, text: &str, exists: &dyn Fn(&str) -> bool) -> (Self, Vec<Diagnostic>) {
         let (mut course, mut found) = (Self::default(), Findings::new(file));
         let (mut headings, mut in_glossary) = (Vec::new(), false);
+        let mut route_depth = 0;
         for (raw, place) in text.trim_start_matches('\u{feff}').lines().zip((1..).map(Place::of)) {
             let line = raw.trim();
             if let Some(title) = line.strip_prefix("# ") {
@@ -136,13 +146,22 @@ impl Course {
             } else if in_glossary {
                 course.define(line, place, &mut found);
             } else if let Some((label, lesson, about)) = item(line) {
+                let depth = raw.len() - raw.trim_start().len();
+                let is_nested = course.units.is_empty() && depth > route_depth;
                 if !exists(lesson) {
                     let help = say!("finding.course.no-lesson.help");
                     found.error(place, "E005", say!("finding.course.no-lesson", lesson), help);
+                } else if let Some(route) = course.routes.last_mut().filter(|_| is_nested) {
+                    if route.files().any(|own| own == lesson) {
+                        found.error(place, "E005", say!("finding.route.twice", lesson), "");
+                    } else {
+                        route.further.push(lesson.to_owned());
+                    }
                 } else if course.unit_of(lesson).is_some() {
                     let help = say!("finding.course.twice.help");
                     found.error(place, "E005", say!("finding.course.twice", lesson), help);
                 } else {
+                    route_depth = depth;
                     course.add(label, lesson, about);
                 }
             } else {
@@ -178,15 +197,15 @@ impl Course {
         let (label, file, about) = (label.to_owned(), file.to_owned(), about.to_owned());
         match self.units.last_mut() {
             Some(unit) => unit.lessons.push(file),
-            None => self.doors.push(Door { label, file, about }),
+            None => self.routes.push(Route { label, first: file, about, further: Vec::new() }),
         }
     }
 
-    /// The text that a further line belongs to. An indented one continues a door.
+    /// The text that a further line belongs to. An indented one continues a route.
     fn open_text(&mut self, indented: bool) -> &mut String {
-        match (self.units.last_mut(), self.doors.last_mut()) {
+        match (self.units.last_mut(), self.routes.last_mut()) {
             (Some(unit), _) => &mut unit.outcome,
-            (None, Some(door)) if indented => &mut door.about,
+            (None, Some(route)) if indented => &mut route.about,
             (None, _) => &mut self.about,
         }
     }
@@ -209,6 +228,13 @@ impl Course {
         self.units.iter().flat_map(|unit| &unit.lessons).map(String::as_str)
     }
 
+    /// The files of a route's lessons, in its order.
+    #[must_use]
+    pub fn along<'c>(&'c self, route: &'c Route) -> Vec<&'c str> {
+        let rest = self.lessons().skip_while(|file| *file != route.first).skip(1);
+        route.files().chain(rest.filter(|_| route.further.is_empty())).collect()
+    }
+
     /// The unit of a lesson's file.
     #[must_use]
     pub fn unit_of(&self, file: &str) -> Option<&Unit> {
@@ -221,7 +247,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_course_has_doors_units_and_an_end() {
+    fn a_course_has_routes_units_and_an_end() {
         let text = "\u{feff}# Curso\r\nUma\r\nfrase.\r\n\r\n- [Novo](a.md): comece\r\n  aqui\r\n\
             ## Um\r\n1. [A](./a.md)\r\n2. [B](b.md)\r\n\r\nVocê sabe.\r\n## Fim\r\nTudo.\r\n";
         let (course, found) = Course::read(FILE, text, &|_| true);
@@ -230,9 +256,28 @@ mod tests {
             [&course.title, &course.about, &course.outcome],
             ["Curso", "Uma frase.", "Tudo."]
         );
-        assert_eq!([&course.doors[0].file, &course.doors[0].about], ["a.md", "comece aqui"]);
+        assert_eq!([&course.routes[0].first, &course.routes[0].about], ["a.md", "comece aqui"]);
         assert_eq!(course.lessons().collect::<Vec<_>>(), ["a.md", "b.md"]);
         assert_eq!(course.unit_of("b.md").unwrap().outcome, "Você sabe.");
+    }
+
+    #[test]
+    fn a_route_has_its_own_order_and_leaves_that_of_the_course() {
+        let text = " - [Curta](c.md): já\n   1. [A](a.md)\n   2. [C](c.md)\n - [Resto](b.md)\n\
+                    ## Um\n- [A](a.md)\n  - [B](b.md)\n- [C](c.md)\n";
+        let (course, found) = Course::read(FILE, text, &|_| true);
+        let routes: Vec<_> = course.routes.iter().map(|it| course.along(it)).collect();
+        assert_eq!(routes, [["c.md", "a.md"], ["b.md", "c.md"]]);
+        assert!(course.lessons().eq(["a.md", "b.md", "c.md"]));
+        assert_eq!(found.iter().map(|it| it.place.line).collect::<Vec<_>>(), [3]);
+    }
+
+    #[test]
+    fn our_weekend_takes_six_hours_at_most() {
+        let ours = Course::ours(Tongue::default());
+        let minutes = |file| crate::Lesson::header(course::text(file).unwrap()).minutes;
+        let all: u32 = ours.along(&ours.routes[0]).into_iter().map(minutes).sum();
+        assert!((300..=360).contains(&all), "{all}");
     }
 
     #[test]

@@ -130,7 +130,7 @@ fn unquoted(value: &str) -> &str {
 }
 
 /// The keys that a header may have.
-pub const KEYS: [&str; 17] = [
+pub const KEYS: [&str; 18] = [
     "id",
     "title",
     "lang",
@@ -147,6 +147,7 @@ pub const KEYS: [&str; 17] = [
     "translates",
     "formerly",
     "sequence",
+    "level",
     "renames",
 ];
 
@@ -216,7 +217,7 @@ fn set_key(key: &str, value: &str, place: Place, lesson: &mut Lesson, found: &mu
             ),
         },
         // These keys speak of other files: `translation` and the course read them.
-        "translates" | "renames" | "formerly" | "sequence" => {}
+        "translates" | "renames" | "formerly" | "sequence" | "level" => {}
         _ if FOREIGN.contains(&key) => {}
         _ => {
             let help = meant_or_all(key, &KEYS);

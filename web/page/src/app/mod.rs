@@ -93,11 +93,12 @@ impl Component for App {
         state.shared.student = Student::new(&kept("name"), &kept("key"));
         state.dark = dom::root("data-theme").as_deref() == Some("dark");
         state.panes = kept_panes().unwrap_or_default();
-        state.learning = learning::State::kept(kept);
         state.time.wanted = (kept("time") == "true").then_some(true);
         state.teaching.building = Building::from_text(&kept(Building::SETTING));
         [state.rehearsing.form.text, state.rehearsing.stand.kept] = storage::stack();
         let (effects, mut actions) = Effects::new(dispatch.clone());
+        // The route belongs to the course, which has only now been chosen.
+        state.learning = learning::State::kept(kept);
         if frame::is_held() {
             actions.push(Action::Tab(Tab::Terminal));
         }

@@ -31,7 +31,7 @@ impl App {
             Screen::Lab => self.panes(seconds),
             Screen::Home => html! {
                 <Home {tongue} file={self.file()} title={self.title()} dispatch={&to.page}
-                    nights={learning.on_call.score()} progress={learning.progress.clone()}
+                    solved_nights={learning.on_call.solved()} progress={learning.progress.clone()}
                     kept={self.state.home.clone()} student={shared.student.clone()}
                     lab={Place::Lab(self.effects.slot())} />
             },

@@ -1,13 +1,14 @@
 //! The course's home: what this is, where to begin, and the units with what was done in them.
 
 mod former_labs;
+mod routes;
 
 use crate::lessons::progress::Progress;
 use crate::lessons::{self, course, own_course};
 use crate::platform::texts;
 use crate::shared::{Aim, Intent, Keeping, Model, Place, Screen};
 use crate::storage::Slot;
-use crate::widgets::{chooser, coloured, draw_night, icon, prose, send, student};
+use crate::widgets::{chooser, coloured, icon, prose, send, student};
 use former_labs::former_labs;
 use lesson::format::course::Unit;
 use lesson::work::Student;
@@ -46,8 +47,8 @@ pub(crate) struct Props {
     pub(crate) lab: Place,
     pub(crate) progress: Rc<Progress>,
     pub(crate) kept: State,
-    /// The nights on call that were solved without help, and all of them.
-    pub(crate) nights: (usize, usize),
+    /// The nights on call that were solved without help.
+    pub(crate) solved_nights: usize,
     pub(crate) student: Student,
     pub(crate) dispatch: Callback<Intent>,
 }
@@ -79,7 +80,7 @@ pub(crate) fn Home(props: &Props) -> Html {
     let is_begun = |it: &&Listed| {
         !lessons::is_in_course(it) && !course::is_night(it.file) && props.progress.passed(it) > 0
     };
-    let others = lessons::list().iter().filter(is_begun).map(|it| row(props, it));
+    let others = lessons::list().iter().filter(is_begun).map(|it| row(props, it, true));
     let others: Vec<Html> = others.chain(props.kept.lessons.iter().map(kept)).collect();
     let act = |action: Intent| send(&props.dispatch, action);
     html! {
@@ -87,7 +88,7 @@ pub(crate) fn Home(props: &Props) -> Html {
             <h2 tabindex="-1">{ &course().title }</h2>
             <p class="lead">{ prose::sentence(&course().about) }</p>
             { go_on(props) }
-            { doors(props) }
+            { routes::routes(props) }
             <div class="line over">
                 <p class="grow" data-course-done={done.to_string()}>
                     <b>{ say!(tongue => "page.home.done", done, lessons = count) }</b></p>
@@ -163,61 +164,42 @@ fn go_on(props: &Props) -> Html {
     }
 }
 
-fn doors(props: &Props) -> Html {
-    let tongue = props.tongue;
-    let (solved, all) = props.nights;
-    let door = |label: &str, about: &str, file: Option<&str>| {
-        html! {
-            <a class="door" href={file.map_or(Place::FreeLab, Place::lesson).address()}
-                data-door={file.map(str::to_owned)} data-free-lab={file.is_none().then_some("")}>
-                <b>{ label }</b><span>{ prose::sentence(about) }</span></a>
-        }
-    };
-    let own = course()
-        .doors
-        .iter()
-        .filter_map(|it| Some(door(&it.label, &it.about, Some(lessons::find(&it.file)?.file))));
-    html! {
-        <div class="doors">{ for own }
-            { door(text!(tongue => "page.free-lab"), text!(tongue => "page.home.free"), None) }
-            <a class="door" data-rehearsal-door=""
-                href={Place::Screen(Screen::Rehearsal).address()}>
-                <b>{ text!(tongue => "page.rehearsal") }</b>
-                <span>{ text!(tongue => "page.home.rehearsal") }</span></a>
-            if own_course::get().is_none() {
-                <button type="button" class="door" data-draw-night=""
-                    onclick={draw_night(&props.dispatch)}>
-                    <b>{ text!(tongue => "page.night") }</b>
-                    <span>{ text!(tongue => "page.home.night") }
-                        if solved > 0 {
-                            { " " }{ say!(tongue => "page.home.nights", solved, all) }
-                        }
-                    </span></button>
-            }
-        </div>
-    }
+/// How many of some lessons are done and how long they all take, in words and as a bar.
+fn tally(tongue: Tongue, said: &str, done: usize, all: &[&Listed]) -> Html {
+    let minutes: u32 = all.iter().map(|it| it.minutes).sum();
+    let time = say!(tongue => "page.home.time", hours = minutes / 60,
+        minutes = format!("{:02}", minutes % 60));
+    html! {<>
+        <p class="c-2 small tn">{ said }{ (minutes > 0).then_some(time) }</p>
+        <div class="meter" aria-hidden="true">
+            <i style={format!("width:{}%", done * 100 / all.len().max(1))}></i></div>
+    </>}
+}
+
+/// The [`tally`] of a unit or a route.
+fn lessons_done(props: &Props, all: &[&Listed]) -> Html {
+    let done = props.progress.done_of(all);
+    tally(
+        props.tongue,
+        &say!(props.tongue => "page.home.unit", done, lessons = all.len()),
+        done,
+        all,
+    )
 }
 
 /// A unit with those of its lessons that are sought; none if there is no such lesson.
 fn unit(props: &Props, (number, unit): (u32, &Unit), sought: &str) -> Option<Html> {
-    let tongue = props.tongue;
     let all = || unit.lessons.iter().filter_map(|file| lessons::find(file));
     let is_sought = |it: &&Listed| {
         let text = plain(&[it.file, it.title(), it.topics(), &unit.title].join(" "));
         sought.split(' ').all(|word| text.contains(word))
     };
-    let rows: Vec<Html> = all().filter(is_sought).map(|it| row(props, it)).collect();
-    let (done, count) = (all().filter(|it| props.progress.is_done(it)).count(), all().count());
-    let minutes: u32 = all().map(|it| it.minutes).sum();
+    let rows: Vec<Html> = all().filter(is_sought).map(|it| row(props, it, true)).collect();
     (!rows.is_empty()).then(|| {
         html! {
             <section class="unit" key={number}>
                 <h3>{ number }{ ". " }{ &unit.title }</h3>
-                <p class="c-2 small tn">
-                    { say!(tongue => "page.home.unit", done, lessons = count) }
-                    if minutes > 0 { { say!(tongue => "page.home.unit.minutes", minutes) } }</p>
-                <div class="meter" aria-hidden="true">
-                    <i style={format!("width:{}%", done * 100 / count.max(1))}></i></div>
+                { lessons_done(props, &all().collect::<Vec<_>>()) }
                 <ol>{ for rows }</ol>
             </section>
         }
@@ -232,7 +214,8 @@ fn kept((title, slot): &(String, Slot)) -> Html {
     }
 }
 
-fn row(props: &Props, lesson: &'static Listed) -> Html {
+/// A lesson in a list. A route repeats rows of the units, and only theirs name the lesson's file.
+fn row(props: &Props, lesson: &'static Listed, is_named: bool) -> Html {
     let tongue = props.tongue;
     let untranslated = lesson.nearest(tongue) != tongue && lessons::known(lesson.file);
     let passed = props.progress.passed(lesson);
@@ -245,7 +228,7 @@ fn row(props: &Props, lesson: &'static Listed) -> Html {
     let minutes = (lesson.minutes > 0).then(|| format!("{} min", lesson.minutes));
     let facts: Vec<String> = part.into_iter().chain(minutes).collect();
     html! {
-        <li key={lesson.file}><a class="item" data-open-lesson={lesson.file}
+        <li key={lesson.file}><a class="item" data-open-lesson={is_named.then_some(lesson.file)}
             aria-current={(lessons::find(&props.file) == Some(lesson)).then_some("true")}
             href={Place::lesson(lesson.file).address()}>
             { coloured(class, sign, 15) }<span class="vh">{ said }</span>

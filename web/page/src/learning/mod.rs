@@ -70,10 +70,16 @@ pub(crate) enum Action {
 const PROGRESS: &str = "progress";
 const ON_CALL: &str = "on-call";
 
+/// The setting that keeps the chosen route. A teacher's course has other routes than ours.
+fn route_setting() -> &'static str {
+    if lessons::own_course::get().is_some() { "own-route" } else { "route" }
+}
+
 impl State {
     /// The state that the browser's settings hold.
     pub(crate) fn kept(setting: impl Fn(&'static str) -> String) -> Self {
-        let progress = Rc::new(Progress::from_text(&setting(PROGRESS)));
+        let progress = Progress::from_text(&setting(PROGRESS));
+        let progress = Rc::new(progress.on_route(setting(route_setting()).parse().ok()));
         Self { progress, on_call: OnCall::from_text(&setting(ON_CALL)), ..Self::default() }
     }
 
@@ -129,9 +135,14 @@ impl State {
         effects
     }
 
-    pub(crate) fn draw_night(&mut self, shared: &Shared, random: u32) -> Vec<Effect> {
+    pub(crate) fn take_route(&mut self, place: usize) -> Effect {
+        self.progress = Rc::new((*self.progress).clone().on_route(Some(place)));
+        Effect::Keep(route_setting(), place.to_string())
+    }
+
+    pub(crate) fn draw_night(&mut self, shared: &Shared, level: u32, random: u32) -> Vec<Effect> {
         let open = shared.frame.lesson.as_ref().map_or("", |lesson| &lesson.file);
-        let Some(night) = self.on_call.draw(open, random) else { return Vec::new() };
+        let Some(night) = self.on_call.draw(open, level, random) else { return Vec::new() };
         let anew = Keeping::Anew(Slot::Lesson(night.to_owned()));
         vec![Effect::Ask(Intent::Labs(anew)), Effect::Keep(ON_CALL, self.on_call.to_text())]
     }

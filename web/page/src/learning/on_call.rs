@@ -20,8 +20,8 @@ enum Outcome {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct OnCall(LiteMap<String, Outcome>);
 
-fn nights() -> impl Iterator<Item = &'static str> + Clone {
-    list().iter().map(|lesson| lesson.file).filter(|file| is_night(file))
+fn nights(level: u32) -> impl Iterator<Item = &'static str> + Clone {
+    list().iter().filter(move |it| is_night(it.file) && it.level == level).map(|it| it.file)
 }
 
 /// The second word of a night's name: `blog` in `plantao-blog-vai-e-volta.md`.
@@ -40,10 +40,9 @@ impl OnCall {
         serde_json::to_string(&self.0.iter().collect::<Vec<_>>()).unwrap_or_default()
     }
 
-    /// The causes that were last solved without help, and all causes.
-    pub(crate) fn score(&self) -> (usize, usize) {
-        let solved = nights().filter(|file| self.0.get(*file) == Some(&Outcome::Solved));
-        (solved.count(), nights().count())
+    /// How many nights were last solved without help.
+    pub(crate) fn solved(&self) -> usize {
+        list().iter().filter(|it| self.0.get(it.file) == Some(&Outcome::Solved)).count()
     }
 
     /// How many lots a cause has in a draw.
@@ -56,8 +55,8 @@ impl OnCall {
     }
 
     /// Draws a night by a random number. Its application is never that of the night that is `open`.
-    pub(crate) fn draw(&mut self, open: &str, random: u32) -> Option<&'static str> {
-        let others = nights().filter(|file| application(file) != application(open));
+    pub(crate) fn draw(&mut self, open: &str, level: u32, random: u32) -> Option<&'static str> {
+        let others = nights(level).filter(|file| application(file) != application(open));
         let mut lots = others.flat_map(|file| std::iter::repeat_n(file, self.lots(file)));
         let drawn = lots.nth((random as usize).checked_rem(lots.clone().count())?)?;
         self.0.insert(drawn.to_owned(), Outcome::Open);
@@ -93,18 +92,18 @@ mod tests {
 
     #[test]
     fn a_missed_cause_comes_more_often_than_a_new_one_and_a_solved_one_less() {
-        let [missed, solved, new] = [0, 1, 2].map(|k| nights().nth(k).unwrap());
-        let open = nights().last().unwrap();
+        let [missed, solved, new] = [0, 1, 2].map(|k| nights(1).nth(k).unwrap());
+        let open = nights(1).last().unwrap();
         let helped = OnCall::default().with(&shown(missed, false), true).unwrap();
         assert_eq!(helped.with(&shown(missed, true), false), None);
         let learner = helped.with(&shown(solved, true), false).unwrap();
-        assert_eq!(
-            (learner.score().0, OnCall::from_text(&learner.to_text())),
-            (1, learner.clone())
-        );
+        assert_eq!((learner.solved(), OnCall::from_text(&learner.to_text())), (1, learner.clone()));
         let times =
-            |file| (0..1000).filter(|k| learner.clone().draw(open, *k) == Some(file)).count();
+            |file| (0..1000).filter(|k| learner.clone().draw(open, 1, *k) == Some(file)).count();
         assert!(times(missed) > times(new) && times(new) > times(solved) && times(solved) > 0);
-        assert!(nights().all(|it| (times(it) == 0) == (application(it) == application(open))));
+        assert!(nights(1).all(|it| (times(it) == 0) == (application(it) == application(open))));
+        assert!(nights(2).count() >= 6 && nights(2).all(|it| times(it) == 0));
+        let harder = learner.clone().draw(open, 2, 7);
+        assert!(nights(2).any(|it| Some(it) == harder));
     }
 }

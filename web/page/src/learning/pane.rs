@@ -67,7 +67,10 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                     </p>
                     if lesson.page == 0 {
                         { preface::before(tongue, &props.progress, &lesson.file) }
-                        { preface::other_doors(&lesson.file) }
+                        if lesson.file == course::ENTRANCE {
+                            <div class="c-2 small" data-doors="">
+                                { for preface::other_routes(props, &lesson.file, None) }</div>
+                        }
                     }
                     if !view.intro.is_empty() && lesson.page == 0 {
                         <div class="prose">{ prose::blocks(&props.context, &view.intro) }</div>

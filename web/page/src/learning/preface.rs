@@ -1,8 +1,11 @@
 //! The lines under a lesson's title: the lessons to take before it, or instead of it.
 
+use super::pane::Props;
 use crate::lessons;
 use crate::lessons::progress::Progress;
-use crate::shared::Place;
+use crate::shared::{Intent, Place};
+use crate::widgets::send;
+use lesson::format::course::Route;
 use locale::{Tongue, say, text};
 use yew::prelude::*;
 
@@ -11,15 +14,20 @@ fn link(file: &str, title: &str) -> Html {
     html! { <a {href} data-open-lesson={file.to_owned()}>{ title }</a> }
 }
 
-/// Links to the course's other first lessons. Only the lesson of a first visit shows them.
-pub(super) fn other_doors(file: &str) -> Html {
-    let doors = lessons::course().doors.iter().filter(|door| door.file != file);
-    html! {
-        if file == course::ENTRANCE {
-            <div class="c-2 small" data-doors="">
-                { for doors.map(|door| link(&door.file, &door.label)) }</div>
-        }
-    }
+/// Links to the routes that begin elsewhere and were not begun. Every first visit lands in one
+/// lesson, and only that one has them.
+pub(super) fn other_routes(props: &Props, file: &str, class: Option<&'static str>) -> Vec<Html> {
+    let link = |(place, route): (usize, &Route)| {
+        let first = lessons::find(&route.first).filter(|it| props.progress.passed(it) == 0)?;
+        (lessons::is_entrance(file) && lessons::find(file) != Some(first)).then(|| {
+            html! {
+                <a {class} data-door={first.file} href={Place::lesson(first.file).address()}
+                    onclick={send(&props.context.dispatch, Intent::Route(place))}>
+                    { &route.label }</a>
+            }
+        })
+    };
+    lessons::course().routes.iter().enumerate().filter_map(link).collect()
 }
 
 /// The recommended lessons before this one that are not done, in one line.

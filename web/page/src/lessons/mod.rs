@@ -11,7 +11,7 @@ pub(crate) use wire::lessons::{Listed, known, list};
 use crate::storage::{self, Slot};
 use course::{ENTRANCE, is_night};
 use lesson::Course;
-use lesson::format::course::our_file;
+use lesson::format::course::{Route, our_file};
 use lesson::work::Head;
 use locale::Tongue;
 use wire::lessons::{editions, file_today, ours};
@@ -28,6 +28,16 @@ pub(crate) fn find(file: &str) -> Option<&'static Listed> {
 
 fn of_teacher(file: &str) -> Option<&'static (Listed, String)> {
     own_course::get()?.lessons.iter().find(|(listed, _)| listed.file == file)
+}
+
+/// The lessons of these files.
+pub(crate) fn all_of(files: &[&str]) -> Vec<&'static Listed> {
+    files.iter().filter_map(|file| find(file)).collect()
+}
+
+/// The lessons of a route of the open course.
+pub(crate) fn along(route: &Route) -> Vec<&'static Listed> {
+    all_of(&course().along(route))
 }
 
 /// Whether the open course lists a lesson.
@@ -99,7 +109,8 @@ mod tests {
     #[test]
     fn the_course_file_gives_the_order() {
         assert_eq!(after("01-primeiro-servico.md"), find(ENTRANCE));
-        assert_eq!(after("38-projeto-final.md"), None);
+        assert_eq!(after("38-projeto-final.md"), find("projeto-do-zero.md"));
+        assert_eq!(after("projeto-do-zero.md"), None);
         assert_eq!(after("compose.md"), find(ENTRANCE));
         let own = Tongue::default();
         assert_eq!(file_today("10-unico-gerente.md", own), "de-um-para-tres-gerentes.md");

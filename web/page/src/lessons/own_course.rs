@@ -64,7 +64,9 @@ impl Own {
         let (mut course, _) = Course::read(FILE, &bundle.course, &|_| true);
         let mut lessons: Vec<(Listed, String)> = Vec::new();
         let units = course.units.iter_mut().flat_map(|unit| &mut unit.lessons);
-        for file in units.chain(course.doors.iter_mut().map(|door| &mut door.file)) {
+        let routes = course.routes.iter_mut();
+        for file in units.chain(routes.flat_map(|it| it.further.iter_mut().chain([&mut it.first])))
+        {
             let Some(text) = bundle.text(file) else { continue };
             *file = format!("{}--{}.md", plain(&course.title), plain(file.trim_end_matches(".md")));
             if lessons.iter().all(|(listed, _)| listed.file != file) {
@@ -86,10 +88,12 @@ mod tests {
 
     #[test]
     fn own_lessons_are_kept_under_the_name_of_their_course() {
-        let course = "# Redes 2\n## Um\n- [A](aulas/a.v1.md)\n- [N](replicas-e-scale.md)\n";
+        let course = "# Redes 2\n- [R](jobs.md)\n  - [A](aulas/a.v1.md)\n\
+                      ## Um\n- [A](aulas/a.v1.md)\n- [N](replicas-e-scale.md)\n";
         let lessons = vec![("a.v1.md".to_owned(), author::skeleton("a", "Três"))];
         let own = Own::of(&Bundle { course: course.into(), lessons });
         assert!(own.course.lessons().eq(["redes-2--aulas-a-v1.md", "replicas-e-scale.md"]));
+        assert!(own.course.routes[0].files().eq(["jobs.md", "redes-2--aulas-a-v1.md"]));
         assert_eq!((own.lessons[0].0.title(), own.lessons[0].0.steps), ("Três", 1));
     }
 }

@@ -3,13 +3,19 @@
 
 use super::own_course;
 use crate::lessons;
+use lesson::format::course::Route;
 use litemap::LiteMap;
 use wire::LessonShown;
 use wire::lessons::Listed;
 
-/// Steps passed, by the lesson's file; a translation counts for its original.
+/// What a learner has done, which counts on every route, and the route that they have chosen.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Progress(LiteMap<String, usize>);
+pub(crate) struct Progress {
+    /// Steps passed, by the lesson's file; a translation counts for its original.
+    steps: LiteMap<String, usize>,
+    /// A place in the course's list of routes.
+    route: Option<usize>,
+}
 
 impl Progress {
     /// Reads what [`Self::to_text`] wrote; other lines are skipped.
@@ -18,17 +24,17 @@ impl Progress {
             let (file, passed) = line.rsplit_once(' ')?;
             Some((file.to_owned(), passed.parse().ok()?))
         };
-        Self(text.lines().filter_map(entry).collect())
+        Self { steps: text.lines().filter_map(entry).collect(), route: None }
     }
 
     /// One line a lesson: its file, steps passed.
     pub(crate) fn to_text(&self) -> String {
-        self.0.iter().map(|(file, passed)| format!("{file} {passed}\n")).collect()
+        self.steps.iter().map(|(file, passed)| format!("{file} {passed}\n")).collect()
     }
 
     /// Steps passed of a lesson.
     pub(crate) fn passed(&self, lesson: &Listed) -> usize {
-        let of = |file| Some(lesson.worth(file, *self.0.get(file)?));
+        let of = |file| Some(lesson.worth(file, *self.steps.get(file)?));
         lesson.files().filter_map(of).max().unwrap_or(0)
     }
 
@@ -37,19 +43,59 @@ impl Progress {
         lesson.steps > 0 && self.passed(lesson) == lesson.steps
     }
 
-    /// The lesson to go on with: the first that is not done, from the open one on. If no lesson
-    /// is open, the search begins at the last one that was worked in, or at a teacher's first.
-    pub(crate) fn next(&self, open: Option<&Listed>) -> Option<&'static Listed> {
-        let all = || lessons::course().lessons().filter_map(lessons::find);
-        let last = || all().rfind(|lesson| self.passed(lesson) > 0);
-        let from = all().find(|lesson| Some(*lesson) == open).or_else(last);
-        let from = from.or_else(|| own_course::get().and_then(|_| all().next()))?;
-        all().skip_while(|lesson| *lesson != from).find(|lesson| !self.is_done(lesson))
+    /// How many of these lessons are done.
+    pub(crate) fn done_of(&self, all: &[&Listed]) -> usize {
+        all.iter().filter(|it| self.is_done(it)).count()
     }
 
-    /// Lessons recommended before this one that are not done.
+    /// The same progress on another route.
+    pub(crate) fn on_route(self, route: Option<usize>) -> Self {
+        Self { route, ..self }
+    }
+
+    /// The chosen route.
+    pub(crate) fn route(&self) -> Option<&'static Route> {
+        lessons::course().routes.get(self.route?)
+    }
+
+    /// The chosen route, if it has an order of its own in which this lesson stands.
+    pub(crate) fn route_through(&self, lesson: &Listed) -> Option<&'static Route> {
+        self.route().filter(|it| !it.further.is_empty() && lessons::along(it).contains(&lesson))
+    }
+
+    /// The lesson after this one on the learner's route, or else in the course.
+    pub(crate) fn after(&self, file: &str) -> Option<&'static Listed> {
+        let (here, all) = (lessons::find(file)?, self.route().map(lessons::along));
+        let next = all.into_iter().flatten().skip_while(|it| *it != here).nth(1);
+        next.or_else(|| lessons::after(file))
+    }
+
+    /// The first of these lessons that is not done, from the open one on. If none of them is open,
+    /// the search begins at the last one that was worked in.
+    pub(crate) fn next_of(
+        &self,
+        all: &[&'static Listed],
+        open: Option<&Listed>,
+    ) -> Option<&'static Listed> {
+        let last = || all.iter().rposition(|it| self.passed(it) > 0);
+        let from = all.iter().position(|it| Some(*it) == open).or_else(last).unwrap_or(0);
+        all[from..].iter().copied().find(|it| !self.is_done(it))
+    }
+
+    /// The lesson to go on with, on the learner's route or else in the course. Somebody who has
+    /// not begun our course has none, and chooses a route.
+    pub(crate) fn next(&self, open: Option<&Listed>) -> Option<&'static Listed> {
+        let all = lessons::all_of(&lessons::course().lessons().collect::<Vec<_>>());
+        let is_begun = all.iter().any(|it| Some(*it) == open || self.passed(it) > 0);
+        let on_route = self.route().and_then(|route| self.next_of(&lessons::along(route), open));
+        on_route.or(self.next_of(&all, open).filter(|_| is_begun || own_course::get().is_some()))
+    }
+
+    /// Lessons recommended before this one that are not done. The learner's route may skip some.
     pub(crate) fn missing(&self, lesson: &Listed) -> Vec<usize> {
-        let is_due = |lesson: &Listed| lessons::is_in_course(lesson) && !self.is_done(lesson);
+        let route = self.route_through(lesson);
+        let is_on_way = |it: &Listed| route.is_none() || self.route_through(it).is_some();
+        let is_due = |it: &Listed| lessons::is_in_course(it) && is_on_way(it) && !self.is_done(it);
         let open = |place: &usize| lessons::list().get(*place).is_some_and(is_due);
         let mut all: Vec<usize> = lesson.before.iter().copied().filter(open).collect();
         all.sort_unstable();
@@ -69,9 +115,9 @@ impl Progress {
         if passed <= self.passed(lesson) {
             return None;
         }
-        let mut all = self.0.clone();
-        all.insert(lesson.file.to_owned(), passed);
-        Some(Self(all))
+        let mut further = self.clone();
+        further.steps.insert(lesson.file.to_owned(), passed);
+        Some(further)
     }
 }
 
@@ -110,6 +156,20 @@ mod tests {
         assert!(visit.steps > 4);
         assert!(is_done("01-visita-guiada.md 4") && !is_done("01-visita-guiada.md 3"));
         assert!(!is_done("visita-guiada.md 4"));
+    }
+
+    #[test]
+    fn a_route_decides_what_comes_next_and_what_is_missing() {
+        let find = |name: &str| lessons::find(&format!("{name}.md")).unwrap();
+        let (compose, stack) = (find("compose"), find("uma-stack-em-um-servidor"));
+        let none = Progress::default().with_steps(compose, compose.steps).unwrap();
+        let weekend = none.clone().on_route(Some(0));
+        assert_eq!(none.after(compose.file), lessons::find(course::ENTRANCE));
+        assert_eq!([weekend.after(compose.file), weekend.next(None)], [Some(stack); 2]);
+        assert_eq!(weekend.after("jobs.md"), lessons::after("jobs.md"));
+        let https = find("conexao-nao-segura");
+        assert!(weekend.missing(https).is_empty() && !none.missing(https).is_empty());
+        assert_eq!(none.clone().on_route(Some(99)).next(None), none.next(None));
     }
 
     #[test]

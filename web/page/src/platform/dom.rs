@@ -328,8 +328,11 @@ pub(crate) fn copy(text: &str) {
 /// Offers bytes as a file.
 pub(crate) fn download(name: &str, bytes: &[u8]) -> Result<(), JsValue> {
     let options = BlobPropertyBag::new();
-    let is_zip = author::class::has_ending(name, "zip");
-    options.set_type(if is_zip { "application/zip" } else { "text/plain;charset=utf-8" });
+    options.set_type(match name.rsplit('.').next() {
+        Some("zip") => "application/zip",
+        Some("tar") => "application/x-tar",
+        _ => "text/plain;charset=utf-8",
+    });
     let parts = Array::of1(&js_sys::Uint8Array::from(bytes));
     let blob = Blob::new_with_u8_array_sequence_and_options(&parts, &options)?;
     let address = Url::create_object_url_with_blob(&blob)?;

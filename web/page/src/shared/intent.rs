@@ -18,8 +18,13 @@ pub(crate) enum Intent {
     Language(Tongue),
     /// Something about which lab is open, or about what is kept.
     Labs(Keeping),
-    /// Another night on call, by this random number.
-    DrawNight(u32),
+    /// Another night on call, of this level and by this random number.
+    DrawNight {
+        level: u32,
+        random: u32,
+    },
+    /// The learner takes the route at this place of the course's list.
+    Route(usize),
     /// "Continuar" below a finished step.
     TurnPage,
     /// Takes so many of the last commands back.
@@ -36,6 +41,8 @@ pub(crate) enum Intent {
     Point(String),
     /// A file opens in the editor, perhaps at a line.
     OpenFile(Path, Option<u32>),
+    /// A folder of a machine is offered as a file.
+    Pack(Path),
     /// The small browser opens with the cursor in its address line.
     OpenBrowser,
     Browse(Browse),

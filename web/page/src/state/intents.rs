@@ -24,7 +24,8 @@ impl State {
                 vec![Effect::BringLanguage(language), Effect::Focus]
             }
             Intent::Labs(order) => self.keep(order),
-            Intent::DrawNight(random) => self.learning.draw_night(shared, random),
+            Intent::DrawNight { level, random } => self.learning.draw_night(shared, level, random),
+            Intent::Route(place) => vec![self.learning.take_route(place)],
             Intent::TurnPage => self.turn_page(),
             Intent::Undo(commands) => self.go_back(Order::Undo(commands)),
             Intent::Speed(speed) => self.time.choose_speed(speed),
@@ -34,6 +35,7 @@ impl State {
             Intent::OpenFile(at, line) => {
                 self.editing.reduce(shared, editing::Action::Open(at, line))
             }
+            Intent::Pack(folder) => vec![Effect::Desk(Order::Pack(folder))],
             Intent::OpenBrowser => and(self.open_browser(), Effect::Reveal(Part::Address)),
             Intent::Browse(how) => {
                 // A page needs time to come, so a clock that stands goes on.

@@ -163,9 +163,9 @@ pub(crate) fn seven_days(tongue: Tongue) -> Html {
     html! { <p class="note w seven-days">{ text!(tongue => "page.seven-days") }</p> }
 }
 
-/// The click that draws a night on call.
-pub(crate) fn draw_night(dispatch: &Callback<Intent>) -> Callback<MouseEvent> {
-    dispatch.reform(|_| Intent::DrawNight(crate::platform::random()))
+/// The click that draws a night on call of a level.
+pub(crate) fn draw_night(dispatch: &Callback<Intent>, level: u32) -> Callback<MouseEvent> {
+    dispatch.reform(move |_| Intent::DrawNight { level, random: crate::platform::random() })
 }
 
 /// The files that were chosen in a field.

@@ -192,23 +192,29 @@ pub(crate) fn words(code: &str) -> Html {
     html! { <>{ for parts }{ plain }</> }
 }
 
-/// A button that opens a file in the editor, or a page in the small browser.
+/// A button that opens a file in the editor, or a page in the small browser. A folder has a second
+/// one, which downloads it.
 fn opener(context: &Context, opened: Opened<'_>) -> Html {
-    let (sign, label, action) = match opened {
+    match opened {
         Opened::File { machine, path } => {
-            let file = path.rsplit('/').next().unwrap_or(path);
+            let file = path.trim_end_matches('/').rsplit('/').next().unwrap_or(path);
             let at = Path { machine: machine.to_owned(), path: path.to_owned() };
-            (
-                "file",
-                say!(context.tongue => "page.open-in-editor", file, machine),
-                Intent::OpenFile(at, None),
-            )
+            let download = path.ends_with('/').then(|| {
+                let label = say!(context.tongue => "page.folder.download", file);
+                button(context, "down", &label, Intent::Pack(at.clone()))
+            });
+            let label = say!(context.tongue => "page.open-in-editor", file, machine);
+            let open = button(context, "file", &label, Intent::OpenFile(at, None));
+            download.into_iter().chain([open]).collect()
         }
         Opened::Page(address) => {
             let label = say!(context.tongue => "page.open-in-browser", address);
-            ("web", label, Intent::Browse(Browse::Open(address.to_owned())))
+            button(context, "web", &label, Intent::Browse(Browse::Open(address.to_owned())))
         }
-    };
+    }
+}
+
+fn button(context: &Context, sign: &'static str, label: &str, action: Intent) -> Html {
     // Someone without a mouse needs the cursor in the file. A finger would get a keyboard with it.
     let onclick = context.dispatch.reform(move |click: MouseEvent| {
         let (Intent::OpenFile(at, _), 0) = (&action, click.detail()) else { return action.clone() };
