@@ -15,6 +15,9 @@ const OFF_US: u64 = 30 * SECOND;
 /// The time that the swarm gets to come to rest. One whose tasks keep failing never does.
 const REST_US: u64 = 40 * SECOND;
 
+/// The time that the command gets. A script may build an image and wait for a rollback.
+const COMMAND_US: u64 = 180 * SECOND;
+
 /// The claim is looked at so often at most, with a pause after each look.
 const LOOKS: u32 = 15;
 const PAUSE_US: u64 = 2 * SECOND;
@@ -28,7 +31,7 @@ pub(super) fn run(after: &After, claims: &[Claim], scene: &Scene<'_>) -> Option<
     // The result must not depend on what the terminals and the swarm are in the middle of.
     desk.input(DeskInput::Tidy);
     desk.advance(SECOND);
-    wait(&mut desk, &|desk| desk.lab().swarm_quiet());
+    wait(&mut desk, REST_US, &|desk| desk.lab().swarm_quiet());
     let _earlier = desk.take_lines();
     match after {
         After::Reboot(machine) => {
@@ -43,12 +46,12 @@ pub(super) fn run(after: &After, claims: &[Claim], scene: &Scene<'_>) -> Option<
                 None => typist(&desk)?,
             };
             desk.input(DeskInput::Line { machine: machine.clone(), line: scene.value(line)? });
-            wait(&mut desk, &|desk| !desk.busy(&machine));
+            wait(&mut desk, COMMAND_US, &|desk| !desk.busy(&machine));
             desk.take_lines().first().filter(|line| line.exit == 0)?;
         }
     }
     desk.advance(PROXY_US);
-    wait(&mut desk, &|desk| desk.lab().swarm_quiet());
+    wait(&mut desk, REST_US, &|desk| desk.lab().swarm_quiet());
     let mut held = 0;
     for _ in 0..LOOKS {
         let then = Scene { world: &desk, ..*scene };
@@ -62,9 +65,9 @@ pub(super) fn run(after: &After, claims: &[Claim], scene: &Scene<'_>) -> Option<
     Some(Tried::Afterwards(false))
 }
 
-fn wait(desk: &mut Desk, is_over: &dyn Fn(&Desk) -> bool) {
+fn wait(desk: &mut Desk, most_us: u64, is_over: &dyn Fn(&Desk) -> bool) {
     let since = desk.now();
-    while !is_over(desk) && desk.now().since_us(since) < REST_US {
+    while !is_over(desk) && desk.now().since_us(since) < most_us {
         desk.advance(SECOND);
     }
 }
