@@ -47,6 +47,8 @@ pub(crate) struct Child {
     pub(crate) started: Timestamp,
     /// Writes to the terminal itself.
     pub(crate) on_terminal: bool,
+    /// Its standard input is the terminal, perhaps through scripts.
+    pub(crate) has_keyboard: bool,
     /// Reads what is typed, line by line.
     pub(crate) reads_lines: bool,
     /// Whether the program changed a file of the machine.

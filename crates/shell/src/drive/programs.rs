@@ -34,6 +34,15 @@ impl Desk {
         let (on, interactive) = (session.machine, session.interactive);
         let piped = !exec.inherits_stdin || session.shell.is_piped();
         let on_terminal = interactive && exec.inherits_stdout && !exec.background;
+        // A script's programs share its terminal, while those behind `ssh` or cron have none.
+        let script = session
+            .parent
+            .and_then(|(outer, ticket)| self.session(at.terminal, outer)?.children.get(&ticket));
+        let lends = |it: &Child| {
+            it.has_keyboard && matches!(&it.program, Program::Shell { host } if host.is_empty())
+        };
+        let has_keyboard =
+            (interactive || script.is_some_and(lends)) && exec.inherits_stdin && !exec.background;
         let mut child = Child {
             words: exec.argv.clone(),
             cwd: exec.cwd.clone(),
@@ -44,6 +53,7 @@ impl Desk {
             kinds: Vec::new(),
             started: self.now(),
             on_terminal,
+            has_keyboard,
             reads_lines: interactive
                 && exec.inherits_stdin
                 && !exec.background
@@ -55,6 +65,12 @@ impl Desk {
             let target = self.docker_host(at, on, exec);
             let columns = self.terminals.get(&at.terminal).map_or(80, |t| t.view.columns);
             let tty = interactive && !exec.background;
+            // In a script, only a command with `-t` gets the keys.
+            let wants_keys = || {
+                docker::canonical(&exec.argv)
+                    .is_some_and(|it| it.words.iter().any(|it| it == "--tty"))
+            };
+            let stdin_tty = has_keyboard && (tty || wants_keys());
             let path = os::absolute(&exec.cwd, &docker::config_path(&exec.argv, &exec.vars));
             let config = self.lab.files(on).and_then(|files| files.read(&path).ok());
             let env = docker::Env {
@@ -62,7 +78,7 @@ impl Desk {
                 config: config.unwrap_or_default(),
                 vars: exec.vars.clone(),
                 columns,
-                stdin_tty: tty && exec.inherits_stdin,
+                stdin_tty,
                 stdout_tty: tty && exec.inherits_stdout,
                 stderr_tty: tty && exec.inherits_stderr,
                 host: self.name(on),
@@ -77,7 +93,7 @@ impl Desk {
                 self.reads_input(at);
             }
             self.actions.push_back(Action::Program(at, In::Start));
-            if !tty && !piped {
+            if !tty && !stdin_tty && !piped {
                 // nothing can be typed into it
                 self.actions.push_back(Action::Program(at, In::Eof));
             }
