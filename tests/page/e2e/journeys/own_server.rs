@@ -52,9 +52,13 @@ fn a_finding_of_a_rehearsal_opens_its_replay_and_leads_back() -> Result<()> {
 #[test]
 fn a_rehearsal_is_stopped_and_resumed_and_a_button_applies_its_cure() -> Result<()> {
     let journey = with_file(&naive()?)?;
+    // So small a rehearsal may be over before the driver's next order arrives.
+    let stop_at_once = "new MutationObserver((_, watch) => {
+        const stop = document.querySelector('[data-stop]:has(+ progress)');
+        if (stop) { watch.disconnect(); stop.click(); }
+    }).observe(document.body, { childList: true, subtree: true })";
+    journey.script(stop_at_once, &json!([]))?;
     journey.click("[data-rehearse]")?;
-    see(&journey, "[data-stop] + progress")?;
-    journey.click("[data-stop]")?;
     journey.wait_for_text("[data-rehearsal]", "parou antes")?;
     journey.click("[data-rehearse]")?;
     see(&journey, "[data-rehearsal=done]")?;
