@@ -6,6 +6,19 @@ use os::files::Stat;
 use os::getopt::Args;
 use os::options;
 
+/// Applies `-t`, `-S` and `-r`.
+fn reorder(entries: &mut [(String, Stat)], args: &Args) {
+    if args.has("-t") {
+        entries.sort_by_key(|(_, stat)| std::cmp::Reverse(stat.modified));
+    }
+    if args.has("-S") {
+        entries.sort_by_key(|(_, stat)| std::cmp::Reverse(stat.size));
+    }
+    if args.has("-r") {
+        entries.reverse();
+    }
+}
+
 impl Job<'_> {
     pub(super) fn ls(&mut self, words: &[String]) {
         let long = (self.name == "ll").then(|| "-l".to_owned());
@@ -36,6 +49,7 @@ impl Job<'_> {
         }
         let headed = several || args.has("-R");
         let mut first = files.is_empty();
+        reorder(&mut files, &args);
         self.ls_entries(files, &args, false);
         let mut dirs: std::collections::VecDeque<String> = dirs.into();
         while let Some(dir) = dirs.pop_front() {
@@ -75,15 +89,7 @@ impl Job<'_> {
                 Some((name, stat))
             })
             .collect();
-        if args.has("-t") {
-            out.sort_by_key(|(_, stat)| std::cmp::Reverse(stat.modified));
-        }
-        if args.has("-S") {
-            out.sort_by_key(|(_, stat)| std::cmp::Reverse(stat.size));
-        }
-        if args.has("-r") {
-            out.reverse();
-        }
+        reorder(&mut out, args);
         out
     }
 
