@@ -222,6 +222,12 @@ impl Reader<'_, '_> {
                 self.handles_term = true;
                 Value::Nothing
             }
+            "Notify" | "NotifyContext"
+                if given.iter().any(|(_, it)| *it == super::value::thing("syscall.SIGTERM")) =>
+            {
+                self.handles_term = true;
+                Value::Unknown
+            }
             "v4" | "uuid4" | "randomUUID" | "choice" => {
                 let drawn = self.cursor.to_string();
                 let hex = self.once(&mut |cx| {
