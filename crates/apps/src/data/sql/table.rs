@@ -189,9 +189,10 @@ impl Sql<'_, '_, '_> {
     }
 
     pub(super) fn databases(&self) -> Vec<String> {
-        let mut names = self.run.cx.files.list(&self.database_path("")).unwrap_or_default();
+        let folder = self.database_path("");
+        let mut names = self.run.cx.files.list(&folder).unwrap_or_default();
         names.retain(|name| {
-            self.run.cx.files.is_dir(&self.database_path(name)) && self.may_use(name)
+            self.run.cx.files.is_dir(&[folder.as_str(), name].join("/")) && self.may_use(name)
         });
         names
     }

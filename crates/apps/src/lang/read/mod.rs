@@ -448,5 +448,6 @@ impl<'a, 'b> Reader<'a, 'b> {
 
 /// Whether a word is among these words.
 pub(super) fn has(words: &str, word: &str) -> bool {
-    words.split([' ', '\n']).any(|own| own == word) && !word.is_empty()
+    let mut all = words.as_bytes().split(|byte| matches!(byte, b' ' | b'\n'));
+    all.any(|own| own == word.as_bytes()) && !word.is_empty()
 }
