@@ -101,6 +101,8 @@ mod tests {
         let key = only(example.split(' ').next().unwrap().ends_with(':'));
         let (verb, rule) = (only(example.starts_with('@')), only(example.starts_with("when ")));
         let line = only([key, verb, rule].concat().is_empty());
+        let head = if line.starts_with("next ") { "ran \"ls\"\n" } else { "" };
+        let line = [head, line].concat();
         let text = format!(
             "---\nid: x\ncluster: 3 machines\n{key}\n---\n## A\n```ask\nid quantos\n```\n\
              ```check\nstep a\nlet s = service web\n{line}\n```\n```solution\n{verb}\n```\n\

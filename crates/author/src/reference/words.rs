@@ -32,6 +32,7 @@ const HEADER: &[Word] = &[
     ("translates:", "translates: aula.md@0a1b2c3d", text!("reference.header.translates")),
     ("renames:", "renames: [loja=shop, desligar=turnoff]", text!("reference.header.renames")),
     ("sequence:", "sequence: no", text!("reference.header.sequence")),
+    ("level:", "level: 2", text!("reference.header.level")),
     ("formerly:", "formerly: [aula-antiga]", text!("reference.header.formerly")),
 ];
 
@@ -58,6 +59,7 @@ const CHECK: &[Word] = &[
         text!("reference.check.after"),
     ),
     ("reboot", "after reboot node2 http GET any:8080 == 200", text!("reference.check.reboot")),
+    ("next", r#"next ran "./deploy.sh" on node1"#, text!("reference.check.next")),
     ("commands", "commands <= 3", text!("reference.check.commands")),
 ];
 

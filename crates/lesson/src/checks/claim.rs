@@ -35,6 +35,8 @@ pub struct Line {
     pub during: Option<During>,
     /// The claim must hold once this has happened in a copy of the lab.
     pub after: Option<After>,
+    /// The `next` lines below a `ran` line.
+    pub drill: Option<Drill>,
     /// One of these must hold.
     pub claims: Vec<Claim>,
     /// `as "…"`: the text in the list of steps; `Some("")` hides it.
@@ -44,11 +46,12 @@ pub struct Line {
 }
 
 impl Line {
-    /// Whether the line is a `during`, an `after` or a `rehearsal`, whose result is kept.
+    /// Whether the line is a `during`, an `after`, a drill or a `rehearsal`, whose result is kept.
     #[must_use]
     pub fn is_trial(&self) -> bool {
         self.during.is_some()
             || self.after.is_some()
+            || self.drill.is_some()
             || matches!(self.claims.as_slice(), [Claim::Rehearsal { .. }])
     }
 
@@ -96,6 +99,15 @@ pub enum After {
     Reboot(Value),
     /// The command is typed on that machine, or else on the leader.
     Command(Value, Option<Value>),
+}
+
+/// What a copy of the lab goes through when the learner asks for it.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Drill {
+    /// The message of the `ran` line, which is told until the learner asks.
+    pub invitation: String,
+    /// The `next` lines, in order.
+    pub stages: Vec<Line>,
 }
 
 /// What a service can be put through.

@@ -25,7 +25,7 @@ const OPEN: [(Kind, &str); 5] = [
 ];
 
 /// Columns that only the lab can fill, and no driver of real machines.
-const ONLY_IN_LAB: [&str; 14] = [
+const ONLY_IN_LAB: [&str; 15] = [
     "content",
     "code",
     "exposed",
@@ -33,6 +33,7 @@ const ONLY_IN_LAB: [&str; 14] = [
     "versions",
     "volume",
     "firewall",
+    "open",
     "worker-token",
     "manager-token",
     "unlock-key",
@@ -211,17 +212,21 @@ columns!(IMAGE, image((machine, name, data, size): (&MachineView, &str, &ImageDa
     "tag" => name.rsplit_once(':').map(|(_, tag)| tag.to_owned()),
 });
 
-columns!(FILE, file((machine, files, path): (&MachineView, &FileTree, &str)) {
+columns!(FILE, file((machine, files, path, view): (&MachineView, &FileTree, &str, &View)) {
     "node" => Some(machine.name.clone()),
     "path" => Some(path.to_owned()),
     "content" => Some(text(&files.read(path).ok()?)),
     "code" => Some(without_comments(&text(&files.read(path).ok()?))),
+    "exposed" => {
+        Some(yes(exposure::holds_secret(&text(&files.read(path).ok()?), view.swarm.as_deref()?)))
+    },
 });
 
 columns!(MACHINE, machine((machine, lab): (&MachineView, &Lab)) {
     "power" => Some(if machine.powered { "on" } else { "off" }.into()),
     "cable" => Some(if machine.link.plugged { "in" } else { "cut" }.into()),
     "closed" => Some(closed_ports(&machine.closed)),
+    "open" => Some(open_ports(lab, machine)),
     "firewall" => {
         let is_on = lab.ufw(machine.machine).is_some_and(|ufw| ufw.is_active);
         Some(if is_on { "on" } else { "off" }.into())
@@ -236,6 +241,18 @@ columns!(MACHINE, machine((machine, lab): (&MachineView, &Lab)) {
 pub fn closed_ports<'p>(ports: impl IntoIterator<Item = &'p u16>) -> String {
     let ports: Vec<String> = ports.into_iter().map(u16::to_string).collect();
     if ports.is_empty() { "none".into() } else { ports.join(",") }
+}
+
+/// The column `open`: the ports of SSH, of the swarm and the published ones that anybody on the
+/// internet reaches. A container in the host's network publishes nothing, so it needs `open-to.`.
+fn open_ports(lab: &Lab, machine: &MachineView) -> String {
+    let own = lab.own_ports(machine.machine).into_iter().map(|it| it.0);
+    let all = own.chain(lab::SWARM_PORTS).chain(machine.ports.iter().map(|it| it.port));
+    let is_open = |port: &u16| {
+        let protocols = [api::Protocol::Tcp, api::Protocol::Udp];
+        protocols.into_iter().any(|it| lab.is_open(None, machine.machine, *port, it))
+    };
+    closed_ports(&all.filter(is_open).collect::<BTreeSet<_>>())
 }
 
 /// The column `open-to.PORT[/udp]`: the other machines that reach that port, and `outside` if

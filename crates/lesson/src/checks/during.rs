@@ -13,11 +13,11 @@ pub(super) const PROXY_US: u64 = 16_000_000;
 
 /// The request of an `http` claim.
 #[derive(Clone, Copy)]
-struct Request<'a> {
-    scene: &'a Scene<'a>,
-    page: Page<'a>,
-    cmp: Cmp,
-    wanted: &'a Response,
+pub(super) struct Request<'a> {
+    pub(super) scene: &'a Scene<'a>,
+    pub(super) page: Page<'a>,
+    pub(super) cmp: Cmp,
+    pub(super) wanted: &'a Response,
 }
 
 impl Address for Request<'_> {

@@ -1,7 +1,7 @@
 //! Finds the text of a secret where anybody can read it.
 
 use crate::checks::columns::text;
-use lab::Lab;
+use lab::{Lab, SwarmView};
 
 /// Whether the text of one of a service's secrets stands in the specification of some service, or
 /// in a YAML file below `/root`.
@@ -15,6 +15,12 @@ pub(super) fn is_exposed(service: &api::Service, lab: &Lab) -> bool {
         specified.any(|text| has_word(text, &secret))
             || stack_files(lab).any(|file| has_word(&file, &secret))
     })
+}
+
+/// Whether a text holds that of any secret of the swarm.
+pub(super) fn holds_secret(file: &str, swarm: &SwarmView) -> bool {
+    let mut secrets = swarm.secrets.iter().map(|secret| text(&secret.spec.data));
+    secrets.any(|secret| !secret.is_empty() && has_word(file, &secret))
 }
 
 /// What a person has written into a service: values of variables and labels, and commands.

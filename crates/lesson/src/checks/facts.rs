@@ -352,7 +352,9 @@ impl Fact<'_> {
             Thing::Config(config) => columns::config((config, self.view), field),
             Thing::Swarm(swarm) => columns::swarm((swarm, self.view), field),
             Thing::Machine(machine) => columns::machine((machine, self.lab?), field),
-            Thing::File(machine, files) => columns::file((machine, files, &self.name), field),
+            Thing::File(machine, files) => {
+                columns::file((machine, files, &self.name, self.view), field)
+            }
             Thing::Volume(machine, volume) => columns::volume((machine, volume), field),
             Thing::Image(machine, data, size) => {
                 columns::image((machine, &self.name, data, size), field)

@@ -1,8 +1,8 @@
-//! Checks that live through time in another lab: `during`, `after`, `try` and `rehearsal`.
+//! Checks that live through time in another lab: `during`, `after`, `next`, `try` and `rehearsal`.
 
 use crate::checks::claim::{Claim, Line};
 use crate::checks::eval::Scene;
-use crate::checks::{after, during};
+use crate::checks::{after, drill, during};
 use crate::rehearse;
 use api::NodeRole;
 use docker::MessageKind;
@@ -21,8 +21,10 @@ const TICK_US: u64 = 100_000;
 pub(crate) enum Tried {
     /// So many requests were lost, of so many.
     Lost(u32, u32),
-    /// Whether the claim of an `after` line held.
+    /// Whether the claim of an `after` line held, or all stages of a drill.
     Afterwards(bool),
+    /// A drill was not asked for, or one of its stages has failed. This is the author's message.
+    Stopped(String),
     /// A rehearsal has come to its end. It has found nothing that the line forbids.
     Rehearsed,
     /// This is the first finding of a rehearsal that the line forbids.
@@ -43,7 +45,11 @@ impl Tried {
             }
             Self::Afterwards(holds) => *holds,
             Self::Rehearsed => true,
-            Self::Found { .. } | Self::Refused(_) | Self::Endless | Self::Impossible => false,
+            Self::Stopped(_)
+            | Self::Found { .. }
+            | Self::Refused(_)
+            | Self::Endless
+            | Self::Impossible => false,
         }
     }
 
@@ -52,6 +58,7 @@ impl Tried {
         match self {
             Self::Lost(lost, sent) => say!(tongue => "coach.unmet.lost", count = lost, sent),
             Self::Afterwards(_) | Self::Rehearsed => String::new(),
+            Self::Stopped(why) => why.clone(),
             Self::Found { code, service, message } => {
                 let (code, message) = (code.name(), message.trim_end_matches('.'));
                 say!(tongue => "coach.unmet.finding", code, service, message)
@@ -64,8 +71,11 @@ impl Tried {
 }
 
 /// A number that changes when a line's trial must run again: a hash of the stack file for a
-/// `rehearsal`, and the count of the step's changes for any other.
+/// `rehearsal`, the learner's request for a drill, and the count of the step's changes for any other.
 pub(crate) fn grounds(line: &Line, scene: &Scene<'_>) -> u64 {
+    if line.drill.is_some() {
+        return drill::request(line, scene).map_or(0, |number| number as u64 + 1);
+    }
     let [Claim::Rehearsal { machine, path, .. }] = line.claims.as_slice() else {
         return scene.changes.unsigned_abs();
     };
@@ -79,6 +89,7 @@ pub(crate) fn trial(line: &Line, scene: &Scene<'_>) -> Tried {
         [Claim::Rehearsal { machine, path, without }] => {
             scene.world.desk().and_then(|desk| rehearsed(desk, machine, path, without))
         }
+        _ if let Some(drill) = &line.drill => drill::run(line, drill, scene),
         claims => match &line.after {
             Some(after) => after::run(after, claims, scene),
             None => during::run(line, scene),

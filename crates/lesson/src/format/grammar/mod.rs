@@ -7,7 +7,7 @@ mod rules;
 
 pub(crate) use rules::{feedback_block, outcomes};
 
-use crate::checks::claim::{Check, Claim, Line, Response};
+use crate::checks::claim::{Check, Claim, Drill, Line, Response};
 use crate::format::diagnostic::{Findings, Place};
 use crate::format::token::{Cure, Slip, tokens};
 use locale::{say, text};
@@ -15,7 +15,7 @@ use passage::lines::{split_message, strip_comment};
 use reader::Reader;
 
 /// Words that may begin a line or a claim, beside the kinds of objects.
-pub const OPENERS: [&str; 21] = [
+pub const OPENERS: [&str; 22] = [
     "step",
     "done",
     "then",
@@ -37,6 +37,7 @@ pub const OPENERS: [&str; 21] = [
     "during",
     "try",
     "rehearsal",
+    "next",
 ];
 
 /// Words that may follow a claim.
@@ -74,7 +75,13 @@ pub(crate) fn check_block(lines: &Lines<'_>, found: &mut Findings) -> Check {
         }
         if let Some(message) = trimmed.strip_prefix("->") {
             match check.lines.last_mut() {
-                Some(line) if indent > 0 => push_text(&mut line.message, message.trim()),
+                Some(line) if indent > 0 => {
+                    let to = match line.drill.as_mut().and_then(|it| it.stages.last_mut()) {
+                        Some(stage) => &mut stage.message,
+                        None => &mut line.message,
+                    };
+                    push_text(to, message.trim());
+                }
                 Some(_) | None => found.error(
                     lines.place(number, indent),
                     "E106",
@@ -92,10 +99,17 @@ pub(crate) fn check_block(lines: &Lines<'_>, found: &mut Findings) -> Check {
             push_text(&mut check.done, done.trim());
             continue;
         }
-        match line(trimmed) {
+        let stage = trimmed.strip_prefix("next ");
+        let text = stage.unwrap_or(trimmed);
+        let indent = count(raw) - count(text);
+        match line(text) {
             Ok(mut parsed) => {
                 parsed.place = lines.place(number, indent);
-                check.lines.push(parsed);
+                if stage.is_none() {
+                    check.lines.push(parsed);
+                } else if let Err(slip) = add_stage(&mut check, parsed) {
+                    slip.report(lines.place(number, indent), found);
+                }
             }
             Err(mut slip) => {
                 let above = check.lines.last().filter(|line| line.place.line + 1 == number);
@@ -123,6 +137,40 @@ pub(crate) fn check_block(lines: &Lines<'_>, found: &mut Findings) -> Check {
         check.id.push('?');
     }
     check
+}
+
+/// Adds a `next` line to the drill of the `ran` line above it.
+fn add_stage(check: &mut Check, stage: Line) -> Result<(), Slip> {
+    let is_playable = match stage.claims.as_slice() {
+        _ if stage.then || stage.mode.never || stage.is_trial() => false,
+        claims if stage.mode.keep => is_request(claims),
+        [Claim::Ran { on, .. }] => on.is_some(),
+        claims => claims.iter().all(is_of_state),
+    };
+    match check.lines.last_mut() {
+        Some(head) if is_playable && matches!(head.claims.as_slice(), [Claim::Ran { .. }]) => {
+            let invitation = std::mem::take(&mut head.message);
+            head.drill.get_or_insert(Drill { invitation, stages: Vec::new() }).stages.push(stage);
+            Ok(())
+        }
+        Some(_) | None => Err(Slip::syntax(0, say!("finding.check.bad-next"), String::new())),
+    }
+}
+
+/// Whether the claims are one request that is judged by its reply alone.
+fn is_request(claims: &[Claim]) -> bool {
+    matches!(claims, [Claim::Http { wanted, .. }] if !matches!(wanted, Response::Data(..)))
+}
+
+fn is_of_state(claim: &Claim) -> bool {
+    matches!(
+        claim,
+        Claim::Exists(_)
+            | Claim::Count(..)
+            | Claim::Field { .. }
+            | Claim::Http { .. }
+            | Claim::Try { .. }
+    )
 }
 
 fn set_id(check: &mut Check, id: &str, place: Place, found: &mut Findings) {
@@ -157,24 +205,10 @@ fn line(text: &str) -> Result<Line, Slip> {
         claims.push(reader.claim(false)?);
     }
     let is_timed = mode.keep || mode.never || mode.stable_ms.is_some();
-    let is_request = match claims.as_slice() {
-        [Claim::Http { wanted, .. }] => !matches!(wanted, Response::Data(..)),
-        _ => false,
-    };
-    if during.is_some() && (is_timed || !is_request) {
+    if during.is_some() && (is_timed || !is_request(&claims)) {
         let help = say!("finding.check.bad-during.help");
         return Err(Slip::syntax(0, say!("finding.check.bad-during"), help));
     }
-    let is_of_state = |claim: &Claim| {
-        matches!(
-            claim,
-            Claim::Exists(_)
-                | Claim::Count(..)
-                | Claim::Field { .. }
-                | Claim::Http { .. }
-                | Claim::Try { .. }
-        )
-    };
     if after.is_some() && (is_timed || during.is_some() || !claims.iter().all(is_of_state)) {
         let help = say!("finding.check.bad-after.help");
         return Err(Slip::syntax(0, say!("finding.check.bad-after"), help));
@@ -197,6 +231,7 @@ fn line(text: &str) -> Result<Line, Slip> {
         mode,
         during,
         after,
+        drill: None,
         claims,
         label,
         message: message.trim().to_owned(),
@@ -269,6 +304,26 @@ done Pronto: tudo vale.
         assert_eq!(check.lines.len(), 22);
         assert_eq!(check.done, "Pronto: tudo vale.");
         assert_eq!(check.lines[0].message, "Nenhum serviço publica a porta 5000.");
+    }
+
+    #[test]
+    fn next_lines_are_the_stages_of_the_ran_line_above() {
+        let (check, errors) = parse(
+            "step x\nran \"ls\" -> Ask.\nnext ran \"true\" on node1\n  -> Failed.\n\
+             next keep http GET any:80 == 200\n",
+        );
+        assert_eq!((errors.len(), check.lines.len()), (0, 1));
+        let drill = check.lines[0].drill.as_ref().unwrap();
+        assert_eq!((drill.invitation.as_str(), drill.stages.len()), ("Ask.", 2));
+        assert_eq!(drill.stages[0].message, "Failed.");
+        for wrong in [
+            "next node exists",
+            "node exists\nnext node exists",
+            "ran \"ls\"\nnext ran \"ls\"",
+            "ran \"ls\"\nnext keep node exists",
+        ] {
+            assert_eq!(parse(&format!("step x\n{wrong}\n")).1.len(), 1, "{wrong}");
+        }
     }
 
     #[test]
