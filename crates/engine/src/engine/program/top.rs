@@ -1,7 +1,11 @@
 //! `docker top`: the processes of a container as the machine's `ps` shows them.
+//!
+//! **Left out:** a server that gives up root by itself, and a child with another user than its
+//! parent's.
 
 use crate::engine::Engine;
 use api::{ApiError, Response};
+use os::FileTree;
 
 impl Engine {
     /// `docker top`: what `ps` prints on the machine for that container's programs, with `-ef` or
@@ -23,10 +27,11 @@ impl Engine {
         let tty = if container.config.tty { "pts/0" } else { "?" };
         let minutes = container.state.started_at.unwrap_or_default().0 / 60_000_000 + 12 * 60;
         let stime = format!("{:02}:{:02}", minutes / 60 % 24, minutes % 60);
+        let files = self.view_of(id).unwrap_or_default();
         let mut rows = Vec::new();
-        let mut row = |pid: u32, parent: u32, line: String| {
+        let mut row = |app: &apps::App, pid: u32, parent: u32, line: String| {
             let cells = [
-                "root".to_owned(),
+                user_on_machine(&app.place().user, &files, self.files()),
                 pid.to_string(),
                 parent.to_string(),
                 "0".to_owned(),
@@ -45,16 +50,40 @@ impl Engine {
         };
         for (k, line) in (0_u32..).zip(process.app.command_lines()) {
             let parent = if k == 0 { process.pid.saturating_sub(21) } else { process.pid };
-            row(process.pid + 27 * k, parent, line);
+            row(&process.app, process.pid + 27 * k, parent, line);
         }
         for exec in self.execs.values().filter(|exec| exec.container == id) {
             if let Some(inner) = &exec.process {
-                row(inner.pid, process.pid.saturating_sub(21), exec.config.cmd.join(" "));
+                row(
+                    &inner.app,
+                    inner.pid,
+                    process.pid.saturating_sub(21),
+                    exec.config.cmd.join(" "),
+                );
             }
         }
         let titles = columns.iter().map(|(title, _)| (*title).to_owned()).collect();
         Ok(Response::Top { titles, processes: rows })
     }
+}
+
+/// The machine's name for the number of a container's user, or else that number.
+fn user_on_machine(user: &str, container: &FileTree, machine: &FileTree) -> String {
+    let user = user.split_once(':').map_or(user, |(user, _group)| user);
+    let inside = accounts(container).into_iter().find(|(name, _)| name == user);
+    let uid = inside.map_or_else(|| user.to_owned(), |(_, uid)| uid);
+    let outside = accounts(machine).into_iter().find(|(_, number)| *number == uid);
+    outside.map_or(uid, |(name, _)| name)
+}
+
+/// The name and number of each user in `/etc/passwd`.
+fn accounts(files: &FileTree) -> Vec<(String, String)> {
+    let account = |line: &str| {
+        let mut fields = line.split(':');
+        Some((fields.next()?.to_owned(), fields.nth(1)?.to_owned()))
+    };
+    let list = files.read("/etc/passwd").unwrap_or_default();
+    String::from_utf8_lossy(&list).lines().filter_map(account).collect()
 }
 
 /// Title and cell of each column that `ps` is asked for.
