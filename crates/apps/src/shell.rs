@@ -47,6 +47,12 @@ pub(super) fn brings(files: &FileTree, name: &str) -> bool {
     matches!(name, "ash" | "busybox" | "su") || !apart && sh::names().contains(&name)
 }
 
+/// Whether the shell runs the last command of `-c TEXT` as if `exec` stood before it. Bash and
+/// BusyBox do, and Debian's dash does not.
+fn execs_last_command(cx: &Cx<'_>) -> bool {
+    is_busybox(cx.files) || cx.argv.first().is_some_and(|shell| shell.ends_with("bash"))
+}
+
 /// A running shell with its children.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Run {
@@ -178,7 +184,7 @@ impl Run {
             "wget" if wget_prefers_ipv6 => true,
             other => !brings(files, other) && which(files, other, place).is_none(),
         };
-        let shell = sh::Shell::new(sh::Options {
+        let mut shell = sh::Shell::new(sh::Options {
             kind: if name == "bash" { sh::Kind::Bash } else { sh::Kind::Ash },
             greeting: greeting.to_owned(),
             prompt,
@@ -194,6 +200,9 @@ impl Run {
             seed: place.seed,
             user: place.user.clone(),
         });
+        if place.stdin && !place.tty {
+            shell.set_piped();
+        }
         let (children, timers, asks) = Default::default();
         Self {
             shell,
@@ -348,7 +357,11 @@ impl Run {
         };
         let plain = exec.inherits_stdin && exec.inherits_stdout && exec.inherits_stderr;
         let found = || launch(cx.files, &exec.argv, place.clone(), Starter::Shell).is_ok();
-        if exec.replaces && plain && self.children.is_empty() && found() {
+        // Only process 1 gets the stop signal, so the lab lets any other shell stay. So does one
+        // behind a pipe, since it may already hold the program's input.
+        let gives_way =
+            exec.is_last && cx.place.pid_one && !self.shell.is_piped() && execs_last_command(cx);
+        if (exec.replaces || gives_way) && plain && self.children.is_empty() && found() {
             cx.next = Some((exec.argv, place));
             return;
         }

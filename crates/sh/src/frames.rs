@@ -44,9 +44,7 @@ impl Shell {
         }
         let Some(frame) = thread.frames.pop() else { return };
         if thread.interrupted && !matches!(frame, Frame::Run(_) | Frame::Members(_)) {
-            let last = matches!(&frame, Frame::List { list, at, .. } if list.len() <= *at as usize)
-                || matches!(&frame, Frame::Item { list, item, at }
-                    if list.get(*item as usize).is_none_or(|i| i.pipelines.len() <= *at as usize))
+            let last = script::is_spent(&frame)
                 || matches!(
                     frame,
                     Frame::Negate

@@ -426,6 +426,7 @@ impl Shell {
                 inherits_stderr: run.fds[2] == Fd::Stderr || run.fds[2] == Fd::Stdout,
                 background: thread.job.is_some() && thread.job != self.foreground,
                 replaces: self.exiting,
+                is_last: self.is_at_last_command(id, thread),
             }),
         ));
     }

@@ -144,6 +144,8 @@ pub struct Exec {
     pub background: bool,
     /// `exec`: the shell has nothing to do behind it.
     pub replaces: bool,
+    /// It is the last command of `sh -c TEXT`, and no trap or job needs the shell any more.
+    pub is_last: bool,
 }
 
 /// A command of the shell's own that ended.

@@ -1,6 +1,7 @@
 //! A text becomes frames: its lines up to the first mistake, then the shell's words for that.
 
-use super::{Env, Frame, Rc, Shell, Step, Thread, Wait, push_list};
+use super::{Env, Frame, MAIN, Rc, Shell, Step, Thread, Wait, push_list};
+use crate::Mode;
 use crate::env::{Call, Kind, shown};
 use crate::parse::{ParseError, parse_as, parse_script};
 use api::Complaint;
@@ -12,6 +13,13 @@ pub(crate) fn push_script(thread: &mut Thread, text: &str) {
         thread.frames.push(Frame::Mistake(syntax_error(&thread.env, &error, text, line)));
     }
     push_list(thread, Rc::new(list));
+}
+
+/// Whether a frame is a list, or an item of one, whose last command has begun.
+pub(super) fn is_spent(frame: &Frame) -> bool {
+    matches!(frame, Frame::List { list, at, .. } if list.len() <= *at as usize)
+        || matches!(frame, Frame::Item { list, item, at }
+            if list.get(*item as usize).is_none_or(|it| it.pipelines.len() <= *at as usize))
 }
 
 /// If the words are `source FILE ARGS…`, that file begins as a call, which `return` may end.
@@ -26,6 +34,15 @@ pub(crate) fn enter_source(thread: &mut Thread, words: &[String]) {
 }
 
 impl Shell {
+    /// Whether `sh -c TEXT` has nothing left to do after the command that this thread is starting.
+    pub(crate) fn is_at_last_command(&self, id: u32, thread: &Thread) -> bool {
+        id == MAIN
+            && matches!(self.options.mode, Mode::Script { is_file: false, .. })
+            && self.jobs.is_empty()
+            && thread.env.traps.is_empty()
+            && thread.frames.iter().all(is_spent)
+    }
+
     /// `sh` reading its commands.
     pub(super) fn reader(&mut self, thread: &mut Thread, mut text: String, prompt: bool) {
         let (line, open) = (self.stdin.read_line(!self.stdin_open), self.stdin_open);
