@@ -280,6 +280,11 @@ pub(super) fn resume(server: &mut Server, run: &mut Run<'_, '_>, input: &Input) 
         }
         if !state.is_empty() && state != known {
             server.keys.load(dump, run.cx.now.0);
+            if is_logged(server)
+                && let Err(why) = save(server, run, true)
+            {
+                run.log(printed!("no-changes-file", why.text()));
+            }
         }
         server.config.set(":link", state);
         run.cx.sleep(SYNC_US);
