@@ -71,6 +71,11 @@ pub(crate) trait Program {
         None
     }
 
+    /// Whether it leaves standard input to the next command of its shell.
+    fn ignores_input(&self) -> bool {
+        false
+    }
+
     /// The effect of a signal for which it has a handler.
     fn signal(&self, _number: i32) -> Option<Reaction> {
         None

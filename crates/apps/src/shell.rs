@@ -377,7 +377,9 @@ impl Run {
                 *cx.room -= 1;
                 self.children.insert(ticket, app);
                 self.child(cx, ticket, Input::Start);
-                if self.children.contains_key(&ticket) && !self.detached.contains(&ticket) {
+                let reads = |it: &App| !exec.inherits_stdin || !it.kind.program().ignores_input();
+                if self.children.get(&ticket).is_some_and(reads) && !self.detached.contains(&ticket)
+                {
                     self.tell(cx, ticket, sh::Child::Reads);
                 }
             }

@@ -238,6 +238,10 @@ impl Program for Data {
         }
     }
 
+    fn ignores_input(&self) -> bool {
+        matches!(&self.role, Role::Client(session) if session.ignores_input())
+    }
+
     fn edits_lines(&self) -> bool {
         matches!(&self.role, Role::Client(session) if session.edits_lines())
     }

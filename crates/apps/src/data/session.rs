@@ -87,6 +87,10 @@ impl Session {
         !self.settings.get(name).is_empty()
     }
 
+    pub(super) const fn ignores_input(&self) -> bool {
+        self.ended && !self.wants_password
+    }
+
     pub(super) fn edits_lines(&self) -> bool {
         self.wants_password || self.has("interactive")
     }
