@@ -135,6 +135,13 @@ fn a_port_is_open_to_some_and_not_to_others() {
 }
 
 #[test]
+fn a_stranger_reaches_a_published_port_and_one_in_the_hosts_network() {
+    let check = "machine[name == node1, open ~ \"*6379*\"] count == 0\nran \"ls\"";
+    let run = |options| format!("docker run -d {options} redis; sleep 5; ls");
+    only_first("", check, &[&run(""), &run("-p 6379:6379"), &run("--network host")]);
+}
+
+#[test]
 fn a_token_and_the_ca_have_changed() {
     let rotate = |role| format!("docker swarm join-token --rotate {role}");
     only_first("", "swarm worker-token changed", &[&rotate("worker"), &rotate("manager")]);

@@ -243,11 +243,13 @@ pub fn closed_ports<'p>(ports: impl IntoIterator<Item = &'p u16>) -> String {
     if ports.is_empty() { "none".into() } else { ports.join(",") }
 }
 
-/// The column `open`: the ports of SSH, of the swarm and the published ones that anybody on the
-/// internet reaches. A container in the host's network publishes nothing, so it needs `open-to.`.
+/// The column `open`: the ports that anybody on the internet reaches.
 fn open_ports(lab: &Lab, machine: &MachineView) -> String {
     let own = lab.own_ports(machine.machine).into_iter().map(|it| it.0);
-    let all = own.chain(lab::SWARM_PORTS).chain(machine.ports.iter().map(|it| it.port));
+    let hosted =
+        lab.at(machine.machine).into_iter().flat_map(|it| it.engine().host_network_ports());
+    let all =
+        own.chain(hosted).chain(lab::SWARM_PORTS).chain(machine.ports.iter().map(|it| it.port));
     let is_open = |port: &u16| {
         let protocols = [api::Protocol::Tcp, api::Protocol::Udp];
         protocols.into_iter().any(|it| lab.is_open(None, machine.machine, *port, it))

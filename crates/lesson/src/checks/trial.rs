@@ -71,7 +71,7 @@ impl Tried {
 }
 
 /// A number that changes when a line's trial must run again: a hash of the stack file for a
-/// `rehearsal`, the learner's request for a drill, and the count of the step's changes for any other.
+/// `rehearsal`, the learner's request for a drill, and else the count of the step's changes.
 pub(crate) fn grounds(line: &Line, scene: &Scene<'_>) -> u64 {
     if line.drill.is_some() {
         return drill::request(line, scene).map_or(0, |number| number as u64 + 1);

@@ -25,7 +25,10 @@ pub(crate) fn lint(lesson: &Lesson, found: &mut Findings) {
             );
         }
         questions.extend(&step.asks);
-        for line in &step.check.lines {
+        let all = step.check.lines.iter().flat_map(|line| {
+            std::iter::once(line).chain(line.drill.iter().flat_map(|drill| &drill.stages))
+        });
+        for line in all {
             let struck = line.during.iter().filter_map(|during| value_var(&during.target));
             require(struck.collect(), line.place, &vars, found);
             for claim in &line.claims {

@@ -126,7 +126,9 @@ impl Player {
     }
 
     pub(super) fn compare(&mut self, command: &Finished, world: &dyn World) {
-        if self.lesson.is_mystery {
+        // A drill judges what a command does, however it differs from the solution.
+        let has_drill = |step: &Step| step.check.lines.iter().any(|line| line.drill.is_some());
+        if self.lesson.is_mystery || self.step().is_some_and(has_drill) {
             return;
         }
         self.contrast = Contrast::of_file(command, &self.lesson)
@@ -437,7 +439,7 @@ impl Player {
     }
 
     /// The first line still unmet. A question that stands open hides nothing that was done, nor
-    /// does a line that holds and waits for time or for its turn.
+    /// does a line that holds and waits for time or for its turn, nor a trial that has not run.
     pub(super) fn open_line(&self, world: &dyn World) -> Option<(usize, &Line)> {
         let scene = self.scene(world, 0);
         let lines = &self.step()?.check.lines;
@@ -448,7 +450,8 @@ impl Player {
             matches!(line.claims.as_slice(), [claim] if claim.is_told_last())
                 || self.lines.get(k).is_some_and(|progress| progress.holds_since.is_some())
                 || (self.waits_for_others(k, line)
-                    && line.claims.iter().any(|claim| scene.judge(claim) == Some(true)))
+                    && (line.is_trial()
+                        || line.claims.iter().any(|claim| scene.judge(claim) == Some(true))))
         };
         Some(open.find(|(k, line)| !waits(*k, line)).unwrap_or(first))
     }
@@ -541,6 +544,7 @@ fn refusal(finished: &Finished) -> Option<String> {
     let on_the_way = |line: &str| {
         line.starts_with("Unable to find image")
             || line.starts_with("Ignoring ")
+            || line.contains(" --detach=false ")
             || line.split_once(": ").is_some_and(|(before, after)| {
                 matches!(before, "Digest" | "Status") || after.starts_with("Pull")
             })

@@ -154,7 +154,10 @@ impl Player {
         let known = known.filter(|(then, _)| *then == grounds).map(|(_, tried)| tried);
         let is_new = known.is_none();
         let tried = known.unwrap_or_else(|| trial(line, &scene));
-        if is_new && line.after.is_some() && !tried.passes(line) {
+        if is_new
+            && (line.after.is_some() || line.drill.is_some() && grounds > 0)
+            && !tried.passes(line)
+        {
             // All looks well at this instant, so the learner would not know what is missing.
             self.later = Some(world.now());
         }

@@ -206,6 +206,12 @@ impl Engine {
         found.map(|(name, _)| Key::Exec(name.clone()))
     }
 
+    /// The ports on which containers listen in the machine's own network.
+    pub fn host_network_ports(&self) -> impl Iterator<Item = u16> {
+        let sharing = self.containers.values().filter(|it| self.shares_host(it.id));
+        sharing.filter_map(|it| it.process.as_ref()).flat_map(|process| process.app.ports())
+    }
+
     /// Whether a program of the container listens on that port of the container.
     #[must_use]
     pub fn listens(&self, container: ContainerId, port: u16) -> bool {
