@@ -17,14 +17,11 @@ const ENTRIES: usize = 500;
 const LOG: usize = 8;
 
 impl Runner {
-    /// A folder as a tar archive, in which scripts stay executable.
+    /// A folder as a file to download, or the notice that there is none.
     #[inline(never)] // A first command of the page needs none of this.
     pub(super) fn packed(&self, Path { machine, path }: &Path) -> News {
-        let name = os::files::parts(path).pop().unwrap_or(machine);
-        let runs = self.desk.view().machine(machine).filter(|it| it.powered && !it.frozen);
-        let folder = runs.and_then(|it| self.desk.lab().files(it.machine)?.get(path).ok());
-        match folder.and_then(|folder| os::tar::members(name, &folder).ok()) {
-            Some(members) => News::Archive(format!("{name}.tar"), os::tar::pack(&members)),
+        match self.desk.packed(machine, path) {
+            Some((file, bytes)) => News::Archive(file, bytes),
             None => News::Notice(Notice::Plain(locale::say!("page.folder.failed", path, machine))),
         }
     }

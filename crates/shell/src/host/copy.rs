@@ -1,7 +1,7 @@
-//! `scp`: files and folders from one machine to another.
+//! Copies files and folders: to another machine with `scp`, or out of the lab.
 //!
-//! **Left out:** the time that a copy takes and its progress bar; patterns in a remote path; and what
-//! `ssh` leaves out.
+//! **Left out:** the time that a copy takes and its progress bar; patterns in a remote path;
+//! and what `ssh` leaves out.
 
 use super::ssh::{Login, Refusal};
 use super::{Start, failed};
@@ -49,6 +49,17 @@ impl Desk {
             }
         }
         Start::Done(said)
+    }
+
+    /// The name and the bytes of a tar archive of a running machine's folder. Unlike a zip, it
+    /// keeps scripts executable.
+    #[must_use]
+    pub fn packed(&self, machine: &str, path: &str) -> Option<(String, Vec<u8>)> {
+        let name = os::files::parts(path).pop().unwrap_or(machine);
+        let runs = self.view().machine(machine).filter(|it| it.powered && !it.frozen)?;
+        let members =
+            os::tar::members(name, &self.lab.files(runs.machine)?.get(path).ok()?).ok()?;
+        Some((format!("{name}.tar"), os::tar::pack(&members)))
     }
 
     /// Reads `PATH` or `[USER@]HOST:PATH`.
