@@ -1,8 +1,8 @@
 //! Finds what a route uses before it has explained it, because it skips or postpones a lesson.
 //!
-//! A lesson explains a term by marking it, and a command by showing it in its text. It uses a term
-//! in its prose, and a command in the first solution of a step. A hint explains nothing, since a
-//! learner may never open it.
+//! A lesson explains a term by marking it or setting it in bold, and a command by showing it in its
+//! text. It uses a term in its prose, and a command in the first solution of a step. A hint
+//! explains nothing, since a learner may never open it.
 
 use lesson::format::course::{Route, Term};
 use lesson::format::diagnostic::Findings;
@@ -90,6 +90,8 @@ impl Topics {
             }
         }
         topics.explained.extend(prose.split('`').skip(1).step_by(2).flat_map(commands));
+        let bold = prose.split("**").skip(1).step_by(2);
+        topics.explained.extend(bold.filter_map(|word| forms.get(&spaced(word))).cloned());
         for (_, mention) in mentions(&prose) {
             let Mention::Term(word) = mention else { continue };
             topics.explained.extend(forms.get(&spaced(&word)).cloned());

@@ -1,9 +1,10 @@
-//! The way through the course: its home, its doors, its end and the certificate.
+//! The way through the course: its home, its routes, its end and the certificate.
 
 use crate::{in_view, keep_downloads, offered, open, see};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::{CONTROL, ENTER, TAB};
+use serde_json::json;
 
 #[test]
 fn a_beginner_reaches_the_first_containers_in_two_clicks() -> Result<()> {
@@ -18,6 +19,27 @@ fn a_beginner_reaches_the_first_containers_in_two_clicks() -> Result<()> {
         journey.wait_for_text("[data-pane=lesson] h1", "Os primeiros contêineres")?;
     }
     Ok(())
+}
+
+#[test]
+fn a_route_has_its_own_next_lesson_and_shares_what_is_done() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 768)?;
+    open(&journey, "")?;
+    journey.script("localStorage.setItem('enxame.progress', 'compose.md 9')", &json!([]))?;
+    open(&journey, "")?;
+    journey.click("[data-lesson-menu]")?;
+    journey.wait_for_text(".route", "1 de 12 lições · 5h55")?;
+    journey.wait_for_text(".route + .route", "1 de 56 lições")?;
+    journey.wait_for_text(".route + .route [data-door]", "Visita guiada")?;
+    journey.click(".route [data-door]")?;
+    journey.wait_for_text("[data-pane=lesson] h1", "Uma stack em um servidor")?;
+
+    // The route outlasts the visit, and spares the learner the lessons that it skips.
+    open(&journey, "?licao=conexao-nao-segura")?;
+    ensure!(!journey.has("[data-before]")?, "a skipped lesson is recommended");
+    journey.click("[data-lesson-menu]")?;
+    journey.wait_for_text(".route[aria-current]", "Um site no meu servidor")
 }
 
 #[test]
@@ -41,7 +63,7 @@ fn a_lesson_is_found_by_keyboard_and_without_accents() -> Result<()> {
 fn the_last_lesson_leads_to_the_certificate() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(1366, 768)?;
-    open(&journey, "?licao=projeto-final")?;
+    open(&journey, "?licao=projeto-do-zero")?;
     crate::more(&journey, "clock")?;
     journey.click(".speed button:nth-of-type(4)")?;
     while !journey.has("[data-lesson-finished]")? {
@@ -53,14 +75,17 @@ fn the_last_lesson_leads_to_the_certificate() -> Result<()> {
         see(&journey, "[data-step-state=current], [data-lesson-finished]")?;
     }
     see(&journey, "[data-lesson-finished] h2:focus")?;
-    journey.wait_for_text("[data-outcome]", "1 de 49")?;
+    journey.wait_for_text("[data-outcome]", "1 de 56")?;
     ensure!(!journey.has("[data-next-lesson]")?, "the course goes on behind its end");
     in_view(&journey, "[data-certificate]")?;
+    keep_downloads(&journey)?;
+    journey.click("[data-opens=down]")?;
+    ensure!(offered(&journey)?.contains("services:"), "the learner's folder lacks its stack");
     journey.click("[data-certificate]")?;
     journey.wait_for_text(".certificate", "Projeto final")?;
     journey.type_into("[data-certify] input", &format!("Ana Lúcia{ENTER}"))?;
     journey.wait_for_text(".certificate .who", "Ana Lúcia")?;
-    journey.wait_for_text(".certificate", "1h00")?;
+    journey.wait_for_text(".certificate", "2h30")?;
     let barriers = journey.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:?}");
 
@@ -97,7 +122,7 @@ fn a_night_on_call_explains_its_cause_at_the_end_and_leads_to_another() -> Resul
     see(&journey, "[data-draw-night]")?;
     journey.click("[data-draw-night]")?;
     journey.wait_until(&format!("{NIGHT}?.startsWith('plantao-')"))?;
-    let first = journey.script(&format!("return {NIGHT}"), &serde_json::json!([]))?;
+    let first = journey.script(&format!("return {NIGHT}"), &json!([]))?;
     see(&journey, "[data-terminal-input]")?;
     ensure!(!journey.text(".lesson")?.contains("O que aconteceu"), "{first} tells its cause");
     crate::more(&journey, "clock")?;
