@@ -7,6 +7,7 @@ pub mod corpus;
 pub mod editions;
 mod folder;
 mod listed;
+pub mod project;
 mod sources;
 
 pub use folder::{Folder, Sources};
@@ -85,6 +86,12 @@ pub fn is_night(file: &str) -> bool {
     file.starts_with("plantao-")
 }
 
+/// Whether a lesson's file is the page of an error, which stands outside the course.
+#[must_use]
+pub fn is_error(file: &str) -> bool {
+    file.starts_with("erro-")
+}
+
 /// A value of a lesson's header.
 #[must_use]
 pub fn field<'t>(text: &'t str, key: &str) -> Option<&'t str> {
@@ -140,7 +147,8 @@ mod tests {
 
     #[test]
     fn the_course_has_sixty_lessons_at_most_and_no_number_in_a_name() {
-        let (nights, others): (Vec<_>, Vec<_>) = lessons().partition(|(name, _)| is_night(name));
+        let (nights, others): (Vec<_>, Vec<_>) =
+            lessons().filter(|(name, _)| !is_error(name)).partition(|(name, _)| is_night(name));
         assert!(others.len() <= 60 && nights.len() >= 20, "{} {}", others.len(), nights.len());
         assert!(lessons().all(|(name, _)| !name.contains(|c: char| c.is_ascii_digit())));
         assert!(nights.iter().all(|(_, text)| !in_sequence(text) && field(text, "seed").is_none()));
