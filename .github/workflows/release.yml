@@ -1,18 +1,48 @@
 # For a tag `v…` whose commit passes all tests: a release, and its page on GitHub Pages.
-# docs/dev/releasing.md lists the files.
+# docs/release-notes.md lists the files, and `cargo xtask tidy` compares the two.
 name: release
 on:
   push:
     tags: ["v*"]
 permissions: {}
+env:
+  # The address that the build links to (lessons/project.rs).
+  ENXAME_REPOSITORY: ${{ github.repository }}
 jobs:
+  notes:
+    permissions:
+      contents: read
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      # The program finds its own release by its version.
+      - run: |
+          version=$(sed -n 's/^version = "\(.*\)"$/\1/p' Cargo.toml)
+          if [ "$GITHUB_REF_NAME" != "v$version" ]; then
+            echo "::error file=Cargo.toml::The tag is $GITHUB_REF_NAME, but this version needs the tag v$version."
+            exit 1
+          fi
+      # A release has a title of its own, and its page does not stand in docs/.
+      - run: |
+          docs="https://github.com/$ENXAME_REPOSITORY/blob/$GITHUB_REF_NAME/docs"
+          sed -E "1,2d; s|\]\(([^):]+)\)|]($docs/\1)|g" docs/release-notes.md > notes.md
+      - uses: actions/upload-artifact@v7
+        with:
+          name: notes
+          path: notes.md
+          if-no-files-found: error
   test:
+    needs: notes
     permissions:
       contents: read
     uses: ./.github/workflows/test.yml
     with:
       arguments: --all
   program:
+    needs: notes
     permissions:
       contents: read
     strategy:
@@ -77,19 +107,25 @@ jobs:
         with:
           name: github-pages
           path: tested
+      - uses: actions/download-artifact@v8
+        with:
+          name: notes
       - run: |
           mkdir enxame-page
           tar -xf tested/*.tar -C enxame-page
-          cp enxame-page/enxame.html release
+          cp enxame-page/enxame.html release/enxame.html
           tar -czf release/enxame-page.tar.gz enxame-page
-      - run: sha256sum -- * > SHA256SUMS
-        working-directory: release
+      - run: |
+          (cd release && sha256sum -- *) > SHA256SUMS
+          mv SHA256SUMS release/SHA256SUMS
       # A release that was made on GitHub's web page exists before its tag arrives.
       - run: |
           if gh release view "$GITHUB_REF_NAME" > /dev/null 2>&1; then
             gh release upload --clobber "$GITHUB_REF_NAME" release/*
+            gh release edit "$GITHUB_REF_NAME" --notes-file notes.md
           else
-            gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes release/*
+            gh release create "$GITHUB_REF_NAME" --verify-tag --title "Enxame ${GITHUB_REF_NAME#v}" \
+              --notes-file notes.md release/*
           fi
         env:
           GH_REPO: ${{ github.repository }}

@@ -9,6 +9,9 @@ on:
         default: ""
 permissions:
   contents: read
+env:
+  # The address that the build links to (lessons/project.rs).
+  ENXAME_REPOSITORY: ${{ github.repository }}
 jobs:
   test:
     runs-on: ubuntu-latest

@@ -9,6 +9,9 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
+env:
+  # The address that the build links to (lessons/project.rs).
+  ENXAME_REPOSITORY: ${{ github.repository }}
 jobs:
   build:
     runs-on: ubuntu-latest
