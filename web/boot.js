@@ -18,12 +18,13 @@ const offered = root.dataset.languages.split(" ");
 const short = (tag) => tag.split("-")[0].toLowerCase();
 const known = (tag) => offered.find((own) => tag && short(own) === short(tag));
 const asked = new URLSearchParams(location.search).get("lang");
-const linked = known(asked);
-if (asked && !linked) root.dataset.unknownLanguage = asked.slice(0, 20);
+const linked = known(asked) ?? known(article.language);
+if (asked && !known(asked)) root.dataset.unknownLanguage = asked.slice(0, 20);
 const listed = navigator.languages.map(known).filter(Boolean);
 const language = linked ?? known(setting("language")) ??
   (listed.includes(offered[0]) ? offered[0] : listed[0]) ?? known("en") ?? offered[0];
 root.lang = language;
+article.bring(setting("open") === null);
 // In a course's frame the language is that course's choice, and not the reader's.
 if (linked && !/[?&]embed=/.test(location.search)) {
   try { localStorage.setItem("enxame.language", linked); } catch { /* It holds for this visit. */ }
@@ -31,6 +32,7 @@ if (linked && !/[?&]embed=/.test(location.search)) {
 
 // The files of a language that the page cannot do without, by path (web/page/src/platform/texts.rs).
 const catalogue = (tag) => `texts/${short(tag)}.txt`;
+const laterCatalogue = (tag) => `texts/${short(tag)}.later.txt`;
 globalThis.texts = {
   files: {},
   async fetch(path) {
@@ -53,7 +55,8 @@ const spoken = offered.reduce(
 
 // A text of the catalogue. Those of the scripts have one line and no placeholder.
 globalThis.say = (key) => {
-  const lines = texts.files[catalogue(root.lang)]?.split("\n") ?? [];
+  const lines = [catalogue, laterCatalogue]
+    .flatMap((path) => texts.files[path(root.lang)]?.split("\n") ?? []);
   return lines.find((line) => line.startsWith(key + " = "))?.slice(key.length + 3).trim() ?? "";
 };
 
@@ -69,7 +72,7 @@ function hire() {
   worker = new Worker(globalThis.oneFile?.worker ?? address(".worker") ?? "worker.js");
   worker.onmessage = ({ data }) => {
     if (data instanceof Uint8Array) listener.answer(data);
-    else if (data[0] === "crash") crashed(data[1]);
+    else if (data[0] === "crash") crashed("simulator", data[1]);
     else if (data[0] === "memory") listener.memory(Number(data[1]));
     else if (data[0] === "whole") stay().catch(() => { /* It goes on needing a network. */ });
     else tell(data);
@@ -127,6 +130,7 @@ async function start() {
   const file = new Uint8Array(await new Response(body).arrayBuffer());
   const bindings = await import(script);
   await spoken;
+  await article.close();
   await bindings.default({ module_or_path: woven(file) });
 }
 
@@ -157,24 +161,39 @@ function strip(kind, text, label, act) {
   strip.className = "strip " + kind;
   strip.setAttribute("role", kind === "crash" ? "alert" : "status");
   strip.textContent = text + " ";
-  const button = document.createElement("button");
-  button.className = "btn s";
-  button.textContent = label;
-  button.addEventListener("click", act);
-  strip.append(button);
+  strip.append(button(label, act));
   document.body.prepend(strip);
+  return strip;
+}
+const button = (textContent, onclick) =>
+  Object.assign(document.createElement("button"), { className: "btn s", textContent, onclick });
+
+// The page's program leaves a trail here, of which web/report.js makes a report without its help
+// (web/page/src/platform/report.rs).
+const trail = {};
+globalThis.report = {
+  note(name, text) { trail[name] = text; },
+  act(json) { trail.acts += (trail.acts && ",") + json; },
+  difference: (shown, end) => showReport({ kind: "difference", shown, end, trail }),
+};
+async function showReport(fault) {
+  // Trunk's page has all its texts in one catalogue.
+  if (!say("report.about")) await texts.fetch(laterCatalogue(root.lang)).catch(() => {});
+  if (say("report.about")) await later.call("report", document.body, fault);
+  if (!say("report.about") || !later.report) alert(say("script.no-report"));
 }
 
-function crashed(detail) {
+function crashed(kind, detail) {
+  const fault = { kind, shown: String(detail), trail: { ...trail } };
   strip("crash", say("script.crash") + " " + detail, say("script.download-kept"), async () =>
     download(new Blob([await shelf.everything()], { type: "text/plain;charset=utf-8" }),
-      "enxame-guardado.txt"));
+      "enxame-guardado.txt"))?.append(button(say("script.report"), () => showReport(fault)));
 }
 
 // After such an error nothing of the page's program can be relied on.
 function crash(error) {
   const trap = globalThis.WebAssembly && error instanceof WebAssembly.RuntimeError;
-  if (trap || error instanceof RangeError) crashed(root.dataset.failure ?? error);
+  if (trap || error instanceof RangeError) crashed("page", root.dataset.failure ?? error);
 }
 
 // After the first visit the page needs no network. Plain http has no service worker, a page of
@@ -217,7 +236,7 @@ addEventListener("unhandledrejection", (event) => crash(event.reason));
 start().catch(async (error) => {
   await spoken.catch(() => {});
   crash(error);
-  const wait = document.getElementById("wait");
+  const wait = document.querySelector(".article:not(.contents) [role=status], #wait");
   // Without a catalogue the document's own sentence says it.
   const text = say("script.not-opened") ||
     document.querySelector(`#late [lang="${root.lang}"]`)?.firstChild.data;

@@ -1,5 +1,23 @@
 // The functions that the scripts which load later give to the page (web/boot.js).
 declare const later: {
+  report(host: HTMLElement, fault: Fault): Promise<void>;
   editor(root: HTMLElement): void;
   browser(host: HTMLElement, files: [string, string, Uint8Array<ArrayBuffer>][]): void;
 };
+
+declare function say(key: string): string;
+declare function download(file: Blob, name: string): void;
+
+// What the page's program has noted so far (web/page/src/platform/report.rs).
+type Trail = Partial<Record<
+  "version" | "issues" | "page" | "lesson" | "docker" | "work" | "acts" | "now", string>>;
+
+interface Fault {
+  // An answer that is not Docker's, or the program that broke down.
+  kind: "difference" | "simulator" | "page";
+  // The last command with its output, or the error.
+  shown: string;
+  // The end of the link, if the simulator has made one.
+  end?: string;
+  trail: Trail;
+}

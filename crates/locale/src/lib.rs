@@ -122,7 +122,7 @@ impl Display for Text {
 /// needed.
 #[must_use]
 pub fn comes_later(key: &str) -> bool {
-    const GROUPS: [&str; 20] = [
+    const GROUPS: [&str; 22] = [
         "advice",
         "certificate",
         "class",
@@ -140,6 +140,8 @@ pub fn comes_later(key: &str) -> bool {
         "proof",
         "reference",
         "rehearse",
+        "report",
+        "scorm",
         "topics",
         "translation",
         "why",

@@ -21,7 +21,7 @@ use sha2::{Digest, Sha256};
 
 use crate::common::root;
 use crate::languages::needs;
-use crate::page::{HAS_PAGES, LATER, LESSON_FILES};
+use crate::page::{LATER, LESSON_FILES};
 
 /// Name of the document in the folder it is written to.
 pub(crate) const NAME: &str = "enxame.html";
@@ -34,7 +34,7 @@ pub(crate) fn write(folder: &Path) -> Result<()> {
 
 /// Makes one document of the page in `folder`, which speaks these languages.
 pub(crate) fn pack(folder: &Path, tongues: &[Tongue]) -> Result<String> {
-    let index = fs::read_to_string(folder.join("index.html"))?.replacen(HAS_PAGES, "", 1);
+    let index = course::pages::bare(&read(folder, "index.html")?);
     let style = read(folder, &between(&index, "<link rel=\"stylesheet\" href=\"./", "\"")?)?;
     let own = between(&index, "<style>", "</style>")?;
     let style = as_parsed(&(style + &own));
@@ -154,10 +154,11 @@ mod tests {
     use super::*;
 
     /// A built page as small as `pack` takes it, with the line ends of Windows.
-    const PAGE: [(&str, &str); 9] = [
+    const PAGE: [(&str, &str); 10] = [
         ("worker.js", "let b;\r\n"),
         ("editor.js", "let e;\r\n"),
         ("browser.js", "let f;\r\n"),
+        ("report.js", "let r;\r\n"),
         ("style.css", "a {\r\n}\r\n"),
         ("boot.js", "await import(script);\r\n"),
         ("web.js", "let a;\r\nexport { initSync, __wbg_init as default };\r\n"),

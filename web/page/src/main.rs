@@ -31,6 +31,7 @@ mod widgets;
 
 fn main() {
     platform::crash::watch();
+    platform::report::note_build();
     locale::fetch_with(platform::texts::file);
     let root = gloo::utils::document().get_element_by_id("app");
     if let Some(root) = root {

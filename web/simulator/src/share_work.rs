@@ -1,4 +1,4 @@
-//! The work to take along: as a link, a file or a script.
+//! The work to take along: as a link, a file, a script or a report.
 
 use super::Runner;
 use lesson::{Work, work};
@@ -28,7 +28,12 @@ impl Runner {
                 let title = self.player.as_ref().map_or("Enxame", |p| &p.lesson().title);
                 self.offer("enxame.sh", &work::script(title, &self.lines()));
             }
-            Form::Link => self.offer_link(self.link(), self.has_passwords()),
+            Form::Link => self.offer_link(self.link(self.work()), self.has_passwords()),
+            Form::Report => {
+                // The record may name a student, and a report may become public.
+                let end = self.link(self.work().with_record(work::Record::default()));
+                self.out.push(News::Report { shown: self.last_command().unwrap_or_default(), end });
+            }
             Form::Lesson => {
                 let text = self.head.text.clone().unwrap_or_default();
                 self.out.push(News::Link(work::lesson_to_link(&text)));
@@ -63,16 +68,36 @@ impl Runner {
     }
 
     /// The end of an address that holds the work. The page that opens it has our lessons.
-    fn link(&self) -> String {
-        let work = self.work();
+    fn link(&self, work: Work) -> String {
         let work = if lessons::known(&self.file) { work.without_text() } else { work };
         work.to_link()
+    }
+
+    /// The command that was entered last, with its prompt and with what it has printed so far.
+    fn last_command(&self) -> Option<String> {
+        let machine = self.acts.iter().rev().filter(|act| act.deed.runs()).find_map(|act| {
+            use shell::DeskInput::{Key, Line, Text};
+            let work::Deed::Input(
+                Key { machine, .. } | Text { machine, .. } | Line { machine, .. },
+            ) = &act.deed
+            else {
+                return None;
+            };
+            Some(machine)
+        })?;
+        let block =
+            self.desk.terminal(machine)?.blocks.iter().rfind(|it| !it.command.is_empty())?;
+        let typed = block.prompt.join("\n") + &block.command;
+        let mut rows = vec![typed.as_str()];
+        rows.extend((block.dropped > 0).then_some("…"));
+        rows.extend(block.lines.iter().filter(|it| it.note.is_none()).map(|it| it.text.as_str()));
+        Some(rows.join("\n"))
     }
 
     /// The same lab in a tab of its own: in a frame there may be no storage.
     pub(super) fn outside(&mut self) {
         self.finish_instant();
-        self.out.push(News::Outside(self.link()));
+        self.out.push(News::Outside(self.link(self.work())));
     }
 
     pub(super) fn offer(&mut self, name: &str, text: &str) {

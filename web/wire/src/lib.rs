@@ -180,6 +180,11 @@ pub enum News {
     Link(String),
     /// Like `Link`, for one that holds passwords.
     SecretLink(String),
+    /// For a report: the last command with its output, and the end of the lab's address.
+    Report {
+        shown: String,
+        end: String,
+    },
     Rehearsed(Told),
     /// The end of an address that opens in a tab of its own.
     Outside(String),
@@ -231,6 +236,8 @@ pub enum Form {
     File,
     /// A shell script with what each command printed.
     Script,
+    /// A report that the last command does something else in Docker.
+    Report,
 }
 
 /// How far the works of a class are counted.
@@ -249,6 +256,8 @@ pub enum Way {
     Link,
     File,
     Folder,
+    /// A SCORM package, by its place in [`Built::packages`].
+    Scorm(usize),
 }
 
 /// The simulator's answer about a course.
@@ -256,6 +265,8 @@ pub enum Way {
 pub struct Built {
     pub findings: Vec<Diagnostic>,
     pub link: Option<String>,
+    /// The labels of the SCORM packages that can be made.
+    pub packages: Vec<String>,
 }
 
 /// How far the proof of this text is.

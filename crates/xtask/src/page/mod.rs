@@ -4,6 +4,7 @@
 //!
 //! **Invariant:** every address in the page is relative: it works under any path of any server.
 
+mod articles;
 mod for_trunk;
 mod imports;
 mod marks;
@@ -23,6 +24,7 @@ use sha2::{Digest, Sha256, Sha384};
 use crate::common::{WASM, cargo, find, root, run, say, target_dir};
 use crate::setup::{self, PageTools};
 use crate::{flags, languages, offline, one_file, split, texts};
+pub(crate) use articles::is_lesson_page;
 pub(crate) use for_trunk::hold_marks;
 use marks::marks;
 use program::Program;
@@ -55,6 +57,11 @@ pub(crate) fn command(flags: flags::Dist) -> Result<()> {
     if out.join("Cargo.toml").exists() {
         bail!("{} holds sources, which the page would replace: name another folder", out.display());
     }
+    let address = match flags.address {
+        None => course::project::site(),
+        Some(_) if flags.single_file => bail!("`--address` does not go with `--single-file`"),
+        Some(given) => Some(articles::folder_address(&given)?),
+    };
     let tools = setup::page()?;
     if flags.single_file {
         let folder = scratch();
@@ -63,7 +70,7 @@ pub(crate) fn command(flags: flags::Dist) -> Result<()> {
         out.push(one_file::NAME);
         fs::write(&out, one_file::pack(&folder, &tongues)?)?;
     } else {
-        build(&tools, &out)?;
+        build_for(&tools, &out, address.as_deref())?;
     }
     say(&format!("the page is in {}", out.display()));
     Ok(())
@@ -71,11 +78,16 @@ pub(crate) fn command(flags: flags::Dist) -> Result<()> {
 
 /// Builds the page for publishing into `out`.
 pub(crate) fn build(tools: &PageTools, out: &Path) -> Result<()> {
+    build_for(tools, out, course::project::site().as_deref())
+}
+
+/// Like [`build`], for a folder that will be served at `address`.
+fn build_for(tools: &PageTools, out: &Path, address: Option<&str>) -> Result<()> {
     say("building the page; minutes the first time, seconds when little has changed");
-    bundle(tools, &root().join("index.html"), out, Edition::Published)?;
+    let simulator = bundle(tools, &root().join("index.html"), out, Edition::Published)?;
     // GitHub Pages would make HTML of the lessons otherwise, where it publishes a branch.
     fs::write(out.join(".nojekyll"), "")?;
-    lesson_pages(out)?;
+    articles::write(out, &simulator.context("index.html names no simulator")?, address)?;
     one_file::write(out)?;
     offline::write(out)
 }
@@ -85,7 +97,7 @@ pub(crate) fn build_local(tools: &PageTools, out: &Path, edition: Edition) -> Re
     // One call compiles the two programs side by side.
     run(cargo().args(["build", "--target", WASM]).args(PACKAGES.map(|it| format!("-p{it}"))))?;
     bundle(tools, &root().join("index.html"), out, edition)?;
-    lesson_pages(out)?;
+    articles::copies(out)?;
     // Packing takes too long to do it at each change.
     if edition != Edition::Debug {
         one_file::write(out)?;
@@ -93,32 +105,18 @@ pub(crate) fn build_local(tools: &PageTools, out: &Path, edition: Edition) -> Re
     offline::forget(out)
 }
 
-/// The attribute by which a document says that each lesson has a page beside it.
-pub(crate) const HAS_PAGES: &str = " data-pages";
-
-/// Puts a copy of the page at each lesson's address. The page reads the lesson's name from there.
-fn lesson_pages(out: &Path) -> Result<()> {
-    let index = out.join("index.html");
-    let page = fs::read_to_string(&index)?.replacen("<html", &["<html", HAS_PAGES].concat(), 1);
-    let names = course::lessons().map(|(file, _)| out.join(file).with_extension("html"));
-    for path in names.chain([index]) {
-        fs::write(&path, &page).with_context(|| format!("cannot write {}", path.display()))?;
-    }
-    Ok(())
-}
-
-/// Whether a file of the built page is one of those copies.
-pub(crate) fn is_lesson_page(name: &str) -> bool {
-    name.strip_suffix(".html").is_some_and(|stem| course::lesson(stem).is_some())
-}
-
 /// Builds the page that does nothing, by the same means.
 pub(crate) fn build_floor(tools: &PageTools, out: &Path) -> Result<()> {
-    bundle(tools, &root().join("tests/page/floor/index.html"), out, Edition::Published)
+    bundle(tools, &root().join("tests/page/floor/index.html"), out, Edition::Published).map(drop)
 }
 
-/// Writes a document and the files that its marks name.
-fn bundle(tools: &PageTools, index: &Path, out: &Path, edition: Edition) -> Result<()> {
+/// Writes a document and the files that its marks name. Gives back the uncut simulator, if any.
+fn bundle(
+    tools: &PageTools,
+    index: &Path,
+    out: &Path,
+    edition: Edition,
+) -> Result<Option<Program>> {
     let publish = edition == Edition::Published;
     let html = fs::read_to_string(index)?;
     let read = |name: &str| {
@@ -126,7 +124,7 @@ fn bundle(tools: &PageTools, index: &Path, out: &Path, edition: Edition) -> Resu
         fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))
     };
     let mut page = html.clone();
-    let mut files = Files::default();
+    let (mut files, mut simulator) = (Files::default(), None);
     for mark in marks(&html) {
         let element = match mark.get("rel") {
             "copy-file" if mark.get("href") == WORKER => {
@@ -159,7 +157,12 @@ fn bundle(tools: &PageTools, index: &Path, out: &Path, edition: Edition) -> Resu
                     program.wasm = streams::sorted(&program.wasm)?;
                 }
                 match mark.get("data-type") {
-                    "worker" => files.simulator(mark.get("data-bin"), program, publish, out)?,
+                    "worker" => files.simulator(
+                        mark.get("data-bin"),
+                        simulator.insert(program),
+                        publish,
+                        out,
+                    )?,
                     _ => files.program(mark.get("data-bin"), program, publish),
                 }
             }
@@ -175,14 +178,15 @@ fn bundle(tools: &PageTools, index: &Path, out: &Path, edition: Edition) -> Resu
         page = page.replacen(mark.text, &element, 1);
     }
     files.plain("index.html", &page);
-    files.write(out)
+    files.write(out)?;
+    Ok(simulator)
 }
 
 /// The script of the simulator's worker.
 const WORKER: &str = "web/worker.js";
 
 /// The scripts that the page fetches when they are first needed.
-pub(crate) const LATER: [&str; 2] = ["editor.js", "browser.js"];
+pub(crate) const LATER: [&str; 3] = ["editor.js", "browser.js", "report.js"];
 
 /// The name of each part of the simulator begins so, and goes on with its number.
 pub(crate) const PART: &str = "simulator.";
@@ -225,14 +229,14 @@ impl Files {
     fn simulator(
         &mut self,
         name: &str,
-        built: Program,
+        built: &Program,
         publish: bool,
         out: &Path,
     ) -> Result<String> {
         let (script, parts) = if publish {
-            (waiting(&slim(&built.script))?, parts(&built, out)?)
+            (waiting(&slim(&built.script))?, parts(built, out)?)
         } else {
-            (built.script, vec![built.wasm])
+            (built.script.clone(), vec![built.wasm.clone()])
         };
         let script = self.named(&format!("{name}.js"), script.as_bytes());
         let mut elements = alternate("bindings", &script, 0);

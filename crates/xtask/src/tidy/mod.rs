@@ -7,6 +7,7 @@ mod dependencies;
 mod files;
 mod links;
 mod page;
+mod release;
 
 use anyhow::{Result, bail};
 
@@ -34,6 +35,7 @@ impl Finding {
 pub(crate) fn command() -> Result<()> {
     let mut findings = files::check()?;
     findings.extend(links::check()?);
+    findings.extend(release::check()?);
     findings.extend(dependencies::check()?);
     findings.extend(page::check(&files::listed(&crate::common::root())?)?);
     for finding in &findings {

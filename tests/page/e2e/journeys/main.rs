@@ -2,6 +2,7 @@
 
 mod addresses;
 mod another_lesson;
+mod articles;
 mod authoring;
 mod by_hand;
 mod by_keyboard;
@@ -18,6 +19,7 @@ mod hostile;
 mod kept;
 mod keys;
 mod languages;
+mod links;
 mod looked_at;
 mod never_waits;
 mod not_now;
@@ -29,7 +31,9 @@ mod phone;
 mod predict;
 mod quiet;
 mod releases;
+mod reports;
 mod safari;
+mod scorm;
 mod served;
 mod settings;
 mod snippets;

@@ -6,6 +6,7 @@ use crate::shared::{Intent, Mode, Screen, Tool};
 use crate::state::Action;
 use crate::widgets::{icon, send, yes};
 use locale::{Tongue, text};
+use wire::Form;
 use yew::prelude::*;
 
 /// The menu. An item's class says on which screens the style sheet shows it.
@@ -42,6 +43,8 @@ pub(super) fn menu(props: &Props) -> Html {
                 if props.redo {
                     { item("narrow", "redo", text!(tongue => "page.redo"), Action::Redo) }
                 }
+                { item("", "warn", text!(tongue => "page.report"),
+                    Action::Page(Intent::Share(Form::Report))) }
                 <hr />
             }
             { item("", "theme", text!(tongue => "page.theme"), Action::ToggleTheme) }

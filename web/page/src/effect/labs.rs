@@ -300,13 +300,14 @@ impl Effects {
         if !frame::is_held() {
             storage::set_last_open(&slot);
         }
+        platform::report::note_lab(&work, lesson.release);
         let kept = (!untouched).then(|| storage::passed(&slot));
         self.link.hold(preview::of(&file, &lesson, kept));
         let foreign = !matches!(slot, Slot::FirstFree | Slot::Lesson(_));
         let mut orders = vec![Order::Start { work: work.clone().into(), foreign }];
-        // Only the first lesson does that: later ones ask for more than Enter.
+        // Other lessons ask for more than Enter.
         let first = lesson.steps.first().and_then(|step| first_command_in(&step.body));
-        if let Some((machine, text)) = first.filter(|_| untouched && lessons::is_entrance(&file)) {
+        if let Some((machine, text)) = first.filter(|_| untouched && lessons::types_first(&file)) {
             orders.push(Order::Input(DeskInput::Insert { machine: machine.clone(), text }));
             self.out.push(Action::Terminal(terminal::Action::Open(machine)));
         }
@@ -333,6 +334,9 @@ impl Effects {
 
     /// Keeps a change of the work in the lab that the simulator is in.
     pub(super) fn keep_change(&mut self, change: Keep) {
+        if self.labs.len() == 1 {
+            platform::report::note_change(&change);
+        }
         let works_on = matches!(&change, Keep::Act(act) if act.deed.runs());
         let Open { journal, work, command, .. } = &mut self.labs[0];
         match change {

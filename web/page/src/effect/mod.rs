@@ -20,7 +20,7 @@ mod preview;
 mod works;
 
 use crate::files::{self, sort_out};
-use crate::platform::{dom, frame, location, texts, worker};
+use crate::platform::{dom, frame, location, report, texts, worker};
 use crate::shared::{Effect, Intent, Keeping, Menu, Mode, Notice, Reopen};
 use crate::state::Action;
 use crate::storage::shelf::Pieces;
@@ -221,6 +221,7 @@ impl Effects {
             News::SecretLink(end) => {
                 Action::Notice(Notice::SecretLink { address: location::base() + &end })
             }
+            News::Report { shown, end } => return report::difference(&shown, &end),
             News::Rehearsed(told) => Action::Rehearse(rehearsing::Action::Heard(told)),
             News::Frame(frame) => Action::Frame(frame),
             News::Replies(replies) => Action::Replies(replies),

@@ -1,0 +1,102 @@
+//! A wrong answer and a crash each become a report that its person sends, and whose link replays.
+
+use crate::something_broke::BREAKS;
+use crate::{FIRST_SERVICE, keep_downloads, more, offered, open, run, see};
+use ::course::project;
+use anyhow::{Context, Result, ensure};
+use e2e::Journey;
+use serde_json::json;
+
+fn value(journey: &Journey, expression: &str) -> Result<String> {
+    let value = journey.script(&format!("return {expression}"), &json!([]))?;
+    value.as_str().map(str::to_owned).with_context(|| format!("{expression} is {value}"))
+}
+
+/// The text of the open report, which must have the version and stand below the warning.
+fn report(journey: &Journey) -> Result<String> {
+    journey.wait_for_text("dialog[open] .note", "Cuidado com senhas")?;
+    let text = value(journey, "document.querySelector('dialog textarea').value")?;
+    ensure!(text.contains(&format!("- Enxame {}\n", project::VERSION)), "{text}");
+    Ok(text)
+}
+
+/// Opens a report's link in a browser that keeps nothing, and waits for a command's output.
+fn replay(journey: &Journey, report: &str, printed: &str) -> Result<()> {
+    let end = &report[report.find("#v1.").context("the report has no link")?..];
+    journey.goto("icon.svg")?;
+    journey.script("localStorage.clear()", &json!([]))?;
+    open(journey, end.trim_end_matches(['>', '\n']))?;
+    journey.wait_for_text("[role=log] .row:not(.wrap)", printed)
+}
+
+#[test]
+fn an_answer_is_reported_as_the_person_has_edited_it() -> Result<()> {
+    let journey = Journey::start()?;
+    open(&journey, FIRST_SERVICE)?;
+    run(&journey, "docker rm nada", "No such container")?;
+    more(&journey, "warn")?;
+    let text = report(&journey)?;
+    ensure!(text.contains("$ docker rm nada\nError response from daemon: No such"), "{text}");
+    ensure!(text.contains(&format!("<{}#v1.", journey.address())), "{text}");
+    ensure!(journey.has("[name=issue]")? == project::repository().is_some());
+    let barriers = journey.barriers()?;
+    ensure!(barriers.is_empty(), "{barriers:?}");
+    journey.click("[name=close]")?;
+
+    // The repository is a made-up one, and the address is caught before it opens.
+    let catch = "report.note('issues', location.origin + '/new'); \
+        window.open = (to) => { window.sent = new URL(to).searchParams.get('body') }";
+    journey.script(catch, &json!([]))?;
+    more(&journey, "warn")?;
+    see(&journey, "dialog[open] [name=issue]")?;
+    journey.click("[name=unlink]")?;
+    journey.keys("a & b")?;
+    let edited = report(&journey)?;
+    ensure!(edited.contains("a & b") && !edited.contains("#v1."), "{edited}");
+    keep_downloads(&journey)?;
+    journey.click("[name=download]")?;
+    ensure!(offered(&journey)? == edited);
+    journey.click("[name=issue]")?;
+    ensure!(value(&journey, "sent")? == edited);
+
+    let lengthen = "document.querySelector('dialog textarea').value += 'x '.repeat(4000)";
+    journey.script(lengthen, &json!([]))?;
+    journey.type_into("dialog textarea", "x")?;
+    journey.wait_for_text("dialog output", "não cabe em um endereço")?;
+    journey.click("[name=issue]")?;
+    ensure!(value(&journey, "sent")?.starts_with("Cole aqui"));
+    journey.click("[name=copy]")?;
+    journey.wait_for_text("dialog output", "copiado")?;
+    replay(&journey, &text, "No such container")
+}
+
+#[test]
+fn a_crash_of_either_program_is_reported_with_the_work_before_it() -> Result<()> {
+    let journey = Journey::start()?;
+    open(&journey, FIRST_SERVICE)?;
+    run(&journey, "echo '$&' ação$((6*7))", "$& ação42")?;
+    // No order has these bytes. The second crash happens in the lab of the first one's link.
+    let no_order = "simulator.send(new Uint8Array([255]))";
+    for (crash, title) in [(no_order, "## O simulador parou"), (BREAKS, "## A página parou")] {
+        journey.script(crash, &json!([false]))?;
+        see(&journey, ".crash")?;
+        journey.click(".crash button:last-child")?;
+        let text = report(&journey)?;
+        ensure!(text.starts_with(title) && text.contains("- primeiro-servico.md\n"), "{text}");
+        replay(&journey, &text, "$& ação42")?;
+    }
+    Ok(())
+}
+
+#[test]
+fn a_report_of_the_one_file_edition_names_no_folder() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.open_one_file()?;
+    see(&journey, "[data-simulator=here] [data-terminal-input]")?;
+    run(&journey, "echo disco$((6*7))", "disco42")?;
+    more(&journey, "warn")?;
+    let text = report(&journey)?;
+    let page = project::site().unwrap_or("enxame.html".into());
+    ensure!(text.contains(&format!("<{page}#v1.")) && !text.contains("file:"), "{text}");
+    replay(&journey, &text, "disco42")
+}
