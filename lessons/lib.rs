@@ -5,11 +5,14 @@
 
 pub mod corpus;
 pub mod editions;
+mod errors;
 mod folder;
 mod listed;
+pub mod pages;
 pub mod project;
 mod sources;
 
+pub use errors::error_page;
 pub use folder::{Folder, Sources};
 pub use listed::{Listed, TABLE, listed, table};
 

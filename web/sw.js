@@ -53,18 +53,20 @@ async function clear() {
   await clients.claim();
 }
 
-// The pages of the lessons are copies of the page, which is kept once.
+// The page is kept once, and stands in for the page of each lesson in each language.
 const LESSONS = new Set([FILES, ...Object.values(LANGUAGES)].flat());
 function isLessonPage(address) {
-  const name = /^([\w-]+)(\.html)?([?#]|$)/.exec(address.slice(registration.scope.length))?.[1];
-  return LESSONS.has(`./lessons/${name}.md`);
+  const name = address.slice(registration.scope.length).replace(/(\.html)?([?#].*)?$/, "");
+  return LESSONS.has(`./lessons/${name}.md`) || /^index\.\w\w$/.test(name);
 }
 
 async function answer(request) {
   const cache = await caches.open(KEPT);
   // Some hosts send `/index.html` to `/`: the page is kept under one of its names.
   const address = request.url.replace(/\/index\.html(?=[?#]|$)/, "/");
-  const kept = await cache.match(isLessonPage(address) ? FILES[0] : address, { ignoreSearch: true });
+  // web/article.js fetches a lesson's real page for its text.
+  const isPage = request.mode === "navigate" && isLessonPage(address);
+  const kept = await cache.match(isPage ? FILES[0] : address, { ignoreSearch: true });
   if (kept) return kept;
   const fetched = await fetch(request);
   // A lesson in the words of another language is named after its text, so it fits any build.

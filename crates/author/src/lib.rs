@@ -9,9 +9,10 @@
 //! | `draft` | what was done in a lab, or an id | a lesson to change: [`record`], [`skeleton`] |
 //! | `import` | a page of a course | a lesson, and what could not become one: [`Importer`] |
 //! | `foreign` | a command of a course's page | the same for this lab's names: [`Translator`] |
-//! | `paper` | a lesson | the same to read on paper: [`markdown`], [`html`] |
+//! | `paper` | a lesson | the same to read on paper: [`markdown`], [`html`]; or as [`pages`] |
 //! | [`class`] | a class's works | the steps that each work passes when replayed |
 //! | [`publish`] | a course's file and its lessons | what students get of them |
+//! | [`site`], `scorm` | the page's files and a course | a site, or a SCORM package |
 //! | [`archive`] | a `.zip` | its files, and back |
 //! | [`reference`](mod@reference) | the parser's lists | the reference of the lesson format |
 //!
@@ -29,6 +30,8 @@ pub mod proof;
 pub mod publish;
 pub mod reference;
 pub mod routes;
+mod scorm;
+pub mod site;
 pub mod translation;
 
 pub use class::grade::{Graded, Remark, StepGrade};
@@ -37,4 +40,5 @@ pub use draft::skeleton;
 pub use foreign::words::opens_shell;
 pub use foreign::{Quoted, Translator, Typed};
 pub use import::{Imported, Importer, import};
+pub use paper::pages::pages;
 pub use paper::{book, html, markdown};

@@ -39,6 +39,8 @@ xflags::xflags! {
         cmd dist {
             /// The folder, instead of dist/.
             optional --out folder: PathBuf
+            /// Where the folder will be served, for search engines and the previews of links.
+            optional --address url: String
             /// Writes one document that works from a disk.
             optional --single-file
             /// The one language of that document.

@@ -67,7 +67,7 @@ pub(crate) fn write(out: &Path) -> Result<()> {
 }
 
 /// All files below a folder, each with a fingerprint of what it holds; but not the worker, the
-/// page with its copies, what is made of these files and what is meant for the host.
+/// page, the lessons' pages, what is made of these files and what is meant for the host.
 fn list(folder: &Path, prefix: &str, files: &mut Vec<(String, String)>) -> Result<()> {
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
@@ -100,7 +100,11 @@ mod tests {
         let there = [
             ".nojekyll",
             "index.html",
+            "index.en.html",
             "visita-guiada.html",
+            "visita-guiada.es.html",
+            "sitemap.xml",
+            "preview.png",
             "sw.js",
             "icon.svg",
             "web-00000000000000aa.wasm",

@@ -53,7 +53,8 @@ function worker(page, before = [], older = []) {
     const take = (promise) => promise.then(done, fail);
     listeners[kind]({ ...event, waitUntil: take, respondWith: take });
   });
-  const visit = (file) => fire("fetch", { request: { method: "GET", url: SCOPE + file } });
+  const visit = (file, mode = "navigate") =>
+    fire("fetch", { request: { method: "GET", mode, url: SCOPE + file } });
   const keep = (tag) => fire("message", { data: { keep: tag }, ports: [{ postMessage() {} }] });
   return { install: () => fire("install", {}), keep, visit, asked, kept };
 }
@@ -95,6 +96,17 @@ test("the page answers under both its names", async () => {
   for (const name of ["", "index.html", "index.html?licao=a", "?cluster=3 managers"]) {
     assert.equal(await visit(name), page, name);
   }
+});
+
+test("the one page answers for each lesson, and a script gets the host's", async () => {
+  const page = `<link href="${PART}">`;
+  const { install, visit } = worker(page);
+  await install();
+  for (const name of ["a.html", "a", "a.es.html?fbclid=x", "a.es", "index.en.html?tela=curso"]) {
+    assert.equal(await visit(name), page, name);
+  }
+  assert.equal((await visit("b.html")).status, 404);
+  assert.equal((await visit("a.html", "cors")).status, 404);
 });
 
 // A newer build came while the page of an older one was loading its second part.

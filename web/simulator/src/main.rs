@@ -10,6 +10,7 @@ mod handed;
 mod host;
 mod openings;
 mod pace;
+mod pages;
 mod past;
 mod play;
 mod publish;
@@ -60,10 +61,16 @@ pub fn hear(order: &[u8]) {
 }
 
 /// Plays one of the course's openings for `cargo xtask dist`, if there is one of this number. Says
-/// whether what it runs is needed only later.
+/// how soon what it runs is needed.
 #[wasm_bindgen]
-pub fn rehearse(number: usize) -> Option<bool> {
-    openings::play(number).map(|opening| opening == openings::Opening::Later)
+pub fn rehearse(number: usize) -> Option<u8> {
+    openings::play(number).map(|need| need as u8)
+}
+
+/// Writes the lessons' pages for `cargo xtask dist`.
+#[wasm_bindgen]
+pub fn write_pages(shell: &str, address: &str) {
+    pages::write_all(shell, address);
 }
 
 /// Everything behind the page.
@@ -197,7 +204,7 @@ impl Runner {
             Order::Draft(origin) => self.draft(origin),
             Order::Look(file, text) => self.look(&file, text),
             Order::Prove(file, text) => self.prove(&file, text),
-            Order::Refuse(file, text) => self.refuse(file, text),
+            Order::Check(file, text) => self.check(file, text),
             Order::Import(file, text) => self.import(file, &text),
             Order::Rehearse(asked) => self.rehearse(asked),
             Order::StopHere => self.stop_here(),

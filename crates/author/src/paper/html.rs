@@ -70,7 +70,9 @@ fn inlines(inner: &[Inline]) -> String {
             Inline::Text(text) => escaped(text),
             Inline::Code(text) => format!("<code>{}</code>", escaped(text)),
             Inline::Strong(inner) => format!("<strong>{}</strong>", inlines(inner)),
-            Inline::Emphasis(inner) => format!("<em>{}</em>", inlines(inner)),
+            Inline::Emphasis(inner) | Inline::Lesson(_, inner) => {
+                format!("<em>{}</em>", inlines(inner))
+            }
             // only harmless addresses are links by now
             Inline::Link(to, inner) => {
                 format!("<a href=\"{}\">{}</a>", escaped(to), inlines(inner))
@@ -87,6 +89,6 @@ fn inlines(inner: &[Inline]) -> String {
         .collect()
 }
 
-fn escaped(text: &str) -> String {
+pub(crate) fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }

@@ -68,7 +68,7 @@ fn inlines(inner: &[Inline]) -> String {
             Inline::Text(text) => escaped(text),
             Inline::Code(text) => code(text),
             Inline::Strong(inner) => format!("**{}**", inlines(inner)),
-            Inline::Emphasis(inner) => format!("*{}*", inlines(inner)),
+            Inline::Emphasis(inner) | Inline::Lesson(_, inner) => format!("*{}*", inlines(inner)),
             Inline::Link(to, inner) => format!("[{}](<{to}>)", inlines(inner)),
             Inline::Term(inner, _) => inlines(inner),
             Inline::Figure { text, address } => format!("![{}](<{address}>)", escaped(text)),

@@ -1,8 +1,10 @@
 //! A lesson to read on paper: its text, its commands with what the lab prints, and at the end the
 //! hints and solutions. The lab plays it once, so names and ids in the text are real ones.
 
+mod article;
 pub(crate) mod html;
 mod markdown;
+pub(crate) mod pages;
 
 use crate::draft::stage::{Stage, wait};
 use lesson::Lesson;
@@ -73,22 +75,11 @@ fn paper(lesson: &Lesson) -> Vec<Block> {
 /// The text of a lesson, and its hints and answers.
 fn parts(lesson: &Lesson) -> (Vec<Block>, Vec<Block>) {
     let steps = play(lesson);
-    let mut out =
-        vec![Block::Paragraph(vec![Inline::Emphasis(vec![Inline::Text(machines(lesson))])])];
+    let mut out = vec![remark(machines(lesson))];
     let none = Outputs::new();
     out.extend(lesson.intro.iter().map(|block| with_outputs(block, &none)));
     for Told { view, outputs, .. } in &steps {
-        out.push(heading(2, &view.heading));
-        for place in 0..=view.body.len() {
-            let asks = view.asks.iter().filter(|(ask, _)| ask.after.min(view.body.len()) == place);
-            out.extend(asks.flat_map(|(ask, _)| question(ask)));
-            out.extend(view.body.get(place).map(|block| with_outputs(block, outputs)));
-        }
-        let checks: Vec<Vec<Block>> =
-            view.checks.iter().map(|check| blocks(&format!("☐ {}", check.text))).collect();
-        if !checks.is_empty() {
-            out.push(Block::List(None, checks));
-        }
+        out.extend(step(view, outputs));
     }
     let closing = lesson.closing.iter().map(|block| with_outputs(block, &none));
     let (answer, closing): (Vec<_>, _) =
@@ -112,6 +103,26 @@ fn parts(lesson: &Lesson) -> (Vec<Block>, Vec<Block>) {
         out.extend(blocks(&view.done));
     }
     (text, [out, answer].concat())
+}
+
+/// What a step asks for: its text, its questions and its checks.
+fn step(view: &StepView, outputs: &Outputs) -> Vec<Block> {
+    let mut out = vec![heading(2, &view.heading)];
+    for place in 0..=view.body.len() {
+        let asks = view.asks.iter().filter(|(ask, _)| ask.after.min(view.body.len()) == place);
+        out.extend(asks.flat_map(|(ask, _)| question(ask)));
+        out.extend(view.body.get(place).map(|block| with_outputs(block, outputs)));
+    }
+    let checks: Vec<Vec<Block>> =
+        view.checks.iter().map(|check| blocks(&format!("☐ {}", check.text))).collect();
+    if !checks.is_empty() {
+        out.push(Block::List(None, checks));
+    }
+    out
+}
+
+fn remark(text: String) -> Block {
+    Block::Paragraph(vec![Inline::Emphasis(vec![Inline::Text(text)])])
 }
 
 pub(crate) fn heading(level: u8, text: &str) -> Block {

@@ -43,6 +43,14 @@ impl Bundle {
     }
 }
 
+/// The name under which the page keeps an own lesson of the course with this title. It has no `.`,
+/// `/` or `@` of theirs, which have meanings in the storage.
+#[must_use]
+pub fn kept_as(title: &str, file: &str) -> String {
+    let plain = |name: &str| name.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "-");
+    format!("{}--{}.md", plain(title), plain(file.trim_end_matches(".md")))
+}
+
 /// The name of a file without its folders, as a link or a path gives it.
 #[must_use]
 pub fn file_name(path: &str) -> String {
@@ -54,6 +62,7 @@ pub fn file_name(path: &str) -> String {
 #[must_use]
 pub fn in_document(document: &str, link: &str) -> Option<String> {
     let start = format!("<meta name=\"{META}\" content=\"");
+    let document = course::pages::bare(document);
     let (before, rest) = document.split_once(&start)?;
     Some([before, &start, link, "\"", rest.split_once('"')?.1].concat())
 }

@@ -204,6 +204,7 @@ impl Lesson {
         let variables = self.variables();
         let challenge = self.is_challenge();
         let nothing = |r: &Reference| unbound(&variables, r);
+        let filled = |text: &str| fill(text, &nothing);
         let step = |step: &Step| {
             let pending = |(line, text)| CheckView {
                 line,
@@ -216,23 +217,32 @@ impl Lesson {
                     .into_iter()
                     .map(pending)
                     .collect(),
-                asks: step.asks.iter().map(|ask| (ask.clone(), None)).collect(),
+                asks: step.asks.iter().map(|ask| (fill_ask(ask, &filled), None)).collect(),
                 ..step.text(&nothing)
             }
         };
         LessonView {
-            id: self.id.clone(),
-            title: self.title.clone(),
-            minutes: self.minutes,
-            is_exam: self.exam.is_some(),
-            is_mystery: self.is_mystery,
-            limit: self.limit,
-            show: self.show.clone(),
             intro: self.intro.clone(),
             closing: self.closing.clone(),
             steps: self.steps.iter().map(step).collect(),
-            current: 0,
-            message: None,
+            ..LessonView::of_header(self)
+        }
+    }
+}
+
+impl LessonView {
+    /// What a lesson's header says, without any of its text.
+    #[must_use]
+    pub fn of_header(lesson: &Lesson) -> Self {
+        Self {
+            id: lesson.id.clone(),
+            title: lesson.title.clone(),
+            minutes: lesson.minutes,
+            is_exam: lesson.exam.is_some(),
+            is_mystery: lesson.is_mystery,
+            limit: lesson.limit,
+            show: lesson.show.clone(),
+            ..Self::default()
         }
     }
 }
@@ -308,6 +318,7 @@ fn fill_inline(inline: &Inline, fill: &dyn Fn(&str) -> String) -> Inline {
         Inline::Strong(i) => Inline::Strong(all(i)),
         Inline::Emphasis(i) => Inline::Emphasis(all(i)),
         Inline::Link(url, i) => Inline::Link(url.clone(), all(i)),
+        Inline::Lesson(file, i) => Inline::Lesson(file.clone(), all(i)),
         Inline::Term(i, meaning) => Inline::Term(all(i), meaning.clone()),
         Inline::Break | Inline::Figure { .. } => inline.clone(),
     }

@@ -108,7 +108,7 @@ fn the_first_lesson_can_be_listened_to() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(1366, 768)?;
     open(&journey, crate::FIRST_SERVICE)?;
-    journey.wait_until("document.title !== 'Enxame'")?;
+    journey.wait_until("document.title.endsWith(' – Enxame')")?;
     journey.wait_until("'offline' in document.documentElement.dataset")?;
     let first = journey.spoken()?;
     run(&journey, "docker pull hello-wrld", "denied")?;

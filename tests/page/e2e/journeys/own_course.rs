@@ -23,6 +23,23 @@ fn scratch(name: &str) -> Result<PathBuf> {
     Ok(folder)
 }
 
+/// Unpacks the archive that the page offers into a folder of this name.
+pub(crate) fn unpacked(journey: &Journey, name: &str) -> Result<PathBuf> {
+    journey.wait_until("!!window.offered")?;
+    let read = "return new Promise((done) => { const reader = new FileReader(); \
+        reader.onload = () => done(reader.result.split(',')[1]); reader.readAsDataURL(offered); })";
+    let zip = BASE64_STANDARD.decode(journey.script(read, &json!([]))?.as_str().unwrap_or(""))?;
+    let (archive, folder) = (rawzip::ZipArchive::from_slice(&zip)?, scratch(name)?);
+    for entry in archive.entries() {
+        let entry = entry?;
+        let file = folder.join(str::from_utf8(entry.file_path().as_bytes())?);
+        fs::create_dir_all(file.parent().context("no folder")?)?;
+        let packed = archive.get_entry(entry.wayfinder())?.data();
+        fs::write(file, miniz_oxide::inflate::decompress_to_vec(packed).ok().context("damaged")?)?;
+    }
+    Ok(folder)
+}
+
 fn press(journey: &Journey, css: &str) -> Result<()> {
     see(journey, css)?;
     journey.click(css)
@@ -79,17 +96,8 @@ fn a_course_in_one_file_opens_from_a_disk() -> Result<()> {
 fn a_course_in_a_folder_opens_from_another_host() -> Result<()> {
     let journey = teacher()?;
     press(&journey, "[data-build=folder]:enabled")?;
-    journey.wait_until("!!window.offered")?;
-    let read = "return new Promise((done) => { const reader = new FileReader(); \
-        reader.onload = () => done(reader.result.split(',')[1]); reader.readAsDataURL(offered); })";
-    let zip = BASE64_STANDARD.decode(journey.script(read, &json!([]))?.as_str().unwrap_or(""))?;
-    let (archive, folder) = (rawzip::ZipArchive::from_slice(&zip)?, scratch("course-folder")?);
-    for entry in archive.entries() {
-        let entry = entry?;
-        let file = folder.join(str::from_utf8(entry.file_path().as_bytes())?);
-        fs::create_dir_all(file.parent().context("no folder")?)?;
-        fs::write(file, archive.get_entry(entry.wayfinder())?.data())?;
-    }
+    let folder = unpacked(&journey, "course-folder")?;
+    ensure!(!fs::read_to_string(folder.join("index.html"))?.contains("jobs.html"));
     journey.visit(|_| Ok(folder))?;
     is_her_course(&journey)?;
     journey.wait_until("!!navigator.serviceWorker.controller")

@@ -7,6 +7,7 @@ use crate::shared::Place;
 use crate::state::Action;
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
+use locale::Tongue;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MouseEvent};
 use yew::Callback;
@@ -15,6 +16,8 @@ use yew::Callback;
 pub(super) struct History {
     /// The place that the address was made for.
     named: Option<Place>,
+    /// The language that it was made in, since a lesson has a page in each.
+    tongue: Tongue,
     /// That place may still turn out to be another one, which then takes its entry.
     is_unsettled: bool,
     title: Option<String>,
@@ -35,19 +38,27 @@ impl History {
                 dispatch.emit(Action::Reveal(Part::Scrolled(top as i32)));
             }
         });
-        Self { named: None, is_unsettled: true, title: None, _moves: moves }
+        Self {
+            named: None,
+            tongue: Tongue::reader(),
+            is_unsettled: true,
+            title: None,
+            _moves: moves,
+        }
     }
 
     /// Lets the address name a place, which `is_coming` or is there. A lab in a course's frame
     /// keeps the address that the course gave it.
     pub(super) fn name(&mut self, place: Place, is_coming: bool) {
         let was_unsettled = std::mem::replace(&mut self.is_unsettled, is_coming);
-        if self.named.as_ref() == Some(&place) || frame::is_held() {
+        let had_tongue = std::mem::replace(&mut self.tongue, Tongue::reader());
+        let is_same = self.named.as_ref() == Some(&place);
+        if is_same && had_tongue == self.tongue || frame::is_held() {
             return;
         }
         let (now, address) = (location::whole(), place.address());
         // After Back or Forward the address has moved first.
-        if was_unsettled || Place::of(&now) != self.named {
+        if is_same || was_unsettled || Place::of(&now) != self.named {
             location::replace(&address, &JsValue::NULL);
         } else {
             let screen = document().query_selector(".screen").ok().flatten();

@@ -1,12 +1,13 @@
 //! The views that have an address.
 //!
-//! One of our lessons is `NAME.html`, so that a real page can stand there. Every other view is a
+//! One of our lessons is its page, such as `NAME.html` or `NAME.en.html`. Every other view is a
 //! query behind the page's own address, which needs nothing of a host.
 
 use super::Screen;
 use crate::lessons::{self, own_course};
 use crate::platform::location;
 use crate::storage::Slot;
+use locale::Tongue;
 
 /// Where a link leads, and where Back returns to.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,10 +43,10 @@ impl Place {
         };
         match self {
             Self::Lab(Slot::Lesson(file)) if lessons::find(file).is_some() => {
-                let name = file.trim_end_matches(".md");
+                let page = course::pages::name(file, Tongue::reader());
                 match has_page(file) {
-                    true => [location::folder_and_name(&base).0, name, ".html"].concat(),
-                    false => query("?licao=", name),
+                    true => [location::folder_and_name(&base).0, &page].concat(),
+                    false => query("?licao=", file.trim_end_matches(".md")),
                 }
             }
             // Whoever gets this address gets the same machines.
@@ -72,14 +73,16 @@ impl Place {
         location::query(address)[1..].split('&').find_map(of_part).or_else(|| {
             // Some hosts take `.html` off an address.
             let name = location::folder_and_name(address).1.trim_end_matches(".html");
-            let is_page = location::has_lesson_pages() && lessons::known(&[name, ".md"].concat());
-            is_page.then(|| Self::lesson(name))
+            // `web/boot.js` has taken the language from the name.
+            let file = Tongue::of_file(&[name, ".md"].concat()).0;
+            (location::has_lesson_pages() && lessons::known(&file)).then(|| Self::lesson(&file))
         })
     }
 }
 
 /// A translation's name and a former name have no page, and a teacher's copy of the site has none.
 fn has_page(file: &str) -> bool {
-    let is_todays = lessons::find(file).is_some_and(|lesson| lesson.file == file);
+    let is_todays = lessons::find(file)
+        .is_some_and(|lesson| lesson.file == file && lesson.tongues.contains(&Tongue::reader()));
     is_todays && own_course::get().is_none() && location::has_lesson_pages()
 }

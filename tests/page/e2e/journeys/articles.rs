@@ -1,0 +1,83 @@
+//! A lesson is a page that can be read before its lab is there, and without any script.
+
+use crate::{in_view, see, speak};
+use anyhow::{Context, Result, ensure};
+use e2e::Journey;
+use serde_json::json;
+use std::{env, fs, process};
+
+#[test]
+fn a_lesson_is_read_without_scripts_and_its_lab_wakes_where_the_reader_is() -> Result<()> {
+    const FOURTH: &str = ".article section:nth-of-type(4)";
+    let journey = Journey::start()?;
+    let forbid = |value| {
+        journey.devtools("Emulation.setScriptExecutionDisabled", &json!({ "value": value }))
+    };
+    forbid(true)?;
+    journey.goto("index.en.html")?;
+    ensure!(journey.text("main [href='visita-guiada.en.html']")? == "A guided tour");
+    journey.goto("visita-guiada.en.html")?;
+    ensure!(journey.text(".article pre")? == "root@node1 $ docker node ls");
+    ensure!(!journey.has("[data-theme]")? && journey.text("[data-wake]")?.is_empty());
+    forbid(false)?;
+
+    // The reader is at the fourth step before the program has come.
+    let scroll = format!(
+        "addEventListener('DOMContentLoaded', () => \
+        document.querySelector('{FOURTH}')?.scrollIntoView())"
+    );
+    let reader =
+        journey.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": scroll }))?;
+    journey.goto("visita-guiada.en.html")?;
+    see(&journey, "[data-held]")?;
+    journey.devtools("Page.removeScriptToEvaluateOnNewDocument", &reader)?;
+    let barriers = journey.barriers()?;
+    ensure!(barriers.is_empty(), "{barriers:?}");
+    let heading = journey.text(&format!("{FOURTH} h2"))?;
+    journey.click("[data-wake]")?;
+    see(&journey, "[data-simulator=here]")?;
+    in_view(&journey, "details[data-step][open] .prose p")?;
+    ensure!(journey.text("details[data-step][open] h2")? == heading);
+
+    // The address follows the language, and for a reader at the top the lab comes by itself.
+    speak(&journey, "es")?;
+    journey.wait_until("location.href.endsWith('/visita-guiada.es.html')")?;
+    journey.goto("jobs.html")?;
+    see(&journey, "[data-lesson='jobs.md'] .body[lang=pt-BR]")
+}
+
+#[test]
+fn an_error_stays_an_article_until_its_button_is_pressed() -> Result<()> {
+    let (file, _) = course::lessons().find(|it| course::is_error(it.0)).context("no error")?;
+    let (page, lab) = (file.replace(".md", ".es.html"), format!("[data-lesson='{file}']"));
+    let journey = Journey::start()?;
+    journey.goto(&page)?;
+    see(&journey, "[data-offline] [data-held] pre")?;
+    // The service worker answers the second visit.
+    journey.goto(&page)?;
+    see(&journey, "[data-held] pre")?;
+    journey.click("[data-wake]")?;
+    see(&journey, &lab)?;
+    journey.reload()?;
+    see(&journey, &lab)
+}
+
+#[test]
+fn a_page_that_a_kept_build_does_not_know_opens_in_its_own_build() -> Result<()> {
+    let copy = env::temp_dir().join(format!("enxame-older-{}", process::id()));
+    let journey = Journey::start_with_copy(&copy)?;
+    for (file, new, old) in
+        [("sw.js", "\"./lessons/jobs.md\",", ""), ("texts/pt.txt", "jobs.md", "outra.md")]
+    {
+        let text = fs::read_to_string(copy.join(file))?.replace(new, old);
+        fs::write(copy.join(file), text.replace("const BUILD = \"", "const BUILD = \"older"))?;
+    }
+    journey.goto("")?;
+    see(&journey, "[data-offline]")?;
+    Journey::copy_page(&copy)?;
+    journey.goto("jobs.html")?;
+    see(&journey, "[data-offline] [data-lesson='jobs.md']")?;
+    fs::remove_dir_all(&copy)?;
+    journey.goto("jobs.html")?;
+    see(&journey, "[data-simulator=here] [data-lesson='jobs.md']")
+}

@@ -1,0 +1,125 @@
+// Shows a lesson's text while the lab is on its way, and decides when the lab takes its place.
+// `crates/author/src/paper/pages.rs` writes the articles, and web/boot.js calls this script.
+const root = document.documentElement;
+/** @param {string} css @returns {HTMLElement | null} */
+const find = (css) => document.querySelector(css);
+const canonical = find("link[rel=canonical]");
+const query = new URLSearchParams(location.search);
+
+// The lesson and the language in the address. Some hosts take `.html` off it.
+const path = "pages" in root.dataset ? location.pathname.replace(/\.html$/, "") : "";
+const [, stem, tag] = /\/([\w-]+)(?:\.(\w+))?$/.exec(path) ?? [];
+const lesson = stem === "index" ? undefined : stem;
+
+// Whoever reloads a lab, or comes back to it, wants the lab and not its article.
+const AWAKE = "enxame.awake";
+let isAsked = false;
+try {
+  const [visit] = /** @type {PerformanceNavigationTiming[]} */ (
+    performance.getEntriesByType("navigation"));
+  isAsked = visit.type !== "navigate" && sessionStorage.getItem(AWAKE) === location.pathname;
+  sessionStorage.removeItem(AWAKE);
+  addEventListener("pagehide", () =>
+    find(".article") ?? sessionStorage.setItem(AWAKE, location.pathname));
+} catch { /* Without storage the button opens the lab. */ }
+
+const pressed = new Promise((done) => addEventListener("click", (event) => {
+  if (!(event.target instanceof Element && event.target.matches("[data-wake]"))) return;
+  if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  const status = find(".article [role=status]");
+  if (status) status.textContent ||= find(`#wait [lang="${root.lang}"]`)?.textContent ?? "";
+  done(undefined);
+}));
+
+// Our service worker answers each page of its build with the laboratory's own document. One that
+// has let a lesson's page through is older, and would give its old texts to the new programs.
+async function leaveOlderBuild() {
+  const workers = navigator.serviceWorker;
+  const isKept = workers?.controller?.scriptURL === new URL("sw.js", location.href).href;
+  if (!isKept || !canonical?.getAttribute("href")?.endsWith(".html")) return;
+  await (await workers.getRegistration())?.unregister();
+  location.reload();
+  await new Promise(() => {});
+}
+
+/**
+ * Puts a lesson's article in the place of the table of contents, if that lists the lesson.
+ * @param {string} name
+ */
+async function borrow(name) {
+  if (!find(`.contents main [href="${CSS.escape(name)}.html"]`)) return;
+  const ending = root.lang === "pt-BR" ? ".html" : `.${root.lang}.html`;
+  const text = await (await fetch(name + ending, { signal: AbortSignal.timeout(4000) })).text();
+  const body = new DOMParser().parseFromString(text.slice(text.indexOf("<body")), "text/html");
+  body.querySelector("noscript")?.remove();
+  const article = body.querySelector(".article");
+  if (article) find(".contents")?.replaceWith(article);
+}
+
+/**
+ * Opens the step that was being read, as soon as the lab shows its lesson.
+ * @param {string} id
+ */
+function turnTo(id) {
+  new MutationObserver((_, observer) => {
+    if (!find("[data-step]")) return;
+    observer.disconnect();
+    const step = find(`[data-step="${CSS.escape(id)}"]`);
+    step?.closest("details")?.setAttribute("open", "");
+    step?.scrollIntoView();
+  }).observe(document.body, { childList: true, subtree: true });
+}
+
+/** @type {Promise<unknown>[]} */
+const awaited = [leaveOlderBuild()];
+
+// The article's text goes on in the lesson's pane, until the simulator has read the lesson.
+const standIn = Object.assign(document.createElement("div"), { className: "lz prose stand-in" });
+let wasShown = false;
+
+Object.assign(globalThis, { article: {
+  /** The language that the address' path names, if any. */
+  language: tag ?? (lesson && "pt"),
+
+  /**
+   * Fetches the article that the laboratory's own document lacks: that of an error, or something
+   * to read while the programs come over the network. The lab opens without it too.
+   * @param {boolean} isFirstVisit
+   */
+  bring(isFirstVisit) {
+    const isPlain = isFirstVisit && [...query.keys()].every((key) => key === "lang");
+    const name = query.get("licao") ?? (isPlain && "visita-guiada");
+    if (isAsked || location.hash || query.has("embed")) return;
+    if (lesson?.startsWith("erro-")) awaited.push(borrow(lesson).catch(() => {}));
+    else if (name && !navigator.serviceWorker?.controller) borrow(name).catch(() => {});
+  },
+
+  /** The text for that pane (web/page/src/platform/article.rs). @param {string} file */
+  text(file) {
+    if (file !== standIn.dataset.of || wasShown && !standIn.isConnected) return undefined;
+    wasShown = true;
+    return standIn;
+  },
+
+  /** Takes the article away. If somebody is reading it, that waits for its button. */
+  async close() {
+    await Promise.all(awaited);
+    const when = find("[data-wake]")?.dataset.wake;
+    const isRead = scrollY > 0 || String(getSelection()) || find(".article :focus");
+    if (when && !isAsked && (isRead || lesson && when === "asked")) {
+      find(".article")?.setAttribute("data-held", "");
+      await pressed;
+    }
+    const reached = [...document.querySelectorAll("[data-section]")]
+      .filter((it) => it.getBoundingClientRect().top < innerHeight / 2);
+    const step = scrollY > 0 && reached.at(-1)?.getAttribute("data-section");
+    if (step) turnTo(step);
+    const wake = new URL(find("[data-wake]")?.getAttribute("href") ?? "?", location.href);
+    standIn.dataset.of = wake.searchParams.get("licao") + ".md";
+    standIn.append(...document.querySelectorAll(".article main > :not(h1)"));
+    find(".article")?.remove();
+    // A phone shares the canonical address, and from here on a person may go to another view.
+    addEventListener("pointerdown", () => canonical?.remove(), { once: true });
+  },
+} });
