@@ -3,8 +3,9 @@
 
 use lesson::format::encoding::decode;
 use locale::say;
+use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
-use rawzip::{CompressionMethod, ZipArchive, ZipArchiveWriter};
+use rawzip::{CompressionMethod, DataDescriptorOutput, ZipArchive, ZipArchiveWriter};
 use std::io::Write;
 
 /// The most bytes that one file of an archive unpacks to, and that all of them do.
@@ -43,27 +44,50 @@ pub fn unpack(bytes: &[u8], wanted: fn(&str) -> bool) -> Result<Vec<Unpacked>, S
     Ok(files)
 }
 
-/// An archive of these files, which are stored as they are.
+/// An archive that is being written. Compressing takes time, so a caller may pause between files.
+pub struct Packer(ZipArchiveWriter<Vec<u8>>);
+
+impl Default for Packer {
+    fn default() -> Self {
+        Self(ZipArchiveWriter::new(Vec::new()))
+    }
+}
+
+impl Packer {
+    /// Adds a file, or a folder if the name ends in a slash.
+    ///
+    /// # Errors
+    /// When the name is none that an archive can hold.
+    pub fn add(&mut self, name: &str, bytes: &[u8]) -> Result<(), String> {
+        let mut write = || {
+            if name.ends_with('/') {
+                return self.0.new_dir(name).create();
+            }
+            let file = self.0.new_file(name).compression_method(CompressionMethod::DEFLATE);
+            let (mut entry, _) = file.start()?;
+            entry.write_all(&compress_to_vec(bytes, 6))?;
+            entry.finish(DataDescriptorOutput::new(rawzip::crc32(bytes), bytes.len() as u64))
+        };
+        write().map(drop).map_err(|error| error.to_string())
+    }
+
+    /// The archive's bytes.
+    ///
+    /// # Errors
+    /// When its directory cannot be written.
+    pub fn finish(self) -> Result<Vec<u8>, String> {
+        self.0.finish().map_err(|error| error.to_string())
+    }
+}
+
+/// An archive of these files.
 ///
 /// # Errors
-/// When a name is none that an archive can hold.
+/// As [`Packer::add`].
 pub fn pack(files: &[(String, Vec<u8>)]) -> Result<Vec<u8>, String> {
-    let write = || -> Result<Vec<u8>, rawzip::Error> {
-        let mut archive = ZipArchiveWriter::new(Vec::new());
-        for (name, bytes) in files {
-            if name.ends_with('/') {
-                archive.new_dir(name.as_str()).create()?;
-                continue;
-            }
-            let (mut entry, config) = archive.new_file(name.as_str()).start()?;
-            let mut data = config.wrap(&mut entry);
-            data.write_all(bytes)?;
-            let (_, written) = data.finish()?;
-            entry.finish(written)?;
-        }
-        archive.finish()
-    };
-    write().map_err(|error| error.to_string())
+    let mut packer = Packer::default();
+    files.iter().try_for_each(|(name, bytes)| packer.add(name, bytes))?;
+    packer.finish()
 }
 
 #[cfg(test)]
@@ -77,8 +101,9 @@ mod tests {
         let read = |bytes: &[u8]| unpack(bytes, |name| name.ends_with("json"));
         assert_eq!(read(&bytes), Ok(vec![("João/a.json".into(), Ok("um".into()))]));
         assert!(read(&bytes[..bytes.len() - 30]).is_err());
-        let at = bytes.windows(2).position(|two| two == b"um").unwrap();
-        bytes[at] = b'U';
+        let packed = compress_to_vec(b"um", 6);
+        let at = bytes.windows(packed.len()).position(|it| it == packed).unwrap();
+        bytes[at + 1] ^= 1;
         assert!(read(&bytes).unwrap()[0].1.is_err());
     }
 }

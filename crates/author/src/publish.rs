@@ -27,6 +27,32 @@ pub fn for_students(own: &Bundle, is_ours: &dyn Fn(&str) -> bool) -> (Bundle, Ve
     (students, found)
 }
 
+/// A course of one lesson of the students' course, or of ours.
+#[must_use]
+pub fn of_lesson(students: &Bundle, title: &str, file: &str) -> Bundle {
+    part(students, Course::listing(&format!("# {title}\n## {title}"), title, file), &[file])
+}
+
+/// A course of the lessons along a route, under the titles of their units.
+#[must_use]
+pub fn of_route(students: &Bundle, course: &Course, route: &Route) -> Bundle {
+    let (mut text, mut last) = (format!("# {}\n{}\n", route.label, route.about), None);
+    let files = course.along(route);
+    for file in &files {
+        let unit = course.unit_of(file).map_or(&route.label, |unit| &unit.title);
+        if last.replace(unit) != Some(unit) {
+            text += &format!("## {unit}\n");
+        }
+        text = Course::listing(&text, file, file);
+    }
+    part(students, text, &files)
+}
+
+fn part(students: &Bundle, course: String, files: &[&str]) -> Bundle {
+    let own = |file: &&str| Some((file_name(file), students.text(file)?.to_owned()));
+    Bundle { course, lessons: files.iter().filter_map(own).collect() }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -7,6 +7,7 @@
 //! | [`report`] | findings as a person, a program, GitHub or a code scanner reads them |
 //! | [`play`] | a lesson in a real terminal |
 //! | [`real`] | a lesson on real machines |
+//! | [`publish`] | a teacher's repository, her site and her SCORM package |
 //! | [`grade`] | a class's work, counted anew |
 //! | [`attempts`] | what learners do wrong, and what they are told |
 //!
@@ -18,6 +19,7 @@ pub mod check;
 mod clock;
 pub mod grade;
 pub mod play;
+pub mod publish;
 pub mod real;
 pub mod rehearse;
 pub mod report;

@@ -2,7 +2,7 @@
 
 use crate::report::Format;
 use crate::words::{self, read_or_translate};
-use crate::{check, grade, play, real};
+use crate::{check, grade, play, publish, real};
 use anyhow::{Context, Result, bail};
 use api::Release;
 use author::class::Decimal;
@@ -118,6 +118,12 @@ pub enum Teach {
         #[arg(short, long, help = say!("enxame.help.export.output"))]
         output: Option<PathBuf>,
     },
+    #[command(about = say!("enxame.help.init"))]
+    Init(publish::Init),
+    #[command(about = say!("enxame.help.site"))]
+    Site(publish::OwnSite),
+    #[command(about = say!("enxame.help.scorm"), after_help = say!("enxame.help.scorm.more"))]
+    Scorm(publish::Scorm),
     #[command(about = say!("enxame.help.rehearse"), after_help = say!("enxame.help.rehearse.more"))]
     Rehearse(crate::rehearse::Options),
     #[command(about = say!("enxame.help.grade"), after_help = say!("enxame.help.grade.more"))]
@@ -184,6 +190,9 @@ impl Teach {
 pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
     match command {
         Teach::Rehearse(options) => return crate::rehearse::run(out, &options),
+        Teach::Init(init) => init.run(out)?,
+        Teach::Site(site) => return site.run(out),
+        Teach::Scorm(scorm) => return scorm.run(out),
         Teach::New { id, title, output } => {
             let id = id.strip_suffix(".md").unwrap_or(&id);
             let text = author::skeleton(id.rsplit(['/', '\\']).next().unwrap_or(id), &title);
@@ -379,7 +388,7 @@ fn deliver(out: &mut impl Write, file: Option<&Path>, text: &str) -> Result<()> 
 }
 
 /// Findings go to standard error: the text may go to standard output. Whether none is an error.
-fn tell(found: &[lesson::Diagnostic]) -> Result<bool> {
+pub(crate) fn tell(found: &[lesson::Diagnostic]) -> Result<bool> {
     let mut out = std::io::stderr().lock();
     for finding in found {
         writeln!(out, "{finding}")?;

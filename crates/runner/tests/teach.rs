@@ -278,8 +278,8 @@ fn the_help_shows_a_teachers_commands_first() {
     let (teachers, others) =
         ("Comandos para professores:", "Outros comandos, principalmente para desenvolvedores:");
     assert_eq!(
-        listed(teachers),
-        ["new", "check", "translate", "play", "record", "import", "export", "rehearse", "grade"]
+        listed(teachers).join(" "),
+        "new check translate play record import export init site scorm rehearse grade"
     );
     let expected = "attempts replay transcript cases fuzz fuzz-compose fuzz-dockerfile fuzz-lines \
                     fuzz-lessons fuzz-reader fuzz-works coverage bench digest man help";
@@ -383,4 +383,68 @@ fn a_cure_is_written_into_the_file_that_has_the_mistake() {
     assert!(found.out.contains("edge_traefik") && text("prod.yml") == over, "{}", found.out);
     assert_eq!(run("--write").status, 0);
     assert_eq!([text("base.yml"), text("prod.yml")], [base, over.replace("81", "80")]);
+}
+
+/// A starting repository, and in it the archive of a page that has one lesson.
+fn repository(name: &str) -> PathBuf {
+    let folder = folder(name);
+    good(&folder, &["init", "--repository", "escola/enxame", "--title", "Redes & cia"], "");
+    let list = r#"{"files": ["scorm.js", "lessons/jobs.md", "lessons/en/0a.md"], "worker": ""}"#;
+    let file = fs::File::create(folder.join("enxame-page.tar.gz")).expect("a file");
+    let mut page = tar::Builder::new(flate2::write::GzEncoder::new(file, Default::default()));
+    for (path, text) in [
+        ("site.json", list),
+        ("index.html", "<meta name=\"enxame-course\" content=\"\"><script></script>"),
+        ("scorm.js", ""),
+        ("lessons/jobs.md", course::text("jobs.md").expect("our lesson")),
+        ("lessons/en/0a.md", ""),
+    ] {
+        let mut header = tar::Header::new_gnu();
+        header.set_size(text.len() as u64);
+        page.append_data(&mut header, format!("page/{path}"), text.as_bytes()).expect("room");
+    }
+    folder
+}
+
+#[test]
+fn a_starting_repository_becomes_a_site_only_while_its_lessons_pass() {
+    let folder = repository("site");
+    let read = |path: &str| fs::read_to_string(folder.join(path)).unwrap();
+    let release = format!("escola/enxame/releases/download/v{}", course::project::VERSION);
+    assert!(read(".github/workflows/site.yml").contains(&release));
+    assert_eq!(enxame(&folder, &["init", "--repository", "a/b"], "").status, 2);
+    assert!(good(&folder, &["site"], "").contains("1 de 1 passos provados"));
+    let index = read("site/index.html");
+    let own = lesson::format::bundle::Bundle::from_link(index.split('"').nth(3).unwrap()).unwrap();
+    assert!(own.course.starts_with("# Redes & cia") && own.text("minha-licao.md").is_some());
+    assert_eq!(enxame(&folder, &["site", "-o", "lessons"], "").status, 2);
+
+    let broken = read("lessons/minha-licao.md").replace("--replicas 3", "--replicas 2");
+    fs::write(folder.join("lessons/minha-licao.md"), broken).unwrap();
+    assert_eq!((enxame(&folder, &["site"], "").status, read("site/index.html")), (1, index));
+}
+
+#[test]
+fn a_package_counts_the_lessons_of_its_course_its_route_or_one_alone() {
+    let folder = repository("scorm");
+    let course = "# A & B\n- [Curta](jobs.md)\n## Um\n- [M](minha-licao.md)\n- [J](jobs.md)\n";
+    fs::write(folder.join("lessons/curso.md"), course).unwrap();
+    let counted = |args: &[&str]| {
+        good(&folder, &[&["scorm"], args].concat(), "");
+        let zip = fs::read(folder.join("scorm.zip")).unwrap();
+        let files = author::archive::unpack(&zip, |_| true).unwrap();
+        let text = |name| {
+            let (_, bytes) = files.iter().find(|it| it.0 == name).unwrap();
+            String::from_utf8(bytes.clone().unwrap()).unwrap()
+        };
+        let manifest = text("imsmanifest.xml");
+        assert_eq!(manifest.matches("<file ").count(), files.len() - 1);
+        assert!(!manifest.contains("0a.md") && !manifest.contains(" & "), "{manifest}");
+        Vec::from_iter(text("scorm.html").split("&quot;").filter(|it| it.contains(".md"))).join(" ")
+    };
+    assert_eq!(counted(&["lessons"]), "a---b--minha-licao.md jobs.md");
+    assert_eq!(counted(&["lessons", "--route", "1"]), "jobs.md");
+    assert_eq!(counted(&["jobs", "--lang", "en"]), "jobs.md");
+    assert!(enxame(&folder, &["scorm", "lessons", "--route", "2"], "").err.contains("1 Curta"));
+    assert_eq!(enxame(&folder, &["scorm", "compose"], "").status, 1, "this page lacks it");
 }

@@ -5,4 +5,4 @@
 
 pub mod chromium;
 pub mod folder;
-pub mod server;
+pub use server;

@@ -1,61 +1,86 @@
 //! Checks a teacher's course, and makes of the page's own files what she hands out.
 
 use super::host;
-use author::{archive, publish};
-use lesson::Severity;
-use lesson::format::bundle::{Bundle, in_document};
-use locale::{say, text};
-use serde::Deserialize;
+use author::archive::Packer;
+use author::publish;
+use author::site::{self, Host, Site};
+use gloo_timers::future::TimeoutFuture;
+use lesson::format::bundle::Bundle;
+use lesson::format::course::FILE;
+use lesson::{Course, Lesson, Severity};
+use locale::{Tongue, say};
 use wire::browser::{file_of_page, files_of_page};
 use wire::{Built, News, Notice, Way, lessons};
 
-/// The list of the page's files, which `cargo xtask` writes beside them.
-const SITE: &str = "site.json";
-
-/// The content of [`SITE`].
-#[derive(Deserialize)]
-struct Site {
-    files: Vec<String>,
-    /// The text of the service worker.
-    worker: String,
-}
+/// The simulator answers the page after it has packed so many bytes, or it would count as stuck.
+const AT_ONCE: usize = 200_000;
 
 /// Tells what is found in a course, and hands it out in a way if it has no error.
 pub(super) fn build(own: &Bundle, way: Option<Way>) {
     let (students, findings) = publish::for_students(own, &lessons::known);
-    let way = way.filter(|_| findings.iter().all(|it| it.severity == Severity::Warning));
-    let mut built = Built { findings, link: None };
-    let Some(way) = way else { return host::tell(News::Built(built)) };
-    let link = students.to_link();
+    let students = findings.iter().all(|it| it.severity == Severity::Warning).then_some(students);
+    let (packages, parts): (_, Vec<_>) = packages(students.as_ref()).into_iter().unzip();
+    let mut built = Built { findings, link: None, packages };
+    let chosen = if let Some(Way::Scorm(k)) = way { parts.into_iter().nth(k) } else { students };
+    let Some((way, course)) = way.zip(chosen) else { return host::tell(News::Built(built)) };
     wasm_bindgen_futures::spawn_local(async move {
         match way {
-            Way::Link => built.link = Some(link),
+            Way::Link => built.link = Some(course.to_link()),
             // Only the page can fetch itself where it is one document already.
-            Way::File => host::tell(News::OneFile(link)),
-            Way::Folder => host::tell(match folder(&link).await {
-                Ok(bytes) => {
-                    News::Archive(text!("page.file.course-folder").read().to_owned(), bytes)
-                }
-                Err(reason) => News::Notice(Notice::Plain(say!("page.build.no-site", reason))),
-            }),
+            Way::File => host::tell(News::OneFile(course.to_link())),
+            Way::Folder => offer(say!("page.file.course-folder"), &course, Host::Web).await,
+            Way::Scorm(_) => offer("scorm.zip".to_owned(), &course, Host::Platform).await,
         }
         host::tell(News::Built(built));
     });
 }
 
+/// What can become a SCORM package, with its label: her course, its routes and its lessons, and
+/// our routes.
+fn packages(students: Option<&Bundle>) -> Vec<(String, Bundle)> {
+    let mut all = Vec::new();
+    if let Some(students) = students {
+        let (course, _) = Course::read(FILE, &students.course, &|_| true);
+        all.push((say!("scorm.of-course", title = course.title), students.clone()));
+        for route in &course.routes {
+            let part = publish::of_route(students, &course, route);
+            all.push((say!("scorm.of-route", title = route.label), part));
+        }
+        for file in course.lessons() {
+            let ours = || lessons::ours(file).map_or(file, |it| it.title()).to_owned();
+            let title = students.text(file).map_or_else(ours, |text| Lesson::header(text).title);
+            all.push((say!("scorm.of-lesson", title), publish::of_lesson(students, &title, file)));
+        }
+    }
+    let ours = Course::ours(Tongue::reader());
+    for route in &ours.routes {
+        let part = publish::of_route(&Bundle::default(), ours, route);
+        all.push((say!("scorm.of-our-route", title = route.label), part));
+    }
+    all
+}
+
+async fn offer(name: String, course: &Bundle, to: Host) {
+    host::tell(match archive(course, to).await {
+        Ok(bytes) => News::Archive(name, bytes),
+        Err(reason) => News::Notice(Notice::Plain(say!("page.build.no-site", reason))),
+    });
+}
+
 /// An archive of the page's files, whose document holds the course.
-async fn folder(link: &str) -> Result<Vec<u8>, String> {
-    let listed = file_of_page(SITE).await?;
-    let site: Site = serde_json::from_slice(&listed).map_err(|error| error.to_string())?;
-    let index = String::from_utf8_lossy(&file_of_page("index.html").await?).into_owned();
-    let index = in_document(&index, link).ok_or("index.html")?;
-    // With another course it is another build, which a browser that has kept the page takes over.
-    let build = format!("const BUILD = \"{:x}-", share::fnv(link.as_bytes()));
-    let worker = site.worker.replacen("const BUILD = \"", &build, 1);
-    let own = [("index.html", index.into()), ("sw.js", worker.into()), (SITE, listed)];
-    let own = own.into_iter().chain([(".nojekyll", Vec::new())]);
-    let mut files: Vec<(String, Vec<u8>)> = own.map(|(name, bytes)| (name.into(), bytes)).collect();
-    let addresses: Vec<String> = site.files.iter().map(|name| name.replace('%', "%25")).collect();
-    files.extend(site.files.into_iter().zip(files_of_page(&addresses).await?));
-    archive::pack(&files)
+async fn archive(course: &Bundle, to: Host) -> Result<Vec<u8>, String> {
+    let site = Site::read(&file_of_page(site::LIST).await?)?;
+    let paths = site.needs(to);
+    let addresses: Vec<String> = paths.iter().map(|path| path.replace('%', "%25")).collect();
+    let files = paths.into_iter().zip(files_of_page(&addresses).await?).collect();
+    let (mut packer, mut packed) = (Packer::default(), 0);
+    for (path, bytes) in site.with_course(files, course, to)? {
+        packer.add(&path, &bytes)?;
+        packed += bytes.len();
+        if packed > AT_ONCE {
+            packed = 0;
+            TimeoutFuture::new(0).await;
+        }
+    }
+    packer.finish()
 }

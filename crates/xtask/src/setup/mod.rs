@@ -60,9 +60,16 @@ pub(crate) fn axe() -> Result<PathBuf> {
     Ok(modules.join("axe-core/axe.min.js"))
 }
 
+/// The script of a SCORM 1.2 runtime that is none of ours.
+pub(crate) fn scorm() -> Result<PathBuf> {
+    let modules = npm::ensure("scorm-again", "3.4.3", "it plays a learning platform")?;
+    Ok(modules.join("scorm-again/dist/scorm12.min.js"))
+}
+
 /// Installs everything that `test` needs. A missing tool does not keep the others from coming.
 pub(crate) fn all() -> Result<()> {
-    let for_journeys = [browser().map(drop), axe().map(drop), python().map(drop)];
+    let for_journeys =
+        [browser().map(drop), axe().map(drop), scorm().map(drop), python().map(drop)];
     [wasm_target::ensure(), page().map(drop)].into_iter().chain(for_journeys).collect()
 }
 

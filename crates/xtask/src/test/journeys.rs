@@ -53,6 +53,7 @@ pub(super) fn all(run: &Run) -> Result<Done> {
     let page = page::scratch();
     let mut chromium = in_chromium(run, &page)?;
     chromium.env("ENXAME_AXE", setup::axe()?).env("ENXAME_PYTHON", setup::python()?);
+    chromium.env("ENXAME_SCORM", setup::scorm()?);
     let mut played = vec![play(run, chromium.arg("--exact").args(names))];
     if !for_firefox.is_empty() {
         say("and in Firefox");

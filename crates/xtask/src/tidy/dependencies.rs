@@ -12,6 +12,7 @@ use crate::workspace::{Kind, Package, Workspace};
 const OURS: &[(&str, &[&str])] = &[
     ("enxame-share", &[]),
     ("enxame-sweep", &[]),
+    ("enxame-server", &[]),
     ("enxame-locale", &[]),
     ("enxame-template", &[]),
     ("enxame-sim", &[]),
@@ -122,6 +123,7 @@ const OURS: &[(&str, &[&str])] = &[
     (
         "enxame-runner",
         &[
+            "enxame-server",
             "enxame-passage",
             "enxame-rehearsal",
             "enxame-rig",
@@ -151,6 +153,7 @@ const OURS: &[(&str, &[&str])] = &[
     (
         "enxame-simulator",
         &[
+            "enxame-docker",
             "enxame-wire",
             "enxame-passage",
             "enxame-rehearsal",
@@ -177,7 +180,10 @@ const OURS: &[(&str, &[&str])] = &[
             "enxame-api",
         ],
     ),
-    ("enxame-xtask", &["enxame-sweep", "enxame-course", "enxame-passage", "enxame-locale"]),
+    (
+        "enxame-xtask",
+        &["enxame-server", "enxame-sweep", "enxame-course", "enxame-passage", "enxame-locale"],
+    ),
     ("enxame-e2e", &["enxame-course", "enxame-xtask"]),
     ("enxame-same", &["enxame-shell", "enxame-cases", "enxame-lab", "enxame-sim"]),
     ("enxame-floor", &[]),
@@ -227,7 +233,14 @@ const RESERVED: [(&[&str], &[&str], &str); 7] = [
     (&["pulldown-cmark"], &["enxame-lesson"], "only lessons are Markdown"),
     (
         &["anyhow"],
-        &["enxame-runner", "enxame-rig", "enxame-xtask", "enxame-e2e", "enxame-wasm-runner"],
+        &[
+            "enxame-runner",
+            "enxame-rig",
+            "enxame-xtask",
+            "enxame-e2e",
+            "enxame-server",
+            "enxame-wasm-runner",
+        ],
         "a library's errors are types",
     ),
     (

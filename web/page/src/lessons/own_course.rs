@@ -5,10 +5,11 @@
 
 use crate::platform::{dom, location};
 use crate::storage;
-use lesson::format::bundle::{Bundle, LINK, META};
+use lesson::Course;
+use lesson::format::bundle::{Bundle, LINK, META, kept_as};
 use lesson::format::course::FILE;
+use lesson::format::skim::Skimmed;
 use lesson::work::WorkError;
-use lesson::{Course, Lesson};
 use std::sync::OnceLock;
 use wire::lessons::Listed;
 
@@ -68,18 +69,13 @@ impl Own {
         for file in units.chain(routes.flat_map(|it| it.further.iter_mut().chain([&mut it.first])))
         {
             let Some(text) = bundle.text(file) else { continue };
-            *file = format!("{}--{}.md", plain(&course.title), plain(file.trim_end_matches(".md")));
+            *file = kept_as(&course.title, file);
             if lessons.iter().all(|(listed, _)| listed.file != file) {
-                lessons.push((Listed::of(file, &Lesson::read(file, text).0), text.to_owned()));
+                lessons.push((Listed::of(file, &Skimmed::of(text)), text.to_owned()));
             }
         }
         Self { course, lessons, can_leave: false }
     }
-}
-
-/// A name as part of a slot, in which `.`, `/` and `@` have meanings.
-fn plain(name: &str) -> String {
-    name.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "-")
 }
 
 #[cfg(test)]

@@ -19,7 +19,7 @@ const LONG: usize = 2000;
 /// The screen.
 pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<Action>) -> Html {
     let Building { own, findings, link, is_busy, .. } = building;
-    let button = |name: &'static str, label: &'static str, action: Action, disabled: bool| {
+    let button = |name: &'static str, label: &str, action: Action, disabled: bool| {
         html! {
             <button type="button" class="btn" data-build={name} {disabled}
                 onclick={send(dispatch, action)}>{ label }</button>
@@ -36,6 +36,9 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
                 onclick={send(dispatch, Action::Build(Build::Ours(lesson)))}>
                 { lesson.title() }</button>
         }
+    });
+    let packages = building.packages.iter().enumerate().map(|(k, label)| {
+        button("scorm", label, Action::Build(Build::HandOut(Way::Scorm(k))), *is_busy)
     });
     let status = match errors {
         _ if *is_busy => say!(tongue => "page.build.busy"),
@@ -69,6 +72,8 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
                 { hand_out("file", text!(tongue => "page.build.file"), Way::File) }
                 { hand_out("folder", text!(tongue => "page.build.folder"), Way::Folder) }
             </div>
+            <details data-scorm=""><summary>{ text!(tongue => "page.build.scorm") }</summary>
+                <div class="acts">{ for packages }</div></details>
             if let Some(address) = link.as_ref().map(|end| location::base() + end) {
                 <div class="acts">
                     <label class="field grow">

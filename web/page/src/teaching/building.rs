@@ -8,7 +8,8 @@ use lesson::format::attached::{attach, is_figure, joined, split};
 use lesson::format::bundle::{Bundle, file_name};
 use lesson::format::course::FILE;
 use lesson::format::saved::is_lesson;
-use lesson::{Course, Diagnostic, Lesson};
+use lesson::format::skim::Skimmed;
+use lesson::{Course, Diagnostic};
 use locale::text;
 use wire::files::{Read, figures, refused};
 use wire::lessons::Listed;
@@ -24,6 +25,8 @@ pub(crate) struct Building {
     pub(crate) findings: Vec<Diagnostic>,
     /// The students' course as the end of an address, once that was asked for.
     pub(crate) link: Option<String>,
+    /// The labels of the SCORM packages that can be made.
+    pub(crate) packages: Vec<String>,
     /// The simulator is making a file.
     pub(crate) is_busy: bool,
 }
@@ -84,7 +87,7 @@ impl Building {
             self.own.course = text;
         } else if has_ending(&name, "md") && is_lesson(&text) {
             if lists {
-                self.list(&Lesson::read(&name, &text).0.title, &name);
+                self.list(&Skimmed::of(&text).header.title, &name);
             }
             // A text that is handed in again keeps the figures of the one that it replaces.
             let old = self.own.lessons.extract_if(.., |(own, _)| *own == name).next();
@@ -128,7 +131,8 @@ pub(super) fn reduce(building: &mut Building, shared: &mut Shared, build: Build)
             building.is_busy = true;
             return vec![Effect::Desk(Order::Build(building.own.clone(), Some(way)))];
         }
-        Build::Heard(Built { findings, link }) => {
+        Build::Heard(Built { findings, link, packages }) => {
+            building.packages = packages;
             (building.findings, building.link, building.is_busy) = (findings, link, false);
             return Vec::new();
         }

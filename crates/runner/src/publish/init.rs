@@ -1,0 +1,73 @@
+//! `enxame init`: writes the repository with which a teacher's own site begins.
+
+use anyhow::{Context, Result, ensure};
+use author::site::Files;
+use clap::Args;
+use course::project::{self, VERSION};
+use lesson::{Course, Lesson};
+use locale::{Tongue, say};
+use std::io::Write;
+use std::path::PathBuf;
+
+const IGNORED: &str = "/site/\n/scorm.zip\n/enxame\n/enxame.exe\n/enxame-*\n";
+
+/// The options of `enxame init`.
+#[derive(Args)]
+pub struct Init {
+    #[arg(default_value = ".", help = say!("enxame.help.init.folder"))]
+    folder: PathBuf,
+    #[arg(long, help = say!("enxame.help.init.title"))]
+    title: Option<String>,
+    #[arg(long, value_name = "OWNER/NAME", value_parser = repository)]
+    #[arg(help = say!("enxame.help.init.repository"))]
+    repository: Option<String>,
+}
+
+fn repository(text: &str) -> Result<String, String> {
+    let is_letter = |it: char| it.is_ascii_alphanumeric() || "-_.".contains(it);
+    let is_name = |name: &str| !name.is_empty() && name.chars().all(is_letter);
+    let is_sound = text.split_once('/').is_some_and(|(one, two)| is_name(one) && is_name(two));
+    is_sound.then(|| text.to_owned()).ok_or_else(|| say!("enxame.init.no-repository"))
+}
+
+impl Init {
+    /// Writes all files, or none if one of them exists.
+    pub(crate) fn run(self, out: &mut impl Write) -> Result<()> {
+        let files = self.files()?;
+        let paths = || files.iter().map(|(path, _)| self.folder.join(path));
+        for path in paths() {
+            ensure!(!path.exists(), say!("enxame.error.file-exists", file = path.display()));
+        }
+        super::write(&self.folder, &files)?;
+        Ok(paths().try_for_each(|path| writeln!(out, "{}", path.display()))?)
+    }
+
+    fn files(&self) -> Result<Files> {
+        let repository = self.repository.as_deref().or(project::repository());
+        let repository = repository.with_context(|| say!("enxame.init.no-repository"))?;
+        let title = self.title.clone().unwrap_or_else(|| say!("page.build.new.title"));
+        let title = title.replace('\n', " ");
+        let fill = |text: &str| {
+            let text = text.replace("{repository}", repository).replace("{version}", VERSION);
+            text.replace("{language}", Tongue::reader().short()).replace("{title}", &title)
+        };
+        let id = say!("page.file.my-lesson");
+        let (file, lesson) = (format!("{id}.md"), author::skeleton(&id, ""));
+        let (about, unit) = (say!("page.build.new.about"), say!("page.build.new.unit"));
+        let course = format!("# {title}\n\n{about}\n\n## {unit}\n");
+        let course = Course::listing(&course, &Lesson::header(&lesson).title, &file);
+        let readme = match Tongue::reader() {
+            Tongue::Portuguese => include_str!("start/readme.md"),
+            Tongue::English => include_str!("start/readme.en.md"),
+            Tongue::Spanish => include_str!("start/readme.es.md"),
+        };
+        let files = [
+            ("README.md".to_owned(), fill(readme)),
+            (format!("lessons/{}", course::FILE), course),
+            (format!("lessons/{file}"), lesson),
+            (".github/workflows/site.yml".to_owned(), fill(include_str!("start/site.yml"))),
+            (".gitignore".to_owned(), IGNORED.to_owned()),
+        ];
+        Ok(files.map(|(path, text)| (path, text.into_bytes())).into())
+    }
+}

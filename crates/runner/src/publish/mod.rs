@@ -1,0 +1,185 @@
+//! `enxame site` and `enxame scorm`: they prove a teacher's lessons and put them into a released
+//! page.
+
+mod init;
+mod page;
+
+pub use init::Init;
+
+use crate::check;
+use crate::report::Format;
+use crate::teach::{attached, find_lesson, read, tell};
+use anyhow::{Context, Error, Result, ensure};
+use author::proof::Extent;
+use author::site::{self, Files, Host, Site};
+use author::{archive, publish};
+use clap::Args;
+use lesson::format::bundle::{Bundle, file_name};
+use lesson::format::course::{FILE, Route, our_file};
+use lesson::{Course, Lesson, Severity};
+use locale::{Tongue, say};
+use page::Page;
+use std::collections::BTreeSet;
+use std::fs;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+
+/// The options of `enxame site`.
+#[derive(Args)]
+pub struct OwnSite {
+    #[arg(default_value = "lessons", help = say!("enxame.help.site.course"))]
+    course: PathBuf,
+    #[arg(long, default_value = page::ARCHIVE, help = say!("enxame.help.site.page"))]
+    page: PathBuf,
+    #[arg(short, long, default_value = "site", help = say!("enxame.help.site.output"))]
+    output: PathBuf,
+    #[arg(long, help = say!("enxame.help.site.serve"))]
+    serve: bool,
+    #[arg(long, default_value_t = 8080, requires = "serve", help = say!("enxame.help.site.port"))]
+    port: u16,
+    #[arg(long, value_enum, default_value_t, help = say!("enxame.help.check.format"))]
+    format: Format,
+}
+
+impl OwnSite {
+    /// Writes the site unless a lesson fails. Whether it did.
+    pub(crate) fn run(self, out: &mut impl Write) -> Result<bool> {
+        let page = Page::open(&self.page)?;
+        let source = Source::of_course(&self.course)?;
+        let Some(students) = source.proven(out, self.format, &page)? else { return Ok(false) };
+        let files = page.with_course(&students, Host::Web)?;
+        clear(&self.output)?;
+        write(&self.output, &files)?;
+        let mut told = std::io::stderr();
+        writeln!(told, "{}", say!("enxame.site.written", folder = self.output.display()))?;
+        if self.serve {
+            let listener = server::bind(self.port)?;
+            writeln!(told, "{}", say!("enxame.site.served", address = listener.local_addr()?))?;
+            server::serve(&listener, &self.output, "/");
+        }
+        Ok(true)
+    }
+}
+
+/// The options of `enxame scorm`.
+#[derive(Args)]
+pub struct Scorm {
+    #[arg(required_unless_present = "route", help = say!("enxame.help.scorm.source"))]
+    source: Option<PathBuf>,
+    #[arg(long, help = say!("enxame.help.scorm.route"))]
+    route: Option<String>,
+    #[arg(long, default_value = page::ARCHIVE, help = say!("enxame.help.site.page"))]
+    page: PathBuf,
+    #[arg(short, long, default_value = "scorm.zip", help = say!("enxame.help.scorm.output"))]
+    output: PathBuf,
+}
+
+impl Scorm {
+    /// Writes the package unless a lesson fails. Whether it did.
+    pub(crate) fn run(self, out: &mut impl Write) -> Result<bool> {
+        let page = Page::open(&self.page)?;
+        let source = match &self.source {
+            Some(path) if path.is_dir() || path.ends_with(FILE) => Source::of_course(path)?,
+            Some(path) => Source::of_lesson(path)?,
+            None => Source::ours(),
+        };
+        let Some(mut students) = source.proven(out, Format::Human, &page)? else {
+            return Ok(false);
+        };
+        if let Some(name) = &self.route {
+            let (course, _) = Course::read(FILE, &students.course, &|_| true);
+            students = publish::of_route(&students, &course, route(&course, name)?);
+        }
+        let files = page.with_course(&students, Host::Platform)?;
+        let (bytes, file) = (archive::pack(&files).map_err(Error::msg)?, self.output.display());
+        fs::write(&self.output, &bytes).with_context(|| file.to_string())?;
+        writeln!(std::io::stderr(), "{file} ({} kB)", bytes.len().div_ceil(1000))?;
+        Ok(true)
+    }
+}
+
+/// A route by its number or its label.
+fn route<'c>(course: &'c Course, name: &str) -> Result<&'c Route> {
+    let all = || (1_u32..).zip(&course.routes);
+    let found = all().find(|(number, route)| name.parse() == Ok(*number) || route.label == name);
+    found.map(|(_, route)| route).with_context(|| {
+        let list: String = all().map(|(number, it)| format!("\n  {number} {}", it.label)).collect();
+        say!("enxame.site.no-route", name) + &list
+    })
+}
+
+/// A course as its teacher has it, with the paths of her own files.
+struct Source {
+    own: Bundle,
+    paths: Vec<PathBuf>,
+}
+
+impl Source {
+    fn ours() -> Self {
+        let course = our_file(FILE, Tongue::reader()).unwrap_or_default().to_owned();
+        Self { own: Bundle { course, lessons: Vec::new() }, paths: Vec::new() }
+    }
+
+    /// Reads a course's file, or the one in a folder, and the lessons that it lists.
+    fn of_course(path: &Path) -> Result<Self> {
+        let file = if path.is_file() { path.to_owned() } else { path.join(FILE) };
+        let mut own = Bundle { course: read(&file)?, lessons: Vec::new() };
+        let (course, _) = Course::read(FILE, &own.course, &|_| true);
+        let listed = course.lessons().chain(course.routes.iter().flat_map(Route::files));
+        let (mut paths, mut names) = (vec![file.clone()], BTreeSet::new());
+        for lesson in listed.collect::<BTreeSet<_>>() {
+            let (path, name) = (file.with_file_name(lesson.replace("%20", " ")), file_name(lesson));
+            // A bundle knows no folders, so one of two such lessons would stand for both.
+            ensure!(names.insert(name.clone()), say!("enxame.site.same-name", name));
+            if path.is_file() {
+                own.lessons.push((name, attached(&path, &read(&path)?)));
+                paths.push(path);
+            }
+        }
+        Ok(Self { own, paths })
+    }
+
+    fn of_lesson(path: &Path) -> Result<Self> {
+        let (name, text) = find_lesson(path)?;
+        let title = Lesson::header(&text).title;
+        let (file, lessons, paths) = match path.is_file() {
+            true => (name.clone(), vec![(name, text)], vec![path.to_owned()]),
+            false => (Tongue::of_file(&name).0, Vec::new(), Vec::new()),
+        };
+        let own = publish::of_lesson(&Bundle { course: String::new(), lessons }, &title, &file);
+        Ok(Self { own, paths })
+    }
+
+    /// The students' course, if her files pass `enxame check` and the page has the other lessons.
+    fn proven(&self, out: &mut impl Write, format: Format, page: &Page) -> Result<Option<Bundle>> {
+        if !self.paths.is_empty() && !check::run(out, format, &self.paths, Extent::Whole)? {
+            return Ok(None);
+        }
+        let (students, mut found) = publish::for_students(&self.own, &|it| page.has_lesson(it));
+        // The check has printed the warnings.
+        found.retain(|it| it.severity == Severity::Error);
+        Ok(tell(&found)?.then_some(students))
+    }
+}
+
+/// Removes the files of an earlier site, and refuses a folder that holds something else.
+fn clear(folder: &Path) -> Result<()> {
+    let mut entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    if entries.all(|entry| entry.file_name().to_string_lossy().starts_with('.')) {
+        return Ok(());
+    }
+    let earlier = fs::read(folder.join(site::LIST)).ok().and_then(|list| Site::read(&list).ok());
+    let earlier = earlier.with_context(|| say!("enxame.site.taken", folder = folder.display()))?;
+    for path in earlier.files.iter().map(|path| folder.join(path)).filter(|path| path.exists()) {
+        fs::remove_file(&path).with_context(|| path.display().to_string())?;
+    }
+    Ok(())
+}
+
+fn write(folder: &Path, files: &Files) -> Result<()> {
+    files.iter().try_for_each(|(path, bytes)| {
+        let path = folder.join(path);
+        let made = fs::create_dir_all(path.parent().unwrap_or(folder));
+        made.and_then(|()| fs::write(&path, bytes)).with_context(|| path.display().to_string())
+    })
+}
