@@ -57,26 +57,39 @@ async function borrow(name) {
   if (article) find(".contents")?.replaceWith(article);
 }
 
-/**
- * Opens the step that was being read, as soon as the lab shows its lesson.
- * @param {string} id
- */
-function turnTo(id) {
-  new MutationObserver((_, observer) => {
-    if (!find("[data-step]")) return;
-    observer.disconnect();
-    const step = find(`[data-step="${CSS.escape(id)}"]`);
-    step?.closest("details")?.setAttribute("open", "");
-    step?.scrollIntoView();
-  }).observe(document.body, { childList: true, subtree: true });
-}
-
 /** @type {Promise<unknown>[]} */
 const awaited = [leaveOlderBuild()];
 
 // The article's text goes on in the lesson's pane, until the simulator has read the lesson.
 const standIn = Object.assign(document.createElement("div"), { className: "lz prose stand-in" });
 let wasShown = false;
+
+/** The section of the step that has reached the upper third of the window. */
+const reached = () => [...document.querySelectorAll("[data-section]")]
+  .filter((it) => it.getBoundingClientRect().top < innerHeight / 3).at(-1);
+
+// The step that is being read stays in view: first in that text, and then in the lab's own.
+function keepPlace() {
+  let section = scrollY > 0 ? reached() : undefined;
+  /** @type {Element | null} */
+  let pane = null;
+  new MutationObserver((_, observer) => {
+    if (!pane && standIn.isConnected) {
+      pane = standIn.closest(".body");
+      section?.scrollIntoView();
+      const top = pane?.scrollTop;
+      pane?.addEventListener("scroll", () => {
+        if (standIn.isConnected && pane?.scrollTop !== top) section = reached();
+      });
+    }
+    if (!find("[data-step]")) return;
+    observer.disconnect();
+    const id = CSS.escape(section?.getAttribute("data-section") ?? "");
+    const step = find(`[data-lesson="${standIn.dataset.of}"] [data-step="${id}"]`);
+    step?.closest("details")?.setAttribute("open", "");
+    step?.scrollIntoView();
+  }).observe(document.body, { childList: true, subtree: true });
+}
 
 Object.assign(globalThis, { article: {
   /** The language that the address' path names, if any. */
@@ -111,10 +124,7 @@ Object.assign(globalThis, { article: {
       find(".article")?.setAttribute("data-held", "");
       await pressed;
     }
-    const reached = [...document.querySelectorAll("[data-section]")]
-      .filter((it) => it.getBoundingClientRect().top < innerHeight / 2);
-    const step = scrollY > 0 && reached.at(-1)?.getAttribute("data-section");
-    if (step) turnTo(step);
+    if (when) keepPlace();
     const wake = new URL(find("[data-wake]")?.getAttribute("href") ?? "?", location.href);
     standIn.dataset.of = wake.searchParams.get("licao") + ".md";
     standIn.append(...document.querySelectorAll(".article main > :not(h1)"));
