@@ -82,18 +82,22 @@ impl Runner {
         }
         let last = ended.iter().rfind(|command| command.terminal == line.terminal);
         let said = self.new_message();
-        let text = lesson::coaching::common::of_line(&self.desk, line, last, Tongue::reader())?;
-        if !self.note_speaks(said, &text) {
-            return None;
+        let text = lesson::coaching::common::of_line(&self.desk, line, last, Tongue::reader());
+        let text = text.filter(|text| self.note_speaks(said, text));
+        let page = self.error_page(line).map(str::to_owned);
+        if text.is_some() || page.is_some() {
+            let (terminal, line) = (line.terminal.clone(), line.line.clone());
+            let meaning = Meaning { terminal, block, line, text: text.clone(), page };
+            Rc::make_mut(&mut self.meanings).push(meaning);
         }
-        let (terminal, line) = (line.terminal.clone(), line.line.clone());
-        Rc::make_mut(&mut self.meanings).push(Meaning {
-            terminal,
-            block,
-            line,
-            text: text.clone(),
-        });
-        Some(text)
+        text
+    }
+
+    /// The page about an error that a line has printed. It would solve an exam or a night on call.
+    fn error_page(&self, line: &FinishedLine) -> Option<&'static str> {
+        let mut lesson = self.player.iter().map(lesson::Player::lesson);
+        let is_secret = lesson.any(|it| it.is_mystery || it.exam.is_some());
+        ::course::error_page(&line.screen).filter(|page| !is_secret && *page != self.file)
     }
 
     /// Why a command hangs, where no open step tells it.

@@ -114,7 +114,10 @@ pub struct Meaning {
     pub block: u64,
     /// As typed: after an undo another command may be that block.
     pub line: String,
-    pub text: String,
+    /// It is absent where the coach speaks instead, or where only the page explains the error.
+    pub text: Option<String>,
+    /// The file of the error's page.
+    pub page: Option<String>,
 }
 
 /// The thing that waits for the simulator.

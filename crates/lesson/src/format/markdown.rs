@@ -63,6 +63,8 @@ pub enum Inline {
     Emphasis(Vec<Inline>),
     /// A link.
     Link(String, Vec<Inline>),
+    /// A link to another lesson, by the name of its file.
+    Lesson(String, Vec<Inline>),
     /// A line break.
     Break,
     /// Words of the text, with their definition in the glossary as Markdown.
@@ -88,17 +90,22 @@ pub enum Mention {
 impl Mention {
     fn of(tag: &Tag<'_>) -> Option<Self> {
         match tag {
-            Tag::Image { dest_url, .. } if is_figure(dest_url) => {
-                Some(Self::Figure(dest_url.trim_start_matches("./").replace("%20", " ")))
-            }
-            // With a blank behind them the brackets are the shell's.
-            Tag::Link { link_type: LinkType::WikiLink { .. }, dest_url, .. }
-                if !dest_url.starts_with(' ') =>
-            {
-                Some(Self::Term(dest_url.to_string()))
+            Tag::Image { dest_url, .. } => Self::figure(dest_url),
+            Tag::Link { link_type: LinkType::WikiLink { .. }, dest_url, .. } => {
+                Self::term(dest_url)
             }
             _ => None,
         }
+    }
+
+    pub(super) fn figure(address: &str) -> Option<Self> {
+        is_figure(address)
+            .then(|| Self::Figure(address.trim_start_matches("./").replace("%20", " ")))
+    }
+
+    /// With a blank behind them the brackets are the shell's.
+    pub(super) fn term(word: &str) -> Option<Self> {
+        (!word.starts_with(' ')).then(|| Self::Term(word.to_owned()))
     }
 }
 
@@ -480,6 +487,10 @@ fn marked(tag: Tag<'_>, inner: Vec<Inline>) -> Inline {
 
 /// Only harmless addresses stay links; images from elsewhere become links.
 fn link(url: &str, inner: Vec<Inline>) -> Inline {
+    let is_name = |stem: &str| stem.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-');
+    if url.strip_suffix(".md").is_some_and(is_name) {
+        return Inline::Lesson(url.to_owned(), inner);
+    }
     let good = ["https://", "http://", "mailto:", "#"].iter().any(|p| url.starts_with(p));
     if good { Inline::Link(url.to_owned(), inner) } else { Inline::Emphasis(inner) }
 }
@@ -491,7 +502,11 @@ pub fn plain(inlines: &[Inline]) -> String {
     for inline in inlines {
         match inline {
             Inline::Text(t) | Inline::Code(t) | Inline::Figure { text: t, .. } => out.push_str(t),
-            Inline::Strong(i) | Inline::Emphasis(i) | Inline::Link(_, i) | Inline::Term(i, _) => {
+            Inline::Strong(i)
+            | Inline::Emphasis(i)
+            | Inline::Link(_, i)
+            | Inline::Lesson(_, i)
+            | Inline::Term(i, _) => {
                 out.push_str(&plain(i));
             }
             Inline::Break => out.push(' '),
@@ -548,6 +563,12 @@ mod tests {
         };
         assert!(matches!(&line[0], Inline::Term(_, meaning) if meaning.contains("máquina")));
         assert_eq!(plain(line), "nós xyz [[ -f a ]]");
+    }
+
+    #[test]
+    fn only_a_bare_name_links_to_a_lesson() {
+        assert_eq!(link("jobs.md", Vec::new()), Inline::Lesson("jobs.md".into(), Vec::new()));
+        assert_eq!(link("../jobs.md", Vec::new()), Inline::Emphasis(Vec::new()));
     }
 
     #[test]

@@ -95,7 +95,9 @@ fn inlines(inner: &[Inline]) -> String {
             Inline::Strong(inner) | Inline::Emphasis(inner) => inlines(inner),
             Inline::Term(inner, meaning) => format!("{} [{meaning}]", inlines(inner)),
             Inline::Figure { text, .. } => say!("enxame.play.figure", text),
-            Inline::Link(to, inner) => format!("{} ({to})", inlines(inner)),
+            Inline::Link(to, inner) | Inline::Lesson(to, inner) => {
+                format!("{} ({to})", inlines(inner))
+            }
             Inline::Break => "\n".into(),
         })
         .collect()

@@ -8,7 +8,8 @@ pub const SHOWN: &str = "
     const blocks = [...document.querySelectorAll('.block')];
     const failed = blocks.filter((b) => !['0', '', null].includes(b.getAttribute('data-exit')));
     const log = document.querySelector('[role=log]').innerText.split('\\n');
-    const own = [...document.querySelectorAll('[data-meaning]')].map((e) => e.innerText);
+    const own = [...document.querySelectorAll('[data-meaning], [data-error-page]')]
+        .map((e) => e.innerText);
     return {
         step: document.querySelector('[data-current-step]')?.dataset.currentStep ?? null,
         failed: failed.map((b) => b.innerText.split('\\n')[1] ?? ''),

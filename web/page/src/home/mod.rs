@@ -74,11 +74,13 @@ pub(crate) fn Home(props: &Props) -> Html {
     };
     let all = || course().lessons().filter_map(lessons::find);
     let (done, count) = (all().filter(|it| props.progress.is_done(it)).count(), all().count());
-    let units: Vec<Html> =
+    let mut units: Vec<Html> =
         (1..).zip(&course().units).filter_map(|it| unit(props, it, &sought)).collect();
+    units.extend(errors(props, &sought));
     // Lessons outside the course are listed once somebody has worked in them.
     let is_begun = |it: &&Listed| {
-        !lessons::is_in_course(it) && !course::is_night(it.file) && props.progress.passed(it) > 0
+        let has_place = course::is_night(it.file) || course::is_error(it.file);
+        !lessons::is_in_course(it) && !has_place && props.progress.passed(it) > 0
     };
     let others = lessons::list().iter().filter(is_begun).map(|it| row(props, it, true));
     let others: Vec<Html> = others.chain(props.kept.lessons.iter().map(kept)).collect();
@@ -187,14 +189,29 @@ fn lessons_done(props: &Props, all: &[&Listed]) -> Html {
     )
 }
 
+/// Whether a lesson, or the heading of its list, has all the words of the search.
+fn is_sought(lesson: &Listed, heading: &str, sought: &str) -> bool {
+    let text = plain(&[lesson.file, lesson.title(), lesson.topics(), heading].join(" "));
+    sought.split(' ').all(|word| text.contains(word))
+}
+
+/// The pages of errors that are sought. A whole message that was pasted finds its page too.
+fn errors(props: &Props, sought: &str) -> Option<Html> {
+    let (heading, pasted) = (text!(props.tongue => "page.home.errors"), course::error_page(sought));
+    let is_found = |it: &&Listed| pasted == Some(it.file) || is_sought(it, heading, sought);
+    let rows: Vec<_> = lessons::errors().filter(is_found).map(|it| row(props, it, true)).collect();
+    (!rows.is_empty()).then(|| {
+        html! {
+            <section class="unit" key="errors"><h3>{ heading }</h3><ol>{ for rows }</ol></section>
+        }
+    })
+}
+
 /// A unit with those of its lessons that are sought; none if there is no such lesson.
 fn unit(props: &Props, (number, unit): (u32, &Unit), sought: &str) -> Option<Html> {
     let all = || unit.lessons.iter().filter_map(|file| lessons::find(file));
-    let is_sought = |it: &&Listed| {
-        let text = plain(&[it.file, it.title(), it.topics(), &unit.title].join(" "));
-        sought.split(' ').all(|word| text.contains(word))
-    };
-    let rows: Vec<Html> = all().filter(is_sought).map(|it| row(props, it, true)).collect();
+    let found = all().filter(|it| is_sought(it, &unit.title, sought));
+    let rows: Vec<Html> = found.map(|it| row(props, it, true)).collect();
     (!rows.is_empty()).then(|| {
         html! {
             <section class="unit" key={number}>

@@ -32,7 +32,9 @@ pub(super) fn other_routes(props: &Props, file: &str, class: Option<&'static str
 
 /// The recommended lessons before this one that are not done, in one line.
 pub(super) fn before(tongue: Tongue, progress: &Progress, file: &str) -> Html {
-    let missing = lessons::find(file).map(|lesson| progress.missing(lesson)).unwrap_or_default();
+    // Somebody with a broken swarm wants the cure first, so that page offers its lesson at the end.
+    let lesson = lessons::find(file).filter(|it| !course::is_error(it.file));
+    let missing = lesson.map(|lesson| progress.missing(lesson)).unwrap_or_default();
     let all = missing.iter().filter_map(|place| lessons::list().get(*place));
     let links = all.map(|it| link(it.file, it.title()));
     match missing.len() {

@@ -9,7 +9,7 @@ pub(crate) mod progress;
 pub(crate) use wire::lessons::{Listed, known, list};
 
 use crate::storage::{self, Slot};
-use course::{ENTRANCE, is_night};
+use course::{ENTRANCE, is_error, is_night};
 use lesson::Course;
 use lesson::format::course::{Route, our_file};
 use lesson::work::Head;
@@ -40,6 +40,11 @@ pub(crate) fn along(route: &Route) -> Vec<&'static Listed> {
     all_of(&course().along(route))
 }
 
+/// The pages of errors. They lead into our course, so a teacher's course has none.
+pub(crate) fn errors() -> impl Iterator<Item = &'static Listed> {
+    list().iter().filter(|it| is_error(it.file) && own_course::get().is_none())
+}
+
 /// Whether the open course lists a lesson.
 pub(crate) fn is_in_course(lesson: &Listed) -> bool {
     course().unit_of(lesson.file).is_some()
@@ -65,20 +70,26 @@ pub(crate) fn embedded(file: &str, tongue: Tongue) -> Option<&'static str> {
     of_teacher(file).map(|(_, text)| text.as_str()).or_else(first)
 }
 
-/// The lesson after this one. One outside our course leads to the guided visit, and a night on call
-/// to none.
+/// The lesson after this one. One outside our course leads to the guided visit, a night on call to
+/// none, and an error's page to the lesson in its `requires`, which teaches its subject.
 pub(crate) fn after(file: &str) -> Option<&'static Listed> {
     let lesson = find(file)?;
     match lesson.in_sequence || own_course::get().is_some() {
         true => find(course().lessons().skip_while(|it| *it != lesson.file).nth(1)?),
         false if is_night(lesson.file) => None,
+        false if is_error(lesson.file) => list().get(*lesson.before.first()?),
         false => ours(ENTRANCE),
     }
 }
 
-/// Whether a lesson is somebody's first: its first command then waits at the prompt.
+/// Whether a lesson is somebody's first.
 pub(crate) fn is_entrance(file: &str) -> bool {
     ours(file).is_some_and(|lesson| [ENTRANCE, "primeiro-servico.md"].contains(&lesson.file))
+}
+
+/// Whether a lesson's first command waits at the prompt. On an error's page it shows the error.
+pub(crate) fn types_first(file: &str) -> bool {
+    is_entrance(file) || ours(file).is_some_and(|lesson| is_error(lesson.file))
 }
 
 /// Which text a work needs that does not hold it, if the lesson has had others than today's.
@@ -112,6 +123,8 @@ mod tests {
         assert_eq!(after("38-projeto-final.md"), find("projeto-do-zero.md"));
         assert_eq!(after("projeto-do-zero.md"), None);
         assert_eq!(after("compose.md"), find(ENTRANCE));
+        assert_eq!(after("erro-no-suitable-node.en.md"), find("constraints.md"));
+        assert!(errors().all(|it| after(it.file).is_some_and(is_in_course)));
         let own = Tongue::default();
         assert_eq!(file_today("10-unico-gerente.md", own), "de-um-para-tres-gerentes.md");
         assert!(embedded("01-visita-guiada.md", own).is_some());

@@ -15,6 +15,7 @@ pub(crate) fn side_sheet(props: &pane::Props) -> Html {
     match (&props.picked, &props.request) {
         (Some(picked), _) => html! {
             <ThingSide {tongue} {picture} {dispatch} picked={picked.clone()}
+                hides_causes={props.tools.hides_causes}
                 why={props.why.clone()} view={props.view.clone()} log={props.log.clone()} />
         },
         (None, Some(shown)) if matches!(props.mode, Mode::Map | Mode::Browser) => html! {

@@ -23,6 +23,7 @@ pub(crate) struct Props {
     pub(crate) why: Rc<Vec<Because>>,
     pub(crate) view: Same<View>,
     pub(crate) log: Option<Rc<Log>>,
+    pub(crate) hides_causes: bool,
     pub(crate) dispatch: Callback<Action>,
 }
 

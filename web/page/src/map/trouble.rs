@@ -17,15 +17,17 @@ pub(super) fn diagnosis(props: &Props, service: &str, task: Option<&TaskBox>) ->
     if task.is_some_and(|task| !task.is_faulty()) {
         let placed = props.why.iter().find(|because| because.places).map(|it| it.text.clone());
         let command = format!("docker service ps {service}");
-        all.splice(..0, placed.map(|text| Fact { text, command, grave: false }));
+        all.splice(..0, placed.map(|text| Fact { text, command, grave: false, page: None }));
     }
-    let row = |Fact { text, command, grave }: Fact| {
+    let row = |Fact { text, command, grave, page }: Fact| {
+        let page = page.filter(|_| !props.hides_causes);
         html! {
             <li data-grave={grave.then_some("")}>
                 <p class="pair">
                     if grave { { coloured("c-err", "err", 14) } }
                     <span>{ prose::sentence(&text) }</span></p>
                 { shows(props, manager(&props.picture), command) }
+                { page.and_then(|file| prose::error_page(props.tongue, file)) }
             </li>
         }
     };

@@ -2,6 +2,7 @@
 //! it, because on a real server there is no map.
 
 use api::{Task, TaskState, UpdateState};
+use course::error_page;
 use lab::{ServiceView, SwarmView};
 use locale::{Tongue, say};
 use wire::tasks::{same_slot, tasks_of};
@@ -13,6 +14,8 @@ pub(crate) struct Fact {
     pub(crate) command: String,
     /// The fact is about a fault.
     pub(crate) grave: bool,
+    /// The file of the page about its error.
+    pub(crate) page: Option<&'static str>,
 }
 
 const fn waits_for_node(task: &Task) -> bool {
@@ -49,30 +52,32 @@ pub(crate) fn facts(
     let name = &service.service.spec.annotations.name;
     let mut tasks = tasks_of(swarm, service);
     tasks.retain(|task| slot_of.is_none_or(|own| same_slot(own, task)));
-    let grave = |text, command| Fact { text, command, grave: true };
+    let grave =
+        |text, command, why: &str| Fact { text, command, grave: true, page: error_page(why) };
     let ps = format!("docker service ps --no-trunc {name}");
     let mut facts = Vec::new();
 
     let waiting: Vec<_> = tasks.iter().filter(|task| waits_for_node(task)).collect();
     if let Some(task) = waiting.first() {
         let (count, why) = (waiting.len(), &task.status.err);
-        facts.push(grave(say!(tongue => "page.diagnosis.no-node", count, why), ps.clone()));
+        facts.push(grave(say!(tongue => "page.diagnosis.no-node", count, why), ps.clone(), why));
     }
     let ended: Vec<&Task> = tasks.iter().copied().filter(|it| ends_badly(service, it)).collect();
     if let Some(newest) = ended.first() {
         let limit = swarm.cluster.as_ref().map(|it| it.spec.task_history_retention_limit);
         let in_slot = tasks.iter().filter(|task| same_slot(newest, task)).count();
         let is_full = limit.and_then(|it| usize::try_from(it).ok()).is_some_and(|it| in_slot >= it);
-        facts.push(grave(failure(tongue, newest, ended.len(), is_full), ps));
+        facts.push(grave(failure(tongue, newest, ended.len(), is_full), ps, &newest.status.err));
     }
     if let Some(update) = service.service.update_status.as_ref().filter(|_| is_paused(service)) {
         let text = say!(tongue => "page.diagnosis.paused", why = update.message);
-        facts.push(grave(text, format!("docker service inspect --pretty {name}")));
+        facts.push(grave(text, format!("docker service inspect --pretty {name}"), &update.message));
     }
     if slot_of.is_none() {
         let (running, desired) = (service.running, service.desired);
         let text = say!(tongue => "page.diagnosis.replicas", running, desired);
-        let count = Fact { text, command: "docker service ls".to_owned(), grave: false };
+        let count =
+            Fact { text, command: "docker service ls".to_owned(), grave: false, page: None };
         // Failures that the swarm has made good are history.
         facts.insert(if is_troubled(swarm, service) { facts.len() } else { 0 }, count);
     }

@@ -24,6 +24,8 @@ pub(crate) enum Tool {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Tools {
     is_all: bool,
+    /// An exam or a night on call is open, so nothing links to the page of an error.
+    pub(crate) hides_causes: bool,
     shown: Vec<Tool>,
 }
 
@@ -42,6 +44,7 @@ impl Tools {
     /// so does an exam, where a button would be a hint.
     pub(crate) fn follow(&mut self, lesson: Option<&LessonShown>) {
         self.is_all = lesson.is_none_or(|lesson| lesson.view.is_exam);
+        self.hides_causes = lesson.is_some_and(|it| it.view.is_exam || it.view.is_mystery);
         let Some(LessonShown { view, page, .. }) = lesson else { return };
         if view.show.contains(&Show::Raft) {
             self.show(Tool::View(Mode::Raft));

@@ -52,8 +52,11 @@ impl State {
         };
         let Some(view) = shared.terminal_of(&self.open).filter(fresh) else { return false };
         let lesson =
-            shared.frame.lesson.as_ref().filter(|lesson| lessons::is_entrance(&lesson.file));
-        let first = lesson.and_then(|lesson| first_command_in(&lesson.step()?.body));
+            shared.frame.lesson.as_ref().filter(|lesson| lessons::types_first(&lesson.file));
+        let first = lesson.and_then(|lesson| {
+            // A preview has no steps.
+            first_command_in(lesson.step().map_or(&lesson.instruction, |step| &step.body))
+        });
         first.is_some_and(|(_, line)| line == view.line)
     }
 

@@ -146,7 +146,7 @@ fn blocks(props: &Props, whole: bool) -> Html {
         let of_it = |m: &&wire::Meaning| {
             m.block == block.id && m.line == block.command && props.machine == m.terminal.as_str()
         };
-        props.meanings.iter().find(of_it).map(|m| m.text.clone())
+        props.meanings.iter().find(of_it).cloned()
     };
     // Signs are there only when something is pointed at, which needs a lab.
     let of_it = if props.signs.is_empty() { None } else { block_of(&props.view, &props.signs) };
@@ -166,7 +166,7 @@ struct OutputProps {
     block: Rc<Block>,
     hue: u8,
     /// The meaning of the command's error.
-    meaning: Option<String>,
+    meaning: Option<wire::Meaning>,
     /// Rows with this word are marked.
     sign: Option<AttrValue>,
     /// The terminal's width in characters.
@@ -190,7 +190,7 @@ impl PartialEq for OutputProps {
 /// A command and what it printed. Drawn again only when it changes.
 #[component]
 fn Output(props: &OutputProps) -> Html {
-    let block = &props.block;
+    let (block, meaning) = (&props.block, props.meaning.as_ref());
     let (last, above) = match block.prompt.split_last() {
         Some((last, above)) => (last.as_str(), above),
         None => ("", [].as_slice()),
@@ -207,10 +207,11 @@ fn Output(props: &OutputProps) -> Html {
                 { lines(props.tongue, block, props.sign.as_deref(), props.columns, &props.sought) }
             }
             { for block.notes_below().iter().map(|it| super::lines::note_row(it, props.tongue)) }
-            if let Some(text) = &props.meaning {
+            if let Some(text) = meaning.and_then(|it| it.text.as_ref()) {
                 <div class="row wrap means" data-meaning="">
                     { prose::sentence(text) }</div>
             }
+            { meaning.and_then(|it| prose::error_page(props.tongue, it.page.as_ref()?)) }
         </div>
     }
 }

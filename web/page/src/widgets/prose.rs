@@ -1,8 +1,9 @@
 //! A lesson's text as elements: never as markup, so a lesson from anywhere is harmless.
 
 use super::{icon, machine_icon, send};
+use crate::lessons;
 use crate::platform::dom;
-use crate::shared::Intent;
+use crate::shared::{Intent, Place};
 use lesson::coaching::explain::UNKNOWN;
 use lesson::format::markdown::{Block, Inline};
 use lesson::format::open::Opened;
@@ -124,7 +125,10 @@ fn inline(piece: &Inline) -> Html {
         Inline::Text(text) => html! { { text.clone() } },
         Inline::Code(text) => html! { <code>{ words(text) }</code> },
         Inline::Strong(inner) => html! { <b>{ inlines(inner) }</b> },
-        Inline::Emphasis(inner) => html! { <em>{ inlines(inner) }</em> },
+        Inline::Lesson(file, inner) if lessons::find(file).is_some() => html! {
+            <a href={Place::lesson(file).address()}>{ inlines(inner) }</a>
+        },
+        Inline::Emphasis(inner) | Inline::Lesson(_, inner) => html! { <em>{ inlines(inner) }</em> },
         Inline::Link(to, inner) => html! {
             <a href={to.clone()} target="_blank" rel="noopener noreferrer">{ inlines(inner) }</a>
         },
@@ -239,6 +243,16 @@ pub(crate) fn sentence(text: &str) -> Html {
     html! { <>{ for text.split('`').enumerate().map(|(k, part)| {
         if k % 2 == 1 { html! { <code>{ words(part) }</code> } } else { stressed(part) }
     }) }</> }
+}
+
+/// The link to an error's page. It opens another tab, so that the lab with the error stays.
+pub(crate) fn error_page(tongue: Tongue, file: &str) -> Option<Html> {
+    let title = lessons::errors().find(|it| it.file == file)?.title();
+    Some(html! {
+        <div class="row wrap means" data-error-page="">
+            <a href={Place::lesson(file).address()} target="_blank">
+                { say!(tongue => "page.error-page", title) }</a></div>
+    })
 }
 
 /// A transcript: its commands can be taken to the prompt, the lines under them are shown.
