@@ -62,14 +62,17 @@ function newIssue(issues, title, text) {
 /**
  * The dialog with a report's whole text. Its buttons take the text as the person has left it.
  * @param {string} title
- * @param {string} text
+ * @param {string} question The person writes below it.
+ * @param {string} rest
  * @param {string | undefined} link
  * @param {string | undefined} issues
  */
-function dialogOf(title, text, link, issues) {
-  const field = element("textarea", { className: "mono", value: text, spellcheck: false });
+function dialogOf(title, question, rest, link, issues) {
+  const asked = `## ${title}\n\n${question}\n\n`;
+  const value = `${asked}\n\n${rest}\n`;
+  const field = element("textarea", { className: "mono", value, spellcheck: false });
   field.setAttribute("aria-label", say("report.text"));
-  field.setSelectionRange(0, 0);
+  field.setSelectionRange(asked.length, asked.length);
   const status = element("output", {});
   const unlink = button("unlink", say("report.unlink"), () => {
     field.value = field.value.replace(link ?? "", say("report.unlinked"));
@@ -124,13 +127,11 @@ later.report = async (host, { kind, shown, end, trail }) => {
   // The brackets keep a sign at the link's end from being read as punctuation.
   const link = end && `<${trail.page}${end}>`;
   const facts = [`Enxame ${trail.version ?? "?"}`, trail.lesson, trail.docker, navigator.userAgent];
-  const text = [
-    `## ${title}`,
-    question + "\n\n",
+  const rest = [
     shown && `${label}\n${fenced(shown)}`,
     facts.filter(Boolean).map((fact) => "- " + fact).join("\n"),
     link ? `${say("report.link")}\n${link}` : say("report.no-link"),
-  ].filter(Boolean).join("\n\n") + "\n";
+  ].filter(Boolean).join("\n\n");
   host.querySelector(".fault-report")?.remove();
-  host.appendChild(dialogOf(title, text, link, trail.issues)).showModal();
+  host.appendChild(dialogOf(title, question, rest, link, trail.issues)).showModal();
 };

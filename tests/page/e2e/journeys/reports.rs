@@ -33,10 +33,10 @@ fn replay(journey: &Journey, report: &str, printed: &str) -> Result<()> {
 fn an_answer_is_reported_as_the_person_has_edited_it() -> Result<()> {
     let journey = Journey::start()?;
     open(&journey, FIRST_SERVICE)?;
-    run(&journey, "docker rm nada", "No such container")?;
+    run(&journey, "docker node ls", "not a swarm manager")?;
     more(&journey, "warn")?;
     let text = report(&journey)?;
-    ensure!(text.contains("$ docker rm nada\nError response from daemon: No such"), "{text}");
+    ensure!(text.contains("$ docker node ls\nError response from daemon: This"), "{text}");
     ensure!(text.contains(&format!("<{}#v1.", journey.address())), "{text}");
     ensure!(journey.has("[name=issue]")? == project::repository().is_some());
     let barriers = journey.barriers()?;
@@ -67,7 +67,7 @@ fn an_answer_is_reported_as_the_person_has_edited_it() -> Result<()> {
     ensure!(value(&journey, "sent")?.starts_with("Cole aqui"));
     journey.click("[name=copy]")?;
     journey.wait_for_text("dialog output", "copiado")?;
-    replay(&journey, &text, "No such container")
+    replay(&journey, &text, "not a swarm manager")
 }
 
 #[test]

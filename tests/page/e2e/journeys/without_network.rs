@@ -46,6 +46,10 @@ fn after_the_first_visit_no_server_is_needed_and_a_newer_page_is_offered() -> Re
     // The first visit ran neither awk nor the builder, which come in the last two parts.
     run(&journey, "echo 6 7 | awk '{ print \"produto\", $1 * $2 }'", "produto 42")?;
     run(&journey, "printf 'FROM nginx' | docker build -", "exporting to image")?;
+    // Nor did it ask for the script and the texts of a report.
+    crate::more(&journey, "warn")?;
+    journey.wait_for_text("dialog[open] .note", "Cuidado com senhas")?;
+    journey.click("dialog [name=close]")?;
     journey.click("[data-lesson-menu]")?;
     journey.click("[data-open-lesson=\"overlay-e-dns.md\"]")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Redes overlay e DNS")?;
