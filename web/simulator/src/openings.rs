@@ -1,110 +1,177 @@
 //! The course's openings: what somebody new is likely to do first. `cargo xtask dist` plays them,
 //! and the functions that they run come to a browser before the others.
 
-use super::{RUNNER, hear, host};
+use super::{RUNNER, Runner, hear, host};
+use api::Release;
+use docker::Coverage;
 use lesson::Work;
+use lesson::format::attached::attach;
 use lesson::work::Head;
 use locale::Tongue;
 use shell::{DeskInput, Key};
-use wire::{Order, lessons};
+use wire::{Order, lessons, steps};
 
 /// How people look around in any lab. `sleep` stands for a command that is still running when the
-/// next picture is due, as any command may be, and the last two lines are mistakes.
-const LOOKS: [&str; 8] = [
-    "sleep 1",
-    "docker node ls",
-    "docker service ls",
-    "docker ps",
-    "docker service ps site",
-    "docker service inspect --pretty site",
-    "docker service inspect --pretty none",
-    "docker nodes",
+/// next picture is due, as any command may be.
+const LOOKS: [&str; 4] = ["sleep 1", "docker node ls", "docker service ls", "docker ps"];
+
+/// The managers and the machines of two free labs.
+const SWARM: Option<(u32, u32)> = Some((3, 5));
+const ALONE: Option<(u32, u32)> = Some((0, 1));
+
+/// Beginnings that the client's table of commands does not give. The second one has mistakes.
+const OTHERS: [&[&str]; 9] = [
+    &["docker swarm init"],
+    &["docker nodes", "docker service inspect none", "docker ps --none", "docker run"],
+    &["docker", "docker --version", "docker service", "docker service create --help"],
+    &["docker version", "docker info", "docker images", "ls"],
+    &["docker node ls --format '{{json .}}' --filter role=manager"],
+    &["docker run hello-world"],
+    &["docker run --rm -it alpine sh"],
+    &["docker compose version", "docker compose ls", "docker compose up"],
+    &["docker service create --name web --replicas 3 -p 80:80 nginx", "curl localhost"],
 ];
 
-/// What people do next in a free lab with a swarm.
-const IN_A_SWARM: [&str; 3] = [
-    "docker service create --name web --replicas 3 -p 80:80 nginx",
-    "docker service ps web",
-    "curl localhost",
+/// What stands for the words of a command's usage in the first lesson's lab.
+const ARGUMENTS: [(&str, &str); 12] = [
+    ("(worker|manager)", "worker"),
+    ("COMMAND", "ls"),
+    ("CONTAINER", "$(docker ps -q)"),
+    ("HOST:PORT", "node2:2377"),
+    ("NAME|ID", "site"),
+    ("NETWORK", "ingress"),
+    ("NODE", "node2"),
+    ("SERVICE", "site"),
+    ("SERVICE=REPLICAS", "site=4"),
+    ("SERVICE|TASK", "site"),
+    ("file|-", "/etc/hostname"),
+    ("self|NODE", "self"),
 ];
 
-/// What people type first on a single machine. Each line is an opening of its own.
-const ALONE: [&str; 5] =
-    ["docker swarm init", "docker version", "docker info", "docker images", "ls"];
+/// Any other word becomes this one, which names an image and will do as a new name.
+const ANY: &str = "nginx";
 
-/// When somebody needs what an opening runs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Opening {
-    /// For the first answer.
-    First,
+/// The switches with which a command takes another way.
+const SWITCHES: [&str; 4] = ["--all", "--detach", "--force", "--pretty"];
+
+/// How soon somebody needs what an opening runs. `xtask/split/profile.rs` has the same numbers.
+#[derive(Clone, Copy)]
+pub(super) enum Need {
+    /// For any answer in some lab.
+    Start = 0,
+    /// For the answer to some first command.
+    Command = 1,
     /// After reading for a while.
-    Later,
+    Later = 2,
 }
 
 /// Plays the opening of a number, if there is one. The first one is never cut.
-pub(super) fn play(number: usize) -> Option<Opening> {
+pub(super) fn play(number: usize) -> Option<Need> {
     give(&Order::Language(Tongue::default()));
-    let swarm = Some((3, 5));
-    match number {
-        0 => {
-            // Another language runs functions that Portuguese does not, and needs them as early.
-            let entrances = Tongue::ALL.iter().map(|it| (*it, it.file(course::ENTRANCE), None));
-            let free_lab = (Tongue::default(), String::new(), swarm);
-            for (tongue, file, free) in std::iter::once(free_lab).chain(entrances) {
-                give(&Order::Language(tongue));
-                start(&file, free);
-                // Somebody reads first, and meanwhile the forecast comes to its end.
-                pass(100);
-                LOOKS.into_iter().for_each(run);
-            }
-            Some(Opening::First)
+    // Nobody begins with a night on call.
+    let all = || lessons::list().iter().map(|it| it.file).filter(|file| !course::is_night(file));
+    // The client's table comes last: an opening that asks for it brings all of it along.
+    let mut numbers = 0..;
+    let mut is_due = || numbers.next() == Some(number);
+    if is_due() {
+        enter();
+        return Some(Need::Start);
+    }
+    if let Some(file) = all().find(|_| is_due()) {
+        return Some(look_into(file));
+    }
+    if let Some(file) = all().find(|file| !course::is_error(file) && is_due()) {
+        start(file, None);
+        give(&Order::ShowMe);
+        pass(100);
+        return Some(Need::Later);
+    }
+    if is_due() {
+        follow_a_link();
+    } else if let Some(lines) = OTHERS.iter().find(|_| is_due()) {
+        for (file, free) in [("", ALONE), (course::ENTRANCE, None)] {
+            start(file, free);
+            lines.iter().copied().for_each(run);
         }
-        1 => {
-            start("", swarm);
-            IN_A_SWARM.into_iter().for_each(run);
-            Some(Opening::Later)
-        }
-        _ => match ALONE.get(number - 2) {
-            Some(line) => {
-                start("", Some((0, 1)));
-                run(line);
-                Some(Opening::First)
-            }
-            None => in_a_lesson(number - 2 - ALONE.len()),
-        },
+    } else {
+        let mut rows = docker::commands();
+        rows.retain(|row| row.releases.has(Release::NEWEST));
+        try_out(rows.chunk_by(|a, b| a.command == b.command).find(|_| is_due())?);
+    }
+    Some(Need::Command)
+}
+
+/// Looks around in a free lab and in the first lesson.
+fn enter() {
+    // Another language runs functions that Portuguese does not, and needs them as early.
+    let entrances = Tongue::ALL.iter().map(|it| (*it, it.file(course::ENTRANCE), None));
+    let free_lab = (Tongue::default(), String::new(), SWARM);
+    for (tongue, file, free) in std::iter::once(free_lab).chain(entrances) {
+        give(&Order::Language(tongue));
+        start(&file, free);
+        // Somebody reads first, and meanwhile the forecast comes to its end.
+        pass(100);
+        LOOKS.into_iter().for_each(run);
     }
 }
 
-/// In each lesson somebody looks around first, and somebody else does what the first step asks for.
-fn in_a_lesson(number: usize) -> Option<Opening> {
-    // Nobody begins with a night on call.
-    let mut all = lessons::list().iter().filter(|lesson| !course::is_night(lesson.file));
-    start(all.nth(number / 2)?.file, None);
-    if number.is_multiple_of(2) {
-        LOOKS.into_iter().for_each(run);
-        return Some(Opening::First);
+/// Looks around in a lesson. In the lab of an error, the command that fails is typed already.
+fn look_into(file: &str) -> Need {
+    start(file, None);
+    let shown = RUNNER.with_borrow(Runner::lesson).filter(|_| course::is_error(file));
+    if let Some((machine, line)) = shown.and_then(|it| steps::first_command_in(&it.instruction)) {
+        run_at(&machine, &line);
+        return Need::Command;
     }
-    give(&Order::ShowMe);
-    pass(100);
-    Some(Opening::Later)
+    LOOKS.into_iter().for_each(run);
+    Need::Start
+}
+
+/// Opens somebody's work.
+fn follow_a_link() {
+    start(course::ENTRANCE, None);
+    LOOKS.into_iter().for_each(run);
+    let work = RUNNER.with_borrow(Runner::whole_work);
+    give(&Order::Check(work.lesson.clone(), work.head.text.clone().unwrap_or_default()));
+    give(&Order::Start { work: work.into(), foreign: true });
+    pass(10);
+}
+
+/// Types one command of the client, given its own row and those of its flags.
+fn try_out(rows: &[Coverage]) {
+    start(course::ENTRANCE, None);
+    for row in rows.iter().filter(|row| row.flag.is_empty() || SWITCHES.contains(&&*row.flag)) {
+        let usage = row.usage.trim_start_matches("[OPTIONS]").split(['[', '\n']).next();
+        let arguments = usage.unwrap_or_default().split_whitespace().map(|word| {
+            ARGUMENTS.iter().find(|(own, _)| *own == word).map_or(ANY, |(_, argument)| argument)
+        });
+        let words: Vec<_> =
+            ["docker", row.command, &row.flag].into_iter().chain(arguments).collect();
+        run(&words.join(" "));
+        // Some commands go on until they are stopped.
+        give(&Order::Input(DeskInput::Interrupt { machine: machine() }));
+        pass(5);
+    }
 }
 
 fn give(order: &Order) {
     hear(&order.to_bytes());
 }
 
-/// The lab's first machine, at which everything is typed.
+/// The lab's first machine.
 fn machine() -> String {
     RUNNER.with_borrow(|runner| runner.desk.view().machines[0].name.clone())
 }
 
 fn start(file: &str, free: Option<(u32, u32)>) {
-    let text = host::file(&["lessons/", file].concat());
+    let beside = |file: &str| host::file(&["lessons/", file].concat());
+    let figure = |file: &str| beside(file).map(String::into_bytes);
+    let text = beside(file).map(|text| attach(&text, &figure, &[]));
     let head = Head {
         seed: share::fnv(file.as_bytes()),
         text,
         free,
-        docker: api::Release::NEWEST,
+        docker: Release::NEWEST,
         ..Head::default()
     };
     let work = Work::new(&Tongue::of_file(file).0, head, Vec::new(), 0, 0);
@@ -112,8 +179,13 @@ fn start(file: &str, free: Option<(u32, u32)>) {
     give(&Order::Input(DeskInput::Resize { machine: machine(), columns: 100, rows: 20 }));
 }
 
-/// Types a line as a person does, with a slip and its correction, and waits for its answer.
 fn run(line: &str) {
+    run_at(&machine(), line);
+}
+
+/// Types a line as a person does, with a slip and its correction, and waits for its answer.
+fn run_at(machine: &str, line: &str) {
+    let machine = || machine.to_owned();
     let press = |key| give(&Order::Input(DeskInput::Key { machine: machine(), key }));
     give(&Order::Input(DeskInput::Insert { machine: machine(), text: line.into() }));
     [Key::Escape, Key::Up, Key::Left, Key::End, Key::Ctrl('u')].into_iter().for_each(press);

@@ -43,7 +43,7 @@ fn typed_at(act: &Act) -> Option<&str> {
 }
 
 impl Runner {
-    /// Starts another lab. The page has read its lesson already, and found no error.
+    /// Starts another lab. It stays without machines if its lesson cannot be played.
     pub(super) fn start(&mut self, work: &Work, foreign: bool) {
         host::tell(News::Begun);
         let (file, head) = (work.lesson.clone(), work.head.clone());
@@ -54,7 +54,15 @@ impl Runner {
         if foreign || Tongue::of_file(&self.file).1.is_none() {
             self.reword();
         }
-        self.play_work(work);
+        let Some(text) = self.reworded.clone().or_else(|| self.head.text.clone()) else {
+            return self.play_work(work, self.head.free_lab());
+        };
+        let Some(lesson) = self.playable(self.file.clone(), text) else { return };
+        let lesson = lesson.for_seed(self.head.seed);
+        if work.acts.is_empty() {
+            host::tell(News::Preview(Box::new(wire::steps::beginning(&self.file, &lesson))));
+        }
+        self.play_work(work, lesson);
     }
 
     /// Plays the open lab again, in the lesson's new words. Undone commands cannot be redone then.
@@ -73,12 +81,11 @@ impl Runner {
             rehearsal,
             ..Self::new()
         };
-        self.play_work(&work);
+        self.play_work(&work, self.plan());
         self.page = self.page.min(page);
     }
 
-    fn play_work(&mut self, work: &Work) {
-        let lesson = self.plan();
+    fn play_work(&mut self, work: &Work, lesson: Lesson) {
         let (desk, endless) = work.prepare(&lesson);
         self.desk = desk;
         if let Some(place) = endless {

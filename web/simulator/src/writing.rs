@@ -53,10 +53,17 @@ impl Runner {
         self.out.push(News::Found(text, findings));
     }
 
-    /// Says why a lesson cannot be played.
-    pub(super) fn refuse(&mut self, file: String, text: String) {
-        let findings = lesson::Lesson::parse(&file, &text).err().unwrap_or_default();
-        self.out.push(News::Notice(Notice::LessonErrors { file, text, findings }));
+    /// Says whether a lesson can be played.
+    pub(super) fn check(&mut self, file: String, text: String) {
+        let is_playable = self.playable(file, text.clone()).is_some();
+        self.out.push(News::Checked(text, is_playable));
+    }
+
+    /// Reads a lesson, or says why it cannot be played.
+    pub(super) fn playable(&mut self, file: String, text: String) -> Option<lesson::Lesson> {
+        let read = lesson::Lesson::parse(&file, &text);
+        let tell = |findings| News::Notice(Notice::LessonErrors { file, text, findings });
+        read.map_err(|findings| self.out.push(tell(findings))).ok()
     }
 
     /// Plays the lesson's solutions and wrong ways, a step at a time: the lab goes on meanwhile.

@@ -2,7 +2,7 @@
 //! language.
 
 use crate::browser::{fetch_beside, file_of_page, with_figures};
-use lesson::Lesson;
+use lesson::format::skim::Skimmed;
 use locale::Tongue;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -50,16 +50,16 @@ pub fn list() -> &'static [Listed] {
 
 impl Listed {
     /// A lesson of a teacher's course. Its texts stay for as long as the page.
-    pub fn of(file: &str, lesson: &Lesson) -> Self {
+    pub fn of(file: &str, lesson: &Skimmed) -> Self {
         let topics: Vec<&str> = lesson.steps.iter().map(|step| step.heading.as_str()).collect();
         Self {
             file: file.to_owned().leak(),
-            title: lesson.title.clone().leak(),
+            title: lesson.header.title.clone().leak(),
             tongues: &[],
             in_sequence: true,
             level: 1,
             steps: lesson.steps.len(),
-            minutes: lesson.minutes,
+            minutes: lesson.header.minutes,
             topics: topics.join(" ").leak(),
             formerly: &[],
             before: &[],

@@ -101,8 +101,8 @@ pub enum Order {
     Look(String, String),
     /// Its solutions and wrong ways are to be played.
     Prove(String, String),
-    /// The errors of a lesson that cannot be played are to be said: its file, the text.
-    Refuse(String, String),
+    /// A lesson is to be read before it opens, and its errors said: its file, the text.
+    Check(String, String),
     /// A page of a course is to become a lesson: its file, the text.
     Import(String, String),
     Rehearse(Asked),
@@ -124,7 +124,7 @@ impl Order {
                 | Self::Export(_)
                 | Self::Build(..)
                 | Self::Rehearse(_)
-                | Self::Refuse(..)
+                | Self::Check(..)
         )
     }
 
@@ -157,6 +157,10 @@ impl Order {
 pub enum News {
     /// The lab of the next [`Order::Start`] has begun: what is kept from here on belongs to it.
     Begun,
+    /// That lab's lesson as it begins, to be read while its machines are set up.
+    Preview(Box<LessonShown>),
+    /// The answer to [`Order::Check`]: the text, and whether it can be played.
+    Checked(String, bool),
     Keep(Keep),
     Frame(Box<Frame>),
     Replies(Vec<HttpReply>),

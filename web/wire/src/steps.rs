@@ -1,11 +1,21 @@
-//! The parts of a [`crate::LessonShown`] that follow from a step's text. The simulator makes them
-//! for its frames, and the page for its preview.
+//! The parts of a [`LessonShown`] that follow from a step's text.
 
-use crate::Todo;
-use lesson::StepView;
+use crate::{LessonShown, Todo};
 use lesson::format::markdown::Block;
 use lesson::format::transcript::{self, Entry, Verb};
+use lesson::{Lesson, StepView};
 use locale::Tongue;
+
+/// A lesson as it begins, before it has a lab.
+pub fn beginning(file: &str, lesson: &Lesson) -> LessonShown {
+    let view = lesson.view();
+    let step = view.steps.first();
+    let solution = step.map(|it| solution(it, &str::to_owned)).unwrap_or_default();
+    let machines = step.map(|it| about(it, &solution)).unwrap_or_default();
+    let instruction = step.map(|it| instruction(&it.body, &[])).unwrap_or_default();
+    let (file, lang) = (file.to_owned(), lesson.lang.clone());
+    LessonShown { file, lang, machines, instruction, solution, view, ..LessonShown::default() }
+}
 
 /// Machine, command (continuations behind line ends), output of each command in a transcript.
 pub fn commands(text: &str) -> Vec<(String, String, String)> {

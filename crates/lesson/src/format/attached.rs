@@ -4,7 +4,8 @@
 //! is put into a comment on its last line, which Markdown does not show.
 
 use crate::format::course::{Course, Term};
-use crate::format::markdown::{Mention, mentions};
+use crate::format::markdown::Mention;
+use crate::format::skim::mentions;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use locale::Tongue;
@@ -81,7 +82,7 @@ pub fn split(text: &str) -> (&str, Attached) {
 #[must_use]
 pub fn joined(text: &str, attached: &Attached) -> String {
     let mut used = Attached::default();
-    for (_, mention) in mentions(text) {
+    for mention in mentions(text) {
         if let Some(value) = attached.own(&mention) {
             used.add(mention, value.to_owned());
         }
@@ -100,7 +101,7 @@ pub fn joined(text: &str, attached: &Attached) -> String {
 #[must_use]
 pub fn attach(text: &str, beside: &dyn Fn(&str) -> Option<Vec<u8>>, glossary: &[Term]) -> String {
     let (text, mut attached) = split(text);
-    for (_, mention) in mentions(text) {
+    for mention in mentions(text) {
         let value = match &mention {
             Mention::Figure(file) => beside(file).as_deref().and_then(address),
             Mention::Term(word) => Term::find(glossary, word).map(str::to_owned),
@@ -116,8 +117,8 @@ pub fn attach(text: &str, beside: &dyn Fn(&str) -> Option<Vec<u8>>, glossary: &[
 #[must_use]
 pub fn missing_figures(text: &str) -> Vec<String> {
     let (text, attached) = split(text);
-    let lacking = mentions(text).into_iter().filter(|(_, it)| attached.own(it).is_none());
-    let file = |(_, it)| if let Mention::Figure(file) = it { Some(file) } else { None };
+    let lacking = mentions(text).into_iter().filter(|it| attached.own(it).is_none());
+    let file = |it| if let Mention::Figure(file) = it { Some(file) } else { None };
     lacking.filter_map(file).collect()
 }
 

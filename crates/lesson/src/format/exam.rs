@@ -68,18 +68,18 @@ fn for_students(text: &str) -> String {
 
 /// Whether the text stands within a comment or within `details`.
 #[derive(Default)]
-struct Hidden {
+pub(super) struct Hidden {
     comment: bool,
     details: u32,
 }
 
 impl Hidden {
-    const fn is_open(&self) -> bool {
+    pub(super) const fn is_open(&self) -> bool {
         self.comment || self.details > 0
     }
 
     /// The part of the next line that stands in neither.
-    fn shown(&mut self, mut rest: &str) -> String {
+    pub(super) fn shown(&mut self, mut rest: &str) -> String {
         let (mut out, mut in_code) = (String::new(), false);
         while let Some(next) = rest.chars().next() {
             let starts = |sign: &str| rest.starts_with(sign).then_some(sign.len());

@@ -19,5 +19,6 @@ pub mod outline;
 pub mod saved;
 mod scope;
 pub(crate) mod show;
+pub mod skim;
 pub mod token;
 pub mod transcript;

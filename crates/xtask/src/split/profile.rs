@@ -16,16 +16,23 @@ use wasmparser::{FunctionBody, Parser};
 use super::read::{Coded, Module, Unsplit};
 use crate::common::output;
 
-/// Bytes of code in the first part: about four seconds at 1.6 Mbit/s, once they are compressed.
-const FIRST: usize = 1_800_000;
-/// Bytes of code in each later part. A command that needs a part waits for all of it.
-const LATER: usize = 400_000;
+/// Bytes of code that the starts of other lessons may add to the first opening in the first part.
+const SPARE: usize = 30_000;
+/// Bytes of code in a part that first commands need. A command waits for all of its part.
+const SMALL: usize = 200_000;
+/// Bytes of code in each other part. The line is idle between two parts, so these are larger.
+const LARGE: usize = 500_000;
+
+/// How soon somebody needs what an opening runs: for any answer in some lab, for the answer to some
+/// first command, or later. The simulator's `Need` has the same numbers.
+const START: u8 = 0;
+const COMMAND: u8 = 1;
 
 /// The functions that ran in one opening, by their numbers among the program's own.
 type Ran = BTreeSet<u32>;
 
-/// Whether an opening comes only later than a first answer, and what ran in it.
-pub(crate) type Opening = (bool, Ran);
+/// How soon an opening is needed, and what ran in it.
+pub(crate) type Opening = (u8, Ran);
 
 /// Plays the openings. `folder` takes the files for it, and `page` holds lessons and texts.
 pub(crate) fn rehearse(
@@ -49,42 +56,35 @@ pub(crate) fn rehearse(
     serde_json::from_str(&output(&mut node)?).context("the rehearsal printed no lists")
 }
 
-/// The part of each function, given their sizes. The first opening comes whole with the first part.
-/// Behind it come the other first answers, then the later openings, and last what never ran. Among
-/// equals, the next one is always the one that needs the fewest further bytes. Without any opening
-/// the program stays whole.
+/// The part of each function, given their sizes. The first part has the first opening, and the
+/// starts that fit beside it. Behind it come the other starts and the first commands, then the
+/// later openings, and last what never ran. Among equals, the next one is always the one that needs
+/// the fewest further bytes. Without any opening the program stays whole.
 pub(super) fn parts(sizes: &[usize], openings: &[Opening], by_name: &[u32]) -> Vec<usize> {
-    if openings.is_empty() {
-        return vec![0; sizes.len()];
-    }
-    let mut parts: Vec<Option<usize>> = vec![None; sizes.len()];
-    let never_ran = by_name.iter().map(|function| Ran::from([*function]));
-    let mut left: Vec<&Opening> = openings.iter().collect();
-    let (mut part, mut room) = (0, FIRST);
-    let mut add = |functions: &Ran, parts: &mut [Option<usize>], bytes: usize| {
-        if bytes > room && parts.iter().any(Option::is_some) {
-            (part, room) = (part + 1, LATER);
+    let mut parts = vec![0; sizes.len()];
+    let Some(((_, first), others)) = openings.split_first() else { return parts };
+    let bytes = |ran: &Ran| ran.iter().map(|it| sizes[*it as usize]).sum::<usize>();
+    let mut left: Vec<Opening> = others.iter().map(|(need, ran)| (*need, ran - first)).collect();
+    let ran: Ran = left.iter().flat_map(|(_, ran)| ran).chain(first).copied().collect();
+    let mut never_ran = by_name.iter().filter(|function| !ran.contains(function));
+    let (mut part, mut room) = (0, SPARE);
+    loop {
+        let rank = |at: &usize| {
+            let (need, bytes) = (left[*at].0, bytes(&left[*at].1));
+            (if part == 0 && bytes <= room { need } else { need.max(COMMAND) }, bytes)
+        };
+        let next = (0..left.len()).min_by_key(rank).map(|at| left.remove(at));
+        let next = next.or_else(|| Some((u8::MAX, Ran::from([*never_ran.next()?]))));
+        let Some((need, new)) = next else { return parts };
+        if bytes(&new) > room || part == 0 && need != START && !new.is_empty() {
+            (part, room) = (part + 1, if need <= COMMAND { SMALL } else { LARGE });
         }
-        room = room.saturating_sub(bytes);
-        for function in functions {
-            parts[*function as usize].get_or_insert(part);
+        room = room.saturating_sub(bytes(&new));
+        for function in &new {
+            parts[*function as usize] = part;
+            left.iter_mut().for_each(|(_, ran)| _ = ran.remove(function));
         }
-    };
-    let further = |functions: &Ran, parts: &[Option<usize>]| -> usize {
-        let new = functions.iter().map(|it| *it as usize).filter(|it| parts[*it].is_none());
-        new.map(|function| sizes[function]).sum()
-    };
-    let mut next = Some(0);
-    while let Some((_, opening)) = next.map(|place| left.remove(place)) {
-        let bytes = further(opening, &parts);
-        add(opening, &mut parts, bytes);
-        next = (0..left.len()).min_by_key(|at| (left[*at].0, further(&left[*at].1, &parts)));
     }
-    for function in never_ran {
-        let bytes = further(&function, &parts);
-        add(&function, &mut parts, bytes);
-    }
-    parts.into_iter().map(Option::unwrap_or_default).collect()
 }
 
 /// Writes a program in which each function first sets the byte at its own number.
@@ -113,20 +113,15 @@ mod tests {
 
     #[test]
     fn cheap_openings_come_first_and_what_never_ran_comes_last() {
-        let sizes = [FIRST - 10, LATER, 10, LATER / 2, LATER / 2];
-        let openings = [Ran::from([0]), Ran::from([0, 1]), Ran::from([0, 2])].map(|it| (false, it));
+        let sizes = [10 * LARGE, SMALL, SPARE, LARGE / 2, LARGE / 2];
+        let openings = [Ran::from([0]), Ran::from([0, 1]), Ran::from([0, 2])].map(|it| (START, it));
         assert_eq!(parts(&sizes, &openings, &[4, 3, 2, 1, 0]), [0, 1, 0, 2, 2]);
     }
 
     #[test]
-    fn a_first_answer_comes_before_a_cheaper_opening_that_can_wait() {
-        let openings = [(false, Ran::from([0])), (true, Ran::from([1])), (false, Ran::from([2]))];
-        assert_eq!(parts(&[FIRST - 10, 1, 10], &openings, &[0, 1, 2]), [0, 1, 0]);
-    }
-
-    #[test]
-    fn the_first_opening_is_whole_in_the_first_part_however_large() {
-        let openings = [(false, Ran::from([0, 1])), (false, Ran::from([2]))];
-        assert_eq!(parts(&[FIRST, FIRST, 1], &openings, &[0, 1, 2]), [0, 0, 1]);
+    fn a_command_comes_behind_a_light_start_and_before_a_heavy_one_and_what_can_wait() {
+        let needs = [START, COMMAND + 1, START, COMMAND, START];
+        let openings: Vec<_> = needs.into_iter().zip((0..).map(|it| Ran::from([it]))).collect();
+        assert_eq!(parts(&[9, 1, SMALL, 2, 9], &openings, &[0, 1, 2, 3, 4]), [0, 3, 2, 1, 0]);
     }
 }

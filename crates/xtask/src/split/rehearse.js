@@ -23,9 +23,9 @@ for (;;) {
   // Each opening gets a program of its own: what is done once only must be noted for each.
   const simulator = new Function(bindings + "\nreturn wasm_bindgen;")();
   const { memory } = simulator.initSync({ module: program });
-  const later = simulator.rehearse(openings.length);
-  if (later === undefined) break;
+  const need = simulator.rehearse(openings.length);
+  if (need === undefined) break;
   const notes = new Uint8Array(memory.buffer, 0, Number(functions));
-  openings.push([later, [...notes.keys()].filter((number) => notes[number])]);
+  openings.push([need, [...notes.keys()].filter((number) => notes[number])]);
 }
 console.log(JSON.stringify(openings));

@@ -15,8 +15,8 @@ use lesson::work::{self, Head, Record, Student};
 use lesson::{Lesson, Work};
 use locale::Tongue;
 use shell::DeskInput;
-use wire::steps::first_command_in;
-use wire::{Frame, Keep, Order};
+use wire::steps::commands;
+use wire::{Keep, Order};
 
 /// A lab that was given to the simulator, with all that the page keeps of it.
 #[derive(Default)]
@@ -94,18 +94,20 @@ impl Effects {
     }
 
     /// Asks once for a lab's kept acts; `then` is done when they are there. `today` is the
-    /// lesson's text.
+    /// lesson's text. A work that was brought has its acts, and waits for the check of its lesson.
     fn waits_for_pieces(&mut self, slot: &Slot, then: Keeping, today: Option<&str>) -> bool {
-        let brought = self.brought.as_ref().is_some_and(|(for_slot, _)| for_slot == slot);
-        if self.pieces.is_some() || brought || !storage::is_kept(slot) {
+        if let Some(head) = self.brought_head(slot) {
+            let text = head.text.clone();
+            return text.is_some_and(|text| self.waits_for_check(slot, &text, then));
+        }
+        if self.pieces.is_some() || !storage::is_kept(slot) {
             return false;
         }
         self.opening = Some(then);
         let mut head = Journal::of(slot).head().unwrap_or_default();
         head.text = head.text.or(today.map(str::to_owned));
         let (file, passed) = (slot.file(), storage::passed(slot));
-        let shown = plan(slot, &mut head).map(|plan| preview::of(file, &plan, Some(passed)));
-        self.link.hold(shown.unwrap_or_else(|_| Frame::default()));
+        self.link.hold(preview::of(file, &preview::plan(slot, &mut head), Some(passed)));
         for input in storage::unkept(slot) {
             self.link.give(Order::Input(input));
         }
@@ -183,11 +185,14 @@ impl Effects {
             self.link.give(Order::Import(slot.key(), text));
             return;
         }
+        let again = Keeping::ReadLesson { slot: slot.clone(), text: text.clone() };
+        if !lessons::known(slot.file()) && self.waits_for_check(&slot, &text, again.clone()) {
+            return;
+        }
         // A lesson of the learner's own starts anew each time it is dropped: it is being written.
         if self.anew.take().is_some_and(|anew| anew == slot) || !lessons::known(slot.file()) {
             return self.start_anew(slot, text);
         }
-        let again = Keeping::ReadLesson { slot: slot.clone(), text: text.clone() };
         if self.waits_for_pieces(&slot, again, Some(&text)) {
             return;
         }
@@ -267,21 +272,13 @@ impl Effects {
         }
         work.head.text = text;
         work.lesson.clone_from(&file);
-        let Ok(lesson) = plan(&slot, &mut work.head) else {
+        let plan = preview::plan(&slot, &mut work.head);
+        if fresh && plan.header.exam.is_some() {
+            let Lesson { title, limit, .. } = plan.header;
+            let gate = Gate { slot, text: work.head.text.unwrap_or_default(), title, limit };
+            self.link.forget_held();
             self.open_something();
-            // The page comes without the words for a lesson's errors, so the simulator says them.
-            return self.link.give(Order::Refuse(file, work.head.text.unwrap_or_default()));
-        };
-        if fresh && lesson.exam.is_some() {
-            let (title, limit, text) =
-                (lesson.title, lesson.limit, work.head.text.unwrap_or_default());
-            self.open_something();
-            return self.out.push(Action::Learn(learning::Action::Gate(Gate {
-                slot,
-                text,
-                title,
-                limit,
-            })));
+            return self.out.push(Action::Learn(learning::Action::Gate(gate)));
         }
         let unsaved = if fresh { Vec::new() } else { storage::unsaved(&slot) };
         self.out.push(Action::Edit(editing::Action::Kept(unsaved)));
@@ -300,14 +297,16 @@ impl Effects {
         if !frame::is_held() {
             storage::set_last_open(&slot);
         }
-        platform::report::note_lab(&work, lesson.release);
+        platform::report::note_lab(&work, plan.header.release);
         let kept = (!untouched).then(|| storage::passed(&slot));
-        self.link.hold(preview::of(&file, &lesson, kept));
+        self.link.hold(preview::of(&file, &plan, kept));
         let foreign = !matches!(slot, Slot::FirstFree | Slot::Lesson(_));
         let mut orders = vec![Order::Start { work: work.clone().into(), foreign }];
         // Other lessons ask for more than Enter.
-        let first = lesson.steps.first().and_then(|step| first_command_in(&step.body));
-        if let Some((machine, text)) = first.filter(|_| untouched && lessons::types_first(&file)) {
+        let first = plan.steps.first().filter(|_| untouched && lessons::types_first(&file));
+        if let Some((machine, text, _)) =
+            first.and_then(|it| commands(&it.console).into_iter().next())
+        {
             orders.push(Order::Input(DeskInput::Insert { machine: machine.clone(), text }));
             self.out.push(Action::Terminal(terminal::Action::Open(machine)));
         }
@@ -486,15 +485,6 @@ impl Effects {
         self.put_beside(&work);
         self.restart();
     }
-}
-
-/// The lesson of a lab with this beginning. A free lab gets its shape here, if it has none yet.
-fn plan(slot: &Slot, head: &mut Head) -> Result<Lesson, Vec<lesson::Diagnostic>> {
-    if let Some(text) = &head.text {
-        return Lesson::parse(slot.file(), text).map(|it| it.for_seed(head.seed));
-    }
-    head.free = head.free.or_else(|| Model::of_slot(slot).head(0, head.docker).free);
-    Ok(head.free_lab())
 }
 
 /// A seed for a lab whose lesson has none. The browser's randomness chooses among labs; each lab

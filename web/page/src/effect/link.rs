@@ -8,7 +8,7 @@ use super::echo;
 use locale::Tongue;
 use shell::DeskInput;
 use std::collections::VecDeque;
-use wire::{Answer, End, Frame, Keep, News, Order, Wait};
+use wire::{Answer, End, Frame, Keep, LessonShown, News, Order, Wait};
 
 /// Real milliseconds without a word after which a simulator that has an order counts as stuck.
 const STUCK_MS: f64 = 2000.0;
@@ -142,9 +142,16 @@ impl Link {
         (self.preview, self.changed) = (preview, true);
     }
 
-    /// Drops the orders that wait for a lab.
+    /// Puts the lesson that the simulator has read into the preview, if that is still its lab's.
+    pub(super) fn show_early(&mut self, lesson: LessonShown) {
+        if self.held.is_none() && !self.unsent.iter().any(is_start) {
+            (self.preview.lesson, self.changed) = (Some(share::Rc::new(lesson)), true);
+        }
+    }
+
+    /// Drops the orders that wait for a lab. A terminal tells its size only once, so that stays.
     pub(super) fn forget_held(&mut self) {
-        self.held.iter_mut().for_each(Vec::clear);
+        self.held.iter_mut().for_each(|held| held.retain(is_size));
     }
 
     /// Passes these orders on, and behind them those that waited for a lab.

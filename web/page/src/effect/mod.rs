@@ -5,12 +5,13 @@
 //! |---|---|
 //! | `address` | what the page's address asks for, and where a link leads |
 //! | `labs`, `free_labs` | opens a lab, and keeps what is done in it |
-//! | `fetch` | brings a lesson's text |
+//! | `fetch`, `check` | brings a lesson's text, and has one from outside read |
 //! | `works` | works as files and links, and those of other tabs |
 //! | `link` | the orders that the simulator has not carried out yet |
 //! | `preview`, `echo` | what the page shows until it has |
 
 mod address;
+mod check;
 mod echo;
 mod fetch;
 mod free_labs;
@@ -52,9 +53,10 @@ pub(crate) struct Effects {
     /// The lab that the simulator is in, and behind it those that it is still to start. The last
     /// one is the open one.
     labs: VecDeque<Open>,
-    /// The order that waits for the acts of a lab, and those acts.
+    /// The order that waits for the acts of a lab or for its check, and those acts.
     opening: Option<Keeping>,
     pieces: Option<Pieces>,
+    check: Option<check::Check>,
     /// Marks the lab that is being read or played again.
     starting: Option<Starting>,
     /// How that lab is to be opened.
@@ -90,6 +92,7 @@ impl Effects {
             labs: VecDeque::from([Open::default()]),
             opening: None,
             pieces: None,
+            check: None,
             starting: None,
             reopen: Reopen::Whole,
             brought: None,
@@ -210,6 +213,8 @@ impl Effects {
     fn take(&mut self, news: News) {
         let action = match news {
             News::Begun => return drop(self.labs.pop_front()),
+            News::Preview(lesson) => return self.link.show_early(*lesson),
+            News::Checked(text, is_playable) => return self.take_check(&text, is_playable),
             News::Keep(change) => return self.keep_change(change),
             News::All(student, work, purpose) => return self.gather(student, *work, purpose),
             News::Archive(name, bytes) => return self.out.extend(download(&name, bytes)),
@@ -250,7 +255,7 @@ impl Effects {
 
     fn keep(&mut self, mut order: Keeping) {
         if order.opens_another() {
-            self.fetching = None;
+            (self.fetching, self.check) = (None, None);
             self.anew.take_if(
                 |slot| !matches!(&order, Keeping::ReadLesson { slot: it, .. } if it == slot),
             );

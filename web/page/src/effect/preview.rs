@@ -1,17 +1,31 @@
-//! What the page shows of a lab before the simulator has started it: the lesson as it begins, its
+//! What the page shows of a lab before the simulator has started it: the lesson's title, its
 //! machines, and a prompt in each terminal in which one can type.
 
+use crate::shared::Model;
+use crate::storage::Slot;
 use api::NodeRole;
 use lab::View;
+use lesson::format::markdown::Block;
+use lesson::format::skim::{Section, Skimmed};
+use lesson::work::Head;
 use lesson::{Lesson, LessonView};
 use share::Rc;
 use shell::TerminalView;
 use wire::{Frame, LessonShown, Wait, steps};
 
+/// The lesson of a lab with this beginning. A free lab gets its shape here, if it has none yet.
+pub(super) fn plan(slot: &Slot, head: &mut Head) -> Skimmed {
+    if let Some(text) = &head.text {
+        return Skimmed::of(text);
+    }
+    head.free = head.free.or_else(|| Model::of_slot(slot).head(0, head.docker).free);
+    Skimmed { header: head.free_lab(), steps: Vec::new() }
+}
+
 /// The picture of a lesson's lab, or of a free one, whose `file` is empty. Of a lab with kept work
 /// only the machines are sure, and the number of steps that were passed: that is `kept`.
-pub(super) fn of(file: &str, plan: &Lesson, kept: Option<usize>) -> Frame {
-    let view = machines(plan);
+pub(super) fn of(file: &str, plan: &Skimmed, kept: Option<usize>) -> Frame {
+    let view = machines(&plan.header);
     let terminal = |machine: &Rc<lab::MachineView>| {
         let mut terminal = TerminalView::fresh(&machine.name, &machine.ip);
         if kept.is_some() {
@@ -29,18 +43,19 @@ pub(super) fn of(file: &str, plan: &Lesson, kept: Option<usize>) -> Frame {
     }
 }
 
-fn shown(file: &str, plan: &Lesson, kept: Option<usize>) -> LessonShown {
-    let mut view = plan.view();
-    let step = view.steps.get(kept.unwrap_or_default());
-    let solution = step.map(|s| steps::solution(s, &str::to_owned)).unwrap_or_default();
-    let machines = step.map(|step| steps::about(step, &solution)).unwrap_or_default();
-    let instruction = step.map(|step| steps::instruction(&step.body, &[])).unwrap_or_default();
-    let (file, lang) = (file.to_owned(), plan.lang.clone());
-    if kept.is_some() {
-        view = LessonView { intro: Vec::new(), steps: Vec::new(), ..view };
-        return LessonShown { file, lang, machines, view, ..LessonShown::default() };
+fn shown(file: &str, plan: &Skimmed, kept: Option<usize>) -> LessonShown {
+    let (header, step) = (&plan.header, plan.steps.get(kept.unwrap_or_default()));
+    let typed = step.map(|it| [&*it.console, &it.solutions].concat()).unwrap_or_default();
+    let console =
+        |it: &Section| Block::Fence { info: "console".into(), text: it.console.clone(), at: 0 };
+    LessonShown {
+        file: file.to_owned(),
+        lang: header.lang.clone(),
+        machines: steps::commands(&typed).into_iter().map(|(machine, ..)| machine).collect(),
+        instruction: step.filter(|_| kept.is_none()).map(console).into_iter().collect(),
+        view: LessonView::of_header(header),
+        ..LessonShown::default()
     }
-    LessonShown { file, lang, machines, instruction, solution, view, ..LessonShown::default() }
 }
 
 /// The machines, in the roles that the lesson gives them. Who leads is not known yet.
@@ -60,26 +75,32 @@ fn machines(plan: &Lesson) -> View {
 mod tests {
     use super::*;
     use crate::picture::{Hues, Picture, Standing};
-    use lesson::{Player, ready_desk};
+    use lesson::ready_desk;
 
     /// A lesson without `setup`: its preview can be exact.
-    fn first() -> (&'static str, Lesson) {
-        let (file, text) = course::lesson("primeiro-servico").unwrap();
-        (file, Lesson::parse(file, text).unwrap())
+    fn first() -> (&'static str, &'static str) {
+        course::lesson("primeiro-servico").unwrap()
+    }
+
+    #[test]
+    fn each_preview_opens_the_terminal_and_knows_the_command_of_the_first_step() {
+        for (file, text) in course::lessons() {
+            let lesson = Lesson::parse(file, text).unwrap();
+            if lesson.draws.is_empty() {
+                let begin = |it: LessonShown| {
+                    (it.machines.first().cloned(), steps::first_command_in(&it.instruction))
+                };
+                let preview = shown(file, &Skimmed::of(text), None);
+                assert_eq!(begin(preview), begin(steps::beginning(file, &lesson)), "{file}");
+            }
+        }
     }
 
     #[test]
     fn the_preview_is_what_the_desk_then_shows() {
-        let (file, lesson) = first();
-        let front = of(file, &lesson, None);
-        let desk = ready_desk(&lesson, 1);
-        let mut player = Player::new(Rc::new(lesson));
-        player.observe(&desk, &[]);
-        let mut real = player.view(&desk);
-        // Why a line is unmet is not drawn, and comes from judging it.
-        real.steps.iter_mut().flat_map(|s| &mut s.checks).for_each(|c| c.message.clear());
-        assert!(front.lesson.as_ref().unwrap().view == real, "the lesson is another one");
-
+        let (file, text) = first();
+        let front = of(file, &Skimmed::of(text), None);
+        let desk = ready_desk(&Lesson::parse(file, text).unwrap(), 1);
         for (machine, preview) in front.terminals.iter() {
             let real = desk.terminal(machine).unwrap();
             assert_eq!((&preview.prompt, &preview.machine), (&real.prompt, &real.machine));
@@ -103,8 +124,8 @@ mod tests {
 
     #[test]
     fn of_kept_work_nothing_is_shown_that_may_be_otherwise() {
-        let (file, lesson) = first();
-        let front = of(file, &lesson, Some(0));
+        let (file, text) = first();
+        let front = of(file, &Skimmed::of(text), Some(0));
         let lesson = front.lesson.as_ref().unwrap();
         assert_eq!(
             lesson.machines.first().map(String::as_str),

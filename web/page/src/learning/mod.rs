@@ -192,6 +192,8 @@ fn follow_step(shared: &mut Shared, before: &Frame) -> Vec<Effect> {
     };
     if (&old.file, old.page) != (&new.file, new.page) {
         let end = text!(shared.language => "page.finished");
+        // A preview has no steps, and is not at its end.
+        let end = if new.view.steps.is_empty() { new.view.title.as_str() } else { end };
         shared.announce(new.step().map_or(end, |step| &step.heading).to_owned());
         let ends = old.file == new.file && !old.view.steps.is_empty() && new.step().is_none();
         return [Part::Title]

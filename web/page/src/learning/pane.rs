@@ -3,6 +3,7 @@
 use super::question::Question;
 use super::{Action, free_lab, preface, result, solution};
 use crate::lessons::progress::Progress;
+use crate::platform::article;
 use crate::widgets::{coloured, icon, prose, send, text_or_lesson, yes};
 use lesson::StepView;
 use lesson::format::markdown::plain_blocks;
@@ -88,6 +89,8 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                     { current(props, lesson, step) }
                 } else if count > 0 {
                     { super::ending::ending(props, lesson) }
+                } else if let Some(text) = article::text(&lesson.file) {
+                    { Html::VRef(text) }
                 }
                 { for view.steps.iter().skip(lesson.page + 1).map(|step| later(props, step)) }
                 <p class="lz c-2 small">{ text!(tongue => "page.simulated") }</p>

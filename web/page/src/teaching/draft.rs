@@ -115,7 +115,7 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
 
 /// A lesson's file is named after its `id`. The browser replaces signs that no name may have.
 fn file_name(draft: &Draft) -> String {
-    let (lesson, _) = Lesson::read(&draft.file, &draft.text);
+    let lesson = Lesson::header(&draft.text);
     if lesson.id.is_empty() { draft.file.clone() } else { [&lesson.id, ".md"].concat() }
 }
 
