@@ -11,6 +11,7 @@ mod class;
 mod course;
 mod cursor;
 mod dropped;
+mod errors;
 mod first_lesson;
 mod help;
 mod history;
@@ -71,7 +72,10 @@ fn open(journey: &Journey, rest: &str) -> Result<()> {
     journey.goto(rest)?;
     journey.wait_until("!!document.querySelector('[data-ready]')")?;
     journey.wait_until("document.querySelector('[data-ready]').dataset.simulator === 'here'")?;
-    journey.wait_until("!!document.querySelector('[data-terminal-input]')")
+    journey.wait_until("!!document.querySelector('[data-terminal-input]')")?;
+    // The simulator has yet to read the lesson.
+    journey.settle();
+    Ok(())
 }
 
 /// Runs a line in the open terminal and waits for what it prints.
