@@ -25,7 +25,8 @@ fn hidden(lesson: &Lesson) -> String {
 
 #[test]
 fn the_pages_of_the_course() {
-    let document = include_str!("../../../index.html");
+    let document =
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../index.html")).unwrap();
     let shell = document.replacen("<html", WITH_PAGES, 1);
     let figure = |file: &str| course::text(file).map(Vec::from);
     let pages = BTreeMap::from_iter(author::pages(&shell, "https://a.br/turma/", &figure).unwrap());

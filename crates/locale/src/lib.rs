@@ -122,9 +122,8 @@ impl Display for Text {
 /// needed.
 #[must_use]
 pub fn comes_later(key: &str) -> bool {
-    const GROUPS: [&str; 22] = [
+    const GROUPS: [&str; 21] = [
         "advice",
-        "certificate",
         "class",
         "coach.argument",
         "coach.contrast",

@@ -44,7 +44,11 @@ fn route(props: &Props, (place, route): (usize, &Route)) -> Option<Html> {
         if let Some(next) = next {
             <a class="btn" data-door={first.file} onclick={&take}
                 href={Place::lesson(next.file).address()}>
-                { say!(tongue => "page.next-lesson", title = next.title()) }</a>
+                if next == first {
+                    { text!(tongue => "page.home.begin") }
+                } else {
+                    { say!(tongue => "page.next-lesson", title = next.title()) }
+                }</a>
         }
         if !route.further.is_empty() {
             <details><summary>{ text!(tongue => "page.home.route") }</summary>
