@@ -8,6 +8,8 @@
   }
   // A package has no service worker: the platform decides who gets its files.
   Object.defineProperty(navigator, "serviceWorker", { value: undefined });
+  // A lesson's commands go to the platform, so the page must not promise that nothing leaves it.
+  document.documentElement.toggleAttribute("data-platform", !!lent);
   if (!lent) {
     const strip = Object.assign(document.createElement("p"), {
       className: "strip", role: "alert", textContent: document.currentScript?.dataset.alone,

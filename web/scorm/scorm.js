@@ -87,7 +87,8 @@ function adopt() {
   const [slot, beside] = open.split("@");
   const brought = beside && lessonOf(slot) ? works.workOf(store, open) : undefined;
   const own = brought && works.workOf(store, works.fileOf(slot));
-  const isFurther = brought && (!own || works.stepsOf(brought) > works.stepsOf(own));
+  const isFurther = brought && (!own || works.stepsOf(brought) > works.stepsOf(own) ||
+    works.runs(brought).startsWith(works.runs(own)));
   show("beside", !!brought && !isFurther && say("scorm.beside"));
   if (!isFurther) return;
   works.take(store, { progress: {}, work: { ...brought, slot } });

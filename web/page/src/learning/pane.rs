@@ -93,7 +93,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                     { Html::VRef(text) }
                 }
                 { for view.steps.iter().skip(lesson.page + 1).map(|step| later(props, step)) }
-                <p class="lz c-2 small">{ text!(tongue => "page.simulated") }</p>
+                <p class="lz c-2 small private">{ text!(tongue => "page.simulated") }</p>
             </div>
         </section>
     }
