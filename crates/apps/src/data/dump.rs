@@ -22,6 +22,15 @@ pub(super) fn open(
     run: &Run<'_, '_>,
     options: &Headers,
 ) -> Result<String, End> {
+    let is_all = run.name == "pg_dumpall";
+    if let Some(word) = all(options, "").get(usize::from(!is_all)) {
+        return Err(run.fail(printed!("too-many-arguments", word), 1));
+    }
+    if let Some(name) =
+        all(options, "database").iter().find(|it| is_all && !it.contains(['=', ':']))
+    {
+        return Err(run.fail(printed!("no-connection-string", name), 1));
+    }
     match session.settings.get("format") {
         "" | "p" | "plain" => {}
         "c" | "custom" | "t" | "tar" => session.settings.set("archive", "1"),
@@ -30,7 +39,7 @@ pub(super) fn open(
     let file = all(options, "file").pop().unwrap_or_default();
     session.settings.set("output", &file);
     session.settings.set("table", &all(options, "table").join(" "));
-    Ok(if run.name == "pg_dumpall" { "\\dump *" } else { "\\dump" }.to_owned())
+    Ok(if is_all { "\\dump *" } else { "\\dump" }.to_owned())
 }
 
 /// Starts `pg_restore`. Gives the archive, unless that comes from standard input.
