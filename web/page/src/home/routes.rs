@@ -36,8 +36,13 @@ fn card(title: &str, about: &str, is_chosen: bool, rest: Html) -> Html {
 /// A learner takes a route by opening a lesson from its card.
 fn route(props: &Props, (place, route): (usize, &Route)) -> Option<Html> {
     let (tongue, all) = (props.tongue, lessons::along(route));
-    let first = *all.first()?;
-    let next = props.progress.next_of(&all, None).or(props.progress.next_of(&all, Some(first)));
+    let (first, is_chosen) = (*all.first()?, props.progress.route() == Some(route));
+    let next = props
+        .progress
+        .next_of(&all, None)
+        .filter(|_| is_chosen || props.progress.route().is_none());
+    // Somebody who comes from another route has skipped lessons of this one.
+    let next = next.or(props.progress.next_of(&all, Some(first)));
     let take = send(&props.dispatch, Intent::Route(place));
     let rest = html! {<>
         { lessons_done(props, &all) }
@@ -55,7 +60,7 @@ fn route(props: &Props, (place, route): (usize, &Route)) -> Option<Html> {
                 <ol onclick={take}>{ for all.iter().map(|it| row(props, it, false)) }</ol></details>
         }
     </>};
-    Some(card(&route.label, &route.about, props.progress.route() == Some(route), rest))
+    Some(card(&route.label, &route.about, is_chosen, rest))
 }
 
 /// The nights have no order: the next one is drawn.

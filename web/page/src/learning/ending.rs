@@ -37,12 +37,12 @@ pub(super) fn ending(props: &Props, lesson: &LessonShown) -> Html {
             }
             { own.and_then(|own| outcome(props, own, is_last)) }
             <div class="acts ways">
-                if let Some(next) = next {
+                if let Some(next) = next.filter(|_| !ends_route) {
                     <a class="btn p" data-next-lesson="" href={Place::lesson(&next).address()}>
                         { say!(tongue => "page.next-lesson", title = title(&next)) }</a>
                 }
                 if is_last || ends_route {
-                    <a class={if is_last { "btn p" } else { "btn" }} data-certificate=""
+                    <a class="btn p" data-certificate=""
                         href={Place::Screen(Screen::Certificate).address()}>
                         { text!(tongue => "page.certificate.mine") }</a>
                 }
