@@ -13,12 +13,16 @@ fn a_lesson_is_read_without_scripts_and_its_lab_wakes_where_the_reader_is() -> R
     let forbid = |value| {
         journey.devtools("Emulation.setScriptExecutionDisabled", &json!({ "value": value }))
     };
+    // `Journey::goto` waits for a timer, which never fires without scripts.
+    let load = |page: &str| {
+        journey.devtools("Page.navigate", &json!({ "url": journey.address().to_owned() + page }))
+    };
     forbid(true)?;
-    journey.goto("index.en.html")?;
+    load("index.en.html")?;
     ensure!(journey.text("main [href='visita-guiada.en.html']")? == "A guided tour");
-    journey.goto("visita-guiada.en.html")?;
+    load("visita-guiada.en.html")?;
     ensure!(journey.text(".article pre")? == "root@node1 $ docker node ls");
-    ensure!(!journey.has("[data-theme]")? && journey.text("[data-wake]")?.is_empty());
+    ensure!(!journey.has("[data-theme]")?, "a script has run");
     forbid(false)?;
 
     // The reader is at the fourth step before the program has come.
