@@ -33,6 +33,7 @@ if (linked && !/[?&]embed=/.test(location.search)) {
 // The files of a language that the page cannot do without, by path (web/page/src/platform/texts.rs).
 const catalogue = (tag) => `texts/${short(tag)}.txt`;
 const laterCatalogue = (tag) => `texts/${short(tag)}.later.txt`;
+const ofCourse = (name, tag) => `lessons/${name}${short(tag) === "pt" ? "" : "." + short(tag)}.md`;
 globalThis.texts = {
   files: {},
   async fetch(path) {
@@ -42,8 +43,7 @@ globalThis.texts = {
     this.files[path] ??= await answer.text();
   },
   async bring(tag) {
-    const ending = short(tag) === "pt" ? "md" : short(tag) + ".md";
-    const wanted = [catalogue(tag), "lessons/curso." + ending, "lessons/visita-guiada." + ending];
+    const wanted = [catalogue(tag), ofCourse("curso", tag), ofCourse("visita-guiada", tag)];
     await Promise.all(wanted.map((path) => this.fetch(path)));
     root.lang = tag;
     if ("offline" in root.dataset && !globalThis.oneFile) keepLanguage();
@@ -93,7 +93,8 @@ function begin() {
   begun = worker;
   const weaver = document.querySelector("script[src*=woven]")?.src;
   const scripts = [weaver, address(".bindings") ?? "enxame-simulator.js"];
-  spoken.then(() => worker.postMessage({ scripts, parts, files: texts.files }), () => {});
+  const plan = () => ({ scripts, parts, files: texts.files, rules: ofCourse("comum", root.lang) });
+  spoken.then(() => worker.postMessage(plan()), () => {});
 }
 globalThis.simulator = {
   listen(onAnswer, onStatus) {

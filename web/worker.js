@@ -11,6 +11,8 @@ let brought = {};
 const placed = [];
 // Ends the download that goes on in the background.
 let download;
+// Milliseconds spent waiting for parts. The simulator must not take them for work of its own.
+let waited = 0;
 
 // A host that lacks a part has a newer page, which names other ones.
 const failed = (error) => tell(error.message.startsWith("404") ? "gone" : "failed", error.message);
@@ -62,7 +64,7 @@ function place(module) {
 // Waits until the part of this number is placed, and all before it.
 function need(number) {
   while (placed.length <= number) {
-    const { path } = parts[placed.length];
+    const [{ path }, since] = [parts[placed.length], performance.now()];
     if (!brought[path]) {
       download.abort();
       tell("waiting");
@@ -75,6 +77,7 @@ function need(number) {
     }
     place(new WebAssembly.Module(woven(brought[path])));
     delete brought[path];
+    waited += performance.now() - since;
     if (placed.length > number) tell("here");
   }
 }
@@ -86,14 +89,14 @@ globalThis.host = {
     host.failure = words;
     console.error(words);
   },
-  now: () => performance.now(),
+  now: () => performance.now() - waited,
   file(path) {
     try { return brought[path] ?? ask(path, "text"); } catch { return undefined; }
   },
   wait: new Proxy({}, { get: (_, name) => { const number = Number(name); return () => need(number); } }),
 };
 
-async function start({ scripts, files, ...plan }) {
+async function start({ scripts, files, rules, ...plan }) {
   parts = plan.parts;
   brought = { ...files, ...await globalThis.oneFile?.unpacked(parts) };
   const [{ path, bytes }] = parts;
@@ -103,6 +106,9 @@ async function start({ scripts, files, ...plan }) {
     if (percent !== told) tell("coming", told = percent);
   };
   const first = insist(() => bring(path, progress), (error) => { told = undefined; failed(error); });
+  // The coach reads its rules at the first command. If they have not come by then, it asks itself.
+  fetch(rules).then(async (answer) => { if (answer.ok) brought[rules] = await answer.text(); })
+    .catch(() => {});
   if (!globalThis.oneFile) await insist(() => importScripts(...scripts), failed);
   placed.push(wasm_bindgen.initSync({ module: await WebAssembly.compile(woven(await first)) }));
   onmessage = ({ data }) =>

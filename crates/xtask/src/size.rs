@@ -18,13 +18,13 @@ use crate::{offline, one_file, page, setup, texts};
 
 /// The first load compressed with gzip, in bytes. The page is one program that is never cut, and
 /// this budget is what notices when it begins to call the simulator's code.
-const BUDGET: usize = 675_000;
+const BUDGET: usize = 590_000;
 
-/// The first load and the simulator's first part: they take a little over 7 s at 1.6 Mbit/s.
-const ANSWER: usize = 1_470_000;
+/// The first load and the simulator's first part: they take about 7 s at 1.6 Mbit/s.
+const ANSWER: usize = 1_400_000;
 
 /// The beginnings of the names of what the worker needs to begin.
-const FOR_ANSWER: [&str; 3] = ["worker-", "enxame-simulator-", "simulator.0-"];
+const FOR_ANSWER: [&str; 4] = ["worker-", "enxame-simulator-", "simulator.0-", "lessons/comum."];
 
 /// What the browser asks for when the page is there, to keep and to install it.
 const OFFLINE: [&str; 4] = ["embed.js", "icon.svg", "manifest.webmanifest", "sw.js"];
@@ -86,7 +86,7 @@ fn report(folder: &Path) -> Result<[usize; 3]> {
         let bytes = fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?;
         let when = match name.as_str() {
             one_file::NAME | offline::SITE => When::Asked,
-            own if page::LATER.contains(&own) => When::Asked,
+            own if page::LATER.contains(&own) || own.starts_with("scorm") => When::Asked,
             own if own.starts_with("texts/") && !spoken.contains(&name) => When::Asked,
             own if FOR_ANSWER.iter().any(|begin| own.starts_with(begin)) => When::Answer,
             own if own.starts_with(page::PART) || OFFLINE.contains(&own) => When::Next,
@@ -109,13 +109,13 @@ fn report(folder: &Path) -> Result<[usize; 3]> {
     Ok([When::First, When::Answer, When::Next].map(sum))
 }
 
-/// The files that `web/boot.js` fetches of the language in which they weigh most.
+/// The files that the page and its worker fetch of the language in which they weigh most.
 fn heaviest_language(folder: &Path) -> Result<Vec<String>> {
     let mut heaviest = (0, Vec::new());
     for tongue in Tongue::ALL {
         let texts = ["texts/", tongue.short(), ".txt"].concat();
-        let lessons =
-            ["curso.md", course::ENTRANCE].map(|it| format!("lessons/{}", tongue.file(it)));
+        let lessons = ["curso.md", "comum.md", course::ENTRANCE]
+            .map(|it| format!("lessons/{}", tongue.file(it)));
         let names = [&[texts], lessons.as_slice()].concat();
         let bytes = names.iter().map(|name| gzip(&fs::read(folder.join(name))?));
         heaviest = heaviest.max((bytes.sum::<Result<usize>>()?, names));

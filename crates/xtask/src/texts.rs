@@ -65,8 +65,8 @@ pub(crate) fn write(page: &Path) -> Result<()> {
 }
 
 /// A key of those later texts that stands in a program. The page's own program could not say its
-/// text. The findings are no such keys: the page reads lessons, but has the simulator say their
-/// errors.
+/// text. The findings are no such keys: the page reads a lesson's header, but has the simulator say
+/// its errors.
 pub(crate) fn later_key_in(program: &[u8]) -> Result<Option<&'static str>> {
     let program = String::from_utf8_lossy(program);
     let mut keys = texts(Tongue::default())?.into_iter().map(|(key, _)| key);

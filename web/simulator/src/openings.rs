@@ -12,8 +12,9 @@ use shell::{DeskInput, Key};
 use wire::{Order, lessons, steps};
 
 /// How people look around in any lab. `sleep` stands for a command that is still running when the
-/// next picture is due, as any command may be.
-const LOOKS: [&str; 4] = ["sleep 1", "docker node ls", "docker service ls", "docker ps"];
+/// next picture is due, as any command may be. In most labs the last line is a mistake.
+const LOOKS: [&str; 5] =
+    ["sleep 1", "docker node ls", "docker service ls", "docker ps", "docker service ps site"];
 
 /// The managers and the machines of two free labs.
 const SWARM: Option<(u32, u32)> = Some((3, 5));
@@ -101,12 +102,12 @@ pub(super) fn play(number: usize) -> Option<Need> {
     Some(Need::Command)
 }
 
-/// Looks around in a free lab and in the first lesson.
+/// Looks around in two free labs and in the first lesson.
 fn enter() {
     // Another language runs functions that Portuguese does not, and needs them as early.
     let entrances = Tongue::ALL.iter().map(|it| (*it, it.file(course::ENTRANCE), None));
-    let free_lab = (Tongue::default(), String::new(), SWARM);
-    for (tongue, file, free) in std::iter::once(free_lab).chain(entrances) {
+    let free_labs = [SWARM, ALONE].map(|free| (Tongue::default(), String::new(), free));
+    for (tongue, file, free) in free_labs.into_iter().chain(entrances) {
         give(&Order::Language(tongue));
         start(&file, free);
         // Somebody reads first, and meanwhile the forecast comes to its end.

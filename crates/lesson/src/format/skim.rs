@@ -74,11 +74,14 @@ pub(super) fn mentions(text: &str) -> Vec<Mention> {
     let prose = prose.map(|(.., line)| line).collect::<Vec<_>>().join("\n");
     let mention = |(at, _): (usize, &str)| {
         let (before, rest) = (prose.get(..at)?, prose.get(at + 1..)?);
-        match (before.ends_with('!'), rest.strip_prefix('[')) {
-            (true, Some(inner)) => Mention::figure(inner.split_once("]]")?.0.split('|').next()?),
-            (false, Some(inner)) => Mention::term(inner.split_once("]]")?.0.split('|').next()?),
-            (true, None) => Mention::figure(target(rest.split_once("](")?.1)?),
-            (false, None) => Mention::figure(target(rest.split_once(']')?.1.strip_prefix(':')?)?),
+        // Each search ends where the next one begins, so a text of brackets takes no longer.
+        let inner = rest.strip_prefix('[').unwrap_or(rest).split('[').next()?;
+        let word = || inner.split_once("]]")?.0.split('|').next();
+        match (before.ends_with('!'), rest.starts_with('[')) {
+            (true, true) => Mention::figure(word()?),
+            (false, true) => Mention::term(word()?),
+            (true, false) => Mention::figure(target(rest.split("![").next()?.split_once("](")?.1)?),
+            (false, false) => Mention::figure(target(inner.split_once("]:")?.1)?),
         }
     };
     prose.match_indices('[').filter_map(mention).collect()

@@ -17,7 +17,7 @@ use super::read::{Coded, Module, Unsplit};
 use crate::common::output;
 
 /// Bytes of code that the starts of other lessons may add to the first opening in the first part.
-const SPARE: usize = 30_000;
+const SPARE: usize = 50_000;
 /// Bytes of code in a part that first commands need. A command waits for all of its part.
 const SMALL: usize = 200_000;
 /// Bytes of code in each other part. The line is idle between two parts, so these are larger.

@@ -9,22 +9,30 @@ const bindings = readFileSync(join(__dirname, "bindings.js"), "utf8");
 
 // The clock is no real one, so that the same source gives the same parts on every machine.
 let clock = 0;
+let tick;
 globalThis.host = {
   post() {},
-  now: () => (clock += 0.25),
+  now: () => (clock += tick),
   file(path) {
     try { return readFileSync(join(page, path), "utf8"); } catch { return undefined; }
   },
   failed: console.error,
 };
 
+// The need of an opening that tries a first command (profile.rs).
+const COMMAND = 1;
+
 const openings = [];
 for (;;) {
   // Each opening gets a program of its own: what is done once only must be noted for each.
   const simulator = new Function(bindings + "\nreturn wasm_bindgen;")();
   const { memory } = simulator.initSync({ module: program });
+  tick = 0.25;
   const need = simulator.rehearse(openings.length);
   if (need === undefined) break;
+  // A slow processor stops in the middle of a command and copies the lab, which runs other code.
+  tick = 60;
+  if (!openings.length || need === COMMAND) simulator.rehearse(openings.length);
   const notes = new Uint8Array(memory.buffer, 0, Number(functions));
   openings.push([need, [...notes.keys()].filter((number) => notes[number])]);
 }

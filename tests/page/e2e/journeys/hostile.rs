@@ -98,6 +98,8 @@ fn lessons_are_dropped(journey: &Journey) -> Result<()> {
         let opened = "document.title !== '' || \
             !!document.querySelector('[data-finding], [data-notice]')";
         journey.wait_until(opened).with_context(|| name.clone())?;
+        // Its text is drawn only when the simulator has read it.
+        journey.settle();
         unharmed(journey, &name)?;
         journey.script(
             "document.title = ''; document.querySelectorAll('[data-notice] .i').forEach(b => \

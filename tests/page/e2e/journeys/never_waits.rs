@@ -15,6 +15,8 @@ const ROWS: &str = "[role=log] .row:not(.wrap)";
 /// In the addresses of the simulator's first part, and of the one behind it.
 const FIRST: &str = "/simulator.0-";
 const SECOND: &str = "/simulator.1-";
+/// Common commands of the client need only the small parts before this one.
+const BEHIND_COMMANDS: &str = "/simulator.6-";
 
 /// No opening of the course runs this, so it needs a later part.
 const RARE: &str = "echo '[6,7]' | jq -c 'map(. * 11)'";
@@ -64,19 +66,35 @@ fn each_lesson_opens_by_its_link_before_the_simulator_has_come() -> Result<()> {
     ensure!(lessons.len() > 40, "only these lessons were found: {lessons:?}");
     for lesson in lessons {
         journey.goto(&format!("?licao={lesson}"))?;
-        see(&journey, ".crash, [data-step-state=current]")?;
+        see(&journey, ".crash, .app:has([data-lesson] h1) [data-terminal-input]")?;
         ensure!(!journey.has(".crash")?, "{lesson}: {}", journey.text(".crash")?);
     }
     Ok(())
 }
 
 #[test]
-fn first_commands_need_only_the_first_part_and_a_rare_one_waits_for_its_own() -> Result<()> {
+fn a_lessons_text_stays_beside_the_prompt_until_the_simulator_has_read_it() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.block(&[FIRST, "/sw.js"]);
+    journey.goto("visita-guiada.html")?;
+    journey.wait_for_text("[data-pane=lesson] .stand-in", "Quem é quem")?;
+    field_holds(&journey, "docker node ls")?;
+    journey.block(&[]);
+    journey.wait_for_text("[data-step-state=current]", "Quem é quem")?;
+    ensure!(!journey.has(".stand-in")?, "the lesson stands there twice");
+    Ok(())
+}
+
+#[test]
+fn first_commands_need_only_the_first_parts_and_a_rare_one_waits_for_its_own() -> Result<()> {
     let journey = Journey::start()?;
     journey.block(&[SECOND, ".later.txt"]);
     open(&journey, "")?;
     run(&journey, "docker node ls", "MANAGER STATUS")?;
+    run(&journey, "docker service ls", "REPLICAS")?;
+    journey.block(&[BEHIND_COMMANDS, ".later.txt"]);
     run(&journey, "docker service inspect --pretty site", "Service Mode:")?;
+    run(&journey, "docker node inspect --pretty self", "Hostname:")?;
     journey.type_into(FIELD, &format!("{RARE}{ENTER}"))?;
     journey.wait_for_text("[data-simulator-failed]", "O simulador não carregou")?;
     still_answers(&journey)?;

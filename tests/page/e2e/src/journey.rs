@@ -227,7 +227,7 @@ impl Journey {
 
     /// Waits for the simulator's answer, for some seconds at most, and then for the drawing. Yew
     /// leaves the rest of a slow drawing to a timer, and later timers run behind that one.
-    fn settle(&self) {
+    pub fn settle(&self) {
         let timers = "return (async () => { \
             const pause = () => new Promise((done) => setTimeout(done)); \
             const owed = '[data-unanswered] [data-simulator=here]:not(:has([data-break-off]))'; \

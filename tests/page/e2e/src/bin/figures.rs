@@ -42,7 +42,7 @@ const ARRIVALS: [&str; 6] = [
 ];
 
 /// What they type first.
-const FIRST_LINES: [&str; 2] = ["docker node ls", "docker service inspect --pretty site"];
+const FIRST_LINES: [&str; 2] = ["docker node ls", "docker node inspect --pretty self"];
 
 /// Types a command's Enter again and again; how long until its first row of output stands there.
 const ENTER_TO_TEXT: &str = "return (async () => { const took = []; \

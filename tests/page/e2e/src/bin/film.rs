@@ -18,6 +18,7 @@ fn main() -> Result<()> {
     journey.viewport(1280, 700)?;
     journey.goto("?cluster=3 managers, 2 workers&lang=en")?;
     journey.wait_until("document.querySelector('[data-ready]')?.dataset.simulator === 'here'")?;
+    journey.settle();
     let mut film = Film::default();
     let mut shoot = |ms: u16| film.add(&journey.picture()?, ms);
 
