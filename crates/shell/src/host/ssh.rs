@@ -62,8 +62,12 @@ impl<'a> Login<'a> {
         if args.has("-i") {
             login.keys = args.values("-i").map(|file| os::absolute(cwd, file)).collect();
         }
-        for option in args.values("-o").map(str::to_ascii_lowercase) {
-            match option.split_once(['=', ' ']).unwrap_or_default() {
+        for option in args.values("-o") {
+            let (name, value) = option.split_once(['=', ' ']).unwrap_or_default();
+            match (&*name.to_ascii_lowercase(), &*value.to_ascii_lowercase()) {
+                ("identityfile", _) => {
+                    login.keys.push(os::absolute(cwd, &value.replacen("~/", "/root/", 1)));
+                }
                 ("batchmode", "yes") => login.may_ask = false,
                 ("passwordauthentication", "no") | ("preferredauthentications", "publickey") => {
                     login.tries_password = false;
@@ -72,8 +76,8 @@ impl<'a> Login<'a> {
                     login.keys.clear();
                 }
                 ("connecttimeout", seconds) => {
-                    let us = seconds.parse::<u8>().map(|it| u64::from(it) * 1_000_000);
-                    login.timeout_us = us.unwrap_or(login.timeout_us);
+                    let seconds = seconds.parse::<u64>().ok().filter(|it| (1..127).contains(it));
+                    login.timeout_us = seconds.map_or(login.timeout_us, |it| it * 1_000_000);
                 }
                 _ => {}
             }

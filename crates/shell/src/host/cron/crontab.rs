@@ -20,7 +20,7 @@ if ! crontab -l > $copy 2> /dev/null; then
     printf '\n# m h  dom mon dow   command\n' > $copy
 fi
 before=$(cat $copy)
-${VISUAL:-${EDITOR:-nano}} $copy
+${VISUAL:-${EDITOR:-nano}} $copy || { rm $copy; exit 1; }
 if [ "$before" = "$(cat $copy)" ]; then
     echo 'No modification made' >&2
 else

@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 
 const KEYGEN: &[Opt] = options! {
     "-t": Value, "-f": Value, "-N" "-P": Value, "-C": Value, "-b": Value, "-a": Value, "-q",
+    "-o", "-m": Value,
 };
 const COPY_ID: &[Opt] = options! { "-i": Value, "-o": Value, "-p": Value, "-f" };
 
@@ -42,8 +43,9 @@ impl Desk {
     pub(in crate::host) fn ssh_keygen(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
         let args = Args::new(&exec.argv[1..], KEYGEN);
         if let Some(option) = args.unknown() {
-            // Tutorials go on behind `ssh-keygen -R` and the like.
-            return refused(api::not_modelled(format!("ssh-keygen {}", option.name)), 0);
+            // `-R` forgets a host, of which the lab keeps none, so a script may go on.
+            let status = i32::from(option.name != "-R");
+            return refused(api::not_modelled(format!("ssh-keygen {}", option.name)), status);
         }
         let kind = args.value("-t").unwrap_or("rsa");
         let start = match kind {
