@@ -203,6 +203,7 @@ async function stay() {
   const workers = navigator.serviceWorker;
   if (!workers || "offline" in root.dataset || parts.length < 2) return;
   const registration = await workers.register("./sw.js");
+  if (registration.active && !workers.controller) await takeOver(registration);
   const offer = () => {
     if (!registration.waiting || !workers.controller) return;
     strip("newer", say("script.newer"), say("script.use-newer"), () => {
@@ -216,6 +217,18 @@ async function stay() {
     registration.installing?.addEventListener("statechange", offer));
   offer();
   await keepLanguage();
+}
+
+// This page came from the host although a build is kept (web/article.js), so it is the newer one.
+// Chromium revives an unregistered worker that another document still uses.
+async function takeOver(registration) {
+  await registration.update();
+  const newer = registration.installing ?? registration.waiting;
+  newer?.postMessage("use");
+  while (newer && newer.state !== "activated") {
+    if (newer.state === "redundant") throw new Error("sw.js");
+    await new Promise((done) => { newer.onstatechange = done; });
+  }
 }
 
 // Has the service worker keep the lessons of the page's language too.
