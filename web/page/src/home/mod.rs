@@ -93,7 +93,7 @@ pub(crate) fn Home(props: &Props) -> Html {
             { routes::routes(props) }
             <div class="line over">
                 <p class="grow" data-course-done={done.to_string()}>
-                    <b>{ say!(tongue => "page.home.done", done, lessons = count) }</b></p>
+                    <b>{ say!(tongue => "page.home.done", done, count) }</b></p>
                 <label class="field"><span class="vh">{ text!(tongue => "page.home.search") }</span>
                     <input type="search" data-search="" oninput={search}
                         placeholder={text!(tongue => "page.home.search")} /></label>
@@ -181,12 +181,7 @@ fn tally(tongue: Tongue, said: &str, done: usize, all: &[&Listed]) -> Html {
 /// The [`tally`] of a unit or a route.
 fn lessons_done(props: &Props, all: &[&Listed]) -> Html {
     let done = props.progress.done_of(all);
-    tally(
-        props.tongue,
-        &say!(props.tongue => "page.home.unit", done, lessons = all.len()),
-        done,
-        all,
-    )
+    tally(props.tongue, &say!(props.tongue => "page.home.unit", done, count = all.len()), done, all)
 }
 
 /// Whether a lesson, or the heading of its list, has all the words of the search.

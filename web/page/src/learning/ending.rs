@@ -87,7 +87,7 @@ fn outcome(props: &Props, own: &Listed, is_last: bool) -> Option<Html> {
     Some(html! {
         <div class="outcome" data-outcome="">
             <p class="pair">{ coloured("c-ok", "star", 16) }<b>{ title }</b></p>
-            <p>{ say!(tongue => "page.home.done", done, lessons = files.len()) }</p>
+            <p>{ say!(tongue => "page.home.done", done, count = files.len()) }</p>
             if !outcome.is_empty() {
                 <p><b>{ text!(tongue => "page.end.now") }</b>{ " " }{ prose::sentence(outcome) }</p>
             }
