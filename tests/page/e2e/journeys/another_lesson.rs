@@ -62,5 +62,16 @@ fn a_lesson_of_ones_own_travels_in_a_link() -> Result<()> {
         journey.wait_for_text("[role=log]", typed)?;
         crate::run(&journey, "echo ola", "ola")?;
     }
-    Ok(())
+
+    // On a slow line somebody reloads before the simulator has read the lesson.
+    drop(journey);
+    let journey = Journey::start()?;
+    journey.block(&["/simulator.0-"]);
+    journey.goto(&rest)?;
+    journey.wait_for_text("[data-pane=lesson] h1", "A aula da Ana")?;
+    journey.reload()?;
+    journey.block(&[]);
+    crate::see(&journey, "[data-step-state=current]")?;
+    journey.wait_for_text("[data-pane=lesson] h1", "A aula da Ana")?;
+    journey.wait_until("!location.hash")
 }

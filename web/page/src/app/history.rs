@@ -7,6 +7,7 @@ use crate::shared::Place;
 use crate::state::Action;
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
+use lesson::work::{LESSON_LINK, LINK};
 use locale::Tongue;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MouseEvent};
@@ -53,7 +54,9 @@ impl History {
         let was_unsettled = std::mem::replace(&mut self.is_unsettled, is_coming);
         let had_tongue = std::mem::replace(&mut self.tongue, Tongue::reader());
         let is_same = self.named.as_ref() == Some(&place);
-        if is_same && had_tongue == self.tongue || frame::is_held() {
+        // What a link brings is kept only once its lab has opened. Until then a reload needs it.
+        let needs_link = is_coming && location::asked(&[LINK, LESSON_LINK]).is_some();
+        if is_same && had_tongue == self.tongue || frame::is_held() || needs_link {
             return;
         }
         let (now, address) = (location::whole(), place.address());
