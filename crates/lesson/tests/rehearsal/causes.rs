@@ -180,6 +180,8 @@ fn only_a_known_program_is_said_to_exit_cleanly() {
     let server =
         "a: {image: @, ports: ['80:80'], deploy: {restart_policy: {condition: on-failure}}}";
     check((1, 1), server, &[("nginx", &[CleanExit]), ("ana/loja", &[UnknownExit])]);
+    let java = "keycloak/keycloak, command: start-dev, volumes: ['dados:/opt/keycloak/data']";
+    check((1, 1), &server.replace("80:80", "80:8080"), &[(java, &[])]);
 }
 
 #[test]

@@ -16,7 +16,7 @@ mod table;
 use super::front::{HTML, hung_up, path_of, response};
 use super::page::{PAGE_US, answer, list_page, stand_in_page};
 use crate::profile::Profile;
-use crate::program::{Cx, Program, ends_in_order, first_word, put, write};
+use crate::program::{Cx, Program, first_word, put, write};
 use crate::{Input, Reaction};
 use api::Timestamp;
 use login::{Failure, Login};
@@ -305,6 +305,6 @@ impl Program for Hosted {
     }
 
     fn signal(&self, number: i32) -> Option<Reaction> {
-        ends_in_order(number)
+        (self.software().on_signal)(number)
     }
 }

@@ -1,5 +1,6 @@
 //! What the table says about an app: its roles, what each needs, and how it fails.
 
+use crate::Reaction;
 use crate::profile::Profile;
 use crate::profile::condition::{Condition, Variable};
 
@@ -14,6 +15,8 @@ pub(super) struct Software {
     pub(super) entry: Option<(&'static str, &'static str)>,
     /// Megabytes below which the kernel kills it.
     pub(super) megabytes: u32,
+    /// What a signal does to it.
+    pub(super) on_signal: fn(i32) -> Option<Reaction>,
     /// The first one whose word stands on the command line is played.
     pub(super) roles: &'static [Role],
 }

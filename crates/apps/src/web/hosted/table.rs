@@ -5,9 +5,11 @@ use super::row::{
     CACHE, LOGIN, Login, NEED, Need, Outcome, ROLE, Role, Software, Store, WORDS, Words, alive,
     page,
 };
+use crate::Reaction;
 use crate::profile::condition::Condition::{All, Any, Is, Set, Since};
 use crate::profile::condition::{Condition, Variable};
 use crate::profile::rows::hosted as rows;
+use crate::program::ends_in_order;
 
 pub(super) const SOFTWARE: &[Software] = &[
     WORDPRESS,
@@ -29,6 +31,7 @@ const WORDPRESS: Software = Software {
     programs: &["/usr/local/bin/apache2-foreground"],
     entry: None,
     megabytes: 24,
+    on_signal: ends_in_order,
     roles: &[Role {
         needs: &[WORDPRESS_DB],
         ready: APACHE,
@@ -119,6 +122,7 @@ const N8N: Software = Software {
     programs: &["/docker-entrypoint.sh", "/usr/local/bin/n8n"],
     entry: None,
     megabytes: 250,
+    on_signal: ends_in_order,
     roles: &[
         Role {
             words: &["worker"],
@@ -180,6 +184,7 @@ const EVOLUTION: Software = Software {
     programs: &["/usr/local/bin/evolution-api"],
     entry: None,
     megabytes: 150,
+    on_signal: ends_in_order,
     roles: &[Role {
         demands: &[(
             Is(EVOLUTION_PROVIDER, &["postgresql", "psql_bouncer", "mysql"]),
@@ -279,6 +284,7 @@ const CHATWOOT: Software = Software {
     programs: &["/usr/local/bin/bundle", "/usr/local/bin/rails", "/app/bin/rails"],
     entry: Some(("/app/docker/entrypoints/rails.sh", CHATWOOT_ENTRY)),
     megabytes: 300,
+    on_signal: ends_in_order,
     roles: &[
         Role {
             words: &["db:chatwoot_prepare", "db:prepare", "db:migrate"],
@@ -348,6 +354,7 @@ const TYPEBOT_BUILDER: Software = Software {
     programs: &["/app/builder-entrypoint.sh"],
     entry: None,
     megabytes: 150,
+    on_signal: ends_in_order,
     roles: &[TYPEBOT],
 };
 
@@ -357,6 +364,7 @@ const TYPEBOT_VIEWER: Software = Software {
     programs: &["/app/viewer-entrypoint.sh"],
     entry: None,
     megabytes: 100,
+    on_signal: ends_in_order,
     roles: &[Role {
         needs: &[Need {
             creates: false,
@@ -399,6 +407,7 @@ const GHOST: Software = Software {
     programs: &["/usr/local/bin/node"],
     entry: None,
     megabytes: 120,
+    on_signal: ends_in_order,
     roles: &[Role {
         words: &["current/index.js"],
         needs: &[GHOST_DB],
@@ -449,6 +458,7 @@ const NEXTCLOUD: Software = Software {
     programs: &["/usr/local/bin/apache2-foreground"],
     entry: None,
     megabytes: 48,
+    on_signal: ends_in_order,
     roles: &[Role {
         needs: &[
             NEXTCLOUD_MYSQL,
@@ -527,6 +537,8 @@ const KEYCLOAK: Software = Software {
     programs: &["/opt/keycloak/bin/kc.sh"],
     entry: None,
     megabytes: 350,
+    // Java also reports the signal after an orderly end, so `on-failure` restarts it.
+    on_signal: |number| matches!(number, 2 | 15).then_some(Reaction::Ends(128 + number)),
     roles: &[
         Role {
             words: &["start", "start-dev"],
