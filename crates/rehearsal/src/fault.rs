@@ -1,9 +1,10 @@
 //! The faults of a rehearsal, and the commands that cause them.
 
 use crate::baseline::{Baseline, Service};
-use crate::setup::Setup;
+use crate::setup::{Declared, Setup};
 use crate::stage::{SECOND, Stage};
 use api::{ContainerId, TaskState};
+use compose::value::{sub, words};
 use lab::registry::STAND_IN;
 use locale::say;
 use shell::DeskInput;
@@ -97,10 +98,10 @@ pub(crate) fn all(setup: &Setup, baseline: &Baseline, scope: Scope) -> Vec<Fault
             .as_ref()
             .is_some_and(|it| it.order == api::UpdateOrder::StartFirst);
         let rollback = (overlaps && !service.data.is_empty()).then_some(Blow::Rollback);
-        let plays_check = setup.services[service.at].is_modelled()
-            && crate::excuse::knows_check(setup, baseline, service);
+        let own = &setup.services[service.at];
+        let plays_check = own.is_modelled() && crate::excuse::knows_check(setup, baseline, service);
         let sick = match (service.has_check(), service.working_endpoint()) {
-            (true, Some(_)) if plays_check => Some(Flaw::Hangs),
+            (true, Some(_)) if plays_check || check_never_fails(own) => Some(Flaw::Hangs),
             (true, _) => Some(Flaw::Unhealthy),
             // The lab does not know whether other images bring a check of their own.
             (false, endpoint) => endpoint.filter(|_| plays_check).map(|_| Flaw::Hangs),
@@ -117,6 +118,14 @@ pub(crate) fn all(setup: &Setup, baseline: &Baseline, scope: Scope) -> Vec<Fault
         used.filter(|it| !is_needed(it)).map(|it| Fault::Machine(it.clone(), Outage::Reboot)),
     );
     all
+}
+
+/// Whether a health check passes whatever the program does, as one that ends in `|| true`.
+fn check_never_fails(service: &Declared) -> bool {
+    let test = sub(&service.body, "healthcheck").map(|it| words(it, "test")).unwrap_or_default();
+    let line = test.get(1..).unwrap_or_default().join(" ");
+    let (before, last) = line.rsplit_once("||").unwrap_or(("", &line));
+    matches!(last.trim(), "true" | "/bin/true" | "exit 0") && !before.contains("exit")
 }
 
 /// A service's `max_attempts`, if that sets a limit.
