@@ -111,6 +111,7 @@ fn a_bad_release_tries_the_settings_of_an_update() {
     let site = "a: {image: nginx, ports: ['80:80'], healthcheck: {test: '@', interval: 2s}, \
                 deploy: {update_config: {order: start-first, failure_action: rollback}}}";
     check((1, 1), site, &[("curl -f localhost", &[]), ("exit 0", &[Unwatched])]);
+    check((1, 1), &site.replace("start-first", "stop-first"), &[("exit 0", &[])]);
     check(
         (1, 1),
         &site.replace("nginx", "ana/loja"),

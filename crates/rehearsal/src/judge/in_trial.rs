@@ -303,6 +303,11 @@ impl Case<'_> {
             } else {
                 Cause::Unguarded
             };
-        Some(self.finding(cause, &say!("rehearse.released", state = state.as_str())))
+        let mut found = self.finding(cause, &say!("rehearse.released", state = state.as_str()));
+        // A lone task is no worse off for asking for a rollback.
+        if cause == Cause::Unwatched && !wants_no_pause {
+            found.level = Level::TradeOff;
+        }
+        Some(found)
     }
 }
