@@ -176,7 +176,8 @@ impl<'a> Mount<'a> {
 /// The file's mounts, then the image's volumes, then the kept places that lie in neither.
 fn mounts(service: &Declared) -> Vec<Mount<'_>> {
     let mut all: Vec<_> = maps(&service.body, "volumes").map(|it| Mount::of(service, it)).collect();
-    for place in service.image.iter().flat_map(|it| &it.config.volumes) {
+    let declared = service.image.iter().flat_map(|it| &it.config.volumes);
+    for place in declared.chain(&service.nature.volumes) {
         if !all.iter().any(|it| is_among(place, &[&it.data.target])) {
             all.push(Mount::none_at(place));
         }
@@ -228,6 +229,12 @@ pub(crate) fn of(service: &Declared, serves: bool) -> Vec<Data> {
         service.nature.kept.iter().any(|it| holder(&it.place) == Some(&mount.data.target))
     };
     let keeps_some = mounts.iter().any(|it| is_named(it) && holds(it));
+    // A volume that holds nothing known may have been meant for the data.
+    let has_stray = mounts.iter().any(|it| {
+        is_named(it)
+            && !it.data.source.starts_with('/')
+            && !service.nature.is_disposable(&it.data.target)
+    });
     let judged = |mount: &Mount<'_>| {
         let (mut data, is_stated) = (mount.data.clone(), |what| mount.is_stated(service, what));
         let target = &mount.data.target;
@@ -253,8 +260,9 @@ pub(crate) fn of(service: &Declared, serves: bool) -> Vec<Data> {
                         && service.stack.file(it.written).is_none()
                 };
                 let is_lost = serves && !mounts.iter().any(is_part);
-                data.is_usually_kept =
-                    is_lost && !keeps_some && !service.nature.is_disposable(&kept.place);
+                data.is_usually_kept = is_lost
+                    && !keeps_some
+                    && (has_stray || !service.nature.is_disposable(&kept.place));
                 (is_lost && kept.needs_volume).then_some(kept.writers)
             }
             _ if is_given || serves && service.nature.is_disposable(target) => return None,

@@ -86,6 +86,8 @@ enum Fact {
     /// Mounts at these places hold nothing to lose: caches, logs, or files that are only read.
     /// What the server keeps in a volume counts first, so `*` means every other place.
     Disposable(&'static [&'static str]),
+    /// An image that the lab lacks declares this `VOLUME`, which hides a mount around it.
+    Volume(&'static str),
     /// The server files its data under its host name, so another name finds none.
     KeepsByHostname,
     /// The real server of a stand-in exits with 0 on its stop signal.

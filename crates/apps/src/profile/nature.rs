@@ -31,6 +31,8 @@ pub struct Kept {
 pub struct Nature {
     /// Where it keeps data.
     pub kept: Vec<Kept>,
+    /// The volumes that its image declares, if the lab lacks that image.
+    pub volumes: Vec<String>,
     /// It asks the machine's Docker socket about the swarm.
     pub reads_swarm: bool,
     /// It finds its data only under the host name that wrote them.
@@ -65,6 +67,7 @@ impl Nature {
                     all.kept.push(Kept { place, writers, needs_volume });
                 }
                 Fact::Disposable(places) => all.disposable.extend(*places),
+                Fact::Volume(place) => all.volumes.push((*place).to_owned()),
                 Fact::KeepsByHostname => all.needs_hostname = true,
                 Fact::EndsCleanly => all.ends_cleanly = true,
                 Fact::ReadsSwarm => all.reads_swarm = true,

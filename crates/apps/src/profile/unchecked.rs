@@ -150,6 +150,7 @@ impl Covered {
                 | Fact::MayKeep(..)
                 | Fact::Disposable(_)
                 | Fact::KeepsByHostname
+                | Fact::Volume(_)
                 | Fact::EndsCleanly
                 | Fact::ReadsSwarm
                 | Fact::AnyWord(_)

@@ -203,6 +203,11 @@ fn data_that_most_people_keep_are_asked_about() {
             ("grafana/grafana", &[UnknownLoss]),
             ("grafana/grafana, x-enxame: {cache: [/var/lib/grafana]}", &[]),
             ("redis", &[]),
+            ("redis, volumes: ['dados:/data']", &[]),
+            ("redis, volumes: ['dados:/var/lib/redis']", &[UnknownLoss]),
+            ("eclipse-mosquitto, volumes: ['dados:/mosquitto/data']", &[]),
+            ("eclipse-mosquitto, volumes: ['dados:/mosquitto']", &[UnknownLoss]),
+            ("couchdb, volumes: ['dados:/opt/couchdb']", &[Unmounted]),
         ],
     );
     check(

@@ -79,6 +79,7 @@ pub(super) static ALL: &[Profile] = &[
             .when(Not(&Set(&["RABBITMQ_NODE_TYPE"]))),
     ]),
     row(&["couchdb", "apache/couchdb"], &[
+        Volume("/opt/couchdb/data").by(Memory),
         Keeps(fixed("/opt/couchdb/data"), One).by(Memory)
             .when(All(&[Since(&[2]), Not(&Any(&[Set(&["NODENAME"]), Set(&["ERL_FLAGS"])]))])),
         Disposable(&["/opt/couchdb/etc*", "/opt/couchdb/log*"]).by(Memory),
@@ -92,6 +93,7 @@ pub(super) static ALL: &[Profile] = &[
         Disposable(BESIDE_DATA).by(Memory),
     ]),
     row(&["cassandra"], &[
+        Volume("/var/lib/cassandra").by(Memory),
         Keeps(fixed("/var/lib/cassandra"), One).by(Memory)
             .when(Not(&Set(&["CASSANDRA_SEEDS"]))),
         Disposable(BESIDE_DATA).by(Memory),
@@ -101,6 +103,7 @@ pub(super) static ALL: &[Profile] = &[
         Disposable(&["/logs", "/conf", "/plugins"]).by(Memory),
     ]),
     row(&["clickhouse", "clickhouse/clickhouse-server", "yandex/clickhouse-server"], &[
+        Volume("/var/lib/clickhouse").by(Memory),
         Keeps(fixed("/var/lib/clickhouse"), One).by(Memory),
         Disposable(BESIDE_DATA).by(Memory),
         AnyWord(&["CLICKHOUSE_USER", "CLICKHOUSE_PASSWORD*", "CLICKHOUSE_DB"]).by(Memory),
@@ -115,10 +118,12 @@ pub(super) static ALL: &[Profile] = &[
         MayKeep(fixed("/datalog"), One).by(Memory).when(Not(&Set(&["ZOO_SERVERS"]))),
     ]),
     row(&["eclipse-mosquitto"], &[
+        Volume("/mosquitto/data").by(Memory),
         MayKeep(fixed("/mosquitto/data"), One).by(Memory),
         Disposable(&["/mosquitto/config*", "/mosquitto/log*"]).by(Memory),
     ]),
     row(&["vault", "hashicorp/vault"], &[
+        Volume("/vault/file").by(Memory),
         MayKeep(fixed("/vault/file"), One).by(Memory),
         Disposable(&["/vault/config*", "/vault/logs"]).by(Memory),
     ]),
@@ -189,6 +194,7 @@ pub(super) static ALL: &[Profile] = &[
         Disposable(&["/usr/local/etc/*", "/etc/*", "/var/log*"]).by(Memory),
     ]),
     row(&["mattermost/mattermost-team-edition", "mattermost/mattermost-enterprise-edition"], &[
+        Volume("/mattermost/data").by(Memory),
         MayKeep(fixed("/mattermost/data"), Many).by(Memory)
             .when(Is(Variable("MM_FILESETTINGS_DRIVERNAME", "local"), &["local"])),
         Disposable(&["/mattermost/logs"]).by(Memory),
