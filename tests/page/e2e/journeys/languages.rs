@@ -76,6 +76,7 @@ fn a_lesson_changes_its_words_and_keeps_its_work_and_its_names() -> Result<()> {
     ensure!(journey.text(TITLE)? != portuguese && journey.text("[role=log]")?.contains("web.8"));
 
     speak(&journey, "en")?;
+    speaks(&journey, "en")?;
     journey.reload()?;
     speaks(&journey, "en")?;
     see(&journey, "[data-current-step='1']")?;
