@@ -15,7 +15,7 @@ env:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 135
+    timeout-minutes: 195
     env:
       # The machine's ChromeDriver is made for this browser. Its Chromium may be of another release.
       CHROMIUM: /usr/bin/google-chrome
@@ -46,7 +46,7 @@ jobs:
       - run: .ci/run ${{ inputs.arguments }}
         id: test
         # Shorter than the job's limit, so that there is time to save the cache.
-        timeout-minutes: 120
+        timeout-minutes: 180
       - uses: actions/upload-pages-artifact@v5
         with:
           path: target/page
