@@ -537,7 +537,7 @@ const KEYCLOAK: Software = Software {
     programs: &["/opt/keycloak/bin/kc.sh"],
     entry: None,
     megabytes: 350,
-    // Java also reports the signal after an orderly end, so `on-failure` restarts it.
+    // Java exits with 128 plus the signal even when it ends in order, so `on-failure` restarts it.
     on_signal: |number| matches!(number, 2 | 15).then_some(Reaction::Ends(128 + number)),
     roles: &[
         Role {
