@@ -1,9 +1,10 @@
-//! Plays every lesson and some free labs as a person would, and writes what a page keeps of them.
+//! Plays some lessons and free labs as a person would, with mistakes and detours, and writes what a
+//! page keeps of them.
 //!
 //! `cargo run -p enxame-rig --example keep -- tests/lessons/kept/NAME` is run once for a release;
 //! later releases must open what it wrote (`crates/rig/tests/kept.rs`).
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Error, Result, ensure};
 use api::Release;
 use lesson::format::attached::attach;
 use lesson::format::bundle::Bundle;
@@ -12,8 +13,9 @@ use lesson::format::transcript::{Action, Entry, Transcript, Verb};
 use lesson::player::script::step;
 use lesson::work::replay;
 use lesson::work::{Act, Date, Deed, Head, Record, Student, Work, seen};
-use lesson::{Lesson, Next, Player, Script, Step, ready_desk};
+use lesson::{Lesson, Next, Player, Script, Step, ready_desk, rehearse};
 use rayon::prelude::*;
+use rehearsal::Plan;
 use rig::kept::Outcome;
 use rig::transcript::keys;
 use share::Rc;
@@ -30,13 +32,26 @@ const WATCHES_US: u64 = 40_000_000;
 /// The real date at which each work begins.
 const BEGUN: Date = Date { ms: 1_798_336_800_000, zone: -180 };
 
-/// The languages beside Portuguese, and the lessons that are also done in each.
-const LANGUAGES: [&str; 2] = ["en", "es"];
-const TRANSLATED: [&str; 4] = [
-    "visita-guiada.md",
-    "primeira-stack.md",
-    "conexao-nao-segura.md",
-    "plantao-fila-versao-nova.md",
+/// A lesson for each feature that a work can hold.
+const LESSONS: [&str; 12] = [
+    // The beginning of the weekend's route.
+    "conteineres.md",
+    "um-dockerfile.md",
+    // Translations.
+    "visita-guiada.en.md",
+    "primeira-stack.es.md",
+    // Docker 20.10, and so form 3.
+    "primeiro-servico.md",
+    // Faults, guesses and answers.
+    "eleicao-do-lider.md",
+    "drain-e-pause.md",
+    "rolling-update.md",
+    // SSH keys, and cron.
+    "deploy-de-outra-maquina.md",
+    "saber-antes-do-cliente.md",
+    // A hard night, and the page of an error.
+    "plantao-fila-casa-cheia.md",
+    "erro-no-suitable-node.md",
 ];
 
 /// What a person does after the last step of a lesson: ids and names are copied from the screen.
@@ -64,28 +79,7 @@ const AFTERWARDS: [&str; 20] = [
     "docker ps",
 ];
 
-/// Three managers and two workers with a stack's worth of services.
-const FREE: [(&str, &str); 17] = [
-    ("manager1", "docker network create -d overlay loja"),
-    ("manager1", "docker service create --name db --network loja redis:alpine"),
-    ("manager1", "docker service create --name site --network loja -p 8080:80 --replicas 4 nginx"),
-    ("manager1", "docker service ls"),
-    ("manager1", "docker service scale <2 ID>=6"),
-    ("manager1", "docker service ps site"),
-    ("manager1", "docker service logs <1 ID>"),
-    ("manager1", "printf 'um segredo' | docker secret create senha -"),
-    ("manager1", "docker secret ls"),
-    ("manager1", "docker secret inspect --pretty <1 ID>"),
-    ("worker1", "docker ps"),
-    ("worker1", "docker exec <1 CONTAINER ID> cat /etc/hostname"),
-    ("worker1", "docker rm -f <1 CONTAINER ID>"),
-    ("manager2", "docker node ls"),
-    ("manager2", "docker node update --availability drain <5 ID>"),
-    ("manager2", "docker service ps site"),
-    ("worker2", "docker ps"),
-];
-
-/// The same machines without a quorum and with a cut cable.
+/// Three managers and two workers, without a quorum and with a cut cable.
 const BROKEN: [(&str, &str); 14] = [
     ("manager1", "docker service create --name site -p 8080:80 --replicas 5 nginx"),
     ("worker1", "docker ps"),
@@ -122,15 +116,6 @@ const EDITORS: [(&str, &str); 17] = [
     ("worker2", "nano aberto.txt"),
     ("worker2", "ainda aberto<Ctrl-O><Enter> e não salvo"),
     ("manager2", "ssh worker2 cat aberto.txt"),
-];
-
-/// nano is left without saving, and the work goes on.
-const UNSAVED: [(&str, &str); 5] = [
-    ("manager1", "nano a.yml"),
-    ("manager1", "version<Ctrl-X>n"),
-    ("manager1", "docker service create -d --name web nginx"),
-    ("manager1", "ls a.yml"),
-    ("manager1", "docker service ls"),
 ];
 
 /// An image is built twice, pushed to a registry in the swarm, and run as a service.
@@ -220,7 +205,7 @@ fn main() -> Result<()> {
     let folder = Path::new(&folder);
     fs::create_dir_all(folder.join("works"))?;
     let (mut links, mut outcomes) = (String::new(), Vec::new());
-    let all = [teachers_course()?, free_labs()?, our_lessons()?];
+    let all = [teachers_course()?, free_labs()?, our_lessons()?, vec![rehearsed()?]];
     for Kept { name, work, link, outcome } in all.iter().flatten() {
         let file = course::corpus::shortened(&work.to_text());
         fs::write(folder.join("works").join(format!("{name}.json")), file)?;
@@ -232,20 +217,34 @@ fn main() -> Result<()> {
     Ok(())
 }
 
-/// Every lesson and night in Portuguese, and some of them in the other languages.
 fn our_lessons() -> Result<Vec<Kept>> {
-    let originals = course::lessons().map(|(file, _)| (file, file.to_owned()));
-    let named = |tag| TRANSLATED.map(|file| (file, file.replace(".md", &format!(".{tag}.md"))));
-    let all: Vec<_> =
-        (4_000..).zip(originals.chain(LANGUAGES.into_iter().flat_map(named))).collect();
-    let keep = |(seed, (file, name)): &(u64, (&str, String))| {
-        let text = course::text(name).with_context(|| format!("there is no {name}"))?;
-        let text = attach(text, &|figure| course::text(figure).map(Into::into), &[]);
-        let kept = solved(name, file, text, *seed)?;
-        // The page leaves the text of its own lessons out of a link.
-        Ok(Kept { link: kept.work.clone().without_text().to_link(), ..kept })
-    };
-    all.par_iter().map(keep).collect()
+    let seeded = Vec::from_iter((4_000..).zip(LESSONS));
+    seeded.into_par_iter().map(|(seed, name)| our_lesson(name, seed)).collect()
+}
+
+fn our_lesson(name: &str, seed: u64) -> Result<Kept> {
+    let text = course::text(name).with_context(|| format!("there is no {name}"))?;
+    let text = attach(text, &|figure| course::text(figure).map(Into::into), &[]);
+    let (original, _) = locale::Tongue::of_file(name);
+    let kept = solved(name, &original, text, seed)?;
+    // The page leaves the text of its own lessons out of a link.
+    Ok(Kept { link: kept.work.clone().without_text().to_link(), ..kept })
+}
+
+/// The replay of a rehearsal's last trial, in which a person then looks around.
+fn rehearsed() -> Result<Kept> {
+    let stack = fs::read_to_string("tests/docker/stacks/naive.yml")?;
+    let rehearsal = rehearse::whole(Plan::new(stack, (1, 3))).map_err(Error::msg)?;
+    let last = rehearsal.report().trials.len() - 1;
+    let (_, work) = rehearse::work(&rehearsal, last).context("the trial has no replay")?;
+    let lab = work.head.free_lab();
+    let played = replay(&work, &lab, &mut |_, _| {})?;
+    let mut person =
+        Person { desk: played.desk, acts: played.acts, ..Person::new(&lab, work.head.seed) };
+    for line in ["sleep 60", "docker stack ps", "docker stack ls"] {
+        person.line("node1", line);
+    }
+    Kept::new("ensaio", person.work("", work.head), &lab)
 }
 
 /// A lesson of a teacher's own course, and her exam: once solved, and once with a skipped step.
@@ -281,16 +280,11 @@ fn teachers_course() -> Result<Vec<Kept>> {
 
 fn free_labs() -> Result<Vec<Kept>> {
     type Lines<'a> = &'a [(&'a str, &'a str)];
-    let typed: [(&str, Release, Lines<'_>); 9] = [
-        ("livre", Release::V20_10, &FREE),
+    let typed: [(&str, Release, Lines<'_>); 4] = [
         ("livre-quebrado", Release::V20_10, &BROKEN),
-        ("livre-editores", Release::V20_10, &EDITORS),
-        ("livre-sem-salvar", Release::V20_10, &UNSAVED),
-        ("livre-imagens", Release::V20_10, &BUILDS),
-        ("livre-compose", Release::V20_10, &COMPOSE),
-        ("livre-29", Release::V29, &FREE),
-        ("livre-29-imagens", Release::V29, &BUILDS),
-        ("livre-29-compose", Release::V29, &COMPOSE),
+        ("livre-imagens", Release::V29, &BUILDS),
+        ("livre-editores", Release::NEWEST, &EDITORS),
+        ("livre-compose", Release::NEWEST, &COMPOSE),
     ];
     let free = |name: &str, head: Head, does: &dyn Fn(&mut Person)| {
         let lab = head.free_lab();
@@ -303,8 +297,8 @@ fn free_labs() -> Result<Vec<Kept>> {
     for (seed, (name, docker, lines)) in (71..).zip(typed) {
         all.push(free(name, Head::free(seed, (3, 5), docker), &|person| person.types(lines)));
     }
-    let server = Head { are_servers: true, ..Head::free(91, (0, 1), Release::V29) };
-    all.push(free("livre-29-https", server, &serves_a_site));
+    let server = Head { are_servers: true, ..Head::free(91, (0, 1), Release::NEWEST) };
+    all.push(free("livre-https", server, &serves_a_site));
     all.into_iter().collect()
 }
 
@@ -363,6 +357,7 @@ fn solved(name: &str, file: &str, text: String, seed: u64) -> Result<Kept> {
 }
 
 /// Somebody at the terminals of a lab.
+#[derive(Clone)]
 struct Person {
     desk: Desk,
     player: Player,
@@ -425,22 +420,47 @@ impl Person {
         self.look();
     }
 
-    /// Follows the first solution of each step, and waits for the step to pass.
+    /// Does the steps from the current one on. Each gets a slip, a wrong way and its last solution,
+    /// or less of that if the lesson could not be finished afterwards.
     fn solves(&mut self, steps: &[Step]) -> Result<()> {
-        for (index, step) in steps.iter().enumerate() {
-            let Some(solution) = step.solutions.first() else { continue };
-            for entry in &solution.entries {
-                self.follows(entry);
-            }
-            let until = self.desk.now().0 + PATIENCE_US;
-            while self.player.current() <= index && self.desk.now().0 < until {
-                self.pass(1_000_000);
-            }
-            if self.player.current() <= index {
-                bail!("the step {} does not pass", step.check.id);
+        while let Some(step) = steps.get(self.player.current()) {
+            let detours = step.wrong.iter().map(Some).chain([None]);
+            let mut tries = detours.filter_map(|wrong| self.after_detour(step, wrong));
+            match tries.find(|person| person.can_finish(steps)) {
+                Some(person) => *self = person,
+                None => ensure!(self.passes(&step.solutions[0]), "{} fails", step.check.id),
             }
         }
         Ok(())
+    }
+
+    /// The person after a detour through the current step, if the step passes that way.
+    fn after_detour(&self, step: &Step, wrong: Option<&Transcript>) -> Option<Self> {
+        let mut person = self.clone();
+        let machine = self.desk.view().machines.iter().find(|machine| machine.powered)?;
+        person.line(&machine.name, "docker servic ls");
+        for entry in wrong.into_iter().flat_map(|way| &way.entries) {
+            person.follows(entry);
+        }
+        person.passes(step.solutions.last()?).then_some(person)
+    }
+
+    fn can_finish(&self, steps: &[Step]) -> bool {
+        let mut person = self.clone();
+        steps.iter().skip(self.player.current()).all(|step| person.passes(&step.solutions[0]))
+    }
+
+    /// Follows a way, and waits for the current step to pass.
+    fn passes(&mut self, way: &Transcript) -> bool {
+        let step = self.player.current();
+        for entry in &way.entries {
+            self.follows(entry);
+        }
+        let until = self.desk.now().0 + PATIENCE_US;
+        while self.player.current() == step && self.desk.now().0 < until {
+            self.pass(1_000_000);
+        }
+        self.player.current() > step
     }
 
     /// Types lines at their machines. A line with a `<Key>` in it is typed key by key.

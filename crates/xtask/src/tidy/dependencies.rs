@@ -107,6 +107,7 @@ const OURS: &[(&str, &[&str])] = &[
         "enxame-rig",
         &[
             "enxame-course",
+            "enxame-rehearsal",
             "enxame-author",
             "enxame-lesson",
             "enxame-shell",

@@ -1,6 +1,6 @@
 //! Each view has an address, and Back, Forward, a reload and a new tab lead there.
 
-use crate::{open, run, see};
+use crate::{open, run};
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use serde_json::json;
@@ -10,7 +10,7 @@ use std::path::Path;
 /// Waits until the address has this end, and the page shows an element.
 fn is_at(journey: &Journey, end: &str, css: &str) -> Result<()> {
     journey.wait_until(&format!("location.href === '{}{end}'", journey.address()))?;
-    see(journey, css)
+    journey.see(css)
 }
 
 fn go(journey: &Journey, entries: i32) -> Result<()> {

@@ -71,7 +71,7 @@ fn a_lesson_of_ones_own_travels_in_a_link() -> Result<()> {
     journey.wait_for_text("[data-pane=lesson] h1", "A aula da Ana")?;
     journey.reload()?;
     journey.block(&[]);
-    crate::see(&journey, "[data-step-state=current]")?;
+    journey.see("[data-step-state=current]")?;
     journey.wait_for_text("[data-pane=lesson] h1", "A aula da Ana")?;
     journey.wait_until("!location.hash")
 }

@@ -1,6 +1,6 @@
 //! A lesson is a page that can be read before its lab is there, and without any script.
 
-use crate::{in_view, see, speak};
+use crate::{in_view, speak};
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use serde_json::json;
@@ -33,13 +33,13 @@ fn a_lesson_is_read_without_scripts_and_its_lab_wakes_where_the_reader_is() -> R
     let reader =
         journey.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": scroll }))?;
     journey.goto("visita-guiada.en.html")?;
-    see(&journey, "[data-held]")?;
+    journey.see("[data-held]")?;
     journey.devtools("Page.removeScriptToEvaluateOnNewDocument", &reader)?;
     let barriers = journey.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:?}");
     let heading = journey.text(&format!("{FOURTH} h2"))?;
     journey.click("[data-wake]")?;
-    see(&journey, "[data-simulator=here]")?;
+    journey.see("[data-simulator=here]")?;
     in_view(&journey, "details[data-step][open] .prose p")?;
     ensure!(journey.text("details[data-step][open] h2")? == heading);
 
@@ -47,7 +47,7 @@ fn a_lesson_is_read_without_scripts_and_its_lab_wakes_where_the_reader_is() -> R
     speak(&journey, "es")?;
     journey.wait_until("location.href.endsWith('/visita-guiada.es.html')")?;
     journey.goto("jobs.html")?;
-    see(&journey, "[data-lesson='jobs.md'] .body[lang=pt-BR]")
+    journey.see("[data-lesson='jobs.md'] .body[lang=pt-BR]")
 }
 
 #[test]
@@ -56,14 +56,14 @@ fn an_error_stays_an_article_until_its_button_is_pressed() -> Result<()> {
     let (page, lab) = (file.replace(".md", ".es.html"), format!("[data-lesson='{file}']"));
     let journey = Journey::start()?;
     journey.goto(&page)?;
-    see(&journey, "[data-offline] [data-held] pre")?;
+    journey.see("[data-offline] [data-held] pre")?;
     // The service worker answers the second visit.
     journey.goto(&page)?;
-    see(&journey, "[data-held] pre")?;
+    journey.see("[data-held] pre")?;
     journey.click("[data-wake]")?;
-    see(&journey, &lab)?;
+    journey.see(&lab)?;
     journey.reload()?;
-    see(&journey, &lab)
+    journey.see(&lab)
 }
 
 #[test]
@@ -77,11 +77,11 @@ fn a_page_that_a_kept_build_does_not_know_opens_in_its_own_build() -> Result<()>
         fs::write(copy.join(file), text.replace("const BUILD = \"", "const BUILD = \"older"))?;
     }
     journey.goto("")?;
-    see(&journey, "[data-offline]")?;
+    journey.see("[data-offline]")?;
     Journey::copy_page(&copy)?;
     journey.goto("jobs.html")?;
-    see(&journey, "[data-offline] [data-lesson='jobs.md']")?;
+    journey.see("[data-offline] [data-lesson='jobs.md']")?;
     fs::remove_dir_all(&copy)?;
     journey.goto("jobs.html")?;
-    see(&journey, "[data-simulator=here] [data-lesson='jobs.md']")
+    journey.see("[data-simulator=here] [data-lesson='jobs.md']")
 }

@@ -12,8 +12,8 @@ use std::path::Path;
 const TEXT: &str = "textarea";
 
 fn write(journey: &Journey) -> Result<()> {
-    crate::teachers_tool(journey, "write")?;
-    crate::see(journey, "[data-painted] textarea")
+    journey.teachers_tool("write")?;
+    journey.see("[data-painted] textarea")
 }
 
 #[test]

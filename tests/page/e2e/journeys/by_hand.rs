@@ -44,7 +44,7 @@ fn the_mouse_parts_the_network_and_moves_borders() -> Result<()> {
     // typed.
     journey.viewport(1920, 1000)?;
     open(&journey, "?cluster=2 machines")?;
-    crate::see(&journey, "[data-split]")?;
+    journey.see("[data-split]")?;
     journey.click("[data-split]")?;
     journey.wait_until("document.querySelectorAll('.panel').length === 2")?;
     let log = ".panel:last-child .log";

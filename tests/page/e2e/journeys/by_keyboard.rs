@@ -1,6 +1,6 @@
 //! Lessons without a mouse: what is reached by Tab, and done by Enter.
 
-use crate::{in_view, see};
+use crate::in_view;
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::{CONTROL, ENTER, ESCAPE, F2, LEFT, SHIFT, TAB};
@@ -41,10 +41,10 @@ fn a_step_is_played_without_a_mouse() -> Result<()> {
     // One key leads to the question, and back.
     for place in ["[data-ask=quantas] input", "#prompt", "[data-ask=quantas] input"] {
         journey.chord(&[F2])?;
-        crate::see(&journey, &format!("{place}:focus"))?;
+        journey.see(&format!("{place}:focus"))?;
     }
     journey.keys(&format!("1{ENTER}"))?;
-    crate::see(&journey, "[data-continue]:focus")?;
+    journey.see("[data-continue]:focus")?;
     journey.chord(&[ENTER])?;
     journey.wait_until("!!document.querySelector('[data-step=o-trabalhador-recusa][aria-current]')")
 }
@@ -60,21 +60,21 @@ fn a_lesson_with_an_editor_is_played_and_heard_at_twice_the_size() -> Result<()>
     // 1366 by 768 at a zoom of 200 %.
     journey.viewport(683, 384)?;
     journey.chord(&[F2])?;
-    see(&journey, ".now h2:focus")?;
+    journey.see(".now h2:focus")?;
     for button in ["[data-copy]:focus", "[data-opens]:focus"] {
         journey.chord(&[TAB])?;
         in_view(&journey, button)?;
         journey.chord(&[ENTER])?;
     }
-    see(&journey, "[data-painted] #file:focus")?;
+    journey.see("[data-painted] #file:focus")?;
     journey.chord(&[CONTROL, 'v'])?;
     in_view(&journey, ".draft")?;
     journey.chord(&[CONTROL, 's'])?;
-    see(&journey, "[data-saved-file=true]")?;
+    journey.see("[data-saved-file=true]")?;
     journey.chord(&[ESCAPE])?;
     back_to(&journey, "[data-open-tab=terminal]")?;
     journey.chord(&[ENTER])?;
-    see(&journey, "#prompt:focus")?;
+    journey.see("#prompt:focus")?;
     for _ in 0..2 {
         journey.keys(&format!("cat a.txt{ENTER}"))?;
     }
@@ -85,7 +85,7 @@ fn a_lesson_with_an_editor_is_played_and_heard_at_twice_the_size() -> Result<()>
     let times = |words| heard.to_string().matches(words).count();
     ensure!((times("bom dia"), times("feito: Ler o arquivo")) == (2, 1), "{heard}");
     journey.chord(&[F2])?;
-    see(&journey, "[data-continue]:focus")?;
+    journey.see("[data-continue]:focus")?;
     journey.chord(&[ENTER])?;
-    see(&journey, "[data-lesson-finished] h2:focus")
+    journey.see("[data-lesson-finished] h2:focus")
 }

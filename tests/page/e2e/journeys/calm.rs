@@ -1,6 +1,6 @@
 //! A lesson shows what it needs, and its panes keep their sizes whatever is done in them.
 
-use crate::{in_view, more, open, run, see, teach};
+use crate::{in_view, more, open, run, teach};
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use serde_json::json;
@@ -24,9 +24,9 @@ fn a_lesson_begins_with_few_controls_and_a_free_lab_with_all() -> Result<()> {
         ensure!(!journey.has(&format!("[data-{tool}]"))?, "a beginner is offered {tool}");
     }
     more(&journey, "bolt")?;
-    see(&journey, "[data-faults][aria-expanded=true]:focus + .menu")?;
+    journey.see("[data-faults][aria-expanded=true]:focus + .menu")?;
     more(&journey, "plus")?;
-    see(&journey, "[role=tab][data-machine=node6]")?;
+    journey.see("[role=tab][data-machine=node6]")?;
 
     open(&journey, "?licao=projeto-final")?;
     let [_, top, _, bottom] = journey.place("[data-before]")?;
@@ -63,10 +63,10 @@ fn watching_editing_and_browsing_share_one_layout() -> Result<()> {
     journey.click("[data-service=web] button")?;
     is_calm("a service's panel")?;
     journey.click("[data-opens=file]")?;
-    see(&journey, "#file")?;
+    journey.see("#file")?;
     is_calm("the editor")?;
     journey.click("[data-opens=web]")?;
-    see(&journey, ".served iframe")?;
+    journey.see(".served iframe")?;
     is_calm("the browser")?;
 
     run(&journey, "echo pronto", "pronto")?;

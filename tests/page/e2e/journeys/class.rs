@@ -1,6 +1,6 @@
 //! A teacher hands files to the page: a lesson from Notepad, a file for a machine, a class's works.
 
-use crate::{drop_on, keep_downloads, offered, open, run, see};
+use crate::{offered, open, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use serde_json::json;
@@ -26,9 +26,9 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     journey.drop_file("aula.md.txt", &ansi)?;
     journey.wait_for_text("[data-pane=lesson] h1", "Três nós")?;
 
-    drop_on(&journey, "svg [data-machine=node3]", &[("daemon.json", "{}")])?;
+    journey.drop_on("svg [data-machine=node3]", &[("daemon.json", "{}")])?;
     journey.wait_for_text("[data-notice]", "node3: /root/daemon.json")?;
-    drop_on(&journey, "body", &[("grande.yml", &"x".repeat(100_001))])?;
+    journey.drop_on("body", &[("grande.yml", &"x".repeat(100_001))])?;
     journey.wait_for_text("[data-notice]", "até 100 kB")?;
     journey.drop_file("compose.yml", b"\xef\xbb\xbfa\r\n")?;
     journey.wait_for_text("[data-notice]", "node1: /root/compose.yml")?;
@@ -37,7 +37,7 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     let ana = work("Ana", LESSON, "docker node ls");
     let beto = work("Beto", &LESSON.replace("node ls", "ps"), "docker ps");
     let cut = "{\"enxame\":2,\"les";
-    drop_on(&journey, "body", &[("a.json", &ana), ("b.json", &beto), ("c.json", cut)])?;
+    journey.drop_on("body", &[("a.json", &ana), ("b.json", &beto), ("c.json", cut)])?;
     journey.wait_for_text(".class", "c.json: arquivo cortado")?;
     journey.wait_for_text(".class", "não conferido")?;
     journey.drop_file("aula.md", &ansi)?;
@@ -45,12 +45,12 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     journey.wait_for_text(".class", "Liste: 1 de 2")?;
     let barriers = journey.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:?}");
-    keep_downloads(&journey)?;
+    journey.keep_downloads()?;
     journey.click("[data-class=csv]")?;
     let csv = offered(&journey)?;
     ensure!(csv.contains("Ana;Três nós;1;1;") && csv.contains("Beto;Três nós;0;1;"), "{csv}");
 
     journey.click("[data-class=close]")?;
-    see(&journey, "#prompt:focus")?;
+    journey.see("#prompt:focus")?;
     journey.wait_for_text("[role=log]", "6 compose.yml")
 }

@@ -99,7 +99,7 @@ fn after_each_arrival_the_next_key_goes_to_the_terminal_of_the_step() -> Result<
         next_key_goes_to(&journey, &machine)?;
         journey.keys(&format!("echo oi{ENTER}"))?;
         crate::go_on(&journey)?;
-        crate::see(&journey, "[data-next-lesson]")?;
+        journey.see("[data-next-lesson]")?;
         journey.click("[data-next-lesson]")?;
         let machine = lesson(&journey, "Onde ficam os dados")?;
         next_key_goes_to(&journey, &machine)?;

@@ -1,6 +1,6 @@
 //! A learner's own files go onto a machine, and are part of the work from then on.
 
-use crate::{drop_on, open, run, see};
+use crate::{open, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::CONTROL;
@@ -10,7 +10,7 @@ use serde_json::json;
 fn choose_folder(journey: &Journey, files: &[(&str, &str)]) -> Result<()> {
     let field = "[data-open-file=machine][webkitdirectory]";
     journey.click("[data-mode=files]")?;
-    see(journey, field)?;
+    journey.see(field)?;
     // No driver chooses a folder in every browser: the field gets what a browser would give it.
     let body = "const field = document.querySelector(arguments[0]); \
         const value = arguments[1].map(([path, text]) => Object.defineProperty( \
@@ -28,9 +28,9 @@ fn files_land_in_the_working_directory_and_stay() -> Result<()> {
     run(&journey, "mkdir app; cd app; pwd", "/root/app")?;
 
     let files = [("Dockerfile", "FROM alpine\n"), ("README.md", "# Meu app\n")];
-    drop_on(&journey, "[data-terminal=node1]", &files)?;
+    journey.drop_on("[data-terminal=node1]", &files)?;
     journey.wait_for_text("[data-notice]", "node1: /root/app/Dockerfile, /root/app/README.md")?;
-    drop_on(&journey, "svg [data-machine=node2]", &[("a.txt", "a")])?;
+    journey.drop_on("svg [data-machine=node2]", &[("a.txt", "a")])?;
     journey.wait_for_text("[data-notice]", "node2: /root/a.txt")?;
 
     let large = "x".repeat(100_001);

@@ -1,6 +1,6 @@
 //! An error leads to its page, and the page to its cure and to a lesson.
 
-use super::{go_on, open, run, see};
+use super::{go_on, open, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::ENTER;
@@ -13,7 +13,7 @@ fn strand_a_task(journey: &Journey) -> Result<()> {
                 docker service ps x";
     run(journey, line, "no suitable node")?;
     journey.click("[data-service=x] button")?;
-    see(journey, ".diagnosis [data-grave]")
+    journey.see(".diagnosis [data-grave]")
 }
 
 #[test]
@@ -22,8 +22,8 @@ fn an_error_links_to_its_page_but_not_in_a_night() -> Result<()> {
     journey.viewport(1366, 768)?;
     open(&journey, "?licao=visita-guiada")?;
     strand_a_task(&journey)?;
-    see(&journey, &format!(".block {LINK}"))?;
-    see(&journey, &format!(".diagnosis {LINK}"))?;
+    journey.see(&format!(".block {LINK}"))?;
+    journey.see(&format!(".diagnosis {LINK}"))?;
 
     open(&journey, "?licao=plantao-pedidos-tudo-atualizado")?;
     strand_a_task(&journey)?;
@@ -40,11 +40,11 @@ fn a_pasted_error_is_found_seen_and_cured() -> Result<()> {
     journey.type_into("[data-search]", "1/1: no suitable node (missing plugin on 3 nodes)")?;
     journey.wait_until("document.querySelectorAll('[data-open-lesson]').length === 1")?;
     journey.click("[data-open-lesson='erro-no-suitable-node.md']")?;
-    see(&journey, "[data-step=consertar]")?;
-    see(&journey, ".prose a[href*=quanto-cabe-em-um-no]")?;
+    journey.see("[data-step=consertar]")?;
+    journey.see(".prose a[href*=quanto-cabe-em-um-no]")?;
     journey.type_into("[data-terminal-input]", &ENTER.to_string())?;
     journey.wait_for_text("[role=log]", "scheduling constraints not satisfied")?;
     run(&journey, "docker node update --label-add disk=ssd node2", "")?;
     go_on(&journey)?;
-    see(&journey, "[data-next-lesson][href*=constraints]")
+    journey.see("[data-next-lesson][href*=constraints]")
 }

@@ -38,7 +38,7 @@ fn answer(journey: &Journey, id: &str, value: &str) -> Result<()> {
 
 /// Waits until a step is passed, and turns the page.
 fn passed(journey: &Journey, step: &str) -> Result<()> {
-    crate::see(journey, &format!("[aria-current][data-step={step}][data-step-state=passed]"))?;
+    journey.see(&format!("[aria-current][data-step={step}][data-step-state=passed]"))?;
     crate::go_on(journey)
 }
 
@@ -58,8 +58,8 @@ fn first_lesson_by_typing() -> Result<()> {
     journey.wait_until("!!document.querySelector('[data-ready]')")?;
     // The document alone shows that it is being opened; the program takes that away.
     journey.wait_until("document.getElementById('wait') === null")?;
-    crate::see(&journey, "[data-terminal-input]")?;
-    crate::see(&journey, "[data-solution-button]")?;
+    journey.see("[data-terminal-input]")?;
+    journey.see("[data-solution-button]")?;
 
     run(&journey, "node2", "docker run -d -p 5000:5000 sposigor/app-flask-teste:1")?;
     run(&journey, "node2", "docker ps")?;
@@ -84,11 +84,11 @@ fn first_lesson_by_typing() -> Result<()> {
     // The middle of the lesson: nothing may be lost by a reload.
     let before = journey.text("[role=log]")?;
     journey.reload()?;
-    crate::see(&journey, "[role=tab][data-machine=node1]")?;
+    journey.see("[role=tab][data-machine=node1]")?;
     journey.click("[role=tab][data-machine=node1]")?;
     journey.wait_until("document.querySelector('[role=log]').innerText.includes('converged')")?;
     ensure!(journey.text("[role=log]")? == before, "the terminal changed by a reload");
-    crate::see(&journey, "[aria-current][data-step=servico-e-tarefa]")?;
+    journey.see("[aria-current][data-step=servico-e-tarefa]")?;
 
     run(&journey, "node1", "docker service ls")?;
     let service = row(&journey, "replicated")?;

@@ -1,7 +1,7 @@
 //! A beginner plays the guided tour with the usual mistakes. Each one gets a sign where the eyes
 //! are.
 
-use super::{go_on, in_view, open, run, see};
+use super::{go_on, in_view, open, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::{CONTROL, ENTER, F4};
@@ -40,7 +40,7 @@ fn each_mistake_in_the_guided_tour_gets_a_sign() -> Result<()> {
     run(&journey, "dica", "")?;
     in_view(&journey, "[data-hint]")?;
     run(&journey, "docker node ls", "Leader")?;
-    see(&journey, "[data-check-state=met]")?;
+    journey.see("[data-check-state=met]")?;
     ensure!(!journey.has(".coach .note")?, "a message outlives its reason");
     answer(&journey, "trabalhadores", "4")?;
     journey.wait_for_text("[data-ask=trabalhadores] [data-remark]", "também indica um gerente")?;
@@ -54,11 +54,11 @@ fn each_mistake_in_the_guided_tour_gets_a_sign() -> Result<()> {
     run(&journey, "docker service create 5000:5000 sposigor/app-flask-teste:1", "")?;
     told(&journey, "Ctrl+C libera o terminal")?;
     journey.chord(&[CONTROL, 'c'])?;
-    see(&journey, "[data-busy=false]")?;
+    journey.see("[data-busy=false]")?;
     journey.chord(&[CONTROL, 'z'])?;
     told(&journey, "Você desfez docker service create")?;
     run(&journey, "desligar node1", "")?;
-    see(&journey, "#prompt:disabled")?;
+    journey.see("#prompt:disabled")?;
     journey.chord(&[CONTROL, 'z'])?;
     told(&journey, "Você desfez desligar node1")?;
     run(&journey, "docker service ls", "3/3")?;
@@ -90,5 +90,5 @@ fn each_mistake_in_the_guided_tour_gets_a_sign() -> Result<()> {
     journey.wait_for_text(".folded td", "(137)")?;
     in_view(&journey, ".folded tr:last-child td:last-child")?;
     go_on(&journey)?;
-    see(&journey, "[aria-current=step][data-step=libere-a-tomada]")
+    journey.see("[aria-current=step][data-step=libere-a-tomada]")
 }

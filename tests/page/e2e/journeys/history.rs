@@ -63,7 +63,7 @@ fn the_work_travels_by_link_and_by_file() -> Result<()> {
     run(&journey, "docker swarm init --advertise-addr 192.168.0.13", "Swarm initialized")?;
     run(&journey, "docker node ls", "Leader")?;
     let before = journey.text("[role=log]")?;
-    crate::keep_downloads(&journey)?;
+    journey.keep_downloads()?;
     // The menu gains a line when the page is ready to work offline, which would move its items.
     journey.wait_until("'offline' in document.documentElement.dataset")?;
     journey.click("[data-menu=share]")?;
@@ -159,7 +159,7 @@ fn all_lessons_go_to_another_computer() -> Result<()> {
     open(&journey, "?licao=servico-e-convergencia")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Serviço")?;
     run(&journey, "echo seis", "seis")?;
-    crate::keep_downloads(&journey)?;
+    journey.keep_downloads()?;
     journey.click("[data-menu=share]")?;
     journey.type_into("[data-all-works] input", &format!("Ana Lima{ENTER}"))?;
     let file = crate::offered(&journey)?;
@@ -186,7 +186,7 @@ fn all_lessons_go_to_another_computer() -> Result<()> {
     open(&journey, "?licao=servico-e-convergencia")?;
     journey.drop_file("enxame-ana-lima.json", file.as_bytes())?;
     journey.wait_for_text("[role=log] .row:not(.wrap)", "seis")?;
-    crate::keep_downloads(&journey)?;
+    journey.keep_downloads()?;
     journey.click("[data-menu=share]")?;
     journey.type_into("[data-all-works] input", &ENTER.to_string())?;
     let again = crate::offered(&journey)?;

@@ -1,6 +1,6 @@
 //! The way through the course: its home, its routes, its end and the certificate.
 
-use crate::{in_view, keep_downloads, offered, open, see};
+use crate::{in_view, offered, open};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::{CONTROL, ENTER, TAB};
@@ -48,10 +48,10 @@ fn a_lesson_is_found_by_keyboard_and_without_accents() -> Result<()> {
     journey.viewport(1366, 768)?;
     open(&journey, "")?;
     journey.type_into("[data-lesson-menu]", &ENTER.to_string())?;
-    see(&journey, ".home h2:focus")?;
+    journey.see(".home h2:focus")?;
     // These words stand only in the heading of a step.
     journey.type_into("[data-search]", "quem e quem")?;
-    see(&journey, "[data-open-lesson='visita-guiada.md']")?;
+    journey.see("[data-open-lesson='visita-guiada.md']")?;
     journey.chord(&[CONTROL, 'a'])?;
     journey.keys("recuperar QUORUM")?;
     journey.wait_until("document.querySelectorAll('[data-open-lesson]').length === 1")?;
@@ -67,18 +67,18 @@ fn the_last_lesson_leads_to_the_certificate() -> Result<()> {
     crate::more(&journey, "clock")?;
     journey.click(".speed button:nth-of-type(4)")?;
     while !journey.has("[data-lesson-finished]")? {
-        see(&journey, "[data-step-state=current]")?;
+        journey.see("[data-step-state=current]")?;
         journey.click("[data-solution-button]")?;
-        see(&journey, "[data-show-me]")?;
+        journey.see("[data-show-me]")?;
         journey.click("[data-show-me]")?;
         crate::go_on(&journey)?;
-        see(&journey, "[data-step-state=current], [data-lesson-finished]")?;
+        journey.see("[data-step-state=current], [data-lesson-finished]")?;
     }
-    see(&journey, "[data-lesson-finished] h2:focus")?;
+    journey.see("[data-lesson-finished] h2:focus")?;
     journey.wait_for_text("[data-outcome]", "1 de 56")?;
     ensure!(!journey.has("[data-next-lesson]")?, "the course goes on behind its end");
     in_view(&journey, "[data-certificate]")?;
-    keep_downloads(&journey)?;
+    journey.keep_downloads()?;
     journey.click("[data-opens=down]")?;
     ensure!(offered(&journey)?.contains("services:"), "the learner's folder lacks its stack");
     journey.click("[data-certificate]")?;
@@ -91,14 +91,14 @@ fn the_last_lesson_leads_to_the_certificate() -> Result<()> {
 
     // A teacher who counts the proof comes to the same code.
     let code = journey.text(".certificate h3")?;
-    keep_downloads(&journey)?;
+    journey.keep_downloads()?;
     journey.click("[data-proof]")?;
     let proof = offered(&journey)?;
     open(&journey, "?cluster=1 machine")?;
-    crate::teachers_tool(&journey, "class")?;
+    journey.teachers_tool("class")?;
     journey.drop_file("ana.json", proof.as_bytes())?;
-    see(&journey, "[data-class=certificates]")?;
-    keep_downloads(&journey)?;
+    journey.see("[data-class=certificates]")?;
+    journey.keep_downloads()?;
     journey.click("[data-class=certificates]")?;
     ensure!(offered(&journey)?.contains(&code), "the teacher's sheet lacks {code}");
     Ok(())
@@ -119,22 +119,22 @@ fn a_night_on_call_explains_its_cause_at_the_end_and_leads_to_another() -> Resul
     journey.viewport(1366, 768)?;
     open(&journey, "")?;
     journey.click("[data-lesson-menu]")?;
-    see(&journey, "[data-draw-night]")?;
+    journey.see("[data-draw-night]")?;
     journey.click("[data-draw-night]")?;
     journey.wait_until(&format!("{NIGHT}?.startsWith('plantao-')"))?;
     let first = journey.script(&format!("return {NIGHT}"), &json!([]))?;
-    see(&journey, "[data-terminal-input]")?;
+    journey.see("[data-terminal-input]")?;
     ensure!(!journey.text(".lesson")?.contains("O que aconteceu"), "{first} tells its cause");
     crate::more(&journey, "clock")?;
     journey.click(".speed button:nth-of-type(4)")?;
     journey.click("[data-solution-button]")?;
-    see(&journey, "[data-show-me]")?;
+    journey.see("[data-show-me]")?;
     journey.click("[data-show-me]")?;
     crate::go_on(&journey)?;
     journey.wait_for_text("[data-lesson-finished]", "O que aconteceu")?;
-    see(&journey, "#address")?;
+    journey.see("#address")?;
     ensure!(!journey.has("[data-next-lesson]")?, "a night leads to a lesson");
     journey.click("[data-draw-night]")?;
     journey.wait_until(&format!("{NIGHT}?.startsWith('plantao-') && {NIGHT} !== {first}"))?;
-    see(&journey, "[data-step-state=current]")
+    journey.see("[data-step-state=current]")
 }

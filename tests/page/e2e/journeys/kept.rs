@@ -1,7 +1,7 @@
 //! What a browser kept with an earlier release (`tests/lessons/kept/RELEASE/storage*.json`) opens
 //! whole.
 
-use crate::{drop_on, open};
+use crate::open;
 use anyhow::{Context, Error, Result, ensure};
 use e2e::Journey;
 use e2e::kept::{SHOWN, entries, waits};
@@ -34,21 +34,21 @@ fn corpora() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/kept")
 }
 
-/// The files of all releases that hold a browser's storage.
-fn storages() -> Result<Vec<PathBuf>> {
+/// The files of this name in all corpora.
+pub(crate) fn files_named(name: &str) -> Result<Vec<PathBuf>> {
     let mut files = Vec::new();
     for release in fs::read_dir(corpora())? {
-        let release = release?.path();
-        files.push(release.join("storage.json"));
-        files.extend(Some(release.join("storage-course.json")).filter(|file| file.exists()));
+        files.push(release?.path().join(name));
     }
+    files.retain(|file| file.exists());
+    ensure!(!files.is_empty(), "no corpus has a {name}");
     Ok(files)
 }
 
 #[test]
 fn what_an_earlier_release_kept_opens_whole() -> Result<()> {
     let mut opened = 0;
-    for file in storages()? {
+    for file in [files_named("storage.json")?, files_named("storage-course.json")?].concat() {
         let mut all: Value = serde_json::from_str(&fs::read_to_string(&file)?)?;
         let (Value::Object(shown), mut kept) = (all["shown"].take(), all["kept"].take()) else {
             anyhow::bail!("{} shows nothing", file.display());
@@ -84,6 +84,10 @@ fn what_an_earlier_release_kept_opens_whole() -> Result<()> {
                 opened += 1;
             }
         }
+        if let Some(route) = all["route"].as_str() {
+            journey.click("[data-lesson-menu]")?;
+            journey.wait_for_text(".route[aria-current]", route)?;
+        }
         let errors = journey.console_errors()?;
         ensure!(errors.is_empty(), "the console says: {errors:?}");
     }
@@ -98,12 +102,12 @@ fn a_link_opens_in_its_edition_and_a_work_without_its_edition_says_so() -> Resul
     for (release, name) in [("5f62434", "24-unico-gerente "), ("0769c386", "visita-guiada.es ")] {
         let links = fs::read_to_string(corpora().join(release).join("links.txt"))?;
         open(&journey, links.lines().find_map(|it| it.strip_prefix(name)).context("no link")?)?;
-        crate::see(&journey, "[data-lesson-finished]")?;
+        journey.see("[data-lesson-finished]")?;
         ensure!(!journey.text("body")?.contains(MISSING), "{name}lacks its edition");
     }
     let head = json!({ "seed": 1, "edition": 1 });
     let work = json!({ "enxame": 3, "lesson": "jobs.md", "head": head, "acts": [] });
-    drop_on(&journey, "body", &[("a.json", &work.to_string())])?;
+    journey.drop_on("body", &[("a.json", &work.to_string())])?;
     journey.wait_for_text("[data-notice]", MISSING)?;
     journey.wait_for_text("[data-pane=lesson] h1", "Jobs")?;
     open(&journey, "")?;

@@ -1,6 +1,6 @@
 //! The page in the language of its reader, who may change it in the middle of a lesson.
 
-use crate::{open, run, see, speak};
+use crate::{open, run, speak};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use serde_json::json;
@@ -18,7 +18,7 @@ fn list(journey: &Journey, languages: &str) -> Result<()> {
 
 /// Waits until the page and its lesson are in a language.
 fn speaks(journey: &Journey, tag: &str) -> Result<()> {
-    see(journey, &format!("html[lang={tag}] [data-pane=lesson] .body[lang={tag}]"))
+    journey.see(&format!("html[lang={tag}] [data-pane=lesson] .body[lang={tag}]"))
 }
 
 #[test]
@@ -30,12 +30,12 @@ fn the_browser_decides_until_an_address_or_the_reader_does() -> Result<()> {
         speaks(&journey, tag)?;
     }
     open(&journey, "?lang=en&licao=jobs")?;
-    see(&journey, "[data-lesson='jobs.md']")?;
+    journey.see("[data-lesson='jobs.md']")?;
     open(&journey, "")?;
     speaks(&journey, "en")?;
     // An address that names a translation opens that text, as it always did.
     open(&journey, "?licao=06-servico-e-convergencia.en&lang=es")?;
-    see(&journey, "html[lang=es] [data-pane=lesson] .body[lang=en]")?;
+    journey.see("html[lang=es] [data-pane=lesson] .body[lang=en]")?;
 
     open(&journey, LESSON)?;
     journey.viewport(390, 844)?;
@@ -68,21 +68,21 @@ fn a_lesson_changes_its_words_and_keeps_its_work_and_its_names() -> Result<()> {
     journey.click(".ask [type=radio]")?;
     run(&journey, "docker service scale -d web=8", "scaled to 8")?;
     run(&journey, "docker service ps web", "web.8")?;
-    see(&journey, "[data-current-step='1']")?;
+    journey.see("[data-current-step='1']")?;
     let portuguese = journey.text(TITLE)?;
     speak(&journey, "es")?;
     speaks(&journey, "es")?;
-    see(&journey, "[data-current-step='1']")?;
+    journey.see("[data-current-step='1']")?;
     ensure!(journey.text(TITLE)? != portuguese && journey.text("[role=log]")?.contains("web.8"));
 
     speak(&journey, "en")?;
     speaks(&journey, "en")?;
     journey.reload()?;
     speaks(&journey, "en")?;
-    see(&journey, "[data-current-step='1']")?;
+    journey.see("[data-current-step='1']")?;
     run(&journey, "docker service scale -d web=6", "scaled to 6")?;
     run(&journey, "docker service ps web", "web.6")?;
-    see(&journey, "[data-current-step='2']")?;
+    journey.see("[data-current-step='2']")?;
     journey.click("[data-continue]")?;
     // An English lab would call this service `catalog`.
     journey.wait_for_text("[data-step-state=current]", "--name catalogo ")?;
@@ -95,7 +95,7 @@ fn a_student_downloads_one_language_and_has_it_without_a_network() -> Result<()>
     let copy = env::temp_dir().join(format!("enxame-spanish-{}", process::id()));
     let journey = Journey::start_with_copy(&copy)?;
     open(&journey, "?lang=es")?;
-    see(&journey, "html[data-offline]")?;
+    journey.see("html[data-offline]")?;
     let kept = "return caches.keys().then(([name]) => caches.open(name)).then((it) => it.keys()) \
         .then((all) => all.map((it) => it.url).filter((it) => /\\/(texts|lessons)\\//.test(it)))";
     let kept: Vec<String> = serde_json::from_value(journey.script(kept, &json!([]))?)?;
@@ -108,7 +108,7 @@ fn a_student_downloads_one_language_and_has_it_without_a_network() -> Result<()>
     speaks(&journey, "es")?;
     run(&journey, "echo hola; apagar worker9", "hola")?;
     journey.wait_for_text("[role=log] [data-note]", "worker9: esa máquina no existe")?;
-    see(&journey, "[data-meaning], .coach")?;
+    journey.see("[data-meaning], .coach")?;
     // A language that was never fetched cannot be had now, and the page opens in the one that was.
     open(&journey, "?lang=en")?;
     speaks(&journey, "es")

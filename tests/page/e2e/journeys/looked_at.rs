@@ -62,23 +62,23 @@ fn no_screen_has_a_barrier() -> Result<()> {
     run(&journey, "docker service ps --no-trunc $(docker service ls -q)", "Running")?;
     journey.click("[data-fold]")?;
     more(&journey, "clock")?;
-    crate::see(&journey, "[data-continue]")?;
+    journey.see("[data-continue]")?;
     look("a finished step, a request, a folded table, the clock")?;
     more(&journey, "star")?;
     look("raft")?;
     let slip = "printf 'services:\\n  a:\\n    imagem: x' > a.yml; docker stack deploy -c a.yml a";
     run(&journey, slip, "not allowed")?;
     journey.click("[data-open-line]")?;
-    crate::see(&journey, ".paper .bad")?;
+    journey.see(".paper .bad")?;
     look("the editor")?;
     journey.click("[data-open-port='80']")?;
-    crate::see(&journey, ".served iframe")?;
+    journey.see(".served iframe")?;
     look("the browser")?;
     let many =
         "docker service create -d --name db --replicas 40 postgres:16; sleep 30; echo pronto";
     run(&journey, many, "pronto")?;
     journey.click("[data-service=db] button")?;
-    crate::see(&journey, ".diagnosis [data-grave]")?;
+    journey.see(".diagnosis [data-grave]")?;
     look("forty tasks and a diagnosis")?;
     journey.viewport(820, 1180)?;
     look("a tablet")?;
@@ -94,7 +94,7 @@ fn no_screen_has_a_barrier() -> Result<()> {
     journey.viewport(1366, 768)?;
     for view in ["?stack=", "?tela=turma", "?tela=montar-curso", "projeto-final.html"] {
         journey.goto(view)?;
-        crate::see(&journey, "[data-simulator=here]")?;
+        journey.see("[data-simulator=here]")?;
         look(view)?;
     }
     ensure!(found.is_empty(), "{} barriers:\n{}", found.len(), found.join("\n"));

@@ -86,11 +86,6 @@ fn run(journey: &Journey, line: &str, printed: &str) -> Result<()> {
     journey.wait_for_text("[role=log] :is(.row:not(.wrap), .cell)", printed)
 }
 
-/// Waits for an element.
-fn see(journey: &Journey, css: &str) -> Result<()> {
-    journey.wait_until(&format!("document.querySelector({})", json!(css)))
-}
-
 /// Waits until an element lies whole in the window, with nothing over its middle.
 fn in_view(journey: &Journey, css: &str) -> Result<()> {
     journey.wait_until(&format!(
@@ -99,15 +94,6 @@ fn in_view(journey: &Journey, css: &str) -> Result<()> {
          e.contains(document.elementFromPoint(r.x + r.width / 2, r.y + r.height / 2)) }})",
         json!(css)
     ))
-}
-
-/// Opens one of the teachers' tools from the course's home.
-fn teachers_tool(journey: &Journey, tool: &str) -> Result<()> {
-    for css in ["[data-lesson-menu]", "[data-teachers]", &format!("[data-teach={tool}]")] {
-        see(journey, css)?;
-        journey.click(css)?;
-    }
-    Ok(())
 }
 
 /// Chooses an item of the bar's last menu, by the name of its icon.
@@ -126,7 +112,7 @@ fn speak(journey: &Journey, tag: &str) -> Result<()> {
 fn by_link(journey: &Journey) -> Result<()> {
     journey.click("[data-menu=share]")?;
     journey.click(".pop .item:nth-of-type(1)")?;
-    see(journey, "[data-link]")?;
+    journey.see("[data-link]")?;
     let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
     let rest =
         link.as_str().and_then(|link| link.get(journey.address().len()..)).context("no link")?;
@@ -137,7 +123,7 @@ fn by_link(journey: &Journey) -> Result<()> {
 
 /// Presses "Continuar" when the step has ended.
 fn go_on(journey: &Journey) -> Result<()> {
-    see(journey, "[data-continue]")?;
+    journey.see("[data-continue]")?;
     journey.click("[data-continue]")
 }
 
@@ -148,24 +134,8 @@ fn teach(steps: &str) -> Result<Journey> {
     open(&journey, "?cluster=1 machine")?;
     let head = "---\nid: x\ntitle: X\nseed: 1\ncluster: 3 managers, 1 worker as node\n---\n";
     journey.drop_file("x.md", [head, steps].concat().as_bytes())?;
-    see(&journey, "[data-step-state=current]")?;
+    journey.see("[data-step-state=current]")?;
     Ok(journey)
-}
-
-/// Lets go of files over an element: their names and texts.
-fn drop_on(journey: &Journey, css: &str, files: &[(&str, &str)]) -> Result<()> {
-    let body = "const dataTransfer = new DataTransfer(); \
-        for (const [name, text] of arguments[1]) dataTransfer.items.add(new File([text], name)); \
-        document.querySelector(arguments[0]).dispatchEvent( \
-            new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))";
-    journey.script(body, &json!([css, files])).map(drop)
-}
-
-/// From now on a file that the page offers is kept in the page; see [`offered`].
-fn keep_downloads(journey: &Journey) -> Result<()> {
-    let keep = "const make = URL.createObjectURL; \
-        URL.createObjectURL = (blob) => { window.offered = blob; return make(blob); };";
-    journey.script(keep, &json!([])).map(drop)
 }
 
 /// What was typed, as kept work holds it: a character an act.

@@ -2,7 +2,7 @@
 //! nothing is lost, also when a part does not come at first. When not even the page comes, a
 //! sentence says so.
 
-use crate::{open, run, see};
+use crate::{open, run};
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use e2e::key::{CONTROL, ENTER, LEFT};
@@ -24,10 +24,10 @@ const RARE: &str = "echo '[6,7]' | jq -c 'map(. * 11)'";
 /// Opens the page, which was built in parts, at the terminal of node1.
 fn open_node1(journey: &Journey) -> Result<()> {
     journey.goto("")?;
-    see(journey, "[data-ready]")?;
+    journey.see("[data-ready]")?;
     ensure!(journey.has(".part + .part")?, "this page's simulator is not in parts");
     journey.click("[role=tab][data-machine=node1]")?;
-    see(journey, "[data-terminal=node1]")
+    journey.see("[data-terminal=node1]")
 }
 
 fn field_holds(journey: &Journey, text: &str) -> Result<()> {
@@ -40,7 +40,7 @@ fn still_answers(journey: &Journey) -> Result<()> {
     journey.chord(&[CONTROL, 'k'])?;
     field_holds(journey, "echo um doi")?;
     journey.click("[data-lesson-menu]")?;
-    see(journey, "[data-free-lab]")?;
+    journey.see("[data-free-lab]")?;
     journey.click("[data-to-lab]")?;
     journey.click(FIELD)
 }
@@ -66,7 +66,7 @@ fn each_lesson_opens_by_its_link_before_the_simulator_has_come() -> Result<()> {
     ensure!(lessons.len() > 40, "only these lessons were found: {lessons:?}");
     for lesson in lessons {
         journey.goto(&format!("?licao={lesson}"))?;
-        see(&journey, ".crash, .app:has([data-lesson] h1) [data-terminal-input]")?;
+        journey.see(".crash, .app:has([data-lesson] h1) [data-terminal-input]")?;
         ensure!(!journey.has(".crash")?, "{lesson}: {}", journey.text(".crash")?);
     }
     Ok(())
@@ -114,7 +114,7 @@ fn a_part_that_did_not_come_is_asked_for_again_and_the_page_is_then_kept() -> Re
     journey.script("return new Promise((done) => setTimeout(done, 1000))", &json!([]))?;
     ensure!(!journey.has("[data-offline], [data-simulator-failed]")?);
     journey.block(&[]);
-    see(&journey, "html[data-offline]")
+    journey.see("html[data-offline]")
 }
 
 #[test]
@@ -128,7 +128,7 @@ fn a_newer_page_that_came_during_the_first_visit_opens_by_a_reload() -> Result<(
         .context("this page has no simulator")?;
     fs::remove_file(copy.join(&part))?;
     open_node1(&journey)?;
-    see(&journey, "[data-reload]")?;
+    journey.see("[data-reload]")?;
 
     // The newer page's part has another name.
     let other = "simulator.0-00000000000000aa.wasm";
@@ -139,7 +139,7 @@ fn a_newer_page_that_came_during_the_first_visit_opens_by_a_reload() -> Result<(
         fs::write(copy.join(file), text.replace(&part, other))?;
     }
     journey.click("[data-reload]")?;
-    see(&journey, "[data-simulator=here]")?;
+    journey.see("[data-simulator=here]")?;
     ensure!(journey.has(&format!(".part[href$='{other}']"))?, "the older page was left open");
     fs::remove_dir_all(&copy).context("the copy of the page cannot be removed")
 }
@@ -155,7 +155,7 @@ fn before_the_simulator_has_come_one_can_type_and_nothing_is_lost() -> Result<()
     still_answers(&journey)?;
     journey.type_into(FIELD, &format!("s{ENTER}"))?;
     journey.wait_for_text("[role=log] .k", "echo um dois")?;
-    see(&journey, "[data-terminal=node1][data-busy=true]")?;
+    journey.see("[data-terminal=node1][data-busy=true]")?;
     journey.type_into(FIELD, "hostname")?;
     field_holds(&journey, "hostname")?;
 
@@ -174,7 +174,7 @@ fn before_the_simulator_has_come_one_can_type_and_nothing_is_lost() -> Result<()
     // Kept work comes with the simulator, and is not mistaken for a new lab.
     journey.block(&[FIRST, "/sw.js"]);
     open_node1(&journey)?;
-    see(&journey, "[data-simulator-failed]")?;
+    journey.see("[data-simulator-failed]")?;
     ensure!(!journey.has("[data-step-state=current]")?, "a step is shown that may be another");
     ensure!(!journey.has(".block")?, "the terminal shows what may be otherwise");
     journey.type_into(FIELD, &format!("echo segunda{ENTER}"))?;
@@ -197,7 +197,7 @@ fn a_loop_without_an_end_lets_one_type_and_is_stopped_by_ctrl_c() -> Result<()> 
     open(&journey, "?cluster=1 machine")?;
     journey.type_into(FIELD, &format!("while true; do :; done{ENTER}"))?;
     still_answers(&journey)?;
-    see(&journey, "[data-busy=true]")?;
+    journey.see("[data-busy=true]")?;
     journey.chord(&[CONTROL, 'c'])?;
     run(&journey, "echo status $?", "status 130")
 }
@@ -229,7 +229,7 @@ fn a_simulator_that_is_stuck_is_ended_and_the_work_goes_on_without_its_last_comm
             &json!([]),
         )?;
         journey.type_into(FIELD, &ENTER.to_string())?;
-        see(&journey, "[data-break-off]")?;
+        journey.see("[data-break-off]")?;
         still_answers(&journey)?;
         if by_key {
             journey.chord(&[CONTROL, 'c'])?

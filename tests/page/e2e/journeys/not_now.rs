@@ -1,7 +1,7 @@
 //! Storage that fails is not storage that is empty: what cannot be read now is said, and is there
 //! when it can be read again. And files are opened with a button.
 
-use crate::{keep_downloads, offered, open, run, typed};
+use crate::{offered, open, run, typed};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::ENTER;
@@ -52,7 +52,7 @@ fn work_that_the_database_does_not_give_out_is_still_there() -> Result<()> {
     open(&journey, &format!("?licao={first}"))?;
     journey.wait_for_text("[data-pane=lesson] h1", "Remover um gerente")?;
     journey.script(THROWS, &json!([]))?;
-    keep_downloads(&journey)?;
+    journey.keep_downloads()?;
     long_work(&journey, "treze")?;
     moved(&journey, first)?;
 
@@ -116,7 +116,7 @@ fn a_file_is_opened_with_a_button() -> Result<()> {
     let journey = Journey::start()?;
     open(&journey, "?cluster=1 machine")?;
     run(&journey, "echo guardado", "guardado")?;
-    keep_downloads(&journey)?;
+    journey.keep_downloads()?;
     journey.click("[data-menu=share]")?;
     journey.wait_for_text("[data-how-long]", "7 dias")?;
     journey.click(".pop .item:nth-of-type(2)")?;

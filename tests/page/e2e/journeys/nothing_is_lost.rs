@@ -1,6 +1,6 @@
 //! Work survives an editor, a template and a start that never ended.
 
-use crate::{open, run, see};
+use crate::{open, run};
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use e2e::key::{CONTROL, ENTER, SHIFT};
@@ -31,7 +31,7 @@ fn an_editor_has_its_own_undo_and_a_link_holds_what_came_after_it() -> Result<()
     run(&journey, "docker service ls", "replicated")?;
     journey.click("[data-menu=share]")?;
     journey.click(".pop .item:nth-of-type(1)")?;
-    see(&journey, "[data-link]")?;
+    journey.see("[data-link]")?;
     let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
     let link = link.as_str().and_then(|link| link.get(journey.address().len()..));
 
@@ -46,7 +46,7 @@ fn an_editor_has_its_own_undo_and_a_link_holds_what_came_after_it() -> Result<()
 fn template(journey: &Journey) -> Result<()> {
     journey.click("[data-models]")?;
     journey.click(".menu.up .item")?;
-    see(journey, "[data-terminal-input=manager1]")
+    journey.see("[data-terminal-input=manager1]")
 }
 
 #[test]
@@ -55,7 +55,7 @@ fn a_template_leaves_the_former_free_lab_in_a_list() -> Result<()> {
     open(&journey, "")?;
     journey.click("[data-lesson-menu]")?;
     journey.click("[data-free-lab]")?;
-    see(&journey, "[data-suggestions]")?;
+    journey.see("[data-suggestions]")?;
     run(&journey, "echo trabalho > meu.txt; ls", "meu.txt")?;
     template(&journey)?;
     journey.wait_for_text("[data-notice]", "continua guardado")?;
@@ -71,7 +71,7 @@ fn a_template_leaves_the_former_free_lab_in_a_list() -> Result<()> {
     let barriers = journey.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:#?}");
     journey.click("[data-former-lab]")?;
-    see(&journey, "[data-terminal-input=node1]")?;
+    journey.see("[data-terminal-input=node1]")?;
     run(&journey, "cat meu.txt | tr a-z A-Z", "TRABALHO")?;
 
     journey.click("[data-lesson-menu]")?;
@@ -95,9 +95,9 @@ fn after_a_start_that_never_ended_the_last_command_can_be_left_out() -> Result<(
         journey.script(FROZE, &json!([]))?;
         // The offer stays until it is taken.
         journey.reload()?;
-        see(&journey, "[data-never-ended]")?;
+        journey.see("[data-never-ended]")?;
         journey.reload()?;
-        see(&journey, "[data-never-ended]")?;
+        journey.see("[data-never-ended]")?;
         journey.click(&format!("[data-notice] {button}"))?;
         journey.wait_for_text("[role=log] .row:not(.wrap)", "antes")?;
         screen_has(&journey, "TRAVA", has_last)?;

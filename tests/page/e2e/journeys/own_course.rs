@@ -1,10 +1,8 @@
 //! A teacher makes her course and hands it out in three ways; a student sits its exam, and she
 //! grades it. Her files are in `tests/lessons/course`.
 
-use crate::{drop_on, go_on, keep_downloads, offered, open, run, see, teachers_tool};
+use crate::{go_on, offered, open, run};
 use anyhow::{Context, Result, ensure};
-use base64::Engine;
-use base64::prelude::BASE64_STANDARD;
 use e2e::Journey;
 use e2e::key::ENTER;
 use serde_json::json;
@@ -16,33 +14,12 @@ fn hers(name: &str) -> Result<String> {
     Ok(fs::read_to_string(folder.join(name))?)
 }
 
-fn scratch(name: &str) -> Result<PathBuf> {
+/// An empty folder of this name.
+pub(crate) fn scratch(name: &str) -> Result<PathBuf> {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder)?;
     Ok(folder)
-}
-
-/// Unpacks the archive that the page offers into a folder of this name.
-pub(crate) fn unpacked(journey: &Journey, name: &str) -> Result<PathBuf> {
-    journey.wait_until("!!window.offered")?;
-    let read = "return new Promise((done) => { const reader = new FileReader(); \
-        reader.onload = () => done(reader.result.split(',')[1]); reader.readAsDataURL(offered); })";
-    let zip = BASE64_STANDARD.decode(journey.script(read, &json!([]))?.as_str().unwrap_or(""))?;
-    let (archive, folder) = (rawzip::ZipArchive::from_slice(&zip)?, scratch(name)?);
-    for entry in archive.entries() {
-        let entry = entry?;
-        let file = folder.join(str::from_utf8(entry.file_path().as_bytes())?);
-        fs::create_dir_all(file.parent().context("no folder")?)?;
-        let packed = archive.get_entry(entry.wayfinder())?.data();
-        fs::write(file, miniz_oxide::inflate::decompress_to_vec(packed).ok().context("damaged")?)?;
-    }
-    Ok(folder)
-}
-
-fn press(journey: &Journey, css: &str) -> Result<()> {
-    see(journey, css)?;
-    journey.click(css)
 }
 
 fn has_no_barrier(journey: &Journey) -> Result<()> {
@@ -55,16 +32,16 @@ fn has_no_barrier(journey: &Journey) -> Result<()> {
 fn teacher() -> Result<Journey> {
     let journey = Journey::start()?;
     open(&journey, "?cluster=1 machine")?;
-    teachers_tool(&journey, "course")?;
-    see(&journey, ".builder")?;
+    journey.teachers_tool("course")?;
+    journey.see(".builder")?;
     let names = ["curso.md", "leve.md", "prova.md", "nos.svg"];
     let texts = names.iter().map(|name| hers(name)).collect::<Result<Vec<_>>>()?;
     let files: Vec<_> = names.into_iter().zip(texts.iter().map(String::as_str)).collect();
-    drop_on(&journey, "body", &files)?;
-    see(&journey, "[data-add-lesson=\"visita-guiada.md\"]:disabled")?;
-    press(&journey, "[data-ours] summary")?;
-    press(&journey, "[data-add-lesson=\"secrets-e-configs.md\"]")?;
-    keep_downloads(&journey)?;
+    journey.drop_on("body", &files)?;
+    journey.see("[data-add-lesson=\"visita-guiada.md\"]:disabled")?;
+    journey.press("[data-ours] summary")?;
+    journey.press("[data-add-lesson=\"secrets-e-configs.md\"]")?;
+    journey.keep_downloads()?;
     Ok(journey)
 }
 
@@ -73,19 +50,19 @@ fn is_her_course(journey: &Journey) -> Result<()> {
     journey.wait_for_text("main h2", "Redes II")?;
     let listed = "return [...document.querySelectorAll('main [data-open-lesson]')].length";
     ensure!(journey.script(listed, &json!([]))? == 4, "{}", journey.text("main")?);
-    press(journey, "[data-open-lesson$=\"leve.md\"]")?;
+    journey.press("[data-open-lesson$=\"leve.md\"]")?;
     journey.wait_until("document.querySelector('img.figure')?.naturalWidth === 220")?;
-    press(journey, ".gloss + .gloss")?;
+    journey.press(".gloss + .gloss")?;
     journey.wait_for_text(".meaning", "um servidor que repassa requisições")?;
     ensure!(journey.script("return !window.hasRun", &json!([]))? == true, "a figure ran a script");
-    see(journey, "[data-simulator=here]")?;
+    journey.see("[data-simulator=here]")?;
     run(journey, "docker node ls", "Leader")
 }
 
 #[test]
 fn a_course_in_one_file_opens_from_a_disk() -> Result<()> {
     let journey = teacher()?;
-    press(&journey, "[data-build=file]:enabled")?;
+    journey.press("[data-build=file]:enabled")?;
     let file = scratch("course-file")?.join("curso.html");
     fs::write(&file, offered(&journey)?)?;
     journey.open_file(&file)?;
@@ -95,8 +72,9 @@ fn a_course_in_one_file_opens_from_a_disk() -> Result<()> {
 #[test]
 fn a_course_in_a_folder_opens_from_another_host() -> Result<()> {
     let journey = teacher()?;
-    press(&journey, "[data-build=folder]:enabled")?;
-    let folder = unpacked(&journey, "course-folder")?;
+    journey.press("[data-build=folder]:enabled")?;
+    let folder = scratch("course-folder")?;
+    journey.unpack_offered(&folder)?;
     ensure!(!fs::read_to_string(folder.join("index.html"))?.contains("jobs.html"));
     journey.visit(|_| Ok(folder))?;
     is_her_course(&journey)?;
@@ -106,8 +84,8 @@ fn a_course_in_a_folder_opens_from_another_host() -> Result<()> {
 #[test]
 fn an_exam_from_a_link_is_sat_and_graded() -> Result<()> {
     let teacher = teacher()?;
-    press(&teacher, "[data-build=link]:enabled")?;
-    see(&teacher, "[data-link]")?;
+    teacher.press("[data-build=link]:enabled")?;
+    teacher.see("[data-link]")?;
     has_no_barrier(&teacher)?;
     let link = teacher.script("return document.querySelector('[data-link]').value", &json!([]))?;
     let rest = link.as_str().and_then(|it| it.get(teacher.address().len()..)).context("no link")?;
@@ -115,9 +93,9 @@ fn an_exam_from_a_link_is_sat_and_graded() -> Result<()> {
     let ana = Journey::start()?;
     ana.goto(rest)?;
     is_her_course(&ana)?;
-    press(&ana, "[data-lesson-menu]")?;
-    press(&ana, "[data-open-lesson$=\"prova.md\"]")?;
-    see(&ana, "[data-gate]")?;
+    ana.press("[data-lesson-menu]")?;
+    ana.press("[data-open-lesson$=\"prova.md\"]")?;
+    ana.see("[data-gate]")?;
     has_no_barrier(&ana)?;
     ana.type_into("[data-gate] [name=name]", "Ana Lima")?;
     ana.type_into("[data-gate] [name=key]", &format!("ana@example.org{ENTER}"))?;
@@ -129,16 +107,16 @@ fn an_exam_from_a_link_is_sat_and_graded() -> Result<()> {
     let (name, port) = (after("serviço")?, after("porta")?);
     run(&ana, &format!("docker service create --name {name} -p {port}:80 nginx"), "converged")?;
     go_on(&ana)?;
-    press(&ana, "[data-skip-step]")?;
+    ana.press("[data-skip-step]")?;
     ana.reload()?;
-    keep_downloads(&ana)?;
-    press(&ana, "[data-lesson-finished] [data-all-works] [type=submit]")?;
+    ana.keep_downloads()?;
+    ana.press("[data-lesson-finished] [data-all-works] [type=submit]")?;
     let work = offered(&ana)?;
     ensure!(!work.contains("SEGREDO") && !work.contains("--constraint-rm"), "{work}");
 
-    teachers_tool(&teacher, "class")?;
-    drop_on(&teacher, "body", &[("ana.json", &work)])?;
-    press(&teacher, "[role=group]:last-of-type [data-open-work]")?;
+    teacher.teachers_tool("class")?;
+    teacher.drop_on("body", &[("ana.json", &work)])?;
+    teacher.press("[role=group]:last-of-type [data-open-work]")?;
     teacher.wait_for_text(".trail", &format!("--name {name}"))?;
     has_no_barrier(&teacher)?;
     ensure!(!teacher.text(".class")?.contains('⚠'), "{}", teacher.text(".class")?);

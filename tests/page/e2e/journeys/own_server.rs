@@ -1,6 +1,6 @@
 //! A person's own stack is rehearsed, and their own server answers by HTTPS.
 
-use crate::{drop_on, open, run, see};
+use crate::{open, run};
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use e2e::key::ENTER;
@@ -17,36 +17,36 @@ fn with_file(text: &str) -> Result<Journey> {
     journey.viewport(1366, 768)?;
     open(&journey, "?cluster=1 machine")?;
     for css in ["[data-lesson-menu]", "[data-rehearsal-door]"] {
-        see(&journey, css)?;
+        journey.see(css)?;
         journey.click(css)?;
     }
-    see(&journey, "#stack-file")?;
-    drop_on(&journey, "#stack-file", &[("stack.yml", text)])?;
-    see(&journey, "[data-rehearse]:enabled")?;
+    journey.see("#stack-file")?;
+    journey.drop_on("#stack-file", &[("stack.yml", text)])?;
+    journey.see("[data-rehearse]:enabled")?;
     Ok(journey)
 }
 
 #[test]
 fn a_finding_of_a_rehearsal_opens_its_replay_and_leads_back() -> Result<()> {
     let journey = with_file(&naive()?)?;
-    see(&journey, ".variables input")?;
+    journey.see(".variables input")?;
     journey.type_into(".variables input", "segredo")?;
     journey.click("[data-rehearse]")?;
-    see(&journey, "[data-rehearsal=done]")?;
+    journey.see("[data-rehearsal=done]")?;
     journey.wait_for_text("article[data-code=data-left-behind]", "Os dados ficaram no")?;
     journey.wait_for_text("article[data-code=update-drops-requests]", "start-first")?;
     let barriers = journey.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:#?}");
 
     journey.reload()?;
-    see(&journey, "[data-level=serious]")?;
+    journey.see("[data-level=serious]")?;
     journey.wait_until("document.querySelector('.variables input')?.value === 'segredo'")?;
     journey.click("article[data-code=data-left-behind] [data-replay]")?;
     journey.wait_for_text("[data-trial]", "Matar uma tarefa de db")?;
     journey.wait_for_text("[role=log]", "500 200")?;
     journey.wait_until("document.body.textContent.includes('Você matou um contêiner')")?;
     journey.click("[data-trial] ~ button")?;
-    see(&journey, "article[data-code=data-left-behind]")
+    journey.see("article[data-code=data-left-behind]")
 }
 
 #[test]
@@ -61,12 +61,12 @@ fn a_rehearsal_is_stopped_and_resumed_and_a_button_applies_its_cure() -> Result<
     journey.click("[data-rehearse]")?;
     journey.wait_for_text("[data-rehearsal]", "parou antes")?;
     journey.click("[data-rehearse]")?;
-    see(&journey, "[data-rehearsal=done]")?;
+    journey.see("[data-rehearsal=done]")?;
     journey.click("article[data-code=data-left-behind] [data-cure]")?;
     journey.wait_until(
         "/^# A first[^]*node.hostname/.test(document.querySelector('#stack-file').value)",
     )?;
-    see(&journey, "[data-rehearsal=done]")?;
+    journey.see("[data-rehearsal=done]")?;
     ensure!(!journey.has("article[data-code=data-left-behind]")?);
     Ok(())
 }
@@ -75,10 +75,10 @@ fn a_rehearsal_is_stopped_and_resumed_and_a_button_applies_its_cure() -> Result<
 fn a_link_with_a_password_warns_first_and_then_brings_the_file() -> Result<()> {
     let journey = with_file(&naive()?.replace("${SENHA}", "segredo"))?;
     journey.click("[data-stack-link]")?;
-    see(&journey, "[data-secret-link]")?;
+    journey.see("[data-secret-link]")?;
     ensure!(!journey.has("[data-link]")?);
     journey.click("[data-secret-link] ~ button")?;
-    see(&journey, "[data-link]")?;
+    journey.see("[data-link]")?;
     let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
     let rest = link.as_str().and_then(|it| it.get(journey.address().len()..)).context("no link")?;
 
@@ -112,7 +112,7 @@ fn the_small_browser_warns_of_traefiks_own_certificate() -> Result<()> {
         traefik/whoami; sleep 3; echo pronto$?";
     run(&journey, lines, "pronto0")?;
     journey.click("[data-open-browser]")?;
-    see(&journey, "#address:focus")?;
+    journey.see("#address:focus")?;
     journey.keys(&format!("https://padaria.com.br{ENTER}"))?;
     journey.wait_for_text("[data-browse-failed]", "Sua conexão não é particular")?;
     journey.click("[data-browse=trust]")?;

@@ -1,6 +1,6 @@
 //! First the guess, then the command, then the comparison. The learner turns the page.
 
-use super::{go_on, in_view, open, run, see, teach};
+use super::{go_on, in_view, open, run, teach};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 
@@ -56,7 +56,7 @@ fn a_command_waits_for_the_guess_and_the_step_for_the_learner() -> Result<()> {
     let journey = teach(STEPS)?;
     ensure!(journey.has(".now .cmd button:disabled")?, "the command does not wait");
     journey.click("[data-ask=p] [value=a]")?;
-    see(&journey, ".now .cmd button:enabled")?;
+    journey.see(".now .cmd button:enabled")?;
     journey.click("[data-ask=p] [value=b]")?;
     journey.wait_until("document.querySelectorAll('[data-ask=p] :checked').length === 2")?;
     journey.click(".now .cmd code")?;
@@ -66,14 +66,14 @@ fn a_command_waits_for_the_guess_and_the_step_for_the_learner() -> Result<()> {
     ensure!(journey.has("[aria-current=step][data-step=um]")?, "the finished step is gone");
     go_on(&journey)?;
     in_view(&journey, "[aria-current=step][data-step=dois] h2")?;
-    see(&journey, "[data-terminal-input=node2]:focus")?;
+    journey.see("[data-terminal-input=node2]:focus")?;
 
     // Only the button waits: a typed command runs, and the guess can be passed over.
     run(&journey, "ligar node4", "")?;
-    see(&journey, "[data-check-state=met]")?;
+    journey.see("[data-check-state=met]")?;
     journey.click("[data-pass-over]")?;
-    see(&journey, ".result")?;
+    journey.see(".result")?;
     ensure!(!journey.has(".result [data-compared]")?, "a question without checks is compared");
     journey.reload()?;
-    see(&journey, "[data-lesson-finished]")
+    journey.see("[data-lesson-finished]")
 }

@@ -1,6 +1,6 @@
 //! The first screen is quiet, and a free lab offers things to try.
 
-use super::{in_view, open, see};
+use super::{in_view, open};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::ENTER;
@@ -11,10 +11,10 @@ fn a_free_lab_offers_three_things_and_a_clock_on_request() -> Result<()> {
     open(&journey, "?cluster=2 machines")?;
     for (k, printed) in (1..).zip(["Swarm initialized", "converged", "Welcome to nginx"]) {
         journey.click(&format!("[data-suggestions] .cmd:nth-of-type({k}) button"))?;
-        see(&journey, "#prompt:focus")?;
+        journey.see("#prompt:focus")?;
         journey.chord(&[ENTER])?;
         journey.wait_for_text("[role=log]", printed)?;
-        see(&journey, "[data-busy=false]")?;
+        journey.see("[data-busy=false]")?;
     }
     ensure!(journey.text(".clock")?.is_empty() && journey.text(".time")?.is_empty());
     ensure!(!journey.has("[data-raft]")?, "Raft is shown though nothing needs it");

@@ -1,6 +1,6 @@
 //! A free lab runs Docker 29.7 unless its address or a template chooses another, and it remembers.
 
-use crate::{open, run, see};
+use crate::{open, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 
@@ -8,11 +8,11 @@ use e2e::Journey;
 fn a_free_lab_runs_the_docker_that_was_chosen() -> Result<()> {
     let journey = Journey::start()?;
     open(&journey, "?cluster=1 manager")?;
-    see(&journey, "[data-release='29.7']")?;
+    journey.see("[data-release='29.7']")?;
     run(&journey, "docker -v", "Docker version 29")?;
 
     open(&journey, "?cluster=1 manager&docker=20.10")?;
-    see(&journey, "[data-release='20.10']")?;
+    journey.see("[data-release='20.10']")?;
     run(&journey, "docker stack deploy --detach=false -c a.yml a", "unknown flag")?;
     journey.wait_for_text("[role=log]", "só existe no Docker 29")?;
     open(&journey, "")?;
@@ -26,7 +26,7 @@ fn a_free_lab_runs_the_docker_that_was_chosen() -> Result<()> {
     let barriers = journey.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:#?}");
     journey.click(".menu.up .item")?;
-    see(&journey, "[data-terminal-input=manager1]")?;
+    journey.see("[data-terminal-input=manager1]")?;
     run(&journey, "docker node ls", "20.10.24")
 }
 

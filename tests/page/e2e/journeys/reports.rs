@@ -1,7 +1,7 @@
 //! A wrong answer and a crash each become a report that its person sends, and whose link replays.
 
 use crate::something_broke::BREAKS;
-use crate::{FIRST_SERVICE, keep_downloads, more, offered, open, run, see};
+use crate::{FIRST_SERVICE, more, offered, open, run};
 use ::course::project;
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
@@ -48,12 +48,12 @@ fn an_answer_is_reported_as_the_person_has_edited_it() -> Result<()> {
         window.open = (to) => { window.sent = new URL(to).searchParams.get('body') }";
     journey.script(catch, &json!([]))?;
     more(&journey, "warn")?;
-    see(&journey, "dialog[open] [name=issue]")?;
+    journey.see("dialog[open] [name=issue]")?;
     journey.click("[name=unlink]")?;
     journey.keys("a & b")?;
     let edited = report(&journey)?;
     ensure!(edited.contains("a & b") && !edited.contains("#v1."), "{edited}");
-    keep_downloads(&journey)?;
+    journey.keep_downloads()?;
     journey.click("[name=download]")?;
     ensure!(offered(&journey)? == edited);
     journey.click("[name=issue]")?;
@@ -79,7 +79,7 @@ fn a_crash_of_either_program_is_reported_with_the_work_before_it() -> Result<()>
     let no_order = "simulator.send(new Uint8Array([255]))";
     for (crash, title) in [(no_order, "## O simulador parou"), (BREAKS, "## A página parou")] {
         journey.script(crash, &json!([false]))?;
-        see(&journey, ".crash")?;
+        journey.see(".crash")?;
         journey.click(".crash button:last-child")?;
         let text = report(&journey)?;
         ensure!(text.starts_with(title) && text.contains("- primeiro-servico.md\n"), "{text}");
@@ -92,7 +92,7 @@ fn a_crash_of_either_program_is_reported_with_the_work_before_it() -> Result<()>
 fn a_report_of_the_one_file_edition_names_no_folder() -> Result<()> {
     let journey = Journey::start()?;
     journey.open_one_file()?;
-    see(&journey, "[data-simulator=here] [data-terminal-input]")?;
+    journey.see("[data-simulator=here] [data-terminal-input]")?;
     run(&journey, "echo disco$((6*7))", "disco42")?;
     more(&journey, "warn")?;
     let text = report(&journey)?;

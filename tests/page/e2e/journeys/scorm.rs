@@ -1,73 +1,29 @@
 //! A teacher makes a SCORM package, and students play it in scorm-again, an independent runtime.
 
-use crate::own_course::unpacked;
-use crate::{drop_on, keep_downloads, open, run, see, teachers_tool};
+use crate::own_course::scratch;
+use crate::{kept, run};
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
-use serde_json::{Value, json};
-use std::{env, fs};
-
-const LESSON: &str = "---\nid: dois\ntitle: Dois & <só>\ncluster: 1 manager\n---\n\
-    ## 1. Crie\nUma [[réplica]].\n```check\nstep crie\nservice site exists\n```\n\
-    ```solution\nroot@node1 $ docker service create --name site nginx\n```\n\
-    ## 2. Aumente\nDuas.\n```check\nstep aumente\nwithin 60s service site replicas == 2/2\n```\n\
-    ```solution\nroot@node1 $ docker service scale site=2\n```\n";
-const COURSE: &str = "# Redes\n## Um\n- [D](dois.md)\n## Glossário\n- **réplica**: uma cópia.\n";
-
-/// Opens the package for a student, and goes into the lab's frame.
-fn enter(journey: &Journey, known: &Value) -> Result<()> {
-    journey.goto("platform.html")?;
-    journey.script("return launch(arguments[0])", &json!([known]))?;
-    journey.enter_frame(Some("iframe"))?;
-    journey.enter_frame(Some("iframe"))?;
-    see(journey, "[data-simulator=here] [data-terminal-input]")
-}
-
-/// Leaves the package when it has reported this score, and gives what the platform knows then.
-fn leave(journey: &Journey, score: &str, status: &str) -> Result<Value> {
-    journey.enter_frame(None)?;
-    journey.wait_until(&format!("API.cmi.core.score.raw === '{score}'"))?;
-    journey.script("frames[0].location = 'about:blank'", &json!([]))?;
-    journey.wait_until("API.isTerminated()")?;
-    let end = "return JSON.stringify([API.renderCMIToJSONObject().cmi, refusals])";
-    let end = journey.script(end, &json!([]))?;
-    let [known, refusals]: [Value; 2] = serde_json::from_str(end.as_str().context("no text")?)?;
-    let core = &known["core"];
-    ensure!(refusals == json!([]), "{refusals}");
-    ensure!(core["lesson_status"] == status && core["exit"] == "suspend", "{core}");
-    ensure!(core["score"]["raw"] == score, "{core}");
-    Ok(known)
-}
+use e2e::scorm::{enter, leave, make_package, new_student};
+use serde_json::json;
+use std::fs;
 
 #[test]
 fn a_student_goes_on_at_another_computer_and_the_next_one_inherits_nothing() -> Result<()> {
-    let teacher = Journey::start()?;
-    open(&teacher, "?cluster=1 machine")?;
-    teachers_tool(&teacher, "course")?;
-    see(&teacher, ".builder")?;
-    drop_on(&teacher, "body", &[("curso.md", COURSE), ("dois.md", LESSON)])?;
-    keep_downloads(&teacher)?;
-    teacher.wait_for_text("[data-build=scorm]", "Lição: Dois & <só>")?;
-    teacher.click("[data-scorm] summary")?;
-    teacher.click("[data-build=scorm]:nth-child(2)")?;
-    let folder = unpacked(&teacher, "scorm")?;
-    drop(teacher);
-    let runtime = env::var_os("ENXAME_SCORM").context("ENXAME_SCORM names no script")?;
-    fs::copy(runtime, folder.join("runtime.js"))?;
-    fs::write(folder.join("platform.html"), include_str!("platform.html"))?;
-    let new = |id: &str| json!({ "core": { "student_id": id, "credit": "credit" } });
+    let folder = scratch("scorm")?;
+    make_package(&folder)?;
 
     let school = Journey::start_on(&folder)?;
-    enter(&school, &new("ana"))?;
+    enter(&school, &new_student("ana"))?;
     run(&school, "docker service create --name site nginx", "converged")?;
     let half = leave(&school, "50", "incomplete")?;
     let time = half["core"]["session_time"].as_str().context("no time")?;
     ensure!(!time.ends_with("00:00:00"), "{time}");
-    enter(&school, &new("bia"))?;
+    enter(&school, &new_student("bia"))?;
     run(&school, "docker service ps site", "no such service")?;
     leave(&school, "0", "incomplete")?;
     // The browser still has Ana's work where the platform has lost it.
-    enter(&school, &new("ana"))?;
+    enter(&school, &new_student("ana"))?;
     school.wait_for_text("[role=log]", "--name site")?;
     leave(&school, "50", "incomplete")?;
     drop(school);
@@ -79,4 +35,19 @@ fn a_student_goes_on_at_another_computer_and_the_next_one_inherits_nothing() -> 
     ensure!(home.script(heads, &json!([]))? == false, "the page did not know the work's edition");
     run(&home, "docker service scale site=2", "scaled to 2")?;
     leave(&home, "100", "completed").map(drop)
+}
+
+#[test]
+fn what_a_platform_kept_of_an_earlier_release_goes_on() -> Result<()> {
+    let folder = scratch("scorm-kept")?;
+    make_package(&folder)?;
+    for file in kept::files_named("scorm.json")? {
+        let journey = Journey::start_on(&folder)?;
+        enter(&journey, &serde_json::from_str(&fs::read_to_string(file)?)?)?;
+        journey.wait_for_text("[role=log]", "unknown flag: --nome")?;
+        run(&journey, "cat notas.txt", "falta aumentar")?;
+        run(&journey, "docker service scale site=2", "scaled to 2")?;
+        leave(&journey, "100", "completed")?;
+    }
+    Ok(())
 }

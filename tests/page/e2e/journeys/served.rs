@@ -1,6 +1,6 @@
 //! The small browser: pages that containers serve, and what such a page cannot do.
 
-use crate::{by_link, drop_on, open, run, see};
+use crate::{by_link, open, run};
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use e2e::key::{CONTROL, ENTER};
@@ -16,7 +16,7 @@ fn shows(journey: &Journey, text: &str) -> Result<()> {
 
 fn visit(journey: &Journey, address: &str) -> Result<()> {
     journey.click("[data-open-browser]")?;
-    see(journey, "#address:focus")?;
+    journey.see("#address:focus")?;
     journey.chord(&[CONTROL, 'a'])?;
     journey.keys(&format!("{address}{ENTER}"))
 }
@@ -41,7 +41,7 @@ fn a_vote_changes_the_result_and_survives_a_reload_an_undo_and_a_link() -> Resul
     open(&journey, "?cluster=1 machine")?;
     journey.drop_file("21-stack-votacao.md", lesson.as_bytes())?;
     journey.wait_for_text("[data-pane=lesson] h1", "votação")?;
-    see(&journey, "[data-terminal-input=manager1]")?;
+    journey.see("[data-terminal-input=manager1]")?;
     run(&journey, "docker stack deploy -c docker-stack.yml vote; sleep 30; echo pronto", "pronto")?;
     journey.click("[data-open-port='5001']")?;
     shows(&journey, "No votes yet")?;
@@ -82,7 +82,7 @@ fn nothing_of_a_served_page_runs_and_no_request_leaves_the_tab() -> Result<()> {
         ("own.css", "h1 { color: rgb(1, 2, 3) }"),
         ("outra.html", "Outra"),
     ];
-    drop_on(&journey, "[data-terminal]", &files)?;
+    journey.drop_on("[data-terminal]", &files)?;
     journey.wait_for_text("[data-notice]", "outra.html")?;
     run(
         &journey,
@@ -107,7 +107,7 @@ fn nothing_of_a_served_page_runs_and_no_request_leaves_the_tab() -> Result<()> {
         journey.wait_for_text("[data-browse-failed]", why)?;
         journey.click("[data-browse=back]")?;
         shows(&journey, "Hostil")?;
-        see(&journey, ".browser[aria-busy=false]")?;
+        journey.see(".browser[aria-busy=false]")?;
     }
     // A link of the lab works, also by keyboard.
     journey.script(&format!("{PAGE}.querySelector('#own').focus()"), &json!([]))?;

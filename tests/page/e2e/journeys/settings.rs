@@ -1,6 +1,6 @@
 //! The page as somebody else wants it: in English, dark, still; and where the browser has no room.
 
-use crate::{keep_downloads, offered, open, run, typed};
+use crate::{offered, open, run, typed};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use serde_json::json;
@@ -45,7 +45,7 @@ fn without_room_it_says_so_and_goes_on() -> Result<()> {
     // More than one piece of acts: something has no room for sure.
     run(&journey, &format!("echo {}", "sem lugar ".repeat(9)), "sem lugar")?;
     journey.wait_until("!!document.querySelector('[data-saved=false]')")?;
-    keep_downloads(&journey)?;
+    journey.keep_downloads()?;
     journey.click("[data-way-out]")?;
     ensure!(typed(&offered(&journey)?).contains("sem lugar"), "the file lacks what was not kept");
 

@@ -1,6 +1,6 @@
 //! The lines that a step asks for can be read whole and copied, also beside a phone's editor.
 
-use crate::{in_view, see, teach};
+use crate::{in_view, teach};
 use anyhow::{Result, ensure};
 use e2e::key::CONTROL;
 use serde_json::json;
@@ -19,7 +19,7 @@ fn a_snippet_is_whole_is_copied_and_stands_beside_the_editor_on_a_phone() -> Res
         .some((it) => it.scrollWidth > it.clientWidth)";
     ensure!(journey.script(is_cut, &json!([]))? == false, "the snippet is cut off");
     journey.click("[data-opens=file]")?;
-    see(&journey, "[data-painted] #file")?;
+    journey.see("[data-painted] #file")?;
     journey.screenshot("editor", 1366, 768)?;
 
     // What a phone's keyboard leaves of its screen.

@@ -1,7 +1,7 @@
 //! Kept work that cannot be read, and a program that breaks down: both are said, and nothing that
 //! was kept is lost.
 
-use crate::{keep_downloads, offered, run, typed};
+use crate::{offered, run, typed};
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use serde_json::json;
@@ -21,7 +21,7 @@ fn kept_work_that_cannot_be_read_is_set_aside_and_offered() -> Result<()> {
     journey.reload()?;
     journey.wait_for_text("[data-notice]", "não pôde ser lido")?;
     ensure!(!journey.text("[role=log]")?.contains("antes"), "the lab is not a new one");
-    keep_downloads(&journey)?;
+    journey.keep_downloads()?;
     journey.click("[data-notice] [data-do]")?;
     let file = offered(&journey)?;
     ensure!(file.contains(GARBAGE), "the file holds {file}");
@@ -62,7 +62,7 @@ fn a_program_that_breaks_down_says_so_and_offers_what_was_kept() -> Result<()> {
         journey.wait_for_text(".crash[role=alert]", "O que estava guardado continua guardado")?;
         let text = journey.text(".crash")?;
         ensure!(text.contains("unreachable") && !text.contains("alheio"), "it says: {text}");
-        keep_downloads(&journey)?;
+        journey.keep_downloads()?;
         journey.click(".crash button")?;
         let file = offered(&journey)?;
         ensure!(typed(&file).contains("guardado"), "the file holds {file}");

@@ -1,6 +1,6 @@
 //! The terminal follows its output, leaves a reader alone, and keeps its tables on a phone.
 
-use crate::{in_view, open, run, see};
+use crate::{in_view, open, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::CONTROL;
@@ -35,7 +35,7 @@ fn the_end_stays_in_sight_on_a_slow_processor_until_the_reader_goes_up() -> Resu
     ] {
         journey.viewport(1366, height)?;
         run(&journey, line, last)?;
-        see(&journey, "[data-busy=false]")?;
+        journey.see("[data-busy=false]")?;
         in_view(&journey, LAST)?;
     }
     journey.slow_down(1)?;
@@ -51,7 +51,7 @@ fn the_end_stays_in_sight_on_a_slow_processor_until_the_reader_goes_up() -> Resu
     journey.click("[data-to-end]")?;
     journey.chord(&[CONTROL, 'c'])?;
     in_view(&journey, LAST)?;
-    see(&journey, "[data-to-end][hidden]")
+    journey.see("[data-to-end][hidden]")
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Time helps: it can be skipped, it is real for a watcher, and it shows the early states.
 
-use super::{run, see, teach};
+use super::{run, teach};
 use anyhow::{Context, Result, ensure};
 use e2e::key::CONTROL;
 use serde_json::json;
@@ -40,5 +40,5 @@ fn time_lingers_runs_with_a_watcher_and_can_be_skipped() -> Result<()> {
     run(&journey, "desligar node4", "")?;
     journey.wait_until("document.querySelector('[data-due]')?.dataset.due > 150")?;
     journey.click(".term [data-skip-time]")?;
-    see(&journey, "[data-continue]")
+    journey.see("[data-continue]")
 }

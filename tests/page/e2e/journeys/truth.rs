@@ -1,6 +1,6 @@
 //! The map shows what runs, also where managers believe something else.
 
-use super::{open, run, see};
+use super::{open, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use serde_json::json;
@@ -41,13 +41,13 @@ fn networks_labels_versions_secrets_and_volumes_appear_when_they_exist() -> Resu
         run(&journey, line, "")?;
     }
     journey.wait_for_text("[role=log]", "converged")?;
-    see(&journey, "[data-machine=node2] [data-labels='a=b']")?;
+    journey.see("[data-machine=node2] [data-labels='a=b']")?;
     for kind in ["overlay", "secret", "config", "volume"] {
-        see(&journey, &format!("[data-shelf={kind}] [data-member=w]"))?;
+        journey.see(&format!("[data-shelf={kind}] [data-member=w]"))?;
     }
     run(&journey, "docker service update --update-delay 9h --image nginx:1.25 w", "")?;
-    see(&journey, "[data-task-state=running] .new[data-version=':1.25']")?;
-    see(&journey, "[data-task-state=running] [data-version=':1.24']")
+    journey.see("[data-task-state=running] .new[data-version=':1.25']")?;
+    journey.see("[data-task-state=running] [data-version=':1.24']")
 }
 
 /// The texts on the map that a line of the request passes through.
@@ -66,13 +66,13 @@ fn a_request_crosses_no_text_moves_no_machine_and_fades() -> Result<()> {
     journey.viewport(1366, 768)?;
     open(&journey, "?cluster=1 manager, 6 workers")?;
     run(&journey, "docker run -d -p 81:80 nginx", "Downloaded newer")?;
-    see(&journey, ".port.own")?;
+    journey.see(".port.own")?;
     ensure!(!journey.has(".wire")?, "a container's port is wired to the mesh");
     run(&journey, "docker service create --name w --replicas 3 -p 80:80 nginx", "converged")?;
     let before = journey.place("[data-machine=node3] .mc")?;
     for (address, stations) in [("node1:81", 2), ("node2:80", 3), ("node7:80", 3)] {
         run(&journey, &format!("curl -s {address}"), "")?;
-        see(&journey, &format!("[data-request='{address}']"))?;
+        journey.see(&format!("[data-request='{address}']"))?;
         let count = "return ['.flownum', '.path li'] \
             .map((c) => document.querySelectorAll(c).length)";
         ensure!(journey.script(count, &json!([]))? == json!([stations, stations]));
@@ -82,7 +82,7 @@ fn a_request_crosses_no_text_moves_no_machine_and_fades() -> Result<()> {
     run(&journey, "curl -s node2", "Thank you for using nginx")?;
     let after = journey.place("[data-machine=node3] .mc")?;
     ensure!(after == before, "the map moved from {before:?} to {after:?}");
-    see(&journey, "[data-flow=fresh]")?;
+    journey.see("[data-flow=fresh]")?;
     run(&journey, "docker service scale w=0", "")?;
     journey.wait_until("!document.querySelector('[data-flow=fresh]')")
 }

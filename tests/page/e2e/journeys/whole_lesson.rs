@@ -1,7 +1,7 @@
 //! A later lesson from the first step to the last, as a student plays it: machines go off,
 //! the majority is lost and won back.
 
-use crate::{go_on, open, see};
+use crate::{go_on, open};
 use anyhow::Result;
 use e2e::Journey;
 use e2e::key::{CONTROL, ENTER};
@@ -40,7 +40,7 @@ fn the_majority_is_lost_and_won_back() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(1366, 768)?;
     open(&journey, "?licao=perder-o-quorum")?;
-    see(&journey, "[aria-current][data-step=dois-a-menos]")?;
+    journey.see("[aria-current][data-step=dois-a-menos]")?;
     hurry(&journey)?;
     journey.click("[data-ask=p1] input[value=site]")?;
     run(&journey, "manager1", "desligar manager2")?;

@@ -1,6 +1,6 @@
 //! The editor and the diagnosis.
 
-use crate::{by_link, in_view, open, run, see};
+use crate::{by_link, in_view, open, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::{BACKSPACE, CONTROL, ENTER, ESCAPE, TAB};
@@ -18,7 +18,7 @@ fn tap(journey: &Journey, css: &str) -> Result<()> {
 }
 
 fn click(journey: &Journey, css: &str) -> Result<()> {
-    see(journey, css)?;
+    journey.see(css)?;
     journey.click(css)
 }
 
@@ -35,10 +35,10 @@ fn write_and_mend(journey: &Journey, press: fn(&Journey, &str) -> Result<()>) ->
     );
     tab("map")?;
     press(journey, "[data-mode=files]")?;
-    see(journey, "[data-new-file] input")?;
+    journey.see("[data-new-file] input")?;
     journey.type_into("[data-new-file] input", "site.yml")?;
     press(journey, "[data-new-file] button")?;
-    see(journey, "[data-painted] #file:focus")?;
+    journey.see("[data-painted] #file:focus")?;
     press(journey, "#file")?;
     for line in ["services:", "web:"] {
         journey.keys(&format!("{line}{ENTER}"))?;
@@ -51,17 +51,17 @@ fn write_and_mend(journey: &Journey, press: fn(&Journey, &str) -> Result<()>) ->
     journey.keys(&format!("imagem: nginx{ENTER}ports: [8080:80]"))?;
     holds(journey, "services:\n  web:\n    imagem: nginx\n    ports: [8080:80]")?;
     press(journey, "[data-save]")?;
-    see(journey, "[data-saved-file=true]")?;
+    journey.see("[data-saved-file=true]")?;
 
     tab("terminal")?;
     run(journey, DEPLOY, "imagem is not allowed")?;
     press(journey, "[data-open-line='3']")?;
-    see(journey, ".paper .bad:nth-child(3)")?;
+    journey.see(".paper .bad:nth-child(3)")?;
     let ([_, top, _, bottom], [_, from, _, to]) =
         (journey.place(".bad")?, journey.place(".draft")?);
     ensure!(from <= top && bottom <= to, "the marked line is out of sight");
     journey.wait_for_text("[data-file-error]", "imagem is not allowed")?;
-    see(journey, "#file:focus")?;
+    journey.see("#file:focus")?;
     journey.keys(&format!("{}: nginx", BACKSPACE.to_string().repeat("m: nginx".len())))?;
     press(journey, "[data-save]")?;
     journey.wait_until("!document.querySelector('.paper .bad, [data-file-error]')")?;
@@ -95,7 +95,7 @@ fn edits_survive_a_reload_an_undo_and_a_link() -> Result<()> {
     click(&journey, "[data-painted] #file")?;
     journey.keys(" dois")?;
     journey.chord(&[CONTROL, 's'])?;
-    see(&journey, "[data-saved-file=true]")?;
+    journey.see("[data-saved-file=true]")?;
 
     // The editor's undo leaves the lab alone, and Escape lets Tab out of it.
     journey.keys(&TAB.to_string())?;

@@ -10,11 +10,13 @@
 #![allow(clippy::disallowed_types, reason = "a real browser is waited for by a real clock")]
 
 mod device;
+mod habits;
 mod http;
 mod journey;
 pub mod kept;
 pub mod key;
 mod marionette;
+pub mod scorm;
 mod webdriver;
 mod webkit;
 

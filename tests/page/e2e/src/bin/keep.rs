@@ -2,9 +2,9 @@
 //! a release, with its page (`ENXAME_PAGE`). Later releases must open it (`journeys/kept.rs`).
 
 use anyhow::{Context, Result, ensure};
-use e2e::Journey;
 use e2e::kept::{SHOWN, entries, waits};
 use e2e::key::{CONTROL, ENTER};
+use e2e::{Journey, scorm};
 use serde_json::{Map, Value, json};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -26,7 +26,7 @@ const BEGUN: [(&str, &[&str]); 4] = [
             "docker secret rm <ID>",
         ],
     ),
-    ("plantao-fila-versao-nova&lang=pt", &["docker node ls", "docker stack ls"]),
+    ("plantao-blog-do-jeito-que-estava&lang=pt", &["docker node ls", "docker stack ls"]),
     (
         "servico-e-convergencia&lang=pt",
         &[
@@ -54,15 +54,11 @@ const FREE: [&str; 8] = [
 ];
 const COMPOSE: &str = "services: {site: {image: localhost:5000/site, ports: [8080:80]}}";
 
+/// The first route of our course, which the learner takes.
+const ROUTE: &str = "Um site no meu servidor";
+
 /// The prompt of the open terminal.
 const FIELD: &str = "#prompt";
-
-/// Lets go of files over the page: their names and texts.
-const DROP: &str = "
-    const dataTransfer = new DataTransfer();
-    for (const [name, text] of arguments[0]) dataTransfer.items.add(new File([text], name));
-    document.body.dispatchEvent(
-        new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));";
 
 /// Everything that the browser holds.
 const TAKE: &str = "
@@ -80,15 +76,16 @@ fn main() -> Result<()> {
     let folder = PathBuf::from(env::args_os().nth(1).context("usage: keep FOLDER")?);
     fs::write(folder.join("storage.json"), in_our_course()?)?;
     fs::write(folder.join("storage-course.json"), in_a_teachers_course()?)?;
+    fs::write(folder.join("scorm.json"), in_a_platform()?)?;
     Ok(())
 }
 
 /// The storage, with what the page showed of each lab, as the text of a file.
-fn taken(journey: &Journey, shown: &Map<String, Value>) -> Result<String> {
+fn taken(journey: &Journey, shown: &Map<String, Value>, route: Option<&str>) -> Result<String> {
     let mut kept = journey.script(&waits(TAKE), &json!([]))?;
     ensure!(kept["pieces"].as_array().is_some_and(|pieces| !pieces.is_empty()), "no long work");
     entries(&mut kept).for_each(|(_, value)| *value = course::corpus::shortened(value));
-    let all = json!({ "address": journey.address(), "kept": kept, "shown": shown });
+    let all = json!({ "address": journey.address(), "kept": kept, "shown": shown, "route": route });
     Ok(serde_json::to_string_pretty(&all)? + "\n")
 }
 
@@ -99,10 +96,15 @@ fn in_our_course() -> Result<String> {
         journey.goto(&format!("?licao={lesson}"))?;
         shown.insert(lesson.to_owned(), work(&journey, lines)?);
     }
+    journey.press("[data-lesson-menu]")?;
+    journey.press(".route [data-door]")?;
+    journey.wait_for_text("[data-pane=lesson] h1", "Os primeiros contêineres")?;
+    let lines = ["docker run hello-word", "docker run hello-world"];
+    shown.insert("conteineres&lang=pt".to_owned(), work(&journey, &lines)?);
     free_lab(&journey)?;
     // The page's bare address opens what was open last, so that lab has to be looked at first.
     shown.shift_insert(0, String::new(), journey.script(SHOWN, &json!([]))?);
-    taken(&journey, &shown)
+    taken(&journey, &shown, Some(ROUTE))
 }
 
 /// A student has opened a teacher's link, done a step of her lesson and skipped one of her exam.
@@ -111,53 +113,60 @@ fn in_a_teachers_course() -> Result<String> {
     let journey = Journey::start()?;
     let mut shown = Map::new();
     journey.goto(&link)?;
-    press(&journey, "[data-open-lesson$='leve.md']")?;
+    journey.press("[data-open-lesson$='leve.md']")?;
     let lines = ["echo Olá > index.html", "docker config create ola index.html", "cat index.html"];
     shown.insert("redes-ii--leve".to_owned(), work(&journey, &lines)?);
-    press(&journey, "[data-lesson-menu]")?;
-    press(&journey, "[data-open-lesson$='prova.md']")?;
-    see(&journey, "[data-gate]")?;
+    journey.press("[data-lesson-menu]")?;
+    journey.press("[data-open-lesson$='prova.md']")?;
+    journey.see("[data-gate]")?;
     journey.type_into("[data-gate] [name=name]", "Ana Lima")?;
     journey.type_into("[data-gate] [name=key]", &format!("ana@example.org{ENTER}"))?;
-    press(&journey, "[data-skip-step]")?;
+    journey.press("[data-skip-step]")?;
     let lines = ["docker service create -d --name outro nginx", "docker service ls"];
     shown.insert("redes-ii--prova".to_owned(), work(&journey, &lines)?);
-    taken(&journey, &shown)
+    taken(&journey, &shown, None)
+}
+
+/// What a learning platform knows of a student who has done half of a package's lesson.
+fn in_a_platform() -> Result<String> {
+    let folder = env::temp_dir().join(format!("enxame-keep-{}", std::process::id()));
+    scorm::make_package(&folder)?;
+    let journey = Journey::start_on(&folder)?;
+    scorm::enter(&journey, &scorm::new_student("ana"))?;
+    type_line(&journey, "docker service create --nome site nginx")?;
+    write_in_nano(&journey, "notas.txt", "falta aumentar")?;
+    type_line(&journey, "docker service create --name site nginx")?;
+    let known = scorm::leave(&journey, "50", "incomplete")?;
+    fs::remove_dir_all(folder)?;
+    Ok(serde_json::to_string_pretty(&known)? + "\n")
 }
 
 /// The end of the address that the page makes of the course in `tests/lessons/course`.
 fn teachers_link() -> Result<String> {
     let journey = Journey::start()?;
     journey.goto("?cluster=1 machine")?;
-    for css in [FIELD, "[data-lesson-menu]", "[data-teachers]", "[data-teach=course]"] {
-        press(&journey, css)?;
-    }
-    see(&journey, ".builder")?;
+    journey.press(FIELD)?;
+    journey.teachers_tool("course")?;
+    journey.see(".builder")?;
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/course");
-    let read = |name| Ok((name, fs::read_to_string(folder.join(name))?));
-    let files = ["curso.md", "leve.md", "prova.md", "nos.svg"].map(read);
-    journey.script(DROP, &json!([files.into_iter().collect::<Result<Vec<_>>>()?]))?;
-    see(&journey, "[data-add-lesson='visita-guiada.md']:disabled")?;
-    press(&journey, "[data-build=link]:enabled")?;
-    see(&journey, "[data-link]")?;
+    let mut files = Vec::new();
+    for name in ["curso.md", "leve.md", "prova.md", "nos.svg"] {
+        files.push((name, fs::read_to_string(folder.join(name))?));
+    }
+    let files = Vec::from_iter(files.iter().map(|(name, text)| (*name, text.as_str())));
+    journey.drop_on("body", &files)?;
+    journey.see("[data-add-lesson='visita-guiada.md']:disabled")?;
+    journey.press("[data-build=link]:enabled")?;
+    journey.see("[data-link]")?;
     let link = journey.script("return document.querySelector('[data-link]').value", &json!([]))?;
     let rest = link.as_str().and_then(|link| link.get(journey.address().len()..));
     rest.map(str::to_owned).context("no link")
 }
 
-fn see(journey: &Journey, css: &str) -> Result<()> {
-    journey.wait_until(&format!("!!document.querySelector({})", json!(css)))
-}
-
-fn press(journey: &Journey, css: &str) -> Result<()> {
-    see(journey, css)?;
-    journey.click(css)
-}
-
 /// Types lines in the lesson that is opening, and gives what the page shows then.
 fn work(journey: &Journey, lines: &[&str]) -> Result<Value> {
     for css in ["[data-current-step]", "[data-simulator=here]", FIELD] {
-        see(journey, css)?;
+        journey.see(css)?;
     }
     lines.iter().try_for_each(|line| type_line(journey, line))?;
     thread::sleep(Duration::from_secs(8));
@@ -166,30 +175,35 @@ fn work(journey: &Journey, lines: &[&str]) -> Result<Value> {
 
 fn free_lab(journey: &Journey) -> Result<()> {
     journey.goto("?cluster=1 machine")?;
-    see(journey, "[data-simulator=here]")?;
-    press(journey, FIELD)?;
-    journey.type_into(FIELD, &format!("nano compose.yml{ENTER}"))?;
-    journey.wait_for_text("[data-terminal]", "GNU nano")?;
-    journey.keys(COMPOSE)?;
-    journey.chord(&[CONTROL, 'x'])?;
-    journey.keys(&format!("y{ENTER}"))?;
-    see(journey, ".block[data-exit='0']")?;
+    journey.see("[data-simulator=here]")?;
+    write_in_nano(journey, "compose.yml", COMPOSE)?;
     FREE.iter().try_for_each(|line| type_line(journey, line))?;
     // The page's editor saves a file, and the small browser asks for a page.
-    press(journey, "[data-mode=files]")?;
-    press(journey, "[data-new-file] input")?;
+    journey.press("[data-mode=files]")?;
+    journey.press("[data-new-file] input")?;
     journey.type_into("[data-new-file] input", "notas.txt")?;
-    press(journey, "[data-new-file] button")?;
-    press(journey, "[data-painted] #file")?;
+    journey.press("[data-new-file] button")?;
+    journey.press("[data-painted] #file")?;
     journey.keys(&format!("escrito no editor{ENTER}"))?;
-    press(journey, "[data-save]")?;
-    see(journey, "[data-saved-file=true]")?;
-    press(journey, "[data-open-browser]")?;
-    see(journey, "#address:focus")?;
+    journey.press("[data-save]")?;
+    journey.see("[data-saved-file=true]")?;
+    journey.press("[data-open-browser]")?;
+    journey.see("#address:focus")?;
     journey.chord(&[CONTROL, 'a'])?;
     journey.keys(&format!("node1:8080/visitada{ENTER}"))?;
-    see(journey, ".served iframe")?;
+    journey.see(".served iframe")?;
     type_line(journey, "cat notas.txt; docker compose logs site 2>&1 | grep -o 'GET /visitada'")
+}
+
+/// Writes a file, in a terminal where no command has succeeded yet.
+fn write_in_nano(journey: &Journey, file: &str, text: &str) -> Result<()> {
+    journey.press(FIELD)?;
+    journey.type_into(FIELD, &format!("nano {file}{ENTER}"))?;
+    journey.wait_for_text("[data-terminal]", "GNU nano")?;
+    journey.keys(text)?;
+    journey.chord(&[CONTROL, 'x'])?;
+    journey.keys(&format!("y{ENTER}"))?;
+    journey.see(".block[data-exit='0']")
 }
 
 fn type_line(journey: &Journey, line: &str) -> Result<()> {

@@ -1,0 +1,66 @@
+//! What many journeys and the keeper of corpora do in our page.
+
+use crate::Journey;
+use anyhow::{Context, Result};
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use serde_json::json;
+use std::fs;
+use std::path::Path;
+
+impl Journey {
+    /// Waits for an element.
+    pub fn see(&self, css: &str) -> Result<()> {
+        self.wait_until(&format!("document.querySelector({})", json!(css)))
+    }
+
+    /// Opens one of the teachers' tools from the course's home.
+    pub fn teachers_tool(&self, tool: &str) -> Result<()> {
+        for css in ["[data-lesson-menu]", "[data-teachers]", &format!("[data-teach={tool}]")] {
+            self.press(css)?;
+        }
+        Ok(())
+    }
+
+    /// Lets go of files over an element: their names and texts.
+    pub fn drop_on(&self, css: &str, files: &[(&str, &str)]) -> Result<()> {
+        let body = "const dataTransfer = new DataTransfer(); \
+        for (const [name, text] of arguments[1]) dataTransfer.items.add(new File([text], name)); \
+        document.querySelector(arguments[0]).dispatchEvent( \
+            new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))";
+        self.script(body, &json!([css, files])).map(drop)
+    }
+
+    /// From now on a file that the page offers is kept in the page, as `window.offered`.
+    pub fn keep_downloads(&self) -> Result<()> {
+        let keep = "const make = URL.createObjectURL; \
+        URL.createObjectURL = (blob) => { window.offered = blob; return make(blob); };";
+        self.script(keep, &json!([])).map(drop)
+    }
+
+    /// Unpacks the archive that the page offers into a folder.
+    pub fn unpack_offered(&self, folder: &Path) -> Result<()> {
+        self.wait_until("!!window.offered")?;
+        let read = "return new Promise((done) => { const reader = new FileReader(); \
+        reader.onload = () => done(reader.result.split(',')[1]); reader.readAsDataURL(offered); })";
+        let zip = BASE64_STANDARD.decode(self.script(read, &json!([]))?.as_str().unwrap_or(""))?;
+        let archive = rawzip::ZipArchive::from_slice(&zip)?;
+        for entry in archive.entries() {
+            let entry = entry?;
+            let file = folder.join(str::from_utf8(entry.file_path().as_bytes())?);
+            fs::create_dir_all(file.parent().context("no folder")?)?;
+            let packed = archive.get_entry(entry.wayfinder())?.data();
+            fs::write(
+                file,
+                miniz_oxide::inflate::decompress_to_vec(packed).ok().context("damaged")?,
+            )?;
+        }
+        Ok(())
+    }
+
+    /// Waits for an element, and clicks it.
+    pub fn press(&self, css: &str) -> Result<()> {
+        self.see(css)?;
+        self.click(css)
+    }
+}
