@@ -1,5 +1,5 @@
 // Shows a lesson's text while the lab is on its way, and decides when the lab takes its place.
-// `crates/author/src/paper/pages.rs` writes the articles, and web/boot.js calls this script.
+// `crates/teaching/author/src/paper/pages.rs` writes the articles, and web/boot.js calls this script.
 const root = document.documentElement;
 /** @param {string} css @returns {HTMLElement | null} */
 const find = (css) => document.querySelector(css);

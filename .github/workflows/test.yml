@@ -35,9 +35,9 @@ jobs:
         id: cache
         with:
           path: ${{ env.CACHED }}
-          key: ${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'crates/xtask/src/setup/**') }}
+          key: ${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'crates/dev/xtask/src/setup/**') }}
           restore-keys: |
-            ${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'crates/xtask/src/setup/**') }}-
+            ${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'crates/dev/xtask/src/setup/**') }}-
             ${{ runner.os }}-
       # The cache holds an earlier commit's page, and no file of that one may be published.
       - run: rm -rf target/page

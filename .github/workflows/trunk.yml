@@ -3,7 +3,7 @@ name: trunk
 on:
   push:
     branches: [main]
-    paths: [index.html, Trunk.toml, Cargo.lock, web/*.js, crates/xtask/src/languages.rs, .github/workflows/trunk.yml]
+    paths: [index.html, Trunk.toml, Cargo.lock, web/*.js, crates/dev/xtask/src/languages.rs, .github/workflows/trunk.yml]
   schedule:
     - cron: "17 4 * * 1"
   workflow_dispatch:

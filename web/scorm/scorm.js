@@ -1,4 +1,4 @@
-// Plays the page inside a learning platform (crates/author/src/scorm.rs). The page stands in a
+// Plays the page inside a learning platform (crates/teaching/author/src/scorm.rs). The page stands in a
 // frame of its own and knows nothing of SCORM: this script watches the storage that it lends it.
 import { Session, findApi } from "./scorm-platform.js";
 import { Store, keep } from "./scorm-storage.js";

@@ -1,0 +1,115 @@
+//! A mistake gets the same explanation in a lab of 20.10 and in one of 29, whose words differ.
+
+#![allow(clippy::unwrap_used, reason = "what is not there is a failed test")]
+
+use api::Release;
+use lesson::coaching::common::of_line;
+use lesson::player::script;
+use lesson::work::{Head, lesson_of};
+use lesson::{Lesson, Work, ready_desk};
+use locale::Tongue;
+use shell::{Desk, DeskInput};
+
+const SETUP: [&str; 3] = [
+    "docker service create -q --name web -p 8080:80 nginx",
+    "docker run -d --name um -p 8085:80 nginx",
+    "printf 'version: \"3.8\"\\nservices:\\n  a: [\\n' > a.yml",
+];
+
+const MISTAKES: &[&str] = &[
+    "docker node --zzzz",
+    "docker --config",
+    "docker service create -p published=80 nginx",
+    "docker service create -p target=80,zz nginx",
+    "docker service create -p target=80,zz=1 nginx",
+    "docker service inspect zz",
+    "docker service rm zz 2>&1 | cat; false",
+    "docker logs zz",
+    "ssh node1 docker service rm zz",
+    "docker -H unix:///zz ps",
+    "docker zzzz",
+    "docker node zzzz",
+    "docker servce ls",
+    "docker ps --zzzz",
+    "docker exec --zzzz",
+    "docker ps -Z",
+    "docker run",
+    "docker build",
+    "docker service ps",
+    "docker service update",
+    "docker service ls web",
+    "docker service scale web",
+    "docker service scale zz=2",
+    "docker service rm zz",
+    "docker service update --force zz",
+    "docker service create --replicas x nginx",
+    "docker service create -p 80:x nginx",
+    "docker service create --network zz nginx",
+    "docker node promote zz",
+    "docker node update --availability drain self",
+    "docker secret rm zz",
+    "docker config rm zz",
+    "docker network rm zz",
+    "docker volume rm zz",
+    "docker inspect zz",
+    "docker rm um",
+    "docker run -d -p 8085:80 nginx",
+    "docker run -d -p 8080:80 nginx",
+    "docker run NGINX",
+    "docker stack deploy -c a.yml loja",
+];
+
+fn explained(desk: &mut Desk, line: &str) -> Option<String> {
+    desk.input(DeskInput::Line { machine: "node1".into(), line: line.into() });
+    while desk.busy("node1") {
+        script::step(desk);
+    }
+    let (line, last) = (desk.take_lines().pop().unwrap(), desk.take_finished().pop());
+    of_line(desk, &line, last.as_ref(), Tongue::Portuguese)
+}
+
+#[test]
+fn mistakes_are_explained_alike() {
+    let [mut old, mut newer @ ..] = Release::ALL.map(|release| {
+        let mut desk = ready_desk(&Head::free(1, (1, 1), release).free_lab(), 1);
+        SETUP.into_iter().for_each(|line| assert_eq!(explained(&mut desk, line), None));
+        desk
+    });
+    // Only the beginning counts, because 29 names another line of a broken YAML file.
+    let beginning = |text: Option<String>| Some(text?.chars().take(40).collect::<String>());
+    for line in MISTAKES {
+        let wanted = beginning(explained(&mut old, line));
+        assert!(wanted.is_some(), "{line}");
+        for new in &mut newer {
+            assert_eq!(beginning(explained(new, line)), wanted, "{line}");
+        }
+    }
+}
+
+#[test]
+fn the_authors_guides_name_every_kind_of_error() {
+    for guide in ["pt/escrever-licoes.md", "en/writing-lessons.md"] {
+        let path = format!("{}/../../../docs/{guide}", env!("CARGO_MANIFEST_DIR"));
+        let text = std::fs::read_to_string(path).unwrap();
+        for name in lesson::checks::errors::names() {
+            assert!(text.contains(&format!("`{name}`")), "{guide} lacks {name}");
+        }
+    }
+}
+
+#[test]
+fn a_header_and_a_free_work_name_their_docker() {
+    let read =
+        |line: &str| Lesson::read("x.md", &format!("---\nid: x\ncluster: 1 machine\n{line}---\n"));
+    assert_eq!(read("").0.release, Release::V20_10);
+    assert_eq!(ready_desk(&read("docker: 29\n").0, 1).view().release, Release::V29);
+    assert_eq!(read("docker: 29.7\n").0.release, Release::V29_7);
+    assert!(read("docker: 28\n").1.iter().any(|finding| finding.code == "E004"));
+
+    let release =
+        |text: &str| lesson_of(&Work::from_text(text).unwrap(), &|_| None).unwrap().release;
+    let work = Work::new("", Head::free(1, (0, 1), Release::V29), Vec::new(), 0, 0);
+    assert_eq!(release(&work.to_text()), Release::V29);
+    let older = r#"{"enxame":2,"lesson":"","head":{"seed":1,"free":[0,1]},"acts":[]}"#;
+    assert_eq!(release(older), Release::V20_10);
+}
