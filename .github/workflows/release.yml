@@ -6,7 +6,7 @@ on:
     tags: ["v*"]
 permissions: {}
 env:
-  # The address that the build links to (lessons/project.rs).
+  # The address that the build links to (lessons/src/project.rs).
   ENXAME_REPOSITORY: ${{ github.repository }}
 jobs:
   notes:

@@ -10,7 +10,7 @@ on:
 permissions:
   contents: read
 env:
-  # The address that the build links to (lessons/project.rs).
+  # The address that the build links to (lessons/src/project.rs).
   ENXAME_REPOSITORY: ${{ github.repository }}
 jobs:
   test:

@@ -344,7 +344,8 @@ fn lessons(from: &Path, to: &Path) -> Result<()> {
     let _ = fs::remove_dir_all(to);
     folder::copy(from, to, &|name| LESSON_FILES.iter().any(|ending| name.ends_with(ending)))
         .with_context(|| format!("cannot copy {} to {}", from.display(), to.display()))?;
-    for parts in Tongue::ALL.iter().map(|it| it.short()).chain([course::editions::EDITIONS]) {
+    let words = Tongue::ALL.iter().map(|tongue| tongue.short());
+    for parts in words.chain([course::editions::EDITIONS, "src"]) {
         let _ = fs::remove_dir_all(to.join(parts));
     }
     languages::write(to)

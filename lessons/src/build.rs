@@ -1,4 +1,4 @@
-//! Puts the files of this folder into a native release build, which people install and copy.
+//! Puts the files of the course into a native release build, which people install and copy.
 //!
 //! Every other build holds none of them, so an edited lesson compiles nothing: tools and tests read
 //! the folder when they run, and the page fetches what it needs.
@@ -12,7 +12,7 @@ fn main() -> io::Result<()> {
     println!("cargo:rustc-check-cfg=cfg(inside)");
     let is = |name: &str, value: &str| env::var(name).is_ok_and(|own| own == value);
     if is("PROFILE", "debug") || is("CARGO_CFG_TARGET_ARCH", "wasm32") {
-        println!("cargo:rerun-if-changed=build.rs");
+        println!("cargo:rerun-if-changed=src/build.rs");
         return Ok(());
     }
     println!("cargo:rerun-if-changed=.");
