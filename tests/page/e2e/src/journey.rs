@@ -511,7 +511,7 @@ impl Journey {
         Ok(STANDARD.decode(picture.as_str().unwrap_or(""))?)
     }
 
-    /// Writes a picture of the page at this size to `tests/page/e2e/shots/NAME.png`.
+    /// Writes a picture of the page at this size to `target/shots/NAME.png`.
     ///
     /// # Errors
     /// When the file cannot be written.
@@ -523,7 +523,7 @@ impl Journey {
             Browser::WebKit => format!("{name}-webkit"),
         };
         let bytes = self.picture()?;
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("shots");
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../target/shots");
         fs::create_dir_all(&folder)?;
         let file = folder.join(format!("{name}.png"));
         fs::write(&file, bytes).with_context(|| format!("cannot write {}", file.display()))?;

@@ -55,7 +55,7 @@ fn main() -> Result<()> {
     shoot(700)?;
     journey.wait_until(&format!("{} > 4", elsewhere("running")))?;
     shoot(3000)?;
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("shots/film.png");
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../docs/pictures/film.png");
     fs::write(&file, film.finish()).with_context(|| format!("cannot write {}", file.display()))
 }
 
