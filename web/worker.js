@@ -1,4 +1,4 @@
-// Runs the simulator beside the page, and brings the parts of its program (crates/dev/xtask/src/split).
+// Runs the simulator beside the page, and brings the parts of its program (crates/dev/publish/src/split).
 //
 // The page sends what is to be brought, and from then on orders as bytes. Bytes go back as they are;
 // everything else that goes back is a status and its detail (web/boot.js).

@@ -1,4 +1,4 @@
-// A published program comes with its code sorted into streams (crates/dev/xtask/src/page/streams.rs).
+// A published program comes with its code sorted into streams (crates/dev/publish/src/streams.rs).
 // This makes a module of it again, in the page and in the worker.
 globalThis.woven = (file) => {
   if (file[1] === 0x61) return file; // A plain module begins with "\0asm".

@@ -55,7 +55,7 @@ const ANY: &str = "nginx";
 /// The switches with which a command takes another way.
 const SWITCHES: [&str; 4] = ["--all", "--detach", "--force", "--pretty"];
 
-/// How soon somebody needs what an opening runs. `xtask/split/profile.rs` has the same numbers.
+/// How soon somebody needs what an opening runs. `publish/split/profile.rs` has the same numbers.
 #[derive(Clone, Copy)]
 pub(super) enum Need {
     /// For any answer in some lab.

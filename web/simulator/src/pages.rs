@@ -4,7 +4,7 @@
 use super::host;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-// `crates/dev/xtask/src/page/articles.js` gives these.
+// `crates/dev/publish/src/articles.js` gives these.
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_namespace = host)]

@@ -13,8 +13,6 @@ use std::thread;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
-use flate2::Compression;
-use flate2::write::GzEncoder;
 
 /// How many ports above the wished one are tried.
 const TRIES: u16 = 100;
@@ -45,7 +43,16 @@ fn bind_at(address: Ipv4Addr, port: u16) -> Result<TcpListener> {
 /// Answers until the process ends. The folder stands under `prefix`, which begins and ends with
 /// a slash; nothing else is found.
 pub fn serve(listener: &TcpListener, folder: &Path, prefix: &str) {
-    serve_over(listener, folder, prefix, &|_, bytes, mut to| to.write_all(bytes));
+    serve_making(listener, folder, prefix, &|_| {});
+}
+
+/// Hears the path of each request within the folder, and may make its file before it is read.
+pub type Maker<'m> = dyn Fn(&str) + Sync + 'm;
+
+/// Like [`serve`], for a folder with files that are made when somebody asks for them.
+pub fn serve_making(listener: &TcpListener, folder: &Path, prefix: &str, make: &Maker<'_>) {
+    let line: &Line = &|_, bytes, mut to| to.write_all(bytes);
+    listen(listener, &Site { folder, prefix, make, line });
 }
 
 /// Sends an answer: it gets what was asked for, the answer's bytes and the connection.
@@ -53,15 +60,27 @@ pub type Line = dyn Fn(&str, &[u8], &TcpStream) -> std::io::Result<()> + Sync;
 
 /// Like [`serve`], over a line that a test may slow down or cut.
 pub fn serve_over(listener: &TcpListener, folder: &Path, prefix: &str, line: &Line) {
+    listen(listener, &Site { folder, prefix, make: &|_| {}, line });
+}
+
+struct Site<'s> {
+    folder: &'s Path,
+    prefix: &'s str,
+    make: &'s Maker<'s>,
+    line: &'s Line,
+}
+
+fn listen(listener: &TcpListener, site: &Site<'_>) {
     thread::scope(|scope| {
         for stream in listener.incoming().flatten() {
             // A browser that goes away in the middle is nothing to report.
-            scope.spawn(move || drop(answer(&stream, folder, prefix, line)));
+            scope.spawn(move || drop(answer(&stream, site)));
         }
     });
 }
 
-fn answer(stream: &TcpStream, folder: &Path, prefix: &str, line: &Line) -> std::io::Result<()> {
+fn answer(stream: &TcpStream, site: &Site<'_>) -> std::io::Result<()> {
+    let Site { folder, prefix, make, line } = *site;
     stream.set_read_timeout(Some(Duration::from_secs(30)))?;
     let mut reader = BufReader::new(stream.take(64 * 1024));
     let mut first = String::new();
@@ -77,7 +96,10 @@ fn answer(stream: &TcpStream, folder: &Path, prefix: &str, line: &Line) -> std::
     let (method, target) = (words.next().unwrap_or(""), words.next().unwrap_or("/"));
     let (status, kind, encoding, body) = match method {
         "GET" | "HEAD" => match target.strip_prefix(prefix) {
-            Some(rest) => respond(folder, rest, packed),
+            Some(rest) => {
+                make(rest);
+                respond(folder, rest, packed)
+            }
             None => not_found(),
         },
         _ => ("405 Method Not Allowed", TEXT, "", b"only GET and HEAD\n".to_vec()),
@@ -124,7 +146,11 @@ fn small(path: &Path) -> PathBuf {
 ///
 /// # Errors
 /// When a file cannot be read or written.
+#[cfg(feature = "pack")]
 pub fn pack(folder: &Path) -> Result<()> {
+    use flate2::Compression;
+    use flate2::write::GzEncoder;
+
     for entry in fs::read_dir(folder)? {
         let path = entry?.path();
         if path.is_dir() {
@@ -201,11 +227,16 @@ mod tests {
     fn a_file_is_served_with_its_kind_and_a_missing_one_is_not_found() {
         let folder = std::env::temp_dir().join(format!("enxame-server-{}", std::process::id()));
         fs::create_dir_all(&folder).unwrap();
-        fs::write(folder.join("a.wasm"), b"\0asm").unwrap();
         let listener = bind(20_000).unwrap();
         let port = listener.local_addr().unwrap().port();
         let served = folder.clone();
-        thread::spawn(move || serve(&listener, &served, "/sub/"));
+        thread::spawn(move || {
+            serve_making(&listener, &served, "/sub/", &|path| {
+                if path == "a.wasm" {
+                    fs::write(served.join(path), b"\0asm").unwrap();
+                }
+            });
+        });
         let ask = |path: &str| {
             let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).unwrap();
             write!(stream, "GET {path} HTTP/1.1\r\nHost: x\r\n\r\n").unwrap();

@@ -130,7 +130,7 @@ fn cell(figure: &Value) -> String {
 
 /// The benchmarks built for wasm, as a module that node loads.
 fn bench_module() -> Result<PathBuf> {
-    setup::quick_page()?;
+    setup::wasm_target()?;
     let mut build = cargo();
     build.args(["rustc", "--release", "--package", "enxame-bench", "--lib", "--target", WASM]);
     run(build.args(["--crate-type", "cdylib"]))?;

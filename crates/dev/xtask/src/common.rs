@@ -4,27 +4,27 @@
 
 use std::env;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, ExitCode, Stdio};
 
 use anyhow::{Context, Result, bail};
 
 /// The target of the page.
-pub(crate) const WASM: &str = "wasm32-unknown-unknown";
+pub const WASM: &str = "wasm32-unknown-unknown";
 
 /// The folder of the workspace.
-pub(crate) fn root() -> PathBuf {
+pub fn root() -> PathBuf {
     let own = env::var_os("CARGO_MANIFEST_DIR")
         .map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
     own.ancestors().nth(3).map_or_else(|| own.clone(), Path::to_path_buf)
 }
 
 /// The build folder cargo uses for this workspace.
-pub(crate) fn target_dir() -> PathBuf {
+pub fn target_dir() -> PathBuf {
     env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), |dir| root().join(dir))
 }
 
 /// `enxame/` in the user's cache: outside the checkout, so that a clean one does not pay again.
-pub(crate) fn cache() -> Result<PathBuf> {
+pub fn cache() -> Result<PathBuf> {
     let base = env::var_os("XDG_CACHE_HOME")
         .filter(|dir| !dir.is_empty())
         .map(PathBuf::from)
@@ -34,17 +34,24 @@ pub(crate) fn cache() -> Result<PathBuf> {
 }
 
 /// The place of one version of one tool in the cache.
-pub(crate) fn tool_dir(tool: &str, version: &str) -> Result<PathBuf> {
+pub fn tool_dir(tool: &str, version: &str) -> Result<PathBuf> {
     Ok(cache()?.join(tool).join(version))
 }
 
 /// One line to the person in front of the terminal. Results go to stdout, this does not.
-pub(crate) fn say(line: &str) {
+pub fn say(line: &str) {
     eprintln!("xtask: {line}");
 }
 
+/// Says why a chore has failed, if it has.
+pub fn exit_code(chore: Result<()>) -> ExitCode {
+    let Err(error) = chore else { return ExitCode::SUCCESS };
+    say(&format!("{error:#}"));
+    ExitCode::FAILURE
+}
+
 /// The cargo that runs us.
-pub(crate) fn cargo() -> Command {
+pub fn cargo() -> Command {
     let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     command.current_dir(root());
     // What `cargo run` told us about this package would make other builds look out of date.
@@ -59,7 +66,7 @@ pub(crate) fn cargo() -> Command {
 }
 
 /// Runs a command with its output shown; an exit other than 0 is an error that names it.
-pub(crate) fn run(command: &mut Command) -> Result<()> {
+pub fn run(command: &mut Command) -> Result<()> {
     let shown = show(command);
     let status = command.status().with_context(|| format!("cannot start `{shown}`"))?;
     if !status.success() {
@@ -69,7 +76,7 @@ pub(crate) fn run(command: &mut Command) -> Result<()> {
 }
 
 /// Runs a command and gives back what it printed on stdout.
-pub(crate) fn output(command: &mut Command) -> Result<String> {
+pub fn output(command: &mut Command) -> Result<String> {
     let shown = show(command);
     let out = command
         .stderr(Stdio::piped())
@@ -83,7 +90,7 @@ pub(crate) fn output(command: &mut Command) -> Result<String> {
 }
 
 /// A command as a person would type it.
-pub(crate) fn show(command: &Command) -> String {
+pub fn show(command: &Command) -> String {
     let program = Path::new(command.get_program());
     let name = program.file_stem().unwrap_or(command.get_program()).to_string_lossy();
     let mut text = name.into_owned();
@@ -95,11 +102,11 @@ pub(crate) fn show(command: &Command) -> String {
 }
 
 /// What git prints in the checkout.
-pub(crate) fn git(args: &[&str]) -> Result<String> {
+pub fn git(args: &[&str]) -> Result<String> {
     output(Command::new("git").current_dir(root()).args(args))
 }
 
 /// The program `name` on PATH.
-pub(crate) fn find(name: &str) -> Option<PathBuf> {
+pub fn find(name: &str) -> Option<PathBuf> {
     which::which(name).ok()
 }

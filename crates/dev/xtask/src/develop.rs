@@ -11,8 +11,7 @@ use anyhow::{Context, Result};
 use walkdir::WalkDir;
 
 use crate::common::{root, say};
-use crate::page;
-use crate::setup::PageTools;
+use crate::page::Local;
 
 /// The files and folders that the page is made of.
 const WATCHED: [&str; 5] = ["index.html", "Trunk.toml", "web", "crates", "lessons"];
@@ -29,14 +28,14 @@ setInterval(async () => {
 ";
 
 /// Builds into `folder` for the first time; a failure is told and waits for a change.
-pub(crate) fn build(tools: &PageTools, folder: &Path, number: u64) {
-    if let Err(error) = try_build(tools, folder, number) {
+pub(crate) fn build(folder: &Path, number: u64) {
+    if let Err(error) = try_build(folder, number) {
         say(&format!("not built: {error:#}; waiting for a change"));
     }
 }
 
-fn try_build(tools: &PageTools, folder: &Path, number: u64) -> Result<()> {
-    page::build_local(tools, folder, page::Edition::Debug)?;
+fn try_build(folder: &Path, number: u64) -> Result<()> {
+    Local::Debug.build(folder)?;
     let index = folder.join("index.html");
     let text = fs::read_to_string(&index).context("the page has no index.html")?;
     let script = "<script type=\"module\" src=\"./reload.js\"></script></head>";
@@ -47,7 +46,7 @@ fn try_build(tools: &PageTools, folder: &Path, number: u64) -> Result<()> {
 }
 
 /// Builds again after every change, for as long as the process lives.
-pub(crate) fn watch(tools: &PageTools, folder: &Path) {
+pub(crate) fn watch(folder: &Path) {
     let mut number = 1;
     let mut last = newest();
     loop {
@@ -57,7 +56,7 @@ pub(crate) fn watch(tools: &PageTools, folder: &Path) {
             last = now;
             number += 1;
             say("changed: building");
-            build(tools, folder, number);
+            build(folder, number);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The chores and their flags. The comments are the help that `cargo xtask help` prints.
 
-#![allow(unreachable_pub, reason = "the macro makes its types public")]
+#![allow(missing_docs, reason = "the macro turns the comments into help, not into docs")]
 
 use std::path::PathBuf;
 
@@ -45,9 +45,14 @@ xflags::xflags! {
             optional --single-file
             /// The one language of that document.
             optional --lang tag: String
+            /// Makes that document of a page that is built already.
+            optional --from page: PathBuf
         }
         /// Weighs what a student downloads, against the budget.
-        cmd size {}
+        cmd size {
+            /// Weighs a page that is built already.
+            optional --from page: PathBuf
+        }
         /// Measures what the page costs in a browser: time, memory, frames.
         cmd figures {}
         /// Makes the moving picture of the README.

@@ -14,7 +14,7 @@ use crate::common::root;
 use crate::texts;
 
 /// `cargo xtask translations`, which Trunk runs after it has copied the lessons and the catalogues.
-pub(crate) fn command() -> Result<()> {
+pub fn command() -> Result<()> {
     let Some(page) = std::env::var_os("TRUNK_STAGING_DIR") else {
         bail!("usage: TRUNK_STAGING_DIR=PAGE cargo xtask translations");
     };
@@ -23,14 +23,14 @@ pub(crate) fn command() -> Result<()> {
 }
 
 /// The course as it is now: `serve --dev` outlives an edit.
-pub(crate) fn course() -> Result<Folder> {
+pub fn course() -> Result<Folder> {
     Ok(Folder::read(&root().join("lessons"))?)
 }
 
 /// Writes every translated file and every edition into the page's folder of lessons. Each lesson is
 /// also written with the names of one language and the words of another, for a learner who changes
 /// language in it.
-pub(crate) fn write(out: &Path) -> Result<()> {
+pub fn write(out: &Path) -> Result<()> {
     let course = course()?;
     for name in course.names().filter(|name| Tongue::of_file(name).1.is_some()) {
         fs::write(out.join(name), course.text(name).unwrap_or_default())?;
@@ -61,7 +61,7 @@ pub(crate) fn write(out: &Path) -> Result<()> {
 
 /// The entries that a language's catalogue has about the lessons: their table, and the title and
 /// the headings of each.
-pub(crate) fn entries(course: &Folder, tongue: Tongue) -> Vec<(String, String)> {
+pub fn entries(course: &Folder, tongue: Tongue) -> Vec<(String, String)> {
     let mut entries = vec![(course::TABLE.to_owned(), course::table(&course.listed()))];
     for (file, original) in course.lessons() {
         let text = course.text(&tongue.file(file)).unwrap_or(original);
@@ -75,7 +75,7 @@ pub(crate) fn entries(course: &Folder, tongue: Tongue) -> Vec<(String, String)> 
 
 /// Whether a reader of this language needs a file of the page, by its path. The texts for a change
 /// of language in a lesson are nobody's: they are fetched at that moment.
-pub(crate) fn needs(tongue: Tongue, path: &str) -> bool {
+pub fn needs(tongue: Tongue, path: &str) -> bool {
     if let Some(name) = path.strip_prefix("texts/") {
         return name.split('.').next() == Some(tongue.short());
     }

@@ -1,8 +1,16 @@
-//! The parts of the chores that the browser journeys share: a static file server, copies of
-//! folders, and how Chromium is started.
+//! The parts of the chores that the crate `publish` and the browser journeys share.
 //!
 //! The chores themselves are the program `enxame-xtask`, run as `cargo xtask`.
 
+#![allow(clippy::print_stdout, reason = "printing is what a chore does")]
+
 pub mod chromium;
+pub mod common;
+pub mod flags;
 pub mod folder;
+pub mod languages;
+pub mod offline;
+pub mod page;
+pub mod setup;
+pub mod texts;
 pub use server;

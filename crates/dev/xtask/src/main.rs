@@ -6,21 +6,11 @@
 #![allow(clippy::disallowed_types, reason = "a chore is timed by a real clock")]
 
 mod bench;
-mod common;
 mod develop;
 mod editions;
-mod figures;
-mod flags;
-mod languages;
-mod offline;
-mod one_file;
-mod page;
+mod publish;
 mod serve;
-mod setup;
-mod size;
-mod split;
 mod test;
-mod texts;
 mod tidy;
 mod workspace;
 
@@ -28,16 +18,11 @@ use std::process::ExitCode;
 
 use anyhow::Result;
 
-use flags::{Xtask, XtaskCmd};
+use xtask::flags::{Xtask, XtaskCmd};
+use xtask::{common, flags, languages, page, setup, texts};
 
 fn main() -> ExitCode {
-    match chore(Xtask::from_env_or_exit().subcommand) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            common::say(&format!("{error:#}"));
-            ExitCode::FAILURE
-        }
-    }
+    common::exit_code(chore(Xtask::from_env_or_exit().subcommand))
 }
 
 fn chore(chore: XtaskCmd) -> Result<()> {
@@ -45,11 +30,11 @@ fn chore(chore: XtaskCmd) -> Result<()> {
         XtaskCmd::Serve(flags) => serve::command(&flags),
         XtaskCmd::Check(flags) => test::check::command(&flags),
         XtaskCmd::Test(flags) => test::command(flags),
-        XtaskCmd::Dist(flags) => page::command(flags),
-        XtaskCmd::Size(_) => size::command(),
-        XtaskCmd::Figures(_) => figures::figures(),
-        XtaskCmd::Film(_) => figures::film(),
-        XtaskCmd::Walk(flags) => figures::walk(&flags),
+        XtaskCmd::Dist(_)
+        | XtaskCmd::Size(_)
+        | XtaskCmd::Figures(_)
+        | XtaskCmd::Film(_)
+        | XtaskCmd::Walk(_) => publish::pass_on(),
         XtaskCmd::Texts(_) => texts::command(),
         XtaskCmd::Translations(_) => languages::command(),
         XtaskCmd::Editions(flags) => editions::command(flags.add.as_deref()),

@@ -9,11 +9,10 @@ use serde_json::{Value, json};
 
 use crate::common::root;
 use crate::languages::needs;
-use crate::one_file;
-use crate::page::{fingerprint, is_lesson_page};
+use crate::page::{ONE_FILE, fingerprint, is_lesson_page};
 
 /// The file that lists all others.
-pub(crate) const SITE: &str = "site.json";
+pub const SITE: &str = "site.json";
 
 /// A published page looked at under the same address has a worker that would go on showing it.
 const FORGET: &str = "\
@@ -25,7 +24,7 @@ addEventListener('activate', (event) => event.waitUntil((async () => {
 ";
 
 /// Writes a worker that removes itself into `out`.
-pub(crate) fn forget(out: &Path) -> Result<()> {
+pub fn forget(out: &Path) -> Result<()> {
     let mut files = Vec::new();
     list(out, "", &mut files)?;
     finish(out, &files, FORGET)
@@ -41,7 +40,7 @@ fn finish(out: &Path, files: &[(String, String)], worker: &str) -> Result<()> {
 }
 
 /// Writes the worker of the page in `out`.
-pub(crate) fn write(out: &Path) -> Result<()> {
+pub fn write(out: &Path) -> Result<()> {
     let mut files = Vec::new();
     list(out, "", &mut files)?;
     files.sort();
@@ -74,7 +73,7 @@ fn list(folder: &Path, prefix: &str, files: &mut Vec<(String, String)>) -> Resul
         let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
         if entry.file_type()?.is_dir() {
             list(&entry.path(), &format!("{name}/"), files)?;
-        } else if !["sw.js", "index.html", SITE, one_file::NAME].contains(&name.as_str())
+        } else if !["sw.js", "index.html", SITE, ONE_FILE].contains(&name.as_str())
             && !name.starts_with('.')
             && !is_lesson_page(&name)
         {

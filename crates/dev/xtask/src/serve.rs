@@ -4,41 +4,62 @@
 //! machines of the network see it too, as small as it is published: a class needs no internet.
 
 use std::net::TcpListener;
+use std::path::Path;
+use std::sync::Mutex;
 
 use anyhow::Result;
 
 use crate::common::say;
 use crate::flags::Serve;
-use crate::{develop, page, setup};
-use xtask::server;
+use crate::page::{self, Local, ONE_FILE};
+use crate::{develop, publish, setup};
 
 /// `cargo xtask serve`
 pub(crate) fn command(flags: &Serve) -> Result<()> {
     if flags.dev {
-        return develop(&setup::quick_page()?, flags);
+        return develop(flags);
     }
     let mut folder = page::scratch();
     if flags.lan {
-        page::build(&setup::page()?, &folder)?;
+        publish::page(&folder)?;
     } else {
         say("building the page; minutes the first time, seconds when little has changed");
         folder.set_file_name("page-local");
-        page::build_local(&setup::quick_page()?, &folder, page::Edition::Local)?;
+        Local::Use.build(&folder)?;
     }
-    let listener = listen(flags)?;
-    server::serve(&listener, &folder, "/");
+    serve(&listen(flags)?, &folder);
     Ok(())
 }
 
-fn develop(tools: &setup::PageTools, flags: &Serve) -> Result<()> {
+fn develop(flags: &Serve) -> Result<()> {
+    setup::wasm_target()?;
     let folder = page::scratch().with_file_name("page-dev");
     std::fs::create_dir_all(&folder)?;
-    develop::build(tools, &folder, 1);
+    develop::build(&folder, 1);
     let listener = listen(flags)?;
     let served = folder.clone();
-    std::thread::spawn(move || server::serve(&listener, &served, "/"));
-    develop::watch(tools, &folder);
+    std::thread::spawn(move || serve(&listener, &served));
+    develop::watch(&folder);
     Ok(())
+}
+
+/// Only a teacher who hands her course out as one file needs the one-file edition, so it is packed
+/// when the page first asks for it.
+fn serve(listener: &TcpListener, folder: &Path) {
+    let packing = Mutex::new(());
+    server::serve_making(listener, folder, "/", &|path| {
+        if path != ONE_FILE {
+            return;
+        }
+        let _alone = packing.lock();
+        if folder.join(ONE_FILE).exists() {
+            return;
+        }
+        say("packing the one-file edition; about a minute the first time");
+        if let Err(error) = publish::one_file(folder) {
+            say(&format!("{error:#}"));
+        }
+    });
 }
 
 /// Listens, says where, and opens a browser there.

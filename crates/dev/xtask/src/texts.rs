@@ -11,13 +11,13 @@ use crate::common::root;
 use crate::languages;
 
 /// The catalogues' folder beside the page.
-pub(crate) const FOLDER: &str = "texts";
+pub const FOLDER: &str = "texts";
 
 /// The script that runs in a course's page, and has a copy of its texts.
 const EMBED: &str = "web/embed.js";
 
 /// `cargo xtask texts`
-pub(crate) fn command() -> Result<()> {
+pub fn command() -> Result<()> {
     for tongue in Tongue::ALL {
         let lacking = lacking(*tongue)?;
         println!("# {}.txt lacks {} texts", tongue.short(), lacking.len());
@@ -47,7 +47,7 @@ fn with_texts(script: &str) -> Result<String> {
 
 /// Writes each language beside the page, with Portuguese in its gaps. The texts that are needed
 /// later stand in a file of their own.
-pub(crate) fn write(page: &Path) -> Result<()> {
+pub fn write(page: &Path) -> Result<()> {
     fs::create_dir_all(page.join(FOLDER))?;
     let course = languages::course()?;
     for tongue in Tongue::ALL {
@@ -67,7 +67,7 @@ pub(crate) fn write(page: &Path) -> Result<()> {
 /// A key of those later texts that stands in a program. The page's own program could not say its
 /// text. The findings are no such keys: the page reads a lesson's header, but has the simulator say
 /// its errors.
-pub(crate) fn later_key_in(program: &[u8]) -> Result<Option<&'static str>> {
+pub fn later_key_in(program: &[u8]) -> Result<Option<&'static str>> {
     let program = String::from_utf8_lossy(program);
     let mut keys = texts(Tongue::default())?.into_iter().map(|(key, _)| key);
     let is_later = |key: &str| locale::comes_later(key) && !key.starts_with("finding.");

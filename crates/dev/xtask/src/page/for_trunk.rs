@@ -7,16 +7,16 @@ use std::path::Path;
 use anyhow::{Result, ensure};
 
 use super::marks::marks;
-use super::{PART, is_lesson_page, named};
+use super::{ONE_FILE, PART, is_lesson_page, named};
 use crate::common::root;
-use crate::{offline, one_file};
+use crate::offline;
 
 /// Trunk's page works without these: it needs a network, is not meant for GitHub Pages, and hands
 /// out a course only as a link.
-const ONLY_OURS: [&str; 4] = ["sw.js", ".nojekyll", one_file::NAME, offline::SITE];
+const ONLY_OURS: [&str; 4] = ["sw.js", ".nojekyll", ONE_FILE, offline::SITE];
 
 /// Fails if the page in `out` has other files than its marks name.
-pub(crate) fn hold_marks(out: &Path) -> Result<()> {
+pub fn hold_marks(out: &Path) -> Result<()> {
     let names = fs::read_dir(out)?.map(|entry| Ok(entry?.file_name().to_string_lossy().into()));
     let names = names.collect::<Result<Vec<String>>>()?;
     let differing = differing(&fs::read_to_string(root().join("index.html"))?, &names);
@@ -31,7 +31,7 @@ fn differing(html: &str, built: &[String]) -> Vec<String> {
     for mark in marks(html) {
         match mark.get("rel") {
             // The worker's program is in parts here, and whole in Trunk's page.
-            "rust" if mark.get("data-type") == "worker" => {
+            "rust" if mark.is_worker() => {
                 marked.extend([[mark.get("data-bin"), ".js"].concat()]);
             }
             "rust" => {

@@ -4,7 +4,7 @@
 
 /// One marked element.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Mark<'h> {
+pub struct Mark<'h> {
     /// The element as it is written.
     pub(super) text: &'h str,
     attributes: Vec<(&'h str, &'h str)>,
@@ -12,8 +12,13 @@ pub(super) struct Mark<'h> {
 
 impl<'h> Mark<'h> {
     /// An attribute's value; empty if it has none or is missing.
-    pub(super) fn get(&self, name: &str) -> &'h str {
+    pub fn get(&self, name: &str) -> &'h str {
         self.attributes.iter().find(|(of, _)| *of == name).map_or("", |(_, value)| value)
+    }
+
+    /// Whether the mark names the program of a worker.
+    pub fn is_worker(&self) -> bool {
+        self.get("data-type") == "worker"
     }
 }
 

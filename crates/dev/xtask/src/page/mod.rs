@@ -1,4 +1,4 @@
-//! The page as a folder of files: what `dist` writes, `serve` shows and `size` weighs.
+//! The page as a folder of files: what `serve` shows, and the crate `publish` makes small.
 //!
 //! `index.html` says what the page is made of, by marks that Trunk reads as well ([`marks`]).
 //!
@@ -6,12 +6,10 @@
 
 mod articles;
 mod for_trunk;
-mod imports;
+mod local;
 mod marks;
 mod program;
-mod streams;
 
-use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -21,103 +19,52 @@ use base64::engine::general_purpose::STANDARD;
 use locale::Tongue;
 use sha2::{Digest, Sha256, Sha384};
 
-use crate::common::{WASM, cargo, find, root, run, say, target_dir};
-use crate::setup::{self, PageTools};
-use crate::{flags, languages, offline, one_file, split, texts};
-pub(crate) use articles::is_lesson_page;
-pub(crate) use for_trunk::hold_marks;
+use crate::common::target_dir;
+use crate::{folder, languages, texts};
+pub use articles::{copy_for_lessons, is_lesson_page};
+pub use for_trunk::hold_marks;
+pub use local::Local;
+pub use marks::Mark;
 use marks::marks;
-use program::Program;
-use xtask::folder;
+pub use program::{Names, Program};
 
 /// The packages of the page's two programs.
-pub(crate) const PACKAGES: [&str; 2] = ["enxame-page", "enxame-simulator"];
+pub const PACKAGES: [&str; 2] = ["enxame-page", "enxame-simulator"];
 
-/// The purpose of a build.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Edition {
-    /// Quick to build again, and a panic names its line.
-    Debug,
-    /// The same programs, and the one-file edition for a teacher's course. The browser is on the
-    /// same machine, so bytes cost nothing, and the wait for the build does.
-    Local,
-    /// As small as it can be, and the simulator in parts.
-    Published,
-}
+/// The name of the one-file edition.
+pub const ONE_FILE: &str = "enxame.html";
 
-/// `cargo xtask dist`
-pub(crate) fn command(flags: flags::Dist) -> Result<()> {
-    let here = env::current_dir()?;
-    let mut out = flags.out.map_or_else(|| root().join("dist"), |folder| here.join(folder));
-    let tongues = match flags.lang {
-        None => Tongue::ALL.to_vec(),
-        Some(_) if !flags.single_file => bail!("`--lang` goes with `--single-file`"),
-        Some(tag) => vec![Tongue::known(&tag).with_context(|| format!("no language {tag}"))?],
-    };
-    if out.join("Cargo.toml").exists() {
-        bail!("{} holds sources, which the page would replace: name another folder", out.display());
+/// A way to make the page's files: quickly for this machine, or small for publishing.
+pub trait Recipe {
+    /// Builds the program that a mark of the document `index` names.
+    fn program(&self, index: &Path, mark: &Mark<'_>) -> Result<Program>;
+
+    /// A script as the page gets it.
+    fn script(&self, source: &str) -> String {
+        source.to_owned()
     }
-    let address = match flags.address {
-        None => course::project::site(),
-        Some(_) if flags.single_file => bail!("`--address` does not go with `--single-file`"),
-        Some(given) => Some(articles::folder_address(&given)?),
-    };
-    let tools = setup::page()?;
-    if flags.single_file {
-        let folder = scratch();
-        build(&tools, &folder)?;
-        fs::create_dir_all(&out)?;
-        out.push(one_file::NAME);
-        fs::write(&out, one_file::pack(&folder, &tongues)?)?;
-    } else {
-        build_for(&tools, &out, address.as_deref())?;
+
+    /// A style sheet as the page gets it.
+    fn style(&self, source: &str) -> String {
+        source.to_owned()
     }
-    say(&format!("the page is in {}", out.display()));
-    Ok(())
-}
 
-/// Builds the page for publishing into `out`.
-pub(crate) fn build(tools: &PageTools, out: &Path) -> Result<()> {
-    build_for(tools, out, course::project::site().as_deref())
-}
-
-/// Like [`build`], for a folder that will be served at `address`.
-fn build_for(tools: &PageTools, out: &Path, address: Option<&str>) -> Result<()> {
-    say("building the page; minutes the first time, seconds when little has changed");
-    let simulator = bundle(tools, &root().join("index.html"), out, Edition::Published)?;
-    // GitHub Pages would make HTML of the lessons otherwise, where it publishes a branch.
-    fs::write(out.join(".nojekyll"), "")?;
-    articles::write(out, &simulator.context("index.html names no simulator")?, address)?;
-    one_file::write(out)?;
-    offline::write(out)
-}
-
-/// Builds the page for a browser on this machine into `out`.
-pub(crate) fn build_local(tools: &PageTools, out: &Path, edition: Edition) -> Result<()> {
-    // One call compiles the two programs side by side.
-    run(cargo().args(["build", "--target", WASM]).args(PACKAGES.map(|it| format!("-p{it}"))))?;
-    bundle(tools, &root().join("index.html"), out, edition)?;
-    articles::copies(out)?;
-    // Packing takes too long to do it at each change.
-    if edition != Edition::Debug {
-        one_file::write(out)?;
+    /// The simulator as the page gets it. The lessons stand in the page's folder already.
+    fn parts(&self, simulator: &Program, _page: &Path) -> Result<Parts> {
+        Ok(Parts { script: simulator.script.clone(), modules: vec![simulator.wasm.clone()] })
     }
-    offline::forget(out)
 }
 
-/// Builds the page that does nothing, by the same means.
-pub(crate) fn build_floor(tools: &PageTools, out: &Path) -> Result<()> {
-    bundle(tools, &root().join("tests/page/floor/index.html"), out, Edition::Published).map(drop)
+/// The files of the simulator.
+pub struct Parts {
+    /// The script that starts the first module.
+    pub script: String,
+    /// The modules, in the order in which they are fetched.
+    pub modules: Vec<Vec<u8>>,
 }
 
 /// Writes a document and the files that its marks name. Gives back the uncut simulator, if any.
-fn bundle(
-    tools: &PageTools,
-    index: &Path,
-    out: &Path,
-    edition: Edition,
-) -> Result<Option<Program>> {
-    let publish = edition == Edition::Published;
+pub fn bundle(recipe: &dyn Recipe, index: &Path, out: &Path) -> Result<Option<Program>> {
     let html = fs::read_to_string(index)?;
     let read = |name: &str| {
         let path = index.with_file_name("").join(name);
@@ -128,8 +75,7 @@ fn bundle(
     for mark in marks(&html) {
         let element = match mark.get("rel") {
             "copy-file" if mark.get("href") == WORKER => {
-                let script = read(WORKER)?;
-                let script = if publish { slim(&script) } else { script };
+                let script = recipe.script(&read(WORKER)?);
                 alternate("worker", &files.named(WORKER, script.as_bytes()), 0)
             }
             "copy-file" => {
@@ -145,30 +91,21 @@ fn bundle(
                 String::new()
             }
             "css" => {
-                let style = read(mark.get("href"))?;
-                let style = if publish { tight(&slim(&without_comments(&style))) } else { style };
+                let style = recipe.style(&read(mark.get("href"))?);
                 let name = files.named(mark.get("href"), style.as_bytes());
                 let hash = integrity(&style);
                 format!("<link rel=\"stylesheet\" href=\"./{name}\" integrity=\"{hash}\">")
             }
+            "rust" if mark.is_worker() => {
+                let program = simulator.insert(recipe.program(index, &mark)?);
+                files.simulator(mark.get("data-bin"), &recipe.parts(program, out)?)
+            }
             "rust" => {
-                let mut program = program::build(tools, index, &mark, edition)?;
-                if publish && mark.get("data-streams") == "true" {
-                    program.wasm = streams::sorted(&program.wasm)?;
-                }
-                match mark.get("data-type") {
-                    "worker" => files.simulator(
-                        mark.get("data-bin"),
-                        simulator.insert(program),
-                        publish,
-                        out,
-                    )?,
-                    _ => files.program(mark.get("data-bin"), program, publish),
-                }
+                let program = recipe.program(index, &mark)?;
+                files.program(mark.get("data-bin"), &recipe.script(&program.script), &program.wasm)
             }
             "" => {
-                let script = read(mark.get("src"))?;
-                let script = if publish { slim(&script) } else { script };
+                let script = recipe.script(&read(mark.get("src"))?);
                 let name = files.named(mark.get("src"), script.as_bytes());
                 let hash = integrity(&script);
                 format!("<script src=\"./{name}\" integrity=\"{hash}\" type=\"module\"></script>")
@@ -186,10 +123,10 @@ fn bundle(
 const WORKER: &str = "web/worker.js";
 
 /// The scripts that the page fetches when they are first needed.
-pub(crate) const LATER: [&str; 3] = ["editor.js", "browser.js", "report.js"];
+pub const LATER: [&str; 3] = ["editor.js", "browser.js", "report.js"];
 
 /// The name of each part of the simulator begins so, and goes on with its number.
-pub(crate) const PART: &str = "simulator.";
+pub const PART: &str = "simulator.";
 
 /// The files of a page, beside each other in one folder.
 #[derive(Default)]
@@ -212,39 +149,26 @@ impl Files {
     }
 
     /// The page's program with its script; the elements that name them.
-    fn program(&mut self, name: &str, built: Program, publish: bool) -> String {
-        let script = if publish { slim(&built.script) } else { built.script };
+    fn program(&mut self, name: &str, script: &str, wasm: &[u8]) -> String {
         let script = self.named(&format!("{name}.js"), script.as_bytes());
-        let program = self.named(&format!("{name}.wasm"), &built.wasm);
+        let program = self.named(&format!("{name}.wasm"), wasm);
         format!(
             "<link rel=\"modulepreload\" href=\"./{script}\" crossorigin=\"anonymous\">\
              <link rel=\"preload\" href=\"./{program}\" crossorigin=\"anonymous\" as=\"fetch\" \
              type=\"application/wasm\" data-bytes=\"{}\">",
-            built.wasm.len()
+            wasm.len()
         )
     }
 
-    /// Like [`Self::program`], for the simulator. To publish it is to cut it into parts, for which
-    /// it plays the lessons that stand in `out` already.
-    fn simulator(
-        &mut self,
-        name: &str,
-        built: &Program,
-        publish: bool,
-        out: &Path,
-    ) -> Result<String> {
-        let (script, parts) = if publish {
-            (waiting(&slim(&built.script))?, parts(built, out)?)
-        } else {
-            (built.script.clone(), vec![built.wasm.clone()])
-        };
+    /// Like [`Self::program`], for the simulator.
+    fn simulator(&mut self, name: &str, Parts { script, modules }: &Parts) -> String {
         let script = self.named(&format!("{name}.js"), script.as_bytes());
         let mut elements = alternate("bindings", &script, 0);
-        for (number, part) in parts.iter().enumerate() {
+        for (number, part) in modules.iter().enumerate() {
             elements +=
                 &alternate("part", &self.named(&format!("{PART}{number}.wasm"), part), part.len());
         }
-        Ok(elements)
+        elements
     }
 
     /// Writes all of them in place of an earlier build's. Other files in the folder stay.
@@ -269,59 +193,13 @@ fn alternate(class: &str, name: &str, bytes: usize) -> String {
     format!("<link class=\"{class}\" rel=\"alternate\" href=\"./{name}\" data-bytes=\"{bytes}\">")
 }
 
-/// The files of the simulator's parts.
-fn parts(built: &Program, page: &Path) -> Result<Vec<Vec<u8>>> {
-    let openings = if find("node").is_some() {
-        let folder = target_dir().join("rehearsal");
-        split::profile::rehearse(&built.wasm, &built.script, &folder, page)?
-    } else {
-        say("no node: the first answer will wait for the whole simulator");
-        Vec::new()
-    };
-    let parts = split::split(&built.linked, &built.wasm, &openings)?;
-    parts.iter().map(|part| streams::sorted(part)).collect()
-}
-
-/// The simulator's script, which also gives its first part a way to wait for the later ones.
-fn waiting(script: &str) -> Result<String> {
-    const IMPORTS: &str = "const imports = __wbg_get_imports();";
-    if !script.contains(IMPORTS) {
-        bail!("wasm-bindgen's script has another form: no {IMPORTS}");
-    }
-    Ok(script.replace(IMPORTS, &format!("{IMPORTS}\nimports.wait = host.wait;")))
-}
-
-/// A script or a style without indentation, empty lines and lines that only comment.
-fn slim(text: &str) -> String {
-    let lines = text.lines().map(str::trim).filter(|l| !l.is_empty() && !l.starts_with("//"));
-    lines.collect::<Vec<_>>().join("\n")
-}
-
-/// A style sheet without `/* … */`; ours has none inside a text.
-fn without_comments(style: &str) -> String {
-    let mut pieces = style.split("/*");
-    let first = pieces.next().unwrap_or_default().to_owned();
-    pieces.fold(first, |text, piece| text + piece.split_once("*/").map_or("", |(_, rest)| rest))
-}
-
-/// A style sheet without the blanks around its punctuation. Its texts, which all stand between
-/// double quotes, stay as they are.
-fn tight(style: &str) -> String {
-    let blanks = [(": ", ":"), (" { ", "{"), ("; }", "}"), ("; ", ";"), (", ", ",")];
-    let pieces = style.split('"').enumerate().map(|(k, piece)| {
-        let own = blanks.iter().filter(|_| k % 2 == 0);
-        own.fold(piece.to_owned(), |piece, (wide, narrow)| piece.replace(wide, narrow))
-    });
-    pieces.collect::<Vec<_>>().join("\"")
-}
-
 /// The value of an element's `integrity`.
 fn integrity(text: &str) -> String {
     format!("sha384-{}", STANDARD.encode(Sha384::digest(text)))
 }
 
 /// The fingerprint in a file's name: `-`, 16 digits, then `.` or `_`.
-pub(crate) fn named(name: &str) -> Option<&str> {
+pub fn named(name: &str) -> Option<&str> {
     name.split('-').skip(1).find_map(|part| {
         let (digits, rest) = part.split_at_checked(16)?;
         let hex = digits.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'));
@@ -330,12 +208,12 @@ pub(crate) fn named(name: &str) -> Option<&str> {
 }
 
 /// The same bytes have the same one, other bytes another.
-pub(crate) fn fingerprint(bytes: &[u8]) -> String {
+pub fn fingerprint(bytes: &[u8]) -> String {
     Sha256::digest(bytes).iter().take(8).map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// The endings of lessons and of their figures.
-pub(crate) const LESSON_FILES: [&str; 3] = [".md", ".svg", ".png"];
+pub const LESSON_FILES: [&str; 3] = [".md", ".svg", ".png"];
 
 /// The lessons lie beside the page as they are, so that an instructor can read and link them. The
 /// folders of the languages and of the editions hold parts, of which the page gets whole files.
@@ -352,7 +230,7 @@ fn lessons(from: &Path, to: &Path) -> Result<()> {
 }
 
 /// Where builds that are only looked at or measured go.
-pub(crate) fn scratch() -> PathBuf {
+pub fn scratch() -> PathBuf {
     target_dir().join("page")
 }
 
@@ -361,14 +239,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_tight_style_keeps_its_texts() {
-        let style = "a :hover, b { content: \"x: y, z\"; margin: 0 1px; }";
-        assert_eq!(super::tight(style), "a :hover,b{content:\"x: y, z\";margin:0 1px}");
-    }
-
-    #[test]
     fn a_build_replaces_the_last_one_and_nothing_else() {
-        let out = env::temp_dir().join(format!("enxame-files-{}", std::process::id()));
+        let out = std::env::temp_dir().join(format!("enxame-files-{}", std::process::id()));
         let build = |style: &str| {
             let mut files = Files::default();
             files.plain("web/icon.svg", "<svg>");

@@ -12,17 +12,17 @@ use anyhow::{Context, Result, bail};
 use crate::common::{find, run, say};
 
 /// A browser and the program that drives it.
-pub(crate) struct Browser {
+pub struct Browser {
     /// Chromium.
-    pub(crate) chromium: PathBuf,
+    pub chromium: PathBuf,
     /// ChromeDriver of the same release.
-    pub(crate) driver: PathBuf,
+    pub driver: PathBuf,
     /// Firefox, which needs no driver.
-    pub(crate) firefox: PathBuf,
+    pub firefox: PathBuf,
 }
 
 /// Finds or installs them.
-pub(crate) fn ensure() -> Result<Browser> {
+pub fn ensure() -> Result<Browser> {
     let packages = ["chromium", "chromium-driver", "firefox-esr"];
     if found().is_none() {
         install("two browsers", &packages)?;
@@ -38,7 +38,7 @@ pub(crate) fn ensure() -> Result<Browser> {
 }
 
 /// Finds or installs WebKit's driver, and the screen that its browser needs.
-pub(crate) fn webkit() -> Result<PathBuf> {
+pub fn webkit() -> Result<PathBuf> {
     let packages = ["webkit2gtk-driver", "xvfb"];
     let found = || find("Xvfb").and_then(|_| find("WebKitWebDriver"));
     if found().is_none() {

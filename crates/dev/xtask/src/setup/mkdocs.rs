@@ -12,7 +12,7 @@ const THEME: (&str, &str) = ("mkdocs-material", "9.6.14");
 
 /// A Python that has `mkdocs` with its theme. Both are installed into a place of their own where
 /// they are missing, also after an upgrade of the system's Python.
-pub(crate) fn ensure() -> Result<PathBuf> {
+pub fn ensure() -> Result<PathBuf> {
     let (package, version) = THEME;
     let home = tool_dir(package, version)?;
     let python = home.join(if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" });

@@ -16,22 +16,23 @@ use std::path::PathBuf;
 
 use anyhow::{Result, bail};
 
-pub(crate) use browser::{Browser, ensure as browser, webkit};
-pub(crate) use mkdocs::ensure as python;
-pub(crate) use sysroot::SMALL;
+pub use browser::{Browser, ensure as browser, webkit};
+pub use mkdocs::ensure as python;
+pub use sysroot::SMALL;
+pub use wasm_target::ensure as wasm_target;
 
 use crate::common::say;
 
 /// What building the page needs.
-pub(crate) struct PageTools {
+pub struct PageTools {
     /// Makes the program smaller; the page works without.
-    pub(crate) wasm_opt: Option<PathBuf>,
+    pub wasm_opt: Option<PathBuf>,
     /// A standard library for size, if it could be built.
-    pub(crate) small_std: Option<PathBuf>,
+    pub small_std: Option<PathBuf>,
 }
 
 /// What the published page needs.
-pub(crate) fn page() -> Result<PageTools> {
+pub fn page() -> Result<PageTools> {
     let small_std = wasm_target::small();
     if small_std.is_none() {
         wasm_target::ensure()?;
@@ -42,39 +43,33 @@ pub(crate) fn page() -> Result<PageTools> {
     Ok(PageTools { wasm_opt, small_std })
 }
 
-/// What a page for this machine needs.
-pub(crate) fn quick_page() -> Result<PageTools> {
-    wasm_target::ensure()?;
-    Ok(PageTools { wasm_opt: None, small_std: None })
-}
-
 /// The script of TypeScript's checker, for node.
-pub(crate) fn type_checker() -> Result<PathBuf> {
+pub fn type_checker() -> Result<PathBuf> {
     let modules = npm::ensure("typescript", "5.9.3", "it checks the types of the page's scripts")?;
     Ok(modules.join("typescript/lib/tsc.js"))
 }
 
 /// The script that judges a page's accessibility.
-pub(crate) fn axe() -> Result<PathBuf> {
+pub fn axe() -> Result<PathBuf> {
     let modules = npm::ensure("axe-core", "4.14.1", "it judges the page's accessibility")?;
     Ok(modules.join("axe-core/axe.min.js"))
 }
 
 /// The script of a SCORM 1.2 runtime that is none of ours.
-pub(crate) fn scorm() -> Result<PathBuf> {
+pub fn scorm() -> Result<PathBuf> {
     let modules = npm::ensure("scorm-again", "3.4.3", "it plays a learning platform")?;
     Ok(modules.join("scorm-again/dist/scorm12.min.js"))
 }
 
 /// Installs everything that `test` needs. A missing tool does not keep the others from coming.
-pub(crate) fn all() -> Result<()> {
+pub fn all() -> Result<()> {
     let for_journeys =
         [browser().map(drop), axe().map(drop), scorm().map(drop), python().map(drop)];
     [wasm_target::ensure(), page().map(drop)].into_iter().chain(for_journeys).collect()
 }
 
 /// `cargo xtask setup [PART…]`: all of it, or only the parts named.
-pub(crate) fn command(parts: &[String]) -> Result<()> {
+pub fn command(parts: &[String]) -> Result<()> {
     if parts.is_empty() {
         all()?;
         say("all tools are in place");

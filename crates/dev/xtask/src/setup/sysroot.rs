@@ -24,7 +24,7 @@ const KEYRING: &str = "/usr/share/keyrings/debian-archive-keyring.gpg";
 
 /// How the small library is compiled, and what is linked with it: a panic stops the program at
 /// once, without a text or a place (the page says so, and the acts it kept replay natively).
-pub(crate) const SMALL: [&str; 3] =
+pub const SMALL: [&str; 3] =
     ["-Zunstable-options", "-Cpanic=immediate-abort", "-Zlocation-detail=none"];
 
 /// A library for size: no panic messages, plain sorting and searching. Gives its folder.

@@ -65,7 +65,7 @@ fn rustc() -> Command {
 }
 
 /// Makes sure the target is there.
-pub(super) fn ensure() -> Result<()> {
+pub fn ensure() -> Result<()> {
     let compiler = Compiler::ask()?;
     if compiler.has_wasm() {
         return Ok(());

@@ -11,7 +11,7 @@ use super::Run;
 use super::programs::JOURNEYS;
 use super::stage::{Done, counted};
 use crate::common::{output, say};
-use crate::{one_file, page, setup};
+use crate::{page, setup};
 
 /// Journeys that are made in Firefox too: those that need none of Chromium's own tools, and show
 /// the most of the page.
@@ -73,7 +73,7 @@ pub(super) fn all(run: &Run) -> Result<Done> {
 /// The first lesson alone, in a page that is quick to build again.
 pub(super) fn first_lesson(run: &Run) -> Result<Done> {
     let page = page::scratch().with_file_name("page-check");
-    page::build_local(&setup::quick_page()?, &page, page::Edition::Debug)?;
+    page::Local::Test.build(&page)?;
     Done::tested(play(run, in_chromium(run, &page)?.arg("first_lesson::"))?)
 }
 
@@ -81,7 +81,7 @@ fn command(run: &Run, page: &Path) -> Result<Command> {
     let mut command = run.command(JOURNEYS)?;
     // A journey mostly waits, so two share the processors well.
     command.arg("--test-threads=2");
-    command.env("ENXAME_PAGE", page).env("ENXAME_ONE_FILE", page.join(one_file::NAME));
+    command.env("ENXAME_PAGE", page).env("ENXAME_ONE_FILE", page.join(page::ONE_FILE));
     Ok(command)
 }
 

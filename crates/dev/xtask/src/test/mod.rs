@@ -22,7 +22,7 @@ use anyhow::{Context, Result, bail, ensure};
 use sweep::{Sweep, Tier};
 
 use crate::common::{WASM, cargo, git, say};
-use crate::{flags, page, setup, size, tidy};
+use crate::{flags, page, publish, setup, tidy};
 use beside::Building;
 use programs::Program;
 use stage::{Done, quiet, tested};
@@ -222,7 +222,7 @@ fn lint(_: &Run) -> Result<Done> {
 }
 
 fn lint_wasm(_: &Run) -> Result<Done> {
-    setup::quick_page()?;
+    setup::wasm_target()?;
     let mut clippy = cargo();
     clippy.args(["clippy", "--target", WASM]).args(page::PACKAGES.map(|it| format!("-p{it}")));
     quiet(clippy.args(["--", "-D", "warnings"]))
@@ -236,7 +236,7 @@ fn build_page(run: &Run) -> Result<Done> {
 }
 
 fn weigh(_: &Run) -> Result<Done> {
-    size::hold(&page::scratch()).map(Done)
+    quiet(publish::command().args(["size", "--from"]).arg(page::scratch()))
 }
 
 #[cfg(test)]

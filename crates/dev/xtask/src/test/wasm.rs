@@ -38,7 +38,7 @@ pub(super) fn browser(run: &Run) -> Result<Done> {
 }
 
 fn command(run: &Run) -> Result<Command> {
-    setup::quick_page()?;
+    setup::wasm_target()?;
     let runner = json!([run.command("enxame-wasm-runner")?.get_program().to_string_lossy()]);
     let mut command = cargo();
     command.args(["test", "--target", WASM, "--tests", "--no-fail-fast"]);

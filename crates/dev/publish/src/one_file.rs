@@ -19,16 +19,13 @@ use locale::Tongue;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use crate::common::root;
-use crate::languages::needs;
-use crate::page::{LATER, LESSON_FILES};
-
-/// Name of the document in the folder it is written to.
-pub(crate) const NAME: &str = "enxame.html";
+use xtask::common::root;
+use xtask::languages::needs;
+use xtask::page::{LATER, LESSON_FILES, ONE_FILE};
 
 /// Writes the document beside the page in `folder`, which puts a teacher's course into it.
 pub(crate) fn write(folder: &Path) -> Result<()> {
-    fs::write(folder.join(NAME), pack(folder, Tongue::ALL)?)
+    fs::write(folder.join(ONE_FILE), pack(folder, Tongue::ALL)?)
         .context("cannot write the one-file edition")
 }
 

@@ -14,7 +14,7 @@ use wasm_encoder::{CodeSection, MemArg};
 use wasmparser::{FunctionBody, Parser};
 
 use super::read::{Coded, Module, Unsplit};
-use crate::common::output;
+use xtask::common::output;
 
 /// Bytes of code that the starts of other lessons may add to the first opening in the first part.
 const SPARE: usize = 50_000;

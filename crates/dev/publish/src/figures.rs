@@ -7,18 +7,17 @@ use std::fs;
 use std::process::Command;
 
 use anyhow::Result;
+use xtask::common::{cargo, run, say};
+use xtask::{flags, folder, page, setup};
 
-use xtask::{folder, server};
-
-use crate::common::{cargo, run, say};
-use crate::{flags, page, setup, size};
+use crate::{dist, size};
 
 /// `cargo xtask figures`
 pub(crate) fn figures() -> Result<()> {
     let mut figures = driving("figures")?;
     let weight = size::hold(&page::scratch())?;
     let floor = page::scratch().with_file_name("floor");
-    page::build_floor(&setup::page()?, &floor)?;
+    dist::build_floor(&floor)?;
     say(&weight);
     let packed = page::scratch().with_file_name("packed");
     if packed.exists() {
@@ -44,10 +43,10 @@ pub(crate) fn walk(flags: &flags::Walk) -> Result<()> {
 /// Builds the page, and gives a program that drives it.
 fn driving(program: &str) -> Result<Command> {
     let browser = setup::browser()?;
-    page::build(&setup::page()?, &page::scratch())?;
+    let page = dist::build_scratch()?;
     let mut command = cargo();
     command.args(["run", "--package", "enxame-e2e", "--features", "journeys", "--bin", program]);
-    command.env("ENXAME_PAGE", page::scratch()).env_remove("FIREFOX");
+    command.env("ENXAME_PAGE", page).env_remove("FIREFOX");
     command.env("CHROMEDRIVER", browser.driver).env("CHROMIUM", browser.chromium);
     Ok(command)
 }

@@ -13,8 +13,9 @@ use anyhow::{Context, Result, bail};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use locale::Tongue;
+use xtask::{flags, offline, page, texts};
 
-use crate::{offline, one_file, page, setup, texts};
+use crate::dist;
 
 /// The first load compressed with gzip, in bytes. The page is one program that is never cut, and
 /// this budget is what notices when it begins to call the simulator's code.
@@ -49,10 +50,9 @@ enum When {
 }
 
 /// `cargo xtask size`
-pub(crate) fn command() -> Result<()> {
-    let folder = page::scratch();
-    page::build(&setup::page()?, &folder)?;
-    hold(&folder).map(drop)
+pub(crate) fn command(flags: flags::Size) -> Result<()> {
+    println!("{}", hold(&flags.from.map_or_else(dist::build_scratch, Ok)?)?);
+    Ok(())
 }
 
 /// Prints the table and judges it; gives the figures in one line.
@@ -85,7 +85,7 @@ fn report(folder: &Path) -> Result<[usize; 3]> {
     for (name, path) in files {
         let bytes = fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?;
         let when = match name.as_str() {
-            one_file::NAME | offline::SITE => When::Asked,
+            page::ONE_FILE | offline::SITE => When::Asked,
             own if page::LATER.contains(&own) || own.starts_with("scorm") => When::Asked,
             own if own.starts_with("texts/") && !spoken.contains(&name) => When::Asked,
             own if FOR_ANSWER.iter().any(|begin| own.starts_with(begin)) => When::Answer,

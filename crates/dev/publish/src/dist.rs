@@ -1,0 +1,65 @@
+//! `dist`: the published page, as a folder or as one document.
+
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+use anyhow::{Context, Result, bail, ensure};
+use locale::Tongue;
+use xtask::common::{root, say};
+use xtask::page::{ONE_FILE, bundle, scratch};
+use xtask::{flags, offline};
+
+use crate::recipe::Published;
+use crate::{articles, one_file};
+
+/// `cargo xtask dist`
+pub(crate) fn command(flags: flags::Dist) -> Result<()> {
+    let here = env::current_dir()?;
+    let mut out = flags.out.map_or_else(|| root().join("dist"), |folder| here.join(folder));
+    let tongues = match flags.lang {
+        None => Tongue::ALL.to_vec(),
+        Some(_) if !flags.single_file => bail!("`--lang` goes with `--single-file`"),
+        Some(tag) => vec![Tongue::known(&tag).with_context(|| format!("no language {tag}"))?],
+    };
+    if out.join("Cargo.toml").exists() {
+        bail!("{} holds sources, which the page would replace: name another folder", out.display());
+    }
+    let address = match flags.address {
+        None => course::project::site(),
+        Some(_) if flags.single_file => bail!("`--address` does not go with `--single-file`"),
+        Some(given) => Some(articles::folder_address(&given)?),
+    };
+    ensure!(flags.single_file || flags.from.is_none(), "`--from` goes with `--single-file`");
+    if flags.single_file {
+        let folder = flags.from.map_or_else(build_scratch, Ok)?;
+        fs::create_dir_all(&out)?;
+        out.push(ONE_FILE);
+        fs::write(&out, one_file::pack(&folder, &tongues)?)?;
+    } else {
+        build(&out, address.as_deref())?;
+    }
+    say(&format!("the page is in {}", out.display()));
+    Ok(())
+}
+
+/// Builds a page that is only looked at or measured, and gives its folder.
+pub(crate) fn build_scratch() -> Result<PathBuf> {
+    build(&scratch(), course::project::site().as_deref())?;
+    Ok(scratch())
+}
+
+/// Builds the page into a folder that will be served at `address`.
+fn build(out: &Path, address: Option<&str>) -> Result<()> {
+    say("building the page; minutes the first time, seconds when little has changed");
+    let simulator = bundle(&Published::new()?, &root().join("index.html"), out)?;
+    // GitHub Pages would make HTML of the lessons otherwise, where it publishes a branch.
+    fs::write(out.join(".nojekyll"), "")?;
+    articles::write(out, &simulator.context("index.html names no simulator")?, address)?;
+    one_file::write(out)?;
+    offline::write(out)
+}
+
+/// Builds the page that does nothing, by the same means.
+pub(crate) fn build_floor(out: &Path) -> Result<()> {
+    bundle(&Published::new()?, &root().join("tests/page/floor/index.html"), out).map(drop)
+}

@@ -1,0 +1,39 @@
+//! Scripts and style sheets without the bytes that only a reader needs.
+
+/// A style sheet as it is published.
+pub(crate) fn style(source: &str) -> String {
+    tight(&lines(&without_comments(source)))
+}
+
+/// A script or a style without indentation, empty lines and lines that only comment.
+pub(crate) fn lines(text: &str) -> String {
+    let lines = text.lines().map(str::trim).filter(|l| !l.is_empty() && !l.starts_with("//"));
+    lines.collect::<Vec<_>>().join("\n")
+}
+
+/// A style sheet without `/* … */`; ours has none inside a text.
+fn without_comments(style: &str) -> String {
+    let mut pieces = style.split("/*");
+    let first = pieces.next().unwrap_or_default().to_owned();
+    pieces.fold(first, |text, piece| text + piece.split_once("*/").map_or("", |(_, rest)| rest))
+}
+
+/// A style sheet without the blanks around its punctuation. Its texts, which all stand between
+/// double quotes, stay as they are.
+fn tight(style: &str) -> String {
+    let blanks = [(": ", ":"), (" { ", "{"), ("; }", "}"), ("; ", ";"), (", ", ",")];
+    let pieces = style.split('"').enumerate().map(|(k, piece)| {
+        let own = blanks.iter().filter(|_| k % 2 == 0);
+        own.fold(piece.to_owned(), |piece, (wide, narrow)| piece.replace(wide, narrow))
+    });
+    pieces.collect::<Vec<_>>().join("\"")
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_tight_style_keeps_its_texts() {
+        let style = "a :hover, b { content: \"x: y, z\"; margin: 0 1px; }";
+        assert_eq!(super::tight(style), "a :hover,b{content:\"x: y, z\";margin:0 1px}");
+    }
+}
