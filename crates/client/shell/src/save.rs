@@ -4,6 +4,9 @@
 //! A save is for the build that made it; what has to last for years are the inputs
 //! ([`crate::InputLog`]), which any later build plays again.
 //!
+//! Both functions are `#[inline]`, so that their code is generated only in a crate that calls them.
+//! That code is serde's for the whole model, and more than all the rest of this crate.
+//!
 //! **Left out:** compression, which is for those who store or send it.
 
 use crate::Desk;
@@ -13,6 +16,7 @@ impl Desk {
     ///
     /// # Errors
     /// None is known; postcard's, were there a value in the model that has no such form.
+    #[inline]
     pub fn save(&self) -> Result<Vec<u8>, postcard::Error> {
         postcard::to_allocvec(self)
     }
@@ -21,6 +25,7 @@ impl Desk {
     ///
     /// # Errors
     /// If the bytes are no desk of this build: cut short, damaged, or another build's.
+    #[inline]
     pub fn load(bytes: &[u8]) -> Result<Self, postcard::Error> {
         postcard::from_bytes(bytes)
     }
