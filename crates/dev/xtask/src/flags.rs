@@ -7,6 +7,8 @@ use std::path::PathBuf;
 xflags::xflags! {
     /// The project's chores.
     cmd xtask {
+        /// Lists the chores and their flags.
+        cmd help {}
         /// Builds the page, and shows it on this machine.
         cmd serve {
             /// Builds it again at every change.
@@ -93,5 +95,22 @@ xflags::xflags! {
             /// One of: wasm small-std wasm-opt browser.
             repeated part: String
         }
+    }
+}
+
+impl Xtask {
+    /// The list of the chores and their flags.
+    pub const HELP: &str = Self::HELP_;
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn help_is_a_chore_and_names_the_others() {
+        let asked = Xtask::from_vec(vec!["help".into()]).unwrap();
+        assert!(matches!(asked.subcommand, XtaskCmd::Help(_)));
+        assert!(Xtask::HELP.contains("xtask serve") && Xtask::HELP.contains("--single-file"));
     }
 }

@@ -14,6 +14,7 @@ mod test;
 mod tidy;
 mod workspace;
 
+use std::io::{Write, stdout};
 use std::process::ExitCode;
 
 use anyhow::Result;
@@ -27,6 +28,7 @@ fn main() -> ExitCode {
 
 fn chore(chore: XtaskCmd) -> Result<()> {
     match chore {
+        XtaskCmd::Help(_) => Ok(write!(stdout(), "{}", Xtask::HELP)?),
         XtaskCmd::Serve(flags) => serve::command(&flags),
         XtaskCmd::Check(flags) => test::check::command(&flags),
         XtaskCmd::Test(flags) => test::command(flags),
