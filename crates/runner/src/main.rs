@@ -63,24 +63,41 @@ enum Command {
     },
 }
 
-/// The program's flags and help. Clap lists all subcommands under one heading, so each of the two
-/// lists is rendered by itself and put into the template.
+/// The commands that the help shows, in the order of use: a lesson is played, written, handed out
+/// and graded. All others are for the project's developers.
+const SHOWN: [&str; 14] = [
+    "play",
+    "new",
+    "record",
+    "import",
+    "check",
+    "attempts",
+    "translate",
+    "export",
+    "init",
+    "site",
+    "scorm",
+    "grade",
+    "rehearse",
+    "man",
+];
+
+/// The program's flags and help.
 fn described() -> clap::Command {
-    let cli = Cli::command();
-    let list = |for_teachers: bool| {
-        let all = cli.get_subcommands();
-        let chosen = all.filter(|it| Teach::has_subcommand(it.get_name()) == for_teachers);
-        let list = clap::Command::new("list").disable_help_subcommand(for_teachers);
-        list.subcommands(chosen.cloned()).help_template("{subcommands}").render_help().to_string()
-    };
     let sections = [
         "{about}\n".to_owned(),
         format!("{} {{usage}}\n", say!("enxame.help.heading.usage")),
-        format!("{}\n{}", say!("enxame.help.heading.teachers"), list(true)),
-        format!("{}\n{}", say!("enxame.help.heading.others"), list(false)),
+        format!("{}\n{{subcommands}}\n", say!("enxame.help.heading.commands")),
         format!("{}\n{{options}}", say!("enxame.help.heading.options")),
     ];
-    cli.help_template(sections.join("\n"))
+    Cli::command().mut_subcommands(placed).help_template(sections.join("\n"))
+}
+
+fn placed(command: clap::Command) -> clap::Command {
+    match SHOWN.iter().position(|name| *name == command.get_name()) {
+        Some(place) => command.display_order(place),
+        None => command.hide(true),
+    }
 }
 
 fn main() -> ExitCode {
@@ -122,7 +139,7 @@ fn run(cli: Cli) -> Result<bool> {
 
 /// A manual page, made of the same texts as `--help`.
 fn manual(out: &mut impl Write, command: Option<&str>) -> Result<()> {
-    let mut cli = Cli::command();
+    let mut cli = described();
     cli.build();
     let page = match command {
         Some(name) => {

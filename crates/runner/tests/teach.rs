@@ -269,22 +269,21 @@ fn checks_visit_a_domain_try_a_command_and_rehearse_a_file() {
 }
 
 #[test]
-fn the_help_shows_a_teachers_commands_first() {
-    let ran = enxame(&folder("help"), &["--help"], "");
-    let listed = |heading: &str| -> Vec<&str> {
-        let lines = ran.out.lines().skip_while(|line| *line != heading).skip(1);
-        lines.map_while(|line| line.split_whitespace().next()).collect()
-    };
-    let (teachers, others) =
-        ("Comandos para professores:", "Outros comandos, principalmente para desenvolvedores:");
+fn the_help_shows_the_users_commands_and_the_hidden_ones_work() {
+    let folder = folder("help");
+    let help = enxame(&folder, &["--help"], "").out;
+    let lines = help.lines().skip_while(|line| *line != "Comandos:").skip(1);
     assert_eq!(
-        listed(teachers).join(" "),
-        "new check translate play record import export init site scorm rehearse grade"
+        Vec::from_iter(lines.map_while(|line| line.split_whitespace().next())).join(" "),
+        "play new record import check attempts translate export init site scorm grade rehearse \
+         man help"
     );
-    let expected = "attempts replay transcript cases fuzz fuzz-compose fuzz-dockerfile fuzz-lines \
-                    fuzz-lessons fuzz-reader fuzz-works coverage bench digest man help";
-    assert_eq!(listed(others).join(" "), expected);
-    assert!(ran.out.find(teachers) < ran.out.find(others));
+    let hidden = "replay transcript cases fuzz fuzz-compose fuzz-dockerfile fuzz-lines \
+                  fuzz-lessons fuzz-reader fuzz-works coverage bench digest";
+    for command in hidden.split(' ') {
+        let ran = enxame(&folder, &[command, "--help"], "");
+        assert!(ran.status == 0 && ran.out.contains(&format!("enxame {command}")), "{command}");
+    }
 }
 
 /// A file of the folder `tests`.
