@@ -3,6 +3,7 @@
 //! Every other build holds none of them, so an edited lesson compiles nothing: tools and tests read
 //! the folder when they run, and the page fetches what it needs.
 
+mod commit;
 mod sources;
 
 use std::path::PathBuf;
@@ -17,7 +18,14 @@ fn main() -> io::Result<()> {
     }
     println!("cargo:rerun-if-changed=.");
     println!("cargo:rustc-cfg=inside");
-    let files = sources::list(&env::current_dir()?)?;
+    let folder = env::current_dir()?;
+    if let Some(commit) = commit::of(&folder) {
+        println!("cargo:rustc-env=ENXAME_COMMIT={commit}");
+    }
+    if let Some(log) = commit::git(&folder, &["rev-parse", "--git-path", "logs/HEAD"]) {
+        println!("cargo:rerun-if-changed={log}");
+    }
+    let files = sources::list(&folder)?;
     let rows = files.iter().map(|(name, path)| format!("({name:?}, include_str!({path:?})),"));
     let out = PathBuf::from(env::var_os("OUT_DIR").unwrap_or_default());
     fs::write(out.join("inside.rs"), format!("&[{}]", rows.collect::<String>()))

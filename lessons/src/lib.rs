@@ -3,6 +3,7 @@
 //! **Invariant:** only a native release build holds a text (`build.rs`), so editing a lesson
 //! compiles nothing.
 
+mod commit;
 pub mod corpus;
 pub mod editions;
 mod errors;

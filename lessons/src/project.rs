@@ -6,6 +6,22 @@
 /// The version of this build.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
+/// The key of the [`commit`] in a published catalogue.
+pub const COMMIT_KEY: &str = "commit";
+
+/// The commit of this build, if its files came from git. Like the lessons, it stands only in a
+/// native release build, so that a new commit compiles nothing.
+#[must_use]
+pub fn commit() -> Option<String> {
+    if locale::FETCHED {
+        return locale::find(locale::Tongue::reader(), COMMIT_KEY).map(str::to_owned);
+    }
+    if cfg!(inside) {
+        return option_env!("ENXAME_COMMIT").map(str::to_owned);
+    }
+    crate::commit::of(env!("CARGO_MANIFEST_DIR").as_ref())
+}
+
 /// The repository, as `OWNER/NAME`.
 #[must_use]
 pub fn repository() -> Option<&'static str> {

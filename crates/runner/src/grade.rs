@@ -115,6 +115,7 @@ fn as_json(row: &Row) -> Value {
         "notes": row.notes,
         "like": row.like().collect::<Vec<_>>(),
         "error": row.graded.as_ref().err(),
+        "build": row.build,
     })
 }
 

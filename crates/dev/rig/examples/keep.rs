@@ -380,7 +380,7 @@ impl Person {
 
     fn work(&self, file: &str, head: Head) -> Work {
         let (now, seen) = (self.desk.now().0, seen(&self.desk));
-        let work = Work::new(file, head, self.acts.clone(), now, seen);
+        let work = Work::new(file, head.in_this_build(), self.acts.clone(), now, seen);
         let work = work.with_record(self.record.clone());
         work.signed("", u32::try_from(self.player.current()).unwrap_or(0))
     }

@@ -5,8 +5,8 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Result, bail};
-use course::Folder;
 use course::editions::EDITIONS;
+use course::{Folder, project};
 use locale::Tongue;
 use passage::{Words, reworded_file, stamp, translate, words_file};
 
@@ -59,10 +59,11 @@ pub fn write(out: &Path) -> Result<()> {
     Ok(())
 }
 
-/// The entries that a language's catalogue has about the lessons: their table, and the title and
-/// the headings of each.
+/// The entries that a language's catalogue has about the lessons: their table, their commit, and
+/// the title and the headings of each.
 pub fn entries(course: &Folder, tongue: Tongue) -> Vec<(String, String)> {
     let mut entries = vec![(course::TABLE.to_owned(), course::table(&course.listed()))];
+    entries.extend(project::commit().map(|commit| (project::COMMIT_KEY.to_owned(), commit)));
     for (file, original) in course.lessons() {
         let text = course.text(&tongue.file(file)).unwrap_or(original);
         let title = course::field(text, "title").unwrap_or_default().to_owned();

@@ -60,7 +60,7 @@ pub fn lesson(
         }
         None => {
             let head = Head { seed: seed(), text: Some(text), ..Head::default() };
-            let mut work = Work::new(&name, head, Vec::new(), 0, 0);
+            let mut work = Work::new(&name, head.in_this_build(), Vec::new(), 0, 0);
             if lesson.exam.is_some() {
                 ensure!(!student.name.is_empty(), say!("enxame.error.exam-without-name"));
                 work.head.seed = exam::seed_of(&lesson.id, student.identity());
@@ -98,7 +98,7 @@ pub fn free(out: &mut impl Write, cluster: &str, docker: api::Release) -> Result
     let head = Head::free(seed(), (cluster.managers, machines), docker);
     let head = Head { are_servers: cluster.are_servers, ..head };
     let lesson = head.free_lab();
-    let session = Session::new(Work::new("", head, Vec::new(), 0, 0), lesson);
+    let session = Session::new(Work::new("", head.in_this_build(), Vec::new(), 0, 0), lesson);
     // the lesson that is made of it may go to standard output
     let session = match std::io::stdin().is_terminal() {
         true => play(&mut std::io::stderr(), session, None, 1)?,

@@ -50,5 +50,5 @@ pub fn work(rehearsal: &Rehearsal, trial: usize) -> Option<(String, Work)> {
         acts.push(Act::new(&desk, Deed::Input(input.clone())));
         desk.input(input.clone());
     }
-    Some((title, Work::new("", head, acts, replay.now.0, 0)))
+    Some((title, Work::new("", head.in_this_build(), acts, replay.now.0, 0)))
 }

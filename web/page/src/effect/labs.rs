@@ -283,6 +283,9 @@ impl Effects {
         let unsaved = if fresh { Vec::new() } else { storage::unsaved(&slot) };
         self.out.push(Action::Edit(editing::Action::Kept(unsaved)));
         if fresh || foreign {
+            if work.acts.is_empty() {
+                work.head.build = Some(work::Build::this());
+            }
             journal.begin(&work);
             journal.clock(work.now, work.passed.unwrap_or(0));
         } else if untold {

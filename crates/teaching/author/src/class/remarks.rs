@@ -3,6 +3,7 @@
 use super::copies::Likeness;
 use super::{Edition, Row};
 use crate::Remark;
+use lesson::work::Build;
 use locale::say;
 
 impl Row {
@@ -35,8 +36,8 @@ impl Row {
     fn worded(&self, remark: &Remark) -> String {
         let (passed, steps) = (self.passed(), self.headings.len());
         match remark {
-            Remark::Claimed(n) => say!("class.remark.claimed", count = n, passed),
-            Remark::OtherEnd => say!("class.remark.other-end"),
+            Remark::Claimed(count) => self.with_builds(say!("class.remark.claimed", count, passed)),
+            Remark::OtherEnd => self.with_builds(say!("class.remark.other-end")),
             Remark::OtherText(Some((own, of))) => {
                 say!("class.remark.other-text", passed, steps, own_passed = own, own_steps = of)
             }
@@ -52,6 +53,19 @@ impl Row {
             }
             Remark::Late(count, minutes) => say!("class.remark.late", count, minutes),
             Remark::NoDates => say!("class.remark.no-dates"),
+        }
+    }
+
+    /// Another build may come to another end, so such a remark names both builds.
+    fn with_builds(&self, remark: String) -> String {
+        let here = Build::this();
+        match &self.build {
+            None => say!("class.remark.earlier-build", remark, here),
+            Some(build) if *build == here => remark,
+            Some(build) => {
+                let build = super::report::plain(&build.to_string());
+                say!("class.remark.other-build", remark, build, here)
+            }
         }
     }
 

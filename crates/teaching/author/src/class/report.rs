@@ -26,6 +26,8 @@ pub struct Row {
     pub headings: Vec<String>,
     /// How the work's text stands to the teacher's.
     pub edition: Option<Edition>,
+    /// The build in which the work was begun, if it names one.
+    pub build: Option<lesson::work::Build>,
     /// The teacher's file in which it was counted, unless it is the course's.
     pub source: Option<String>,
     /// The grade, or why there is none.
@@ -89,6 +91,7 @@ impl Row {
             id: lesson.map(|lesson| lesson.id.clone()).unwrap_or_default(),
             minutes: lesson.map_or(0, |lesson| lesson.minutes),
             edition: plan.as_ref().map(|plan| plan.edition),
+            build: work.and_then(|work| work.head.build.clone()),
             source: plan.and_then(|plan| plan.source),
             graded,
             print: work.map_or(0, |work| lesson::work::edition(&work.to_text())),

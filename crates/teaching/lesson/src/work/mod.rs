@@ -5,11 +5,13 @@
 //! unpacks to is bounded.
 
 mod again;
+mod build;
 mod record;
 mod replay;
 mod sense;
 
 pub use again::{Again, Turn};
+pub use build::Build;
 pub use record::{Date, Record, StepRecord, Student};
 pub use replay::{Played, Replay, ReplayError, lesson_of, replay};
 pub use sense::Sense;
@@ -150,9 +152,18 @@ pub struct Head {
     /// into such editors, with its own indentation after each Enter.
     #[serde(default = "when_unsaid")]
     pub plain_editors: bool,
+    /// The build in which the work was begun. A work that names none is of an earlier one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub build: Option<Build>,
 }
 
 impl Head {
+    /// This head for a work that begins now.
+    #[must_use]
+    pub fn in_this_build(self) -> Self {
+        Self { build: Some(Build::this()), ..self }
+    }
+
     /// The language of the lesson's text. Works that hold no text were done in the course's own.
     #[must_use]
     pub fn tongue(&self) -> Tongue {
