@@ -5,7 +5,8 @@
 /** @typedef {{ file: string, steps: number, exam: boolean, ours: boolean }} Lesson */
 /** @typedef {Record<string, number>} Progress Steps passed, by the lesson's file. */
 /** @typedef {{ machine: string, text: string, key: string }} Typed */
-/** @typedef {{ t: number, d: { i?: { Text?: Typed, Key?: Typed } }, s?: {}, c?: true }} Act */
+/** @typedef {{ i?: { Text?: Typed, Key?: Typed }, o?: { text?: {} } }} Deed */
+/** @typedef {{ t: number, d: Deed, s?: {}, c?: true }} Act */
 /** @typedef {{ slot: string, head: string, now: string, record: string, acts: Act[] }} Work */
 /** @typedef {{ progress: Progress, work?: Work }} Carried */
 
@@ -29,7 +30,7 @@ export function progressOf(store) {
 
 /** The acts that ran something, as a text that grows with the work. @param {Work} work */
 export const runs = (work) =>
-  work.acts.filter((act) => act.s || !act.d.i).map((act) => act.t + " ").join("");
+  work.acts.filter((act) => act.s || !(act.d.i || act.d.o)).map((act) => act.t + " ").join("");
 
 /** The steps that a work has passed. @param {Work} work */
 export const stepsOf = (work) => Number(work.now.split(" ")[1] ?? 0);
@@ -125,7 +126,11 @@ export function shortened(work, lesson) {
   // The head stays a text, because a number of JavaScript would round its seed.
   const number = named ? "" : `,"edition":${edition(text)}`;
   const head = work.head.replace(`,"text":${JSON.stringify(text)}`, number);
-  return { ...work, slot, head, acts: joined(work.acts) };
+  // The platform has little room, and an editor's keys make its texts again. That does not hold in
+  // a work that has been given back its steps and files.
+  const wasGivenBack = work.acts.some((act) => act.d.o && !act.d.o.text);
+  const acts = wasGivenBack ? work.acts : work.acts.filter((act) => !act.d.o);
+  return { ...work, slot, head, acts: joined(acts) };
 }
 
 /** @param {BlobPart} data @param {GenericTransformStream} stream */

@@ -79,3 +79,13 @@ test("a shortened work keeps its seed and its language, and joins only what may 
   assert.match(short.slot + short.head, /^a\.es\.md\{"seed":18446744073709551557,"edition":\d+\}$/);
   assert.deepEqual(short.acts, ["ls\n", "a", "b"].map((it, k) => ({ t: 4 + k, d: text(it) })));
 });
+
+test("a shortened work drops its saved texts, unless it was given back its steps", async () => {
+  const { runs, shortened } = await scripts;
+  const whole = { ...work([1], 1), head: '{"seed":1,"text":"x"}' };
+  whole.acts.push({ t: 2, d: { o: { text: { text: "services:" } } } });
+  const short = shortened(whole, LESSONS[0]);
+  assert.deepEqual([short.acts.length, runs(short)], [1, runs(whole)]);
+  whole.acts.push({ t: 3, d: { o: { steps: 1 } } });
+  assert.deepEqual(shortened(whole, LESSONS[0]).acts, whole.acts);
+});

@@ -9,6 +9,7 @@ mod course;
 mod handed;
 mod host;
 mod openings;
+mod owned;
 mod pace;
 mod pages;
 mod past;
@@ -28,7 +29,7 @@ use lesson::{Forecast, Player};
 use past::Past;
 use play::Play;
 use share::Rc;
-use shell::{Desk, DeskEvent, DeskInput};
+use shell::{Desk, DeskEvent, DeskInput, MachineFile};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wire::{Answer, Ended, Frame, Keep, Mark, MarkKind, Meaning, News, Order, Path, Picked, Word};
@@ -87,6 +88,8 @@ struct Runner {
     desk: Desk,
     player: Option<Player>,
     acts: Vec<Act>,
+    /// The files that nano or vi has saved, until the work has noted their texts.
+    saved: Vec<MachineFile>,
     /// What undo does not take back.
     record: Record,
     marks: Vec<Mark>,
@@ -144,6 +147,7 @@ impl Runner {
             }
         } else {
             self.carry_out(order);
+            self.note_saved_texts();
         }
         let mut news = std::mem::take(&mut self.out);
         news.extend(self.publish());
@@ -221,6 +225,7 @@ impl Runner {
             desk: Desk::new(lab::LabConfig::default()),
             player: None,
             acts: Vec::new(),
+            saved: Vec::new(),
             record: Record::default(),
             marks: Vec::new(),
             meanings: Rc::default(),
@@ -367,8 +372,12 @@ impl Runner {
         }
         let replies: Vec<_> = self.desk.take_replies().into_iter().map(|(_, r)| r).collect();
         let events = self.desk.take_events();
+        let saved = self.desk.take_saved();
         if self.replaying {
             return;
+        }
+        if self.past.present.is_none() {
+            self.saved.extend(saved);
         }
         if !replies.is_empty() {
             self.out.push(News::Replies(replies));
@@ -411,7 +420,7 @@ impl Runner {
                 return;
             }
             Deed::Input(DeskInput::Resize { .. }) => {}
-            Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip => {
+            Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip | Deed::Own(_) => {
                 self.branch();
                 self.page = self.page.min(self.current());
             }
@@ -485,6 +494,11 @@ impl Runner {
                     player.skip(&self.desk);
                     self.lesson_changed = true;
                 }
+                self.observe();
+            }
+            Deed::Own(owned) => {
+                owned.restore(&mut self.desk, self.player.as_mut());
+                self.lesson_changed = true;
                 self.observe();
             }
             Deed::Hint => {

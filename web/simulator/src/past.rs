@@ -7,7 +7,7 @@ use super::{Runner, host};
 use api::Timestamp;
 use lesson::Player;
 use lesson::coaching::file_error::FileError;
-use lesson::work::{Act, Deed, Work};
+use lesson::work::{Act, Deed, Work, settled};
 use share::Rc;
 use shell::{Desk, DeskInput};
 use wire::{Keep, Mark, MarkKind, News};
@@ -76,7 +76,13 @@ pub(super) struct Past {
 
 impl Runner {
     pub(super) fn can_undo(&self) -> bool {
-        self.past.present.is_none() && self.acts.iter().any(|act| act.deed.runs())
+        self.past.present.is_none() && self.command_before(self.acts.len()).is_some()
+    }
+
+    /// The place of the last command before this place that undo may take back.
+    fn command_before(&self, place: usize) -> Option<usize> {
+        let command = self.acts.iter().take(place).rposition(|act| act.deed.runs())?;
+        (settled(&self.acts[command..]) == 0).then_some(command)
     }
 
     pub(super) const fn can_redo(&self) -> bool {
@@ -88,6 +94,7 @@ impl Runner {
         let mut work = self.work();
         if let Some(way) = &self.past.present {
             (work.acts, work.now, work.seen) = (way.acts.clone(), way.end().0, 0);
+            work.passed = None;
         }
         work
     }
@@ -171,7 +178,7 @@ impl Runner {
                 | DeskInput::Text { machine, .. }
                 | DeskInput::Line { machine, .. },
             ) => Some(machine.clone()),
-            Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip => None,
+            Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip | Deed::Own(_) => None,
         });
         let (acts, marks) = (self.acts.len(), self.marks.clone());
         self.undo(commands);
@@ -190,8 +197,7 @@ impl Runner {
         }
         let mut to = self.acts.len();
         for _ in 0..commands {
-            let before = self.acts.iter().take(to).rposition(|act| act.deed.runs());
-            to = before.unwrap_or(to);
+            to = self.command_before(to).unwrap_or(to);
         }
         let Some(at) = self.acts.get(to).map(|act| act.at) else { return };
         let way = self.whole();

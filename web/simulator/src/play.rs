@@ -18,8 +18,8 @@ const TURNS: u32 = 16;
 /// The acts that are left to play.
 pub(super) struct Play {
     again: Again,
-    /// The digest that the terminals should have at the end; 0: not known.
-    seen: u64,
+    /// The work as it was kept, with which the end is compared.
+    work: Work,
 }
 
 impl Play {
@@ -114,7 +114,7 @@ impl Runner {
         if work.acts.is_empty() && work.now <= self.desk.now().0 {
             return;
         }
-        self.play = Some(Play { again: Again::new(work), seen: work.seen });
+        self.play = Some(Play { again: Again::new(work), work: work.clone() });
         self.play_on(FIRST_MS);
     }
 
@@ -146,13 +146,16 @@ impl Runner {
     }
 
     fn played(&mut self) {
-        let Some(Play { again, seen }) = self.play.take() else { return };
+        let Some(Play { again, work }) = self.play.take() else { return };
         self.ended = None;
-        if again.is_retold() {
+        let had_lost = self.give_back(&work);
+        if had_lost || again.is_retold() {
             // These acts hold today's names: the next replay starts from them.
             self.rewritten();
         }
-        if seen != 0 && seen != work::seen(&self.desk) {
+        if had_lost {
+            self.out.push(News::Notice(Notice::Plain(locale::say!("work.given-back"))));
+        } else if work.seen != 0 && work.seen != work::seen(&self.desk) {
             self.out.push(News::Notice(Notice::OtherEnd));
         }
         // Where the learner was in this step, or where it begins.

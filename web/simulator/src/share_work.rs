@@ -8,8 +8,9 @@ use wire::{Form, News, Purpose, lessons};
 impl Runner {
     pub(super) fn work(&self) -> Work {
         let (now, seen) = (self.desk.now().0, work::seen(&self.desk));
-        Work::new(&self.file, self.head.clone(), self.acts.clone(), now, seen)
-            .with_record(self.record.clone())
+        let mut work = Work::new(&self.file, self.head.clone(), self.acts.clone(), now, seen);
+        work.passed = self.player.is_some().then(|| self.passed());
+        work.with_record(self.record.clone())
     }
 
     pub(super) fn share(&mut self, form: Form) {
@@ -57,7 +58,8 @@ impl Runner {
             work::Deed::Input(_)
             | work::Deed::Answer { .. }
             | work::Deed::Hint
-            | work::Deed::Skip => false,
+            | work::Deed::Skip
+            | work::Deed::Own(_) => false,
         };
         self.player.is_none() && self.acts.iter().any(holds_one)
     }

@@ -7,7 +7,7 @@
 use crate::block::TerminalView;
 use crate::browser::Browser;
 use crate::drive::{Action, Asker, Timer};
-use crate::finished::{DeskEvent, Finished, FinishedLine};
+use crate::finished::{DeskEvent, Finished, FinishedLine, MachineFile};
 use crate::host::cron::MINUTE_US;
 use crate::host::units::Units;
 use crate::input::{DeskInput, InputLog, Key, Logged};
@@ -54,6 +54,7 @@ pub struct Desk {
     pub(crate) heard: Vec<(String, docker::MessageKind)>,
     pub(crate) lines: Vec<FinishedLine>,
     pub(crate) events: Vec<DeskEvent>,
+    pub(crate) saved: Vec<MachineFile>,
     pub(crate) replies: Vec<(RequestId, HttpReply)>,
     pub(crate) pending: Option<Pending>,
     pub(crate) browser: Browser,
@@ -84,6 +85,7 @@ impl Desk {
             heard: Vec::new(),
             lines: Vec::new(),
             events: Vec::new(),
+            saved: Vec::new(),
             replies: Vec::new(),
             pending: None,
             browser: Browser::default(),
@@ -350,6 +352,18 @@ impl Desk {
     /// Lab words and notices since last asked.
     pub fn take_events(&mut self) -> Vec<DeskEvent> {
         std::mem::take(&mut self.events)
+    }
+
+    /// The files that nano or vi saved since last asked, each once.
+    pub fn take_saved(&mut self) -> Vec<MachineFile> {
+        std::mem::take(&mut self.saved)
+    }
+
+    /// The text of a file, if it exists and is one.
+    #[must_use]
+    pub fn file_text(&self, file: &MachineFile) -> Option<String> {
+        let files = self.lab.files(self.lab.machine(&file.machine)?)?;
+        String::from_utf8(files.read(&file.path).ok()?).ok()
     }
 
     /// Web requests (made on the map or typed) that ended since last asked, for the picture.

@@ -86,6 +86,15 @@ pub struct FinishedLine {
     pub ended: Timestamp,
 }
 
+/// A file of one of the lab's machines.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MachineFile {
+    /// The machine's name.
+    pub machine: String,
+    /// An absolute path.
+    pub path: String,
+}
+
 /// Things that the shell cannot do itself and hands to its owner.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DeskEvent {

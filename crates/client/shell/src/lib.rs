@@ -52,7 +52,7 @@ pub use block::{Block, Line, TerminalView};
 pub use browser::Browse;
 pub use desk::Desk;
 pub use editor_program::CARET;
-pub use finished::{DeskEvent, Finished, FinishedLine};
+pub use finished::{DeskEvent, Finished, FinishedLine, MachineFile};
 pub use host::is_program;
 pub use input::{DeskInput, InputLog, Key, Logged};
 pub use os::absolute;

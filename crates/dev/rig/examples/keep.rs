@@ -12,7 +12,7 @@ use lesson::format::exam;
 use lesson::format::transcript::{Action, Entry, Transcript, Verb};
 use lesson::player::script::step;
 use lesson::work::replay;
-use lesson::work::{Act, Date, Deed, Head, Record, Student, Work, seen};
+use lesson::work::{Act, Date, Deed, Head, Owned, Record, Student, Work, seen};
 use lesson::{Lesson, Next, Player, Script, Step, ready_desk, rehearse};
 use rayon::prelude::*;
 use rehearsal::Plan;
@@ -409,15 +409,15 @@ impl Person {
     fn act(&mut self, deed: Deed) {
         self.pass(0);
         self.acts.push(Act::new(&self.desk, deed.clone()));
-        match deed.clone() {
-            Deed::Input(input) => self.desk.input(input),
-            Deed::Answer { id, value } => self.player.answer(&id, &value, &self.desk),
-            Deed::Hint => drop(self.player.open_hint()),
-            Deed::Skip => self.player.skip(&self.desk),
-        }
+        deed.clone().carry_out(&mut self.desk, &mut self.player);
         self.record.note(&deed, &self.player, &self.desk);
         self.record.note_date(self.date());
         self.look();
+        for file in self.desk.take_saved() {
+            if let Some(text) = Owned::text_of(file, &self.desk) {
+                self.act(Deed::Own(text));
+            }
+        }
     }
 
     /// Does the steps from the current one on. Each gets a slip, a wrong way and its last solution,
@@ -488,7 +488,9 @@ impl Person {
         if entry.action == Action::Verb(Verb::CtrlC) {
             let machine = self.acts.iter().rev().find_map(|act| match &act.deed {
                 Deed::Input(DeskInput::Key { machine, .. }) => Some(machine.clone()),
-                Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip => None,
+                Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip | Deed::Own(_) => {
+                    None
+                }
             });
             let machine = machine.unwrap_or_default();
             return self.act(Deed::Input(DeskInput::Interrupt { machine }));
@@ -510,7 +512,8 @@ impl Person {
     /// A command within `$(…)` is run first, and what it prints is typed in its place.
     fn looked_up(&mut self, machine: &str, text: String) -> String {
         let inner = text.split_once("$(docker ").and_then(|(_, rest)| rest.split_once(')'));
-        let Some((inner, _)) = inner else { return text };
+        // In several lines it is part of a script that is being written.
+        let Some((inner, _)) = inner.filter(|_| !text.contains('\n')) else { return text };
         let (inner, whole) = (format!("docker {inner}"), format!("$(docker {inner})"));
         self.line(machine, &inner);
         let ids: Vec<String> = self.desk.screen(machine).lines().map(str::to_owned).collect();

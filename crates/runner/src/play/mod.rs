@@ -27,7 +27,7 @@ use anyhow::{Context, Result, bail, ensure};
 use lesson::Lesson;
 use lesson::Work;
 use lesson::format::exam::{self, plain_identity};
-use lesson::work::{Head, Record, Student};
+use lesson::work::{Head, Record, Student, edition};
 use locale::say;
 use session::Session;
 use std::io::{IsTerminal, Write};
@@ -56,7 +56,13 @@ pub fn lesson(
             let work = signed(work, student)?;
             // The lesson may have changed its Docker since; the work goes on with its own.
             let own = work.head.text.as_ref().map(|text| Lesson::read(&name, text).0.release);
-            Session::resume(work, Lesson { release: own.unwrap_or_default(), ..lesson })?
+            let is_same_text = work.head.text.as_deref().map(edition) == Some(edition(&text));
+            let mut session =
+                Session::resume(work, Lesson { release: own.unwrap_or_default(), ..lesson })?;
+            if is_same_text && session.give_back() {
+                writeln!(out, "{}", say!("work.given-back"))?;
+            }
+            session
         }
         None => {
             let head = Head { seed: seed(), text: Some(text), ..Head::default() };

@@ -7,7 +7,7 @@ use lesson::checks::world::World;
 use lesson::format::transcript::{Action, Entry, Transcript};
 use lesson::player::script::step;
 use lesson::work::replay;
-use lesson::work::{Act, Deed, seen};
+use lesson::work::{Act, Deed, Owned, seen, settled};
 use lesson::{Lesson, Next, Player, Script, StepView, Work, ready_desk};
 use locale::say;
 use share::Rc;
@@ -42,11 +42,25 @@ impl Session {
             Deed::Input(DeskInput::Line { machine, .. } | DeskInput::Text { machine, .. }) => {
                 Some(machine.clone())
             }
-            Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip => None,
+            Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip | Deed::Own(_) => None,
         });
         let mut session = Self::at(work, played.desk, played.player);
         session.machine = typed.unwrap_or(session.machine);
+        // The work has noted those texts already.
+        session.desk.take_saved();
         Ok(session)
+    }
+
+    /// Gives the learner the steps and the files that the replay did not bring back. Whether there
+    /// were any.
+    pub(super) fn give_back(&mut self) -> bool {
+        let (owed, record) = (self.work.owed(&self.desk, &self.player), self.work.record.clone());
+        for owned in &owed {
+            self.act(Deed::Own(owned.clone()));
+        }
+        // The steps keep the dates at which they were done.
+        self.work.record = record;
+        !owed.is_empty()
     }
 
     fn at(work: Work, desk: Desk, player: Player) -> Self {
@@ -68,19 +82,17 @@ impl Session {
     pub(super) fn act(&mut self, deed: Deed) {
         self.pass(0);
         self.work.acts.push(Act::new(&self.desk, deed.clone()));
-        match deed.clone() {
-            Deed::Input(input) => self.desk.input(input),
-            Deed::Answer { id, value } => self.player.answer(&id, &value, &self.desk),
-            Deed::Hint => {
-                self.player.open_hint();
-            }
-            Deed::Skip => self.player.skip(&self.desk),
-        }
+        deed.clone().carry_out(&mut self.desk, &mut self.player);
         self.work.record.note(&deed, &self.player, &self.desk);
         if deed.runs() && !self.work.lesson.is_empty() {
             self.work.record.note_date(clock::now());
         }
         self.look();
+        for file in self.desk.take_saved() {
+            if let Some(text) = Owned::text_of(file, &self.desk) {
+                self.act(Deed::Own(text));
+            }
+        }
     }
 
     /// Carries out what a transcript says. False if it has no end, and was stopped.
@@ -159,13 +171,15 @@ impl Session {
     /// Takes back the last things done, the word that asked for it among them.
     pub(super) fn undo(&mut self, mut things: usize) -> Result<()> {
         let mut acts = self.work.acts.clone();
-        while things > 0 {
+        // Only a new start goes back before steps that were given back.
+        let least = if things == usize::MAX { 0 } else { settled(&acts) };
+        while things > 0 && acts.len() > least {
             let Some(act) = acts.pop() else { break };
             things -= usize::from(act.deed.runs());
         }
         // what was typed for the line that is gone goes with it
         let ended = acts.iter().rposition(|act| act.deed.runs()).map_or(0, |at| at + 1);
-        acts.truncate(ended);
+        acts.truncate(ended.max(least));
         let now = acts.last().map_or(0, |act| act.at);
         let mut work = self.work.clone();
         (work.acts, work.now) = (acts, now);

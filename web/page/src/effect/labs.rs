@@ -90,6 +90,7 @@ impl Effects {
         let last = work.acts.iter().rposition(|act| act.deed.runs()).unwrap_or(0);
         work.now = work.acts.get(last).map_or(0, |act| act.at);
         work.acts.truncate(last);
+        work.passed = None;
         work
     }
 
@@ -357,7 +358,7 @@ impl Effects {
             }
             Keep::Reached(now, passed, last) => {
                 journal.clock(now, passed);
-                (work.now, *command) = (now, last);
+                (work.now, work.passed, *command) = (now, Some(passed), last);
             }
             Keep::Record(record) => {
                 journal.keep_record(&record);

@@ -48,7 +48,7 @@ pub(crate) enum Save {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Found {
     Nothing,
-    Lab(Kept),
+    Lab(Box<Kept>),
     /// Something that cannot be read: all of it as text. It has been set aside.
     Corrupt(String),
 }
@@ -68,7 +68,9 @@ pub(crate) struct Kept {
 impl Kept {
     /// As a work in the lesson of this file.
     pub(crate) fn work(self, file: &str) -> Work {
-        Work::new(file, self.head, self.acts, self.now, 0).with_record(self.record)
+        let mut work = Work::new(file, self.head, self.acts, self.now, 0);
+        work.passed = Some(self.passed);
+        work.with_record(self.record)
     }
 }
 
@@ -108,7 +110,8 @@ pub(crate) struct Journal {
     /// Something had no room.
     lost: bool,
     state: Save,
-    clock: u64,
+    /// The simulated second and the steps passed that were written last.
+    clock: Option<(u64, u32)>,
     /// What [`Journal::describe`] was told last.
     described: Option<(bool, String)>,
 }
@@ -382,7 +385,7 @@ impl Journal {
                 for (k, chunk) in chunks.iter().enumerate() {
                     self.shelve(k, chunk);
                 }
-                Found::Lab(kept)
+                Found::Lab(kept.into())
             }
             Ok(_) | Err(_) => {
                 let text = all_text(head, pieces);
@@ -425,7 +428,7 @@ impl Journal {
         for part in ["head", "now", "about", "last", "unsaved", "record"] {
             self.drop_part(part);
         }
-        (self.count, self.described) = (0, None);
+        (self.count, self.described, self.clock) = (0, None, None);
         self.tail.clear();
     }
 
@@ -492,10 +495,12 @@ impl Journal {
         self.tail = acts.get(self.count / CHUNK * CHUNK..).unwrap_or_default().to_vec();
     }
 
-    /// Keeps the instant reached and the steps passed, once a simulated second.
+    /// Keeps the instant reached and the steps passed, once a simulated second and at each step.
     pub(crate) fn clock(&mut self, now: u64, passed: u32) {
-        if now / 1_000_000 != self.clock / 1_000_000 {
-            self.clock = now;
+        let clock = Some((now / 1_000_000, passed));
+        // Steps whose acts had no room must not be taken for steps that a replay has lost.
+        if clock != self.clock && !self.lost {
+            self.clock = clock;
             self.put("now", &format!("{now} {passed}"));
         }
     }

@@ -228,11 +228,15 @@ impl Desk {
         path: &str,
         ask: impl FnOnce(String) -> os::FileAsk,
     ) -> os::FileAnswer {
-        let session = self.session(at.terminal, at.session);
-        let place = session.and_then(|s| Some((s.machine, &s.children.get(&at.ticket)?.cwd)));
-        let ask = place.map(|(on, cwd)| (on, ask(os::absolute(cwd, path))));
-        let answer = ask.and_then(|(on, ask)| self.lab.serve_files(on, &ask));
+        let place = self.locate(at, path);
+        let answer = place.and_then(|(on, path)| self.lab.serve_files(on, &ask(path)));
         answer.unwrap_or(os::FileAnswer::Failed(os::Errno::NoEnt))
+    }
+
+    /// The machine and the absolute path of a file that a program names.
+    pub(super) fn locate(&self, at: At, path: &str) -> Option<(lab::Machine, String)> {
+        let session = self.session(at.terminal, at.session)?;
+        Some((session.machine, os::absolute(&session.children.get(&at.ticket)?.cwd, path)))
     }
 }
 

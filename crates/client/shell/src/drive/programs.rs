@@ -316,6 +316,9 @@ impl Desk {
                     os::FileAnswer::Done => Ok(()),
                     other => Err(failed(&other).text().to_owned()),
                 };
+                if wrote.is_ok() {
+                    self.note_saved(at, &path);
+                }
                 let Some(child) = self.child_mut(at) else { return };
                 child.changed_files |= wrote.is_ok();
                 let over = match &mut child.program {

@@ -3,6 +3,7 @@
 use super::{Desk, HttpOutcome, HttpReply, Machine, Timestamp};
 use crate::display::Display;
 use crate::finished::{Finished, FinishedLine};
+use crate::session::At;
 
 impl Desk {
     /// The line that runs in a session, a command of which has ended, and when it was typed.
@@ -135,6 +136,15 @@ impl Desk {
             changed_files: false,
             from_map: true,
         });
+    }
+
+    /// Notes that nano or vi has saved a file.
+    pub(super) fn note_saved(&mut self, at: At, path: &str) {
+        let Some((machine, path)) = self.locate(at, path) else { return };
+        let file = crate::MachineFile { machine: self.name(machine), path };
+        if !self.saved.contains(&file) {
+            self.saved.push(file);
+        }
     }
 
     /// Writes a file for the page's editor, and records that as a run of nano.

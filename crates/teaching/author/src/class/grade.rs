@@ -2,7 +2,7 @@
 //! a total that was edited in the file changes nothing.
 
 use super::Trail;
-use lesson::player::Failure;
+use lesson::player::{Failure, Player};
 use lesson::work::{self, Date, Deed, Played, Work};
 use serde::{Deserialize, Serialize};
 
@@ -110,7 +110,9 @@ impl Graded {
                 let in_key = u32::from(failure == Some(Failure::WrongAnswer));
                 StepGrade {
                     id: step.check.id.clone(),
-                    passed: index < played.player.current() && failure.is_none(),
+                    passed: index < played.player.current()
+                        && !played.player.was_carried(index)
+                        && failure.is_none(),
                     hints: told.hints.max(seen.hints),
                     solution: told.solution,
                     wrong: told.wrong.max(seen.wrong).max(in_key),
@@ -132,8 +134,7 @@ impl Graded {
             trail: Trail::of(work, played),
             remarks: Vec::new(),
         };
-        let claimed = work.passed.filter(|claimed| *claimed as usize != played.player.current());
-        graded.remarks.extend(claimed.map(Remark::Claimed));
+        graded.remarks.extend(other_count(work, &played.player));
         if work.seen != 0 && work.seen != work::seen(&played.desk) {
             graded.remarks.push(Remark::OtherEnd);
         }
@@ -152,6 +153,15 @@ impl Graded {
         let over: Vec<i64> = over.filter(|minutes| *minutes > 0).collect();
         Some(Remark::Late(over.len(), *over.iter().max()?))
     }
+}
+
+/// The remark for a work whose learner saw another number of steps end than the replay did.
+fn other_count(work: &Work, player: &Player) -> Option<Remark> {
+    let ended = u32::try_from(player.current()).ok()?;
+    if (0..player.current()).any(|step| player.was_carried(step)) {
+        return Some(Remark::Claimed(ended.max(work.passed.unwrap_or(0))));
+    }
+    work.passed.filter(|seen| *seen != ended).map(Remark::Claimed)
 }
 
 #[cfg(test)]
@@ -187,5 +197,15 @@ mod tests {
         assert_eq!((found.seconds, found.remarks.as_slice()), (10, [].as_slice()));
         let edited = work(&[(30, "docker node ls")]).signed("Beto", 1);
         assert_eq!(graded(&edited).remarks, [Remark::Claimed(1)]);
+    }
+
+    #[test]
+    fn a_step_that_was_given_back_is_remarked_and_does_not_count() {
+        let mut work = work(&[(30, "docker node ls")]);
+        work.acts.push(Act { deed: Deed::Own(work::Owned::Steps(1)), ..work.acts[0].clone() });
+        for work in [work.clone(), work.clone().signed("Ana", 0), work.signed("Ana", 1)] {
+            let found = graded(&work);
+            assert_eq!((found.passed(), found.remarks), (0, vec![Remark::Claimed(1)]));
+        }
     }
 }

@@ -11,7 +11,10 @@ mod judge;
 mod rest;
 pub mod script;
 mod terminals;
+mod unpassed;
 pub mod view;
+
+pub use unpassed::Failure;
 
 use crate::checks::claim::{Claim, Line};
 use crate::checks::eval::{Binding, Done, Scene};
@@ -106,16 +109,6 @@ pub enum MessageFrom {
     Done,
 }
 
-/// Why a step of an exam has ended and does not count.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Failure {
-    /// The student went on without it.
-    Skipped,
-    /// An answer is not the one of the step's key.
-    WrongAnswer,
-}
-
 /// A command of a line that a message answers.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 struct Answered {
@@ -184,6 +177,8 @@ pub struct Player {
     missed: BTreeSet<(usize, usize)>,
     /// The steps of an exam that have ended and do not count.
     failed: BTreeMap<usize, Failure>,
+    /// See [`Self::was_carried`].
+    carried: BTreeSet<usize>,
 }
 
 impl Player {
@@ -221,6 +216,7 @@ impl Player {
             harm: BTreeSet::new(),
             missed: BTreeSet::new(),
             failed: BTreeMap::new(),
+            carried: BTreeSet::new(),
         };
         player.lines = player.fresh_lines();
         player
@@ -353,21 +349,6 @@ impl Player {
         let mut own = lines.filter(|line| !line.mode.never && line.claims.iter().any(asks));
         self.answers.contains_key(question)
             && own.any(|line| line.claims.iter().all(|claim| scene.judge(claim) == Some(false)))
-    }
-
-    /// Goes on to the next step of an exam without passing this one.
-    pub fn skip(&mut self, world: &dyn World) {
-        if self.lesson.exam.is_some() && !self.finished() {
-            self.failed.insert(self.current, Failure::Skipped);
-            self.pass(world);
-            self.look(world);
-        }
-    }
-
-    /// Why a step that has ended does not count.
-    #[must_use]
-    pub fn failure(&self, step: usize) -> Option<Failure> {
-        self.failed.get(&step).copied()
     }
 
     /// Begins the current step anew at this instant (after undo or reset).

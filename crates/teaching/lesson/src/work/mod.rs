@@ -6,19 +6,21 @@
 
 mod again;
 mod build;
+mod owned;
 mod record;
 mod replay;
 mod sense;
 
 pub use again::{Again, Turn};
 pub use build::Build;
+pub use owned::{Owned, settled};
 pub use record::{Date, Record, StepRecord, Student};
 pub use replay::{Played, Replay, ReplayError, lesson_of, replay};
 pub use sense::Sense;
 
 use crate::format::{attached, exam};
 use crate::player::script::{lab_config, prepare_for};
-use crate::{Lesson, Place};
+use crate::{Lesson, Place, Player};
 use api::Release;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -28,7 +30,9 @@ use serde::{Deserialize, Serialize};
 use shell::{Desk, DeskInput, FinishedLine, Key};
 
 /// Form of the text. A change that older pages cannot read gets the next number.
-const FORM: u32 = 4;
+const FORM: u32 = 5;
+/// The form of a work without [`Deed::Own`], so that pages without that act still read it.
+const FORM_BEFORE_OWN: u32 = 4;
 /// The form of a work whose Docker is older than 29.7, so that pages without 29.7 still read it.
 const FORM_BEFORE_29_7: u32 = 3;
 /// The beginning of a link of this form, behind the page's address.
@@ -86,9 +90,23 @@ pub enum Deed {
     /// The student of an exam goes on without the current step.
     #[serde(rename = "k")]
     Skip,
+    /// The lab notes something that the learner owns, or gives it back.
+    #[serde(rename = "o")]
+    Own(Owned),
 }
 
 impl Deed {
+    /// Does this to a lab and its lesson.
+    pub fn carry_out(self, desk: &mut Desk, player: &mut Player) {
+        match self {
+            Self::Input(input) => desk.input(input),
+            Self::Answer { id, value } => player.answer(&id, &value, desk),
+            Self::Hint => drop(player.open_hint()),
+            Self::Skip => player.skip(desk),
+            Self::Own(owned) => owned.restore(desk, Some(player)),
+        }
+    }
+
     /// Whether a person's work has begun with it. The page itself sizes terminals, and puts a first
     /// command at the prompt.
     #[must_use]
@@ -117,7 +135,7 @@ impl Deed {
                 | DeskInput::PutFile { .. } => false,
             },
             Self::Answer { .. } | Self::Skip => true,
-            Self::Hint => false,
+            Self::Hint | Self::Own(_) => false,
         }
     }
 }
@@ -181,7 +199,7 @@ impl Head {
         // A header's value may stand in quotes, or before a comment.
         let named = self.text.as_deref().and_then(|text| course::field(text, "docker"));
         let is_named = named.is_some_and(|value| value.contains(Release::V29_7.name()));
-        if is_named || self.docker >= Release::V29_7 { FORM } else { FORM_BEFORE_29_7 }
+        if is_named || self.docker >= Release::V29_7 { FORM_BEFORE_OWN } else { FORM_BEFORE_29_7 }
     }
 
     /// The beginning of a free lab with so many managers, and machines in all.
@@ -235,7 +253,7 @@ pub struct Work {
     /// What undo does not take back.
     #[serde(default, skip_serializing_if = "Record::is_empty")]
     pub record: Record,
-    /// Steps that the page counted as passed; whoever grades counts anew.
+    /// Steps that the page counted as passed; a learner keeps them, and a grade counts anew.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub passed: Option<u32>,
 }
@@ -296,11 +314,19 @@ impl Work {
         Self { record, ..self }
     }
 
+    /// This work in the form that its acts need. Acts are added to a work after it was made.
+    fn in_needed_form(mut self) -> Self {
+        if self.acts.iter().any(|act| matches!(act.deed, Deed::Own(_))) {
+            self.form = FORM;
+        }
+        self
+    }
+
     /// As the text of a file.
     #[must_use]
     pub fn to_text(&self) -> String {
         // Strings, numbers and lists: there is nothing that JSON could refuse.
-        serde_json::to_string(self).unwrap_or_default()
+        serde_json::to_string(&self.clone().in_needed_form()).unwrap_or_default()
     }
 
     /// Reads the text of a file.
@@ -356,6 +382,7 @@ struct Works {
 /// Works as the text of one file.
 #[must_use]
 pub fn all_to_text(works: Vec<Work>) -> String {
+    let works = Vec::from_iter(works.into_iter().map(Work::in_needed_form));
     let enxame = works.iter().map(|work| work.form).fold(FORM_BEFORE_29_7, u32::max);
     serde_json::to_string(&Works { enxame, works }).unwrap_or_default()
 }
@@ -454,7 +481,7 @@ fn joined(acts: &[Act], joins: fn(&Act) -> bool) -> Vec<Act> {
                 }
                 None
             }
-            Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip => None,
+            Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip | Deed::Own(_) => None,
         };
         match typed.and_then(|(machine, text)| Some((open_line(&mut out, machine)?, text))) {
             Some(((at, sense, line), text)) => {

@@ -127,6 +127,14 @@ impl Record {
         self.steps.iter().find(|step| step.id == id).cloned().unwrap_or_default()
     }
 
+    /// The place of the lesson's step that ended last.
+    pub(super) fn last_ended(&self, lesson: &crate::Lesson) -> Option<usize> {
+        let steps = lesson.steps.iter().enumerate();
+        let ends =
+            steps.filter_map(|(place, step)| Some((self.step(&step.check.id).ended?.ms, place)));
+        ends.max().map(|(_, place)| place)
+    }
+
     fn change(&mut self, id: &str, change: impl FnOnce(&mut StepRecord)) {
         let mut step = StepRecord { id: id.to_owned(), ..self.step(id) };
         change(&mut step);
@@ -142,7 +150,7 @@ impl Record {
             Deed::Answer { id, .. } if player.is_wrong(id, world) => {
                 self.change(step, |it| it.wrong = it.wrong.saturating_add(1));
             }
-            Deed::Answer { .. } | Deed::Input(_) | Deed::Skip => {}
+            Deed::Answer { .. } | Deed::Input(_) | Deed::Skip | Deed::Own(_) => {}
         }
     }
 

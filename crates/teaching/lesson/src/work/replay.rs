@@ -3,7 +3,7 @@
 use crate::format::lesson::Lesson;
 use crate::player::Player;
 use crate::player::script::step;
-use crate::work::{Act, Again, Deed, Record, Turn, Work, text_of};
+use crate::work::{Act, Again, Record, Turn, Work, text_of};
 use api::Timestamp;
 use locale::say;
 use share::Rc;
@@ -138,12 +138,7 @@ impl Played {
     }
 
     fn act(&mut self, act: Act) {
-        match act.deed.clone() {
-            Deed::Input(input) => self.desk.input(input),
-            Deed::Answer { id, value } => self.player.answer(&id, &value, &self.desk),
-            Deed::Hint => drop(self.player.open_hint()),
-            Deed::Skip => self.player.skip(&self.desk),
-        }
+        act.deed.clone().carry_out(&mut self.desk, &mut self.player);
         self.record.note(&act.deed, &self.player, &self.desk);
         self.acts.push(act);
         self.look();

@@ -1,0 +1,101 @@
+//! A work whose first step no longer passes. Here that follows from a command that the lab refuses,
+//! as it would after a correction of the model.
+
+use super::*;
+use crate::work::{Head, Played, lesson_of, replay};
+
+const LESSON: &str = "---\nid: x\ntitle: X\ncluster: 1 machine\nseed: 1\n---\n\
+    ## A\nA.\n```check\nstep a\nvolume va exists\n```\n\
+    ```solution\nroot@node1 $ docker volume create va\n```\n\
+    ## B\nB.\n```check\nstep b\nvolume vb exists\n```\n\
+    ```solution\nroot@node1 $ docker volume create vb\n```\n\
+    ## C\nC.\n```check\nstep c\nvolume vc exists\n```\n\
+    ```solution\nroot@node1 $ docker volume create vc\n```\n";
+const REFUSED: &str = "docker volume create --once-accepted va";
+
+fn line(line: &str) -> Deed {
+    Deed::Input(DeskInput::Line { machine: "node1".into(), line: line.into() })
+}
+
+fn file(path: &str) -> MachineFile {
+    MachineFile { machine: "node1".into(), path: path.into() }
+}
+
+fn saved(path: &str, text: &str) -> Deed {
+    Deed::Own(Owned::Text { file: file(path), text: text.into() })
+}
+
+fn work(deeds: Vec<Deed>, passed: u32) -> Work {
+    let instants = (1_000_000..).step_by(1_000_000);
+    let acts =
+        instants.zip(deeds).map(|(at, deed)| Act { at, deed, sense: None, continues: false });
+    let head = Head { text: Some(LESSON.into()), ..Head::default() };
+    Work::new("x.md", head, acts.collect(), 30_000_000, 0).signed("", passed)
+}
+
+fn play(work: &Work) -> Played {
+    replay(work, &lesson_of(work, &|_| None).unwrap(), &mut |_, _| {}).unwrap()
+}
+
+fn owed(work: &Work) -> Vec<Owned> {
+    let played = play(work);
+    work.owed(&played.desk, &played.player)
+}
+
+#[test]
+fn the_learner_goes_on_at_their_step_with_their_files_and_that_replays() {
+    let mut deeds = vec![
+        line(REFUSED),
+        saved("/root/a.yml", "first"),
+        saved("/root/a.yml", "last"),
+        saved("/root/b.yml", "mine"),
+        line("rm a.yml; echo other > b.yml; docker volume create vb"),
+    ];
+    deeds.extend(owed(&work(deeds.clone(), 2)).into_iter().map(Deed::Own));
+    let Played { desk, player, acts, .. } = play(&work(deeds.clone(), 2));
+    assert_eq!((player.current(), settled(&acts)), (2, acts.len()));
+    for (path, text) in [("a.yml", "last"), ("b.yml", "mine"), ("b.yml~", "other\n")] {
+        assert_eq!(desk.file_text(&file(&format!("/root/{path}"))).unwrap(), text);
+    }
+
+    deeds.push(line("docker volume create vc"));
+    let finished = Work::from_link(&work(deeds, 3).to_link()).unwrap();
+    assert_eq!(owed(&finished), []);
+    let player = play(&finished).player;
+    assert!(player.finished());
+    assert_eq!([0, 1, 2].map(|step| player.was_carried(step)), [true, false, false]);
+}
+
+#[test]
+fn a_replay_that_ends_alike_is_owed_nothing_and_a_removed_file_stays_removed() {
+    let deeds = vec![saved("/root/a.yml", "mine"), line("rm a.yml; docker volume create va")];
+    assert_eq!(owed(&work(deeds, 1)), []);
+}
+
+#[test]
+fn no_count_carries_beyond_the_lesson_or_into_another_edition() {
+    let mut work = work(vec![line(REFUSED)], u32::MAX);
+    assert_eq!(owed(&work), [Owned::Steps(3)]);
+    work.head.edition = Some(1);
+    assert_eq!(owed(&work), []);
+}
+
+#[test]
+fn the_record_tells_an_earlier_links_step_only_if_its_terminals_differ() {
+    let mut work = Work { passed: None, ..work(vec![line(REFUSED)], 0) };
+    let played = play(&work);
+    work.record.note_ended(0..2, &played.player, Default::default());
+    work.seen = seen(&played.desk);
+    assert_eq!(owed(&work), []);
+    work.seen += 1;
+    assert_eq!(owed(&work), [Owned::Steps(2)]);
+}
+
+#[test]
+fn only_a_work_with_these_acts_has_form_5() {
+    let mut plain = work(vec![line("ls")], 0);
+    assert!(plain.to_text().starts_with(r#"{"enxame":3,"#));
+    plain.acts.extend(work(vec![saved("/root/a", "")], 0).acts);
+    assert!(plain.to_text().starts_with(r#"{"enxame":5,"#));
+    assert!(crate::work::all_to_text(vec![plain]).starts_with(r#"{"enxame":5,"#));
+}
