@@ -51,6 +51,14 @@ impl Released {
         rows.map(read).collect()
     }
 
+    /// The releases of these texts, in their order.
+    #[must_use]
+    pub fn releases(texts: &[Self]) -> Vec<&str> {
+        let mut releases = Vec::from_iter(texts.iter().map(|text| text.release.as_str()));
+        releases.dedup();
+        releases
+    }
+
     /// The files of which a translation is made: its original, its words and the shared names.
     #[must_use]
     pub fn parts(&self) -> Vec<String> {
@@ -119,9 +127,7 @@ impl Folder {
 
     /// The paths and texts of the files that may stand for a file of a release. The first counts.
     fn places(&self, release: &str, name: &str) -> impl Iterator<Item = (&String, &String)> {
-        let mut releases: Vec<&str> = self.released.iter().map(|it| it.release.as_str()).collect();
-        releases.dedup();
-        let since = releases.into_iter().skip_while(|it| *it != release);
+        let since = Released::releases(&self.released).into_iter().skip_while(|it| *it != release);
         let mut paths: Vec<_> = since.map(|it| format!("{EDITIONS}{it}/{name}")).collect();
         paths.push(name.to_owned());
         paths.into_iter().filter_map(|path| self.sources.get_key_value(&path))

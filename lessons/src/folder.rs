@@ -1,7 +1,7 @@
 //! The folder of the course as a value: its files, and the translations that are made of them.
 
 use crate::editions::{self, Released};
-use crate::{FILE, field, formerly, sources};
+use crate::{FILE, differences, field, formerly, sources};
 use locale::Tongue;
 use passage::{Words, translate};
 use std::collections::BTreeMap;
@@ -29,16 +29,25 @@ impl Folder {
     /// # Errors
     /// When a file cannot be read, or a line of a file of words or of the releases has no sense.
     pub fn read(folder: &Path) -> io::Result<Self> {
-        let named = |path: &Path, error| io::Error::other(format!("{}: {error}", path.display()));
-        let mut sources = Sources::new();
-        for (name, path) in sources::list(folder).map_err(|error| named(folder, error))? {
-            sources.insert(name, fs::read_to_string(&path).map_err(|error| named(&path, error))?);
-        }
+        let sources = Self::files(folder)?;
         let has_words = |name: &str| name.split('/').next().and_then(Tongue::known).is_some();
         for (name, text) in sources.iter().filter(|it| has_words(it.0) && it.0.ends_with(".txt")) {
             Words::named(name, text)?;
         }
         Self::new(sources)
+    }
+
+    /// The files of a folder as they stand on the disk.
+    ///
+    /// # Errors
+    /// When a file cannot be read.
+    pub fn files(folder: &Path) -> io::Result<Sources> {
+        let named = |path: &Path, error| io::Error::other(format!("{}: {error}", path.display()));
+        let mut sources = Sources::new();
+        for (name, path) in sources::list(folder).map_err(|error| named(folder, error))? {
+            sources.insert(name, fs::read_to_string(&path).map_err(|error| named(&path, error))?);
+        }
+        Ok(sources)
     }
 
     /// The folder that has these files.
@@ -56,10 +65,11 @@ impl Folder {
             renamed.extend(formerly(text).map(|former| (former.to_owned(), today.to_owned())));
         }
         let released = Released::all(sources.get(editions::RELEASES).map_or("", String::as_str))?;
+        let sources = differences::applied(sources, &released);
         Ok(Self { sources, released, translations, renamed })
     }
 
-    /// The files as they stand on the disk.
+    /// The files, with those of earlier releases whole.
     #[must_use]
     pub const fn sources(&self) -> &Sources {
         &self.sources

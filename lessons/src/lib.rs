@@ -5,6 +5,7 @@
 
 mod commit;
 pub mod corpus;
+mod differences;
 pub mod editions;
 mod errors;
 mod folder;

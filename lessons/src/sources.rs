@@ -3,7 +3,10 @@
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-/// The texts, drawings and files of words below a folder. Each has a name with `/` between folders.
+/// The endings of texts, drawings, files of words and editions.
+const ENDINGS: [&str; 4] = ["md", "svg", "txt", "diff"];
+
+/// The files of the course below a folder. Each has a name with `/` between folders.
 pub(crate) fn list(folder: &Path) -> io::Result<Vec<(String, PathBuf)>> {
     let mut files = Vec::new();
     for entry in fs::read_dir(folder)? {
@@ -16,7 +19,7 @@ pub(crate) fn list(folder: &Path) -> io::Result<Vec<(String, PathBuf)>> {
         if path.is_dir() {
             let within = list(&path)?.into_iter();
             files.extend(within.map(|(file, path)| (format!("{name}/{file}"), path)));
-        } else if path.extension().is_some_and(|end| end == "md" || end == "svg" || end == "txt") {
+        } else if path.extension().is_some_and(|own| ENDINGS.iter().any(|ending| own == *ending)) {
             files.push((name, path));
         }
     }

@@ -7,7 +7,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use anyhow::{Context, Result, bail, ensure};
-use course::editions::{EDITIONS, RELEASES};
+use course::editions::{EDITIONS, RELEASES, Released};
 use course::{Folder, Sources};
 use locale::Tongue;
 
@@ -31,12 +31,12 @@ pub(crate) fn command(new: Option<&str>) -> Result<()> {
         translations: &translations,
     };
     let path = root().join("lessons");
-    let before = Folder::read(&path)?.sources().clone();
+    let before = Folder::files(&path)?;
     let mut after = before.clone();
     if let Some(release) = new {
         add(&mut after, release, &past)?;
     }
-    let after = kept(after, &past)?;
+    let after = Folder::new(kept(after, &past)?)?.stored();
     for (name, text) in after.iter().filter(|(name, text)| before.get(*name) != Some(text)) {
         fs::create_dir_all(path.join(name).parent().context("a file has a folder")?)?;
         fs::write(path.join(name), text)?;
@@ -78,8 +78,8 @@ fn kept(sources: Sources, past: &Past<'_>) -> Result<Sources> {
         let (file, release) = (&orphan.file, &orphan.release);
         bail!("{file} of {release} has no successor: list its name in a lesson's `formerly:`");
     }
-    let mut releases: Vec<String> = folder.released().iter().map(|it| it.release.clone()).collect();
-    releases.dedup();
+    let releases = Released::releases(folder.released());
+    let releases = Vec::from_iter(releases.into_iter().map(str::to_owned));
     // An older release uses the files of the newer ones.
     for release in releases.iter().rev() {
         for source in [past.lessons, past.translations] {

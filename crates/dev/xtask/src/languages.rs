@@ -10,7 +10,7 @@ use course::{Folder, project};
 use locale::Tongue;
 use passage::{Words, reworded_file, stamp, translate, words_file};
 
-use crate::common::root;
+use crate::common::{root, say};
 use crate::texts;
 
 /// `cargo xtask translations`, which Trunk runs after it has copied the lessons and the catalogues.
@@ -32,6 +32,12 @@ pub fn course() -> Result<Folder> {
 /// language in it.
 pub fn write(out: &Path) -> Result<()> {
     let course = course()?;
+    if let Some(lost) = course.missing().next() {
+        say(&format!(
+            "links made with earlier texts of {} will open in today's: run `cargo xtask editions`",
+            lost.file
+        ));
+    }
     for name in course.names().filter(|name| Tongue::of_file(name).1.is_some()) {
         fs::write(out.join(name), course.text(name).unwrap_or_default())?;
     }
