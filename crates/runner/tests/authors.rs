@@ -5,13 +5,14 @@
 
 #![allow(clippy::unwrap_used, reason = "a missing input is a failed test")]
 
+mod common;
+
 use author::{advice, proof};
 use lesson::Lesson;
 use lesson::format::encoding;
 use rayon::prelude::*;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 fn input(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/lessons/authors").join(name)
@@ -40,7 +41,7 @@ fn each_case_has_its_right_result() {
     for case in rows("casos.tsv").iter().filter(|case| case[1].starts_with("enxame ")) {
         let wanted = results.iter().find(|result| case[0].starts_with(&result[0])).unwrap();
         let arguments = case[1].split(' ').skip(1).take_while(|word| *word != "<");
-        let mut command = Command::new(env!("CARGO_BIN_EXE_enxame"));
+        let mut command = common::program();
         command.env("ENXAME_LANG", "pt");
         command.args(arguments).current_dir(input("")).stdin(File::open(input(&case[0])).unwrap());
         let ended = command.output().unwrap();

@@ -1,6 +1,8 @@
 //! A teacher's course in `tests/lessons/course`: its exam holds, and its grades tell the truth.
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a test that cannot go on should stop")]
 
+mod common;
+
 use author::archive;
 use author::class::{Class, Report, Row};
 use lesson::Lesson;
@@ -12,7 +14,7 @@ use shell::DeskInput;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 const BEGUN: Date = Date { ms: 1_798_336_800_000, zone: -180 };
 
@@ -77,11 +79,7 @@ fn assert_named(row: &Row, mark: &str, words: &str) {
 
 #[test]
 fn the_course_is_proven_without_a_warning() {
-    let ran = Command::new(env!("CARGO_BIN_EXE_enxame"))
-        .env("ENXAME_LANG", "pt")
-        .arg("check")
-        .arg(folder())
-        .output();
+    let ran = common::program().env("ENXAME_LANG", "pt").arg("check").arg(folder()).output();
     let ran = ran.unwrap();
     let said = String::from_utf8([ran.stdout, ran.stderr].concat()).unwrap();
     assert!(said.contains("leve.md: 5 passos") && said.contains("prova.md: 2 passos"), "{said}");
@@ -95,7 +93,7 @@ fn thirty_students_pass_their_own_exam_and_nobody_elses() {
     for row in rows(&text, &works) {
         assert_eq!((&*row.mark, &row.remarks[..], &row.notes[..]), ("10,0", &[][..], &[][..]));
     }
-    let victims = sweep::share(&works);
+    let victims = sweep::sample(2, &works);
     let passed = victims.par_iter().map(|victim| {
         let lesson = exam::keyed("prova.md", &text, victim.head.seed);
         let passes = |other: &&Work| {
@@ -211,7 +209,7 @@ fn a_platforms_archive_gives_a_row_a_student_and_a_column_a_lesson() {
 
 /// Whether `enxame play` took these lines in the exam, and all that it said.
 fn played(flags: &[&str], lines: &str) -> (bool, String) {
-    let mut play = Command::new(env!("CARGO_BIN_EXE_enxame"));
+    let mut play = common::program();
     play.args(["play", "--lang", "pt"]).arg(folder().join("prova.md")).args(flags);
     let play = play.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = play.spawn().unwrap();

@@ -1,6 +1,8 @@
 //! `enxame grade` on a folder as a class hands it in.
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on should stop")]
 
+mod common;
+
 use author::class::Class;
 use author::skeleton;
 use lesson::work::{Act, Deed, Head, Student, Work};
@@ -8,7 +10,6 @@ use serde_json::Value;
 use shell::DeskInput;
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 const CREATE: &str = "docker service create --name site --replicas 3 nginx";
 
@@ -30,7 +31,7 @@ fn grade(name: &str, files: &[(&str, Vec<u8>)], flags: &[&str]) -> (i32, String)
         fs::create_dir_all(file.parent().unwrap()).unwrap();
         fs::write(file, bytes).unwrap();
     }
-    let mut program = Command::new(env!("CARGO_BIN_EXE_enxame"));
+    let mut program = common::program();
     program.env("ENXAME_LANG", "pt");
     let ran = program.args(["grade", "."]).args(flags).current_dir(folder).output().unwrap();
     (ran.status.code().unwrap(), String::from_utf8(ran.stdout).unwrap().replace('\\', "/"))
@@ -166,7 +167,7 @@ fn a_work_that_names_a_missing_edition_says_so() {
         assert_eq!(row["edition"], edition, "{row}");
 
         let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("grade").join(&folder);
-        let mut record = Command::new(env!("CARGO_BIN_EXE_enxame"));
+        let mut record = common::program();
         let recorded = record.args(["record", "--lang", "pt"]).arg(path.join("a.json")).output();
         let warned = String::from_utf8(recorded.unwrap().stderr).unwrap();
         for said in [grade(&folder, &files, &[]).1, warned] {

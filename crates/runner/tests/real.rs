@@ -2,9 +2,10 @@
 #![cfg(target_os = "linux")]
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on should stop")]
 
+mod common;
+
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 const LESSON: &str = include_str!("drene.md");
 const PLUG: &str = "--fault=poweroff=touch {machine}/off";
@@ -27,8 +28,10 @@ fn room(name: &str, lesson: &str) -> PathBuf {
 /// Runs the program, and asserts its status and pieces of what it prints.
 fn expect(room: &Path, args: &[&str], input: &str, status: i32, pieces: &[&str]) {
     fs::write(room.join("input"), input).unwrap();
-    let output = Command::new(env!("CARGO_BIN_EXE_enxame"))
+    let output = common::program()
         .env("ENXAME_LANG", "pt")
+        // The mock is made of the system's shell and tools, wherever the caller's `PATH` leads.
+        .env("PATH", format!("{}:/usr/bin:/bin", std::env::var("PATH").unwrap_or_default()))
         .args(args)
         .args(["l.md", "--on=bin/at {machine}", "--machine=node1=sala-1", "--machine=node2=sala-2"])
         .current_dir(room)

@@ -1,10 +1,12 @@
 //! The commands for teachers, as a person runs them: files in, files out.
 #![allow(clippy::expect_used, reason = "a test that cannot go on should stop")]
 
+mod common;
+
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 /// A folder of its own for each test.
 fn folder(name: &str) -> PathBuf {
@@ -21,7 +23,7 @@ struct Ran {
 }
 
 fn enxame(folder: &Path, args: &[&str], input: &str) -> Ran {
-    let mut child = Command::new(env!("CARGO_BIN_EXE_enxame"))
+    let mut child = common::program()
         .env("ENXAME_LANG", "pt")
         .args(args)
         .current_dir(folder)

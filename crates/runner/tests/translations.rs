@@ -1,6 +1,8 @@
 //! The course in each language, and what `enxame` does with a translation that holds only words.
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on should stop")]
 
+mod common;
+
 use lesson::format::transcript::Action;
 use lesson::work::{Act, Deed, Head, Work};
 use lesson::{Course, Lesson};
@@ -9,7 +11,6 @@ use passage::{Words, passages, translate};
 use shell::DeskInput;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 fn translations() -> impl Iterator<Item = Tongue> {
     Tongue::ALL.iter().copied().filter(|tongue| *tongue != Tongue::default())
@@ -29,7 +30,7 @@ fn folder(name: &str) -> PathBuf {
 
 /// What the program prints on a system whose language is English.
 fn enxame(folder: &Path, line: &str) -> String {
-    let mut program = Command::new(env!("CARGO_BIN_EXE_enxame"));
+    let mut program = common::program();
     program.env_remove("ENXAME_LANG").env("LANGUAGE", "en_US").current_dir(folder);
     String::from_utf8(program.args(line.split(' ')).output().unwrap().stdout).unwrap()
 }
@@ -37,7 +38,7 @@ fn enxame(folder: &Path, line: &str) -> String {
 #[test]
 fn an_unknown_language_in_the_environment_is_said_and_changes_nothing_else() {
     let run = |tag: &str| {
-        let mut program = Command::new(env!("CARGO_BIN_EXE_enxame"));
+        let mut program = common::program();
         program.env("ENXAME_LANG", tag).env("LANGUAGE", "en_US").arg("coverage");
         let ended = program.output().unwrap();
         (ended.status.code(), ended.stdout, String::from_utf8(ended.stderr).unwrap())

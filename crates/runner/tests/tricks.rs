@@ -1,7 +1,4 @@
 //! No step of the course passes with a cheat or a blind recipe, and none stops an honest learner.
-//!
-//! A test's name begins with its lesson and a slash, by which `cargo xtask check` finds the tests
-//! of an edited lesson.
 
 use libtest_mimic::{Arguments, Trial};
 
@@ -21,5 +18,5 @@ fn main() {
             })
         })
     });
-    libtest_mimic::run(&Arguments::from_args(), sweep::share(trials)).exit();
+    libtest_mimic::run(&Arguments::from_args(), sweep::named(10, trials, Trial::name)).exit();
 }

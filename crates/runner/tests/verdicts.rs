@@ -4,6 +4,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a missing input is a failed test")]
 
+mod common;
+
 use rayon::prelude::*;
 use serde_json::Value;
 use std::fs::{self, File};
@@ -19,7 +21,7 @@ fn input(name: &str) -> PathBuf {
 }
 
 fn enxame(args: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_enxame"));
+    let mut command = common::program();
     command.env("ENXAME_LANG", "pt").args(args).current_dir(root());
     command
 }

@@ -50,6 +50,8 @@ impl<E> Queue<E> {
     /// allowed: the event is due at once.
     pub fn schedule(&mut self, at: Time, event: E) -> Ticket {
         let ticket = Ticket { at, number: self.next_number };
+        #[cfg(feature = "counted")]
+        count(ticket);
         self.next_number += 1;
         self.events.insert(ticket, event);
         ticket
@@ -93,6 +95,15 @@ impl<E> Queue<E> {
     /// Whether nothing is left to happen.
     pub fn is_empty(&self) -> bool {
         self.events.is_empty()
+    }
+}
+
+/// Reports events to a test's budget. They go in batches, because all threads share one counter.
+#[cfg(feature = "counted")]
+fn count(ticket: Ticket) {
+    const BATCH: u64 = 64;
+    if ticket.number.is_multiple_of(BATCH) {
+        sweep::budget::spend(BATCH);
     }
 }
 

@@ -41,10 +41,10 @@ pub fn swarm(seed: u64, managers: u32) -> Lab {
     lab
 }
 
-/// Five machines named `node1` to `node5`.
+/// Five machines named `node1` to `node5`, with the newest Docker.
 #[must_use]
 pub fn config(seed: u64) -> LabConfig {
-    LabConfig::with_names(seed, MACHINES)
+    LabConfig { release: api::Release::NEWEST, ..LabConfig::with_names(seed, MACHINES) }
 }
 
 /// Makes a swarm with these settings of the machines of a fresh [`config`] lab: the first

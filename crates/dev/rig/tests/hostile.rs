@@ -15,7 +15,8 @@ fn put(desk: &mut Desk, text: &str) {
 #[test]
 fn strings_are_typed_as_names_labels_and_lines() {
     let strings = include_str!("../src/fuzz/lessons/strings.jsonl");
-    let mut desk = Desk::new(lab::LabConfig::with_names(1, ["node1"]));
+    let config = lab::LabConfig::with_names(1, ["node1"]);
+    let mut desk = Desk::new(lab::LabConfig { release: api::Release::NEWEST, ..config });
     put(&mut desk, "docker swarm init --advertise-addr 192.168.0.13\n");
     let start = desk.clone();
     let mut typed = 0;

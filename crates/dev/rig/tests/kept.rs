@@ -3,14 +3,19 @@
 //!
 //! A sweep also opens them from their links, saves them again, and plays them in labs that draw
 //! more names and take other times, as a later release's may.
+//!
+//! A corpus is never edited. Where a correction of the model changes what a work comes to,
+//! `tests/lessons/kept/changed.json` has the new outcome.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a test says what went wrong by failing")]
 
+use course::editions::Released;
 use lesson::work::seen;
 use lesson::work::{Played, lesson_of, replay};
 use lesson::{Lesson, Work};
 use libtest_mimic::{Arguments, Trial};
 use rig::kept::Outcome;
+use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -35,41 +40,69 @@ struct Kept {
     file: Work,
     link: Work,
     outcome: Outcome,
+    /// The number of steps that its learner had passed.
+    reached: usize,
     /// Its terminal in [`PASSING`].
     passing: Option<&'static str>,
 }
 
+/// What a work comes to since a correction of the model.
+#[derive(Deserialize)]
+struct Changed {
+    /// The words with which `docs/en/upgrading.md` names that correction.
+    because: String,
+    outcome: Outcome,
+}
+
 fn main() {
     let arguments = Arguments::from_args();
-    let mut releases: Vec<_> = fs::read_dir(root().join("tests/lessons/kept"))
-        .unwrap()
-        .map(|release| release.unwrap().path())
-        .collect();
-    releases.sort();
-    let works: &[Kept] = Vec::leak(releases.iter().flat_map(|folder| of_release(folder)).collect());
-    assert!(!works.is_empty(), "no release has kept work");
-    let once = sweep::each(works).into_iter().map(|kept| trial(kept, "opens", opens));
-    let saved_again = || {
-        sweep::share(works).into_iter().flat_map(|kept| {
-            [
-                trial(kept, "file", |kept| is_saved_again(&kept.file, kept)),
-                trial(kept, "link", |kept| is_saved_again(&kept.link, kept)),
-            ]
-        })
-    };
-    let here = libtest_mimic::run(&arguments, once.chain(saved_again()).collect());
+    let mut corpora = Released::releases(course::ours().released()).into_iter().map(corpus);
+    let mut works = corpora.next_back().unwrap();
+    let newest = works.len();
+    works.extend(corpora.flatten());
+    take_changes(&mut works);
+    let works: &[Kept] = works.leak();
+    let opening = |kept| trial(kept, "opens", opens);
+    let mut trials = sweep::each(works[..newest].iter().map(opening));
+    trials.extend(sweep::named(10, works[newest..].iter().map(opening), Trial::name));
+    trials.extend(saving_again(works));
+    let here = libtest_mimic::run(&arguments, trials);
     sim::alter(true);
-    let altered = libtest_mimic::run(&arguments, saved_again().collect());
+    let altered = libtest_mimic::run(&arguments, saving_again(works));
     here.exit_if_failed();
     altered.exit();
+}
+
+fn saving_again(works: &'static [Kept]) -> Vec<Trial> {
+    let mut trials = Vec::new();
+    for kept in works {
+        trials.push(trial(kept, "file", |kept| is_saved_again(&kept.file, kept)));
+        trials.push(trial(kept, "link", |kept| is_saved_again(&kept.link, kept)));
+    }
+    sweep::named(4, trials, Trial::name)
+}
+
+/// Puts the changed outcomes in the place of those that the releases wrote.
+fn take_changes(works: &mut [Kept]) {
+    let list = fs::read_to_string(root().join("tests/lessons/kept/changed.json")).unwrap();
+    let guide = fs::read_to_string(root().join("docs/en/upgrading.md")).unwrap();
+    let guide = Vec::from_iter(guide.split_whitespace()).join(" ");
+    let changes: BTreeMap<String, Changed> = serde_json::from_str(&list).unwrap();
+    for (name, Changed { because, outcome }) in changes {
+        let kept = works.iter_mut().find(|kept| kept.name == name);
+        let kept = kept.unwrap_or_else(|| panic!("no corpus has {name}"));
+        assert!(!because.is_empty() && guide.contains(&because), "upgrading.md lacks {because:?}");
+        assert_ne!(kept.outcome.plain(), outcome.plain(), "{name} has not changed");
+        kept.outcome = outcome;
+    }
 }
 
 fn trial(kept: &'static Kept, kind: &str, test: fn(&Kept) -> Result<(), String>) -> Trial {
     Trial::test(format!("{} {kind}", kept.name), move || Ok(test(kept)?))
 }
 
-fn of_release(folder: &Path) -> Vec<Kept> {
-    let release = &*folder.file_name().unwrap().to_string_lossy();
+fn corpus(release: &str) -> Vec<Kept> {
+    let folder = root().join("tests/lessons/kept").join(release);
     let read = |name: &str| fs::read_to_string(folder.join(name)).unwrap();
     let outcomes: BTreeMap<String, Outcome> = serde_json::from_str(&read("outcomes.json")).unwrap();
     assert!(!outcomes.is_empty(), "{release} has no works");
@@ -81,6 +114,7 @@ fn of_release(folder: &Path) -> Vec<Kept> {
             name: format!("{release} {name}"),
             file: Work::from_text(&file).unwrap(),
             link: Work::from_link(links.get(name.as_str()).unwrap()).unwrap(),
+            reached: outcome.passed.len(),
             outcome,
             passing: PASSING.iter().find(|it| (it.0, it.1) == (release, &name)).map(|it| it.2),
         }
@@ -93,10 +127,17 @@ fn lesson(work: &Work) -> Result<Lesson, String> {
     lesson_of(work, &ours).map_err(|error| error.to_string())
 }
 
-/// The file opens whole, and the link finds its lesson.
+/// The file opens whole and at its learner's step, and the link finds its lesson.
 fn opens(kept: &Kept) -> Result<(), String> {
     lesson(&kept.link)?;
-    play(&kept.file, &lesson(&kept.file)?, kept).map(drop)
+    let Played { mut desk, mut player, .. } = play(&kept.file, &lesson(&kept.file)?, kept)?;
+    for owned in kept.file.owed(&desk, &player) {
+        owned.restore(&mut desk, Some(&mut player));
+    }
+    if player.current() < kept.reached {
+        return Err(format!("it opens after {} steps of {}", player.current(), kept.reached));
+    }
+    Ok(())
 }
 
 /// The work opens as it was kept, and once more as this release saves it.
@@ -126,5 +167,7 @@ fn play(work: &Work, lesson: &Lesson, kept: &Kept) -> Result<Played, String> {
         return Ok(played);
     }
     let (then, now) = (format!("{then:#?}"), format!("{now:#?}"));
-    Err(similar::TextDiff::from_lines(&then, &now).unified_diff().to_string())
+    let difference = similar::TextDiff::from_lines(&then, &now).unified_diff().to_string();
+    let row = serde_json::json!({ &kept.name: { "because": "", "outcome": Outcome::of(&played) } });
+    Err(format!("{difference}\nIf a correction means that, add this to changed.json:\n{row}"))
 }

@@ -16,8 +16,8 @@ const SLOW_MS: u128 = 500;
 fn random_lines_end_with_a_status() {
     let [older, newer] = [api::Release::V20_10, api::Release::NEWEST].map(lines::desk_of);
     let mut sum = lines::Report::default();
-    let of_older = sweep::share(SEEDS).into_iter().chain(FAILED).map(|seed| (&older, seed));
-    let of_newer = sweep::share(SEEDS.step_by(2)).into_iter().map(|seed| (&newer, seed));
+    let of_older = sweep::sample(1, SEEDS).into_iter().chain(FAILED).map(|seed| (&older, seed));
+    let of_newer = sweep::sample(5, SEEDS).into_iter().map(|seed| (&newer, seed));
     for (start, seed) in of_older.chain(of_newer) {
         sum.add(lines::batch(start, seed, lines::BATCH, &Default::default()));
     }
@@ -28,12 +28,13 @@ fn random_lines_end_with_a_status() {
 #[test]
 fn lines_that_found_something_are_well_now() {
     let text = include_str!("lines.txt");
-    let start = lines::desk();
+    let starts = api::Release::ALL.map(lines::desk_of);
     for line in text.lines().filter(|line| !line.starts_with("# ")) {
-        let mut desk = start.clone();
         // `␤` stands for a line end within
         let line = line.replace('␤', "\n");
-        assert!(lines::type_line(&mut desk, &line).status.is_some(), "no end: {line}");
+        for mut desk in starts.clone() {
+            assert!(lines::type_line(&mut desk, &line).status.is_some(), "no end: {line}");
+        }
     }
 }
 

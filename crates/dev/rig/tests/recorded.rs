@@ -1,5 +1,5 @@
-//! Every recording is played; none may agree less than its floor, and the yardstick in Rust
-//! must agree with the recordings' own.
+//! Every recording is played; none may agree less than its floor. With `--all`, the yardstick in
+//! Rust must also agree with the recordings' own, which needs Python.
 //!
 //! `tests/docker/recorded/mesh` holds recordings of the routing mesh and of names. A slow machine
 //! made them, and some of their commands only read its kernel: what they agree in is less.
@@ -56,6 +56,9 @@ fn play(path: &Path) -> Result<(), Failed> {
     let floor = *floors()?.get(&name).ok_or("floors.txt has no floor for it")?;
     if reached < floor {
         return Err(format!("{name}: {reached} agree, the floor is {floor}").into());
+    }
+    if sweep::Sweep::asked().tier < sweep::Tier::All {
+        return Ok(());
     }
     same_as_python(path, &shown, result.percent(), result.distinct)
 }

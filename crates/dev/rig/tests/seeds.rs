@@ -3,9 +3,10 @@
 
 #![allow(clippy::panic, reason = "a failed seed is a failed test")]
 
+use api::Release;
 use rayon::prelude::*;
 
-/// What went wrong there.
+/// Each seed that failed, in a lab of 20.10, with what went wrong.
 const FAILED: [(u64, &str); 23] = [
     (63, "a start under way kept a daemon from ending"),
     (1_431, "an update of a global service reached a paused node (asked too much)"),
@@ -32,21 +33,28 @@ const FAILED: [(u64, &str); 23] = [
     (365_629, "as 357018, for a task that no node took in time"),
 ];
 
-#[test]
-fn after_random_faults_all_is_healed() {
-    sweep::share(1..=1_000).into_par_iter().for_each(|seed| {
-        let result = std::panic::catch_unwind(|| rig::fuzz::run(seed, false));
+fn assert_healed(release: Release, seeds: Vec<u64>) {
+    seeds.into_par_iter().for_each(|seed| {
+        let result = std::panic::catch_unwind(|| rig::fuzz::run_as(release, seed, false));
         if let Err(story) = result.unwrap_or_else(|_| Err("the model broke down".into())) {
-            panic!("`enxame fuzz --from {seed} --seeds 1` fails: {story}");
+            let docker = release.name();
+            panic!("`enxame fuzz --docker {docker} --from {seed} --seeds 1` fails: {story}");
         }
     });
 }
 
 #[test]
-fn they_are_well_now() {
-    for (seed, what) in FAILED {
-        if let Err(story) = rig::fuzz::run(seed, false) {
-            panic!("seed {seed} ({what}): {story}");
-        }
-    }
+fn after_random_faults_all_is_healed() {
+    assert_healed(Release::NEWEST, sweep::sample(40, 1..=1_000));
+}
+
+#[test]
+fn the_older_releases_heal_too() {
+    assert_healed(Release::V20_10, sweep::sample(4, 1..=1_000));
+    assert_healed(Release::V29, sweep::sample(4, 1..=100));
+}
+
+#[test]
+fn the_seeds_that_failed_are_well_now() {
+    assert_healed(Release::V20_10, FAILED.map(|(seed, _)| seed).into());
 }

@@ -83,7 +83,7 @@ fn reload(lab: &Lab) -> Lab {
 
 #[test]
 fn a_save_of_any_reached_state_loads_to_an_equal_one() {
-    for seed in sweep::share(1..=SEEDS) {
+    for seed in sweep::sample(2, 1..=SEEDS) {
         let mut lab = start(seed);
         let mut draws = Draws(seed);
         for number in 1..=INPUTS {
@@ -96,7 +96,7 @@ fn a_save_of_any_reached_state_loads_to_an_equal_one() {
 
 #[test]
 fn replaying_the_inputs_reaches_an_equal_state() {
-    for seed in sweep::share(1..=SEEDS) {
+    for seed in sweep::sample(2, 1..=SEEDS) {
         let mut lab = start(seed);
         let mut draws = Draws(seed);
         let mut log = Vec::new();

@@ -1,19 +1,30 @@
-//! Which of a test's many cases a run plays.
+//! Which of a test's many cases a run plays, and [how much](budget) a test program may simulate.
 //!
-//! | tier | [`each`] | [`share`] |
+//! | tier | [`each`] | [`sample`] and [`named`] |
 //! |---|---|---|
-//! | `cargo xtask check` | a tenth | a hundredth |
-//! | `cargo xtask test`, and plain `cargo test` | all | a tenth |
+//! | `cargo xtask check` | five | a tenth of their number |
+//! | `cargo test` | all | a fixed number |
 //! | `cargo xtask test --all` | all | all |
 //!
-//! **Invariant:** with one seed, a tier plays every case that the tier before it plays. So `test`
-//! repeats a failure of `check`, and no share can fail when `--all` passes.
+//! **Invariant:** a tier plays every case that the tier before it plays. So `cargo test` repeats a
+//! failure of `check`, and no sample can fail when `--all` passes.
 
-use std::env;
+pub mod budget;
+
+use std::path::Path;
+use std::{env, fs};
 
 // Through these variables `cargo xtask` tells a test what to play.
 const TIER: &str = "ENXAME_TIER";
 const SEED: &str = "ENXAME_SEED";
+/// The names of changed files, without folders and endings, with blanks between them. Where it is
+/// set, a run plays only the [`named`] cases of those files.
+pub const CHANGED: &str = "ENXAME_CHANGED";
+
+/// The number of cases that [`share`] plays.
+const USUAL: usize = 10;
+/// The number of cases that [`each`] plays in `cargo xtask check`.
+const FEW: usize = 5;
 
 /// How much is tested.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -42,7 +53,7 @@ impl Tier {
 pub struct Sweep {
     /// How much is tested.
     pub tier: Tier,
-    /// The last digit chooses a tenth, and the digit before it a tenth of that.
+    /// Chooses the sample. Unless somebody asks for another, it is 0 at every commit.
     pub seed: usize,
 }
 
@@ -69,30 +80,87 @@ impl Sweep {
 
     /// The cases to play of those that every `test` must see, such as the lessons.
     pub fn each<T>(self, cases: impl IntoIterator<Item = T>) -> Vec<T> {
-        let cases = Vec::from_iter(cases);
-        if self.tier == Tier::Check { tenth(cases, self.seed) } else { cases }
+        let cases = listed(cases);
+        if self.tier == Tier::Check { self.run_of(FEW, FEW, cases) } else { cases }
     }
 
-    /// The cases to play of many alike, such as seeds.
-    pub fn share<T>(self, cases: impl IntoIterator<Item = T>) -> Vec<T> {
-        let cases = Vec::from_iter(cases);
+    /// So many of many cases that are alike, such as seeds.
+    pub fn sample<T>(self, count: usize, cases: impl IntoIterator<Item = T>) -> Vec<T> {
+        let cases = listed(cases);
         match self.tier {
-            Tier::Check => tenth(tenth(cases, self.seed), self.seed / 10),
-            Tier::Test => tenth(cases, self.seed),
+            Tier::Check => self.run_of(count.div_ceil(10), count, cases),
+            Tier::Test => self.run_of(count, count, cases),
             Tier::All => cases,
         }
     }
+
+    /// Like [`Self::sample`], with the usual number.
+    pub fn share<T>(self, cases: impl IntoIterator<Item = T>) -> Vec<T> {
+        self.sample(USUAL, cases)
+    }
+
+    /// So many cases in a row. Each seed begins `stride` cases after the one before it.
+    fn run_of<T>(self, count: usize, stride: usize, mut cases: Vec<T>) -> Vec<T> {
+        let first = self.seed.wrapping_mul(stride) % cases.len().max(1);
+        cases.rotate_left(first);
+        cases.truncate(count);
+        cases
+    }
+
+    /// So many cases, and those that once failed. They are chosen by the hashes of their names, so
+    /// a new case displaces one other at most.
+    fn by_name<T>(self, count: usize, cases: Vec<T>, name: Name<T>, failed: &[String]) -> Vec<T> {
+        let (mut chosen, mut others): (Vec<T>, Vec<T>) =
+            cases.into_iter().partition(|case| failed.iter().any(|once| once == name(case)));
+        others.sort_by_cached_key(|case| scattered(name(case)));
+        chosen.extend(self.sample(count, others));
+        chosen
+    }
 }
 
-/// Every tenth case, and one of fewer than ten.
-fn tenth<T>(cases: Vec<T>, seed: usize) -> Vec<T> {
-    let first = seed % cases.len().clamp(1, 10);
-    cases.into_iter().skip(first).step_by(10).collect()
+/// Gives the name of a case.
+pub type Name<T> = fn(&T) -> &str;
+
+/// A hash that is far from those of similar names. One round of FNV leaves them close.
+fn scattered(name: &str) -> u64 {
+    share::fnv(&share::fnv(name.as_bytes()).to_le_bytes())
+}
+
+/// Each listed case costs an event, so that a list without an end fails its budget too.
+fn listed<T>(cases: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut all = Vec::new();
+    for case in cases {
+        budget::spend(1);
+        all.push(case);
+    }
+    all
+}
+
+/// The first cases whose names have the name of a changed file as a word.
+pub fn of_changed_files<T>(most: usize, mut cases: Vec<T>, name: Name<T>, files: &str) -> Vec<T> {
+    let files = Vec::from_iter(files.split_whitespace());
+    cases.retain(|case| name(case).split([' ', '/', '.', ':']).any(|word| files.contains(&word)));
+    cases.sort_by_cached_key(|case| scattered(name(case)));
+    cases.truncate(most);
+    cases
+}
+
+/// The lines of a file of the folder `tests`, without its comments.
+fn rows(file: &str) -> Vec<String> {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests").join(file);
+    let text = fs::read_to_string(path).unwrap_or_default();
+    assert!(!text.is_empty(), "tests/{file} cannot be read");
+    text.lines().filter(|line| !line.starts_with('#')).map(str::to_owned).collect()
 }
 
 /// Like [`Sweep::each`], as the environment asks.
 pub fn each<T>(cases: impl IntoIterator<Item = T>) -> Vec<T> {
-    Sweep::asked().each(cases)
+    if env::var_os(CHANGED).is_some() { Vec::new() } else { Sweep::asked().each(cases) }
+}
+
+/// Like [`Sweep::sample`], as the environment asks.
+pub fn sample<T>(count: usize, cases: impl IntoIterator<Item = T>) -> Vec<T> {
+    Sweep::asked().sample(count, cases)
 }
 
 /// Like [`Sweep::share`], as the environment asks.
@@ -100,25 +168,13 @@ pub fn share<T>(cases: impl IntoIterator<Item = T>) -> Vec<T> {
     Sweep::asked().share(cases)
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use std::collections::BTreeSet;
-
-    #[test]
-    fn the_tiers_are_nested_and_ten_seeds_play_every_case() {
-        for count in [1, 6, 10, 23, 1_000] {
-            let mut played = BTreeSet::new();
-            for seed in 37..47 {
-                let [check, test, all] = [Tier::Check, Tier::Test, Tier::All]
-                    .map(|tier| BTreeSet::from_iter(Sweep { tier, seed }.share(0..count)));
-                assert!(!check.is_empty() && check.is_subset(&test), "{count} {seed}");
-                assert!(test.len() <= count / 10 + 1 && check.len() <= count / 100 + 1);
-                assert_eq!(all.len(), count);
-                assert_eq!(Sweep { tier: Tier::Test, seed }.each(0..count).len(), count);
-                played.extend(test);
-            }
-            assert_eq!(played.len(), count);
-        }
+/// So many of the cases that are named after their files, and those of `tests/failed-once.txt`.
+pub fn named<T>(count: usize, cases: impl IntoIterator<Item = T>, name: Name<T>) -> Vec<T> {
+    match env::var(CHANGED) {
+        Ok(files) => of_changed_files(count, listed(cases), name, &files),
+        Err(_) => Sweep::asked().by_name(count, listed(cases), name, &rows("failed-once.txt")),
     }
 }
+
+#[cfg(test)]
+mod tests;

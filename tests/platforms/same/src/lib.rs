@@ -52,7 +52,8 @@ pub struct Stage {
 /// Runs the history.
 #[must_use]
 pub fn run() -> Vec<Stage> {
-    let mut desk = Desk::new(LabConfig::with_names(20_220_305, ["node1", "node2", "node3"]));
+    let config = LabConfig::with_names(20_220_305, ["node1", "node2", "node3"]);
+    let mut desk = Desk::new(LabConfig { release: api::Release::NEWEST, ..config });
     HISTORY.iter().map(|act| play(&mut desk, act)).collect()
 }
 

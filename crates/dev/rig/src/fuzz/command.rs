@@ -5,6 +5,7 @@ use super::lines::{self, Typed};
 use super::readers::{self, Reader};
 use crate::fuzz;
 use anyhow::Result;
+use api::Release;
 use clap::Subcommand;
 use rayon::prelude::*;
 use std::io::Write;
@@ -28,6 +29,9 @@ pub enum Command {
         /// Tell of a failed seed also what the model decided
         #[arg(long)]
         trace: bool,
+        /// The release of Docker: 20.10, 29 or 29.7
+        #[arg(long, default_value = Release::NEWEST.name(), value_parser = release)]
+        docker: Release,
     },
     /// Compose files, good, damaged and hostile: none may break the loader or the lab
     FuzzCompose {
@@ -105,10 +109,16 @@ pub enum Command {
     },
 }
 
+fn release(name: &str) -> Result<Release, &'static str> {
+    Release::named(name).ok_or("it is 20.10, 29 or 29.7")
+}
+
 /// Runs a fuzzer, and returns whether it found nothing.
 pub(crate) fn run(out: &mut impl Write, command: Command) -> Result<bool> {
     match command {
-        Command::Fuzz { seeds, from, jobs, trace } => fuzzes(out, from..from + seeds, jobs, trace),
+        Command::Fuzz { seeds, from, jobs, trace, docker } => {
+            fuzzes(out, docker, from..from + seeds, jobs, trace)
+        }
         Command::FuzzCompose { seeds, from, show: false } => {
             let files = try_files(from..from + seeds, |own| fuzz::compose::run(own));
             writeln!(out, "{files}")?;
@@ -254,12 +264,18 @@ fn typed_lines(out: &mut impl Write, lines: &[String]) -> Result<bool> {
 }
 
 /// Plays seeds, several at once; failures are told in the order of their seeds.
-fn fuzzes(out: &mut impl Write, seeds: Range<u64>, jobs: usize, trace: bool) -> Result<bool> {
+fn fuzzes(
+    out: &mut impl Write,
+    docker: Release,
+    seeds: Range<u64>,
+    jobs: usize,
+    trace: bool,
+) -> Result<bool> {
     let seeds: Vec<u64> = seeds.collect();
     let count = seeds.len();
     let play = |seed: &u64| {
         // An assertion of the model that fails is a failure of its seed.
-        let result = std::panic::catch_unwind(|| fuzz::run(*seed, trace));
+        let result = std::panic::catch_unwind(|| fuzz::run_as(docker, *seed, trace));
         result.unwrap_or_else(|_| Err("the model broke down".into()))
     };
     let threads = rayon::ThreadPoolBuilder::new().num_threads(jobs).build()?;

@@ -117,7 +117,7 @@ fn ms(time: Duration) -> f64 {
 /// A swarm of two with one object of each kind, for lines to act upon.
 #[must_use]
 pub fn desk() -> Desk {
-    desk_of(api::Release::default())
+    desk_of(api::Release::NEWEST)
 }
 
 /// Like [`desk`], with the Docker of a release.

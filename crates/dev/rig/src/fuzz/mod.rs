@@ -31,7 +31,7 @@ mod watch;
 pub mod words;
 pub mod works;
 
-use api::{ClusterSpec, Timestamp};
+use api::{ClusterSpec, Release, Timestamp};
 use cases::audit::Audit;
 use cases::selftest;
 use lab::Fault;
@@ -99,13 +99,21 @@ impl fmt::Display for Tally {
     }
 }
 
-/// One seed.
+/// One seed, in the newest Docker.
 ///
 /// # Errors
 /// If an invariant does not hold or the swarm does not converge: what was wrong, then what was
 /// done, as the lines of a transcript; with `trace` also what the model decided.
 pub fn run(seed: u64, trace: bool) -> Result<Tally, String> {
-    let mut world = World::new(seed);
+    run_as(Release::NEWEST, seed, trace)
+}
+
+/// Like [`run`], in this release.
+///
+/// # Errors
+/// Like [`run`].
+pub fn run_as(release: Release, seed: u64, trace: bool) -> Result<Tally, String> {
+    let mut world = World::new(release, seed);
     let start = seed.is_multiple_of(REPLAYED_EVERY).then(|| world.desk.clone());
     world.play(start.as_ref()).map_err(|wrong| {
         let at = world.desk.now().0 / 1_000;
@@ -138,7 +146,7 @@ struct World {
 }
 
 impl World {
-    fn new(seed: u64) -> Self {
+    fn new(release: Release, seed: u64) -> Self {
         let mut draws = Draws(seed);
         let managers = [1, 3, 3, 3, 5, 5][usize::try_from(draws.below(6)).unwrap_or(0)];
         let mut spec = ClusterSpec::default();
@@ -148,12 +156,13 @@ impl World {
             spec.snapshot_interval = 5 + draws.below(30);
             spec.log_entries_for_slow_followers = draws.below(8);
         }
-        let mut story = vec![format!("@lab managers={managers} workers={}", MACHINES - managers)];
+        let shape = format!("managers={managers} workers={}", MACHINES - managers);
+        let mut story = vec![format!("@lab {shape} docker={}", release.name())];
         if small {
             let (every, keep) = (spec.snapshot_interval, spec.log_entries_for_slow_followers);
             story.push(format!("# a snapshot every {every} entries, {keep} kept behind it"));
         }
-        let mut desk = Desk::new(selftest::config(seed));
+        let mut desk = Desk::new(lab::LabConfig { release, ..selftest::config(seed) });
         selftest::form(desk.lab_mut(), u32::try_from(managers).unwrap_or(1), spec);
         let told = desk.now().0;
         Self {

@@ -5,9 +5,9 @@ use super::{Draws, SECOND};
 use crate::transcript::keys;
 use api::Timestamp;
 use lab::Fault;
+use lesson::Work;
 use lesson::work::replay;
 use lesson::work::{Act, Deed, Head, seen};
-use lesson::{Lesson, Work};
 use shell::{Browse, Desk, DeskInput, Key};
 
 const MACHINES: [&str; 2] = ["node1", "node2"];
@@ -177,7 +177,16 @@ impl Person {
 /// # Errors
 /// Which way leads to another lab, the first difference, and the work's file.
 pub fn run(seed: u64) -> Result<(), String> {
-    let (lesson, head) = (Lesson::free(1, 2), Head { seed, free: Some((1, 2)), ..Head::default() });
+    run_as(api::Release::NEWEST, seed)
+}
+
+/// Like [`run`], in another release than the newest.
+///
+/// # Errors
+/// Like [`run`].
+pub fn run_as(release: api::Release, seed: u64) -> Result<(), String> {
+    let head = Head::free(seed, (1, 2), release);
+    let lesson = head.free_lab();
     let (desk, _) = Work::new("", head.clone(), Vec::new(), 0, 0).prepare(&lesson);
     let machine = MACHINES[0].to_owned();
     let mut person =

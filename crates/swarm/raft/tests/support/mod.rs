@@ -35,5 +35,5 @@ impl Rng {
 /// The seeds to play: as many as the environment variable says, or this run's share of `usual`.
 pub(crate) fn seeds(variable: &str, usual: u64) -> Vec<u64> {
     let asked = std::env::var(variable).ok().and_then(|text| text.parse().ok());
-    asked.map_or_else(|| sweep::share(0..usual), |count| (0..count).collect())
+    asked.map_or_else(|| sweep::sample(100, 0..usual), |count| (0..count).collect())
 }

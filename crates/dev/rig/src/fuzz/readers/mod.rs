@@ -72,7 +72,8 @@ impl Reader {
     /// The lab on whose copies the texts are tried.
     #[must_use]
     pub fn desk(self) -> Desk {
-        let mut desk = Desk::new(LabConfig::with_names(1, ["node1"]));
+        let config = LabConfig::with_names(1, ["node1"]);
+        let mut desk = Desk::new(LabConfig { release: api::Release::NEWEST, ..config });
         for line in self.subject().setup {
             desk.input(DeskInput::Line { machine: "node1".to_owned(), line: (*line).to_owned() });
             desk.advance(120 * SECOND);
