@@ -1,6 +1,8 @@
 //! `enxame transcript`: plays transcripts and prints them with the lab's answers.
 //! `tests/README.md` describes their form.
 
+pub mod releases;
+
 use std::fs;
 use std::io::Write;
 use std::path::PathBuf;
@@ -284,10 +286,13 @@ fn key_named(name: &str) -> Option<Key> {
 /// # Errors
 /// When a verb is not known or lacks its words.
 pub fn play(text: &str) -> Result<String> {
+    if releases::are_told_apart(text) {
+        return releases::play_all(text);
+    }
     play_as(Release::default(), text)
 }
 
-/// Like [`play`], with this release for the labs that name none.
+/// Like [`play`], for one release's lines, and with that release for the labs that name none.
 ///
 /// # Errors
 /// Like [`play`].
@@ -296,6 +301,7 @@ pub fn play_as(unnamed: Release, text: &str) -> Result<String> {
     let mut out: Vec<String> = Vec::new();
     // The lines of the last answer that look like comments, such as those of `resolv.conf`.
     let mut printed: Vec<String> = Vec::new();
+    let text = releases::version(text, unnamed);
     let mut lines = text.lines().peekable();
     while let Some(line) = lines.next() {
         if line.is_empty() {
@@ -307,7 +313,7 @@ pub fn play_as(unnamed: Release, text: &str) -> Result<String> {
             }
         } else if let Some(at) = printed.iter().position(|output| output == line) {
             printed.remove(at);
-        } else if is_comment(line) {
+        } else if is_comment(line) || line.starts_with(releases::ONLY) {
             out.push(line.to_owned());
         } else if let Some(words) = line.strip_prefix("@lab") {
             out.push(line.to_owned());

@@ -2,14 +2,13 @@
 //! a real program gave its answers. `tests/README.md` describes their form. `ENXAME_BLESS=1` writes
 //! the lab's answers into the files.
 //!
-//! A transcript that names no release and has no version for 29 (`NAME.29.txt`) must also play
-//! under 29.
+//! Each is played under its newest release. The older releases are a sweep.
 
 mod common;
 
 use api::Release;
 use libtest_mimic::{Arguments, Failed, Trial};
-use rig::transcript::{play, play_as};
+use rig::transcript::{play_as, releases};
 use std::path::Path;
 
 /// A transcript's header holds exactly one of these lines.
@@ -19,27 +18,24 @@ const ORIGINS: [&str; 3] = [
     "# Compared with the real thing: no.",
 ];
 
-fn check(path: &Path) -> Result<(), Failed> {
+fn check(path: &Path, release: Release) -> Result<(), Failed> {
     let text = std::fs::read_to_string(path)?;
-    let header = text.lines().take_while(|line| line.starts_with('#'));
+    let oldest = releases::version(&text, releases::of(&text)?[0]);
+    let header = oldest.lines().take_while(|line| line.starts_with('#'));
     if header.filter(|line| ORIGINS.contains(line)).count() != 1 {
         return Err(format!("the header needs one of these lines:\n{}", ORIGINS.join("\n")).into());
     }
-    let played = play(&text).map_err(|error| format!("{error:#}"))?;
-    match difference(&text, &played) {
-        Some(_) if std::env::var_os("ENXAME_BLESS").is_some() => Ok(std::fs::write(path, played)?),
-        Some(difference) => Err(difference.into()),
-        None => Ok(()),
-    }
+    let played = play_as(release, &text).map_err(|error| format!("{error:#}"))?;
+    difference(&releases::version(&text, release), &played).map_or(Ok(()), |line| Err(line.into()))
 }
 
-fn check_under_29(path: &Path) -> Result<(), Failed> {
+/// Writes the lab's answers into a file, if they differ under one of its releases.
+fn bless(path: &Path) -> Result<(), Failed> {
     let text = std::fs::read_to_string(path)?;
-    let played = play_as(Release::V29, &text).map_err(|error| format!("{error:#}"))?;
-    difference(&text, &played).map_or(Ok(()), |difference| {
-        Err(format!("{difference}\nIf Docker 29 answers so, the file needs a version for 29.")
-            .into())
-    })
+    if releases::of(&text)?.into_iter().any(|release| check(path, release).is_err()) {
+        std::fs::write(path, releases::play_all(&text)?)?;
+    }
+    Ok(())
 }
 
 /// The first line that differs. A blank line between blocks is only layout.
@@ -54,22 +50,31 @@ fn difference(want: &str, got: &str) -> Option<String> {
         .then(|| format!("line {at} (blank ones aside):\n- {}\n+ {}", show(&want), show(&got)))
 }
 
-fn is_for_both_releases(path: &Path) -> bool {
-    let names_one = |line: &str| line.starts_with("@lab") && line.contains(" docker=");
-    !path.with_extension("29.txt").exists()
-        && std::fs::read_to_string(path).is_ok_and(|text| !text.lines().any(names_one))
+fn trial(name: String, path: &Path, release: Release) -> Trial {
+    let path = path.to_owned();
+    Trial::test(name, move || check(&path, release))
 }
 
-fn main() {
+fn main() -> anyhow::Result<()> {
     let folder = common::input("docker/transcripts");
     let mut trials = Vec::new();
+    let mut older = Vec::new();
     for path in common::files(&folder, "txt") {
-        let name = path.strip_prefix(&folder).unwrap_or(&path).display().to_string();
-        if is_for_both_releases(&path) {
-            let path = path.clone();
-            trials.push(Trial::test(format!("{name} under 29"), move || check_under_29(&path)));
+        let name = path.strip_prefix(&folder)?.display().to_string().replace('\\', "/");
+        if std::env::var_os("ENXAME_BLESS").is_some() {
+            trials.push(Trial::test(name, move || bless(&path)));
+            continue;
         }
-        trials.push(Trial::test(name, move || check(&path)));
+        let mut releases = releases::of(&std::fs::read_to_string(&path)?)?;
+        trials.extend(releases.pop().map(|newest| trial(name.clone(), &path, newest)));
+        for release in releases {
+            older.push(trial(format!("{name} under {}", release.name()), &path, release));
+        }
     }
-    libtest_mimic::run(&Arguments::from_args(), trials).exit();
+    // The run for changed files comes after one that has played these.
+    if std::env::var_os(sweep::CHANGED).is_some() {
+        trials.clear();
+    }
+    trials.extend(sweep::named(40, older, Trial::name));
+    libtest_mimic::run(&Arguments::from_args(), trials).exit()
 }
