@@ -5,6 +5,12 @@ declare const later: {
   browser(host: HTMLElement, files: [string, string, Uint8Array<ArrayBuffer>][]): void;
 };
 
+// The simulator's worker (web/boot.js).
+declare const simulator: {
+  listen(onAnswer: (bytes: Uint8Array) => void, onStatus: (status: string) => void): void;
+  restart(): void;
+};
+
 declare function say(key: string): string;
 declare function download(file: Blob, name: string): void;
 

@@ -27,6 +27,8 @@ mod storage;
 mod teaching;
 mod terminal;
 mod timeline;
+#[cfg(test)]
+mod wasm_tests;
 mod widgets;
 
 fn main() {

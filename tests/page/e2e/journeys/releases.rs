@@ -29,13 +29,3 @@ fn a_free_lab_runs_the_docker_that_was_chosen() -> Result<()> {
     journey.see("[data-terminal-input=manager1]")?;
     run(&journey, "docker node ls", "20.10.24")
 }
-
-#[test]
-fn the_images_of_29_are_a_table_with_explained_columns() -> Result<()> {
-    let journey = Journey::start()?;
-    journey.viewport(1366, 768)?;
-    open(&journey, "?docker=29")?;
-    journey.wait_for_text("[data-release='29']", "engine 28.5")?;
-    run(&journey, "docker pull -q sposigor/app-flask-teste:1 && docker images", "DISK USAGE")?;
-    journey.wait_for_text(".col[data-help*='descompactada']", "DISK USAGE")
-}

@@ -1,54 +1,64 @@
-//! The tests that run inside wasm: under node, and the same ones in a headless Chromium.
-//!
-//! They stand in the packages that name `wasm-bindgen-test` among their dependencies. A test for
-//! both carries no `wasm_bindgen_test_configure!`.
+//! The tests that run inside wasm. A headless Chromium runs those of the page, and the history that
+//! must be the same on every platform. node runs that history too.
 
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use anyhow::{Result, bail, ensure};
+use anyhow::Result;
 use serde_json::json;
 
 use super::Run;
+use super::programs::WASM_RUNNER;
 use super::stage::{Done, tested};
 use crate::common::{WASM, cargo, output, target_dir};
+use crate::page;
 use crate::setup::{self, Browser};
-use crate::workspace::Workspace;
 use xtask::chromium;
 
-/// Under node.
+const DIGESTS: &str = "ENXAME_DIGESTS";
+
+/// The test program of the history.
+const SAME: [&str; 2] = ["--test", "wasm"];
+
+/// The stage `node`.
 pub(super) fn node(run: &Run) -> Result<Done> {
-    if crate::common::find("node").is_none() {
-        bail!("node is not installed");
-    }
-    tested(&mut command(run)?)
+    setup::node()?;
+    tested(command(run)?.args(SAME).env(DIGESTS, digests(run)?))
 }
 
-/// In Chromium.
+/// The stage `browser`.
 pub(super) fn browser(run: &Run) -> Result<Done> {
     let browser = &setup::browser()?;
     let mut command = command(run)?;
     command
+        .args(["--bin", "enxame-web"])
+        .env("ENXAME_PAGE", run.local_page()?)
         .env("WASM_BINDGEN_USE_BROWSER", "1")
+        .env("WASM_BINDGEN_TEST_NO_ORIGIN_ISOLATION", "1")
         .env("WASM_BINDGEN_TEST_TIMEOUT", "900")
         .env("CHROMEDRIVER", &browser.driver)
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", capabilities(browser)?);
+    match &run.only {
+        Some(text) => command.arg(text),
+        None => command.args(SAME).env(DIGESTS, digests(run)?),
+    };
     tested(&mut command)
+}
+
+/// What the history leads to natively. The test in wasm gets that when it is compiled.
+fn digests(run: &Run) -> Result<String> {
+    output(&mut run.command("enxame-same")?)
 }
 
 fn command(run: &Run) -> Result<Command> {
     setup::wasm_target()?;
-    let runner = json!([run.command("enxame-wasm-runner")?.get_program().to_string_lossy()]);
+    let runner = json!([run.command(WASM_RUNNER)?.get_program().to_string_lossy()]);
     let mut command = cargo();
-    command.args(["test", "--target", WASM, "--tests", "--no-fail-fast"]);
+    command.args(["test", "--target", WASM, "--no-fail-fast"]);
     command.args(["--config", &format!("target.{WASM}.runner={runner}")]);
-    let mut packages = Workspace::ask()?.packages;
-    packages.retain(|it| it.dependencies.iter().any(|used| used.name == "wasm-bindgen-test"));
-    ensure!(!packages.is_empty(), "no package has tests for wasm: none names wasm-bindgen-test");
-    command.args(packages.iter().flat_map(|package| ["--package", &package.name]));
-    // One history runs here and there; what it led to here is compared over there.
-    command.env("ENXAME_DIGESTS", output(&mut run.command("enxame-same")?)?);
+    // With the page's packages, the libraries have the features with which they are built already.
+    command.args(page::PACKAGES.map(|name| format!("-p{name}"))).arg("-penxame-same");
     Ok(command)
 }
 
@@ -60,6 +70,7 @@ fn capabilities(browser: &Browser) -> Result<PathBuf> {
     // A profile left by an earlier run could change what is tested.
     let _ = fs::remove_dir_all(&profile);
     let mut args: Vec<String> = chromium::ARGS.map(str::to_owned).to_vec();
+    args.push("--window-size=1366,900".to_owned());
     args.push(format!("--user-data-dir={}", profile.display()));
     let file = folder.join("webdriver.json");
     let options = json!({ "binary": browser.chromium, "args": args });

@@ -35,7 +35,7 @@ const LAYERS: &[&[&str]] = &[
     &["files"],
     &["bar", "effect"],
     &["app"],
-    &["main"],
+    &["main", "wasm_tests"],
 ];
 
 /// All rules. `names` are the files of the checkout.

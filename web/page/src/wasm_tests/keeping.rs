@@ -1,0 +1,104 @@
+//! Work in the browser's storage and its database, and work whose replay ends otherwise.
+
+use super::mounted::{count, open, read, reload, run, see};
+use super::ordered::Lab;
+use super::{eventually, start_afresh};
+use crate::storage::{self, Found, Journal, Save, Slot};
+use lesson::work::{Act, Build, Deed, Head, Work};
+use shell::{DeskInput, Key};
+use wasm_bindgen_test::wasm_bindgen_test;
+use wire::Order;
+
+/// A work of so many acts, kept in a slot.
+async fn kept(acts: u64) -> (Slot, Journal, Work) {
+    start_afresh().await;
+    let acts = (0..acts).map(|at| Act { at, deed: Deed::Hint, sense: None, continues: false });
+    let work = Work::new("x.md", Head::default(), acts.collect(), 0, 0);
+    let slot = Slot::Lesson("x.md".into());
+    let mut journal = Journal::of(&slot);
+    journal.begin(&work);
+    (slot, journal, work)
+}
+
+fn item(key: &str) -> Option<String> {
+    storage::storage().unwrap().get_item(key).unwrap()
+}
+
+#[wasm_bindgen_test]
+async fn a_long_work_moves_to_the_database_and_comes_back_without_what_was_undone() {
+    let (slot, mut journal, work) = kept(150).await;
+    assert!(eventually(|| item("enxame.1/x.md/1").is_none()).await, "a whole piece has not moved");
+    assert!(item("enxame.1/x.md/2").is_some());
+    assert_eq!(storage::peek(&slot).await.unwrap().acts, work.acts);
+
+    journal.clock(150, 2);
+    journal.rewrite(&work.acts[..70]);
+    journal.clock(70, 1);
+    let undone = storage::peek(&slot).await.unwrap();
+    assert_eq!((undone.acts.as_slice(), undone.passed), (&work.acts[..70], 1));
+}
+
+#[wasm_bindgen_test]
+async fn only_the_page_that_opened_a_lab_last_writes_into_it() {
+    let (slot, mut first, work) = kept(3).await;
+    let found = Journal::of(&slot).load(storage::pieces(&slot).await);
+    assert!(matches!(found, Found::Lab(_)), "{found:?}");
+    first.append(work.acts[2].clone());
+    assert_eq!(first.state(), Save::Elsewhere);
+    assert_eq!(storage::peek(&slot).await.unwrap().acts, work.acts);
+}
+
+#[wasm_bindgen_test]
+async fn a_damaged_work_is_set_aside_and_not_deleted() {
+    let (slot, mut journal, _) = kept(3).await;
+    storage::storage().unwrap().set_item("enxame.1/x.md/0", "[{half").unwrap();
+    assert!(matches!(journal.load(storage::pieces(&slot).await), Found::Corrupt(_)));
+    assert!(item("enxame.1/x.md/aside").unwrap().ends_with("[{half"));
+    assert!(!storage::is_kept(&slot));
+}
+
+#[wasm_bindgen_test]
+async fn a_new_work_names_its_build_and_outlasts_a_reload() {
+    open("?cluster=1 machine").await;
+    let printed = run("docker volume create").await;
+    reload().await;
+    read(".block", &printed).await;
+    let head = Journal::of(&storage::last_open().unwrap()).head().unwrap();
+    assert_eq!(head.build, Some(Build::this()));
+}
+
+const LESSON: &str = "---\nid: x\ntitle: X\ncluster: 1 machine\nseed: 1\n---\n\
+    ## A\nA.\n```check\nstep a\nvolume va exists\n```\n\
+    ```solution\nroot@node1 $ docker volume create va\n```\n\
+    ## B\nB.\n```check\nstep b\nvolume vb exists\n```\n\
+    ```solution\nroot@node1 $ docker volume create vb\n```\n";
+
+/// A work at its second step, with a file from nano. Its first line made that file and passed the
+/// first step, and is now refused, as it could be after a correction of the model.
+async fn outdated_work() -> Work {
+    let head = Head { text: Some(LESSON.into()), ..Head::default() };
+    let mut lab = Lab::start(Work::new("x.md", head, Vec::new(), 0, 0)).await;
+    lab.output("node1", "docker volume create va && echo volume > notas").await;
+    lab.types("node1", "nano notas\n").await;
+    lab.order(Order::Advance(1_000_000)).await;
+    lab.types("node1", "meu ").await;
+    for key in [Key::Ctrl('o'), Key::Enter, Key::Ctrl('x')] {
+        lab.order(Order::Input(DeskInput::Key { machine: "node1".into(), key })).await;
+    }
+    Work::from_text(&lab.work.to_text().replace("create va &&", "create --once va &&")).unwrap()
+}
+
+#[wasm_bindgen_test]
+async fn a_work_whose_first_step_now_fails_opens_at_its_step_with_its_file() {
+    open(&outdated_work().await.to_link()).await;
+    read("[data-notice]", "do passo em que parou").await;
+    see("[aria-current][data-step=b]").await;
+    assert_eq!(count("[data-undo]:enabled"), 0, "undo would take the steps away again");
+    assert!(run("cat notas").await.contains("meu volume"));
+
+    reload().await;
+    read(".block", "meu volume").await;
+    run("docker volume create vb").await;
+    see("[data-step=b][data-step-state=passed]").await;
+    assert_eq!(count("[data-notice]"), 0);
+}

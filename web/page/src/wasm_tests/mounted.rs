@@ -1,0 +1,73 @@
+//! The page's components in the test's document, used as a person uses them.
+
+use super::{click, enter, eventually, new_simulator, start_afresh, texts_of};
+use crate::app::App;
+use crate::platform::location;
+use gloo::utils::document;
+use std::cell::Cell;
+use wasm_bindgen::JsValue;
+use web_sys::Element;
+use yew::{AppHandle, Renderer};
+
+thread_local! {
+    /// A failed test drops nothing, so the next one takes its page from here.
+    static MOUNTED: Cell<Option<AppHandle<App>>> = const { Cell::new(None) };
+}
+
+pub(super) fn unmount() {
+    if let Some(app) = MOUNTED.take() {
+        app.destroy();
+    }
+}
+
+/// Opens the page in an empty browser, with this behind its address.
+pub(super) async fn open(address: &str) {
+    start_afresh().await;
+    location::replace(&format!("/{address}"), &JsValue::NULL);
+    mount().await;
+}
+
+/// Starts both programs anew, and leaves the storage and the address.
+pub(super) async fn reload() {
+    unmount();
+    new_simulator().await;
+    mount().await;
+}
+
+async fn mount() {
+    MOUNTED.set(Some(Renderer::<App>::with_root(see("#app").await).render()));
+    see("[data-simulator=here] #prompt").await;
+}
+
+pub(super) fn count(selector: &str) -> usize {
+    texts_of(selector).len()
+}
+
+/// Waits for an element that holds a text.
+pub(super) async fn read(selector: &str, text: &str) {
+    let is_there = eventually(|| texts_of(selector).iter().any(|own| own.contains(text))).await;
+    assert!(is_there, "no {selector} with {text:?} in {:?}", texts_of("#app"));
+}
+
+/// Waits for an element.
+pub(super) async fn see(selector: &str) -> Element {
+    read(selector, "").await;
+    document().query_selector(selector).unwrap().unwrap()
+}
+
+pub(super) async fn press(selector: &str) {
+    click(&see(selector).await);
+}
+
+pub(super) async fn fill(selector: &str, line: &str) {
+    enter(&see(selector).await, line);
+}
+
+/// Types a line in the open terminal, and gives the text of its block when it has ended.
+pub(super) async fn run(line: &str) -> String {
+    const ENDED: &str = ".block[data-exit]:not([data-exit=''])";
+    let before = count(ENDED);
+    fill("#prompt", line).await;
+    assert!(eventually(|| count(ENDED) > before).await, "no end of {line}: {:?}", texts_of(".log"));
+    texts_of(ENDED).pop().unwrap()
+}
