@@ -24,14 +24,18 @@ xflags::xflags! {
             /// Takes all changes since this commit instead.
             optional --since commit: String
         }
-        /// Tests everything, and plays a tenth of each sweep.
+        /// Runs what CI runs: the tests of `cargo test`, lints, wasm tests and the main journeys.
         cmd test {
             /// Runs only these stages.
             repeated stage: String
-            /// Plays the sweeps whole.
+            /// Leaves this stage out.
+            repeated --skip stage: String
+            /// Plays the sweeps whole, and all journeys in the published page and three browsers.
             optional --all
-            /// Chooses the tenth, which otherwise follows from the commit.
+            /// Plays another sample of each sweep than the usual one, which is 0.
             optional --seed seed: usize
+            /// Takes the files that have changed since this commit, as `check` does.
+            optional --since commit: String
             /// Runs only this program of the stage `native`, such as rig/transcripts.
             optional --program program: String
             /// Runs only the tests, lessons or journeys with this text in their names.
@@ -90,9 +94,9 @@ xflags::xflags! {
             /// Measures natively and in wasm, and rewrites docs/dev/figures.md.
             optional --write
         }
-        /// Installs the tools, which `serve` and `test` also do by themselves.
+        /// Installs the tools. No other chore installs a package of the system.
         cmd setup {
-            /// One of: wasm small-std wasm-opt browser.
+            /// One of: ci wasm small-std wasm-opt browser webkit mkdocs.
             repeated part: String
         }
     }

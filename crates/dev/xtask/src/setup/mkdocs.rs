@@ -3,9 +3,9 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 
-use crate::common::{find, run, say, tool_dir};
+use crate::common::{run, say, tool_dir};
 
 /// The theme brings the program in the release it was made for.
 const THEME: (&str, &str) = ("mkdocs-material", "9.6.14");
@@ -19,8 +19,7 @@ pub fn ensure() -> Result<PathBuf> {
     if is_complete(&python) {
         return Ok(python);
     }
-    let system = find(if cfg!(windows) { "python" } else { "python3" })
-        .context("it is installed by Python 3, which is not installed")?;
+    let system = super::PYTHON.find()?;
     say(&format!("installing {package} {version} once: it builds a course; half a minute"));
     run(Command::new(system).args(["-m", "venv", "--clear"]).arg(&home))?;
     let mut install = Command::new(&python);

@@ -5,23 +5,51 @@
 //!
 //! **Invariant:** nothing is written into the checkout.
 
-mod browser;
 mod mkdocs;
 mod npm;
 mod sysroot;
+mod system;
 mod wasm_opt;
 mod wasm_target;
 
 use std::path::PathBuf;
 
-use anyhow::{Result, bail};
+use anyhow::{Result, bail, ensure};
 
-pub use browser::{Browser, ensure as browser, webkit};
 pub use mkdocs::ensure as python;
 pub use sysroot::SMALL;
 pub use wasm_target::ensure as wasm_target;
 
 use crate::common::say;
+use system::{CHROMEDRIVER, CHROMIUM, FIREFOX, NODE, NPM, PYTHON, WEBKIT, XVFB, install};
+
+/// Chromium, and the program that drives it.
+pub struct Browser {
+    /// Chromium.
+    pub chromium: PathBuf,
+    /// ChromeDriver of the same release.
+    pub driver: PathBuf,
+}
+
+/// Finds Chromium and its driver.
+pub fn browser() -> Result<Browser> {
+    Ok(Browser { chromium: CHROMIUM.find()?, driver: CHROMEDRIVER.find()? })
+}
+
+/// Finds Firefox, which needs no driver.
+pub fn firefox() -> Result<PathBuf> {
+    FIREFOX.find()
+}
+
+/// Finds WebKit's driver, whose browser also needs a screen.
+pub fn webkit() -> Result<PathBuf> {
+    XVFB.find().and(WEBKIT.find())
+}
+
+/// Finds node.
+pub fn node() -> Result<PathBuf> {
+    NODE.find()
+}
 
 /// What building the page needs.
 pub struct PageTools {
@@ -61,28 +89,39 @@ pub fn scorm() -> Result<PathBuf> {
     Ok(modules.join("scorm-again/dist/scorm12.min.js"))
 }
 
-/// Installs everything that `test` needs. A missing tool does not keep the others from coming.
-pub fn all() -> Result<()> {
-    let for_journeys =
-        [browser().map(drop), axe().map(drop), scorm().map(drop), python().map(drop)];
-    [wasm_target::ensure(), page().map(drop)].into_iter().chain(for_journeys).collect()
+/// The parts that `setup` installs when none is named.
+const ALL: [&str; 6] = ["ci", "browser", "webkit", "mkdocs", "small-std", "wasm-opt"];
+
+/// `cargo xtask setup [PART…]`. A part that fails does not keep the others from coming.
+pub fn command(named: &[String]) -> Result<()> {
+    let parts = if named.is_empty() { &ALL.map(str::to_owned)[..] } else { named };
+    let failures = parts.iter().filter_map(|part| install_part(part).err());
+    let failures = Vec::from_iter(failures.map(|error| format!("{error:#}")));
+    ensure!(failures.is_empty(), "{}", failures.join("\n"));
+    say("the tools are in place");
+    Ok(())
 }
 
-/// `cargo xtask setup [PART…]`: all of it, or only the parts named.
-pub fn command(parts: &[String]) -> Result<()> {
-    if parts.is_empty() {
-        all()?;
-        say("all tools are in place");
-        return Ok(());
-    }
-    for part in parts {
-        match part.as_str() {
-            "wasm" => wasm_target::ensure()?,
-            "small-std" => drop(wasm_target::small()),
-            "wasm-opt" => drop(wasm_opt::ensure()?),
-            "browser" => drop(browser()?),
-            other => bail!("`{other}` is none of: wasm small-std wasm-opt browser"),
+fn install_part(part: &str) -> Result<()> {
+    match part {
+        "ci" => {
+            wasm_target()?;
+            install(&[NODE, NPM, CHROMIUM, CHROMEDRIVER])?;
+            type_checker()?;
+            axe()?;
+            scorm()?;
         }
+        "wasm" => wasm_target()?,
+        "small-std" => drop(wasm_target::small()),
+        "wasm-opt" => drop(wasm_opt::ensure()?),
+        "browser" => install(&[CHROMIUM, CHROMEDRIVER, FIREFOX])?,
+        "webkit" if !cfg!(target_os = "linux") => say("WebKit's journeys need Linux"),
+        "webkit" => install(&[WEBKIT, XVFB])?,
+        "mkdocs" => {
+            install(&[PYTHON])?;
+            python()?;
+        }
+        other => bail!("`{other}` is none of: wasm {}", ALL.join(" ")),
     }
     Ok(())
 }

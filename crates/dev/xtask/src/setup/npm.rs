@@ -4,9 +4,9 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 
-use crate::common::{find, run, say, tool_dir};
+use crate::common::{run, say, tool_dir};
 
 /// The `node_modules` folder that holds a package; installs it if it is not there.
 pub(super) fn ensure(package: &str, version: &str, reason: &str) -> Result<PathBuf> {
@@ -16,7 +16,7 @@ pub(super) fn ensure(package: &str, version: &str, reason: &str) -> Result<PathB
     if marker.is_file() {
         return Ok(modules);
     }
-    let npm = find("npm").context("it is installed by npm, which is not installed")?;
+    let npm = super::NPM.find()?;
     say(&format!("installing {package} {version} once: {reason}; seconds"));
     fs::create_dir_all(&home)?;
     let mut install = Command::new(npm);

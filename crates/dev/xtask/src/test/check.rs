@@ -5,13 +5,12 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use sweep::{Sweep, Tier};
 
 use super::programs::{self, Program};
-use super::stage::Done;
-use super::{Run, STAGES, Stage, journeys, lessons, scripts, seed_of_commit};
-use crate::common::{git, root, say};
+use super::{Run, changed, chosen, lessons, scripts, wasm};
+use crate::common::{root, say};
 use crate::flags;
 use crate::workspace::{Kind, Package, Workspace};
 
@@ -45,13 +44,12 @@ struct Touched {
 /// `cargo xtask check`
 pub(crate) fn command(flags: &flags::Check) -> Result<()> {
     let workspace = Workspace::ask()?;
-    let files = changed(flags.since.as_deref())?;
+    let files = changed::files(flags.since.as_deref())?;
     let touched = touched(&workspace, &files);
     say(&format!("{} changed files touch {:?}", files.len(), touched.packages));
-    let run = Run { sweep: Sweep { tier: Tier::Check, seed: seed_of_commit() }, ..Run::default() };
-    let always = STAGES.iter().filter(|stage| stage.1 == Tier::Check);
-    let mut rows: Vec<_> =
-        always.map(|Stage(name, _, what, work)| run.stage(name, what, || work(&run))).collect();
+    let sweep = Sweep { tier: Tier::Check, seed: 0 };
+    let run = Run { sweep, since: flags.since.clone(), ..Run::default() };
+    let mut rows = run.stages(&chosen(&[], Tier::Check));
     if !touched.packages.is_empty() {
         let packages = workspace.packages.iter().filter(|it| touched.packages.contains(&it.name));
         let folders: Vec<_> = packages.map(|package| root().join(package.folder())).collect();
@@ -61,45 +59,16 @@ pub(crate) fn command(flags: &flags::Check) -> Result<()> {
     if !touched.lessons.is_empty() {
         let edited = |name: &str| touched.lessons.contains(name);
         rows.push(run.stage("lessons", "the edited ones", || lessons::named(&run, &edited)));
-        rows.push(run.stage("native", "the attempts at them", || attempts(&run, &touched.lessons)));
-    } else if touched.packages.contains("enxame-author") {
-        rows.push(run.stage("lessons", "a tenth of them", || lessons::all(&run)));
     }
+    rows.push(run.stage("changed", "the cases of changed files", || changed::test(&run)));
     if touched.scripts {
         rows.push(run.stage("scripts", "scripts beside the page", || scripts::test(&run)));
     }
     if touched.page {
-        rows.push(run.stage("journeys", "the first lesson", || journeys::first_lesson(&run)));
+        rows.push(run.stage("browser", "wasm tests in Chromium", || wasm::browser(&run)));
     }
     run.end(&rows);
     Ok(())
-}
-
-/// Plays all attempts at some lessons, and the tricks in their first draw. Not every lesson has
-/// attempts.
-fn attempts(run: &Run, lessons: &BTreeSet<String>) -> Result<Done> {
-    let mut steps = 0;
-    for lesson in lessons {
-        let count = programs::play(run, "runner/attempts", Tier::All, Some(&format!("{lesson}/")))?;
-        ensure!(count.is_success, "in the attempts at {lesson}");
-        steps += count.passed;
-        let draw = format!("{lesson}/draw 01");
-        let tricks = programs::play(run, "runner/tricks", Tier::All, Some(&draw))?;
-        ensure!(tricks.is_success, "in the tricks at {lesson}");
-    }
-    Ok(Done(format!("the attempts at {steps} steps")))
-}
-
-/// The files that differ from a commit. Without one they are those that are not committed yet, or
-/// else those of the last commit.
-fn changed(since: Option<&str>) -> Result<Vec<String>> {
-    let new = git(&["ls-files", "--others", "--exclude-standard", "-z"])?;
-    let against = |commit| git(&["diff", "--name-only", "--no-renames", "-z", commit, "--"]);
-    let mut names = against(since.unwrap_or("HEAD"))? + &new;
-    if names.is_empty() && since.is_none() {
-        names = against("HEAD~")?;
-    }
-    Ok(names.split_terminator('\0').map(str::to_owned).collect())
 }
 
 fn touched(workspace: &Workspace, files: &[String]) -> Touched {

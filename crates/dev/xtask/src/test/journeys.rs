@@ -1,20 +1,58 @@
 //! The stage `journeys`: the built page in real browsers.
 
-use std::collections::BTreeMap;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Result, ensure};
 use sweep::Tier;
 
-use super::Run;
 use super::programs::JOURNEYS;
 use super::stage::{Done, counted};
+use super::{Run, changed};
 use crate::common::{output, say};
 use crate::{page, setup};
 
-/// Journeys that are made in Firefox too: those that need none of Chromium's own tools, and show
-/// the most of the page.
+/// The journeys of every run: keys, the mouse, a phone, links, kept work, a teacher's tools, and
+/// the page's safety. A journey that once failed only in `--all` joins them.
+const MAIN: [&str; 11] = [
+    "first_lesson::",
+    "deployed_by_mouse",
+    "a_phones_keyboard_runs",
+    "back_forward",
+    "edits_survive",
+    "a_link_opens_in_its_edition",
+    "a_lesson_is_written_and_proven",
+    "a_class_is_graded",
+    "a_finding_of_a_rehearsal",
+    "nothing_of_a_served",
+    "a_step_is_played_without_a_mouse",
+];
+
+/// The most journeys of changed files that a run adds.
+const CHANGED: usize = 5;
+
+/// Journeys that need the published page: its parts, articles, service worker, one-file edition or
+/// speed.
+const NEED_PUBLISHED: [&str; 12] = [
+    "articles::",
+    "errors::",
+    "hostile::",
+    "languages::",
+    "links::",
+    "looked_at::",
+    "never_waits::",
+    "one_file",
+    "own_course::",
+    "scorm::",
+    "the_work_travels",
+    "without_network::",
+];
+
+/// The journeys whose course MkDocs builds.
+const NEED_MKDOCS: &str = "course::";
+
+/// Journeys that `--all` makes in Firefox too: those that need none of Chromium's own tools, and
+/// show the most of the page.
 const IN_FIREFOX: [&str; 6] =
     ["first_lesson::", "by_hand", "one_file", "the_work_travels", "undone", "nothing_of_a_served"];
 
@@ -31,65 +69,85 @@ const IN_WEBKIT: [&str; 8] = [
     "safari::",
 ];
 
-/// The journeys of this run's sweep, in the published page.
+/// The journeys of this run.
 pub(super) fn all(run: &Run) -> Result<Done> {
     let listed = output(run.command(JOURNEYS)?.args(["--list", "--format=terse"]))?;
-    let mut names: Vec<&str> = listed.lines().filter_map(|it| it.strip_suffix(": test")).collect();
-    names.retain(|name| run.only.as_ref().is_none_or(|text| name.contains(text)));
-    let among = |texts: &[&str]| -> Vec<&str> {
-        names.iter().copied().filter(|name| texts.iter().any(|it| name.contains(it))).collect()
-    };
-    let (mut for_firefox, for_webkit) = (among(&IN_FIREFOX), among(&IN_WEBKIT));
-    if run.only.is_none() {
-        // A file of journeys is about one feature, and no feature is left out.
-        let mut features = BTreeMap::<_, Vec<&str>>::new();
-        for name in names {
-            features.entry(name.split("::").next()).or_default().push(name);
-        }
-        names = features.into_values().flat_map(|names| run.sweep.share(names)).collect();
-        for_firefox = run.sweep.share(for_firefox);
+    let all = Vec::from_iter(listed.lines().filter_map(|line| line.strip_suffix(": test")));
+    for text in [&MAIN[..], &NEED_PUBLISHED, &IN_FIREFOX, &IN_WEBKIT].concat() {
+        ensure!(!among(&all, &[text]).is_empty(), "a list names `{text}`, which no journey has");
     }
+    let names = chosen(run, all)?;
     ensure!(!names.is_empty(), "no journey has that name");
-    let page = page::scratch();
-    let mut chromium = in_chromium(run, &page)?;
-    chromium.env("ENXAME_AXE", setup::axe()?).env("ENXAME_PYTHON", setup::python()?);
-    chromium.env("ENXAME_SCORM", setup::scorm()?);
-    let mut played = vec![play(run, chromium.arg("--exact").args(names))];
-    if !for_firefox.is_empty() {
-        say("and in Firefox");
-        let mut firefox = command(run, &page)?;
-        firefox.env("FIREFOX", setup::browser()?.firefox);
-        played.push(play(run, firefox.arg("--exact").args(for_firefox)));
-    }
-    if run.sweep.tier == Tier::All && !for_webkit.is_empty() {
-        say("and in WebKit");
-        let mut webkit = command(run, &page)?;
-        webkit.env("WEBKIT_DRIVER", setup::webkit()?);
-        played.push(play(run, webkit.arg("--exact").args(for_webkit)));
+    let is_whole = run.sweep.tier == Tier::All;
+    let is_published = is_whole
+        || run.published_page.get().is_some()
+        || !among(&names, &NEED_PUBLISHED).is_empty();
+    let page = if is_published { run.published_page()? } else { run.local_page()? };
+    let mut played = vec![in_chromium(run, page, &names)];
+    if is_whole {
+        played.push(in_other(run, page, &among(&names, &IN_FIREFOX), "FIREFOX", setup::firefox));
+        played.push(in_other(
+            run,
+            page,
+            &among(&names, &IN_WEBKIT),
+            "WEBKIT_DRIVER",
+            setup::webkit,
+        ));
     }
     Done::tested(played.into_iter().sum::<Result<u64>>()?)
 }
 
-/// The first lesson alone, in a page that is quick to build again.
-pub(super) fn first_lesson(run: &Run) -> Result<Done> {
-    let page = page::scratch().with_file_name("page-check");
-    page::Local::Test.build(&page)?;
-    Done::tested(play(run, in_chromium(run, &page)?.arg("first_lesson::"))?)
+fn chosen<'n>(run: &Run, mut all: Vec<&'n str>) -> Result<Vec<&'n str>> {
+    if let Some(text) = &run.only {
+        return Ok(among(&all, &[text]));
+    }
+    if run.sweep.tier == Tier::All {
+        return Ok(all);
+    }
+    let (main, published) = (among(&all, &MAIN), among(&all, &NEED_PUBLISHED));
+    all.retain(|name| !main.contains(name) && !published.contains(name));
+    let files = changed::names_in(run, &["tests/page/e2e/journeys/"])?;
+    Ok([main, sweep::of_changed_files(CHANGED, all, |name| name, &files)].concat())
+}
+
+/// The names that hold one of these texts.
+fn among<'n>(names: &[&'n str], texts: &[&str]) -> Vec<&'n str> {
+    names.iter().copied().filter(|name| texts.iter().any(|text| name.contains(text))).collect()
 }
 
 fn command(run: &Run, page: &Path) -> Result<Command> {
     let mut command = run.command(JOURNEYS)?;
     // A journey mostly waits, so two share the processors well.
-    command.arg("--test-threads=2");
+    command.args(["--test-threads=2", "--exact"]).env_remove("FIREFOX");
     command.env("ENXAME_PAGE", page).env("ENXAME_ONE_FILE", page.join(page::ONE_FILE));
     Ok(command)
 }
 
-fn in_chromium(run: &Run, page: &Path) -> Result<Command> {
-    let (mut command, browser) = (command(run, page)?, setup::browser()?);
+fn in_chromium(run: &Run, page: &Path, names: &[&str]) -> Result<u64> {
+    let browser = setup::browser()?;
+    let mut command = command(run, page)?;
     command.env("CHROMEDRIVER", browser.driver).env("CHROMIUM", browser.chromium);
-    command.env_remove("FIREFOX");
-    Ok(command)
+    command.env("ENXAME_AXE", setup::axe()?).env("ENXAME_SCORM", setup::scorm()?);
+    if names.iter().any(|name| name.starts_with(NEED_MKDOCS)) {
+        command.env("ENXAME_PYTHON", setup::python()?);
+    }
+    play(run, command.args(names))
+}
+
+/// Plays journeys in the browser whose path they find in this variable.
+fn in_other(
+    run: &Run,
+    page: &Path,
+    names: &[&str],
+    variable: &str,
+    find: fn() -> Result<PathBuf>,
+) -> Result<u64> {
+    if names.is_empty() {
+        return Ok(0);
+    }
+    let browser = find()?;
+    say(&format!("and with {}", browser.display()));
+    play(run, command(run, page)?.env(variable, browser).args(names))
 }
 
 /// Gives the number of journeys that passed.

@@ -6,6 +6,7 @@
 //! **Invariant:** a stage that could not run has failed; a stage that ran no test has failed.
 
 mod beside;
+mod changed;
 pub(crate) mod check;
 mod journeys;
 mod lessons;
@@ -15,43 +16,63 @@ mod stage;
 mod wasm;
 
 use std::cell::{Cell, OnceCell, RefCell};
+use std::path::PathBuf;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, bail, ensure};
 use sweep::{Sweep, Tier};
 
-use crate::common::{WASM, cargo, git, say};
+use crate::common::{WASM, cargo, say};
 use crate::{flags, page, publish, setup, tidy};
 use beside::Building;
-use programs::Program;
+use programs::{JOURNEYS, Program, WASM_RUNNER};
 use stage::{Done, quiet, tested};
 
-/// One stage: its name, the first tier that runs it, what it is, and how it runs.
-struct Stage(&'static str, Tier, &'static str, fn(&Run) -> Result<Done>);
+/// One part of the tests.
+struct Stage {
+    name: &'static str,
+    /// The first tier that runs it. Without one, it runs only when it is named.
+    from: Option<Tier>,
+    about: &'static str,
+    work: fn(&Run) -> Result<Done>,
+}
 
-const STAGES: [Stage; 13] = [
-    Stage("tools", Tier::Test, "everything is installed", tools),
-    Stage("tidy", Tier::Check, "dependencies, files", tidy_up),
-    Stage("format", Tier::Check, "rustfmt", format),
-    Stage("lint", Tier::Test, "clippy", lint),
+const CHECK: Option<Tier> = Some(Tier::Check);
+const TEST: Option<Tier> = Some(Tier::Test);
+const ALL: Option<Tier> = Some(Tier::All);
+
+const STAGES: [Stage; 14] = [
+    Stage { name: "tools", from: TEST, about: "everything is installed", work: tools },
+    Stage { name: "tidy", from: CHECK, about: "dependencies, files", work: tidy_up },
+    Stage { name: "format", from: CHECK, about: "rustfmt", work: format },
+    Stage { name: "native", from: TEST, about: "the tests of `cargo test`", work: programs::all },
+    Stage { name: "changed", from: TEST, about: "the cases of changed files", work: changed::test },
+    // `native` proves our course. This stage is for a fork with lessons of its own.
+    Stage {
+        name: "lessons",
+        from: None,
+        about: "`enxame check` on the lessons",
+        work: lessons::all,
+    },
+    Stage { name: "lint", from: TEST, about: "clippy", work: lint },
     // The page's code is the same natively, so this only adds what depends on a pointer's width.
-    Stage("lint-wasm", Tier::All, "clippy for the page's target", lint_wasm),
-    Stage("native", Tier::Test, "tests, natively", programs::all),
-    Stage("lessons", Tier::Test, "every lesson is proven", lessons::all),
-    Stage("scripts", Tier::Test, "scripts beside the page", scripts::test),
-    Stage("node", Tier::Test, "wasm tests in node", wasm::node),
-    Stage("browser", Tier::Test, "wasm tests in Chromium", wasm::browser),
-    Stage("page", Tier::Test, "the page builds, as marked", build_page),
-    Stage("size", Tier::Test, "the download's budget", weigh),
-    Stage("journeys", Tier::Test, "the page in Chromium and Firefox", journeys::all),
+    Stage { name: "lint-wasm", from: ALL, about: "clippy for the page's target", work: lint_wasm },
+    Stage { name: "scripts", from: TEST, about: "scripts beside the page", work: scripts::test },
+    Stage { name: "browser", from: TEST, about: "wasm tests in Chromium", work: wasm::browser },
+    Stage { name: "node", from: ALL, about: "a wasm test in node", work: wasm::node },
+    Stage {
+        name: "page",
+        from: ALL,
+        about: "the published page builds, as marked",
+        work: build_page,
+    },
+    Stage { name: "size", from: ALL, about: "the download's budget", work: weigh },
+    Stage { name: "journeys", from: TEST, about: "the page in browsers", work: journeys::all },
 ];
 
-/// Stages that look at what the stage `page` built, and so bring it along.
-const NEED_THE_PAGE: [&str; 2] = ["size", "journeys"];
-
 /// Stages whose tests have names, among which `--only` chooses.
-const HAVE_NAMES: [&str; 3] = ["native", "lessons", "journeys"];
+const HAVE_NAMES: [&str; 4] = ["native", "lessons", "browser", "journeys"];
 
 /// The journeys are compiled only with this feature, so that a plain `cargo test` needs no browser.
 const FEATURES: [&str; 2] = ["--features", "enxame-e2e/journeys"];
@@ -64,26 +85,60 @@ struct Run {
     program: Option<String>,
     /// Only tests with this text in their names are run.
     only: Option<String>,
+    /// The commit since which files count as changed.
+    since: Option<String>,
     programs: OnceCell<Vec<Program>>,
-    /// The page, until its stage comes.
-    page: Cell<Option<Building>>,
+    drivers: OnceCell<Vec<Program>>,
+    /// The published page, while it builds beside other stages.
+    building: Cell<Option<Building>>,
+    published_page: OnceCell<PathBuf>,
+    local_page: OnceCell<PathBuf>,
     /// The commands that repeat the failures so far.
     repeats: RefCell<Vec<String>>,
 }
 
+/// What a cell holds. It is made when the first stage needs it.
+fn once<T>(cell: &OnceCell<T>, make: impl FnOnce() -> Result<T>) -> Result<&T> {
+    if let Some(value) = cell.get() {
+        return Ok(value);
+    }
+    let made = make()?;
+    Ok(cell.get_or_init(|| made))
+}
+
 impl Run {
-    /// The native programs, which are built when the first stage needs one.
-    fn programs(&self) -> Result<&[Program]> {
-        if let Some(programs) = self.programs.get() {
-            return Ok(programs);
-        }
-        let built = programs::build()?;
-        Ok(self.programs.get_or_init(|| built))
+    fn programs(&self) -> Result<&Vec<Program>> {
+        once(&self.programs, programs::build)
+    }
+
+    /// The folder of the page as `serve` builds it.
+    fn local_page(&self) -> Result<&PathBuf> {
+        once(&self.local_page, || {
+            let folder = page::scratch().with_file_name("page-test");
+            page::Local::Test.build(&folder)?;
+            page::hold_marks(&folder)?;
+            Ok(folder)
+        })
+    }
+
+    /// The folder of the page as `dist` builds it.
+    fn published_page(&self) -> Result<&PathBuf> {
+        once(&self.published_page, || {
+            match self.building.take() {
+                Some(building) => building.finish()?,
+                None => publish::page(&page::scratch())?,
+            }
+            Ok(page::scratch())
+        })
     }
 
     /// A native program, in the environment of this run's sweep.
     fn command(&self, name: &str) -> Result<Command> {
-        let program = self.programs()?.iter().find(|program| program.name == name);
+        let programs = match name {
+            JOURNEYS | WASM_RUNNER => once(&self.drivers, programs::build_drivers)?,
+            _ => self.programs()?,
+        };
+        let program = programs.iter().find(|program| program.name == name);
         let mut command = program.with_context(|| format!("{name} was not built"))?.command();
         command.envs(self.sweep.variables());
         Ok(command)
@@ -92,11 +147,10 @@ impl Run {
     /// Notes the command that repeats a failure of a stage: one for each of a few failed tests, or
     /// one for all.
     fn repeat(&self, stage: &str, tier: Tier, tests: &[String]) {
-        let command = match tier {
-            Tier::All => format!("cargo xtask test {stage} --all"),
-            Tier::Check | Tier::Test => {
-                format!("cargo xtask test {stage} --seed {}", self.sweep.seed)
-            }
+        let command = match (tier, self.sweep.seed) {
+            (Tier::All, _) => format!("cargo xtask test {stage} --all"),
+            (_, 0) => format!("cargo xtask test {stage}"),
+            (_, seed) => format!("cargo xtask test {stage} --seed {seed}"),
         };
         let mut repeats = self.repeats.borrow_mut();
         match tests.len() {
@@ -119,6 +173,13 @@ impl Run {
             }
         }
         Row { name, result, took: begun.elapsed() }
+    }
+
+    fn stages(&self, stages: &[&Stage]) -> Vec<Row> {
+        stages
+            .iter()
+            .map(|stage| self.stage(stage.name, stage.about, || (stage.work)(self)))
+            .collect()
     }
 
     /// Prints the summary, and ends the program if a stage has failed.
@@ -152,32 +213,35 @@ struct Row {
 
 /// `cargo xtask test`
 pub(crate) fn command(flags: flags::Test) -> Result<()> {
-    let flags::Test { stage: mut names, all, seed, program, only } = flags;
+    let flags::Test { stage: names, skip, all, seed, since, program, only } = flags;
     hold_choice(&names, program.is_some(), only.is_some())?;
-    if names.iter().any(|name| NEED_THE_PAGE.contains(&name.as_str())) {
-        names.push("page".to_owned());
-    }
+    hold_choice(&skip, false, false)?;
     let tier = if all { Tier::All } else { Tier::Test };
-    let sweep = Sweep { tier, seed: seed.unwrap_or_else(seed_of_commit) };
-    let run = Run { sweep, program, only, ..Run::default() };
-    let is_chosen = |Stage(name, first, ..): &&Stage| match names.as_slice() {
-        [] => *first <= tier,
-        names => names.iter().any(|it| it == name),
-    };
-    let stages: Vec<&Stage> = STAGES.iter().filter(is_chosen).collect();
-    if stages.iter().any(|stage| stage.0 == "page") {
+    let sweep = Sweep { tier, seed: seed.unwrap_or(0) };
+    let run = Run { sweep, program, only, since, ..Run::default() };
+    let mut stages = chosen(&names, tier);
+    stages.retain(|stage| skip.iter().all(|name| name != stage.name));
+    if stages.iter().any(|stage| stage.name == "page") {
         // If the tools are missing, the stage `page` says so.
-        run.page.set(setup::page().and_then(|_| Building::start()).ok());
+        run.building.set(setup::page().and_then(|_| Building::start()).ok());
     }
-    let rows = stages.iter().map(|Stage(name, _, what, work)| run.stage(name, what, || work(&run)));
-    run.end(&Vec::from_iter(rows));
+    run.end(&run.stages(&stages));
     Ok(())
+}
+
+/// The named stages, or else those of a tier.
+fn chosen(names: &[String], tier: Tier) -> Vec<&'static Stage> {
+    let stages = STAGES.iter().filter(|stage| match names {
+        [] => stage.from.is_some_and(|first| first <= tier),
+        names => names.iter().any(|name| name == stage.name),
+    });
+    stages.collect()
 }
 
 /// Refuses a stage that does not exist, and an option that one of the stages would ignore.
 fn hold_choice(names: &[String], has_program: bool, has_only: bool) -> Result<()> {
-    if let Some(name) = names.iter().find(|name| STAGES.iter().all(|stage| stage.0 != *name)) {
-        bail!("no stage `{name}`; there are: {}", STAGES.map(|stage| stage.0).join(" "));
+    if let Some(name) = names.iter().find(|name| STAGES.iter().all(|stage| stage.name != *name)) {
+        bail!("no stage `{name}`; there are: {}", STAGES.map(|stage| stage.name).join(" "));
     }
     let are_among = |stages: &[&str]| {
         !names.is_empty() && names.iter().all(|name| stages.contains(&name.as_str()))
@@ -195,19 +259,20 @@ pub(crate) fn bless(only: Option<String>) -> Result<()> {
     tested(transcripts.args(only).env("ENXAME_BLESS", "1")).map(drop)
 }
 
-/// Each commit plays its own share of the sweeps, and always the same one.
-fn seed_of_commit() -> usize {
-    let hash = git(&["rev-parse", "HEAD"]).unwrap_or_default();
-    hash.get(..6).and_then(|digits| usize::from_str_radix(digits, 16).ok()).unwrap_or(0) % 100
-}
-
-fn tools(_: &Run) -> Result<Done> {
-    setup::all()?;
+/// Names a missing program at once, and not when its stage has come.
+fn tools(run: &Run) -> Result<Done> {
+    setup::node()?;
+    setup::browser()?;
+    if run.sweep.tier == Tier::All {
+        setup::firefox()?;
+        setup::webkit()?;
+        setup::python()?;
+    }
     Ok(Done::default())
 }
 
 fn tidy_up(_: &Run) -> Result<Done> {
-    tidy::command()?;
+    tidy::hold()?;
     Ok(Done::default())
 }
 
@@ -229,14 +294,12 @@ fn lint_wasm(_: &Run) -> Result<Done> {
 }
 
 fn build_page(run: &Run) -> Result<Done> {
-    setup::page()?;
-    run.page.take().context("the page's build did not start")?.finish()?;
-    page::hold_marks(&page::scratch())?;
+    page::hold_marks(run.published_page()?)?;
     Ok(Done::default())
 }
 
-fn weigh(_: &Run) -> Result<Done> {
-    quiet(publish::command().args(["size", "--from"]).arg(page::scratch()))
+fn weigh(run: &Run) -> Result<Done> {
+    quiet(publish::command().args(["size", "--from"]).arg(run.published_page()?))
 }
 
 #[cfg(test)]

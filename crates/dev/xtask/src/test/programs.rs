@@ -1,13 +1,14 @@
 //! The native test programs. One build makes them all, because cargo chooses the libraries'
 //! features by the packages that it is given, and another choice would compile them again.
 
+use std::cmp::Reverse;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::Instant;
 
 use anyhow::{Context, Result, bail, ensure};
 use serde::Deserialize;
-use sweep::{Sweep, Tier};
+use sweep::budget;
 
 use super::stage::{Count, Done, counted};
 use super::{FEATURES, Run};
@@ -16,8 +17,8 @@ use crate::common::{cargo, root, say};
 /// The program that needs a page and a browser, and so has a stage of its own.
 pub(super) const JOURNEYS: &str = "e2e/journeys";
 
-/// Programs that the stages start, beside those that a test names.
-const TOOLS: [&str; 2] = ["enxame-same", "enxame-wasm-runner"];
+/// The program that starts tests in wasm.
+pub(super) const WASM_RUNNER: &str = "enxame-wasm-runner";
 
 /// A program that was built.
 pub(super) struct Program {
@@ -50,11 +51,21 @@ struct Profile {
     test: bool,
 }
 
-/// Builds what has changed, and gives all programs in the order of their names.
+/// The programs of `cargo test`.
 pub(super) fn build() -> Result<Vec<Program>> {
+    built_by(cargo().args(["test", "--no-run"]))
+}
+
+/// The two programs that drive a browser. They know no simulation, and `cargo test` needs neither.
+pub(super) fn build_drivers() -> Result<Vec<Program>> {
     let mut build = cargo();
-    build.args(["build", "--workspace", "--tests", "--message-format=json-render-diagnostics"]);
-    build.args(FEATURES).args(TOOLS.iter().flat_map(|tool| ["--bin", tool]));
+    build.args(["build", "--package", "enxame-e2e", "--test", "journeys"]).args(FEATURES);
+    built_by(build.args(["--package", WASM_RUNNER, "--bin", WASM_RUNNER]))
+}
+
+/// Builds what has changed, and gives all programs in the order of their names.
+fn built_by(build: &mut Command) -> Result<Vec<Program>> {
+    build.arg("--message-format=json-render-diagnostics");
     let built = build.stderr(Stdio::inherit()).output().context("cannot start cargo")?;
     ensure!(built.status.success(), "the tests do not compile");
     let lines = built.stdout.split(|byte| *byte == b'\n');
@@ -91,36 +102,39 @@ pub(super) fn all(run: &Run) -> Result<Done> {
     test(run, &wanted)
 }
 
-/// Runs the wanted test programs one after the other, and prints how long each took.
+/// Runs the wanted test programs one after the other, and prints what the longest have cost.
 pub(super) fn test(run: &Run, wanted: &dyn Fn(&Program) -> bool) -> Result<Done> {
-    let tests = run.programs()?.iter().filter(|it| it.is_test && it.name != JOURNEYS);
+    let tests = run.programs()?.iter().filter(|program| program.is_test);
     let (mut passed, mut failed, mut times) = (0, Vec::new(), Vec::new());
     for program in tests.filter(|program| wanted(program)) {
         say(&format!("-- {}", program.name));
         let begun = Instant::now();
-        let count = play(run, &program.name, run.sweep.tier, run.only.as_deref())?;
-        times.push((begun.elapsed(), &program.name));
+        let count = play(run, &program.name)?;
+        times.push((begun.elapsed(), program));
         passed += count.passed;
         if !count.is_success {
             failed.push(program.name.as_str());
         }
     }
-    times.sort();
-    let longest = times.iter().rev().take(10).map(|(took, name)| format!("{name} {took:.0?}"));
-    say(&format!("the longest programs: {}", Vec::from_iter(longest).join(", ")));
+    times.sort_by_key(|(took, _)| Reverse(*took));
+    say("the longest programs, with their thousands of events and their budgets in `cargo test`:");
+    for (took, Program { name, file, .. }) in times.iter().take(20) {
+        say(&format!(
+            "{name:<22} {took:>6.0?} {:>8} {:>8}",
+            budget::spent(file),
+            budget::allowed(name)
+        ));
+    }
     if !failed.is_empty() {
         bail!("in {}", failed.join(", "));
     }
     Done::tested(passed)
 }
 
-/// Runs the tests of one program that have a text in their names, or all of them.
-pub(super) fn play(run: &Run, name: &str, tier: Tier, only: Option<&str>) -> Result<Count> {
-    let mut command = run.command(name)?;
-    command.envs(Sweep { tier, ..run.sweep }.variables()).arg("--quiet").args(only);
-    let count = counted(&mut command)?;
+fn play(run: &Run, name: &str) -> Result<Count> {
+    let count = counted(run.command(name)?.arg("--quiet").args(&run.only))?;
     if !count.is_success {
-        run.repeat(&format!("native --program {name}"), tier, &count.failed);
+        run.repeat(&format!("native --program {name}"), run.sweep.tier, &count.failed);
     }
     Ok(count)
 }

@@ -6,16 +6,16 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 
 use super::Run;
 use super::stage::{Done, tested};
-use crate::common::{find, root, run};
+use crate::common::{root, run};
 use crate::setup;
 
 /// Under node.
 pub(super) fn test(_: &Run) -> Result<Done> {
-    let node = find("node").context("node is not installed")?;
+    let node = setup::node()?;
     run(Command::new(&node).arg(setup::type_checker()?).arg("--project").arg(root().join("web")))?;
     let mut node = Command::new(node);
     // By name: what node makes of a folder differs between its releases.

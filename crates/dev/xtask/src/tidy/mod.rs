@@ -33,12 +33,27 @@ impl Finding {
 
 /// `cargo xtask tidy`
 pub(crate) fn command() -> Result<()> {
+    report(&findings()?)
+}
+
+/// Like [`command`], without the warnings, which would bury a run's failures.
+pub(crate) fn hold() -> Result<()> {
+    let mut errors = findings()?;
+    errors.retain(|finding| !finding.warning);
+    if errors.is_empty() { Ok(()) } else { report(&errors) }
+}
+
+fn findings() -> Result<Vec<Finding>> {
     let mut findings = files::check()?;
     findings.extend(links::check()?);
     findings.extend(release::check()?);
     findings.extend(dependencies::check()?);
     findings.extend(page::check(&files::listed(&crate::common::root())?)?);
-    for finding in &findings {
+    Ok(findings)
+}
+
+fn report(findings: &[Finding]) -> Result<()> {
+    for finding in findings {
         let kind = if finding.warning { "warning" } else { "error" };
         println!("{kind}: {}: {}", finding.place, finding.text);
     }

@@ -149,6 +149,8 @@ pub enum Extent {
     Whole,
     /// Everything but cheats, blind recipes and detours.
     WithoutTricks,
+    /// Like `WithoutTricks`, and without the further draws that look for luck.
+    OneDraw,
     /// Only cheats, blind recipes and detours.
     OnlyTricks,
     /// The lesson's checks were proven in its original. Every way is played and what is printed is
