@@ -20,6 +20,7 @@
 //! code does not give, and a text that nothing names.
 
 mod check;
+mod index;
 
 pub use check::faults;
 
@@ -99,18 +100,14 @@ impl Texts {
     /// The text of exactly that key.
     #[must_use]
     pub fn find(self, key: &str) -> Option<Section> {
-        self.variant(key, &[])
+        self.0.iter().find_map(|file| index::find(file, key))
     }
 
     /// The text of a key in the first of these variants that has one, else that of the plain key.
     #[must_use]
     pub fn variant(self, key: &str, variants: &[&str]) -> Option<Section> {
-        let rank = |own: &str| match own.strip_prefix(key)? {
-            "" => Some(variants.len()),
-            rest => variants.iter().position(|variant| rest.strip_prefix('.') == Some(variant)),
-        };
-        let ranked = self.sections().filter_map(|it| Some((it.keys().filter_map(rank).min()?, it)));
-        ranked.min_by_key(|(rank, _)| *rank).map(|(_, section)| section)
+        let mut variants = variants.iter().map(|variant| [key, variant].join("."));
+        variants.find_map(|key| self.find(&key)).or_else(|| self.find(key))
     }
 
     /// A text that needs no variant and no word of a program, filled in and without its last line
