@@ -51,3 +51,19 @@ fn a_transcript_may_quote_a_note_in_one_language_or_in_both() {
     assert!(!differs("[..]já está assim") && !differs("já está assim / already so"));
     assert!(differs("já está assim / not so"));
 }
+
+#[test]
+fn a_stable_line_passes_when_its_time_is_up_and_begins_anew_after_a_break() {
+    let text = "---\nid: x\ntitle: X\ncluster: 3 managers as node\nseed: 1\n---\n## A\nA.\n\
+        ```check\nstep a\nstable 10s machine node3 power == off\n```\n\
+        ```solution\n@poweroff node3\n```\n\
+        ```solution\n@poweroff node3\n@wait 5s\n@poweron node3\n@poweroff node3\n```\n";
+    let lesson = lesson::Lesson::parse("x.md", text).unwrap();
+    let desk = lesson::ready_desk(&lesson, 1);
+    let mut player = lesson::Player::new(lesson.clone().into());
+    player.observe(&desk, &[]);
+    for (way, seconds) in lesson.steps[0].solutions.iter().zip([10..=10, 15..=16]) {
+        let passed = author::proof::play(&desk, &player, way, 60_000).passed.unwrap();
+        assert!(seconds.contains(&(passed.since_us(desk.now()) / 1_000_000)), "{passed:?}");
+    }
+}

@@ -75,6 +75,14 @@ struct Progress {
     vain: Derived<(Vec<[Option<String>; 2]>, usize)>,
 }
 
+impl Progress {
+    /// When a `stable` line that holds, but not for long enough yet, will be met.
+    fn stable_at(&self, line: &Line) -> Option<Timestamp> {
+        let Timestamp(since) = self.holds_since.filter(|_| self.state != State::Met)?;
+        Some(Timestamp(since.saturating_add(line.mode.stable_ms? * 1000)))
+    }
+}
+
 /// Messages that must lie between a message and its repetition.
 const RECENT: usize = 3;
 
@@ -381,7 +389,7 @@ impl Player {
         let second = world.now().0 / 1_000_000;
         let due = std::mem::replace(&mut self.watched, second) != second || !idle;
         let waits = due && world.desk().is_some_and(|desk| self.tell_waits(desk));
-        if idle && same_view && !self.time_matters(world) {
+        if idle && same_view && !self.time_matters(world, due) {
             return waits;
         }
         let mut changed = self.faults(world) || waits || !finished.is_empty();
@@ -461,15 +469,16 @@ impl Player {
     }
 
     /// Time alone can change a line: one is held for `stable`, `within` runs out, or a rest ends.
-    fn time_matters(&self, world: &dyn World) -> bool {
+    /// What a held line sees beside the view is looked at once a second, and when its time is up.
+    fn time_matters(&self, world: &dyn World, is_new_second: bool) -> bool {
         let Some(step) = self.step() else { return false };
         self.later.is_some_and(|at| at <= world.now())
             || self
                 .lines
                 .iter()
                 .any(|line| line.rests.is_some_and(|rest| rest.owes_a_look(world.now())))
-            || step.check.lines.iter().zip(&self.lines).any(|(line, p)| {
-                line.mode.stable_ms.is_some() && p.holds_since.is_some() && p.state != State::Met
+            || step.check.lines.iter().zip(&self.lines).any(|(line, progress)| {
+                progress.stable_at(line).is_some_and(|end| is_new_second || end <= world.now())
             })
     }
 
