@@ -8,24 +8,24 @@ mod luck;
 mod mishaps;
 mod needed;
 mod origin;
+mod run;
 mod shown;
 mod tricks;
 
-use api::Timestamp;
-use cause::Ended;
+pub use run::{Run, play};
+
 use lesson::checks::claim::Claim;
 use lesson::format::ask::Ask;
 use lesson::format::diagnostic::{Diagnostic, Findings, Place, Severity};
 use lesson::format::transcript::{Action, Entry, Transcript};
-use lesson::player::script::{Next, Script, step};
-use lesson::player::{Message, MessageFrom, Player, State};
+use lesson::player::{MessageFrom, Player, State};
 use lesson::{Lesson, Step};
 use locale::{Text, say, text};
 use luck::Luck;
-use needed::{Alone, Needed};
+use needed::Needed;
+use run::Solved;
 use share::Rc;
-use shell::{Desk, DeskInput, Finished, is_fault};
-use std::collections::BTreeSet;
+use shell::Desk;
 
 /// How long a proof waits for a step after the last entry of its solution, when no line says.
 const PATIENCE_MS: u64 = 60_000;
@@ -33,114 +33,6 @@ const PATIENCE_MS: u64 = 60_000;
 const WRONG_MS: u64 = 15_000;
 
 const ENDLESS_SETUP: Text = text!("proof.endless-setup");
-
-/// The result of a transcript that was played at a desk.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Run {
-    /// The desk afterwards.
-    pub desk: Desk,
-    /// The player afterwards.
-    pub player: Player,
-    /// The commands that ended, with the references of their expected output filled in.
-    ended: Vec<Ended>,
-    /// The player's messages meanwhile.
-    pub messages: Vec<Message>,
-    /// When the step was passed.
-    pub passed: Option<Timestamp>,
-    /// The line that does not end.
-    pub endless: Option<Place>,
-    /// When each entry was begun.
-    begun: Vec<Timestamp>,
-    /// The entries that changed something, by their number.
-    changes: BTreeSet<usize>,
-    /// Lines that were all that kept the step from passing.
-    alone: Alone,
-}
-
-impl Run {
-    /// The step was passed, and only then came an entry that changed something.
-    pub(crate) fn is_early(&self) -> bool {
-        let begun = |entry: &usize| self.begun.get(*entry);
-        self.passed.is_some_and(|passed| self.changes.iter().filter_map(begun).any(|b| *b > passed))
-    }
-}
-
-/// Plays `transcript`; with `patience_ms`, waits so long after it for the step to pass.
-#[must_use]
-pub fn play(desk: &Desk, player: &Player, transcript: &Transcript, patience_ms: u64) -> Run {
-    let mut run = Run {
-        desk: desk.clone(),
-        player: player.clone(),
-        ended: Vec::new(),
-        messages: Vec::new(),
-        passed: None,
-        endless: None,
-        begun: Vec::new(),
-        changes: BTreeSet::new(),
-        alone: Alone::default(),
-    };
-    let said = player.last_said();
-    let before = player.current();
-    let mut script = Script::new(transcript);
-    loop {
-        let next = script.next(&run.desk, Some(&run.player));
-        run.begun.resize(script.position(), run.desk.now());
-        match next {
-            Next::Input(input) => {
-                if matches!(input, DeskInput::Fault(_)) {
-                    run.changes.extend(script.position().checked_sub(1));
-                }
-                run.desk.input(input);
-                observe(&mut run, &script, before);
-            }
-            Next::Answer { id, value } => {
-                run.player.answer(&id, &value, &run.desk);
-                judge(&mut run, before);
-            }
-            Next::Event => {
-                step(&mut run.desk);
-                observe(&mut run, &script, before);
-            }
-            Next::Done => break,
-        }
-    }
-    run.endless = script.endless();
-    let until = Timestamp(run.desk.now().0 + patience_ms * 1000);
-    while run.player.current() == before && run.desk.now() < until {
-        step(&mut run.desk);
-        observe(&mut run, &script, before);
-    }
-    run.messages = run.player.said_after(said).to_vec();
-    run
-}
-
-fn observe(run: &mut Run, script: &Script, before: usize) {
-    let finished = run.desk.take_finished();
-    for line in run.desk.take_lines() {
-        let Some(entry) = script.command_of(&line.line) else { continue };
-        let expected = entry.expected.iter().map(|text| run.player.fill(text, &run.desk)).collect();
-        let entry = Entry { expected, ..entry.clone() };
-        run.ended.push(Ended { entry, line, last: finished.last().cloned() });
-    }
-    let changing = |f: &&Finished| f.changes_state || f.changed_files || is_fault(&f.words);
-    for command in finished.iter().filter(changing) {
-        // it may end long after the next entry was begun
-        run.changes.extend(run.begun.iter().rposition(|begun| *begun <= command.started));
-    }
-    if run.player.observe(&run.desk, &finished) {
-        judge(run, before);
-    }
-    let _ = (run.desk.take_events(), run.desk.take_replies());
-}
-
-/// Whether the step is passed now, and what alone keeps it from that.
-fn judge(run: &mut Run, before: usize) {
-    if run.player.current() == before {
-        run.alone.note(&run.player);
-    } else {
-        run.passed.get_or_insert(run.desk.now());
-    }
-}
 
 /// How much of a lesson is proven.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -316,30 +208,45 @@ fn prove_step(
             found.warn(line.place, "W214", message, help);
         }
     }
-    let tricks = |solved: &Run, found: &mut Findings| {
-        tricks::Ground { step, desk: &desk, player: &player, solved }.try_tricks(found);
-    };
-    if extent == Extent::OnlyTricks {
-        let run = solution(step, step.solutions.first()?, &desk, &player, found)?;
-        tricks(&run, found);
-        return Some((run.desk, run.player));
+    let mut played = step.solutions.iter().map(|way| solution(step, way, &desk, &player, found));
+    let first = played.next().flatten();
+    let others = Vec::from_iter(played.flatten());
+    let solved = first?;
+    if extent != Extent::OnlyTricks {
+        prove_checks(step, &desk, &player, &solved, extent, found);
     }
+    if matches!(extent, Extent::Whole | Extent::OnlyTricks) && !found.has_errors() {
+        tricks::Ground { step, desk: &desk, player: &player, solved: &solved, others: &others }
+            .try_tricks(found);
+    }
+    let mut run = solved.run;
+    // each way of each later step is played from a copy
+    run.player.forget_messages();
+    Some((run.desk, run.player))
+}
+
+/// Holds a step's checks and its text against its wrong ways and variations of its solution.
+fn prove_checks(
+    step: &Step,
+    desk: &Desk,
+    player: &Player,
+    solved: &Solved<'_>,
+    extent: Extent,
+    found: &mut Findings,
+) {
+    let Solved { way, run, .. } = solved;
     let is_translation = extent == Extent::Translation;
-    let mut needed = Needed::new(&desk, &player);
-    let mut runs = step.solutions.iter().map(|way| solution(step, way, &desk, &player, found));
-    let first = runs.next().flatten();
-    runs.for_each(drop);
-    let (mut run, way) = first.zip(step.solutions.first())?;
+    let mut needed = Needed::new(desk, player, solved);
     let known = found.list().len();
-    wrong_ways(step, index, &mut needed, found);
+    wrong_ways(step, player.current(), &mut needed, found);
     if !is_translation {
-        no_detour(step, way, &run, &mut needed, found);
-        among_noise(step, way, &desk, &player, found);
+        no_detour(step, way, run, &mut needed, found);
+        among_noise(step, way, desk, player, found);
     }
-    par(step, &run, found);
-    shown::console(step, &desk, &player, found);
+    par(step, run, found);
+    shown::console(step, player, solved, found);
     if found.list().len() == known && !is_translation {
-        needed.see(&run, way, patience(step));
+        needed.see(run, way, patience(step));
         needed.leave_out(way, patience(step));
         needed.after_mishaps(way, patience(step));
         for line in needed.redundant() {
@@ -347,30 +254,25 @@ fn prove_step(
             found.warn(line.place, "W208", message, say!("proof.redundant-line.help"));
         }
     }
-    held_all_along(step, &player, &run, found);
-    if extent == Extent::Whole && !found.has_errors() {
-        tricks(&run, found);
-    }
-    // each way of each later step is played from a copy
-    run.player.forget_messages();
-    Some((run.desk, run.player))
+    held_all_along(step, player, run, found);
 }
 
-/// Plays a solution; its end, if it passes.
-fn solution(
+/// Plays a solution, and gives it back if it passes.
+fn solution<'s>(
     step: &Step,
-    way: &Transcript,
+    way: &'s Transcript,
     desk: &Desk,
-    player: &Player,
+    player: &'s Player,
     found: &mut Findings,
-) -> Option<Run> {
-    let run = play(desk, player, way, patience(step));
+) -> Option<Solved<'s>> {
+    let solved = Solved::new(desk, player, way, patience(step));
+    let run = &solved.run;
     if let Some(place) = run.endless {
         endless_line(place, found);
         return None;
     }
     if run.passed.is_none() {
-        let (place, why, help) = cause::of(step, way, (desk, player), &run);
+        let (place, why, help) = cause::of(step, way, (desk, player), run);
         let message = say!("proof.solution-fails", step = step.check.id, why);
         let foreseen = run.messages.iter().any(|said| said.from == MessageFrom::Rule);
         match way.entries.first().filter(|_| foreseen && step.solutions.len() > 1) {
@@ -391,11 +293,11 @@ fn solution(
             found.warn(place, "W212", message, help);
         }
     }
-    if let Some(line) = harm(step, &run, player.current()) {
+    if let Some(line) = harm(step, run, player.current()) {
         found.error(line, "P203", say!("proof.solution-harms"), say!("proof.solution-harms.help"));
     }
-    step.asks.iter().for_each(|ask| undecided(ask, way, &run, found));
-    Some(run)
+    step.asks.iter().for_each(|ask| undecided(ask, way, run, found));
+    Some(solved)
 }
 
 /// Other ways may take a detour; the one that is shown takes none. Whatever is read and answered

@@ -7,7 +7,7 @@
 //! it.
 
 use super::mishaps::mishaps;
-use super::{Run, play, unseen};
+use super::{Run, Solved, play, unseen};
 use api::Timestamp;
 use lesson::checks::claim::Line;
 use lesson::checks::subject::Cost;
@@ -57,12 +57,13 @@ fn waits_for_others(line: &Line) -> bool {
 pub(super) struct Needed<'a> {
     desk: &'a Desk,
     player: &'a Player,
+    solved: &'a Solved<'a>,
     left: BTreeSet<usize>,
 }
 
 impl<'a> Needed<'a> {
     /// At the beginning of a step.
-    pub(super) fn new(desk: &'a Desk, player: &'a Player) -> Self {
+    pub(super) fn new(desk: &'a Desk, player: &'a Player, solved: &'a Solved<'a>) -> Self {
         let lines = player.step().map_or(&[][..], |step| &step.check.lines);
         // a `let` names what other lines and the text speak of, a par never blocks
         let names = |line: &Line| line.claims.iter().any(|c| c.binding().is_some());
@@ -80,14 +81,14 @@ impl<'a> Needed<'a> {
             line.is_trial() || line.claims.iter().any(|claim| claim.cost() == Cost::Trial)
         });
         let left = judged.map(|(k, _)| k).filter(|_| !has_trial).collect();
-        let mut needed = Self { desk, player, left };
+        let mut needed = Self { desk, player, solved, left };
         needed.play(Transcript::default(), 0);
         needed
     }
 
     /// Plays one more way.
     pub(super) fn play(&mut self, way: Transcript, patience_ms: u64) -> Run {
-        let run = play(self.desk, self.player, &way, patience_ms);
+        let run = self.solved.branch(&way, patience_ms);
         self.see(&run, &way, patience_ms);
         run
     }

@@ -1,8 +1,8 @@
 //! Plays the commands that no solution holds: the `setup`, and the `console` blocks of the text.
 
+use super::Solved;
 use super::cause::{self, Cause, Ended};
 use super::origin::Origins;
-use super::play;
 use lesson::format::diagnostic::{Findings, Place};
 use lesson::format::transcript::{Action, Entry, Transcript};
 use lesson::player::Player;
@@ -40,7 +40,7 @@ fn trouble(ended: &Ended, step: &Step, origins: &Origins<'_>, desk: &Desk) -> Op
 
 /// A learner may click a command of the text at any point of the solution, so a command is wrong
 /// only if it works at none of them.
-pub(super) fn console(step: &Step, desk: &Desk, player: &Player, found: &mut Findings) {
+pub(super) fn console(step: &Step, player: &Player, solved: &Solved<'_>, found: &mut Findings) {
     let ways = || step.solutions.iter().chain(&step.wrong).flat_map(|way| &way.entries);
     let played = |entry: &Entry| {
         ways().any(|other| {
@@ -57,7 +57,7 @@ pub(super) fn console(step: &Step, desk: &Desk, player: &Player, found: &mut Fin
     }
     let troubles = |entries: Vec<Entry>| -> Vec<(Entry, Cause)> {
         let way = Transcript { entries };
-        let run = play(desk, player, &way, 0);
+        let run = solved.branch(&way, 0);
         let origins = Origins::new(player.lesson(), player.current(), &way);
         let of = |ended: &Ended| {
             let hung = || ended.hung().then(|| ended.cause(&run.desk));
@@ -68,7 +68,7 @@ pub(super) fn console(step: &Step, desk: &Desk, player: &Player, found: &mut Fin
         });
         run.ended.iter().filter_map(of).chain(open).collect()
     };
-    let solution = step.solutions.first().map_or(&[][..], |way| &way.entries);
+    let solution = &solved.way.entries;
     for (entry, (place, message, help)) in troubles(all) {
         let fails_after = |count| {
             let way = solution.iter().take(count).chain([&entry]).cloned().collect();

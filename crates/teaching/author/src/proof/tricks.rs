@@ -6,7 +6,7 @@ mod cheats;
 mod detours;
 mod traces;
 
-use super::{Run, patience, play, unseen};
+use super::{Run, Solved, patience, unseen};
 use lesson::Step;
 use lesson::format::diagnostic::Findings;
 use lesson::format::transcript::{Action, Entry, Transcript, Verb};
@@ -16,12 +16,13 @@ use shell::Desk;
 /// A derived way gets so much more time than the solution needed.
 const MORE_MS: u64 = 15_000;
 
-/// A step at its beginning, with the run of its first solution.
+/// A step at its beginning, with its first solution and the others.
 pub(super) struct Ground<'a> {
     pub(super) step: &'a Step,
     pub(super) desk: &'a Desk,
     pub(super) player: &'a Player,
-    pub(super) solved: &'a Run,
+    pub(super) solved: &'a Solved<'a>,
+    pub(super) others: &'a [Solved<'a>],
 }
 
 impl Ground<'_> {
@@ -33,18 +34,19 @@ impl Ground<'_> {
     }
 
     fn solution(&self) -> Vec<Entry> {
-        self.step.solutions.iter().take(1).flat_map(|way| &way.entries).map(unseen).collect()
+        self.solved.way.entries.iter().map(unseen).collect()
     }
 
     fn play(&self, entries: Vec<Entry>, patience_ms: u64) -> Run {
-        play(self.desk, self.player, &Transcript { entries }, patience_ms)
+        self.solved.branch(&Transcript { entries }, patience_ms)
     }
 
     /// Plays a way that should not pass. Most never do, so they are not waited for to the last.
-    fn passes(&self, entries: Vec<Entry>) -> Option<Run> {
-        let last = self.solved.begun.last().copied().unwrap_or(self.desk.now());
-        let needed_ms = self.solved.desk.now().since_us(last) / 1000;
-        let run = self.play(entries, patience(self.step).min(needed_ms + MORE_MS));
+    fn passes(&self, from: &Solved<'_>, entries: Vec<Entry>) -> Option<Run> {
+        let last = self.solved.run.begun.last().copied().unwrap_or(self.desk.now());
+        let needed_ms = self.solved.run.desk.now().since_us(last) / 1000;
+        let run =
+            from.branch(&Transcript { entries }, patience(self.step).min(needed_ms + MORE_MS));
         let is_clean = super::harm(self.step, &run, self.player.current()).is_none();
         (run.passed.is_some() && is_clean).then_some(run)
     }

@@ -85,6 +85,12 @@ impl Script {
         Self { entries, at: 0, wait: None, left: MOST_SETUP, spent: 0 }
     }
 
+    /// Plays another transcript from one of its entries on, with the events that this one has left.
+    #[must_use]
+    pub fn branch(&self, transcript: &Transcript, at: usize) -> Self {
+        Self { at, left: self.left, ..Self::new(transcript) }
+    }
+
     /// The entry that is being played, or was played last.
     #[must_use]
     pub fn entry(&self) -> Option<&Entry> {

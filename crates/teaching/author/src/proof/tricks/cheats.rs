@@ -2,12 +2,12 @@
 //! the data is deleted and typed again.
 
 use super::super::mishaps::volume_removals;
-use super::super::{Run, patience, play, typed, unseen};
+use super::super::{Solved, typed, unseen};
 use super::traces::traces;
 use super::{Ground, command, verb};
 use lesson::checks::claim::Claim;
 use lesson::format::diagnostic::Findings;
-use lesson::format::transcript::{Entry, Transcript, Verb};
+use lesson::format::transcript::{Entry, Verb};
 use locale::say;
 
 /// The code of a step that passes without being done.
@@ -19,11 +19,10 @@ impl Ground<'_> {
         // Only a check on commands can tell an echoed line from one that was left out.
         let reads_commands =
             step.check.lines.iter().flat_map(|it| &it.claims).any(Claim::stays_met);
-        let mut ways = step.solutions.iter().enumerate().filter(|it| it.0 == 0 || reads_commands);
-        let cheat = ways.find_map(|(k, way)| match k {
-            0 => self.spoil(way, self.solved, true, reads_commands),
-            _ => self.spoil(way, &play(self.desk, self.player, way, patience(step)), false, true),
-        });
+        let others = if reads_commands { self.others } else { &[] };
+        let cheat = self
+            .spoil(self.solved, true, reads_commands)
+            .or_else(|| others.iter().find_map(|other| self.spoil(other, false, true)));
         if let Some((entry, attempt)) = cheat {
             let help = say!("proof.cheat.help", line = step.check.place.line);
             found.warn(entry.place, CHEAT, say!("proof.cheat", step = id, attempt), help);
@@ -39,15 +38,15 @@ impl Ground<'_> {
     /// how. Only the first solution must need all its lines.
     fn spoil<'w>(
         &self,
-        way: &'w Transcript,
-        run: &Run,
+        solved: &Solved<'w>,
         is_shown: bool,
         reads_commands: bool,
     ) -> Option<(&'w Entry, String)> {
+        let Solved { way, run, .. } = solved;
         let with = |at: usize, other: Option<Entry>| {
             let mut entries: Vec<_> = way.entries.iter().map(unseen).collect();
             entries.splice(at..=at, other);
-            self.passes(entries)
+            self.passes(solved, entries)
         };
         run.changes.iter().find_map(|&at| {
             let entry = way.entries.get(at)?;
@@ -80,7 +79,8 @@ impl Ground<'_> {
         }
         emptied.extend(again("docker run -d"));
         emptied.push(verb(Verb::Wait { ms: 30_000 }));
-        let passes = |more: &[Entry]| self.passes([&emptied, more, &self.solution()].concat());
+        let passes =
+            |more: &[Entry]| self.passes(self.solved, [&emptied, more, &self.solution()].concat());
         passes(&retyped).is_some() && passes(&[]).is_none()
     }
 }

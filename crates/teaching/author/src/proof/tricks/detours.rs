@@ -42,7 +42,7 @@ impl Ground<'_> {
             run.ended
                 .iter()
                 .rev()
-                .take(self.solved.ended.len())
+                .take(self.solved.run.ended.len())
                 .map(|it| it.line.exit != 0)
                 .collect()
         };
@@ -51,7 +51,7 @@ impl Ground<'_> {
         let open = *run.player.open_lines().first().filter(|_| is_stuck)?;
         let line = self.step.check.lines.get(open)?;
         let is_harm = line.mode.never && run.player.line(open, &run.desk).0 == State::Broken;
-        (!is_harm && failures(&run) == failures(self.solved)).then_some(line.place)
+        (!is_harm && failures(&run) == failures(&self.solved.run)).then_some(line.place)
     }
 
     /// The solution as far as its last build, which makes another image and is not pushed.
