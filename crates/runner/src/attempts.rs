@@ -173,10 +173,10 @@ fn find(folders: [&Path; 2], id: &str) -> Result<Lesson> {
         if translation::source_of(&text).is_some() && !id.contains('.') {
             continue;
         }
-        let (lesson, found) = Lesson::read(&file.display().to_string(), &text);
-        if lesson.id != id && file.file_stem().is_none_or(|name| name != id) {
+        if Lesson::header(&text).id != id && file.file_stem().is_none_or(|name| name != id) {
             continue;
         }
+        let (lesson, found) = Lesson::read(&file.display().to_string(), &text);
         if let Some(error) = found.iter().find(|d| d.severity == Severity::Error) {
             bail!("{error}");
         }
