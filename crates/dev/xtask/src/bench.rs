@@ -29,7 +29,7 @@ pub(crate) fn command(flags: &flags::Bench) -> Result<()> {
 
 fn native(names: &[&str]) -> Command {
     let mut command = cargo();
-    command.args(["run", "--release", "--package", "enxame-runner", "--bin", "enxame", "--"]);
+    command.args(["run", "--profile=bench", "--package", "enxame-runner", "--bin", "enxame", "--"]);
     command.arg("bench").args(names);
     command
 }
@@ -132,7 +132,15 @@ fn cell(figure: &Value) -> String {
 fn bench_module() -> Result<PathBuf> {
     setup::wasm_target()?;
     let mut build = cargo();
-    build.args(["rustc", "--release", "--package", "enxame-bench", "--lib", "--target", WASM]);
+    build.args([
+        "rustc",
+        "--profile=bench",
+        "--package",
+        "enxame-bench",
+        "--lib",
+        "--target",
+        WASM,
+    ]);
     run(build.args(["--crate-type", "cdylib"]))?;
     let target = target_dir();
     let into = target.join("bench");

@@ -55,7 +55,7 @@ fn command(run: &Run) -> Result<Command> {
     setup::wasm_target()?;
     let runner = json!([run.command(WASM_RUNNER)?.get_program().to_string_lossy()]);
     let mut command = cargo();
-    command.args(["test", "--target", WASM, "--no-fail-fast"]);
+    command.args(["test", "--target", WASM, "--profile=dev", "--no-fail-fast"]);
     command.args(["--config", &format!("target.{WASM}.runner={runner}")]);
     // With the page's packages, the libraries have the features with which they are built already.
     command.args(page::PACKAGES.map(|name| format!("-p{name}"))).arg("-penxame-same");
