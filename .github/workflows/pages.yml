@@ -17,6 +17,7 @@ jobs:
     with:
       # The other stages expect our course and its translations, and would refuse a new lesson.
       arguments: --all lessons page
+      edited-lessons: true
   deploy:
     needs: test
     permissions:

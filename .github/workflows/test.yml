@@ -1,4 +1,4 @@
-# Runs the tests, and uploads the page that they built as the artifact `github-pages`.
+# Runs the tests. With `--all` they build the published page, which becomes the artifact `github-pages`.
 name: test
 on:
   workflow_call:
@@ -7,6 +7,10 @@ on:
         description: The arguments of `.ci/run`
         type: string
         default: ""
+      edited-lessons:
+        description: Whether lessons may have been edited without `cargo xtask editions`
+        type: boolean
+        default: false
 permissions:
   contents: read
 env:
@@ -28,6 +32,8 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+          # The tests ask which files have changed, and editions are made of the releases' commits.
+          fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
           node-version: 24
@@ -43,11 +49,16 @@ jobs:
       - run: rm -rf target/page
       - if: contains(inputs.arguments, '--all')
         run: sudo apt-get update -qq && sudo apt-get install -qq -y webkit2gtk-driver xvfb
+      # A copy without our history cannot make them. Its page then says when an edition is missing.
+      - if: inputs.edited-lessons
+        run: cargo xtask editions
+        continue-on-error: true
       - run: .ci/run ${{ inputs.arguments }}
         id: test
         # Shorter than the job's limit, so that there is time to save the cache.
         timeout-minutes: 180
       - uses: actions/upload-pages-artifact@v5
+        if: contains(inputs.arguments, '--all')
         with:
           path: target/page
           # The release's archive is made of this artifact, and needs `.nojekyll`.
