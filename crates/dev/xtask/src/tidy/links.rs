@@ -59,6 +59,7 @@ impl Docs {
                 let faults = links.iter().filter_map(|link| {
                     self.dead_end(link).or_else(|| self.wrong_language(page, link, &links))
                 });
+                let faults = faults.chain(paths(line).filter_map(|path| self.dead_end(&path)));
                 findings.extend(faults.map(|it| Finding::error(format!("{page}:{number}"), it)));
             }
         }
@@ -134,6 +135,17 @@ fn links<'a>(page: &str, line: &'a str) -> Vec<Link<'a>> {
         Some(Link { path: path.join("/"), heading })
     };
     targets.filter(|target| !target.contains(':')).filter_map(resolve).collect()
+}
+
+/// The paths into our code that a line names in backticks. One with capitals or signs is a pattern.
+fn paths(line: &str) -> impl Iterator<Item = Link<'_>> {
+    let codes = line.split('`').skip(1).step_by(2).filter(|code| is_path(code));
+    codes.map(|code| Link { path: code.trim_end_matches('/').to_owned(), heading: None })
+}
+
+fn is_path(code: &str) -> bool {
+    ["crates/", "web/", "tests/", "lessons/src/"].iter().any(|folder| code.starts_with(folder))
+        && code.chars().all(|sign| matches!(sign, 'a'..='z' | '0'..='9' | '/' | '.' | '_' | '-'))
 }
 
 /// The name by which a link finds this line, if the line is a heading.
@@ -213,5 +225,11 @@ mod tests {
             [fenced, "`[a](x.md)`", "[a](https://example.org/x.md)", "[a](../../releases)"];
         assert_eq!(others.map(count), [0; 4]);
         assert_eq!(count(&format!("{fenced}`b` [a](x.md)")), 1);
+    }
+
+    #[test]
+    fn a_path_in_backticks_counts_as_a_link_and_a_pattern_does_not() {
+        let found = paths("`crates/a/` or `crates/NAME.rs`, `web/*.js`, web/b.js and `ls`");
+        assert_eq!(Vec::from_iter(found.map(|link| link.path)), ["crates/a"]);
     }
 }
