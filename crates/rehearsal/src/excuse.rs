@@ -12,7 +12,7 @@ use crate::setup::{Declared, Setup};
 use compose::value::{entries, maps, sub, text, words};
 use lab::Usage;
 
-/// The lab's images have these programs exactly where the real ones do.
+/// The programs of which the lab's facts say whether an image has them.
 #[rustfmt::skip]
 const KNOWN_CHECKERS: [&str; 14] = [
     "curl", "wget", "nc", "ping", "bash", "false", "exit", "test", "mongo", "mongosh", "mysql",
