@@ -3,6 +3,7 @@
 
 use crate::lines::{At, is_choice};
 use std::collections::BTreeMap;
+use std::ops::Bound::Included;
 
 /// Words and phrases of the original, each with what takes its place.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -53,12 +54,7 @@ impl Names {
             let is_own = OWN.iter().any(|word| {
                 before.strip_suffix(word).is_some_and(|it| it.is_empty() || it.ends_with(' '))
             });
-            let is_here = |(old, _): &(&str, &str)| {
-                let after = rest.strip_prefix(old);
-                after.is_some_and(|after| !after.starts_with(char::is_alphanumeric))
-            };
-            let name = self.iter().filter(is_here).max_by_key(|(old, _)| old.len());
-            let (old, new) = match name {
+            let (old, new) = match self.at_start_of(rest) {
                 _ if is_own => (id(rest), id(rest)),
                 Some(name) => name,
                 None => (token(rest), token(rest)),
@@ -67,6 +63,19 @@ impl Names {
             rest = &rest[old.len()..];
         }
         out
+    }
+
+    /// The longest name with which a text begins, and its new one. All such names sort between the
+    /// text's first letter and the text itself, the longest last.
+    fn at_start_of(&self, text: &str) -> Option<(&str, &str)> {
+        let Self(names) = self;
+        let letter = &text[..text.chars().next()?.len_utf8()];
+        let (old, new) =
+            names.range::<str, _>((Included(letter), Included(text))).rfind(|(old, _)| {
+                text.strip_prefix(old.as_str())
+                    .is_some_and(|after| !after.starts_with(char::is_alphanumeric))
+            })?;
+        Some((old, new))
     }
 }
 
