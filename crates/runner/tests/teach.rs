@@ -57,6 +57,7 @@ fn a_new_lesson_is_proven_played_and_graded() {
     good(&folder, &["new", "aula", "--title", "Três"], "");
     assert!(good(&folder, &["check", "aula.md"], "").contains("1 de 1 passos provados"));
     assert_eq!(enxame(&folder, &["new", "aula"], "").status, 2, "it must not be overwritten");
+    assert_eq!(enxame(&folder, &["check", "outra.md"], "").status, 2, "there is no such file");
 
     let first = good(&folder, &["play", "aula.md", "--save", "ana.json"], "docker node ls\n");
     assert!(first.contains("# Três") || first.starts_with("Três\n"), "{first}");
@@ -84,6 +85,30 @@ fn a_new_lesson_is_proven_played_and_graded() {
     fs::write(folder.join("turma.json"), all).unwrap();
     let table = enxame(&folder, &["grade", "--csv", "turma.json"], "").out;
     assert_eq!(table.lines().count(), 3, "{table}");
+}
+
+#[test]
+fn a_work_that_replays_otherwise_goes_on_and_its_teacher_gets_both_results() {
+    let folder = folder("otherwise");
+    let play = ["play", "aula.md", "--save", "ana.json"];
+    good(&folder, &["new", "aula"], "");
+    good(&folder, &play, CREATE);
+    // An earlier build took a flag that this one refuses.
+    let text = fs::read_to_string(folder.join("ana.json")).unwrap();
+    let (head, acts) = text.split_once("\"acts\"").unwrap();
+    let text = [head, &acts.replace("--name", "--once")].join("\"acts\"");
+    let mut work = lesson::Work::from_text(&text).unwrap();
+    assert_eq!(work.head.build.take(), Some(lesson::work::Build::this()));
+    fs::write(folder.join("ana.json"), work.to_text()).unwrap();
+
+    for is_first_time in [true, false] {
+        let graded = enxame(&folder, &["grade", "--csv", "ana.json"], "");
+        let remark = "o arquivo diz 1 passo, a conta dá 0. O trabalho é de uma versão anterior";
+        assert!(graded.status == 1 && graded.out.contains(remark), "{}", graded.out);
+        let played = good(&folder, &play, "");
+        assert!(played.contains("1 de 1 passos"), "{played}");
+        assert_eq!(played.contains("do passo em que parou"), is_first_time, "{played}");
+    }
 }
 
 #[test]
