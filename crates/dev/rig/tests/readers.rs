@@ -12,3 +12,15 @@ fn no_text_breaks_a_reader() {
         assert_eq!(report.failures, [""; 0], "{reader:?}");
     }
 }
+
+/// The page's programs have a stack of 1 MB.
+#[test]
+fn yaml_that_is_too_deep_is_refused_within_the_pages_stack() {
+    let thread = std::thread::Builder::new().stack_size(1 << 20).spawn(|| {
+        let mut desk = rig::fuzz::lines::desk();
+        let deep = ["{a: ".repeat(300), "}".repeat(300)].concat();
+        let line = format!("echo '{deep}' | docker stack config -c -");
+        rig::fuzz::lines::type_line(&mut desk, &line).status
+    });
+    assert_eq!(thread.unwrap().join().unwrap(), Some(1));
+}
