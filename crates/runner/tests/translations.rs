@@ -9,6 +9,7 @@ use lesson::{Course, Lesson};
 use locale::Tongue;
 use passage::{Words, passages, translate};
 use shell::DeskInput;
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -58,6 +59,44 @@ fn every_passage_of_the_course_is_translated_and_none_is_stale() {
         for (tongue, words) in translations().map(|tongue| (tongue, words(file, tongue))) {
             if all.iter().any(|it| words.of(it).is_none()) || words.stale(&all).next().is_some() {
                 wrong.push(format!("enxame translate lessons/{file} --to {}", tongue.short()));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+/// The objects and verbs of the swarm's commands that a text quotes, such as `service ps`.
+fn quoted_commands(text: &str) -> BTreeSet<[&str; 2]> {
+    const OBJECTS: [&str; 8] =
+        ["config", "network", "node", "secret", "service", "stack", "swarm", "volume"];
+    let mut commands = BTreeSet::new();
+    for quoted in text.split('`').skip(1).step_by(2) {
+        let words: Vec<&str> = quoted.split_whitespace().collect();
+        if let ["docker", object, verb, ..] = words[..]
+            && OBJECTS.contains(&object)
+        {
+            commands.insert([object, verb]);
+        }
+    }
+    commands
+}
+
+/// A proof plays the solutions, so it misses a wrong command in a hint or a message.
+#[test]
+fn a_translated_passage_quotes_only_commands_of_its_original() {
+    let mut wrong = Vec::new();
+    for (file, text) in course::lessons() {
+        for tongue in translations() {
+            let words = words(file, tongue);
+            for passage in passages(text) {
+                let Some(translated) = words.of(&passage) else { continue };
+                let original = quoted_commands(&passage.text);
+                let mut added = &quoted_commands(translated) - &original;
+                // Where the original points to a help page, a translation may name what it lists.
+                added.retain(|[object, _]| !original.contains(&[*object, "--help"]));
+                if !added.is_empty() {
+                    wrong.push(format!("{file}:\n  {}\n  {translated}", passage.text));
+                }
             }
         }
     }

@@ -1,6 +1,6 @@
 //! Work in the browser's storage and its database, and work whose replay ends otherwise.
 
-use super::mounted::{count, open, read, reload, run, see};
+use super::mounted::{count, open, press, read, reload, run, see};
 use super::ordered::Lab;
 use super::{eventually, start_afresh};
 use crate::storage::{self, Found, Journal, Save, Slot};
@@ -65,6 +65,20 @@ async fn a_new_work_names_its_build_and_outlasts_a_reload() {
     read(".block", &printed).await;
     let head = Journal::of(&storage::last_open().unwrap()).head().unwrap();
     assert_eq!(head.build, Some(Build::this()));
+}
+
+#[wasm_bindgen_test]
+async fn a_line_that_was_undone_leaves_the_kept_work() {
+    open("?cluster=1 machine").await;
+    run("docker volume create first").await;
+    run("docker volume create second").await;
+    let slot = storage::last_open().unwrap();
+    let before = storage::peek(&slot).await.unwrap().acts;
+    let blocks = count(".block");
+    press("[data-undo]:enabled").await;
+    assert!(eventually(|| count(".block") < blocks).await, "the line is still in the terminal");
+    let after = storage::peek(&slot).await.unwrap().acts;
+    assert!(!after.is_empty() && after.len() < before.len(), "{before:?} became {after:?}");
 }
 
 const LESSON: &str = "---\nid: x\ntitle: X\ncluster: 1 machine\nseed: 1\n---\n\

@@ -17,6 +17,15 @@ async fn each_machine_has_its_terminal_and_an_error_is_explained_there() {
 }
 
 #[wasm_bindgen_test]
+async fn a_machine_that_is_off_takes_no_line() {
+    open("?cluster=2 machines").await;
+    run("desligar node2").await;
+    see("#prompt:enabled").await;
+    press("[role=tab][data-machine=node2]").await;
+    see("#prompt[data-terminal-input=node2]:disabled").await;
+}
+
+#[wasm_bindgen_test]
 async fn the_terminal_explains_the_columns_of_a_table() {
     open("?docker=29").await;
     read("[data-release='29']", "engine 28.5").await;
