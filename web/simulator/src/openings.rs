@@ -175,7 +175,8 @@ fn start(file: &str, free: Option<(u32, u32)>) {
         docker: Release::NEWEST,
         ..Head::default()
     };
-    let work = Work::new(&Tongue::of_file(file).0, head, Vec::new(), 0, 0);
+    // The head must be like the page's, or the code that reads it comes in a later part.
+    let work = Work::new(&Tongue::of_file(file).0, head.in_this_build(), Vec::new(), 0, 0);
     give(&Order::Start { work: work.into(), foreign: false });
     give(&Order::Input(DeskInput::Resize { machine: machine(), columns: 100, rows: 20 }));
 }
