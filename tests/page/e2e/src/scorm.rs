@@ -56,7 +56,7 @@ pub fn make_package(folder: &Path) -> Result<()> {
     Ok(fs::write(folder.join("platform.html"), include_str!("platform.html"))?)
 }
 
-/// What the platform knows of a student who has not begun.
+/// The SCORM data of a student who has not begun the lesson.
 #[must_use]
 pub fn new_student(id: &str) -> Value {
     json!({ "core": { "student_id": id, "credit": "credit" } })

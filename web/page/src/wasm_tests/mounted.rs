@@ -27,7 +27,7 @@ pub(super) async fn open(address: &str) {
     mount().await;
 }
 
-/// Starts both programs anew, and leaves the storage and the address.
+/// Restarts the page and the simulator as a reload does: the storage and the address stay.
 pub(super) async fn reload() {
     unmount();
     new_simulator().await;

@@ -253,7 +253,8 @@ pub struct Work {
     /// What undo does not take back.
     #[serde(default, skip_serializing_if = "Record::is_empty")]
     pub record: Record,
-    /// Steps that the page counted as passed; a learner keeps them, and a grade counts anew.
+    /// How many steps had passed when the work was saved. The learner keeps them even if a replay
+    /// passes fewer. A grade counts only the steps that its own replay passes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub passed: Option<u32>,
 }

@@ -127,7 +127,7 @@ fn in_a_teachers_course() -> Result<String> {
     taken(&journey, &shown, None)
 }
 
-/// What a learning platform knows of a student who has done half of a package's lesson.
+/// Plays half of a SCORM package's lesson, and returns the data that the platform then holds.
 fn in_a_platform() -> Result<String> {
     let folder = env::temp_dir().join(format!("enxame-keep-{}", std::process::id()));
     scorm::make_package(&folder)?;
