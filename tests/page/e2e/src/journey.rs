@@ -516,23 +516,23 @@ impl Journey {
         Ok(STANDARD.decode(picture.as_str().unwrap_or(""))?)
     }
 
-    /// Writes a picture of the page at this size to `target/shots/NAME.png`.
+    /// Writes a picture of the page at this size to `target/shots/NAME.png`, for people to look at.
+    /// WebKit only takes the size: on a busy machine, its driver may never return the picture.
     ///
     /// # Errors
     /// When the file cannot be written.
-    pub fn screenshot(&self, name: &str, width: u32, height: u32) -> Result<PathBuf> {
+    pub fn screenshot(&self, name: &str, width: u32, height: u32) -> Result<()> {
         self.viewport(width, height)?;
         let name = match Browser::wanted() {
             Browser::Chromium => name.to_owned(),
             Browser::Firefox => format!("{name}-firefox"),
-            Browser::WebKit => format!("{name}-webkit"),
+            Browser::WebKit => return Ok(()),
         };
         let bytes = self.picture()?;
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../target/shots");
         fs::create_dir_all(&folder)?;
         let file = folder.join(format!("{name}.png"));
-        fs::write(&file, bytes).with_context(|| format!("cannot write {}", file.display()))?;
-        Ok(file)
+        fs::write(&file, bytes).with_context(|| format!("cannot write {}", file.display()))
     }
 
     /// Errors in the console since the last call. Only Chromium tells them.
