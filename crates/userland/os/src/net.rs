@@ -210,9 +210,21 @@ pub struct HttpRequest {
     pub trace: Option<u64>,
     /// Microseconds after which the client stops waiting by itself. Only the trace reads them.
     pub patience_us: Option<u64>,
+    /// For a customer of steady traffic, how many customers have come the same way before.
+    pub customer: Option<u64>,
+    /// It is a proxy's health check. Those never end, so nobody waits for the last one.
+    pub is_probe: bool,
 }
 
 impl HttpRequest {
+    /// A customer's own turn among a balancer's servers. Each server gets an equal share of the
+    /// customers, so the count is divided for the balancers behind it.
+    pub fn take_customer_turn(&mut self, servers: usize) -> Option<usize> {
+        let (before, servers) = (self.customer?, servers.max(1) as u64);
+        self.customer = Some(before / servers);
+        usize::try_from(before % servers).ok()
+    }
+
     /// Whether it came to its server's loopback.
     #[must_use]
     pub fn is_to_loopback(&self) -> bool {

@@ -74,7 +74,7 @@ pub(super) trait Rules {
     fn sent(&self, _cx: &mut Cx<'_>, _port: u16, _to: &HttpRequest, _sent: &mut HttpResponse) {}
 
     /// Microseconds for which it waits for an upstream.
-    fn patience_us(&self) -> u64 {
+    fn patience_us(&self, _port: u16, _request: &HttpRequest) -> u64 {
         60_000_000
     }
 
@@ -194,13 +194,14 @@ impl Front {
         let within_s = self.rules().reuses_within_s(cx, open.port, &open.request);
         let idle = self.pool.take(&host, port);
         sent.connection = idle.filter(|idle| !idle.is_idle_for(within_s, cx.now));
-        sent.patience_us = Some(self.rules().patience_us());
+        let patience_us = self.rules().patience_us(open.port, &open.request);
+        sent.patience_us = Some(patience_us);
         if open.request.asks_to_close() {
             // That header is about the client's own connection.
             sent.headers.set("Connection", "");
         }
         let question = cx.ask(NetRequest::Http { host, port, request: sent.clone() });
-        let until = Timestamp(cx.now.0 + self.rules().patience_us());
+        let until = Timestamp(cx.now.0 + patience_us);
         let passed = Some(Passed { question, until, upstreams, request: sent });
         self.open.push(Open { passed, ..open });
     }
@@ -374,17 +375,35 @@ pub(super) fn port_of(address: &str) -> Option<u16> {
     address.rsplit(':').next()?.split('/').next()?.parse().ok()
 }
 
-/// The same upstreams, beginning with the one whose turn it is.
-pub(super) fn in_turn<T>(mut upstreams: Vec<T>, turns: &mut Turns, name: &str) -> Vec<T> {
-    let turn = turns.entry(name.to_owned()).or_default();
-    let first = usize::try_from(*turn).unwrap_or(0) % upstreams.len().max(1);
-    *turn += 1;
-    upstreams.rotate_left(first);
-    upstreams
+/// Requests so far, by the name of their group of upstreams.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct Turns {
+    taken: std::collections::BTreeMap<String, u64>,
 }
 
-/// Requests so far, by the name of their group of upstreams.
-pub(super) type Turns = std::collections::BTreeMap<String, u64>;
+impl Turns {
+    /// A request's turn in a round of that length.
+    pub(super) fn take(&mut self, group: &str, round: usize, request: &mut HttpRequest) -> usize {
+        if let Some(turn) = request.take_customer_turn(round) {
+            return turn;
+        }
+        let taken = self.taken.entry(group.to_owned()).or_default();
+        *taken += 1;
+        usize::try_from(*taken - 1).unwrap_or(0) % round.max(1)
+    }
+
+    /// The same upstreams, beginning with the one whose turn it is.
+    pub(super) fn order<T>(
+        &mut self,
+        group: &str,
+        mut upstreams: Vec<T>,
+        request: &mut HttpRequest,
+    ) -> Vec<T> {
+        let first = self.take(group, upstreams.len(), request);
+        upstreams.rotate_left(first);
+        upstreams
+    }
+}
 
 /// A file as a response, with the type that its name tells.
 pub(crate) fn file(files: &FileTree, path: &str) -> Option<HttpResponse> {

@@ -1,21 +1,24 @@
 //! HAProxy for HTTP: `bind`, `server`, `server-template`, `default_backend`, and `use_backend` by
-//! host or path.
+//! host or path, health checks, `option forwardfor` and `option redispatch`.
 //!
-//! **Left out:** health checks (a request goes on to the next server instead), algorithms other
-//! than round robin, the page of statistics, and protocols other than HTTP.
+//! **Left out:** algorithms other than round robin, the second between two tries of a refused
+//! connection, the page of statistics, and protocols other than HTTP.
 
+mod forwardfor;
+mod health;
 mod servers;
 
 use super::front::{
-    HTML, Route, Rules, Turns, Upstream, are_loopback, in_turn, opens_ipv6, port_of, response,
+    HTML, Route, Rules, Turns, Upstream, are_loopback, opens_ipv6, port_of, response,
 };
-use crate::Input;
 use crate::program::Cx;
-use api::Complaint;
+use crate::{Input, Step};
+use api::{Complaint, Timestamp};
+use forwardfor::ForwardFor;
 use os::connection::KeepAlive;
 use os::net::{HttpRequest, HttpResponse};
 use serde::{Deserialize, Serialize};
-use servers::{ALERT, Reader, Servers};
+use servers::{ALERT, Reader, Servers, WARNING};
 use std::collections::BTreeSet;
 
 /// Bytes of a configuration.
@@ -23,6 +26,24 @@ const MOST_BYTES: usize = 256 << 10;
 
 /// The default of `pool-purge-delay`, after which idle connections begin to be closed.
 const PURGE_S: u32 = 5;
+
+/// The default of `retries`.
+const RETRIES: u8 = 3;
+
+/// Stands in for a `timeout connect` that the configuration lacks.
+const CONNECT_US: u64 = 5_000_000;
+
+/// The settings of health checks that the lab reads past.
+const IGNORED: [&str; 8] = [
+    "http-check",
+    "tcp-check",
+    "external-check",
+    "agent-check",
+    "fastinter",
+    "downinter",
+    "observe",
+    "allbackups",
+];
 
 const SECTIONS: [&str; 6] = ["global", "defaults", "frontend", "backend", "listen", "resolvers"];
 
@@ -91,6 +112,36 @@ fn backend_name<'a>(sections: &'a [Section], port: u16, request: &HttpRequest) -
     rule.first().map(String::as_str)
 }
 
+/// Names the settings that have no effect: in HAProxy itself, and only in the lab.
+fn warn_of_idle_settings(cx: &mut Cx<'_>, sections: &[Section]) {
+    let mut defaults = None;
+    for section in sections {
+        let Some((kind, name)) = section.first().and_then(|head| head.split_first()) else {
+            continue;
+        };
+        if kind == "defaults" {
+            defaults = Some(section);
+        }
+        let both = defaults.into_iter().chain([section]);
+        let mode = both.clone().flat_map(|own| lines(own, "mode")).last();
+        let forwards =
+            both.flat_map(|own| lines(own, "option")).flatten().any(|word| word == "forwardfor");
+        let is_proxy = matches!(kind.as_str(), "frontend" | "backend" | "listen");
+        if is_proxy && forwards && mode.is_none_or(|mode| mode != ["http"]) {
+            let (kind, name) = (if kind == "listen" { "proxy" } else { kind }, name.join(" "));
+            cx.err(format!(
+                "{WARNING}'option forwardfor' ignored for {kind} '{name}' as it requires HTTP \
+                 mode.\n"
+            ));
+        }
+    }
+    for ignored in IGNORED {
+        if sections.iter().flatten().flatten().any(|word| word == ignored) {
+            cx.step(Step::Note(api::without_effect(ignored)));
+        }
+    }
+}
+
 impl Haproxy {
     /// The lines with a keyword that hold for a request, without that keyword: those of the
     /// defaults, of its frontend and of its backend, in this order.
@@ -108,17 +159,45 @@ impl Haproxy {
         sections.flat_map(|section| lines(section, keyword)).collect()
     }
 
-    fn has_option(&self, name: &str, port: u16, request: &HttpRequest) -> bool {
-        self.settings("option", port, request).iter().any(|words| *words == [name])
+    /// The words behind the last line that begins with these two, such as `timeout connect`.
+    fn setting<'a>(
+        &'a self,
+        [keyword, name]: [&'a str; 2],
+        port: u16,
+        request: &HttpRequest,
+    ) -> Option<&'a [String]> {
+        let mut all =
+            self.settings(keyword, port, request).into_iter().filter_map(<[_]>::split_first);
+        all.rfind(|(first, _)| *first == name).map(|(_, rest)| rest)
     }
 
-    pub(super) const fn new(version: String) -> Self {
+    fn has_option(&self, name: &str, port: u16, request: &HttpRequest) -> bool {
+        self.setting(["option", name], port, request).is_some()
+    }
+
+    /// How often a connection is tried in all.
+    fn tries(&self, port: u16, request: &HttpRequest) -> u8 {
+        let retries = self.settings("retries", port, request).pop().and_then(<[_]>::first);
+        retries.and_then(|count| count.parse().ok()).unwrap_or(RETRIES).saturating_add(1)
+    }
+
+    /// Whether a second try goes to another server.
+    fn redispatches(&self, port: u16, request: &HttpRequest) -> bool {
+        self.setting(["option", "redispatch"], port, request).is_some_and(|every| every != ["0"])
+    }
+
+    fn forward_for(&self, port: u16, request: &HttpRequest) -> Option<ForwardFor> {
+        self.settings("mode", port, request).pop().filter(|mode| *mode == ["http"])?;
+        ForwardFor::read(self.setting(["option", "forwardfor"], port, request)?).ok()
+    }
+
+    pub(super) fn new(version: String) -> Self {
         Self {
             version,
             sections: Vec::new(),
             servers: Servers::new(),
             loading: None,
-            turns: Turns::new(),
+            turns: Turns::default(),
         }
     }
 
@@ -141,6 +220,12 @@ impl Haproxy {
                 sections.push(Vec::new());
             }
             reader.line(cx, &format!("{path}:{number}"), &words)?;
+            if let [keyword, name, rest @ ..] = words.as_slice()
+                && [keyword, name] == ["option", "forwardfor"]
+            {
+                ForwardFor::read(rest)
+                    .map_err(|why| format!("parsing [{path}:{number}] : {why}"))?;
+            }
             let outside =
                 || format!("parsing [{path}:{number}]: unknown keyword '{first}' out of section.");
             sections.last_mut().ok_or_else(outside)?.push(words);
@@ -148,6 +233,7 @@ impl Haproxy {
         if sections.iter().all(|section| bound(section).is_empty()) {
             return Err("No enabled listener found (check for 'bind' directives) ! Exiting.".into());
         }
+        warn_of_idle_settings(cx, &sections);
         self.loading = Some(Loading { sections, servers: reader.finish(cx)? });
         Ok(())
     }
@@ -182,7 +268,9 @@ impl Rules for Haproxy {
             cx.out(format!("HAProxy version {}\n", self.version));
             return cx.exit(0);
         }
-        let Err(why) = self.configure(cx, &input) else { return };
+        let configured = self.configure(cx, &input);
+        self.servers.run_checks(cx);
+        let Err(why) = configured else { return };
         cx.complain(why.behind(ALERT));
         // A running HAProxy keeps its old configuration.
         if self.sections.is_empty() {
@@ -224,18 +312,28 @@ impl Rules for Haproxy {
     fn route(&mut self, cx: &mut Cx<'_>, port: u16, request: &HttpRequest) -> Route {
         let name = backend_name(&self.sections, port, request).unwrap_or_default();
         let Some(servers) = self.servers.of_proxy(cx, name) else { return Route::Later };
-        Route::Pass(
-            in_turn(servers, &mut self.turns, name),
-            request.clone(),
-            os::net::Headers::default(),
-        )
+        let mut passed = request.clone();
+        let mut servers = self.turns.order(name, servers, &mut passed);
+        let tried = if self.redispatches(port, request) { self.tries(port, request) } else { 1 };
+        servers.truncate(usize::from(tried));
+        if let Some(option) = self.forward_for(port, request) {
+            option.apply(&mut passed);
+        }
+        Route::Pass(servers, passed, os::net::Headers::default())
     }
 
     fn failed(&self, _: &mut Cx<'_>, _: u16, _: &Upstream) -> HttpResponse {
         response(503, HTML, UNAVAILABLE)
     }
 
-    fn patience_us(&self) -> u64 {
-        5_000_000
+    fn patience_us(&self, port: u16, request: &HttpRequest) -> u64 {
+        let timeout = self.setting(["timeout", "connect"], port, request).and_then(<[_]>::first);
+        let each_us = timeout.and_then(|time| health::time_us(time).ok()).filter(|us| *us > 0);
+        let tries = if self.redispatches(port, request) { 1 } else { self.tries(port, request) };
+        each_us.unwrap_or(CONNECT_US) * u64::from(tries)
+    }
+
+    fn wakes(&self) -> Option<Timestamp> {
+        self.servers.next_check()
     }
 }

@@ -1,24 +1,28 @@
-//! HAProxy's servers and their addresses. The rules and the words are those of HAProxy 2.6.12.
+//! HAProxy's servers, their addresses and their health. Rules and words are those of 2.6.12.
 //!
 //! A server gets its address at the start, by the methods of `init-addr`. It keeps that address
 //! unless it has `resolvers`.
 //!
 //! **Left out:** the times of `hold`, SRV records, and the file of states that `last` reads.
 
+use super::health::{Check, Health, LEAST_INTER_US, Outcome, httpchk};
 use crate::program::Cx;
 use crate::web::front::{Upstream, upstream};
 use crate::web::names::{Resolver, by_libc, is_address};
 use crate::web::nginx::expand;
-use api::Complaint;
+use api::{Complaint, Timestamp};
 use os::net::{NetAnswer, NetRequest};
 use serde::{Deserialize, Serialize};
 
 const MOST_SERVERS: usize = 1_000;
+const MOST_CHECKED: usize = 200;
 /// The time after which a server with `resolvers` asks for its name again.
 const RESOLVE_US: u64 = 1_000_000;
+/// A check waits so long for its server's name.
+const LOOK_UP_US: u64 = 10_000;
 
 pub(super) const ALERT: &str = "[ALERT]    (1) : config : ";
-const WARNING: &str = "[WARNING]  (1) : config : ";
+pub(super) const WARNING: &str = "[WARNING]  (1) : config : ";
 
 /// A method of `init-addr`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -44,15 +48,21 @@ impl Method {
     }
 }
 
-/// The options of `server` and `default-server` that concern addresses.
+/// The options of `server` and `default-server` that the lab obeys.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 struct Options {
     init_addr: Vec<Method>,
     resolvers: Option<String>,
+    is_backup: bool,
+    check: Check,
 }
 
 impl Options {
-    fn read(&mut self, words: &[String]) -> Result<(), String> {
+    fn read(&mut self, server: &str, words: &[String]) -> Result<(), String> {
+        for (at, option) in words.iter().enumerate() {
+            self.is_backup |= option == "backup";
+            self.check.read(server, option, words.get(at + 1).map(String::as_str))?;
+        }
         for (option, value) in words.iter().zip(words.iter().skip(1)) {
             if option == "init-addr" {
                 self.init_addr = value.split(',').map(Method::named).collect::<Result<_, _>>()?;
@@ -84,9 +94,14 @@ struct Server {
     /// The question of the start, while it has no answer.
     question: Option<u64>,
     address: Option<String>,
+    health: Health,
 }
 
 impl Server {
+    const fn is_usable(&self) -> bool {
+        self.address.is_some() && self.health.is_up
+    }
+
     /// Whether its host is a name, and not an address, a socket or an SRV record.
     fn has_name(&self) -> bool {
         let host = &self.host;
@@ -166,10 +181,9 @@ impl Reader {
             ("frontend" | "peers" | "ring", _) => self.proxy = None,
             ("resolvers", [name, ..]) => self.resolvers.push(name.clone()),
             ("default-server", _) => {
-                let options =
-                    if self.proxy.is_some() { &mut self.inherited } else { &mut self.defaults };
-                options.read(rest).map_err(|why| format!("[{at}] : {why}"))?;
+                self.options().read(keyword, rest).map_err(|why| format!("[{at}] : {why}"))?;
             }
+            ("option", [name, words @ ..]) if name == "httpchk" => self.check_by_http(words),
             ("server", [name, address, options @ ..]) if self.proxy.is_some() => {
                 self.add(at, name.clone(), &spelt_out(cx, address), options)?;
             }
@@ -184,6 +198,20 @@ impl Reader {
             _ => {}
         }
         Ok(())
+    }
+
+    /// The options that the next servers inherit.
+    const fn options(&mut self) -> &mut Options {
+        if self.proxy.is_some() { &mut self.inherited } else { &mut self.defaults }
+    }
+
+    /// `option httpchk` also holds for the proxy's servers that stand above it.
+    fn check_by_http(&mut self, words: &[String]) {
+        self.options().check.request = Some(httpchk(words));
+        for server in self.servers.iter_mut().filter(|own| Some(&own.proxy) == self.proxy.as_ref())
+        {
+            server.options.check.request = Some(httpchk(words));
+        }
     }
 
     fn add(
@@ -206,14 +234,20 @@ impl Reader {
             port,
             options: self.inherited.clone(),
             question: None,
+            health: Health::new(Timestamp::default()),
         };
-        server.options.read(words).map_err(|why| server.says(&why))?;
+        server.options.read(&server.name, words).map_err(|why| server.says(&why))?;
         self.servers.push(server);
         Ok(())
     }
 
     /// Ends the reading, and asks for the name of each server.
     pub(super) fn finish(mut self, cx: &mut Cx<'_>) -> Result<Servers, Complaint> {
+        let mut checks = self.servers.iter().map(|own| &own.options.check).filter(|own| own.is_on);
+        if checks.clone().count() > MOST_CHECKED || checks.any(|own| own.inter_us < LEAST_INTER_US)
+        {
+            return api::lacking(api::note!("note.web.checks"));
+        }
         for Server { proxy, name, options, .. } in &self.servers {
             let Some(wanted) = &options.resolvers else { continue };
             if wanted != "default" && !self.resolvers.contains(wanted) {
@@ -241,7 +275,10 @@ impl Servers {
     }
 
     /// Keeps an answer, if the question was one of theirs.
-    pub(super) fn hear(&mut self, cx: &Cx<'_>, question: u64, answer: &NetAnswer) {
+    pub(super) fn hear(&mut self, cx: &mut Cx<'_>, question: u64, answer: &NetAnswer) {
+        if let Some(at) = self.all.iter().position(|own| own.health.question == Some(question)) {
+            return self.end_check(cx, at, Outcome::of(answer));
+        }
         self.resolver.hear(cx.now, question, answer);
         if let Some(server) = self.all.iter_mut().find(|server| server.question == Some(question)) {
             server.question = None;
@@ -259,11 +296,92 @@ impl Servers {
         for server in self.all.iter_mut().filter(|server| server.has_name()) {
             may_start &= server.initialize(cx);
         }
+        // The first checks are spread over one interval.
+        let count = self.checked().count() as u64;
+        for (place, server) in (0..).zip(self.all.iter_mut().filter(|own| own.options.check.is_on))
+        {
+            server.health.due = cx.now.after_us(server.options.check.inter_us * place / count);
+        }
         if may_start { Ok(()) } else { Err("Failed to initialize server(s) addr.".into()) }
     }
 
-    /// The servers of a proxy that have an address. `None` means that a name is being asked.
+    fn checked(&self) -> impl Iterator<Item = &Server> {
+        self.all.iter().filter(|server| server.options.check.is_on)
+    }
+
+    pub(super) fn next_check(&self) -> Option<Timestamp> {
+        self.checked().map(|server| server.health.due).min()
+    }
+
+    /// Begins the checks that are due, and gives up those that have waited in vain.
+    pub(super) fn run_checks(&mut self, cx: &mut Cx<'_>) {
+        for at in 0..self.all.len() {
+            let Some(Server { options, health, proxy, .. }) = self.all.get(at) else { return };
+            if !options.check.is_on || health.due > cx.now {
+                continue;
+            }
+            if health.question.is_some() {
+                self.end_check(cx, at, Outcome::Timeout);
+            } else {
+                self.begin_check(cx, at, &proxy.clone());
+            }
+        }
+    }
+
+    fn begin_check(&mut self, cx: &mut Cx<'_>, at: usize, proxy: &str) {
+        let is_resolved = self.follow_names(cx, proxy);
+        let Some(Server { options, health, address, port, .. }) = self.all.get_mut(at) else {
+            return;
+        };
+        match address {
+            _ if !is_resolved => health.due = cx.now.after_us(LOOK_UP_US),
+            Some(address) => health.begin(cx, &options.check, address.clone(), *port),
+            None => *health = Health::new(cx.now.after_us(options.check.inter_us)),
+        }
+    }
+
+    fn end_check(&mut self, cx: &mut Cx<'_>, at: usize, outcome: Outcome) {
+        let Some(server) = self.all.get_mut(at) else { return };
+        let Some(reason) = server.health.end(cx.now, &server.options.check, outcome) else {
+            return;
+        };
+        let Server { proxy, name, health, .. } = server.clone();
+        let (state, sessions) = match health.is_up {
+            true => ("UP", "online. 0 sessions requeued, 0 total in queue"),
+            false => ("DOWN", "left. 0 sessions active, 0 requeued, 0 remaining in queue"),
+        };
+        let [active, backup] = self.usable(&proxy).map(|servers| servers.len());
+        cx.err(format!(
+            "[WARNING]  (8) : Server {proxy}/{name} is {state}, reason: {reason}. \
+             {active} active and {backup} backup servers {sessions}.\n"
+        ));
+        if active + backup == 0 {
+            cx.err(format!("[ALERT]    (8) : backend '{proxy}' has no server available!\n"));
+        }
+    }
+
+    /// A proxy's active servers that are up, and then its backups.
+    fn usable(&self, proxy: &str) -> [Vec<Upstream>; 2] {
+        let (mut active, mut backups) = (Vec::new(), Vec::new());
+        for server in self.all.iter().filter(|own| own.proxy == proxy && own.is_usable()) {
+            let list = if server.options.is_backup { &mut backups } else { &mut active };
+            list.extend(server.address.clone().map(|address| (address, server.port)));
+        }
+        [active, backups]
+    }
+
+    /// The servers that take a proxy's requests. `None` means that a name is being asked.
     pub(super) fn of_proxy(&mut self, cx: &mut Cx<'_>, proxy: &str) -> Option<Vec<Upstream>> {
+        if !self.follow_names(cx, proxy) {
+            return None;
+        }
+        let [active, mut backups] = self.usable(proxy);
+        backups.truncate(1);
+        Some(if active.is_empty() { backups } else { active })
+    }
+
+    /// Renews the addresses of the servers with `resolvers`. False while a name is being asked.
+    fn follow_names(&mut self, cx: &mut Cx<'_>, proxy: &str) -> bool {
         let mut upstreams = Vec::new();
         let mut is_complete = true;
         for server in self.all.iter_mut().filter(|server| server.proxy == proxy) {
@@ -279,6 +397,6 @@ impl Servers {
             }
             upstreams.extend(server.address.clone().map(|address| (address, server.port)));
         }
-        is_complete.then_some(upstreams)
+        is_complete
     }
 }

@@ -5,7 +5,7 @@ use super::upstreams::{Unresolved, Upstreams, not_found};
 use super::{Loaded, PAGES, log_error};
 use crate::program::Cx;
 use crate::web::front::{
-    HTML, Route, Turns, Upstream, file, host_of, in_turn, path_of, port_of, response, upstream,
+    HTML, Route, Turns, Upstream, file, host_of, path_of, port_of, response, upstream,
 };
 use os::net::{HttpRequest, HttpResponse, reason};
 use std::cell::Cell;
@@ -242,10 +242,10 @@ impl<'a> At<'a> {
         }
         let http = &upstreams.loaded.http;
         let all = if let Some(group) = http.all("upstream").find(|group| group.arg(0) == host) {
-            of_group(cx, group, upstreams, turns)?
+            of_group(cx, group, upstreams, turns, &mut request)?
         } else {
             let resolver = self.inherited("resolver").pop();
-            in_turn(upstreams.of_host(cx, host, resolver)?, turns, host)
+            turns.order(host, upstreams.of_host(cx, host, resolver)?, &mut request)
         };
         Ok(Route::Pass(all, request, os::net::Headers::default()))
     }
@@ -275,6 +275,7 @@ fn of_group(
     group: &Directive,
     upstreams: &mut Upstreams<'_>,
     turns: &mut Turns,
+    request: &mut HttpRequest,
 ) -> Result<Vec<Upstream>, Unresolved> {
     let (mut usual, mut backups) = (Vec::new(), Vec::new());
     let mut is_complete = true;
@@ -289,7 +290,8 @@ fn of_group(
     if !is_complete {
         return Err(Unresolved::Asking);
     }
-    let mut all = by_weight(usual, turns, group.arg(0));
+    let round = usual.iter().map(|(_, weight): &(_, u16)| usize::from(*weight)).sum();
+    let mut all = by_weight(usual, turns.take(group.arg(0), round, request));
     all.append(&mut backups);
     if all.is_empty() {
         return Err(Unresolved::Failed("no live upstreams while connecting to upstream".into()));
@@ -297,19 +299,17 @@ fn of_group(
     Ok(all)
 }
 
-/// Like [`in_turn`], with weights. nginx spreads the turns: weights of 3 and 1 give A A B A.
-fn by_weight(mut weighted: Vec<(Upstream, u16)>, turns: &mut Turns, name: &str) -> Vec<Upstream> {
+/// Like [`Turns::order`], with weights. nginx spreads the turns: weights of 3 and 1 give A A B A.
+fn by_weight(mut weighted: Vec<(Upstream, u16)>, turn: usize) -> Vec<Upstream> {
     let total: i64 = weighted.iter().map(|(_, weight)| i64::from(*weight)).sum();
-    let turn = turns.entry(name.to_owned()).or_default();
     let (mut credits, mut first) = (vec![0; weighted.len()], 0);
-    for _ in 0..=*turn % total.max(1).unsigned_abs() {
+    for _ in 0..=turn {
         credits.iter_mut().zip(&weighted).for_each(|(credit, it)| *credit += i64::from(it.1));
         let Some((at, credit)) = credits.iter_mut().enumerate().min_by_key(|it| -*it.1) else {
             break;
         };
         (first, *credit) = (at, *credit - total);
     }
-    *turn += 1;
     weighted.rotate_left(first);
     weighted.into_iter().map(|(upstream, _)| upstream).collect()
 }

@@ -28,7 +28,7 @@ mod rule;
 mod settings;
 pub(crate) mod version;
 
-use super::front::{Route, Rules, TEXT, Turns, Upstream, in_turn, log_line, response};
+use super::front::{Route, Rules, TEXT, Turns, Upstream, log_line, response};
 use crate::Input;
 use crate::program::Cx;
 use acme::Resolver;
@@ -358,7 +358,7 @@ impl Traefik {
                 place = name
             )));
         }
-        let mut servers = in_turn(service.servers.iter().collect(), &mut self.turns, name);
+        let mut servers = self.turns.order(name, service.servers.iter().collect(), &mut request);
         servers.truncate(1);
         let senders = [request.headers.get("X-Forwarded-For"), &request.from].join(", ");
         request.headers.set("X-Forwarded-For", senders.trim_start_matches(", "));
@@ -469,7 +469,7 @@ impl Rules for Traefik {
         }
     }
 
-    fn patience_us(&self) -> u64 {
+    fn patience_us(&self, _port: u16, _request: &HttpRequest) -> u64 {
         30_000_000
     }
 
