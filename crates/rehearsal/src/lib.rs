@@ -16,6 +16,7 @@
 mod baseline;
 mod cause;
 mod cure;
+pub mod customers;
 mod data;
 mod deploy;
 mod edited;
@@ -35,6 +36,7 @@ mod run;
 mod setup;
 mod stage;
 mod stated;
+pub mod strip;
 pub mod traffic;
 mod trial;
 mod variables;

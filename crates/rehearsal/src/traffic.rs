@@ -1,5 +1,5 @@
 //! Sends steady requests from outside during a trial, counts the lost ones, and tells when the
-//! trial is over. A lesson's `during` lines and the rehearsal both use it.
+//! trial is over. A lesson's `during` lines, the rehearsal and the page's customers all use it.
 
 use api::Timestamp;
 use lab::{HttpReply, RequestId};
@@ -76,6 +76,11 @@ impl<A: Address> Traffic<A> {
             }
             self.sent += 1;
         }
+    }
+
+    /// The oldest request that has not been counted yet.
+    pub fn awaited(&self) -> Option<RequestId> {
+        self.open.first().map(|(id, _)| *id)
     }
 
     /// For how long no request has been lost or left waiting.

@@ -20,6 +20,18 @@ impl Timestamp {
         Self(ms * 1000)
     }
 
+    /// The instant so many microseconds later.
+    #[must_use]
+    pub const fn after_us(self, us: u64) -> Self {
+        Self(self.0.saturating_add(us))
+    }
+
+    /// The instant so many microseconds earlier, or the lab's start.
+    #[must_use]
+    pub const fn before_us(self, us: u64) -> Self {
+        Self(self.0.saturating_sub(us))
+    }
+
     /// Microseconds from `earlier` to here, 0 if `earlier` is later.
     #[must_use]
     pub const fn since_us(self, earlier: Self) -> u64 {

@@ -71,8 +71,19 @@ impl Desk {
     /// A fresh lab with a terminal on every machine.
     #[must_use]
     pub fn new(config: LabConfig) -> Self {
-        let mut desk = Self {
-            lab: Lab::new(config.clone()),
+        let mut desk = Self::around(Lab::new(config));
+        let machines: Vec<Machine> = desk.lab.machines().map(|(m, _)| m).collect();
+        for machine in machines {
+            desk.add_terminal(machine);
+        }
+        desk.drive();
+        desk.refresh_views();
+        desk
+    }
+
+    /// A desk without terminals.
+    fn around(lab: Lab) -> Self {
+        Self {
             terminals: Terminals::default(),
             actions: VecDeque::new(),
             timers: BTreeMap::new(),
@@ -91,16 +102,16 @@ impl Desk {
             browser: Browser::default(),
             units: LiteMap::new(),
             next_minute: Timestamp(MINUTE_US),
-            log: InputLog { config, inputs: Vec::new() },
+            log: InputLog { config: lab.config().clone(), inputs: Vec::new() },
             client_order: Vec::new(),
-        };
-        let machines: Vec<Machine> = desk.lab.machines().map(|(m, _)| m).collect();
-        for machine in machines {
-            desk.add_terminal(machine);
+            lab,
         }
-        desk.drive();
-        desk.refresh_views();
-        desk
+    }
+
+    /// A cheap copy for [`Desk::probe`]: the machines go on, and no terminal or cron does.
+    #[must_use]
+    pub fn scratch_copy(&self) -> Self {
+        Self { next_minute: Timestamp(u64::MAX), ..Self::around(self.lab.scratch_copy()) }
     }
 
     /// All terminals as new; what runs in one goes on in none.

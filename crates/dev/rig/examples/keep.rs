@@ -488,9 +488,12 @@ impl Person {
         if entry.action == Action::Verb(Verb::CtrlC) {
             let machine = self.acts.iter().rev().find_map(|act| match &act.deed {
                 Deed::Input(DeskInput::Key { machine, .. }) => Some(machine.clone()),
-                Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip | Deed::Own(_) => {
-                    None
-                }
+                Deed::Input(_)
+                | Deed::Answer { .. }
+                | Deed::Hint
+                | Deed::Skip
+                | Deed::Own(_)
+                | Deed::Traffic(_) => None,
             });
             let machine = machine.unwrap_or_default();
             return self.act(Deed::Input(DeskInput::Interrupt { machine }));

@@ -43,7 +43,12 @@ impl Session {
             Deed::Input(DeskInput::Line { machine, .. } | DeskInput::Text { machine, .. }) => {
                 Some(machine.clone())
             }
-            Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip | Deed::Own(_) => None,
+            Deed::Input(_)
+            | Deed::Answer { .. }
+            | Deed::Hint
+            | Deed::Skip
+            | Deed::Own(_)
+            | Deed::Traffic(_) => None,
         });
         let mut session = Self::at(work, played.desk, played.player);
         session.machine = typed.unwrap_or(session.machine);

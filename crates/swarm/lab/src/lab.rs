@@ -65,7 +65,7 @@ pub struct Lab {
     by_address: Derived<BTreeMap<String, Machine>>,
     #[serde(skip)]
     pub(crate) looked: Derived<Looked>,
-    pub(crate) trace: Trace<TraceLine>,
+    pub(crate) trace: Rc<Trace<TraceLine>>,
     /// How long a daemon takes for its start, microseconds, if that is not drawn.
     pub(crate) daemon_start_us: Option<u64>,
     /// States of nodes that files stand for, by the number in them.
@@ -139,7 +139,7 @@ impl Lab {
             last_swarm: None,
             by_address: Derived::default(),
             looked: Derived::default(),
-            trace: Trace::new(TRACE_LINES),
+            trace: Rc::new(Trace::new(TRACE_LINES)),
             daemon_start_us: None,
             swarm_states: BTreeMap::new(),
             config,
@@ -150,6 +150,19 @@ impl Lab {
         }
         lab.refresh_view();
         lab
+    }
+
+    /// A cheap copy to try something on. It has the same future, and no record of the past.
+    #[must_use]
+    pub fn scratch_copy(&self) -> Self {
+        Self { trace: Rc::new(Trace::new(0)), traces: Traces::default(), ..self.clone() }
+    }
+
+    /// Why each node refuses a pending task, by the store that the view shows.
+    #[must_use]
+    pub fn refusals(&self, task: &api::Task) -> Vec<(api::NodeId, crate::Refusal)> {
+        let freshest = self.view.swarm.as_ref().and_then(|swarm| self.at(swarm.from)?.manager());
+        freshest.map(|own| manager::refusals(&own.store, task)).unwrap_or_default()
     }
 
     /// The present instant.
@@ -380,12 +393,12 @@ impl Lab {
 
     /// Decisions and events, newest last.
     #[must_use]
-    pub const fn trace(&self) -> &Trace<TraceLine> {
+    pub fn trace(&self) -> &Trace<TraceLine> {
         &self.trace
     }
 
     pub(crate) fn note(&mut self, machine: Option<Machine>, what: TraceEvent) {
-        self.trace.push(Time(self.now.0), TraceLine { machine, what });
+        Rc::make_mut(&mut self.trace).push(Time(self.now.0), TraceLine { machine, what });
     }
 
     /// A number that two equal runs have in common, on every platform: clock, trace and the

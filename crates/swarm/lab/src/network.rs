@@ -72,7 +72,12 @@ impl Lab {
         };
         let id = RequestId(self.number());
         let ends = (Origin::Machine(machine), ReplyTo::Program { machine, ticket });
-        let request = WebRequest::new(ends, (&host, port), http, self.now);
+        let mut request = WebRequest::new(ends, (&host, port), http, self.now);
+        let served = parent.and_then(|parent| self.requests.get(&RequestId(parent)));
+        if let Some(customer) = served.and_then(|served| served.http.customer) {
+            request.http.customer.get_or_insert(customer);
+            request.http.connection = None;
+        }
         // A health check or any other request of the background has no reader, and so no trace.
         let trace = || request.trace(id, Station::Container(party_of(node, container)));
         let occasion = asker.follower.and_then(|call| self.traces.occasion_of(CallId(call)));
@@ -99,7 +104,11 @@ impl Lab {
             None => self.addresses(node, asker.container, &web.host),
         };
         match found {
-            Ok(addresses) => {
+            Ok(mut addresses) => {
+                if web.http.customer.is_some() && addresses.len() > 1 {
+                    // Every customer meets the node's own draws in the same state.
+                    sim::Streams::new(self.now.0).stream("customer").shuffle(&mut addresses);
+                }
                 web.address = addresses.first().cloned().unwrap_or_default();
                 if let Some(trace) = self.traces.get_mut(id) {
                     trace.is_reused = web.http.connection.is_some();

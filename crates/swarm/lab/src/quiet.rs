@@ -1,6 +1,7 @@
 //! Whether the lab has come to rest, which `@settle` waits for.
 
 use crate::lab::Lab;
+use crate::request::WebRequest;
 use api::{LocalNodeState, NodeState, TaskState, UpdateState};
 use node::Node;
 use std::collections::BTreeSet;
@@ -17,7 +18,7 @@ impl Lab {
         let gossips =
             |node: &Node| node.mesh().on_the_way.values().any(|arrives| *arrives > self.now);
         !nodes().any(|node| node.is_busy() || node.is_starting() || gossips(node))
-            && self.requests.is_empty()
+            && self.requests.values().all(WebRequest::is_probe)
             && self.swarm_quiet()
     }
 

@@ -31,6 +31,7 @@ pub use format::course::Course;
 pub use format::diagnostic::{Diagnostic, Place, Severity};
 pub use format::lesson::{Lesson, Step};
 pub use format::show::Show;
+pub use format::traffic::Switch;
 pub use player::forecast::Forecast;
 pub use player::script::{Next, Script, lab_config, ready_desk};
 pub use player::view::{CheckView, Comparison, LessonView, StepView};

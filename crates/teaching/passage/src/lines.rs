@@ -1,9 +1,9 @@
 //! A lesson file line by line: where each line stands, without reading what it says.
 
 /// Words a fence may carry.
-pub const FENCES: [&str; 11] = [
+pub const FENCES: [&str; 12] = [
     "console", "setup", "check", "feedback", "ask", "hint", "solution", "wrong", "file", "open",
-    "text",
+    "traffic", "text",
 ];
 
 /// The blocks that hold commands.

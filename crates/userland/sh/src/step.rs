@@ -71,6 +71,7 @@ pub enum Child {
 
 /// A shell's wish. Its host carries them out in order.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[allow(clippy::large_enum_variant, reason = "the host takes each at once, and keeps none")]
 pub enum Step {
     /// A question; its answer comes as [`Input::Answer`].
     Ask(Ticket, Ask),
@@ -109,6 +110,7 @@ pub const FOREVER: u64 = u64::MAX;
 
 /// Questions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(clippy::large_enum_variant, reason = "the host takes each at once, and keeps none")]
 pub enum Ask {
     /// Answered by [`Answer::Timer`] after so many microseconds of simulated time, or never
     /// ([`FOREVER`]).

@@ -119,7 +119,7 @@ impl Lab {
             second.request.http.connection = None;
             request.second_try = Some(Box::new(second));
         }
-        let chosen = kept.or_else(|| node.turn(network, service));
+        let chosen = kept.or_else(|| take_turn(node, (network, service), &mut request.http));
         request.balanced_to = chosen.as_ref().map(|(task, ..)| *task);
         let balancer = balancer_of(node, (network, service), request.balanced_to);
         let no_tasks = Cause::NoTasks(balancer.service.clone());
@@ -187,6 +187,21 @@ impl Lab {
             self.wait_out(id);
         }
     }
+}
+
+/// The task for a new connection. A customer leaves the ring's own position alone.
+fn take_turn(
+    node: &mut Node,
+    (network, service): (NetworkId, ServiceId),
+    request: &mut os::HttpRequest,
+) -> Option<(TaskId, Machine, EndpointRecord)> {
+    if request.customer.is_none() {
+        return node.turn(network, service);
+    }
+    let ring = node.mesh().rings.get(&(network, service))?.tasks();
+    let task = *ring.get(request.take_customer_turn(ring.len())?)?;
+    let (owner, record) = node.mesh().record(task, network)?;
+    Some((task, owner, record.clone()))
 }
 
 pub(super) fn status_of(node: &Node, container: ContainerId) -> Option<ContainerStatusWord> {

@@ -109,6 +109,11 @@ impl WebRequest {
         }
     }
 
+    /// Whether a container's program only looks if a server is there.
+    pub(crate) const fn is_probe(&self) -> bool {
+        self.connect_only || self.http.is_probe
+    }
+
     fn scheme(&self) -> Scheme {
         if self.http.tls.is_some() {
             Scheme::Https

@@ -6,7 +6,47 @@ use super::constraint::{self, Constraint};
 use super::nodeinfo::{NodeInfo, enough, host_ports};
 use super::nodeset::NodeSet;
 use crate::Store;
-use api::{MountKind, NodeDescription, Placement, Platform, Protocol, Task};
+use api::{
+    Availability, MountKind, NodeDescription, NodeId, NodeState, Placement, Platform, Protocol,
+    Task,
+};
+
+/// Why a node does not take a task: the first filter that it fails.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    /// The node is not Ready.
+    NotReady,
+    /// The node is drained.
+    Drained,
+    /// The node is paused.
+    Paused,
+    /// Too little of its memory is unreserved.
+    Memory,
+    /// Too little of its processors is unreserved.
+    Cpus,
+    /// It lacks a generic resource.
+    Resource,
+    /// It lacks a driver.
+    Plugin,
+    /// It does not meet this constraint.
+    Constraint(String),
+    /// The image is for other platforms.
+    Platform,
+    /// Another task has this port in host mode.
+    HostPort(u16),
+    /// It has as many of the service's tasks as one node may.
+    MaxReplicas(u64),
+}
+
+/// The nodes that refuse a pending task now. Of a global service's task, only its own is asked.
+#[must_use]
+pub fn refusals(store: &Store, task: &Task) -> Vec<(NodeId, Refusal)> {
+    let pipeline = Pipeline::new(store, task);
+    let asked = store.nodes().filter(|node| task.node_id.is_none_or(|own| own == node.id));
+    asked
+        .filter_map(|node| Some((node.id, pipeline.refusal(&NodeInfo::new(store, node))?)))
+        .collect()
+}
 
 /// One filter, enabled for the task at hand.
 #[derive(Debug)]
@@ -82,6 +122,36 @@ impl<'a> Pipeline<'a> {
             }
         }
         true
+    }
+
+    fn refusal(&self, info: &NodeInfo) -> Option<Refusal> {
+        if info.node.status.state != NodeState::Ready {
+            return Some(Refusal::NotReady);
+        }
+        match info.node.spec.availability {
+            Availability::Drain => return Some(Refusal::Drained),
+            Availability::Pause => return Some(Refusal::Paused),
+            Availability::Active => {}
+        }
+        let (failed, _) =
+            self.filters.iter().find(|(filter, _)| !filter.passes(self.task, info))?;
+        let (asked, free) = (&self.task.spec.reservations, &info.available);
+        Some(match failed {
+            Filter::Resource if asked.memory_bytes > free.memory_bytes => Refusal::Memory,
+            Filter::Resource if asked.nano_cpus > free.nano_cpus => Refusal::Cpus,
+            Filter::Resource => Refusal::Resource,
+            Filter::Plugin { .. } => Refusal::Plugin,
+            Filter::Constraint(all) => {
+                let unmet = all.iter().position(|one| !one.matches(&info.node))?;
+                Refusal::Constraint(self.task.spec.placement.constraints.get(unmet)?.clone())
+            }
+            Filter::Platform(_) => Refusal::Platform,
+            Filter::HostPort(ports) => {
+                let (_, port) = ports.iter().find(|port| info.host_ports.contains(port))?;
+                Refusal::HostPort(*port)
+            }
+            Filter::MaxReplicas(most) => Refusal::MaxReplicas(*most),
+        })
     }
 
     /// Sets every count back to zero.

@@ -32,6 +32,7 @@ use crate::store::{Draft, StoreEvent};
 use crate::{Store, TaskLabel, Trace};
 use api::{NodeId, Object, ServiceId, Task, TaskId, TaskState, Timestamp, Version};
 use filter::Pipeline;
+pub use filter::{Refusal, refusals};
 use left::Left;
 use nodeinfo::{NodeInfo, VersionedService};
 use nodeset::Kept;

@@ -200,6 +200,7 @@ const OTHERWISE: &[(&str, &[&str])] = &[
     ("seed", &["semente"]),
     ("close", &["fechar"]),
     ("open", &["abrir"]),
+    ("traffic", &["trafego", "tráfego", "tráfico"]),
 ];
 
 /// The known word that was probably meant.

@@ -17,6 +17,7 @@ use crate::format::saved::as_meant;
 use crate::format::scope::{self, Scope, Scoped};
 use crate::format::show::Show;
 use crate::format::token::parse_reference;
+use crate::format::traffic::Switch;
 use crate::format::transcript::{Action, Entry, Transcript, Verb, transcript};
 use api::Release;
 use locale::say;
@@ -98,6 +99,8 @@ pub struct Step {
     pub wrong: Vec<Transcript>,
     /// Questions.
     pub asks: Vec<Ask>,
+    /// What happens to steady traffic when the step begins.
+    pub traffic: Option<Switch>,
     /// Where its heading stands.
     pub place: Place,
     /// Blocks of the body that come before the check.
@@ -252,6 +255,7 @@ impl Lesson {
         }
         let (mut early, mut clicked) = (Vec::new(), Vec::new());
         let (mut scoped, mut for_all) = (Vec::new(), Vec::new());
+        let mut first_traffic = None;
         for (index, section) in sections.into_iter().enumerate() {
             let mut step = Step {
                 heading: section.heading,
@@ -267,10 +271,12 @@ impl Lesson {
                 lesson.intro = step.body;
                 clicked = step.console.entries;
                 for_all = step.feedback;
+                first_traffic = step.traffic;
                 early = step.asks;
                 early.iter_mut().for_each(|ask| ask.after = 0);
             } else {
                 step.hinted.append(&mut clicked);
+                step.traffic = step.traffic.or(first_traffic.take());
                 finish(step, &mut lesson, &mut found);
             }
         }
@@ -469,6 +475,13 @@ fn fence(
                 found.error(Place { line, ..place }, "E114", say!("finding.block.bad-open"), help);
             }
             step.body.push(Block::Fence { info, text, at });
+        }
+        "traffic" => {
+            step.traffic = Switch::of(&text).filter(|switch| switch.is_among(&lesson.machines()));
+            if step.traffic.is_none() {
+                let help = say!("finding.block.bad-traffic.help");
+                found.error(place, "E114", say!("finding.block.bad-traffic"), help);
+            }
         }
         "console" => {
             step.console.entries.extend(transcript(&lines, found).entries);

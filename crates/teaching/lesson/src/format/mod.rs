@@ -21,4 +21,5 @@ mod scope;
 pub(crate) mod show;
 pub mod skim;
 pub mod token;
+pub mod traffic;
 pub mod transcript;

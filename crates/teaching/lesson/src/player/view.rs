@@ -1,6 +1,6 @@
 //! What a page shows of a lesson, ready to draw.
 
-use crate::checks::claim::{Line, Reference};
+use crate::checks::claim::{Claim, Line, Object, Reference, Select};
 use crate::checks::world::World;
 use crate::coaching::explain::{self, Look, UNKNOWN};
 use crate::format::ask::Ask;
@@ -132,6 +132,17 @@ impl Player {
         }
     }
 
+    /// Whether a line's one claim speaks of something that no `let` has found yet. A count of 0
+    /// holds then, but has earned no tick.
+    fn awaits_binding(&self, line: &Line, world: &dyn World) -> bool {
+        let [Claim::Count(Object { select: Select::Where(conditions), .. }, ..)] = &line.claims[..]
+        else {
+            return false;
+        };
+        let scene = self.scene(world, 0);
+        conditions.iter().any(|(_, _, value)| scene.value(value).is_none())
+    }
+
     fn step_view(&self, index: usize, world: &dyn World, look: Look<'_>) -> StepView {
         let Some(step) = self.lesson().steps.get(index) else { return StepView::default() };
         let checks =
@@ -147,6 +158,8 @@ impl Player {
                 let reason = reason.unwrap_or_default();
                 let line = step.check.lines.get(k).filter(|_| index == self.current());
                 let later = line.is_some_and(|line| self.waits_for_others(k, line));
+                let is_early = line.is_some_and(|line| self.awaits_binding(line, world));
+                let state = if is_early && state == State::Met { State::Pending } else { state };
                 CheckView {
                     line: k,
                     later,

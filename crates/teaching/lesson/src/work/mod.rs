@@ -20,7 +20,7 @@ pub use sense::Sense;
 
 use crate::format::{attached, exam};
 use crate::player::script::{lab_config, prepare_for};
-use crate::{Lesson, Place, Player};
+use crate::{Lesson, Place, Player, Switch};
 use api::Release;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -31,7 +31,8 @@ use shell::{Browse, Desk, DeskInput, FinishedLine, Key};
 
 /// Form of the text. A change that older pages cannot read gets the next number.
 const FORM: u32 = 5;
-/// The form of a work without [`Deed::Own`] and [`Browse::Reconnect`], which older pages lack.
+/// The form of a work without [`Deed::Own`], [`Deed::Traffic`] and [`Browse::Reconnect`], which
+/// older pages lack.
 const FORM_BEFORE_OWN: u32 = 4;
 /// The form of a work whose Docker is older than 29.7, so that pages without 29.7 still read it.
 const FORM_BEFORE_29_7: u32 = 3;
@@ -93,6 +94,9 @@ pub enum Deed {
     /// The lab notes something that the learner owns, or gives it back.
     #[serde(rename = "o")]
     Own(Owned),
+    /// Steady traffic is switched. It changes neither the lab nor the lesson.
+    #[serde(rename = "t")]
+    Traffic(Switch),
 }
 
 impl Deed {
@@ -104,6 +108,7 @@ impl Deed {
             Self::Hint => drop(player.open_hint()),
             Self::Skip => player.skip(desk),
             Self::Own(owned) => owned.restore(desk, Some(player)),
+            Self::Traffic(_) => {}
         }
     }
 
@@ -135,7 +140,7 @@ impl Deed {
                 | DeskInput::PutFile { .. } => false,
             },
             Self::Answer { .. } | Self::Skip => true,
-            Self::Hint | Self::Own(_) => false,
+            Self::Hint | Self::Own(_) | Self::Traffic(_) => false,
         }
     }
 }
@@ -318,7 +323,10 @@ impl Work {
     /// This work in the form that its acts need. Acts are added to a work after it was made.
     fn in_needed_form(mut self) -> Self {
         let is_new = |act: &Act| {
-            matches!(act.deed, Deed::Own(_) | Deed::Input(DeskInput::Browse(Browse::Reconnect)))
+            matches!(
+                act.deed,
+                Deed::Own(_) | Deed::Traffic(_) | Deed::Input(DeskInput::Browse(Browse::Reconnect))
+            )
         };
         if self.acts.iter().any(is_new) {
             self.form = FORM;
@@ -485,7 +493,12 @@ fn joined(acts: &[Act], joins: fn(&Act) -> bool) -> Vec<Act> {
                 }
                 None
             }
-            Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip | Deed::Own(_) => None,
+            Deed::Input(_)
+            | Deed::Answer { .. }
+            | Deed::Hint
+            | Deed::Skip
+            | Deed::Own(_)
+            | Deed::Traffic(_) => None,
         };
         match typed.and_then(|(machine, text)| Some((open_line(&mut out, machine)?, text))) {
             Some(((at, sense, line), text)) => {

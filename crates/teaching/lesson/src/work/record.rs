@@ -150,7 +150,8 @@ impl Record {
             Deed::Answer { id, .. } if player.is_wrong(id, world) => {
                 self.change(step, |it| it.wrong = it.wrong.saturating_add(1));
             }
-            Deed::Answer { .. } | Deed::Input(_) | Deed::Skip | Deed::Own(_) => {}
+            Deed::Answer { .. } | Deed::Input(_) | Deed::Skip | Deed::Own(_) | Deed::Traffic(_) => {
+            }
         }
     }
 

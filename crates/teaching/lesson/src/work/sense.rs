@@ -167,7 +167,7 @@ pub(super) fn retold(desk: &Desk, act: &Act, former: &mut Former) -> (Option<Dee
             let rest = DeskInput::Text { machine, text: ["\n", more].concat() };
             (Some(Deed::Input(first)), Deed::Input(rest))
         }
-        deed @ (Deed::Input(_) | Deed::Hint | Deed::Skip | Deed::Own(_)) => {
+        deed @ (Deed::Input(_) | Deed::Hint | Deed::Skip | Deed::Own(_) | Deed::Traffic(_)) => {
             let first = DeskInput::Insert { machine: terminal.to_owned(), text };
             (Some(Deed::Input(first)), deed)
         }
@@ -272,7 +272,7 @@ fn typed<'a>(desk: &Desk, deed: &'a Deed) -> Option<(&'a str, String)> {
         Deed::Input(DeskInput::Line { machine, line }) => Some((machine, line.clone())),
         Deed::Answer { value, .. } => Some(("", value.clone())),
         Deed::Input(_) if deed.runs() => Some(("", String::new())),
-        Deed::Input(_) | Deed::Hint | Deed::Skip | Deed::Own(_) => None,
+        Deed::Input(_) | Deed::Hint | Deed::Skip | Deed::Own(_) | Deed::Traffic(_) => None,
     }
 }
 

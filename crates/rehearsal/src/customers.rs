@@ -1,0 +1,153 @@
+//! Steady traffic beside a lab in which somebody works: customers keep calling one address.
+//!
+//! Each customer is one request of a [`Traffic`] on a copy of the lab, which is then thrown away.
+//! So a customer takes the real path, and yet leaves no log line, no row of data and no turn of a
+//! balancer behind. Whoever has the lab of an instant can play that instant's customer again.
+//!
+//! **Invariant:** a desk is the same with customers and without them.
+
+use crate::strip::{Strip, Version, Visit};
+use crate::traffic::{self, PATIENCE_US, SLOW_US, Traffic};
+use api::Timestamp;
+use lab::os::HttpRequest;
+use lab::os::tls::Hello;
+use lab::tracing::{RequestTrace, Seen};
+use lab::{HttpReply, RequestId};
+use share::Rc;
+use shell::Desk;
+use shell::browser::Address;
+
+/// A customer comes at every multiple of this time.
+pub const INTERVAL_US: u64 = SLOW_US / 2;
+
+/// Customers are remembered for so long.
+pub const KEPT_US: u64 = 600 * SLOW_US;
+
+impl traffic::Address for &Address {
+    fn send(&self, desk: &mut Desk, host: &str) -> RequestId {
+        let request = HttpRequest {
+            tls: self.is_secure.then(|| Hello::new(host, true)),
+            customer: Some(desk.now().0 / INTERVAL_US),
+            patience_us: Some(PATIENCE_US),
+            ..HttpRequest::get(host, self.port, &self.path)
+        };
+        desk.probe(host, self.port, request)
+    }
+
+    /// A 404 is a loss too: it is what Traefik says of a service that is gone.
+    fn is_good(&self, reply: &HttpReply) -> bool {
+        let seen = reply.trace.as_ref().map(|trace| trace.seen(Timestamp::default()));
+        matches!(seen, Some(Seen::Status(..400)))
+    }
+}
+
+/// One customer's request, played to its end.
+pub struct Call {
+    /// The copy in which it was played.
+    pub desk: Desk,
+    /// Its way.
+    pub trace: Rc<RequestTrace>,
+    is_served: bool,
+}
+
+impl Call {
+    /// Plays the customer of the desk's instant.
+    #[must_use]
+    pub fn play(desk: &Desk, address: &Address) -> Option<Self> {
+        let mut desk = desk.scratch_copy();
+        let mut traffic = Traffic::new(address, address.host.clone(), INTERVAL_US);
+        traffic.send(&mut desk);
+        let (id, deadline) = (traffic.awaited()?, desk.now().after_us(PATIENCE_US));
+        let mut replies = Vec::new();
+        while traffic.awaited().is_some() {
+            desk.step(deadline);
+            replies = desk.take_replies();
+            traffic.hear(&replies, desk.now());
+        }
+        let ended = replies.into_iter().find_map(|(own, reply)| reply.trace.filter(|_| own == id));
+        let trace = ended.or_else(|| desk.lab().request_trace(id).cloned())?;
+        Some(Self { desk, trace, is_served: traffic.lost == 0 })
+    }
+
+    /// Who has made the page.
+    fn version(&self) -> Option<Version> {
+        let party = behind_proxies(&self.trace).last_station().party()?;
+        let machine = self.desk.view().machines.iter().find(|own| own.machine == party.machine)?;
+        let container = machine.containers.iter().find(|own| Some(own.id) == party.container)?;
+        let image = container.image.split('@').next().unwrap_or_default().to_owned();
+        Some(Version { service: party.service.clone(), image })
+    }
+}
+
+/// The last request of a chain that asks for the customer's own page.
+fn behind_proxies(trace: &RequestTrace) -> &RequestTrace {
+    let is_passed_on = |call: &&RequestTrace| {
+        let (own, outer) = (call.seen(Timestamp::default()), trace.seen(Timestamp::default()));
+        own == outer && trace.asked.path.ends_with(&call.asked.path)
+    };
+    trace.calls.last().filter(is_passed_on).map_or(trace, behind_proxies)
+}
+
+/// The customers of one address.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Customers {
+    /// What they have met.
+    pub strip: Strip,
+    /// The way of the latest one.
+    pub latest: Option<Rc<RequestTrace>>,
+    /// The services that they have reached.
+    pub services: Vec<String>,
+    next: Timestamp,
+}
+
+impl Customers {
+    /// Customers of whom none has called yet.
+    #[must_use]
+    pub fn new(address: Address) -> Self {
+        let strip = Strip { address, visits: Vec::new(), events: Vec::new() };
+        Self { strip, latest: None, services: Vec::new(), next: Timestamp::default() }
+    }
+
+    /// Like [`Desk::step`], with the customers that come on the way. One calls when time leaves its
+    /// instant, so it makes no difference in what pieces time passes.
+    pub fn step(&mut self, desk: &mut Desk, until: Timestamp) -> bool {
+        loop {
+            let due = self.next.max(Timestamp(desk.now().0.next_multiple_of(INTERVAL_US)));
+            if due >= until {
+                return desk.step(until);
+            }
+            if desk.step(due) {
+                return true;
+            }
+            self.serve(desk);
+        }
+    }
+
+    #[inline(never)] // A lab without traffic need not load this.
+    fn serve(&mut self, desk: &Desk) {
+        let (at, call) = (desk.now(), Call::play(desk, &self.strip.address));
+        self.next = at.after_us(INTERVAL_US);
+        let served = call.as_ref().filter(|call| call.is_served);
+        let answer = served.map(|call| self.shared(call.version().unwrap_or_default()));
+        self.strip.visits.push(Visit { at, answer, is_at_rest: desk.lab().swarm_quiet() });
+        self.strip.forget_before(self.next.before_us(KEPT_US));
+        self.latest = call.map(|call| call.trace);
+        if let Some(trace) = &self.latest {
+            note_services(trace, &mut self.services);
+        }
+    }
+
+    /// Equal versions are one value, which travels to the page once.
+    fn shared(&self, version: Version) -> Rc<Version> {
+        let mut known = self.strip.visits.iter().filter_map(|visit| visit.answer.as_ref());
+        known.rfind(|known| ***known == version).cloned().unwrap_or_else(|| Rc::new(version))
+    }
+}
+
+fn note_services(trace: &RequestTrace, services: &mut Vec<String>) {
+    let reached = trace.last_station().party().and_then(|party| party.service.as_ref());
+    if let Some(service) = reached.filter(|service| !services.contains(service)) {
+        services.push(service.clone());
+    }
+    trace.calls.iter().for_each(|call| note_services(call, services));
+}
