@@ -1,4 +1,4 @@
-//! The small browser behind OPEN PORT: its address line, and the page as a browser draws it.
+//! The small browser: its address line, and the page as a browser draws it.
 
 use crate::platform::later;
 use crate::shared::Intent;

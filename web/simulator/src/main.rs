@@ -6,6 +6,7 @@
 mod bench;
 mod building;
 mod course;
+mod election;
 mod handed;
 mod host;
 mod openings;
@@ -15,12 +16,14 @@ mod pages;
 mod past;
 mod play;
 mod publish;
+mod refusals;
 mod rehearsing;
 mod requests;
 mod reword;
 mod share_work;
 mod show;
 mod teaching;
+mod traffic;
 mod writing;
 
 use api::Timestamp;
@@ -29,6 +32,7 @@ use lesson::work::{Act, Deed, Head, Record};
 use lesson::{Forecast, Player};
 use past::Past;
 use play::Play;
+use rehearsal::strip::EventKind;
 use share::Rc;
 use shell::{Desk, DeskEvent, DeskInput, MachineFile};
 use std::cell::{Cell, RefCell};
@@ -130,6 +134,13 @@ struct Runner {
     show: Option<show::Show>,
     /// Messages of raft are being followed.
     following: bool,
+    traffic: traffic::Traffic,
+    traffic_changed: bool,
+    /// The customer whom the next frame shows.
+    customer: Option<wire::Customer>,
+    chronicle: election::Chronicle,
+    /// An election is being seen again, up to this instant.
+    review_until: Option<Timestamp>,
     shown: Frame,
     sources: requests::Sources,
     lesson_changed: bool,
@@ -161,7 +172,14 @@ impl Runner {
             self.show = None;
             self.lesson_changed = true;
         }
+        // Who does something during a review means the present.
+        if !order.is_time()
+            && !matches!(order, Order::Input(DeskInput::Resize { .. }) | Order::Why(_))
+        {
+            self.end_review();
+        }
         match order {
+            Order::Auto(ms) if self.review_until.is_some() => self.review_on(ms),
             Order::Advance(us) => {
                 self.pace.lingers = false;
                 self.tick(us);
@@ -184,6 +202,9 @@ impl Runner {
                     self.act(Deed::Input(input.clone()));
                 }
             }
+            Order::Traffic(switch) => self.act(Deed::Traffic(switch)),
+            Order::Customer(of, at) => self.customer = self.recall_customer(of, at),
+            Order::Review => self.begin_review(),
             Order::Start { work, foreign } => self.start(&work, foreign),
             Order::Language(language) => self.speak(language),
             Order::StepStart => self.back_to_step(),
@@ -252,6 +273,11 @@ impl Runner {
             rehearsal: None,
             show: None,
             following: false,
+            traffic: traffic::Traffic::default(),
+            traffic_changed: false,
+            customer: None,
+            chronicle: election::Chronicle::default(),
+            review_until: None,
             shown: Frame::default(),
             sources: requests::Sources::default(),
             lesson_changed: true,
@@ -281,7 +307,7 @@ impl Runner {
         let until = Timestamp(self.desk.now().0 + us);
         let start = host::milliseconds();
         let mut events = 0_u32;
-        while self.desk.step(until) {
+        while self.step(until) {
             self.observe();
             events += 1;
             let late = events.is_multiple_of(4) && host::milliseconds() - start > BUDGET_MS;
@@ -339,7 +365,7 @@ impl Runner {
         let revision = self.desk.view().revision;
         for _ in 0..LOOK_AHEAD {
             let Some(next) = self.desk.next_event() else { return };
-            self.desk.step(next);
+            self.step(next);
             self.observe();
             if self.desk.view().revision != revision || self.ended.is_some() {
                 return;
@@ -350,6 +376,10 @@ impl Runner {
     /// Takes what the desk has to tell, and lets the lesson look.
     fn observe(&mut self) {
         let finished = self.desk.take_finished();
+        self.mark_given_up_updates();
+        self.follow_traffic_blocks();
+        self.mark_commands(&finished);
+        self.watch_managers();
         if let Some(player) = &mut self.player {
             if player.observe(&self.desk, &finished) {
                 self.lesson_changed = true;
@@ -420,7 +450,12 @@ impl Runner {
                 return;
             }
             Deed::Input(DeskInput::Resize { .. }) => {}
-            Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip | Deed::Own(_) => {
+            Deed::Input(_)
+            | Deed::Answer { .. }
+            | Deed::Hint
+            | Deed::Skip
+            | Deed::Own(_)
+            | Deed::Traffic(_) => {
                 self.branch();
                 self.page = self.page.min(self.current());
             }
@@ -501,6 +536,7 @@ impl Runner {
                 self.lesson_changed = true;
                 self.observe();
             }
+            Deed::Traffic(switch) => self.switch_traffic(switch),
             Deed::Hint => {
                 if let Some(player) = &mut self.player {
                     player.open_hint();
@@ -515,6 +551,7 @@ impl Runner {
         match input {
             DeskInput::Fault(fault) => {
                 let label = lesson::fault_done(fault);
+                self.mark_on_strip(at, EventKind::Fault, label.clone());
                 self.marks.push(Mark { at, kind: MarkKind::Fault, label });
             }
             DeskInput::Request { host, port, .. } => {

@@ -8,6 +8,8 @@ use wire::tasks::{Shape, shape};
 
 /// Real milliseconds for which the clock stands when tasks reach an early state.
 const LINGER_MS: u32 = 600;
+/// Like [`LINGER_MS`], for a candidacy or a vote.
+const VOTE_MS: u32 = 1400;
 /// The most that one picture takes off that pause: a state is not visible while it is drawn.
 const PICTURE_MS: u32 = 50;
 
@@ -30,7 +32,13 @@ impl Pace {
         self.note(desk);
     }
 
-    /// Whether the clock stands for an early state.
+    pub(super) const fn linger_for_vote(&mut self) {
+        if self.lingers {
+            self.stands_ms = VOTE_MS;
+        }
+    }
+
+    /// Whether the clock stands for an early state or a vote.
     pub(super) const fn stands(&self) -> bool {
         self.lingers && self.stands_ms > 0
     }
@@ -43,7 +51,7 @@ impl Pace {
         if stops {
             self.stands_ms = LINGER_MS;
         }
-        stops
+        self.stands()
     }
 
     /// Notes the early states that tasks are in. Whether one of them is new.
@@ -79,6 +87,7 @@ impl Runner {
         let starts = |state| matches!(state, TaskState::Preparing | TaskState::Starting);
         let times = match self.desk.any_busy() && !followed {
             true if early(&self.desk).any(starts) => 3,
+            true if self.traffic.is_on && !self.desk.lab().swarm_quiet() => 4,
             true => 10,
             false => 1,
         };

@@ -3,6 +3,8 @@
 //! A lab's history is its acts. Points along it are whole desks, so that an instant is reached by
 //! playing only what lies between it and the point before.
 
+use super::election::Chronicle;
+use super::traffic::{Traffic, Undone};
 use super::{Runner, host};
 use api::Timestamp;
 use lesson::Player;
@@ -20,8 +22,11 @@ const POINT_MS: f64 = 50.0;
 const OTHERS: usize = 8;
 
 /// A point to come back to.
+#[derive(Clone)]
 pub(super) struct Kept {
-    desk: Desk,
+    pub(super) desk: Desk,
+    pub(super) traffic: Traffic,
+    chronicle: Chronicle,
     player: Option<Player>,
     passed_at: Vec<Timestamp>,
     acts: usize,
@@ -33,17 +38,30 @@ pub(super) struct Kept {
 }
 
 /// Everything that was done from the lab's start, and where it led.
+#[derive(Clone)]
 pub(super) struct Way {
     acts: Vec<Act>,
     pub(super) marks: Vec<Mark>,
     points: Vec<Rc<Kept>>,
-    end: Kept,
+    pub(super) end: Kept,
 }
 
 impl Way {
     /// The instant that it reached.
     pub(super) fn end(&self) -> Timestamp {
         self.end.desk.now()
+    }
+
+    /// The lab as it was when time left an instant.
+    pub(super) fn desk_at(&self, at: Timestamp) -> Option<Desk> {
+        let mut desk = self.points.iter().rfind(|point| point.desk.now() <= at)?.desk.clone();
+        let later = self.end.desk.log().inputs.iter().skip(desk.log().inputs.len());
+        for logged in later.take_while(|logged| logged.at <= at) {
+            desk.advance(logged.at.since_us(desk.now()));
+            desk.input(logged.input.clone());
+        }
+        desk.advance(at.since_us(desk.now()));
+        Some(desk)
     }
 
     /// The way's name: its first command that the other way, given by its marks, does not have.
@@ -68,6 +86,7 @@ pub(super) struct Past {
     /// While an earlier instant is shown: the way with all that came after it.
     pub(super) present: Option<Way>,
     step_start: Option<Rc<Kept>>,
+    pub(super) undone: Option<Undone>,
     /// Sizes of terminals that changed meanwhile.
     sizes: Vec<DeskInput>,
     /// Real milliseconds of simulating since the last point.
@@ -102,6 +121,8 @@ impl Runner {
     fn here(&self) -> Kept {
         Kept {
             desk: self.desk.clone(),
+            traffic: self.traffic.clone(),
+            chronicle: self.chronicle.clone(),
             player: self.player.clone(),
             passed_at: self.passed_at.clone(),
             acts: self.acts.len(),
@@ -159,7 +180,7 @@ impl Runner {
         self.past.step_start = Some(Rc::new(self.here()));
     }
 
-    fn whole(&self) -> Way {
+    pub(super) fn whole(&self) -> Way {
         Way {
             acts: self.acts.clone(),
             marks: self.marks.clone(),
@@ -178,7 +199,12 @@ impl Runner {
                 | DeskInput::Text { machine, .. }
                 | DeskInput::Line { machine, .. },
             ) => Some(machine.clone()),
-            Deed::Input(_) | Deed::Answer { .. } | Deed::Hint | Deed::Skip | Deed::Own(_) => None,
+            Deed::Input(_)
+            | Deed::Answer { .. }
+            | Deed::Hint
+            | Deed::Skip
+            | Deed::Own(_)
+            | Deed::Traffic(_) => None,
         });
         let (acts, marks) = (self.acts.len(), self.marks.clone());
         self.undo(commands);
@@ -202,14 +228,22 @@ impl Runner {
         let Some(at) = self.acts.get(to).map(|act| act.at) else { return };
         let way = self.whole();
         self.go(&way, to, at);
-        self.past.redo.push(way);
+        self.set_aside(way);
         self.rewritten();
+    }
+
+    /// Keeps a way that was taken back, for redo and for the strip of its customers.
+    fn set_aside(&mut self, way: Way) {
+        let longest = self.past.redo.first().unwrap_or(&way);
+        self.past.undone = self.undone_try(longest).or(self.past.undone.take());
+        self.past.redo.push(way);
     }
 
     pub(super) fn redo(&mut self) {
         if self.past.present.is_none()
             && let Some(way) = self.past.redo.pop()
         {
+            self.past.undone = None;
             self.settle(way);
             self.rewritten();
         }
@@ -220,7 +254,7 @@ impl Runner {
         self.branch();
         let way = self.whole();
         self.back_to(&kept, &way);
-        self.past.redo.push(way);
+        self.set_aside(way);
         self.past.step_start = Some(kept);
         if let Some(player) = &mut self.player {
             player.restart_step(&self.desk);
@@ -265,6 +299,10 @@ impl Runner {
         if left.is_empty() {
             return;
         }
+        if let Some(undone) = left.last().filter(|_| was_past).and_then(|way| self.undone_try(way))
+        {
+            self.past.undone = Some(undone);
+        }
         self.past.others.extend(left);
         let over = self.past.others.len().saturating_sub(OTHERS);
         self.past.others.drain(..over);
@@ -286,6 +324,7 @@ impl Runner {
         self.past.others.extend(undone);
         self.past.others.push(left);
         self.ways_changed = true;
+        self.past.undone = None;
         self.settle(chosen);
         self.rewritten();
         self.catch_up();
@@ -354,6 +393,8 @@ impl Runner {
 
     fn put(&mut self, kept: &Kept) {
         self.desk = kept.desk.clone();
+        self.traffic = kept.traffic.clone();
+        self.chronicle = kept.chronicle.clone();
         self.pass_over_requests();
         self.player.clone_from(&kept.player);
         self.passed_at.clone_from(&kept.passed_at);

@@ -6,6 +6,7 @@ use api::Timestamp;
 use lesson::work::{self, Act, Again, Deed, Turn};
 use lesson::{Lesson, Player, Work};
 use locale::Tongue;
+use rehearsal::customers::KEPT_US;
 use share::Rc;
 use shell::DeskInput;
 use wire::{Keep, News, Notice};
@@ -96,6 +97,10 @@ impl Runner {
         self.player = self.head.text.is_some().then(|| Player::new(Rc::new(lesson)));
         self.observe();
         self.pass_over_requests();
+        let (file, _) = Tongue::of_file(&self.file);
+        if file == course::ENTRANCE && !work.acts.iter().any(|act| act.deed.is_work()) {
+            self.customer = self.greeting();
+        }
         self.replay(work);
     }
 
@@ -126,7 +131,12 @@ impl Runner {
         while let Some(play) = &mut self.play {
             match play.again.next(&self.desk, self.player.as_ref()) {
                 Turn::Pass(until) => {
-                    self.desk.step(until);
+                    // Earlier customers would be forgotten by the work's end.
+                    let remembered = Timestamp(play.again.end()).before_us(KEPT_US);
+                    match self.desk.now() < remembered && self.traffic.is_on {
+                        true => self.desk.step(until.min(remembered)),
+                        false => self.step(until),
+                    };
                     self.observe();
                 }
                 Turn::Do(act) => self.perform(act),

@@ -13,6 +13,7 @@ impl Runner {
     /// The new frame, if anything one can see has changed.
     pub(super) fn publish(&mut self) -> Option<News> {
         let requests = self.stories();
+        let traffic = self.traffic_shown();
         let old = &self.shown;
         let view = self.desk.view();
         let view = if view.revision == old.view.revision && !old.terminals.is_empty() {
@@ -50,6 +51,7 @@ impl Runner {
             redo: self.can_redo(),
             end: present.map_or(self.desk.now(), |way| way.end()),
             past: present.is_some(),
+            is_review: present.is_some() && self.review_until.is_some(),
             others: if old.others.len() == others.len() && !self.ways_changed {
                 old.others.clone()
             } else {
@@ -72,6 +74,10 @@ impl Runner {
             ended: self.ended.take(),
             why,
             requests,
+            traffic,
+            customer: self.customer.take(),
+            election: self.chronicle.shown(self.desk.lab()),
+            refusals: self.refusals(),
             view,
             preview: false,
             wait: wire::Wait::Nothing,
@@ -88,6 +94,9 @@ impl Runner {
             && frame.error == old.error
             && Rc::ptr_eq(&frame.page, &old.page)
             && Rc::ptr_eq(&frame.requests, &old.requests)
+            && frame.traffic == old.traffic
+            && (&frame.election, &frame.refusals) == (&old.election, &old.refusals)
+            && frame.customer.is_none()
             && frame.ended.is_none()
             && frame.lesson == old.lesson
             && (frame.undo, frame.redo) == (old.undo, old.redo)

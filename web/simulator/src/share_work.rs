@@ -59,7 +59,8 @@ impl Runner {
             | work::Deed::Answer { .. }
             | work::Deed::Hint
             | work::Deed::Skip
-            | work::Deed::Own(_) => false,
+            | work::Deed::Own(_)
+            | work::Deed::Traffic(_) => false,
         };
         self.player.is_none() && self.acts.iter().any(holds_one)
     }

@@ -45,6 +45,7 @@ impl Runner {
             return;
         }
         self.page += 1;
+        self.follow_traffic_blocks();
         // Commands that were typed while reading were no attempts at the new step.
         let last = self.player.as_ref().and_then(|player| player.messages().last());
         self.unmeant = last.filter(|m| m.from != MessageFrom::Precondition).map(|m| m.number);

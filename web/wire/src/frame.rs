@@ -1,11 +1,12 @@
 //! What the simulator tells the page to draw.
 
 use api::{TaskId, Timestamp};
-use lab::{Flight, View};
+use lab::{Flight, Machine, View};
 use lesson::coaching::file_error::FileError;
 use lesson::format::markdown::Block;
 use lesson::story::Story;
 use lesson::{LessonView, Show, StepView};
+use rehearsal::strip::Strip;
 use serde::{Deserialize, Serialize};
 use share::Rc;
 use shell::browser::Page;
@@ -43,12 +44,21 @@ pub struct Frame {
     pub page: Rc<Page>,
     /// The learner's latest requests, the newest first, with those that still wait.
     pub requests: Rc<Vec<Rc<Story>>>,
+    /// Steady traffic, once it has been switched on.
+    pub traffic: Option<Rc<Traffic>>,
+    /// A customer whose way is to be shown. Only one frame has it.
+    pub customer: Option<Customer>,
+    /// The managers' last election, while it is recent.
+    pub election: Option<Election>,
+    pub refusals: Option<Refusals>,
     /// The tags of each machine's images, while there is no swarm.
     pub images: Rc<Vec<Vec<String>>>,
     /// How far history goes: later than `now` while an earlier instant is shown.
     pub end: Timestamp,
     /// An earlier instant is shown.
     pub past: bool,
+    /// That is because an election is seen again, and whatever the learner does ends it.
+    pub is_review: bool,
     /// Ways that were left, the oldest first: where each ended, its first own command.
     pub others: Rc<Vec<(Timestamp, String)>>,
     /// Messages of raft on their way, while they are followed.
@@ -67,6 +77,16 @@ impl Frame {
         self.lesson.as_ref().map_or(&[], |lesson| &lesson.view.show)
     }
 
+    /// Whether the learner has gone to an earlier instant, where typing begins a new branch.
+    pub const fn has_travelled(&self) -> bool {
+        self.past && !self.is_review
+    }
+
+    /// Whether something was done in the lab, now or at an earlier visit.
+    pub fn has_work(&self) -> bool {
+        self.undo || !self.marks.is_empty() || self.playing.is_some() || self.wait == Wait::Work
+    }
+
     /// The instant as the timeline shows it: while time runs, whole seconds are enough.
     pub const fn shown_now(&self) -> Timestamp {
         if self.past { self.now } else { Timestamp(self.now.0 / 1_000_000 * 1_000_000) }
@@ -76,6 +96,57 @@ impl Frame {
     pub const fn shown_end(&self) -> Timestamp {
         if self.past { self.end } else { self.shown_now() }
     }
+}
+
+/// Steady traffic, as the map shows it.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Traffic {
+    pub is_on: bool,
+    /// The oldest customers have been forgotten, and are not in the counts.
+    pub is_cut: bool,
+    pub latest: Strip,
+    /// The try before it, or the one that was undone.
+    pub former: Option<Strip>,
+    /// The way of the last customer.
+    pub way: Option<Rc<Story>>,
+    /// The services that matter now. The others fade.
+    pub services: Vec<String>,
+}
+
+/// One of the two strips of [`Traffic`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Try {
+    Former,
+    Latest,
+}
+
+/// A request that was played on a copy of the lab.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Customer {
+    /// The one with which a first visit begins.
+    Greeting(Rc<Story>),
+    /// One of a strip, with the cluster that it met.
+    Recalled(Rc<Story>, Rc<View>),
+}
+
+/// Why the machines refuse a task that waits for a node.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Refusals {
+    /// The name of the task's service.
+    pub service: String,
+    /// A few words for each machine.
+    pub reasons: Vec<(Machine, String)>,
+}
+
+/// An election, or the lack of one.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Election {
+    /// The latest event in a sentence.
+    pub caption: String,
+    /// The manager that led before.
+    pub former_leader: Option<Machine>,
+    /// It has a winner, so it can be seen again.
+    pub is_decided: bool,
 }
 
 /// Messages of raft as they were at an instant.

@@ -12,6 +12,7 @@ pub mod browser;
 pub mod files;
 mod frame;
 pub mod lessons;
+pub mod managers;
 pub mod rehearsing;
 pub mod steps;
 pub mod tasks;
@@ -23,7 +24,7 @@ use author::class::Report;
 use files::Read;
 use lesson::format::bundle::Bundle;
 use lesson::work::{Act, Record, Student};
-use lesson::{Diagnostic, Work};
+use lesson::{Diagnostic, Switch, Work};
 use locale::Tongue;
 use rehearsing::{Asked, Told};
 use serde::{Deserialize, Serialize};
@@ -55,6 +56,11 @@ pub enum Order {
     Input(DeskInput),
     /// The same input so often.
     Repeat(u32, DeskInput),
+    Traffic(Switch),
+    /// The way of the customer of that instant is wanted.
+    Customer(Try, Timestamp),
+    /// The last election is played again, slowly.
+    Review,
     StepStart,
     Answer {
         id: String,

@@ -86,9 +86,10 @@ fn each_mistake_in_the_guided_tour_gets_a_sign() -> Result<()> {
     journey.wait_for_text("[data-check-state=met]", "Esperar o resultado")?;
     run(&journey, "sleep 10; docker service ps site", "non-zero exit")?;
     journey.wait_for_text(".result", "Você disse: O site fica com uma réplica a menos")?;
-    journey.chord(&[F4])?;
     journey.wait_for_text(".folded td", "(137)")?;
     in_view(&journey, ".folded tr:last-child td:last-child")?;
+    journey.chord(&[F4])?;
+    journey.wait_until("!document.querySelector('.folded')")?;
     go_on(&journey)?;
     journey.see("[aria-current=step][data-step=libere-a-tomada]")
 }

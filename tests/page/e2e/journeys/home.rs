@@ -30,7 +30,7 @@ fn a_route_has_its_own_next_lesson_and_shares_what_is_done() -> Result<()> {
     open(&journey, "")?;
     journey.click("[data-lesson-menu]")?;
     journey.wait_for_text(".route", "1 de 12 lições · 5h55")?;
-    journey.wait_for_text(".route + .route", "1 de 56 lições")?;
+    journey.wait_for_text(".route + .route", "1 de 58 lições")?;
     journey.wait_for_text(".route + .route [data-door]", "Visita guiada")?;
     journey.click(".route [data-door]")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Uma stack em um servidor")?;
@@ -75,7 +75,7 @@ fn the_last_lesson_leads_to_the_certificate() -> Result<()> {
         journey.see("[data-step-state=current], [data-lesson-finished]")?;
     }
     journey.see("[data-lesson-finished] h2:focus")?;
-    journey.wait_for_text("[data-outcome]", "1 de 56")?;
+    journey.wait_for_text("[data-outcome]", "1 de 58")?;
     ensure!(!journey.has("[data-next-lesson]")?, "the course goes on behind its end");
     in_view(&journey, "[data-certificate]")?;
     journey.keep_downloads()?;

@@ -97,6 +97,19 @@ fn no_screen_has_a_barrier() -> Result<()> {
         journey.see("[data-simulator=here]")?;
         look(view)?;
     }
+    open(&journey, "?licao=eleicao-do-lider")?;
+    // An open question keeps the refusals back.
+    journey.type_into("[data-ask=lider] input", &format!("manager1{}", e2e::key::ENTER))?;
+    let faults = "docker service create -d --reserve-memory 900G nginx; sleep 2; \
+                  cortar worker2; cortar manager1; sleep 30; echo fim$?";
+    run(&journey, faults, "fim0")?;
+    for part in [".loss", ".refusal", "[data-review]"] {
+        journey.see(part)?;
+    }
+    look("an election under traffic")?;
+    journey.viewport(390, 844)?;
+    journey.click("[data-open-tab=map]")?;
+    look("an election on a phone")?;
     ensure!(found.is_empty(), "{} barriers:\n{}", found.len(), found.join("\n"));
     Ok(())
 }

@@ -8,6 +8,7 @@ use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
+use wire::managers::Seat;
 use yew::Callback;
 
 /// The page rests when nothing has stirred for so many milliseconds.
@@ -58,6 +59,8 @@ pub(super) fn is_lively(State { shared, time, .. }: &State) -> bool {
     let frame = &shared.frame;
     let runs = frame.terminals.iter().any(|(_, view)| view.busy && !view.edits());
     let waits = frame.lesson.as_ref().is_some_and(|it| it.showing || !it.due.is_empty());
-    let is_watched = time.speed != Speed::Auto || shared.mode == Mode::Raft;
+    let elects = shared.picture.election.as_ref().is_some_and(|election| !election.is_decided)
+        && shared.picture.seats.iter().any(Seat::has_majority);
+    let is_watched = time.speed != Speed::Auto || shared.mode == Mode::Raft || frame.past || elects;
     frame.playing.is_some() || !time.paused && (runs || waits || is_watched)
 }

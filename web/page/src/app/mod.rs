@@ -177,7 +177,7 @@ impl Component for App {
                 }
                 { self.bar(seconds) }
                 <Notices {tongue} notices={shared.notices.clone()} dropping={state.dropping}
-                    past={shared.frame.past.then_some(shared.frame.now)}
+                    past={shared.frame.has_travelled().then_some(shared.frame.now)}
                     simulator={state.simulator.clone()} dispatch={self.dispatch.clone()} />
                 { self.screen(seconds) }
                 <div class="vh" aria-live="polite" data-spoken="">

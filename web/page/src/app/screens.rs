@@ -33,7 +33,8 @@ impl App {
                 <Home {tongue} file={self.file()} title={self.title()} dispatch={&to.page}
                     solved_nights={learning.on_call.solved()} progress={learning.progress.clone()}
                     kept={self.state.home.clone()} student={shared.student.clone()}
-                    lab={Place::Lab(self.effects.slot())} />
+                    lab={Place::Lab(self.effects.slot())}
+                    is_used={shared.frame.has_work()} />
             },
             Screen::Teachers => teachers(tongue, &to.teaching),
             Screen::Rehearsal => rehearsal(tongue, &self.state.rehearsing, &to.rehearsing),

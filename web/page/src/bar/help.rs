@@ -8,7 +8,7 @@ use yew::prelude::*;
 pub(super) fn help(props: &Props) -> Html {
     let tongue = props.tongue;
     let words = [
-        ("OPEN PORT", text!(tongue => "page.word.open-port")),
+        (text!(tongue => "page.open-port"), text!(tongue => "page.word.open-port")),
         ("ingress", text!(tongue => "page.word.ingress")),
         ("VIP", text!(tongue => "page.word.vip")),
         ("Raft", text!(tongue => "page.word.raft")),

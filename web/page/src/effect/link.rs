@@ -216,7 +216,7 @@ impl Link {
         let ended = self.real.ended.take();
         let mut frame = match self.is_previewed() {
             true => self.preview.clone(),
-            false => Frame { ended, ..self.real.clone() },
+            false => Frame { ended, customer: self.real.customer.take(), ..self.real.clone() },
         };
         let open = self.open();
         echo::apply(&mut frame, &open);

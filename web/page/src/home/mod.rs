@@ -45,6 +45,8 @@ pub(crate) struct Props {
     pub(crate) file: AttrValue,
     pub(crate) title: AttrValue,
     pub(crate) lab: Place,
+    /// Something was done in the open lab.
+    pub(crate) is_used: bool,
     pub(crate) progress: Rc<Progress>,
     pub(crate) kept: State,
     /// The nights on call that were solved without help.
@@ -87,6 +89,8 @@ pub(crate) fn Home(props: &Props) -> Html {
     let act = |action: Intent| send(&props.dispatch, action);
     html! {
         <main class="screen home"><div class="column">
+            <figure class="cover" role="img" aria-label={text!(tongue => "page.home.picture")}>
+                { Html::from_html_unchecked(include_str!("cover.svg").into()) }</figure>
             <h2 tabindex="-1">{ &course().title }</h2>
             <p class="lead">{ prose::sentence(&course().about) }</p>
             { go_on(props) }
@@ -144,6 +148,8 @@ fn go_on(props: &Props) -> Html {
     let act = |action: Intent| send(&props.dispatch, action);
     let here = lessons::find(&props.file);
     let next = props.progress.next(here);
+    let is_new =
+        !props.is_used && lessons::list().iter().all(|own| props.progress.passed(own) == 0);
     let back = say!(tongue => "page.home.back", title = props.title);
     html! {
         <div class="acts">
@@ -153,15 +159,21 @@ fn go_on(props: &Props) -> Html {
                     false => Place::lesson(next.file).address(),
                 }}>
                     { icon("play", 12) }
-                    { say!(tongue => "page.home.go-on", title = next.title()) }
+                    if is_new {
+                        { say!(tongue => "page.home.first", title = next.title()) }
+                    } else {
+                        { say!(tongue => "page.home.go-on", title = next.title()) }
+                    }
                 </a>
             }
             if next.is_none() || next != here {
                 <a class="btn" data-back="" href={props.lab.address()}>{ back }</a>
             }
-            <button type="button" class="btn q" data-restart=""
-                onclick={act(Intent::Labs(Keeping::Restart))}>
-                { say!(tongue => "page.home.restart", title = props.title) }</button>
+            if props.is_used {
+                <button type="button" class="btn q" data-restart=""
+                    onclick={act(Intent::Labs(Keeping::Restart))}>
+                    { say!(tongue => "page.home.restart", title = props.title) }</button>
+            }
         </div>
     }
 }

@@ -54,11 +54,19 @@ pub(crate) fn Coach(props: &Props) -> Html {
 fn instruction(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
     let blocks = if props.edits { about_file(&step.body) } else { &lesson.instruction };
     let held = awaits_guess(step);
+    // Questions are no blocks of the text, and its last words may lead to one.
+    let open = step.asks.iter().find(|(_, given)| given.is_none());
+    let question = open.filter(|_| blocks.is_empty() || blocks.last() == step.body.last());
     html! {
         <details class="instruction" open=true key={step.id.clone()} lang={lesson.lang.clone()}>
             <summary>{ &step.heading }</summary>
             <div class="prose" tabindex="0">
-                { prose::blocks(&Context { held, ..props.context.clone() }, blocks) }</div>
+                { prose::blocks(&Context { held, ..props.context.clone() }, blocks) }
+                if let Some((ask, _)) = question {
+                    <p>{ prose::sentence(&ask.question) }{ " " }
+                        <i>{ text!(props.context.tongue => "page.answer-in-lesson") }</i></p>
+                }
+            </div>
         </details>
     }
 }

@@ -69,7 +69,7 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                     if lesson.page == 0 {
                         { preface::before(tongue, &props.progress, &lesson.file) }
                         if lesson.file == course::ENTRANCE {
-                            <div class="c-2 small" data-doors="">
+                            <div class="c-2 small" data-doors={text!(tongue => "page.routes")}>
                                 { for preface::other_routes(props, &lesson.file, None) }</div>
                         }
                     }

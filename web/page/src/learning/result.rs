@@ -56,7 +56,7 @@ pub(super) fn learnt(context: &Context, step: &StepView) -> Html {
         html! {
             <div {class} data-compared="">
                 <p class="c-2">{ sentence(&c.question) }</p>
-                if !c.said.is_empty()
+                if !c.said.is_empty() && !right
                     { <p><b>{ text!(tongue => "page.you-said") }</b>{ sentence(&c.said) }</p> }
                 <p><b>{ text!(tongue => "page.happened") }</b>{ sentence(&c.happened) }</p>
                 if right { <p class="c-ok">{ text!(tongue => "page.guessed-right") }</p> }

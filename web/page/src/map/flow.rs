@@ -7,6 +7,7 @@ use super::shapes::{circle, group, path, rect, text};
 use lab::tracing::Seen;
 use lesson::story::{Fate, Spot, Step, Story};
 use locale::text;
+use rehearsal::strip::Visit;
 use yew::prelude::*;
 
 /// The distance between two numbers at one station.
@@ -15,7 +16,10 @@ pub(super) const NUMBER: u32 = 17;
 /// The client, and the trail of the request that is shown. The sheet says the same in words.
 pub(super) fn flow(props: &Props, layout: &Layout<'_>) -> Html {
     let Some(story) = layout.story else {
-        return group("client", client(layout, text!(props.tongue => "page.way.client")));
+        return match layout.customer {
+            Some(way) => latest_customer(props, layout, way),
+            None => group("client", client(layout, text!(props.tongue => "page.way.client"))),
+        };
     };
     let current = props.request.as_ref().and_then(|shown| shown.step);
     let routes: Vec<Route> =
@@ -32,6 +36,19 @@ pub(super) fn flow(props: &Props, layout: &Layout<'_>) -> Html {
         parts.extend(station(layout, (k, step), route, shift, current));
     }
     html! { <g aria-hidden="true" data-flow="">{ for parts }</g> }
+}
+
+/// A thin trail without numbers, which moves on with each customer.
+fn latest_customer(props: &Props, layout: &Layout<'_>, way: &Story) -> Html {
+    let mut parts = client(layout, text!(props.tongue => "page.traffic.customers"));
+    for Route { travelled, .. } in way.steps.iter().filter_map(|step| layout.route(step)) {
+        parts.push(path("trickle", travelled.path()));
+    }
+    let last = props.traffic.as_ref().and_then(|traffic| traffic.latest.visits.last());
+    group(
+        if last.is_some_and(Visit::is_lost) { "client customers bad" } else { "client customers" },
+        parts,
+    )
 }
 
 fn client(layout: &Layout<'_>, name: &str) -> Vec<Html> {

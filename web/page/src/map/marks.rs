@@ -3,7 +3,7 @@
 use super::Action;
 use super::layout::Area;
 use super::pane::Props;
-use super::shapes::rect;
+use super::shapes::{path, rect};
 use super::svg::activate;
 use crate::picture::{ContainerBox, TaskBox, word};
 use crate::widgets::service_class;
@@ -25,14 +25,18 @@ pub(super) fn task_mark(props: &Props, task: &TaskBox, at: Area) -> Html {
     let is_marked = props.picked == this || props.pointed == this;
     let (onclick, onkeydown) = activate(props, Action::Pick(this));
     html! {
-        <g role="listitem" key={task.id.to_string()}>
+        <g role="listitem" key={task.id.to_string()} class={task.is_faded.then_some("faded")}>
             <g role="button"
                 class={["hit ", service_class(task.hue)].concat()} {onclick} {onkeydown}
                 tabindex={if task.is_faulty() { "0" } else { "-1" }} data-task={task.name.clone()}
                 data-task-state={task.state.as_str()} data-speaks={task.id.to_string()}>
                 <title>{ [&task.name, word(task.state), &task.error].join(" ") }</title>
                 { rect(class, at, 2) }
-                if class == "q fail" { { cross(at) } }
+                if class == "q fail" {
+                    { cross(at) }
+                } else if let Some(version) = task.version.as_ref().filter(|_| at.h >= 12) {
+                    { path(version.class(), version.outline(at.middle(), at.waist())) }
+                }
                 if is_marked { { rect("hl", at, 2) } }
             </g>
         </g>

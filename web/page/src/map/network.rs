@@ -22,7 +22,7 @@ pub(super) fn ports(props: &Props, layout: &Layout<'_>, card: &Card) -> Html {
     let tab = |(port, at): (u16, Area)| {
         let request =
             DeskInput::Request { host: card.name.clone(), port, path: "/".into(), from: None };
-        let (onclick, onkeydown) = activate(props, Action::Send(1, request));
+        let (onclick, onkeydown) = activate(props, Action::Send(request));
         let shape = match (card.ports.contains(&port), card.mesh.contains(&port)) {
             (false, _) => rect("port closed", at, 4),
             (true, true) => rect("port", at, 10),

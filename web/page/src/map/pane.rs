@@ -1,20 +1,22 @@
 //! The map's pane: its bar, the picture in one of three forms, the editor or the browser,
-//! what was clicked, Raft in one line.
+//! what was clicked, the traffic, and Raft in one line.
 
 use super::legend::legend;
 use super::raft::raft_pane;
+use super::raft_line::raft_line;
 use super::side::side_sheet;
+use super::strip::strips;
 use super::table::tables;
 use super::{Action, Cutting, Same, Shown, Stroke, svg};
-use crate::picture::{Picture, ServiceRow, manager_groups, managers_up};
+use crate::picture::{Picture, ServiceRow};
 use crate::platform::dom;
 use crate::shared::{Intent, Menu, Mode, Shared, Speed, Tab, Tool, Tools};
-use crate::widgets::{coloured, icon, machine_icon, send, service_class, to_come, use_size, yes};
-use lab::{Fault, SwarmView, View};
+use crate::widgets::{icon, machine_icon, send, service_class, to_come, use_size, yes};
+use lab::{Fault, View};
 use lesson::story::Story;
 use locale::{Tongue, say, text};
 use share::Rc;
-use wire::{Because, Flights, Log, Picked};
+use wire::{Because, Flights, Log, Picked, Traffic};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
@@ -34,11 +36,13 @@ pub(crate) struct Props {
     pub(crate) picked: Option<Picked>,
     pub(crate) request: Option<Shown>,
     pub(crate) requests: Same<Vec<Rc<Story>>>,
+    pub(crate) traffic: Option<Same<Traffic>>,
     pub(crate) why: Rc<Vec<Because>>,
     pub(crate) pointed: Option<Picked>,
     pub(crate) cut: Option<Cutting>,
     pub(crate) flights: Rc<Flights>,
     pub(crate) speed: Speed,
+    pub(crate) is_review: bool,
     /// The lab is still to begin.
     pub(crate) coming: bool,
     /// A narrow screen shows this pane.
@@ -64,11 +68,13 @@ impl super::State {
             picked: self.picked.clone(),
             request: self.request.clone(),
             requests: Same(frame.requests.clone()),
+            traffic: frame.traffic.clone().map(Same),
             why: frame.why.clone(),
             pointed: self.pointed.clone(),
             cut: self.cut,
             flights: frame.flights.clone(),
             speed: Speed::default(),
+            is_review: frame.is_review,
             coming: frame.preview,
             here: shared.tab == Tab::Map || shared.projector && shared.tab == Tab::Lesson,
             dispatch,
@@ -102,7 +108,6 @@ pub(crate) fn Map(props: &Props) -> Html {
                 why: Rc::default(),
                 bench: Html::default(),
                 log: None,
-                flights: Rc::default(),
                 ..props.clone()
             };
             html! { <svg::Canvas ..still /> }
@@ -123,7 +128,9 @@ pub(crate) fn Map(props: &Props) -> Html {
                     { side }
                 </div>
             </div>
-            { foot(props) }
+            // Each keeps its place when it is absent, or Yew would replace the measured element.
+            { strips(props).unwrap_or_default() }
+            { raft_line(props).unwrap_or_default() }
         </section>
     }
 }
@@ -249,50 +256,4 @@ fn faults(props: &Props) -> Html {
             }
         </div>
     }
-}
-
-/// Raft in one line, where a lesson asks for it or a manager is missing.
-fn foot(props: &Props) -> Html {
-    let tongue = props.tongue;
-    let Some(swarm) = &props.view.swarm else { return html! {} };
-    let up = managers_up(&props.view);
-    if up >= swarm.members && swarm.leader.is_some() && !props.picture.raft {
-        return html! {};
-    }
-    let good = up >= swarm.quorum;
-    let note = match (good, swarm.leader, swarm.members) {
-        (false, ..) => text!(tongue => "page.raft-lost").to_owned(),
-        (true, None, _) => text!(tongue => "page.raft-electing").to_owned(),
-        (true, ..) if up == swarm.members => String::new(),
-        (true, ..) => say!(tongue => "page.raft-ok", count = up - swarm.quorum),
-    };
-    let (class, name) = if good { ("c-ok", "ok") } else { ("c-err", "no") };
-    html! {
-        <div class="foot" data-raft={if good { "quorum" } else { "lost" }}
-            data-term={swarm.term.to_string()}>
-            <span><b>{ "Raft" }</b></span>
-            <span class="pair">{ coloured(class, name, 12) }
-                { quorum(tongue, &props.view, swarm) }</span>
-            <span class="c-3 cut-text wide">{ note }</span>
-            <span class="grow"></span>
-            <button type="button" class="link wide"
-                onclick={send(&props.dispatch, Action::Page(Intent::Mode(Mode::Raft)))}>
-                { text!(tongue => "page.open-raft") }</button>
-        </div>
-    }
-}
-
-/// How many managers are up and how many are needed; in a split network, the managers of each side.
-pub(super) fn quorum(tongue: Tongue, view: &View, swarm: &SwarmView) -> String {
-    let [up, all, needed] = [managers_up(view), swarm.members, swarm.quorum].map(|n| n.to_string());
-    let groups = manager_groups(view);
-    if groups.len() < 2 {
-        return say!(tongue => "page.quorum-of", up, all, needed);
-    }
-    let side = |group: &Vec<lab::Machine>| {
-        let members = view.machines.iter().filter(|machine| group.contains(&machine.machine));
-        members.map(|machine| machine.name.as_str()).collect::<Vec<_>>().join(", ")
-    };
-    let sides = groups.iter().map(side).collect::<Vec<_>>().join(" | ");
-    say!(tongue => "page.quorum-split", sides, up, all, needed)
 }

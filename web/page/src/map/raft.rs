@@ -1,32 +1,25 @@
-//! Raft: each manager by its own belief, the quorum, what works now.
+//! Raft: each manager by its own belief, in figures, and what works now.
 
-use super::raft_ring::ring;
 use super::{Action, Same, pane};
-use crate::picture::{manager_groups, managers_up};
-use crate::shared::{Intent, Speed};
-use crate::widgets::{coloured, icon, machine_icon, send, yes};
+use crate::widgets::{coloured, icon, machine_icon, send};
 use api::NodeRole;
 use lab::{MachineView, RaftRole, RaftView, SwarmView, View};
 use locale::{Tongue, say, text};
 use share::Rc;
-use wire::Flights;
+use wire::managers::managers_up;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 struct Props {
     tongue: Tongue,
     view: Same<View>,
-    flights: Rc<Flights>,
-    /// Time goes slowly, for the messages.
-    slow: bool,
     dispatch: Callback<Action>,
 }
 
 /// The managers' part in raft, in the place of the map.
 pub(crate) fn raft_pane(props: &pane::Props) -> Html {
     html! {
-        <Raft tongue={props.tongue} view={props.view.clone()} flights={props.flights.clone()}
-            slow={props.speed == Speed::Messages} dispatch={props.dispatch.clone()} />
+        <Raft tongue={props.tongue} view={props.view.clone()} dispatch={props.dispatch.clone()} />
     }
 }
 
@@ -46,19 +39,16 @@ fn Raft(props: &Props) -> Html {
     if managers.is_empty() {
         return html! { <p class="empty">{ "Raft: " }{ text!(tongue => "page.raft-later") }</p> };
     }
-    let speed = if props.slow { Speed::Auto } else { Speed::Messages };
     html! {
         <div class="raft" tabindex="0" role="region" aria-label="Raft">
-            if let Some(swarm) = &props.view.swarm { { quorum(props, swarm, &managers) } }
-            if managers.len() > 1 {
-                <p><button type="button" class="btn s" aria-pressed={yes(props.slow)} data-slow=""
-                    onclick={send(&props.dispatch, Action::Page(Intent::Speed(speed)))}>
-                    { icon("next", 13) }{ text!(tongue => "page.slow-motion") }</button></p>
-            }
-            if props.slow { { ring(tongue, &managers, &props.flights) } }
             <ul class="managers">
                 { for managers.iter().map(|(k, m)| manager(props, *k, m)) }
             </ul>
+            if managers.len() > 1 {
+                <p><button type="button" class="btn s" data-slow=""
+                    onclick={send(&props.dispatch, Action::SlowMotion)}>
+                    { icon("next", 13) }{ text!(tongue => "page.slow-motion") }</button></p>
+            }
             if let Some(swarm) = &props.view.swarm {
                 { works(props, swarm) }
             }
@@ -130,8 +120,9 @@ fn manager(props: &Props, k: usize, machine: &MachineView) -> Html {
             <dl class="facts">
                 <dt>{ text!(tongue => "page.term") }</dt><dd class="mono">{ raft.term }</dd>
                 <dt>{ text!(tongue => "page.vote") }</dt><dd class="mono">{ vote }</dd>
-                <dt>{ text!(tongue => "page.index") }</dt><dd class="mono">{ format!("{} / \
-                    {}", raft.commit, raft.last_index) }</dd>
+                <dt>{ text!(tongue => "page.index") }</dt>
+                <dd>{ say!(tongue => "page.committed", done = raft.commit, all = raft.last_index) }
+                </dd>
             </dl>
             if live {
                 <div class="meter" aria-hidden="true">
@@ -139,26 +130,6 @@ fn manager(props: &Props, k: usize, machine: &MachineView) -> Html {
                 <p class="small c-2">{ timer }</p>
             }
         </li>
-    }
-}
-
-/// The managers in groups that hear each other, each group with its count.
-fn quorum(props: &Props, swarm: &SwarmView, managers: &[(usize, &MachineView)]) -> Html {
-    let tongue = props.tongue;
-    let group = |group: &Vec<lab::Machine>| {
-        let names = managers.iter().filter(|(_, m)| group.contains(&m.machine));
-        let names = names.map(|(_, m)| m.name.as_str()).collect::<Vec<_>>().join(", ");
-        let (class, verdict) = match group.len() >= swarm.quorum as usize {
-            true => ("qseg yes", text!(tongue => "page.has-majority")),
-            false => ("qseg no", text!(tongue => "page.no-majority")),
-        };
-        html! { <li {class}>{ names }{ ": " }{ verdict }</li> }
-    };
-    html! {
-        <div class="quorum">
-            <p><b>{ pane::quorum(tongue, &props.view, swarm) }</b></p>
-            <ul class="segs">{ for manager_groups(&props.view).iter().map(group) }</ul>
-        </div>
     }
 }
 

@@ -1,14 +1,16 @@
 //! A request in words: one caption at a time, and on a phone the line of its own stations.
 
 use super::side::close;
-use super::{Action, Shown, State, pane};
+use super::{Action, Shown, State, pane, strip};
 use crate::shared::{Intent, Mode};
 use crate::widgets::{icon, send};
 use lab::RequestId;
-use lab::tracing::{Occasion, Seen};
+use lab::tracing::{Asked, Occasion, Scheme, Seen};
+use lesson::Switch;
 use lesson::story::{Proof, Step, Story};
 use locale::{Tongue, say, text};
 use shell::Browse;
+use shell::browser::Address;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -121,23 +123,31 @@ fn button(dispatch: &Callback<Action>, name: &'static str, label: &str, action: 
 
 fn buttons(props: &pane::Props, Shown { story, .. }: &Shown) -> Vec<Html> {
     let (tongue, dispatch) = (props.tongue, &props.dispatch);
-    let Some(again) = story.again(&props.view).filter(|_| props.mode == Mode::Map) else {
+    let (again, is_secure) = (story.again(&props.view), story.asked.scheme == Scheme::Https);
+    if again.is_none() && !is_secure {
         return Vec::new();
-    };
-    // The browser is outside, where `localhost` means another computer.
+    }
+    // The browser and the customers are outside, where `localhost` means another computer.
     let is_local = story.asked.host == "localhost" || story.asked.host.starts_with("127.");
     let own = story.client_at.and_then(|machine| props.picture.card(machine)).filter(|_| is_local);
     let host = own.map_or(&story.asked.host, |card| &card.name);
-    let open = Browse::Open(format!("{host}:{}{}", story.asked.port, story.asked.path));
+    let Asked { port, path, .. } = story.asked.clone();
+    let address = Address { is_secure, host: host.clone(), port, path };
+    let open = Action::Page(Intent::Browse(Browse::Open(address.to_string())));
+    // Once there is a strip, it has the switch.
+    let traffic = match &props.traffic {
+        None => strip::switch(props, &address, false),
+        Some(traffic) if traffic.latest.address == address => Html::default(),
+        Some(_) => {
+            let label = text!(tongue => "page.traffic.here");
+            button(dispatch, "traffic", label, Action::Traffic(Switch::On(address)))
+        }
+    };
+    let Some(again) = again.filter(|_| props.mode == Mode::Map) else { return vec![traffic] };
     vec![
-        button(dispatch, "one", text!(tongue => "page.send-1"), Action::Send(1, again.clone())),
-        button(dispatch, "hundred", text!(tongue => "page.send-100"), Action::Send(100, again)),
-        button(
-            dispatch,
-            "page",
-            text!(tongue => "page.see-page"),
-            Action::Page(Intent::Browse(open)),
-        ),
+        button(dispatch, "one", text!(tongue => "page.send-1"), Action::Send(again)),
+        traffic,
+        button(dispatch, "page", text!(tongue => "page.see-page"), open),
     ]
 }
 

@@ -1,13 +1,13 @@
 //! The learner's requests: which one is shown, at which step, and the cluster that each one met.
 
 use super::State;
-use crate::picture::{Card, Picture};
+use crate::picture::{Card, Hues, Picture};
 use crate::shared::{Effect, Intent, Mode, Shared, Tab, set};
 use lab::RequestId;
 use lesson::story::{Spot, Story};
 use share::Rc;
 use shell::DeskInput;
-use wire::Order;
+use wire::{Customer, Order};
 
 /// A request, as the map shows it.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,6 +19,19 @@ pub(crate) struct Shown {
     pub(crate) step: Option<usize>,
     /// The learner has asked for this request, so it is drawn even if the cluster has changed.
     pub(crate) is_chosen: bool,
+    sender: Sender,
+    /// The lines that have ended since it was sent, with its own.
+    lines_since: u32,
+}
+
+/// Who has sent a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Sender {
+    Learner,
+    /// A customer of the steady traffic.
+    Customer,
+    /// The page, at a first visit.
+    Greeter,
 }
 
 /// Whether a request would find a spot the same on two cards of one machine.
@@ -33,9 +46,28 @@ fn is_alike(spot: &Spot, then: &Card, now: &Card) -> bool {
 }
 
 impl Shown {
+    fn new(story: &Rc<Story>, met: Rc<Picture>, sender: Sender) -> Self {
+        Self {
+            story: story.clone(),
+            met,
+            step: None,
+            is_chosen: sender == Sender::Customer,
+            sender,
+            lines_since: 0,
+        }
+    }
+
+    /// A first visit's request is only drawn: its sheet would add seven controls to the first view.
+    pub(crate) fn has_sheet(&self) -> bool {
+        self.sender != Sender::Greeter
+    }
+
     /// Whether one of the request's stations has changed since. Its client does not count, because
-    /// that of `docker run --rm` ends at once.
+    /// that of `docker run --rm` ends at once. A customer's request is always one of the past.
     pub(crate) fn is_stale(&self, now: &Picture) -> bool {
+        if self.sender == Sender::Customer {
+            return true;
+        }
         self.story.steps.iter().filter(|step| step.from.is_some()).any(|step| {
             let Some(machine) = step.to.machine() else { return false };
             let cards = self.met.card(machine).zip(now.card(machine));
@@ -62,18 +94,12 @@ pub(super) fn drawn<'a>(
 }
 
 impl State {
-    pub(super) fn send(
-        &mut self,
-        shared: &mut Shared,
-        times: u32,
-        request: DeskInput,
-    ) -> Vec<Effect> {
+    pub(super) fn send(&mut self, shared: &mut Shared, request: DeskInput) -> Vec<Effect> {
         self.picked = None;
         if shared.tab == Tab::Terminal {
             shared.tab = Tab::Map;
         }
-        let order = if times == 1 { Order::Input(request) } else { Order::Repeat(times, request) };
-        vec![Effect::Ask(Intent::Mode(Mode::Map)), Effect::Desk(order)]
+        vec![Effect::Ask(Intent::Mode(Mode::Map)), Effect::Desk(Order::Input(request))]
     }
 
     pub(super) fn show(&mut self, id: RequestId, step: Option<usize>) -> Vec<Effect> {
@@ -86,6 +112,32 @@ impl State {
         set(&mut self.request, None)
     }
 
+    /// A request that is out of date closes with the next command. Under traffic it would be in the
+    /// way of the change, so either of the two closes it.
+    pub(super) fn close_old_request(&mut self, Shared { picture, frame, .. }: &Shared) {
+        let Some(shown) = &mut self.request else { return };
+        let (has_ended, is_stale) = (frame.ended.is_some(), shown.is_stale(picture));
+        shown.lines_since += u32::from(has_ended);
+        let is_in_the_way =
+            picture.has_traffic && !shown.is_chosen && (is_stale || shown.lines_since > 1);
+        if is_in_the_way || has_ended && (is_stale || shown.sender == Sender::Greeter) {
+            self.request = None;
+        }
+    }
+
+    /// Shows the customer that a frame brings.
+    pub(crate) fn take_customer(&mut self, shared: &Shared, hues: &Hues) {
+        let Some(customer) = &shared.frame.customer else { return };
+        self.request = Some(match customer {
+            Customer::Greeting(story) => Shown::new(story, shared.picture.clone(), Sender::Greeter),
+            Customer::Recalled(story, view) => {
+                self.picked = None;
+                let met = Picture::of(view, hues, shared.frame.shows());
+                Shown::new(story, Rc::new(met), Sender::Customer)
+            }
+        });
+    }
+
     /// Follows the requests of a frame. A new one takes the map, unless the learner is stepping
     /// through an earlier one of the same loop.
     pub(super) fn take_requests(&mut self, shared: &Shared) {
@@ -93,10 +145,10 @@ impl State {
         let known = |id: RequestId| before.iter().find(|own| own.story.id == id);
         for story in shared.frame.requests.iter() {
             let met = known(story.id).map_or(&shared.picture, |known| &known.met).clone();
-            self.requests.push(Shown { story: story.clone(), met, step: None, is_chosen: false });
+            self.requests.push(Shown::new(story, met, Sender::Learner));
         }
         let Some(newest) = self.requests.first() else {
-            self.request = None;
+            self.request.take_if(|shown| shown.sender == Sender::Learner);
             return;
         };
         let is_studied =
@@ -121,6 +173,9 @@ fn with_stations(picture: &Rc<Picture>, story: &Story) -> Rc<Picture> {
     for party in story.steps.iter().filter_map(|step| step.to.party()) {
         if picture.card(party.machine).is_some_and(|card| card.position(party).is_none()) {
             Rc::make_mut(&mut picture).add_gone(party);
+        }
+        if let Some(task) = party.task.filter(|_| picture.has_traffic) {
+            Rc::make_mut(&mut picture).unfade(task);
         }
     }
     picture

@@ -81,7 +81,7 @@ impl Route {
 impl Layout<'_> {
     /// The client's sign: above its machine if that is in the first row, or else in the corner.
     pub(super) fn client(&self) -> Area {
-        let words = self.story.map_or(34, |own| width_of(&own.client) + width_of(&own.result) + 24);
+        let words = self.story.map_or(52, |own| width_of(&own.client) + width_of(&own.result) + 24);
         let w = (words + 44).min(self.width - 8);
         let x = self.client_card().map_or(4, |card| card.x.min(self.width - w - 4));
         Area { x, y: 2, w, h: 21 }

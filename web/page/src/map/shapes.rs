@@ -4,7 +4,7 @@ use super::layout::Area;
 use crate::widgets::service_class;
 use yew::prelude::*;
 
-/// The patterns that fill shapes of the map, and the head of an arrow.
+/// The patterns that fill shapes of the map, and the heads of arrows.
 pub(super) fn patterns() -> Html {
     let hatch = |k: u8| {
         let line = ["hx ", service_class(k)].concat();
@@ -22,6 +22,8 @@ pub(super) fn patterns() -> Html {
             { for (1..=6).map(hatch) }
             <marker id="ar" viewBox="0 0 8 8" refX="6.5" refY="4" markerWidth="3" markerHeight="3"
                 orient="auto-start-reverse"><path class="flowfill" d="M0 0l8 4-8 4z" /></marker>
+            <marker id="heir" viewBox="0 0 8 8" refX="6.5" refY="4" markerWidth="5" markerHeight="5"
+                orient="auto"><path class="star" d="M0 0l8 4-8 4z" /></marker>
         </defs>
     }
 }

@@ -20,10 +20,12 @@ pub(crate) fn side_sheet(props: &pane::Props) -> Html {
     match (&props.picked, &props.request) {
         (Some(picked), _) => html! {
             <ThingSide {tongue} {picture} {dispatch} picked={picked.clone()}
-                hides_causes={props.tools.hides_causes}
+                hides_causes={props.tools.hides_causes} shows_all_faults={props.tools.is_all}
                 why={props.why.clone()} view={props.view.clone()} log={props.log.clone()} />
         },
-        (None, Some(shown)) if matches!(props.mode, Mode::Map | Mode::Browser) => {
+        (None, Some(shown))
+            if shown.has_sheet() && matches!(props.mode, Mode::Map | Mode::Browser) =>
+        {
             request::sheet(props, shown)
         }
         (None, _) => html! {},

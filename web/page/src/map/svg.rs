@@ -1,14 +1,17 @@
 //! The picture of the cluster, and its machines. What runs on them stands in [`super::tasks`], what
 //! joins them in [`super::network`], and a request in [`super::flow`].
 
+use super::election::{ballots, seat};
 use super::flow::flow;
 use super::layout::{self, Area, HEAD, Layout};
 use super::network::{balancer, lanes, ports};
 use super::pane::Props;
 use super::pointer::{cut_line, handlers, sides};
+use super::refusal::refusal;
 use super::shapes::{hatch, patterns, rect, ring, text};
 use super::shelves::{labels, shelves};
 use super::standing::{role_name, spoken, standing_word, trouble};
+use super::succession::successions;
 use super::tasks::{task_rows, waiting_tasks};
 use super::{Action, Cutting, requests};
 use crate::picture::{Card, Standing, squeeze};
@@ -29,13 +32,15 @@ pub(crate) fn Canvas(props: &Props) -> Html {
     if width == 0 {
         return html! {};
     }
-    let layout = layout::place(picture, story, props.size, props.mode == Mode::Browser);
+    let mut layout = layout::place(picture, story, props.size, props.mode == Mode::Browser);
+    layout.customer = props.traffic.as_ref().and_then(|traffic| traffic.way.as_deref());
     let view_box = format!("0 0 {} {}", layout.width, layout.height);
     let drawn = |size: u32| (size * props.zoom / 100).to_string();
     let pointer = handlers(props);
     let scroll = (layout.height > height + 2).then_some("0");
-    // A pane that is too low for a request's stations shrinks the drawing.
-    let style = story.filter(|_| props.picked.is_none() && props.cut.is_none()).map(|_| {
+    // A pane that is too low for what is being watched shrinks the drawing.
+    let is_watched = story.is_some() || picture.is_watched();
+    let style = (is_watched && props.picked.is_none() && props.cut.is_none()).then(|| {
         let share = layout.height * 100 / layout.floor;
         format!("--whole:{}px;--fitted:{share}cqh", drawn(layout.height))
     });
@@ -56,6 +61,8 @@ pub(crate) fn Canvas(props: &Props) -> Html {
             if !props.coming {
                 { shelves(props, &layout) }
                 if layout.has_client { { flow(props, &layout) } }
+                { successions(&layout) }
+                { ballots(props, &layout) }
             }
             if picture.cards.iter().any(|c| c.part > 0) { { sides(picture, &layout) } }
             if let Some(Cutting::Drawing(cut)) = props.cut { { cut_line(cut) } }
@@ -73,8 +80,8 @@ fn card(props: &Props, layout: &Layout<'_>, card: &Card, a: Area) -> Html {
     let class = match (card.powered, card.plugged, drain, card.standing) {
         (false, ..) => "mc off",
         (_, false, ..) => "mc cut",
-        (_, _, true, _) => "mc drain",
         (.., Standing::Manager | Standing::Leader) => "mc mgr",
+        (_, _, true, _) => "mc drain",
         (.., Standing::None | Standing::Locked | Standing::Worker) => "mc",
     };
     let (onclick, _) = activate(props, Action::Pick(Some(Picked::Machine(card.name.clone()))));
@@ -89,6 +96,8 @@ fn card(props: &Props, layout: &Layout<'_>, card: &Card, a: Area) -> Html {
             if props.picture.label_lines > 0 && !layout.compact {
                 { labels(props, card, layout.below_porch(a)) }
             }
+            { seat(tongue, layout, card) }
+            { refusal(tongue, layout, card) }
             { balancer(props, layout, card) }
             if layout::wanted(card) == 0 {
                 if !layout.compact { { empty(tongue, card, layout.row(a, 0)) } }
@@ -124,6 +133,7 @@ fn head(props: &Props, layout: &Layout<'_>, card: &Card, whole: Area) -> Html {
     let small = layout.compact;
     let (name_x, top) = (a.x + 30, a.y + if small { 17 } else { 19 });
     let star = card.standing == Standing::Leader;
+    let is_manager = star || card.standing == Standing::Manager;
     let notes = trouble(tongue, card);
     let note = notes.first().cloned();
     let wide = a.w >= 200;
@@ -160,13 +170,15 @@ fn head(props: &Props, layout: &Layout<'_>, card: &Card, whole: Area) -> Html {
             }
             { glyph(machine_class(card.hue), a.x + 10, top - 11, card.hue) }
             { text(if small { "b" } else { "b t13" }, name_x, top, &card.name) }
-            if !(small || tight && note.is_some()) {
+            if !small && note.is_some() && is_manager && (tight || !wide) {
+                { text("t11 sb halo", a.x + 9, top + 18, standing_word(tongue, card)) }
+            } else if !(small || tight && note.is_some()) {
                 { text("mn t11 i2", name_x, top + 16, &card.ip) }
             }
             if let Some(note) = note.filter(|_| !small) {
                 { chip(a.right() - 8, a.y + if tight { 24 } else { 6 }, &note, wide || !star) }
                 if star { { starred(a.right() - 24, if tight { a.y + 8 } else { top + 5 }) } }
-                if card.standing == Standing::Manager && !tight && roomy {
+                if card.standing == Standing::Manager && !tight && wide {
                     { text("t11 i2 e halo", a.right() - 9, top + 18, standing_word(tongue, card)) }
                 }
             } else if star {

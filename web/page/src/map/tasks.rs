@@ -6,7 +6,8 @@ use super::marks::{container_mark, task_mark};
 use super::pane::Props;
 use super::shapes::{rect, ring, text};
 use super::svg::activate;
-use crate::picture::{Card, TaskBox, squeeze, word};
+use crate::picture::versions::Version;
+use crate::picture::{Card, TaskBox, word};
 use crate::widgets::service_class;
 use api::TaskState;
 use lesson::story::Spot;
@@ -90,26 +91,27 @@ fn task(props: &Props, task: &TaskBox, row: Area, address: Option<&str>) -> Html
         (false, false) => word(task.state),
     };
     let on = task.shape() == Shape::Running;
-    let tag = task.current.map(|_| squeeze(tag(&task.image), 8)).unwrap_or_default();
+    let version = task.version.as_ref();
+    let tag = version.map_or("", |version| &version.label);
     // A filled box says Running by itself where its name or version needs the room.
-    let tagged = if tag.is_empty() { 0 } else { width_of(&tag) + 12 };
+    let tagged = version.map_or(0, Version::tag_width);
     let free = a.w.saturating_sub(34 + tagged);
-    let least = if on { &task.inner } else { &task.short };
     let note = address.filter(|_| on).unwrap_or(state);
-    let stated = width_of(least) + width_of(note) <= free;
+    let stated = width_of(&task.inner) + width_of(note) <= free;
     let room = free - if stated { width_of(note) } else { 0 };
-    // An address without room beside the name stands below it.
-    let below = address.filter(|address| on && !stated && width_of(address) * 9 / 10 <= free);
+    // An address or a state without room beside the name stands below it.
+    let below = if on { address } else { Some(state) };
+    let below = below.filter(|words| !stated && width_of(words) * 9 / 10 <= free + 4);
     let baseline = a.y + if below.is_some() { 11 } else { 17 };
     let cramped = room < 54 && width_of(&task.inner) > room;
     let name = fit(if cramped { &task.short } else { &task.inner }, room + 1);
     let this = Some(Picked::Task(task.id));
     let picked = props.picked == this || props.pointed == this;
     let belief = if task.is_ghost() { text!(props.tongue => "page.still-counted") } else { "" };
-    let label = [task.name.as_str(), &tag, state, belief, task.error.as_str()].join(" ");
+    let label = [task.name.as_str(), tag, state, belief, task.error.as_str()].join(" ");
     let (act, key) = activate(props, Action::Pick(Some(Picked::Task(task.id))));
     html! {
-        <g role="listitem" key={task.id.to_string()}>
+        <g role="listitem" key={task.id.to_string()} class={task.is_faded.then_some("faded")}>
             <g role="button" tabindex="0" class={["hit ", service_class(task.hue)].concat()}
                 onclick={act} onkeydown={key} data-task={task.name.clone()}
                 data-task-state={task.state.as_str()} data-gone={task.gone.then_some("")}
@@ -119,32 +121,17 @@ fn task(props: &Props, task: &TaskBox, row: Area, address: Option<&str>) -> Html
                 { for task.behind.first().map(|state| dead(a, *state)) }
                 { body(task.shape(), task.hue, task.state == TaskState::Complete, a) }
                 { text(if on { "mn t11 sb on" } else { "mn t11 sb" }, a.x + 25, baseline, &name) }
-                { below.map(|address| text("mn t10 on", a.x + 25, a.y + 23, address)) }
+                if let Some(words) = below {
+                    { text(if on { "mn t10 on" } else { "t10 i2" }, a.x + 25, a.y + 23, words) }
+                }
                 if stated {
                     { text(if on { "t11 e on" } else { "t11 e i2" }, a.right() - 7 - tagged,
                         a.y + 17, note) }
                 }
-                if let Some(current) = task.current { { version(&tag, current, a) } }
+                { version.map(|version| version.tag(a)) }
                 if picked { { rect("hl", a, 4) } }
                 { ring(a) }
             </g>
-        </g>
-    }
-}
-
-/// `:1.25` of `nginx:1.25`.
-fn tag(image: &str) -> &str {
-    let tag = image.rfind(':').and_then(|at| image.get(at..));
-    tag.filter(|tag| !tag.contains('/')).unwrap_or(":latest")
-}
-
-/// The tag of a task's image at the end of its box. An update turns the tags dark one by one.
-fn version(tag: &str, current: bool, a: Area) -> Html {
-    let w = width_of(tag) + 8;
-    let at = Area { x: a.right() - w - 4, y: a.y + 5, w, h: 16 };
-    html! {
-        <g class={if current { "tag new" } else { "tag" }} data-version={tag.to_owned()}>
-            { rect("", at, 3) }{ text("mn t11 sb mid", at.middle(), at.y + 12, tag) }
         </g>
     }
 }

@@ -24,6 +24,7 @@ pub(crate) struct Props {
     pub(crate) view: Same<View>,
     pub(crate) log: Option<Rc<Log>>,
     pub(crate) hides_causes: bool,
+    pub(crate) shows_all_faults: bool,
     pub(crate) dispatch: Callback<Action>,
 }
 
@@ -106,6 +107,11 @@ fn machine(props: &Props, card: &Card) -> Html {
     };
     let on =
         if card.standing == Standing::None { card.name.as_str() } else { manager(&props.picture) };
+    let named = breakable(tongue, card).into_iter().chain(sides(tongue, &props.picture, card));
+    let ports = lab::SWARM_PORTS.map(|port| toggle_port(tongue, card, port));
+    let all = named.map(|(label, fault)| (label.to_owned(), fault)).chain(ports);
+    let mut faults = all.map(|(label, fault)| fault_button(props, label, fault));
+    let power = faults.next();
     html! {
         <>
             <section data-picked-machine={card.name.clone()}>
@@ -123,21 +129,24 @@ fn machine(props: &Props, card: &Card) -> Html {
             </section>
             <section>
                 <h3>{ text!(tongue => "page.what-to-break") }</h3>
-                <div class="acts">{ for breakable(tongue, card).into_iter()
-                    .chain(sides(tongue, &props.picture, card))
-                    .map(|(label, fault)| (label.to_owned(), fault))
-                    .chain(lab::SWARM_PORTS.map(|port| toggle_port(tongue, card, port)))
-                    .map(|(label, fault)| html! {
-                    <button type="button" class="btn s" data-fault={label.clone()}
-                        onclick={send(&props.dispatch, Action::Fault(fault))}>{
-                            label }</button>
-                }) }</div>
+            <div class="acts">{ power }</div>
+                <details open={props.shows_all_faults || !notes.is_empty()}>
+                    <summary>{ text!(tongue => "page.other-faults") }</summary>
+                    <div class="acts">{ for faults }</div>
+                </details>
             </section>
         </>
     }
 }
 
-/// The faults that a machine can get or lose in its present state.
+fn fault_button(props: &Props, label: String, fault: Fault) -> Html {
+    html! {
+        <button type="button" class="btn s" data-fault={label.clone()}
+            onclick={send(&props.dispatch, Action::Fault(fault))}>{ label }</button>
+    }
+}
+
+/// The faults that a machine can get or lose in its present state. Its power comes first.
 fn breakable(tongue: Tongue, card: &Card) -> Vec<(&'static str, Fault)> {
     let name = || card.name.clone();
     if !card.powered {

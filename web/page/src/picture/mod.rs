@@ -11,6 +11,8 @@ pub(crate) mod pointed;
 pub(crate) mod scene;
 mod shelves;
 mod slots;
+pub(crate) mod versions;
+mod watched;
 
 pub(crate) use lanes::{Address, Lane, LaneKind};
 pub(crate) use shelves::{Shelf, ShelfKind};
@@ -24,8 +26,10 @@ use lab::tracing::Party;
 use lab::{Machine, MachineView, SwarmView, View};
 use lesson::Show;
 use litemap::LiteMap;
-use wire::Picked;
+use versions::Version;
+use wire::managers::Seat;
 use wire::tasks::{Shape, shape};
+use wire::{Election, Picked, Refusals};
 
 /// Colours for services and for machines; they repeat after these.
 const HUES: u8 = 6;
@@ -54,6 +58,12 @@ pub(crate) struct Picture {
     pub(crate) label_lines: u32,
     /// The lesson wants the line about Raft.
     pub(crate) raft: bool,
+    /// The managers' parts in Raft, while those are worth a look.
+    pub(crate) seats: Vec<Seat>,
+    pub(crate) election: Option<Election>,
+    pub(crate) refusals: Option<Refusals>,
+    /// Customers keep calling.
+    pub(crate) has_traffic: bool,
 }
 
 /// One machine.
@@ -128,8 +138,14 @@ pub(crate) struct TaskBox {
     pub(crate) service: String,
     pub(crate) slot: u64,
     pub(crate) image: String,
-    /// Whether the image is the one that its service wants; absent while versions are not shown.
-    pub(crate) current: Option<bool>,
+    /// It is absent while its service has had only one image, unless the lesson asks for it.
+    pub(crate) version: Option<Version>,
+    /// The task on the map whose place it is taking.
+    pub(crate) follows: Option<TaskId>,
+    /// It starts, stops, or has just done so in another's place.
+    pub(crate) is_changing: bool,
+    /// The step is about another service.
+    pub(crate) is_faded: bool,
     pub(crate) container: Option<ContainerId>,
     /// An ended task has none.
     pub(crate) addresses: Vec<Address>,
@@ -156,6 +172,8 @@ pub(crate) struct ServiceRow {
     pub(crate) name: String,
     pub(crate) hue: u8,
     pub(crate) image: String,
+    /// The images that its tasks have had, the oldest first.
+    pub(crate) images: Vec<String>,
     /// Containers that run.
     pub(crate) running: u64,
     /// The managers' count, as in `docker service ls`.
@@ -357,7 +375,8 @@ fn count_sides(cards: &mut [Card]) {
 
 fn card(machine: &MachineView, k: u8, swarm: Option<&SwarmView>) -> Card {
     let node = machine.node_id.and_then(|id| swarm.and_then(|s| s.node(id)));
-    let leads = swarm.and_then(|s| s.leader) == Some(machine.machine);
+    // For some seconds, a leader that is cut off still believes that it leads.
+    let leads = machine.leads && machine.powered && machine.daemon;
     let standing = match (machine.swarm, machine.role) {
         (LocalNodeState::Locked, _) => Standing::Locked,
         (_, None) => Standing::None,
@@ -428,6 +447,7 @@ fn services(swarm: &SwarmView, hues: &Hues) -> Vec<ServiceRow> {
             name: service.spec.annotations.name.clone(),
             hue: hues.get(&service.id).copied().unwrap_or(HUES),
             image: plain_image(&service.spec.task.container.image),
+            images: versions::images_of(swarm, view),
             running: 0,
             counted: view.running,
             desired: view.desired,
@@ -443,29 +463,6 @@ fn services(swarm: &SwarmView, hues: &Hues) -> Vec<ServiceRow> {
 /// An image's name without the digest that the client pinned to it.
 fn plain_image(image: &str) -> String {
     image.split('@').next().unwrap_or_default().to_owned()
-}
-
-/// The managers that run, in groups that hear each other.
-pub(crate) fn manager_groups(view: &View) -> Vec<Vec<Machine>> {
-    let mut parts: LiteMap<u32, Vec<Machine>> = LiteMap::new();
-    for machine in &view.machines {
-        if machine.raft.is_some() && runs(machine) {
-            // One whose cable is out hears only itself.
-            let part = if machine.link.plugged { 0 } else { machine.machine.0 + 1 };
-            parts.entry(part * 1000 + machine.link.part).or_default().push(machine.machine);
-        }
-    }
-    parts.into_iter().map(|(_, managers)| managers).collect()
-}
-
-/// The size of the largest group.
-pub(crate) fn managers_up(view: &View) -> u32 {
-    u32::try_from(manager_groups(view).iter().map(Vec::len).max().unwrap_or(0)).unwrap_or(0)
-}
-
-/// The machine is on, moves, and its daemon runs.
-pub(crate) const fn runs(machine: &MachineView) -> bool {
-    machine.powered && machine.daemon && !machine.frozen
 }
 
 /// A name of at most `room` characters: cut in the middle, so that the number at its end stays.

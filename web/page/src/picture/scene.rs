@@ -107,8 +107,9 @@ impl Scene {
 
 mod tests {
     use super::*;
-    use crate::picture::{Card, Standing, managers_up};
+    use crate::picture::{Card, Standing};
     use api::TaskState;
+    use wire::managers::managers_up;
     use wire::tasks::{Shape, shape};
 
     #[test]

@@ -1,10 +1,15 @@
 //! The tasks that the map draws, slot by slot, each beside the truth of its machine.
 
-use super::{HUES, Hues, Picture, TaskBox, lives, plain_image};
-use api::{NodeId, Task, TaskId, TaskState, Timestamp};
+use super::{HUES, Hues, Picture, TaskBox, Version, lives, plain_image};
+use api::{Availability, NodeId, NodeState, Task, TaskId, TaskState, Timestamp};
 use lab::{SwarmView, View};
 use litemap::LiteMap;
 use wire::tasks::{Shape, shape};
+
+/// A task is tied to the one before it until it has run for so long.
+const TIED_US: u64 = 6_000_000;
+/// Like [`TIED_US`], where the one before it had to leave its node.
+const MOVED_US: u64 = 90_000_000;
 
 impl Picture {
     /// Puts the tasks on their cards. A service shows versions once it has had another image.
@@ -15,18 +20,12 @@ impl Picture {
         hues: &Hues,
         versions: bool,
     ) {
-        let updated = |name: &str| {
-            swarm.service(name).is_some_and(|lab::ServiceView { service, .. }| {
-                let image = &service.spec.task.container.image;
-                service.previous_spec.as_ref().is_some_and(|old| old.task.container.image != *image)
-            })
-        };
-        for (node, mut task) in fronts(swarm, hues) {
+        for (node, mut task) in fronts(swarm, hues, view.now) {
             task.gone = task.state == TaskState::Running && !there(view, node, task.id);
             if let Some(service) = self.services.iter_mut().find(|s| s.name == task.service) {
                 service.running += u64::from(task.state == TaskState::Running && !task.gone);
-                let current = task.image == service.image;
-                task.current = (versions || !current || updated(&task.service)).then_some(current);
+                let is_shown = versions || service.images.len() > 1;
+                task.version = is_shown.then(|| Version::of(&task.image, &service.images));
             }
             match node.and_then(|node| self.cards.iter_mut().find(|c| c.node == Some(node))) {
                 Some(card) => card.tasks.push(task),
@@ -35,7 +34,7 @@ impl Picture {
             }
         }
         for card in &mut self.cards {
-            card.tasks.sort_by_key(|task| task.state > TaskState::Running);
+            card.tasks.sort_by_key(|task| task.state > TaskState::Running && !task.is_changing);
         }
     }
 }
@@ -51,8 +50,8 @@ type SlotKey<'a> = (&'a str, u64, Option<NodeId>);
 
 /// The boxes to draw, slot by slot: every task that still is to run, with the ended ones of its
 /// node behind it; a slot with none shows the newest ended one. A failure stands where it
-/// happened.
-fn fronts(swarm: &SwarmView, hues: &Hues) -> Vec<(Option<NodeId>, TaskBox)> {
+/// happened, and so does a task that has just been replaced on another node.
+fn fronts(swarm: &SwarmView, hues: &Hues, now: Timestamp) -> Vec<(Option<NodeId>, TaskBox)> {
     let mut slots: LiteMap<SlotKey<'_>, Vec<&Task>> = LiteMap::new();
     // A task without a service only attaches a container of `docker run` to a network.
     for task in swarm.tasks.iter().filter(|task| task.spec.attachment.is_none()) {
@@ -68,6 +67,13 @@ fn fronts(swarm: &SwarmView, hues: &Hues) -> Vec<(Option<NodeId>, TaskBox)> {
             front.extend(tasks.first());
         }
         let home = front.first().and_then(|task| task.node_id);
+        let succession = succession(swarm, tasks, now);
+        front.extend(
+            succession
+                .map(|(old, _)| old)
+                .filter(|old| shape(old.status.state) == Shape::Done && old.node_id != home),
+        );
+        let first_of_slot = boxes.len();
         let (mut behind, mut elsewhere) = (Vec::new(), LiteMap::<NodeId, Vec<&Task>>::new());
         for task in tasks.iter().filter(|t| t.status.state > TaskState::Running) {
             match task.node_id.filter(|_| shape(task.status.state) == Shape::Failed) {
@@ -78,7 +84,9 @@ fn fronts(swarm: &SwarmView, hues: &Hues) -> Vec<(Option<NodeId>, TaskBox)> {
             }
         }
         for task in front {
-            boxes.push((task.node_id, task_box(swarm, task, std::mem::take(&mut behind), hues)));
+            let own = task_box(swarm, task, std::mem::take(&mut behind), hues);
+            // The older task keeps its row, and its successor comes below it.
+            boxes.insert(first_of_slot, (task.node_id, own));
         }
         for (node, failed) in elsewhere.iter() {
             let older = failed.iter().skip(1).map(|task| task.status.state).collect();
@@ -86,8 +94,30 @@ fn fronts(swarm: &SwarmView, hues: &Hues) -> Vec<(Option<NodeId>, TaskBox)> {
                 failed.first().map(|task| (Some(*node), task_box(swarm, task, older, hues))),
             );
         }
+        let Some((old, new)) = succession else { continue };
+        for (_, own) in boxes.iter_mut().skip(first_of_slot) {
+            own.is_changing |= own.id == old.id || own.id == new.id;
+            own.follows = (own.id == new.id).then_some(old.id);
+        }
     }
     boxes
+}
+
+/// The two newest tasks of a slot, the older first, while one is taking the other's place.
+fn succession<'a>(
+    swarm: &SwarmView,
+    slot: &[&'a Task],
+    now: Timestamp,
+) -> Option<(&'a Task, &'a Task)> {
+    let [new, old, ..] = *slot else { return None };
+    let node = swarm.node(old.node_id?)?;
+    let had_to_leave =
+        node.spec.availability == Availability::Drain || node.status.state == NodeState::Down;
+    let is_fresh =
+        now.since_us(new.status.timestamp) < if had_to_leave { MOVED_US } else { TIED_US };
+    let still_stops = old.status.state <= TaskState::Running && !had_to_leave;
+    let is_under_way = new.status.state < TaskState::Running || is_fresh || still_stops;
+    (is_under_way && new.desired_state <= TaskState::Running).then_some((old, new))
 }
 
 fn age(task: &Task) -> Timestamp {
@@ -119,7 +149,11 @@ fn task_box(swarm: &SwarmView, task: &Task, behind: Vec<TaskState>, hues: &Hues)
         service,
         slot: task.slot,
         image: plain_image(&task.spec.container.image),
-        current: None,
+        version: None,
+        follows: None,
+        is_changing: task.status.state < TaskState::Running
+            || task.status.state == TaskState::Running && task.desired_state > TaskState::Complete,
+        is_faded: false,
         container: task.status.container.as_ref().map(|c| c.id),
     }
 }

@@ -23,7 +23,7 @@ pub(crate) enum Tool {
 /// The tools that have a button of their own. A button that has come stays until the lab is left.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Tools {
-    is_all: bool,
+    pub(crate) is_all: bool,
     /// An exam or a night on call is open, so nothing links to the page of an error.
     pub(crate) hides_causes: bool,
     shown: Vec<Tool>,

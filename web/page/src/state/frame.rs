@@ -2,7 +2,7 @@
 
 use super::State;
 use crate::picture::{self, Picture};
-use crate::shared::Effect;
+use crate::shared::{Effect, Intent, Mode};
 use share::Rc;
 use wire::Frame;
 
@@ -11,10 +11,10 @@ impl State {
         let shared = &mut self.shared;
         let before = std::mem::replace(&mut shared.frame, frame);
         let frame = &shared.frame;
-        if !Rc::ptr_eq(&before.view, &frame.view) || before.images != frame.images {
+        let was_changing = shared.picture.is_changing();
+        if changes_picture(&before, frame) {
             self.hues = picture::hues(&self.hues, &frame.view);
-            let picture =
-                Picture::of(&frame.view, &self.hues, frame.shows()).with_images(&frame.images);
+            let picture = Picture::of_frame(frame, &self.hues);
             if *shared.picture != picture {
                 shared.picture = Rc::new(picture);
             }
@@ -26,7 +26,13 @@ impl State {
         // Who types in the past begins a branch of their own, and its time runs.
         self.time.paused &= frame.past || !before.past;
         let mut effects = Vec::from_iter(self.map.take_frame(shared));
+        self.map.take_customer(shared, &self.hues);
         effects.extend(self.editing.settle(shared));
+        // The editor would hide the very change that its file has begun.
+        let begins = shared.picture.has_traffic && shared.picture.is_changing() && !was_changing;
+        if begins && shared.mode == Mode::Files && self.editing.unsaved.is_empty() {
+            effects.push(Effect::Ask(Intent::Mode(Mode::Map)));
+        }
         // Another lab was asked for, and here it is.
         let arrives = self.terminal.open.is_empty();
         effects.extend(self.terminal.take_frame(shared, &before));
@@ -38,4 +44,14 @@ impl State {
         }
         effects
     }
+}
+
+/// Whether a frame differs from the last in a part that the picture is made of.
+fn changes_picture(before: &Frame, frame: &Frame) -> bool {
+    let [called_before, called] =
+        [before, frame].map(|own| own.traffic.as_ref().map(|own| (own.is_on, &own.services)));
+    !Rc::ptr_eq(&before.view, &frame.view)
+        || before.images != frame.images
+        || (&before.election, &before.refusals) != (&frame.election, &frame.refusals)
+        || called_before != called
 }

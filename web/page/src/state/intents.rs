@@ -99,8 +99,8 @@ impl State {
         let was_editing = std::mem::replace(&mut self.shared.mode, mode) == Mode::Files;
         self.shared.menu = None;
         self.shared.tools.show(Tool::View(mode));
-        // Slow motion belongs to raft's messages.
-        if self.time.speed == Speed::Messages && mode != Mode::Raft {
+        // Slow motion belongs to raft's messages, which fly on the map.
+        if self.time.speed == Speed::Messages && mode != Mode::Map {
             self.time.speed = Speed::Auto;
         }
         let own = Path { machine: self.terminal.open.clone(), path: String::new() };

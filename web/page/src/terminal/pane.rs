@@ -176,7 +176,7 @@ fn walk(props: &Props) -> Callback<KeyboardEvent> {
     })
 }
 
-/// OPEN PORT, as on Play with Docker: the ports that answer open in the small browser, at the open
+/// Like Play with Docker's OPEN PORT: the ports that answer open in the small browser, at the open
 /// terminal's machine. Any other port can be typed there.
 fn ports(props: &Props) -> Html {
     let tongue = props.tongue;

@@ -56,7 +56,8 @@ pub(super) fn WideTable(props: &Props) -> Html {
     let sought = use_state(|| props.sought.clone());
     let chosen = use_state(|| None);
     let is_narrow = props.width < NARROW;
-    let shows_all = chosen.unwrap_or_else(|| !is_narrow && misses(props, &sought));
+    let shows_all =
+        chosen.unwrap_or_else(|| !is_narrow && (misses(props, &sought) || hides_error(props)));
     html! {
         <>
             { match (is_narrow, shows_all) {
@@ -77,6 +78,18 @@ fn misses(props: &Props, sought: &str) -> bool {
     props.block.lines.iter().any(|line| {
         let mut beyond = columns::headers(&line.text).into_iter().filter(|it| it.1 > props.width);
         beyond.any(|(start, end)| line.text.get(start..end).is_some_and(|it| speaks(sought, it)))
+    })
+}
+
+/// Whether a task's error would be cut by the terminal's edge.
+fn hides_error(props: &Props) -> bool {
+    let Some((head, rows)) = props.block.lines.split_first() else { return false };
+    let mut headers = columns::headers(&head.text).into_iter();
+    let error = headers.find(|(start, end)| head.text.get(*start..*end) == Some("ERROR"));
+    let Some((start, _)) = error else { return false };
+    rows.iter().any(|row| {
+        let has_error = row.text.chars().nth(start).is_some_and(|first| first != ' ');
+        has_error && row.text.trim_end().chars().count() > props.width
     })
 }
 

@@ -71,7 +71,10 @@ impl State {
     /// Whether clock, speeds and timeline are shown. A clock that does not run as usual always is.
     pub(crate) fn is_shown(&self, Shared { frame, .. }: &Shared) -> bool {
         let needed = frame.shows().contains(&Show::Time) || !frame.others.is_empty();
-        self.paused || frame.past || self.speed != Speed::Auto || self.wanted.unwrap_or(needed)
+        self.paused
+            || frame.has_travelled()
+            || self.speed != Speed::Auto
+            || self.wanted.unwrap_or(needed)
     }
 
     pub(crate) fn choose_speed(&mut self, speed: Speed) -> Vec<Effect> {
@@ -91,7 +94,7 @@ impl State {
         }
         let ms = ms.min(LONGEST_FRAME_MS);
         let times = match self.speed {
-            Speed::Messages if shared.mode == Mode::Raft => {
+            Speed::Messages if shared.mode == Mode::Map => {
                 return vec![Effect::Desk(Order::Follow(ms))];
             }
             Speed::Auto => return vec![Effect::Desk(Order::Auto(ms))],

@@ -6,10 +6,13 @@
 //! | `panes` | mount the page, and assert on the terminal, the map and the lesson |
 //! | `situations` | hold the trace of a request and its drawing against what happened |
 //! | `requests` | step through requests in the mounted page |
+//! | `traffic` | watch updates and drains under steady traffic |
+//! | `elections` | watch the managers lose a leader and a majority |
 //! | `keeping` | try the browser's storage, and open kept work |
 //!
 //! A native build compiles and lints them, and runs none.
 
+mod elections;
 mod keeping;
 mod mounted;
 mod ordered;
@@ -17,6 +20,7 @@ mod panes;
 mod requests;
 mod situations;
 mod swarm;
+mod traffic;
 
 use crate::platform::{dom, texts};
 use gloo::timers::future::TimeoutFuture;

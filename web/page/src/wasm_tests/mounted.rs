@@ -11,6 +11,7 @@ use share::Rc;
 use std::cell::Cell;
 use wasm_bindgen::JsValue;
 use web_sys::Element;
+use wire::Frame;
 use yew::{AppHandle, Renderer};
 
 thread_local! {
@@ -30,15 +31,24 @@ pub(super) fn unmount() {
 
 /// Mounts the map alone, as wide as on a laptop, with one request.
 pub(super) async fn mount_map(view: &lab::View, story: lesson::story::Story) {
-    let picture = Picture::of(view, &hues(&Hues::new(), view), &[]);
-    let mut shared = Shared { picture: Rc::new(picture), ..Shared::default() };
-    shared.frame.view = Rc::new(view.clone());
-    shared.frame.requests = Rc::new(vec![Rc::new(story)]);
+    let requests = Rc::new(vec![Rc::new(story)]);
+    mount_frame(&Frame { view: Rc::new(view.clone()), requests, ..Frame::default() }).await;
+}
+
+/// Mounts the map of a frame in the place of whatever was mounted, and waits for its drawing.
+pub(super) async fn mount_frame(frame: &Frame) {
+    unmount();
+    read_all(".map", &[]).await;
+    let hues = hues(&Hues::new(), &frame.view);
+    let picture = Rc::new(Picture::of_frame(frame, &hues));
+    let mut shared = Shared { picture, frame: frame.clone(), ..Shared::default() };
     let mut state = map::State::default();
     state.reduce(&mut shared, map::Action::Size(982, 320));
     state.take_frame(&shared);
+    state.take_customer(&shared, &hues);
     let props = state.props(&shared, yew::Callback::noop());
     MAP.set(Some(Renderer::<Map>::with_root_and_props(see("#app").await, props).render()));
+    see("[data-machine]").await;
 }
 
 /// Opens the page in an empty browser, with this behind its address.

@@ -77,6 +77,11 @@ impl Lab {
         }
     }
 
+    pub(super) async fn pass(&mut self, seconds: u64) {
+        let end = self.frame.now.after_us(seconds * SECOND_US);
+        self.until("time passes", |lab| lab.frame.now >= end).await;
+    }
+
     pub(super) async fn types(&mut self, machine: &str, text: &str) {
         self.order(Order::Input(DeskInput::Text { machine: machine.into(), text: text.into() }))
             .await;

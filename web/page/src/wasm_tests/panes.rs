@@ -48,8 +48,11 @@ async fn the_map_shows_what_runs_where_the_managers_believe_otherwise() {
     read("[data-raft]", "2 de 3 gerentes no ar, precisa de 2").await;
     run("ligar manager2; cortar manager1").await;
     read("[data-raft]", "manager2, manager3 | manager1").await;
+    read("[data-machine=manager1] .minority", "sem maioria").await;
     press("[data-mode=raft]").await;
-    read(".qseg.no", "manager1: sem maioria").await;
+    read("[data-raft-machine=manager1]", "Isolado").await;
+    press("[data-slow]").await;
+    see(".fly").await;
 }
 
 #[wasm_bindgen_test]
@@ -67,8 +70,8 @@ async fn the_map_shows_networks_labels_versions_secrets_and_volumes_when_they_ex
         see(&format!("[data-shelf={kind}] [data-member=w]")).await;
     }
     run("docker service update -d --update-delay 9h --image nginx:1.25 w").await;
-    see("[data-task-state=running] .new[data-version=':1.25']").await;
-    see("[data-task-state=running] [data-version=':1.24']").await;
+    see("[data-task-state=running] .v1[data-version='v1.25']").await;
+    see("[data-task-state=running] .v0[data-version='v1.24']").await;
 }
 
 /// Waits until a step has passed, and turns the page.

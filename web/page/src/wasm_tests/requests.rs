@@ -16,9 +16,18 @@ async fn a_loop_is_counted_on_the_tasks_and_a_request_can_be_stepped_through() {
         read("[data-caption]", caption).await;
     }
     run("curl -s localhost:5000").await;
-    press("[data-request='localhost:5000'] [data-act=hundred]").await;
-    read(".tally", "34×").await;
-    read("[data-caption]", "0 falhas").await;
+    press("[data-request='localhost:5000'] [data-act=traffic]").await;
+    read("[data-strip=latest]", "node1:5000").await;
+    see("[data-answers] ~ [data-lost='0']").await;
+}
+
+#[wasm_bindgen_test]
+async fn a_first_visit_draws_one_request_that_is_no_act() {
+    open("").await;
+    see("[data-flow] .client.good").await;
+    assert_eq!(count("[data-request], [data-strip], [data-check-state=met]"), 0);
+    run("docker node ls").await;
+    read_all("[data-flow]", &[]).await;
 }
 
 #[wasm_bindgen_test]

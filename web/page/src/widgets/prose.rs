@@ -233,16 +233,29 @@ fn button(context: &Context, sign: &'static str, label: &str, action: Intent) ->
     }
 }
 
-/// A sentence in which code stands between backquotes, and what is stressed between `**`.
+/// A sentence in which code stands between backquotes, and what is stressed between asterisks.
 pub(crate) fn sentence(text: &str) -> Html {
     let stressed = |part: &str| {
         html! { <>{ for part.split("**").enumerate().map(|(k, part)| {
-            if k % 2 == 1 { html! { <b>{ part }</b> } } else { html! { { part } } }
+            if k % 2 == 1 { html! { <b>{ part }</b> } } else { emphasised(part) }
         }) }</> }
     };
     html! { <>{ for text.split('`').enumerate().map(|(k, part)| {
         if k % 2 == 1 { html! { <code>{ words(part) }</code> } } else { stressed(part) }
     }) }</> }
+}
+
+/// A text with its words between single asterisks in italics. Those of `*:80` are left alone.
+fn emphasised(text: &str) -> Html {
+    let mut parts = text.splitn(3, '*');
+    match (parts.next(), parts.next(), parts.next()) {
+        (Some(before), Some(words), Some(rest))
+            if words.starts_with(char::is_alphabetic) && words.ends_with(char::is_alphanumeric) =>
+        {
+            html! { <>{ before }<i>{ words }</i>{ emphasised(rest) }</> }
+        }
+        _ => html! { { text } },
+    }
 }
 
 /// The link to an error's page. It opens another tab, so that the lab with the error stays.

@@ -95,6 +95,7 @@ const UNTIL_SHOWN: &str = "return (async () => { const took = []; \
     return took; })()";
 
 fn main() -> Result<()> {
+    under_traffic()?;
     let floor = env::var_os("ENXAME_FLOOR").map(PathBuf::from).context("no ENXAME_FLOOR")?;
     let least = ready(&Journey::start_on(&floor)?)?;
     let journey = Journey::start()?;
@@ -165,6 +166,36 @@ fn main() -> Result<()> {
     say("a place on the timeline", &figures(&journey, UNTIL_SHOWN, &json!([null]))?, "");
     journey.click("[data-past-notice] [data-do]")?;
     say("undo", &figures(&journey, UNTIL_SHOWN, &json!(["[data-undo]"]))?, "");
+    Ok(())
+}
+
+/// Nine machines, forty tasks and steady traffic.
+fn under_traffic() -> Result<()> {
+    let journey = Journey::start()?;
+    let number = |script: &str| journey.script(script, &json!([]))?.as_f64().context("no number");
+    journey.viewport(1366, 650)?;
+    journey.goto("?cluster=3 managers, 6 workers")?;
+    journey.see("[data-offline] [data-simulator=here]")?;
+    run(&journey, "docker service create -q --name web --replicas 40 -p 80:80 nginx:1.25")?;
+    journey.see("[data-exit='0']")?;
+    journey.click("[data-port='80'][data-host=manager1]")?;
+    journey.click("[data-act=traffic]")?;
+    run(&journey, "docker service update -d --image nginx:1.27 --update-parallelism 2 web")?;
+    for (rate, aim) in [(4, 30), (1, 50)] {
+        journey.devtools("Emulation.setCPUThrottlingRate", &json!({ "rate": rate }))?;
+        let frames = figures(&journey, FRAMES, &json!([10]))?.len() / 10;
+        println!("an update under traffic, slowed {rate} ×: {frames} frames a second (aim {aim})");
+    }
+    press(&journey, "×100")?;
+    let clock = "document.querySelector('[data-clock]')?.dataset.clock";
+    for minutes in [15, 30, 45, 60] {
+        journey.wait_until(&format!("{clock} > {minutes} * 60"))?;
+        println!("  memory after {minutes} minutes: {:.1} MB", number(MEMORY)? / 1024.0 / 1024.0);
+    }
+    press(&journey, "×1")?;
+    journey.reload()?;
+    journey.wait_until(&format!("{clock} > 3600"))?;
+    println!("  the work reopens in {:.0} ms (aim 2000)", number("return performance.now()")?);
     Ok(())
 }
 

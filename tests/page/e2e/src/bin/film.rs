@@ -1,60 +1,56 @@
-//! The moving picture of the README: a service, a request, a machine that dies. `cargo xtask film`
-//! makes it.
+//! The moving picture of the README: traffic, a leader that dies, and the recovery.
+//! `cargo xtask film` makes it.
 
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use e2e::key::ENTER;
-use serde_json::json;
 use std::fs;
 use std::path::Path;
 use std::thread::sleep;
 use std::time::Duration;
 
 const COMMAND: &str =
-    "docker service create --name web --replicas 5 -p 5000:5000 sposigor/app-flask-teste:1";
+    "docker service create -q --name web --replicas 5 -p 5000:5000 sposigor/app-flask-teste:1";
 
 fn main() -> Result<()> {
     let journey = Journey::start()?;
-    journey.viewport(1280, 700)?;
+    journey.viewport(1100, 690)?;
     journey.goto("?cluster=3 managers, 2 workers&lang=en")?;
-    journey.wait_until("document.querySelector('[data-ready]')?.dataset.simulator === 'here'")?;
-    journey.settle();
-    let mut film = Film::default();
-    let mut shoot = |ms: u16| film.add(&journey.picture()?, ms);
+    journey.see("[data-simulator=here] #prompt")?;
+    journey.type_into("#prompt", &format!("{COMMAND}{ENTER}"))?;
+    journey.see("[data-exit='0']")?;
+    journey.click("[role=tab][data-machine=manager2]")?;
+    journey.type_into("#prompt", &format!("docker service ls{ENTER}"))?;
+    journey.click("[data-port='5000'][data-host=worker1]")?;
+    journey.click("[data-act=traffic]")?;
+    journey.wait_until("document.querySelector('[data-answers]')?.dataset.answers > 12")?;
 
-    shoot(900)?;
-    let (begin, end) = COMMAND.split_at(38);
-    journey.type_into("#prompt", begin)?;
-    shoot(500)?;
-    journey.type_into("#prompt", end)?;
-    shoot(900)?;
+    let mut pictures = Vec::new();
+    // Takes some pictures, with a pause before each.
+    let mut shoot = |count: u32, pause_ms: u64, shown_ms: u16| -> Result<()> {
+        for _ in 0..count {
+            sleep(Duration::from_millis(pause_ms));
+            pictures.push((journey.picture()?, shown_ms));
+        }
+        Ok(())
+    };
+    journey.type_into("#prompt", "turnoff manager1")?;
+    shoot(3, 400, 600)?;
     journey.type_into("#prompt", &ENTER.to_string())?;
-    for _ in 0..5 {
-        shoot(350)?;
-        sleep(Duration::from_millis(90));
+    shoot(3, 2500, 900)?;
+    for scene in [".ballot.asked", "[data-review]", ".heir"] {
+        journey.see(scene)?;
+        shoot(1, 1100, 1400)?;
     }
     journey.wait_for_text(".legend", "5/5")?;
-    shoot(1300)?;
-    let press = "document.querySelector(arguments[0]).dispatchEvent(\
-        new MouseEvent('click', { bubbles: true }))";
-    journey.script(press, &json!(["[data-port='5000'][data-host=manager1]"]))?;
-    journey.wait_until("!!document.querySelector('.client.good')")?;
-    shoot(2600)?;
-    journey.script(press, &json!(["[data-request] .shut"]))?;
-    journey.type_into("#prompt", &format!("turnoff worker1{ENTER}"))?;
-    shoot(900)?;
-    let elsewhere = |state: &str| {
-        let css = format!("[data-power=on] [data-task-state={state}]");
-        format!("document.querySelectorAll('{css}').length")
-    };
-    journey.wait_until(&format!(
-        "{} > 4 || {} > 0",
-        elsewhere("running"),
-        elsewhere("preparing")
-    ))?;
-    shoot(700)?;
-    journey.wait_until(&format!("{} > 4", elsewhere("running")))?;
-    shoot(3000)?;
+    shoot(1, 1000, 3500)?;
+
+    // Where nothing moves, the first picture stands alone, and the last one tells the whole story.
+    pictures.rotate_right(1);
+    let mut film = Film::default();
+    for (picture, shown_ms) in pictures {
+        film.add(&picture, shown_ms)?;
+    }
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../docs/pictures/film.png");
     fs::write(&file, film.finish()).with_context(|| format!("cannot write {}", file.display()))
 }

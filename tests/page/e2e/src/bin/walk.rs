@@ -15,7 +15,7 @@ use std::path::Path;
 
 /// The screens of which pictures are taken, each with the panes that it shows one at a time.
 const SCREENS: [(u32, u32, &[&str]); 3] =
-    [(1920, 1080, &["all"]), (390, 844, &["map", "terminal", "lesson"]), (1366, 768, &["all"])];
+    [(1920, 1080, &["all"]), (390, 844, &["map", "terminal", "lesson"]), (1366, 650, &["all"])];
 
 /// Steps whose map is a picture for slides: the lesson, the step's number, the picture's name.
 const SLIDES: [(&str, u64, &str); 10] = [
@@ -108,7 +108,7 @@ fn is_portuguese(line: &str) -> bool {
 
 /// Plays one; the number of its steps, and all that the page said at each.
 fn lesson(journey: &Journey, file: &str, folder: &Path, quick: bool) -> Result<(u64, String)> {
-    journey.viewport(1366, 768)?;
+    journey.viewport(1366, 650)?;
     journey.goto(&format!("?licao={file}"))?;
     let open = format!("document.querySelector('[data-pane=lesson]')?.dataset.lesson === '{file}'");
     journey.wait_until(&open)?;

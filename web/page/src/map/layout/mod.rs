@@ -6,7 +6,7 @@ mod card;
 pub(crate) use card::names;
 
 use crate::picture::{Card, LaneKind, Picture, Shelf, ShelfKind, squeeze};
-use card::{Inside, visited};
+use card::{Inside, boxed};
 use lesson::story::Story;
 
 /// The most machines that get whole cards in more than one row.
@@ -20,6 +20,8 @@ pub(crate) const HEAD: u32 = 44;
 /// One task's row with its gap.
 pub(crate) const PITCH: u32 = 30;
 const MARGIN: u32 = 16;
+/// The least width that has room for three whole cards side by side.
+pub(crate) const THREE_COLUMNS: u32 = 506;
 /// One line of a node's labels.
 pub(crate) const LABEL: u32 = 14;
 /// Room above the cards for the client, and for the way to their ports.
@@ -67,6 +69,8 @@ pub(crate) struct Layout<'a> {
     pub(crate) picture: &'a Picture,
     /// The request that is drawn.
     pub(crate) story: Option<&'a Story>,
+    /// The way of the latest customer, which moves nothing but needs its ports.
+    pub(crate) customer: Option<&'a Story>,
     pub(crate) width: u32,
     pub(crate) height: u32,
     /// In the order of the cards.
@@ -148,11 +152,14 @@ pub(crate) fn place<'a>(
     let (columns, card_width) = columns(count, room, gap, compact);
     let lines = to_u32(count.div_ceil(columns.max(1)).max(1));
     let has_client = story.is_some()
+        || picture.has_traffic
         || picture.balances
         || picture.lanes.iter().any(|lane| lane.kind != LaneKind::Ingress)
         || picture.cards.iter().any(|card| !card.ports.is_empty());
-    let inside = Inside::of(picture, has_client, compact);
-    let (top, between) = if has_client { (CLIENT_ROW, 32) } else { (12, 16) };
+    let inside = Inside::of(picture, story, has_client, compact);
+    // Votes pass above the cards, as requests do.
+    let (top, between) =
+        if has_client || !picture.seats.is_empty() { (CLIENT_ROW, 32) } else { (12, 16) };
 
     let mut shelves = shelves(picture, room);
     let waiting_rows = rows_for(to_u32(picture.waiting.len()), room - WAITING_LABEL, SMALLEST);
@@ -161,7 +168,8 @@ pub(crate) fn place<'a>(
     let lanes_height = to_u32(picture.lanes.len()) * LANE + 13;
     let most_names = picture.cards.iter().map(|card| names(story, card).len()).max();
     let names_height = (to_u32(most_names.unwrap_or(0)) * NAME).saturating_sub(5);
-    let taken = top + lanes_height + under_floor.max(SHEET) + (lines - 1) * between;
+    let sheet = if picture.has_traffic && story.is_none() { 0 } else { SHEET };
+    let taken = top + lanes_height + under_floor.max(sheet) + (lines - 1) * between;
     let free = height.saturating_sub(taken) / lines;
     let fitting = free.saturating_sub(inside.first_row + 4 + names_height) / PITCH;
     let row_width = card_width - inside.left - inside.right;
@@ -195,6 +203,7 @@ pub(crate) fn place<'a>(
     Layout {
         picture,
         story,
+        customer: None,
         width,
         height: floor + under_floor,
         lanes: lanes(picture, &cards, first_lane),
@@ -221,10 +230,10 @@ fn rows(picture: &Picture, row_width: u32, fitting: u32, compact: bool) -> u32 {
     }
 }
 
-/// The rows that give each station of a request its box, and everything else the smallest mark.
+/// The rows that give a box to all that is [`boxed`], and everything else the smallest mark.
 fn least_rows(picture: &Picture, story: Option<&Story>, row_width: u32) -> u32 {
     let needed = |card: &Card| {
-        let boxes = to_u32(visited(story, card).len());
+        let boxes = to_u32(boxed(picture, story, card).len());
         let others = to_u32(wanted(card)) - boxes;
         boxes + if others == 0 { 0 } else { rows_for(others, row_width, SMALLEST) }
     };

@@ -1,0 +1,91 @@
+//! Draws a strip: a sign for each answer, a cross for each loss, and a flag for each event.
+
+use super::cells::{self, Cell};
+use super::{Row, is_from};
+use crate::map::Action;
+use crate::map::layout::{Area, fit, to_u32, width_of};
+use crate::map::shapes::{path, rect, text};
+use crate::picture::versions::Version;
+use crate::widgets::send;
+use rehearsal::strip::{Event, EventKind};
+use yew::prelude::*;
+
+/// The distance from one mark to the next.
+const PITCH: u32 = 8;
+/// The marks stand below the flags' words.
+const TOP: u32 = 14;
+const BAND: u32 = 18;
+/// Words that are cut to less than this width say nothing.
+const LEAST_WORDS: u32 = 104;
+
+impl Row<'_> {
+    pub(super) fn marks(&self) -> Html {
+        let (mut placed, mut x) = (Vec::new(), 1);
+        for cell in cells::cells(self.strip, (self.width / PITCH) as usize) {
+            let w = to_u32(cells::width(cell)) * PITCH;
+            placed.push((cell, Area { x, y: TOP, w, h: BAND }));
+            x += w;
+        }
+        let (width, height) = (self.width + 2, TOP + BAND);
+        html! {
+            <svg class="g" viewBox={format!("0 0 {width} {height}")} aria-hidden="true"
+                width={(width * self.props.zoom.max(100) / 100).to_string()}>
+                { for self.images.iter().map(|image| self.signs(image, &placed)) }
+                { for placed.iter().filter_map(|(cell, area)| self.loss_or_fold(cell, *area)) }
+                { for self.flags(&placed, x) }
+            </svg>
+        }
+    }
+
+    /// All answers of one version are one path, which is cheap to draw again.
+    fn signs(&self, image: &str, placed: &[(Cell<'_>, Area)]) -> Html {
+        let version = Version::of(image, self.images);
+        let own = placed.iter().filter(|(cell, _)| matches!(cell, [only] if is_from(only, image)));
+        path(version.class(), own.map(|(_, at)| version.outline(at.middle(), at.waist())).collect())
+    }
+
+    fn loss_or_fold(&self, cell: Cell<'_>, area: Area) -> Option<Html> {
+        let (x, y) = (area.middle(), area.waist());
+        let fold = (cell.len() > 1).then(|| text("t10 mid", x, y + 4, &format!("+{}", cell.len())));
+        let Some(lost) = cell.iter().find(|visit| visit.is_lost()) else { return fold };
+        Some(html! {
+            <g class="loss hit"
+                onclick={send(&self.props.dispatch, Action::Customer(self.of, lost.at))}>
+                { rect("", area, 0) }
+                { fold.unwrap_or_else(|| path("", format!("M{x} {y}m-3-4l6 8m0-8l-6 8"))) }
+            </g>
+        })
+    }
+
+    /// Each flag's words reach to the next flag. `end` is the place behind the last customer.
+    fn flags(&self, placed: &[(Cell<'_>, Area)], end: u32) -> Vec<Html> {
+        let (mut flags, mut limit) = (Vec::new(), self.width);
+        for Event { at, kind, label } in self.strip.events.iter().rev() {
+            let next = placed.iter().find(|(cell, _)| cell.last().is_some_and(|own| own.at >= *at));
+            let x = next.map_or(end, |(_, area)| area.x);
+            let class = match kind {
+                EventKind::Command => "flag",
+                EventKind::Fault => "flag c-err",
+                EventKind::Swarm => "flag c-warn",
+            };
+            // A flag near the right edge has its words on the left.
+            let words = label.trim_start_matches("docker ");
+            let left = if flags.is_empty() {
+                x.min(limit.saturating_sub(width_of(words).min(140)))
+            } else {
+                x
+            };
+            let room = limit.saturating_sub(left + 2) * 11 / 10;
+            flags.push(html! {
+                <g {class}><title>{ label }</title>
+                    { path("", format!("M{x} {}V{}", if left < x { TOP } else { 2 }, TOP + BAND)) }
+                    if room >= width_of(words).min(LEAST_WORDS) {
+                        { text("mn t10", left + 3, 10, &fit(words, room)) }
+                    }
+                </g>
+            });
+            limit = limit.min(left);
+        }
+        flags
+    }
+}

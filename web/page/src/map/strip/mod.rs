@@ -1,0 +1,147 @@
+//! Steady traffic below the map: its switch, its counts, and the former try beside the latest.
+
+mod cells;
+mod marks;
+
+use super::Action;
+use super::pane::Props;
+use super::shapes::path;
+use crate::picture::versions::Version;
+use crate::shared::Mode;
+use crate::widgets::{coloured, send, yes};
+use lesson::Switch;
+use locale::{say, text};
+use rehearsal::strip::{Strip, Visit};
+use shell::browser::Address;
+use wire::{Traffic, Try};
+use yew::prelude::*;
+
+/// The height of a strip with its counts.
+pub(super) const HEIGHT: u32 = 64;
+
+/// In a narrower pane, the former strip stands above the latest.
+const SIDE_BY_SIDE: u32 = 860;
+
+/// The switch for the customers of an address.
+pub(super) fn switch(props: &Props, address: &Address, is_on: bool) -> Html {
+    let switch = if is_on { Switch::Off } else { Switch::On(address.clone()) };
+    html! {
+        <button type="button" class="btn s switch" role="switch" aria-checked={yes(is_on)}
+            data-act="traffic" title={text!(props.tongue => "page.traffic.about")}
+            onclick={send(&props.dispatch, Action::Traffic(switch))}>
+            { text!(props.tongue => "page.traffic") }</button>
+    }
+}
+
+pub(super) fn strips(props: &Props) -> Option<Html> {
+    let traffic = props.traffic.as_ref().filter(|_| props.mode != Mode::Files)?;
+    let (images, (width, _)) = (images(props, traffic), props.size);
+    // The strip grows with the map, and does not shrink with it.
+    let width = width * props.zoom.min(100) / 100;
+    let former = traffic.former.as_ref().filter(|_| traffic.is_on);
+    let is_paired = former.is_some() && width >= SIDE_BY_SIDE;
+    let widths = if is_paired { [width * 2 / 5, width * 3 / 5] } else { [width; 2] };
+    let mut rows = Vec::new();
+    for ((strip, of), width) in
+        [(former, Try::Former), (Some(&traffic.latest), Try::Latest)].into_iter().zip(widths)
+    {
+        let width = width.max(240) - 24;
+        rows.extend(
+            strip.map(|strip| Row { props, strip, of, images: &images, width }.view(traffic)),
+        );
+    }
+    Some(html! {
+        <div class={if is_paired { "traffic paired" } else { "traffic" }}>{ for rows }</div>
+    })
+}
+
+/// The images that have answered, in the order that gives each the sign which it has on the map.
+fn images(props: &Props, traffic: &Traffic) -> Vec<String> {
+    let visits = [&traffic.latest].into_iter().chain(&traffic.former).flat_map(|own| &own.visits);
+    let mut answers = visits.filter_map(|visit| visit.answer.as_ref()).peekable();
+    let name = answers.peek().and_then(|first| first.service.as_ref());
+    let service = props.picture.services.iter().find(|own| Some(&own.name) == name);
+    let mut images = service.map(|service| service.images.clone()).unwrap_or_default();
+    for answer in answers {
+        if !images.contains(&answer.image) {
+            images.push(answer.image.clone());
+        }
+    }
+    images
+}
+
+fn is_from(visit: &Visit, image: &str) -> bool {
+    visit.answer.as_ref().is_some_and(|answer| answer.image == image)
+}
+
+/// One strip, with what is needed to draw it.
+struct Row<'a> {
+    props: &'a Props,
+    strip: &'a Strip,
+    of: Try,
+    images: &'a [String],
+    width: u32,
+}
+
+impl Row<'_> {
+    fn view(&self, traffic: &Traffic) -> Html {
+        let (address, is_former) = (&self.strip.address, self.of == Try::Former);
+        let Address { host, port, path, .. } = address;
+        html! {
+            <div data-strip={if is_former { "former" } else { "latest" }}>
+                <p>
+                    if is_former {
+                        <b>{ text!(self.props.tongue => "page.traffic.former") }</b>
+                    } else {
+                        { switch(self.props, address, traffic.is_on) }
+                        <code>{ format!("{host}:{port}{}", path.trim_end_matches('/')) }</code>
+                    }
+                    { for self.images.iter().filter_map(|image| self.answers(image)) }
+                    { self.losses() }
+                    if traffic.is_cut && !is_former {
+                        <span class="c-2">{ text!(self.props.tongue => "page.traffic.cut") }</span>
+                    }
+                </p>
+                if traffic.is_on { { self.marks() } }
+            </div>
+        }
+    }
+
+    /// A version's sign with the number of its answers.
+    fn answers(&self, image: &str) -> Option<Html> {
+        let count = self.strip.visits.iter().filter(|visit| is_from(visit, image)).count();
+        let version = Version::of(image, self.images);
+        let words = match self.images {
+            [_] => say!(self.props.tongue => "page.traffic.answers", count),
+            _ => format!("{}: {count}", version.label),
+        };
+        (count > 0).then(|| {
+            html! {
+                <span class="pair" title={image.to_owned()} data-answers={count.to_string()}>
+                    <svg width="8" height="14" aria-hidden="true">
+                        { path(version.class(), version.outline(4, 7)) }</svg>
+                    { words }</span>
+            }
+        })
+    }
+
+    /// The count is a button, so that a keyboard and a finger reach the last cross too.
+    fn losses(&self) -> Html {
+        let (tongue, count) = (self.props.tongue, self.strip.lost());
+        let Some(last) = self.strip.visits.iter().rfind(|visit| visit.is_lost()) else {
+            return html! {
+                <span class="pair" data-lost="0">{ coloured("c-ok", "ok", 12) }
+                    { text!(tongue => "page.traffic.none-lost") }</span>
+            };
+        };
+        let tenths = self.strip.longest_gap_us() / 100_000;
+        html! {
+            <button type="button" class="link c-err" data-lost={count.to_string()}
+                title={text!(tongue => "page.traffic.see-loss")}
+                onclick={send(&self.props.dispatch, Action::Customer(self.of, last.at))}>
+                { say!(tongue => "page.traffic.lost", count) }{ ", " }
+                { say!(tongue => "page.traffic.gap", seconds = tenths / 10, tenths = tenths % 10) }
+            </button>
+        }
+    }
+}

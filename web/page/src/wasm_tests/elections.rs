@@ -1,0 +1,82 @@
+//! Elections on the managers' own cards.
+
+use super::mounted::{count, mount_frame, read, read_all, see};
+use super::ordered::Lab;
+use super::traffic::{called, traffic};
+use lab::{Fault, RaftSays};
+use shell::DeskInput;
+use wasm_bindgen_test::wasm_bindgen_test;
+use wire::Order;
+
+fn is_decided(lab: &Lab) -> bool {
+    lab.frame.election.as_ref().is_some_and(|election| election.is_decided)
+}
+
+#[wasm_bindgen_test]
+async fn timers_run_out_a_vote_flies_and_the_star_moves_while_the_site_answers() {
+    let mut lab = called("--constraint node.role==worker").await;
+    assert_eq!(lab.frame.election, None);
+    lab.output("worker1", "desligar manager1").await;
+    lab.pass(5).await;
+    mount_frame(&lab.frame).await;
+    see(".vacant[data-office=manager1]").await;
+    assert_eq!([count(".timer"), count(".ballot"), count("[data-review]")], [2, 0, 0]);
+
+    lab.until("a winner", is_decided).await;
+    lab.pass(2).await;
+    mount_frame(&lab.frame).await;
+    let winner = lab.leader().unwrap();
+    see(&format!("[data-office={winner}]:not(.vacant)")).await;
+    read("[data-election]", &format!("Com 2 de 3 votos, o {winner}")).await;
+    read(".flag", &format!("{winner} eleito")).await;
+    assert_eq!([count(".timer"), count(".ballot"), traffic(&lab).latest.lost()], [0, 1, 0]);
+
+    let (acts, mut captions, mut messages) = (lab.work.acts.len(), Vec::new(), Vec::new());
+    lab.order(Order::Review).await;
+    while lab.frame.past {
+        lab.order(Order::Auto(400)).await;
+        captions.extend(lab.frame.election.clone().map(|election| election.caption));
+        messages.extend(lab.frame.flights.list.iter().map(|flight| flight.says));
+    }
+    captions.dedup();
+    for (caption, words) in captions.iter().zip(["sumiu", "se candidata", "vota no", "é o líder"])
+    {
+        assert!(caption.contains(words), "{captions:?}");
+    }
+    assert!(messages.contains(&RaftSays::AskVote) && messages.contains(&RaftSays::Vote(true)));
+    assert!(is_decided(&lab) && lab.frame.others.is_empty() && lab.work.acts.len() == acts);
+}
+
+#[wasm_bindgen_test]
+async fn a_split_network_and_a_lost_quorum_show_who_lacks_a_majority() {
+    let mut lab = Lab::swarm().await;
+    lab.order(Order::Input(DeskInput::Fault(Fault::Split(vec![vec!["manager1".into()]])))).await;
+    lab.until("a winner", is_decided).await;
+    mount_frame(&lab.frame).await;
+    read("[data-machine=manager1] .minority", "1 de 3").await;
+    assert_eq!([count(".minority"), count(".seat.leader"), count("[data-raft=quorum]")], [1; 3]);
+
+    lab.output("worker1", "desligar manager2").await;
+    lab.pass(45).await;
+    mount_frame(&lab.frame).await;
+    read("[data-raft=lost] [data-election]", "em vão").await;
+    read_all(".seat.leader, .ballot, [data-review]", &[]).await;
+    assert_eq!(count(".minority"), 2);
+}
+
+#[wasm_bindgen_test]
+async fn managers_that_come_and_followers_that_go_are_no_election() {
+    let mut lab = Lab::swarm().await;
+    for line in [
+        "docker node demote manager2 manager3",
+        "docker node promote worker1 worker2",
+        "desligar worker1",
+    ] {
+        lab.types("manager1", &format!("{line}\n")).await;
+        let begun = lab.frame.now;
+        while lab.frame.now.since_us(begun) < 8_000_000 {
+            lab.order(Order::NextEvent).await;
+            assert_eq!(lab.frame.election, None, "{line}");
+        }
+    }
+}

@@ -1,0 +1,231 @@
+//! Steady traffic in the open lab: its switch, the two strips, and the way of an old customer.
+
+use super::Runner;
+use super::past::Way;
+use api::{ServiceId, Timestamp, UpdateState};
+use lab::RequestId;
+use lesson::story::Story;
+use lesson::{Player, Switch};
+use locale::{Tongue, say};
+use rehearsal::customers::{Call, Customers, INTERVAL_US, KEPT_US};
+use rehearsal::strip::{Event, EventKind, Strip};
+use share::Rc;
+use shell::Finished;
+use shell::browser::Address;
+use wire::{Customer, Try};
+
+/// The traffic of one way through the lab. Undo takes it back with the desk.
+#[derive(Clone, Default)]
+pub(super) struct Traffic {
+    pub(super) is_on: bool,
+    customers: Option<Customers>,
+    /// The last try from before the switch was set anew.
+    earlier: Option<Strip>,
+    /// The `traffic` blocks of so many steps have been obeyed.
+    obeyed: usize,
+    /// The updates that were paused or rolling back at the last look.
+    given_up: Vec<(ServiceId, UpdateState)>,
+}
+
+/// A try that was taken back.
+pub(super) struct Undone {
+    way: Way,
+    strip: Strip,
+    /// The instant to which the lab went back.
+    since: Timestamp,
+}
+
+/// Beside Docker and the words for faults, these programs may change what customers meet.
+const CHANGERS: [&str; 6] = ["systemctl", "service", "ufw", "reboot", "poweroff", "shutdown"];
+
+fn changes_host(words: &[String]) -> bool {
+    let Some((program, args)) = words.split_first() else { return false };
+    let points_domain = shell::spellings("dominio").contains(&program.as_str()) && !args.is_empty();
+    points_domain || CHANGERS.contains(&program.as_str()) && args.iter().all(|arg| arg != "status")
+}
+
+/// The services that customers have reached, and those that were created while they called.
+fn in_focus(customers: &Customers, view: &lab::View) -> Vec<String> {
+    let mut names = customers.services.clone();
+    let since = customers.strip.visits.first().map(|visit| visit.at);
+    for lab::ServiceView { service, .. } in view.swarm.iter().flat_map(|swarm| &swarm.services) {
+        if since.is_some_and(|since| service.meta.created_at >= since) {
+            names.push(service.spec.annotations.name.clone());
+        }
+    }
+    names
+}
+
+impl Traffic {
+    fn calling(&mut self) -> Option<&mut Customers> {
+        self.customers.as_mut().filter(|_| self.is_on)
+    }
+
+    /// The customers so far, with the commands that have not ended yet.
+    fn strip(&self, desk: &shell::Desk) -> Option<Strip> {
+        let mut strip = self.customers.as_ref()?.strip.clone();
+        let running = desk.view().machines.iter().filter_map(|own| desk.running(&own.name));
+        for (line, at) in running.filter(|_| self.is_on) {
+            let words = Vec::from_iter(line.split_whitespace().map(str::to_owned));
+            if docker::changes_state(&words) && strip.events.iter().all(|own| own.at != at) {
+                strip.note(Event { at, kind: EventKind::Command, label: line.to_owned() });
+            }
+        }
+        Some(strip)
+    }
+}
+
+impl Runner {
+    /// Like `Desk::step`, with the customers that come on the way.
+    pub(super) fn step(&mut self, until: Timestamp) -> bool {
+        match self.traffic.calling() {
+            Some(customers) => customers.step(&mut self.desk, until),
+            None => self.desk.step(until),
+        }
+    }
+
+    pub(super) fn switch_traffic(&mut self, switch: Switch) {
+        self.traffic_changed = true;
+        let traffic = &mut self.traffic;
+        let Switch::On(address) = switch else {
+            traffic.is_on = false;
+            return;
+        };
+        if traffic.calling().is_some_and(|customers| customers.strip.address == address) {
+            return;
+        }
+        traffic.is_on = true;
+        if let Some(earlier) = traffic.customers.replace(Customers::new(address)) {
+            let (_, last_try) = earlier.strip.tries();
+            traffic.earlier = Some(last_try).filter(|own| own.is_stirred_since(Timestamp(0)));
+        }
+    }
+
+    /// Obeys the `traffic` blocks up to the step that the learner reads. So a finished step keeps
+    /// its customers until "Continuar".
+    pub(super) fn follow_traffic_blocks(&mut self) {
+        let Some(player) = &self.player else { return };
+        let read = self.page.min(player.current()) + 1;
+        let begun = player.lesson().steps.iter().take(read).skip(self.traffic.obeyed);
+        self.traffic.obeyed = self.traffic.obeyed.max(read);
+        if let Some(switch) = begun.rev().find_map(|step| step.traffic.clone()) {
+            self.switch_traffic(switch);
+        }
+    }
+
+    pub(super) fn mark_on_strip(&mut self, at: Timestamp, kind: EventKind, label: String) {
+        if let Some(customers) = self.traffic.calling() {
+            customers.strip.note(Event { at, kind, label });
+            self.traffic_changed = true;
+        }
+    }
+
+    /// A command that only looks gets no mark.
+    pub(super) fn mark_commands(&mut self, finished: &[Finished]) {
+        for command in finished.iter().filter(|command| !command.from_map) {
+            if command.changes_state || changes_host(&command.words) {
+                self.mark_on_strip(command.started, EventKind::Command, command.text());
+            } else if shell::is_fault(&command.words) && !command.failed() {
+                self.mark_on_strip(command.started, EventKind::Fault, command.text());
+            }
+        }
+    }
+
+    /// Marks the instant at which the swarm pauses an update, or begins to roll it back.
+    pub(super) fn mark_given_up_updates(&mut self) {
+        use UpdateState::{Paused, RollbackPaused, RollbackStarted};
+        let Some(swarm) = self.desk.view().swarm.clone() else { return };
+        let known = std::mem::take(&mut self.traffic.given_up);
+        for lab::ServiceView { service, .. } in &swarm.services {
+            let state = service.update_status.as_ref().map(|update| update.state);
+            let Some(state @ (Paused | RollbackPaused | RollbackStarted)) = state else { continue };
+            self.traffic.given_up.push((service.id, state));
+            if !known.contains(&(service.id, state)) {
+                let label = if state == RollbackStarted {
+                    "rollback".to_owned()
+                } else {
+                    say!("story.update.paused")
+                };
+                self.mark_on_strip(self.desk.now(), EventKind::Swarm, label);
+            }
+        }
+    }
+
+    /// The last try of a way that was left at this instant, if anything happened in the rest of it.
+    pub(super) fn undone_try(&self, way: &Way) -> Option<Undone> {
+        let (_, strip) = way.end.traffic.strip(&way.end.desk)?.tries();
+        let since = self.desk.now();
+        strip.is_stirred_since(since).then(|| Undone { way: way.clone(), strip, since })
+    }
+
+    /// The traffic for a frame. It is made anew only when there is news.
+    pub(super) fn traffic_shown(&mut self) -> Option<Rc<wire::Traffic>> {
+        let customers = self.traffic.customers.as_ref()?;
+        let has_changed = std::mem::take(&mut self.traffic_changed) || self.lesson_changed;
+        if let Some(old) = &self.shown.traffic
+            && old.latest.visits.last() == customers.strip.visits.last()
+            && !has_changed
+        {
+            return Some(old.clone());
+        }
+        let (before, latest) = self.traffic.strip(&self.desk)?.tries();
+        let last = customers.latest.as_ref().filter(|_| self.traffic.is_on);
+        Some(Rc::new(wire::Traffic {
+            is_on: self.traffic.is_on,
+            is_cut: customers.strip.visits.len() as u64 >= KEPT_US / INTERVAL_US,
+            former: self.former_try(before, &latest.address),
+            latest,
+            way: last.map(|trace| self.customer_story(self.desk.lab(), trace)),
+            services: in_focus(customers, self.desk.view()),
+        }))
+    }
+
+    /// The most recent of the tries with which the latest one can be compared.
+    fn former_try(&self, before: Option<Strip>, address: &Address) -> Option<Strip> {
+        let is_kept = |strip: &Strip| strip.address == *address;
+        let before = before.or_else(|| self.traffic.earlier.clone().filter(is_kept));
+        let Some(Undone { strip, since, .. }) = &self.past.undone else { return before };
+        let is_outdated = before.as_ref().is_some_and(|before| before.is_stirred_since(*since));
+        if is_outdated || strip.address != *address { before } else { Some(strip.clone()) }
+    }
+
+    fn customer_story(&self, lab: &lab::Lab, trace: &lab::tracing::RequestTrace) -> Rc<Story> {
+        let hides_causes = self.player.as_ref().is_some_and(Player::hides_causes);
+        let mut story = Story::of(lab, trace, hides_causes, Tongue::reader());
+        // The copy's number may be that of a request of the learner's.
+        story.id = RequestId(u64::MAX);
+        Rc::new(story)
+    }
+
+    /// Plays a customer of a strip again, on the lab of its instant.
+    pub(super) fn recall_customer(&self, of: Try, at: Timestamp) -> Option<Customer> {
+        let shown = self.shown.traffic.as_ref()?;
+        let strip = match of {
+            Try::Former => shown.former.as_ref()?,
+            Try::Latest => &shown.latest,
+        };
+        let desk = match self.past.undone.as_ref().filter(|undone| undone.strip == *strip) {
+            Some(undone) => undone.way.desk_at(at)?,
+            None => self.whole().desk_at(at)?,
+        };
+        let call = Call::play(&desk, &strip.address)?;
+        let story = self.customer_story(call.desk.lab(), &call.trace);
+        Some(Customer::Recalled(story, Rc::new(desk.view().clone())))
+    }
+
+    /// A request that crosses the mesh. It enters at a machine with a task, because the lesson will
+    /// ask what a machine without one does.
+    pub(super) fn greeting(&self) -> Option<Customer> {
+        for machine in
+            self.desk.view().machines.iter().rev().filter(|own| !own.containers.is_empty())
+        {
+            let (host, port) = (machine.name.clone(), machine.ports.first()?.port);
+            let address = Address { is_secure: false, host, port, path: "/".into() };
+            let call = Call::play(&self.desk, &address)?;
+            if call.trace.last_station().machine() != Some(machine.machine) {
+                return Some(Customer::Greeting(self.customer_story(call.desk.lab(), &call.trace)));
+            }
+        }
+        None
+    }
+}
