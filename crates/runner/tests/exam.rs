@@ -231,7 +231,7 @@ fn an_exam_in_the_terminal_refuses_a_slip_takes_a_correction_and_gives_no_advice
     let work = Work::from_text(&fs::read_to_string(&file).unwrap()).unwrap();
     let answers = work.acts.iter().filter_map(|act| match &act.deed {
         Deed::Answer { value, .. } => Some(value.as_str()),
-        Deed::Input(_) | Deed::Hint | Deed::Skip | Deed::Own(_) => None,
+        Deed::Input(_) | Deed::Hint | Deed::Skip | Deed::Own(_) | Deed::Traffic(_) => None,
     });
     assert_eq!(Vec::from_iter(answers), ["imagem", "memoria", "memoria"]);
 
