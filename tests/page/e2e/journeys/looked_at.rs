@@ -100,12 +100,12 @@ fn no_screen_has_a_barrier() -> Result<()> {
     open(&journey, "?licao=eleicao-do-lider")?;
     // An open question keeps the refusals back.
     journey.type_into("[data-ask=lider] input", &format!("manager1{}", e2e::key::ENTER))?;
-    let faults = "docker service create -d --reserve-memory 900G nginx; sleep 2; \
-                  cortar worker2; cortar manager1; sleep 30; echo fim$?";
-    run(&journey, faults, "fim0")?;
-    for part in [".loss", ".refusal", "[data-review]"] {
-        journey.see(part)?;
-    }
+    run(&journey, "docker service create -d --reserve-memory 900G nginx; echo fila$?", "fila0")?;
+    journey.see(".refusal")?;
+    look("a task that every node refuses")?;
+    run(&journey, "cortar worker2; cortar manager1; sleep 30; echo fim$?", "fim0")?;
+    journey.see(".loss")?;
+    journey.see("[data-review]")?;
     look("an election under traffic")?;
     journey.viewport(390, 844)?;
     journey.click("[data-open-tab=map]")?;
