@@ -2,7 +2,7 @@
 //!
 //! Each customer is one request of a [`Traffic`] on a copy of the lab, which is then thrown away.
 //! So a customer takes the real path, and yet leaves no log line, no row of data and no turn of a
-//! balancer behind. Whoever has the lab of an instant can play that instant's customer again.
+//! balancer behind. A past customer can be played again on the lab as it was at that time.
 //!
 //! **Invariant:** a desk is the same with customers and without them.
 
@@ -43,9 +43,9 @@ impl traffic::Address for &Address {
 
 /// One customer's request, played to its end.
 pub struct Call {
-    /// The copy in which it was played.
+    /// The copy of the desk on which the request was played.
     pub desk: Desk,
-    /// Its way.
+    /// The way that the request took.
     pub trace: Rc<RequestTrace>,
     is_served: bool,
 }
@@ -69,7 +69,7 @@ impl Call {
         Some(Self { desk, trace, is_served: traffic.lost == 0 })
     }
 
-    /// Who has made the page.
+    /// The service and the image of the container that made the page.
     fn version(&self) -> Option<Version> {
         let party = behind_proxies(&self.trace).last_station().party()?;
         let machine = self.desk.view().machines.iter().find(|own| own.machine == party.machine)?;

@@ -25,7 +25,7 @@ pub struct Strip {
 pub struct Visit {
     /// When the request was sent.
     pub at: Timestamp,
-    /// Who has answered. A lost customer has no answer.
+    /// The version that answered, or `None` if the request was lost.
     pub answer: Option<Rc<Version>>,
     /// The swarm had nothing to do at that instant.
     pub is_at_rest: bool,

@@ -19,9 +19,9 @@ use wire::{Customer, Try};
 pub(super) struct Traffic {
     pub(super) is_on: bool,
     customers: Option<Customers>,
-    /// The last try from before the switch was set anew.
+    /// The last try before the traffic was restarted or moved to another address.
     earlier: Option<Strip>,
-    /// The `traffic` blocks of so many steps have been obeyed.
+    /// The number of steps whose `traffic` blocks have been applied.
     obeyed: usize,
     /// The updates that were paused or rolling back at the last look.
     given_up: Vec<(ServiceId, UpdateState)>,
@@ -158,7 +158,7 @@ impl Runner {
         strip.is_stirred_since(since).then(|| Undone { way: way.clone(), strip, since })
     }
 
-    /// The traffic for a frame. It is made anew only when there is news.
+    /// The traffic for a frame. The previous value is reused while nothing has changed.
     pub(super) fn traffic_shown(&mut self) -> Option<Rc<wire::Traffic>> {
         let customers = self.traffic.customers.as_ref()?;
         let has_changed = std::mem::take(&mut self.traffic_changed) || self.lesson_changed;

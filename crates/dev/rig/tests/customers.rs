@@ -193,7 +193,7 @@ fn customers_take_turns_of_their_own_behind_every_proxy() {
         let version = customers.strip.visits[0].answer.as_ref().unwrap();
         assert_eq!(version.service.as_deref(), Some("web"), "{address}");
     }
-    // A proxy's error page is no answer, be it a 502, a 503 or Traefik's 404.
+    // A proxy's error page counts as a loss: a 502, a 503 or Traefik's 404.
     let mut desk = after(desk, "docker service rm web");
     for address in ["node1:81", "node1:82", "node1:83"] {
         let mut customers = customers_of(address);

@@ -24,7 +24,7 @@ pub(crate) struct Shown {
     lines_since: u32,
 }
 
-/// Who has sent a request.
+/// The origin of a request that the map shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Sender {
     Learner,

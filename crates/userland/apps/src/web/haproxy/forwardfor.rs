@@ -1,4 +1,4 @@
-//! `option forwardfor`: HAProxy tells a server who has connected.
+//! `option forwardfor`: HAProxy passes the client's address to the server in a header.
 
 use os::net::{Headers, HttpRequest, Range};
 
