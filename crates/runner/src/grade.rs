@@ -20,6 +20,20 @@ use std::time::Instant;
 /// # Errors
 /// When a folder cannot be read. A file that is no work says so in its place.
 pub fn run(out: &mut impl Write, table: Table, lessons: &Path, paths: &[PathBuf]) -> Result<bool> {
+    run_for_file(out, None, table, lessons, paths)
+}
+
+/// Like [`run`], for a caller that saves `out` as `file`. Moodle's further sheets go beside it.
+///
+/// # Errors
+/// As [`run`], and when such a sheet cannot be written.
+pub fn run_for_file(
+    out: &mut impl Write,
+    file: Option<&Path>,
+    table: Table,
+    lessons: &Path,
+    paths: &[PathBuf],
+) -> Result<bool> {
     let mut class = Class::default();
     for file in files(lessons, paths)? {
         let bytes = fs::read(&file);
@@ -36,16 +50,11 @@ pub fn run(out: &mut impl Write, table: Table, lessons: &Path, paths: &[PathBuf]
     let course = |file: &str| lesson_text(file, lessons);
     while class.step(&course, u64::try_from(start.elapsed().as_millis())?) {}
     let report = class.report();
+    let mut is_well = report.rows.iter().all(|row| row.remarks.is_empty());
     match table {
         Table::Json => report.rows.iter().try_for_each(|row| writeln!(out, "{}", as_json(row)))?,
         Table::Csv(decimal) => out.write_all(report.csv(decimal).as_bytes())?,
-        Table::Moodle => {
-            // This sheet has no place for a remark.
-            for row in report.rows.iter().filter(|row| !row.remarks.is_empty()) {
-                writeln!(std::io::stderr(), "{}: {}", row.file, row.remarks.join(" "))?;
-            }
-            out.write_all(report.moodle().as_bytes())?;
-        }
+        Table::Moodle => is_well &= moodle(out, file, &report)?,
         Table::Student(who) => {
             let has = |text: &str| plain_identity(text).contains(&plain_identity(&who));
             let own = report.rows.iter().filter(|row| has(&row.name) || has(&row.key));
@@ -64,7 +73,38 @@ pub fn run(out: &mut impl Write, table: Table, lessons: &Path, paths: &[PathBuf]
             summary(out, &report)?;
         }
     }
-    Ok(report.rows.iter().all(|row| row.remarks.is_empty()))
+    Ok(is_well)
+}
+
+/// Writes the first sheet for Moodle, and says whether it holds the whole class. The others go
+/// beside `file`, or else to standard error.
+fn moodle(out: &mut impl Write, file: Option<&Path>, report: &Report) -> Result<bool> {
+    let mut told = std::io::stderr();
+    // These sheets have no place for a remark.
+    for row in report.rows.iter().filter(|row| !row.remarks.is_empty()) {
+        writeln!(told, "{}: {}", row.file, row.remarks.join("; "))?;
+    }
+    let sheets = report.moodle_sheets();
+    let Some((first, further)) = sheets.split_first() else { return Ok(true) };
+    out.write_all(first.csv.as_bytes())?;
+    if !further.is_empty() {
+        writeln!(told, "{}", say!("class.moodle.several", count = sheets.len()))?;
+    }
+    let Some(file) = file.map(Path::to_string_lossy) else {
+        writeln!(told, "{}", first.advice())?;
+        for sheet in further {
+            let heading = say!("enxame.grade.further-sheet", advice = sheet.advice());
+            write!(told, "\n{heading}\n{}", sheet.csv)?;
+        }
+        return Ok(further.is_empty());
+    };
+    writeln!(told, "{file}: {}", first.advice())?;
+    for sheet in further {
+        let beside = sheet.file_beside(&file);
+        fs::write(&beside, &sheet.csv).with_context(|| beside.clone())?;
+        writeln!(told, "{beside}: {}", sheet.advice())?;
+    }
+    Ok(further.is_empty())
 }
 
 /// The teacher's folder comes first, so its lessons count before one that a learner handed in.

@@ -282,7 +282,8 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
                 _ => student.map_or(Table::Human, Table::Student),
             };
             let mut text = Vec::new();
-            let is_well = grade::run(&mut text, table, &lessons, &paths)?;
+            let is_well =
+                grade::run_for_file(&mut text, output.as_deref(), table, &lessons, &paths)?;
             deliver(out, output.as_deref(), &String::from_utf8(text)?)?;
             return Ok(is_well);
         }

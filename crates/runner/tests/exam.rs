@@ -210,6 +210,32 @@ fn a_platforms_archive_gives_a_row_a_student_and_a_column_a_lesson() {
     assert_eq!((trail.commands.len(), trail.answers.len()), (2, 1));
 }
 
+/// A file of `tests/lessons/teacher`, with its name.
+fn teachers(file: &str) -> (&str, Vec<u8>) {
+    (file, fs::read(folder().join("../teacher").join(file)).unwrap())
+}
+
+#[test]
+fn a_real_download_gives_each_student_a_row_that_moodle_imports_or_the_teacher_fills_in() {
+    let report = graded(&["class.zip", "exam.md", "drain.md"].map(teachers));
+    let head = "Nome,Manutenção: drain e nova eleição,Prova 1\r\n";
+    let expected = [
+        format!(
+            "Email address,{head}a4@escola.example,Aluno Quatro,10.0,\r\n\
+             A6@escola.example,Aluno Seis,10.0,\r\na1@escola.example,Aluno Um,,10.0\r\n"
+        ),
+        format!("ID number,{head}002603,Aluno Três,10.0,\r\n"),
+        format!("ID number,{head},Aluno Cinco,,\r\n,Aluno Dois,,0.0\r\n"),
+    ];
+    assert_eq!(Vec::from_iter(report.moodle_sheets().into_iter().map(|sheet| sheet.csv)), expected);
+    let row = |name: &str| report.rows.iter().find(|row| row.name == name).unwrap();
+    assert_named(row("Aluno Dois"), "0,0", "o nome no arquivo é «Aluno Um»");
+    assert_named(row("Aluno Dois"), "0,0", "mesmos instantes que class.zip/Aluno Um_6");
+    assert_named(row("Aluno Três"), "10,0", "o nome no arquivo é «=1+1»");
+    let Row { remarks, notes, .. } = row("Aluno Um");
+    assert!(remarks.is_empty() && notes.concat().contains("Aluno Dois_4"), "{remarks:?} {notes:?}");
+}
+
 /// Whether `enxame play` took these lines in the exam, and all that it said.
 fn played(flags: &[&str], lines: &str) -> (bool, String) {
     let mut play = common::program();

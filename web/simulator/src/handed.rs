@@ -1,7 +1,7 @@
 //! Files that a person handed in: put on a machine, or counted as a class.
 
 use super::{Runner, host};
-use author::archive::Unpacked;
+use author::archive::{self, Unpacked};
 use author::class::{Class, Decimal, Report, has_ending};
 use author::intake;
 use gloo_timers::future::TimeoutFuture;
@@ -62,13 +62,39 @@ impl Runner {
                 let sheet = report.csv(decimal.unwrap_or_else(Decimal::usual));
                 self.offer(text!("page.file.class").read(), &sheet);
             }
-            Export::Moodle => self.offer(text!("page.file.grades").read(), &report.moodle()),
+            Export::Moodle => self.offer_grades(&report),
             Export::Certificates(today) => {
                 self.offer(
                     text!("page.file.certificates").read(),
                     &report.certificates(today).unwrap_or_default(),
                 );
             }
+        }
+    }
+
+    /// Several sheets go into one archive, so that one click is one download.
+    #[inline(never)] // A first command of the page needs none of this.
+    fn offer_grades(&mut self, report: &Report) {
+        let name = text!("page.file.grades").read();
+        let sheets = report.moodle_sheets();
+        if let [only] = sheets.as_slice() {
+            self.offer(name, &only.csv);
+            self.out.push(News::Notice(Notice::Plain(only.advice())));
+            return;
+        }
+        let mut told = vec![say!("class.moodle.several", count = sheets.len())];
+        let mut files = Vec::new();
+        for sheet in sheets {
+            let file = sheet.file_beside(name);
+            told.push(format!("{file}: {}", sheet.advice()));
+            files.push((file, sheet.csv.into_bytes()));
+        }
+        match archive::pack(&files) {
+            Ok(bytes) => self.out.extend([
+                News::Archive(say!("page.file.all-grades"), bytes),
+                News::Notice(Notice::Plain(told.join(" "))),
+            ]),
+            Err(why) => self.out.push(News::Notice(refused(name, &why))),
         }
     }
 

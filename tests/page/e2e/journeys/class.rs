@@ -4,6 +4,8 @@ use crate::{offered, open, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use serde_json::json;
+use std::fs;
+use std::path::Path;
 
 const LESSON: &str = "---\nid: aula\ntitle: Três nós\ncluster: 1 manager, 2 workers\n---\n\
     ## Liste\n\n```check\nstep liste\nran \"docker node ls\" -> Liste os nós.\n```\n\
@@ -49,6 +51,18 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     journey.click("[data-class=csv]")?;
     let csv = offered(&journey)?;
     ensure!(csv.contains("Ana;Três nós;1;1;") && csv.contains("Beto;Três nós;0;1;"), "{csv}");
+
+    let with_key = ana.replace("\"name\":\"Ana\"", "\"name\":\"Davi\",\"key\":\"26\"");
+    let [own, copy] = ["Davi_1", "Eva_2"].map(|who| format!("{who}_assignsubmission_file_a.json"));
+    journey.drop_on("body", &[(&own, &with_key), (&copy, &with_key)])?;
+    journey.wait_for_text(".class", "a pasta é de «Eva»")?;
+    journey.script("window.offered = null", &json!([]))?;
+    journey.click("[data-class=moodle]")?;
+    journey.wait_for_text("[data-notice]", "Ana; Beto; c; Eva")?;
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("moodle-sheets");
+    journey.unpack_offered(&folder)?;
+    let sheet = fs::read_to_string(folder.join("notas-moodle-matricula.csv"))?;
+    ensure!(sheet == "ID number,Nome,Três nós\r\n26,Davi,10.0\r\n", "{sheet}");
 
     journey.click("[data-class=close]")?;
     journey.see("#prompt:focus")?;

@@ -20,10 +20,12 @@ const MARK: &str = "<svg viewBox=\"0 0 16 16\" aria-hidden=\"true\">\
 
 impl Row {
     /// Whether the work has finished its lesson. A text that only the learner's file holds proves
-    /// nothing.
+    /// nothing, and neither does a classmate's file.
     #[must_use]
     pub fn earns_certificate(&self) -> bool {
-        self.edition != Some(Edition::Unchecked) && self.passed() == self.headings.len().max(1)
+        !self.is_classmates
+            && self.edition != Some(Edition::Unchecked)
+            && self.passed() == self.headings.len().max(1)
     }
 }
 
@@ -56,7 +58,9 @@ fn certificate(rows: &[&Row], course: &Course, today: &str) -> Option<Vec<Block>
             done.push(row);
         }
     }
-    let name = &done.first()?.name;
+    let first = done.first()?;
+    // The code must be the one that the learner's own page has printed.
+    let name = first.signed_as.as_ref().unwrap_or(&first.name);
     let code = done.iter().fold(edition(name), |code, row| code ^ row.print);
     // A work in a former text counts for that lesson's successor.
     let place = |row: &Row| {

@@ -2,7 +2,8 @@
 //! and a person asks.
 
 use super::Row;
-use lesson::format::exam::plain_identity;
+use super::names::Name;
+use lesson::format::exam::seed_of;
 use lesson::work::{Act, Work, in_lines};
 use serde::{Deserialize, Serialize};
 
@@ -21,50 +22,89 @@ pub(super) enum Likeness {
     Draw,
     /// The other one is like this one, and says that it was first this learner's.
     Source,
-    /// They have the same e-mail or number under different names.
+    /// Two people have given the same e-mail or number.
     Key,
+}
+
+/// A work with what the comparison needs of it.
+struct Compared<'c> {
+    work: &'c Work,
+    row: &'c Row,
+    /// The acts that ran something.
+    log: Vec<Act>,
+}
+
+impl<'c> Compared<'c> {
+    fn new(work: &'c Work, row: &'c Row) -> Self {
+        let log = in_lines(&work.acts).into_iter().filter(|act| act.deed.runs()).collect();
+        Self { work, row, log }
+    }
+
+    fn like_among(&self, all: &[Self]) -> Vec<(Likeness, String)> {
+        let mut like = Vec::new();
+        for other in all.iter().filter(|other| other.row.person != self.row.person) {
+            let Row { key, file, .. } = other.row;
+            if !key.is_empty() && key.eq_ignore_ascii_case(&self.row.key) {
+                like.push((Likeness::Key, file.clone()));
+            }
+            if *file != self.row.file {
+                like.extend(self.likeness(other).map(|likeness| (likeness, file.clone())));
+            }
+        }
+        like
+    }
+
+    fn likeness(&self, other: &Self) -> Option<Likeness> {
+        let likeness = if self.has_log_of(other) {
+            Likeness::Log
+        } else if self.has_draw_of(other) {
+            Likeness::Draw
+        } else {
+            return None;
+        };
+        Some(if self.is_source_of(other) { Likeness::Source } else { likeness })
+    }
+
+    fn has_log_of(&self, other: &Self) -> bool {
+        // Piped lines come at the same instants for everybody, and a copy keeps its draw.
+        let has_draws = self.row.graded.as_ref().is_ok_and(|graded| !graded.trail.drawn.is_empty());
+        let may_be_copy = !has_draws || self.work.head.seed == other.work.head.seed;
+        may_be_copy && is_same_log(&self.log, &other.log)
+    }
+
+    fn has_draw_of(&self, other: &Self) -> bool {
+        let is_same_lesson = !self.row.id.is_empty() && self.row.id == other.row.id;
+        if !is_same_lesson || self.work.head.seed != other.work.head.seed {
+            return false;
+        }
+        // Honest students share a seed in a lesson with `seed:`, and in an exam if they are
+        // namesakes. Only the date tells their works from copies.
+        let may_share = !self.row.differs || self.is_drawn_by_name() && other.is_drawn_by_name();
+        let begun = self.work.record.begun;
+        !may_share || begun.is_some() && begun == other.work.record.begun
+    }
+
+    fn is_drawn_by_name(&self) -> bool {
+        self.work.head.seed == seed_of(&self.row.id, &self.row.name)
+    }
+
+    /// Whether both works say that they were first signed by the learner of this one.
+    fn is_source_of(&self, other: &Self) -> bool {
+        let learner = Name::new(&self.row.name);
+        let beginner = Name::new(&other.row.begun_by);
+        learner.resembles(&Name::new(&self.row.begun_by))
+            && beginner.closeness(&learner) > beginner.closeness(&Name::new(&other.row.name))
+    }
 }
 
 /// Notes in each row the files of other learners whose work is like its own.
 pub(super) fn mark(works: &[&Work], rows: &mut [Row]) {
-    let log = |work: &&Work| in_lines(&work.acts).into_iter().filter(|it| it.deed.runs()).collect();
-    let logs: Vec<Vec<Act>> = works.iter().map(log).collect();
-    let all = || works.iter().zip(&logs).zip(&*rows);
-    let like = |((work, log), row): ((&&Work, &Vec<Act>), &Row)| -> Vec<(Likeness, String)> {
-        let is_other = |other: &Row| {
-            other.person != row.person || plain_identity(&other.name) != plain_identity(&row.name)
-        };
-        let others = all().filter(|(_, other)| other.file != row.file && is_other(other));
-        let like = others.filter_map(|((theirs, their_log), other)| {
-            // With `seed:` in a lesson, only the date tells a work's own seed from a shared one.
-            let is_same_start =
-                work.record.begun.is_some() && work.record.begun == theirs.record.begun;
-            let is_same_draw = !row.id.is_empty()
-                && (&row.id, work.head.seed) == (&other.id, theirs.head.seed)
-                && (row.differs || is_same_start);
-            // Piped lines come at the same instants for everybody, and a copy keeps its draw.
-            let has_draws = row.graded.as_ref().is_ok_and(|it| !it.trail.drawn.is_empty());
-            let may_be_copy = !has_draws || work.head.seed == theirs.head.seed;
-            let likeness = match (may_be_copy && is_same_log(log, their_log), is_same_draw) {
-                (false, false) => return None,
-                _ if began(work, row) && began(theirs, row) && !began(theirs, other) => {
-                    Likeness::Source
-                }
-                (true, _) => Likeness::Log,
-                (false, true) => Likeness::Draw,
-            };
-            Some((likeness, other.file.clone()))
-        });
-        like.collect()
-    };
-    let found: Vec<_> = all().map(like).collect();
-    rows.iter_mut().zip(found).for_each(|(row, like)| row.like.extend(like));
-}
-
-/// Whether a work says that it was first signed by the learner of a row.
-fn began(work: &Work, row: &Row) -> bool {
-    let student = work.record.student.as_ref();
-    student.is_some_and(|student| plain_identity(&student.name) == plain_identity(&row.name))
+    let all: Vec<_> =
+        works.iter().zip(&*rows).map(|(work, row)| Compared::new(work, row)).collect();
+    let found: Vec<_> = all.iter().map(|work| work.like_among(&all)).collect();
+    for (row, like) in rows.iter_mut().zip(found) {
+        row.like = like;
+    }
 }
 
 /// Whether at least half of the shorter log stands in the other one too. So a copy stays one when

@@ -1,12 +1,16 @@
 //! Which text a work is counted in. A work carries its lesson's text, and a learner can change it.
 
+use super::keys::KeyKind;
+use super::names::{Closeness, Name};
+use super::owners::Signature;
+use super::people::Sender;
 use super::{Course, base};
 use lesson::Lesson;
 use lesson::format::attached;
 use lesson::format::exam::{self, Exam};
 use lesson::format::saved::as_meant;
 use lesson::work::lesson_of;
-use lesson::work::{self, Work};
+use lesson::work::{self, Student, Work};
 use locale::{Tongue, say};
 use serde::{Deserialize, Serialize};
 
@@ -91,16 +95,30 @@ fn same(one: &str, other: &str) -> bool {
     one.trim() == other.trim()
 }
 
-/// The seed of the exam that belongs to whoever signed a work. A student may have begun it under
+/// The seed of the exam that belongs to whoever handed in a work. A student may have begun it under
 /// the name alone.
-fn due_seed(work: &Work, id: &str) -> u64 {
-    let seeds = [&work.key, &work.name].into_iter().flatten().map(|who| exam::seed_of(id, who));
+fn due_seed(work: &Work, sender: &Sender, id: &str) -> u64 {
+    if sender.signature == Signature::Copied {
+        return exam::seed_of(id, Student::new(&sender.name, &sender.key).identity());
+    }
+    let beginner = work.record.student.as_ref().filter(|student| has_signed(student, work));
+    let identities = [work.key.as_deref(), work.name.as_deref(), beginner.map(Student::identity)];
+    let seeds = identities.into_iter().flatten().map(|who| exam::seed_of(id, who));
     seeds.min_by_key(|seed| *seed != work.head.seed).unwrap_or_else(|| exam::seed_of(id, ""))
+}
+
+/// Whether a work is signed by this student, perhaps with a fuller name or another kind of key.
+fn has_signed(student: &Student, work: &Work) -> bool {
+    let signed = Name::new(work.name.as_deref().unwrap_or_default());
+    let kind = work.key.as_deref().and_then(KeyKind::of);
+    Name::new(&student.name).closeness(&signed) >= Closeness::Shortened
+        && (kind.is_none() || kind != KeyKind::of(&student.key))
 }
 
 impl Plan {
     pub(super) fn of(
         work: &Work,
+        sender: &Sender,
         own: &[Own],
         packed: &[Own],
         course: Course<'_>,
@@ -149,8 +167,8 @@ impl Plan {
             let shown = text.and_then(|text| Lesson::parse(&in_readers, &text).ok());
             return Ok(Self { lesson, shown, other, edition, source });
         }
-        let (due, keyed) =
-            (due_seed(work, &lesson.id), |seed| exam::keyed(file, &teachers.text, seed));
+        let due = due_seed(work, sender, &lesson.id);
+        let keyed = |seed| exam::keyed(file, &teachers.text, seed);
         let is_foreign = due != work.head.seed && !lesson.draws.is_empty();
         let other = if is_foreign { Some((Other::Draw, keyed(work.head.seed))) } else { other };
         Ok(Self { lesson: keyed(due), shown: None, other, edition, source })

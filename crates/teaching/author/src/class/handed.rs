@@ -12,7 +12,13 @@ const SEPARATORS: [char; 2] = ['/', '\\'];
 /// Whether a person put the file there. macOS leaves a hidden twin beside each file of an archive.
 #[must_use]
 pub fn is_visible(file: &str) -> bool {
-    !base(file).starts_with('.') && !file.split(SEPARATORS).any(|part| part == "__MACOSX")
+    let name = base(file);
+    let is_hidden = match submission(file) {
+        // A student's only file may be called `.json`.
+        Some(_) => name.starts_with("._") || name == ".DS_Store",
+        None => name.starts_with('.'),
+    };
+    !is_hidden && !file.split(SEPARATORS).any(|part| part == "__MACOSX")
 }
 
 /// Whether a file's name ends so behind its last dot, in capitals or not.
@@ -41,6 +47,23 @@ pub(super) fn submission(file: &str) -> Option<&str> {
 /// A file's folder, with its last separator.
 pub(super) fn folder(file: &str) -> &str {
     &file[..file.len() - base(file).len()]
+}
+
+/// Whether a file belongs to a [`submission`], or to a folder that is given without its separator.
+pub(super) fn lies_in(file: &str, path: &str) -> bool {
+    submission(file) == Some(path)
+        || file.strip_prefix(path).is_some_and(|rest| rest.starts_with(SEPARATORS))
+}
+
+/// The two folders, or archives, at which the paths of two files part.
+pub(super) fn fork<'f>(one: &'f str, other: &'f str) -> Option<[&'f str; 2]> {
+    let folders = |file: &'f str| file.match_indices(SEPARATORS).map(move |(at, _)| &file[..at]);
+    folders(one).zip(folders(other)).find(|(own, theirs)| own != theirs).map(Into::into)
+}
+
+/// The name of a folder, or that of an archive without its ending.
+pub(super) fn folder_name(path: &str) -> &str {
+    base(path).trim_end_matches(".zip")
 }
 
 /// A student's name from the path of a file, or of a folder with its last separator.

@@ -6,6 +6,11 @@ mod copies;
 mod edition;
 pub(crate) mod grade;
 mod handed;
+mod keys;
+mod moodle;
+mod names;
+mod owners;
+mod people;
 mod remarks;
 mod report;
 mod spreadsheet;
@@ -13,6 +18,7 @@ mod trail;
 
 pub use edition::Edition;
 pub use handed::{has_ending, is_visible, may_hold_work};
+pub use moodle::MoodleSheet;
 pub use report::{Report, Row, Sheet, Total};
 pub use spreadsheet::Decimal;
 pub use trail::Trail;
@@ -26,10 +32,14 @@ use lesson::format::encoding::decode;
 use lesson::work::{self, Work, WorkError};
 use lesson::work::{Replay, ReplayError};
 use locale::{Tongue, say};
+use people::Roll;
 use std::collections::BTreeMap;
 
 /// Real milliseconds that one replay may take; the rest of the class does not wait for it.
 const LIMIT_MS: u64 = 20_000;
+
+/// A student's archive lies in the platform's, and a teacher may pack several of those.
+const MOST_NESTED: u8 = 3;
 
 /// Gives a file of the course's folder, former editions too.
 pub type Course<'c> = &'c dyn Fn(&str) -> Option<String>;
@@ -46,6 +56,7 @@ pub struct Class {
     works: Vec<(String, Result<Work, String>)>,
     /// For each student's folder, the names of the files in it that are no works.
     others: BTreeMap<String, Vec<String>>,
+    roll: Roll,
     /// A row for each of the first works.
     rows: Vec<Row>,
     count: Option<Count>,
@@ -60,8 +71,10 @@ impl Class {
 
     /// Like [`Self::add`], for a file that lies within so many archives.
     fn add_within(&mut self, archives: u8, file: &str, bytes: Result<&[u8], &str>) {
-        // A platform packs the archives that learners have handed in.
-        if let Some(bytes) = bytes.ok().filter(|_| has_ending(file, "zip") && archives < 2) {
+        if let Some(bytes) = bytes.ok().filter(|_| has_ending(file, "zip")) {
+            if archives == MOST_NESTED {
+                return self.refuse(file, say!("class.file.bad-entry"));
+            }
             match archive::unpack(bytes, is_visible) {
                 Ok(files) if files.is_empty() => self.refuse(file, say!("class.file.empty-zip")),
                 Ok(files) => files.into_iter().for_each(|(path, bytes)| {
@@ -137,6 +150,14 @@ impl Class {
         }
     }
 
+    /// Finds whose each work is. That takes all files, so it waits for the count to begin.
+    fn call_roll(&mut self) {
+        self.roll = Roll::of(&self.works);
+        // A file that came later may change whose an earlier one is.
+        self.rows.clear();
+        self.count = None;
+    }
+
     fn refuse(&mut self, file: &str, why: String) {
         self.works.push((file.into(), Err(why)));
     }
@@ -166,14 +187,18 @@ impl Class {
     /// there is more to count.
     pub fn step(&mut self, course: Course<'_>, ms: u64) -> bool {
         self.refuse_others();
+        if self.roll.senders.len() != self.works.len() {
+            self.call_roll();
+        }
         let Some((file, work)) = self.works.get(self.rows.len()) else { return false };
+        let sender = &self.roll.senders[self.rows.len()];
         let counted = match (work, &mut self.count) {
             (Err(why), _) => Err(why.clone()),
             (Ok(work), Some(count)) => match count.step(work, ms) {
                 Some(counted) => counted.map_err(|error| error.to_string()),
                 None => return true,
             },
-            (Ok(work), None) => match Plan::of(work, &self.own, &self.packed, course) {
+            (Ok(work), None) => match Plan::of(work, sender, &self.own, &self.packed, course) {
                 Ok(plan) => {
                     self.count = Some(Count { plan, replay: None, first: None });
                     return true;
@@ -182,7 +207,7 @@ impl Class {
             },
         };
         let plan = self.count.take().map(|count| count.plan);
-        self.rows.push(Row::new(file, work.as_ref().ok(), plan, counted));
+        self.rows.push(Row::new(file, sender, work.as_ref().ok(), plan, counted));
         true
     }
 
@@ -191,9 +216,8 @@ impl Class {
     pub fn report(mut self) -> Report {
         let none = Work::default();
         let works: Vec<&Work> = self.works.iter().map(|w| w.1.as_ref().unwrap_or(&none)).collect();
-        report::join_people(&mut self.rows);
         copies::mark(&works, &mut self.rows);
-        Report::new(self.rows, &self.order)
+        Report::new(self.rows, self.roll.people, &self.order)
     }
 }
 

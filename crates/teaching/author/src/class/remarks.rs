@@ -12,6 +12,9 @@ impl Row {
             Ok(graded) => graded.remarks.iter().map(|remark| self.worded(remark)).collect(),
             Err(why) => vec![why.clone()],
         };
+        if let Some(name) = &self.signed_as {
+            out.insert(0, say!("class.remark.other-name", owner = self.name, name));
+        }
         out.extend(self.files(Likeness::Log).map(|files| say!("class.remark.copy", files)));
         out.extend(self.files(Likeness::Draw).map(|files| say!("class.remark.same-draw", files)));
         let key = super::report::plain(&self.key);
@@ -29,8 +32,11 @@ impl Row {
     }
 
     fn files(&self, likeness: Likeness) -> Option<String> {
-        let like = self.like.iter().filter(|it| it.0 == likeness).map(|it| it.1.as_str());
-        Some(like.collect::<Vec<_>>().join(", ")).filter(|files| !files.is_empty())
+        let like = self.like.iter().filter(|(how, _)| *how == likeness);
+        let mut files: Vec<&str> = like.map(|(_, file)| file.as_str()).collect();
+        files.sort_unstable();
+        files.dedup();
+        (!files.is_empty()).then(|| files.join(", "))
     }
 
     fn worded(&self, remark: &Remark) -> String {

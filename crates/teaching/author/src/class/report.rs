@@ -2,9 +2,10 @@
 
 use super::copies::Likeness;
 use super::edition::{Edition, Plan};
-use super::handed::{base, name_in};
+use super::handed::base;
+use super::owners::Signature;
+use super::people::{Person, Sender};
 use crate::Graded;
-use lesson::format::exam::plain_identity;
 use lesson::work::Work;
 use locale::{say, text};
 use serde::{Deserialize, Serialize};
@@ -14,7 +15,7 @@ use serde::{Deserialize, Serialize};
 pub struct Row {
     /// The file that was handed in.
     pub file: String,
-    /// The learner's name, or what the file's name tells of it.
+    /// The name in the work. If that is missing or not the folder's owner, the path tells it.
     pub name: String,
     /// The learner's e-mail or enrolment number; it may be empty.
     pub key: String,
@@ -42,8 +43,10 @@ pub struct Row {
     pub(super) like: Vec<(Likeness, String)>,
     /// Whether the lesson draws different values for each learner.
     pub(super) differs: bool,
-    /// Whether the learner has written the name.
-    pub(super) is_signed: bool,
+    /// The name in the work, if it is not that of the folder's owner.
+    pub(super) signed_as: Option<String>,
+    /// Whether it is a classmate's work, still under the classmate's name.
+    pub(super) is_classmates: bool,
     /// Who first signed the work, or began the exam.
     pub(super) begun_by: String,
     /// The lesson's id, which its editions and translations share.
@@ -52,8 +55,8 @@ pub struct Row {
     pub(super) minutes: u32,
     /// A fingerprint of the whole work.
     pub(super) print: u64,
-    /// Equal for all works of a learner: the key, the signed name, or else the file.
-    pub(super) person: String,
+    /// Equal for all works of a learner: the place among the class's people.
+    pub(super) person: usize,
 }
 
 /// Makes a stranger's text safe to print on a teacher's terminal.
@@ -64,11 +67,13 @@ pub(super) fn plain(text: &str) -> String {
 impl Row {
     pub(super) fn new(
         file: &str,
+        sender: &Sender,
         work: Option<&Work>,
         plan: Option<Plan>,
         graded: Result<Graded, String>,
     ) -> Self {
         let signed = work.and_then(|work| work.name.as_deref());
+        let beginner = work.and_then(|work| work.record.student.as_ref());
         let lesson = plan.as_ref().map(|plan| plan.shown.as_ref().unwrap_or(&plan.lesson));
         let title = match lesson {
             Some(lesson) if lesson.title.is_empty() => text!("class.free-lab").read(),
@@ -78,13 +83,12 @@ impl Row {
         let steps = lesson.iter().flat_map(|lesson| &lesson.steps);
         Self {
             file: file.to_owned(),
-            name: plain(signed.unwrap_or_else(|| name_in(file))),
-            key: work.and_then(|work| work.key.clone()).unwrap_or_default(),
+            name: sender.name.clone(),
+            key: sender.key.clone(),
             differs: lesson.is_some_and(|it| it.seed.is_none() || !it.draws.is_empty()),
-            is_signed: signed.is_some(),
-            begun_by: plain(
-                work.and_then(|it| it.record.student.as_ref()).map_or("", |it| &it.name),
-            ),
+            signed_as: signed.filter(|_| sender.signature != Signature::Own).map(plain),
+            is_classmates: matches!(sender.signature, Signature::Classmates | Signature::Copied),
+            begun_by: plain(beginner.map(|student| &*student.name).or(signed).unwrap_or_default()),
             lesson: work.map(|work| work.lesson.clone()),
             title: plain(title),
             headings: steps.map(|step| plain(&step.heading).replace('`', "")).collect(),
@@ -96,7 +100,7 @@ impl Row {
             graded,
             print: work.map_or(0, |work| lesson::work::edition(&work.to_text())),
             like: Vec::new(),
-            person: signed.unwrap_or(file).to_lowercase(),
+            person: sender.person,
             mark: String::new(),
             remarks: Vec::new(),
             notes: Vec::new(),
@@ -124,41 +128,6 @@ impl Row {
     pub fn like(&self) -> impl Iterator<Item = &str> {
         self.like.iter().map(|(_, file)| file.as_str())
     }
-}
-
-/// Makes a learner's key the sign of that person, also in works with the same name and no key.
-pub(super) fn join_people(rows: &mut [Row]) {
-    let keyed = rows.iter().filter(|row| !row.key.is_empty());
-    let keys: Vec<_> = keyed.map(|row| (row.person.clone(), row.key.clone())).collect();
-    for row in &mut *rows {
-        let mut own = keys.iter().filter(|(name, _)| *name == row.person).map(|(_, key)| key);
-        let only = own.next().filter(|first| own.all(|other| other.eq_ignore_ascii_case(first)));
-        if let Some(key) = only.filter(|_| row.key.is_empty()) {
-            row.key.clone_from(key);
-        }
-        if !row.key.is_empty() {
-            row.person = row.key.to_lowercase();
-        }
-    }
-    let keyed: Vec<Row> = rows.iter().filter(|row| !row.key.is_empty()).cloned().collect();
-    for row in rows {
-        let same_key = || keyed.iter().filter(|it| it.key.eq_ignore_ascii_case(&row.key));
-        let others = same_key().filter(|it| !may_be_one(it, row)).map(|it| it.file.clone());
-        let others: Vec<String> = others.collect();
-        if !others.is_empty() {
-            row.person = [row.person.as_str(), &plain_identity(&row.name)].join(" ");
-            row.like.extend(others.into_iter().map(|file| (Likeness::Key, file)));
-        }
-    }
-}
-
-/// Whether two rows may be of one person: one name is a part of the other, or is missing.
-fn may_be_one(one: &Row, other: &Row) -> bool {
-    let words = |row: &Row| Vec::from_iter(row.name.split_whitespace().map(plain_identity));
-    let is_within = |short: &Row, long: &Row| {
-        !short.is_signed || words(short).iter().all(|word| words(long).contains(word))
-    };
-    is_within(one, other) || is_within(other, one)
 }
 
 /// The counted works of one lesson that have the same steps.
@@ -207,7 +176,7 @@ pub struct Total {
     pub passed: usize,
     /// Steps of all those lessons.
     pub steps: usize,
-    pub(super) person: String,
+    pub(super) person: usize,
 }
 
 /// A counted class.
@@ -219,6 +188,8 @@ pub struct Report {
     pub totals: Vec<Total>,
     /// The ids of the lessons, in the order of the teacher's course, and else of their files.
     pub(super) lessons: Vec<String>,
+    /// Everybody who handed something in.
+    pub(super) people: Vec<Person>,
 }
 
 /// Counted rows that belong together.
@@ -234,8 +205,8 @@ pub(super) fn group(rows: &[Row], together: fn(&Row, &Row) -> bool) -> Vec<Sheet
 }
 
 impl Report {
-    pub(super) fn new(mut rows: Vec<Row>, order: &[String]) -> Self {
-        let keys: Vec<_> = rows.iter().map(|row| (row.person.clone(), row.id.clone())).collect();
+    pub(super) fn new(mut rows: Vec<Row>, people: Vec<Person>, order: &[String]) -> Self {
+        let keys: Vec<_> = rows.iter().map(|row| (row.person, row.id.clone())).collect();
         for row in &mut rows {
             let same = keys.iter().filter(|key| key.0 == row.person && key.1 == row.id);
             let is_twice = !row.headings.is_empty() && same.count() > 1;
@@ -245,25 +216,30 @@ impl Report {
             row.mark = row.tenths().map(mark).unwrap_or_default();
         }
         let mut lessons = group(&rows, |one, other| one.id == other.id);
+        for lesson in &mut lessons {
+            // Editions differ in their steps, and the files' order must not choose among them.
+            lesson.first = lesson.rows.iter().min_by_key(|row| &row.file).unwrap_or(&lesson.first);
+        }
         lessons.sort_by_key(|Sheet { first, .. }| {
             let file = base(first.source.as_ref().or(first.lesson.as_ref()).map_or("", |it| it));
-            (order.iter().position(|it| it == file).unwrap_or(usize::MAX), file)
+            (order.iter().position(|it| it == file).unwrap_or(usize::MAX), file, &first.id)
         });
         let total = |own: &Sheet<'_>| {
-            let (name, person) = (own.first.name.clone(), own.first.person.clone());
+            let person = own.first.person;
+            let name = people[person].name.clone();
             let mut total = Total { name, passed: 0, steps: 0, person };
             for lesson in &lessons {
                 let works = own.rows.iter().filter(|row| row.id == lesson.first.id);
-                let best = works.max_by_key(|row| row.passed());
+                let best = works.max_by_key(|row| (row.passed(), row.tenths(), &row.file));
                 total.passed += best.map_or(0, |row| row.passed());
                 total.steps += best.unwrap_or(&lesson.first).headings.len();
             }
             total
         };
-        let people = group(&rows, |one, other| one.person == other.person);
-        let totals = people.iter().map(total).collect();
+        let counted = group(&rows, |one, other| one.person == other.person);
+        let totals = counted.iter().map(total).collect();
         let ids = lessons.iter().map(|it| it.first.id.clone()).filter(|id| !id.is_empty());
-        Self { lessons: ids.collect(), totals, rows }
+        Self { lessons: ids.collect(), totals, rows, people }
     }
 
     /// The counted works by lesson.

@@ -1,6 +1,6 @@
-//! A counted class as files for a spreadsheet, and for a school's platform.
+//! A counted class as a file for a spreadsheet.
 
-use super::report::{Report, Sheet, group};
+use super::report::Report;
 use crate::Graded;
 use locale::{Tongue, text};
 use serde::{Deserialize, Serialize};
@@ -22,7 +22,7 @@ impl Decimal {
         if Tongue::reader() == Tongue::English { Self::Point } else { Self::Comma }
     }
 
-    fn mark(self, tenths: usize) -> String {
+    pub(super) fn mark(self, tenths: usize) -> String {
         format!("{}{}{}", tenths / 10, if self == Self::Comma { ',' } else { '.' }, tenths % 10)
     }
 }
@@ -63,43 +63,10 @@ impl Report {
         }
         out
     }
-
-    /// A row a learner and a column a lesson, as Moodle imports grades: commas, UTF-8 without a
-    /// mark, and a decimal point. A lesson that was not begun has no grade. Learners without a key
-    /// come last, for the teacher to fill in, and so do those of whom nothing could be counted.
-    #[must_use]
-    pub fn moodle(&self) -> String {
-        let mut people = group(&self.rows, |one, other| one.person == other.person);
-        for row in self.rows.iter().filter(|row| row.graded.is_err()) {
-            let is_theirs =
-                |it: &Sheet<'_>| it.first.person == row.person || it.first.name == row.name;
-            if !people.iter().any(is_theirs) {
-                people.push(Sheet { first: row, rows: Vec::new() });
-            }
-        }
-        people.sort_by_key(|own| (own.first.key.is_empty(), own.first.name.to_lowercase()));
-        let mut keys = people.iter().map(|own| &own.first.key).filter(|key| !key.is_empty());
-        let by_mail = keys.any(|key| key.contains('@'));
-        // Moodle's own names for these fields, which it shows when the columns are matched.
-        let key = if by_mail { "Email address" } else { "ID number" };
-        let title =
-            |id: &String| self.rows.iter().find(|row| row.id == *id).map_or("", |row| &row.title);
-        let head = [key, text!("class.moodle-name").read()].into_iter();
-        let mut lines = vec![head.chain(self.lessons.iter().map(title)).map(cell).collect()];
-        for Sheet { first, rows } in people {
-            let mark = |id: &String| {
-                let best = rows.iter().filter(|row| row.id == *id).filter_map(|row| row.tenths());
-                best.max().map(|it| Decimal::Point.mark(it)).unwrap_or_default()
-            };
-            let who = [cell(&first.key), cell(&first.name)].into_iter();
-            lines.push(who.chain(self.lessons.iter().map(mark)).collect::<Vec<_>>());
-        }
-        lines.iter().map(|cells| cells.join(",") + "\r\n").collect()
-    }
 }
 
 /// A spreadsheet must not take a learner's name for a formula. LibreOffice parts at commas too.
-fn cell(text: &str) -> String {
+pub(super) fn cell(text: &str) -> String {
     let formula = text.starts_with(['=', '+', '-', '@', '\t', '\r']);
     let text = [if formula { "'" } else { "" }, text].concat();
     if text.contains(['"', ';', ',', '\n', '\r']) {

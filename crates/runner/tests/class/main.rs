@@ -1,0 +1,101 @@
+//! Whole classes as they are handed in: nobody is missing, and nobody is wrongly accused.
+#![allow(clippy::unwrap_used, reason = "a test that cannot go on should stop")]
+
+#[path = "../common/mod.rs"]
+mod common;
+mod generated;
+mod moodle;
+mod owners;
+
+use author::class::{Class, Report};
+use lesson::format::exam;
+use lesson::work::{Act, Date, Deed, Head, Record, Student, Work};
+use lesson::{Lesson, Player};
+use shell::DeskInput;
+
+/// A lesson without a swarm, so that a replay costs next to nothing.
+const LESSON: &str = "---\nid: aula\ntitle: Aula\ncluster: 1 machine\nlimit: 10\n---\n\
+    ## Um\n\n```check\nstep um\nran \"pwd\"\n```\n\
+    ```solution\nroot@node1 $ pwd\n```\n\n\
+    ## Dois\n\n```check\nstep dois\nran \"hostname\"\n```\n\
+    ```solution\nroot@node1 $ hostname\n```\n";
+
+type File = (String, Vec<u8>);
+
+/// How a student does the lesson.
+#[derive(Clone, Copy)]
+struct Sitting<'t> {
+    text: &'t str,
+    /// Gives the work its own seed and its own first date.
+    number: u32,
+    steps: usize,
+    minutes: u32,
+}
+
+impl Sitting<'_> {
+    const fn new(number: u32) -> Self {
+        Self { text: LESSON, number, steps: 2, minutes: 5 }
+    }
+
+    fn by(self, name: &str, key: &str) -> Work {
+        let student = Student::new(name, key);
+        let lesson = Lesson::parse("aula.md", self.text).unwrap();
+        let seed = match lesson.exam {
+            Some(_) => exam::seed_of(&lesson.id, student.identity()),
+            None => self.number.into(),
+        };
+        let mut acts = Vec::new();
+        for (second, line) in (1..).zip(["pwd", "hostname"]).take(self.steps) {
+            let deed = Deed::Input(DeskInput::Line { machine: "node1".into(), line: line.into() });
+            acts.push(Act { at: second * 1_000_000, deed, sense: None, continues: false });
+        }
+        let begun = Date { ms: self.number.into(), zone: 0 };
+        let mut record = Record::of_exam(student.clone(), begun);
+        let ended = begun.after(self.minutes);
+        record.note_ended(0..self.steps, &Player::new(share::Rc::new(lesson)), ended);
+        record.note_date(ended);
+        let head = Head { seed, text: Some(exam::playable(self.text)), ..Head::default() };
+        let work = Work::new("aula.md", head, acts, 3_000_000, 0).with_record(record);
+        work.signed(student, self.steps.try_into().unwrap())
+    }
+}
+
+fn as_exam() -> String {
+    LESSON.replace("limit:", "exam: yes\ndraw:\n  n: 100..999\nlimit:").replace("Um", "Um {n}")
+}
+
+fn file(path: &str, work: &Work) -> File {
+    (path.to_owned(), work.to_text().into())
+}
+
+/// A work in the folder that Moodle names after `owner`, which ends in a number.
+fn submitted(owner: &str, work: &Work) -> File {
+    file(&format!("{owner}_assignsubmission_file/enxame.json"), work)
+}
+
+fn counted(files: &[File]) -> Report {
+    let mut class = Class::default();
+    for (path, bytes) in files {
+        class.add(path, Ok(bytes));
+    }
+    while class.step(&|_| None, 0) {}
+    class.report()
+}
+
+fn graded_in(text: &str, files: &[File]) -> Report {
+    counted(&[files, &[("minha.md".into(), text.into())]].concat())
+}
+
+fn graded(files: &[File]) -> Report {
+    graded_in(LESSON, files)
+}
+
+/// The students' rows of all sheets for Moodle.
+fn sheet_rows(report: &Report) -> Vec<String> {
+    let sheets = report.moodle_sheets();
+    sheets.iter().flat_map(|sheet| sheet.csv.lines().skip(1)).map(str::to_owned).collect()
+}
+
+fn remarks(report: &Report) -> Vec<String> {
+    report.rows.iter().map(|row| row.remarks.join("; ")).collect()
+}

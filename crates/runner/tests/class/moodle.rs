@@ -1,0 +1,76 @@
+//! Moodle refuses a file in which one key is empty or of another kind, so a class is split.
+
+use crate::{File, LESSON, Sitting, common, file, graded};
+use runner::teach::Table;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+const BY_EMAIL: &str =
+    "Email address,Nome,Aula\r\nana@escola.example,Ana,10.0\r\nBia@escola.example,Bia,10.0\r\n";
+const BY_NUMBER: &str = "ID number,Nome,Aula\r\nSP0026-1,Caio,10.0\r\n";
+const BY_USERNAME: &str = "Username,Nome,Aula\r\nd1,\"Dias, Davi\",10.0\r\n";
+const TO_FILL: &str = "ID number,Nome,Aula\r\n,Eva,10.0\r\nnão sei,Gil,10.0\r\nivo@,Ivo,10.0\r\n";
+
+fn mixed_class() -> Vec<File> {
+    let students = [
+        ("Ana", "ana@escola.example"),
+        ("Bia", "Bia@escola.example"),
+        ("Caio", "SP0026-1"),
+        ("Dias, Davi", "d1"),
+        ("Eva", ""),
+        ("Gil", "não sei"),
+        ("Ivo", "ivo@"),
+    ];
+    files_of(&students)
+}
+
+fn files_of(students: &[(&str, &str)]) -> Vec<File> {
+    let mut files = Vec::new();
+    for (number, (name, key)) in (1..).zip(students) {
+        files.push(file(&format!("{number}.json"), &Sitting::new(number).by(name, key)));
+    }
+    files
+}
+
+fn on_disk(name: &str, files: Vec<File>) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("class").join(name);
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).unwrap();
+    fs::write(folder.join("aula.md"), LESSON).unwrap();
+    for (file, bytes) in files {
+        fs::write(folder.join(file), bytes).unwrap();
+    }
+    folder
+}
+
+#[test]
+fn each_kind_of_key_gets_a_file() {
+    let folder = on_disk("files", mixed_class());
+    let (mut first, file) = (Vec::new(), folder.join("notas.csv"));
+    let paths = std::slice::from_ref(&folder);
+    runner::grade::run_for_file(&mut first, Some(&file), Table::Moodle, &folder, paths).unwrap();
+    assert_eq!(String::from_utf8(first).unwrap(), BY_EMAIL);
+    let further = ["notas-matricula.csv", "notas-usuario.csv", "notas-preencher.csv"]
+        .map(|name| fs::read_to_string(folder.join(name)).unwrap());
+    assert_eq!(further, [BY_NUMBER, BY_USERNAME, TO_FILL]);
+}
+
+#[test]
+fn the_program_tells_of_everybody_who_is_not_in_its_output() {
+    let mut program = common::program();
+    program.args(["grade", "--moodle", "."]).current_dir(on_disk("output", mixed_class()));
+    let ran = program.env("ENXAME_LANG", "pt").output().unwrap();
+    assert_eq!(String::from_utf8(ran.stdout).unwrap(), BY_EMAIL);
+    assert_eq!(ran.status.code(), Some(1));
+    let told = String::from_utf8(ran.stderr).unwrap();
+    for words in ["4 arquivos", BY_NUMBER, BY_USERNAME, TO_FILL, "Eva; Gil; Ivo"] {
+        assert!(told.contains(words), "{words}\n{told}");
+    }
+}
+
+#[test]
+fn a_key_that_two_students_gave_waits_for_the_teacher() {
+    let sheets = graded(&files_of(&[("Ana", "1"), ("Bia", "2"), ("Caio", "2")])).moodle_sheets();
+    assert_eq!(sheets[0].students, ["Ana"]);
+    assert!(sheets[1].advice().ends_with("coluna de: Bia; Caio."), "{sheets:?}");
+}

@@ -1,0 +1,166 @@
+//! Whose a work is, when its folder and the name in it are compared.
+
+use crate::{Sitting, as_exam, file, graded, graded_in, remarks, sheet_rows, submitted};
+use author::archive::pack;
+use lesson::work::Student;
+
+#[test]
+fn a_name_is_remarked_only_if_it_is_not_the_owners() {
+    let remark = |owner: &str, typed: &str| {
+        let work = Sitting::new(1).by(typed, "");
+        remarks(&graded(&[submitted(&format!("{owner}_1"), &work)])).concat()
+    };
+    for (owner, typed) in [
+        ("João da Silva", "JOAO SILVA"),
+        ("Joa\u{303}o Nun\u{303}ez", "João Núñez"),
+        ("Iña Peña", "Ina Pena"),
+        ("Ana Clara Lima", "Lima, Ana Clara"),
+        ("Ana Clara Lima", "Ana C. Lima"),
+        ("Ana Clara Lima", "ana"),
+        ("Ana Lima", "Ana Clara de Souza Lima"),
+        ("Ana Lima", "ana.lima@escola.example"),
+        ("Ana Lima", "AnaLima"),
+        ("Rafael Souza", "Rafa Sousa"),
+        ("Rui DÁvila Júnior", "Rui D'Ávila Jr."),
+        ("Ana Lima", ""),
+        ("Participant", "Ana Lima"),
+        ("Grupo 3", "Ana Lima"),
+    ] {
+        assert_eq!(remark(owner, typed), "", "{owner}, {typed}");
+    }
+    for (owner, typed) in [
+        ("Ana Lima", "Ana Souza"),
+        ("Bia Lima", "Lia Lima"),
+        ("Aluno 1", "Aluno 12"),
+        ("Ana Lima", "A"),
+        ("Ana Lima", "???"),
+    ] {
+        let expected = format!("a pasta é de «{owner}», mas o nome no arquivo é «{typed}»");
+        assert_eq!(remark(owner, typed), expected);
+    }
+}
+
+#[test]
+fn a_classmates_file_gets_a_row_without_her_key_and_she_is_not_accused() {
+    let work = Sitting::new(1).by("Gabriela Reis", "26");
+    for copier in ["Beto Dias", "Gabriel Reis"] {
+        for ending in ["_1_assignsubmission_file/", "_1_assignsubmission_file_", "/", "/aula/"] {
+            let of = |owner: &str| file(&format!("turma/{owner}{ending}a.json"), &work);
+            let report = graded(&[of(copier), of("Gabriela Reis")]);
+            assert_eq!(sheet_rows(&report), ["26,Gabriela Reis,10.0", &format!(",{copier},10.0")]);
+            let said = remarks(&report);
+            assert!(
+                said[0].contains("a pasta é de") && said[0].contains("veio do outro"),
+                "{said:?}"
+            );
+            assert_eq!(said[1], "");
+            assert_eq!(report.sheets_to_print("hoje").len(), 1);
+        }
+    }
+}
+
+#[test]
+fn swapped_files_give_nobody_the_others_key() {
+    let report = graded(&[
+        submitted("Ana_1", &Sitting::new(1).by("Beto", "2")),
+        submitted("Beto_2", &Sitting::new(2).by("Ana", "1")),
+    ]);
+    assert_eq!(sheet_rows(&report), [",Ana,10.0", ",Beto,10.0"]);
+}
+
+#[test]
+fn folders_that_are_not_people_accuse_nobody() {
+    let works = [(1, "Ana"), (2, "Beto"), (3, "Caio")]
+        .map(|(number, name)| Sitting::new(number).by(name, ""));
+    let [ana, beto, caio] = &works;
+    for files in [
+        vec![submitted("Alfa_1", ana), submitted("Delta_2", beto), submitted("Gama_3", caio)],
+        vec![file("ana/a.json", ana), file("atrasados/b.json", beto), file("manhã/c.json", caio)],
+        vec![
+            file("ana/a.json", ana),
+            file("ana (1)/a.json", ana),
+            file("todos/a.json", ana),
+            file("todos/b.json", beto),
+            file("todos/c.json", caio),
+        ],
+    ] {
+        let report = graded(&files);
+        assert_eq!(remarks(&report).concat(), "");
+        assert_eq!(sheet_rows(&report), [",Ana,10.0", ",Beto,10.0", ",Caio,10.0"]);
+    }
+}
+
+#[test]
+fn a_copy_is_reported_where_the_folders_do_not_tell_whose_it_is() {
+    let work = Sitting::new(1).by("Ana", "26");
+    for owners in [["Participant_1", "Participant_2"], ["Ana_1", "Ana_2"]] {
+        let report = graded(&owners.map(|owner| submitted(owner, &work)));
+        assert_eq!(sheet_rows(&report).len(), 2);
+        assert!(remarks(&report).iter().all(|said| said.contains("veio do outro")));
+    }
+}
+
+#[test]
+fn namesakes_have_a_row_each_and_their_common_draw_is_no_copy() {
+    let text = &as_exam();
+    let files = [
+        submitted("Ana_1", &Sitting { text, ..Sitting::new(1) }.by("Ana", "")),
+        submitted("Ana_2", &Sitting { text, steps: 1, ..Sitting::new(2) }.by("Ana", "")),
+        ("Ana_3_assignsubmission_file/a.json".into(), Vec::new()),
+    ];
+    let report = graded_in(text, &files);
+    assert_eq!(remarks(&report), ["", "", "arquivo vazio: peça-o de novo"]);
+    let expected = [
+        ",Ana (Ana_1_assignsubmission_file/enxame.json),10.0",
+        ",Ana (Ana_2_assignsubmission_file/enxame.json),5.0",
+        ",Ana (Ana_3_assignsubmission_file/a.json),",
+    ];
+    assert_eq!(sheet_rows(&report), expected);
+}
+
+#[test]
+fn a_student_who_hands_in_twice_is_one_student() {
+    let early = Sitting { steps: 1, ..Sitting::new(1) }.by("Ana Lima", "26");
+    let whole = Sitting::new(1).by("Ana Lima", "26");
+    let signed = |name, key| whole.clone().signed(Student::new(name, key), 2);
+    let anew = Sitting::new(2).by("Lima, Ana", "alima");
+    for files in [
+        [file("a.json", &early), file("b.json", &signed("ana", "26"))],
+        [file("a.json", &early), file("b.json", &signed("Ana", ""))],
+        [file("a.json", &early), file("b.json", &signed("Lima, Ana", "alima"))],
+        [submitted("um/Ana Lima_1", &early), submitted("dois/Ana Lima_8", &anew)],
+        [submitted("Ana Lima_1", &early), submitted("Ana Lima_8", &whole)],
+        [file("a.json", &whole), ("Ana Lima.json".into(), Vec::new())],
+    ] {
+        let report = graded(&files);
+        assert_eq!(sheet_rows(&report), ["26,Ana Lima,10.0"]);
+        assert!(report.rows.iter().all(|row| row.like().next().is_none()));
+    }
+}
+
+#[test]
+fn an_exam_stays_its_students_under_a_fuller_name_or_another_kind_of_key() {
+    let text = &as_exam();
+    for (begun, signed, is_own) in [
+        (("Ana", ""), Student::new("Ana Lima", "26"), true),
+        (("Lima, Ana", "alima"), Student::new("Ana Lima", "ana@escola.example"), true),
+        (("Ana Lima", "27"), Student::new("Ana Lima", "26"), false),
+        (("Ana Souza", ""), Student::new("Ana Lima", ""), false),
+    ] {
+        let (name, key) = begun;
+        let work = Sitting { text, ..Sitting::new(1) }.by(name, key).signed(signed, 2);
+        let said = remarks(&graded_in(text, &[file("a.json", &work)])).concat();
+        assert_eq!(!said.contains("sorteada para"), is_own, "{begun:?}: {said}");
+    }
+}
+
+#[test]
+fn an_archive_that_lies_too_deep_still_gives_its_owner_a_row() {
+    let mut inner = file("a.json", &Sitting::new(1).by("Ana", ""));
+    for expected in [",Ana,10.0", ",Ana,10.0", ",Ana"] {
+        let bytes = pack(&[inner]).unwrap();
+        let download = pack(&[("Ana_1_assignsubmission_file/a.zip".into(), bytes.clone())]);
+        assert_eq!(sheet_rows(&graded(&[("turma.zip".into(), download.unwrap())])), [expected]);
+        inner = ("a.zip".into(), bytes);
+    }
+}

@@ -1,0 +1,134 @@
+//! A class's grades as files for Moodle's gradebook.
+//!
+//! Moodle finds all students of a file by one field, and imports nothing when one row has an empty
+//! or unknown value there (`grade/import/csv/classes/load_data.php`). So each kind of key gets a
+//! file, and so do the students without a usable key.
+
+use super::keys::KeyKind;
+use super::people::Person;
+use super::spreadsheet::cell;
+use super::{Decimal, Report, Row};
+use locale::{say, text};
+use std::cmp::Reverse;
+
+/// One file of grades. Each student of a class is in exactly one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MoodleSheet {
+    /// None if the teacher must fill in the keys.
+    kind: Option<KeyKind>,
+    /// The names of its students.
+    pub students: Vec<String>,
+    /// A row a student and a column a lesson, with commas and decimal points.
+    pub csv: String,
+}
+
+impl MoodleSheet {
+    /// The name of its file, when that of the class's first sheet is `first`.
+    #[must_use]
+    pub fn file_beside(&self, first: &str) -> String {
+        let stem = first.strip_suffix(".csv").unwrap_or(first);
+        match self.kind {
+            Some(KeyKind::Email) => say!("class.moodle.file.email", stem),
+            Some(KeyKind::Number) => say!("class.moodle.file.number", stem),
+            Some(KeyKind::Username) => say!("class.moodle.file.username", stem),
+            None => say!("class.moodle.file.to-fill", stem),
+        }
+    }
+
+    /// A sentence that tells the teacher how to import it.
+    #[must_use]
+    pub fn advice(&self) -> String {
+        let field = match self.kind {
+            Some(KeyKind::Email) => text!("class.moodle.field.email").read(),
+            Some(KeyKind::Number) => text!("class.moodle.field.number").read(),
+            Some(KeyKind::Username) => text!("class.moodle.field.username").read(),
+            None => return say!("class.moodle.fill-in", names = self.students.join("; ")),
+        };
+        say!("class.moodle.import", count = self.students.len(), field)
+    }
+}
+
+impl Report {
+    /// The text of the first of [`Self::moodle_sheets`].
+    #[must_use]
+    pub fn moodle(&self) -> String {
+        let first = self.moodle_sheets().into_iter().next();
+        first.unwrap_or_else(|| self.moodle_sheet(None, &[])).csv
+    }
+
+    /// The sheet for the commonest kind of key comes first, and the one to fill in comes last.
+    #[must_use]
+    pub fn moodle_sheets(&self) -> Vec<MoodleSheet> {
+        let mut left: Vec<usize> = (0..self.people.len()).collect();
+        left.sort_by_cached_key(|person| self.people[*person].name.to_lowercase());
+        let mut kinds = KeyKind::ALL;
+        kinds.sort_by_cached_key(|kind| Reverse(self.having(*kind, &left).len()));
+        let mut sheets = Vec::new();
+        for kind in kinds {
+            let people = self.having(kind, &left);
+            left.retain(|person| !people.contains(person));
+            sheets.push(self.moodle_sheet(Some(kind), &people));
+        }
+        sheets.push(self.moodle_sheet(None, &left));
+        sheets.retain(|sheet| !sheet.students.is_empty());
+        sheets
+    }
+
+    fn having(&self, kind: KeyKind, people: &[usize]) -> Vec<usize> {
+        let has_key = |person: &usize| self.sure_key(&self.people[*person], kind).is_some();
+        people.iter().copied().filter(has_key).collect()
+    }
+
+    /// A person's only key of a kind, unless somebody else gave it too.
+    fn sure_key<'p>(&self, person: &'p Person, kind: KeyKind) -> Option<&'p str> {
+        let mut own = person.keys.iter().filter(|key| KeyKind::of(key) == Some(kind));
+        let key = own.next()?;
+        let all = self.people.iter().flat_map(|other| &other.keys);
+        let is_shared = all.filter(|other| other.eq_ignore_ascii_case(key)).count() > 1;
+        (own.next().is_none() && !is_shared).then_some(key)
+    }
+
+    fn moodle_sheet(&self, kind: Option<KeyKind>, people: &[usize]) -> MoodleSheet {
+        // These are Moodle's own names for the fields, which it shows when the columns are matched.
+        let field = match kind {
+            Some(KeyKind::Email) => "Email address",
+            Some(KeyKind::Username) => "Username",
+            Some(KeyKind::Number) | None => "ID number",
+        };
+        let mut head = vec![cell(field), cell(text!("class.moodle-name").read())];
+        head.extend(self.lessons.iter().map(|id| cell(self.title(id))));
+        let mut sheet = MoodleSheet { kind, students: Vec::new(), csv: head.join(",") + "\r\n" };
+        for &place in people {
+            let person = &self.people[place];
+            let (key, name) = match kind.and_then(|kind| self.sure_key(person, kind)) {
+                Some(key) => (key.to_owned(), person.name.clone()),
+                None => (person.keys.join(" "), self.unmistakable_name(person)),
+            };
+            let mut cells = vec![cell(&key), cell(&name)];
+            cells.extend(self.lessons.iter().map(|id| self.best_mark(place, id)));
+            sheet.csv.push_str(&(cells.join(",") + "\r\n"));
+            sheet.students.push(name);
+        }
+        sheet
+    }
+
+    /// Without a key, only the file tells a teacher which of two namesakes a row means.
+    fn unmistakable_name(&self, person: &Person) -> String {
+        match self.people.iter().filter(|other| other.name == person.name).count() {
+            1 => person.name.clone(),
+            _ => format!("{} ({})", person.name, person.file),
+        }
+    }
+
+    fn title(&self, lesson: &str) -> &str {
+        let works = self.rows.iter().filter(|row| row.id == lesson);
+        works.min_by_key(|row| &row.file).map_or("", |row| &row.title)
+    }
+
+    /// A lesson that was not begun has no mark.
+    fn best_mark(&self, person: usize, lesson: &str) -> String {
+        let works = self.rows.iter().filter(|row| row.person == person && row.id == lesson);
+        let best = works.filter_map(Row::tenths).max();
+        best.map(|tenths| Decimal::Point.mark(tenths)).unwrap_or_default()
+    }
+}

@@ -1,0 +1,106 @@
+//! Compares two ways to write a person's name.
+
+use lesson::format::diagnostic::distance;
+use lesson::format::exam::plain_identity;
+
+/// Words that people leave out of their names, or put in.
+const PARTICLES: [&str; 7] = ["da", "das", "de", "del", "do", "dos", "la"];
+
+/// The accents that [`plain_identity`] keeps. It cannot learn them, since exams are drawn from it.
+const ACCENTS: [(char, &str); 7] =
+    [('a', "äå"), ('e', "èë"), ('i', "ìîï"), ('n', "ñ"), ('o', "òöø"), ('u', "ùû"), ('y', "ýÿ")];
+
+/// A shorter word becomes another name when one letter changes, as Bia and Lia do.
+const SHORTEST_WITH_SLIP: usize = 4;
+
+/// How close two names are, from the farthest to the closest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Closeness {
+    Different,
+    /// A word is cut short or has one other letter. That may be a slip, or a classmate.
+    Similar,
+    /// One name lacks some words of the other, or has only their initials.
+    Shortened,
+    /// They differ at most in accents, capitals, signs and the order of their words.
+    Same,
+}
+
+/// The words of a name, in small letters and without accents.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Name {
+    words: Vec<String>,
+}
+
+impl Name {
+    pub(super) fn new(text: &str) -> Self {
+        let parts = text.split(|sign: char| sign.is_whitespace() || ",.-_@".contains(sign));
+        let mut words: Vec<String> = parts.map(plain_word).collect();
+        words.retain(|word| !word.is_empty() && !PARTICLES.contains(&word.as_str()));
+        Self { words }
+    }
+
+    pub(super) fn has_word(&self, word: &str) -> bool {
+        self.words.iter().any(|own| own == word)
+    }
+
+    fn shares_word_with(&self, other: &Self) -> bool {
+        self.words.iter().any(|word| other.has_word(word))
+    }
+
+    /// Whether one person may have written both names.
+    pub(super) fn resembles(&self, other: &Self) -> bool {
+        self.closeness(other) > Closeness::Different
+    }
+
+    pub(super) fn closeness(&self, other: &Self) -> Closeness {
+        if self.words.is_empty() || other.words.is_empty() {
+            return Closeness::Different;
+        }
+        let mut own: Vec<&str> = self.words.iter().map(String::as_str).collect();
+        let mut theirs: Vec<&str> = other.words.iter().map(String::as_str).collect();
+        strike_pairs(&mut own, &mut theirs, str::eq);
+        if own.concat() == theirs.concat() {
+            return Closeness::Same;
+        }
+        // Initials alone fit too many people.
+        if self.shares_word_with(other) {
+            strike_pairs(&mut own, &mut theirs, is_initial);
+        }
+        if own.is_empty() || theirs.is_empty() {
+            return Closeness::Shortened;
+        }
+        strike_pairs(&mut own, &mut theirs, is_similar);
+        if own.is_empty() || theirs.is_empty() { Closeness::Similar } else { Closeness::Different }
+    }
+}
+
+fn plain_word(word: &str) -> String {
+    let plain: String = plain_identity(word).chars().map(without_accent).collect();
+    if plain == "jr" { "junior".to_owned() } else { plain }
+}
+
+fn without_accent(letter: char) -> char {
+    let row = ACCENTS.iter().find(|(_, accented)| accented.contains(letter));
+    row.map_or(letter, |(plain, _)| *plain)
+}
+
+/// Takes each pair of words that fit one another out of the two lists.
+fn strike_pairs(own: &mut Vec<&str>, theirs: &mut Vec<&str>, fits: fn(&str, &str) -> bool) {
+    own.retain(|word| {
+        let partner = theirs.iter().position(|other| fits(word, other) || fits(other, word));
+        partner.map(|place| theirs.remove(place)).is_none()
+    });
+}
+
+fn is_initial(short: &str, long: &str) -> bool {
+    short.chars().count() == 1 && short.chars().all(char::is_alphabetic) && long.starts_with(short)
+}
+
+fn is_similar(short: &str, long: &str) -> bool {
+    if short.contains(char::is_numeric) || long.contains(char::is_numeric) {
+        return false;
+    }
+    let letters = short.chars().count();
+    letters > 1 && long.starts_with(short)
+        || letters >= SHORTEST_WITH_SLIP && distance(short, long) == 1
+}
