@@ -6,6 +6,7 @@ mod common;
 mod generated;
 mod moodle;
 mod owners;
+mod rules;
 
 use author::class::{Class, Report};
 use lesson::format::exam;

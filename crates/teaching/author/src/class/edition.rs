@@ -58,6 +58,10 @@ impl Own {
         self.exam != Some(Exam::Student)
     }
 
+    pub(super) fn is_same_lesson(&self, other: &Self) -> bool {
+        self.id == other.id || self.title == other.title
+    }
+
     /// How surely this is the lesson of a work. A link gives a lesson another file's name, and a
     /// translation has the id of its source, so no single sign is enough.
     fn fits(&self, file: &str, carried: Option<&Self>) -> u8 {
@@ -116,6 +120,12 @@ fn has_signed(student: &Student, work: &Work) -> bool {
 }
 
 impl Plan {
+    /// Whether an exam was done in a text that is no exam.
+    pub(super) fn evades_exam(&self) -> bool {
+        let is_ordinary = self.other.as_ref().is_some_and(|(_, own)| own.exam.is_none());
+        self.lesson.exam.is_some() && is_ordinary
+    }
+
     pub(super) fn of(
         work: &Work,
         sender: &Sender,

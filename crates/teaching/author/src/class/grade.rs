@@ -60,6 +60,23 @@ pub enum Remark {
     Late(usize, i64),
     /// The lesson has a time limit, and the work lacks its dates.
     NoDates,
+    /// The teacher's text is an exam, and the work's is not, so its learner had the coach's help.
+    NoExam,
+}
+
+impl Remark {
+    /// Whether it compares a replay with what the learner saw. Only the text in which the work was
+    /// done can tell that, while the teacher's text decides all else.
+    pub(super) const fn is_about_replay(&self) -> bool {
+        match self {
+            Self::Claimed(_) | Self::OtherEnd => true,
+            Self::OtherText(_)
+            | Self::OtherDraw(_)
+            | Self::Late(..)
+            | Self::NoDates
+            | Self::NoExam => false,
+        }
+    }
 }
 
 impl Graded {
@@ -148,10 +165,15 @@ impl Graded {
             return (self.passed() > 0).then_some(Remark::NoDates);
         };
         let passed = self.steps.iter().filter(|step| step.passed);
-        let ends = passed.filter_map(|step| work.record.step(&step.id).ended);
-        let over = ends.map(|end| end.ms.saturating_sub(begun.after(limit).ms) / 60_000);
-        let over: Vec<i64> = over.filter(|minutes| *minutes > 0).collect();
-        Some(Remark::Late(over.len(), *over.iter().max()?))
+        let ends: Vec<_> = passed.map(|step| work.record.step(&step.id).ended).collect();
+        let delay = |date: &Date| date.ms.saturating_sub(begun.after(limit).ms) / 60_000;
+        let over = Vec::from_iter(ends.iter().flatten().map(delay).filter(|minutes| *minutes > 0));
+        if let Some(most) = over.iter().max() {
+            return Some(Remark::Late(over.len(), *most));
+        }
+        // A step has no date if the work's own text calls it otherwise.
+        let stopped_in_time = work.record.last.is_some_and(|last| delay(&last) <= 0);
+        (ends.contains(&None) && !stopped_in_time).then_some(Remark::NoDates)
     }
 }
 

@@ -33,7 +33,7 @@ use lesson::work::{self, Work, WorkError};
 use lesson::work::{Replay, ReplayError};
 use locale::{Tongue, say};
 use people::Roll;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Real milliseconds that one replay may take; the rest of the class does not wait for it.
 const LIMIT_MS: u64 = 20_000;
@@ -48,7 +48,7 @@ pub type Course<'c> = &'c dyn Fn(&str) -> Option<String>;
 #[derive(Debug, Default)]
 pub struct Class {
     own: Vec<Own>,
-    /// Lessons from archives. A learner may have handed one in, so any other text comes first.
+    /// Lessons from archives and from learners' folders. Any other text comes first.
     packed: Vec<Own>,
     /// The files of the teacher's course, in its order.
     order: Vec<String>,
@@ -85,15 +85,16 @@ impl Class {
             }
             return;
         }
+        let may_be_teachers = handed::submission(file).is_none();
         match bytes.map_err(str::to_owned).and_then(decode) {
-            Ok(text) if base(file) == course::FILE => {
+            Ok(text) if may_be_teachers && base(file) == course::FILE => {
                 let (course, _) = lesson::Course::read(file, &text, &|_| true);
                 self.order.extend(course.lessons().map(|file| base(file).to_owned()));
             }
             Ok(text) if is_work(&text) => self.add_works(file, Ok(text)),
-            Ok(text) if has_ending(file, "md") => {
+            Ok(text) if may_be_teachers && has_ending(file, "md") => {
                 let lesson = Own::read(file, text).filter(Own::can_grade);
-                if lesson.is_none() || handed::submission(file).is_some() {
+                if lesson.is_none() {
                     self.add_other(archives, file);
                 }
                 let lessons = if archives == 0 { &mut self.own } else { &mut self.packed };
@@ -158,6 +159,26 @@ impl Class {
         self.count = None;
     }
 
+    /// A text in one student's folder gives way to any other text of that lesson.
+    fn demote_students_texts(&mut self) {
+        let [mut own, mut packed] = [&mut self.own, &mut self.packed].map(std::mem::take);
+        let is_students = |text: &mut Own| self.is_one_students(handed::folder(&text.file));
+        let mut students: Vec<Own> = own.extract_if(.., is_students).collect();
+        students.extend(packed.extract_if(.., is_students));
+        students.retain(|text| !packed.iter().any(|other| other.is_same_lesson(text)));
+        packed.append(&mut students);
+        self.own = own;
+        self.packed = packed;
+    }
+
+    /// Whether a folder holds the works of only one student among several.
+    fn is_one_students(&self, folder: &str) -> bool {
+        let all = self.works.iter().zip(&self.roll.senders);
+        let inside = all.filter(|((file, work), _)| work.is_ok() && file.starts_with(folder));
+        let people: BTreeSet<usize> = inside.map(|(_, sender)| sender.person).collect();
+        people.len() == 1 && self.roll.people.len() > 1
+    }
+
     fn refuse(&mut self, file: &str, why: String) {
         self.works.push((file.into(), Err(why)));
     }
@@ -189,6 +210,7 @@ impl Class {
         self.refuse_others();
         if self.roll.senders.len() != self.works.len() {
             self.call_roll();
+            self.demote_students_texts();
         }
         let Some((file, work)) = self.works.get(self.rows.len()) else { return false };
         let sender = &self.roll.senders[self.rows.len()];
@@ -270,9 +292,11 @@ impl Count {
             _ if self.plan.edition == Edition::Changed => Some(Remark::OtherText(count)),
             _ => return Some(Ok(graded)),
         };
-        // The file's total and its last screen speak of its own text.
-        graded.remarks =
-            remark.into_iter().chain(own.into_iter().flat_map(|it| it.remarks)).collect();
+        let mut remarks = Vec::from_iter(remark);
+        remarks.extend(self.plan.evades_exam().then_some(Remark::NoExam));
+        remarks.extend(own.into_iter().flat_map(|own| own.remarks).filter(Remark::is_about_replay));
+        remarks.extend(graded.remarks.drain(..).filter(|remark| !remark.is_about_replay()));
+        graded.remarks = remarks;
         Some(Ok(graded))
     }
 

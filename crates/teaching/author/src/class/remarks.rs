@@ -59,6 +59,7 @@ impl Row {
             }
             Remark::Late(count, minutes) => say!("class.remark.late", count, minutes),
             Remark::NoDates => say!("class.remark.no-dates"),
+            Remark::NoExam => say!("class.remark.no-exam"),
         }
     }
 
