@@ -236,6 +236,31 @@ fn a_real_download_gives_each_student_a_row_that_moodle_imports_or_the_teacher_f
     assert!(remarks.is_empty() && notes.concat().contains("Aluno Dois_4"), "{remarks:?} {notes:?}");
 }
 
+fn teachers_text(file: &str) -> String {
+    let (_, bytes) = teachers(file);
+    String::from_utf8(bytes).unwrap()
+}
+
+#[test]
+fn an_exam_that_was_kept_just_before_its_end_and_is_opened_later_stays_punctual() {
+    let mut work = Work::from_text(&teachers_text("exam-in-class.json")).unwrap();
+    // The platform had the record of the finished exam, and the clock of its last act.
+    let last = work.acts.iter().rposition(|act| act.deed.runs()).unwrap();
+    work.acts.truncate(last + 1);
+    work.now = work.acts[last].at;
+    work.passed = Some(1);
+    let lesson = lesson::work::lesson_of(&work, &|_| None).unwrap();
+    let mut played = replay(&work, &lesson, &mut |_, _| {}).unwrap();
+    assert_eq!(played.player.current(), 1);
+
+    played.settle();
+    assert!(played.player.finished());
+    work.record.note_ended(1..2, &played.player, work.record.begun.unwrap().after(17));
+    work.now = played.desk.now().0;
+    let row = &rows(&teachers_text("exam.md"), &[work.signed("", 2)])[0];
+    assert_eq!([&row.mark, &row.remarks.concat()], ["10,0", ""]);
+}
+
 /// Whether `enxame play` took these lines in the exam, and all that it said.
 fn played(flags: &[&str], lines: &str) -> (bool, String) {
     let mut play = common::program();

@@ -363,7 +363,7 @@ pub enum Keep {
     /// The instant reached, the steps passed and the last command.
     Reached(u64, u32, String),
     /// The record as it is now.
-    Record(Record),
+    Record(#[serde(with = "json")] Record),
     /// The work is about to lose its end, so all of it is to be kept beside it.
     Beside,
 }
@@ -466,6 +466,13 @@ mod tests {
         let second = simulator.write(&framed(&frame));
         assert_eq!(page.read(&second), framed(&frame));
         assert!(second.len() * 50 < first.len(), "{} after {}", second.len(), first.len());
+    }
+
+    #[test]
+    fn a_record_arrives_although_it_leaves_out_empty_fields() {
+        let record = serde_json::from_str(r#"{"steps":[{"id":"a","hints":1}]}"#).unwrap();
+        let answer = Answer { done: true, news: vec![News::Keep(Keep::Record(record))] };
+        assert_eq!(End::default().read(&End::default().write(&answer)), answer);
     }
 
     #[test]

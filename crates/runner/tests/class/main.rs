@@ -3,6 +3,7 @@
 
 #[path = "../common/mod.rs"]
 mod common;
+mod dates;
 mod generated;
 mod moodle;
 mod owners;

@@ -4,8 +4,9 @@
 //! learner's device said, so it can show an honest learner's way and proves nothing.
 
 use crate::checks::world::World;
-use crate::player::Player;
-use crate::work::Deed;
+use crate::format::lesson::Step;
+use crate::player::{Failure, Player};
+use crate::work::{Deed, Number};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
@@ -91,8 +92,11 @@ pub struct StepRecord {
     pub solution: bool,
     /// Answers that the check did not take.
     pub wrong: u32,
-    /// When the step ended last.
+    /// When the step was first completed.
     pub ended: Option<Date>,
+    /// In an exam, a digest of the answers with which it was completed then.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub answers: Option<u64>,
 }
 
 /// The record of a work.
@@ -169,11 +173,38 @@ impl Record {
     }
 
     /// Notes that these steps of the player's lesson have ended at this date.
+    ///
+    /// A step ends again after undo, or in a work that was kept just before its end. It then keeps
+    /// its date. An exam takes any answer, so there a changed answer is a new completion.
     pub fn note_ended(&mut self, steps: Range<usize>, player: &Player, now: Date) {
-        for step in player.lesson().steps.get(steps).unwrap_or_default() {
-            self.change(&step.check.id, |it| it.ended = Some(now));
+        for place in steps {
+            let Some(step) = player.lesson().steps.get(place) else { return };
+            if player.failure(place) == Some(Failure::Skipped) || player.was_carried(place) {
+                continue;
+            }
+            let answers = exam_answers(step, player);
+            let known = self.step(&step.check.id);
+            let is_corrected = known.answers.is_some() && known.answers != answers;
+            if known.ended.is_none() || is_corrected {
+                self.change(&step.check.id, |record| {
+                    record.ended = Some(now);
+                    record.answers = answers;
+                });
+            }
         }
     }
+}
+
+/// A digest of the answers to a step's questions, if it is a step of an exam and has any.
+fn exam_answers(step: &Step, player: &Player) -> Option<u64> {
+    if player.lesson().exam.is_none() || step.asks.is_empty() {
+        return None;
+    }
+    let mut digest = Number::default();
+    for ask in &step.asks {
+        digest.add(player.answers().get(&ask.id).map_or("", String::as_str));
+    }
+    Some(digest.get())
 }
 
 #[cfg(test)]
