@@ -46,7 +46,7 @@ fn expect(room: &Path, args: &[&str], input: &str, status: i32, pieces: &[&str])
 #[test]
 fn lines_are_translated_and_a_swarm_is_destroyed_only_on_request() {
     let room = room("proof", LESSON);
-    expect(&room, &["check", PLUG], "", 0, &["1 de 1 passos provados"]);
+    expect(&room, &["check", PLUG], "", 0, &["1 de 1 passos validados"]);
     assert!(room.join("sala-2/off").exists());
     expect(&room, &["check", PLUG], "", 2, &["em: node1. Nada foi alterado"]);
     assert_eq!(

@@ -55,7 +55,7 @@ const CREATE: &str = "docker service create --name site --replicas 3 nginx\n";
 fn a_new_lesson_is_proven_played_and_graded() {
     let folder = folder("new");
     good(&folder, &["new", "aula", "--title", "Três"], "");
-    assert!(good(&folder, &["check", "aula.md"], "").contains("1 de 1 passos provados"));
+    assert!(good(&folder, &["check", "aula.md"], "").contains("1 de 1 passos validados"));
     assert_eq!(enxame(&folder, &["new", "aula"], "").status, 2, "it must not be overwritten");
     assert_eq!(enxame(&folder, &["check", "outra.md"], "").status, 2, "there is no such file");
 
@@ -157,7 +157,7 @@ fn what_was_typed_becomes_a_lesson_that_is_proven() {
     assert!(text.contains("node node3 availability == drain"), "{text}");
     assert!(text.contains("service {svc} replicas == 2/2"), "{text}");
     assert!(!text.contains("servce"), "a slip that was mended is no part of the way: {text}");
-    assert!(good(&folder, &["check", "--quick", "d.md"], "").contains("provados"), "{text}");
+    assert!(good(&folder, &["check", "--quick", "d.md"], "").contains("validados"), "{text}");
 }
 
 #[test]
@@ -302,7 +302,7 @@ fn checks_read_the_columns_of_dockers_tables() {
 fn checks_visit_a_domain_try_a_command_and_rehearse_a_file() {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/lessons/trials/servidor.md");
     let proven = enxame(&folder("trials"), &["check", file], "");
-    assert!(proven.out.ends_with("3 passos provados\n"), "{}{}", proven.out, proven.err);
+    assert!(proven.out.ends_with("3 passos validados\n"), "{}{}", proven.out, proven.err);
     let typed = [
         "sed -i 's/tls=true/tls.certresolver=le/' stack.yml",
         "docker stack deploy -c stack.yml padaria; sleep 40",
@@ -457,7 +457,7 @@ fn a_starting_repository_becomes_a_site_only_while_its_lessons_pass() {
     let release = format!("escola/enxame/releases/download/v{}", course::project::VERSION);
     assert!(read(".github/workflows/site.yml").contains(&release));
     assert_eq!(enxame(&folder, &["init", "--repository", "a/b"], "").status, 2);
-    assert!(good(&folder, &["site"], "").contains("1 de 1 passos provados"));
+    assert!(good(&folder, &["site"], "").contains("1 de 1 passos validados"));
     let index = read("site/index.html");
     let own = lesson::format::bundle::Bundle::from_link(index.split('"').nth(3).unwrap()).unwrap();
     assert!(own.course.starts_with("# Redes & cia") && own.text("minha-licao.md").is_some());
