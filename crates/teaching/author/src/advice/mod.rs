@@ -3,6 +3,7 @@
 
 mod agreement;
 mod exam;
+pub(crate) mod guesses;
 mod quoted;
 mod spelling;
 pub(crate) mod steps;
@@ -21,6 +22,18 @@ use passage::lines::{At, is_outcome, lines};
 /// beside this one, and lessons by their id.
 #[must_use]
 pub fn review(file: &str, text: &str, exists: &dyn Fn(&str) -> bool) -> (Lesson, Vec<Diagnostic>) {
+    let (lesson, found) = read_with_slips(file, text, exists);
+    let (written, _) = attached::split(text);
+    let found = guesses::answered(file, &as_meant(written), &lesson, found);
+    (lesson, found)
+}
+
+/// The reader's findings and, if the lesson can be read, its slips in each of its setups.
+fn read_with_slips(
+    file: &str,
+    text: &str,
+    exists: &dyn Fn(&str) -> bool,
+) -> (Lesson, Vec<Diagnostic>) {
     let (lesson, mut all) = Lesson::read(file, text);
     if all.iter().any(|found| found.severity == Severity::Error) {
         return (lesson, all);

@@ -2,6 +2,7 @@
 
 use super::origin::Origins;
 use super::{Run, play};
+use crate::advice::guesses::{faults, replace_by};
 use lesson::Step;
 use lesson::checks::claim::{
     Claim, Cmp, End, Kind, Line, Object, Response, Rule, Select, Sight, Value, Where,
@@ -39,10 +40,6 @@ const TYPED: &[&str] = &[
     "for",
     "answer",
     "resposta",
-    "desligar",
-    "ligar",
-    "cortar",
-    "religar",
 ];
 
 /// How much longer a solution is given, to see whether it only lacks time.
@@ -151,7 +148,8 @@ pub(super) fn difference(ended: &Ended) -> Option<Cause> {
     }
     let is_action = |line: &String| {
         let word = line.split_whitespace().next().unwrap_or("");
-        let named = TYPED.contains(&word) || VERBS.contains(&word);
+        let named =
+            TYPED.contains(&word) || VERBS.contains(&word) || !shell::spellings(word).is_empty();
         let marked = word.contains(['@', '$'])
             || word.starts_with("--")
             || line.contains("$ docker")
@@ -167,8 +165,11 @@ pub(super) fn difference(ended: &Ended) -> Option<Cause> {
     });
     let below = ended.line.line.lines().count() + action.unwrap_or(right);
     let place = Place { line: place.line + u32::try_from(below).unwrap_or(0), ..*place };
-    Some(if action.is_some() {
-        let help = say!("proof.output.is-command.help", forms = FORMS);
+    Some(if let Some(action) = action {
+        let help = match faults::meant(&expected[action]) {
+            Some(line) => replace_by(&line),
+            None => say!("proof.output.is-command.help", forms = FORMS),
+        };
         (place, say!("proof.output.is-command"), help)
     } else {
         let message = say!("proof.output.differs", expected = expected.join("\n"), got);

@@ -3,6 +3,7 @@
 use super::diagnostic::{Findings, Place};
 use crate::checks::claim::{Cmp, Reference};
 use locale::{say, text};
+use std::ops::Range;
 
 /// A token of a line with the column it starts at (0-based, in characters).
 #[derive(Clone, Debug, PartialEq)]
@@ -103,6 +104,21 @@ pub(crate) fn tokens(text: &str) -> Result<Tokens, Slip> {
         at += used;
     }
     Ok(out)
+}
+
+/// The bytes of each token of a line. A line that cannot be cut into tokens has none.
+#[must_use]
+pub fn spans(text: &str) -> Vec<Range<usize>> {
+    let bytes: Vec<usize> = text.char_indices().map(|(byte, _)| byte).collect();
+    let mut spans = Vec::new();
+    let mut rest = text;
+    for (column, _) in tokens(text).unwrap_or_default().iter().rev() {
+        let start = bytes[*column as usize];
+        spans.push(start..rest.trim_end().len());
+        (rest, _) = rest.split_at(start);
+    }
+    spans.reverse();
+    spans
 }
 
 fn quoted(chars: &[char], start: usize) -> Result<(Token, usize), Slip> {

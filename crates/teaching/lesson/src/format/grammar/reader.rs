@@ -237,7 +237,8 @@ impl<'a> Reader<'a> {
             "answer" => {
                 self.at += 1;
                 let Some(id) = self.peek_word().map(str::to_owned) else {
-                    return self.slip(say!("finding.check.expected-question"), "");
+                    let help = say!("finding.check.expected-question.help");
+                    return self.slip(say!("finding.check.expected-question"), help);
                 };
                 self.at += 1;
                 Ok(Claim::Answer { id, cmp: self.cmp()?, value: self.value()? })
