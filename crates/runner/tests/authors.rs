@@ -82,6 +82,55 @@ fn each_mistake_is_found_at_its_line_with_a_cure() {
     assert!(missed.is_empty(), "{missed}");
 }
 
+/// The text after an author has copied each line that a finding gives.
+fn with_given_lines(text: &str, found: &[lesson::Diagnostic]) -> String {
+    let cure = regex::Regex::new("(troque|acima|abaixo) d?esta linha[^«]*«(.*)»$").unwrap();
+    let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
+    for finding in found {
+        let Some(cure) = cure.captures(&finding.help) else { continue };
+        let (_, [how, given]) = cure.extract();
+        let line = &mut lines[finding.place.line as usize - 1];
+        *line = match how {
+            "acima" => format!("{given}\n{line}"),
+            "abaixo" => format!("{line}\n{given}"),
+            _ => given.to_owned(),
+        };
+    }
+    lines.join("\n")
+}
+
+fn codes(found: &[lesson::Diagnostic]) -> Vec<&str> {
+    found.iter().map(|finding| finding.code).collect()
+}
+
+#[test]
+fn a_first_draft_passes_after_one_round_of_the_lines_that_its_findings_give() {
+    let draft = text("../teacher/first-draft.md");
+    let first = findings(&draft);
+    assert_eq!(codes(&first), ["E119", "E113", "E103", "W415", "E104", "E107", "E102", "E111"]);
+
+    let mended = with_given_lines(&draft, &first);
+    let second = findings_within(Extent::OneDraw, &mended);
+    assert_eq!(codes(&second), ["W216", "W212"], "{second:#?}");
+    assert!(second[1].message.starts_with("a eleição do líder"), "{second:#?}");
+
+    let polished = with_given_lines(&mended, &second).replace("within 60s service", "service");
+    assert_eq!(findings_within(Extent::OneDraw, &polished), []);
+}
+
+#[test]
+fn the_cluster_is_blamed_only_if_all_machines_have_the_other_names() {
+    let lines = |cluster: &str, first: &str, second: &str| {
+        let lesson = text("base.md").replace("1 manager, 1 worker", cluster);
+        let lesson = lesson.replace("node1", second).replace("@wait 1s", &format!("@cut {first}"));
+        let (_, found) = advice::review("", &lesson, &|_| false);
+        Vec::from_iter(found.iter().map(|finding| finding.place.line))
+    };
+    assert_eq!(lines("3 managers", "node2", "node1"), [5]);
+    assert_eq!(lines("3 managers as node", "manager2", "manager1"), [5]);
+    assert_eq!(lines("3 managers", "manager2", "node1"), [39]);
+}
+
 #[test]
 fn a_requirement_that_is_false_before_its_step_is_not_called_needless() {
     assert_eq!(findings(&text("requisitos.md")), []);

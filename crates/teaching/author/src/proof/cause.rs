@@ -45,15 +45,33 @@ const TYPED: &[&str] = &[
 /// How much longer a solution is given, to see whether it only lacks time.
 const LONGER_MS: u64 = 120_000;
 
+/// The exit status of a line whose terminal was ended under it.
+const KILLED: i32 = 137;
+
 /// A command of a transcript that has ended.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Ended {
     pub(super) entry: Entry,
     pub(super) line: FinishedLine,
     pub(super) last: Option<Finished>,
+    /// The line ended with its machine's power, as `poweroff` and `reboot` are meant to.
+    took_power: bool,
 }
 
 impl Ended {
+    /// A line that has just ended at this desk.
+    pub(super) fn new(
+        entry: Entry,
+        line: FinishedLine,
+        last: Option<Finished>,
+        desk: &Desk,
+    ) -> Self {
+        let mut machines = desk.view().machines.iter();
+        let took_power =
+            line.exit == KILLED && machines.any(|own| own.name == line.machine && !own.powered);
+        Self { entry, line, last, took_power }
+    }
+
     /// The command ended in an error that neither its transcript nor the step's check expects.
     pub(super) fn failed(&self, step: &Step) -> bool {
         let expects = |claim: &Claim| {
@@ -74,6 +92,7 @@ impl Ended {
         };
         let shown = &self.entry.expected;
         ![0, INTERRUPTED].contains(&self.line.exit)
+            && !self.took_power
             && (shown.is_empty() || !self.shows(shown))
             && !step.check.lines.iter().flat_map(|line| &line.claims).any(expects)
     }
@@ -127,6 +146,9 @@ impl Ended {
         let command = line.lines().next().unwrap_or("");
         let message = match self.hung() {
             true => say!("proof.command.hangs", command, machine, said),
+            false if said.is_empty() => {
+                say!("proof.command.fails-silently", command, machine, status = self.line.exit)
+            }
             false => say!("proof.command.fails", command, machine, said),
         };
         (self.entry.place, message, help)

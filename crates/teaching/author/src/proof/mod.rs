@@ -5,6 +5,7 @@
 //! learner.
 
 mod cause;
+mod early;
 mod luck;
 mod mishaps;
 mod needed;
@@ -274,7 +275,9 @@ fn solution<'s>(
         return None;
     }
     if run.passed.is_none() {
-        let (place, why, help) = cause::of(step, way, (desk, player), run);
+        let failed = run.ended.iter().find(|ended| ended.failed(step));
+        let early = failed.and_then(|ended| early::cause(step, &solved, ended));
+        let (place, why, help) = early.unwrap_or_else(|| cause::of(step, way, (desk, player), run));
         let message = say!("proof.solution-fails", step = step.check.id, why);
         let foreseen = run.messages.iter().any(|said| said.from == MessageFrom::Rule);
         match way.entries.first().filter(|_| foreseen && step.solutions.len() > 1) {
@@ -291,7 +294,8 @@ fn solution<'s>(
             found.error(place, "P206", message, help);
         }
         if ended.failed(step) {
-            let (place, message, help) = ended.cause(&run.desk);
+            let early = early::cause(step, &solved, ended);
+            let (place, message, help) = early.unwrap_or_else(|| ended.cause(&run.desk));
             found.warn(place, "W212", message, help);
         }
     }

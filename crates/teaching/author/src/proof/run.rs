@@ -159,7 +159,7 @@ fn observe(run: &mut Run, script: &Script, before: usize) {
         let Some(entry) = script.command_of(&line.line) else { continue };
         let expected = entry.expected.iter().map(|text| run.player.fill(text, &run.desk)).collect();
         let entry = Entry { expected, ..entry.clone() };
-        run.ended.push(Ended { entry, line, last: finished.last().cloned() });
+        run.ended.push(Ended::new(entry, line, finished.last().cloned(), &run.desk));
     }
     let changing = |f: &&Finished| f.changes_state || f.changed_files || is_fault(&f.words);
     for command in finished.iter().filter(changing) {

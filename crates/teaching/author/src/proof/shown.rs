@@ -18,7 +18,7 @@ pub(super) fn setup(lesson: &Lesson, found: &mut Findings) -> (Desk, Option<Plac
         let last = desk.take_finished().pop();
         for line in desk.take_lines() {
             let Some(entry) = script.command_of(&line.line).cloned() else { continue };
-            let ended = Ended { entry, line, last: last.clone() };
+            let ended = Ended::new(entry, line, last.clone(), desk);
             if let Some((place, message, help)) = trouble(&ended, &Step::default(), &origins, desk)
             {
                 found.error(place, "P211", say!("proof.in-setup", message), help);
