@@ -1,6 +1,7 @@
 //! `enxame check`: reads, lints and proves lesson files, compares translations, and prints every
 //! finding with its place.
 
+use crate::course_file;
 use crate::report::{Format, Report};
 use crate::teach::{attached, read};
 use crate::words::{self, Translation};
@@ -78,7 +79,7 @@ fn checked_words(words: &Translation) -> (Vec<Diagnostic>, String) {
 /// What is found in a file, and what was done with it.
 fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String) {
     let name = file.display().to_string();
-    let is_course = file.ends_with(course::FILE)
+    let is_course = course_file::is_course(file)
         || words::of_whole(file)
             .is_some_and(|words| words.with_extension("md").ends_with(course::FILE));
     let (mut found, done) = if common::is_common(&name) {
@@ -91,12 +92,13 @@ fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String)
         };
         let (course, mut found) = Course::read(&name, text, &exists);
         // A translation has the routes of its original.
-        if file.ends_with(course::FILE) {
+        if course_file::is_course(file) {
             let text_of = |lesson: &str| {
                 let own = read(&file.with_file_name(lesson.replace("%20", " "))).ok();
                 own.or_else(|| ::course::text(lesson).map(str::to_owned))
             };
             found.extend(routes::review(&name, text, &text_of));
+            found.extend(course_file::omitted(file, &course));
         }
         (found, say!("enxame.check.course", count = course.lessons().count()))
     } else {
@@ -153,7 +155,7 @@ fn same_id(file: &Path, text: &str, files: &[(PathBuf, String)]) -> Option<Diagn
 fn is_beside(file: &Path, name: &str) -> bool {
     let folder = file.parent().unwrap_or(Path::new(""));
     let has_id = |path: &Path| {
-        let text = path.extension().filter(|end| *end == "md").and_then(|_| read(path).ok());
+        let text = course_file::is_markdown(path).then(|| read(path).ok()).flatten();
         text.is_some_and(|text| id(&text).is_some_and(|(_, id)| id == name))
     };
     let entries = || fs::read_dir(if folder == Path::new("") { Path::new(".") } else { folder });
@@ -207,7 +209,7 @@ fn collect(path: &Path, named: bool, files: &mut Vec<(PathBuf, String)>) -> Resu
         return Ok(());
     }
     let is_words = words::original_of(path).is_some();
-    if !named && !is_words && path.extension().is_none_or(|e| e != "md") {
+    if !named && !is_words && !course_file::is_markdown(path) {
         return Ok(());
     }
     let text = read(path)?;
@@ -215,7 +217,7 @@ fn collect(path: &Path, named: bool, files: &mut Vec<(PathBuf, String)>) -> Resu
         || is_words
         || id(&text).is_some()
         || saved::is_lesson(&text)
-        || path.ends_with(course::FILE)
+        || course_file::is_course(path)
         || common::is_common(&path.display().to_string())
     {
         files.push((path.to_owned(), text));

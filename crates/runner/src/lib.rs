@@ -17,6 +17,7 @@
 pub mod attempts;
 pub mod check;
 mod clock;
+mod course_file;
 pub mod grade;
 pub mod play;
 pub mod publish;

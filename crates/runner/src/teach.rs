@@ -2,7 +2,7 @@
 
 use crate::report::Format;
 use crate::words::{self, read_or_translate};
-use crate::{check, grade, play, publish, real};
+use crate::{check, course_file, grade, play, publish, real};
 use anyhow::{Context, Result, bail};
 use api::Release;
 use author::class::Decimal;
@@ -202,6 +202,9 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
             }
             let to = (file != Path::new("-")).then_some(file);
             deliver(out, to.as_deref(), &text)?;
+            if let Some(file) = to {
+                course_file::enlist(&file)?;
+            }
         }
         Teach::Check { json, format, quick, paths, real } => {
             let extent = if quick { Extent::WithoutTricks } else { Extent::Whole };
@@ -335,7 +338,8 @@ fn with_our_figures(text: &str) -> String {
 pub(crate) fn attached(file: &Path, text: &str) -> String {
     let translated = passage::tagged(COURSE_FILE, course::field(text, "lang").unwrap_or_default());
     let beside = |name: &str| read_or_translate(&file.with_file_name(name)).ok();
-    let course = beside(&translated).or_else(|| beside(COURSE_FILE)).unwrap_or_default();
+    let course =
+        beside(&translated).or_else(|| read(&course_file::beside(file)).ok()).unwrap_or_default();
     let glossary = Course::read(COURSE_FILE, &course, &|_| true).0.glossary;
     let figure = |name: &str| {
         fs::read(file.with_file_name(name)).ok().or_else(|| beside(name).map(String::into_bytes))

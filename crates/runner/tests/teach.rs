@@ -254,6 +254,23 @@ fn a_new_lesson_may_be_named_with_its_ending() {
 }
 
 #[test]
+fn a_new_lesson_joins_the_course_beside_it_and_one_that_is_omitted_is_named() {
+    let folder = folder("listed");
+    good(&folder, &["new", "antes", "--title", "Antes"], "");
+    let course = "# C\r\n## Um\r\n- [J](jobs.md)\r\n\r\n## No fim\r\nVocê sabe.\r\n";
+    fs::write(folder.join("curso.MD"), course).unwrap();
+    fs::write(folder.join("notas.md"), "---\nid: notas\n---\n# Notas\n").unwrap();
+    good(&folder, &["new", "depois", "--title", "Depois"], "");
+    good(&folder, &["new", "jobs"], "");
+    let listed = course.replace("(jobs.md)", "(jobs.md)\r\n- [Depois](depois.md)");
+    assert_eq!(fs::read_to_string(folder.join("curso.MD")).unwrap(), listed);
+
+    let checked = good(&folder, &["check", "curso.MD"], "");
+    has_all(&checked, &["«- [Antes](antes.md)»", "curso com 2 lições"]);
+    assert_eq!(checked.matches("W416").count(), 1, "{checked}");
+}
+
+#[test]
 fn a_page_without_steps_says_so() {
     let folder = folder("no-steps");
     fs::write(folder.join("p.md"), "# Aula\n\ndocker service cria serviços.\n").unwrap();

@@ -23,7 +23,7 @@ impl Read {
     }
 
     pub fn is_course(&self) -> bool {
-        file_name(&self.path) == course::FILE
+        course::is_file_name(&file_name(&self.path))
     }
 
     pub fn text(&self) -> Result<String, String> {

@@ -36,7 +36,8 @@ fn teacher() -> Result<Journey> {
     journey.see(".builder")?;
     let names = ["curso.md", "leve.md", "prova.md", "nos.svg"];
     let texts = names.iter().map(|name| hers(name)).collect::<Result<Vec<_>>>()?;
-    let files: Vec<_> = names.into_iter().zip(texts.iter().map(String::as_str)).collect();
+    let saved_as = names.map(|name| if name == "curso.md" { "curso.MD" } else { name });
+    let files: Vec<_> = saved_as.into_iter().zip(texts.iter().map(String::as_str)).collect();
     journey.drop_on("body", &files)?;
     journey.see("[data-add-lesson=\"visita-guiada.md\"]:disabled")?;
     journey.press("[data-ours] summary")?;

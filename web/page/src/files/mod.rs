@@ -82,7 +82,11 @@ pub(crate) fn sort_out(aim: Aim, files: Vec<Read>) -> Vec<Action> {
     }
 }
 
-const fn to_course(files: Vec<Read>) -> Action {
+fn to_course(mut files: Vec<Read>) -> Action {
+    // The builder knows the course's file by its usual name, and an editor may have added capitals.
+    for file in files.iter_mut().filter(|file| file.is_course()) {
+        file.path.make_ascii_lowercase();
+    }
     Action::Teach(teaching::Action::Build(Build::Files(files)))
 }
 

@@ -87,7 +87,7 @@ impl Class {
         }
         let may_be_teachers = handed::submission(file).is_none();
         match bytes.map_err(str::to_owned).and_then(decode) {
-            Ok(text) if may_be_teachers && base(file) == course::FILE => {
+            Ok(text) if may_be_teachers && course::is_file_name(base(file)) => {
                 let (course, _) = lesson::Course::read(file, &text, &|_| true);
                 self.order.extend(course.lessons().map(|file| base(file).to_owned()));
             }

@@ -9,6 +9,12 @@ use std::sync::{LazyLock, OnceLock};
 
 pub use course::FILE;
 
+/// Whether a file has the name of a course's, also with the capitals that some editors give it.
+#[must_use]
+pub const fn is_file_name(name: &str) -> bool {
+    name.eq_ignore_ascii_case(FILE)
+}
+
 /// One of our course's files in a language. A browser fetches it from beside the page.
 #[must_use]
 pub fn our_file(name: &str, tongue: Tongue) -> Option<&'static str> {
@@ -102,6 +108,16 @@ fn item(line: &str) -> Option<(&str, &str, &str)> {
     let (label, rest) = link.strip_prefix('[')?.split_once("](")?;
     let (file, rest) = rest.split_once(')')?;
     Some((label, file.trim_start_matches("./"), rest.trim_start_matches([':', ' '])))
+}
+
+/// The byte at which the section about the course's end begins, or else the glossary.
+fn end_of_units(text: &str) -> usize {
+    let is_glossary = |line: &&str| line.strip_prefix("## ").is_some_and(names_glossary);
+    let above = text.split_inclusive('\n').take_while(|line| !is_glossary(line));
+    let (above, _) = text.split_at(above.map(str::len).sum());
+    let (course, _) = Course::read(FILE, above, &|_| true);
+    let has_end = !course.units.is_empty() && !course.outcome.is_empty();
+    above.rfind("\n## ").filter(|_| has_end).map_or(above.len(), |newline| newline + 1)
 }
 
 fn append(text: &mut String, line: &str) {
@@ -213,14 +229,12 @@ impl Course {
     /// The text of a course with one more lesson at the end of its last unit.
     #[must_use]
     pub fn listing(text: &str, title: &str, file: &str) -> String {
-        let is_glossary = |line: &&str| line.strip_prefix("## ").is_some_and(names_glossary);
-        let units = text.split_inclusive('\n').take_while(|line| !is_glossary(line));
-        let (units, glossary) = text.split_at(units.map(str::len).sum());
+        let (units, rest) = text.split_at(end_of_units(text));
         let units = units.trim_end();
         let gap = if units.lines().last().and_then(item).is_some() { "" } else { "\n" };
         let (title, file) = (title.replace(['[', ']'], ""), file.replace(' ', "%20"));
-        let end = if glossary.is_empty() { "" } else { "\n" };
-        format!("{units}\n{gap}- [{title}]({file})\n{end}{glossary}")
+        let end = if rest.is_empty() { "" } else { "\n" };
+        format!("{units}\n{gap}- [{title}]({file})\n{end}{rest}")
     }
 
     /// The files of all lessons, in the course's order.
