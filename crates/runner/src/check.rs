@@ -31,6 +31,8 @@ pub fn run(
 ) -> Result<bool> {
     let mut files = Vec::new();
     for path in paths {
+        let is_missing = matches!(path.try_exists(), Ok(false));
+        ensure!(!is_missing, say!("enxame.error.no-path", path = path.display()));
         collect(path, true, &mut files)?;
     }
     files.sort();

@@ -1,7 +1,9 @@
 //! `enxame`: the native program.
 
 use anyhow::{Context, Result};
+use clap::error::{ContextKind, ErrorKind};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
+use course::project::{self, VERSION};
 use locale::{Tongue, say};
 use runner::attempts;
 use runner::teach::{self, Teach};
@@ -82,11 +84,39 @@ const SHOWN: [&str; 14] = [
     "man",
 ];
 
+/// The commands that lead from nothing to a class's grades.
+const WAY: &str = "new | record → check → site | scorm → grade";
+
+/// The address of the guide's first page. A build that knows no repository gives its path.
+fn guide() -> String {
+    let page = match Tongue::reader() {
+        Tongue::Portuguese => "docs/pt/primeira-licao.md",
+        Tongue::English | Tongue::Spanish => "docs/en/first-lesson.md",
+    };
+    project::link(&format!("blob/v{VERSION}/{page}")).unwrap_or_else(|| page.to_owned())
+}
+
+/// What a command line lacks, in the reader's language, since clap speaks only English.
+fn lacking(error: &clap::Error) -> Option<String> {
+    if error.kind() == ErrorKind::MissingSubcommand {
+        return Some(say!("enxame.error.missing-command"));
+    }
+    let arguments = error.get(ContextKind::InvalidArg)?;
+    if error.kind() == ErrorKind::MissingRequiredArgument {
+        return Some(say!("enxame.error.missing-argument", arguments));
+    }
+    let is_empty = error.get(ContextKind::InvalidValue)?.to_string().is_empty();
+    (error.kind() == ErrorKind::InvalidValue && is_empty)
+        .then(|| say!("enxame.error.missing-value", option = arguments))
+}
+
 /// The program's flags and help.
 fn described() -> clap::Command {
     let sections = [
         "{about}\n".to_owned(),
         format!("{} {{usage}}\n", say!("enxame.help.heading.usage")),
+        format!("{}\n  {WAY}\n", say!("enxame.help.heading.way")),
+        format!("{}\n  {}\n", say!("enxame.help.heading.guide"), guide()),
         format!("{}\n{{subcommands}}\n", say!("enxame.help.heading.commands")),
         format!("{}\n{{options}}", say!("enxame.help.heading.options")),
     ];
@@ -103,8 +133,14 @@ fn placed(command: clap::Command) -> clap::Command {
 fn main() -> ExitCode {
     let asked = asked_language();
     asked.unwrap_or_else(system_language).choose();
-    let cli = Cli::from_arg_matches(&described().get_matches());
-    let cli = cli.unwrap_or_else(|error| error.exit());
+    let cli = match described().try_get_matches().and_then(|given| Cli::from_arg_matches(&given)) {
+        Ok(cli) => cli,
+        Err(error) => {
+            let Some(message) = lacking(&error) else { error.exit() };
+            let _ = writeln!(std::io::stderr(), "enxame: {message}");
+            return ExitCode::from(2);
+        }
+    };
     if let (None, Ok(tag)) = (cli.lang, env::var("ENXAME_LANG"))
         && let (false, Err(why)) = (tag.is_empty(), language(&tag))
     {

@@ -40,7 +40,7 @@ pub enum Teach {
         format: Format,
         #[arg(long, conflicts_with = "on", help = say!("enxame.help.check.quick"))]
         quick: bool,
-        #[arg(required = true, help = say!("enxame.help.check.paths"))]
+        #[arg(default_value = "lessons", help = say!("enxame.help.check.paths"))]
         paths: Vec<PathBuf>,
         #[command(flatten)]
         real: real::Options,

@@ -334,6 +334,7 @@ fn checks_visit_a_domain_try_a_command_and_rehearse_a_file() {
 fn the_help_shows_the_users_commands_and_the_hidden_ones_work() {
     let folder = folder("help");
     let help = enxame(&folder, &["--help"], "").out;
+    has_all(&help, &["new | record → check → site | scorm → grade", "docs/pt/primeira-licao.md"]);
     let lines = help.lines().skip_while(|line| *line != "Comandos:").skip(1);
     assert_eq!(
         Vec::from_iter(lines.map_while(|line| line.split_whitespace().next())).join(" "),
@@ -346,6 +347,24 @@ fn the_help_shows_the_users_commands_and_the_hidden_ones_work() {
         let ran = enxame(&folder, &[command, "--help"], "");
         assert!(ran.status == 0 && ran.out.contains(&format!("enxame {command}")), "{command}");
     }
+}
+
+#[test]
+fn check_takes_the_usual_folder_and_what_is_missing_is_told_in_the_readers_language() {
+    let folder = folder("missing");
+    for (line, told) in [
+        ("check", "não achei «lessons»"),
+        ("new", "falta informar <ID>"),
+        ("grade --lang es", "falta indicar <PATHS>"),
+        ("new a --title", "falta o valor de --title"),
+        ("--lang pt", "falta o comando"),
+    ] {
+        let ran = enxame(&folder, &Vec::from_iter(line.split(' ')), "");
+        assert!(ran.status == 2 && ran.err.contains(told), "{line}: {}", ran.err);
+    }
+    fs::create_dir(folder.join("lessons")).unwrap();
+    fs::write(folder.join("lessons/Curso.MD"), "## Um\n- [J](jobs.md)\n").unwrap();
+    has_all(&good(&folder, &["check"], ""), &["curso com 1 lição"]);
 }
 
 /// A file of the folder `tests`.
