@@ -94,6 +94,13 @@ fn an_exam_from_a_link_is_sat_and_graded() -> Result<()> {
     let ana = Journey::start()?;
     ana.goto(rest)?;
     is_her_course(&ana)?;
+    for address in ["?licao=leve", "?licao=redes-ii--leve"] {
+        ana.goto("?lab=livre")?;
+        ana.see("[data-simulator=here]")?;
+        ana.goto(address)?;
+        ana.see("img.figure")?;
+        ana.wait_for_text("body", "Leader")?;
+    }
     ana.press("[data-lesson-menu]")?;
     ana.press("[data-open-lesson$=\"prova.md\"]")?;
     ana.see("[data-gate]")?;

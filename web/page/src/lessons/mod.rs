@@ -30,6 +30,14 @@ fn of_teacher(file: &str) -> Option<&'static (Listed, String)> {
     own_course::get()?.lessons.iter().find(|(listed, _)| listed.file == file)
 }
 
+/// The lesson that an address or a link means by a file's name. A teacher's own file comes first,
+/// unless that would hide the learner's work in our lesson of the same name.
+pub(crate) fn meant(file: &str) -> &str {
+    let Some(hers) = own_course::get().and_then(|own| own.kept_name(file)) else { return file };
+    let has_work = known(file) && storage::is_used(&place(Slot::Lesson(file.to_owned())));
+    if has_work { file } else { hers }
+}
+
 /// The lessons of these files.
 pub(crate) fn all_of(files: &[&str]) -> Vec<&'static Listed> {
     files.iter().filter_map(|file| find(file)).collect()

@@ -6,7 +6,7 @@
 use crate::platform::{dom, location};
 use crate::storage;
 use lesson::Course;
-use lesson::format::bundle::{Bundle, LINK, META, kept_as};
+use lesson::format::bundle::{Bundle, LINK, META, file_name, kept_as};
 use lesson::format::course::FILE;
 use lesson::format::skim::Skimmed;
 use lesson::work::WorkError;
@@ -22,6 +22,8 @@ pub(crate) struct Own {
     pub(crate) course: Course,
     /// Its own lessons with their texts.
     pub(crate) lessons: Vec<(Listed, String)>,
+    /// The name of each own lesson's file, and the name under which the lesson is kept.
+    names: Vec<(String, String)>,
     /// It came by a link, so the learner can leave it.
     pub(crate) can_leave: bool,
 }
@@ -61,20 +63,30 @@ pub(crate) fn leave() {
 }
 
 impl Own {
+    /// The name under which the lesson of one of her files is kept.
+    pub(super) fn kept_name(&self, file: &str) -> Option<&str> {
+        let file = file_name(file);
+        let (_, kept) = self.names.iter().find(|(name, _)| name.eq_ignore_ascii_case(&file))?;
+        Some(kept)
+    }
+
     fn of(bundle: &Bundle) -> Self {
         let (mut course, _) = Course::read(FILE, &bundle.course, &|_| true);
         let mut lessons: Vec<(Listed, String)> = Vec::new();
+        let mut names = Vec::new();
         let units = course.units.iter_mut().flat_map(|unit| &mut unit.lessons);
         let routes = course.routes.iter_mut();
         for file in units.chain(routes.flat_map(|it| it.further.iter_mut().chain([&mut it.first])))
         {
             let Some(text) = bundle.text(file) else { continue };
+            let name = file_name(file);
             *file = kept_as(&course.title, file);
+            names.push((name, file.clone()));
             if lessons.iter().all(|(listed, _)| listed.file != file) {
                 lessons.push((Listed::of(file, &Skimmed::of(text)), text.to_owned()));
             }
         }
-        Self { course, lessons, can_leave: false }
+        Self { course, lessons, names, can_leave: false }
     }
 }
 

@@ -32,7 +32,8 @@ const QUERIES: [(&str, Place); 7] = [
 impl Place {
     /// The learner's own work in a lesson, which is named with or without `.md`.
     pub(crate) fn lesson(name: &str) -> Self {
-        Self::Lab(Slot::from_key(&[name.trim_end_matches(".md"), ".md"].concat()))
+        let file = [name.trim_end_matches(".md"), ".md"].concat();
+        Self::Lab(Slot::from_key(lessons::meant(&file)))
     }
 
     pub(crate) fn address(&self) -> String {

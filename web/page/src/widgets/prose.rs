@@ -125,7 +125,7 @@ fn inline(piece: &Inline) -> Html {
         Inline::Text(text) => html! { { text.clone() } },
         Inline::Code(text) => html! { <code>{ words(text) }</code> },
         Inline::Strong(inner) => html! { <b>{ inlines(inner) }</b> },
-        Inline::Lesson(file, inner) if lessons::find(file).is_some() => html! {
+        Inline::Lesson(file, inner) if lessons::find(lessons::meant(file)).is_some() => html! {
             <a href={Place::lesson(file).address()}>{ inlines(inner) }</a>
         },
         Inline::Emphasis(inner) | Inline::Lesson(_, inner) => html! { <em>{ inlines(inner) }</em> },
