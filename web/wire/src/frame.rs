@@ -82,11 +82,6 @@ impl Frame {
         self.past && !self.is_review
     }
 
-    /// Whether something was done in the lab, now or at an earlier visit.
-    pub fn has_work(&self) -> bool {
-        self.undo || !self.marks.is_empty() || self.playing.is_some() || self.wait == Wait::Work
-    }
-
     /// The instant as the timeline shows it: while time runs, whole seconds are enough.
     pub const fn shown_now(&self) -> Timestamp {
         if self.past { self.now } else { Timestamp(self.now.0 / 1_000_000 * 1_000_000) }

@@ -49,6 +49,8 @@ fn teacher() -> Result<Journey> {
 /// The page is the course's home, and her lesson shows its figure and its terms.
 fn is_her_course(journey: &Journey) -> Result<()> {
     journey.wait_for_text("main h2", "Redes II")?;
+    journey.see("[data-simulator=here]")?;
+    ensure!(!journey.has("[data-back], [data-restart]")?, "{}", journey.text("main")?);
     let listed = "return [...document.querySelectorAll('main [data-open-lesson]')].length";
     ensure!(journey.script(listed, &json!([]))? == 4, "{}", journey.text("main")?);
     journey.press("[data-open-lesson$=\"leve.md\"]")?;
@@ -102,6 +104,7 @@ fn an_exam_from_a_link_is_sat_and_graded() -> Result<()> {
         ana.wait_for_text("body", "Leader")?;
     }
     ana.press("[data-lesson-menu]")?;
+    ana.see("[data-restart]")?;
     ana.press("[data-open-lesson$=\"prova.md\"]")?;
     ana.see("[data-gate]")?;
     has_no_barrier(&ana)?;

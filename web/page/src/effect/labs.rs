@@ -479,6 +479,14 @@ impl Effects {
         self.coming().or(self.labs.back().map(|open| &open.slot)).cloned().unwrap_or_default()
     }
 
+    /// Whether something was done in that lab, now or at an earlier visit.
+    pub(crate) fn has_work(&self) -> bool {
+        match self.coming() {
+            Some(slot) => storage::is_used(slot),
+            None => self.labs.back().is_some_and(Open::is_used),
+        }
+    }
+
     fn brought_head(&self, slot: &Slot) -> Option<&Head> {
         self.brought.as_ref().filter(|(for_slot, _)| for_slot == slot).map(|(_, work)| &work.head)
     }

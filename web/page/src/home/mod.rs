@@ -150,6 +150,9 @@ fn go_on(props: &Props) -> Html {
     let next = props.progress.next(here);
     let is_new =
         !props.is_used && lessons::list().iter().all(|own| props.progress.passed(own) == 0);
+    // A teacher's course begins at its home, with a free lab behind it that nobody has asked for.
+    let is_unasked =
+        own_course::get().is_some() && props.lab == Place::Lab(Slot::FirstFree) && !props.is_used;
     let back = say!(tongue => "page.home.back", title = props.title);
     html! {
         <div class="acts">
@@ -166,7 +169,7 @@ fn go_on(props: &Props) -> Html {
                     }
                 </a>
             }
-            if next.is_none() || next != here {
+            if !is_unasked && (next.is_none() || next != here) {
                 <a class="btn" data-back="" href={props.lab.address()}>{ back }</a>
             }
             if props.is_used {
