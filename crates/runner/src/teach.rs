@@ -74,7 +74,7 @@ pub enum Teach {
         #[command(flatten)]
         real: real::Options,
     },
-    #[command(about = say!("enxame.help.record"), after_help = say!("enxame.help.record.more"))]
+    #[command(about = say!("enxame.help.record"), after_help = record_help())]
     Record {
         #[arg(help = say!("enxame.help.record.work"))]
         work: Option<PathBuf>,
@@ -153,6 +153,10 @@ pub enum Teach {
     },
 }
 
+fn record_help() -> String {
+    [say!("enxame.help.record.more"), say!("enxame.record.words")].join("\n\n")
+}
+
 fn decimal_sign() -> impl TypedValueParser<Value = Decimal> {
     let sign = |word: String| if word == "point" { Decimal::Point } else { Decimal::Comma };
     PossibleValuesParser::new(["comma", "point"]).map(sign)
@@ -222,13 +226,11 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
             play::lesson(out, &lesson, save.as_deref(), Student::new(&name, &id), speed)?
         }
         Teach::Record { work, title, cluster, docker, lessons, output } => {
-            let work = match work {
-                Some(file) => read_work(&file)?,
-                None => play::free(out, &cluster, docker)?,
+            let recorded = match work.as_deref().map(read_work).transpose()? {
+                Some(work) => author::record(&work, &lesson_of(&work, &lessons)?, &title)?,
+                None => play::record(out, &cluster, docker, &title)?,
             };
-            let recorded = author::record(&work, &lesson_of(&work, &lessons)?, &title)?;
-            deliver(out, output.as_deref(), &recorded.text)?;
-            return tell(&recorded.found);
+            return deliver_recorded(out, output.as_deref(), recorded);
         }
         Teach::Import { page, cluster, docker, output } => {
             let text = read(&page)?;
@@ -390,6 +392,19 @@ fn deliver(out: &mut impl Write, file: Option<&Path>, text: &str) -> Result<()> 
         None => out.write_all(text.as_bytes())?,
     }
     Ok(())
+}
+
+/// Writes a recorded lesson, and tells its findings under its name. Whether none is an error.
+pub(crate) fn deliver_recorded(
+    out: &mut impl Write,
+    file: Option<&Path>,
+    mut recorded: author::Recorded,
+) -> Result<bool> {
+    deliver(out, file, &recorded.text)?;
+    if let Some(file) = file {
+        recorded.found.iter_mut().for_each(|finding| finding.file = file.display().to_string());
+    }
+    tell(&recorded.found)
 }
 
 /// Findings go to standard error: the text may go to standard output. Whether none is an error.

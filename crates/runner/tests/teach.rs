@@ -161,6 +161,24 @@ fn what_was_typed_becomes_a_lesson_that_is_proven() {
 }
 
 #[test]
+fn a_lesson_is_recorded_step_by_step_while_another_is_played() {
+    let folder = folder("record-steps");
+    good(&folder, &["new", "aula"], "");
+    let typed = "docker volume create antes\ngravar inicio Aula\ndocker node promote node2\n\
+                 gravar passo Promova\ngravar marcar 9\ngravar marcar 2\ngravar texto Mais um!\n\
+                 root@node3 $ docker node ls\n";
+    let ran = enxame(&folder, &["play", "aula.md"], typed);
+    has_all(&ran.err, &["1 [x] O node2 é gerente", "de 1 a 3", "2 [x] O swarm tem 2 gerentes"]);
+    let text = fs::read_to_string(folder.join("aula-2.md")).unwrap();
+    has_all(&text, &["setup\nroot@node1 $ docker volume", "## 1. Promova\n\nMais um!", "failing"]);
+    assert!(text.contains("count == 2") && !text.contains("node2 role"), "{text}");
+
+    let typed = "tail -f /etc/hostname\n";
+    let ran = enxame(&folder, &["record", "--cluster", "1 machine", "-o", "rec2.md"], typed);
+    has_all(&ran.err, &["rec2.md:1:1: W230"]);
+}
+
+#[test]
 fn pages_become_lessons() {
     let folder = folder("import");
     let pages = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/lessons/import");
@@ -285,7 +303,16 @@ fn a_recorded_service_is_checked_for_all_it_has() {
                  docker service create --name web --replicas 3 -p 8080:80 --network rede \
                  --secret senha --constraint node.role==worker nginx\ndocker exec web ls\n";
     let text = good(&folder("record-all"), &["record"], typed);
-    has_all(&text, &["replicas == 3/3", "*:8080->80/tcp*", "constraint ~", "*rede*", "*senha*"]);
+    has_all(
+        &text,
+        &[
+            "replicas == 3/3",
+            "*:8080->80/tcp*",
+            "constraint ~",
+            "network == rede",
+            "secret == senha",
+        ],
+    );
     assert!(!text.contains("failing") && !text.contains("docker exec"), "{text}");
 }
 

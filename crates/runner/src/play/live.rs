@@ -7,6 +7,7 @@ use super::area::{Area, height};
 use super::notes::{Notes, status};
 use super::own::{self, Own};
 use super::prose::{Row, Style, rows, said};
+use super::recording;
 use super::session::Session;
 use anyhow::{Result, bail};
 use crossterm::event::{self, Event, KeyCode, KeyEvent, KeyEventKind, KeyModifiers};
@@ -189,6 +190,10 @@ impl Live<'_> {
             }
             Own::Slip(why) => self.say(&why),
             Own::Trace => self.session.trace().iter().for_each(|line| self.say(line)),
+            Own::Record(wish) => {
+                let lines = recording::carry_out(self.session, wish);
+                self.above.extend(lines.into_iter().map(|line| Row::new(line, Style::Note)));
+            }
             Own::Skip => self.session.act(Deed::Skip),
             Own::Leave => self.ends = true,
         }

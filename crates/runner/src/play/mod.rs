@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `session` | the desk, its player and the acts: the same as the page keeps |
 //! | `own` | lines that are for this program and not for a machine |
+//! | `recording` | those of them that record a lesson |
 //! | `prose` | a lesson's text as lines |
 //! | `notes` | what there is to tell: steps, ticked checks, messages |
 //! | `area` | lines that stay above lines that are drawn anew |
@@ -18,12 +19,14 @@ mod own;
 mod piped;
 mod prose;
 mod real;
+mod recording;
 mod session;
 
 pub use real::on_machines;
 
-use crate::teach::{find_lesson, parse_cluster, parse_lesson, read_work};
+use crate::teach::{deliver_recorded, find_lesson, parse_cluster, parse_lesson, read_work};
 use anyhow::{Context, Result, bail, ensure};
+use author::recorder::{Recorded, Recording};
 use lesson::Lesson;
 use lesson::Work;
 use lesson::format::exam::{self, plain_identity};
@@ -31,7 +34,7 @@ use lesson::work::{Head, Record, Student, edition};
 use locale::say;
 use session::Session;
 use std::io::{IsTerminal, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// Plays a lesson's file; with `save`, from where that ends, and into it.
 ///
@@ -75,8 +78,36 @@ pub fn lesson(
             Session::new(work.signed(student, 0), lesson)
         }
     };
-    play(out, session, save, speed)?;
+    let session = play(out, session, save, speed)?;
+    if let Some(recording) = &session.recording {
+        let file = unused_file(&recording.id());
+        deliver_recorded(out, Some(&file), recorded(session, "")?)?;
+    }
     Ok(())
+}
+
+/// The name of a lesson's file that would overwrite none.
+fn unused_file(id: &str) -> PathBuf {
+    let mut file = PathBuf::from(format!("{id}.md"));
+    let mut number = 1;
+    while file.exists() {
+        number += 1;
+        file = format!("{id}-{number}.md").into();
+    }
+    file
+}
+
+/// The lesson of a session. What was done behind its last step becomes one more.
+fn recorded(session: Session, title: &str) -> Result<Recorded> {
+    let work = session.work();
+    let lesson = session.player.lesson();
+    let mut recording =
+        session.recording.unwrap_or_else(|| Recording::from_beginning(&work, lesson));
+    if recording.outline.title.is_empty() {
+        title.clone_into(&mut recording.outline.title);
+    }
+    recording.end_last_step(&work, lesson)?;
+    Ok(recording.lesson())
 }
 
 /// A saved work under the name that was given now. Somebody else's is refused.
@@ -99,6 +130,23 @@ fn signed(work: Work, student: Student) -> Result<Work> {
 /// # Errors
 /// When the terminal fails.
 pub fn free(out: &mut impl Write, cluster: &str, docker: api::Release) -> Result<Work> {
+    Ok(free_session(out, cluster, docker)?.work())
+}
+
+/// Plays a free lab, and gives the lesson that was recorded in it.
+pub(crate) fn record(
+    out: &mut impl Write,
+    cluster: &str,
+    docker: api::Release,
+    title: &str,
+) -> Result<Recorded> {
+    if std::io::stdin().is_terminal() {
+        writeln!(std::io::stderr(), "{}", say!("enxame.record.words"))?;
+    }
+    recorded(free_session(out, cluster, docker)?, title)
+}
+
+fn free_session(out: &mut impl Write, cluster: &str, docker: api::Release) -> Result<Session> {
     let cluster = parse_cluster(cluster)?;
     let machines = u32::try_from(cluster.machines.len())?;
     let head = Head::free(seed(), (cluster.managers, machines), docker);
@@ -111,7 +159,7 @@ pub fn free(out: &mut impl Write, cluster: &str, docker: api::Release) -> Result
         false => play(&mut std::io::sink(), session, None, 1)?,
     };
     out.flush()?;
-    Ok(session.work())
+    Ok(session)
 }
 
 fn play(

@@ -1,6 +1,7 @@
 //! Lines that are for this program: which machine, answers, faults and waits as transcripts write
 //! them. Everything else belongs to the machine.
 
+use super::recording::Wish;
 use super::session::find_machine;
 use lesson::format::transcript::{Verb, parse_verb};
 
@@ -21,6 +22,8 @@ pub(super) enum Own {
     Skip,
     /// Print the way of the last request.
     Trace,
+    /// Something about the lesson that is being recorded.
+    Record(Wish),
     /// The end.
     Leave,
 }
@@ -40,6 +43,7 @@ pub(super) fn read(line: &str, view: &lab::View) -> Option<Own> {
         "sair" | "quit" | "salir" if rest.is_empty() => Some(Own::Leave),
         "pular" | "skip" | "saltar" if rest.is_empty() => Some(Own::Skip),
         "caminho" | "trace" | "camino" if rest.is_empty() => Some(Own::Trace),
+        "gravar" | "record" | "grabar" => Some(Own::Record(Wish::read(rest))),
         "node" | "no" | "nó" | "nodo" => find_machine(view, rest).map(Own::Machine),
         "answer" | "responder" if !rest.is_empty() => Some(match rest.split_once('=') {
             Some((id, value)) => {

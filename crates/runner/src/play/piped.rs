@@ -3,6 +3,7 @@
 use super::notes::Notes;
 use super::own::{self, Own};
 use super::prose::{Row, rows};
+use super::recording;
 use super::session::Session;
 use anyhow::Result;
 use lesson::format::transcript::{Action, Verb};
@@ -23,10 +24,17 @@ pub(super) fn run(
     print(out, &notes.beginning(&session.player, &session.desk, WIDTH))?;
     let mut lines = input.lines();
     while let Some(line) = lines.next().transpose()? {
+        // A line of a here-document may begin with the recorder's word.
+        let is_open = session.desk.unfinished(&session.machine).is_some();
         let own = own::read(&line, session.desk.view());
+        let own = own.filter(|own| !is_open || !matches!(own, Own::Record(_)));
         match own {
             Some(Own::Leave) => break,
             Some(Own::Trace) => writeln!(out, "{}", session.trace().join("\n"))?,
+            // The lesson itself may go to standard output.
+            Some(Own::Record(wish)) => {
+                writeln!(std::io::stderr(), "{}", recording::carry_out(session, wish).join("\n"))?;
+            }
             Some(Own::Skip) => session.act(Deed::Skip),
             Some(Own::Machine(machine)) => session.machine = machine,
             Some(Own::Typed { machine, line }) => match session.find(&machine) {

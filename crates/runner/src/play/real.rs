@@ -133,6 +133,7 @@ impl Seat {
             }
             Some(Own::Slip(why)) => bail!(why),
             Some(Own::Trace) => bail!(say!("enxame.play.real.no-trace")),
+            Some(Own::Record(_)) => bail!(say!("enxame.play.real.only-simulated", line)),
             Some(Own::Skip) => self.class.player.skip(&self.class.site),
             Some(Own::Leave) => {}
             None => self.typed(out, line)?,

@@ -3,6 +3,7 @@
 use crate::clock;
 use anyhow::{Context, Result, bail};
 use api::Timestamp;
+use author::recorder::Recording;
 use lesson::checks::world::World;
 use lesson::format::transcript::{Action, Entry, Transcript};
 use lesson::player::script::step;
@@ -20,6 +21,8 @@ pub(super) struct Session {
     pub(super) player: Player,
     /// The machine whose terminal is in front.
     pub(super) machine: String,
+    /// The lesson that is being recorded here.
+    pub(super) recording: Option<Recording>,
     /// What the desk hands to its owner since last asked.
     events: Vec<DeskEvent>,
     work: Work,
@@ -72,7 +75,7 @@ impl Session {
     fn at(work: Work, desk: Desk, player: Player) -> Self {
         let first = desk.view().machines.first().map(|machine| machine.name.clone());
         let (machine, ended) = (first.unwrap_or_default(), player.current());
-        Self { desk, player, machine, events: Vec::new(), work, ended }
+        Self { desk, player, machine, recording: None, events: Vec::new(), work, ended }
     }
 
     /// The work as it stands: what the page opens, and `enxame grade` counts.
@@ -199,7 +202,7 @@ impl Session {
         let mut work = self.work.clone();
         (work.acts, work.now) = (acts, now);
         let (lesson, machine) = (self.player.lesson().clone(), self.machine.clone());
-        *self = Self { machine, ..Self::resume(work, lesson)? };
+        *self = Self { machine, recording: self.recording.clone(), ..Self::resume(work, lesson)? };
         Ok(())
     }
 

@@ -6,7 +6,8 @@
 //! | [`proof`] | a lesson | what fails when it is played, at the line to change |
 //! | [`routes`] | a course and its lessons | what a route uses before it has explained it |
 //! | [`translation`] | two texts of a lesson | where they would play differently |
-//! | `draft` | what was done in a lab, or an id | a lesson to change: [`record`], [`skeleton`] |
+//! | [`recorder`] | what a teacher did in a lab | sentences to tick, and then a lesson |
+//! | `draft` | an id, or a lesson's text | a lesson to change: [`skeleton`], [`Recipe`] |
 //! | `import` | a page of a course | a lesson, and what could not become one: [`Importer`] |
 //! | `foreign` | a command of a course's page | the same for this lab's names: [`Translator`] |
 //! | `paper` | a lesson | the same to read on paper: [`markdown`], [`html`]; or as [`pages`] |
@@ -29,6 +30,7 @@ pub mod intake;
 mod paper;
 pub mod proof;
 pub mod publish;
+pub mod recorder;
 pub mod reference;
 pub mod routes;
 mod scorm;
@@ -36,10 +38,11 @@ pub mod site;
 pub mod translation;
 
 pub use class::grade::{Graded, Remark, StepGrade};
-pub use draft::record::{Recorded, record};
+pub use draft::recipes::Recipe;
 pub use draft::skeleton;
 pub use foreign::words::opens_shell;
 pub use foreign::{Quoted, Translator, Typed};
 pub use import::{Imported, Importer, import};
 pub use paper::pages::pages;
 pub use paper::{book, html, markdown};
+pub use recorder::{Recorded, record};

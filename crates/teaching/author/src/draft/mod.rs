@@ -3,7 +3,8 @@
 
 pub(crate) mod changes;
 pub(crate) mod names;
-pub(crate) mod record;
+pub(crate) mod ran;
+pub(crate) mod recipes;
 pub(crate) mod shape;
 pub(crate) mod stage;
 pub(crate) mod write;
@@ -83,44 +84,46 @@ impl Draft {
     pub(crate) fn text(&self) -> String {
         let Self { id, title, cluster, release, seed, minutes, .. } = self;
         let (title, lang) = (title.replace('\n', " "), text!("draft.lang"));
-        let mut out = format!(
+        let header = format!(
             "---\nid: {id}\ntitle: {title}\nlang: {lang}\ncluster: {cluster}\ndocker: {release}\n\
-             seed: {seed}\nminutes: {minutes}\n---\n\n# {title}\n\n"
+             seed: {seed}\nminutes: {minutes}\n---\n\n# {title}"
         );
-        let mut part = |text: &str| {
-            if !text.trim().is_empty() {
-                out.push_str(text.trim_matches('\n'));
-                out.push_str("\n\n");
-            }
-        };
-        part(&self.intro);
+        let mut parts = vec![header, self.intro.clone()];
         for (machine, path, content) in &self.files {
-            part(&fence("file", &format!("{machine}:{path}\n{content}")));
+            parts.push(fence("file", &format!("{machine}:{path}\n{content}")));
         }
         if !self.setup.is_empty() {
-            part(&fence("setup", &write::transcript(&self.setup)));
+            parts.push(fence("setup", &write::transcript(&self.setup)));
         }
         let mut bound = BTreeSet::new();
         for (number, step) in (1..).zip(&self.steps) {
-            part(&format!("## {number}. {}", step.heading));
-            part(&step.text);
-            part(&step.check(&mut bound));
-            for hint in &step.hints {
-                part(&fence("hint", hint.trim_matches('\n')));
-            }
-            if !step.solution.is_empty() {
-                part(&fence("solution", &write::transcript(&step.solution)));
-            }
-            part(&step.after);
+            parts.push(step.section(number, &mut bound));
         }
-        part(&self.closing);
-        out.truncate(out.trim_end().len());
-        out.push('\n');
-        out
+        parts.push(self.closing.clone());
+        paragraphs(&parts)
     }
 }
 
+/// The parts that hold anything, with an empty line between each two.
+pub(crate) fn paragraphs(parts: &[String]) -> String {
+    let filled = parts.iter().filter(|part| !part.trim().is_empty());
+    let whole = Vec::from_iter(filled.map(|part| part.trim_matches('\n'))).join("\n\n");
+    format!("{}\n", whole.trim_end())
+}
+
 impl Step {
+    /// The step's part of a file. `bound` has the `let` lines of the steps before it.
+    fn section(&self, number: usize, bound: &mut BTreeSet<String>) -> String {
+        let heading = format!("## {number}. {}", self.heading);
+        let mut parts = vec![heading, self.text.clone(), self.check(bound)];
+        parts.extend(self.hints.iter().map(|hint| fence("hint", hint.trim_matches('\n'))));
+        if !self.solution.is_empty() {
+            parts.push(fence("solution", &write::transcript(&self.solution)));
+        }
+        parts.push(self.after.clone());
+        paragraphs(&parts)
+    }
+
     /// The first line that binds a service says that there is one; later ones only bind it.
     fn check(&self, bound: &mut BTreeSet<String>) -> String {
         let mut lines = vec![format!("step {}", self.id)];
@@ -139,13 +142,24 @@ impl Step {
 }
 
 /// A lesson of one step with these lines, to be played on a desk that is there already.
-fn one_step(checks: &[String]) -> Lesson {
+pub(crate) fn one_step(checks: &[String]) -> Lesson {
     let step = Step { id: "x".into(), checks: checks.to_vec(), ..Step::default() };
     // without a solution it would be no lesson to publish; it is none
     Lesson::read("", &format!("---\n---\n\n## x\n\n{}", step.check(&mut BTreeSet::new()))).0
 }
 
 impl Stage {
+    /// Ends the open step, whose variables keep their objects, and begins one with these lines
+    /// that stays open.
+    pub(crate) fn go_on(&mut self, lines: &[String]) {
+        let mut lesson = self.player.lesson().clone();
+        let place = lesson.steps.len();
+        lesson.steps.extend(one_step(&[lines, &[NEVER.to_owned()]].concat()).steps);
+        self.player = self.player.at_other(Rc::new(lesson));
+        self.player.carry_to(place, &self.desk);
+        self.player.observe(&self.desk, &[]);
+    }
+
     /// Begins a step that stays open, with these `let` lines: commands may name their variables.
     pub(crate) fn begin(&mut self, lets: &[String]) {
         let lines: Vec<String> = lets.iter().cloned().chain([NEVER.to_owned()]).collect();

@@ -57,11 +57,25 @@ struct Plain {
     text: String,
 }
 
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    let parts = text.split(|sign: char| !sign.is_alphanumeric() && !"_-.".contains(sign));
+    parts.filter(|word| !word.is_empty())
+}
+
 impl Names {
     /// A line was typed, or a file given.
     pub(crate) fn typed(&mut self, text: &str) {
-        let sign = |c: char| !(c.is_alphanumeric() || matches!(c, '_' | '-' | '.'));
-        self.typed.extend(text.split(sign).filter(|word| !word.is_empty()).map(str::to_owned));
+        self.typed.extend(words(text).map(str::to_owned));
+    }
+
+    /// Whether a person has chosen each word of a text. Typing a drawn name does not choose it.
+    pub(crate) fn is_typed(&self, text: &str) -> bool {
+        words(text).all(|word| self.typed.contains(word) && !self.things.contains_key(word))
+    }
+
+    /// Whether Docker has drawn the name of the service with this id.
+    pub(crate) fn is_drawn(&self, id: &str) -> bool {
+        self.services.get(&self.service_of(id)).is_some_and(|service| service.selector.is_some())
     }
 
     /// The same commands begin anew in another lab.
@@ -126,7 +140,7 @@ impl Names {
         let spec = &view.service.spec;
         let name = spec.annotations.name.clone();
         let stack = spec.annotations.labels.contains_key("com.docker.stack.namespace");
-        if stack || self.typed.contains(&name) {
+        if stack || self.is_typed(&name) {
             self.add(id.clone(), Thing::Named(name.clone()));
             self.services.insert(name.clone(), Service { name: name.clone(), selector: None });
             self.ids.insert(id, name);
@@ -134,6 +148,8 @@ impl Names {
         }
         self.drawn += 1;
         let key = format!("#{}", self.drawn);
+        // Variables are given out in this order, so that each replay comes to the same ones.
+        self.var("svc", &key);
         self.add(id.clone(), Thing::Service(key.clone()));
         self.add(name.clone(), Thing::Service(key.clone()));
         let image = spec.task.container.image.split('@').next().unwrap_or_default();

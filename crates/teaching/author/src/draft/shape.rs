@@ -24,7 +24,7 @@ const MOST_LINES: usize = 300;
 /// Output longer than this is shown by its first lines.
 const MOST_SHOWN: usize = 30;
 /// "Whatever stands here" of the lesson format.
-const ANY: &str = "[..]";
+pub(crate) const ANY: &str = "[..]";
 
 fn pieces(line: &str) -> Vec<Piece<'_>> {
     let mut out = Vec::new();
@@ -158,16 +158,6 @@ pub(crate) fn likeness(a: &str, b: &str) -> usize {
     }
 }
 
-/// Whether both say the same, but for ids and times.
-pub(crate) fn same(a: &str, b: &str) -> bool {
-    let words = |line: &Line<'_>| {
-        let kept = line.iter().filter(|piece| !blank(piece) && piece.passing == Passing::No);
-        kept.map(|piece| piece.text.to_owned()).collect::<Vec<String>>()
-    };
-    let (a, b) = (lines(a), lines(b));
-    a.iter().map(words).eq(b.iter().map(words))
-}
-
 /// Lines that both outputs match.
 pub(crate) fn common(a: &str, b: &str) -> Vec<String> {
     let (a, b) = (lines(a), lines(b));
@@ -287,7 +277,6 @@ mod tests {
         let shown = common(&a, &b);
         assert_eq!(shown, ["NODE    CURRENT STATE[..]ERROR", "node2   Running [..]none"]);
         assert!(matches(&shown, &at("About a minute ago", "      ")), "{shown:?}");
-        assert!(same(&a, &b) && !same(&a, &b.replace("Running", "Ready")));
     }
 
     #[test]

@@ -30,6 +30,14 @@ pub(crate) struct Shown {
 }
 
 impl Shown {
+    /// The command that the line is about: the last of those that do the most.
+    /// What stands in `$(…)` ends earlier, and a `grep` behind a pipe ends later.
+    pub(crate) fn main_command(&self) -> Option<&Finished> {
+        self.finished
+            .iter()
+            .max_by_key(|own| (own.changes_state, own.canonical.is_some(), own.changed_files))
+    }
+
     /// Whether the command changed the lab, or tried to.
     pub(crate) fn changes(&self) -> bool {
         self.finished.iter().any(|f| f.changes_state || f.changed_files)

@@ -1,6 +1,7 @@
 //! Lessons and transcripts as text: what [`Lesson::parse`](lesson::Lesson::parse) reads again.
 
 use lesson::Cluster;
+use lesson::checks::facts::Fact;
 use lesson::format::transcript::{Action, Entry, Verb};
 
 /// Beginnings of a line that a transcript does not take for output.
@@ -101,7 +102,43 @@ pub(crate) fn value(text: &str) -> String {
     if word {
         return text.to_owned();
     }
+    quoted(text)
+}
+
+/// A text of a check line, in quotes.
+pub(crate) fn quoted(text: &str) -> String {
     format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
+}
+
+/// A check line with the words that a student reads for it.
+pub(crate) fn labelled(claim: &str, sentence: &str) -> String {
+    format!("{claim} as {}", quoted(&sentence.replace('\n', " ")))
+}
+
+/// A glob for any text with this part.
+pub(crate) fn around(part: &str) -> String {
+    value(&format!("*{part}*"))
+}
+
+/// A glob for a constraint. The blanks around its sign are the learner's choice.
+pub(crate) fn constraint_glob(constraint: &str) -> String {
+    around(&constraint.replace(' ', "").replace("==", "*==*").replace("!=", "*!=*"))
+}
+
+/// The words of a check line that choose one object.
+pub(crate) fn selector(fact: &Fact<'_>) -> String {
+    let kind = fact.kind.word();
+    let name = value(&fact.name);
+    match fact.field("node") {
+        Some(node) => format!("{kind}[name == {name}, node == {node}]"),
+        None => format!("{kind} {name}"),
+    }
+}
+
+/// A text that a sentence can quote: one short line, in which nothing reads as a reference.
+pub(crate) fn short_line(text: &str) -> Option<&str> {
+    let text = text.trim();
+    ((1..=80).contains(&text.len()) && !text.contains(['\n', '{', '`'])).then_some(text)
 }
 
 /// A word for a lesson's or a step's id: small letters, figures and `-`.

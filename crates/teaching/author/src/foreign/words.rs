@@ -1,6 +1,6 @@
 //! The words of a page's command, and what they look like.
 
-use crate::draft::changes::NOUNS;
+use crate::draft::ran::NOUNS;
 
 /// The words of a command. Quotations, `$(…)` and `<a placeholder>` stay whole.
 pub(crate) fn split(command: &str) -> Vec<&str> {

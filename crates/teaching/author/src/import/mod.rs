@@ -9,6 +9,7 @@ mod terminal;
 
 use crate::draft::changes;
 use crate::draft::names::Names;
+use crate::draft::ran;
 use crate::draft::shape;
 use crate::draft::stage::Stage;
 use crate::draft::write::{self, fence};
@@ -360,7 +361,7 @@ impl Maker {
         }
         open.solution.extend(best.entries);
         let Some(entry) = open.solution.last_mut() else { return };
-        let ran = changes::ran(entry, &best.shown, &self.stage.desk);
+        let ran = ran::statement(entry, &best.shown, &self.stage.desk).map(|ran| ran.claim);
         if let Some(line) = ran.filter(|_| !quoted.run.starts_with("export ")) {
             open.ran.retain(|other| *other != line);
             open.ran.push(line);

@@ -1,6 +1,6 @@
 //! A block that shows a terminal, taken apart into prompts, commands and outputs.
 
-use crate::draft::changes::NOUNS;
+use crate::draft::ran::NOUNS;
 use crate::foreign::Quoted;
 use crate::foreign::words::docker;
 use shell::sh;

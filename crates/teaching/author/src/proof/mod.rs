@@ -15,6 +15,7 @@ mod shown;
 mod tricks;
 
 pub use run::{Run, play};
+pub(crate) use tricks::traces::is_made_by_hand;
 
 use lesson::checks::claim::Claim;
 use lesson::format::ask::Ask;

@@ -8,7 +8,7 @@ mod line;
 mod named;
 mod spellings;
 mod stopper;
-mod traces;
+pub(super) mod traces;
 mod values;
 pub(super) mod variants;
 

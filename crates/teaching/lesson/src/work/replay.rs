@@ -23,6 +23,8 @@ pub struct Played {
     pub player: Player,
     /// Lines typed, in the order of their ends.
     pub lines: Vec<FinishedLine>,
+    /// The commands that ended with the last event or act.
+    pub finished: Vec<Finished>,
     /// When each step was passed.
     pub passed_at: Vec<Timestamp>,
     /// The work's acts, in their present form.
@@ -101,6 +103,7 @@ impl Replay {
             desk,
             player: Player::new(Rc::new(lesson)),
             lines: Vec::new(),
+            finished: Vec::new(),
             passed_at: Vec::new(),
             acts: Vec::new(),
             record: Record::default(),
@@ -145,8 +148,8 @@ impl Played {
     }
 
     fn look(&mut self) {
-        let finished: Vec<Finished> = self.desk.take_finished();
-        self.player.observe(&self.desk, &finished);
+        self.finished = self.desk.take_finished();
+        self.player.observe(&self.desk, &self.finished);
         self.passed_at.resize(self.player.current(), self.desk.now());
         self.lines.extend(self.desk.take_lines());
         let _ = (self.desk.take_events(), self.desk.take_replies());

@@ -2,7 +2,7 @@
 
 use super::line::{has_value, values};
 use super::traces::is_made_by_hand;
-use crate::draft::write::value;
+use crate::draft::write::{around, constraint_glob, selector, value};
 use lesson::checks::claim::Kind;
 use lesson::checks::facts::{Fact, facts};
 use serde_json::Value;
@@ -144,13 +144,7 @@ impl Ends<'_> {
             ("ports", Some(port)) => {
                 format!("~ {}", around(port.trim_start_matches(['*', '0', '.'])))
             }
-            // The blanks around a constraint's sign are the learner's choice.
-            ("constraint", Some(one)) => {
-                format!(
-                    "~ {}",
-                    around(&one.replace(' ', "").replace("==", "*==*").replace("!=", "*!=*"))
-                )
-            }
+            ("constraint", Some(one)) => format!("~ {}", constraint_glob(one)),
             ("env" | "secret" | "config" | "network" | "networks" | "mount", Some(member)) => {
                 format!("== {}", value(member))
             }
@@ -184,19 +178,6 @@ enum Comparison {
 
 fn twin_of<'l, 'd>(fact: &Fact<'_>, others: &'l [Fact<'d>]) -> Option<&'l Fact<'d>> {
     others.iter().find(|other| other.name == fact.name && other.field("node") == fact.field("node"))
-}
-
-fn selector(fact: &Fact<'_>) -> String {
-    let (kind, name) = (fact.kind.word(), value(&fact.name));
-    match fact.field("node") {
-        Some(node) => format!("{kind}[name == {name}, node == {node}]"),
-        None => format!("{kind} {name}"),
-    }
-}
-
-/// A glob for any text with this part.
-fn around(part: &str) -> String {
-    value(&format!("*{part}*"))
 }
 
 /// A place at which two specifications differ. One option can bring a whole block with defaults,

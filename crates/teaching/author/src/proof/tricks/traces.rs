@@ -34,7 +34,7 @@ pub(super) fn traces(desk: &Desk) -> BTreeSet<Trace> {
 }
 
 /// Whether a person has made an object, and not Docker on its own.
-pub(super) fn is_made_by_hand(fact: &Fact<'_>, desk: &Desk) -> bool {
+pub(crate) fn is_made_by_hand(fact: &Fact<'_>, desk: &Desk) -> bool {
     let containers = || desk.view().machines.iter().flat_map(|it| &it.containers);
     let is_task = || containers().any(|it| it.task.is_some() && it.name == fact.name);
     let is_dockers = fact.kind == Kind::Container && is_task()

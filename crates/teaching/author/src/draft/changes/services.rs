@@ -1,0 +1,259 @@
+//! Changes of services, and what became of their tasks.
+
+use super::Weight::{self, Detail, Main, Optional};
+use super::{Comparison, Pair, SOON, Statement, only_in};
+use crate::draft::write::{around, constraint_glob, value};
+use lesson::checks::claim::Kind;
+use lesson::checks::facts::{Fact, facts};
+use locale::{Text, Tongue, say, text};
+use shell::Desk;
+use std::collections::BTreeSet;
+
+/// The columns that list what a service uses, each with the words for one member.
+const LISTS: [(&str, Text); 5] = [
+    ("env", text!("draft.used.env")),
+    ("secret", text!("draft.used.secret")),
+    ("config", text!("draft.used.config")),
+    ("network", text!("draft.used.network")),
+    ("mount", text!("draft.used.mount")),
+];
+
+/// The states in which a task stays without running, the most telling first.
+const STOPPED: [&str; 4] = ["Rejected", "Failed", "Pending", "Complete"];
+
+/// A service that is being compared.
+pub(super) struct Service<'a> {
+    pub(super) pair: Pair<'a>,
+    /// Its name or its variable in a claim.
+    pub(super) name: String,
+    /// The words with which a sentence about it begins.
+    pub(super) subject: String,
+    /// The weight of its columns. Those of a stack's service stand in the stack's file too.
+    weight: Weight,
+}
+
+impl Comparison<'_> {
+    pub(super) fn services(&mut self) {
+        for pair in self.pairs(Kind::Service) {
+            let is_in_stack = pair.new.field(".Spec.Labels.com.docker.stack.namespace").is_some();
+            let service = Service {
+                name: self.names.service_name(&pair.new.id),
+                subject: self.subject(&pair.new),
+                weight: if is_in_stack { Detail } else { Main },
+                pair,
+            };
+            self.image_and_mode(&service);
+            self.ports(&service);
+            self.constraints(&service);
+            self.lists(&service);
+            self.settings(&service);
+            self.update(&service);
+            self.tasks(&service);
+            self.identity(&service);
+        }
+        for fact in self.gone(Kind::Service) {
+            let claim = format!("service {} count == 0", self.names.service_name(&fact.id));
+            self.add(Main, claim, say!("draft.gone", subject = self.subject(&fact)));
+        }
+    }
+
+    fn subject(&self, service: &Fact<'_>) -> String {
+        if self.names.is_drawn(&service.id) {
+            return say!("draft.the.unnamed-service");
+        }
+        say!("draft.the.service", name = service.name)
+    }
+
+    fn image_and_mode(&mut self, service: &Service<'_>) {
+        let Service { pair, name, subject, weight } = service;
+        if pair.old.is_none() {
+            self.add(Optional, format!("service {name} exists"), say!("draft.exists", subject));
+        }
+        if let Some(image) = pair.changed("image", "") {
+            let claim = format!("service {name} image == {}", value(&image));
+            let image = image.trim_end_matches(":latest");
+            self.add(*weight, claim, say!("draft.image", subject, image));
+        }
+        if let Some(mode) = pair.changed("mode", "replicated") {
+            let claim = format!("service {name} mode == {}", value(&mode));
+            self.add(*weight, claim, say!("draft.service.mode", subject, mode));
+        }
+    }
+
+    fn ports(&mut self, service: &Service<'_>) {
+        let Service { pair, name, subject, weight } = service;
+        let Some(now) = pair.changed("ports", "") else { return };
+        let was = pair.was("ports").unwrap_or_default();
+        for port in only_in(&now, &was) {
+            let claim = format!("service {name} ports ~ {}", around(port.trim_start_matches('*')));
+            self.add(*weight, claim, say!("draft.port", subject, port = as_published(port)));
+        }
+        for port in only_in(&was, &now) {
+            let sentence = say!("draft.service.no-port", subject, port = as_published(port));
+            self.add(*weight, format!("service {name} ports == {}", value(&now)), sentence);
+        }
+    }
+
+    fn constraints(&mut self, service: &Service<'_>) {
+        let Service { pair, name, subject, weight } = service;
+        let Some(now) = pair.changed("constraint", "") else { return };
+        let was = pair.was("constraint").unwrap_or_default();
+        for rule in only_in(&now, &was) {
+            let claim = format!("service {name} constraint ~ {}", constraint_glob(rule));
+            self.add(*weight, claim, say!("draft.service.constraint", subject, rule));
+        }
+        for rule in only_in(&was, &now) {
+            let glob = constraint_glob(rule);
+            let claim = format!("service[name == {name}, constraint ~ {glob}] count == 0");
+            self.add(*weight, claim, say!("draft.service.no-constraint", subject, rule));
+        }
+    }
+
+    fn lists(&mut self, service: &Service<'_>) {
+        let Service { pair, name, subject, weight } = service;
+        for (column, words) in LISTS {
+            let Some(now) = pair.changed(column, "") else { continue };
+            let was = pair.was(column).unwrap_or_default();
+            for member in only_in(&now, &was) {
+                if column == "network" && member.ends_with("_default") {
+                    continue;
+                }
+                let thing = words.fill(Tongue::reader(), &[("name", &member)]);
+                let claim = format!("service {name} {column} == {}", value(member));
+                self.add(*weight, claim, say!("draft.uses", subject, thing));
+            }
+            for member in only_in(&was, &now) {
+                let thing = words.fill(Tongue::reader(), &[("name", &member)]);
+                let claim = format!("service {name} {column} != {}", value(member));
+                self.add(*weight, claim, say!("draft.uses-no-more", subject, thing));
+            }
+        }
+    }
+
+    fn update(&mut self, service: &Service<'_>) {
+        let Service { pair, name, subject, .. } = service;
+        if pair.old.is_none() || pair.changed(".UpdateStatus", "").is_none() {
+            return;
+        }
+        let Some(state) = pair.new.field("update") else { return };
+        let sentence = match state.as_str() {
+            "completed" => say!("draft.service.updated", subject),
+            "rollback_completed" => say!("draft.service.rolled-back", subject),
+            "paused" | "rollback_paused" => say!("draft.service.paused", subject),
+            _ => return,
+        };
+        let claim = format!("service {name} update == {state}");
+        // A student who has typed an update twice is rolled back to that very update.
+        let image = pair.changed("image", "").filter(|_| state == "rollback_completed");
+        let rule = image.map(|image| {
+            let message = say!("draft.service.rolled-back.rule", image);
+            format!("when {claim} and service {name} image != {} -> {message}", value(&image))
+        });
+        self.found.push(Statement {
+            rule,
+            ..Statement::new(Detail, format!("{SOON} {claim}"), sentence)
+        });
+    }
+
+    fn tasks(&mut self, service: &Service<'_>) {
+        let Service { pair, name, subject, .. } = service;
+        let Some(view) = pair.new.swarm_service() else { return };
+        let is_failing = keeps_failing(&pair.new, self.after);
+        if is_failing && keeps_failing(&pair.new, self.before) {
+            return;
+        }
+        let count = view.desired;
+        let is_replicated = pair.new.field("mode").as_deref() == Some("replicated");
+        let vacated = self.vacated_nodes(&pair.new);
+        if is_replicated && !vacated.is_empty() && view.running >= count {
+            return self.moved_tasks(service, &vacated, count);
+        }
+        let has_stopped_tasks = self.stopped_tasks(service, is_failing || view.running < count);
+        let has_converged = view.running == count && !is_failing;
+        if has_converged && (has_stopped_tasks || pair.changed("replicas", "").is_some()) {
+            let claim = format!("{SOON} service {name} replicas == {count}/{count}");
+            self.add(Main, claim, say!("draft.service.converged", subject, count));
+        } else if is_replicated && pair.changed(".Spec.Mode", "").is_some() {
+            let claim = format!("service {name} .Spec.Mode.Replicated.Replicas == {count}");
+            self.add(Detail, claim, say!("draft.service.replicas", subject, count));
+        }
+    }
+
+    /// The nodes that had a task of a service, and are now drained or down.
+    fn vacated_nodes(&self, service: &Fact<'_>) -> Vec<String> {
+        let tasks = tasks_with(service, self.before, "desired", "running");
+        let hosts = BTreeSet::from_iter(tasks.iter().filter_map(|task| task.field("node")));
+        let mut nodes = facts(Kind::Node, self.after).unwrap_or_default();
+        nodes.retain(|node| {
+            node.field("availability").as_deref() == Some("Drain")
+                || node.field("status").as_deref() == Some("Down")
+        });
+        nodes.into_iter().map(|node| node.name).filter(|name| hosts.contains(name)).collect()
+    }
+
+    /// The column `replicas` would not do here: it goes on counting the tasks of a node that is
+    /// being drained.
+    fn moved_tasks(&mut self, service: &Service<'_>, vacated: &[String], count: u64) {
+        let Service { name, subject, .. } = service;
+        let elsewhere = String::from_iter(vacated.iter().map(|node| format!("node != {node}, ")));
+        let tasks = format!("service == {name}, {elsewhere}desired == running, current == running");
+        let sentence = say!("draft.service.moved", subject, count, nodes = vacated.join(", "));
+        self.add(Detail, format!("{SOON} task[{tasks}] count == {count}"), sentence);
+    }
+
+    /// Tells of tasks that have newly come to a stop, and whether there are any.
+    fn stopped_tasks(&mut self, service: &Service<'_>, is_short: bool) -> bool {
+        let Service { pair, name, subject, .. } = service;
+        // A service that was just made or changed, and runs, may have stumbled by chance.
+        if !is_short && pair.changed(".Spec", "").is_some() {
+            return false;
+        }
+        for state in STOPPED {
+            let current = state.to_lowercase();
+            let had = tasks_with(&pair.new, self.before, "current", &current).len();
+            if tasks_with(&pair.new, self.after, "current", &current).len() <= had {
+                continue;
+            }
+            let tasks = format!("{SOON} task[service == {name}, current == {current}]");
+            let claim = match had {
+                0 => format!("{tasks} exists"),
+                _ => format!("{tasks} count > {had}"),
+            };
+            let weight = if is_short { Main } else { Detail };
+            self.add(weight, claim, say!("draft.service.task", subject, state));
+            return true;
+        }
+        false
+    }
+
+    fn identity(&mut self, service: &Service<'_>) {
+        let Service { pair, name, subject, .. } = service;
+        if pair.old.is_some() && pair.changed(".Spec", "").is_some() {
+            let claim = format!("never service {name} id changed");
+            self.add(Detail, claim, say!("draft.service.kept", subject));
+        }
+    }
+}
+
+/// Whether a service's tasks fail again and again. They then come and go without anybody's doing.
+fn keeps_failing(service: &Fact<'_>, desk: &Desk) -> bool {
+    let [failed, rejected] =
+        ["failed", "rejected"].map(|state| tasks_with(service, desk, "current", state));
+    failed.len() + rejected.len() > 1 && !desk.lab().quiet()
+}
+
+/// The tasks of a service that have a value in a column.
+fn tasks_with<'d>(service: &Fact<'_>, desk: &'d Desk, column: &str, wanted: &str) -> Vec<Fact<'d>> {
+    let mut tasks = facts(Kind::Task, desk).unwrap_or_default();
+    tasks.retain(|task| {
+        task.field("service").as_ref() == Some(&service.name)
+            && task.field(column).as_deref() == Some(wanted)
+    });
+    tasks
+}
+
+/// A port of Docker's tables as `--publish` takes it.
+pub(super) fn as_published(port: &str) -> String {
+    let numbers = port.rsplit(':').next().unwrap_or(port);
+    numbers.trim_end_matches("/tcp").replace("->", ":")
+}

@@ -1,0 +1,125 @@
+//! Writes what a person did in a terminal, on the map or in an editor as an entry of a transcript.
+
+use crate::draft::stage::{INTERRUPTED, command, entry};
+use lab::Fault;
+use lesson::format::transcript::{Action, Entry, Verb};
+use shell::{Desk, Finished, FinishedLine};
+
+/// The exit status of a line whose machine has lost its power.
+const POWERED_OFF: i32 = 137;
+
+/// Commands that concern only their terminal. What an editor saves is noted by itself.
+const OF_THE_TERMINAL: [&str; 7] = ["clear", "history", "exit", "logout", "nano", "vi", "vim"];
+
+/// Whether an exit status is an error of the command itself.
+pub(super) fn is_failure(exit: i32) -> bool {
+    ![0, INTERRUPTED, POWERED_OFF].contains(&exit)
+}
+
+pub(super) const fn is_pause(entry: &Entry) -> bool {
+    matches!(entry.action, Action::Verb(Verb::Wait { .. } | Verb::Settle))
+}
+
+/// The entry for a typed line. `inside` is what was typed at the container's prompt that it opened.
+pub(super) fn of_line(line: &FinishedLine, inside: &[String]) -> Option<Entry> {
+    let words = line.line.split_whitespace().skip_while(|word| *word == "sudo");
+    let words = Vec::from_iter(words.map(str::to_owned));
+    let program = words.first()?.as_str();
+    // The lines behind a login know their machine.
+    let is_login = program == "ssh" && words.len() == 2 && !is_failure(line.exit);
+    if is_login || OF_THE_TERMINAL.contains(&program) || shell::lesson_word(program).is_some() {
+        return None;
+    }
+    let fault = match program {
+        _ if is_failure(line.exit) => None,
+        "poweroff" => Some(Fault::PowerOff(line.machine.clone())),
+        _ => shell::typed_fault(&words).filter(|_| !line.line.contains([';', '&', '$'])),
+    };
+    if let Some(entry) = fault.as_ref().and_then(of_fault) {
+        return Some(entry);
+    }
+    if inside.is_empty() && !crate::opens_shell(&line.line) {
+        return Some(command(&line.machine, &line.line));
+    }
+    let without_terminal = line.line.split(' ').filter_map(|word| match word {
+        "-it" | "-ti" => Some("-i"),
+        "-t" | "--tty" => None,
+        other => Some(other),
+    });
+    let head = Vec::from_iter(without_terminal).join(" ");
+    Some(command(&line.machine, &with_document(&head, &inside.join("\n"))))
+}
+
+/// A command at a container's prompt is told as a `docker exec` that no client has run.
+pub(super) fn is_inside_container(command: &Finished) -> bool {
+    command.text().starts_with("docker exec ") && !command.line.contains("docker ")
+}
+
+/// The entry for a request from the map or the browser.
+pub(super) fn of_request(finished: &Finished, desk: &Desk) -> Option<Entry> {
+    let [program, address] = finished.words.as_slice() else { return None };
+    if !finished.from_map || program != "curl" {
+        return None;
+    }
+    Some(command(working_machine(desk), &format!("curl -m 5 {}", shell_word(address))))
+}
+
+/// A machine for a line that may be typed anywhere.
+pub(super) fn working_machine(desk: &Desk) -> &str {
+    let machines = desk.view().machines.iter();
+    let best = machines.min_by_key(|own| !own.powered || own.frozen || !own.link.plugged);
+    best.map_or("", |machine| &machine.name)
+}
+
+/// The command that writes a file.
+pub(super) fn of_file(machine: &str, path: &str, text: &str) -> Entry {
+    let write = format!("cat > {}", shell_word(path));
+    let head = match path.rsplit_once('/') {
+        None | Some(("" | "/root", _)) => write,
+        Some((folder, _)) => format!("mkdir -p {} && {write}", shell_word(folder)),
+    };
+    command(machine, &with_document(&head, text))
+}
+
+fn with_document(head: &str, text: &str) -> String {
+    let mut end = "EOF".to_owned();
+    while text.contains(&end) {
+        end.push('_');
+    }
+    format!("{head} <<'{end}'\n{}\n{end}", text.trim_end_matches('\n'))
+}
+
+fn shell_word(text: &str) -> String {
+    if text.chars().all(|sign| sign.is_alphanumeric() || "/:._-".contains(sign)) {
+        return text.to_owned();
+    }
+    format!("'{}'", text.replace('\'', r"'\''"))
+}
+
+/// The entry for a fault, if a transcript has words for it.
+pub(super) fn of_fault(fault: &Fault) -> Option<Entry> {
+    let verb = match fault.clone() {
+        Fault::PowerOff(machine) => Verb::PowerOff(machine),
+        Fault::PowerOn(machine) => Verb::PowerOn(machine),
+        Fault::Freeze(machine) => Verb::Freeze(machine),
+        Fault::Thaw(machine) => Verb::Thaw(machine),
+        Fault::Cut(machine) => Verb::Cut(machine),
+        Fault::Heal(machine) => Verb::Heal(machine),
+        Fault::Slow(machine, ms) => Verb::Slow { machine, ms },
+        Fault::Split(groups) => Verb::Split(groups),
+        Fault::KillContainer { service, slot } => Verb::Kill { service, slot },
+        Fault::PullFail(image) => Verb::PullFail(image),
+        Fault::Close(machine, port) => Verb::Close(machine, port),
+        Fault::Open(machine, port) => Verb::Open(machine, port),
+        Fault::Fill(machine) => Verb::Fill(machine),
+        Fault::DaemonStop(machine) => return Some(command(&machine, "systemctl stop docker")),
+        Fault::DaemonStart(machine) => return Some(command(&machine, "systemctl start docker")),
+        Fault::DaemonKill(machine) => return Some(command(&machine, "pkill -9 dockerd")),
+        Fault::Unsplit
+        | Fault::PullWork(_)
+        | Fault::RegistryOff
+        | Fault::RegistryOn
+        | Fault::Empty(_) => return None,
+    };
+    Some(entry(Action::Verb(verb)))
+}

@@ -1,0 +1,292 @@
+//! Makes a lesson of what a teacher does in a lab, step by step.
+//!
+//! | module | job |
+//! |---|---|
+//! | `tape`, `entries` | replay her work, and write what she did as entries of a transcript |
+//! | `retake`, `rest` | play those entries in the lesson's own lab, and cut them into steps |
+//! | `offers` | says what a step could check, and suggests some of it |
+//! | `outline` | holds her words and her ticks |
+//! | `finish` | writes the lesson, with solutions that do only what is ticked |
+//!
+//! **Invariant:** a sentence is offered only after its line has held in the lesson's own lab.
+
+mod entries;
+mod finish;
+mod offers;
+mod outline;
+mod rest;
+mod retake;
+mod tape;
+
+pub use finish::worded;
+pub use outline::{Edit, Field, Offer, Outline, OutlineStep};
+
+use crate::draft::changes::{self, Weight};
+use crate::draft::names::Names;
+use crate::draft::stage::Stage;
+use crate::draft::{Draft, write};
+use api::Release;
+use lesson::format::diagnostic::Findings;
+use lesson::format::grammar::Lines;
+use lesson::format::transcript::{Entry, transcript};
+use lesson::work::ReplayError;
+use lesson::{Diagnostic, Lesson, Work};
+use locale::{say, text};
+use rest::Rest;
+use serde::{Deserialize, Serialize};
+use shell::Desk;
+use tape::{Mark, Tape};
+
+/// A lesson that is being recorded. The page keeps it as JSON, so a new field needs a default.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Recording {
+    /// What the teacher sees and edits.
+    pub outline: Outline,
+    /// The words of `cluster:`.
+    cluster: String,
+    release: Release,
+    seed: u64,
+    /// The machine, the path and the text of each `file` block.
+    files: Vec<(String, String, String)>,
+    /// The text of the `setup` block.
+    setup: String,
+    start: Mark,
+    /// One for each step of the outline.
+    takes: Vec<Take>,
+}
+
+/// What was done in a step.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+struct Take {
+    /// The `let` lines of the objects whose names are drawn.
+    lets: Vec<String>,
+    /// The text of the `solution` block.
+    solution: String,
+    /// The text of the `traffic` block, if the traffic was switched.
+    traffic: Option<String>,
+    end: Mark,
+}
+
+/// A recorded lesson.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Recorded {
+    /// The lesson's file.
+    pub text: String,
+    /// Findings for a person to look at; empty for ordinary work.
+    pub found: Vec<Diagnostic>,
+}
+
+/// Why a step cannot end.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    /// The work cannot be played.
+    Unplayable(ReplayError),
+    /// The work lacks the lesson's start: this is another lab, or that much was undone.
+    OtherLab,
+    /// A part of the last step was undone.
+    Undone,
+    /// Nothing was done that a check could see. The remarks say what was left out.
+    NothingToCheck(Vec<String>),
+}
+
+impl std::fmt::Display for Refusal {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::Unplayable(error) => error.fmt(f),
+            Self::OtherLab => text!("draft.refusal.other-lab").fmt(f),
+            Self::Undone => text!("draft.refusal.undone").fmt(f),
+            Self::NothingToCheck(remarks) => {
+                text!("draft.refusal.nothing").fmt(f)?;
+                remarks.iter().try_for_each(|remark| write!(f, " {remark}"))
+            }
+        }
+    }
+}
+
+impl std::error::Error for Refusal {}
+
+/// Makes a lesson of a whole work, with the suggested checks. `lesson` is the one that it was done
+/// in ([`lesson::work::lesson_of`]); the new one begins as that one did.
+///
+/// # Errors
+/// When the work cannot be played.
+pub fn record(work: &Work, lesson: &Lesson, title: &str) -> Result<Recorded, ReplayError> {
+    let mut recording = Recording::from_beginning(work, lesson);
+    title.clone_into(&mut recording.outline.title);
+    recording.end_last_step(work, lesson)?;
+    Ok(recording.lesson())
+}
+
+impl Recording {
+    /// A recording whose lesson starts where its lab did.
+    #[must_use]
+    pub fn from_beginning(work: &Work, lesson: &Lesson) -> Self {
+        let lesson = lesson.for_seed(work.head.seed);
+        Self {
+            outline: Outline::default(),
+            cluster: write::cluster(&lesson.cluster).unwrap_or_default(),
+            release: lesson.release,
+            seed: lesson.seed.unwrap_or(work.head.seed),
+            setup: write::transcript(&lesson.setup.entries),
+            files: lesson.files,
+            start: Mark::beginning_of(work),
+            takes: Vec::new(),
+        }
+    }
+
+    /// "The lesson starts here": all that was done so far becomes its setup.
+    ///
+    /// # Errors
+    /// When the work cannot be played.
+    pub fn start(work: &Work, lesson: &Lesson) -> Result<Self, ReplayError> {
+        let mut recording = Self::from_beginning(work, lesson);
+        let start = Mark::end_of(work);
+        let mut tape = Tape::play(work, lesson, start, recording.start)?;
+        recording.start = start;
+        recording.add_files(&tape);
+        let mut stage = recording.stage(&mut tape.names);
+        let before = stage.desk.clone();
+        let setup = retake::setup(&mut stage, &mut tape);
+        recording.setup.push_str(&write::transcript(&setup));
+        note_differences(&mut tape, &before, &Rest::of(&stage.desk).desk);
+        recording.outline.remarks = tape.remarks;
+        Ok(recording)
+    }
+
+    /// "The step ends here". A step that undoes a change of its own becomes several steps, since
+    /// no check could see that change at its end.
+    ///
+    /// # Errors
+    /// See [`Refusal`]. The recording is then as it was.
+    pub fn end_step(&mut self, work: &Work, lesson: &Lesson) -> Result<(), Refusal> {
+        let last = self.takes.last().map_or(self.start, |take| take.end);
+        if !self.start.is_in(work) {
+            return Err(Refusal::OtherLab);
+        }
+        if !last.is_in(work) {
+            return Err(Refusal::Undone);
+        }
+        let mut tape = Tape::play(work, lesson, self.start, last).map_err(Refusal::Unplayable)?;
+        let mut longer = self.clone();
+        longer.add_files(&tape);
+        longer.add_steps(&mut tape, Mark::end_of(work));
+        let added = &mut longer.outline.steps[self.takes.len()..];
+        if added.iter().all(|step| step.offers.is_empty()) {
+            return Err(Refusal::NothingToCheck(tape.remarks));
+        }
+        added[0].remarks = tape.remarks;
+        for step in &mut added[1..] {
+            step.was_cut_off = true;
+        }
+        *self = longer;
+        Ok(())
+    }
+
+    /// Like [`Self::end_step`], at the end of a work, where nothing more need have been done.
+    ///
+    /// # Errors
+    /// When the work cannot be played.
+    pub fn end_last_step(&mut self, work: &Work, lesson: &Lesson) -> Result<(), ReplayError> {
+        match self.end_step(work, lesson) {
+            Ok(()) => {}
+            Err(Refusal::Unplayable(error)) => return Err(error),
+            Err(Refusal::NothingToCheck(remarks)) => self.outline.remarks.extend(remarks),
+            Err(refusal @ (Refusal::OtherLab | Refusal::Undone)) => {
+                self.outline.remarks.push(refusal.to_string());
+            }
+        }
+        Ok(())
+    }
+
+    /// Takes back the last [`Self::end_step`]. What was done belongs to the next step again.
+    pub fn reopen_step(&mut self) {
+        self.takes.truncate(self.first_of_last_steps());
+        self.outline.steps.truncate(self.takes.len());
+    }
+
+    /// The place of the first step that the last [`Self::end_step`] has added.
+    #[must_use]
+    pub fn first_of_last_steps(&self) -> usize {
+        let last = self.takes.last().map(|take| take.end);
+        self.takes.iter().take_while(|take| Some(take.end) != last).count()
+    }
+
+    /// The lesson's id, which also names its file.
+    #[must_use]
+    pub fn id(&self) -> String {
+        let id = write::id(&self.outline.title);
+        if id.is_empty() { write::id(text!("draft.title").read()) } else { id }
+    }
+
+    fn add_files(&mut self, tape: &Tape) {
+        for file in &tape.dropped_files {
+            if !self.files.contains(file) {
+                self.files.push(file.clone());
+            }
+        }
+    }
+
+    fn add_steps(&mut self, tape: &mut Tape, end: Mark) {
+        let mut stage = self.stage(&mut tape.names);
+        let before = stage.desk.clone();
+        while !tape.deeds.is_empty() {
+            let step = retake::step(&stage, tape);
+            let solution = write::transcript(&step.solution);
+            let claims = String::from_iter(step.statements.iter().map(|own| own.claim.as_str()));
+            let lets = tape.names.lets(&[solution.as_str(), &claims].concat());
+            let offers = offers::confirmed(&mut stage, &lets, step);
+            self.outline.steps.push(OutlineStep { offers, ..OutlineStep::default() });
+            self.takes.push(Take { lets, solution, traffic: tape.traffic.take(), end });
+        }
+        note_differences(tape, &before, &stage.desk);
+    }
+
+    /// The lesson without its steps.
+    fn beginning(&self) -> Draft {
+        let title = self.outline.title.trim();
+        Draft {
+            id: self.id(),
+            title: if title.is_empty() { say!("draft.title") } else { title.to_owned() },
+            cluster: self.cluster.clone(),
+            release: self.release,
+            seed: self.seed,
+            minutes: 5,
+            intro: self.outline.intro.clone(),
+            files: self.files.clone(),
+            setup: entries_of(&self.setup),
+            ..Draft::default()
+        }
+    }
+
+    /// The lesson's own lab behind its last step.
+    fn stage(&self, names: &mut Names) -> Stage {
+        let (lesson, _) = Lesson::read("", &self.beginning().text());
+        let mut stage = Stage::new(&Lesson { steps: Vec::new(), ..lesson }, self.seed);
+        names.run_again();
+        names.learn(&stage.desk);
+        for take in &self.takes {
+            stage.go_on(&take.lets);
+            for entry in entries_of(&take.solution) {
+                stage.play(&entry);
+                names.learn(&stage.desk);
+            }
+        }
+        stage
+    }
+}
+
+/// The lesson's lab keeps another time than the teacher's, so an election or the scheduler may
+/// decide otherwise there. She is told of each change that only her own lab has seen.
+fn note_differences(tape: &mut Tape, before: &Desk, after: &Desk) {
+    let again = changes::between(before, after, &mut tape.names);
+    for change in changes::between(&tape.before, &tape.after, &mut tape.names) {
+        if change.weight != Weight::Optional && again.iter().all(|own| own.claim != change.claim) {
+            tape.remarks.push(say!("draft.remark.differs", sentence = change.sentence));
+        }
+    }
+}
+
+/// Reads a block that [`write::transcript`] has written.
+fn entries_of(text: &str) -> Vec<Entry> {
+    transcript(&Lines { first_line: 1, column: 0, text }, &mut Findings::new("")).entries
+}
