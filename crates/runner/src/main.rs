@@ -89,11 +89,8 @@ const WAY: &str = "new | record → check → site | scorm → grade";
 
 /// The address of the guide's first page. A build that knows no repository gives its path.
 fn guide() -> String {
-    let page = match Tongue::reader() {
-        Tongue::Portuguese => "docs/pt/primeira-licao.md",
-        Tongue::English | Tongue::Spanish => "docs/en/first-lesson.md",
-    };
-    project::link(&format!("blob/v{VERSION}/{page}")).unwrap_or_else(|| page.to_owned())
+    let page = say!("page.guide.path");
+    project::link(&format!("blob/v{VERSION}/{page}")).unwrap_or(page)
 }
 
 /// What a command line lacks, in the reader's language, since clap speaks only English.

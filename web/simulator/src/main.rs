@@ -17,6 +17,7 @@ mod pages;
 mod past;
 mod play;
 mod publish;
+mod recording;
 mod refusals;
 mod rehearsing;
 mod requests;
@@ -128,6 +129,8 @@ struct Runner {
     error: Option<Rc<FileError>>,
     /// Counts proofs of a lesson being written: only the last one goes on.
     proofs: Rc<Cell<u32>>,
+    /// The lesson that is being recorded. It outlives the lab in which its teacher tries it.
+    recording: Option<author::recorder::Recording>,
     folder: handed::Folder,
     fetch: Option<offers::Fetch>,
     /// The last rehearsal of a stack file. It outlives the labs that show its trials.
@@ -240,6 +243,8 @@ impl Runner {
             Order::Prove(file, text) => self.prove(&file, text),
             Order::Check(file, text) => self.check(file, text),
             Order::Import(file, text) => self.import(file, &text),
+            Order::AddStep(recipe, text) => self.add_step(recipe, &text),
+            Order::Record(asked) => self.record_lesson(asked),
             Order::Rehearse(asked) => self.rehearse(asked),
             Order::StopHere => self.stop_here(),
         }
@@ -276,6 +281,7 @@ impl Runner {
             error: None,
             why_of: None,
             proofs: Rc::default(),
+            recording: None,
             folder: handed::Folder::default(),
             fetch: None,
             rehearsal: None,

@@ -4,10 +4,11 @@ use super::{Runner, host};
 use author::advice;
 use author::proof::Prover;
 use gloo_timers::future::TimeoutFuture;
+use lesson::Diagnostic;
 use locale::text;
 use share::Rc;
 use std::cell::Cell;
-use wire::{News, Notice, Origin, Proof, lessons};
+use wire::{News, Notice, Origin, Proof, Recipe, lessons};
 
 impl Runner {
     /// Brings a text to write on.
@@ -15,13 +16,6 @@ impl Runner {
         let found = match origin {
             Origin::Last => self.own_lesson().filter(|_| !lessons::known(&self.file)),
             Origin::Lesson => self.own_lesson(),
-            Origin::Work => match self.recorded() {
-                Ok(found) => Some(found),
-                Err(reason) => {
-                    self.out.push(News::Notice(Notice::Plain(reason)));
-                    return;
-                }
-            },
             Origin::Model => None,
         };
         let (file, text) = found.unwrap_or_else(|| {
@@ -39,11 +33,11 @@ impl Runner {
         Some(([own, &self.file].concat(), text))
     }
 
-    /// A lesson made of what was done here.
-    fn recorded(&self) -> Result<(String, String), String> {
-        let made = author::record(&self.work(), &self.plan(), text!("page.recorded-lesson").read());
-        made.map(|made| (text!("page.file.recorded").read().to_owned(), made.text))
-            .map_err(|error| error.to_string())
+    pub(super) fn add_step(&mut self, recipe: Recipe, text: &str) {
+        self.out.push(match recipe.add_to(text) {
+            Ok((text, place)) => News::StepAdded(text, place),
+            Err(reason) => News::Notice(Notice::Plain(reason)),
+        });
     }
 
     /// Says what reading a text finds.
@@ -66,12 +60,26 @@ impl Runner {
         read.map_err(|findings| self.out.push(tell(findings))).ok()
     }
 
+    pub(super) fn prove(&self, file: &str, text: String) {
+        self.prove_and_tell(file, &text.clone(), move |proof, findings| {
+            host::tell(match proof {
+                Proof::None => News::Found(text.clone(), findings),
+                Proof::Running(..) | Proof::Done => News::Proof(proof, findings),
+            });
+        });
+    }
+
     /// Plays the lesson's solutions and wrong ways, a step at a time: the lab goes on meanwhile.
-    pub(super) fn prove(&mut self, file: &str, text: String) {
-        let (lesson, findings) = advice::review(file, &text, &|_| true);
+    /// `tell` hears how far that is, or [`Proof::None`] if the text cannot be played.
+    pub(super) fn prove_and_tell(
+        &self,
+        file: &str,
+        text: &str,
+        tell: impl Fn(Proof, Vec<Diagnostic>) + 'static,
+    ) {
+        let (lesson, findings) = advice::review(file, text, &|_| true);
         if !advice::is_playable(&findings) {
-            self.out.push(News::Found(text, findings));
-            return;
+            return tell(Proof::None, findings);
         }
         let steps = lesson.steps.len();
         let mut prover = Prover::new(file, &lesson, author::proof::Extent::Whole);
@@ -81,7 +89,7 @@ impl Runner {
             let all = |prover: &Prover| advice::with_proof(&findings, prover.found());
             for step in 1.. {
                 let proof = Proof::Running(steps.min(step), steps);
-                host::tell(News::Proof(proof, all(&prover)));
+                tell(proof, all(&prover));
                 TimeoutFuture::new(0).await;
                 if turns.get() != turn {
                     return;
@@ -90,7 +98,7 @@ impl Runner {
                     break;
                 }
             }
-            host::tell(News::Proof(Proof::Done, all(&prover)));
+            tell(Proof::Done, all(&prover));
         });
     }
 

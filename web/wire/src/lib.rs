@@ -13,10 +13,12 @@ pub mod files;
 mod frame;
 pub mod lessons;
 pub mod managers;
+pub mod recording;
 pub mod rehearsing;
 pub mod steps;
 pub mod tasks;
 
+pub use author::Recipe;
 pub use frame::*;
 
 use api::Timestamp;
@@ -119,6 +121,9 @@ pub enum Order {
     Check(String, String),
     /// A page of a course is to become a lesson: its file, the text.
     Import(String, String),
+    /// A recipe's step is to be added to this lesson's text.
+    AddStep(Recipe, String),
+    Record(recording::Asked),
     Rehearse(Asked),
 }
 
@@ -214,6 +219,9 @@ pub enum News {
     Certified(Counted),
     /// A text to write on: its file, the text.
     Draft(String, String),
+    /// The text with a recipe's step, and the place of that step.
+    StepAdded(String, lesson::Place),
+    Recorded(recording::Told),
     /// The findings for this text.
     Found(String, Vec<Diagnostic>),
     Proof(Proof, Vec<Diagnostic>),
@@ -316,8 +324,6 @@ pub enum Origin {
     Last,
     /// The lesson that is open.
     Lesson,
-    /// The work in the lab.
-    Work,
     /// A first lesson to change.
     Model,
 }

@@ -50,14 +50,14 @@ fn a_lesson_is_written_and_proven_in_the_page() -> Result<()> {
     write(&journey)?;
     ensure!(journey.script(all, &json!([]))? == before, "another text came back");
 
-    // what was done in the lab becomes a lesson's text
-    open(&journey, "?cluster=1 manager, 1 worker")?;
-    crate::run(&journey, "docker service create --name site --replicas 2 nginx", "converged")?;
-    write(&journey)?;
-    journey.click("[data-write=from-work]")?;
-    let held = |text: &str| format!("document.querySelector('textarea').value.includes('{text}')");
-    journey.wait_until(&held("docker service create --name site"))?;
-    journey.wait_until(&held("replicas == 2/2"))?;
+    // a recipe adds its step, or says which machines it needs
+    journey.click(".recipes summary")?;
+    journey.click(".recipes button:nth-child(8)")?;
+    journey
+        .wait_until("document.querySelector('textarea').value.includes('## 2. Esvazie um nó')")?;
+    journey.screenshot("recipes", 1366, 650)?;
+    journey.click(".recipes button:nth-child(9)")?;
+    journey.wait_for_text("[data-notice]", "cluster: 3 managers, 2 workers as node")?;
     journey.wait_until("document.querySelector('.found').dataset.errors === '0'")
 }
 

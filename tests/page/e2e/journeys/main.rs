@@ -32,6 +32,7 @@ mod own_server;
 mod phone;
 mod predict;
 mod quiet;
+mod recording;
 mod releases;
 mod reports;
 mod safari;

@@ -15,7 +15,7 @@ use crate::rehearsing::rehearsal;
 use crate::shared::{Mode, Place, Screen, Tab};
 use crate::state::{Action, State};
 use crate::teaching::writer::writer_pane;
-use crate::teaching::{builder, class_pane, teachers};
+use crate::teaching::{builder, class_pane, recorder_pane, teachers};
 use crate::terminal::Terminals;
 use crate::timeline::Timeline;
 use crate::widgets::{icon, prose, send, yes};
@@ -147,10 +147,13 @@ impl App {
         if let Some(draft) = teaching.open_draft() {
             return writer_pane(shared.language, draft, here, &self.to.teaching);
         }
+        if let Some(recorder) = teaching.open_recorder() {
+            return recorder_pane(shared.language, recorder, here, &self.to.teaching);
+        }
         html! {
             <LessonPane context={self.prose()} lesson={shared.frame.lesson.clone()}
                 solved={learning.solved.clone()} progress={learning.progress.clone()}
-                writing={teaching.draft.is_some()} swarm={shared.picture.swarm} {here}
+                source={teaching.source()} swarm={shared.picture.swarm} {here}
                 folded={self.state.is_folded()} student={shared.student.clone()}
                 dispatch={&self.to.learning} />
         }

@@ -7,6 +7,7 @@
 //! | `labs`, `free_labs` | opens a lab, and keeps what is done in it |
 //! | `fetch`, `check` | brings a lesson's text, and has one from outside read |
 //! | `works` | works as files and links, and those of other tabs |
+//! | `recording` | the lesson that is being recorded, and its lab |
 //! | `link` | the orders that the simulator has not carried out yet |
 //! | `preview`, `echo` | what the page shows until it has |
 
@@ -18,6 +19,7 @@ mod free_labs;
 mod labs;
 mod link;
 mod preview;
+mod recording;
 mod works;
 
 use crate::files::{self, sort_out};
@@ -29,6 +31,7 @@ use crate::storage::starting::Starting;
 use crate::storage::{self, Save, Slot};
 use crate::teaching::building::Build;
 use crate::teaching::draft::Write;
+use crate::teaching::recording::Record;
 use crate::teaching::{self, writer};
 use crate::{certificate, learning, lessons, rehearsing, terminal};
 use gloo::events::EventListener;
@@ -141,7 +144,7 @@ impl Effects {
             Effect::Download { name, text } => self.out.extend(download(&name, &text)),
             Effect::Copy(text) => dom::copy(&text),
             Effect::KeepUnsaved(texts) => storage::set_unsaved(&self.open_lab().slot, &texts),
-            Effect::Cursor(units) => dom::put_cursor(writer::FIELD, units),
+            Effect::Cursor(units) => dom::put_cursor_soon(writer::FIELD, units),
             Effect::Reload => dom::reload(),
             // These happen when the page is drawn.
             Effect::Focus | Effect::Reveal(_) => {}
@@ -170,6 +173,10 @@ impl Effects {
                     None => self.link.give(Order::Draft(origin)),
                 }
             }
+            Effect::OpenRecording => self.open_recording(),
+            Effect::KeepRecording(text) => self.keep_recording(&text),
+            Effect::KeepRecordedLab => self.keep_recorded_lab(),
+            Effect::OfferLink(end) => self.take(News::Link(end)),
             Effect::KeepStack(text, report) => storage::set_stack([&text, &report]),
             Effect::Go(place) => self.go(place),
             Effect::Labs(order) => self.keep(order),
@@ -233,6 +240,8 @@ impl Effects {
             News::Notice(notice) => Action::Notice(notice.into()),
             News::Counted(counted) => Action::Teach(teaching::Action::Counted(counted)),
             News::Draft(file, text) => write(Write::Text(file, text.into())),
+            News::StepAdded(text, place) => write(Write::StepAdded(text, place)),
+            News::Recorded(told) => recording::record(Record::Heard(told)),
             News::Found(text, found) => write(Write::Found(text.into(), Rc::new(found))),
             News::Proof(proof, found) => write(Write::Proof(proof, Rc::new(found))),
             News::Imported(name, text) => Action::labs(Keeping::dropped(&name, text)),

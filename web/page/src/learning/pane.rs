@@ -24,8 +24,8 @@ pub(crate) struct Props {
     pub(crate) progress: Rc<Progress>,
     /// A narrow screen shows this pane.
     pub(crate) here: bool,
-    /// A lesson is being written: its text is one click away.
-    pub(crate) writing: bool,
+    /// The name of the text or the recording that a teacher is working on, one click away.
+    pub(crate) source: Option<locale::Text>,
     /// The lab has a swarm.
     pub(crate) swarm: bool,
     /// The column of a free lab is folded away.
@@ -100,10 +100,8 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
 }
 
 fn either(props: &Props) -> Html {
-    if !props.writing {
-        return html! {};
-    }
-    text_or_lesson(props.context.tongue, false, &props.context.dispatch)
+    let Some(source) = props.source else { return html! {} };
+    text_or_lesson(props.context.tongue, source, false, &props.context.dispatch)
 }
 
 fn free(props: &Props) -> Html {

@@ -141,6 +141,8 @@ pub(crate) enum Part {
     End,
     /// The heading of the screen that has taken the lab's place.
     Screen,
+    /// The recorder's answer, and its last step.
+    Recorded,
     /// The address line of the small browser.
     Address,
     /// The button of the open menu.
@@ -166,6 +168,11 @@ pub(crate) fn reveal(part: Part) {
         // Someone who answered the last question goes on from there; a prompt keeps its cursor.
         Part::Result if find(":focus:not(.guide *)").is_some() => return,
         Part::Result => return focus(find("[data-continue]")),
+        Part::Recorded => {
+            // The button that was pressed has lost the focus while it was disabled.
+            focus(find(".recorder [role=status]").filter(|_| find(":focus:enabled").is_none()));
+            (".take:last-of-type", 0.0)
+        }
         Part::Step => (".step.now", 0.0),
         Part::Hint => ("[data-hint]:last-child", 0.5),
         Part::Solution => ("[data-solution]", 0.5),

@@ -47,6 +47,13 @@ pub(crate) enum Effect {
     Draft(Origin),
     /// A lesson's text is to be kept and read: its file, the text.
     Look(String, String),
+    /// The lab of the kept recording is to open, and then the recording.
+    OpenRecording,
+    KeepRecording(String),
+    /// The open lab is that of the recording from now on.
+    KeepRecordedLab,
+    /// A notice offers the address that ends so.
+    OfferLink(String),
     /// The file and the report of the rehearsal are to outlast a reload of this tab.
     KeepStack(String, String),
     Go(Place),

@@ -5,8 +5,7 @@ use crate::platform::dom::Part;
 use crate::shared::{
     Aim, Effect, Intent, Keeping, Menu, Mode, Notice, Screen, Speed, Tab, Tool, Tools, and, set,
 };
-use crate::teaching::draft::Write;
-use crate::{certificate, editing, teaching, terminal, timeline};
+use crate::{certificate, editing, terminal, timeline};
 use shell::DeskInput;
 use wire::{Form, Order, Path};
 
@@ -42,9 +41,7 @@ impl State {
                 self.time.paused = false;
                 and(self.open_browser(), Effect::Desk(Order::Input(DeskInput::Browse(how))))
             }
-            Intent::ShowDraft(open) => {
-                self.teaching.reduce(shared, teaching::Action::Write(Write::Open(open)))
-            }
+            Intent::ShowDraft(is_shown) => self.teaching.show_source(shared, is_shown),
             Intent::Certificate => self.certificate.reduce(shared, certificate::Action::Open),
             Intent::Read(aim, handed) => vec![Effect::Read(self.aim_files(aim), handed)],
             Intent::Share(form) => {
@@ -157,6 +154,7 @@ impl State {
             self.teaching.break_off();
             return vec![Effect::Labs(order), Effect::Focus];
         } else if order.opens_another() || matches!(order, Keeping::Reopen(..)) {
+            self.teaching.leave_lab(matches!(order, Keeping::Model(..) | Keeping::Restart));
             self.leave_lab();
         } else if is_read || matches!(order, Keeping::TakeBack) {
             self.shared.notices.retain(|notice| !matches!(notice, Notice::Unread { .. }));

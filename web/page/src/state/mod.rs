@@ -123,9 +123,9 @@ pub(crate) fn reduce(state: &mut State, action: Action) -> Vec<Effect> {
 }
 
 impl State {
-    /// Whether the column beside a free lab is folded away. It never is beside a draft.
+    /// Whether the column beside a free lab is folded away. It never is while a lesson is made.
     pub(crate) fn is_folded(&self) -> bool {
-        self.teaching.draft.is_none() && self.learning.is_folded(&self.shared)
+        self.teaching.source().is_none() && self.learning.is_folded(&self.shared)
     }
 
     fn follow(&mut self, action: Action) -> Vec<Effect> {

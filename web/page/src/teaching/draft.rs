@@ -2,11 +2,11 @@
 //!
 //! **Invariant:** nothing here plays a lesson or touches the browser.
 
-use crate::shared::{Effect, Intent, Keeping, Screen, Shared, Tab};
+use crate::shared::{Effect, Intent, Keeping, Screen, Shared, Tab, and};
 use crate::widgets::text_editor::offset;
 use lesson::{Diagnostic, Lesson, Place};
 use share::Rc;
-use wire::{Order, Origin, Proof};
+use wire::{Order, Origin, Proof, Recipe};
 use yew::AttrValue;
 
 /// A lesson being written.
@@ -32,6 +32,10 @@ pub(crate) enum Write {
     Text(String, AttrValue),
     /// The author changed the text.
     Typed(String),
+    /// A recipe's step is wanted.
+    AddStep(Recipe),
+    /// The text with that step, and its place.
+    StepAdded(String, Place),
     /// The findings for this text.
     Found(AttrValue, Rc<Vec<Diagnostic>>),
     /// Whether the browser has kept the text.
@@ -72,6 +76,13 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
             draft.text = text.into();
             draft.proof = Proof::None;
             vec![Effect::Look(draft.file.clone(), draft.text.to_string())]
+        }
+        Write::AddStep(recipe) => {
+            vec![Effect::Desk(Order::AddStep(recipe, draft.text.to_string()))]
+        }
+        Write::StepAdded(text, place) => {
+            let cursor = Effect::Cursor(offset(&text, place));
+            and(reduce(open, shared, Write::Typed(text)), cursor)
         }
         Write::Kept(kept) => {
             draft.lost = !kept;
@@ -114,7 +125,7 @@ pub(super) fn reduce(open: &mut Option<Draft>, shared: &mut Shared, write: Write
 }
 
 /// A lesson's file is named after its `id`. The browser replaces signs that no name may have.
-fn file_name(draft: &Draft) -> String {
+pub(super) fn file_name(draft: &Draft) -> String {
     let lesson = Lesson::header(&draft.text);
     if lesson.id.is_empty() { draft.file.clone() } else { [&lesson.id, ".md"].concat() }
 }

@@ -1,26 +1,33 @@
-//! The teachers' tools: a lesson that is being written, a course that is being made, and a class
-//! that is being graded.
+//! The teachers' tools: a lesson that is being written or recorded, a course that is being made,
+//! and a class that is being graded.
 
 mod builder;
 pub(crate) mod building;
 mod class;
 pub(crate) mod draft;
+mod recorder;
+pub(crate) mod recording;
 mod teachers;
 pub(crate) mod writer;
 
 pub(crate) use builder::builder;
 pub(crate) use class::class_pane;
+pub(crate) use recorder::recorder_pane;
 pub(crate) use teachers::teachers;
 
 use crate::shared::{Effect, Intent, Shared, set};
 use building::{Build, Building};
 use draft::{Draft, Write};
+use locale::{Text, text};
+use recording::{Record, Recorder};
 use wire::files::Read;
 use wire::{Counted, Export, Order, Proof};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct State {
     pub(crate) draft: Option<Draft>,
+    /// The editor and the recorder share a pane, so only one of them is there at a time.
+    pub(crate) recorder: Option<Recorder>,
     pub(crate) building: Building,
     pub(crate) counted: Counted,
 }
@@ -29,6 +36,8 @@ pub(crate) struct State {
 pub(crate) enum Action {
     /// Something happens to the lesson that is being written.
     Write(Write),
+    /// Something happens to the lesson that is being recorded.
+    Record(Record),
     /// Something happens to the course that is being made.
     Build(Build),
     /// Works are counted: with the class so far, or as a new one.
@@ -44,7 +53,18 @@ pub(crate) enum Action {
 impl State {
     pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
         match action {
-            Action::Write(write) => draft::reduce(&mut self.draft, shared, write),
+            Action::Write(write) => {
+                if matches!(write, Write::Text(..)) {
+                    self.recorder = None;
+                }
+                draft::reduce(&mut self.draft, shared, write)
+            }
+            Action::Record(record) => {
+                if matches!(record, Record::Open) {
+                    self.draft = None;
+                }
+                recording::reduce(&mut self.recorder, shared, record)
+            }
             Action::Build(build) => building::reduce(&mut self.building, shared, build),
             Action::Count { mut files, new_class } => {
                 // The lessons of the course that is being made here are the teacher's own.
@@ -66,9 +86,37 @@ impl State {
         self.draft.as_ref().filter(|draft| draft.open)
     }
 
+    /// The recorder, if it stands in the lesson's place.
+    pub(crate) fn open_recorder(&self) -> Option<&Recorder> {
+        self.recorder.as_ref().filter(|recorder| recorder.is_shown)
+    }
+
+    /// The name of what the teacher can go back to from the lesson that she tries.
+    pub(crate) fn source(&self) -> Option<Text> {
+        let recording = self.recorder.as_ref().map(|_| text!("page.as-recording"));
+        recording.or(self.draft.as_ref().map(|_| text!("page.as-text")))
+    }
+
+    /// Shows that source, or the lesson.
+    pub(crate) fn show_source(&mut self, shared: &mut Shared, is_shown: bool) -> Vec<Effect> {
+        if is_shown && self.recorder.is_some() {
+            return self.reduce(shared, Action::Record(Record::Open));
+        }
+        self.reduce(shared, Action::Write(Write::Open(is_shown)))
+    }
+
+    /// A recording that has started belongs to its lab. Until then, new machines may be chosen.
+    pub(crate) fn leave_lab(&mut self, is_for_new_machines: bool) {
+        if let Some(recorder) = &mut self.recorder {
+            recorder.is_shown &= is_for_new_machines && recorder.outline.is_none();
+        }
+    }
+
     /// The worker is ended, and with it a count or a proof that was under way.
     pub(crate) fn break_off(&mut self) {
         self.counted = Counted::Nothing;
+        // The new worker gets the recording when its pane opens again.
+        self.leave_lab(false);
         self.draft.iter_mut().for_each(|draft| draft.proof = Proof::None);
     }
 }

@@ -2,6 +2,7 @@
 
 use super::Action;
 use super::draft::Write;
+use super::recording::Record;
 use crate::shared::{Aim, Intent, Place, Screen, Tool};
 use crate::widgets::{chooser, send, to_home};
 use locale::{Tongue, text};
@@ -29,6 +30,8 @@ pub(crate) fn teachers(tongue: Tongue, dispatch: &Callback<Action>) -> Html {
             <h2 tabindex="-1">{ text!(tongue => "page.teachers") }</h2>
             <p class="lead">{ text!(tongue => "page.teachers.about") }</p>
             <div class="doors">
+                { tool("record", text!(tongue => "page.record"),
+                    text!(tongue => "page.teachers.record"), Action::Record(Record::Open)) }
                 { tool("write", text!(tongue => "page.write"),
                     text!(tongue => "page.teachers.write"),
                     Action::Write(Write::From(Origin::Last))) }

@@ -1,12 +1,12 @@
 //! A lesson being written: its text, what is found in it, and where it can come from or go.
 
 use super::Action;
-use super::draft::{Draft, Write};
+use super::draft::{Draft, Write, file_name};
 use crate::widgets::text_editor::{Language, TextEditor, mark};
 use crate::widgets::{coloured, icon, send, text_or_lesson};
 use lesson::{Diagnostic, Severity};
 use locale::{Tongue, say, text};
-use wire::{Origin, Proof};
+use wire::{Origin, Proof, Recipe};
 use yew::prelude::*;
 
 /// The id of the field, for the cursor.
@@ -19,6 +19,7 @@ pub(crate) fn writer_pane(
     here: bool,
     dispatch: &Callback<Action>,
 ) -> Html {
+    let file = file_name(draft);
     let act = |write: Write| send(dispatch, Action::Write(write));
     let button = |label: &'static str, name: &'static str, write: Write| {
         html! {
@@ -31,9 +32,11 @@ pub(crate) fn writer_pane(
             aria-label={text!(tongue => "page.writing")}
             data-pane="lesson">
             <div class="ph">
-                <h2 class="cut-text" title={draft.file.clone()}>{ &draft.file }</h2>
+                <h2 class="cut-text" title={file.clone()}>{ file }</h2>
                 <span class="grow"></span>
-                { text_or_lesson(tongue, true, &dispatch.reform(Action::Page)) }
+                { guide_link(tongue) }
+                { text_or_lesson(tongue, text!("page.as-text"), true,
+                    &dispatch.reform(Action::Page)) }
                 <button type="button" class="btn q s i"
                     aria-label={text!(tongue => "page.close-writer")}
                     title={text!(tongue => "page.close-writer")} data-write="close"
@@ -59,9 +62,8 @@ pub(crate) fn writer_pane(
             </TextEditor>
             { found(tongue, draft, dispatch) }
             <div class="acts tools from">
+                { recipes(tongue, dispatch) }
                 <span class="c-2">{ text!(tongue => "page.begin-from") }</span>
-                { button(text!(tongue => "page.from-work"), "from-work",
-                    Write::From(Origin::Work)) }
                 { button(text!(tongue => "page.from-lesson"), "from-lesson",
                     Write::From(Origin::Lesson)) }
                 { button(text!(tongue => "page.from-model"), "from-model",
@@ -71,9 +73,29 @@ pub(crate) fn writer_pane(
     }
 }
 
-fn found(tongue: Tongue, draft: &Draft, dispatch: &Callback<Action>) -> Html {
-    let errors = draft.findings.iter().filter(|d| d.severity == Severity::Error).count();
-    let state = match (draft.proof, errors) {
+/// The way to the guide's first page, in a build that knows where its project lives.
+pub(super) fn guide_link(tongue: Tongue) -> Html {
+    let path = ["blob/main/", text!(tongue => "page.guide.path")].concat();
+    let Some(href) = course::project::link(&path) else { return html! {} };
+    html! { <a class="btn q s" {href} target="_blank">{ text!(tongue => "page.guide") }</a> }
+}
+
+/// The list of ready steps. It has buttons, since the arrow keys of a `select` would add each step
+/// that they pass.
+fn recipes(tongue: Tongue, dispatch: &Callback<Action>) -> Html {
+    let buttons = Recipe::ALL.map(|recipe| {
+        let onclick = send(dispatch, Action::Write(Write::AddStep(recipe)));
+        html! { <button type="button" class="btn s" {onclick}>{ recipe.title().of(tongue) }</button> }
+    });
+    html! {
+        <details class="recipes"><summary>{ text!(tongue => "page.recipes") }</summary>
+            <div class="acts">{ for buttons }</div></details>
+    }
+}
+
+/// The sentence on how far a proof is and what it has found, with its sign.
+pub(super) fn verdict(tongue: Tongue, proof: Proof, errors: usize) -> Html {
+    let state = match (proof, errors) {
         (Proof::Running(step, steps), _) => {
             say!(tongue => "page.proving", step, steps)
         }
@@ -82,12 +104,17 @@ fn found(tongue: Tongue, draft: &Draft, dispatch: &Callback<Action>) -> Html {
         (_, errors) => say!(tongue => "page.errors", count = errors),
     };
     let (class, name) = if errors == 0 { ("c-ok", "ok") } else { ("c-err", "err") };
+    html! { <>{ coloured(class, name, 14) }{ state }</> }
+}
+
+fn found(tongue: Tongue, draft: &Draft, dispatch: &Callback<Action>) -> Html {
+    let errors = draft.findings.iter().filter(|d| d.severity == Severity::Error).count();
     html! {
         <div id="found" class="found" data-errors={errors.to_string()}
             data-proof={match draft.proof {
                 Proof::None => "none", Proof::Running(..) => "running", Proof::Done => "done",
             }}>
-            <p role="status">{ coloured(class, name, 14) }{ state }</p>
+            <p role="status">{ verdict(tongue, draft.proof, errors) }</p>
             if draft.lost { <p class="c-err">{ text!(tongue => "page.draft-lost") }</p> }
             <ul>{ for draft.findings.iter().map(|d| finding(d, dispatch)) }</ul>
         </div>

@@ -176,8 +176,13 @@ fn chosen(field: &HtmlInputElement) -> Vec<JsValue> {
     files.unwrap_or_default()
 }
 
-/// Text or lesson: two ways to see what is written.
-pub(crate) fn text_or_lesson(tongue: Tongue, text: bool, dispatch: &Callback<Intent>) -> Html {
+/// Switches between a lesson and its source, which is a text or a recording.
+pub(crate) fn text_or_lesson(
+    tongue: Tongue,
+    source: locale::Text,
+    text: bool,
+    dispatch: &Callback<Intent>,
+) -> Html {
     let side = |open: bool, name: &'static str, label: &'static str| {
         html! {
             <button type="button" aria-pressed={yes(text == open)} data-write={name}
@@ -187,7 +192,7 @@ pub(crate) fn text_or_lesson(tongue: Tongue, text: bool, dispatch: &Callback<Int
     };
     html! {
         <div class="seg sm" role="group" aria-label={text!(tongue => "page.writing")}>
-            { side(true, "text", text!(tongue => "page.as-text")) }
+            { side(true, "text", source.of(tongue)) }
                 { side(false, "lesson", text!(tongue => "page.as-lesson")) }
         </div>
     }

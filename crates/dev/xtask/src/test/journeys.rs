@@ -14,7 +14,7 @@ use crate::{page, setup};
 
 /// The journeys of every run: keys, the mouse, a phone, links, kept work, a teacher's tools, and
 /// the page's safety. A journey that once failed only in `--all` joins them.
-const MAIN: [&str; 11] = [
+const MAIN: [&str; 12] = [
     "first_lesson::",
     "deployed_by_mouse",
     "a_phones_keyboard_runs",
@@ -22,6 +22,7 @@ const MAIN: [&str; 11] = [
     "edits_survive",
     "a_link_opens_in_its_edition",
     "a_lesson_is_written_and_proven",
+    "a_workers_error_is_recorded",
     "a_class_is_graded",
     "a_finding_of_a_rehearsal",
     "nothing_of_a_served",
