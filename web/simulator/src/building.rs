@@ -2,8 +2,8 @@
 
 use super::host;
 use author::archive::Packer;
-use author::publish;
-use author::site::{self, Host, Site};
+use author::site::{self, Files, Host, Site};
+use author::{publish, scorm};
 use gloo_timers::future::TimeoutFuture;
 use lesson::format::bundle::Bundle;
 use lesson::format::course::FILE;
@@ -29,7 +29,7 @@ pub(super) fn build(own: &Bundle, way: Option<Way>) {
             // Only the page can fetch itself where it is one document already.
             Way::File => host::tell(News::OneFile(course.to_link())),
             Way::Folder => offer(say!("page.file.course-folder"), &course, Host::Web).await,
-            Way::Scorm(_) => offer("scorm.zip".to_owned(), &course, Host::Platform).await,
+            Way::Scorm(_) => offer(scorm::file_name(&course), &course, Host::Platform).await,
         }
         host::tell(News::Built(built));
     });
@@ -61,20 +61,37 @@ fn packages(students: Option<&Bundle>) -> Vec<(String, Bundle)> {
 }
 
 async fn offer(name: String, course: &Bundle, to: Host) {
-    host::tell(match archive(course, to).await {
-        Ok(bytes) => News::Archive(name, bytes),
-        Err(reason) => News::Notice(Notice::Plain(say!("page.build.no-site", reason))),
-    });
+    if let Err(reason) = hand_out(name, course, to).await {
+        host::tell(News::Notice(Notice::Plain(say!("page.build.no-site", reason))));
+    }
 }
 
-/// An archive of the page's files, whose document holds the course.
-async fn archive(course: &Bundle, to: Host) -> Result<Vec<u8>, String> {
+async fn hand_out(name: String, course: &Bundle, to: Host) -> Result<(), String> {
+    let files = with_course(course, to).await?;
+    let warning = match to {
+        Host::Platform => scorm::exam_warning(&files, course)?,
+        Host::Web => None,
+    };
+    host::tell(News::Archive(name, archive(files).await?));
+    if let Some(warning) = warning {
+        host::tell(News::Notice(Notice::Plain(warning)));
+    }
+    Ok(())
+}
+
+/// The page's files, whose document holds the course.
+async fn with_course(course: &Bundle, to: Host) -> Result<Files, String> {
     let site = Site::read(&file_of_page(site::LIST).await?)?;
-    let paths = site.needs(to);
+    let paths = site.needs_for(course, to);
     let addresses: Vec<String> = paths.iter().map(|path| path.replace('%', "%25")).collect();
     let files = paths.into_iter().zip(files_of_page(&addresses).await?).collect();
-    let (mut packer, mut packed) = (Packer::default(), 0);
-    for (path, bytes) in site.with_course(files, course, to)? {
+    site.with_course(files, course, to)
+}
+
+async fn archive(files: Files) -> Result<Vec<u8>, String> {
+    let mut packer = Packer::default();
+    let mut packed = 0;
+    for (path, bytes) in files {
         packer.add(&path, &bytes)?;
         packed += bytes.len();
         if packed > AT_ONCE {

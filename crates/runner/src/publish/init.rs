@@ -9,7 +9,7 @@ use locale::{Tongue, say};
 use std::io::Write;
 use std::path::PathBuf;
 
-const IGNORED: &str = "/site/\n/scorm.zip\n/enxame\n/enxame.exe\n/enxame-*\n";
+const IGNORED: &str = "/site/\n/scorm*.zip\n/enxame\n/enxame.exe\n/enxame-*\n";
 
 /// The options of `enxame init`.
 #[derive(Args)]

@@ -12,7 +12,7 @@ use crate::teach::{attached, find_lesson, read, tell};
 use anyhow::{Context, Error, Result, ensure};
 use author::proof::Extent;
 use author::site::{self, Files, Host, Site};
-use author::{archive, publish};
+use author::{archive, publish, scorm};
 use clap::Args;
 use lesson::format::bundle::{Bundle, file_name};
 use lesson::format::course::{FILE, Route, our_file};
@@ -24,10 +24,16 @@ use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
+/// The folder of a course, unless the command names another.
+const COURSE: &str = "lessons";
+
+/// A package without `--output` is also written under this name, on which teachers' scripts rely.
+const LAST_PACKAGE: &str = "scorm.zip";
+
 /// The options of `enxame site`.
 #[derive(Args)]
 pub struct OwnSite {
-    #[arg(default_value = "lessons", help = say!("enxame.help.site.course"))]
+    #[arg(default_value = COURSE, help = say!("enxame.help.site.course"))]
     course: PathBuf,
     #[arg(long, default_value = page::ARCHIVE, help = say!("enxame.help.site.page"))]
     page: PathBuf,
@@ -64,14 +70,14 @@ impl OwnSite {
 /// The options of `enxame scorm`.
 #[derive(Args)]
 pub struct Scorm {
-    #[arg(required_unless_present = "route", help = say!("enxame.help.scorm.source"))]
+    #[arg(help = say!("enxame.help.scorm.source"))]
     source: Option<PathBuf>,
     #[arg(long, help = say!("enxame.help.scorm.route"))]
     route: Option<String>,
     #[arg(long, default_value = page::ARCHIVE, help = say!("enxame.help.site.page"))]
     page: PathBuf,
-    #[arg(short, long, default_value = "scorm.zip", help = say!("enxame.help.scorm.output"))]
-    output: PathBuf,
+    #[arg(short, long, help = say!("enxame.help.scorm.output"))]
+    output: Option<PathBuf>,
 }
 
 impl Scorm {
@@ -81,7 +87,8 @@ impl Scorm {
         let source = match &self.source {
             Some(path) if path.is_dir() || path.ends_with(FILE) => Source::of_course(path)?,
             Some(path) => Source::of_lesson(path)?,
-            None => Source::ours(),
+            None if self.route.is_some() => Source::ours(),
+            None => Source::of_course(Path::new(COURSE))?,
         };
         let Some(mut students) = source.proven(out, Format::Human, &page)? else {
             return Ok(false);
@@ -91,9 +98,18 @@ impl Scorm {
             students = publish::of_route(&students, &course, route(&course, name)?);
         }
         let files = page.with_course(&students, Host::Platform)?;
-        let (bytes, file) = (archive::pack(&files).map_err(Error::msg)?, self.output.display());
-        fs::write(&self.output, &bytes).with_context(|| file.to_string())?;
-        writeln!(std::io::stderr(), "{file} ({} kB)", bytes.len().div_ceil(1000))?;
+        let bytes = archive::pack(&files).map_err(Error::msg)?;
+        let mut told = std::io::stderr();
+        let path = self.output.clone().unwrap_or_else(|| scorm::file_name(&students).into());
+        fs::write(&path, &bytes).with_context(|| path.display().to_string())?;
+        writeln!(told, "{} ({} kB)", path.display(), bytes.len().div_ceil(1000))?;
+        if self.output.is_none() {
+            fs::write(LAST_PACKAGE, &bytes).context(LAST_PACKAGE)?;
+            writeln!(told, "{}", say!("scorm.copy", file = LAST_PACKAGE))?;
+        }
+        if let Some(warning) = scorm::exam_warning(&files, &students).map_err(Error::msg)? {
+            writeln!(told, "{warning}")?;
+        }
         Ok(true)
     }
 }

@@ -46,7 +46,8 @@ impl Page {
     /// All that a host gets of this page and a course.
     pub(super) fn with_course(&self, students: &Bundle, host: Host) -> Result<Files> {
         let read = |path: String| self.store.read(&path).map(|bytes| (path, bytes));
-        let files = self.site.needs(host).into_iter().map(read).collect::<Result<_>>()?;
+        let paths = self.site.needs_for(students, host);
+        let files = paths.into_iter().map(read).collect::<Result<_>>()?;
         self.site.with_course(files, students, host).map_err(Error::msg)
     }
 }

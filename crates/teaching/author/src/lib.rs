@@ -13,7 +13,7 @@
 //! | `paper` | a lesson | the same to read on paper: [`markdown`], [`html`]; or as [`pages`] |
 //! | [`class`] | a class's works | the steps that each work passes when replayed |
 //! | [`publish`] | a course's file and its lessons | what students get of them |
-//! | [`site`], `scorm` | the page's files and a course | a site, or a SCORM package |
+//! | [`site`], [`scorm`] | the page's files and a course | a site, or a SCORM package |
 //! | [`archive`] | a `.zip` | its files, and back |
 //! | [`reference`](mod@reference) | the parser's lists | the reference of the lesson format |
 //!
@@ -33,7 +33,7 @@ pub mod publish;
 pub mod recorder;
 pub mod reference;
 pub mod routes;
-mod scorm;
+pub mod scorm;
 pub mod site;
 pub mod translation;
 

@@ -1,5 +1,5 @@
 //! The page's files with a teacher's course in them. Her folder, her site and her SCORM package are
-//! all made here; the caller brings the files that [`Site::needs`] names.
+//! all made here; the caller brings the files that [`Site::needs_for`] names.
 
 use crate::scorm;
 use lesson::format::bundle::{Bundle, in_document};
@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 /// The list of the page's files, which `cargo xtask` writes beside them.
 pub const LIST: &str = "site.json";
 
-const INDEX: &str = "index.html";
+pub(crate) const INDEX: &str = "index.html";
 
 /// Files with their paths.
 pub type Files = Vec<(String, Vec<u8>)>;
@@ -44,7 +44,7 @@ impl Site {
         is_sound.then_some(site).ok_or_else(|| lacks(LIST))
     }
 
-    /// The paths of the files that [`Self::with_course`] takes.
+    /// The paths of the files that [`Self::with_course`] may take, whatever the course.
     #[must_use]
     pub fn needs(&self, host: Host) -> Vec<String> {
         // Platforms limit an upload, and without these texts a begun lesson only keeps its words
@@ -57,21 +57,29 @@ impl Site {
         wanted.cloned().chain([INDEX.to_owned()]).collect()
     }
 
+    /// The paths of the files that [`Self::with_course`] takes for this course.
+    #[must_use]
+    pub fn needs_for(&self, own: &Bundle, host: Host) -> Vec<String> {
+        let mut paths = self.needs(host);
+        if host == Host::Platform {
+            let contents = scorm::Contents::of(own);
+            paths.retain(|path| contents.may_need(path));
+        }
+        paths
+    }
+
     /// All that the host gets, with the students' course in the document.
     ///
     /// # Errors
     /// When the files are not those of a page.
     pub fn with_course(&self, mut files: Files, own: &Bundle, host: Host) -> Result<Files, String> {
         let link = own.to_link();
-        let mut index = in_document(text(&files, INDEX)?, &link).ok_or_else(|| lacks(INDEX))?;
+        let index = in_document(text(&files, INDEX)?, &link).ok_or_else(|| lacks(INDEX))?;
         files.retain(|(path, _)| path != INDEX);
-        if host == Host::Platform {
-            index = scorm::framed(&index);
-        }
-        files.push((INDEX.into(), index.into()));
         match host {
-            Host::Platform => scorm::complete(&mut files, own)?,
+            Host::Platform => scorm::complete(&mut files, index, own)?,
             Host::Web => {
+                files.push((INDEX.into(), index.into()));
                 // Another course is another build, which a browser with the kept page takes over.
                 let build = format!("const BUILD = \"{:x}-", share::fnv(link.as_bytes()));
                 let worker = self.worker.replacen("const BUILD = \"", &build, 1);

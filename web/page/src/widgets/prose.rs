@@ -120,12 +120,19 @@ pub(crate) fn inlines(inner: &[Inline]) -> Html {
     html! { <>{ for inner.iter().map(inline) }</> }
 }
 
+/// Whether the page has a lesson. The document of a SCORM package names the few that it carries.
+fn can_open(file: &str) -> bool {
+    let Some(lesson) = lessons::find(lessons::meant(file)) else { return false };
+    let Some(carried) = dom::root("data-lessons") else { return true };
+    !lessons::known(lesson.file) || carried.split(' ').any(|name| name == lesson.file)
+}
+
 fn inline(piece: &Inline) -> Html {
     match piece {
         Inline::Text(text) => html! { { text.clone() } },
         Inline::Code(text) => html! { <code>{ words(text) }</code> },
         Inline::Strong(inner) => html! { <b>{ inlines(inner) }</b> },
-        Inline::Lesson(file, inner) if lessons::find(lessons::meant(file)).is_some() => html! {
+        Inline::Lesson(file, inner) if can_open(file) => html! {
             <a href={Place::lesson(file).address()}>{ inlines(inner) }</a>
         },
         Inline::Emphasis(inner) | Inline::Lesson(_, inner) => html! { <em>{ inlines(inner) }</em> },

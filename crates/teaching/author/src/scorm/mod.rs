@@ -1,8 +1,12 @@
 //! What a SCORM 1.2 package has beside the page: its manifest, the document that a platform opens,
 //! and the plan from which `web/scorm/scorm.js` counts the score.
 
+mod contents;
+
+pub(crate) use contents::Contents;
+
 use crate::paper::html::escaped;
-use crate::site::{Files, text};
+use crate::site::{Files, INDEX, text};
 use lesson::format::bundle::{Bundle, kept_as};
 use lesson::format::course::FILE;
 use lesson::{Course, Lesson};
@@ -14,6 +18,9 @@ const SCRIPT: &str = "scorm.js";
 
 /// The most characters that the manifest's schema allows in a title.
 const TITLE: usize = 200;
+
+/// The most characters of a title in the name of a file.
+const TITLE_IN_NAME: usize = 50;
 
 #[derive(Serialize)]
 struct Plan<'p> {
@@ -29,34 +36,75 @@ struct Planned {
     steps: usize,
     exam: bool,
     ours: bool,
+    /// The text of a teacher's lesson, which its work gets back at another computer.
+    text: Option<String>,
 }
 
 /// The page's document, which takes its storage from the package before its own scripts run.
-pub(crate) fn framed(index: &str) -> String {
+fn framed(index: &str) -> String {
     let alone = escaped(&say!("scorm.alone"));
     let script = format!("<script src=\"scorm-frame.js\" data-alone=\"{alone}\"></script><script");
     index.replacen("<script", &script, 1)
 }
 
-/// Makes a package of the page's files.
-pub(crate) fn complete(files: &mut Files, own: &Bundle) -> Result<(), String> {
-    text(files, SCRIPT)?;
+/// The name of a course's package. The repository of `enxame init` ignores such names.
+#[must_use]
+pub fn file_name(own: &Bundle) -> String {
     let (course, _) = Course::read(FILE, &own.course, &|_| true);
+    let title: String = course.title.to_lowercase().chars().take(TITLE_IN_NAME).collect();
+    let mut words = vec!["scorm"];
+    words.extend(title.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()));
+    words.join("-") + ".zip"
+}
+
+/// What the teacher must know about the gradebook, if the package of these files has an exam.
+///
+/// # Errors
+/// When the files lack a lesson of the course.
+pub fn exam_warning(files: &Files, own: &Bundle) -> Result<Option<String>, String> {
+    let (course, _) = Course::read(FILE, &own.course, &|_| true);
+    let lessons = planned(files, own, &course)?;
+    Ok(match lessons.iter().filter(|lesson| lesson.exam).count() {
+        0 => None,
+        exams if exams == lessons.len() => Some(say!("scorm.only-exams")),
+        _ => Some(say!("scorm.some-exams")),
+    })
+}
+
+/// Today's original of one of our lessons, which a course may list by a translation or an old name.
+fn file_today(file: &str) -> String {
+    let (original, _) = Tongue::of_file(file);
+    [course::successor(original.trim_end_matches(".md")), ".md"].concat()
+}
+
+fn planned(files: &Files, own: &Bundle, course: &Course) -> Result<Vec<Planned>, String> {
     let mut lessons = Vec::new();
     for file in course.lessons() {
         let (kept, source) = match own.text(file) {
             Some(source) => (kept_as(&course.title, file), source),
             None => {
-                let original = Tongue::of_file(file).0;
-                let today = [course::successor(original.trim_end_matches(".md")), ".md"].concat();
+                let today = file_today(file);
                 let source = text(files, &["lessons/", &today].concat())?;
                 (today, source)
             }
         };
         let Lesson { steps, exam, .. } = Lesson::read(file, source).0;
-        let ours = own.text(file).is_none();
-        lessons.push(Planned { file: kept, steps: steps.len(), exam: exam.is_some(), ours });
+        let text = own.text(file).map(str::to_owned);
+        let ours = text.is_none();
+        lessons.push(Planned { file: kept, steps: steps.len(), exam: exam.is_some(), ours, text });
     }
+    Ok(lessons)
+}
+
+/// Makes a package of the page's document and its other files.
+pub(crate) fn complete(files: &mut Files, index: String, own: &Bundle) -> Result<(), String> {
+    text(files, SCRIPT)?;
+    let contents = Contents::of(own);
+    contents.select(files);
+    let index = contents.named_in(&index).unwrap_or(index);
+    files.push((INDEX.into(), framed(&index).into()));
+    let (course, _) = Course::read(FILE, &own.course, &|_| true);
+    let lessons = planned(files, own, &course)?;
     let id = format!("enxame-{:x}", share::fnv(course.title.as_bytes()));
     let title: String = course.title.chars().filter(|it| !it.is_control()).take(TITLE).collect();
     let title = escaped(if title.is_empty() { "Enxame" } else { &title });
