@@ -10,6 +10,18 @@
   Object.defineProperty(navigator, "serviceWorker", { value: undefined });
   // A lesson's commands go to the platform, so the page must not promise that nothing leaves it.
   document.documentElement.toggleAttribute("data-platform", !!lent);
+  // The page's forms show a name and an id that came from the platform, and do not ask for them.
+  const isNamed = !!frameElement?.hasAttribute("data-named");
+  document.documentElement.toggleAttribute("data-named", isNamed);
+  const style = { rel: "stylesheet", href: "scorm-frame.css" };
+  document.head.append(Object.assign(document.createElement("link"), style));
+  // The prompt takes the focus as the lab opens. That must not scroll the platform's page, or the
+  // notices and the button for the full screen would be out of sight.
+  const { focus } = HTMLElement.prototype;
+  HTMLElement.prototype.focus = function () { focus.call(this, { preventScroll: true }); };
+  for (const firstUse of ["keydown", "pointerdown"]) {
+    addEventListener(firstUse, () => { HTMLElement.prototype.focus = focus; }, { capture: true });
+  }
   if (!lent) {
     const strip = Object.assign(document.createElement("p"), {
       className: "strip", role: "alert", textContent: document.currentScript?.dataset.alone,

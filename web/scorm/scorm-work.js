@@ -1,23 +1,27 @@
-// What travels between computers in `cmi.suspend_data`: the progress, and one lesson's work. This
+// What travels between computers in `cmi.suspend_data`: the progress, and the lessons' works. This
 // script reads and writes the page's storage (web/page/src/storage), whose form never changes.
 
 /** @import { Store } from "./scorm-storage.js" */
-/** @typedef {{ file: string, steps: number, exam: boolean, ours: boolean }} Lesson */
+/** @typedef {{ file: string, steps: number, exam: boolean, ours: boolean, text?: string }} Lesson */
 /** @typedef {Record<string, number>} Progress Steps passed, by the lesson's file. */
 /** @typedef {{ machine: string, text: string, key: string }} Typed */
 /** @typedef {{ i?: { Text?: Typed, Key?: Typed }, o?: { text?: {} } }} Deed */
 /** @typedef {{ t: number, d: Deed, s?: {}, c?: true }} Act */
 /** @typedef {{ slot: string, head: string, now: string, record: string, acts: Act[] }} Work */
-/** @typedef {{ progress: Progress, work?: Work }} Carried */
+/** @typedef {{ progress: Progress, works: Work[] }} Carried */
+/** @typedef {{ name: string, key: string }} Student */
 
-/** The characters that SCORM 1.2 promises to keep. */
-const ROOM = 4096;
+const NAME = "enxame.name";
+const KEY = "enxame.key";
 const CHUNK = 64;
 const ATTACHED = "<!-- enxame-anexos ";
-export const PROGRESS = "enxame.progress";
+const PROGRESS = "enxame.progress";
 
 /** @param {string} slot @param {string | number} part */
 const key = (slot, part) => `enxame.1/${slot}/${part}`;
+
+/** The slot to which an item of the storage belongs, if any. @param {string} item */
+export const slotOf = (item) => /^enxame\.1\/(.+)\/\w+$/.exec(item)?.[1];
 
 /** The lesson's file of a slot, which may name a language. @param {string} slot */
 export const fileOf = (slot) => slot.replace(/\.\w\w\.md$/, ".md");
@@ -32,8 +36,19 @@ export function progressOf(store) {
 export const runs = (work) =>
   work.acts.filter((act) => act.s || !(act.d.i || act.d.o)).map((act) => act.t + " ").join("");
 
-/** The steps that a work has passed. @param {Work} work */
+/** The steps that a work has passed. @param {{ now: string }} work */
 export const stepsOf = (work) => Number(work.now.split(" ")[1] ?? 0);
+
+/** Tells when the progress or a lab's clock notes a step. @param {Store} store
+ * @param {() => void} tell */
+export function watchSteps(store, tell) {
+  let steps = 0;
+  store.watch((item) => {
+    const before = steps;
+    if (item.endsWith("/now")) steps = stepsOf({ now: store.getItem(item) ?? "" });
+    if (item === PROGRESS || steps !== before) tell();
+  });
+}
 
 /** The works that a lesson has here, in whatever language. @param {Store} store
  * @param {string} file @returns {Work[]} */
@@ -47,8 +62,41 @@ function worksOf(store, file) {
   });
 }
 
-/** A lesson's work, if something was done in it. @param {Store} store @param {string} file */
-export const workOf = (store, file) => worksOf(store, file).find(runs);
+/** Who began an exam, or first signed a work. @param {Work} work @returns {Student | undefined} */
+const studentOf = (work) => JSON.parse(work.record || "{}").student ?? undefined;
+
+/** A lesson's work, if it has begun. An exam begins before its first command.
+ * @param {Store} store @param {string} file */
+export function workOf(store, file) {
+  const works = worksOf(store, file);
+  return works.find(runs) ?? works.find(studentOf);
+}
+
+/** The name and the id under which work has begun here. An exam was drawn from them.
+ * @param {Store} store @param {Lesson[]} lessons @returns {Student | undefined} */
+function begunAs(store, lessons) {
+  let hasBegun = false;
+  for (const lesson of lessons) {
+    const work = workOf(store, lesson.file);
+    if (!work) continue;
+    if (lesson.exam && studentOf(work)) return studentOf(work);
+    hasBegun = true;
+  }
+  const typed = { name: store.getItem(NAME) ?? "", key: store.getItem(KEY) ?? "" };
+  return hasBegun && typed.name && typed.key ? typed : undefined;
+}
+
+/**
+ * Tells the page who its student is, and says whether name and id are both the platform's.
+ * @param {Store} store @param {Lesson[]} lessons @param {Student} ofPlatform
+ */
+export function nameStudent(store, lessons, ofPlatform) {
+  const student = begunAs(store, lessons) ?? ofPlatform;
+  if (student.name) store.setItem(NAME, student.name);
+  store.setItem(KEY, student.key);
+  if (!student.name || !student.key) return false;
+  return student.name === ofPlatform.name && student.key === ofPlatform.key;
+}
 
 /** @param {Store} store @param {Work} work */
 function put(store, { slot, acts, ...parts }) {
@@ -60,34 +108,52 @@ function put(store, { slot, acts, ...parts }) {
 }
 
 /**
- * Adds what the platform has to what this browser has. Of two works that went different ways, the
- * one with more steps goes on, and the other becomes the student's second work in that lesson.
+ * Adds what the platform has to what this browser has.
  * @param {Store} store @param {Carried} carried
  * @returns {{ absent: number, isForked: boolean }} `absent` counts the lessons whose work is at
  *   another computer.
  */
-export function take(store, { progress, work }) {
+export function take(store, { progress, works }) {
   const all = progressOf(store);
   let absent = 0;
   for (const [file, passed] of Object.entries(progress)) {
     const isHere = passed <= all[file] && workOf(store, file);
-    if (!isHere && file !== fileOf(work?.slot ?? "")) absent++;
+    if (!isHere && !works.some((work) => fileOf(work.slot) === file)) absent++;
     all[file] = Math.max(passed, all[file] ?? 0);
   }
   store.setItem(PROGRESS, Object.entries(all).map((entry) => entry.join(" ") + "\n").join(""));
-  const own = work && workOf(store, fileOf(work.slot));
-  if (!work || own && runs(own).startsWith(runs(work))) return { absent, isForked: false };
-  const isForked = !!own && !runs(work).startsWith(runs(own));
+  const forks = works.map((work) => takeWork(store, work));
+  return { absent, isForked: forks.includes(true) };
+}
+
+/** Whether a work holds all of another one. A step may end without an act, while time passes.
+ * @param {Work} work @param {Work} other */
+function covers(work, other) {
+  if (runs(work) === runs(other)) return stepsOf(work) >= stepsOf(other);
+  return runs(work).startsWith(runs(other));
+}
+
+/**
+ * Takes a work from elsewhere, and says whether it and this browser's went different ways. Then the
+ * one with more steps goes on, and the other becomes the student's second work in that lesson.
+ * @param {Store} store @param {Work} work
+ */
+export function takeWork(store, work) {
+  const own = workOf(store, fileOf(work.slot));
+  if (own && covers(own, work)) return false;
+  const isForked = !!own && !covers(work, own);
   if (isForked) {
     const second = stepsOf(own) > stepsOf(work) ? work : own;
     put(store, { ...second, slot: `${second.slot}@${second.acts.at(-1)?.t}` });
-    if (second === work) return { absent, isForked };
+    if (second === work) return true;
   }
   for (const { slot } of worksOf(store, fileOf(work.slot))) {
-    for (const it of Object.keys(store)) if (it.startsWith(key(slot, ""))) store.removeItem(it);
+    for (const item of Object.keys(store)) {
+      if (item.startsWith(key(slot, ""))) store.removeItem(item);
+    }
   }
   put(store, work);
-  return { absent, isForked };
+  return isForked;
 }
 
 /** The number of a lesson's text, as `lesson::work::edition` has it. @param {string} text */
@@ -133,19 +199,14 @@ export function shortened(work, lesson) {
   return { ...work, slot, head, acts: joined(acts) };
 }
 
-/** @param {BlobPart} data @param {GenericTransformStream} stream */
-const through = (data, stream) => new Response(new Blob([data]).stream().pipeThrough(stream));
-
-/** The text for the platform, or nothing if it has no room there. @param {Carried} carried */
-export async function pack(carried) {
-  const packed = through(JSON.stringify(carried), new CompressionStream("deflate"));
-  const bytes = new Uint8Array(await packed.arrayBuffer());
-  return bytes.length <= ROOM / 4 * 3 ? btoa(String.fromCharCode(...bytes)) : undefined;
-}
-
-/** Fails for a text that was cut or changed. @param {string} text @returns {Promise<Carried>} */
-export async function unpack(text) {
-  if (!text) return { progress: {} };
-  const bytes = Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
-  return through(bytes, new DecompressionStream("deflate")).json();
+/**
+ * Gives a shortened work the text of the teacher's lesson again. The page does that only when it
+ * opens the lesson, and a work that is handed in without it cannot be graded.
+ * @param {Work} work @param {Lesson | undefined} lesson @returns {Work}
+ */
+export function withText(work, lesson) {
+  if (!lesson?.text || JSON.parse(work.head).text) return work;
+  // The number of another edition stays, so that the page says that the text has changed.
+  const head = work.head.replace(`,"edition":${edition(lesson.text)}`, "");
+  return { ...work, head: `${head.slice(0, -1)},"text":${JSON.stringify(lesson.text)}}` };
 }

@@ -1,37 +1,27 @@
-// Plays the page inside a learning platform (crates/teaching/author/src/scorm.rs). The page stands in a
+// Plays the page inside a learning platform (crates/teaching/author/src/scorm). The page stands in a
 // frame of its own and knows nothing of SCORM: this script watches the storage that it lends it.
-import { Session, findApi } from "./scorm-platform.js";
+import { Outbox } from "./scorm-outbox.js";
+import { PROBE, Session, findApi, serverAnswers } from "./scorm-platform.js";
 import { Store, keep } from "./scorm-storage.js";
+import { offerFullScreen, say, show } from "./scorm-strip.js";
+import { unpack } from "./scorm-suspend.js";
 import * as works from "./scorm-work.js";
 
 const OPEN = "enxame.open";
+/** The pause after a report that arrived, when only the time has changed, and after a lost one. */
+const PAUSE_MS = { arrived: 60_000, lost: 5000 };
 const root = document.documentElement;
 /** @type {{ id: string, lessons: works.Lesson[] }} */
 const { id, lessons } = JSON.parse(root.dataset.plan ?? "");
-const catalogue = await fetch(`texts/${root.lang.split("-")[0]}.later.txt`);
-if (!catalogue.ok) throw new Error(catalogue.status + " " + catalogue.url);
-const texts = (await catalogue.text()).split("\n");
-/** @param {string} key */
-const say = (key) => texts.find((it) => it.startsWith(key + " = "))?.slice(key.length + 3) ?? key;
-
-/** Shows one sentence on a topic, or none. @param {string} topic @param {string | false} text */
-function show(topic, text) {
-  const line = document.querySelector(`[data-topic=${topic}]`) ?? document.createElement("p");
-  if (!text) return line.remove();
-  if (line.textContent === text) return;
-  line.setAttribute("data-topic", topic);
-  line.textContent = text;
-  document.querySelector("[role=status]")?.append(line);
-}
 
 const api = findApi(window);
-const session = new Session(api);
+const session = new Session(api, serverAnswers);
 const store = new Store();
 const frame = Object.assign(document.createElement("iframe"), {
   title: document.title, lent: { localStorage: store, sessionStorage: new Store() },
 });
-/** The lesson whose work travels: the last one in which something was done. */
-let current = /** @type {works.Lesson | undefined} */ (undefined);
+const outbox = new Outbox(store, lessons);
+session.suspend = (/** @type {number} */ room) => outbox.fit(room).text;
 
 /** @param {string | null | undefined} slot */
 function lessonOf(slot) {
@@ -41,8 +31,8 @@ function lessonOf(slot) {
 async function openStorage() {
   const tell = (/** @type {boolean} */ kept) => show("storage", !kept && say("scorm.no-storage"));
   // The next student at this browser would inherit what is kept under no name.
-  if (!session.student) return show("storage", say("scorm.no-student"));
-  const name = `${id} ${session.student}`;
+  if (!session.student.key) return show("storage", say("scorm.no-student"));
+  const name = `${id} ${session.student.key}`;
   try {
     // Two tabs would write into each other's work, so the older one stops.
     const tabs = new BroadcastChannel(name);
@@ -56,23 +46,24 @@ async function openStorage() {
   } catch { tell(false); }
 }
 
+/** Takes what the platform has kept, and gives the lesson in which something was done last. */
 async function resume() {
   try {
-    const carried = await works.unpack(session.suspended);
+    const carried = await unpack(session.suspended);
+    carried.works = carried.works.map((work) => works.withText(work, lessonOf(work.slot)));
     const { absent, isForked } = works.take(store, carried);
-    current = lessonOf(carried.work?.slot);
     show("absent", absent > 0 && say("scorm.absent").replace("{lessons}", String(absent)));
     show("forked", isForked && say("scorm.forked"));
+    const latestLast = carried.works.flatMap((work) => lessonOf(work.slot) ?? []).reverse();
+    for (const lesson of latestLast) outbox.putFirst(lesson);
+    return latestLast.at(-1);
   } catch { show("damaged", say("scorm.damaged")); }
 }
 
-function report() {
-  if (!session.counts) return;
-  const isTaken = session.report(lessons, works.progressOf(store));
-  const score = say("scorm.score").replace("{score}", String(session.score));
-  const exam = lessons.some((it) => it.exam) ? say("scorm.exam") : "";
-  show("platform", !isTaken && say("scorm.refused"));
-  show("score", isTaken && lessons.some((it) => !it.exam) ? `${score} ${exam}` : exam);
+function nameStudent() {
+  try {
+    frame.toggleAttribute("data-named", works.nameStudent(store, lessons, session.student));
+  } catch { /* The page sets a damaged work aside, and asks for the name itself. */ }
 }
 
 /** Opens a lesson, or else the course's home. @param {string | undefined} file */
@@ -91,31 +82,64 @@ function adopt() {
     works.runs(brought).startsWith(works.runs(own)));
   show("beside", !!brought && !isFurther && say("scorm.beside"));
   if (!isFurther) return;
-  works.take(store, { progress: {}, work: { ...brought, slot } });
+  works.takeWork(store, { ...brought, slot });
   store.setItem(OPEN, slot);
   go(slot);
 }
 
-let [saved, savedAt, saving] = ["", 0, Promise.resolve()];
+/** @param {boolean} hasArrived */
+function showReport(hasArrived) {
+  const sentences = [];
+  if (hasArrived && session.sentScore !== undefined) {
+    sentences.push(say("scorm.score").replace("{score}", String(session.sentScore)));
+  }
+  if (lessons.some((lesson) => lesson.exam)) sentences.push(say("scorm.exam"));
+  show("score", sentences.join(" "));
+  show("platform", !hasArrived && say("scorm.not-sent"));
+  const { text, leftOut } = outbox.fit(session.room);
+  const noRoom = leftOut > 0 && say("scorm.no-room").replace("{lessons}", String(leftOut));
+  show("room", text ? noRoom : say("scorm.not-carried"));
+}
 
-// Reports when a command or a step has ended, and once a minute for the time.
+let nextReportAt = 0;
+let isReporting = false;
+let hasNews = false;
+
+// News that come while a report is on its way are sent behind it.
+async function report() {
+  hasNews = true;
+  if (isReporting) return;
+  isReporting = true;
+  nextReportAt = Infinity;
+  let hasArrived = false;
+  try {
+    while (hasNews) {
+      hasNews = false;
+      session.count(lessons, works.progressOf(store));
+      hasArrived = await session.report();
+      if (session.counts) showReport(hasArrived);
+    }
+  } finally {
+    isReporting = false;
+    nextReportAt = performance.now() + (hasArrived ? PAUSE_MS.arrived : PAUSE_MS.lost);
+  }
+}
+
+function followOpenLesson() {
+  const open = lessonOf(store.getItem(OPEN));
+  if (open && works.workOf(store, open.file)) outbox.putFirst(open);
+}
+
+// The report is not awaited, so that a slow network never holds up the next packing.
 async function save() {
   if (!session.counts) return;
   adopt();
-  const open = lessonOf(store.getItem(OPEN));
-  if (open && works.workOf(store, open.file)) current = open;
-  const [progress, work] = [works.progressOf(store), works.workOf(store, current?.file ?? "")];
-  const state = JSON.stringify([progress, work && works.runs(work), work?.record]);
-  if (state === saved && performance.now() - savedAt < 60_000) return;
-  [saved, savedAt] = [state, performance.now()];
-  try {
-    const short = work && current && works.shortened(work, current);
-    const whole = await works.pack({ progress, work: short });
-    const text = whole ?? await works.pack({ progress });
-    session.suspended = text ?? session.suspended;
-    show("room", !whole && (text ? say("scorm.no-room") : say("scorm.not-carried")));
-  } finally { report(); }
+  followOpenLesson();
+  if (!outbox.isStale && performance.now() < nextReportAt) return;
+  try { await outbox.pack(); } finally { report(); }
 }
+
+let saving = Promise.resolve();
 
 // One save follows the other, so that an older one never has the last word.
 function saveNext() {
@@ -123,26 +147,32 @@ function saveNext() {
 }
 
 function leave() {
-  report();
-  session.finish();
+  try {
+    session.count(lessons, works.progressOf(store));
+    followOpenLesson();
+    outbox.packTheRest();
+  } finally { session.finish(); }
 }
 
 new Promise((onmessage, onerror) => {
-  Object.assign(new Worker("scorm-probe.js"), { onmessage, onerror });
+  Object.assign(new Worker(PROBE), { onmessage, onerror });
 }).catch(() => show("worker", say("scorm.no-worker")));
 if (!api) show("platform", say("scorm.no-api"));
 else if (!session.isOpen) show("platform", say("scorm.no-session"));
+else if (!session.counts && session.isReview) show("platform", say("scorm.review"));
 else if (!session.counts) show("platform", say("scorm.no-credit"));
 await openStorage();
-await resume();
+const latest = await resume();
+nameStudent();
 
 if (!store.getItem("enxame.language")) store.setItem("enxame.language", root.lang);
-const isUnfinished = current && (works.progressOf(store)[current.file] ?? 0) < current.steps;
-go(lessons.length === 1 ? lessons[0].file : isUnfinished ? current?.file : undefined);
-document.body.prepend(frame);
+const isUnfinished = latest && (works.progressOf(store)[latest.file] ?? 0) < latest.steps;
+go(lessons.length === 1 ? lessons[0].file : isUnfinished ? latest.file : undefined);
+document.body.append(frame);
+offerFullScreen(frame);
 show("start", false);
 
-store.watch((key) => key === works.PROGRESS && saveNext());
+works.watchSteps(store, saveNext);
 setInterval(saveNext, 2000);
 saveNext();
 addEventListener("pagehide", leave);

@@ -1,14 +1,9 @@
-// What a SCORM package reports and carries. The journey `scorm` plays a whole one in a browser.
+// What a SCORM package carries. The journey `scorm` plays a whole one in a browser.
 const assert = require("node:assert/strict");
 const { randomBytes } = require("node:crypto");
 const { readFileSync } = require("node:fs");
 const { test } = require("node:test");
-
-// Node takes a file `.js` for a module only beside a `package.json` that says so.
-const load = (name) => import("data:text/javascript;base64," +
-  readFileSync(`${__dirname}/../../../web/scorm/scorm-${name}.js`, "base64"));
-const scripts = Promise.all(["platform", "storage", "work"].map(load))
-  .then((all) => Object.assign({}, ...all));
+const scripts = require("./scripts.js");
 
 const LESSONS = [{ file: "a.md", steps: 4, ours: true }, { file: "p.md", steps: 2, exam: true }];
 const text = (text) => ({ i: { Text: { machine: "node1", text } } });
@@ -18,40 +13,98 @@ const work = (times, passed) => ({
   acts: times.map((t) => ({ t, d: text("ls\n"), s: {} })),
 });
 
-async function reported(progress, known = {}, calls = {}) {
-  const yes = () => "true";
-  const session = new (await scripts).Session({
-    LMSInitialize: yes, LMSCommit: yes, LMSGetValue: (name) => known[name] ?? "",
-    LMSSetValue: (name, value) => yes(known[name] = value), ...calls,
-  });
-  const isTaken = session.report(LESSONS, progress);
-  return [isTaken, known["cmi.core.score.raw"], known["cmi.core.lesson_status"]];
+/** A work that takes a little more than so many characters when it is packed. */
+function workOfSize(slot, characters) {
+  const noise = randomBytes(characters / 4 * 3).toString("base64");
+  return { ...work([1], 1), slot, head: JSON.stringify({ noise }) };
 }
 
-test("an exam counts for the status and not for the score", async () => {
-  assert.deepEqual(await reported({ "a.md": 1, "p.md": 2, "x.md": 9 }), [true, "25", "incomplete"]);
-  assert.deepEqual(await reported({ "a.md": 9 }), [true, "100", "incomplete"]);
-  assert.deepEqual(await reported({ "a.md": 4, "p.md": 2 }), [true, "100", "completed"]);
+/** A storage with these works, and its outbox after a packing. */
+async function packed(works) {
+  const { Outbox, Store, take } = await scripts;
+  const store = new Store();
+  const lessons = works.map(({ slot }) => ({ file: slot }));
+  const outbox = new Outbox(store, lessons);
+  take(store, { progress: { "a.md": 1 }, works });
+  await outbox.pack();
+  return { store, outbox, lessons };
+}
+
+test("each work travels whole or not at all, and the latest is the last to lack room", async () => {
+  const { unpack } = await scripts;
+  const all = [workOfSize("a.md", 3000), workOfSize("b.md", 50_000), workOfSize("c.md", 3000)];
+  const { outbox, lessons } = await packed(all);
+  for (const [room, works] of [[64_000, all], [8000, [all[0], all[2]]], [4096, [all[0]]]]) {
+    const { text, leftOut } = outbox.fit(room);
+    assert.ok(text.length <= room);
+    assert.deepEqual(await unpack(text + " "), { progress: { "a.md": 1 }, works });
+    assert.equal(leftOut, all.length - works.length);
+  }
+  assert.equal(outbox.fit(10).text, undefined);
+  outbox.putFirst(lessons[2]);
+  await outbox.pack();
+  assert.deepEqual((await unpack(outbox.fit(4096).text)).works, [all[2]]);
 });
 
-test("nothing is lowered, a review writes nothing, and a refusal is noticed", async () => {
-  const known = { "cmi.core.score.raw": "80", "cmi.core.lesson_status": "passed" };
-  assert.deepEqual(await reported({}, known), [true, "80", "passed"]);
-  const review = { "cmi.core.credit": "no-credit" };
-  assert.deepEqual(await reported({ "a.md": 4 }, review), [false, undefined, undefined]);
-  for (const call of ["LMSInitialize", "LMSSetValue", "LMSCommit"]) {
-    assert.equal((await reported({}, {}, { [call]: () => "false" }))[0], false, call);
+test("a cut text keeps its whole parts, and is refused without its progress", async () => {
+  const { unpack } = await scripts;
+  const all = [workOfSize("a.md", 3000), workOfSize("b.md", 3000)];
+  const { text } = (await packed(all)).outbox.fit(64_000);
+  assert.deepEqual(await unpack(text.slice(0, 4096)), { progress: { "a.md": 1 }, works: [all[0]] });
+  await assert.rejects(unpack(text.slice(0, 20)));
+});
+
+test("the text of an earlier release opens", async () => {
+  const kept = readFileSync(`${__dirname}/../../lessons/kept/05854816/scorm.json`, "utf8");
+  const { progress, works } = await (await scripts).unpack(JSON.parse(kept).suspend_data);
+  assert.deepEqual(progress, { [works[0].slot]: 1 });
+  assert.match(JSON.stringify(works[0].acts), /--name site/);
+});
+
+test("the end of a step travels, even if the page closes at once", async () => {
+  const { unpack, watchSteps } = await scripts;
+  for (const packAgain of ["pack", "packTheRest"]) {
+    const { store, outbox } = await packed([work([1], 0)]);
+    let told = 0;
+    watchSteps(store, () => told++);
+    store.setItem("enxame.1/a.md/now", "150 0");
+    assert.deepEqual([outbox.isStale, told], [false, 0]);
+    store.setItem("enxame.1/a.md/now", "200 1");
+    assert.deepEqual([outbox.isStale, told], [true, 1]);
+    await outbox[packAgain]();
+    const { works } = await unpack(outbox.fit(4096).text);
+    assert.deepEqual(works, [{ ...work([1], 0), now: "200 1" }]);
   }
 });
 
-test("a text comes back whole or has no room, and a cut one is refused", async () => {
-  const { pack, unpack } = await scripts;
-  const [small, large] = [2900, 3100].map((n) => ({ work: randomBytes(n).toString("base64") }));
-  const packed = await pack(small);
-  assert.ok(packed.length <= 4096);
-  assert.deepEqual(await unpack(packed), small);
-  assert.equal(await pack(large), undefined);
-  await assert.rejects(unpack(packed.slice(0, 2000)));
+test("a new attempt has the platform's name and id, and a begun one keeps its own", async () => {
+  const { Store, nameStudent, take } = await scripts;
+  const ofPlatform = { name: "Ana Silva", key: "ana.silva" };
+  const typed = { name: "Ana", key: "ana@example.org" };
+  const drawn = { name: "Aninha", key: "" };
+  const exam = (student) => ({ ...work([], 0), slot: "p.md", record: JSON.stringify({ student }) });
+  for (const [works, expected] of [
+    [[], ofPlatform], [[exam(ofPlatform)], ofPlatform],
+    [[work([1], 1)], typed], [[work([1], 1), exam(drawn)], drawn],
+  ]) {
+    const store = new Store();
+    store.setItem("enxame.name", typed.name);
+    store.setItem("enxame.key", typed.key);
+    take(store, { progress: {}, works });
+    assert.equal(nameStudent(store, LESSONS, ofPlatform), expected === ofPlatform);
+    const named = { name: store.getItem("enxame.name"), key: store.getItem("enxame.key") };
+    assert.deepEqual(named, expected);
+  }
+  assert.equal(nameStudent(new Store(), LESSONS, { name: "", key: "7" }), false);
+});
+
+test("a work in a teacher's lesson gets its text back, and notes if that has changed", async () => {
+  const { shortened, withText } = await scripts;
+  const whole = { ...work([1], 1), head: '{"seed":18446744073709551557,"text":"echo $$"}' };
+  const short = shortened(whole, { file: "a.md" });
+  assert.deepEqual(withText(short, { text: "echo $$" }), whole);
+  assert.match(withText(short, { text: "ls" }).head, /557,"edition":\d+,"text":"ls"\}$/);
+  assert.deepEqual(withText(short, LESSONS[0]), short);
 });
 
 test("the work that is further goes on, and one that went another way is kept too", async () => {
@@ -59,11 +112,12 @@ test("the work that is further goes on, and one that went another way is kept to
   const own = work([1, 2], 2);
   for (const [other, wins, isForked] of [
     [work([1], 1), false, false], [work([...Array(130).keys()].slice(1), 2), true, false],
+    [work([1, 2], 1), false, false], [work([1, 2], 3), true, false],
     [work([5], 1), false, true], [{ ...work([5], 3), slot: "a.en.md" }, true, true],
   ]) {
     const store = new Store();
-    take(store, { progress: { "a.md": 2 }, work: own });
-    const told = take(store, { progress: { "a.md": 1, "b.md": 1 }, work: other });
+    take(store, { progress: { "a.md": 2 }, works: [own] });
+    const told = take(store, { progress: { "a.md": 1, "b.md": 1 }, works: [other] });
     assert.deepEqual(told, { absent: 1, isForked });
     assert.deepEqual(workOf(store, "a.md"), wins ? other : own);
     assert.deepEqual(progressOf(store), { "a.md": 2, "b.md": 1 });

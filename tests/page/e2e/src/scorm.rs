@@ -1,4 +1,4 @@
-//! A SCORM package of one lesson, played in scorm-again, an independent runtime.
+//! A SCORM package, played in scorm-again, an independent runtime, or in a stand-in for Moodle.
 
 use crate::Journey;
 use anyhow::{Context, Result, ensure};
@@ -6,7 +6,8 @@ use serde_json::{Value, json};
 use std::path::Path;
 use std::{env, fs};
 
-const LESSON: &str = "---\nid: dois\ntitle: Dois & <só>\ncluster: 1 manager\n---\n\
+/// A lesson of two steps.
+pub const LESSON: &str = "---\nid: dois\ntitle: Dois & <só>\ncluster: 1 manager\n---\n\
     ## 1. Crie\nUma [[réplica]].\n```check\nstep crie\nservice site exists\n```\n\
     ```solution\nroot@node1 $ docker service create --name site nginx\n```\n\
     ## 2. Aumente\nDuas.\n```check\nstep aumente\nwithin 60s service site replicas == 2/2\n```\n\
@@ -17,9 +18,35 @@ const COURSE: &str = "# Redes\n## Um\n- [D](dois.md)\n## Glossário\n- **réplic
 pub fn enter(journey: &Journey, known: &Value) -> Result<()> {
     journey.goto("platform.html")?;
     journey.script("return launch(arguments[0])", &json!([known]))?;
-    journey.enter_frame(Some("iframe"))?;
-    journey.enter_frame(Some("iframe"))?;
+    enter_lab(journey)?;
     journey.see("[data-simulator=here] [data-terminal-input]")
+}
+
+/// Goes into the package's own document, which has the notices.
+pub fn enter_package(journey: &Journey) -> Result<()> {
+    journey.enter_frame(None)?;
+    journey.enter_frame(Some("iframe"))
+}
+
+/// Goes into the lab's frame.
+pub fn enter_lab(journey: &Journey) -> Result<()> {
+    enter_package(journey)?;
+    journey.enter_frame(Some("iframe"))
+}
+
+/// Like [`enter`], in the stand-in for Moodle, whose server has kept these values.
+pub fn enter_moodle(journey: &Journey, kept: &Value) -> Result<()> {
+    journey.goto("platform.html")?;
+    journey.script("return launchInMoodle(arguments[0])", &json!([kept]))?;
+    enter_lab(journey)
+}
+
+/// Leaves the package without waiting for a report, and gives what the stand-in has kept.
+pub fn leave_moodle(journey: &Journey) -> Result<Value> {
+    journey.enter_frame(None)?;
+    journey.script("frames[0].location = 'about:blank'", &json!([]))?;
+    journey.wait_until("!moodle.isInSession")?;
+    journey.script("return moodle.kept", &json!([]))
 }
 
 /// Leaves the package when it has reported this score, and gives what the platform knows then.
@@ -38,19 +65,33 @@ pub fn leave(journey: &Journey, score: &str, status: &str) -> Result<Value> {
     Ok(known)
 }
 
-/// Has a teacher make the package, and unpacks it into a folder, beside a platform.
+/// Has a teacher make the package of one lesson, and unpacks it into a folder, beside a platform.
 pub fn make_package(folder: &Path) -> Result<()> {
-    let teacher = Journey::start()?;
+    let files = [("curso.md", COURSE), ("dois.md", LESSON)];
+    make_package_of(&Journey::start()?, &files, "Lição: Dois & <só>", folder)
+}
+
+/// Like [`make_package`], for the package with this label among those of a course's files.
+pub fn make_package_of(
+    teacher: &Journey,
+    files: &[(&str, &str)],
+    label: &str,
+    folder: &Path,
+) -> Result<()> {
     teacher.goto("?cluster=1 machine")?;
     teacher.see("[data-simulator=here] [data-terminal-input]")?;
     teacher.teachers_tool("course")?;
     teacher.see(".builder")?;
-    teacher.drop_on("body", &[("curso.md", COURSE), ("dois.md", LESSON)])?;
+    teacher.drop_on("body", files)?;
     teacher.keep_downloads()?;
-    teacher.wait_for_text("[data-build=scorm]", "Lição: Dois & <só>")?;
+    teacher.wait_for_text("[data-build=scorm]", label)?;
     teacher.click("[data-scorm] summary")?;
-    teacher.click("[data-build=scorm]:nth-child(2)")?;
+    let find = "return 1 + [...document.querySelectorAll('[data-build=scorm]')]\
+        .findIndex((button) => button.textContent === arguments[0])";
+    let place = teacher.script(find, &json!([label]))?;
+    teacher.click(&format!("[data-build=scorm]:nth-child({place})"))?;
     teacher.unpack_offered(folder)?;
+    fs::write(folder.join("moodle.js"), include_str!("moodle.js"))?;
     let runtime = env::var_os("ENXAME_SCORM").context("ENXAME_SCORM names no script")?;
     fs::copy(runtime, folder.join("runtime.js"))?;
     Ok(fs::write(folder.join("platform.html"), include_str!("platform.html"))?)

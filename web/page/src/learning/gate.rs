@@ -2,7 +2,7 @@
 
 use super::Action;
 use crate::shared::Gate;
-use crate::widgets::student::{StudentFields, on_student};
+use crate::widgets::student::{StudentFields, is_named, on_student};
 use crate::widgets::to_home;
 use lesson::work::Student;
 use locale::{Tongue, say, text};
@@ -15,10 +15,11 @@ pub(crate) fn gate(
     student: &Student,
     dispatch: &Callback<Action>,
 ) -> Html {
+    let about = if is_named() { text!("page.exam.named") } else { text!("page.exam.about") };
     html! {
         <main class="screen"><div class="column">
             <h2 tabindex="-1">{ &gate.title }</h2>
-            <p class="lead">{ text!(tongue => "page.exam.about") }</p>
+            <p class="lead">{ about.of(tongue) }</p>
             if let Some(count) = gate.limit {
                 <p><b>{ say!(tongue => "page.exam.limit", count) }</b></p>
             }

@@ -1,6 +1,7 @@
 //! The forms that ask who a student is.
 
 use super::field;
+use crate::platform::dom;
 use crate::shared::Intent;
 use lesson::work::Student;
 use locale::{Tongue, text};
@@ -18,6 +19,11 @@ pub(crate) fn on_student<A: 'static>(
     })
 }
 
+/// Whether a learning platform has given the name and the key (`web/scorm/scorm-frame.js`).
+pub(crate) fn is_named() -> bool {
+    dom::root("data-named").is_some()
+}
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) tongue: Tongue,
@@ -30,13 +36,15 @@ pub(crate) struct Props {
 /// former texts back over what is being typed.
 #[component]
 pub(crate) fn StudentFields(Props { tongue, student, required }: &Props) -> Html {
+    let readonly = is_named();
     html! {
         <>
             <label class="field grow"><span>{ text!(*tongue => "page.your-name") }</span>
-                <input name="name" autocomplete="name" required={*required}
+                <input name="name" autocomplete="name" required={*required} {readonly}
                     pattern={required.then_some(".*\\S.*")} value={student.name.clone()} /></label>
             <label class="field grow"><span>{ text!(*tongue => "page.your-key") }</span>
-                <input name="key" autocapitalize="off" value={student.key.clone()} /></label>
+                <input name="key" autocapitalize="off" {readonly}
+                    value={student.key.clone()} /></label>
         </>
     }
 }
