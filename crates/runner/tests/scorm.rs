@@ -132,3 +132,18 @@ fn the_teacher_is_told_what_an_exam_means_for_the_gradebook() {
     assert!(scorm(&folder, &["lessons"]).contains("conta só as lições"));
     assert!(!scorm(&folder, &["jobs"]).contains("prova"));
 }
+
+#[test]
+fn a_site_and_a_package_find_a_course_in_capitals_and_warn_of_an_omitted_lesson() {
+    let folder = folder("scorm-omitted", &lesson("lang: pt-BR"));
+    fs::rename(folder.join("lessons/curso.md"), folder.join("lessons/curso.MD")).unwrap();
+    let omitted = lesson("lang: pt-BR").replace("id: aula", "id: esquecida");
+    fs::write(folder.join("lessons/esquecida.md"), omitted).unwrap();
+    for args in [["site", "lessons"], ["scorm", "lessons/curso.MD"]] {
+        let mut program = common::program();
+        let output = program.current_dir(&folder).args(args).args(["--page", "page"]).output();
+        let output = output.unwrap();
+        let found = String::from_utf8_lossy(&output.stdout);
+        assert!(output.status.success() && found.contains("esquecida.md"), "{output:?}");
+    }
+}

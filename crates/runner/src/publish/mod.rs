@@ -6,9 +6,9 @@ mod page;
 
 pub use init::Init;
 
-use crate::check;
 use crate::report::Format;
 use crate::teach::{attached, find_lesson, read, tell};
+use crate::{check, course_file};
 use anyhow::{Context, Error, Result, ensure};
 use author::proof::Extent;
 use author::site::{self, Files, Host, Site};
@@ -85,7 +85,7 @@ impl Scorm {
     pub(crate) fn run(self, out: &mut impl Write) -> Result<bool> {
         let page = Page::open(&self.page)?;
         let source = match &self.source {
-            Some(path) if path.is_dir() || path.ends_with(FILE) => Source::of_course(path)?,
+            Some(path) if path.is_dir() || course_file::is_course(path) => Source::of_course(path)?,
             Some(path) => Source::of_lesson(path)?,
             None if self.route.is_some() => Source::ours(),
             None => Source::of_course(Path::new(COURSE))?,
@@ -138,7 +138,8 @@ impl Source {
 
     /// Reads a course's file, or the one in a folder, and the lessons that it lists.
     fn of_course(path: &Path) -> Result<Self> {
-        let file = if path.is_file() { path.to_owned() } else { path.join(FILE) };
+        let file =
+            if path.is_file() { path.to_owned() } else { course_file::beside(&path.join(FILE)) };
         let mut own = Bundle { course: read(&file)?, lessons: Vec::new() };
         let (course, _) = Course::read(FILE, &own.course, &|_| true);
         let listed = course.lessons().chain(course.routes.iter().flat_map(Route::files));
