@@ -5,6 +5,7 @@ use crate::{in_view, offered, open, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::ENTER;
+use serde_json::json;
 
 const CREATE: &str = "docker service create --name site --replicas 5 nginx";
 
@@ -38,6 +39,13 @@ fn end_step(journey: &Journey, sentence: &str, text: &str) -> Result<()> {
     press(journey, "end")?;
     journey.wait_for_text(".take :checked + span", sentence)?;
     journey.type_into(".take .words:last-child textarea", text)
+}
+
+fn has_fields(journey: &Journey, texts: &[&str]) -> Result<()> {
+    let all = "return [...document.querySelectorAll('.recorder textarea')].map((one) => one.value)";
+    let shown = journey.script(all, &json!([]))?;
+    ensure!(shown == json!(texts), "the fields hold {shown}");
+    Ok(())
 }
 
 fn prove(journey: &Journey) -> Result<()> {
@@ -74,6 +82,7 @@ fn a_workers_error_is_recorded() -> Result<()> {
     journey.type_into(".recorder textarea", "Só o gerente")?;
     run_on(&journey, "worker1", "docker node ls", "not a swarm manager")?;
     end_step(&journey, "deu erro em um trabalhador", "Liste os nós em um trabalhador.")?;
+    has_fields(&journey, &["Só o gerente", "", "", "Liste os nós em um trabalhador."])?;
     prove(&journey)?;
     let barriers = journey.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:#?}");
@@ -90,9 +99,11 @@ fn a_workers_error_is_recorded() -> Result<()> {
     open(&journey, crate::FIRST_SERVICE)?;
     journey.teachers_tool("record")?;
     journey.see(".take :checked:enabled")?;
+    journey.type_into(".take textarea", "Erre")?;
     run_on(&journey, "manager1", "docker node promote worker1", "promoted")?;
     press(&journey, "end")?;
     journey.wait_for_text(".take + .take :checked + span", "O worker1 é gerente")?;
+    has_fields(&journey, &["Só o gerente", "", "Erre", "Liste os nós em um trabalhador.", "", ""])?;
     prove(&journey)?;
     journey.keep_downloads()?;
     press(&journey, "download")?;

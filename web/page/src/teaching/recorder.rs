@@ -47,7 +47,8 @@ pub(crate) fn recorder_pane(
                 <h2 class="grow">{ title }</h2>
                 { guide_link(tongue) }
                 <button type="button" class="btn q s i" aria-label={close} title={close}
-                    onclick={send(dispatch, Action::Record(Record::Close))}>{ icon("x", 12) }</button>
+                    onclick={send(dispatch, Action::Record(Record::Close))}>
+                    { icon("x", 12) }</button>
             </div>
             <div class="body"><fieldset disabled={recorder.is_busy}>{ body }</fieldset></div>
             <fieldset class="found" disabled={recorder.is_busy}>
@@ -91,7 +92,8 @@ impl Pane<'_> {
                 { self.field(Field::Title, text!("page.record.title"), &outline.title) }
                 { self.field(Field::Intro, text!("page.record.intro"), &outline.intro) }
                 { sentences("c-warn", &outline.remarks) }
-                { for steps }
+                // Without keys in a list of their own, a new step would get the fields of another.
+                <div>{ for steps }</div>
                 if !outline.steps.is_empty() {
                     { self.button("btn s", "reopen", text!("page.record.reopen"),
                         ask(Asked::ReopenStep)) }
@@ -110,11 +112,11 @@ impl Pane<'_> {
             .enumerate()
             .map(|(at, offer)| self.offer(offer, Edit::Toggle { step: place, offer: at }));
         html! {
-            <fieldset class="take">
+            <fieldset class="take" key={place}>
                 <legend>{ say!(self.tongue => "page.record.step", number = place + 1) }</legend>
                 if step.was_cut_off { <p>{ text!(self.tongue => "page.record.cut") }</p> }
                 { sentences("c-warn", &step.remarks) }
-                { for offers }
+                <div>{ for offers }</div>
                 if step.ticked().next().is_none() {
                     <p class="c-warn">{ text!(self.tongue => "page.record.unticked") }</p>
                 }

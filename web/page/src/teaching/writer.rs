@@ -85,7 +85,8 @@ pub(super) fn guide_link(tongue: Tongue) -> Html {
 fn recipes(tongue: Tongue, dispatch: &Callback<Action>) -> Html {
     let buttons = Recipe::ALL.map(|recipe| {
         let onclick = send(dispatch, Action::Write(Write::AddStep(recipe)));
-        html! { <button type="button" class="btn s" {onclick}>{ recipe.title().of(tongue) }</button> }
+        let title = recipe.title().of(tongue);
+        html! { <button type="button" class="btn s" {onclick}>{ title }</button> }
     });
     html! {
         <details class="recipes"><summary>{ text!(tongue => "page.recipes") }</summary>
