@@ -109,11 +109,30 @@ fn a_drain_wants_the_replicas_elsewhere() {
     assert!(!passes(&lesson, &format!("root@node1 $ docker service rm site\n{drain}")));
 }
 
+#[test]
+fn a_rebalancing_wants_a_replica_on_the_node_that_came_back() {
+    let mut teacher = Teacher::new(1, 2);
+    let mut recording = teacher.start_after(
+        "root@node1 $ docker node update --availability drain node2\n\
+         root@node1 $ docker service create --name site --replicas 2 nginx",
+    );
+    let activate = "root@node1 $ docker node update --availability active node2\n";
+    let force = "root@node1 $ docker service update --force site\n";
+    let typo = "root@node1 $ docker servce ls\n";
+    teacher.step(&mut recording, &[activate, typo, force].concat()).unwrap();
+    assert!(
+        recording.outline.steps[0].offers.iter().all(|offer| offer.is_ticked),
+        "a typo is offered"
+    );
+    let lesson = proven(&recording.text(), Extent::WithoutTricks);
+    assert!(!passes(&lesson, &[force, activate].concat()));
+}
+
 /// The file is what an earlier recorder made of a drain, an election and their undoing: one step.
 #[test]
 fn a_work_that_undoes_its_changes_is_cut_into_steps() {
-    let text = include_str!("../../../../tests/lessons/teacher/recorded.md");
-    let former = Lesson::parse("recorded.md", text).unwrap();
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/lessons/teacher/recorded.md");
+    let former = Lesson::parse("recorded.md", &std::fs::read_to_string(file).unwrap()).unwrap();
     let mut teacher = Teacher::in_lesson(former.clone());
     teacher.play(&former.steps[0].solutions[0]);
     let recorded = author::record(&teacher.work, &former, "Manutenção").unwrap();

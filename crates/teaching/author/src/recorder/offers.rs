@@ -16,6 +16,8 @@ use lesson::format::transcript::{Action, Entry};
 use locale::say;
 use shell::{Desk, Finished};
 
+const NO_SUCH_PROGRAM: i32 = 127;
+
 /// What Docker puts before the words of an error.
 const PREAMBLES: [&str; 3] = ["Error response from daemon: ", " desc = ", "Error: "];
 
@@ -30,6 +32,9 @@ pub(super) fn of_command(attempt: &Attempt, has_effect: bool) -> Vec<Statement> 
     let Some(ran) = ran::statement(&attempt.entry, &attempt.shown, before) else {
         return Vec::new();
     };
+    if is_misspelt(command) {
+        return Vec::new();
+    }
     if attempt.has_failed() {
         return [ran].into_iter().chain(of_error(command)).collect();
     }
@@ -48,6 +53,15 @@ pub(super) fn of_command(attempt: &Attempt, has_effect: bool) -> Vec<Statement> 
 
 pub(super) fn is_of_docker(command: &Finished) -> bool {
     command.words.first().is_some_and(|program| program == "docker")
+}
+
+/// Whether a line has failed because there is no such program, or no such command of Docker.
+fn is_misspelt(command: &Finished) -> bool {
+    if !is_of_docker(command) {
+        return command.exit == NO_SUCH_PROGRAM;
+    }
+    let words = Vec::from_iter(command.words.iter().skip(1).map(String::as_str));
+    command.failed() && command.canonical.is_none() && docker::command_name(&words).is_none()
 }
 
 fn new_request<'d>(before: &Desk, after: &'d Desk) -> Option<&'d RequestTrace> {

@@ -161,6 +161,9 @@ fn repeat(
         remarks.push(say!("draft.remark.fails", command));
         return None;
     }
+    if deed.has_failed && !attempt.has_failed() {
+        remarks.push(say!("draft.remark.works", command));
+    }
     Some(attempt)
 }
 

@@ -168,6 +168,9 @@ impl Comparison<'_> {
         if is_replicated && !vacated.is_empty() && view.running >= count {
             return self.moved_tasks(service, &vacated, count);
         }
+        if is_replicated && pair.changed(".Spec.Mode", "").is_none() {
+            self.new_hosts(service);
+        }
         let has_stopped_tasks = self.stopped_tasks(service, is_failing || view.running < count);
         let has_converged = view.running == count && !is_failing;
         if has_converged && (has_stopped_tasks || pair.changed("replicas", "").is_some()) {
@@ -179,10 +182,22 @@ impl Comparison<'_> {
         }
     }
 
+    /// Chance decides which nodes get tasks, unless the service has come to run on all of them.
+    fn new_hosts(&mut self, service: &Service<'_>) {
+        let Service { pair, name, subject, .. } = service;
+        let now = hosts(&pair.new, self.after);
+        let nodes = facts(Kind::Node, self.after).unwrap_or_default();
+        let weight = if now.len() == nodes.len() { Detail } else { Optional };
+        for node in now.difference(&hosts(&pair.new, self.before)) {
+            let tasks = format!("service == {name}, node == {node}, desired == running");
+            let sentence = say!("draft.service.host", subject, node);
+            self.add(weight, format!("{SOON} task[{tasks}] current == running"), sentence);
+        }
+    }
+
     /// The nodes that had a task of a service, and are now drained or down.
     fn vacated_nodes(&self, service: &Fact<'_>) -> Vec<String> {
-        let tasks = tasks_with(service, self.before, "desired", "running");
-        let hosts = BTreeSet::from_iter(tasks.iter().filter_map(|task| task.field("node")));
+        let hosts = hosts(service, self.before);
         let mut nodes = facts(Kind::Node, self.after).unwrap_or_default();
         nodes.retain(|node| {
             node.field("availability").as_deref() == Some("Drain")
@@ -205,7 +220,7 @@ impl Comparison<'_> {
     fn stopped_tasks(&mut self, service: &Service<'_>, is_short: bool) -> bool {
         let Service { pair, name, subject, .. } = service;
         // A service that was just made or changed, and runs, may have stumbled by chance.
-        if !is_short && pair.changed(".Spec", "").is_some() {
+        if !is_short && pair.changed(".Version.Index", "").is_some() {
             return false;
         }
         for state in STOPPED {
@@ -233,6 +248,12 @@ impl Comparison<'_> {
             self.add(Detail, claim, say!("draft.service.kept", subject));
         }
     }
+}
+
+/// The nodes on which a service is meant to run.
+fn hosts(service: &Fact<'_>, desk: &Desk) -> BTreeSet<String> {
+    let tasks = tasks_with(service, desk, "desired", "running");
+    tasks.iter().filter_map(|task| task.field("node")).collect()
 }
 
 /// Whether a service's tasks fail again and again. They then come and go without anybody's doing.

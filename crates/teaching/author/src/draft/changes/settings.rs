@@ -3,7 +3,7 @@
 use super::Weight::Detail;
 use super::services::Service;
 use super::{Comparison, labels};
-use crate::draft::write::{around, value};
+use crate::draft::write::{around, short_line, value};
 use locale::say;
 
 const SECOND: u64 = 1_000_000_000;
@@ -173,7 +173,7 @@ impl Comparison<'_> {
         for (key, text) in labels(pair.new.field(".Spec.Labels")) {
             if old.get(&key) != Some(&text) && !key.starts_with("com.docker.stack.") {
                 let claim = format!("service {name} .Spec.Labels.{key} == {}", value(&text));
-                let option = format!("--label {key}={}", text.replace('`', "'"));
+                let option = format!("--label {key}={}", short_line(&text).unwrap_or("…"));
                 self.add(Detail, claim, say!("draft.option", subject, option));
             }
         }
