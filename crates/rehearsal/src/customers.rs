@@ -7,7 +7,7 @@
 //! **Invariant:** a desk is the same with customers and without them.
 
 use crate::strip::{Strip, Version, Visit};
-use crate::traffic::{self, PATIENCE_US, SLOW_US, Traffic};
+use crate::trials::traffic::{self, PATIENCE_US, SLOW_US, Traffic};
 use api::Timestamp;
 use lab::os::HttpRequest;
 use lab::os::tls::Hello;
@@ -57,7 +57,8 @@ impl Call {
         let mut desk = desk.scratch_copy();
         let mut traffic = Traffic::new(address, address.host.clone(), INTERVAL_US);
         traffic.send(&mut desk);
-        let (id, deadline) = (traffic.awaited()?, desk.now().after_us(PATIENCE_US));
+        let id = traffic.awaited()?;
+        let deadline = desk.now().after_us(PATIENCE_US);
         let mut replies = Vec::new();
         while traffic.awaited().is_some() {
             desk.step(deadline);
@@ -82,7 +83,8 @@ impl Call {
 /// The last request of a chain that asks for the customer's own page.
 fn behind_proxies(trace: &RequestTrace) -> &RequestTrace {
     let is_passed_on = |call: &&RequestTrace| {
-        let (own, outer) = (call.seen(Timestamp::default()), trace.seen(Timestamp::default()));
+        let own = call.seen(Timestamp::default());
+        let outer = trace.seen(Timestamp::default());
         own == outer && trace.asked.path.ends_with(&call.asked.path)
     };
     trace.calls.last().filter(is_passed_on).map_or(trace, behind_proxies)
@@ -125,7 +127,8 @@ impl Customers {
 
     #[inline(never)] // A lab without traffic need not load this.
     fn serve(&mut self, desk: &Desk) {
-        let (at, call) = (desk.now(), Call::play(desk, &self.strip.address));
+        let at = desk.now();
+        let call = Call::play(desk, &self.strip.address);
         self.next = at.after_us(INTERVAL_US);
         let served = call.as_ref().filter(|call| call.is_served);
         let answer = served.map(|call| self.shared(call.version().unwrap_or_default()));

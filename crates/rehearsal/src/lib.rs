@@ -1,57 +1,40 @@
 //! REHEARSAL: a person's stack files are deployed in a lab, and faults are tried on copies of it.
 //!
-//! | module | what it does |
-//! |---|---|
-//! | [`plan`], `nodes`, `variables`, `stated` | what the person gives |
-//! | `file`, `setup`, `data`, `ports` | the files as Docker reads them, with their images' rows |
-//! | `stage`, `deploy`, `edited`, `placement`, `proxy` | a lab with all that the stacks expect |
-//! | `baseline`, `endpoints`, `excuse` | what runs and answers when nothing goes wrong |
-//! | `fault`, `trial`, [`traffic`], `run` | each fault under steady requests |
-//! | `judge`, `cause`, [`report`], [`outline`] | what that has shown, as data and for a reader |
-//! | `cure` | changes of the files, each proven by another run |
+//! | step | folder | what it does |
+//! |---|---|---|
+//! | 1 | `read` | reads the files as Docker does, with what is known of their images |
+//! | 2 | `trials` | deploys them, and tries each fault under steady requests |
+//! | 3 | `judge` | turns what was observed into findings, by the rules in `judge/rules` |
+//! | 4 | `cure` | changes the files, and proves each change by another run |
+//! | 5 | [`report`] | holds the findings, as data and for a reader |
+//!
+//! `run` takes a plan through the first three steps. [`customers`] and [`strip`] give the page the
+//! same steady requests outside a rehearsal.
 //!
 //! **Invariant:** every finding was seen in a lab, and has the inputs that show it again. What the
 //! lab had to make up or to leave out is a finding of its own, [`Code::NotTested`].
 
-mod baseline;
-mod cause;
 mod cure;
 pub mod customers;
-mod data;
-mod deploy;
-mod edited;
-mod endpoints;
-mod excuse;
-mod fault;
-mod file;
 mod judge;
-mod nodes;
-pub mod outline;
-mod placement;
-pub mod plan;
-mod ports;
-mod proxy;
+mod read;
 pub mod report;
 mod run;
-mod setup;
-mod stage;
-mod stated;
 pub mod strip;
-pub mod traffic;
-mod trial;
-mod variables;
+mod trials;
 
-pub use cause::Cause;
-pub use nodes::Node;
-pub use plan::{Deployment, Needs, Plan, Source};
-pub use report::{Accept, Code, Cure, Finding, Level, Report};
-pub use stage::Replay;
-pub use variables::has_passwords;
+pub use read::nodes::Node;
+pub use read::plan::{self, Deployment, Needs, Plan, Source};
+pub use read::variables::has_passwords;
+pub use report::cause::Cause;
+pub use report::{Accept, Code, Cure, Finding, Level, Report, outline};
+pub use trials::testbed::Replay;
+pub use trials::traffic;
 
 use cure::Search;
-use fault::Scope;
 use run::Run;
 use shell::Desk;
+use trials::fault::Scope;
 
 /// A rehearsal that is under way. It goes on in pieces, so that a page can show how far it is.
 pub struct Rehearsal {
@@ -83,7 +66,7 @@ impl Rehearsal {
     /// Leaves out the faults that are not needed to find these codes.
     #[must_use]
     pub fn only_for(mut self, codes: &[Code]) -> Self {
-        if codes.iter().all(|it| it.is_basic()) {
+        if codes.iter().all(|code| code.is_basic()) {
             self.run.scope = Scope::Basic;
         }
         self
@@ -113,7 +96,9 @@ impl Rehearsal {
     /// none was left.
     pub fn try_cures(&mut self) -> bool {
         let searches = self.searches.get_or_insert_with(|| cure::searches(&self.run));
-        let Some(search) = searches.iter_mut().find(|it| !it.is_over()) else { return false };
+        let Some(search) = searches.iter_mut().find(|search| !search.is_over()) else {
+            return false;
+        };
         self.run.report.findings[search.finding].cure = search.advance(&self.run);
         true
     }
@@ -123,7 +108,7 @@ impl Rehearsal {
     pub fn progress(&self) -> Progress {
         match (&self.searches, self.run.report.trials.len()) {
             (Some(all), _) => {
-                Progress::Cures(all.iter().filter(|it| it.is_over()).count(), all.len())
+                Progress::Cures(all.iter().filter(|search| search.is_over()).count(), all.len())
             }
             (None, 0) => Progress::Deploying,
             (None, done) => Progress::Trials(done - 1, self.run.faults.len()),

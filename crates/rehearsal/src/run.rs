@@ -1,14 +1,16 @@
 //! One pass over a plan: its deployment, and then a trial for each fault. It goes on in pieces.
 
-use crate::baseline::{self, Baseline};
-use crate::fault::{self, Fault, Scope};
-use crate::judge::{at_rest, in_trial, told, untested};
-use crate::plan::Plan;
-use crate::report::{Finding, Level, Report};
-use crate::setup::{Reason, Setup};
-use crate::stage::Replay;
-use crate::trial::{self, Trial};
-use crate::{data, deploy, excuse, proxy, stated};
+use crate::judge::{at_rest, excuse, in_trial, untested};
+use crate::read::plan::Plan;
+use crate::read::setup::{Reason, Setup};
+use crate::read::{data, stated};
+use crate::report::{Finding, Level, Report, quote, told};
+use crate::trials::baseline::{self, Baseline};
+use crate::trials::fault::{self, Fault, Scope};
+use crate::trials::testbed::Replay;
+use crate::trials::trial::{self, Trial};
+use crate::trials::{deploy, proxy};
+
 use locale::say;
 use shell::Desk;
 
@@ -38,8 +40,16 @@ impl Run {
                 return Err(say!("rehearse.stated.no-mount", place, name));
             }
         }
-        let (baseline, deployed, faults, report) = Default::default();
-        Ok(Self { setup, swarm, scope, baseline, deployed, faults, report })
+
+        Ok(Self {
+            setup,
+            swarm,
+            scope,
+            baseline: None,
+            deployed: None,
+            faults: Vec::new(),
+            report: Report::default(),
+        })
     }
 
     pub(crate) const fn is_over(&self) -> bool {
@@ -62,7 +72,7 @@ impl Run {
             self.report.add(Finding { trial, ..finding });
         }
         if self.is_over() {
-            let stated = self.setup.services.iter().flat_map(|it| &it.stated.accepted);
+            let stated = self.setup.services.iter().flat_map(|service| &service.stated.accepted);
             self.report.close(self.setup.plan.accepted.iter().chain(stated));
         }
         Ok(())
@@ -81,10 +91,11 @@ impl Run {
             let service = &seen.services[at];
             let cause =
                 at_rest::trouble(setup, service).filter(|_| setup.services[at].stand_in.is_none());
-            let lacks = cause.map(|it| excuse::suspects(setup, &seen, service, it).join(", "));
-            if let Some(lacks) = lacks.filter(|it| !it.is_empty()) {
+            let lacks =
+                cause.map(|cause| excuse::suspects(setup, &seen, service, cause).join(", "));
+            if let Some(lacks) = lacks.filter(|lacks| !lacks.is_empty()) {
                 setup.services[at].stand_in =
-                    Some(Reason::Doubt { lacks, said: service.last_words() });
+                    Some(Reason::Doubt { lacks, said: quote::last_words(service) });
                 is_last = false;
             }
         }
@@ -92,10 +103,11 @@ impl Run {
             return Ok(Vec::new());
         }
         let found = [at_rest::findings(setup, &seen), untested::findings(setup, &seen)].concat();
-        let answering = seen.running().filter(|it| it.working_endpoint().is_some());
-        self.report.answering = answering.map(|it| setup.services[it.at].name.clone()).collect();
+        let answering = seen.running().filter(|service| service.working_endpoint().is_some());
+        self.report.answering =
+            answering.map(|service| setup.services[service.at].name.clone()).collect();
         self.report.trials.push(told::deployment(setup, &seen));
-        self.deployed = Some(seen.stage.replay());
+        self.deployed = Some(seen.testbed.replay());
         seen.remove_others()?;
         self.faults = fault::all(setup, &seen, self.scope);
         self.baseline = Some(seen);

@@ -108,7 +108,8 @@ impl Strip {
     /// or a fault that disturbs a calm lab, once the try before it has something to be compared.
     #[must_use]
     pub fn tries(&self) -> (Option<Self>, Self) {
-        let (mut before, mut latest) = (None, self.clone());
+        let mut before = None;
+        let mut latest = self.clone();
         for event in self.events.iter().filter(|event| event.kind != EventKind::Swarm) {
             let place = latest.visits.partition_point(|visit| visit.at < event.at);
             let (past, coming) = latest.visits.split_at(place);

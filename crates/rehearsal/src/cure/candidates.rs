@@ -1,16 +1,18 @@
 //! The changes that may cure each cause, the smallest first. None of them is trusted.
 
 use super::draft::Draft;
-use crate::baseline::{Baseline, Service};
-use crate::cause::{
+use crate::judge::peers;
+use crate::read::data::{Reach, is_within};
+use crate::read::file::{deploy_labels, pairs};
+use crate::read::ports;
+use crate::read::setup::{Declared, Reason, Setup};
+use crate::report::Cure;
+use crate::report::cause::{
     ATTEMPTS, CHECK, CONDITION, CONSTRAINTS, Cause, DELAY, Keys, LABELS, ORDER, REPLICAS,
     ROLLBACK_ORDER, VOLUMES,
 };
-use crate::data::{Reach, is_within};
-use crate::file::{deploy_labels, pairs};
-use crate::report::Cure;
-use crate::setup::{Declared, Reason, Setup};
-use crate::{excuse, placement, ports, proxy};
+use crate::trials::baseline::{Baseline, Service};
+use crate::trials::{placement, proxy};
 use api::{EndpointMode, FailureAction, RestartCondition, ServiceMode, UpdateOrder};
 use lab::Writers;
 use locale::say;
@@ -28,7 +30,7 @@ pub(super) fn of(setup: &Setup, baseline: &Baseline, at: usize, cause: Cause) ->
         | Cause::Overlaps
         | Cause::RollbackOverlaps => {
             let loose = case.one_home();
-            loose.clone().into_iter().chain(loose.and_then(|it| case.pinned(it))).collect()
+            loose.clone().into_iter().chain(loose.and_then(|draft| case.pinned(draft))).collect()
         }
         Cause::PortMoves => Vec::from_iter(case.pinned(case.draft())),
         Cause::OnWorker => {
@@ -56,7 +58,7 @@ pub(super) fn of(setup: &Setup, baseline: &Baseline, at: usize, cause: Cause) ->
         }
         _ => Vec::new(),
     };
-    drafts.into_iter().filter_map(|it| it.finish(setup.plan.docker)).collect()
+    drafts.into_iter().filter_map(|draft| draft.finish(setup.plan.docker)).collect()
 }
 
 fn stop_first(draft: Draft<'_>, keys: Keys) -> Draft<'_> {
@@ -77,13 +79,14 @@ impl<'a> Case<'a> {
 
     /// Gives a service's data a volume, and no more writers than they take.
     fn one_home(&self) -> Option<Draft<'a>> {
-        let (mut draft, service) = (self.draft(), self.service);
-        let kept = || service.data.iter().filter(|it| it.writers.is_some());
+        let mut draft = self.draft();
+        let service = self.service;
+        let kept = || service.data.iter().filter(|data| data.writers.is_some());
         let names = (1..).map(|k| {
             format!("{}-data{}", self.own.key, if k == 1 { String::new() } else { format!("-{k}") })
         });
-        let free = names.filter(|it| !self.own.stack.project.volumes.contains_key(it));
-        for (data, name) in kept().filter(|it| it.reach == Reach::Container).zip(free) {
+        let free = names.filter(|name| !self.own.stack.project.volumes.contains_key(name));
+        for (data, name) in kept().filter(|data| data.reach == Reach::Container).zip(free) {
             // The real server failed here, perhaps for its mounts, and a stand-in would hide that.
             if matches!(self.own.stand_in, Some(Reason::Doubt { .. }))
                 && self.own.body.contains_key("volumes")
@@ -103,13 +106,14 @@ impl<'a> Case<'a> {
         for (keys, config) in
             [(ORDER, &service.spec.update), (ROLLBACK_ORDER, &service.spec.rollback)]
         {
-            let overlaps = config.as_ref().is_some_and(|it| it.order == UpdateOrder::StartFirst);
-            if overlaps && kept().any(|it| it.writers == Some(Writers::One)) {
+            let overlaps =
+                config.as_ref().is_some_and(|config| config.order == UpdateOrder::StartFirst);
+            if overlaps && kept().any(|data| data.writers == Some(Writers::One)) {
                 draft = stop_first(draft, keys);
             }
         }
         // Replicas that have data of their own on purpose must all stay.
-        (service.places.len() < 2 || !kept().any(|it| it.is_templated())).then_some(draft)
+        (service.places.len() < 2 || !kept().any(|data| data.is_templated())).then_some(draft)
     }
 
     fn pinned(&self, draft: Draft<'a>) -> Option<Draft<'a>> {
@@ -118,7 +122,7 @@ impl<'a> Case<'a> {
         let host = self
             .baseline
             .sharers(self.service)
-            .min_by_key(|it| Reverse(it.spec.task.placement.constraints.len()))
+            .min_by_key(|sharer| Reverse(sharer.spec.task.placement.constraints.len()))
             .unwrap_or(self.service);
         // A program that asks about the swarm must not be tied to a worker.
         let home = if self.own.nature.reads_swarm {
@@ -127,9 +131,9 @@ impl<'a> Case<'a> {
             &host.places.first()?.1
         };
         let mut wishes = placement::granted(setup).into_iter();
-        let real =
-            wishes.find(|it| it.key == placement::HOSTNAME && setup.machines[it.machine] == home);
-        let machine = real.map_or(home.to_owned(), |it| it.value);
+        let real = wishes
+            .find(|wish| wish.key == placement::HOSTNAME && setup.machines[wish.machine] == home);
+        let machine = real.map_or(home.to_owned(), |wish| wish.value);
         let rule = format!("{} == {machine}", placement::HOSTNAME);
         Some(draft.push(CONSTRAINTS, rule).say(say!("rehearse.cure.pin", machine)))
     }
@@ -151,13 +155,13 @@ impl<'a> Case<'a> {
     fn remounted(&self) -> Option<Draft<'a>> {
         let data = || self.service.data.iter();
         let folder =
-            &data().find(|it| it.reach == Reach::Container && it.writers.is_some())?.target;
+            &data().find(|data| data.reach == Reach::Container && data.writers.is_some())?.target;
         let old = &data()
-            .find(|it| it.reach != Reach::Container && is_within(&it.target, folder))?
+            .find(|data| data.reach != Reach::Container && is_within(&data.target, folder))?
             .target;
         let draft = self
             .draft()
-            .reword(VOLUMES, &|it| it.replace(&format!(":{old}"), &format!(":{folder}")));
+            .reword(VOLUMES, &|text| text.replace(&format!(":{old}"), &format!(":{folder}")));
         Some(
             retargeted(draft, "volumes", &json!(old), &json!(folder))
                 .say(say!("rehearse.cure.mount", folder)),
@@ -168,17 +172,17 @@ impl<'a> Case<'a> {
     fn at_port(&self, cause: Cause, port: u16) -> Option<Draft<'a>> {
         let draft = self.draft().say(say!("rehearse.cure.port", port));
         if cause == Cause::WrongCheckPort {
-            let old = ports::asked_by_check(self.own)?.written;
+            let old = &self.own.check.asked.as_ref()?.written;
             let new = format!("{}:{port}", old.split(':').next()?);
-            Some(draft.reword(CHECK, &|it| it.replace(&old, &new)))
+            Some(draft.reword(CHECK, &|text| text.replace(old, &new)))
         } else if cause == Cause::WrongPortLabel {
             let [(key, _)] = ports::labelled(self.own).try_into().ok()?;
             Some(draft.label(&key, &port.to_string()))
         } else {
             let [old] = ports::side(self.own, "target").try_into().ok()?;
-            let short = |it: &str| {
-                it.strip_suffix(&format!(":{old}"))
-                    .map_or(it.to_owned(), |it| format!("{it}:{port}"))
+            let short = |text: &str| {
+                text.strip_suffix(&format!(":{old}"))
+                    .map_or(text.to_owned(), |outer| format!("{outer}:{port}"))
             };
             Some(retargeted(draft.reword(&["ports"], &short), "ports", &old.into(), &port.into()))
         }
@@ -188,10 +192,10 @@ impl<'a> Case<'a> {
     /// page and nothing else is the only kind that is replaced.
     fn checked(&self, draft: &Draft<'a>) -> Vec<Draft<'a>> {
         let served =
-            ports::targets(self.own).into_iter().find(|it| self.service.listened.contains(it));
-        let url = match (ports::asked_by_check(self.own), served) {
+            ports::targets(self.own).into_iter().find(|port| self.service.listened.contains(port));
+        let url = match (&self.own.check.asked, served) {
             _ if self.own.stand_in.is_some() => return Vec::new(),
-            (Some(asked), _) if asked.is_all => {
+            (Some(asked), _) if self.own.check.only_asks => {
                 format!("http://127.0.0.1:{}{}", asked.port, asked.path)
             }
             (None, Some(port)) if self.service.works() && !self.service.has_check() => {
@@ -225,12 +229,12 @@ impl<'a> Case<'a> {
         let is_traefik = |key: &str| key.starts_with("traefik.");
         for written in self.own.written("/labels") {
             if deploy_labels(&self.own.body).is_empty()
-                && pairs(written).iter().all(|it| is_traefik(it.0))
+                && pairs(written).iter().all(|(key, _)| is_traefik(key))
             {
                 draft = draft.set(LABELS, written.clone());
             } else {
                 // Other programs may read the container's labels, so those are only copied.
-                let own = pairs(written).into_iter().filter(|it| is_traefik(it.0));
+                let own = pairs(written).into_iter().filter(|(key, _)| is_traefik(key));
                 let all = compose::value::labels(&self.own.body, "labels");
                 let value = |(key, value): (&str, &str)| {
                     if value.is_empty() {
@@ -239,7 +243,8 @@ impl<'a> Case<'a> {
                         value.to_owned()
                     }
                 };
-                let copied = own.fold(self.draft(), |draft, it| draft.label(it.0, &value(it)));
+                let copied = own
+                    .fold(self.draft(), |draft, (key, text)| draft.label(key, &value((key, text))));
                 return copied.say(say!("rehearse.cure.labels"));
             }
         }
@@ -249,7 +254,7 @@ impl<'a> Case<'a> {
     /// Adds the labels that a router in a swarm cannot do without.
     fn routed(&self) -> Option<Draft<'a>> {
         let mut draft = self.draft().say(say!("rehearse.cure.route"));
-        if deploy_labels(&self.own.body).get("traefik.enable").is_none_or(|it| it != "true") {
+        if deploy_labels(&self.own.body).get("traefik.enable").is_none_or(|value| value != "true") {
             draft = draft.label("traefik.enable", "true");
         }
         if ports::labelled(self.own).is_empty() {
@@ -265,14 +270,16 @@ impl<'a> Case<'a> {
     }
 
     fn network_named(&self) -> Option<Draft<'a>> {
-        let network = proxy::own(self.setup).find_map(|it| excuse::shared_network(self.own, it))?;
+        let network =
+            proxy::own(self.setup).find_map(|proxy| peers::shared_network(self.own, proxy))?;
         let label = proxy::label(self.setup, &deploy_labels(&self.own.body), "network");
         Some(self.draft().label(&label, &network).say(say!("rehearse.cure.network", network)))
     }
 
     fn always_restarted(&self) -> Draft<'a> {
-        let (mut draft, policy) = (self.draft(), self.service.spec.task.restart.as_ref());
-        if policy.is_some_and(|it| it.condition != RestartCondition::Any) {
+        let mut draft = self.draft();
+        let policy = self.service.spec.task.restart.as_ref();
+        if policy.is_some_and(|policy| policy.condition != RestartCondition::Any) {
             draft = draft.set(CONDITION, "any");
         }
         draft.remove(ATTEMPTS).say(say!("rehearse.cure.restart"))
@@ -297,14 +304,15 @@ impl<'a> Case<'a> {
 
     /// Keeps a task within reach during all of an update.
     fn seamless(&self) -> Draft<'a> {
-        let (mut draft, service) = (self.draft(), self.service);
+        let mut draft = self.draft();
+        let service = self.service;
         let update = service.update();
 
-        let has_volume = service.data.iter().any(|it| it.reach != Reach::Container);
+        let has_volume = service.data.iter().any(|data| data.reach != Reach::Container);
         if update.order != UpdateOrder::StartFirst && !has_volume {
             draft = draft.set(ORDER, "start-first").say(say!("rehearse.cure.start-first"));
         }
-        if service.working_endpoint().is_some_and(|it| it.is_routed) {
+        if service.working_endpoint().is_some_and(|endpoint| endpoint.is_routed) {
             if service.spec.endpoint.mode == EndpointMode::Dnsrr {
                 draft =
                     draft.set(&["deploy", "endpoint_mode"], "vip").say(say!("rehearse.cure.vip"));
@@ -313,8 +321,8 @@ impl<'a> Case<'a> {
             let label = proxy::label(self.setup, &labels, "lbswarm");
             // Sticky sessions need Traefik to choose the task itself.
             let is_sticky =
-                labels.keys().any(|it| it.to_lowercase().contains(".loadbalancer.sticky"));
-            if labels.get(&label).is_none_or(|it| it != "true") && !is_sticky {
+                labels.keys().any(|key| key.to_lowercase().contains(".loadbalancer.sticky"));
+            if labels.get(&label).is_none_or(|value| value != "true") && !is_sticky {
                 draft = draft.label(&label, "true").say(say!("rehearse.cure.lbswarm", label));
             }
         }
@@ -329,7 +337,7 @@ impl<'a> Case<'a> {
 fn retargeted<'a>(draft: Draft<'a>, list: &str, old: &Value, new: &Value) -> Draft<'a> {
     draft.each(&[list], |items| {
         let targets =
-            items.as_array_mut().into_iter().flatten().filter_map(|it| it.get_mut("target"));
-        targets.filter(|it| *it == old).for_each(|it| it.clone_from(new));
+            items.as_array_mut().into_iter().flatten().filter_map(|item| item.get_mut("target"));
+        targets.filter(|target| *target == old).for_each(|target| target.clone_from(new));
     })
 }

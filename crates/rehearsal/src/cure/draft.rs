@@ -1,10 +1,10 @@
 //! Changes to one service in its stack's files, and the diff that they make.
 
-use crate::cause::{Keys, LABELS};
-use crate::file::pairs;
-use crate::plan::Source;
+use crate::read::file::pairs;
+use crate::read::plan::Source;
+use crate::read::setup::Declared;
 use crate::report::Cure;
-use crate::setup::Declared;
+use crate::report::cause::{Keys, LABELS};
 use api::Release;
 use serde_json::{Value, json};
 use similar::TextDiff;
@@ -79,7 +79,9 @@ impl<'a> Draft<'a> {
 
     pub(super) fn remove(self, keys: Keys) -> Self {
         let Some((last, above)) = keys.split_last() else { return self };
-        self.each(above, |it| drop(it.as_object_mut().map(|it| it.shift_remove(*last))))
+        self.each(above, |parent| {
+            drop(parent.as_object_mut().map(|fields| fields.shift_remove(*last)))
+        })
     }
 
     /// Changes each text at these keys, whether it stands alone or in a list.
@@ -98,7 +100,7 @@ impl<'a> Draft<'a> {
     /// Sets a label under `deploy`, in the form that the file uses.
     pub(super) fn label(mut self, key: &str, value: &str) -> Self {
         let labels = self.value(LABELS);
-        let at = pairs(labels).iter().position(|it| it.0 == key);
+        let at = pairs(labels).iter().position(|(own, _)| *own == key);
         match (labels, at) {
             (labels @ Value::Object(_), _) => labels[key] = value.into(),
             (labels, Some(at)) => labels[at] = format!("{key}={value}").into(),
@@ -115,9 +117,10 @@ impl<'a> Draft<'a> {
 
     /// The cure, unless nothing has changed or a file cannot keep its layout.
     pub(super) fn finish(self, release: Release) -> Option<Cure> {
-        let (stack, dialect) =
-            (&self.service.stack, release.pick(Dialect::Stack, Dialect::Stack29));
-        let (mut sources, mut diff) = (Vec::new(), String::new());
+        let stack = &self.service.stack;
+        let dialect = release.pick(Dialect::Stack, Dialect::Stack29);
+        let mut sources = Vec::new();
+        let mut diff = String::new();
         for (Source { path, text: old }, wanted) in stack.given.sources.iter().zip(&self.files) {
             let text = yaml::edit::rewrite(old, wanted, dialect)?;
             if text != *old {

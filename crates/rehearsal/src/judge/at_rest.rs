@@ -1,86 +1,70 @@
 //! The findings of the deployment itself.
 
-use super::{asks_socket, blind_at, finding, of_stack};
-use crate::baseline::{self, Baseline, Service, Status};
-use crate::cause::Cause;
-use crate::data::{Data, Reach};
-use crate::endpoints::{Endpoint, ProbeResult};
-use crate::file::{deploy_labels, pairs};
-use crate::proxy::{self, PROXY};
-use crate::report::{Code, Finding, Level};
-use crate::setup::{Declared, Setup};
-use crate::stated::Statement;
-use crate::{excuse, ports};
+use super::rules::answer::{self, Guesses, Request};
+use super::rules::data::Sharing;
+use super::{asks_socket, blind_at, finding, of_stack, peers, rules};
+use crate::read::data::{Data, Files, Reach};
+use crate::read::file::{deploy_labels, pairs};
+use crate::read::ports;
+use crate::read::setup::{Declared, Setup};
+use crate::read::stated::Statement;
+use crate::report::cause::Cause;
+use crate::report::{Code, Finding, quote};
+use crate::trials::baseline::{self, Baseline, Service, Status};
+use crate::trials::endpoints::{Endpoint, ProbeResult};
+use crate::trials::placement;
+use crate::trials::proxy::{self, PROXY};
 use lab::Writers;
 use locale::say;
 
 /// Why a service does not run, or gives no good answer.
 pub(crate) fn trouble(setup: &Setup, service: &Service) -> Option<Cause> {
-    let own = &setup.services[service.at];
-    let is_deaf_at = |port: u16| !service.listened.is_empty() && !service.listened.contains(&port);
-    let seen = match (&service.status, &service.endpoint) {
-        _ if service.traces.api_refusal.is_some() => Cause::OldApi,
-        (Status::Fails(Cause::Unhealthy, _), _)
-            if ports::asked_by_check(own).is_some_and(|it| is_deaf_at(it.port)) =>
-        {
-            Cause::WrongCheckPort
-        }
-        (Status::Fails(cause, _), _) => *cause,
-        (_, Some((endpoint, probe))) if service.answers_badly() => {
-            why_no_answer(own, service, endpoint, probe)
-        }
-        _ => return None,
-    };
-    let is_cut_off = needs_others(seen) && excuse::unreached(setup, service).is_some();
-    Some(if is_cut_off { Cause::Unreached } else { seen })
+    let cause = symptom(&setup.services[service.at], service)?;
+    let is_cut_off = cause.may_follow_from_peer() && peers::unreached(setup, service).is_some();
+    Some(if is_cut_off { Cause::Unreached } else { cause })
 }
 
-/// Why a service that runs gives no good answer. The probe's trace tells what the network did.
-fn why_no_answer(
-    own: &Declared,
-    service: &Service,
-    endpoint: &Endpoint,
-    probe: &ProbeResult,
-) -> Cause {
-    use lab::tracing::Cause::{LoopbackOnly, NoCommonNetwork, NotListening};
-    let errs = matches!(probe, ProbeResult::Error(_) | ProbeResult::Silent);
-    // A server may open its port only when its database has answered.
-    let may_wait = service.listened.is_empty() && !service.traces.sought.is_empty();
-    match (&endpoint.obstacle, endpoint.is_routed) {
-        (Some(NoCommonNetwork(_)), true) => Cause::WrongNetwork,
-        (Some(NotListening(others)), true)
-            if !others.is_empty() && !ports::labelled(own).is_empty() =>
-        {
-            Cause::WrongPortLabel
-        }
-        (Some(NotListening(_) | LoopbackOnly), false) if !may_wait => Cause::WrongPort,
-        (_, true) if !errs && proxy::has_labels_outside(own) => Cause::LabelsOutside,
-        (_, true) if !errs => Cause::NotRouted,
-        _ => Cause::Errs,
+fn symptom(own: &Declared, service: &Service) -> Option<Cause> {
+    if service.traces.api_refusal.is_some() {
+        return Some(Cause::OldApi);
     }
-}
-
-/// Whether a missing database or upstream can show as this cause.
-const fn needs_others(cause: Cause) -> bool {
-    matches!(cause, Cause::Crashes | Cause::Unhealthy | Cause::Errs)
+    let listens = !service.listened.is_empty();
+    if let Status::Fails(cause, _) = service.status {
+        let asks_elsewhere = own.check.port().is_some_and(|port| !service.listened.contains(&port));
+        let is_wrong_port = cause == Cause::Unhealthy && listens && asks_elsewhere;
+        return Some(if is_wrong_port { Cause::WrongCheckPort } else { cause });
+    }
+    let (endpoint, probe) = service.endpoint.as_ref().filter(|_| service.answers_badly())?;
+    Some(answer::why_none(&Request {
+        obstacle: endpoint.obstacle.as_ref(),
+        is_routed: endpoint.is_routed,
+        errs: matches!(probe, ProbeResult::Error(_) | ProbeResult::Silent),
+        server_may_wait: !listens && !service.traces.sought.is_empty(),
+        has_port_label: !ports::labelled(own).is_empty(),
+        has_labels_outside: proxy::has_labels_outside(own),
+    }))
 }
 
 /// The daemon's words for a Traefik that is too old. Its stand-in never asks, so its tag must tell.
 fn refusal_by_tag(baseline: &Baseline, service: &Declared) -> Option<String> {
-    let engine = baseline.stage.desk.lab().nodes().next()?.engine();
+    let engine = baseline.testbed.desk.lab().nodes().next()?.engine();
     Some(engine.api_refusal(proxy::version(service)?.fixed_api())?.message)
 }
 
 /// Whether a service's requests pass a proxy that cannot read the swarm, and has its own finding.
 pub(crate) fn is_behind_blind_proxy(setup: &Setup, baseline: &Baseline, service: &Service) -> bool {
-    let is_blind = |it: &Service| {
-        it.traces.api_refusal.is_some()
-            || blind_at(&baseline.stage, &setup.services[it.at]).is_some()
+    let Some((Endpoint { is_routed: true, publisher, .. }, _)) = &service.endpoint else {
+        return false;
     };
-    let publisher = service.endpoint.as_ref().filter(|it| it.0.is_routed).map(|it| &it.0.publisher);
-    let is_refused = |it: &Declared| asks_socket(it) && refusal_by_tag(baseline, it).is_some();
-    baseline.services.iter().any(|it| Some(&it.whole) == publisher && is_blind(it))
-        || publisher.is_some_and(|it| it == PROXY) && setup.services.iter().any(is_refused)
+    if publisher == PROXY {
+        let mut askers = setup.services.iter().filter(|other| asks_socket(other));
+        return askers.any(|asker| refusal_by_tag(baseline, asker).is_some());
+    }
+    let Some(proxy) = baseline.services.iter().find(|other| other.full_name == *publisher) else {
+        return false;
+    };
+    proxy.traces.api_refusal.is_some()
+        || blind_at(&baseline.testbed, &setup.services[proxy.at]).is_some()
 }
 
 pub(crate) fn findings(setup: &Setup, baseline: &Baseline) -> Vec<Finding> {
@@ -90,15 +74,15 @@ pub(crate) fn findings(setup: &Setup, baseline: &Baseline) -> Vec<Finding> {
     }
     for (own, service) in setup.services.iter().zip(&baseline.services) {
         let case = Case { setup, baseline, own, service };
-        let of_data: Vec<_> = service.data.iter().filter_map(|it| case.data(it)).collect();
+        let of_data: Vec<_> = service.data.iter().filter_map(|data| case.data(data)).collect();
         if let Some(mut failure) = trouble(setup, service).and_then(|cause| case.failure(cause)) {
             // The second server on a folder ends because it finds the lock of the first.
             failure.is_implied |= failure.cause == Cause::Crashes
-                && of_data.iter().any(|it| it.cause == Cause::SharesFiles);
+                && of_data.iter().any(|found| found.cause == Cause::SharesFiles);
             all.push(failure);
         }
         all.extend(of_data);
-        let blind = blind_at(&baseline.stage, own);
+        let blind = blind_at(&baseline.testbed, own);
         all.extend(
             blind.map(|machine| finding(own, Cause::OnWorker, say!("rehearse.on-worker", machine))),
         );
@@ -117,48 +101,56 @@ struct Case<'a> {
 impl Case<'_> {
     fn failure(&self, cause: Cause) -> Option<Finding> {
         let Self { setup, baseline, own, service } = *self;
-        let mut sentences = vec![match (&service.traces.api_refusal, &service.status) {
-            (Some(said), _) => say!("rehearse.old-api", said),
-            (_, Status::Fails(Cause::Unplaced, why)) => say!("rehearse.unplaced", why),
-            (_, Status::Fails(_, state)) => match service.last_words().as_str() {
+        let ruling = answer::failure(cause, service.status == Status::Runs, &self.guesses());
+        let mut sentences = Vec::new();
+        if cause == Cause::Unreached
+            && let Some(host) = peers::unreached(setup, service)
+        {
+            sentences.push(say!("rehearse.unreached", host));
+        }
+        if cause.is_wrong_port()
+            && let Some(port) = service.listened.first()
+        {
+            sentences.push(say!("rehearse.listens", port));
+        }
+        sentences.push(self.what_was_seen()?);
+        let lab = baseline.testbed.desk.lab();
+        if let Some(note) = own.reference.as_ref().and_then(|image| lab.gone_image(image)) {
+            sentences.push(note.worded(&locale::Tongue::reader().wording()));
+        }
+        if ruling == cause.in_doubt() {
+            sentences.push(say!("rehearse.other-proxy"));
+        }
+        let is_implied = cause.may_follow_from_peer() && self.waits_for_failed_peer();
+        Some(Finding { is_implied, ..finding(own, ruling, sentences.join(" ")) })
+    }
+
+    /// Only a peer that waits for nobody counts, or two services would hide behind each other.
+    fn waits_for_failed_peer(&self) -> bool {
+        peers::of(self.setup, self.service).into_iter().any(|at| {
+            let peer = &self.baseline.services[at];
+            matches!(peer.status, Status::Fails(..)) && peers::of(self.setup, peer).is_empty()
+        })
+    }
+
+    fn what_was_seen(&self) -> Option<String> {
+        if let Some(said) = &self.service.traces.api_refusal {
+            return Some(say!("rehearse.old-api", said));
+        }
+        Some(match &self.service.status {
+            Status::Fails(Cause::Unplaced, why) => say!("rehearse.unplaced", why),
+            Status::Fails(_, state) => match quote::last_words(self.service).as_str() {
                 "" => say!("rehearse.fails", state),
                 said => say!("rehearse.fails.said", state, said),
             },
-            _ => self.bad_answer(service.endpoint.as_ref()?),
-        }];
-        if matches!(cause, Cause::WrongCheckPort | Cause::WrongPort | Cause::WrongPortLabel) {
-            let port = service.listened.first();
-            sentences.splice(..0, port.map(|port| say!("rehearse.listens", port)));
-        }
-        let host = excuse::unreached(setup, service).filter(|_| cause == Cause::Unreached);
-        sentences.splice(..0, host.map(|host| say!("rehearse.unreached", host)));
-        let gone = own.reference.as_ref().and_then(|it| baseline.stage.desk.lab().gone_image(it));
-        sentences.extend(gone.map(|note| note.worded(&locale::Tongue::reader().wording())));
-
-        let message = sentences.join(" ");
-        if self.may_be_routed_otherwise(cause) {
-            let found = finding(own, cause, format!("{message} {}", say!("rehearse.other-proxy")));
-            return Some(Finding { code: Code::NotTested, level: Level::Unknown, ..found });
-        }
-        let mut found = finding(own, cause, message);
-        if service.status == Status::Runs {
-            found.code = Code::NoAnswer;
-        }
-        if cause == Cause::Unplaced && self.may_fit_real_nodes() {
-            found.level = Level::Unknown;
-        }
-        // Two services that wait for each other must not both hide behind the other.
-        let is_root = |peer: &Service| {
-            matches!(peer.status, Status::Fails(..)) && excuse::peers(setup, peer).is_empty()
-        };
-        let peers = excuse::peers(setup, service);
-        found.is_implied =
-            needs_others(cause) && peers.iter().any(|at| is_root(&baseline.services[*at]));
-        Some(found)
+            Status::Runs | Status::Idle | Status::Slow => {
+                self.bad_answer(self.service.endpoint.as_ref()?)
+            }
+        })
     }
 
     fn bad_answer(&self, (endpoint, probe): &(Endpoint, ProbeResult)) -> String {
-        let url = endpoint.shown(&self.baseline.stage);
+        let url = endpoint.shown(&self.baseline.testbed);
         let seen = match probe {
             ProbeResult::Error(status) => say!("rehearse.no-answer.status", url, status),
             ProbeResult::NotRouted => say!("rehearse.no-answer.status", url, status = 404),
@@ -171,58 +163,56 @@ impl Case<'_> {
                 say!("rehearse.no-answer.silent", url)
             }
         };
-        let traces = baseline::traces(&self.baseline.stage, &endpoint.publisher, true);
+        let traces = baseline::traces(&self.baseline.testbed, &endpoint.publisher, true);
         let log = traces.filter(|_| endpoint.is_routed).unwrap_or_default().log;
-        let errors = || {
-            log.iter().rev().filter(|it| it.to_lowercase().contains("err") && !it.contains("ACME"))
-        };
-        // Traefik does not name a service that it skips, so such a line fits only a lone failure.
-        let is_lone = self.baseline.services.iter().filter(|it| it.answers_badly()).count() == 1;
-        let skipped = || log.iter().rfind(|it| is_lone && it.contains("Skip container"));
-        match errors().find(|it| it.contains(&self.own.key)).or_else(skipped) {
+        let failing = self.baseline.services.iter().filter(|other| other.answers_badly());
+        match quote::of_proxy(&log, &self.own.key, failing.count() == 1) {
             Some(said) => format!("{seen} {}", say!("rehearse.proxy-said", said)),
             None => seen,
         }
     }
 
-    /// Whether the real proxy may route what the lab's did not.
-    fn may_be_routed_otherwise(&self, cause: Cause) -> bool {
-        let Self { setup, own, service, .. } = *self;
-        let Some((endpoint, _)) = &service.endpoint else { return false };
-        // A made-up host or resolver is routed as well as the real one.
-        let steers = |(key, value): (&str, &str)| {
-            let is_name =
-                key.ends_with(".rule") && value.contains('(') || key.ends_with("resolver");
-            key.starts_with("traefik.") && !is_name && !setup.made_up_in(value).is_empty()
+    fn guesses(&self) -> Guesses {
+        let placement = self.placement_is_guessed();
+        let Some((endpoint, _)) = &self.service.endpoint else {
+            return Guesses { placement, ..Guesses::default() };
         };
-        let proxy = setup.services.iter().find(|it| it.whole == endpoint.publisher);
-        let options = proxy.iter().flat_map(|it| it.written("/command")).flat_map(pairs);
-        let mut options = options
-            .filter(|it| proxy.is_some_and(|own| !own.nature.takes_any_word(&it.0.to_lowercase())));
-        let is_guessed = own.written("/deploy/labels").flat_map(pairs).any(steers)
-            || options.any(|it| !setup.made_up_in(it.1).is_empty());
-        let names_others = deploy_labels(&own.body).iter().any(|(key, value)| {
-            !key.ends_with(".middlewares") && value.contains('@') || key.ends_with(".tls.options")
-        });
-        let is_labs = endpoint.publisher == PROXY;
-        // On one machine, a Traefik may read the labels of containers.
-        cause == Cause::LabelsOutside && is_labs && setup.machines.len() == 1
-            || cause == Cause::WrongNetwork && (is_labs || is_guessed)
-            || cause == Cause::NotRouted
-                && (is_guessed || !endpoint.fits_rule || is_labs && names_others)
+        let labels = deploy_labels(&self.own.body);
+        Guesses {
+            proxy: endpoint.publisher == PROXY,
+            routing: self.label_is_guessed() || self.option_is_guessed(&endpoint.publisher),
+            request: !endpoint.fits_rule,
+            placement,
+            names_other_provider: labels.iter().any(|(key, value)| names_provider(key, value)),
+            has_one_machine: self.setup.machines.len() == 1,
+        }
+    }
+
+    fn label_is_guessed(&self) -> bool {
+        let mut labels = self.own.written("/deploy/labels").flat_map(pairs);
+        labels.any(|(key, value)| steers(key, value) && !self.setup.made_up_in(value).is_empty())
+    }
+
+    fn option_is_guessed(&self, proxy: &str) -> bool {
+        let Some(proxy) = self.setup.services.iter().find(|other| other.full_name == proxy) else {
+            return false;
+        };
+        proxy.written("/command").flat_map(pairs).any(|(key, value)| {
+            !proxy.nature.takes_any_word(&key.to_lowercase())
+                && !self.setup.made_up_in(value).is_empty()
+        })
     }
 
     /// Whether a task may lack a node only because the lab has guessed.
-    fn may_fit_real_nodes(&self) -> bool {
-        let plan = &self.setup.plan;
-        let is_made_up = |pointer| !self.setup.made_up_at(self.own, pointer).is_empty();
-        is_made_up("/deploy/placement")
-            || plan.nodes.is_empty()
-                && plan.fits_nodes
-                && !self.service.places.is_empty()
-                && crate::placement::granted(self.setup).iter().any(|wish| {
-                    crate::placement::rules(self.own).any(|it| it.starts_with(&wish.key))
-                })
+    fn placement_is_guessed(&self) -> bool {
+        if !self.setup.made_up_at(self.own, "/deploy/placement").is_empty() {
+            return true;
+        }
+        // The lab gives a label to one machine, and several real ones may have it.
+        let granted = placement::granted(self.setup);
+        let asks_granted = placement::rules(self.own)
+            .any(|rule| granted.iter().any(|wish| rule.starts_with(&wish.key)));
+        asks_granted && !self.service.places.is_empty()
     }
 
     /// What the file itself shows of a service whose real program did not run.
@@ -231,62 +221,94 @@ impl Case<'_> {
         own.stand_in.as_ref()?;
         if let Some(said) = refusal_by_tag(self.baseline, own) {
             // Without the socket, its unread configuration may not ask Docker at all.
-            let (code, level) = if asks_socket(own) {
-                (Code::NoAnswer, Level::Serious)
+            let ruling = if asks_socket(own) {
+                Cause::OldApi.with_code(Code::NoAnswer)
             } else {
-                (Code::NotTested, Level::Unknown)
+                Cause::OldApi.in_doubt()
             };
-            return Some(Finding {
-                code,
-                level,
-                ..finding(own, Cause::OldApi, say!("rehearse.old-api", said))
-            });
+            return Some(finding(own, ruling, say!("rehearse.old-api", said)));
         }
-        let (asked, targets) = (ports::asked_by_check(own)?.port, ports::targets(own));
+        let asked = own.check.port()?;
+        let targets = ports::targets(own);
         let port = targets.first().filter(|_| !targets.contains(&asked))?;
         Some(finding(own, Cause::UnknownCheck, say!("rehearse.other-port", asked, port)))
     }
 
     /// Whether the replicas share data that take one writer, or each have data of their own.
     fn data(&self, data: &Data) -> Option<Finding> {
-        let Self { setup, baseline, own, service } = *self;
-        let (folder, writers) = (&data.target, data.writers?);
-        let files: Vec<_> = service.places.iter().map(|(slot, on)| data.files(on, *slot)).collect();
-        let is_doubled =
-            (1..files.len()).any(|k| files[k].is_some() && files[..k].contains(&files[k]));
-        let is_rival = |other: &&Service| {
-            let image = |it: &Declared| it.reference.as_ref().map(api::Reference::familiar_name);
-            let kept = other.data.iter().filter(|it| it.writers == Some(Writers::One));
-            let mut theirs =
-                kept.flat_map(|it| other.places.iter().map(|(slot, on)| it.files(on, *slot)));
-            // Different programs in one folder write different files, unless the person says so.
-            (image(&setup.services[other.at]) == image(own)
-                || own.stated.mounts.iter().any(|it| it.0 == Statement::OneWriter))
-                && theirs.any(|it| it.is_some() && files.contains(&it))
+        let rival = self.rival(data);
+        let machines = self.machines_with(data);
+        let has_several = machines.iter().any(|machine| *machine != machines[0]);
+        let ruling = rules::data::shared(&Sharing {
+            writers: data.writers,
+            has_rival: rival.is_some(),
+            is_spread: data.reach == Reach::Machine && has_several,
+            is_templated: data.is_templated(),
+        })?;
+        let message = if ruling.cause == Cause::SharesFiles {
+            let other = &rival?.name;
+            say!("rehearse.shares-files", other, source = data.shown(self.own))
+        } else {
+            say!("rehearse.splits", machines = machines.join(", "), folder = data.target)
         };
-        let rival =
-            baseline.services[..service.at].iter().find(is_rival).or(is_doubled.then_some(service));
-        if let Some(rival) = rival.filter(|_| writers == Writers::One) {
-            let other = &setup.services[rival.at].name;
-            return Some(finding(
-                own,
-                Cause::SharesFiles,
-                say!("rehearse.shares-files", other, source = data.shown(own)),
-            ));
-        }
-        // Two services that are tied to different nodes never see each other's files.
-        let is_tied = |it: &Service| !it.spec.task.placement.constraints.is_empty();
-        let sharers = baseline
-            .sharers(service)
-            .filter(|it| it.at < service.at && is_tied(it) && is_tied(service));
-        let apart = sharers
-            .filter(|_| writers == Writers::Many)
-            .filter(|it| it.data.iter().any(|it| it.source == data.source));
-        let places: Vec<_> = apart.chain([service]).flat_map(|it| &it.places).collect();
-        let machines = places.iter().map(|it| &*it.1).collect::<Vec<_>>().join(", ");
-        let is_split = data.reach == Reach::Machine
-            && !data.is_templated()
-            && places.windows(2).any(|it| it[0].1 != it[1].1);
-        is_split.then(|| finding(own, Cause::Splits, say!("rehearse.splits", machines, folder)))
+        Some(finding(self.own, ruling, message))
     }
+
+    /// An earlier service, or else this one, of which another task has the very same files.
+    fn rival(&self, data: &Data) -> Option<&Declared> {
+        let files = files_of(self.service, data);
+        for other in &self.baseline.services[..self.service.at] {
+            let declared = &self.setup.services[other.at];
+            let exclusive = other.data.iter().filter(|data| data.writers == Some(Writers::One));
+            let mut theirs = exclusive.flat_map(|data| files_of(other, data));
+            if self.writes_like(declared) && theirs.any(|theirs| files.contains(&theirs)) {
+                return Some(declared);
+            }
+        }
+        (1..files.len()).any(|at| files[..at].contains(&files[at])).then_some(self.own)
+    }
+
+    /// Different programs in one folder write different files, unless the person says so.
+    fn writes_like(&self, other: &Declared) -> bool {
+        let mut statements = self.own.stated.mounts.iter();
+        repository(other) == repository(self.own)
+            || statements.any(|(statement, _)| *statement == Statement::OneWriter)
+    }
+
+    /// The machines of the tasks that should all see these files.
+    fn machines_with(&self, data: &Data) -> Vec<&str> {
+        let mut machines = Vec::new();
+        // Two services that are tied to different nodes never see each other's files.
+        if data.writers == Some(Writers::Many) && self.service.has_constraints() {
+            for other in self.baseline.sharers(self.service) {
+                let mounts_them = other.data.iter().any(|theirs| theirs.source == data.source);
+                if other.at < self.service.at && other.has_constraints() && mounts_them {
+                    machines.extend(other.machines());
+                }
+            }
+        }
+        machines.extend(self.service.machines());
+        machines
+    }
+}
+
+fn repository(service: &Declared) -> Option<String> {
+    service.reference.as_ref().map(api::Reference::familiar_name)
+}
+
+/// The files that each replica finds in a mount.
+fn files_of<'a>(service: &'a Service, data: &'a Data) -> Vec<Files<'a>> {
+    service.places.iter().filter_map(|(slot, machine)| data.files(machine, *slot)).collect()
+}
+
+/// Whether a label's value decides about a route. Any host or resolver is routed alike.
+fn steers(key: &str, value: &str) -> bool {
+    let is_host = key.ends_with(".rule") && value.contains('(');
+    key.starts_with("traefik.") && !is_host && !key.ends_with("resolver")
+}
+
+/// Whether a label needs something of another provider. The lab's proxy drops middlewares.
+fn names_provider(key: &str, value: &str) -> bool {
+    let is_foreign = value.contains('@') && !key.ends_with(".middlewares");
+    is_foreign || key.ends_with(".tls.options")
 }

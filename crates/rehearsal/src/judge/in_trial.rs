@@ -1,72 +1,42 @@
 //! The findings of one trial.
 
-use super::told::noticed;
+use super::rules::data::Replacement;
+use super::rules::outage::{self, Aftermath};
+use super::rules::restart::{self, Abandoned};
+use super::rules::update::{self, BadRelease, Update};
+use super::rules::{self, Ruling};
 use super::{blind_at, finding, of_stack};
-use crate::baseline::Service;
-use crate::cause::Cause;
-use crate::data::{Data, Reach, seems_file};
-use crate::fault::{Blow, Fault, Flaw, Outage, attempts};
-use crate::report::{Code, Finding, Level};
-use crate::setup::{Declared, Setup};
-use crate::stage::SECOND;
-use crate::traffic::Traffic;
-use crate::trial::{Seen, Trial};
-use api::{FailureAction, PublishMode, RestartCondition, TaskState, UpdateOrder, UpdateState};
+use crate::read::data::{self, Data, Reach};
+use crate::read::file::binds;
+use crate::read::setup::{Declared, Setup};
+use crate::report::cause::Cause;
+use crate::report::told::noticed;
+use crate::report::{Finding, Level};
+use crate::trials::baseline::Service;
+use crate::trials::fault::{Fault, Flaw, Outage, ServiceFault, attempts};
+use crate::trials::trial::{Seen, Trial};
+use api::{Task, TaskState, UpdateOrder, UpdateState};
 use lab::Writers;
 use locale::say;
 
-/// From this delay of a restart on, the visitors of a service call it down.
-const LONG_DELAY_NS: i64 = 60_000_000_000;
-
-/// A shorter pause in the update of a single task counts as a trade-off.
-const SHORT_PAUSE_US: u64 = 10 * SECOND;
-
 pub(crate) fn findings(setup: &Setup, trial: &Trial<'_>) -> Vec<Finding> {
-    let (mut all, title) = (Vec::new(), trial.fault.title(setup));
+    let mut all = Vec::new();
     for seen in &trial.seen {
-        let service = seen.service;
-        let case =
-            Case { setup, trial, own: &setup.services[service.at], service, seen, title: &title };
-        let blow = trial.fault.blow(service);
-        if trial.is_cut_short && blow.is_some() {
-            all.push(case.finding(Cause::CutShort, &say!("rehearse.cut-short")));
-        }
-        match blow {
-            Some(Blow::Release(flaw)) => all.extend(case.released(flaw)),
-            Some(Blow::Kill) => all.extend(case.killed()),
-            Some(Blow::Update) => all.extend(case.updated()),
-            Some(Blow::Rollback) => {
-                all.extend(case.doubled(Some(Writers::One), Cause::RollbackOverlaps))
-            }
-            Some(Blow::Stop | Blow::Crashes(_)) => {}
-            None => all.extend(trial.fault.machine().and_then(|_| case.unplaced())),
-        }
+        let case = Case::new(setup, trial, seen);
+        all.extend(case.of_fault());
         // Whatever else happens under a bad release is the release's doing.
-        if !matches!(trial.fault, Fault::Service(_, Blow::Release(_))) {
-            all.extend(service.data.iter().filter_map(|it| case.left_behind(it)));
-            all.extend([case.abandoned(), case.misplaced(), case.silent()].into_iter().flatten());
+        if !matches!(trial.fault, Fault::Service(_, ServiceFault::Release(_))) {
+            all.extend(seen.service.data.iter().filter_map(|data| case.left_behind(data)));
+            all.extend(case.abandoned());
+            all.extend(case.misplaced());
+            all.extend(case.silent());
         }
     }
     if trial.is_cut_short && trial.fault.machine().is_some() {
-        all.push(of_stack(
-            setup,
-            Cause::CutShort,
-            format!("{title}: {}", say!("rehearse.cut-short")),
-        ));
+        let message = format!("{}: {}", trial.fault.title(setup), say!("rehearse.cut-short"));
+        all.push(of_stack(setup, Cause::CutShort, message));
     }
     all
-}
-
-/// Whether a new task cannot safely start before the old one has stopped.
-fn must_pause(service: &Service) -> bool {
-    let overlaps = service.places.len() > 1 || service.update().order == UpdateOrder::StartFirst;
-    let is_exclusive =
-        |it: &Data| it.writers == Some(Writers::One) || !overlaps && it.reach != Reach::Container;
-    has_host_port(service) || service.data.iter().any(is_exclusive)
-}
-
-fn has_host_port(service: &Service) -> bool {
-    service.spec.endpoint.ports.iter().any(|it| it.publish_mode == PublishMode::Host)
 }
 
 /// One service in one trial.
@@ -76,12 +46,15 @@ struct Case<'a> {
     own: &'a Declared,
     service: &'a Service,
     seen: &'a Seen<'a>,
-    title: &'a str,
 }
 
-impl Case<'_> {
-    fn finding(&self, cause: Cause, what: &str) -> Finding {
-        finding(self.own, cause, format!("{}: {what}", self.title))
+impl<'a> Case<'a> {
+    fn new(setup: &'a Setup, trial: &'a Trial<'a>, seen: &'a Seen<'a>) -> Self {
+        Self { setup, trial, own: &setup.services[seen.service.at], service: seen.service, seen }
+    }
+
+    fn finding(&self, ruling: impl Into<Ruling>, what: &str) -> Finding {
+        finding(self.own, ruling, format!("{}: {what}", self.trial.fault.title(self.setup)))
     }
 
     /// A finding whose message is what the service's users noticed.
@@ -89,225 +62,219 @@ impl Case<'_> {
         self.finding(cause, &noticed(self.trial, self.seen).unwrap_or_default())
     }
 
-    fn left_behind(&self, data: &Data) -> Option<Finding> {
-        let (from, to) = self.trial.replaced(self.service)?;
-        let Data { source, target: folder, .. } = data;
-        let moved = |cause| {
-            self.finding(
-                cause,
-                &say!("rehearse.data.moved", source = data.shown(self.own), from, to),
-            )
+    /// The findings that only this kind of fault can show.
+    fn of_fault(&self) -> Vec<Finding> {
+        let Some(fault) = self.trial.fault.on_service(self.service) else {
+            return Vec::from_iter(self.without_node());
         };
-        match (data.reach, data.writers) {
-            (Reach::Container, Some(_)) => {
-                let found = self.finding(Cause::Unmounted, &say!("rehearse.data.unnamed", folder));
-                // The basic code means that the lab has seen the data. Here only a row may know.
-                let is_seen = self.service.traces.written.contains(folder);
-                Some(Finding {
-                    code: if is_seen { Code::DataLeftBehind } else { found.code },
-                    ..found
-                })
-            }
-            (Reach::Container, None) if data.is_usually_kept => {
-                Some(self.finding(Cause::UnknownLoss, &say!("rehearse.data.unnamed", folder)))
-            }
-            (_, Some(_)) if self.is_renamed() => {
-                Some(self.finding(Cause::Renamed, &say!("rehearse.data.renamed")))
-            }
-            (Reach::Container | Reach::AllMachines, _) => None,
-            (Reach::Machine, _) if from == to => None,
-            (Reach::Machine, Some(_)) => {
-                let mut found = moved(Cause::Moves);
-                if crate::file::binds(&self.own.body).any(|it| !crate::data::is_of_machine(it.0)) {
-                    found.message.extend([" ", &say!("rehearse.data.or-rejected", to)]);
-                }
-                Some(found)
-            }
-            // What the lab has made up as a file is mostly a setting, which must fail no script.
-            (Reach::Machine, None) if source.starts_with('/') && seems_file(self.own, folder) => {
-                Some(Finding { code: Code::NotTested, ..moved(Cause::UnknownMoves) })
-            }
-            (Reach::Machine, None) => Some(moved(Cause::UnknownMoves)),
+        let mut all = Vec::new();
+        if self.trial.is_cut_short {
+            all.push(self.finding(Cause::CutShort, &say!("rehearse.cut-short")));
         }
+        match fault {
+            ServiceFault::Release(flaw) => all.extend(self.released(flaw)),
+            ServiceFault::Kill => {
+                let causes = outage::killed(&self.aftermath());
+                all.extend(causes.into_iter().map(|cause| self.noticed(cause)));
+            }
+            ServiceFault::Update => {
+                all.extend(self.stuck());
+                all.extend(self.doubled(Some(Writers::One), Cause::Overlaps));
+                all.extend(self.doubled(None, Cause::UnknownWriters));
+                all.extend(self.updated());
+            }
+            ServiceFault::Rollback => {
+                all.extend(self.doubled(Some(Writers::One), Cause::RollbackOverlaps))
+            }
+            ServiceFault::Stop | ServiceFault::Crashes(_) => {}
+        }
+        all
     }
 
-    /// Whether each new task has a new host name, under which its server finds no data.
-    fn is_renamed(&self) -> bool {
-        let name = &self.service.spec.task.container.hostname;
-        let changes = name.is_empty() || crate::data::is_new_for_each_task(name);
-        self.own.nature.needs_hostname && changes
-    }
-
-    fn unplaced(&self) -> Option<Finding> {
-        let why = self.trial.stage.unplaced(&self.service.whole)?;
-        // Replicas are there to outlast a machine, unless something on that machine holds them.
-        let is_held = self.own.body.contains_key("volumes") || self.setup.machines.len() == 1;
-        let is_needless = self.seen.running == 0 && self.service.places.len() > 1 && !is_held;
-        let cause = if is_needless { Cause::OneNode } else { Cause::Tied };
-        Some(self.finding(cause, &say!("rehearse.cannot-move", why)))
-    }
-
-    fn killed(&self) -> Vec<Finding> {
-        let delay = self.service.spec.task.restart.as_ref().and_then(|it| it.delay_ns);
-        let is_long =
-            delay >= Some(LONG_DELAY_NS) && self.seen.away_us > 30 * SECOND && !self.may_be_job();
-        let causes =
-            [(self.service.places.len() == 1, Cause::OneTask), (is_long, Cause::LongDelay)];
-        causes.into_iter().filter(|it| it.0).map(|it| self.noticed(it.1)).collect()
+    fn aftermath(&self) -> Aftermath {
+        let Self { setup, trial, own, service, seen } = *self;
+        let policy = service.spec.task.restart.as_ref();
+        Aftermath {
+            replicas: service.places.len(),
+            running: seen.running,
+            away_us: seen.away_us,
+            restart_delay_ns: policy.and_then(|policy| policy.delay_ns).unwrap_or(0),
+            may_be_job: self.may_be_job(),
+            needs_its_machine: own.body.contains_key("volumes") || setup.machines.len() == 1,
+            has_moved: trial.replaced(service).is_some_and(|(from, to)| from != to),
+            has_host_port: service.has_host_port(),
+            holds_data: service.data.iter().any(|data| data.writers.is_some()),
+            is_blind: blind_at(&trial.testbed, own).is_some(),
+        }
     }
 
     /// Whether the real program may be meant to end. A stand-in never does.
     fn may_be_job(&self) -> bool {
         let Service { spec, places, endpoint, .. } = self.service;
-        let is_server = self.own.image.as_ref().is_some_and(|it| !it.config.ports.is_empty())
-            && crate::data::has_usual_command(self.own);
+        let is_server = self.own.exposes_port() && data::has_usual_command(self.own);
         let is_used =
             endpoint.is_some() || !spec.endpoint.ports.is_empty() || self.service.has_check();
         !self.own.is_modelled() && !is_server && !is_used && places.len() == 1
     }
 
+    fn tasks(&self) -> impl Iterator<Item = &Task> {
+        self.trial.testbed.tasks(&self.service.full_name)
+    }
+
+    /// The tasks that the swarm still means to run.
+    fn wanted_tasks(&self) -> impl Iterator<Item = &Task> {
+        self.tasks().filter(|task| task.desired_state <= TaskState::Running)
+    }
+
+    fn left_behind(&self, data: &Data) -> Option<Finding> {
+        let Self { own, service, .. } = *self;
+        let (from, to) = self.trial.replaced(service)?;
+        let hostname = &service.spec.task.container.hostname;
+        let hostname_changes = hostname.is_empty() || data::is_new_for_each_task(hostname);
+        let ruling = rules::data::left_behind(&Replacement {
+            reach: data.reach,
+            holds_data: data.writers.is_some(),
+            is_usually_kept: data.is_usually_kept,
+            was_written: service.traces.written.contains(&data.target),
+            is_renamed: own.nature.needs_hostname && hostname_changes,
+            has_moved: from != to,
+            is_bound_file: data.source.starts_with('/') && data::seems_file(own, &data.target),
+        })?;
+        let mut what = if data.reach == Reach::Container {
+            say!("rehearse.data.unnamed", folder = data.target)
+        } else if ruling.cause == Cause::Renamed {
+            say!("rehearse.data.renamed")
+        } else {
+            say!("rehearse.data.moved", source = data.shown(own), from, to)
+        };
+        let binds_own_path = binds(&own.body).any(|(source, _)| !data::is_of_machine(source));
+        if ruling.cause == Cause::Moves && binds_own_path {
+            what.extend([" ", &say!("rehearse.data.or-rejected", to)]);
+        }
+        Some(self.finding(ruling, &what))
+    }
+
+    /// The finding for a task that no node takes after a machine's fault.
+    fn without_node(&self) -> Option<Finding> {
+        self.trial.fault.machine()?;
+        let why = self.trial.testbed.unplaced(&self.service.full_name)?;
+        let cause = outage::without_node(&self.aftermath());
+        Some(self.finding(cause, &say!("rehearse.cannot-move", why)))
+    }
+
     /// The finding for a replica that the swarm no longer tries to run.
     fn abandoned(&self) -> Option<Finding> {
-        let Self { trial, service, .. } = *self;
-        let tasks = || trial.stage.tasks(&service.whole);
+        let Self { trial, service, own, .. } = *self;
         let is_gone = matches!(trial.fault, Fault::Machine(_, Outage::Drain | Outage::PowerOff));
-        if is_gone
-            || tasks().filter(|it| it.desired_state <= TaskState::Running).count()
-                >= service.places.len()
-        {
+        if is_gone || self.wanted_tasks().count() >= service.places.len() {
             return None;
         }
         let policy = service.spec.task.restart.as_ref()?;
-        let ended = tasks().filter(|it| it.status.state > TaskState::Running);
-        let last = ended.max_by_key(|it| it.status.timestamp)?.status.state;
-        let is_burst = matches!(trial.fault.blow(service), Some(Blow::Crashes(_)));
-        let cause = match policy.condition {
-            RestartCondition::None => Cause::NoRestart,
-            RestartCondition::OnFailure if last == TaskState::Complete => {
-                // A stand-in exits with 0, which says nothing about the real program.
-                let is_known = self.own.has_model() || self.own.nature.ends_cleanly;
-                if is_known || self.may_be_job() { Cause::CleanExit } else { Cause::UnknownExit }
-            }
-            _ if is_burst && policy.window_ns > Some(0) => Cause::Burst,
-            RestartCondition::OnFailure | RestartCondition::Any => {
-                attempts(service).map(|_| Cause::Attempts)?
-            }
+        let ended = self.tasks().filter(|task| task.status.state > TaskState::Running);
+        let last = ended.max_by_key(|task| task.status.timestamp)?;
+        let fault = trial.fault.on_service(service);
+        let replica = Abandoned {
+            condition: policy.condition,
+            limits_attempts: attempts(service).is_some(),
+            has_window: policy.window_ns > Some(0),
+            crashed_in_a_row: matches!(fault, Some(ServiceFault::Crashes(_))),
+            exited_with_zero: last.status.state == TaskState::Complete,
+            exit_is_known: own.has_model() || own.nature.ends_cleanly,
+            may_be_job: self.may_be_job(),
         };
-        let mut found = self.finding(cause, &say!("rehearse.not-restarted"));
-        if cause == Cause::CleanExit && attempts(service).is_some() && policy.window_ns <= Some(0) {
-            found.message.extend([" ", &say!("rehearse.also-attempts")]);
+        let ruling = restart::abandoned(&replica)?;
+        let mut sentences = vec![say!("rehearse.not-restarted")];
+        if ruling.cause == Cause::CleanExit && replica.limits_attempts && !replica.has_window {
+            sentences.push(say!("rehearse.also-attempts"));
         }
-        if self.may_be_job() && found.level == Level::Serious {
-            found.level = Level::Unknown;
-            found.message.extend([" ", &say!("rehearse.may-be-job")]);
+        if replica.may_be_job && ruling.level == Level::Unknown {
+            sentences.push(say!("rehearse.may-be-job"));
         }
-        Some(found)
+        Some(self.finding(ruling, &sentences.join(" ")))
     }
 
     /// The finding for a task that has moved to a machine on which it is of no use.
     fn misplaced(&self) -> Option<Finding> {
-        if let Some(machine) = blind_at(&self.trial.stage, self.own) {
-            let what = say!("rehearse.moved-to-worker", machine);
-            return Some(self.finding(Cause::OnWorker, &what));
+        if let Some(machine) = blind_at(&self.trial.testbed, self.own) {
+            return Some(self.finding(Cause::OnWorker, &say!("rehearse.moved-to-worker", machine)));
         }
-        let (from, to) = self.trial.replaced(self.service).filter(|(from, to)| from != to)?;
-        let is_lost = has_host_port(self.service) && self.service.places.len() == 1;
-        is_lost.then(|| self.finding(Cause::PortMoves, &say!("rehearse.port-moved", from, to)))
+        let (from, to) = self.trial.replaced(self.service)?;
+        outage::port_has_moved(&self.aftermath())
+            .then(|| self.finding(Cause::PortMoves, &say!("rehearse.port-moved", from, to)))
     }
 
     /// The finding for answers that do not come back, where no other finding tells why.
     fn silent(&self) -> Option<Finding> {
         let Self { setup, trial, .. } = *self;
-        let explains = |it: &Seen<'_>| {
-            let has_moved = trial.replaced(it.service).is_some_and(|(from, to)| from != to);
-            it.running == 0
-                || blind_at(&trial.stage, &setup.services[it.service.at]).is_some()
-                || has_host_port(it.service) && (has_moved || it.running < it.service.places.len())
-                || has_moved && it.service.data.iter().any(|it| it.writers.is_some())
-        };
-        let is_unexplained =
-            trial.is_silent(self.seen) && !trial.is_cut_short && !trial.seen.iter().any(explains);
-        is_unexplained.then(|| self.noticed(Cause::NoReturn))
+        if !trial.is_silent(self.seen) || trial.is_cut_short {
+            return None;
+        }
+        let mut services = trial.seen.iter().map(|seen| Case::new(setup, trial, seen).aftermath());
+        let is_explained = services.any(|service| outage::explains_silence(&service));
+        (!is_explained).then(|| self.noticed(Cause::NoReturn))
     }
 
-    /// The finding for data with so many writers that two containers had at once.
+    /// Reports the mounts of this kind that two containers used at the same time.
     fn doubled(&self, writers: Option<Writers>, cause: Cause) -> Option<Finding> {
-        let all = self.seen.doubled.iter().map(|at| &self.service.data[*at]);
-        let source =
-            Vec::from_iter(all.filter(|it| it.writers == writers).map(|it| it.shown(self.own)))
-                .join("`, `");
+        let doubled = self.seen.doubled.iter().map(|at| &self.service.data[*at]);
+        let of_kind = doubled.filter(|data| data.writers == writers);
+        let source = Vec::from_iter(of_kind.map(|data| data.shown(self.own))).join("`, `");
         (!source.is_empty()).then(|| self.finding(cause, &say!("rehearse.two-writers", source)))
     }
 
-    fn updated(&self) -> Vec<Finding> {
-        let Self { trial, service, own, seen, .. } = *self;
-        let mut all = Vec::new();
-        let state = trial.update_state(service).filter(|it| *it != UpdateState::Completed);
-        if let Some(why) = trial.stage.unplaced(&service.whole) {
-            all.push(self.finding(Cause::NoRoom, &say!("rehearse.stuck.unplaced", why)));
-        } else if let Some(state) = state.filter(|_| !trial.is_cut_short) {
-            all.push(self.finding(Cause::Halts, &say!("rehearse.stuck", state = state.as_str())));
+    /// The finding for a good update that did not come to its end.
+    fn stuck(&self) -> Option<Finding> {
+        if let Some(why) = self.trial.testbed.unplaced(&self.service.full_name) {
+            return Some(self.finding(Cause::NoRoom, &say!("rehearse.stuck.unplaced", why)));
         }
-        all.extend(self.doubled(Some(Writers::One), Cause::Overlaps));
-        all.extend(self.doubled(None, Cause::UnknownWriters));
-        let is_usual =
-            service.places.len() == 1 && service.update().order == UpdateOrder::StopFirst;
-        all.extend(match seen.traffic.as_ref().map(Traffic::lost_us) {
-            // Several tasks need never be away together.
-            Some(1..)
-                if must_pause(service) && (service.places.len() == 1 || seen.away_us == 0) =>
-            {
-                Some(self.noticed(Cause::Pause))
-            }
-            Some(1..SHORT_PAUSE_US) if is_usual => Some(self.noticed(Cause::UsualPause)),
-            Some(1..) => Some(self.noticed(Cause::Gap)),
-            // The lab's programs start faster than real ones, so only a health check proves this.
-            Some(0) if !service.has_check() => {
-                let cause = if own.is_modelled() { Cause::Remark } else { Cause::UnknownStart };
-                Some(finding(own, cause, say!("rehearse.no-check")))
-            }
-            Some(0) | None => None,
-        });
-        all
+        let state = self.trial.update_state(self.service)?;
+        if state == UpdateState::Completed || self.trial.is_cut_short {
+            return None;
+        }
+        Some(self.finding(Cause::Halts, &say!("rehearse.stuck", state = state.as_str())))
+    }
+
+    /// The finding for what visitors noticed of a good update.
+    fn updated(&self) -> Option<Finding> {
+        let Self { service, own, seen, .. } = *self;
+        let takes_one_writer = service.data.iter().any(|data| data.writers == Some(Writers::One));
+        let update = Update {
+            replicas: service.places.len(),
+            starts_first: service.update().order == UpdateOrder::StartFirst,
+            lost_us: seen.traffic.as_ref()?.lost_us(),
+            was_away: seen.away_us > 0,
+            is_exclusive: service.has_host_port() || takes_one_writer,
+            has_volume: service.data.iter().any(|data| data.reach != Reach::Container),
+            has_check: service.has_check(),
+            is_modelled: own.is_modelled(),
+        };
+        if let Some(cause) = update::lost_requests(&update) {
+            return Some(self.noticed(cause));
+        }
+        Some(finding(own, update::unproven(&update)?, say!("rehearse.no-check")))
     }
 
     /// The finding for a bad release that has left no good task.
     fn released(&self, flaw: Flaw) -> Option<Finding> {
         let Self { trial, service, .. } = *self;
-        let good = &trial.baseline.stage.running(&service.whole).next()?.0.spec;
-        let mut wanted =
-            trial.stage.tasks(&service.whole).filter(|it| it.desired_state <= TaskState::Running);
+        let (good, _) = trial.baseline.testbed.running(&service.full_name).next()?;
         let Some(state) = trial.update_state(service) else {
             return Some(self.finding(Cause::CutShort, &say!("rehearse.not-begun")));
         };
-        if wanted.any(|it| it.spec == *good) || trial.is_cut_short && state != UpdateState::Updating
-        {
+        if self.wanted_tasks().any(|task| task.spec == good.spec) {
             return None;
         }
-        let (update, tasks) = (service.update(), service.places.len());
-        let is_at_once = update.parallelism == 0 || update.parallelism >= tasks as u64;
-        let is_plain = update.failure_action == FailureAction::Pause;
-        let wants_no_pause =
-            tasks > 1 || update.order == UpdateOrder::StartFirst && service.endpoint.is_some();
-        let is_unnoticed = flaw == Flaw::Hangs && self.seen.running > 0;
-        let cause =
-            if state == UpdateState::Updating && update.failure_action != FailureAction::Continue {
-                // Docker has not yet decided about the tasks that it has started.
-                return None;
-            } else if is_plain && !wants_no_pause {
-                Cause::OnlyTask
-            } else if is_unnoticed {
-                Cause::Unwatched
-            } else if state == UpdateState::Paused && (tasks == 1 || !is_at_once) {
-                Cause::LateHalt
-            } else {
-                Cause::Unguarded
-            };
-        let mut found = self.finding(cause, &say!("rehearse.released", state = state.as_str()));
-        // A lone task is no worse off for asking for a rollback.
-        if cause == Cause::Unwatched && !wants_no_pause {
-            found.level = Level::TradeOff;
-        }
-        Some(found)
+        let config = service.update();
+        let ruling = update::bad_release(&BadRelease {
+            state,
+            failure_action: config.failure_action,
+            replicas: service.places.len(),
+            parallelism: config.parallelism,
+            overlaps_for_visitors: config.order == UpdateOrder::StartFirst
+                && service.endpoint.is_some(),
+            is_unnoticed: flaw == Flaw::Hangs && self.seen.running > 0,
+            is_cut_short: trial.is_cut_short,
+        })?;
+        Some(self.finding(ruling, &say!("rehearse.released", state = state.as_str())))
     }
 }

@@ -1,41 +1,57 @@
-//! Turns what the lab has shown into findings. States and rows decide, and a log is only quoted.
+//! Turns what the lab has shown into findings. `at_rest` and `in_trial` collect the observations
+//! and word the results, and `rules` decide. A log is only quoted.
 
 pub(crate) mod at_rest;
+pub(crate) mod excuse;
 pub(crate) mod in_trial;
-pub(crate) mod told;
+pub(crate) mod peers;
+mod rules;
 pub(crate) mod untested;
 
-use crate::cause::Cause;
-use crate::data::{SOCKETS, is_among};
-use crate::file::binds;
+use crate::read::data::{SOCKETS, is_among};
+use crate::read::file::binds;
+use crate::read::setup::{Declared, Setup};
+use crate::report::cause::Cause;
 use crate::report::{Finding, Place};
-use crate::setup::{Declared, Setup};
-use crate::stage::Stage;
+use crate::trials::testbed::Testbed;
+use rules::Ruling;
 
-fn new(service: String, place: Place, cause: Cause, message: String) -> Finding {
-    let (code, level, _) = cause.row();
-    let (trial, accepted, is_implied, cure) = Default::default();
-    Finding { service, code, cause, level, message, place, trial, accepted, is_implied, cure }
+fn new(service: String, place: Place, ruling: Ruling, message: String) -> Finding {
+    let Ruling { cause, code, level } = ruling;
+    Finding {
+        service,
+        code,
+        cause,
+        level,
+        message,
+        place,
+        trial: None,
+        accepted: None,
+        is_implied: false,
+        cure: None,
+    }
 }
 
-fn finding(service: &Declared, cause: Cause, message: String) -> Finding {
-    new(service.name.clone(), service.stack.place(&service.key, cause.row().2), cause, message)
+fn finding(service: &Declared, ruling: impl Into<Ruling>, message: String) -> Finding {
+    let ruling = ruling.into();
+    let (_, _, keys) = ruling.cause.row();
+    new(service.name.clone(), service.stack.place(&service.key, keys), ruling, message)
 }
 
 /// A finding about no single service.
 fn of_stack(setup: &Setup, cause: Cause, message: String) -> Finding {
-    let main = setup.stacks.last().map(|it| it.given.sources[0].path.clone());
-    new(String::new(), Place { file: main.unwrap_or_default(), line: 1 }, cause, message)
+    let main = setup.stacks.last().map(|stack| stack.given.sources[0].path.clone());
+    new(String::new(), Place { file: main.unwrap_or_default(), line: 1 }, cause.into(), message)
 }
 
 /// Whether a service's program asks its own machine about the swarm.
 fn asks_socket(service: &Declared) -> bool {
-    service.nature.reads_swarm && binds(&service.body).any(|it| is_among(it.0, &SOCKETS))
+    service.nature.reads_swarm && binds(&service.body).any(|(source, _)| is_among(source, &SOCKETS))
 }
 
 /// A worker on which a service runs although its program asks that machine about the swarm.
-fn blind_at<'a>(stage: &'a Stage, service: &'a Declared) -> Option<&'a str> {
+fn blind_at<'a>(testbed: &'a Testbed, service: &'a Declared) -> Option<&'a str> {
     let asks = asks_socket(service);
-    let mut machines = stage.alive(&service.whole).map(|it| it.1);
-    Some(&machines.find(|it| asks && it.role == Some(api::NodeRole::Worker))?.name)
+    let mut machines = testbed.alive(&service.full_name).map(|(_, machine, _)| machine);
+    Some(&machines.find(|machine| asks && machine.role == Some(api::NodeRole::Worker))?.name)
 }

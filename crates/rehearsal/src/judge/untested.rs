@@ -1,15 +1,16 @@
 //! What the lab has made up, left out or cannot judge.
 
 use super::{finding, of_stack};
-use crate::baseline::{Baseline, Service, Status};
-use crate::cause::Cause;
-use crate::data::{Reach, is_of_machine};
-use crate::endpoints::ProbeResult;
-use crate::fault::crashes;
-use crate::file::binds;
+use crate::judge::excuse;
+use crate::read::data::{Reach, is_of_machine};
+use crate::read::file::binds;
+use crate::read::setup::{Declared, Reason, Setup};
 use crate::report::Finding;
-use crate::setup::{Declared, Reason, Setup};
-use crate::{edited, excuse, placement, proxy};
+use crate::report::cause::Cause;
+use crate::trials::baseline::{Baseline, Service, Status};
+use crate::trials::endpoints::ProbeResult;
+use crate::trials::fault::crashes;
+use crate::trials::{edited, placement, proxy};
 use compose::value::text;
 use locale::say;
 use std::collections::BTreeSet;
@@ -18,7 +19,7 @@ use std::collections::BTreeSet;
 const MOST_NAMED: usize = 8;
 
 fn list(names: impl IntoIterator<Item = String>) -> Option<String> {
-    Some(Vec::from_iter(BTreeSet::from_iter(names)).join(", ")).filter(|it| !it.is_empty())
+    Some(Vec::from_iter(BTreeSet::from_iter(names)).join(", ")).filter(|list| !list.is_empty())
 }
 
 pub(crate) fn findings(setup: &Setup, baseline: &Baseline) -> Vec<Finding> {
@@ -50,13 +51,17 @@ pub(crate) fn findings(setup: &Setup, baseline: &Baseline) -> Vec<Finding> {
 fn made_up(setup: &Setup) -> impl Iterator<Item = String> {
     let Setup { plan, stacks, services, machines, .. } = setup;
     let variables = setup.variables.iter().filter(|(name, _)| !plan.variables.contains_key(*name));
-    let files = stacks.iter().flat_map(|it| it.files.iter().filter(|file| it.file(file).is_none()));
+    let files = stacks
+        .iter()
+        .flat_map(|stack| stack.files.iter().filter(|file| stack.file(file).is_none()));
     let wishes = placement::granted(setup).into_iter();
     let bound =
-        services.iter().flat_map(|it| binds(&it.body).map(|(path, _)| it.stack.relative(path)));
-    let asks_hardware = |it: &&Declared| {
-        edited::SIZES.iter().any(|(pointer, key)| it.written(pointer).any(|it| !it[key].is_null()))
-            || placement::rules(it).any(placement::is_foreign_platform)
+        services.iter().flat_map(|own| binds(&own.body).map(|(path, _)| own.stack.relative(path)));
+    let asks_hardware = |own: &&Declared| {
+        edited::SIZES
+            .iter()
+            .any(|(pointer, key)| own.written(pointer).any(|sizes| !sizes[key].is_null()))
+            || placement::rules(own).any(placement::is_foreign_platform)
     };
     let demanding =
         services.iter().filter(|_| placement::fits_hardware(setup)).filter(asks_hardware);
@@ -64,19 +69,19 @@ fn made_up(setup: &Setup) -> impl Iterator<Item = String> {
         list(variables.map(|(name, value)| format!("{name}={value}")))
             .map(|list| say!("rehearse.made-up.variables", list)),
         list(files.cloned()).map(|list| say!("rehearse.made-up.files", list)),
-        list(setup.external().into_iter().map(|it| it.1))
+        list(setup.external().into_iter().map(|(_, name)| name))
             .map(|list| say!("rehearse.made-up.external", list)),
-        list(wishes.map(|it| format!("{}: {}", it.rule(), machines[it.machine])))
+        list(wishes.map(|wish| format!("{}: {}", wish.rule(), machines[wish.machine])))
             .map(|list| say!("rehearse.made-up.nodes", list)),
-        list(demanding.map(|it| it.name.clone()))
+        list(demanding.map(|service| service.name.clone()))
             .map(|list| say!("rehearse.made-up.hardware", list)),
-        list(plan.nodes.iter().map(|it| it.engine.clone()))
+        list(plan.nodes.iter().map(|node| node.engine.clone()))
             .map(|list| say!("rehearse.made-up.engine", list, engine = plan.docker.engine())),
-        list(plan.nodes.iter().filter(|it| !it.takes_tasks).map(|it| it.name.clone()))
+        list(plan.nodes.iter().filter(|node| !node.takes_tasks).map(|node| node.name.clone()))
             .map(|list| say!("rehearse.made-up.drained", list)),
         list(bound.filter(|path| !path.starts_with('/') || !is_of_machine(path)))
             .map(|list| say!("rehearse.made-up.folders", list)),
-        list(stacks.iter().flat_map(|it| it.shared_volumes()).cloned())
+        list(stacks.iter().flat_map(|stack| stack.shared_volumes()).cloned())
             .map(|list| say!("rehearse.made-up.volumes", list)),
         proxy::is_lacking(setup)
             .then(|| say!("rehearse.made-up.proxy", machine = proxy::machine(setup))),
@@ -90,7 +95,7 @@ fn remarks(setup: &Setup, baseline: &Baseline, service: &Service) -> Vec<String>
     let wording = locale::Tongue::reader().wording();
     let notes = service.traces.notes.iter().take(3);
     let mut all: Vec<_> =
-        notes.map(|it| say!("rehearse.remark", line = it.worded(&wording))).collect();
+        notes.map(|note| say!("rehearse.remark", line = note.worded(&wording))).collect();
     let mut unchecked = excuse::unchecked(setup, baseline, service, &(&service.spec).into());
     if unchecked.len() > MOST_NAMED {
         let more = unchecked.split_off(MOST_NAMED).len();
@@ -100,10 +105,10 @@ fn remarks(setup: &Setup, baseline: &Baseline, service: &Service) -> Vec<String>
         (!unchecked.is_empty()).then(|| say!("rehearse.unchecked", list = unchecked.join(", "))),
     );
     let unknown = |is_mounted: bool| {
-        let own = service.data.iter().filter(|it| it.writers.is_none());
+        let own = service.data.iter().filter(|data| data.writers.is_none());
         list(
-            own.filter(|it| (it.reach != Reach::Container) == is_mounted)
-                .map(|it| format!("`{}`", it.target)),
+            own.filter(|data| (data.reach != Reach::Container) == is_mounted)
+                .map(|data| format!("`{}`", data.target)),
         )
     };
     all.extend(unknown(true).map(|list| say!("rehearse.unknown-data", list)));

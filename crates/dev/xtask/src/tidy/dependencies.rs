@@ -83,6 +83,7 @@ const OURS: &[(&str, &[&str])] = &[
         "enxame-rehearsal",
         &[
             "enxame-shell",
+            "enxame-sh",
             "enxame-compose",
             "enxame-yaml",
             "enxame-lab",

@@ -1,0 +1,118 @@
+//! The rule that says whether a cure's rehearsal speaks against the cure.
+
+use crate::judge::excuse;
+use crate::report::cause::Cause;
+use crate::report::{Code, Finding, Level};
+use crate::run::Run;
+use crate::trials::baseline::{Baseline, Service, Status};
+
+/// Whether nothing that `after` has shown so far speaks against the cure of a service's finding.
+pub(super) fn holds(before: &Run, after: &Run, finding: usize, service: usize) -> bool {
+    let (Some(old), Some(new)) = (&before.baseline, &after.baseline) else {
+        // A stand-in would work whatever the file says.
+        return !is_replaced(before, after, service);
+    };
+    let cured = &new.services[service];
+    let stays_silent = old.services[service].answers_badly() && cured.working_endpoint().is_none();
+    if !cured.works() || stays_silent {
+        return false;
+    }
+    let has_new_check = before.setup.services[service].body.get("healthcheck")
+        != after.setup.services[service].body.get("healthcheck");
+    if has_new_check && !excuse::knows_check(&after.setup, new, cured) {
+        return false;
+    }
+    let mut services = old.services.iter().zip(&new.services);
+    if services.any(|(old, new)| is_harmed(old, new, is_replaced(before, after, old.at))) {
+        return false;
+    }
+    let target = &before.report.findings[finding];
+    after.report.findings.iter().all(|found| {
+        !remains(target, found) && is_tolerable(&side_effect(before, old, found), target.level)
+    })
+}
+
+fn is_replaced(before: &Run, after: &Run, service: usize) -> bool {
+    before.setup.services[service].stand_in != after.setup.services[service].stand_in
+}
+
+fn is_harmed(old: &Service, new: &Service, is_replaced: bool) -> bool {
+    if old.working_endpoint().is_some() && new.working_endpoint().is_none() {
+        return true;
+    }
+    let still_works = new.works() && !is_replaced;
+    old.works() && !still_works
+}
+
+/// Whether a finding is the cured one, or a part of it.
+fn remains(target: &Finding, found: &Finding) -> bool {
+    let is_part = target.implies(found) && found.level < Level::TradeOff;
+    found.is_like(target) || is_part
+}
+
+/// Another finding of the cure's rehearsal.
+#[derive(Clone, Copy, Debug)]
+struct SideEffect {
+    cause: Cause,
+    code: Code,
+    level: Level,
+    /// The first rehearsal had it too, and no less grave.
+    is_old: bool,
+    /// Its service did not run before, so no fault could show it.
+    was_hidden: bool,
+}
+
+fn side_effect(before: &Run, baseline: &Baseline, found: &Finding) -> SideEffect {
+    let Finding { cause, code, level, .. } = *found;
+    let is_old = before.report.findings.iter().any(|old| old.is_like(found) && old.level <= level);
+    let at = before.setup.services.iter().position(|service| service.name == found.service);
+    let was_hidden = at.is_some_and(|at| baseline.services[at].status != Status::Runs);
+    SideEffect { cause, code, level, is_old, was_hidden }
+}
+
+fn is_tolerable(effect: &SideEffect, cured: Level) -> bool {
+    if effect.is_old {
+        return true;
+    }
+    if matches!(effect.code, Code::TwoWriters | Code::SplitData)
+        || effect.cause == Cause::UnknownWriters
+    {
+        return false;
+    }
+    match effect.level {
+        // A trial without an end cannot show that the finding is gone.
+        Level::Untested => effect.cause != Cause::CutShort,
+        Level::Unknown if effect.was_hidden => true,
+        // The cure's own text asks for that health check.
+        Level::Unknown => effect.cause == Cause::UnknownStart && cured < Level::Unknown,
+        level if level == cured => effect.was_hidden,
+        Level::Serious | Level::Interruption | Level::TradeOff => effect.level > cured,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn new(cause: Cause) -> SideEffect {
+        let (code, level, _) = cause.row();
+        SideEffect { cause, code, level, is_old: false, was_hidden: false }
+    }
+
+    #[test]
+    fn a_cure_may_bring_only_what_is_less_grave() {
+        for (seen, wanted) in [
+            (new(Cause::Tied), true),
+            (new(Cause::Moves), false),
+            (SideEffect { is_old: true, ..new(Cause::Moves) }, true),
+            (SideEffect { was_hidden: true, ..new(Cause::Moves) }, true),
+            (SideEffect { was_hidden: true, ..new(Cause::Overlaps) }, false),
+            (new(Cause::UnknownStart), true),
+            (new(Cause::UnknownMoves), false),
+            (new(Cause::Remark), true),
+            (new(Cause::CutShort), false),
+        ] {
+            assert_eq!(is_tolerable(&seen, Level::Serious), wanted, "{seen:?}");
+        }
+    }
+}

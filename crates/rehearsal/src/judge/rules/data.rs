@@ -1,0 +1,129 @@
+//! Whether data are left behind, split between machines, or opened by two servers.
+
+use super::Ruling;
+use crate::read::data::Reach;
+use crate::report::Code;
+use crate::report::cause::Cause;
+use lab::Writers;
+
+/// One mount of a task that another has replaced.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Replacement {
+    pub(crate) reach: Reach,
+    /// The image's row or the person says that it holds data.
+    pub(crate) holds_data: bool,
+    pub(crate) is_usually_kept: bool,
+    /// The lab saw the old task write there.
+    pub(crate) was_written: bool,
+    /// The server files its data under its host name, and the new task has another.
+    pub(crate) is_renamed: bool,
+    pub(crate) has_moved: bool,
+    pub(crate) is_bound_file: bool,
+}
+
+pub(crate) fn left_behind(mount: &Replacement) -> Option<Ruling> {
+    if mount.reach == Reach::Container {
+        return lost_with_container(mount);
+    }
+    if mount.holds_data && mount.is_renamed {
+        return Some(Cause::Renamed.into());
+    }
+    if mount.reach == Reach::AllMachines || !mount.has_moved {
+        return None;
+    }
+    if mount.holds_data {
+        return Some(Cause::Moves.into());
+    }
+    // A single file is mostly a setting, which must fail no script.
+    if mount.is_bound_file {
+        return Some(Cause::UnknownMoves.with_code(Code::NotTested));
+    }
+    Some(Cause::UnknownMoves.into())
+}
+
+fn lost_with_container(mount: &Replacement) -> Option<Ruling> {
+    if !mount.holds_data {
+        return mount.is_usually_kept.then(|| Cause::UnknownLoss.into());
+    }
+    // Report `data-left-behind` only if the lab saw a write to this folder.
+    let code = if mount.was_written { Code::DataLeftBehind } else { Code::NoVolume };
+    Some(Cause::Unmounted.with_code(code))
+}
+
+/// One mount, with all the tasks that use it before any fault.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Sharing {
+    pub(crate) writers: Option<Writers>,
+    /// Two tasks have the very same files.
+    pub(crate) has_rival: bool,
+    /// It is local, and its tasks run on several machines.
+    pub(crate) is_spread: bool,
+    /// A template gives each task files of its own, on purpose.
+    pub(crate) is_templated: bool,
+}
+
+pub(crate) fn shared(mount: &Sharing) -> Option<Ruling> {
+    if mount.writers == Some(Writers::One) && mount.has_rival {
+        return Some(Cause::SharesFiles.into());
+    }
+    if !mount.is_spread || mount.is_templated {
+        return None;
+    }
+    mount.writers.map(|_| Cause::Splits.into())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use Cause::*;
+
+    #[test]
+    fn a_new_task_finds_only_the_data_within_its_reach() {
+        let moved = Replacement {
+            reach: Reach::Machine,
+            holds_data: true,
+            is_usually_kept: false,
+            was_written: false,
+            is_renamed: false,
+            has_moved: true,
+            is_bound_file: false,
+        };
+        let unknown = Replacement { holds_data: false, ..moved };
+        let bare = Replacement { reach: Reach::Container, ..moved };
+        for (seen, wanted) in [
+            (moved, Some(Moves.into())),
+            (Replacement { has_moved: false, ..moved }, None),
+            (Replacement { reach: Reach::AllMachines, ..moved }, None),
+            (Replacement { has_moved: false, is_renamed: true, ..moved }, Some(Renamed.into())),
+            (unknown, Some(UnknownMoves.into())),
+            (Replacement { is_bound_file: true, ..unknown }, Some(UnknownMoves.in_doubt())),
+            (bare, Some(Unmounted.into())),
+            (
+                Replacement { was_written: true, ..bare },
+                Some(Unmounted.with_code(Code::DataLeftBehind)),
+            ),
+            (Replacement { holds_data: false, ..bare }, None),
+            (
+                Replacement { holds_data: false, is_usually_kept: true, ..bare },
+                Some(UnknownLoss.into()),
+            ),
+        ] {
+            assert_eq!(left_behind(&seen), wanted, "{seen:?}");
+        }
+    }
+
+    #[test]
+    fn replicas_must_neither_share_a_database_nor_split_their_files() {
+        let database = Sharing { writers: Some(Writers::One), ..Sharing::default() };
+        let uploads = Sharing { writers: Some(Writers::Many), ..database };
+        for (seen, wanted) in [
+            (database, None),
+            (Sharing { has_rival: true, ..database }, Some(SharesFiles.into())),
+            (Sharing { has_rival: true, ..uploads }, None),
+            (Sharing { is_spread: true, ..uploads }, Some(Splits.into())),
+            (Sharing { is_spread: true, is_templated: true, ..database }, None),
+        ] {
+            assert_eq!(shared(&seen), wanted, "{seen:?}");
+        }
+    }
+}

@@ -1,0 +1,12 @@
+//! Reads what the person gives: stack files, variables, nodes and statements. Nothing runs yet.
+
+pub(crate) mod check;
+pub(crate) mod data;
+pub(crate) mod file;
+pub(crate) mod inputs;
+pub(crate) mod nodes;
+pub mod plan;
+pub(crate) mod ports;
+pub(crate) mod setup;
+pub(crate) mod stated;
+pub(crate) mod variables;

@@ -1,0 +1,233 @@
+//! A plan as the rehearsal knows it: its stacks, and each service with what its image's row says.
+
+use crate::read::check::HealthCheck;
+use crate::read::file::Stack;
+use crate::read::plan::{MOST_BYTES, Plan};
+use crate::read::stated::Stated;
+use crate::read::variables::variables;
+use api::Reference;
+use compose::value::{labels, text, words};
+use compose::{Dict, Vars};
+use lab::registry::ImageData;
+use lab::{Lab, Nature};
+use locale::say;
+use serde_json::Value;
+use share::Rc;
+
+/// The most services of a plan. Each costs up to eight trials.
+const MOST_SERVICES: usize = 60;
+
+/// The version of an image whose tag names none.
+const NEWEST: &str = "9999";
+
+/// Why a service runs as a stand-in.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Reason {
+    UnknownImage,
+    /// It is a Traefik whose configuration is in a file that the lab lacks.
+    NoConfiguration,
+    /// It failed, and what the lab `lacks` may be the cause. `said` is the end of its log.
+    Doubt {
+        lacks: String,
+        said: String,
+    },
+}
+
+/// A service as the files declare it.
+pub(crate) struct Declared {
+    /// Its name in the report: `key` in the main stack, and `full_name` in any other.
+    pub(crate) name: String,
+    /// Its name in the file.
+    pub(crate) key: String,
+    /// Its name in the swarm.
+    pub(crate) full_name: String,
+    pub(crate) stack: Rc<Stack>,
+    /// What all files say of it, in the long forms.
+    pub(crate) body: Dict,
+    pub(crate) check: HealthCheck,
+    pub(crate) stated: Stated,
+    pub(crate) reference: Option<Reference>,
+    /// A made-up variable is part of its image's name, so the real version may be another.
+    pub(crate) is_version_open: bool,
+    pub(crate) image: Option<Rc<ImageData>>,
+    pub(crate) nature: Nature,
+    pub(crate) stand_in: Option<Reason>,
+}
+
+pub(crate) struct Setup {
+    pub(crate) plan: Plan,
+    pub(crate) stacks: Vec<Rc<Stack>>,
+    pub(crate) services: Vec<Declared>,
+    /// All variables, the made-up ones among them.
+    pub(crate) variables: Vars,
+    /// The machines, managers first.
+    pub(crate) machines: Vec<String>,
+}
+
+impl Setup {
+    pub(crate) fn read(plan: Plan) -> Result<Self, String> {
+        let too_large = || say!("rehearse.too-large", bytes = MOST_BYTES, services = MOST_SERVICES);
+        if plan.sources().any(|source| source.text.len() > MOST_BYTES) {
+            return Err(too_large());
+        }
+        let mut variables: Vars = plan.open_variables().into_iter().collect();
+        variables.extend(plan.variables.clone());
+        let mut stacks = Vec::<Rc<Stack>>::new();
+        let mut services = Vec::new();
+        for (number, given) in (1..).zip(&plan.stacks) {
+            // The folder lies deep enough for paths such as `../../configs`.
+            let folder = format!("/ensaio/{number}/projeto/stack");
+            let stack = Rc::new(Stack::read(given.clone(), folder, &variables, plan.docker)?);
+            if stack.project.services.is_empty() {
+                return Err(say!("rehearse.no-services"));
+            } else if stacks.iter().any(|other| other.name == stack.name) {
+                return Err(say!("rehearse.stack-twice", name = stack.name));
+            }
+            for (key, body) in stack.services() {
+                let full_name = format!("{}_{key}", stack.name);
+                let name = if number == plan.stacks.len() { key } else { &full_name }.clone();
+                let stated = match plan.is_exercise {
+                    true => Stated::default(),
+                    false => Stated::read(&stack, key, &name)?,
+                };
+                services.push(Declared {
+                    name,
+                    key: key.clone(),
+                    full_name,
+                    stack: stack.clone(),
+                    body: body.clone(),
+                    check: HealthCheck::of(body),
+                    stated,
+                    reference: Reference::parse(text(body, "image")).ok(),
+                    is_version_open: false,
+                    image: None,
+                    nature: Nature::default(),
+                    stand_in: None,
+                });
+            }
+            stacks.push(stack);
+        }
+        if services.len() > MOST_SERVICES {
+            return Err(too_large());
+        }
+        let machines = match plan.nodes.as_slice() {
+            [] => lab::machine_names(plan.shape.0, plan.shape.1),
+            nodes => nodes.iter().map(|node| node.name.clone()).collect(),
+        };
+        let mut setup = Self { plan, stacks, services, variables, machines };
+        for at in 0..setup.services.len() {
+            setup.services[at].is_version_open =
+                !setup.made_up_at(&setup.services[at], "/image").is_empty();
+        }
+        Ok(setup)
+    }
+
+    /// What must exist before and no earlier stack creates, as Docker's noun and name.
+    pub(crate) fn external(&self) -> Vec<(&'static str, String)> {
+        let mut made = vec![("network", "host".to_owned()), ("network", "bridge".to_owned())];
+        let mut lacking = Vec::new();
+        for (noun, name, is_external) in self.stacks.iter().flat_map(|stack| stack.objects()) {
+            if is_external && !made.contains(&(noun, name.clone())) {
+                lacking.push((noun, name.clone()));
+            }
+            made.push((noun, name));
+        }
+        lacking.sort();
+        lacking
+    }
+
+    /// The made-up variables that a piece of a file names.
+    pub(crate) fn made_up_in(&self, text: &str) -> Vec<String> {
+        let named = variables(text).into_iter().map(|(name, _)| name);
+        named.filter(|name| !self.plan.variables.contains_key(name)).collect()
+    }
+
+    /// Like [`Self::made_up_in`], for what stands at a JSON pointer below a service.
+    pub(crate) fn made_up_at(&self, service: &Declared, pointer: &str) -> Vec<String> {
+        service.written(pointer).flat_map(|value| self.made_up_in(&format!("{value:#}"))).collect()
+    }
+}
+
+impl Declared {
+    /// Finds its image and that image's row. An image that the lab does not know gets a stand-in.
+    pub(crate) fn look_up(&mut self, lab: &Lab) {
+        let Some(reference) = &self.reference else { return };
+        self.image = lab.image(reference);
+        // The lab knows the tags of official images, so one that it lacks among those does not
+        // exist. Nor does an image that is gone.
+        let is_known = |image: &Reference| lab.has_image(image) || lab.gone_image(image).is_some();
+        let knows_tags =
+            self.is_official() && reference.digest.is_none() && is_known(&reference.name_only());
+        self.stand_in = (!knows_tags && !is_known(reference)).then_some(Reason::UnknownImage);
+        // Neither a digest nor a mirror changes what an image keeps.
+        let official = reference
+            .path
+            .rsplit_once("library/")
+            .and_then(|(_, name)| Reference::parse(name).ok());
+        let plain = official.unwrap_or_else(|| reference.name_only());
+        let reference = &Reference { tag: reference.tag.clone(), ..plain };
+        self.image = self.image.take().or_else(|| lab.image(reference));
+
+        let image = self.image.as_deref();
+        let tag = reference.tag.as_deref().map(|tag| tag.trim_start_matches('v'));
+        let version =
+            image.and_then(|image| image.origin.as_ref()).map(|origin| origin.version.as_str());
+        let version = version.or(tag.filter(|tag| tag.starts_with(|c: char| c.is_ascii_digit())));
+        let usual = image
+            .iter()
+            .flat_map(|image| &image.config.env)
+            .filter_map(|entry| entry.split_once('='));
+        let usual = usual.map(|(name, value)| (name.to_owned(), value.to_owned()));
+        let env = labels(&self.body, "environment").into_iter().chain(usual).collect();
+        // A script that starts the server has the server's options among its words.
+        let line = [words(&self.body, "entrypoint"), words(&self.body, "command")].concat();
+        let args: Vec<_> =
+            line.iter().flat_map(|word| word.split([' ', '\n'])).map(String::from).collect();
+        self.nature = Nature::of(&reference.familiar_name(), version.unwrap_or(NEWEST), &args, env);
+    }
+
+    /// Whether its image declares a port, as that of a server does.
+    pub(crate) fn exposes_port(&self) -> bool {
+        self.image.as_ref().is_some_and(|image| !image.config.ports.is_empty())
+    }
+
+    pub(crate) fn is_official(&self) -> bool {
+        self.reference.as_ref().is_some_and(|image| image.path.starts_with("library/"))
+    }
+
+    /// Whether the lab has a model of its program, and not only a page that stands for it.
+    pub(crate) fn has_model(&self) -> bool {
+        self.image
+            .as_ref()
+            .is_some_and(|image| image.origin.as_ref().is_none_or(|origin| !origin.is_stand_in))
+    }
+
+    /// Whether that model runs in this rehearsal.
+    pub(crate) fn is_modelled(&self) -> bool {
+        self.stand_in.is_none() && self.has_model()
+    }
+
+    /// What each file has at a JSON pointer below the service, before variables are filled in.
+    pub(crate) fn written(&self, pointer: &str) -> impl Iterator<Item = &Value> {
+        self.stack.raws.iter().filter_map(move |file| file["services"][&self.key].pointer(pointer))
+    }
+
+    /// What the files together say under `deploy`.
+    pub(crate) fn deploy(&self) -> &Value {
+        self.body.get("deploy").unwrap_or(&Value::Null)
+    }
+
+    /// Its networks by their names in the swarm, each with whether it is external.
+    pub(crate) fn networks(&self) -> Vec<(String, bool)> {
+        let own =
+            compose::value::sub(&self.body, "networks").filter(|networks| !networks.is_empty());
+        let keys =
+            own.map_or(vec!["default"], |networks| networks.keys().map(String::as_str).collect());
+        let network = |key| {
+            let object = self.stack.project.networks.get(key).unwrap_or(&Value::Null);
+            let is_external = object.as_object().is_some_and(crate::read::file::is_external);
+            (self.stack.object_name(key, object), is_external)
+        };
+        keys.into_iter().map(network).collect()
+    }
+}

@@ -1,0 +1,28 @@
+//! Chooses the lines of a log that a report quotes. No finding, level or cure depends on them.
+
+use crate::report::cause::Cause;
+use crate::trials::baseline::{Service, Status};
+
+/// The most characters of a service's last words.
+const LONGEST: usize = 300;
+
+/// The end of a service's log, or the output of its failed check.
+pub(crate) fn last_words(service: &Service) -> String {
+    let log = &service.traces.log;
+    let from = if matches!(service.status, Status::Fails(Cause::Unhealthy, _)) {
+        log.len().saturating_sub(1)
+    } else {
+        let error = log.iter().rposition(|line| line.to_lowercase().starts_with("error"));
+        error.unwrap_or(log.len().saturating_sub(2))
+    };
+    log[from..log.len().min(from + 2)].join(" ").chars().take(LONGEST).collect()
+}
+
+/// Traefik's last complaint about a service. It does not name a service that it skips, so such a
+/// line is quoted only if no other service fails.
+pub(crate) fn of_proxy(log: &[String], service: &str, fails_alone: bool) -> Option<String> {
+    let mut errors = log.iter().filter(|line| line.to_lowercase().contains("err"));
+    let named = errors.rfind(|line| line.contains(service) && !line.contains("ACME"));
+    let skipped = log.iter().rfind(|line| fails_alone && line.contains("Skip container"));
+    named.or(skipped).cloned()
+}

@@ -1,0 +1,118 @@
+//! Deploys a plan's stacks in a new lab, after all that their files expect to be there.
+
+use crate::read::data;
+use crate::read::file::{Stack, binds};
+use crate::read::setup::Setup;
+use crate::trials::testbed::{Testbed, quoted};
+use crate::trials::{edited, placement, proxy};
+use shell::Desk;
+use std::collections::BTreeMap;
+
+/// What stands in a secret that the lab has made up.
+const MADE_UP: &str = "exemplo";
+
+/// What stands in any other made-up file. Most formats read it as a comment.
+const EMPTY: &str = "# exemplo\n";
+
+/// Deploys the stacks. The error is what Docker printed when it refused.
+pub(crate) fn deploy(setup: &Setup, swarm: Desk) -> Result<Testbed, String> {
+    let mut testbed = Testbed::new(swarm, setup.machines.clone());
+    for (at, machine) in setup.machines.iter().enumerate() {
+        let labels = placement::labels(setup, at).into_iter();
+        let mut options: String =
+            labels.map(|label| [" --label-add ", &quoted(&label)].concat()).collect();
+        if setup.plan.nodes.get(at).is_some_and(|node| !node.takes_tasks) {
+            options += " --availability drain";
+        }
+        if !options.is_empty() {
+            testbed.run(&format!("docker node update{options} {machine}"))?;
+        }
+    }
+    if !setup.variables.is_empty() {
+        let lines =
+            setup.variables.iter().map(|(name, value)| [name, "=", &quoted(value), "\n"].concat());
+        testbed.put(&setup.machines[0], "/root/variaveis.env", &lines.collect::<String>());
+        testbed.run("set -a; . ./variaveis.env; set +a")?;
+    }
+    put_mounted(setup, &mut testbed)?;
+    for (noun, name) in setup.external().into_iter().filter(|_| setup.plan.creates_external) {
+        testbed.run(&match noun {
+            "network" => format!("docker network create -d overlay {}", quoted(&name)),
+            _ => format!("printf {MADE_UP} | docker {noun} create {} -", quoted(&name)),
+        })?;
+    }
+    setup.stacks.iter().try_for_each(|stack| deploy_stack(setup, stack, &mut testbed))?;
+    if proxy::is_lacking(setup) {
+        let line = proxy::command(setup, &testbed);
+        testbed.run(&line)?;
+    }
+    Ok(testbed)
+}
+
+fn deploy_stack(setup: &Setup, stack: &Stack, testbed: &mut Testbed) -> Result<(), String> {
+    let mut put = |path: &str, text: &str| {
+        testbed.put(&setup.machines[0], &compose::absolute(&stack.folder, path), text);
+    };
+    for file in &stack.files {
+        let mut secrets =
+            stack.project.secrets.values().filter_map(|secret| secret["file"].as_str());
+        let made_up =
+            if secrets.any(|path| stack.relative(path) == *file) { MADE_UP } else { EMPTY };
+        put(file, stack.file(file).map_or(made_up, String::as_str));
+    }
+    let mut line = format!("cd {}; docker stack deploy", stack.folder);
+    let files = stack.given.sources.iter().zip(edited::edited(setup, stack));
+    for (at, (source, edited)) in files.enumerate() {
+        let ending = if at == 0 { ".yml".to_owned() } else { format!("-{}.yml", at + 1) };
+        let mut name = format!("stack{ending}");
+        put(&name, &source.text);
+        if let Some(text) = edited {
+            name = format!("ensaio{ending}");
+            put(&name, &text);
+        }
+        line.extend([" -c ", &name]);
+    }
+    let is_progress = |line: &&str| {
+        ["Creating ", "Since --detach", "In a future release"]
+            .iter()
+            .any(|start| line.starts_with(start))
+    };
+    testbed
+        .run(&format!("{line} {}", quoted(&stack.name)))
+        .map_err(|all| all.lines().filter(|line| !is_progress(line)).collect::<Vec<_>>().join("\n"))
+}
+
+/// Puts the bound files and folders on each machine.
+fn put_mounted(setup: &Setup, testbed: &mut Testbed) -> Result<(), String> {
+    let devices = setup.stacks.iter().flat_map(|stack| stack.devices());
+    // A file has its text here, and a folder has none.
+    let mut mounted: BTreeMap<&str, Option<&str>> = devices.map(|device| (device, None)).collect();
+    for service in &setup.services {
+        for (source, target) in binds(&service.body) {
+            let given = service.stack.file(source).map(String::as_str);
+            mounted.insert(source, given.or(data::seems_file(service, target).then_some("")));
+        }
+    }
+    for machine in &setup.machines {
+        let mut missing = mounted.clone();
+        let files = testbed.desk.lab().machine(machine).and_then(|id| testbed.desk.lab().files(id));
+        missing.retain(|path, _| {
+            path.starts_with('/') && files.is_some_and(|files| !files.exists(path))
+        });
+        let folders =
+            missing.iter().filter(|(_, text)| text.is_none()).map(|(path, _)| quoted(path));
+        let all = folders.collect::<Vec<_>>().join(" ");
+        if !all.is_empty() {
+            // Nobody knows who owns the real folders, so these must stop no image's user.
+            testbed.run_on(machine, &format!("mkdir -p {all} && chmod 777 {all}"))?;
+        }
+        for (path, text) in missing.into_iter().filter_map(|(path, text)| Some((path, text?))) {
+            testbed.put(machine, path, text);
+            // A plan has the texts of files, and not their modes.
+            if text.starts_with("#!") {
+                testbed.run_on(machine, &format!("chmod 755 {}", quoted(path)))?;
+            }
+        }
+    }
+    Ok(())
+}

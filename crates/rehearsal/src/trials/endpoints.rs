@@ -1,0 +1,232 @@
+//! Where a service answers to the outside: through a router of Traefik, or at a published port.
+
+use crate::read::setup::{Declared, Setup};
+use crate::trials::proxy::{self, PROXY};
+use crate::trials::testbed::{SECOND, Testbed, quoted};
+use crate::trials::traffic::Address;
+use api::{PortConfig, Protocol, PublishMode};
+use lab::os::HttpRequest;
+use lab::os::tls::Hello;
+use lab::tracing::{Cause, RequestTrace};
+use lab::{HttpOutcome, HttpReply, RequestId};
+use shell::Desk;
+
+/// How long a probe waits for its answer. The lab gives a request from outside the same time.
+const PATIENCE_US: u64 = 11 * SECOND;
+
+/// An address of a service.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Endpoint {
+    /// The service that publishes the port, by its name in the swarm.
+    pub(crate) publisher: String,
+    /// The one machine that listens on the port in host mode; `None` if all machines listen.
+    pub(crate) only_at: Option<String>,
+    pub(crate) is_routed: bool,
+    /// The request meets all conditions of its router, as far as the lab reads them.
+    pub(crate) fits_rule: bool,
+    /// Why the first probe did not get through to the service, as its trace says.
+    pub(crate) obstacle: Option<Cause>,
+    is_secure: bool,
+    /// The request's host name. If it is empty, the request names the machine.
+    host: String,
+    port: u16,
+    path: String,
+}
+
+/// The result of one request to an endpoint. The variants are ordered from best to worst.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum ProbeResult {
+    Answered,
+    /// The proxy wants a password or an address that the lab does not have.
+    Guarded(u16),
+    /// The port takes connections, and speaks another protocol.
+    NoHttp,
+    Error(u16),
+    /// The proxy has no router for the request.
+    NotRouted,
+    /// The proxy sends the client to the same host by HTTPS.
+    Moved,
+    Silent,
+    Refused,
+}
+
+impl Address for Endpoint {
+    fn send(&self, desk: &mut Desk, machine: &str) -> RequestId {
+        let host = self.host_at(machine);
+        let tls = self.is_secure.then(|| Hello::new(host, true));
+        let request = HttpRequest { tls, ..HttpRequest::get(host, self.port, &self.path) };
+        desk.probe(machine, self.port, request)
+    }
+
+    fn is_good(&self, reply: &HttpReply) -> bool {
+        self.judge(reply) == ProbeResult::Answered
+    }
+}
+
+impl Endpoint {
+    fn host_at<'a>(&'a self, machine: &'a str) -> &'a str {
+        if self.host.is_empty() { machine } else { &self.host }
+    }
+
+    /// What stopped the request to the service itself. Behind a proxy, that is the proxy's call.
+    fn obstacle_in(&self, trace: &RequestTrace) -> Option<Cause> {
+        let own = if self.is_routed { trace.calls.last()? } else { trace };
+        Some(own.failure.as_ref()?.cause.clone())
+    }
+
+    /// Its address as the report names it.
+    pub(crate) fn shown(&self, testbed: &Testbed) -> String {
+        self.url(self.only_at.as_ref().unwrap_or(&testbed.machines[0]))
+    }
+
+    fn url(&self, machine: &str) -> String {
+        let (scheme, usual) = if self.is_secure { ("https", 443) } else { ("http", 80) };
+        let port = if self.port == usual { String::new() } else { format!(":{}", self.port) };
+        format!("{scheme}://{}{port}{}", self.host_at(machine), self.path)
+    }
+
+    /// The command that makes the same request, and prints its status.
+    pub(crate) fn curl(&self, testbed: &Testbed, machine: &str) -> String {
+        let address = testbed.desk.view().machine(machine).map_or("", |view| &view.ip);
+        let resolve = match self.host.as_str() {
+            "" => String::new(),
+            host => format!(" --resolve {}", quoted(&format!("{host}:{}:{address}", self.port))),
+        };
+        format!(
+            "curl -sk -m 2 -o /dev/null -w '%{{http_code}} '{resolve} {}",
+            quoted(&self.url(machine))
+        )
+    }
+
+    pub(crate) fn judge(&self, reply: &HttpReply) -> ProbeResult {
+        let is_plain = |response: &lab::os::HttpResponse| response.certificate.is_none();
+        let is_upgrade = |response: &lab::os::HttpResponse| {
+            let place = response.headers.get("Location").strip_prefix("https://");
+            let host = place.and_then(|place| place.split([':', '/']).next());
+            !self.is_secure && host.is_some_and(|host| self.host.is_empty() || host == self.host)
+        };
+        match &reply.outcome {
+            HttpOutcome::Ok { .. }
+                if self.is_secure && reply.response.as_ref().is_some_and(is_plain) =>
+            {
+                ProbeResult::Refused
+            }
+            HttpOutcome::Ok { status, body, .. } => match status {
+                404 if self.is_routed && body == b"404 page not found\n" => ProbeResult::NotRouted,
+                301 | 302 | 307 | 308
+                    if self.is_routed && reply.response.as_ref().is_some_and(is_upgrade) =>
+                {
+                    ProbeResult::Moved
+                }
+                401 | 403 | 501 if self.is_routed => ProbeResult::Guarded(*status),
+                500.. => ProbeResult::Error(*status),
+                _ => ProbeResult::Answered,
+            },
+            HttpOutcome::Empty => ProbeResult::NoHttp,
+            HttpOutcome::Refused => ProbeResult::Refused,
+            HttpOutcome::NoAnswer
+            | HttpOutcome::Outside
+            | HttpOutcome::UnknownHost
+            | HttpOutcome::Unreachable => ProbeResult::Silent,
+        }
+    }
+}
+
+/// The TCP ports that a service publishes, as endpoints.
+fn ports(testbed: &Testbed, service: &str) -> Vec<Endpoint> {
+    let Some((task, machine)) = testbed.running(service).next() else { return Vec::new() };
+    let of_mesh = task.ports.iter().filter(|port| port.publish_mode == PublishMode::Ingress);
+    let endpoint = |port: &PortConfig| Endpoint {
+        publisher: service.to_owned(),
+        only_at: (port.publish_mode == PublishMode::Host).then(|| machine.to_owned()),
+        is_routed: false,
+        fits_rule: true,
+        obstacle: None,
+        is_secure: false,
+        host: String::new(),
+        port: port.published_port,
+        path: "/".to_owned(),
+    };
+    of_mesh
+        .chain(&task.status.port_status)
+        .filter(|port| port.protocol == Protocol::Tcp)
+        .map(endpoint)
+        .collect()
+}
+
+/// The addresses at which a service may answer. One that has routers is asked only through those.
+fn candidates(setup: &Setup, testbed: &Testbed, service: &Declared) -> Vec<Endpoint> {
+    let proxies = proxy::own(setup).map(|own| own.full_name.as_str()).chain([PROXY]);
+    let entries: Vec<Endpoint> = proxies.flat_map(|proxy| ports(testbed, proxy)).collect();
+    let mut all = Vec::new();
+    for router in proxy::routers(service) {
+        for (entry, is_secure) in entries.iter().flat_map(|entry| [(entry, true), (entry, false)]) {
+            let (host, path, fits_rule) =
+                (router.host.clone(), router.path.clone(), router.is_plain());
+            all.push(Endpoint {
+                is_routed: true,
+                fits_rule,
+                is_secure,
+                host,
+                path,
+                ..entry.clone()
+            });
+        }
+    }
+    // No visitor asks port 80 by HTTPS, but the ports of the lab's own proxy are a guess.
+    all.retain(|endpoint| {
+        endpoint.publisher == PROXY
+            || !matches!((endpoint.port, endpoint.is_secure), (80, true) | (443, false))
+    });
+    all.sort_by_key(|endpoint| endpoint.is_secure != (endpoint.port == 443));
+    if all.is_empty() { ports(testbed, &service.full_name) } else { all }
+}
+
+/// Probes all endpoints at once on a copy of the lab, and returns the best one of each service.
+pub(crate) fn find(setup: &Setup, testbed: &Testbed) -> Vec<Option<(Endpoint, ProbeResult)>> {
+    let mut testbed = testbed.clone();
+    let mut asked = Vec::new();
+    for (at, service) in setup.services.iter().enumerate() {
+        for endpoint in candidates(setup, &testbed, service) {
+            let machine = endpoint.only_at.clone().unwrap_or_else(|| testbed.machines[0].clone());
+            asked.push((at, endpoint.send(&mut testbed.desk, &machine), endpoint));
+        }
+    }
+    let mut replies = Vec::new();
+    let since = testbed.desk.now();
+    let is_open = |replies: &[(RequestId, HttpReply)]| {
+        asked.iter().any(|(_, id, _)| replies.iter().all(|(answered, _)| answered != id))
+    };
+    while is_open(&replies) && testbed.desk.now().since_us(since) < PATIENCE_US {
+        testbed.desk.advance(SECOND / 10);
+        replies.extend(testbed.desk.take_replies());
+    }
+    for (_, id, endpoint) in &mut asked {
+        let reply = replies.iter().find(|(own, _)| own == id);
+        let ended = reply.and_then(|(_, reply)| reply.trace.as_ref());
+        let trace = ended.or_else(|| testbed.desk.lab().request_trace(*id));
+        endpoint.obstacle = trace.and_then(|trace| endpoint.obstacle_in(trace));
+    }
+    let probe = |id: RequestId, endpoint: &Endpoint| {
+        replies
+            .iter()
+            .find(|(answered, _)| *answered == id)
+            .map_or(ProbeResult::Silent, |(_, reply)| endpoint.judge(reply))
+    };
+    let best = |at: usize| {
+        let own = asked
+            .iter()
+            .filter(|(service, ..)| *service == at)
+            .map(|(_, id, endpoint)| (endpoint, probe(*id, endpoint)));
+        // Through a proxy, silence tells more than the 404 of an entry point that the router lacks.
+        let rank = |(endpoint, probe): &(&Endpoint, ProbeResult)| {
+            if endpoint.is_routed && *probe == ProbeResult::Silent {
+                ProbeResult::Error(504)
+            } else {
+                probe.clone()
+            }
+        };
+        own.min_by_key(rank).map(|(endpoint, probe)| (endpoint.clone(), probe))
+    };
+    (0..setup.services.len()).map(best).collect()
+}

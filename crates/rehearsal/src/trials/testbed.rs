@@ -1,0 +1,139 @@
+//! A lab in which things are typed, with the inputs that lead to it.
+
+use api::{ContainerId, ContainerState, ContainerStatusWord, Task, TaskState, Timestamp};
+use lab::{MachineView, ServiceView, SwarmView};
+use shell::{Desk, DeskInput};
+
+pub(crate) const SECOND: u64 = 1_000_000;
+
+/// How long a typed command may run.
+const LINE_US: u64 = 120 * SECOND;
+
+/// The way from a rehearsal's empty swarm to one of its labs.
+#[derive(Clone, Debug)]
+pub struct Replay {
+    /// Each input comes after all events of its instant.
+    pub inputs: Vec<(Timestamp, DeskInput)>,
+    /// The instant that the lab has reached.
+    pub now: Timestamp,
+}
+
+#[derive(Clone)]
+pub(crate) struct Testbed {
+    pub(crate) desk: Desk,
+    inputs: Vec<(Timestamp, DeskInput)>,
+    /// The machines, managers first.
+    pub(crate) machines: Vec<String>,
+}
+
+/// Quotes a word for the shell.
+pub(crate) fn quoted(text: &str) -> String {
+    let is_plain = !text.is_empty()
+        && text.chars().all(|c| c.is_ascii_alphanumeric() || "/._-=:,@".contains(c));
+    if is_plain { text.to_owned() } else { format!("'{}'", text.replace('\'', "'\\''")) }
+}
+
+impl Testbed {
+    pub(crate) const fn new(desk: Desk, machines: Vec<String>) -> Self {
+        Self { desk, inputs: Vec::new(), machines }
+    }
+
+    pub(crate) fn act(&mut self, input: DeskInput) {
+        self.desk.advance(0);
+        self.inputs.push((self.desk.now(), input.clone()));
+        self.desk.input(input);
+    }
+
+    pub(crate) fn put(&mut self, machine: &str, path: &str, text: &str) {
+        let machine = machine.to_owned();
+        let path = path.to_owned();
+        self.act(DeskInput::PutFile { machine, path, content: text.as_bytes().to_vec() });
+    }
+
+    /// Types a line, and does not wait for it.
+    pub(crate) fn enter(&mut self, machine: &str, line: &str) {
+        self.act(DeskInput::Line { machine: machine.to_owned(), line: line.to_owned() });
+    }
+
+    /// Types a line and waits for its end. The error is what a line that failed has printed.
+    pub(crate) fn run_on(&mut self, machine: &str, line: &str) -> Result<(), String> {
+        self.enter(machine, line);
+        let since = self.desk.now();
+        while self.desk.busy(machine) && self.desk.now().since_us(since) < LINE_US {
+            self.desk.advance(SECOND / 10);
+        }
+        let _forgotten = (self.desk.take_finished(), self.desk.take_events());
+        match self.desk.take_lines().pop() {
+            Some(line) if line.exit == 0 => Ok(()),
+            _ => {
+                let screen = self.desk.screen(machine);
+                let notes = self.desk.notes(machine);
+                Err(api::with_notes(screen.trim(), &notes, &locale::Tongue::reader().wording()))
+            }
+        }
+    }
+
+    /// Like [`Testbed::run_on`], on the first manager.
+    pub(crate) fn run(&mut self, line: &str) -> Result<(), String> {
+        self.run_on(&self.machines[0].clone(), line)
+    }
+
+    pub(crate) fn replay(&self) -> Replay {
+        Replay { inputs: self.inputs.clone(), now: self.desk.now() }
+    }
+
+    pub(crate) fn swarm(&self) -> Option<&SwarmView> {
+        self.desk.view().swarm.as_deref()
+    }
+
+    pub(crate) fn service(&self, name: &str) -> Option<&ServiceView> {
+        self.swarm()?.service(name)
+    }
+
+    /// All tasks of a service that the swarm remembers.
+    pub(crate) fn tasks(&self, service: &str) -> impl Iterator<Item = &Task> {
+        let all = self.swarm().into_iter().flat_map(|swarm| &swarm.tasks);
+        all.map(|task| &**task).filter(move |task| task.service_annotations.name == service)
+    }
+
+    pub(crate) fn machine_of(&self, task: &Task) -> Option<&MachineView> {
+        self.desk.view().machine_of(task.node_id?)
+    }
+
+    /// The state of a task's container.
+    pub(crate) fn state_of(&self, task: &Task) -> Option<ContainerState> {
+        let engine = self.desk.lab().at(self.machine_of(task)?.machine)?.engine();
+        Some(engine.summary(task.status.container.as_ref()?.id)?.state)
+    }
+
+    /// The tasks of a service whose containers run, whatever the swarm says of them.
+    pub(crate) fn alive(
+        &self,
+        service: &str,
+    ) -> impl Iterator<Item = (&Task, &MachineView, ContainerId)> {
+        self.tasks(service).filter_map(|task| {
+            let machine = self.machine_of(task).filter(|machine| machine.powered)?;
+            let own =
+                machine.containers.iter().find(|container| container.task == Some(task.id))?;
+            (own.status == ContainerStatusWord::Running).then_some((task, machine, own.id))
+        })
+    }
+
+    /// The tasks of a service that serve: the swarm says so, and their containers really run.
+    pub(crate) fn running(&self, service: &str) -> impl Iterator<Item = (&Task, &str)> {
+        let serving =
+            self.alive(service).filter(|(task, ..)| task.status.state == TaskState::Running);
+        serving.map(|(task, machine, _)| (task, machine.name.as_str()))
+    }
+
+    /// Docker's words for a task of a service that no node takes.
+    pub(crate) fn unplaced(&self, service: &str) -> Option<&str> {
+        let waits = |task: &&Task| {
+            task.status.state == TaskState::Pending && task.desired_state <= TaskState::Running
+        };
+        self.tasks(service)
+            .filter(waits)
+            .map(|task| task.status.err.as_str())
+            .find(|why| !why.is_empty())
+    }
+}

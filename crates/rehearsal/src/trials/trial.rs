@@ -1,0 +1,240 @@
+//! One fault on a copy of the baseline, under steady requests, until the swarm has settled again.
+
+use crate::trials::baseline::{Baseline, Service};
+use crate::trials::endpoints::Endpoint;
+use crate::trials::fault::{Fault, Outage, ServiceFault};
+use crate::trials::proxy::PROXY;
+use crate::trials::testbed::{Replay, SECOND, Testbed};
+use crate::trials::traffic::{End, PATIENCE_US, SLOW_US, TICK_US, Traffic, Watch};
+use api::{TaskId, TaskState, UpdateState};
+
+/// What one running service went through.
+pub(crate) struct Seen<'a> {
+    pub(crate) service: &'a Service,
+    pub(crate) traffic: Option<Traffic<Endpoint>>,
+    /// How many of its tasks serve at the end.
+    pub(crate) running: usize,
+    /// The time in which none of them did.
+    pub(crate) away_us: u64,
+    /// Those of its data that two of its containers had at once, by their places in its list.
+    pub(crate) doubled: Vec<usize>,
+}
+
+/// A trial that is over.
+pub(crate) struct Trial<'a> {
+    pub(crate) baseline: &'a Baseline,
+    pub(crate) fault: &'a Fault,
+    pub(crate) testbed: Testbed,
+    pub(crate) seen: Vec<Seen<'a>>,
+    /// The swarm had not come to rest when the time was over.
+    pub(crate) is_cut_short: bool,
+}
+
+/// The endpoint of a service and the machine at which requests enter, as a load balancer would
+/// choose it. There is none if the fault hits the lab's own proxy, which says nothing about the
+/// person's.
+fn way_in<'a>(
+    fault: &Fault,
+    testbed: &Testbed,
+    service: &'a Service,
+) -> Option<(&'a Endpoint, String)> {
+    let endpoint = service.working_endpoint()?;
+    let mut publishers = testbed.running(&endpoint.publisher).map(|(_, machine)| machine);
+    let machine =
+        match (&endpoint.only_at, publishers.find(|machine| Some(*machine) != fault.machine())) {
+            (_, None) if endpoint.publisher == PROXY => return None,
+            (Some(own), spared) => spared.unwrap_or(own).to_owned(),
+            (None, _) => fault.spared(testbed),
+        };
+    Some((endpoint, machine))
+}
+
+impl<'a> Seen<'a> {
+    fn new(fault: &Fault, testbed: &Testbed, service: &'a Service) -> Self {
+        let every_us = match (fault.on_service(service), fault) {
+            (Some(ServiceFault::Update), _) => Some(TICK_US),
+            (Some(ServiceFault::Kill), _) => Some(SLOW_US / 2),
+            // A kill and an update have shown what the others notice of that service.
+            (
+                None,
+                Fault::Service(
+                    _,
+                    ServiceFault::Stop | ServiceFault::Crashes(_) | ServiceFault::Release(_),
+                ),
+            ) => None,
+            _ => Some(SLOW_US),
+        };
+        let way = way_in(fault, testbed, service).zip(every_us);
+        let traffic =
+            way.map(|((endpoint, machine), us)| Traffic::new(endpoint.clone(), machine, us));
+        Self { service, traffic, running: 0, away_us: 0, doubled: Vec::new() }
+    }
+
+    fn count(&mut self, testbed: &Testbed) {
+        let alive: Vec<_> = testbed.alive(&self.service.full_name).collect();
+        self.running =
+            alive.iter().filter(|(task, ..)| task.status.state == TaskState::Running).count();
+        for (at, data) in self.service.data.iter().enumerate().filter(|_| alive.len() > 1) {
+            let files: Vec<_> = alive
+                .iter()
+                .filter_map(|(task, machine, _)| data.files(&machine.name, task.slot))
+                .collect();
+            if (1..files.len()).any(|k| files[..k].contains(&files[k]))
+                && !self.doubled.contains(&at)
+            {
+                self.doubled.push(at);
+            }
+        }
+    }
+}
+
+impl<'a> Trial<'a> {
+    pub(crate) fn run(baseline: &'a Baseline, fault: &'a Fault) -> Self {
+        let mut testbed = baseline.testbed.clone();
+        let seen = baseline.running().map(|service| Seen::new(fault, &testbed, service)).collect();
+        fault.strike(baseline, &mut testbed, "");
+        let mut trial = Self { baseline, fault, testbed, seen, is_cut_short: false };
+        let mut watch = Watch::default();
+        let mut revision = None;
+        let mut is_at_rest = false;
+        loop {
+            let Self { testbed, seen, .. } = &mut trial;
+            for traffic in seen.iter_mut().filter_map(|seen| seen.traffic.as_mut()) {
+                traffic.send(&mut testbed.desk);
+            }
+            testbed.desk.advance(TICK_US);
+            let replies = testbed.desk.take_replies();
+            let now = testbed.desk.now();
+            let has_changed = revision.replace(testbed.desk.view().revision) != revision;
+            for seen in seen.iter_mut() {
+                if has_changed {
+                    seen.count(testbed);
+                }
+                seen.traffic.iter_mut().for_each(|traffic| traffic.hear(&replies, now));
+                seen.away_us += if seen.running == 0 { TICK_US } else { 0 };
+            }
+            // Nobody needs to wait for the answers of a service that has no task.
+            let awaited = seen
+                .iter()
+                .filter(|seen| seen.running > 0)
+                .filter_map(|seen| seen.traffic.as_ref());
+            let good_us = awaited.map(|traffic| traffic.good_us(now)).min();
+            if has_changed || !is_at_rest {
+                is_at_rest = trial.is_at_rest();
+            }
+            if let Some(end) = watch.tick(is_at_rest, good_us) {
+                return Self { is_cut_short: end == End::CutShort, ..trial };
+            }
+        }
+    }
+
+    fn is_at_rest(&self) -> bool {
+        let testbed = &self.testbed;
+        let lab = self.testbed.desk.lab();
+        let is_settled = match *self.fault {
+            Fault::Service(at, ServiceFault::Update | ServiceFault::Rollback) => {
+                lab.swarm_quiet() || self.is_stuck(at)
+            }
+            // The bad tasks of a release that stays are restarted for ever.
+            Fault::Service(at, ServiceFault::Release(_)) => {
+                let stays = matches!(
+                    self.update_state(&self.baseline.services[at]),
+                    Some(
+                        UpdateState::Paused | UpdateState::Completed | UpdateState::RollbackPaused
+                    )
+                );
+                stays && !self.has_leaving(at) || lab.swarm_quiet() || self.is_stuck(at)
+            }
+            Fault::Machine(_, Outage::Reboot | Outage::DaemonRestart) => {
+                // Until its agent is back, the swarm believes in the tasks of that machine.
+                let is_known = |seen: &Seen<'_>| {
+                    let believed = testbed
+                        .tasks(&seen.service.full_name)
+                        .filter(|task| task.status.state == TaskState::Running);
+                    believed.count() == seen.running
+                };
+                testbed.desk.view().machines.iter().all(|machine| machine.powered && machine.daemon)
+                    && lab.swarm_quiet()
+                    && self.seen.iter().all(is_known)
+            }
+            Fault::Service(..) | Fault::Machine(..) => lab.swarm_quiet(),
+        };
+        is_settled
+            && !testbed.desk.any_busy()
+            && testbed.swarm().is_some_and(|swarm| swarm.leader.is_some())
+    }
+
+    fn has_leaving(&self, at: usize) -> bool {
+        let mut tasks = self.testbed.tasks(&self.baseline.services[at].full_name);
+        tasks.any(|task| {
+            task.desired_state > TaskState::Running && task.status.state == TaskState::Running
+        })
+    }
+
+    /// Whether an update waits for a task that no node takes, which it would do for ever.
+    fn is_stuck(&self, at: usize) -> bool {
+        self.testbed.unplaced(&self.baseline.services[at].full_name).is_some()
+            && !self.has_leaving(at)
+    }
+
+    pub(crate) fn update_state(&self, service: &Service) -> Option<UpdateState> {
+        Some(self.testbed.service(&service.full_name)?.service.update_status.as_ref()?.state)
+    }
+
+    /// Whether a service still loses requests at the end.
+    pub(crate) fn is_silent(&self, seen: &Seen<'_>) -> bool {
+        let now = self.testbed.desk.now();
+        seen.traffic
+            .as_ref()
+            .is_some_and(|traffic| traffic.lost > 0 && traffic.good_us(now) <= PATIENCE_US + SECOND)
+    }
+
+    /// The machines of a replaced task and of its replacement. A task that moved to another
+    /// machine is preferred.
+    pub(crate) fn replaced(&self, service: &Service) -> Option<(&str, &str)> {
+        let before: Vec<(TaskId, u64, &str)> = self
+            .baseline
+            .testbed
+            .running(&service.full_name)
+            .map(|(task, on)| (task.id, task.slot, on))
+            .collect();
+        let new = self
+            .testbed
+            .running(&service.full_name)
+            .filter(|(task, _)| before.iter().all(|(id, ..)| *id != task.id));
+        let pairs = new.filter_map(|(task, to)| {
+            // The tasks of a global service have no slot, and each belongs to its machine.
+            let (.., from) = before
+                .iter()
+                .find(|(_, slot, from)| *slot == task.slot && (task.slot > 0 || *from == to))?;
+            Some((*from, to))
+        });
+        pairs.min_by_key(|(from, to)| from == to)
+    }
+}
+
+/// The lab at the instant of the fault, with a terminal that sends requests to an affected service.
+pub(crate) fn replay(baseline: &Baseline, fault: &Fault) -> Replay {
+    let mut testbed = baseline.testbed.clone();
+    let is_hit = |service: &&Service| {
+        fault.on_service(service).is_some()
+            || service.machines().any(|home| Some(home) == fault.machine())
+    };
+    // A proxy's own endpoint answers 404, which would look like a fault.
+    let routed = || {
+        baseline
+            .running()
+            .filter_map(Service::working_endpoint)
+            .filter(|endpoint| endpoint.is_routed)
+    };
+    let apps = baseline
+        .running()
+        .filter(|service| routed().all(|endpoint| endpoint.publisher != service.full_name));
+    let (hit, others): (Vec<_>, Vec<_>) = apps.partition(is_hit);
+    let way = hit.into_iter().chain(others).find_map(|service| way_in(fault, &testbed, service));
+    let requests = way.map(|(endpoint, machine)| {
+        format!("for i in $(seq 60); do {}; sleep 1; done", endpoint.curl(&testbed, &machine))
+    });
+    fault.strike(baseline, &mut testbed, &requests.unwrap_or_default());
+    testbed.replay()
+}
