@@ -3,7 +3,8 @@
 use crate::judge::{at_rest, excuse, in_trial, untested};
 use crate::read::plan::Plan;
 use crate::read::setup::{Reason, Setup};
-use crate::read::{data, stated};
+use crate::read::{data, stated, traefik};
+use crate::report::cause::Cause;
 use crate::report::{Finding, Level, Report, quote, told};
 use crate::trials::baseline::{self, Baseline};
 use crate::trials::fault::{self, Fault, Scope};
@@ -32,7 +33,7 @@ impl Run {
         let mut setup = Setup::read(plan)?;
         for service in &mut setup.services {
             service.look_up(swarm.lab());
-            if proxy::lacks_configuration(service) {
+            if proxy::version(service).is_some() && traefik::lacks_settings(service) {
                 service.stand_in = Some(Reason::NoConfiguration);
             }
             if let Some(name) = data::misstated(service) {
@@ -83,29 +84,18 @@ impl Run {
     fn deploy(&mut self) -> Result<Vec<Finding>, String> {
         let setup = &mut self.setup;
         let mut seen = baseline::watch(setup, deploy::deploy(setup, self.swarm.clone())?);
-        let mut is_last = true;
-        for at in 0..seen.services.len() {
-            if at_rest::is_behind_blind_proxy(setup, &seen, &seen.services[at]) {
-                seen.services[at].endpoint = None;
-            }
-            let service = &seen.services[at];
-            let cause =
-                at_rest::trouble(setup, service).filter(|_| setup.services[at].stand_in.is_none());
-            let lacks =
-                cause.map(|cause| excuse::suspects(setup, &seen, service, cause).join(", "));
-            if let Some(lacks) = lacks.filter(|lacks| !lacks.is_empty()) {
-                setup.services[at].stand_in =
-                    Some(Reason::Doubt { lacks, said: quote::last_words(service) });
-                is_last = false;
-            }
-        }
-        if !is_last {
+        if replace_unconfigured(setup, &seen) || replace_excused(setup, &mut seen) {
             return Ok(Vec::new());
         }
         let found = [at_rest::findings(setup, &seen), untested::findings(setup, &seen)].concat();
         let answering = seen.running().filter(|service| service.working_endpoint().is_some());
         self.report.answering =
             answering.map(|service| setup.services[service.at].name.clone()).collect();
+        let excused = setup
+            .services
+            .iter()
+            .filter(|service| matches!(service.stand_in, Some(Reason::Doubt { .. })));
+        self.report.excused = excused.map(|service| service.name.clone()).collect();
         self.report.trials.push(told::deployment(setup, &seen));
         self.deployed = Some(seen.testbed.replay());
         seen.remove_others()?;
@@ -121,4 +111,42 @@ impl Run {
         let fault = self.faults.get(fault)?;
         Some((fault.title(&self.setup), trial::replay(self.baseline.as_ref()?, fault)))
     }
+}
+
+/// Gives a stand-in to each Traefik that lacks part of its routes, once it has shown that it takes
+/// its settings. Returns whether there was one.
+fn replace_unconfigured(setup: &mut Setup, seen: &Baseline) -> bool {
+    let mut has_replaced = false;
+    for service in &seen.services {
+        let own = &setup.services[service.at];
+        let is_traefik = proxy::version(own).is_some() && own.stand_in.is_none();
+        let crashes = at_rest::trouble(setup, service) == Some(Cause::Crashes);
+        if is_traefik && !crashes && traefik::lacks_routing(setup, own) {
+            setup.services[service.at].stand_in = Some(Reason::NoConfiguration);
+            has_replaced = true;
+        }
+    }
+    has_replaced
+}
+
+/// Gives a stand-in to each service whose failure may be the lab's. Returns whether there was one.
+fn replace_excused(setup: &mut Setup, seen: &mut Baseline) -> bool {
+    let mut has_replaced = false;
+    for at in 0..seen.services.len() {
+        if at_rest::is_behind_blind_proxy(setup, seen, &seen.services[at]) {
+            seen.services[at].endpoint = None;
+        }
+        if setup.services[at].stand_in.is_some() {
+            continue;
+        }
+        let service = &seen.services[at];
+        let Some(cause) = at_rest::trouble(setup, service) else { continue };
+        let lacks = excuse::suspects(setup, seen, service, cause).join(", ");
+        if !lacks.is_empty() {
+            setup.services[at].stand_in =
+                Some(Reason::Doubt { lacks, said: quote::last_words(service) });
+            has_replaced = true;
+        }
+    }
+    has_replaced
 }

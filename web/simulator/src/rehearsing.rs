@@ -90,7 +90,7 @@ fn reported(form: &Form, report: &Report, status: String) -> Stand {
 fn entry(outline::Entry { finding, title, mut sentences }: outline::Entry<'_>) -> Entry {
     let line = (finding.is_open() && finding.level < Level::TradeOff).then_some(finding.place.line);
     let cure = finding.cure.as_ref();
-    sentences.extend(cure.map(|it| say!("rehearse.proven", text = it.text)));
+    sentences.extend(cure.map(rehearsal::Cure::advice));
     // The diff's first two lines name a file, and the page has only one.
     let hunks = |diff: &str| diff.split_inclusive('\n').skip(2).collect();
     Entry {

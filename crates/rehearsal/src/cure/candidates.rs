@@ -37,7 +37,8 @@ pub(super) fn of(setup: &Setup, baseline: &Baseline, at: usize, cause: Cause) ->
             let draft = case.draft().push(CONSTRAINTS, "node.role == manager".to_owned());
             vec![draft.say(say!("rehearse.cure.manager"))]
         }
-        Cause::OldApi => Vec::from_iter(case.newer_traefik()),
+        // A stand-in runs in place of any image, so it would pass with any tag.
+        Cause::OldApi if case.own.stand_in.is_none() => Vec::from_iter(case.newer_traefik()),
         Cause::Crashes => Vec::from_iter(case.remounted()),
         Cause::WrongCheckPort | Cause::WrongPort | Cause::WrongPortLabel => {
             case.service.listened.iter().filter_map(|port| case.at_port(cause, *port)).collect()
@@ -82,6 +83,8 @@ impl<'a> Case<'a> {
         let mut draft = self.draft();
         let service = self.service;
         let kept = || service.data.iter().filter(|data| data.writers.is_some());
+        // A volume of which nothing is known may be a cache, which must keep its replicas.
+        kept().next()?;
         let names = (1..).map(|k| {
             format!("{}-data{}", self.own.key, if k == 1 { String::new() } else { format!("-{k}") })
         });

@@ -130,6 +130,11 @@ impl<'a> Draft<'a> {
                 sources.push(Source { path: path.clone(), text });
             }
         }
-        (!sources.is_empty()).then(|| Cure { text: self.sentences.join(" "), diff, sources })
+        (!sources.is_empty()).then(|| Cure {
+            text: self.sentences.join(" "),
+            diff,
+            sources,
+            is_proven: self.service.stand_in.is_none(),
+        })
     }
 }

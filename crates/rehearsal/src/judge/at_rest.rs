@@ -3,11 +3,11 @@
 use super::rules::answer::{self, Guesses, Request};
 use super::rules::data::Sharing;
 use super::{asks_socket, blind_at, finding, of_stack, peers, rules};
-use crate::read::data::{Data, Files, Reach};
+use crate::read::data::{Data, Files, Reach, seems_file};
 use crate::read::file::{deploy_labels, pairs};
-use crate::read::ports;
 use crate::read::setup::{Declared, Setup};
 use crate::read::stated::Statement;
+use crate::read::{ports, traefik};
 use crate::report::cause::Cause;
 use crate::report::{Code, Finding, quote};
 use crate::trials::baseline::{self, Baseline, Service, Status};
@@ -118,6 +118,11 @@ impl Case<'_> {
         if let Some(note) = own.reference.as_ref().and_then(|image| lab.gone_image(image)) {
             sentences.push(note.worded(&locale::Tongue::reader().wording()));
         }
+        if cause == Cause::NotRouted
+            && let Some(proxy) = self.publisher().filter(|proxy| traefik::ignores_swarm(proxy))
+        {
+            sentences.push(say!("rehearse.no-swarm-provider", service = proxy.name));
+        }
         if ruling == cause.in_doubt() {
             sentences.push(say!("rehearse.other-proxy"));
         }
@@ -180,7 +185,7 @@ impl Case<'_> {
         let labels = deploy_labels(&self.own.body);
         Guesses {
             proxy: endpoint.publisher == PROXY,
-            routing: self.label_is_guessed() || self.option_is_guessed(&endpoint.publisher),
+            routing: self.label_is_guessed() || self.option_is_guessed(),
             request: !endpoint.fits_rule,
             placement,
             names_other_provider: labels.iter().any(|(key, value)| names_provider(key, value)),
@@ -193,10 +198,14 @@ impl Case<'_> {
         labels.any(|(key, value)| steers(key, value) && !self.setup.made_up_in(value).is_empty())
     }
 
-    fn option_is_guessed(&self, proxy: &str) -> bool {
-        let Some(proxy) = self.setup.services.iter().find(|other| other.full_name == proxy) else {
-            return false;
-        };
+    /// The declared service at whose port this one's requests enter.
+    fn publisher(&self) -> Option<&Declared> {
+        let (endpoint, _) = self.service.endpoint.as_ref()?;
+        self.setup.services.iter().find(|other| other.full_name == endpoint.publisher)
+    }
+
+    fn option_is_guessed(&self) -> bool {
+        let Some(proxy) = self.publisher() else { return false };
         proxy.written("/command").flat_map(pairs).any(|(key, value)| {
             !proxy.nature.takes_any_word(&key.to_lowercase())
                 && !self.setup.made_up_in(value).is_empty()
@@ -236,6 +245,11 @@ impl Case<'_> {
 
     /// Whether the replicas share data that take one writer, or each have data of their own.
     fn data(&self, data: &Data) -> Option<Finding> {
+        let is_bound = data.source.starts_with('/');
+        // A single file of which nothing is known is mostly a setting.
+        if data.writers.is_none() && is_bound && seems_file(self.own, &data.target) {
+            return None;
+        }
         let rival = self.rival(data);
         let machines = self.machines_with(data);
         let has_several = machines.iter().any(|machine| *machine != machines[0]);
@@ -244,13 +258,19 @@ impl Case<'_> {
             has_rival: rival.is_some(),
             is_spread: data.reach == Reach::Machine && has_several,
             is_templated: data.is_templated(),
+            is_bound,
+            is_global: self.service.spec.mode == api::ServiceMode::Global,
+            is_modelled: self.own.is_modelled(),
         })?;
-        let message = if ruling.cause == Cause::SharesFiles {
+        let mut message = if ruling.cause == Cause::SharesFiles {
             let other = &rival?.name;
             say!("rehearse.shares-files", other, source = data.shown(self.own))
         } else {
             say!("rehearse.splits", machines = machines.join(", "), folder = data.target)
         };
+        if data.writers.is_none() {
+            message.extend([" ", &say!("rehearse.splits.unknown")]);
+        }
         Some(finding(self.own, ruling, message))
     }
 

@@ -4,10 +4,11 @@
 use super::peers;
 use super::rules::blame::{self, Checker, Failure, Gap};
 use crate::read::inputs::{self, Effect, Input};
-use crate::read::ports;
 use crate::read::setup::{Declared, Setup};
+use crate::read::{data, ports};
 use crate::report::cause::Cause;
 use crate::trials::baseline::{Baseline, Service};
+use crate::trials::control;
 use compose::value::text;
 use lab::Usage;
 
@@ -70,6 +71,7 @@ pub(crate) fn suspects(
         check_asks_page: asks_page && !service.listened.is_empty(),
         check_is_played: own.is_modelled() && knows_check(setup, baseline, service),
         lacks_program: matches!(service.traces.state.exit_code, 126 | 127),
+        is_inevitable: is_inevitable(setup, baseline, service, cause),
     };
     let mut names = Vec::new();
     for (gap, name) in gaps(setup, baseline, service) {
@@ -85,6 +87,18 @@ pub(crate) fn suspects(
     names.sort();
     names.dedup();
     names
+}
+
+fn is_inevitable(setup: &Setup, baseline: &Baseline, service: &Service, cause: Cause) -> bool {
+    let own = &setup.services[service.at];
+    if cause == Cause::Unhealthy {
+        // A script of the person's own may install the program, and `test` is the shell's.
+        let may_run = !data::has_usual_command(own) || own.check.program.as_deref() == Some("test");
+        return checker(own) == Checker::Missing && !may_run && !own.check.has_fallback;
+    }
+    cause == Cause::Crashes
+        && !inputs::made_up(setup, own).is_empty()
+        && control::crashes_regardless(setup, baseline, service)
 }
 
 /// All that the lab made up or lacks for the service itself, each with its name in the report.

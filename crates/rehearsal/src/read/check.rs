@@ -14,6 +14,8 @@ pub(crate) struct HealthCheck {
     pub(crate) only_asks: bool,
     /// It passes whatever the server does, as one that ends in `|| true`.
     pub(crate) never_fails: bool,
+    /// It tries another program when the first one fails.
+    pub(crate) has_fallback: bool,
 }
 
 /// The page that a check asks of its own container.
@@ -53,6 +55,7 @@ impl HealthCheck {
             asked: calls.iter().find_map(Call::asked),
             only_asks: only_asks(&calls),
             never_fails: never_fails(&calls),
+            has_fallback: calls.iter().any(Call::is_fallback),
         }
     }
 
@@ -85,8 +88,23 @@ impl Call {
         self.program == "exit" && self.args == [status]
     }
 
+    /// After `set -e` or within `sh -ec`, any failure ends the script.
+    fn may_end_script(&self) -> bool {
+        match self.program.as_str() {
+            "exit" | "exec" | "set" => true,
+            "sh" | "ash" | "bash" => self.args.first().is_some_and(|option| option != "-c"),
+            _ => false,
+        }
+    }
+
+    /// A number is the value of an option, as in `-m 5`.
     fn has_one_operand(&self) -> bool {
-        self.args.iter().filter(|word| !word.starts_with('-') && *word != "/dev/null").count() == 1
+        let values = self.args.iter().filter(|word| !word.starts_with('-') && *word != "/dev/null");
+        values.filter(|word| word.parse::<f32>().is_err()).count() == 1
+    }
+
+    fn is_fallback(&self) -> bool {
+        self.connector == Connector::Or && self.program != "exit"
     }
 }
 
@@ -101,12 +119,11 @@ fn only_asks(calls: &[Call]) -> bool {
 
 fn never_fails(calls: &[Call]) -> bool {
     let Some((last, before)) = calls.split_last() else { return false };
-    if last.is_nested || before.iter().any(|call| call.program == "exit") {
+    if last.is_nested || before.iter().any(Call::may_end_script) {
         return false;
     }
-    let passes = last.program == "true" || last.exits_with("0");
-    let follows_failure = before.is_empty() || last.connector == Connector::Or;
-    passes && follows_failure
+    let passes = matches!(last.program.as_str(), "true" | ":") || last.exits_with("0");
+    passes && last.connector != Connector::And
 }
 
 fn file_name(path: &str) -> &str {
@@ -202,6 +219,7 @@ mod tests {
     fn the_request_is_found_wherever_it_stands() {
         for (script, port, only_asks) in [
             ("curl -f localhost", Some(80), true),
+            ("curl -m 5 -f localhost", Some(80), true),
             ("/bin/wget -O /dev/null 'http://127.0.0.1:81/a' || exit 1", Some(81), true),
             ("curl -f localhost && test -f /ready", Some(80), false),
             ("curl localhost | grep -q ok", Some(80), false),
@@ -222,6 +240,9 @@ mod tests {
     fn a_check_that_cannot_fail_is_told_from_one_that_can() {
         for (script, never_fails) in [
             ("exit 0", true),
+            ("probe || :", true),
+            ("probe; exit 0", true),
+            ("set -e; probe; exit 0", false),
             ("probe || /bin/true", true),
             ("probe || exit 1", false),
             ("probe && true", false),

@@ -58,7 +58,7 @@ pub(crate) fn made_up(setup: &Setup, service: &Declared) -> Vec<Input> {
 }
 
 /// The paths under `env_file` that the person has not given.
-pub(crate) fn lacking_lists(service: &Declared) -> impl Iterator<Item = String> {
+fn lacking_lists(service: &Declared) -> impl Iterator<Item = String> {
     words(&service.body, "env_file").into_iter().filter(|path| service.stack.file(path).is_none())
 }
 
@@ -125,7 +125,10 @@ fn in_environment(setup: &Setup, service: &Declared, scripts: &str) -> Vec<Input
             continue;
         }
         let filled = service.body.get("environment").and_then(|variables| variables.get(key));
-        let names = named_in(setup, service, value);
+        let mut names = named_in(setup, service, value);
+        if value.is_empty() && setup.is_made_up(key) {
+            names.push(key.to_owned());
+        }
         if filled.is_some_and(Value::is_null) {
             // Its value comes from the shell that deploys.
             all.push(Input { name: key.to_owned(), effect: Effect::Anything });

@@ -9,4 +9,5 @@ pub mod plan;
 pub(crate) mod ports;
 pub(crate) mod setup;
 pub(crate) mod stated;
+pub(crate) mod traefik;
 pub(crate) mod variables;

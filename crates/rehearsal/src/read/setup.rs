@@ -136,6 +136,10 @@ impl Setup {
         lacking
     }
 
+    pub(crate) fn is_made_up(&self, variable: &str) -> bool {
+        self.variables.contains_key(variable) && !self.plan.variables.contains_key(variable)
+    }
+
     /// The made-up variables that a piece of a file names.
     pub(crate) fn made_up_in(&self, text: &str) -> Vec<String> {
         let named = variables(text).into_iter().map(|(name, _)| name);

@@ -30,6 +30,25 @@ pub(crate) fn variables(text: &str) -> Vec<(String, String)> {
     all
 }
 
+/// The names that stand without a value under `environment` in a file.
+pub(crate) fn passed_in(file: &compose::Dict) -> Vec<String> {
+    let mut names = Vec::new();
+    for (_, service) in compose::value::entries(file, "services") {
+        let Some(written) = service.get("environment") else { continue };
+        names.extend(written.as_array().into_iter().flatten().filter_map(|entry| entry.as_str()));
+        let mapped = written.as_object().into_iter().flatten();
+        names.extend(mapped.filter(|(_, value)| value.is_null()).map(|(name, _)| name.as_str()));
+    }
+    names.into_iter().filter(|name| can_be_exported(name)).map(str::to_owned).collect()
+}
+
+/// Whether the lab's shell can have this variable, and still deploy.
+fn can_be_exported(name: &str) -> bool {
+    let is_name = name.starts_with(|c: char| !c.is_ascii_digit())
+        && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
+    is_name && !name.starts_with("DOCKER_") && !matches!(name, "PATH" | "HOME")
+}
+
 /// A value that fits a variable's name and the place where it first stands.
 fn made_up(name: &str, before: &str, after: &str, number: usize) -> String {
     let upper = name.to_uppercase();

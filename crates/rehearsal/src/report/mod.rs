@@ -228,7 +228,7 @@ pub struct Finding {
     pub cure: Option<Cure>,
 }
 
-/// A proven change of the files.
+/// A change of the files that has passed another rehearsal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cure {
     /// What changes, and what to look out for.
@@ -237,6 +237,17 @@ pub struct Cure {
     pub diff: String,
     /// The files that change, with their new texts.
     pub sources: Vec<Source>,
+    /// It is false if a stand-in ran in that rehearsal, which then shows only what the swarm does.
+    pub is_proven: bool,
+}
+
+impl Cure {
+    /// Its text, after the words that say how far it was tested.
+    #[must_use]
+    pub fn advice(&self) -> String {
+        let text = &self.text;
+        if self.is_proven { say!("rehearse.proven", text) } else { say!("rehearse.unproven", text) }
+    }
 }
 
 /// One trial, as it went.
@@ -257,6 +268,8 @@ pub struct Report {
     pub trials: Vec<Tried>,
     /// The services that gave a good answer from outside before any fault.
     pub answering: Vec<String>,
+    /// The services that failed and got a stand-in, because the lab may be to blame.
+    pub excused: Vec<String>,
     /// What is accepted and was not found.
     pub unmatched: Vec<Accept>,
 }

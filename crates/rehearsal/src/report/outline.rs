@@ -32,6 +32,11 @@ fn services<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> String {
     names.join(", ")
 }
 
+/// Like [`services`], but `None` if there is none.
+fn listed<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<String> {
+    Some(services(findings)).filter(|list| !list.is_empty())
+}
+
 impl Finding {
     /// Its service and a few words for its kind.
     #[must_use]
@@ -79,16 +84,35 @@ impl Report {
     /// The report's first line.
     #[must_use]
     pub fn verdict(&self) -> String {
-        let list = |level| Some(services(self.open(level))).filter(|list| !list.is_empty());
-        let verdict = match (list(Level::Serious), list(Level::Interruption)) {
-            (Some(list), _) => say!("rehearse.verdict.serious", list),
-            (None, Some(list)) => say!("rehearse.verdict.interruption", list),
-            (None, None) => say!("rehearse.verdict.none"),
-        };
-        match list(Level::Unknown) {
-            Some(list) => format!("{verdict} {}", say!("rehearse.verdict.unknown", list)),
-            None => verdict,
+        let serious = listed(self.open(Level::Serious));
+        let interrupted = listed(self.open(Level::Interruption));
+        let mut sentences = self.replacements();
+        match (serious, interrupted) {
+            (Some(list), _) => sentences.insert(0, say!("rehearse.verdict.serious", list)),
+            (None, Some(list)) => sentences.push(say!("rehearse.verdict.interruption", list)),
+            (None, None) if self.excused.is_empty() => {
+                sentences.push(say!("rehearse.verdict.none"))
+            }
+            (None, None) => {}
         }
+        sentences.extend(
+            listed(self.open(Level::Unknown)).map(|list| say!("rehearse.verdict.unknown", list)),
+        );
+        sentences.join(" ")
+    }
+
+    /// The sentences that name each service for which a stand-in ran.
+    fn replacements(&self) -> Vec<String> {
+        let (failed, untried): (Vec<_>, Vec<_>) = self
+            .caused_by(Cause::Replaced)
+            .partition(|finding| self.excused.contains(&finding.service));
+        let failed = listed(failed).map(|list| say!("rehearse.verdict.excused", list));
+        let untried = listed(untried).map(|list| say!("rehearse.verdict.replaced", list));
+        failed.into_iter().chain(untried).collect()
+    }
+
+    fn caused_by(&self, cause: Cause) -> impl Iterator<Item = &Finding> {
+        self.findings.iter().filter(move |finding| finding.cause == cause)
     }
 
     /// All between the verdict and the last line.
@@ -143,12 +167,10 @@ impl Report {
     /// The report's last line, which says what its verdict does not cover.
     #[must_use]
     pub fn coverage(&self) -> String {
-        let with = |cause| self.findings.iter().filter(move |finding| finding.cause == cause);
-        let list = |cause| Some(services(with(cause))).filter(|list| !list.is_empty());
         let gaps = [
-            list(Cause::Replaced).map(|list| say!("rehearse.gap.replaced", list)),
-            list(Cause::LeftOut).map(|list| say!("rehearse.gap.left-out", list)),
-            with(Cause::CutShort).next().map(|_| say!("rehearse.gap.cut-short")),
+            listed(self.caused_by(Cause::Replaced)).map(|list| say!("rehearse.gap.replaced", list)),
+            listed(self.caused_by(Cause::LeftOut)).map(|list| say!("rehearse.gap.left-out", list)),
+            self.caused_by(Cause::CutShort).next().map(|_| say!("rehearse.gap.cut-short")),
             Some(say!("rehearse.gap.always")),
         ];
         say!("rehearse.coverage", list = gaps.into_iter().flatten().collect::<Vec<_>>().join("; "))

@@ -1,11 +1,9 @@
 //! The routers in a stack's labels, and the Traefik that the lab adds when the file has none.
 
-use crate::read::data::{is_of_machine, is_within};
-use crate::read::file::{binds, deploy_labels};
-use crate::read::inputs::made_up_configs;
+use crate::read::file::deploy_labels;
 use crate::read::setup::{Declared, Setup};
 use crate::trials::testbed::{Testbed, quoted};
-use compose::value::{labels, words};
+use compose::value::labels;
 use lab::TraefikVersion;
 
 /// The name of the lab's own Traefik in the swarm.
@@ -90,39 +88,6 @@ pub(crate) fn version(service: &Declared) -> Option<TraefikVersion> {
 /// The services that are Traefik, and run as such.
 pub(crate) fn own(setup: &Setup) -> impl Iterator<Item = &Declared> {
     setup.services.iter().filter(|service| version(service).is_some() && service.stand_in.is_none())
-}
-
-/// Whether a service is a Traefik with a mount that the lab lacks at a place that Traefik reads.
-pub(crate) fn lacks_configuration(service: &Declared) -> bool {
-    let usual =
-        ["/etc/traefik", "/traefik.yml", "/traefik.yaml", "/traefik.toml"].map(String::from);
-    let env = labels(&service.body, "environment")
-        .into_iter()
-        .map(|(key, value)| format!("{key}={value}"));
-    let named = words(&service.body, "command").into_iter().chain(env).filter_map(|word| {
-        let (key, path) = word.split_once('=')?;
-        let key = key.to_lowercase().replace('_', ".");
-        (key.contains("providers.file.") || key.ends_with("configfile")).then(|| path.to_owned())
-    });
-    let read: Vec<String> = named.chain(usual).collect();
-    let is_kept =
-        |target: &str| service.nature.kept.iter().any(|kept| is_within(&kept.place, target));
-    let is_read = |target: &str| {
-        read.iter()
-            .any(|path| is_within(path, target) || is_within(target, path) && !is_kept(target))
-    };
-    // A configuration that is given may name further files.
-    let has_file = service.body.contains_key("configs")
-        || binds(&service.body).any(|(source, _)| service.stack.file(source).is_some());
-    let is_lacking = |mount: &compose::Dict| {
-        let [source, target] = ["source", "target"].map(|key| compose::value::text(mount, key));
-        service.stack.file(source).is_none()
-            && !is_of_machine(source)
-            && (is_read(target) || has_file && source.starts_with('/'))
-    };
-    version(service).is_some()
-        && (!made_up_configs(service).is_empty()
-            || compose::value::maps(&service.body, "volumes").any(is_lacking))
 }
 
 /// The whole name that a new label `network` or `lbswarm` must have beside these labels. Traefik

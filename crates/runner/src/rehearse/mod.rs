@@ -138,10 +138,6 @@ impl Options {
                 .context(file.display().to_string())?;
         }
         plan.docker = self.docker.unwrap_or(plan.docker);
-        let text: String = plan.stacks.iter().map(Deployment::text).collect();
-        let is_named = |name: &str| {
-            [format!("${name}"), format!("${{{name}")].iter().any(|it| text.contains(it))
-        };
         let own = std::env::vars_os()
             .filter_map(|(name, it)| name.into_string().ok().zip(it.into_string().ok()));
         let mut variables: Vec<_> = own.collect();
@@ -153,8 +149,7 @@ impl Options {
                 (name.trim().to_owned(), it.trim().trim_matches(['"', '\'']).to_owned())
             }));
         }
-        variables.retain(|(name, _)| !name.is_empty() && is_named(name));
-        plan.variables.extend(variables);
+        plan.take_variables(variables);
         plan.read_files(&|first, path| {
             let file = Path::new(&first.path).with_file_name("").join(path);
             let is_small =
@@ -184,7 +179,7 @@ fn rehearse(mut plan: Plan, options: &Options) -> Result<Rehearsal> {
         for Source { path, text } in &cure.sources {
             fs::write(path, text).with_context(|| path.clone())?;
         }
-        let written = say!("enxame.rehearse.written", title, text = cure.text);
+        let written = say!("enxame.rehearse.written", title, text = cure.advice());
         writeln!(std::io::stderr(), "{written}\n{}", cure.diff)?;
         let cured = plan.with(&cure.sources);
         former.push(std::mem::replace(&mut plan, cured));

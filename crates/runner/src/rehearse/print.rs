@@ -47,7 +47,7 @@ fn entry(out: &mut impl Write, Entry { finding, title, sentences }: &Entry<'_>) 
         }
     }
     let Some(cure) = &finding.cure else { return Ok(()) };
-    writeln!(out, "    {}", say!("rehearse.proven", text = cure.text))?;
+    writeln!(out, "    {}", cure.advice())?;
     cure.diff.lines().try_for_each(|line| writeln!(out, "      {line}"))
 }
 
@@ -55,10 +55,14 @@ fn entry(out: &mut impl Write, Entry { finding, title, sentences }: &Entry<'_>) 
 pub(super) fn json(out: &mut impl Write, report: &Report, options: &Options) -> Result<()> {
     for finding in report.findings.iter().filter(|it| !it.is_implied || options.fail_on.is_none()) {
         let place = &finding.place;
-        let cures = finding
-            .cure
-            .iter()
-            .map(|it| json!({"line": place.line, "text": it.text, "diff": it.diff}));
+        let cures = finding.cure.iter().map(|cure| {
+            json!({
+                "line": place.line,
+                "text": cure.text,
+                "diff": cure.diff,
+                "proven": cure.is_proven,
+            })
+        });
         let object = json!({
             "service": finding.service,
             "code": finding.code.name(),
@@ -96,10 +100,7 @@ fn weight(finding: &Finding, options: &Options) -> &'static str {
 
 /// All that is said of a finding, for a reader who sees no other.
 fn whole(finding: &Finding) -> String {
-    let cure = finding
-        .cure
-        .as_ref()
-        .map(|it| format!("{}\n{}", say!("rehearse.proven", text = it.text), it.diff));
+    let cure = finding.cure.as_ref().map(|cure| format!("{}\n{}", cure.advice(), cure.diff));
     let parts = [Some(finding.message.as_str()), finding.cause.explanation(), cure.as_deref()];
     parts.into_iter().flatten().collect::<Vec<_>>().join("\n")
 }

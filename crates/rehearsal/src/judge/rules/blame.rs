@@ -51,6 +51,8 @@ pub(crate) struct Failure {
     pub(crate) check_is_played: bool,
     /// The container ended with the shell's status for a program that cannot be run.
     pub(crate) lacks_program: bool,
+    /// No input can avoid it: the check's only program is missing, or a control experiment says so.
+    pub(crate) is_inevitable: bool,
 }
 
 pub(crate) fn could_cause(gap: Gap, failure: &Failure) -> bool {
@@ -59,6 +61,7 @@ pub(crate) fn could_cause(gap: Gap, failure: &Failure) -> bool {
     let program_fails =
         serves_badly || matches!(cause, Cause::Rejected | Cause::Crashes | Cause::Ends);
     match gap {
+        Gap::Input(_) | Gap::Peer if failure.is_inevitable => false,
         Gap::Input(Effect::Credential) => false,
         // The lab may have made up a folder where the real machine has a file.
         Gap::Input(Effect::Content) if cause == Cause::Rejected => true,
@@ -90,6 +93,7 @@ mod tests {
             check_asks_page: false,
             check_is_played: true,
             lacks_program: false,
+            is_inevitable: false,
         }
     }
 
@@ -107,6 +111,7 @@ mod tests {
             (Gap::ImageName, plain(Cause::MissingImage), deaf),
             (Gap::MemoryLimit, plain(Cause::OutOfMemory), crash),
             (Gap::TargetPort, deaf, crash),
+            (Gap::Input(Effect::Anything), crash, Failure { is_inevitable: true, ..crash }),
             (Gap::Setting, Failure { check_is_played: false, ..sick }, sick),
             (Gap::Setting, deaf, crash),
             (Gap::CheckProgram, Failure { checker: Checker::Unknown, ..sick }, no_tool),

@@ -2,8 +2,8 @@
 
 use super::Ruling;
 use crate::read::data::Reach;
-use crate::report::Code;
 use crate::report::cause::Cause;
+use crate::report::{Code, Level};
 use lab::Writers;
 
 /// One mount of a task that another has replaced.
@@ -60,6 +60,12 @@ pub(crate) struct Sharing {
     pub(crate) is_spread: bool,
     /// A template gives each task files of its own, on purpose.
     pub(crate) is_templated: bool,
+    /// It is a path of the machines, and no volume.
+    pub(crate) is_bound: bool,
+    /// The service has one task for each machine, as an agent does.
+    pub(crate) is_global: bool,
+    /// The lab plays the program, and knows of no data there.
+    pub(crate) is_modelled: bool,
 }
 
 pub(crate) fn shared(mount: &Sharing) -> Option<Ruling> {
@@ -69,7 +75,15 @@ pub(crate) fn shared(mount: &Sharing) -> Option<Ruling> {
     if !mount.is_spread || mount.is_templated {
         return None;
     }
-    mount.writers.map(|_| Cause::Splits.into())
+    if mount.writers.is_some() {
+        return Some(Cause::Splits.into());
+    }
+    if mount.is_global {
+        return None;
+    }
+    // A volume starts empty, so it is there to be written. A folder may only be read.
+    let may_be_unwritten = mount.is_bound || mount.is_modelled;
+    Some(Cause::Splits.at_level(if may_be_unwritten { Level::Unknown } else { Level::Serious }))
 }
 
 #[cfg(test)]
@@ -115,9 +129,15 @@ mod tests {
     #[test]
     fn replicas_must_neither_share_a_database_nor_split_their_files() {
         let database = Sharing { writers: Some(Writers::One), ..Sharing::default() };
+        let unknown = Sharing { is_spread: true, ..Sharing::default() };
         let uploads = Sharing { writers: Some(Writers::Many), ..database };
         for (seen, wanted) in [
             (database, None),
+            (unknown, Some(Splits.into())),
+            (Sharing { is_spread: false, ..unknown }, None),
+            (Sharing { is_global: true, ..unknown }, None),
+            (Sharing { is_bound: true, ..unknown }, Some(Splits.at_level(Level::Unknown))),
+            (Sharing { is_modelled: true, ..unknown }, Some(Splits.at_level(Level::Unknown))),
             (Sharing { has_rival: true, ..database }, Some(SharesFiles.into())),
             (Sharing { has_rival: true, ..uploads }, None),
             (Sharing { is_spread: true, ..uploads }, Some(Splits.into())),

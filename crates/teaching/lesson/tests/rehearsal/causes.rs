@@ -309,3 +309,18 @@ fn no_name_hides_lost_data_or_a_second_writer() {
         ],
     );
 }
+
+#[test]
+fn a_made_up_value_excuses_only_the_option_that_has_it() {
+    let proxy = "a: {image: traefik, command: ['--api.insecure=${OPEN}', @]}";
+    check((1, 1), proxy, &[("--providers.docker.swarmmode", &[Crashes]), ("--ping", &[])]);
+}
+
+#[test]
+fn the_first_line_names_each_service_that_was_replaced() {
+    let services = "banco: {image: 'postgres:17', env_file: a.env, \
+                    volumes: ['dados:/var/lib/postgresql/data']}, loja: {image: ana/loja}";
+    let verdict = on((1, 1), &file(services)).report().verdict();
+    assert!(verdict.starts_with("O programa de banco falhou"), "{verdict}");
+    assert!(verdict.contains("loja") && !verdict.contains("Nada a corrigir"), "{verdict}");
+}

@@ -157,3 +157,22 @@ fn a_check_with_a_condition_of_its_own_is_never_replaced() {
     assert!(with("wget -q localhost || exit 1")[0].contains("curl"));
     assert_eq!(with("curl -f localhost && test -f /ready"), [""; 0]);
 }
+
+#[test]
+fn a_stand_in_proves_no_cure() {
+    let text = "services:
+  known: {image: nginx, deploy: {restart_policy: {condition: none}}}
+  proxy:
+    image: traefik:v2.10
+    volumes: ['/a.yml:/traefik.yml:ro', '/var/run/docker.sock:/var/run/docker.sock']
+    deploy: {restart_policy: {condition: none}}";
+    let rehearsal = cured(on((1, 1), text));
+    let cures = crate::weighty(&rehearsal)
+        .map(|found| (found.code, found.cure.as_ref().map(|cure| cure.is_proven)));
+    let wanted = [
+        (Code::NoAnswer, None),
+        (Code::NotRestarted, Some(true)),
+        (Code::NotRestarted, Some(false)),
+    ];
+    assert_eq!(Vec::from_iter(cures), wanted);
+}

@@ -5,6 +5,7 @@
 mod causes;
 mod cures;
 mod judged;
+mod marked;
 
 use lesson::rehearse::{self, whole};
 use lesson::work::Deed;
@@ -250,4 +251,15 @@ fn a_replay_shows_what_its_finding_says() {
     );
     let statuses = desk.screen("node1");
     assert!(statuses.contains("500 ") && statuses.trim_end().ends_with("200"), "{statuses}");
+}
+
+#[test]
+fn a_traefik_that_does_not_read_the_swarm_is_named() {
+    for (old, new, is_named) in
+        [("providers.swarm", "providers.docker", true), ("server.port", "server.prot", false)]
+    {
+        let rehearsal = on((1, 1), &stack("sound").replace(old, new));
+        let message = &first(&rehearsal, Code::NoAnswer).message;
+        assert_eq!(message.contains("`providers.swarm`"), is_named, "{message}");
+    }
 }

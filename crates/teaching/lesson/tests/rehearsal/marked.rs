@@ -1,0 +1,44 @@
+//! The files in `tests/docker/stacks/marked` get the result that their first comments name: the
+//! `exit` state with `--fail-on serious`, the service that it `blames`, and a pattern that the
+//! report `never` has.
+
+use crate::{cured, input, on};
+use regex::Regex;
+use rehearsal::{Level, Report};
+
+fn mark<'a>(file: &'a str, key: &str) -> Option<&'a str> {
+    file.lines().find_map(|line| line.strip_prefix("# ")?.strip_prefix(key)?.strip_prefix(": "))
+}
+
+fn printed(report: &Report) -> String {
+    let mut lines = vec![report.verdict()];
+    for entry in report.sections().into_iter().flat_map(|section| section.entries) {
+        lines.extend(entry.sentences);
+        lines.extend(entry.finding.cure.as_ref().map(|cure| cure.diff.clone()));
+    }
+    lines.join("\n")
+}
+
+#[test]
+fn each_file_gives_the_result_on_its_top() {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/docker/stacks/marked");
+    for entry in std::fs::read_dir(folder).expect("the folder") {
+        let file = input(&format!("marked/{}", entry.expect("a file").file_name().display()));
+        let machines = match mark(&file, "cluster") {
+            None => 3,
+            Some("1 manager") => 1,
+            Some(other) => panic!("this test does not know the cluster {other}"),
+        };
+        let rehearsal = on((1, machines), &file);
+        let findings = rehearsal.report().findings.iter();
+        let serious: Vec<_> = findings.filter(|found| found.fails(Some(Level::Serious))).collect();
+        assert_eq!(mark(&file, "exit"), Some(if serious.is_empty() { "0" } else { "1" }), "{file}");
+        if let Some(service) = mark(&file, "blames") {
+            assert!(serious.iter().any(|found| found.service == service), "{file}");
+        }
+        if let Some(pattern) = mark(&file, "never") {
+            let text = printed(cured(rehearsal).report());
+            assert!(!Regex::new(pattern).expect("a pattern").is_match(&text), "{file}{text}");
+        }
+    }
+}
