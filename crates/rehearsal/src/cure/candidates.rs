@@ -1,6 +1,7 @@
 //! The changes that may cure each cause, the smallest first. None of them is trusted.
 
 use super::draft::Draft;
+use super::pin::pinned;
 use crate::judge::peers;
 use crate::read::data::{Reach, is_within};
 use crate::read::file::{deploy_labels, pairs};
@@ -12,16 +13,15 @@ use crate::report::cause::{
     ROLLBACK_ORDER, VOLUMES,
 };
 use crate::trials::baseline::{Baseline, Service};
-use crate::trials::{placement, proxy};
+use crate::trials::proxy;
 use api::{EndpointMode, FailureAction, RestartCondition, ServiceMode, UpdateOrder};
 use lab::Writers;
 use locale::say;
 use serde_json::{Value, json};
-use std::cmp::Reverse;
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "only a person can mend the other causes")]
 pub(super) fn of(setup: &Setup, baseline: &Baseline, at: usize, cause: Cause) -> Vec<Cure> {
-    let case = Case { setup, baseline, own: &setup.services[at], service: &baseline.services[at] };
+    let case = Case { setup, own: &setup.services[at], service: &baseline.services[at] };
     let drafts = match cause {
         Cause::Unmounted
         | Cause::Moves
@@ -29,10 +29,11 @@ pub(super) fn of(setup: &Setup, baseline: &Baseline, at: usize, cause: Cause) ->
         | Cause::SharesFiles
         | Cause::Overlaps
         | Cause::RollbackOverlaps => {
-            let loose = case.one_home();
-            loose.clone().into_iter().chain(loose.and_then(|draft| case.pinned(draft))).collect()
+            let Some(loose) = case.one_home() else { return Vec::new() };
+            let tied = pinned(setup, baseline, case.service, &loose);
+            [vec![loose], tied].concat()
         }
-        Cause::PortMoves => Vec::from_iter(case.pinned(case.draft())),
+        Cause::PortMoves => pinned(setup, baseline, case.service, &case.draft()),
         Cause::OnWorker => {
             let draft = case.draft().push(CONSTRAINTS, "node.role == manager".to_owned());
             vec![draft.say(say!("rehearse.cure.manager"))]
@@ -53,6 +54,8 @@ pub(super) fn of(setup: &Setup, baseline: &Baseline, at: usize, cause: Cause) ->
         Cause::LongDelay => vec![case.draft().set(DELAY, "5s").say(say!("rehearse.cure.delay"))],
         Cause::NoRoom => vec![stop_first(case.draft(), ORDER)],
         Cause::Unguarded | Cause::LateHalt => case.with_checks(case.guarded(case.draft())),
+        // Who writes `stop-first` may know that two tasks must never run together.
+        Cause::UsualPause if case.own.deploy()["update_config"]["order"].is_string() => Vec::new(),
         Cause::Gap | Cause::UsualPause => {
             let plain = case.seamless();
             [case.with_checks(plain.clone()), case.with_checks(case.guarded(plain))].concat()
@@ -68,7 +71,6 @@ fn stop_first(draft: Draft<'_>, keys: Keys) -> Draft<'_> {
 
 struct Case<'a> {
     setup: &'a Setup,
-    baseline: &'a Baseline,
     own: &'a Declared,
     service: &'a Service,
 }
@@ -117,28 +119,6 @@ impl<'a> Case<'a> {
         }
         // Replicas that have data of their own on purpose must all stay.
         (service.places.len() < 2 || !kept().any(|data| data.is_templated())).then_some(draft)
-    }
-
-    fn pinned(&self, draft: Draft<'a>) -> Option<Draft<'a>> {
-        let setup = self.setup;
-        // Services that share files must get one node, and one that is tied already decides.
-        let host = self
-            .baseline
-            .sharers(self.service)
-            .min_by_key(|sharer| Reverse(sharer.spec.task.placement.constraints.len()))
-            .unwrap_or(self.service);
-        // A program that asks about the swarm must not be tied to a worker.
-        let home = if self.own.nature.reads_swarm {
-            proxy::machine(setup)
-        } else {
-            &host.places.first()?.1
-        };
-        let mut wishes = placement::granted(setup).into_iter();
-        let real = wishes
-            .find(|wish| wish.key == placement::HOSTNAME && setup.machines[wish.machine] == home);
-        let machine = real.map_or(home.to_owned(), |wish| wish.value);
-        let rule = format!("{} == {machine}", placement::HOSTNAME);
-        Some(draft.push(CONSTRAINTS, rule).say(say!("rehearse.cure.pin", machine)))
     }
 
     /// The nearest Traefik that negotiates the API. Another major version would read other options.

@@ -5,6 +5,7 @@
 
 mod candidates;
 mod draft;
+mod pin;
 mod proof;
 
 use crate::report::{Cure, Finding};

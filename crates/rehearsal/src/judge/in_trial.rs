@@ -241,6 +241,7 @@ impl<'a> Case<'a> {
         let update = Update {
             replicas: service.places.len(),
             starts_first: service.update().order == UpdateOrder::StartFirst,
+            order_is_written: own.deploy()["update_config"]["order"].is_string(),
             lost_us: seen.traffic.as_ref()?.lost_us(),
             was_away: seen.away_us > 0,
             is_exclusive: service.has_host_port() || takes_one_writer,

@@ -1,5 +1,6 @@
 //! Brings the files' constraints and the lab's nodes together.
 
+use crate::read::nodes::Node;
 use crate::read::setup::{Declared, Setup};
 
 /// A label or a host name that a constraint asks of a node.
@@ -9,6 +10,8 @@ pub(crate) struct Wish {
     pub(crate) value: String,
     /// The machine that the lab would give it to, by its place.
     pub(crate) machine: usize,
+    /// It is a host name that the lab made up for a variable, so it stands for any node.
+    is_open: bool,
 }
 
 pub(crate) const HOSTNAME: &str = "node.hostname";
@@ -54,43 +57,71 @@ pub(crate) fn is_foreign_platform(rule: &str) -> bool {
 /// The labels and host names that the constraints ask for and the lab's own nodes lack. Each
 /// service gets one machine for all of its wishes, and different wishes get different machines.
 pub(crate) fn wishes(setup: &Setup) -> Vec<Wish> {
-    let managers = setup.plan.shape.0 as usize;
-    let machines = setup.machines.len();
     let mut all: Vec<Wish> = Vec::new();
-    for service in setup.services.iter().filter(|_| setup.plan.nodes.is_empty()) {
-        let own: Vec<_> = rules(service).filter_map(equality).collect();
-        let has = |rule: &str| rules(service).any(|own| own.replace(' ', "") == rule);
-        let is_worker = has("node.role==worker") || has("node.role!=manager");
-        let first = if is_worker { managers.min(machines - 1) } else { 0 };
-        let is_manager = has("node.role==manager") || !is_worker && service.nature.reads_swarm;
-        let count = if is_manager { managers } else { machines - first };
-        let is_lacking = |(key, value): &&(String, String)| {
-            key.starts_with(LABELS)
-                || key == HOSTNAME && !setup.machines.contains(value)
-                || is_played_by_label(setup, key)
-        };
-        let wished: Vec<_> = own.iter().filter(is_lacking).collect();
-        let given = |(key, value): &(String, String)| {
-            all.iter()
-                .find(|wish| (&wish.key, &wish.value) == (key, value))
-                .map(|wish| wish.machine)
-        };
-        let fits = |machine: &usize| (first..first + count).contains(machine);
-        let machine = wished
-            .iter()
-            .find_map(|wish| given(wish))
-            .filter(fits)
-            .unwrap_or(first + all.len() % count.max(1));
-        let new: Vec<_> =
-            wished.into_iter().filter(|wish| given(wish) != Some(machine)).cloned().collect();
-        all.extend(new.into_iter().map(|(key, value)| Wish { key, value, machine }));
+    for service in &setup.services {
+        let fitting = fitting_machines(setup, service);
+        let Some(&next) = fitting.get(all.len() % fitting.len().max(1)) else { continue };
+        let mut own = lacking(setup, service, next);
+        let known = own.iter().find_map(|wish| machine_of(&all, wish));
+        let machine = known.filter(|machine| fitting.contains(machine)).unwrap_or(next);
+        own.retain(|wish| machine_of(&all, wish) != Some(machine));
+        all.extend(own.into_iter().map(|wish| Wish { machine, ..wish }));
     }
     all
 }
 
+fn machine_of(earlier: &[Wish], wish: &Wish) -> Option<usize> {
+    Some(earlier.iter().find(|other| other.rule() == wish.rule())?.machine)
+}
+
+/// What a service asks for and no machine has. Real nodes get nothing but a made-up name.
+fn lacking(setup: &Setup, service: &Declared, machine: usize) -> Vec<Wish> {
+    let variables = setup.made_up_at(service, "/deploy/placement");
+    let mut all = Vec::new();
+    for (key, value) in rules(service).filter_map(equality) {
+        let is_foreign_name = key == HOSTNAME && !setup.machines.contains(&value);
+        let is_open = is_foreign_name
+            && variables.iter().any(|name| setup.variables.get(name) == Some(&value));
+        let is_lacking =
+            is_foreign_name || key.starts_with(LABELS) || is_played_by_label(setup, &key);
+        let is_wished = if setup.plan.nodes.is_empty() { is_lacking } else { is_open };
+        if is_wished {
+            all.push(Wish { key, value, machine, is_open });
+        }
+    }
+    all
+}
+
+/// The machines with the role that a service needs. Real ones must also have its labels.
+fn fitting_machines(setup: &Setup, service: &Declared) -> Vec<usize> {
+    let (managers, _) = setup.plan.shape;
+    let managers = managers as usize;
+    let machines = setup.machines.len();
+    let range = if has_rule(service, "node.role==worker") || has_rule(service, "node.role!=manager")
+    {
+        managers.min(machines - 1)..machines
+    } else if has_rule(service, "node.role==manager") || service.nature.reads_swarm {
+        0..managers
+    } else {
+        0..machines
+    };
+    range.filter(|at| setup.plan.nodes.get(*at).is_none_or(|node| takes(node, service))).collect()
+}
+
+fn has_rule(service: &Declared, rule: &str) -> bool {
+    rules(service).any(|own| own.replace(' ', "") == rule)
+}
+
+fn takes(node: &Node, service: &Declared) -> bool {
+    let has_labels = rules(service).filter_map(equality).all(|(key, value)| {
+        key.strip_prefix(LABELS).is_none_or(|label| node.labels.get(label) == Some(&value))
+    });
+    node.takes_tasks && has_labels
+}
+
 /// The wishes that the lab grants.
 pub(crate) fn granted(setup: &Setup) -> Vec<Wish> {
-    if setup.plan.fits_nodes { wishes(setup) } else { Vec::new() }
+    wishes(setup).into_iter().filter(|wish| setup.plan.fits_nodes || wish.is_open).collect()
 }
 
 /// The labels that a machine gets, each as `key=value`.

@@ -14,6 +14,8 @@ const SHORT_PAUSE_US: u64 = 10 * SECOND;
 pub(crate) struct Update {
     pub(crate) replicas: usize,
     pub(crate) starts_first: bool,
+    /// The file names the order, so the person has chosen it.
+    pub(crate) order_is_written: bool,
     /// The time for which requests were lost.
     pub(crate) lost_us: u64,
     /// At some instant no task served.
@@ -41,7 +43,8 @@ pub(crate) fn lost_requests(update: &Update) -> Option<Cause> {
     if update.has_volume {
         return Some(Cause::Pause);
     }
-    Some(if update.lost_us < SHORT_PAUSE_US { Cause::UsualPause } else { Cause::Gap })
+    let is_a_price = update.order_is_written || update.lost_us < SHORT_PAUSE_US;
+    Some(if is_a_price { Cause::UsualPause } else { Cause::Gap })
 }
 
 /// The lab's programs start faster than real ones, so only a health check proves a smooth update.
@@ -101,13 +104,15 @@ mod tests {
     use Cause::*;
 
     #[test]
-    fn a_pause_is_a_price_only_where_it_is_short_or_needed() {
+    fn a_pause_is_a_price_only_where_it_is_short_needed_or_chosen() {
         let short = Update { replicas: 1, lost_us: SECOND, was_away: true, ..Update::default() };
         let long = Update { lost_us: SHORT_PAUSE_US, ..short };
         let smooth = Update { lost_us: 0, ..short };
         for (seen, wanted) in [
             (short, Some(UsualPause)),
             (long, Some(Gap)),
+            (Update { order_is_written: true, ..long }, Some(UsualPause)),
+            (Update { order_is_written: true, replicas: 2, ..long }, Some(Gap)),
             (Update { starts_first: true, ..short }, Some(Gap)),
             (Update { has_volume: true, ..long }, Some(Pause)),
             (Update { is_exclusive: true, replicas: 2, ..long }, Some(Gap)),

@@ -140,8 +140,23 @@ fn services_that_share_a_volume_are_tied_to_one_node() {
   a: {image: ana/a, volumes: ['up:/a'], x-enxame: {data: up}}
   b: {image: ana/b, volumes: ['up:/b'], x-enxame: {data: up}}\n";
     let diffs = diffs((1, 3), text);
-    let nodes = Vec::from_iter(diffs.iter().filter_map(|it| it.split_once("== node")?.1.get(..1)));
-    assert!(nodes.len() == 2 && nodes[0] == nodes[1], "{diffs:?}");
+    let is_together = diffs.iter().all(|diff| diff.contains("node.hostname == ${NODE_OF_A:?}"));
+    assert!(diffs.len() == 2 && is_together, "{diffs:?}");
+}
+
+#[test]
+fn a_real_node_is_named_only_for_a_service_that_needs_no_folder_of_it() {
+    for (mount, has_variable) in [("/etc/localtime:/b:ro", false), ("./b:/b:ro", true)] {
+        let service =
+            format!("image: ana/a, volumes: ['up:/a', '{mount}'], x-enxame: {{data: up}}");
+        let text = format!("volumes: {{up: }}\nservices: {{a: {{{service}}}}}");
+        let mut plan = rehearsal::Plan::new(text, (1, 3));
+        plan.take_nodes(&crate::input("nodes.json")).expect("the output of docker node inspect");
+        let rehearsal = cured(crate::whole(plan).expect("a good file"));
+        let cure = crate::first(&rehearsal, Code::DataLeftBehind).cure.as_ref().expect("a cure");
+        assert_eq!(cure.diff.contains("NODE_OF_A"), has_variable, "{}", cure.diff);
+        assert_eq!(cure.text.contains("`b`"), has_variable, "{}", cure.text);
+    }
 }
 
 #[test]
