@@ -31,7 +31,7 @@ pub use report::{Accept, Code, Cure, Finding, Level, Report, outline};
 pub use trials::testbed::Replay;
 pub use trials::traffic;
 
-use cure::Search;
+use cure::Cures;
 use run::Run;
 use shell::Desk;
 use trials::fault::Scope;
@@ -40,7 +40,7 @@ use trials::fault::Scope;
 pub struct Rehearsal {
     run: Run,
     /// It is `None` until the first cure is looked for.
-    searches: Option<Vec<Search>>,
+    cures: Option<Cures>,
 }
 
 /// How far a rehearsal is. The numbers are those of the finished pieces, and of all.
@@ -60,7 +60,7 @@ impl Rehearsal {
     /// # Errors
     /// Docker's words for a file that it refuses, or ours for a mistake in what a file states.
     pub fn new(plan: Plan, swarm: Desk) -> Result<Self, String> {
-        Ok(Self { run: Run::new(plan, swarm, Scope::All)?, searches: None })
+        Ok(Self { run: Run::new(plan, swarm, Scope::All)?, cures: None })
     }
 
     /// Leaves out the faults that are not needed to find these codes.
@@ -95,21 +95,14 @@ impl Rehearsal {
     /// Does the next piece of a cure's proof, once the findings are complete. Returns false when
     /// none was left.
     pub fn try_cures(&mut self) -> bool {
-        let searches = self.searches.get_or_insert_with(|| cure::searches(&self.run));
-        let Some(search) = searches.iter_mut().find(|search| !search.is_over()) else {
-            return false;
-        };
-        self.run.report.findings[search.finding].cure = search.advance(&self.run);
-        true
+        self.cures.get_or_insert_with(|| Cures::new(&self.run)).advance(&mut self.run)
     }
 
     /// How far it is.
     #[must_use]
     pub fn progress(&self) -> Progress {
-        match (&self.searches, self.run.report.trials.len()) {
-            (Some(all), _) => {
-                Progress::Cures(all.iter().filter(|search| search.is_over()).count(), all.len())
-            }
+        match (&self.cures, self.run.report.trials.len()) {
+            (Some(cures), _) => cures.progress(),
             (None, 0) => Progress::Deploying,
             (None, done) => Progress::Trials(done - 1, self.run.faults.len()),
         }

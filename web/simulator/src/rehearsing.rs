@@ -87,9 +87,8 @@ fn reported(form: &Form, report: &Report, status: String) -> Stand {
     Stand { kept: serde_json::to_string(&(form, &stand)).unwrap_or_default(), ..stand }
 }
 
-fn entry(outline::Entry { finding, title, mut sentences }: outline::Entry<'_>) -> Entry {
+fn entry(outline::Entry { finding, title, mut sentences, cure }: outline::Entry<'_>) -> Entry {
     let line = (finding.is_open() && finding.level < Level::TradeOff).then_some(finding.place.line);
-    let cure = finding.cure.as_ref();
     sentences.extend(cure.map(rehearsal::Cure::advice));
     // The diff's first two lines name a file, and the page has only one.
     let hunks = |diff: &str| diff.split_inclusive('\n').skip(2).collect();

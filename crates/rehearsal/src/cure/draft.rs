@@ -18,16 +18,23 @@ pub(super) struct Draft<'a> {
     service: &'a Declared,
     files: Vec<Value>,
     sentences: Vec<String>,
+    has_stand_in: bool,
 }
 
 impl<'a> Draft<'a> {
     pub(super) fn new(service: &'a Declared) -> Self {
-        Self { service, files: service.stack.raws.clone(), sentences: Vec::new() }
+        Self {
+            service,
+            files: service.stack.raws.clone(),
+            sentences: Vec::new(),
+            has_stand_in: service.stand_in.is_some(),
+        }
     }
 
     pub(super) fn say(mut self, sentence: String) -> Self {
-        self.sentences.push(sentence);
-        self.sentences.dedup();
+        if !self.sentences.contains(&sentence) {
+            self.sentences.push(sentence);
+        }
         self
     }
 
@@ -115,6 +122,18 @@ impl<'a> Draft<'a> {
         self.push(&["volumes"], format!("{name}:{target}"))
     }
 
+    /// Adds the changes of a cure for any service of the same stack.
+    pub(super) fn join(mut self, cure: &Cure, release: Release) -> Option<Self> {
+        let stack = &self.service.stack;
+        for Source { path, text } in &cure.sources {
+            let at = stack.given.sources.iter().position(|source| source.path == *path)?;
+            let cured = Value::Object(compose::stack::parse(text.as_bytes(), release).ok()?);
+            carry_over(&stack.raws[at], &cured, &mut self.files[at]);
+        }
+        self.has_stand_in |= !cure.is_proven;
+        Some(cure.sentences.iter().cloned().fold(self, Self::say))
+    }
+
     /// The cure, unless nothing has changed or a file cannot keep its layout.
     pub(super) fn finish(self, release: Release) -> Option<Cure> {
         let stack = &self.service.stack;
@@ -134,7 +153,25 @@ impl<'a> Draft<'a> {
             text: self.sentences.join(" "),
             diff,
             sources,
-            is_proven: self.service.stand_in.is_none(),
+            is_proven: !self.has_stand_in,
+            sentences: self.sentences,
         })
+    }
+}
+
+/// Makes in `target` the changes that lead from `old` to `new`.
+fn carry_over(old: &Value, new: &Value, target: &mut Value) {
+    if old == new {
+        return;
+    }
+    let (Value::Object(new_fields), Value::Object(fields)) = (new, &mut *target) else {
+        target.clone_from(new);
+        return;
+    };
+    fields.retain(|key, _| old.get(key).is_none() || new_fields.contains_key(key));
+    for (key, value) in new_fields {
+        if old.get(key) != Some(value) {
+            carry_over(&old[key], value, fields.entry(key).or_insert(Value::Null));
+        }
     }
 }

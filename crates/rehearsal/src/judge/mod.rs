@@ -3,6 +3,7 @@
 
 pub(crate) mod at_rest;
 pub(crate) mod excuse;
+mod hints;
 pub(crate) mod in_trial;
 pub(crate) mod peers;
 mod rules;
@@ -34,7 +35,8 @@ fn new(service: String, place: Place, ruling: Ruling, message: String) -> Findin
 
 fn finding(service: &Declared, ruling: impl Into<Ruling>, message: String) -> Finding {
     let ruling = ruling.into();
-    let (_, _, keys) = ruling.cause.row();
+    let keys = hints::keys(service, ruling.cause);
+    let message = [vec![message], hints::sentences(service, ruling.cause)].concat().join(" ");
     new(service.name.clone(), service.stack.place(&service.key, keys), ruling, message)
 }
 

@@ -75,6 +75,12 @@ pub(crate) fn pairs(written: &Value) -> Vec<(&str, &str)> {
     listed.map(|entry| entry.split_once('=').unwrap_or((entry, ""))).chain(mapped).collect()
 }
 
+/// Docker's complaint, with the lab's note in the reader's language.
+pub(super) fn worded(why: api::Complaint) -> String {
+    let notes = Vec::from_iter(why.note.map(|note| *note));
+    api::with_notes(&why.text, &notes, &locale::Tongue::reader().wording())
+}
+
 impl Stack {
     pub(crate) fn read(
         given: Deployment,
@@ -82,10 +88,6 @@ impl Stack {
         vars: &Vars,
         release: Release,
     ) -> Result<Self, String> {
-        let worded = |why: api::Complaint| {
-            let notes = Vec::from_iter(why.note.map(|note| *note));
-            api::with_notes(&why.text, &notes, &locale::Tongue::reader().wording())
-        };
         let parsed = given
             .sources
             .iter()

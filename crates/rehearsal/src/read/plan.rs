@@ -5,6 +5,8 @@ use crate::read::setup::Setup;
 use crate::read::variables::{passed_in, variables};
 use crate::report::Accept;
 use api::Release;
+use compose::project::Program;
+use compose::project::variables::Expander;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -156,6 +158,27 @@ impl Plan {
         }
     }
 
+    /// Takes the variables of an `.env` file, read as `docker compose` does. They count before
+    /// those of the `environment`, which its values may name.
+    ///
+    /// # Errors
+    /// Compose's words for a file that it refuses.
+    pub fn take_env_file(
+        &mut self,
+        file: &Source,
+        environment: BTreeMap<String, String>,
+    ) -> Result<(), String> {
+        let mut expander = Expander::new(Program::Plugin, self.docker, environment);
+        let entries = expander
+            .dotenv(file.text.as_bytes(), &file.path, false)
+            .map_err(super::file::worded)?;
+        let entries = entries.into_iter();
+        self.take_variables(
+            entries.filter_map(|(name, value)| Some((name, value.as_str()?.to_owned()))),
+        );
+        Ok(())
+    }
+
     /// What the files ask for.
     ///
     /// # Errors
@@ -170,5 +193,26 @@ impl Plan {
                 .map(|wish| wish.rule())
                 .collect(),
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_env_file_is_read_as_compose_reads_it() {
+        for (line, wanted) in [
+            ("TAG=1.28 # note", "1.28"),
+            ("export TAG=\"1.28\" # note", "1.28"),
+            ("TAG='a # b'", "a # b"),
+            ("TAG=a#b\n# TAG=c", "a#b"),
+            ("MAJOR=1\nTAG=${MAJOR}.28", "1.28"),
+        ] {
+            let mut plan = Plan::new("services: {a: {environment: [TAG]}}".into(), (1, 1));
+            let file = Source { path: ".env".into(), text: line.into() };
+            plan.take_env_file(&file, BTreeMap::new()).unwrap();
+            assert_eq!(Vec::from_iter(plan.variables.values()), [wanted], "{line}");
+        }
     }
 }

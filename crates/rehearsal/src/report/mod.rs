@@ -239,6 +239,17 @@ pub struct Cure {
     pub sources: Vec<Source>,
     /// It is false if a stand-in ran in that rehearsal, which then shows only what the swarm does.
     pub is_proven: bool,
+    /// The parts of `text`, so that a joint cure says each once.
+    pub(crate) sentences: Vec<String>,
+}
+
+/// The cures of several services' findings as one change, which has passed a rehearsal of its own.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct JointCure {
+    /// The places of those findings in the report.
+    pub findings: Vec<usize>,
+    /// The change.
+    pub cure: Cure,
 }
 
 impl Cure {
@@ -264,6 +275,8 @@ pub struct Tried {
 pub struct Report {
     /// The gravest first.
     pub findings: Vec<Finding>,
+    /// One change for each cause that several services have.
+    pub joint_cures: Vec<JointCure>,
     /// The deployment, and then each fault.
     pub trials: Vec<Tried>,
     /// The services that gave a good answer from outside before any fault.
@@ -308,10 +321,16 @@ impl Finding {
     }
 
     pub(crate) fn is_like(&self, other: &Self) -> bool {
-        (&self.service, self.code) == (&other.service, other.code)
-            && (self.code != Code::NotTested
-                || self.message == other.message
-                || self.level == Level::Unknown && self.cause == other.cause)
+        if self.service != other.service || self.code != other.code {
+            return false;
+        }
+        let is_same_question = self.level == Level::Unknown && self.cause == other.cause;
+        self.code != Code::NotTested || self.message == other.message || is_same_question
+    }
+
+    /// Whether both say the same, of whichever service.
+    pub(crate) fn has_same_ruling(&self, other: &Self) -> bool {
+        self.cause == other.cause && self.code == other.code && self.level == other.level
     }
 
     /// Whether the other finding tells nothing that this one does not.
@@ -344,6 +363,13 @@ impl Report {
             let place = self.findings.partition_point(|own| rank(own) <= rank(&finding));
             self.findings.insert(place, finding);
         }
+    }
+
+    /// Whether an earlier finding has the same change as the one at this place.
+    pub(crate) fn repeats_cure(&self, at: usize) -> bool {
+        let Some(cure) = &self.findings[at].cure else { return false };
+        let mut earlier = self.findings[..at].iter().filter_map(|finding| finding.cure.as_ref());
+        earlier.any(|other| other.diff == cure.diff)
     }
 
     /// Marks what is accepted, and what follows from something else.

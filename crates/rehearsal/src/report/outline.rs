@@ -1,7 +1,7 @@
 //! A report as a person reads it: the verdict, the gravest first, and each thing once.
 
 use crate::report::cause::Cause;
-use crate::report::{Accept, Finding, Level, Report};
+use crate::report::{Accept, Code, Cure, Finding, Level, Report};
 use locale::{say, text};
 
 /// Findings under one heading.
@@ -20,6 +20,23 @@ pub struct Entry<'a> {
     pub title: String,
     /// What happened, and why if no earlier entry has said so.
     pub sentences: Vec<String>,
+    /// The change that cures all of them, unless an earlier entry has shown it.
+    pub cure: Option<&'a Cure>,
+}
+
+/// What a report shows as a finding's cure.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Remedy<'a> {
+    None,
+    ShownAbove,
+    Change(&'a Cure),
+}
+
+/// A finding as the report shows it.
+#[derive(Clone, Copy)]
+struct Item<'a> {
+    finding: &'a Finding,
+    remedy: Remedy<'a>,
 }
 
 fn services<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> String {
@@ -48,23 +65,81 @@ impl Finding {
         match (services, self.level) {
             (_, Level::Untested) => services.to_owned(),
             ("", _) => self.code.title().to_owned(),
-            (_, Level::Unknown) if self.code != crate::Code::NotTested => {
+            (_, Level::Unknown) if self.code == Code::NotTested => {
+                say!("rehearse.question", services)
+            }
+            (_, Level::Unknown) => {
                 format!("{services}: {} (?)", self.code.title())
             }
             _ => format!("{services}: {}", self.code.title()),
         }
     }
 
+    /// The level under whose heading it stands; `None` for the heading of what is accepted.
+    fn heading(&self) -> Option<Level> {
+        (self.accepted.is_none() || self.level == Level::Untested).then_some(self.level)
+    }
+}
+
+impl Item<'_> {
     fn shares_entry(&self, other: &Self) -> bool {
-        match self.level {
-            _ if self.accepted.is_some() => {
-                (self.code, &self.accepted) == (other.code, &other.accepted)
+        let Self { finding, remedy } = *self;
+        match finding.heading() {
+            None => {
+                finding.code == other.finding.code && finding.accepted == other.finding.accepted
             }
-            Level::TradeOff => self.cause == other.cause && self.cure == other.cure,
-            Level::Untested => self.message == other.message,
-            Level::Serious | Level::Interruption | Level::Unknown => self == other,
+            Some(Level::Untested) => finding.message == other.finding.message,
+            Some(_) => finding.has_same_ruling(other.finding) && remedy == other.remedy,
         }
     }
+}
+
+impl<'a> Entry<'a> {
+    /// The entry for some findings. `explained` has the causes that earlier entries have explained.
+    fn of(alike: &[Item<'a>], explained: &mut Vec<Cause>) -> Self {
+        let Item { finding, remedy } = alike[0];
+        let findings: Vec<_> = alike.iter().map(|item| item.finding).collect();
+        let mut sentences = match finding.heading() {
+            None => Vec::from_iter(finding.accepted.clone().filter(|reason| !reason.is_empty())),
+            Some(Level::Untested) => vec![finding.message.clone()],
+            Some(Level::TradeOff) => Vec::new(),
+            Some(_) => what_happened(finding, &findings[1..]),
+        };
+        if finding.is_open() && !explained.contains(&finding.cause) {
+            explained.push(finding.cause);
+            sentences.extend(finding.cause.explanation().map(str::to_owned));
+        }
+        if remedy == Remedy::ShownAbove {
+            sentences.push(say!("rehearse.cured-above"));
+        }
+        let cure = if let Remedy::Change(cure) = remedy { Some(cure) } else { None };
+        Self { finding, title: finding.title_for(&services(findings)), sentences, cure }
+    }
+}
+
+/// Tells of the first finding, and of each other one that has particulars of its own.
+fn what_happened(first: &Finding, others: &[&Finding]) -> Vec<String> {
+    if others.is_empty() {
+        return vec![first.message.clone()];
+    }
+    // These follow from a setting alone, so their messages differ only in the trial.
+    let is_of_policy = matches!(
+        first.code,
+        Code::NotRestarted | Code::StaysStopped | Code::GivesUp | Code::BadRelease
+    );
+    let mut sentences = vec![format!("{}: {}", first.service, first.message)];
+    let mut same = Vec::new();
+    for Finding { service, place, message, .. } in others {
+        if is_of_policy || *message == first.message {
+            same.push(format!("{service} ({place})"));
+        } else {
+            sentences.push(format!("{service} ({place}): {message}"));
+        }
+    }
+    if !same.is_empty() {
+        sentences.insert(1, say!("rehearse.likewise", list = same.join(", ")));
+    }
+    sentences
 }
 
 impl Accept {
@@ -118,50 +193,43 @@ impl Report {
     /// All between the verdict and the last line.
     #[must_use]
     pub fn sections(&self) -> Vec<Section<'_>> {
-        let open = |level| self.open(level).collect::<Vec<_>>();
-        let shown = |is_untested: bool| {
-            self.findings.iter().filter(move |finding| {
-                !finding.is_implied && (finding.level == Level::Untested) == is_untested
-            })
-        };
-        let parts = [
-            (text!("rehearse.heading.serious"), open(Level::Serious)),
-            (text!("rehearse.heading.interruption"), open(Level::Interruption)),
-            (text!("rehearse.heading.unknown"), open(Level::Unknown)),
-            (text!("rehearse.heading.trade-off"), open(Level::TradeOff)),
-            (
-                text!("rehearse.heading.accepted"),
-                shown(false).filter(|finding| !finding.is_open()).collect(),
-            ),
-            (text!("rehearse.heading.untested"), shown(true).collect()),
-        ];
         let mut sections = Vec::new();
         let mut explained = Vec::new();
-        for (title, mut left) in parts.into_iter().filter(|(_, findings)| !findings.is_empty()) {
+        for (title, heading) in [
+            (text!("rehearse.heading.serious"), Some(Level::Serious)),
+            (text!("rehearse.heading.interruption"), Some(Level::Interruption)),
+            (text!("rehearse.heading.unknown"), Some(Level::Unknown)),
+            (text!("rehearse.heading.trade-off"), Some(Level::TradeOff)),
+            (text!("rehearse.heading.accepted"), None),
+            (text!("rehearse.heading.untested"), Some(Level::Untested)),
+        ] {
+            let mut left = self.items_under(heading);
             let mut entries = Vec::new();
-            while let Some(&finding) = left.first() {
+            while let Some(&first) = left.first() {
                 let alike: Vec<_> =
-                    left.extract_if(.., |other| finding.shares_entry(other)).collect();
-                let mut sentences = vec![match (&finding.accepted, finding.level) {
-                    (_, Level::Untested) => finding.message.clone(),
-                    (Some(reason), _) => reason.clone(),
-                    (None, Level::TradeOff) => String::new(),
-                    (None, _) => finding.message.clone(),
-                }];
-                if finding.is_open() && !explained.contains(&finding.cause) {
-                    explained.push(finding.cause);
-                    sentences.extend(finding.cause.explanation().map(str::to_owned));
-                }
-                sentences.retain(|sentence| !sentence.is_empty());
-                entries.push(Entry {
-                    finding,
-                    title: finding.title_for(&services(alike)),
-                    sentences,
-                });
+                    left.extract_if(.., |other| first.shares_entry(other)).collect();
+                entries.push(Entry::of(&alike, &mut explained));
             }
-            sections.push(Section { title: title.read(), entries });
+            if !entries.is_empty() {
+                sections.push(Section { title: title.read(), entries });
+            }
         }
         sections
+    }
+
+    fn items_under(&self, heading: Option<Level>) -> Vec<Item<'_>> {
+        let all = self.findings.iter().enumerate();
+        let shown = all.filter(|(_, finding)| !finding.is_implied && finding.heading() == heading);
+        shown.map(|(at, finding)| Item { finding, remedy: self.remedy(at) }).collect()
+    }
+
+    fn remedy(&self, at: usize) -> Remedy<'_> {
+        if self.repeats_cure(at) {
+            return Remedy::ShownAbove;
+        }
+        let joint = self.joint_cures.iter().find(|joint| joint.findings.contains(&at));
+        let cure = joint.map(|joint| &joint.cure).or(self.findings[at].cure.as_ref());
+        cure.map_or(Remedy::None, Remedy::Change)
     }
 
     /// The report's last line, which says what its verdict does not cover.

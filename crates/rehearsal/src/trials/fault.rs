@@ -68,12 +68,23 @@ pub(crate) enum Scope {
     Basic,
     /// Those of the machines, and those of the service at this place.
     Around(usize),
+    /// Those of the machines, for cures that have each passed their service's faults already.
+    Machines,
+}
+
+impl Scope {
+    const fn includes(self, service: &Service) -> bool {
+        match self {
+            Self::All | Self::Basic => true,
+            Self::Around(at) => at == service.at,
+            Self::Machines => false,
+        }
+    }
 }
 
 /// The faults to try. A machine that runs no task of the stacks is spared.
 pub(crate) fn all(setup: &Setup, baseline: &Baseline, scope: Scope) -> Vec<Fault> {
-    let is_meant = |service: &&Service| !matches!(scope, Scope::Around(at) if at != service.at);
-    let services = baseline.running().filter(is_meant);
+    let services = baseline.running().filter(|service| scope.includes(service));
     let has_task = |machine: &&String| {
         baseline.running().flat_map(|service| &service.places).any(|(_, home)| home == *machine)
     };

@@ -9,6 +9,7 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 use locale::say;
 use rehearsal::{Accept, Code, Deployment, Finding, Level, Plan, Rehearsal, Source};
+use std::collections::BTreeMap;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -138,18 +139,14 @@ impl Options {
                 .context(file.display().to_string())?;
         }
         plan.docker = self.docker.unwrap_or(plan.docker);
-        let own = std::env::vars_os()
-            .filter_map(|(name, it)| name.into_string().ok().zip(it.into_string().ok()));
-        let mut variables: Vec<_> = own.collect();
+        let environment: BTreeMap<_, _> = std::env::vars_os()
+            .filter_map(|(name, value)| name.into_string().ok().zip(value.into_string().ok()))
+            .collect();
+        plan.take_variables(environment.clone());
         if let Some(file) = &self.env_file {
-            let text = read(file)?;
-            let pairs =
-                text.lines().filter_map(|line| line.trim_start_matches("export ").split_once('='));
-            variables.extend(pairs.map(|(name, it)| {
-                (name.trim().to_owned(), it.trim().trim_matches(['"', '\'']).to_owned())
-            }));
+            let file = Source { path: file.display().to_string(), text: read(file)? };
+            plan.take_env_file(&file, environment).map_err(Error::msg)?;
         }
-        plan.take_variables(variables);
         plan.read_files(&|first, path| {
             let file = Path::new(&first.path).with_file_name("").join(path);
             let is_small =

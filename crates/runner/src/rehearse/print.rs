@@ -35,7 +35,10 @@ pub(super) fn text(out: &mut impl Write, report: &Report, options: &Options) -> 
     writeln!(out, "\n{}", report.coverage())
 }
 
-fn entry(out: &mut impl Write, Entry { finding, title, sentences }: &Entry<'_>) -> Result<()> {
+fn entry(
+    out: &mut impl Write,
+    Entry { finding, title, sentences, cure }: &Entry<'_>,
+) -> Result<()> {
     let head = format!("{}: {title} [{}]", finding.place, finding.code.name());
     match finding.level {
         Level::Untested if title.is_empty() => writeln!(out, "  - {}", sentences.join(" "))?,
@@ -46,7 +49,7 @@ fn entry(out: &mut impl Write, Entry { finding, title, sentences }: &Entry<'_>) 
             sentences.iter().try_for_each(|it| writeln!(out, "    {it}"))?;
         }
     }
-    let Some(cure) = &finding.cure else { return Ok(()) };
+    let Some(cure) = cure else { return Ok(()) };
     writeln!(out, "    {}", cure.advice())?;
     cure.diff.lines().try_for_each(|line| writeln!(out, "      {line}"))
 }

@@ -324,3 +324,13 @@ fn the_first_line_names_each_service_that_was_replaced() {
     assert!(verdict.starts_with("O programa de banco falhou"), "{verdict}");
     assert!(verdict.contains("loja") && !verdict.contains("Nada a corrigir"), "{verdict}");
 }
+
+#[test]
+fn a_failure_names_what_docker_reads_otherwise_than_it_looks() {
+    let service = "a: {image: nginx, read_only: true, tmpfs: [/run], env_file: a.env}";
+    let mut plan = Plan::new(file(service), (1, 1));
+    plan.read_files(&|_, _| Some("# OLD=1 # gone\nPLAIN=a#b\nMODE=fast # note\n".to_owned()));
+    let rehearsal = whole(plan).expect("a good file");
+    let message = &rehearsal.report().findings[0].message;
+    assert!(message.contains("`tmpfs`") && message.contains("`MODE`"), "{message}");
+}

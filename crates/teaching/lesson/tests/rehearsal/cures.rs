@@ -191,3 +191,24 @@ fn a_stand_in_proves_no_cure() {
     ];
     assert_eq!(Vec::from_iter(cures), wanted);
 }
+
+#[test]
+fn services_with_one_cause_stand_together_with_one_diff() {
+    let text = "services:
+  a:
+    image: nginx
+    restart: on-failure
+  b:
+    image: nginx
+    deploy:
+      restart_policy: {condition: on-failure, max_attempts: 2}\n";
+    let rehearsal = cured(on((1, 1), text));
+    let sections = rehearsal.report().sections();
+    let [entry] = sections[0].entries.as_slice() else { panic!("there are several entries") };
+    assert!(entry.title.starts_with("a, b: "), "{}", entry.title);
+    assert_eq!(entry.finding.place.line, 4);
+    assert!(entry.sentences[0].contains("`restart`") && entry.sentences[1].contains("stack.yml:8"));
+    let cure = entry.cure.expect("a cure");
+    assert_eq!(cure.text, entry.finding.cure.as_ref().expect("a cure").text);
+    assert_eq!(crate::weighty(&on((1, 1), &cure.sources[0].text)).count(), 0, "{}", cure.diff);
+}

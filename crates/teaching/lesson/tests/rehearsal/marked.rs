@@ -14,7 +14,7 @@ fn printed(report: &Report) -> String {
     let mut lines = vec![report.verdict()];
     for entry in report.sections().into_iter().flat_map(|section| section.entries) {
         lines.extend(entry.sentences);
-        lines.extend(entry.finding.cure.as_ref().map(|cure| cure.diff.clone()));
+        lines.extend(entry.cure.map(|cure| cure.diff.clone()));
     }
     lines.join("\n")
 }
