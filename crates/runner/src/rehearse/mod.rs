@@ -8,7 +8,7 @@ use api::Release;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 use locale::say;
-use rehearsal::{Accept, Code, Deployment, Finding, Level, Plan, Rehearsal, Source};
+use rehearsal::{Accept, Code, Cure, Deployment, Finding, Level, Plan, Rehearsal, Source};
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::Write;
@@ -67,13 +67,14 @@ enum Format {
 
 fn levels() -> impl TypedValueParser<Value = Level> {
     let named =
-        |name: String| Level::THRESHOLDS.into_iter().find(|it| it.name() == name).ok_or(name);
+        |name: String| Level::THRESHOLDS.into_iter().find(|level| level.name() == name).ok_or(name);
     PossibleValuesParser::new(Level::THRESHOLDS.map(Level::name)).try_map(named)
 }
 
 fn parse_accept(text: &str) -> Result<Accept, String> {
-    let (name, service) =
-        text.split_once(':').map_or((text, None), |(name, it)| (name, Some(it.to_owned())));
+    let (name, service) = text
+        .split_once(':')
+        .map_or((text, None), |(name, service)| (name, Some(service.to_owned())));
     Ok(Accept { code: Code::named(name)?, service, reason: String::new() })
 }
 
@@ -88,16 +89,17 @@ impl Options {
         let is_name = |word: &&PathBuf| {
             !self.compose_file.is_empty() && !word.is_file() && word.extension().is_none()
         };
-        let name = self.file.iter().find(is_name).map(|it| it.display().to_string());
-        let files = self.file.iter().filter(|it| !is_name(it)).chain(&self.compose_file);
+        let name = self.file.iter().find(is_name).map(|word| word.display().to_string());
+        let files = self.file.iter().filter(|word| !is_name(word)).chain(&self.compose_file);
         (files.collect(), self.name.clone().or(name))
     }
 
     /// A file in UTF-8 keeps its line ends and its mark, so that a cure changes nothing else.
     fn source(&self, file: &Path) -> Result<Source> {
-        let (path, decoded) = (file.display().to_string(), read(file)?);
+        let path = file.display().to_string();
+        let decoded = read(file)?;
         let is_same =
-            |it: &String| it.trim_start_matches('\u{feff}').replace("\r\n", "\n") == decoded;
+            |text: &String| text.trim_start_matches('\u{feff}').replace("\r\n", "\n") == decoded;
         let exact = file.is_file().then(|| fs::read_to_string(file).ok()).flatten().filter(is_same);
         ensure!(exact.is_some() || !self.write, say!("enxame.error.not-utf8", file = path));
         Ok(Source { path, text: exact.unwrap_or(decoded) })
@@ -106,10 +108,11 @@ impl Options {
     fn stacks(&self) -> Result<Vec<Deployment>> {
         let mut stacks: Vec<Deployment> = Vec::new();
         for word in &self.beside {
-            let stem = Path::new(word).file_stem().and_then(|it| it.to_str()).unwrap_or(word);
+            let stem = Path::new(word).file_stem().and_then(|stem| stem.to_str()).unwrap_or(word);
             let (name, file) = word.split_once('=').unwrap_or((stem, word));
-            let (name, source) = (Some(name.to_owned()), self.source(Path::new(file))?);
-            match stacks.iter_mut().find(|it| it.name == name) {
+            let name = Some(name.to_owned());
+            let source = self.source(Path::new(file))?;
+            match stacks.iter_mut().find(|stack| stack.name == name) {
                 Some(stack) => stack.sources.push(source),
                 None => {
                     stacks.push(Deployment { name, sources: vec![source], ..Deployment::default() })
@@ -117,7 +120,7 @@ impl Options {
             }
         }
         let (files, name) = self.main_stack();
-        let sources = files.iter().map(|it| self.source(it)).collect::<Result<_>>()?;
+        let sources = files.iter().map(|file| self.source(file)).collect::<Result<_>>()?;
         stacks.push(Deployment { name, sources, ..Deployment::default() });
         Ok(stacks)
     }
@@ -150,7 +153,7 @@ impl Options {
         plan.read_files(&|first, path| {
             let file = Path::new(&first.path).with_file_name("").join(path);
             let is_small =
-                fs::metadata(&file).is_ok_and(|it| it.is_file() && it.len() <= MOST_BYTES);
+                fs::metadata(&file).is_ok_and(|about| about.is_file() && about.len() <= MOST_BYTES);
             is_small.then(|| fs::read_to_string(file).ok())?
         });
         Ok(plan)
@@ -166,13 +169,12 @@ fn rehearse(mut plan: Plan, options: &Options) -> Result<Rehearsal> {
     let mut former = Vec::new();
     loop {
         let mut rehearsal = lesson::rehearse::whole(plan.clone()).map_err(Error::msg)?;
-        let first = |it: &Rehearsal| {
-            let mut cured =
-                it.report().findings.iter().filter_map(|it| Some((it.title(), it.cure.clone()?)));
-            cured.find(|it| options.write && !former.contains(&plan.with(&it.1.sources)))
+        if options.no_cures {
+            return Ok(rehearsal);
+        }
+        let Some((title, cure)) = next_to_write(&mut rehearsal, options, &former) else {
+            return Ok(rehearsal);
         };
-        while !options.no_cures && first(&rehearsal).is_none() && rehearsal.try_cures() {}
-        let Some((title, cure)) = first(&rehearsal) else { return Ok(rehearsal) };
         for Source { path, text } in &cure.sources {
             fs::write(path, text).with_context(|| path.clone())?;
         }
@@ -183,13 +185,33 @@ fn rehearse(mut plan: Plan, options: &Options) -> Result<Rehearsal> {
     }
 }
 
+/// Proves cures until one is to be written, and returns it with its finding's title. A cure that
+/// leads back to a former plan is passed over, or two cures could undo each other for ever.
+fn next_to_write(
+    rehearsal: &mut Rehearsal,
+    options: &Options,
+    former: &[Plan],
+) -> Option<(String, Cure)> {
+    while rehearsal.try_cures() {
+        for finding in &rehearsal.report().findings {
+            if options.write
+                && let Some(cure) = &finding.cure
+                && !former.contains(&rehearsal.plan().with(&cure.sources))
+            {
+                return Some((finding.title(), cure.clone()));
+            }
+        }
+    }
+    None
+}
+
 /// Rehearses the files. Returns whether no finding fails the run.
 ///
 /// # Errors
 /// When a file cannot be read or written, or Docker does not deploy it.
 pub fn run(out: &mut impl Write, options: &Options) -> Result<bool> {
     let plan = options.plan()?;
-    let files = plan.sources().map(|it| it.path.as_str()).collect::<Vec<_>>().join(", ");
+    let files = plan.sources().map(|source| source.path.as_str()).collect::<Vec<_>>().join(", ");
     let rehearsal = rehearse(plan, options).context(files)?;
     let report = rehearsal.report();
     for accept in &report.unmatched {
@@ -204,5 +226,5 @@ pub fn run(out: &mut impl Write, options: &Options) -> Result<bool> {
             print::text(out, report, options)?;
         }
     }
-    Ok(!report.findings.iter().any(|it| options.fails(it)))
+    Ok(!report.findings.iter().any(|finding| options.fails(finding)))
 }

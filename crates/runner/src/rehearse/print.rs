@@ -11,11 +11,14 @@ use std::path::Path;
 pub(super) fn text(out: &mut impl Write, report: &Report, options: &Options) -> Result<()> {
     writeln!(out, "{}", report.verdict())?;
     if options.fail_on.is_none()
-        && report.findings.iter().any(|it| it.fails(None) != it.fails(Some(Level::Serious)))
+        && report
+            .findings
+            .iter()
+            .any(|found| found.fails(None) != found.fails(Some(Level::Serious)))
     {
-        let failing = report.findings.iter().filter(|it| it.fails(None));
+        let failing = report.findings.iter().filter(|found| found.fails(None));
         let names: Vec<_> =
-            failing.map(|it| format!("{}:{}", it.code.name(), it.service)).collect();
+            failing.map(|found| format!("{}:{}", found.code.name(), found.service)).collect();
         match names.join(", ").as_str() {
             "" => writeln!(out, "{}", say!("enxame.rehearse.no-level.passes"))?,
             list => writeln!(out, "{}", say!("enxame.rehearse.no-level.fails", list))?,
@@ -23,7 +26,7 @@ pub(super) fn text(out: &mut impl Write, report: &Report, options: &Options) -> 
     }
     for section in report.sections() {
         writeln!(out, "\n{}", section.title)?;
-        section.entries.iter().try_for_each(|it| entry(out, it))?;
+        section.entries.iter().try_for_each(|own| entry(out, own))?;
     }
     if options.trials {
         writeln!(out, "\n{}", say!("rehearse.heading.trials"))?;
@@ -46,7 +49,7 @@ fn entry(
         Level::TradeOff => writeln!(out, "  {}", [head, sentences.join(" ")].join(" ").trim_end())?,
         Level::Serious | Level::Interruption | Level::Unknown => {
             writeln!(out, "  {head}")?;
-            sentences.iter().try_for_each(|it| writeln!(out, "    {it}"))?;
+            sentences.iter().try_for_each(|sentence| writeln!(out, "    {sentence}"))?;
         }
     }
     let Some(cure) = cure else { return Ok(()) };
@@ -56,7 +59,9 @@ fn entry(
 
 /// A script that names no level goes by codes, so it also gets the findings that others imply.
 pub(super) fn json(out: &mut impl Write, report: &Report, options: &Options) -> Result<()> {
-    for finding in report.findings.iter().filter(|it| !it.is_implied || options.fail_on.is_none()) {
+    for finding in
+        report.findings.iter().filter(|found| !found.is_implied || options.fail_on.is_none())
+    {
         let place = &finding.place;
         let cures = finding.cure.iter().map(|cure| {
             json!({
@@ -87,8 +92,9 @@ pub(super) fn json(out: &mut impl Write, report: &Report, options: &Options) -> 
 
 /// The findings that get a mark at their line.
 fn marked<'a>(report: &'a Report, options: &Options) -> impl Iterator<Item = &'a Finding> {
-    let is_marked =
-        |it: &&Finding| options.fails(it) || !it.is_implied && it.level < Level::Untested;
+    let is_marked = |found: &&Finding| {
+        options.fails(found) || !found.is_implied && found.level < Level::Untested
+    };
     report.findings.iter().filter(is_marked)
 }
 
@@ -128,7 +134,8 @@ fn escaped(text: &str, is_special: fn(char) -> bool) -> String {
 pub(super) fn annotations(out: &mut impl Write, report: &Report, options: &Options) -> Result<()> {
     let property = |text: &str| escaped(text, |c| "\r\n:,".contains(c));
     // GitHub shows ten marks of a kind, and a price would take one at every change of the file.
-    let is_shown = |it: &&Finding| options.fails(it) || it.is_open() && it.level < Level::TradeOff;
+    let is_shown =
+        |found: &&Finding| options.fails(found) || found.is_open() && found.level < Level::TradeOff;
     for finding in marked(report, options).filter(is_shown) {
         let (file, title) = (property(&path(finding)), property(&finding.title()));
         let (weight, line) = (weight(finding, options), finding.place.line);
@@ -145,7 +152,7 @@ pub(super) fn sarif(report: &Report, options: &Options) -> Value {
         let uri = escaped(&path(finding), |c| !c.is_ascii_alphanumeric() && !"/._-".contains(c));
         let kind = |reason: &str| if reason.is_empty() { "external" } else { "inSource" };
         let accepted =
-            finding.accepted.iter().map(|it| json!({"kind": kind(it), "justification": it}));
+            finding.accepted.iter().map(|why| json!({"kind": kind(why), "justification": why}));
         json!({
             "ruleId": finding.code.name(),
             "level": weight(finding, options),
