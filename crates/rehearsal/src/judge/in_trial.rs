@@ -8,7 +8,7 @@ use super::rules::{self, Ruling};
 use super::{blind_at, finding, of_stack};
 use crate::read::data::{self, Data, Reach};
 use crate::read::file::binds;
-use crate::read::setup::{Declared, Setup};
+use crate::read::setup::{Declared, Reason, Setup};
 use crate::report::cause::Cause;
 use crate::report::told::noticed;
 use crate::report::{Finding, Level};
@@ -131,6 +131,8 @@ impl<'a> Case<'a> {
         let (from, to) = self.trial.replaced(service)?;
         let hostname = &service.spec.task.container.hostname;
         let hostname_changes = hostname.is_empty() || data::is_new_for_each_task(hostname);
+        let is_excused = matches!(own.stand_in, Some(Reason::Doubt { .. }));
+        let has_volume = service.data.iter().any(|other| other.reach != Reach::Container);
         let ruling = rules::data::left_behind(&Replacement {
             reach: data.reach,
             holds_data: data.writers.is_some(),
@@ -138,6 +140,7 @@ impl<'a> Case<'a> {
             was_written: service.traces.written.contains(&data.target),
             is_renamed: own.nature.needs_hostname && hostname_changes,
             has_moved: from != to,
+            may_lie_elsewhere: is_excused && has_volume,
             is_bound_file: data.source.starts_with('/') && data::seems_file(own, &data.target),
         })?;
         let mut what = if data.reach == Reach::Container {

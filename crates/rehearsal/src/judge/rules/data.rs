@@ -19,6 +19,8 @@ pub(crate) struct Replacement {
     pub(crate) is_renamed: bool,
     pub(crate) has_moved: bool,
     pub(crate) is_bound_file: bool,
+    /// The real server failed here, and what the lab lacks may send its data to a volume it has.
+    pub(crate) may_lie_elsewhere: bool,
 }
 
 pub(crate) fn left_behind(mount: &Replacement) -> Option<Ruling> {
@@ -44,6 +46,9 @@ pub(crate) fn left_behind(mount: &Replacement) -> Option<Ruling> {
 fn lost_with_container(mount: &Replacement) -> Option<Ruling> {
     if !mount.holds_data {
         return mount.is_usually_kept.then(|| Cause::UnknownLoss.into());
+    }
+    if mount.may_lie_elsewhere {
+        return Some(Cause::UnknownLoss.into());
     }
     // Report `data-left-behind` only if the lab saw a write to this folder.
     let code = if mount.was_written { Code::DataLeftBehind } else { Code::NoVolume };
@@ -101,6 +106,7 @@ mod tests {
             is_renamed: false,
             has_moved: true,
             is_bound_file: false,
+            may_lie_elsewhere: false,
         };
         let unknown = Replacement { holds_data: false, ..moved };
         let bare = Replacement { reach: Reach::Container, ..moved };
@@ -112,6 +118,7 @@ mod tests {
             (unknown, Some(UnknownMoves.into())),
             (Replacement { is_bound_file: true, ..unknown }, Some(UnknownMoves.in_doubt())),
             (bare, Some(Unmounted.into())),
+            (Replacement { may_lie_elsewhere: true, ..bare }, Some(UnknownLoss.into())),
             (
                 Replacement { was_written: true, ..bare },
                 Some(Unmounted.with_code(Code::DataLeftBehind)),

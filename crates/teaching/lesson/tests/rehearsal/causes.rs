@@ -263,6 +263,7 @@ fn a_made_up_tag_is_an_excuse_and_an_unread_folder_is_none() {
         &format!("a: {{{DATABASE}@}}"),
         &[
             ("], image: 'postgres:${V}'", &[]),
+            ("], image: 'postgres:18', env_file: a.env", &[UnknownLoss]),
             (
                 ", '/srv/b:/backups', './a:/docker-entrypoint-initdb.d'], image: 'postgres:18'",
                 &[Crashes],
