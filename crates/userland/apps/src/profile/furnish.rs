@@ -41,7 +41,8 @@ fn remove_tools(files: &mut FileTree, is_meant: fn(&str) -> bool) {
             let path = format!("{folder}/{name}");
             let text = String::from_utf8(files.read(&path).unwrap_or_default()).unwrap_or_default();
             if mark(&text).is_some_and(|mark| mark.starts_with("tool ")) {
-                let _gone = files.remove_file(&path, BUILT);
+                let removed = files.remove_file(&path, BUILT);
+                assert!(removed.is_ok(), "an image cannot lose its tool {path}");
             }
         }
     }
@@ -82,10 +83,11 @@ impl Profile {
                     user = Some(name);
                 }
                 Fact::Folder(path, owner, mode) => {
-                    let _made = files
+                    let made = files
                         .mkdir_all(path, BUILT)
                         .and_then(|()| files.set_owner(path, owner, BUILT))
                         .and_then(|()| files.set_mode(path, mode, BUILT));
+                    assert!(made.is_ok(), "an image cannot get its folder {path}");
                 }
                 Fact::Holds(path, text) => write(files, path, text),
                 _ => {}
