@@ -1,12 +1,12 @@
 //! postgres: its image's first start, the server's options, psql and the small clients.
 //!
 //! **Left out:** `postgresql.conf`, replication, and all of `pg_hba.conf` but the image's last
-//! line. Of a setting only the first word of its name is checked. The server does not refuse root.
+//! line. Of most settings only the name's first word is checked. The server does not refuse root.
 
 use super::entry::{self, Fresh, cannot_write, variable};
 use super::run::{End, Run, all, or};
 use super::session::Session;
-use super::{Server, dump, sql};
+use super::{Server, dump, postgres_values, sql};
 use os::net::Headers;
 use os::printed;
 
@@ -102,7 +102,9 @@ pub(super) fn start(
         if name.len() > 1 && name != "dir" && !name.contains('.') && !run.knows_setting(name) {
             return Err(run.fail(printed!("no-setting", name), 1));
         }
-        server.config.set(&name.replace('-', "_"), value);
+        let name = name.replace('-', "_");
+        postgres_values::check(run, &name, value)?;
+        server.config.set(&name, value);
     }
     let directory = server.config.get("dir");
     let made_by = run.read(&[directory, "PG_VERSION"].join("/"));

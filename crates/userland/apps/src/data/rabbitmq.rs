@@ -16,13 +16,32 @@ pub(super) const MANAGEMENT: u16 = 15672;
 const AMQP: u16 = 5672;
 const PLUGINS: &str = "/etc/rabbitmq/enabled_plugins";
 
+/// The variables on which `docker-entrypoint.sh` ends (docker-library/rabbitmq at 9193c1de).
+pub(crate) const FORMER_VARIABLES: &[&str] = &[
+    "RABBITMQ_DEFAULT_PASS_FILE",
+    "RABBITMQ_DEFAULT_USER_FILE",
+    "RABBITMQ_MANAGEMENT_SSL_CACERTFILE",
+    "RABBITMQ_MANAGEMENT_SSL_CERTFILE",
+    "RABBITMQ_MANAGEMENT_SSL_DEPTH",
+    "RABBITMQ_MANAGEMENT_SSL_FAIL_IF_NO_PEER_CERT",
+    "RABBITMQ_MANAGEMENT_SSL_KEYFILE",
+    "RABBITMQ_MANAGEMENT_SSL_VERIFY",
+    "RABBITMQ_SSL_CACERTFILE",
+    "RABBITMQ_SSL_CERTFILE",
+    "RABBITMQ_SSL_DEPTH",
+    "RABBITMQ_SSL_FAIL_IF_NO_PEER_CERT",
+    "RABBITMQ_SSL_KEYFILE",
+    "RABBITMQ_SSL_VERIFY",
+    "RABBITMQ_VM_MEMORY_HIGH_WATERMARK",
+];
+
 /// The user and password that the broker was started with.
 fn login<'a>(run: &'a Run<'_, '_>) -> [&'a str; 2] {
     ["RABBITMQ_DEFAULT_USER", "RABBITMQ_DEFAULT_PASS"].map(|name| or(run.cx.env(name), "guest"))
 }
 
 pub(super) fn start(server: &mut Server, run: &mut Run<'_, '_>) -> Result<(), End> {
-    for name in ["RABBITMQ_DEFAULT_PASS_FILE", "RABBITMQ_DEFAULT_USER_FILE"] {
+    for &name in FORMER_VARIABLES {
         if !run.cx.env(name).is_empty() && run.since(3, 9) {
             return Err(run.fail(printed!("deprecated", name), 1));
         }
