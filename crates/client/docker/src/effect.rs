@@ -37,6 +37,7 @@ pub(crate) enum Rule {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Part {
     Permissions,
+    Capabilities,
     DnsQueries,
     DnsSearch,
     Credentials,
@@ -48,6 +49,7 @@ impl Part {
     fn phrase(self) -> Note {
         match self {
             Self::Permissions => note!("note.docker.user"),
+            Self::Capabilities => note!("note.docker.capabilities"),
             Self::DnsQueries => note!("note.docker.dns"),
             Self::DnsSearch => note!("note.docker.dns-search"),
             Self::Credentials => note!("note.docker.socket"),
@@ -67,6 +69,7 @@ pub(crate) const ANY: &Rule = &Rule::Unless(&["false"]);
 pub(crate) const LIMIT: &Rule = &Rule::Unless(&["0", "-1"]);
 pub(crate) const MEMORY: &Rule = &Rule::Memory;
 pub(crate) const USER: &Rule = &Rule::Part(Part::Permissions, &["root", "0", "root:root", "0:0"]);
+pub(crate) const CAPABILITY: &Rule = &Rule::Part(Part::Capabilities, &[]);
 pub(crate) const DNS: &Rule = &Rule::Part(Part::DnsQueries, &[]);
 pub(crate) const DNS_SEARCH: &Rule = &Rule::Part(Part::DnsSearch, &["."]);
 pub(crate) const API_SOCKET: &Rule = &Rule::Part(Part::Credentials, &["false"]);

@@ -4,8 +4,8 @@
 //! A path has its names between dots, and `*` stands for each entry of a mapping.
 
 use crate::effect::{
-    ANY, DNS, DNS_SEARCH, DOMAIN, INTERNAL, LIMIT, LOG_DRIVER, MEMORY, NETWORK_DRIVER, NOT_DEFAULT,
-    NOT_PRIVATE, OPTION, PLATFORM, Rule, USER,
+    ANY, CAPABILITY, DNS, DNS_SEARCH, DOMAIN, INTERNAL, LIMIT, LOG_DRIVER, MEMORY, NETWORK_DRIVER,
+    NOT_DEFAULT, NOT_PRIVATE, OPTION, PLATFORM, Rule, USER,
 };
 use api::Words;
 use compose::Dict;
@@ -17,8 +17,8 @@ pub(crate) type Keys = [(&'static str, &'static Rule)];
 
 /// Keys of a service, in a stack and in a project of Compose.
 pub(crate) static SERVICE: &Keys = &[
-    ("cap_add", ANY),
-    ("cap_drop", ANY),
+    ("cap_add", CAPABILITY),
+    ("cap_drop", CAPABILITY),
     ("credential_spec", ANY),
     ("deploy.resources.limits.cpus", LIMIT),
     ("deploy.resources.limits.memory", MEMORY),

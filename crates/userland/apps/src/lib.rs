@@ -81,6 +81,8 @@ pub struct Place {
     pub pid_one: bool,
     /// Whether its loopback also has `::1`, as it does since Docker 26.
     pub has_ipv6: bool,
+    /// The capabilities that root lacks here.
+    pub lacking: Vec<profile::Capability>,
     /// What the chance of a shell follows from ([`sh::Options::seed`]).
     pub seed: Option<u64>,
 }

@@ -27,8 +27,8 @@ const SHARED: &[Flag] = &[
         "Block IO weight (relative device weight) (default [])",
     )
     .noted(effect::ANY),
-    flag("cap-add", Kind::List, "Add Linux capabilities").noted(effect::ANY),
-    flag("cap-drop", Kind::List, "Drop Linux capabilities").noted(effect::ANY),
+    flag("cap-add", Kind::List, "Add Linux capabilities").noted(effect::CAPABILITY),
+    flag("cap-drop", Kind::List, "Drop Linux capabilities").noted(effect::CAPABILITY),
     flag("cgroup-parent", Kind::Str, "Optional parent cgroup for the container").noted(effect::ANY),
     flag(
         "cgroupns",

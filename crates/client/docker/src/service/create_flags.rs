@@ -6,8 +6,8 @@ use api::Release::{V29, V29_7};
 
 /// All of them.
 pub(crate) static FLAGS: &[Flag] = &[
-    flag("cap-add", Kind::List, "Add Linux capabilities").noted(effect::ANY),
-    flag("cap-drop", Kind::List, "Drop Linux capabilities").noted(effect::ANY),
+    flag("cap-add", Kind::List, "Add Linux capabilities").noted(effect::CAPABILITY),
+    flag("cap-drop", Kind::List, "Drop Linux capabilities").noted(effect::CAPABILITY),
     flag("config", Kind::ConfigRef, "Specify configurations to expose to the service"),
     flag("constraint", Kind::List, "Placement constraints"),
     flag("container-label", Kind::Label, "Container labels"),

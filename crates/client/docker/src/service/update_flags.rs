@@ -7,8 +7,8 @@ use api::Release::{V29, V29_7};
 /// All of them.
 pub(crate) static FLAGS: &[Flag] = &[
     flag("args", Kind::Command, "Service command args"),
-    flag("cap-add", Kind::List, "Add Linux capabilities").noted(effect::ANY),
-    flag("cap-drop", Kind::List, "Drop Linux capabilities").noted(effect::ANY),
+    flag("cap-add", Kind::List, "Add Linux capabilities").noted(effect::CAPABILITY),
+    flag("cap-drop", Kind::List, "Drop Linux capabilities").noted(effect::CAPABILITY),
     flag("config-add", Kind::ConfigRef, "Add or update a config file on a service"),
     flag("config-rm", Kind::List, "Remove a configuration file"),
     flag("constraint-add", Kind::List, "Add or update a placement constraint"),

@@ -4,6 +4,7 @@
 
 mod causes;
 mod cures;
+mod facts;
 mod judged;
 mod marked;
 

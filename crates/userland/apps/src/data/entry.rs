@@ -5,6 +5,7 @@
 
 use super::run::{End, Run};
 use super::{Kind, mongo, mysql, postgres};
+use crate::profile::rows;
 use os::printed;
 
 const INIT_FILES: &str = "/docker-entrypoint-initdb.d";
@@ -43,6 +44,9 @@ pub(super) fn start(run: &mut Run<'_, '_>) -> Result<(), End> {
         Kind::Mysql => mysql::set_up(run, args)?,
         Kind::Mongo => mongo::set_up(run, &mut argv)?,
         Kind::Redis => {
+            if let Some(says) = rows::data::REDIS.unmet_need(run.cx.situation(run.version)) {
+                return Err(End(says.into(), 1));
+            }
             let password = bitnami(run, "requirepass")?;
             argv.extend(password.into_iter().flat_map(|it| ["--requirepass".to_owned(), it]));
             None

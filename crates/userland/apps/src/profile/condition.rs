@@ -1,5 +1,6 @@
 //! The conditions of the tables: about a program's version, variables, options and files.
 
+use super::{Capability, access};
 use crate::Place;
 use os::FileTree;
 
@@ -32,6 +33,12 @@ pub(crate) enum Condition {
     IsOpenToOthers(Variable),
     /// The setting names a place in a volume or a bound folder.
     IsMounted(Variable),
+    /// The setting names a folder that has a file of this name.
+    HasFile(Variable, &'static str),
+    /// The program's user has this number.
+    RunsAs(u32),
+    /// The program's user is root, or stands in `/etc/passwd`.
+    HasAccount,
     /// The program has this version or a later one.
     Since(&'static [u32]),
     Before(&'static [u32]),
@@ -100,6 +107,29 @@ impl Situation<'_> {
         self.path(&self.value(setting))
     }
 
+    /// The number of the program's user.
+    fn user(&self) -> u32 {
+        let (user, _) = access::ids_of(&self.place.user, self.files);
+        user
+    }
+
+    fn has_account(&self) -> bool {
+        let number = self.user().to_string();
+        let accounts = self.read("/etc/passwd").unwrap_or_default();
+        number == "0" || accounts.lines().any(|line| line.split(':').nth(2) == Some(&number))
+    }
+
+    /// Whether the program runs as root, and lacks one of these capabilities.
+    pub(super) fn is_root_without(&self, needed: &[Capability]) -> bool {
+        self.place.lacking.iter().any(|lacking| needed.contains(lacking)) && self.user() == 0
+    }
+
+    /// Whether a folder is another user's, from whom the program cannot take it.
+    pub(super) fn is_foreign(&self, folder: &str) -> bool {
+        let Ok((owner, _)) = self.files.stat(folder).map(|entry| entry.owner) else { return false };
+        self.user() != 0 && self.user() != owner
+    }
+
     pub(crate) fn holds(&self, condition: &Condition) -> bool {
         let (own, data) = (numbers(self.version), self.made_by.map(numbers));
         match *condition {
@@ -116,6 +146,11 @@ impl Situation<'_> {
                 .stat(&self.place_of(setting))
                 .is_ok_and(|it| !it.dir && it.mode & 0o77 != 0),
             Condition::IsMounted(setting) => self.files.mount_of(&self.place_of(setting)).is_some(),
+            Condition::HasFile(folder, name) => {
+                self.files.exists(&os::absolute(&self.place_of(folder), name))
+            }
+            Condition::RunsAs(user) => self.user() == user,
+            Condition::HasAccount => self.has_account(),
             Condition::Since(version) => own[..] >= *version,
             Condition::Before(version) => own[..] < *version,
             Condition::DataSince(version) => data.is_some_and(|data| data[..] >= *version),

@@ -1,11 +1,11 @@
 //! What a server must get past before it starts: the facts of its row, in their order.
 
 use super::condition::numbers;
-use super::{Fact, Profile, Second, access};
+use super::{Fact, Profile, SecondWriter, access};
 use crate::program::{Cx, Program, write};
 use crate::{Input, Step};
 use api::{ApiVersion, Request};
-use os::{FileAnswer, FileAsk};
+use os::{Errno, FileAnswer, FileAsk};
 use serde::{Deserialize, Serialize};
 
 /// How long a server takes to find out that it cannot start, microseconds.
@@ -17,7 +17,7 @@ const RETRY_US: u64 = 1_000_000;
 /// How far a program has come with its start.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Gate {
-    /// It has so many facts behind it, and has tried so often for the lock of the next one.
+    /// `passed` facts are checked; `tries` counts the attempts to take the next lock.
     At { passed: u32, tries: u32 },
     /// It ends with these words when its timer rings.
     Failing(String),
@@ -101,17 +101,20 @@ fn judge(fact: &Fact, cx: &mut Cx<'_>, version: &str, input: Input, tries: &mut 
     let at = cx.situation(version);
     match (fact, input) {
         (Fact::Refuses(says), _) => Outcome::Ends((*says).to_owned()),
+        (Fact::Needs(capabilities, says), _) if at.is_root_without(capabilities) => {
+            Outcome::Ends((*says).to_owned())
+        }
+        (Fact::Owns { folder, says }, _) if at.is_foreign(&at.place_of(*folder)) => {
+            Outcome::Ends(says.replace("{folder}", &at.place_of(*folder)))
+        }
         (Fact::Writes { folder, says }, _) => {
             let folder = at.place_of(*folder);
-            if let Err(why) = cx.may_write(&folder) {
-                return Outcome::Ends(access::worded(says, why).replace("{folder}", &folder));
+            match prepare_folder(cx, &folder) {
+                Ok(()) => Outcome::Passes,
+                Err(why) => Outcome::Ends(access::worded(says, why).replace("{folder}", &folder)),
             }
-            if !cx.files.exists(&folder) && cx.files.mkdir_all(&folder, cx.now).is_ok() {
-                let _given = cx.files.set_owner(&folder, cx.ids(), cx.now);
-            }
-            Outcome::Passes
         }
-        (Fact::KeepsKey { key, file, says }, _) => match (at.read(file), at.value(*key)) {
+        (Fact::KeepsKey { key, file, text, says }, _) => match (at.read(file), at.value(*key)) {
             (Some(kept), key) if key.is_empty() || kept.contains(&format!("{key:?}")) => {
                 Outcome::Passes
             }
@@ -119,7 +122,7 @@ fn judge(fact: &Fact, cx: &mut Cx<'_>, version: &str, input: Input, tries: &mut 
             (None, key) => {
                 let drawn = crate::made_up(&cx.place.hostname).short();
                 let key = if key.is_empty() { drawn } else { key };
-                write(cx.files, file, &format!("{{\n\t\"encryptionKey\": {key:?}\n}}\n"));
+                write(cx.files, file, &text.replace("{key}", &format!("{key:?}")));
                 Outcome::Passes
             }
         },
@@ -129,11 +132,11 @@ fn judge(fact: &Fact, cx: &mut Cx<'_>, version: &str, input: Input, tries: &mut 
             Outcome::Waits
         }
         (Fact::OneWriter(..), Input::File(_, FileAnswer::Done)) => Outcome::Passes,
-        (Fact::OneWriter(folder, Second::Damages), Input::File(..)) => {
+        (Fact::OneWriter(folder, SecondWriter::Damages), Input::File(..)) => {
             cx.complain(api::note!("note.profile.damage", folder = at.place_of(*folder)));
             Outcome::Passes
         }
-        (Fact::OneWriter(folder, Second::Locked { says, tries: most }), Input::File(..)) => {
+        (Fact::OneWriter(folder, SecondWriter::Locked { says, tries: most }), Input::File(..)) => {
             let words = says.replace("{folder}", &at.place_of(*folder));
             *tries += 1;
             if *tries >= *most {
@@ -160,4 +163,14 @@ fn judge(fact: &Fact, cx: &mut Cx<'_>, version: &str, input: Input, tries: &mut 
         (Fact::OneWriter(..) | Fact::Speaks { .. }, _) => Outcome::Waits,
         _ => Outcome::Passes,
     }
+}
+
+/// Checks that the server may write in a folder, and makes a missing one for its user.
+fn prepare_folder(cx: &mut Cx<'_>, folder: &str) -> Result<(), Errno> {
+    cx.may_write(folder)?;
+    // A file in the folder's way is left to the server's model, which has the words for it.
+    if !cx.files.exists(folder) && cx.files.mkdir_all(folder, cx.now).is_ok() {
+        cx.files.set_owner(folder, cx.ids(), cx.now)?;
+    }
+    Ok(())
 }

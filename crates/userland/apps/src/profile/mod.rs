@@ -12,6 +12,7 @@
 //! folders above it, and locks between machines.
 
 pub(crate) mod access;
+mod capability;
 pub(crate) mod condition;
 pub(crate) mod furnish;
 pub(crate) mod gate;
@@ -20,6 +21,7 @@ pub(crate) mod rows;
 mod unchecked;
 
 pub use access::ids_of;
+pub use capability::Capability;
 pub use furnish::{Variant, furnish_everyday};
 pub use nature::{Kept, Nature, Writers};
 pub use unchecked::{Origin, Usage};
@@ -38,7 +40,8 @@ pub struct Profile {
 struct Stated {
     fact: Fact,
     when: Condition,
-    #[cfg_attr(not(test), expect(dead_code, reason = "only people read a source"))]
+    /// Only tests have the source, so that the page does not load it.
+    #[cfg(test)]
     source: Source,
 }
 
@@ -46,14 +49,12 @@ struct Stated {
 #[derive(Clone, Copy)]
 #[cfg_attr(not(test), expect(dead_code, reason = "only people read a source"))]
 enum Source {
-    /// A repository on GitHub, and the file that was read in it.
-    File(&'static str, &'static str),
+    /// A repository on GitHub, a tag or a commit of it, and the file that was read there.
+    File(&'static str, &'static str, &'static str),
     /// A repository on GitHub, and the number of a report in it.
     Report(&'static str, u32),
     /// The fact says what the lab's own model of the program reads or checks.
     Model,
-    /// Nobody has looked it up.
-    Memory,
 }
 
 /// Something that is known of an image. Names and paths in lists may have `*`.
@@ -76,10 +77,14 @@ enum Fact {
     Holds(&'static str, &'static str),
     /// The server ends unless it may write in that folder, which it makes if need be.
     Writes { folder: Variable, says: &'static str },
+    /// The server ends unless that folder is its user's. Root takes the folder over.
+    Owns { folder: Variable, says: &'static str },
+    /// A server that starts as root ends with these words if it lacks one of the capabilities.
+    Needs(&'static [Capability], &'static str),
     /// The server needs to write nowhere else, so a read-only root holds no surprise.
     WritesNoMore,
     /// The folder takes one server at a time, and this happens to a second one.
-    OneWriter(Variable, Second),
+    OneWriter(Variable, SecondWriter),
     /// The server keeps data in this folder or file that its owner cannot do without.
     Keeps(Variable, Writers),
     /// Like [`Fact::Keeps`], but people also run the server on purpose without a volume there.
@@ -100,7 +105,8 @@ enum Fact {
     /// The file in a folder where the server records its version, for [`Condition::DataSince`].
     Stamp(Variable, &'static str),
     /// The server keeps a key in a file at its first start, and ends if it later gets another.
-    KeepsKey { key: Variable, file: &'static str, says: &'static str },
+    /// `text` is that of the file, in which `{key}` is the key in quotes.
+    KeepsKey { key: Variable, file: &'static str, text: &'static str, says: &'static str },
     /// The server ends at its start with these words. The fact's condition says when.
     Refuses(&'static str),
     /// The server speaks this version of Docker's API. `{why}` is the daemon's refusal.
@@ -121,7 +127,7 @@ enum Fact {
 }
 
 /// What happens to the second server on a folder.
-enum Second {
+enum SecondWriter {
     /// It finds a lock, says so once a second for so many tries, and ends.
     Locked { says: &'static str, tries: u32 },
     /// It starts, and the two damage each other's data.
@@ -129,8 +135,14 @@ enum Second {
 }
 
 impl Fact {
+    #[cfg_attr(not(test), expect(unused_variables, reason = "only people read a source"))]
     const fn by(self, source: Source) -> Stated {
-        Stated { fact: self, when: Condition::Always, source }
+        Stated {
+            fact: self,
+            when: Condition::Always,
+            #[cfg(test)]
+            source,
+        }
     }
 }
 
@@ -166,6 +178,14 @@ impl Profile {
     /// Whether a health check can ask the server for that path.
     pub(crate) fn answers(&self, at: Situation<'_>, path: &str) -> bool {
         self.facts(at).iter().any(|it| matches!(it, Fact::Answers(paths) if lists(paths, path)))
+    }
+
+    /// The last words of a server that lacks what it [`Fact::Needs`], for a model without a gate.
+    pub(crate) fn unmet_need(&self, at: Situation<'_>) -> Option<&'static str> {
+        self.facts(at).into_iter().find_map(|fact| {
+            let Fact::Needs(capabilities, says) = fact else { return None };
+            at.is_root_without(capabilities).then_some(*says)
+        })
     }
 
     /// The API that a version of the server speaks; `None` if it negotiates.

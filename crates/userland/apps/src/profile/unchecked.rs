@@ -3,7 +3,7 @@
 
 use super::condition::Situation;
 use super::furnish::EXTRAS;
-use super::{Fact, Profile, Second, lists};
+use super::{Capability, Fact, Profile, SecondWriter, lists};
 use crate::Place;
 use crate::packages::has_program;
 use api::{ContainerConfig, HealthConfig, Mount, MountKind, ServiceMode, ServiceSpec, Words, note};
@@ -42,6 +42,10 @@ pub struct Usage {
     shared: Vec<String>,
     check: String,
     is_read_only: bool,
+    user: String,
+    drops_capabilities: bool,
+    /// The dropped capabilities of which a fact can speak.
+    lacking: Vec<Capability>,
     /// The image that wrote its data until this update, if that is another one.
     former: Option<String>,
 }
@@ -85,6 +89,9 @@ impl From<&ServiceSpec> for Usage {
             shared: targets(&spec.mounts, |it| is_shared(it) && !it.read_only).collect(),
             check: command(spec.healthcheck.as_ref()),
             is_read_only: spec.read_only,
+            user: spec.user.clone(),
+            drops_capabilities: !spec.capability_drop.is_empty(),
+            lacking: Capability::lacking(&spec.capability_add, &spec.capability_drop),
             former: None,
         }
     }
@@ -102,6 +109,9 @@ impl From<&ContainerConfig> for Usage {
             shared: Vec::new(),
             check: command(config.healthcheck.as_ref()),
             is_read_only: host.read_only,
+            user: config.user.clone(),
+            drops_capabilities: !host.cap_drop.is_empty(),
+            lacking: Capability::lacking_in(host),
             former: None,
         }
     }
@@ -114,6 +124,8 @@ struct Covered {
     ipv6: bool,
     all_writes: bool,
     versions: bool,
+    /// A dropped capability is known to stop the server. No fact says that the others are spare.
+    capabilities: bool,
     reads: Option<&'static [&'static str]>,
     configuration: Option<&'static [&'static str]>,
     variables: Vec<&'static str>,
@@ -122,7 +134,7 @@ struct Covered {
     /// The folders that the server writes.
     folders: Vec<String>,
     /// The folder that takes one writer.
-    single: Option<(String, &'static Second)>,
+    single: Option<(String, &'static SecondWriter)>,
 }
 
 impl Covered {
@@ -134,6 +146,7 @@ impl Covered {
                 Fact::Ipv6(_) => all.ipv6 = true,
                 Fact::WritesNoMore => all.all_writes = true,
                 Fact::Stamp(..) => all.versions = true,
+                Fact::Needs(needed, _) => all.capabilities |= at.is_root_without(needed),
                 Fact::Reads(names) => all.reads = Some(names),
                 Fact::Configuration(places) => all.configuration = Some(places),
                 Fact::Variables(names) => all.variables.extend(*names),
@@ -145,6 +158,7 @@ impl Covered {
                 }
                 Fact::User(..)
                 | Fact::Folder(..)
+                | Fact::Owns { .. }
                 | Fact::Holds(..)
                 | Fact::Keeps(..)
                 | Fact::MayKeep(..)
@@ -235,7 +249,9 @@ impl Origin {
     pub fn unchecked(&self, usage: &Usage, files: &FileTree, env: &[String]) -> Vec<Words> {
         let pairs = usage.env.iter().chain(env).filter_map(|it| it.split_once('='));
         let env = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
-        let (place, args) = (&Place { env, ..Place::default() }, &usage.args[..]);
+        let lacking = usage.lacking.clone();
+        let place = &Place { env, user: usage.user.clone(), lacking, ..Place::default() };
+        let args = &usage.args[..];
         let at = Situation { version: &self.version, args, place, files, made_by: None };
         let facts = Profile::of(&self.repository).map(|row| row.facts(at)).unwrap_or_default();
         let is_unknown = facts.is_empty();
@@ -252,12 +268,17 @@ impl Origin {
         if usage.is_read_only && !covered.all_writes {
             all.push("read_only".into());
         }
+        if usage.drops_capabilities && !covered.capabilities {
+            all.push("cap_drop".into());
+        }
         if let Some(image) = usage.former.as_ref().filter(|_| self.is_stand_in && !covered.versions)
         {
             all.push(note!("note.profile.data", image).into());
         }
         let may_clash = |place: &&String| match &covered.single {
-            Some((folder, second)) => is_within(folder, place) && matches!(second, Second::Damages),
+            Some((folder, second)) => {
+                is_within(folder, place) && matches!(second, SecondWriter::Damages)
+            }
             None => self.is_stand_in && !covered.all_writes,
         };
         let clashes = usage.shared.iter().filter(may_clash);

@@ -3,7 +3,7 @@
 //!
 //! moby `oci/caps/utils.go`; runc `libcontainer/configs/validate/validator.go`.
 //!
-//! **Left out:** what they do; programs here run with or without them alike.
+//! **Left out:** what they do, except for each [`apps::profile::Capability`].
 
 use api::{ApiError, ErrorKind, HostConfig, Labels, Release};
 

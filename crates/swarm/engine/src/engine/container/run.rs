@@ -512,6 +512,7 @@ pub(in crate::engine) fn place_of(
         pid_one: pid_one && config.host.init != Some(true),
         has_ipv6: container.release >= Release::V29
             && config.host.sysctls.get("net.ipv6.conf.all.disable_ipv6").is_none_or(|it| it == "0"),
+        lacking: apps::profile::Capability::lacking_in(&config.host),
         seed,
     }
 }

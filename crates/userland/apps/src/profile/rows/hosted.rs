@@ -1,41 +1,83 @@
 //! The rows of the apps that log into a database.
 
 use crate::profile::Fact::*;
-use crate::profile::Profile;
 use crate::profile::Source::{self, *};
 use crate::profile::Writers::{Many, One};
 use crate::profile::condition::Condition::{self, *};
 use crate::profile::condition::{Variable, fixed};
+use crate::profile::{Profile, Stated};
 
 pub(super) const ALL: &[&Profile] =
     &[&WORDPRESS, &N8N, &EVOLUTION, &CHATWOOT, &TYPEBOT, &GHOST, &NEXTCLOUD, &KEYCLOAK];
+
+/// Names or values, which may be patterns.
+type List = &'static [&'static str];
+
+pub(super) const BOOLEAN: List = &["true", "false"];
+/// A number from 1 to 99999.
+pub(super) const NUMBER: List = &[
+    "[1-9]",
+    "[1-9][0-9]",
+    "[1-9][0-9][0-9]",
+    "[1-9][0-9][0-9][0-9]",
+    "[1-9][0-9][0-9][0-9][0-9]",
+];
+const NOT_EMPTY: List = &["?*"];
+const URL: List = &["http://?*", "https://?*"];
+
+/// A variable that is known to be harmless only with these values. With another, a note names it.
+pub(super) const fn variable_with(
+    name: &'static [&'static str; 1],
+    values: List,
+    source: Source,
+) -> Stated {
+    Variables(name).by(source).when(Is(Variable(name[0], ""), values))
+}
+
+/// Like [`variable_with`], for an option.
+const fn option_with(name: &'static [&'static str; 1], values: List, source: Source) -> Stated {
+    Options(name).by(source).when(Is(Variable(name[0], ""), values))
+}
 
 const NODE: (u32, u32) = (1000, 1000);
 const WWW_DATA: (u32, u32) = (33, 33);
 const APACHE_RUN: Variable = Variable("APACHE_RUN_DIR", "/var/run/apache2");
 const NO_PID: &str = "({errno}){Why}: AH00099: could not create {folder}/apache2.pid";
 
+/// The base of WordPress and Nextcloud. Its `apache2` brings `procps`, with `ps` and `top`.
+const PHP_IMAGE: Source = File("docker-library/php", "445bf414", "Dockerfile-linux.template");
+const APACHE_PID: Source = Report("docker-library/php", 743);
+const WORDPRESS_IMAGE: Source = File("docker-library/wordpress", "bf223d1c", "Dockerfile.template");
+const WORDPRESS_ENTRY: Source =
+    File("docker-library/wordpress", "bf223d1c", "docker-entrypoint.sh");
+const WORDPRESS_CONFIG: Source =
+    File("docker-library/wordpress", "bf223d1c", "wp-config-docker.php");
+const WORDPRESS_GUIDE: Source = File("docker-library/docs", "c4a9ba41", "wordpress/content.md");
+
 pub(crate) static WORDPRESS: Profile = Profile {
     images: &["wordpress"],
     facts: &[
-        Tools(&["curl", "ps", "top"]).by(Memory),
-        Folder("/var/www/html", WWW_DATA, 0o1777).by(Memory),
-        Folder(APACHE_RUN.1, WWW_DATA, 0o1777).by(Memory),
-        Writes { folder: APACHE_RUN, says: NO_PID }.by(Memory),
-        Reads(&["WORDPRESS_*", "APACHE_*"]).by(Memory),
+        Tools(&["curl", "ps", "top"]).by(PHP_IMAGE),
+        Folder("/var/www/html", WWW_DATA, 0o1777).by(PHP_IMAGE),
+        Folder(APACHE_RUN.1, WWW_DATA, 0o1777).by(PHP_IMAGE),
+        Writes { folder: APACHE_RUN, says: NO_PID }.by(APACHE_PID),
+        // `PHP_INI_DIR` is a variable of the base image.
+        Reads(&["WORDPRESS_*", "APACHE_*", "PHP_INI_*"]).by(WORDPRESS_ENTRY),
         Variables(&["*_DB_HOST*", "*_DB_USER*", "*_DB_PASSWORD*", "*_DB_NAME*"]).by(Model),
-        Variables(&["*_TABLE_PREFIX", "*_DEBUG", "*_KEY", "*_KEY_FILE", "*_SALT*"]).by(Memory),
+        Variables(&["WORDPRESS_DEBUG", "WORDPRESS_*_KEY*", "WORDPRESS_*_SALT*"])
+            .by(WORDPRESS_CONFIG),
+        Variables(&["WORDPRESS_TABLE_PREFIX"])
+            .by(WORDPRESS_CONFIG)
+            .when(Not(&Is(Variable("WORDPRESS_TABLE_PREFIX", ""), &["*[!A-Za-z0-9_]*"]))),
         Options(&["apache2-foreground", "php-fpm"]).by(Model),
-        Configuration(&["/etc/apache2*", "*/wp-config.php", "*/.htaccess"]).by(Memory),
-        Keeps(fixed("/var/www/html/wp-content"), Many).by(Memory).when(Not(&Word("wp"))),
-        Disposable(&["/usr/local/etc/*", "/etc/*", "/var/log*"]).by(Memory),
-        AnyWord(&["WORDPRESS_*_KEY", "WORDPRESS_*_SALT", "WORDPRESS_TABLE_PREFIX"]).by(Memory),
+        Configuration(&["/etc/apache2*", "/usr/local/etc*", "*/wp-config*.php", "*/.htaccess"])
+            .by(WORDPRESS_IMAGE),
+        Keeps(fixed("/var/www/html/wp-content"), Many).by(WORDPRESS_GUIDE).when(Not(&Word("wp"))),
+        Disposable(&["/usr/local/etc/*", "/etc/apache2*", "/var/log*"]).by(PHP_IMAGE),
+        AnyWord(&["WORDPRESS_*_KEY", "WORDPRESS_*_SALT"]).by(WORDPRESS_CONFIG),
     ],
 };
 
-const N8N_IMAGE: Source = File("n8n-io/n8n", "docker/images/n8n/Dockerfile");
-const N8N_SETTINGS: Source =
-    File("n8n-io/n8n", "packages/core/src/instance-settings/instance-settings.ts");
 const N8N_FOLDER: &str = "/home/node/.n8n";
 const N8N_CONFIG: &str = "/home/node/.n8n/config";
 const N8N_AT_HOME: Condition = Is(Variable("N8N_USER_FOLDER", "/home/node"), &["/home/node"]);
@@ -46,10 +88,26 @@ const N8N_ON_SQLITE: Condition =
 const N8N_HAS_KEY: Condition =
     Any(&[Set(&["N8N_ENCRYPTION_KEY"]), Set(&["N8N_ENCRYPTION_KEY_FILE"])]);
 
+const N8N_BASE: Source = File("n8n-io/n8n", "02257339", "docker/images/n8n-base/Dockerfile");
+const N8N_IMAGE: Source = File("n8n-io/n8n", "003abfdc", "docker/images/n8n/Dockerfile");
+const N8N_SETTINGS: Source =
+    File("n8n-io/n8n", "04163886", "packages/core/src/instance-settings/instance-settings.ts");
+const N8N_SCHEMA: Source = File("n8n-io/n8n", "00a22469", "packages/cli/src/config/schema.ts");
+const N8N_WORKER: Source = File("n8n-io/n8n", "00019674", "packages/cli/src/commands/worker.ts");
+const N8N_SERVER: Source = File("n8n-io/n8n", "01796045", "packages/@n8n/config/src/index.ts");
+const N8N_COOKIE: Source =
+    File("n8n-io/n8n", "0a0bb4e3", "packages/@n8n/config/src/configs/auth.config.ts");
+const N8N_USERS: Source =
+    File("n8n-io/n8n", "0082e51a", "packages/@n8n/config/src/configs/user-management.config.ts");
+const N8N_DATABASE: Source =
+    File("n8n-io/n8n", "00a67983", "packages/@n8n/config/src/configs/database.config.ts");
+const N8N_GUIDE: Source =
+    File("n8n-io/n8n-docs", "01b884c6", "docs/hosting/installation/docker.md");
+
 pub(crate) static N8N: Profile = Profile {
     images: &["n8nio/n8n", "docker.n8n.io/n8nio/n8n"],
     facts: &[
-        Tools(&[]).by(Memory),
+        Tools(&[]).by(N8N_BASE),
         User("node", 1000, 1000).by(N8N_IMAGE).when(Since(&[1])),
         Folder("/home/node", NODE, 0o755).by(N8N_IMAGE),
         Folder(N8N_FOLDER, NODE, 0o755).by(N8N_IMAGE),
@@ -71,14 +129,28 @@ pub(crate) static N8N: Profile = Profile {
         KeepsKey {
             key: Variable("N8N_ENCRYPTION_KEY", ""),
             file: N8N_CONFIG,
+            text: "{\n\t\"encryptionKey\": {key}\n}\n",
             says: "Error: Mismatching encryption keys. The encryption key in the settings file \
                    /home/node/.n8n/config does not match the N8N_ENCRYPTION_KEY env var.",
         }
         .by(N8N_SETTINGS)
         .when(All(&[Since(&[1, 30]), N8N_AT_HOME])),
-        Ipv6(true).by(Memory).when(All(&[Since(&[1, 100]), Not(&Set(&["N8N_LISTEN_ADDRESS"]))])),
-        Reads(&["N8N_*", "DB_*", "QUEUE_*", "EXECUTIONS_MODE", "NODE_OPTIONS", "EXTERNAL_*"])
-            .by(Memory),
+        Ipv6(true)
+            .by(N8N_SERVER)
+            .when(All(&[Since(&[1, 100]), Not(&Set(&["N8N_LISTEN_ADDRESS"]))])),
+        // `NODE*` stands for its `NODES_*` and for the variables of Node.js.
+        Reads(&[
+            "N8N_*",
+            "DB_*",
+            "QUEUE_*",
+            "EXECUTIONS_*",
+            "EXTERNAL_*",
+            "NODE*",
+            "CREDENTIALS_*",
+            "WORKFLOWS_*",
+            "GENERIC_TIMEZONE",
+        ])
+        .by(N8N_SCHEMA),
         Variables(&["DB_TYPE"])
             .by(Model)
             .when(Is(Variable("DB_TYPE", "sqlite"), &["sqlite", "postgresdb"])),
@@ -86,66 +158,110 @@ pub(crate) static N8N: Profile = Profile {
         Variables(&["DB_POSTGRESDB_PASSWORD*", "DB_POSTGRESDB_DATABASE*", "EXECUTIONS_MODE"])
             .by(Model),
         Variables(&["QUEUE_BULL_REDIS_HOST", "QUEUE_BULL_REDIS_PORT"]).by(Model),
-        Variables(&["QUEUE_BULL_REDIS_PASSWORD*", "QUEUE_HEALTH_CHECK_*", "N8N_PORT"]).by(Model),
+        Variables(&["QUEUE_BULL_REDIS_PASSWORD*", "QUEUE_HEALTH_CHECK_PORT", "N8N_PORT"]).by(Model),
+        variable_with(&["QUEUE_HEALTH_CHECK_ACTIVE"], &["true"], N8N_SCHEMA),
         Variables(&["N8N_ENCRYPTION_KEY*"]).by(Model),
-        Variables(&["N8N_HOST", "N8N_PROTOCOL", "N8N_EDITOR_BASE_URL", "N8N_PROXY_HOPS"])
-            .by(Memory),
-        Variables(&["N8N_SECURE_COOKIE", "N8N_BASIC_AUTH_*", "N8N_SMTP_*", "N8N_EMAIL_MODE"])
-            .by(Memory),
-        Variables(&["N8N_LOG_LEVEL", "N8N_METRICS*", "N8N_DIAGNOSTICS_*", "N8N_RUNNERS_ENABLED"])
-            .by(Memory),
-        Variables(&["N8N_ENFORCE_SETTINGS_*", "N8N_*_PACKAGES*", "N8N_PAYLOAD_SIZE_MAX"])
-            .by(Memory),
-        Variables(&["N8N_BLOCK_*", "N8N_PERSONALIZATION_*", "N8N_VERSION*", "N8N_TEMPLATES_*"])
-            .by(Memory),
-        Variables(&["N8N_USER_MANAGEMENT_*", "N8N_GIT_*", "N8N_HIRING_*", "QUEUE_BULL_REDIS_DB"])
-            .by(Memory),
-        Variables(&["DB_POSTGRESDB_SCHEMA", "DB_SQLITE_*"]).by(Memory),
+        Variables(&["N8N_HOST", "N8N_EDITOR_BASE_URL", "N8N_PROXY_HOPS"]).by(N8N_SERVER),
+        variable_with(&["N8N_PROTOCOL"], &["http", "https"], N8N_SCHEMA),
+        variable_with(&["NODE_ENV"], &["production"], N8N_IMAGE),
+        Variables(&["N8N_SECURE_COOKIE"]).by(N8N_COOKIE),
+        Variables(&["N8N_SMTP_*", "N8N_USER_MANAGEMENT_JWT_*"]).by(N8N_USERS),
+        variable_with(&["N8N_EMAIL_MODE"], &["smtp"], N8N_SCHEMA),
+        variable_with(
+            &["N8N_LOG_LEVEL"],
+            &["error", "warn", "info", "debug", "silent"],
+            N8N_SCHEMA,
+        ),
+        Variables(&["N8N_METRICS", "N8N_METRICS_INCLUDE_*", "N8N_DIAGNOSTICS_ENABLED"])
+            .by(N8N_SCHEMA),
+        variable_with(&["N8N_RUNNERS_ENABLED"], &["true"], N8N_GUIDE),
+        Variables(&["N8N_ENFORCE_SETTINGS_FILE_PERMISSIONS"]).by(N8N_SETTINGS),
+        Variables(&["N8N_COMMUNITY_PACKAGES_ENABLED", "GENERIC_TIMEZONE", "EXECUTIONS_DATA_PRUNE"])
+            .by(N8N_SCHEMA),
+        variable_with(&["N8N_PAYLOAD_SIZE_MAX"], NUMBER, N8N_SCHEMA),
+        variable_with(&["EXECUTIONS_DATA_MAX_AGE"], NUMBER, N8N_SCHEMA),
+        Variables(&["N8N_BLOCK_FILE_*", "N8N_PERSONALIZATION_*", "N8N_VERSION_NOTIFICATIONS_*"])
+            .by(N8N_SCHEMA),
+        Variables(&["N8N_TEMPLATES_*", "N8N_HIRING_*", "N8N_BASIC_AUTH_*"]).by(N8N_SCHEMA),
+        variable_with(&["QUEUE_BULL_REDIS_DB"], &["[0-9]"], N8N_SCHEMA),
+        variable_with(&["DB_POSTGRESDB_SCHEMA"], &["public"], N8N_DATABASE),
+        Variables(&["DB_SQLITE_POOL_SIZE", "DB_SQLITE_VACUUM_ON_STARTUP"]).by(N8N_DATABASE),
         Options(&["start", "worker", "webhook"]).by(Model),
-        Options(&["--concurrency"]).by(Memory),
-        Configuration(&["/usr/local/*", "/home/node/.cache*"]).by(Memory),
-        Keeps(fixed(N8N_FOLDER), One).by(Memory).when(All(&[
+        option_with(&["--concurrency"], NUMBER, N8N_WORKER),
+        Configuration(&[
+            "/usr/local/*",
+            "/home/node/.cache*",
+            "/home/node/.n8n/*",
+            "/docker-entrypoint.sh",
+            "/etc/n8n-*",
+        ])
+        .by(N8N_IMAGE),
+        Keeps(fixed(N8N_FOLDER), One).by(N8N_GUIDE).when(All(&[
             Since(&[1]),
             N8N_AT_HOME,
             N8N_ON_SQLITE,
         ])),
-        Keeps(fixed(N8N_FOLDER), Many).by(Memory).when(All(&[
+        Keeps(fixed(N8N_FOLDER), Many).by(N8N_GUIDE).when(All(&[
             Since(&[1]),
             N8N_AT_HOME,
             Not(&Any(&[N8N_ON_SQLITE, N8N_HAS_KEY])),
         ])),
-        MayKeep(fixed(N8N_FOLDER), Many).by(Memory).when(All(&[
+        MayKeep(fixed(N8N_FOLDER), Many).by(N8N_GUIDE).when(All(&[
             N8N_AT_HOME,
             N8N_HAS_KEY,
             Not(&Any(&[N8N_ON_SQLITE, Is(Variable("EXECUTIONS_MODE", ""), &["queue"])])),
         ])),
-        Disposable(&[N8N_FOLDER]).by(Memory).when(All(&[N8N_HAS_KEY, Not(&N8N_ON_SQLITE)])),
-        Disposable(&["/home/node/.cache*"]).by(Memory),
-        AnyWord(&["N8N_ENCRYPTION_KEY*"]).by(Memory),
+        Disposable(&[N8N_FOLDER]).by(N8N_GUIDE).when(All(&[N8N_HAS_KEY, Not(&N8N_ON_SQLITE)])),
+        Disposable(&["/home/node/.cache*"]).by(N8N_SETTINGS),
+        AnyWord(&["N8N_ENCRYPTION_KEY"]).by(N8N_SETTINGS),
     ],
 };
 
+const EVOLUTION_IMAGE: Source = File("EvolutionAPI/evolution-api", "3454bec7", "Dockerfile");
+const EVOLUTION_MAIN: Source = File("EvolutionAPI/evolution-api", "3454bec7", "src/main.ts");
+const EVOLUTION_SETTINGS: Source =
+    File("EvolutionAPI/evolution-api", "3454bec7", "src/config/env.config.ts");
 const EVOLUTION_KEYS: Source =
-    File("EvolutionAPI/evolution-api", "src/utils/use-multi-file-auth-state-prisma.ts");
+    File("EvolutionAPI/evolution-api", "3454bec7", "src/utils/use-multi-file-auth-state-prisma.ts");
 
 pub(crate) static EVOLUTION: Profile = Profile {
     images: &["atendai/evolution-api", "evoapicloud/evolution-api"],
     facts: &[
-        Tools(&[]).by(File("EvolutionAPI/evolution-api", "Dockerfile")),
-        Ipv6(true).by(Memory),
-        // Its many other variables concern WhatsApp and integrations, which come after the start.
-        Reads(&["SERVER_*", "DATABASE_*", "CACHE_*", "PROVIDER_ENABLED", "NODE_OPTIONS"])
-            .by(Memory),
-        Variables(&["SERVER_PORT", "DATABASE_PROVIDER", "DATABASE_CONNECTION_*", "CACHE_*"])
-            .by(Model),
-        Variables(&["SERVER_URL", "SERVER_NAME", "SERVER_DISABLE_*", "DATABASE_ENABLED"])
-            .by(Memory),
-        Variables(&["DATABASE_SAVE_*", "DATABASE_DELETE_*"]).by(Memory),
-        Variables(&["SERVER_TYPE"]).by(Memory).when(Is(Variable("SERVER_TYPE", ""), &["http"])),
+        Tools(&[]).by(EVOLUTION_IMAGE),
+        Ipv6(true).by(EVOLUTION_MAIN),
+        // It reads some forty families of variables, and connects to their brokers at its start.
+        Reads(&["*"]).by(EVOLUTION_SETTINGS),
+        Variables(&["SERVER_PORT", "DATABASE_PROVIDER", "DATABASE_CONNECTION_URI"]).by(Model),
+        Variables(&["CACHE_REDIS_ENABLED", "CACHE_REDIS_URI"]).by(Model),
+        Variables(&["CACHE_LOCAL_*", "CACHE_REDIS_PREFIX_KEY", "CACHE_REDIS_SAVE_INSTANCES"])
+            .by(EVOLUTION_SETTINGS),
+        Variables(&["SERVER_URL", "SERVER_NAME", "SERVER_DISABLE_*", "DATABASE_*_CLIENT_NAME"])
+            .by(EVOLUTION_SETTINGS),
+        Variables(&["AUTHENTICATION_*", "CONFIG_SESSION_*", "QRCODE_*", "DEL_*", "LANGUAGE"])
+            .by(EVOLUTION_SETTINGS),
+        Variables(&["WEBHOOK_*", "*_EVENTS_*", "WA_BUSINESS_*", "TYPEBOT_*", "OPENAI_*", "DIFY_*"])
+            .by(EVOLUTION_SETTINGS),
+        variable_with(&["RABBITMQ_ENABLED"], &["false"], EVOLUTION_SETTINGS),
+        variable_with(&["SQS_ENABLED"], &["false"], EVOLUTION_SETTINGS),
+        variable_with(&["S3_ENABLED"], &["false"], EVOLUTION_SETTINGS),
+        Variables(&["DATABASE_SAVE_*", "DATABASE_DELETE_*"]).by(EVOLUTION_SETTINGS),
+        Variables(&["SERVER_TYPE"])
+            .by(EVOLUTION_SETTINGS)
+            .when(Is(Variable("SERVER_TYPE", ""), &["http"])),
         Variables(&["PROVIDER_ENABLED"])
-            .by(Memory)
+            .by(EVOLUTION_SETTINGS)
             .when(Is(Variable("PROVIDER_ENABLED", ""), &["false"])),
-        Configuration(&["/evolution", "*/.env", "/evolution/dist*", "*/prisma*"]).by(Memory),
+        Configuration(&[
+            "/evolution",
+            "*/.env",
+            "/evolution/dist*",
+            "*/prisma*",
+            "/evolution/Docker*",
+            "/evolution/node_modules*",
+            "/evolution/*.js*",
+        ])
+        .by(EVOLUTION_IMAGE),
+        AnyWord(&["AUTHENTICATION_API_KEY", "SERVER_URL"]).by(EVOLUTION_SETTINGS),
         // With Redis, the keys of the sessions are not in files.
         MayKeep(fixed("/evolution/instances"), Many)
             .by(EVOLUTION_KEYS)
@@ -155,10 +271,16 @@ pub(crate) static EVOLUTION: Profile = Profile {
 
 const IN_PRODUCTION: Condition = Is(Variable("RAILS_ENV", "production"), &["production"]);
 
+const CHATWOOT_IMAGE: Source = File("chatwoot/chatwoot", "02cf698f", "docker/Dockerfile");
+const CHATWOOT_SETTINGS: Source = File("chatwoot/chatwoot", "33c38c8e", ".env.example");
+const CHATWOOT_STACK: Source =
+    File("chatwoot/chatwoot", "02149493", "docker-compose.production.yaml");
+const CHATWOOT_STORAGE: Source = File("chatwoot/chatwoot", "0ce0960b", "config/storage.yml");
+
 pub(crate) static CHATWOOT: Profile = Profile {
     images: &["chatwoot/chatwoot"],
     facts: &[
-        Tools(&[]).by(File("chatwoot/chatwoot", "docker/Dockerfile")),
+        Tools(&[]).by(CHATWOOT_IMAGE),
         Refuses("Missing `secret_key_base` for 'production' environment (ArgumentError)")
             .by(Report("chatwoot/chatwoot", 299))
             .when(All(&[
@@ -166,46 +288,60 @@ pub(crate) static CHATWOOT: Profile = Profile {
                 Not(&Any(&[Word("install"), Word("check")])),
                 Not(&Any(&[Set(&["SECRET_KEY_BASE"]), Exists(fixed("/app/.env"))])),
             ])),
-        Ipv6(false).by(Memory).when(Is(Variable("-b", "0.0.0.0"), &["0.0.0.0"])),
-        Reads(&[
-            "POSTGRES_*",
-            "REDIS_*",
-            "RAILS_*",
-            "ACTIVE_*",
-            "DATABASE_URL",
-            "SECRET_KEY_BASE",
-            "PORT",
-        ])
-        .by(Memory),
-        Variables(&["POSTGRES_*", "DATABASE_URL", "REDIS_URL", "REDIS_PASSWORD", "PORT"]).by(Model),
+        Ipv6(false).by(CHATWOOT_STACK).when(Is(Variable("-b", "0.0.0.0"), &["0.0.0.0"])),
+        Reads(&["*"]).by(CHATWOOT_SETTINGS),
+        Variables(&["POSTGRES_HOST", "POSTGRES_PORT", "POSTGRES_USERNAME", "POSTGRES_PASSWORD"])
+            .by(Model),
+        Variables(&["POSTGRES_DATABASE", "DATABASE_URL", "REDIS_URL", "REDIS_PASSWORD", "PORT"])
+            .by(Model),
         Variables(&["SECRET_KEY_BASE"]).by(Model),
-        Variables(&["RAILS_LOG_*", "RAILS_MAX_THREADS", "RAILS_INBOUND_*", "REDIS_OPENSSL_*"])
-            .by(Memory),
+        Variables(&["RAILS_LOG_TO_STDOUT", "RAILS_INBOUND_*", "ENABLE_ACCOUNT_SIGNUP"])
+            .by(CHATWOOT_SETTINGS),
+        Variables(&["SMTP_*", "MAILER_*"]).by(CHATWOOT_SETTINGS),
+        variable_with(&["RAILS_MAX_THREADS"], NUMBER, CHATWOOT_SETTINGS),
+        variable_with(&["FRONTEND_URL"], URL, CHATWOOT_SETTINGS),
+        variable_with(&["NODE_ENV"], &["production"], CHATWOOT_STACK),
+        variable_with(&["INSTALLATION_ENV"], &["docker"], CHATWOOT_STACK),
         Variables(&["RAILS_ENV"]).by(Model).when(IN_PRODUCTION),
         Variables(&["ACTIVE_STORAGE_SERVICE"])
-            .by(Memory)
+            .by(CHATWOOT_SETTINGS)
             .when(Is(Variable("ACTIVE_STORAGE_SERVICE", "local"), &["local"])),
         Options(&["bundle", "*rails", "*rails.sh"]).by(Model),
-        Options(&["-C"]).by(Memory),
+        option_with(&["-C"], &["config/sidekiq.yml"], CHATWOOT_STACK),
         Options(&["-p"]).by(Model).when(Is(Variable("-p", ""), &["3000"])),
         Options(&["-b"]).by(Model).when(Is(Variable("-b", ""), &["0.0.0.0"])),
-        Configuration(&["/app", "/app/.env", "/app/config*", "*.rb"]).by(Memory),
+        Configuration(&[
+            "/app",
+            "/app/.env",
+            "/app/config*",
+            "/app/docker*",
+            "/app/Gemfile*",
+            "/gems*",
+            "*.rb",
+        ])
+        .by(CHATWOOT_IMAGE),
         // A task that only prepares the database needs no volume.
         MayKeep(fixed("/app/storage"), Many)
-            .by(File("chatwoot/chatwoot", "config/storage.yml"))
+            .by(CHATWOOT_STORAGE)
             .when(Is(Variable("ACTIVE_STORAGE_SERVICE", "local"), &["local"])),
-        Disposable(&["/app/log*", "/app/tmp*"]).by(Memory),
-        AnyWord(&["SECRET_KEY_BASE"]).by(Memory),
+        Disposable(&["/app/log*", "/app/tmp*"]).by(CHATWOOT_IMAGE),
+        AnyWord(&["SECRET_KEY_BASE", "SMTP_USERNAME", "SMTP_PASSWORD"]).by(CHATWOOT_SETTINGS),
     ],
 };
 
 const TYPEBOT_DEMANDS: Source = Report("baptisteArno/typebot.io", 969);
 
+const TYPEBOT_2_IMAGE: Source = File("baptisteArno/typebot.io", "fa191fde", "Dockerfile");
+const TYPEBOT_IMAGE: Source = File("baptisteArno/typebot.io", "830ba713", "Dockerfile");
+const TYPEBOT_SETTINGS: Source =
+    File("baptisteArno/typebot.io", "830ba713", "packages/env/src/index.ts");
+const TYPEBOT_EXAMPLE: Source = File("baptisteArno/typebot.io", "830ba713", ".env.example");
+
 pub(crate) static TYPEBOT: Profile = Profile {
     images: &["baptistearno/typebot-builder", "baptistearno/typebot-viewer"],
     facts: &[
         // The file that was read is of version 2, and later images are built in another way.
-        Tools(&[]).by(File("baptisteArno/typebot.io", "Dockerfile")).when(Before(&[3])),
+        Tools(&[]).by(TYPEBOT_2_IMAGE).when(Before(&[3])),
         Refuses("Invalid environment variables: { DATABASE_URL: [ 'Required' ] }")
             .by(TYPEBOT_DEMANDS)
             .when(Not(&Set(&["DATABASE_URL"]))),
@@ -224,24 +360,51 @@ pub(crate) static TYPEBOT: Profile = Profile {
         Refuses("Invalid environment variables: { NEXT_PUBLIC_VIEWER_URL: [ 'Required' ] }")
             .by(TYPEBOT_DEMANDS)
             .when(Not(&Set(&["NEXT_PUBLIC_VIEWER_URL"]))),
-        Reads(&["*"]).by(Memory),
+        Reads(&["*"]).by(TYPEBOT_SETTINGS),
         Variables(&["DATABASE_URL", "ENCRYPTION_SECRET", "PORT"]).by(Model),
-        Variables(&["NEXTAUTH_URL"]).by(Memory).when(Is(Variable("NEXTAUTH_URL", ""), &["http*"])),
-        Variables(&["NEXT_PUBLIC_*", "NEXTAUTH_URL_INTERNAL", "ADMIN_EMAIL", "DISABLE_SIGNUP"])
-            .by(Memory),
-        Variables(&["DEFAULT_WORKSPACE_PLAN", "SMTP_*", "S3_*", "GOOGLE_*", "GITHUB_*", "DEBUG"])
-            .by(Memory),
+        // Typebot checks each of its variables, and ends on a value of another form.
+        variable_with(&["NEXTAUTH_URL"], URL, TYPEBOT_SETTINGS),
+        variable_with(&["NEXT_PUBLIC_VIEWER_URL"], NOT_EMPTY, TYPEBOT_SETTINGS),
+        variable_with(&["NEXT_PUBLIC_SMTP_FROM"], NOT_EMPTY, TYPEBOT_SETTINGS),
+        variable_with(&["ADMIN_EMAIL"], NOT_EMPTY, TYPEBOT_SETTINGS),
+        variable_with(&["DISABLE_SIGNUP"], BOOLEAN, TYPEBOT_SETTINGS),
+        variable_with(
+            &["DEFAULT_WORKSPACE_PLAN"],
+            &["FREE", "STARTER", "PRO", "LIFETIME", "UNLIMITED"],
+            TYPEBOT_SETTINGS,
+        ),
+        Variables(&["SMTP_HOST", "SMTP_USERNAME", "SMTP_PASSWORD"])
+            .by(TYPEBOT_SETTINGS)
+            .when(Set(&["SMTP_HOST", "SMTP_USERNAME", "SMTP_PASSWORD"])),
+        Variables(&["S3_ENDPOINT", "S3_BUCKET", "S3_ACCESS_KEY", "S3_SECRET_KEY"])
+            .by(TYPEBOT_SETTINGS)
+            .when(Set(&["S3_ENDPOINT", "S3_BUCKET", "S3_ACCESS_KEY", "S3_SECRET_KEY"])),
+        variable_with(&["SMTP_PORT"], NUMBER, TYPEBOT_SETTINGS),
+        variable_with(&["S3_PORT"], NUMBER, TYPEBOT_SETTINGS),
+        variable_with(&["SMTP_SECURE"], BOOLEAN, TYPEBOT_SETTINGS),
+        variable_with(&["SMTP_AUTH_DISABLED"], BOOLEAN, TYPEBOT_SETTINGS),
+        variable_with(&["S3_SSL"], BOOLEAN, TYPEBOT_SETTINGS),
         Variables(&["NODE_OPTIONS"])
-            .by(Memory)
+            .by(TYPEBOT_EXAMPLE)
             .when(Is(Variable("NODE_OPTIONS", ""), &["--no-node-snapshot"])),
-        Configuration(&["/app*"]).by(Memory),
+        Configuration(&["/app*"]).by(TYPEBOT_IMAGE),
     ],
 };
 
-const GHOST_IMAGE: Source = File("docker-library/ghost", "5/debian/Dockerfile");
 const GHOST_CONTENT: Variable = Variable("paths__contentPath", "/var/lib/ghost/content");
 
 const GHOST_ON_SQLITE: Condition = Is(Variable("database__client", ""), &["sqlite*"]);
+
+const GHOST_IMAGE: Source = File("docker-library/ghost", "fdba3d80", "5/debian/Dockerfile");
+const GHOST_ENTRY: Source =
+    File("docker-library/ghost", "fdba3d80", "5/debian/docker-entrypoint.sh");
+const GHOST_GUIDE: Source = File("docker-library/docs", "00475079", "ghost/content.md");
+const GHOST_LOADER: Source =
+    File("TryGhost/Ghost", "048089b4", "ghost/core/core/shared/config/loader.js");
+const GHOST_CHECKS: Source =
+    File("TryGhost/Ghost", "02877a2c", "ghost/core/core/shared/config/utils.js");
+const GHOST_MAILER: Source =
+    File("TryGhost/Ghost", "0214c771", "ghost/core/core/server/services/mail/GhostMailer.js");
 
 pub(crate) static GHOST: Profile = Profile {
     images: &["ghost"],
@@ -252,67 +415,84 @@ pub(crate) static GHOST: Profile = Profile {
             folder: GHOST_CONTENT,
             says: "mkdir: cannot create directory '{folder}/themes': {Why}",
         }
-        .by(Memory),
+        .by(GHOST_ENTRY),
         Refuses("Error: URL in config must be provided with protocol")
-            .by(Memory)
+            .by(GHOST_CHECKS)
             .when(All(&[Since(&[2]), Not(&Is(Variable("url", "http://"), &["http*://*"]))])),
         Ipv6(true).by(GHOST_IMAGE).when(All(&[Since(&[5, 22]), Not(&Set(&["server__host"]))])),
-        Reads(&["*__*", "url", "NODE_*", "GHOST_CONTENT"]).by(Memory),
+        Reads(&["*"]).by(GHOST_LOADER),
         Variables(&["url", "NODE_ENV", "server__port", "database__client", "database__*__host"])
             .by(Model),
         Variables(&["database__*__port", "database__*__user", "database__*__password"]).by(Model),
         Variables(&["database__*__database"]).by(Model),
-        Variables(&["mail__*", "privacy__*", "security__*", "database__*__filename"]).by(Memory),
+        Variables(&["mail__from", "mail__options__*"]).by(GHOST_MAILER),
+        variable_with(
+            &["database__connection__filename"],
+            &["/var/lib/ghost/content/data/*"],
+            GHOST_GUIDE,
+        ),
         Options(&["node"]).by(Model),
         Configuration(&["/var/lib/ghost/config.*", "/var/lib/ghost/current*"]).by(GHOST_IMAGE),
-        Keeps(GHOST_CONTENT, One).by(Memory).when(GHOST_ON_SQLITE),
+        Keeps(GHOST_CONTENT, One).by(GHOST_GUIDE).when(GHOST_ON_SQLITE),
         Keeps(GHOST_CONTENT, Many)
-            .by(Memory)
+            .by(GHOST_GUIDE)
             .when(Not(&Any(&[GHOST_ON_SQLITE, Set(&["storage__active"])]))),
-        Disposable(&["/var/lib/ghost/config.*"]).by(Memory),
+        Disposable(&["/var/lib/ghost/config.*"]).by(GHOST_IMAGE),
     ],
 };
+
+const NEXTCLOUD_IMAGE: Source = File("nextcloud/docker", "4de1eed6", "Dockerfile-debian.template");
+const NEXTCLOUD_ENTRY: Source = File("nextcloud/docker", "4de1eed6", "docker-entrypoint.sh");
+const NEXTCLOUD_GUIDE: Source = File("nextcloud/docker", "4de1eed6", "README.md");
 
 pub(crate) static NEXTCLOUD: Profile = Profile {
     images: &["nextcloud"],
     facts: &[
-        Tools(&["curl", "ps", "top"]).by(Memory),
-        Folder("/var/www/html", WWW_DATA, 0o1777).by(Memory),
-        Folder(APACHE_RUN.1, WWW_DATA, 0o1777).by(Memory),
+        Tools(&["curl", "ps", "top"]).by(PHP_IMAGE),
+        Folder("/var/www/html", (33, 0), 0o1777).by(NEXTCLOUD_IMAGE),
+        Folder(APACHE_RUN.1, WWW_DATA, 0o1777).by(PHP_IMAGE),
         Writes {
             folder: fixed("/var/www/html"),
             says: "/entrypoint.sh: cannot create {folder}/nextcloud-init-sync.lock: {Why}",
         }
-        .by(Memory)
+        .by(NEXTCLOUD_ENTRY)
         .when(Since(&[25])),
-        Writes { folder: APACHE_RUN, says: NO_PID }.by(Memory),
+        Writes { folder: APACHE_RUN, says: NO_PID }.by(APACHE_PID),
         Stamp(fixed("/var/www/html"), "version.php").by(Model),
         Refuses(
             "Can't start Nextcloud because the version of the data ({made}) is higher than the \
              docker image version ({v}) and downgrading is not supported.",
         )
-        .by(Memory)
+        .by(NEXTCLOUD_ENTRY)
         .when(DataIsNewer),
         Refuses("Can't start Nextcloud because upgrading from {made} to {v} is not supported.")
-            .by(Memory)
+            .by(NEXTCLOUD_ENTRY)
             .when(DataSkipsMajor),
-        Reads(&["NEXTCLOUD_*", "MYSQL_*", "POSTGRES_*", "REDIS_*", "OBJECTSTORE_*", "APACHE_*"])
-            .by(Memory),
+        // A dozen families of variables set up Nextcloud, PHP and Apache.
+        Reads(&["*"]).by(NEXTCLOUD_GUIDE),
         Variables(&["NEXTCLOUD_ADMIN_*", "MYSQL_*", "POSTGRES_*", "REDIS_HOST*"]).by(Model),
-        Variables(&["NEXTCLOUD_TRUSTED_*", "APACHE_DISABLE_REWRITE_IP", "APACHE_BODY_LIMIT"])
-            .by(Memory),
+        Variables(&["NEXTCLOUD_TRUSTED_DOMAINS", "APACHE_DISABLE_REWRITE_IP"]).by(NEXTCLOUD_ENTRY),
+        Variables(&["SMTP_*", "MAIL_*"]).by(NEXTCLOUD_GUIDE),
+        variable_with(&["OVERWRITEPROTOCOL"], &["http", "https"], NEXTCLOUD_GUIDE),
+        Variables(&["APACHE_BODY_LIMIT"])
+            .by(NEXTCLOUD_GUIDE)
+            .when(Not(&Is(Variable("APACHE_BODY_LIMIT", ""), &["*[!0-9]*"]))),
         Options(&["apache2-foreground", "php-fpm", "/cron.sh"]).by(Model),
-        Configuration(&["/etc/apache2*", "*config.php", "/docker-entrypoint-hooks.d*"]).by(Memory),
+        Configuration(&[
+            "/etc/apache2*",
+            "/usr/local/etc*",
+            "*config.php",
+            "/docker-entrypoint-hooks.d*",
+        ])
+        .by(NEXTCLOUD_ENTRY),
         Keeps(Variable("NEXTCLOUD_DATA_DIR", "/var/www/html/data"), Many)
-            .by(Memory)
+            .by(NEXTCLOUD_GUIDE)
             .when(Not(&Any(&[Set(&["OBJECTSTORE_S3_BUCKET"]), Set(&["OBJECTSTORE_SWIFT_URL"])]))),
-        MayKeep(fixed("/var/www/html/config"), Many).by(Memory),
-        Disposable(&["/usr/local/etc/*", "/etc/*", "/var/log*"]).by(Memory),
-        AnyWord(&["NEXTCLOUD_ADMIN_*"]).by(Memory),
+        MayKeep(fixed("/var/www/html/config"), Many).by(NEXTCLOUD_GUIDE),
+        Disposable(&["/usr/local/etc/*", "/etc/apache2*", "/var/log*"]).by(PHP_IMAGE),
+        AnyWord(&["NEXTCLOUD_ADMIN_USER", "NEXTCLOUD_ADMIN_PASSWORD"]).by(NEXTCLOUD_ENTRY),
     ],
 };
-
-const KEYCLOAK_IMAGE: Source = File("keycloak/keycloak", "quarkus/container/Dockerfile");
 
 /// The lab reads no file of Keycloak's, so it refuses only a start in production that has none.
 const BARE_START: Condition = All(&[
@@ -339,11 +519,41 @@ const HAS_HOSTNAME: Condition = Any(&[
     All(&[Before(&[26]), Any(&[Set(&["KC_HOSTNAME_URL"]), Set(&["--hostname-url"])])]),
 ]);
 
+const KEYCLOAK_IMAGE: Source =
+    File("keycloak/keycloak", "0463815b", "quarkus/container/Dockerfile");
+const KEYCLOAK_GUIDE: Source =
+    File("keycloak/keycloak", "0202f5aa", "docs/guides/server/containers.adoc");
+const KEYCLOAK_SETTINGS: Source =
+    File("keycloak/keycloak", "01a8d4fa", "docs/guides/server/configuration.adoc");
+const KEYCLOAK_FOLDERS: Source =
+    File("keycloak/keycloak", "04511c25", "docs/guides/server/directory-structure.adoc");
+const KEYCLOAK_HOSTNAME: Source = File(
+    "keycloak/keycloak",
+    "110a6242",
+    "services/src/main/java/org/keycloak/url/HostnameV2ProviderFactory.java",
+);
+const KEYCLOAK_PROXY: Source = File(
+    "keycloak/keycloak",
+    "1fac0fe3",
+    "quarkus/config-api/src/main/java/org/keycloak/config/ProxyOptions.java",
+);
+const KEYCLOAK_ADMIN: Source = File(
+    "keycloak/keycloak",
+    "1796d79a",
+    "quarkus/config-api/src/main/java/org/keycloak/config/BootstrapAdminOptions.java",
+);
+const KEYCLOAK_DATABASE: Source = File(
+    "keycloak/keycloak",
+    "08d51f8a",
+    "quarkus/config-api/src/main/java/org/keycloak/config/database/Database.java",
+);
+const KEYCLOAK_CURL: Source = Report("keycloak/keycloak", 17438);
+
 pub(crate) static KEYCLOAK: Profile = Profile {
     images: &["quay.io/keycloak/keycloak", "keycloak/keycloak"],
     facts: &[
         Tools(&[]).by(KEYCLOAK_IMAGE).when(Since(&[21])),
-        Tools(&["curl"]).by(Memory).when(Before(&[21])),
+        Tools(&["curl"]).by(KEYCLOAK_CURL).when(Before(&[21])),
         User("keycloak", 1000, 0).by(KEYCLOAK_IMAGE),
         Folder("/opt/keycloak", (1000, 0), 0o775).by(KEYCLOAK_IMAGE),
         Folder("/opt/keycloak/data", (1000, 0), 0o775).by(KEYCLOAK_IMAGE),
@@ -357,7 +567,7 @@ pub(crate) static KEYCLOAK: Profile = Profile {
             "ERROR: hostname is not configured; either configure hostname, or set \
              hostname-strict to false",
         )
-        .by(Memory)
+        .by(KEYCLOAK_HOSTNAME)
         .when(All(&[BARE_START, Not(&HAS_HOSTNAME)])),
         // Only the built-in database needs this folder, and a built image may name another.
         Writes {
@@ -365,13 +575,14 @@ pub(crate) static KEYCLOAK: Profile = Profile {
             says: "ERROR: Failed to obtain JDBC connection\nERROR: Error while creating file \
                    \"{folder}\"",
         }
-        .by(Memory)
+        .by(KEYCLOAK_DATABASE)
         .when(All(&[
             Word("start-dev"),
             Not(&Exists(fixed("/opt/keycloak/conf"))),
             Not(&Any(&[Set(&["KC_DB"]), Set(&["--db"])])),
         ])),
-        Reads(&["KC_*", "JAVA_*", "QUARKUS_*"]).by(Memory),
+        // Its file of settings may name any variable.
+        Reads(&["*"]).by(KEYCLOAK_SETTINGS),
         Variables(&["KC_DB"])
             .by(Model)
             .when(Is(Variable("KC_DB", ""), &["postgres", "mysql", "mariadb", "dev-*"])),
@@ -380,18 +591,36 @@ pub(crate) static KEYCLOAK: Profile = Profile {
         Variables(&["KC_DB_USERNAME", "KC_DB_PASSWORD", "KC_HTTP_*PORT", "KC_HTTP_ENABLED"])
             .by(Model),
         Variables(&["KC_HOSTNAME", "KC_HOSTNAME_STRICT*"]).by(Model),
-        Variables(&["KC_BOOTSTRAP_ADMIN_*", "KC_HEALTH_ENABLED", "KC_METRICS_ENABLED"]).by(Memory),
-        Variables(&["KC_PROXY", "KC_PROXY_HEADERS", "KC_LOG_LEVEL"]).by(Memory),
+        Variables(&["KC_BOOTSTRAP_ADMIN_USERNAME", "KC_BOOTSTRAP_ADMIN_PASSWORD"])
+            .by(KEYCLOAK_ADMIN)
+            .when(Set(&["KC_BOOTSTRAP_ADMIN_PASSWORD"])),
+        Variables(&["KEYCLOAK_ADMIN", "KEYCLOAK_ADMIN_PASSWORD"])
+            .by(KEYCLOAK_GUIDE)
+            .when(Set(&["KEYCLOAK_ADMIN_PASSWORD"])),
+        variable_with(&["KC_HEALTH_ENABLED"], BOOLEAN, KEYCLOAK_GUIDE),
+        variable_with(&["KC_METRICS_ENABLED"], BOOLEAN, KEYCLOAK_GUIDE),
+        variable_with(&["KC_PROXY_HEADERS"], &["forwarded", "xforwarded"], KEYCLOAK_PROXY),
         Options(&["start", "start-dev", "build", "--http-enabled", "--hostname"]).by(Model),
         Options(&["--hostname-strict"]).by(Model),
-        Options(&["--proxy-headers", "--health-enabled", "--import-realm"]).by(Memory),
-        Configuration(&["/opt/keycloak", "*/conf*", "*/providers*", "*/data/import*"]).by(Memory),
-        MayKeep(fixed("/opt/keycloak/data/h2"), One).by(Memory).when(All(&[
+        option_with(&["--proxy-headers"], &["forwarded", "xforwarded"], KEYCLOAK_PROXY),
+        option_with(&["--health-enabled"], BOOLEAN, KEYCLOAK_GUIDE),
+        Options(&["--import-realm"]).by(KEYCLOAK_GUIDE),
+        Configuration(&[
+            "/opt/keycloak",
+            "/opt/keycloak/bin*",
+            "*/conf*",
+            "*/providers*",
+            "*/data/import*",
+        ])
+        .by(KEYCLOAK_GUIDE),
+        MayKeep(fixed("/opt/keycloak/data/h2"), One).by(KEYCLOAK_DATABASE).when(All(&[
             Is(Variable("KC_DB", "dev-file"), &["dev-file"]),
             Is(Variable("--db", "dev-file"), &["dev-file"]),
             Not(&Any(&[Set(&["KC_DB_URL"]), Set(&["--optimized"])])),
         ])),
-        Disposable(&["*/conf*", "*/themes*", "*/providers*", "*/data/import*"]).by(Memory),
-        AnyWord(&["KC_BOOTSTRAP_ADMIN_USERNAME", "KC_BOOTSTRAP_ADMIN_PASSWORD"]).by(Memory),
+        Disposable(&["*/conf*", "*/themes*", "*/providers*"]).by(KEYCLOAK_FOLDERS),
+        Disposable(&["*/data/import*"]).by(KEYCLOAK_GUIDE),
+        AnyWord(&["KC_BOOTSTRAP_ADMIN_USERNAME", "KC_BOOTSTRAP_ADMIN_PASSWORD"]).by(KEYCLOAK_ADMIN),
+        AnyWord(&["KEYCLOAK_ADMIN", "KEYCLOAK_ADMIN_PASSWORD"]).by(KEYCLOAK_GUIDE),
     ],
 };

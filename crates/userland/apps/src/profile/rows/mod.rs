@@ -31,9 +31,11 @@ mod tests {
             assert!(row.images.iter().all(|name| seen.insert(name)), "{:?}", row.images);
             for stated in row.facts {
                 let is_whole = match stated.source {
-                    Source::File(repository, path) => repository.contains('/') && !path.is_empty(),
+                    Source::File(repository, version, path) => {
+                        repository.contains('/') && !version.is_empty() && !path.is_empty()
+                    }
                     Source::Report(repository, number) => repository.contains('/') && number > 0,
-                    Source::Model | Source::Memory => true,
+                    Source::Model => true,
                 };
                 assert!(is_whole, "{:?}", row.images);
             }

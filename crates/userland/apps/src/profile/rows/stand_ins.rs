@@ -5,7 +5,7 @@ use crate::profile::Source::{self, *};
 use crate::profile::Writers::{Many, One};
 use crate::profile::condition::Condition::{self, *};
 use crate::profile::condition::{Variable, fixed};
-use crate::profile::{Fact, Profile, Second};
+use crate::profile::{Fact, Profile, SecondWriter};
 
 #[rustfmt::skip]
 pub(super) static ALL: &[Profile] = &[
@@ -18,19 +18,30 @@ pub(super) const fn writes(folder: Variable, says: &'static str) -> Fact {
 }
 
 pub(super) const fn locks(folder: Variable, says: &'static str) -> Fact {
-    OneWriter(folder, Second::Locked { says, tries: 1 })
+    OneWriter(folder, SecondWriter::Locked { says, tries: 1 })
 }
 
 const NOBODY: Fact = User("nobody", 65534, 65534);
 
-const GRAFANA_RUN: Source = File("grafana/grafana", "packaging/docker/run.sh");
+const GRAFANA_IMAGE: Source = File("grafana/grafana", "9af98dc8", "Dockerfile");
+const GRAFANA_RUN: Source = File("grafana/grafana", "07754534", "packaging/docker/run.sh");
+const GRAFANA_SERVER: Source = File("grafana/grafana", "003959c7", "pkg/api/http_server.go");
+const GRAFANA_ROUTES: Source = File("grafana/grafana", "002d6e95", "pkg/api/api.go");
+const GRAFANA_SETTINGS: Source = File("grafana/grafana", "002060fd", "pkg/setting/setting.go");
+const GRAFANA_MANUAL: Source =
+    File("grafana/grafana", "002060fd", "docs/sources/setup-grafana/configure-grafana/_index.md");
+const GRAFANA_LOG: Source = File("grafana/grafana", "027229b1", "pkg/infra/log/log.go");
+const GRAFANA_MAIN: Source =
+    File("grafana/grafana", "01455620", "pkg/cmd/grafana-server/commands/cli.go");
+const GRAFANA_DASHBOARDS: Source =
+    File("grafana/grafana", "3c6bc263", "conf/provisioning/dashboards/sample.yaml");
 const GRAFANA_DATA: Variable = Variable("GF_PATHS_DATA", "/var/lib/grafana");
 const GRAFANA: Profile = Profile {
     images: &["grafana/grafana", "grafana/grafana-oss", "grafana/grafana-enterprise"],
     facts: &[
-        Tools(&["curl"]).by(Memory).when(Since(&[10])),
-        User("grafana", 472, 0).by(Memory).when(Since(&[7, 3])),
-        Folder("/var/lib/grafana", (472, 0), 0o777).by(Memory),
+        Tools(&["curl"]).by(GRAFANA_IMAGE).when(Since(&[10])),
+        User("grafana", 472, 0).by(GRAFANA_IMAGE).when(Since(&[7, 3])),
+        Folder("/var/lib/grafana", (472, 0), 0o777).by(GRAFANA_IMAGE),
         writes(GRAFANA_DATA, "GF_PATHS_DATA='{folder}' is not writable.")
             .by(GRAFANA_RUN)
             .when(Since(&[5, 1])),
@@ -40,37 +51,67 @@ const GRAFANA: Profile = Profile {
         )
         .by(GRAFANA_RUN)
         .when(Set(&["GF_SECURITY_ADMIN_PASSWORD", "GF_SECURITY_ADMIN_PASSWORD__FILE"])),
-        Ipv6(true).by(Memory),
-        Answers(&["/", "/login", "/api/health"]).by(Memory),
-        Reads(&["GF_*"]).by(Memory),
-        Variables(&["GF_SECURITY_ADMIN_*", "GF_USERS_ALLOW_*", "GF_AUTH_ANONYMOUS_*"]).by(Memory),
-        Variables(&["GF_PATHS_DATA", "GF_ANALYTICS_*", "GF_LOG_LEVEL"]).by(Memory),
-        Configuration(&["/etc/grafana*", "/usr/share/grafana*", "*.ini", "*.db"]).by(Memory),
-        MayKeep(GRAFANA_DATA, One).by(Memory).when(All(&[
+        Refuses(
+            "ERROR: Both GF_SECURITY_ADMIN_USER and GF_SECURITY_ADMIN_USER__FILE are set \
+             (but are exclusive)",
+        )
+        .by(GRAFANA_RUN)
+        .when(Set(&["GF_SECURITY_ADMIN_USER", "GF_SECURITY_ADMIN_USER__FILE"])),
+        Ipv6(true).by(GRAFANA_SERVER),
+        Answers(&["/", "/login"]).by(GRAFANA_ROUTES),
+        Answers(&["/api/health"]).by(GRAFANA_SERVER),
+        Reads(&["GF_*"]).by(GRAFANA_SETTINGS),
+        Variables(&["GF_SECURITY_ADMIN_*", "GF_USERS_ALLOW_*", "GF_AUTH_ANONYMOUS_*"])
+            .by(GRAFANA_SETTINGS),
+        Variables(&["GF_ANALYTICS_*"]).by(GRAFANA_SETTINGS),
+        Variables(&["GF_LOG_LEVEL"]).by(GRAFANA_LOG),
+        Variables(&["GF_PATHS_DATA"]).by(Model),
+        Configuration(&[
+            "/etc/grafana*",
+            "/usr/share/grafana*",
+            "/var/lib/grafana/*",
+            "/run.sh",
+            "*.ini",
+            "*.db",
+        ])
+        .by(GRAFANA_IMAGE),
+        MayKeep(GRAFANA_DATA, One).by(GRAFANA_MANUAL).when(All(&[
             Is(Variable("GF_DATABASE_TYPE", "sqlite3"), &["sqlite3"]),
             Not(&Any(&[Set(&["GF_DATABASE_URL"]), Set(&["GF_DATABASE_URL__FILE"])])),
         ])),
-        Disposable(&["/etc/*", "/var/log*", "*/dashboards*", "*/plugins*"]).by(Memory),
-        AnyWord(&["GF_SECURITY_ADMIN_*"]).by(Memory),
-        EndsCleanly.by(Memory),
+        Disposable(&["/etc/*", "/var/log*", "*/plugins*"]).by(GRAFANA_IMAGE),
+        Disposable(&["*/dashboards*"]).by(GRAFANA_DASHBOARDS),
+        AnyWord(&["GF_SECURITY_ADMIN_*"]).by(GRAFANA_SETTINGS),
+        EndsCleanly.by(GRAFANA_MAIN),
     ],
 };
 
+const PROMETHEUS_IMAGE_3_3: Source = File("prometheus/prometheus", "v3.3.0", "Dockerfile");
+const PROMETHEUS_IMAGE: Source = File("prometheus/prometheus", "v3.0.1", "Dockerfile");
+const PROMETHEUS_EXAMPLE: Source =
+    File("prometheus/prometheus", "v3.0.1", "documentation/examples/prometheus.yml");
+const PROMETHEUS_MAIN: Source = File("prometheus/prometheus", "v3.0.1", "cmd/prometheus/main.go");
+const PROMETHEUS_LOCK: Source =
+    File("prometheus/prometheus", "v3.0.1", "tsdb/tsdbutil/dir_locker.go");
+const PROMETHEUS_WEB: Source = File("prometheus/prometheus", "v3.0.1", "web/web.go");
+const PROMETHEUS_MANUAL: Source = File("prometheus/prometheus", "v3.0.1", "docs/installation.md");
 const TSDB: Variable = Variable("--storage.tsdb.path", "/prometheus");
+const RETENTION: Variable = Variable("--storage.tsdb.retention.time", "");
 const SCRAPES: Variable = Variable("--config.file", "/etc/prometheus/prometheus.yml");
 const PROMETHEUS: Profile = Profile {
     images: &["prom/prometheus", "quay.io/prometheus/prometheus"],
     facts: &[
-        Tools(&[]).by(Memory),
-        NOBODY.by(Memory).when(Since(&[2])),
-        Folder("/prometheus", (65534, 65534), 0o775).by(Memory),
-        Folder("/etc/prometheus", (65534, 65534), 0o755).by(Memory),
-        Holds(SCRAPES.1, "global:\n  scrape_interval: 15s\n").by(Memory),
+        Tools(&[]).by(PROMETHEUS_IMAGE),
+        NOBODY.by(PROMETHEUS_IMAGE).when(Since(&[2])),
+        Folder("/prometheus", (65534, 65534), 0o775).by(PROMETHEUS_IMAGE_3_3).when(Since(&[3, 3])),
+        Folder("/prometheus", (65534, 65534), 0o755).by(PROMETHEUS_IMAGE).when(Before(&[3, 3])),
+        Folder("/etc/prometheus", (65534, 65534), 0o755).by(PROMETHEUS_IMAGE),
+        Holds(SCRAPES.1, "global:\n  scrape_interval: 15s\n").by(PROMETHEUS_EXAMPLE),
         Refuses("msg=\"Error loading config (--config.file)\" err=\"no such file or directory\"")
-            .by(Memory)
+            .by(PROMETHEUS_MAIN)
             .when(All(&[Since(&[2]), Not(&Exists(SCRAPES))])),
         Refuses("msg=\"Error loading config (--config.file)\" err=\"is a directory\"")
-            .by(Memory)
+            .by(PROMETHEUS_MAIN)
             .when(IsFolder(SCRAPES)),
         writes(
             TSDB,
@@ -79,100 +120,158 @@ const PROMETHEUS: Profile = Profile {
         )
         .by(Report("prometheus/prometheus", 9704))
         .when(Since(&[2])),
-        WritesNoMore.by(Memory),
+        WritesNoMore.by(PROMETHEUS_MAIN).when(Since(&[2])),
         locks(TSDB, "opening storage failed: lock DB directory: resource temporarily unavailable")
-            .by(Memory)
+            .by(PROMETHEUS_LOCK)
             .when(Not(&Word("--storage.tsdb.no-lockfile"))),
-        Ipv6(true).by(Memory),
-        Answers(&["/", "/-/healthy", "/-/ready", "/metrics"]).by(Memory),
-        Reads(&["GO*"]).by(Memory),
+        Ipv6(true).by(PROMETHEUS_WEB),
+        Answers(&["/", "/-/healthy", "/-/ready", "/metrics"]).by(PROMETHEUS_WEB),
+        Reads(&["GO*", "DEBUG"]).by(PROMETHEUS_MAIN),
         // A command replaces the image's own, so it is sound only if it names the file again.
-        Options(&[SCRAPES.0, TSDB.0, "--web.console.*", "--web.enable-lifecycle"])
-            .by(Memory)
+        Options(&[SCRAPES.0, TSDB.0, "--web.console.templates", "--web.console.libraries"])
+            .by(PROMETHEUS_MAIN)
             .when(Set(&[SCRAPES.0])),
-        Options(&["--storage.tsdb.retention.time"]).by(Memory).when(All(&[
+        Options(&["--web.enable-lifecycle"])
+            .by(PROMETHEUS_MAIN)
+            .when(All(&[Set(&[SCRAPES.0]), Word("--web.enable-lifecycle")])),
+        Options(&["--storage.tsdb.retention.time"]).by(PROMETHEUS_MAIN).when(All(&[
             Set(&[SCRAPES.0]),
-            Is(Variable("--storage.tsdb.retention.time", ""), &["*[0-9][hdwy]"]),
+            Is(RETENTION, &["*[0-9][hdwy]"]),
+            Not(&Is(RETENTION, &["*[!0-9]?*"])),
         ])),
-        MayKeep(TSDB, One).by(Memory).when(All(&[Is(TSDB, &["/*"]), Not(&Word("--agent"))])),
-        Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(Memory),
-        EndsCleanly.by(Memory),
+        MayKeep(TSDB, One)
+            .by(PROMETHEUS_MANUAL)
+            .when(All(&[Is(TSDB, &["/*"]), Not(&Word("--agent"))])),
+        Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(PROMETHEUS_MANUAL),
+        EndsCleanly.by(PROMETHEUS_MAIN),
     ],
 };
 
+const ALERTS_IMAGE_0_28: Source = File("prometheus/alertmanager", "v0.28.1", "Dockerfile");
+const ALERTS_IMAGE: Source = File("prometheus/alertmanager", "v0.32.0", "Dockerfile");
+const ALERTS_EXAMPLE: Source =
+    File("prometheus/alertmanager", "v0.32.0", "examples/ha/alertmanager.yml");
+const ALERTS_LOADER: Source = File("prometheus/alertmanager", "v0.32.0", "config/coordinator.go");
+const ALERTS_MAIN: Source = File("prometheus/alertmanager", "v0.32.0", "cmd/alertmanager/main.go");
+const ALERTS_SERVER: Source =
+    File("prometheus/alertmanager", "v0.32.0", "httpserver/httpserver.go");
+const ALERTS_PAGE: Source = File("prometheus/alertmanager", "v0.32.0", "ui/web.go");
 const ROUTES: Variable = Variable("--config.file", "/etc/alertmanager/alertmanager.yml");
 const ALERTMANAGER: Profile = Profile {
     images: &["prom/alertmanager", "quay.io/prometheus/alertmanager"],
     facts: &[
-        Tools(&[]).by(Memory),
-        NOBODY.by(Memory).when(Since(&[0, 17])),
-        Folder("/alertmanager", (65534, 65534), 0o755).by(Memory),
-        Holds(ROUTES.1, "route:\n  receiver: web.hook\nreceivers:\n- name: web.hook\n").by(Memory),
+        Tools(&[]).by(ALERTS_IMAGE),
+        NOBODY.by(ALERTS_IMAGE).when(Since(&[0, 16])),
+        Folder("/alertmanager", (65534, 65534), 0o775).by(ALERTS_IMAGE).when(Since(&[0, 29])),
+        Folder("/alertmanager", (65534, 65534), 0o755).by(ALERTS_IMAGE_0_28).when(Before(&[0, 29])),
+        Holds(ROUTES.1, "route:\n  receiver: web.hook\nreceivers:\n- name: web.hook\n")
+            .by(ALERTS_EXAMPLE),
         Refuses("msg=\"Loading configuration file failed\"")
-            .by(Memory)
+            .by(ALERTS_LOADER)
             .when(All(&[Since(&[0, 16]), Any(&[Not(&Exists(ROUTES)), IsFolder(ROUTES)])])),
-        Ipv6(true).by(Memory),
-        Answers(&["/", "/-/healthy", "/-/ready", "/metrics"]).by(Memory),
+        Ipv6(true).by(ALERTS_MAIN),
+        Answers(&["/"]).by(ALERTS_PAGE),
+        Answers(&["/-/healthy", "/-/ready", "/metrics"]).by(ALERTS_SERVER),
         Options(&[ROUTES.0]).by(Model),
         Options(&["--storage.path"])
-            .by(Memory)
+            .by(ALERTS_IMAGE)
             .when(All(&[Set(&[ROUTES.0]), Word("--storage.path=/alertmanager")])),
         MayKeep(Variable("--storage.path", "/alertmanager"), One)
-            .by(Memory)
+            .by(ALERTS_MAIN)
             .when(Not(&Set(&["--cluster.peer"]))),
-        Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(Memory),
-        EndsCleanly.by(Memory),
+        Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(ALERTS_MAIN),
+        EndsCleanly.by(ALERTS_MAIN),
     ],
 };
 
+const EXPORTER_IMAGE: Source = File("prometheus/node_exporter", "v1.8.2", "Dockerfile");
+const EXPORTER_MAIN: Source = File("prometheus/node_exporter", "v1.8.2", "node_exporter.go");
+const EXPORTER_PATHS: Source = File("prometheus/node_exporter", "v1.8.2", "collector/paths.go");
+const EXPORTER_TEXTS: Source = File("prometheus/node_exporter", "v1.8.2", "collector/textfile.go");
+const EXPORTER_MANUAL: Source = File("prometheus/node_exporter", "v1.8.2", "README.md");
 const EXPORTER: Profile = Profile {
     images: &["prom/node-exporter", "quay.io/prometheus/node-exporter"],
     facts: &[
-        Tools(&[]).by(Memory),
-        NOBODY.by(Memory),
-        WritesNoMore.by(Memory),
-        Ipv6(true).by(Memory),
-        Answers(&["/", "/metrics"]).by(Memory),
-        Reads(&["GO*"]).by(Memory),
-        Options(&["--path.rootfs", "--collector.textfile.directory"]).by(Memory),
-        Options(&["--path.procfs"]).by(Memory).when(Word("--path.procfs=/host/proc")),
-        Options(&["--path.sysfs"]).by(Memory).when(Word("--path.sysfs=/host/sys")),
-        Configuration(&[]).by(Memory),
-        Disposable(&["*"]).by(Memory),
+        Tools(&[]).by(EXPORTER_IMAGE),
+        NOBODY.by(EXPORTER_IMAGE),
+        WritesNoMore.by(EXPORTER_MAIN),
+        Ipv6(true).by(EXPORTER_MAIN),
+        Answers(&["/", "/metrics"]).by(EXPORTER_MAIN),
+        Reads(&["GO*"]).by(EXPORTER_MAIN).when(Not(&Set(&["--collector.supervisord"]))),
+        // `--path.procfs` and `--path.sysfs` end the server unless they name a mounted folder.
+        Options(&["--path.rootfs"]).by(EXPORTER_PATHS),
+        Options(&["--collector.textfile.directory"]).by(EXPORTER_TEXTS),
+        Configuration(&[]).by(EXPORTER_MAIN).when(Not(&Set(&["--web.config*"]))),
+        Disposable(&["*"]).by(EXPORTER_MANUAL),
     ],
 };
 
-const LOKI_IMAGE: Source = File("grafana/loki", "cmd/loki/Dockerfile");
+const LOKI_IMAGE_3_5: Source = File("grafana/loki", "v3.5.7", "cmd/loki/Dockerfile");
+const LOKI_IMAGE: Source = File("grafana/loki", "v3.6.3", "cmd/loki/Dockerfile");
+const LOKI_EXAMPLE: Source = File("grafana/loki", "v3.6.3", "cmd/loki/loki-docker-config.yaml");
+const LOKI_LOADER: Source = File("grafana/loki", "v3.6.3", "pkg/util/cfg/files.go");
+const LOKI_MAIN: Source = File("grafana/loki", "v3.6.3", "pkg/loki/loki.go");
+const LOKI_SERVER: Source =
+    File("grafana/loki", "v3.6.3", "vendor/github.com/grafana/dskit/server/server.go");
 const LOKI_FILE: Variable = Variable("-config.file", "/etc/loki/local-config.yaml");
 const LOKI: Profile = Profile {
     images: &["grafana/loki"],
     facts: &[
-        Tools(&[]).by(LOKI_IMAGE).when(Before(&[3, 5, 8])),
+        Tools(&[]).by(LOKI_IMAGE_3_5).when(Before(&[3, 5, 8])),
         NoShell.by(Report("grafana/loki", 20149)).when(Since(&[3, 6])),
         User("loki", 10001, 10001).by(LOKI_IMAGE).when(Since(&[2])),
         Folder("/loki", (10001, 10001), 0o755).by(LOKI_IMAGE),
-        Holds(LOKI_FILE.1, "auth_enabled: false\ncommon:\n  path_prefix: /loki\n").by(Memory),
-        Refuses("failed parsing config: is a directory").by(Memory).when(IsFolder(LOKI_FILE)),
+        Holds(LOKI_FILE.1, "auth_enabled: false\ncommon:\n  path_prefix: /loki\n").by(LOKI_EXAMPLE),
+        Refuses("failed parsing config: is a directory").by(LOKI_LOADER).when(IsFolder(LOKI_FILE)),
         Refuses("failed parsing config: does not exist, set config.file for custom config path")
-            .by(Memory)
+            .by(LOKI_LOADER)
             .when(Not(&Any(&[Exists(LOKI_FILE), Set(&["--config.file"])]))),
-        Ipv6(true).by(Memory),
+        Ipv6(true).by(LOKI_SERVER),
         // Another configuration may put its files elsewhere.
         writes(fixed("/loki"), "mkdir {folder}/rules: {why}")
             .by(Report("grafana/loki", 9753))
             .when(Not(&Any(&[Set(&[LOKI_FILE.0]), Set(&["--config.file"]), IsMounted(LOKI_FILE)]))),
-        Answers(&["/ready", "/metrics"]).by(Memory),
+        Answers(&["/ready"]).by(LOKI_MAIN),
+        Answers(&["/metrics"]).by(LOKI_SERVER),
         Options(&[LOKI_FILE.0]).by(Model),
         // Another configuration file may name an object store.
-        MayKeep(fixed("/loki"), One).by(Memory).when(All(&[
+        MayKeep(fixed("/loki"), One).by(LOKI_EXAMPLE).when(All(&[
             Is(LOKI_FILE, &[LOKI_FILE.1]),
             Not(&Any(&[Set(&["--config.file"]), Set(&["-target"])])),
         ])),
-        Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(Memory),
-        EndsCleanly.by(Memory),
+        Disposable(&["/etc/*", "*.yml", "*.yaml"]).by(LOKI_EXAMPLE),
+        EndsCleanly.by(LOKI_MAIN),
     ],
 };
 
+const ELASTIC_IMAGE: Source = File("elastic/dockerfiles", "v9.2.4", "elasticsearch/Dockerfile");
+const ELASTIC_ENTRY: Source =
+    File("elastic/dockerfiles", "v9.2.4", "elasticsearch/bin/docker-entrypoint.sh");
+const ELASTIC_LOCAL: Source = File("elastic/start-local", "82c8b8dc", "start-local.sh");
+const ELASTIC_MANUAL: Source =
+    File("elastic/elasticsearch", "0050493f", "docs/reference/setup/install/docker.asciidoc");
+const ELASTIC_EXAMPLE: Source =
+    File("elastic/elasticsearch", "44675c42", "docs/reference/setup/install/docker-compose.yml");
+const ELASTIC_LOCK: Source = File(
+    "elastic/elasticsearch",
+    "00666f4a",
+    "server/src/main/java/org/elasticsearch/env/NodeEnvironment.java",
+);
+const ELASTIC_NAME: Source = File(
+    "elastic/elasticsearch",
+    "007f5112",
+    "server/src/main/java/org/elasticsearch/cluster/ClusterName.java",
+);
+const ELASTIC_HEALTH: Source = File(
+    "elastic/elasticsearch",
+    "1152740d",
+    "rest-api-spec/src/main/resources/rest-api-spec/api/cluster.health.json",
+);
+const ELASTIC_CAT: Source = File(
+    "elastic/elasticsearch",
+    "09209071",
+    "rest-api-spec/src/main/resources/rest-api-spec/api/cat.health.json",
+);
 const INDICES: Variable = Variable("path.data", "/usr/share/elasticsearch/data");
 const SECURITY: &str = "xpack.security.enabled";
 const IS_OPEN: Condition =
@@ -182,37 +281,69 @@ const IS_SINGLE: Condition = Is(Variable("discovery.type", ""), &["single-node"]
 const ELASTIC: Profile = Profile {
     images: &["elasticsearch", "docker.elastic.co/elasticsearch/elasticsearch"],
     facts: &[
-        Tools(&["curl", "nc", "ps", "top"]).by(Memory).when(Since(&[7])),
+        Tools(&["curl", "nc", "ps", "top"]).by(ELASTIC_IMAGE).when(Since(&[7])),
         // Earlier images start as root and change their user later, which no fact can say.
-        User("elasticsearch", 1000, 0).by(Memory).when(Since(&[8])),
-        Folder(INDICES.1, (1000, 0), 0o775).by(Memory),
+        User("elasticsearch", 1000, 0).by(ELASTIC_IMAGE).when(Since(&[8])),
+        Folder(INDICES.1, (1000, 0), 0o775).by(ELASTIC_IMAGE),
         writes(INDICES, "failed to obtain node locks, tried [{folder}]")
-            .by(Memory)
+            .by(ELASTIC_LOCK)
             .when(Since(&[8])),
         locks(INDICES, "failed to obtain node locks, tried [{folder}]")
-            .by(Memory)
+            .by(ELASTIC_LOCK)
             .when(All(&[Since(&[5]), Not(&Set(&["node.max_local_storage_nodes"]))])),
-        Answers(&["/", "/_cluster/health*", "/_cat/health*"]).by(Memory).when(IS_OPEN),
-        Variables(&["discovery.type", SECURITY, "cluster.name", "node.name", "ELASTIC_PASSWORD"])
-            .by(Memory)
-            .when(IS_SINGLE),
-        Keeps(INDICES, One).by(Memory).when(IS_SINGLE),
-        Disposable(&["/usr/share/elasticsearch/config*", "*/logs"]).by(Memory),
-        AnyWord(&["ELASTIC_PASSWORD*"]).by(Memory),
+        Answers(&["/"]).by(ELASTIC_MANUAL).when(IS_OPEN),
+        Answers(&["/_cluster/health*"]).by(ELASTIC_HEALTH).when(IS_OPEN),
+        Answers(&["/_cat/health*"]).by(ELASTIC_CAT).when(IS_OPEN),
+        Variables(&["discovery.type"]).by(ELASTIC_LOCAL).when(IS_SINGLE),
+        Variables(&[SECURITY])
+            .by(ELASTIC_LOCAL)
+            .when(All(&[IS_SINGLE, Is(Variable(SECURITY, ""), &["true", "false"])])),
+        Variables(&["cluster.name"])
+            .by(ELASTIC_NAME)
+            .when(All(&[IS_SINGLE, Not(&Is(Variable("cluster.name", ""), &["", "*:*"]))])),
+        Variables(&["node.name"]).by(ELASTIC_EXAMPLE).when(IS_SINGLE),
+        Variables(&["ELASTIC_PASSWORD"]).by(ELASTIC_ENTRY).when(IS_SINGLE),
+        Keeps(INDICES, One).by(ELASTIC_MANUAL).when(IS_SINGLE),
+        Disposable(&["/usr/share/elasticsearch/config*", "*/logs"]).by(ELASTIC_MANUAL),
+        AnyWord(&["ELASTIC_PASSWORD"]).by(ELASTIC_ENTRY),
     ],
 };
 
-const PGADMIN_ENTRY: Source = File("pgadmin-org/pgadmin4", "pkg/docker/entrypoint.sh");
+const PGADMIN_IMAGE_4: Source = File("pgadmin-org/pgadmin4", "REL-4_16", "Dockerfile");
+const PGADMIN_IMAGE: Source = File("pgadmin-org/pgadmin4", "REL-9_11", "Dockerfile");
+const PGADMIN_ENTRY: Source = File("pgadmin-org/pgadmin4", "REL-9_11", "pkg/docker/entrypoint.sh");
+const PGADMIN_FOLDERS: Source =
+    File("pgadmin-org/pgadmin4", "REL-9_11", "web/pgadmin/setup/data_directory.py");
+const PGADMIN_ROOT: Source =
+    File("pgadmin-org/pgadmin4", "REL-9_11", "web/pgadmin/redirects/__init__.py");
+const PGADMIN_LOGIN: Source = File(
+    "pgadmin-org/pgadmin4",
+    "REL-9_11",
+    "web/regression/python_test_utils/csrf_test_client.py",
+);
+const PGADMIN_PING: Source =
+    File("pgadmin-org/pgadmin4", "REL-9_11", "web/pgadmin/misc/__init__.py");
+const PGADMIN_MANUAL: Source =
+    File("pgadmin-org/pgadmin4", "REL-9_11", "docs/en_US/container_deployment.rst");
+const PGADMIN_DOMAINS: Source =
+    File("JoshData/python-email-validator", "b73d010b", "email_validator/__init__.py");
 const PGADMIN_DATA: Variable = fixed("/var/lib/pgadmin");
 const EMAIL: Variable = Variable("PGADMIN_DEFAULT_EMAIL", "");
+const PGADMIN_PASSWORDS: &[&str] = &["PGADMIN_DEFAULT_PASSWORD", "PGADMIN_DEFAULT_PASSWORD_FILE"];
 const HAS_NO_USER: Condition =
     Not(&Any(&[DataSince(&[0]), Set(&["PGADMIN_CONFIG_CONFIG_DATABASE_URI"])]));
 const PGADMIN: Profile = Profile {
     images: &["dpage/pgadmin4"],
     facts: &[
-        Tools(&[]).by(Memory),
-        User("pgadmin", 5050, 0).by(Memory).when(Since(&[4, 16])),
-        Folder(PGADMIN_DATA.1, (5050, 0), 0o775).by(Memory),
+        Tools(&[]).by(PGADMIN_IMAGE),
+        User("pgadmin", 5050, 0).by(PGADMIN_IMAGE).when(Since(&[6, 8])),
+        User("pgadmin", 5050, 5050)
+            .by(PGADMIN_IMAGE_4)
+            .when(All(&[Since(&[4, 16]), Before(&[6, 8])])),
+        Folder(PGADMIN_DATA.1, (5050, 0), 0o775).by(PGADMIN_IMAGE).when(Since(&[6, 8])),
+        Folder(PGADMIN_DATA.1, (5050, 5050), 0o755)
+            .by(PGADMIN_IMAGE_4)
+            .when(All(&[Since(&[4, 16]), Before(&[6, 8])])),
         Stamp(PGADMIN_DATA, "pgadmin4.db").by(Model),
         Refuses(
             "You need to define the PGADMIN_DEFAULT_EMAIL and PGADMIN_DEFAULT_PASSWORD or \
@@ -221,82 +352,128 @@ const PGADMIN: Profile = Profile {
         .by(PGADMIN_ENTRY)
         .when(All(&[HAS_NO_USER, Not(&Set(&[EMAIL.0, "PGADMIN_DEFAULT_PASSWORD"]))])),
         Refuses("PGADMIN_DEFAULT_EMAIL does not appear to be a valid email address.")
-            .by(Memory)
+            .by(PGADMIN_ENTRY)
             .when(All(&[HAS_NO_USER, Since(&[6]), Not(&Is(EMAIL, &["?*@?*.?*"]))])),
-        writes(PGADMIN_DATA, "[Errno {errno}] {Why}: '{folder}/sessions'").by(Memory),
-        Ipv6(true).by(Memory).when(Not(&Set(&["PGADMIN_LISTEN_ADDRESS"]))),
-        Answers(&["/", "/login", "/misc/ping"]).by(Memory),
-        Variables(&["PGADMIN_DEFAULT_PASSWORD*", "PGADMIN_DISABLE_POSTFIX"]).by(Memory),
+        writes(PGADMIN_DATA, "[Errno {errno}] {Why}: '{folder}/sessions'").by(PGADMIN_FOLDERS),
+        Ipv6(true).by(PGADMIN_ENTRY).when(Not(&Set(&["PGADMIN_LISTEN_ADDRESS"]))),
+        Answers(&["/"]).by(PGADMIN_ROOT),
+        Answers(&["/login"]).by(PGADMIN_LOGIN),
+        Answers(&["/misc/ping"]).by(PGADMIN_PING),
+        Variables(&["PGADMIN_DISABLE_POSTFIX"]).by(PGADMIN_ENTRY),
+        Variables(PGADMIN_PASSWORDS).by(PGADMIN_ENTRY).when(Not(&Set(PGADMIN_PASSWORDS))),
         // Whether it takes a reserved domain depends on its version and its settings.
-        Variables(&[EMAIL.0])
-            .by(Memory)
-            .when(All(&[Is(EMAIL, &["*@*.*"]), Not(&Is(EMAIL, &["*.local*", "*.test"]))])),
+        Variables(&[EMAIL.0]).by(PGADMIN_DOMAINS).when(All(&[
+            Is(EMAIL, &["*@*.*"]),
+            Not(&Is(EMAIL, &["*.local*", "*.test", "*.arpa", "*.invalid", "*.onion"])),
+        ])),
         MayKeep(PGADMIN_DATA, One)
-            .by(Memory)
+            .by(PGADMIN_MANUAL)
             .when(Not(&Set(&["PGADMIN_CONFIG_CONFIG_DATABASE_URI"]))),
-        Disposable(&["/pgadmin4/*", "/certs*"]).by(Memory),
-        AnyWord(&["PGADMIN_DEFAULT_PASSWORD*"]).by(Memory),
+        Disposable(&["/pgadmin4/*", "/certs*"]).by(PGADMIN_MANUAL),
+        AnyWord(&["PGADMIN_DEFAULT_PASSWORD"]).by(PGADMIN_ENTRY),
     ],
 };
 
+const JENKINS_IMAGE: Source = File("jenkinsci/docker", "2.578", "debian/Dockerfile");
+const JENKINS_ENTRY: Source = File("jenkinsci/docker", "2.578", "jenkins.sh");
+const JENKINS_MANUAL: Source = File("jenkinsci/docker", "2.578", "README.md");
+const JENKINS_TWICE: Source = File(
+    "jenkinsci/jenkins",
+    "08264c14",
+    "core/src/main/java/hudson/util/DoubleLaunchChecker.java",
+);
+const JENKINS_CHART: Source =
+    File("jenkinsci/helm-charts", "22055414", "charts/jenkins/values.yaml");
+const JENKINS_AS_CODE: Source =
+    File("jenkinsci/configuration-as-code-plugin", "58646eb6", "README.md");
 const JENKINS_HOME: Variable = fixed("/var/jenkins_home");
 const JENKINS: Profile = Profile {
     images: &["jenkins/jenkins"],
     facts: &[
-        Tools(&["curl", "ps", "top"]).by(Memory).when(Since(&[2, 400])),
-        User("jenkins", 1000, 1000).by(Memory),
-        Folder(JENKINS_HOME.1, (1000, 1000), 0o755).by(Memory),
+        Tools(&["curl", "ps", "top"]).by(JENKINS_IMAGE).when(Since(&[2, 400])),
+        User("jenkins", 1000, 1000).by(JENKINS_IMAGE),
+        Folder(JENKINS_HOME.1, (1000, 1000), 0o755).by(JENKINS_IMAGE),
         writes(
             JENKINS_HOME,
             "Can not write to {folder}/copy_reference_file.log. Wrong volume permissions?",
         )
-        .by(File("jenkinsci/docker", "jenkins.sh")),
-        OneWriter(JENKINS_HOME, Second::Damages).by(Memory),
-        Answers(&["/login"]).by(Memory),
-        Configuration(&["/var/jenkins_home/*", "/usr/share/jenkins*"]).by(Memory),
-        Keeps(JENKINS_HOME, One).by(Memory).when(Not(&Set(&["CASC_JENKINS_CONFIG"]))),
-        MayKeep(JENKINS_HOME, One).by(Memory).when(Set(&["CASC_JENKINS_CONFIG"])),
+        .by(JENKINS_ENTRY),
+        OneWriter(JENKINS_HOME, SecondWriter::Damages).by(JENKINS_TWICE),
+        Answers(&["/login"]).by(JENKINS_CHART),
+        Configuration(&["/var/jenkins_home/*", "/usr/share/jenkins*", "/usr/local/bin/jenkins*"])
+            .by(JENKINS_ENTRY),
+        Keeps(JENKINS_HOME, One).by(JENKINS_MANUAL).when(Not(&Set(&["CASC_JENKINS_CONFIG"]))),
+        MayKeep(JENKINS_HOME, One).by(JENKINS_AS_CODE).when(Set(&["CASC_JENKINS_CONFIG"])),
     ],
 };
 
-const CADDY_IMAGE: Source = File("caddyserver/caddy-docker", "2.11/alpine/Dockerfile");
+const CADDY_IMAGE: Source = File("caddyserver/caddy-docker", "62d13264", "2.11/alpine/Dockerfile");
+const CADDY_IMAGE_2_9: Source =
+    File("caddyserver/caddy-docker", "bcbe8e41", "2.9/alpine/Dockerfile");
+const CADDY_EXAMPLE: Source = File("caddyserver/dist", "33ae08ff", "config/Caddyfile");
+const CADDY_MAIN: Source = File("caddyserver/caddy", "v2.11.4", "cmd/main.go");
+const CADDY_EXIT: Source = File("caddyserver/caddy", "v2.11.4", "caddy.go");
+const CADDY_LOGS: Source = File(
+    "caddyserver/caddy",
+    "v2.11.4",
+    "caddytest/integration/caddyfile_adapt/import_args_snippet.caddyfiletest",
+);
+const CADDY_MANUAL: Source = File("docker-library/docs", "c4a9ba41", "caddy/content.md");
 const CADDYFILE: Variable = Variable("--config", "/etc/caddy/Caddyfile");
 const CADDY: Profile = Profile {
     images: &["caddy"],
     facts: &[
         Tools(&["curl"]).by(CADDY_IMAGE).when(Since(&[2, 11])),
-        Tools(&[]).by(Memory).when(Before(&[2, 10])),
-        Holds(CADDYFILE.1, ":80 {\n\troot * /usr/share/caddy\n\tfile_server\n}\n").by(Memory),
+        Tools(&[]).by(CADDY_IMAGE_2_9).when(Before(&[2, 10])),
+        Holds(CADDYFILE.1, ":80 {\n\troot * /usr/share/caddy\n\tfile_server\n}\n")
+            .by(CADDY_EXAMPLE),
         Refuses("Error: reading config from file: no such file or directory")
-            .by(Memory)
+            .by(CADDY_MAIN)
             .when(All(&[Is(Variable("--config", ""), &["/*"]), Not(&Exists(CADDYFILE))])),
         Refuses("Error: reading config from file: is a directory")
-            .by(Memory)
+            .by(CADDY_MAIN)
             .when(All(&[Set(&["--config"]), IsFolder(CADDYFILE)])),
         Options(&["caddy", "--config"]).by(Model),
-        Configuration(&["/etc/caddy*", "*Caddyfile*", "*.json"]).by(Memory),
-        MayKeep(fixed("/data"), Many).by(Memory),
-        Disposable(&["/config*", "/etc/*", "/var/log*"]).by(Memory),
-        EndsCleanly.by(Memory),
+        // Other files matter only if the configuration names them, and that is then noted itself.
+        Configuration(&["/etc/caddy*", "*Caddyfile*", "*.json"])
+            .by(CADDY_MAIN)
+            .when(Is(CADDYFILE, &["/etc/caddy/*"])),
+        MayKeep(fixed("/data"), Many).by(CADDY_MANUAL),
+        Disposable(&["/config*", "/etc/*"]).by(CADDY_MANUAL),
+        Disposable(&["/var/log*"]).by(CADDY_LOGS),
+        EndsCleanly.by(CADDY_EXIT),
     ],
 };
 
+const KUMA_BASE: Source = File("louislam/uptime-kuma", "1.23.16", "docker/debian-base.dockerfile");
+const KUMA_IMAGE: Source = File("louislam/uptime-kuma", "2.0.2", "docker/dockerfile");
+const KUMA_DATABASE: Source = File("louislam/uptime-kuma", "2.0.2", "server/database.js");
+const KUMA_SETTINGS: Source = File("louislam/uptime-kuma", "2.0.2", "server/config.js");
+const KUMA_SERVER: Source = File("louislam/uptime-kuma", "2.0.2", "server/server.js");
 const KUMA: Profile = Profile {
     images: &["louislam/uptime-kuma"],
     facts: &[
-        Tools(&["curl", "ping"]).by(Memory).when(All(&[Since(&[1, 23]), Before(&[2])])),
+        Tools(&["curl", "ping"]).by(KUMA_BASE).when(All(&[Since(&[1, 23]), Before(&[2])])),
         writes(Variable("DATA_DIR", "/app/data"), "Error: {ERRNO}: {why}, mkdir '{folder}/upload'")
-            .by(Memory),
-        Ipv6(true).by(Memory),
-        Answers(&["/"]).by(Memory),
-        Configuration(&["/app*"]).by(Memory),
+            .by(KUMA_DATABASE),
+        Ipv6(true).by(KUMA_SETTINGS),
+        Answers(&["/"]).by(KUMA_SERVER),
+        Configuration(&["/app*"]).by(KUMA_IMAGE),
         Keeps(Variable("DATA_DIR", "/app/data"), One)
-            .by(Memory)
+            .by(KUMA_DATABASE)
             .when(Is(Variable("UPTIME_KUMA_DB_TYPE", "sqlite"), &["sqlite"])),
-        EndsCleanly.by(Memory),
+        EndsCleanly.by(KUMA_SERVER),
     ],
 };
 
+const MINIO_TAG: &str = "RELEASE.2025-09-07T16-13-09Z";
+const MINIO_IMAGE: Source = File("minio/minio", MINIO_TAG, "Dockerfile.release");
+const MINIO_ERRORS: Source = File("minio/minio", MINIO_TAG, "internal/config/errors.go");
+const MINIO_KEYS: Source = File("minio/minio", MINIO_TAG, "internal/auth/credentials.go");
+const MINIO_STORAGE: Source = File("minio/minio", MINIO_TAG, "cmd/storage-rest-server.go");
+const MINIO_HEALTH: Source = File("minio/minio", MINIO_TAG, "cmd/healthcheck-router.go");
+const MINIO_SIGNALS: Source = File("minio/minio", MINIO_TAG, "cmd/signals.go");
+const MINIO_MANUAL: Source = File("minio/minio", MINIO_TAG, "docs/docker/README.md");
 const ROOT_KEYS: &[&str] = &["MINIO_ROOT_USER", "MINIO_ROOT_PASSWORD"];
 /// Its tools came and went between releases that the lab does not tell apart.
 const MINIO: Profile = Profile {
@@ -307,7 +484,7 @@ const MINIO: Profile = Profile {
              credentials\nHINT: MINIO_ROOT_USER length should be at least 3, and \
              MINIO_ROOT_PASSWORD length at least 8 characters",
         )
-        .by(Memory)
+        .by(MINIO_ERRORS)
         .when(All(&[
             Set(ROOT_KEYS),
             Not(&All(&[
@@ -315,21 +492,38 @@ const MINIO: Profile = Profile {
                 Is(Variable("MINIO_ROOT_PASSWORD", ""), &["????????*"]),
             ])),
         ])),
-        Folder("/data", (0, 0), 0o755).by(Memory),
+        Folder("/data", (0, 0), 0o755).by(MINIO_IMAGE),
         writes(fixed("/data"), "FATAL Unable to initialize backend: file access denied")
-            .by(Memory)
+            .by(MINIO_STORAGE)
             .when(Word("/data")),
-        Answers(&["/minio/health/live", "/minio/health/ready"]).by(Memory),
+        Answers(&["/minio/health/live", "/minio/health/ready"]).by(MINIO_HEALTH),
         Variables(ROOT_KEYS).by(Model).when(Set(ROOT_KEYS)),
-        Options(&["server"]).by(Memory).when(Word("/data")),
-        Options(&["--console-address"]).by(Memory).when(Word(":9001")),
+        Options(&["server"]).by(MINIO_MANUAL).when(Word("/data")),
+        Options(&["--console-address"]).by(MINIO_MANUAL).when(Word(":9001")),
         // A distributed server names addresses instead of this folder.
-        Keeps(fixed("/data"), One).by(Memory).when(Word("/data")),
-        AnyWord(&["MINIO_ROOT_USER"]).by(Memory),
-        EndsCleanly.by(Memory),
+        Keeps(fixed("/data"), One).by(MINIO_MANUAL).when(Word("/data")),
+        AnyWord(&["MINIO_ROOT_USER"])
+            .by(MINIO_KEYS)
+            .when(Is(Variable("MINIO_ROOT_USER", ""), &["???*"])),
+        EndsCleanly.by(MINIO_SIGNALS),
     ],
 };
 
+const MSSQL_VARIABLES: Source = File(
+    "MicrosoftDocs/sql-docs",
+    "01c14e75",
+    "docs/linux/sql-server-linux-configure-environment-variables.md",
+);
+const MSSQL_MANUAL: Source = File(
+    "MicrosoftDocs/sql-docs",
+    "05521304",
+    "docs/linux/sql-server-linux-docker-container-configure.md",
+);
+const MSSQL_LOCK: Source =
+    File("nightshaddow13/virtual-leaders-guide", "aa2e7c90", "docs/agents/testing.md");
+const MSSQL_CHART: Source =
+    File("microsoft/mssql-docker", "d7e572d6", "linux/sample-helm-chart/readme.md");
+const MSSQL_LICENCE: Source = Report("microsoft/mssql-docker", 199);
 const MSSQL_RIGHTS: Source = Report("microsoft/mssql-docker", 869);
 const MSSQL: Variable = fixed("/var/opt/mssql");
 const SQL_SERVER: Profile = Profile {
@@ -340,64 +534,89 @@ const SQL_SERVER: Profile = Profile {
         writes(MSSQL, "sqlservr: Error: The system directory [/.system] could not be created.")
             .by(MSSQL_RIGHTS),
         Refuses("The SQL Server End-User License Agreement (EULA) must be accepted")
-            .by(Memory)
+            .by(MSSQL_LICENCE)
             .when(Not(&Any(&[
                 Set(&["ACCEPT_EULA"]),
                 Word("--accept-eula"),
                 Exists(fixed("/var/opt/mssql/mssql.conf")),
             ]))),
         locks(MSSQL, "sqlservr: Another instance of the application is already running.")
-            .by(Memory),
-        Variables(&["ACCEPT_EULA", "MSSQL_AGENT_ENABLED"]).by(Memory),
-        Keeps(Variable("MSSQL_DATA_DIR", "/var/opt/mssql/data"), One).by(Memory),
+            .by(MSSQL_LOCK),
+        Variables(&["ACCEPT_EULA"]).by(MSSQL_VARIABLES),
+        Variables(&["MSSQL_AGENT_ENABLED"])
+            .by(MSSQL_CHART)
+            .when(Is(Variable("MSSQL_AGENT_ENABLED", ""), &["true", "false"])),
+        Keeps(Variable("MSSQL_DATA_DIR", "/var/opt/mssql/data"), One).by(MSSQL_MANUAL),
     ],
 };
 
-const NODE_RED_IMAGE: Source = File("node-red/node-red-docker", ".docker/Dockerfile.alpine");
+const NODE_RED_IMAGE: Source =
+    File("node-red/node-red-docker", "v4.1.2", ".docker/Dockerfile.alpine");
+const NODE_RED_CHECK: Source =
+    File("node-red/node-red-docker", "v4.1.2", "docker-custom/healthcheck.js");
+const NODE_RED_MANUAL: Source = File("node-red/node-red-docker", "v4.1.2", "README.md");
+const NODE_RED_MAIN: Source =
+    File("node-red/node-red", "4.1.2", "packages/node_modules/node-red/red.js");
 const NODE_RED: Profile = Profile {
     images: &["nodered/node-red"],
     facts: &[
         Tools(&["curl"]).by(NODE_RED_IMAGE),
         User("node-red", 1000, 1000).by(NODE_RED_IMAGE),
-        Folder("/data", (1000, 1000), 0o755).by(NODE_RED_IMAGE),
-        writes(fixed("/data"), "Error: {ERRNO}: {why}, copyfile '{folder}/settings.js'").by(Memory),
-        Ipv6(false).by(Memory).when(Not(&Exists(fixed("/data/settings.js")))),
-        Answers(&["/"]).by(NODE_RED_IMAGE),
-        Keeps(fixed("/data"), One).by(Memory),
-        EndsCleanly.by(Memory),
+        Folder("/data", (1000, 0), 0o775).by(NODE_RED_IMAGE),
+        writes(fixed("/data"), "Error: {ERRNO}: {why}, copyfile '{folder}/settings.js'")
+            .by(NODE_RED_MAIN),
+        Ipv6(false).by(NODE_RED_MAIN).when(Not(&Exists(fixed("/data/settings.js")))),
+        Answers(&["/"]).by(NODE_RED_CHECK),
+        Keeps(fixed("/data"), One).by(NODE_RED_MANUAL),
     ],
 };
 
+const PMA_BASE: Source = File("docker-library/php", "445bf414", "8.3/trixie/apache/Dockerfile");
+const PMA_IMAGE: Source = File("phpmyadmin/docker", "5.2.3", "apache/Dockerfile");
+const PMA_ENTRY: Source = File("phpmyadmin/docker", "5.2.3", "apache/docker-entrypoint.sh");
+const PMA_SETTINGS: Source = File("phpmyadmin/docker", "5.2.3", "apache/config.inc.php");
+const PMA_MANUAL: Source = File("phpmyadmin/docker", "5.2.3", "README.md");
 const PHPMYADMIN: Profile = Profile {
     images: &["phpmyadmin", "phpmyadmin/phpmyadmin"],
     facts: &[
-        Tools(&["curl", "ps", "top"]).by(Memory),
-        Answers(&["/"]).by(Memory),
-        Variables(&["PMA_HOST", "PMA_PORT", "PMA_USER", "PMA_PASSWORD"]).by(Memory),
-        Variables(&["PMA_ARBITRARY", "MYSQL_ROOT_PASSWORD", "UPLOAD_LIMIT"]).by(Memory),
-        Disposable(&["/sessions", "/etc/*"]).by(Memory),
+        // Debian's `apache2` depends on `procps`.
+        Tools(&["curl", "ps", "top"]).by(PMA_BASE),
+        Answers(&["/"]).by(PMA_MANUAL),
+        Variables(&["PMA_HOST", "PMA_PORT", "PMA_USER", "PMA_PASSWORD", "PMA_ARBITRARY"])
+            .by(PMA_SETTINGS),
+        Variables(&["MYSQL_ROOT_PASSWORD"]).by(PMA_ENTRY),
+        Variables(&["UPLOAD_LIMIT"]).by(PMA_IMAGE),
+        Disposable(&["/sessions", "/etc/*"]).by(PMA_MANUAL),
     ],
 };
 
+const QDRANT_IMAGE: Source = File("qdrant/qdrant", "v1.16.3", "Dockerfile");
+const QDRANT_SERVER: Source = File("qdrant/qdrant", "v1.16.3", "src/actix/mod.rs");
+const QDRANT_SETTINGS: Source = File("qdrant/qdrant", "v1.16.3", "src/settings.rs");
+const QDRANT_DEFAULTS: Source = File("qdrant/qdrant", "v1.16.3", "config/config.yaml");
 const QDRANT: Profile = Profile {
     images: &["qdrant/qdrant"],
     facts: &[
-        Tools(&[]).by(File("qdrant/qdrant", "Dockerfile")),
-        Answers(&["/", "/healthz", "/livez", "/readyz"]).by(Memory),
-        Variables(&["QDRANT__SERVICE__API_KEY"]).by(Memory),
-        Keeps(fixed("/qdrant/storage"), One).by(Memory).when(Not(&Any(&[
+        Tools(&[]).by(QDRANT_IMAGE),
+        Answers(&["/", "/healthz", "/livez", "/readyz"]).by(QDRANT_SERVER),
+        Variables(&["QDRANT__SERVICE__API_KEY"]).by(QDRANT_SETTINGS),
+        Keeps(fixed("/qdrant/storage"), One).by(QDRANT_DEFAULTS).when(Not(&Any(&[
             Set(&["QDRANT__CLUSTER__ENABLED"]),
             Set(&["QDRANT__STORAGE__STORAGE_PATH"]),
         ]))),
-        AnyWord(&["QDRANT__SERVICE__API_KEY"]).by(Memory),
+        AnyWord(&["QDRANT__SERVICE__API_KEY"]).by(QDRANT_SETTINGS),
     ],
 };
 
+const VAULT_IMAGE: Source = File("dani-garcia/vaultwarden", "1.37.2", "docker/Dockerfile.debian");
+const VAULT_MAIN: Source = File("dani-garcia/vaultwarden", "1.37.2", "src/main.rs");
+const VAULT_WEB: Source = File("dani-garcia/vaultwarden", "1.37.2", "src/api/web.rs");
+const VAULT_SETTINGS: Source = File("dani-garcia/vaultwarden", "1.37.2", "src/config.rs");
 const VAULT: Variable = Variable("DATA_FOLDER", "/data");
 const VAULTWARDEN: Profile = Profile {
     images: &["vaultwarden/server"],
     facts: &[
-        Tools(&["curl"]).by(Memory),
+        Tools(&["curl"]).by(VAULT_IMAGE),
         Refuses("[vaultwarden][ERROR] No persistent volume!")
             .by(Report("Qballjos/portainer_templates", 64))
             .when(Not(&Any(&[
@@ -405,14 +624,17 @@ const VAULTWARDEN: Profile = Profile {
                 Set(&["DATA_FOLDER"]),
                 Set(&["I_REALLY_WANT_VOLATILE_STORAGE"]),
             ]))),
-        writes(VAULT, "[vaultwarden][ERROR] Error creating private key: {Why}").by(Memory),
-        Answers(&["/", "/alive"]).by(Memory),
+        writes(VAULT, "[vaultwarden][ERROR] Error creating private key: {Why}").by(VAULT_MAIN),
+        Answers(&["/", "/alive"]).by(VAULT_WEB),
         Keeps(VAULT, One)
-            .by(Memory)
+            .by(VAULT_SETTINGS)
             .when(Not(&Any(&[Set(&["DATABASE_URL"]), Set(&["DATABASE_URL_FILE"])]))),
         MayKeep(VAULT, Many)
-            .by(Memory)
+            .by(VAULT_SETTINGS)
             .when(Any(&[Set(&["DATABASE_URL"]), Set(&["DATABASE_URL_FILE"])])),
-        AnyWord(&["ADMIN_TOKEN"]).by(Memory),
+        // A token that begins like a hash ends the server unless it is a whole one.
+        AnyWord(&["ADMIN_TOKEN"])
+            .by(VAULT_SETTINGS)
+            .when(Not(&Is(Variable("ADMIN_TOKEN", ""), &["$argon2*"]))),
     ],
 };

@@ -19,8 +19,8 @@ pub(super) use route::expand;
 
 use super::front::{Route, Rules, Turns, Upstream, log_line, opens_ipv6};
 use super::names::{Resolver, by_libc};
-use crate::profile::access;
 use crate::profile::condition::numbers;
+use crate::profile::{access, rows};
 use crate::program::{Cx, write};
 use crate::{Input, Step};
 use config::{Directive, Reader};
@@ -122,16 +122,30 @@ fn fill_templates(cx: &mut Cx<'_>) {
 }
 
 /// Whether nginx may write its temporary files and its number where the configuration puts them.
-fn check_folders(cx: &Cx<'_>, main: &Directive, http: &Directive) -> Result<(), String> {
+fn check_folders(
+    cx: &Cx<'_>,
+    version: &str,
+    main: &Directive,
+    http: &Directive,
+) -> Result<(), String> {
     let check = |call: &str, path: &str| {
         let words = |why| access::worded("failed ({errno}: {Why})", why);
         cx.may_write(path).map_err(|why| format!("{call} \"{path}\" {}", words(why)))
     };
-    match http.all("client_body_temp_path").next() {
-        Some(own) => check("mkdir()", own.arg(0))?,
+    let temporary = match http.all("client_body_temp_path").next() {
+        Some(own) => own.arg(0).to_owned(),
         // A distribution's package has its folders elsewhere.
         None if !cx.files.is_dir(CACHE) => return Ok(()),
-        None => check("mkdir()", &format!("{CACHE}/client_temp"))?,
+        None => format!("{CACHE}/client_temp"),
+    };
+    check("mkdir()", &temporary)?;
+    // The master gives a new folder to the workers' user, unless that is root too.
+    let workers_are_root = main.all("user").any(|user| user.arg(0) == "root");
+    if !workers_are_root
+        && !cx.files.exists(&temporary)
+        && let Some(says) = rows::web::NGINX.unmet_need(cx.situation(version))
+    {
+        return Err(says.replace("{folder}", &temporary));
     }
     let is_given = option(cx, "-g").is_some_and(|it| it.contains("pid "));
     let pid = main.all("pid").next().map_or("/var/run/nginx.pid", |it| it.arg(0));
@@ -173,9 +187,12 @@ impl Nginx {
         let http = main.all("http").next().cloned().unwrap_or_default();
         let foreground = main.all("daemon").any(|it| it.arg(0) == "off")
             || option(cx, "-g").is_some_and(|it| it.contains("daemon") && it.contains("off"));
-        if let Err(why) =
-            upstreams::check(&http, &self.version).and(check_folders(cx, &main, &http))
-        {
+        if let Err(why) = upstreams::check(&http, &self.version).and(check_folders(
+            cx,
+            &self.version,
+            &main,
+            &http,
+        )) {
             return self.refuse(cx, why.into());
         }
         let (site, packaged) = DEFAULT_SITE;

@@ -1,0 +1,38 @@
+//! The files in `tests/docker/stacks/facts`, whose verdicts rest on one fact about an image.
+
+use crate::{on, stack, weighty};
+use rehearsal::Level;
+
+/// The services that have a serious finding on one machine.
+fn blamed(text: &str) -> Vec<String> {
+    let rehearsal = on((1, 1), text);
+    let serious = weighty(&rehearsal).filter(|finding| finding.level == Level::Serious);
+    serious.map(|finding| finding.service.clone()).collect()
+}
+
+#[test]
+fn a_server_that_cannot_start_is_blamed_until_its_mistake_is_mended() {
+    for (name, service, mistake, mended) in [
+        ("mode-of-a-viewer", "logs", "MODE: agent", "MODE: server"),
+        ("no-capabilities", "site", "- ALL", "- NET_RAW"),
+        ("old-variable-of-a-broker", "queue", "SSL_VERIFY", "DEFAULT_VHOST"),
+        ("owner-of-the-data", "db", "1000:1000", "postgres"),
+        ("unit-of-a-setting", "db", "=1G", "=1GB"),
+    ] {
+        let text = stack(&format!("facts/{name}"));
+        assert_eq!(blamed(&text), [service], "{name}");
+        assert_eq!(blamed(&text.replace(mistake, mended)), [""; 0], "{name}");
+    }
+}
+
+#[test]
+fn a_redis_needs_no_volume_if_it_may_evict_any_key() {
+    let text = stack("facts/cache-that-evicts");
+    assert_eq!(weighty(&on((1, 1), &text)).count(), 0);
+    assert_eq!(blamed(&text.replace("allkeys-lfu", "volatile-lfu")), ["cache"]);
+}
+
+#[test]
+fn the_only_member_of_a_replica_set_needs_a_volume() {
+    assert_eq!(blamed("services: {db: {image: 'mongo:8', command: --replSet rs0}}"), ["db"]);
+}
