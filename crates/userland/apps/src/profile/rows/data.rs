@@ -110,7 +110,7 @@ const IS_UNICODE: Condition = All(&[
     Is(Variable("--collation-server", "utf8mb4_unicode_ci"), &["utf8mb4_unicode_ci"]),
 ]);
 const CANNOT_BECOME_MYSQL: &str = "error: failed switching to \"mysql\": operation not permitted";
-const OPTION_FILES: &[&str] = &["/etc/mysql*", "/etc/my.cnf*"];
+const OPTION_FILES: &[&str] = &["/etc/mysql*", "/etc/my.cnf*", "*/.my.cnf"];
 
 /// MySQL and MariaDB share it, so that each knows the other's data.
 const UPGRADE_INFO: &str = "mysql_upgrade_info";
@@ -190,7 +190,8 @@ pub(crate) static MYSQL: Profile = Profile {
             All(&[Since(&[9]), DataBefore(&[8, 4])]),
         ])),
         Ipv6(true).by(Report("docker-library/official-images", 2456)),
-        Reads(&["MYSQL_*", "TMPDIR"]).by(MYSQL_ENTRY),
+        // The server itself reads the others, in mysql-server's `my_init.cc` and `mf_tempdir.cc`.
+        Reads(&["MYSQL_*", "TMPDIR", "UMASK", "UMASK_DIR", "HOME"]).by(MYSQL_ENTRY),
         Variables(&["MYSQL_ROOT_*", "MYSQL_DATABASE*", "MYSQL_USER*", "MYSQL_PASSWORD*"]).by(Model),
         Variables(&["MYSQL_ALLOW_EMPTY_PASSWORD", "MYSQL_RANDOM_ROOT_PASSWORD", "MYSQL_PWD"])
             .by(Model),

@@ -225,7 +225,11 @@ const LOKI: Profile = Profile {
         Refuses("failed parsing config: is a directory").by(LOKI_LOADER).when(IsFolder(LOKI_FILE)),
         Refuses("failed parsing config: does not exist, set config.file for custom config path")
             .by(LOKI_LOADER)
-            .when(Not(&Any(&[Exists(LOKI_FILE), Set(&["--config.file"])]))),
+            .when(Not(&Any(&[
+                Exists(LOKI_FILE),
+                Set(&["--config.file"]),
+                Is(LOKI_FILE, &["*,*"]),
+            ]))),
         Ipv6(true).by(LOKI_SERVER),
         // Another configuration may put its files elsewhere.
         writes(fixed("/loki"), "mkdir {folder}/rules: {why}")
@@ -456,7 +460,11 @@ const KUMA: Profile = Profile {
         Tools(&["curl", "ping"]).by(KUMA_BASE).when(All(&[Since(&[1, 23]), Before(&[2])])),
         writes(Variable("DATA_DIR", "/app/data"), "Error: {ERRNO}: {why}, mkdir '{folder}/upload'")
             .by(KUMA_DATABASE),
-        Ipv6(true).by(KUMA_SETTINGS),
+        Ipv6(true).by(KUMA_SETTINGS).when(Not(&Any(&[
+            Set(&["--host"]),
+            Set(&["UPTIME_KUMA_HOST"]),
+            Set(&["HOST"]),
+        ]))),
         Answers(&["/"]).by(KUMA_SERVER),
         Configuration(&["/app*"]).by(KUMA_IMAGE),
         Keeps(Variable("DATA_DIR", "/app/data"), One)

@@ -138,6 +138,12 @@ const HAPROXY_SETTINGS: Source = File("haproxy/haproxy", "50872daa", "doc/config
 
 /// The kinds of file that HAProxy's configuration makes it load.
 const HAPROXY_LOADS: &[&str] = &["*.pem", "*.crt", "*.key", "*.lua", "*.map", "*.lst", "*.http"];
+/// `crt` also takes a folder, from which HAProxy loads files of any name.
+#[rustfmt::skip]
+const HAPROXY_MAY_LOAD: &[&str] = &[
+    "*.pem*", "*.crt*", "*.key", "*.lua", "*.map", "*.lst", "*.http", "*.ocsp", "*.issuer",
+    "*.sctl", "*cert*", "*ssl*", "*tls*",
+];
 
 pub(crate) static HAPROXY: Profile = Profile {
     images: &["haproxy"],
@@ -148,7 +154,7 @@ pub(crate) static HAPROXY: Profile = Profile {
         // The model fills in the variables that the configuration names.
         Reads(&[]).by(HAPROXY_START),
         Options(&["haproxy", "-f", "-c", "-W", "-db", "-dr"]).by(HAPROXY_OPTIONS),
-        Configuration(HAPROXY_LOADS).by(HAPROXY_SETTINGS),
+        Configuration(HAPROXY_MAY_LOAD).by(HAPROXY_SETTINGS),
         Disposable(HAPROXY_LOADS).by(HAPROXY_SETTINGS),
         Disposable(&["/usr/local/etc/haproxy*", "/var/lib/haproxy*"]).by(HAPROXY_IMAGE),
     ],
@@ -177,6 +183,14 @@ const TRAEFIK_SETTINGS: Source =
 const ASKS_DNS: Condition = Set(&["--*acme.dnschallenge*"]);
 const LOADS_PLUGINS: Condition = Set(&["--experimental.plugins*"]);
 const ACME: Variable = Variable("--*acme.storage", "");
+const REMOTE: &[&str] = &["tcp:*", "http*", "ssh:*"];
+/// Behind a proxy of a manager's socket, Traefik may run on a worker.
+const ASKS_ELSEWHERE: Condition = Any(&[
+    Is(Variable("--providers.swarm.endpoint", ""), REMOTE),
+    Is(Variable("--providers.docker.endpoint", ""), REMOTE),
+    Is(Variable("TRAEFIK_PROVIDERS_SWARM_ENDPOINT", ""), REMOTE),
+    Is(Variable("TRAEFIK_PROVIDERS_DOCKER_ENDPOINT", ""), REMOTE),
+]);
 const NAMES_DOCKER: Condition =
     Any(&[Set(&["--providers.docker*"]), Set(&["--docker*"]), Set(&["TRAEFIK_PROVIDERS_DOCKER"])]);
 const NAMES_SWARM: Condition = Any(&[
@@ -205,7 +219,7 @@ pub(crate) static TRAEFIK: Profile = Profile {
         Variables(&["TRAEFIK_*", "DOCKER_API_VERSION"]).by(Model),
         Options(&["*"]).by(Model),
         Configuration(&["/plugins-local*"]).by(TRAEFIK_PLUGINS),
-        MayKeep(ACME, Many).by(TRAEFIK_ACME).when(Set(&[ACME.0])),
+        MayKeep(ACME, One).by(TRAEFIK_ACME).when(Set(&[ACME.0])),
         Disposable(&["/var/log*", "*/log", "*/logs", "*.log"]).by(TRAEFIK_LOGS),
         Disposable(&["*.yml", "*.yaml", "*.toml"]).by(TRAEFIK_SETTINGS),
         Disposable(&["*/dynamic*"]).by(TRAEFIK_FILES),
@@ -213,7 +227,9 @@ pub(crate) static TRAEFIK: Profile = Profile {
         // This folder may hold a store of certificates that only a configuration file names.
         Disposable(&["/etc/traefik*"]).by(TRAEFIK_SETTINGS).when(Set(&[ACME.0])),
         AnyWord(&["--*acme.email", "*_ACME_EMAIL"]).by(TRAEFIK_ACCOUNT),
-        ReadsSwarm.by(TRAEFIK_SWARM).when(Any(&[NAMES_SWARM, Not(&NAMES_DOCKER)])),
+        ReadsSwarm
+            .by(TRAEFIK_SWARM)
+            .when(All(&[Any(&[NAMES_SWARM, Not(&NAMES_DOCKER)]), Not(&ASKS_ELSEWHERE)])),
     ],
 };
 
