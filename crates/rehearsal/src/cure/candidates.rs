@@ -118,7 +118,8 @@ impl<'a> Case<'a> {
             }
         }
         // Replicas that have data of their own on purpose must all stay.
-        (service.places.len() < 2 || !kept().any(|data| data.is_templated())).then_some(draft)
+        let is_meant = self.own.nature.clusters || kept().any(|data| data.is_templated());
+        (service.places.len() < 2 || !is_meant).then_some(draft)
     }
 
     /// The nearest Traefik that negotiates the API. Another major version would read other options.

@@ -258,6 +258,7 @@ impl Case<'_> {
             has_rival: rival.is_some(),
             is_spread: data.reach == Reach::Machine && has_several,
             is_templated: data.is_templated(),
+            is_clustered: self.own.nature.clusters,
             is_bound,
             is_global: self.service.spec.mode == api::ServiceMode::Global,
             is_modelled: self.own.is_modelled(),

@@ -65,6 +65,8 @@ pub(crate) struct Sharing {
     pub(crate) is_spread: bool,
     /// A template gives each task files of its own, on purpose.
     pub(crate) is_templated: bool,
+    /// The servers form a cluster, which also gives each its own files on purpose.
+    pub(crate) is_clustered: bool,
     /// It is a path of the machines, and no volume.
     pub(crate) is_bound: bool,
     /// The service has one task for each machine, as an agent does.
@@ -77,7 +79,7 @@ pub(crate) fn shared(mount: &Sharing) -> Option<Ruling> {
     if mount.writers == Some(Writers::One) && mount.has_rival {
         return Some(Cause::SharesFiles.into());
     }
-    if !mount.is_spread || mount.is_templated {
+    if !mount.is_spread || mount.is_templated || mount.is_clustered {
         return None;
     }
     if mount.writers.is_some() {
@@ -146,6 +148,7 @@ mod tests {
             (Sharing { is_bound: true, ..unknown }, Some(Splits.at_level(Level::Unknown))),
             (Sharing { is_modelled: true, ..unknown }, Some(Splits.at_level(Level::Unknown))),
             (Sharing { has_rival: true, ..database }, Some(SharesFiles.into())),
+            (Sharing { is_spread: true, is_clustered: true, ..database }, None),
             (Sharing { has_rival: true, ..uploads }, None),
             (Sharing { is_spread: true, ..uploads }, Some(Splits.into())),
             (Sharing { is_spread: true, is_templated: true, ..database }, None),

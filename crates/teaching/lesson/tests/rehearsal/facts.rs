@@ -1,7 +1,7 @@
 //! The files in `tests/docker/stacks/facts`, whose verdicts rest on one fact about an image.
 
-use crate::{on, stack, weighty};
-use rehearsal::Level;
+use crate::{cured, first, on, stack, weighty};
+use rehearsal::{Code, Level};
 
 /// The services that have a serious finding on one machine.
 fn blamed(text: &str) -> Vec<String> {
@@ -35,4 +35,11 @@ fn a_redis_needs_no_volume_if_it_may_evict_any_key() {
 #[test]
 fn the_only_member_of_a_replica_set_needs_a_volume() {
     assert_eq!(blamed("services: {db: {image: 'mongo:8', command: --replSet rs0}}"), ["db"]);
+}
+
+#[test]
+fn the_members_of_a_replica_set_are_not_cut_down_to_one() {
+    let text = "services: {db: {image: 'mongo:8', command: --replSet rs0, deploy: {replicas: 2}}}";
+    let rehearsal = cured(on((1, 1), text));
+    assert!(first(&rehearsal, Code::DataLeftBehind).cure.is_none());
 }

@@ -96,6 +96,8 @@ enum Fact {
     Volume(&'static str),
     /// The server files its data under its host name, so another name finds none.
     KeepsByHostname,
+    /// Several such servers form a cluster, in which each has a folder of its own on purpose.
+    Clusters,
     /// The real server of a stand-in exits with 0 on its stop signal.
     EndsCleanly,
     /// The server asks the machine's Docker socket about the swarm, which only a manager answers.

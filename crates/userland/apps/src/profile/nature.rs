@@ -37,6 +37,8 @@ pub struct Nature {
     pub reads_swarm: bool,
     /// It finds its data only under the host name that wrote them.
     pub needs_hostname: bool,
+    /// Its replicas form a cluster, in which each has data of its own.
+    pub clusters: bool,
     /// It exits with 0 on its stop signal, although the lab plays only a stand-in.
     pub ends_cleanly: bool,
     disposable: Vec<&'static str>,
@@ -69,6 +71,7 @@ impl Nature {
                 Fact::Disposable(places) => all.disposable.extend(*places),
                 Fact::Volume(place) => all.volumes.push((*place).to_owned()),
                 Fact::KeepsByHostname => all.needs_hostname = true,
+                Fact::Clusters => all.clusters = true,
                 Fact::EndsCleanly => all.ends_cleanly = true,
                 Fact::ReadsSwarm => all.reads_swarm = true,
                 Fact::Reads(names) => all.reads = Some(names),

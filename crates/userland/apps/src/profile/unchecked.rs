@@ -164,6 +164,7 @@ impl Covered {
                 | Fact::MayKeep(..)
                 | Fact::Disposable(_)
                 | Fact::KeepsByHostname
+                | Fact::Clusters
                 | Fact::Volume(_)
                 | Fact::EndsCleanly
                 | Fact::ReadsSwarm

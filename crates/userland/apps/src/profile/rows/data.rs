@@ -367,6 +367,7 @@ pub(crate) static MONGO: Profile = Profile {
         Options(&["--replSet", "--quiet", "--version"]).by(Model),
         Configuration(&["/etc/mongo*", "*.conf", "*key*", "*.pem"]).by(MONGO_ENTRY),
         Keeps(DBPATH, One).by(MONGO_IMAGE).when(All(&[HOLDS_DOCUMENTS, Not(&MONGO_FILE)])),
+        Clusters.by(MONGO_ENTRY).when(Set(&["--replSet"])),
         Disposable(BESIDE_DATA).by(MONGO_MANUAL),
         Disposable(&["/data/configdb"])
             .by(MONGO_MANUAL)

@@ -120,6 +120,7 @@ pub(super) static ALL: &[Profile] = &[
             .when(Not(&Set(&["RABBITMQ_NODE_TYPE"]))),
     ]),
     row(&["apache/kafka"], &[
+        Clusters.by(KAFKA_CLUSTER),
         Volume("/var/lib/kafka/data").by(KAFKA_IMAGE)
             .when(Is(KAFKA_TOPICS, &["/var/lib/kafka/data*"])),
         Keeps(KAFKA_TOPICS, One).by(KAFKA_DEFAULTS)
@@ -129,15 +130,18 @@ pub(super) static ALL: &[Profile] = &[
             .when(Not(&KAFKA_HAS_SETTINGS)),
     ]),
     row(&["confluentinc/cp-kafka", "confluentinc/cp-server"], &[
+        Clusters.by(KAFKA_CLUSTER),
         Volume("/var/lib/kafka/data").by(CONFLUENT_IMAGE)
             .when(Is(CONFLUENT_TOPICS, &["/var/lib/kafka/data*"])),
         Keeps(CONFLUENT_TOPICS, One).by(CONFLUENT_START).when(KAFKA_HAS_ONE_FOLDER),
     ]),
     row(&["bitnami/kafka", "bitnamilegacy/kafka"], &[
+        Clusters.by(KAFKA_CLUSTER),
         Keeps(Variable("KAFKA_CFG_LOG_DIRS", "/bitnami/kafka/data"), One).by(BITNAMI_KAFKA)
             .when(KAFKA_HAS_ONE_FOLDER),
     ]),
     row(&["wurstmeister/kafka"], &[
+        Clusters.by(KAFKA_CLUSTER),
         Keeps(Variable("KAFKA_LOG_DIRS", "/kafka"), One).by(WURSTMEISTER)
             .when(KAFKA_HAS_ONE_FOLDER),
         KeepsByHostname.by(WURSTMEISTER).when(Not(&Set(&["KAFKA_LOG_DIRS"]))),

@@ -51,6 +51,11 @@ pub(super) const KAFKA_DEFAULTS: Source = File(
     "0aaa9905",
     "server-common/src/main/java/org/apache/kafka/server/config/ServerLogConfigs.java",
 );
+pub(super) const KAFKA_CLUSTER: Source = File(
+    "apache/kafka",
+    "5c1644fc",
+    "docker/examples/docker-compose-files/cluster/combined/plaintext/docker-compose.yml",
+);
 pub(super) const KAFKA_SETTINGS: Source =
     File("apache/kafka", "4a814a69", "docker/server.properties");
 pub(super) const CONFLUENT_IMAGE: Source =
