@@ -43,3 +43,13 @@ fn the_members_of_a_replica_set_are_not_cut_down_to_one() {
     let rehearsal = cured(on((1, 1), text));
     assert!(first(&rehearsal, Code::DataLeftBehind).cure.is_none());
 }
+
+#[test]
+fn a_zookeeper_needs_volumes_for_its_snapshots_and_for_its_log() {
+    let keeping = |mounts: &str| {
+        let service = format!("{{image: confluentinc/cp-zookeeper, volumes: [{mounts}]}}");
+        blamed(&format!("services: {{zoo: {service}}}\nvolumes: {{data: , log: }}"))
+    };
+    assert_eq!(keeping("'data:/var/lib/zookeeper/data'"), ["zoo"]);
+    assert_eq!(keeping("'data:/var/lib/zookeeper/data', 'log:/var/lib/zookeeper/log'"), [""; 0]);
+}

@@ -185,6 +185,14 @@ pub(super) static ALL: &[Profile] = &[
         MayKeep(fixed("/data"), One).by(ZOOKEEPER).when(Not(&Set(&["ZOO_SERVERS"]))),
         MayKeep(fixed("/datalog"), One).by(ZOOKEEPER).when(Not(&Set(&["ZOO_SERVERS"]))),
     ]),
+    row(&["confluentinc/cp-zookeeper"], &[
+        Volume("/var/lib/zookeeper/data").by(CONFLUENT_ZOOKEEPER_IMAGE),
+        Volume("/var/lib/zookeeper/log").by(CONFLUENT_ZOOKEEPER_IMAGE),
+        Keeps(fixed("/var/lib/zookeeper/data"), One).by(CONFLUENT_ZOOKEEPER_SETTINGS)
+            .when(Not(&Set(&["ZOOKEEPER_SERVERS"]))),
+        Keeps(fixed("/var/lib/zookeeper/log"), One).by(CONFLUENT_ZOOKEEPER_SETTINGS)
+            .when(Not(&Set(&["ZOOKEEPER_SERVERS"]))),
+    ]),
     row(&["eclipse-mosquitto"], &[
         Volume("/mosquitto/data").by(MOSQUITTO_IMAGE),
         MayKeep(fixed("/mosquitto/data"), One).by(MOSQUITTO),

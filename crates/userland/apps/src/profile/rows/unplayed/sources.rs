@@ -91,6 +91,13 @@ pub(super) const OPENSEARCH: Source = File(
 pub(super) const MEILISEARCH: Source = File("meilisearch/meilisearch", "5cb2f2e9", "Dockerfile");
 pub(super) const ZOOKEEPER: Source =
     File("docker-library/docs", "c4a9ba41", "zookeeper/content.md");
+pub(super) const CONFLUENT_ZOOKEEPER_IMAGE: Source =
+    File("confluentinc/kafka-images", "1f75c4c8", "zookeeper/Dockerfile.ubi8");
+pub(super) const CONFLUENT_ZOOKEEPER_SETTINGS: Source = File(
+    "confluentinc/kafka-images",
+    "1f75c4c8",
+    "zookeeper/include/etc/confluent/docker/zookeeper.properties.template",
+);
 pub(super) const MOSQUITTO_IMAGE: Source =
     File("eclipse/mosquitto", "1b0df163", "docker/2.0-openssl/Dockerfile");
 pub(super) const MOSQUITTO: Source =
