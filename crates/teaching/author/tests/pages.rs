@@ -3,6 +3,7 @@
 use course::pages::{WITH_PAGES, bare};
 use lesson::Lesson;
 use lesson::format::markdown::{blocks, plain_blocks};
+use locale::Tongue;
 use std::collections::BTreeMap;
 
 /// The letters and digits of a text, which are the same in HTML and outside it.
@@ -30,6 +31,12 @@ fn the_pages_of_the_course() {
             .unwrap();
     let shell = document.replacen("<html", WITH_PAGES, 1);
     let figure = |file: &str| course::text(file).map(Vec::from);
+    // The language is the process's, so this case cannot be a test beside this one.
+    Tongue::Spanish.choose();
+    assert!(author::pages("", "", &figure).is_err());
+    assert_eq!(Tongue::reader(), Tongue::Spanish, "a failure leaves the reader's language alone");
+    Tongue::Portuguese.choose();
+
     let pages = BTreeMap::from_iter(author::pages(&shell, "https://a.br/turma/", &figure).unwrap());
     assert_eq!(bare(&pages["index.html"]), document);
     for wanted in [

@@ -21,7 +21,18 @@ pub fn pages(
     address: &str,
     figure: &dyn Fn(&str) -> Option<Vec<u8>>,
 ) -> Result<Vec<(String, String)>, String> {
-    let (reader, address) = (Tongue::reader(), &escaped(address));
+    let reader = Tongue::reader();
+    let files = in_each_language(shell, &escaped(address), figure);
+    reader.choose();
+    files
+}
+
+/// Like [`pages`], but it leaves the reader's language changed.
+fn in_each_language(
+    shell: &str,
+    address: &str,
+    figure: &dyn Fn(&str) -> Option<Vec<u8>>,
+) -> Result<Vec<(String, String)>, String> {
     let (mut files, mut urls) = (Vec::new(), String::new());
     for &tongue in Tongue::ALL {
         tongue.choose();
@@ -40,7 +51,6 @@ pub fn pages(
         }
         add(None, Tongue::ALL, &Article::contents(tongue, &lessons))?;
     }
-    reader.choose();
     let sitemap = format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
          <urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{urls}</urlset>\n"
