@@ -2,7 +2,7 @@
 
 use super::{Action, State};
 use crate::platform::dom;
-use crate::shared::Aim;
+use crate::shared::DropTarget;
 use crate::widgets::text_editor::{Language, Mark, TextEditor, offset};
 use crate::widgets::{chooser, coloured, icon, on_submit, send, to_come, yes};
 use lesson::Place;
@@ -88,7 +88,7 @@ fn list(props: &Props, Opened { at, folder, entries, .. }: &Opened) -> Html {
             "btn q s",
             &label,
             folder,
-            Aim::Machine(machine.to_owned()),
+            DropTarget::Machine(machine.to_owned()),
             &props.dispatch.reform(Action::Page),
         )
     };

@@ -149,13 +149,13 @@ impl Effects {
             // These happen when the page is drawn.
             Effect::Focus | Effect::Reveal(_) => {}
             Effect::Ask(intent) => self.out.push(Action::Page(intent)),
-            Effect::Read(aim, handed) => {
+            Effect::Read(target, handed) => {
                 let dispatch = self.dispatch.clone();
                 wasm_bindgen_futures::spawn_local(async move {
                     let tell = |told| vec![Action::Notice(Notice::files(told))];
                     let actions = match files::read::read(handed).await {
                         Some(files) if files.is_empty() => tell(Told::Empty),
-                        Some(files) => sort_out(aim, files),
+                        Some(files) => sort_out(target, files),
                         None => tell(Told::TooMany),
                     };
                     actions.into_iter().for_each(|action| dispatch.emit(action));

@@ -1,6 +1,6 @@
 //! Files dropped on the page.
 
-use crate::shared::{Aim, Intent};
+use crate::shared::{DropTarget, Intent};
 use crate::state::Action;
 use gloo::events::{EventListener, EventListenerOptions};
 use js_sys::Array;
@@ -59,8 +59,8 @@ pub(crate) fn listen(dispatch: &Callback<Action>) -> Drops {
         if let Some(files) = dragged(event).map(handed).filter(|files| !files.is_empty()) {
             event.prevent_default();
             dispatch.emit(Action::Dragging(false));
-            let aim = Aim::Any(machine_at(event).unwrap_or_default());
-            dispatch.emit(Action::Page(Intent::Read(aim, files)));
+            let target = DropTarget::Any(machine_at(event).unwrap_or_default());
+            dispatch.emit(Action::Page(Intent::Read(target, files)));
         }
     });
     Drops { _listeners: [over("dragenter"), over("dragover"), leave, put] }

@@ -6,7 +6,7 @@
 pub(crate) mod drop;
 pub(crate) mod read;
 
-use crate::shared::{Aim, Intent, Keeping, Notice, Screen};
+use crate::shared::{DropTarget, Intent, Keeping, Notice, Screen};
 use crate::state::Action;
 use crate::teaching::building::Build;
 use crate::{rehearsing, teaching};
@@ -45,13 +45,13 @@ fn shall_open(file: &Read, on_machine: bool) -> bool {
 }
 
 /// The actions for files that were read.
-pub(crate) fn sort_out(aim: Aim, files: Vec<Read>) -> Vec<Action> {
-    let machine = match aim {
-        Aim::Machine(machine) => return vec![Action::Put(machine, files)],
-        Aim::Any(machine) => Some(machine),
-        Aim::Course => return vec![to_course(files)],
-        Aim::Class => None,
-        Aim::Rehearsal => {
+pub(crate) fn sort_out(target: DropTarget, files: Vec<Read>) -> Vec<Action> {
+    let machine = match target {
+        DropTarget::Machine(machine) => return vec![Action::Put(machine, files)],
+        DropTarget::Any(machine) => Some(machine),
+        DropTarget::Course => return vec![to_course(files)],
+        DropTarget::Class => None,
+        DropTarget::Rehearsal => {
             let open = |file: &Read| match file.text() {
                 Ok(text) => Action::Rehearse(rehearsing::Action::Text(text)),
                 Err(why) => Action::Notice(refused(&file.path, &why).into()),

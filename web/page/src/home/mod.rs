@@ -6,7 +6,7 @@ mod routes;
 use crate::lessons::progress::Progress;
 use crate::lessons::{self, course, own_course};
 use crate::platform::texts;
-use crate::shared::{Aim, Intent, Keeping, Model, Place, Screen};
+use crate::shared::{DropTarget, Intent, Keeping, Model, Place, Screen};
 use crate::storage::Slot;
 use crate::widgets::{chooser, coloured, icon, prose, send, student};
 use former_labs::former_labs;
@@ -116,8 +116,8 @@ pub(crate) fn Home(props: &Props) -> Html {
             <h3>{ text!(tongue => "page.home.your-work") }</h3>
             { student::all_works(tongue, &props.student, &props.dispatch) }
             <div class="acts">
-                { chooser("btn", text!(tongue => "page.open-file"), false, Aim::Any(String::new()),
-                    &props.dispatch) }
+                { chooser("btn", text!(tongue => "page.open-file"), false,
+                    DropTarget::Any(String::new()), &props.dispatch) }
                 <a class="btn" data-certificate=""
                     href={Place::Screen(Screen::Certificate).address()}>
                     { text!(tongue => "page.certificate.mine") }</a>

@@ -1,7 +1,7 @@
 //! The screen "Ensaiar a stack": the file, what it asks for, and the report.
 
 use super::{Action, State};
-use crate::shared::Aim;
+use crate::shared::DropTarget;
 use crate::widgets::text_editor::{Language, Mark, TextEditor};
 use crate::widgets::{chooser, prose, send, yes};
 use locale::{Tongue, text};
@@ -14,7 +14,7 @@ pub(crate) fn rehearsal(tongue: Tongue, state: &State, dispatch: &Callback<Actio
     let Stand { status, progress, report, .. } = &state.stand;
     let lines = report.iter().flat_map(|it| &it.entries).filter_map(|it| it.line);
     let marks: Vec<Mark> = lines.map(|line| Mark { line, column: None, text: None }).collect();
-    let is_idle = state.form.text.trim().is_empty() || progress.is_some();
+    let is_disabled = state.form.text.trim().is_empty() || progress.is_some();
     let is_done = progress.is_none() && !report.is_empty();
     let shapes = [
         (text!(tongue => "page.model-server"), (1, 1)),
@@ -39,16 +39,16 @@ pub(crate) fn rehearsal(tongue: Tongue, state: &State, dispatch: &Callback<Actio
                         text={state.form.text.clone()} ontyped={dispatch.reform(Action::Text)}
                         onsave={dispatch.reform(|()| Action::Start)}>
                         { chooser("btn s", text!(tongue => "page.rehearsal.open"), false,
-                            Aim::Rehearsal, &dispatch.reform(Action::Page)) }
+                            DropTarget::Rehearsal, &dispatch.reform(Action::Page)) }
                     </TextEditor>
                 </div>
                 <div class="acts">{ for shapes.map(shape) }</div>
                 { answers(tongue, state, dispatch) }
                 <div class="acts">
-                    <button type="button" class="btn p" data-rehearse="" disabled={is_idle}
+                    <button type="button" class="btn p" data-rehearse="" disabled={is_disabled}
                         onclick={click(Action::Start)}>
                         { text!(tongue => "page.rehearsal.start") }</button>
-                    <button type="button" class="btn" data-stack-link="" disabled={is_idle}
+                    <button type="button" class="btn" data-stack-link="" disabled={is_disabled}
                         onclick={click(Action::Link)}>
                         { text!(tongue => "page.rehearsal.link") }</button>
                     if let Some((done, all)) = progress {

@@ -1,6 +1,6 @@
 //! What follows from an action outside the state. [`crate::effect`] carries it out.
 
-use super::{Aim, Intent, Model, Place};
+use super::{DropTarget, Intent, Model, Place};
 use crate::platform::dom::Part;
 use crate::storage::shelf::Pieces;
 use crate::storage::{Slot, Unsaved};
@@ -42,7 +42,7 @@ pub(crate) enum Effect {
     /// The editor's cursor goes behind so many UTF-16 units.
     Cursor(u32),
     /// The browser's files and folders are to be read.
-    Read(Aim, Vec<JsValue>),
+    Read(DropTarget, Vec<JsValue>),
     /// A text to write on is wanted.
     Draft(Origin),
     /// A lesson's text is to be kept and read: its file, the text.

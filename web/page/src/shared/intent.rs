@@ -51,7 +51,7 @@ pub(crate) enum Intent {
     /// The learner's certificate is wanted.
     Certificate,
     /// The browser's files and folders are to be read.
-    Read(Aim, Vec<JsValue>),
+    Read(DropTarget, Vec<JsValue>),
     Share(Form),
     Copy(String),
     Download {
@@ -60,9 +60,9 @@ pub(crate) enum Intent {
     },
 }
 
-/// The purpose for which files were handed in.
+/// Where files go that were dropped or chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Aim {
+pub(crate) enum DropTarget {
     /// Their content tells. The machine is the one under the pointer; empty if there is none.
     Any(String),
     /// This machine, whatever they are.

@@ -9,7 +9,7 @@ mod place;
 mod tools;
 
 pub(crate) use effect::{Effect, Gate, Keeping, Reopen, and, input, set};
-pub(crate) use intent::{Aim, Intent};
+pub(crate) use intent::{DropTarget, Intent};
 pub(crate) use model::Model;
 pub(crate) use notice::Notice;
 pub(crate) use place::Place;

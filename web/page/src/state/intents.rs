@@ -3,7 +3,8 @@
 use super::State;
 use crate::platform::dom::Part;
 use crate::shared::{
-    Aim, Effect, Intent, Keeping, Menu, Mode, Notice, Screen, Speed, Tab, Tool, Tools, and, set,
+    DropTarget, Effect, Intent, Keeping, Menu, Mode, Notice, Screen, Speed, Tab, Tool, Tools, and,
+    set,
 };
 use crate::{certificate, editing, terminal, timeline};
 use shell::DeskInput;
@@ -43,7 +44,7 @@ impl State {
             }
             Intent::ShowDraft(is_shown) => self.teaching.show_source(shared, is_shown),
             Intent::Certificate => self.certificate.reduce(shared, certificate::Action::Open),
-            Intent::Read(aim, handed) => vec![Effect::Read(self.aim_files(aim), handed)],
+            Intent::Read(target, handed) => vec![Effect::Read(self.direct_files(target), handed)],
             Intent::Share(form) => {
                 shared.menu = None;
                 let kept =
@@ -131,15 +132,15 @@ impl State {
         vec![Effect::Desk(order), Effect::Focus]
     }
 
-    /// Files are handed in. Those without an aim go to the screen that is open, if it takes files.
-    fn aim_files(&mut self, aim: Aim) -> Aim {
+    /// Files that are handed in without a target go to the screen that is open, if it takes files.
+    fn direct_files(&mut self, target: DropTarget) -> DropTarget {
         self.shared.menu = None;
         self.shared.notices.retain(|it| !matches!(it, Notice::Common(wire::Notice::Files(_))));
-        match (aim, self.shared.screen) {
-            (Aim::Any(_), Screen::Class) => Aim::Class,
-            (Aim::Any(_), Screen::Builder) => Aim::Course,
-            (Aim::Any(_), Screen::Rehearsal) => Aim::Rehearsal,
-            (aim, _) => aim,
+        match (target, self.shared.screen) {
+            (DropTarget::Any(_), Screen::Class) => DropTarget::Class,
+            (DropTarget::Any(_), Screen::Builder) => DropTarget::Course,
+            (DropTarget::Any(_), Screen::Rehearsal) => DropTarget::Rehearsal,
+            (target, _) => target,
         }
     }
 

@@ -3,7 +3,7 @@
 use super::Action;
 use super::building::{Build, Building};
 use crate::platform::location;
-use crate::shared::{Aim, Intent, Place, Screen};
+use crate::shared::{DropTarget, Intent, Place, Screen};
 use crate::widgets::text_editor::{Language, TextEditor, mark};
 use crate::widgets::{chooser, finding, send};
 use lesson::Severity;
@@ -57,7 +57,7 @@ pub(crate) fn builder(tongue: Tongue, building: &Building, dispatch: &Callback<A
                     language={Language::Markdown} {marks}
                     ontyped={dispatch.reform(|text| Action::Build(Build::Typed(text)))}
                     onsave={dispatch.reform(move |()| saved.clone())}>
-                    { chooser("btn p", text!(tongue => "page.build.add"), false, Aim::Course,
+                    { chooser("btn p", text!(tongue => "page.build.add"), false, DropTarget::Course,
                         &dispatch.reform(Action::Page)) }
                     { button("save", text!(tongue => "page.build.save"), save, false) }
                 </TextEditor>

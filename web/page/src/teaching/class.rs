@@ -3,7 +3,7 @@
 //! The tables are made by [`tag`]: `html!` writes several times as much code for each element.
 
 use super::Action;
-use crate::shared::{Aim, Intent, Screen};
+use crate::shared::{DropTarget, Intent, Screen};
 use crate::widgets::{chooser, send, yes};
 use author::Graded;
 use author::class::{Decimal, Report, Row, Sheet};
@@ -34,8 +34,9 @@ fn Class(props: &Props) -> Html {
                 onclick={send(dispatch, action)}>{ label }</button>
         }
     };
-    let choose =
-        |label, folder| chooser("btn", label, folder, Aim::Class, &dispatch.reform(Action::Page));
+    let choose = |label, folder| {
+        chooser("btn", label, folder, DropTarget::Class, &dispatch.reform(Action::Page))
+    };
     let mut acts = vec![
         choose(text!(tongue => "files.folder"), true),
         choose(text!(tongue => "files.files"), false),

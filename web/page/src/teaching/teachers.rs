@@ -3,7 +3,7 @@
 use super::Action;
 use super::draft::Write;
 use super::recording::Record;
-use crate::shared::{Aim, Intent, Place, Screen, Tool};
+use crate::shared::{DropTarget, Intent, Place, Screen, Tool};
 use crate::widgets::{chooser, send, to_home};
 use locale::{Tongue, text};
 use wire::Origin;
@@ -44,8 +44,8 @@ pub(crate) fn teachers(tongue: Tongue, dispatch: &Callback<Action>) -> Html {
                     Action::Page(Intent::Tool(Tool::Projector))) }
             </div>
             <div class="acts">
-                { chooser("btn", text!(tongue => "page.open-file"), false, Aim::Any(String::new()),
-                    &page) }
+                { chooser("btn", text!(tongue => "page.open-file"), false,
+                    DropTarget::Any(String::new()), &page) }
                 { to_home(tongue) }
             </div>
         </div></main>

@@ -5,7 +5,7 @@ pub(crate) mod student;
 pub(crate) mod text_editor;
 
 use crate::platform::dom;
-use crate::shared::{Aim, Intent, Place, Screen};
+use crate::shared::{DropTarget, Intent, Place, Screen};
 use js_sys::Array;
 use lesson::Diagnostic;
 use locale::{Tongue, text};
@@ -117,19 +117,19 @@ pub(crate) fn chooser(
     class: &'static str,
     label: &str,
     folder: bool,
-    aim: Aim,
+    target: DropTarget,
     dispatch: &Callback<Intent>,
 ) -> Html {
-    let name = match aim {
-        Aim::Any(_) => "any",
-        Aim::Machine(_) => "machine",
-        Aim::Class => "class",
-        Aim::Course => "course",
-        Aim::Rehearsal => "stack",
+    let name = match target {
+        DropTarget::Any(_) => "any",
+        DropTarget::Machine(_) => "machine",
+        DropTarget::Class => "class",
+        DropTarget::Course => "course",
+        DropTarget::Rehearsal => "stack",
     };
     let onchange = dispatch.reform(move |event: Event| {
         let files = chosen(&event.target_unchecked_into());
-        Intent::Read(aim.clone(), files)
+        Intent::Read(target.clone(), files)
     });
     html! {
         <label {class}>{ label }

@@ -9,7 +9,7 @@ use crate::session::At;
 use crate::world::Machine;
 use serde::{Deserialize, Serialize};
 
-/// Their state on one machine.
+/// The state of cron and sshd on one machine.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Units {
     pub(super) cron: Cron,
@@ -18,7 +18,7 @@ pub(crate) struct Units {
     pub(super) keys_made: u32,
 }
 
-/// One of them.
+/// A unit that `systemctl` can name, other than Docker.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Unit {
     Cron,
