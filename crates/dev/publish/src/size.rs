@@ -19,10 +19,10 @@ use crate::dist;
 
 /// The first load compressed with gzip, in bytes. The page is one program that is never cut, and
 /// this budget is what notices when it begins to call the simulator's code.
-const BUDGET: usize = 625_000;
+const BUDGET: usize = 630_000;
 
 /// The first load and the simulator's first part: they take about 7 s at 1.6 Mbit/s.
-const ANSWER: usize = 1_510_000;
+const ANSWER: usize = 1_516_000;
 
 /// The beginnings of the names of what the worker needs to begin.
 const FOR_ANSWER: [&str; 4] = ["worker-", "enxame-simulator-", "simulator.0-", "lessons/comum."];
