@@ -54,7 +54,7 @@ pub(super) fn of(setup: &Setup, baseline: &Baseline, at: usize, cause: Cause) ->
         Cause::LongDelay => vec![case.draft().set(DELAY, "5s").say(say!("rehearse.cure.delay"))],
         Cause::NoRoom => vec![stop_first(case.draft(), ORDER)],
         Cause::Unguarded | Cause::LateHalt => case.with_checks(case.guarded(case.draft())),
-        // Who writes `stop-first` may know that two tasks must never run together.
+        // An explicit `stop-first` may mean that two tasks must never run together.
         Cause::UsualPause if case.own.deploy()["update_config"]["order"].is_string() => Vec::new(),
         Cause::Gap | Cause::UsualPause => {
             let plain = case.seamless();

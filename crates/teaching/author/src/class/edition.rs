@@ -99,8 +99,8 @@ fn same(one: &str, other: &str) -> bool {
     one.trim() == other.trim()
 }
 
-/// The seed of the exam that belongs to whoever handed in a work. A student may have begun it under
-/// the name alone.
+/// The seed that the sender's exam should have. A student may have begun the exam with a name and
+/// no id.
 fn due_seed(work: &Work, sender: &Sender, id: &str) -> u64 {
     if sender.signature == Signature::Copied {
         return exam::seed_of(id, Student::new(&sender.name, &sender.key).identity());

@@ -188,7 +188,7 @@ pub(super) fn confirmed(stage: &mut Stage, lets: &[String], step: Retake) -> Vec
 }
 
 /// The lab of a student who makes none of the teacher's pauses, if the commands work without them.
-/// Whoever turns off two of three managers at once never sees the first one `Down`.
+/// That lab can differ: if two of three managers go off at once, no leader marks the first `Down`.
 fn hurried(start: &Stage, solution: &[Entry]) -> Option<Stage> {
     let (_, before_last) = solution.split_last()?;
     let mut stage = before_last.iter().any(is_pause).then(|| start.clone())?;

@@ -1,5 +1,5 @@
-//! A question's id stands in its `ask` block, in the check and in the solution. An author who has
-//! left it out gets the same id for all three.
+//! Advice for a question without an id. The `ask` block, the check and the solution each need the
+//! id, so the advice suggests the same one in all three places.
 
 use super::claims::{Beginning, Words, is_sign};
 use super::{Block, Review, Row, replace_by, rows};

@@ -143,7 +143,8 @@ impl Comparison<'_> {
             _ => return,
         };
         let claim = format!("service {name} update == {state}");
-        // A student who has typed an update twice is rolled back to that very update.
+        // If a student repeats an update, the previous spec has the new image too, so a rollback
+        // keeps that image.
         let image = pair.changed("image", "").filter(|_| state == "rollback_completed");
         let rule = image.map(|image| {
             let message = say!("draft.service.rolled-back.rule", image);
