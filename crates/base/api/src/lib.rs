@@ -41,6 +41,6 @@ pub use request::*;
 pub use response::*;
 pub use spec::*;
 pub use task::*;
-pub use time::{EPOCH_UNIX_S, Timestamp, date, days};
+pub use time::{EPOCH_UNIX_S, SECOND_US, Timestamp, date, days};
 pub use unmodelled::{lacking, not_modelled, not_modelled_but, without_effect};
 pub use version::ApiVersion;

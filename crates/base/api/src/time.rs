@@ -6,6 +6,9 @@ use serde::{Deserialize, Serialize};
 /// Fixed, so that a shared lab prints the same dates for everyone.
 pub const EPOCH_UNIX_S: u64 = 1_767_268_800;
 
+/// One second in the microseconds of simulated time.
+pub const SECOND_US: u64 = 1_000_000;
+
 /// Microseconds since the lab's start; [`EPOCH_UNIX_S`] turns it into a date.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,

@@ -1,16 +1,16 @@
 //! One run of a lab from a seed, to compare platforms by its digest.
 
 use api::{
-    ClusterSpec, Request, Response, ServiceMode, ServiceSpec, SwarmInit, SwarmJoin, Timestamp,
+    ClusterSpec, Request, Response, SECOND_US, ServiceMode, ServiceSpec, SwarmInit, SwarmJoin,
+    Timestamp,
 };
 use lab::{Answer, CallId, Fault, Lab, LabConfig, Machine};
 
 const MACHINES: [&str; 5] = ["node1", "node2", "node3", "node4", "node5"];
-const SECOND: u64 = 1_000_000;
 
 /// Steps until the call is answered, at most half a simulated minute.
 fn wait(lab: &mut Lab, call: CallId) -> Option<Response> {
-    let until = Timestamp(lab.now().0 + 30 * SECOND);
+    let until = Timestamp(lab.now().0 + 30 * SECOND_US);
     loop {
         for (id, answer) in lab.take_answers() {
             if id == call {
@@ -82,7 +82,7 @@ pub fn create(lab: &mut Lab, machine: Machine, name: &str, replicas: u64) -> Opt
 pub fn digest(seed: u64) -> u64 {
     let mut lab = swarm(seed, 3);
     create(&mut lab, Machine(0), "web", 6);
-    let pass = |lab: &mut Lab, s: u64| lab.run_until(Timestamp(lab.now().0 + s * SECOND));
+    let pass = |lab: &mut Lab, s: u64| lab.run_until(Timestamp(lab.now().0 + s * SECOND_US));
     pass(&mut lab, 20);
     // a machine that is on can be switched off and on again
     let _ = lab.fault(&Fault::PowerOff("node1".into()));

@@ -8,14 +8,12 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use anyhow::{Context, Result, bail};
-use api::Release;
+use api::{Release, SECOND_US};
 use lab::{Fault, LabConfig};
 use shell::{Desk, DeskInput, Key};
 
-const SECOND: u64 = 1_000_000;
-
 /// How long a command may take before it gets Ctrl+C.
-const PATIENCE: u64 = 90 * SECOND;
+const PATIENCE: u64 = 90 * SECOND_US;
 
 /// Prints these transcripts with the lab's answers, or writes the answers into the files.
 ///
@@ -55,9 +53,9 @@ fn duration_us(text: &str) -> Option<u64> {
     let (number, unit) = match text.strip_suffix("ms") {
         Some(n) => (n, 1_000),
         None => match text.split_at_checked(text.len().checked_sub(1)?)? {
-            (n, "s") => (n, SECOND),
-            (n, "m") => (n, 60 * SECOND),
-            (n, "h") => (n, 3600 * SECOND),
+            (n, "s") => (n, SECOND_US),
+            (n, "m") => (n, 60 * SECOND_US),
+            (n, "h") => (n, 3600 * SECOND_US),
             _ => return None,
         },
     };
@@ -98,7 +96,7 @@ impl Player {
             let line = format!("docker swarm join --token {token} 192.168.0.13:2377");
             self.run(name, &line);
         }
-        self.pass(3 * SECOND);
+        self.pass(3 * SECOND_US);
     }
 
     fn pass(&mut self, us: u64) {
@@ -150,7 +148,7 @@ impl Player {
             }
             "@settle" => {
                 for _ in 0..600 {
-                    self.pass(SECOND);
+                    self.pass(SECOND_US);
                     if self.desk.lab().quiet() {
                         break;
                     }
@@ -193,12 +191,12 @@ impl Player {
             self.desk.input(DeskInput::Key { machine: machine.to_owned(), key });
             if key == Key::Enter {
                 // A person reads the answer before typing on.
-                self.pass(SECOND / 2);
+                self.pass(SECOND_US / 2);
             }
         }
         for _ in 0..20 {
             if self.desk.busy(machine) {
-                self.pass(SECOND / 4);
+                self.pass(SECOND_US / 4);
             }
         }
         let mut out = Vec::new();

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "what is not there is a failed test")]
 
+use api::SECOND_US;
 use lab::os::HttpRequest;
 use lab::tracing::{RequestTrace, Seen};
 use lesson::work::Head;
@@ -11,7 +12,6 @@ use shell::browser::Address;
 use shell::{Desk, DeskInput};
 use std::collections::BTreeMap;
 
-const SECOND_US: u64 = 1_000_000;
 const WEB: &str = "docker service create -d --name web -p 80:5000 --replicas 3 \
                    sposigor/app-flask-teste:1";
 const UPDATE: &str = "docker service update -d --image sposigor/app-flask-teste:2 web";

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "what is not there is a failed test")]
 
+use api::SECOND_US;
 use lab::tracing::{
     Cause, MOST_WATCHED, Network, Occasion, Party, Place, RequestTrace, Seen, Station,
 };
@@ -11,8 +12,6 @@ use lesson::work::Head;
 use locale::Tongue;
 use shell::{Desk, DeskInput, FinishedLine};
 use sim::Stream;
-
-const SECOND_US: u64 = 1_000_000;
 
 fn swarm(seed: u64, machines: u32) -> Desk {
     lesson::ready_desk(&Head::free(seed, (1, machines), api::Release::NEWEST).free_lab(), seed)

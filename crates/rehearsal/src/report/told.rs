@@ -3,13 +3,13 @@
 use crate::read::setup::Setup;
 use crate::report::Tried;
 use crate::trials::baseline::{Baseline, Service, Status};
-use crate::trials::testbed::SECOND;
 use crate::trials::trial::{Seen, Trial};
+use api::SECOND_US;
 use locale::say;
 
 /// Whole seconds, rounded up so that a short outage does not read as 0.
 const fn seconds(us: u64) -> u64 {
-    us.div_ceil(SECOND)
+    us.div_ceil(SECOND_US)
 }
 
 /// What a service's users noticed, if anything.

@@ -7,18 +7,20 @@ use crate::read::setup::{Declared, Setup};
 use crate::report::cause::Cause;
 use crate::trials::endpoints::{self, Endpoint, ProbeResult};
 use crate::trials::proxy;
-use crate::trials::testbed::{SECOND, Testbed};
-use api::{ContainerState, Note, RestartCondition, ServiceMode, ServiceSpec, Task, TaskState};
+use crate::trials::testbed::Testbed;
+use api::{
+    ContainerState, Note, RestartCondition, SECOND_US, ServiceMode, ServiceSpec, Task, TaskState,
+};
 use std::collections::BTreeSet;
 
 /// How long a task must run to count as started. The lab's failing apps give up sooner.
-const STEADY_US: u64 = 35 * SECOND;
+const STEADY_US: u64 = 35 * SECOND_US;
 
 /// How long a stack may take to start.
-const START_US: u64 = 240 * SECOND;
+const START_US: u64 = 240 * SECOND_US;
 
 /// How long a failing service may retry while its database starts.
-const FAILING_US: u64 = 90 * SECOND;
+const FAILING_US: u64 = 90 * SECOND_US;
 
 /// From this delay on, a restart policy serves as the schedule of a job.
 const SCHEDULE_NS: i64 = 60_000_000_000;
@@ -83,7 +85,7 @@ pub(crate) fn watch(setup: &Setup, mut testbed: Testbed) -> Baseline {
     let since = testbed.desk.now();
     let mut listened = vec![BTreeSet::new(); setup.services.len()];
     loop {
-        testbed.desk.advance(5 * SECOND);
+        testbed.desk.advance(5 * SECOND_US);
         for (ports, service) in listened.iter_mut().zip(&setup.services) {
             ports.extend(ports::listening(&testbed, service));
         }
@@ -330,7 +332,7 @@ impl Baseline {
         let others: Vec<&str> = others.map(|other| other.full_name.as_str()).collect();
         if !others.is_empty() {
             self.testbed.run(&format!("docker service rm {}", others.join(" ")))?;
-            self.testbed.desk.advance(15 * SECOND);
+            self.testbed.desk.advance(15 * SECOND_US);
         }
         Ok(())
     }

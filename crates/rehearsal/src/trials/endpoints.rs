@@ -2,9 +2,9 @@
 
 use crate::read::setup::{Declared, Setup};
 use crate::trials::proxy::{self, PROXY};
-use crate::trials::testbed::{SECOND, Testbed, quoted};
+use crate::trials::testbed::{Testbed, quoted};
 use crate::trials::traffic::Address;
-use api::{PortConfig, Protocol, PublishMode};
+use api::{PortConfig, Protocol, PublishMode, SECOND_US};
 use lab::os::HttpRequest;
 use lab::os::tls::Hello;
 use lab::tracing::{Cause, RequestTrace};
@@ -12,7 +12,7 @@ use lab::{HttpOutcome, HttpReply, RequestId};
 use shell::Desk;
 
 /// How long a probe waits for its answer. The lab gives a request from outside the same time.
-const PATIENCE_US: u64 = 11 * SECOND;
+const PATIENCE_US: u64 = 11 * SECOND_US;
 
 /// An address of a service.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -198,7 +198,7 @@ pub(crate) fn find(setup: &Setup, testbed: &Testbed) -> Vec<Option<(Endpoint, Pr
         asked.iter().any(|(_, id, _)| replies.iter().all(|(answered, _)| answered != id))
     };
     while is_open(&replies) && testbed.desk.now().since_us(since) < PATIENCE_US {
-        testbed.desk.advance(SECOND / 10);
+        testbed.desk.advance(SECOND_US / 10);
         replies.extend(testbed.desk.take_replies());
     }
     for (_, id, endpoint) in &mut asked {

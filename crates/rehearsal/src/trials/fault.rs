@@ -2,8 +2,8 @@
 
 use crate::read::setup::Setup;
 use crate::trials::baseline::{Baseline, Service};
-use crate::trials::testbed::{SECOND, Testbed};
-use api::{ContainerId, TaskState};
+use crate::trials::testbed::Testbed;
+use api::{ContainerId, SECOND_US, TaskState};
 use lab::registry::STAND_IN;
 use locale::say;
 use shell::DeskInput;
@@ -12,10 +12,10 @@ use shell::DeskInput;
 const MOST_CRASHES: u64 = 21;
 
 /// The most time that the delays of all those restarts may take.
-const MOST_DELAYS_US: u64 = 900 * SECOND;
+const MOST_DELAYS_US: u64 = 900 * SECOND_US;
 
 /// How long a fault waits for a task or an update before it goes on, beyond any delay.
-const WAIT_US: u64 = 150 * SECOND;
+const WAIT_US: u64 = 150 * SECOND_US;
 
 /// The fault of a trial.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -172,7 +172,7 @@ fn crash(testbed: &mut Testbed, service: &Service) -> Option<()> {
     testbed.run_on(&machine, &format!("docker kill {}", container.short())).ok()?;
     let since = testbed.desk.now();
     loop {
-        testbed.desk.advance(2 * SECOND);
+        testbed.desk.advance(2 * SECOND_US);
         let wanted = testbed
             .tasks(&service.full_name)
             .filter(|task| task.desired_state <= TaskState::Running);
@@ -276,7 +276,7 @@ impl ServiceFault {
                 while !testbed.desk.lab().swarm_quiet()
                     && testbed.desk.now().since_us(since) < WAIT_US
                 {
-                    testbed.desk.advance(SECOND);
+                    testbed.desk.advance(SECOND_US);
                 }
                 "--rollback"
             }

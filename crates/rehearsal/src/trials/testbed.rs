@@ -1,13 +1,13 @@
 //! A lab in which things are typed, with the inputs that lead to it.
 
-use api::{ContainerId, ContainerState, ContainerStatusWord, Task, TaskState, Timestamp};
+use api::{
+    ContainerId, ContainerState, ContainerStatusWord, SECOND_US, Task, TaskState, Timestamp,
+};
 use lab::{MachineView, ServiceView, SwarmView};
 use shell::{Desk, DeskInput};
 
-pub(crate) const SECOND: u64 = 1_000_000;
-
 /// How long a typed command may run.
-const LINE_US: u64 = 120 * SECOND;
+const LINE_US: u64 = 120 * SECOND_US;
 
 /// The way from a rehearsal's empty swarm to one of its labs.
 #[derive(Clone, Debug)]
@@ -60,7 +60,7 @@ impl Testbed {
         self.enter(machine, line);
         let since = self.desk.now();
         while self.desk.busy(machine) && self.desk.now().since_us(since) < LINE_US {
-            self.desk.advance(SECOND / 10);
+            self.desk.advance(SECOND_US / 10);
         }
         let _forgotten = (self.desk.take_finished(), self.desk.take_events());
         match self.desk.take_lines().pop() {

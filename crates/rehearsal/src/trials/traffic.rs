@@ -1,25 +1,24 @@
 //! Sends steady requests from outside during a trial, counts the lost ones, and tells when the
 //! trial is over. A lesson's `during` lines, the rehearsal and the page's customers all use it.
 
-use super::testbed::SECOND;
-use api::Timestamp;
+use api::{SECOND_US, Timestamp};
 use lab::{HttpReply, RequestId};
 use shell::Desk;
 
 /// A request that takes longer counts as lost.
-pub const PATIENCE_US: u64 = 3 * SECOND;
+pub const PATIENCE_US: u64 = 3 * SECOND_US;
 
 /// The interval between two looks at the lab, and between requests to a service under update.
-pub const TICK_US: u64 = SECOND / 10;
+pub const TICK_US: u64 = SECOND_US / 10;
 
 /// The interval between requests to any other service.
-pub const SLOW_US: u64 = SECOND;
+pub const SLOW_US: u64 = SECOND_US;
 
 /// The time limit of a trial.
-const LONGEST_US: u64 = 300 * SECOND;
+const LONGEST_US: u64 = 300 * SECOND_US;
 
 /// How long a failing endpoint is still probed after the swarm has settled.
-const HOPELESS_US: u64 = 40 * SECOND;
+const HOPELESS_US: u64 = 40 * SECOND_US;
 
 /// An address at which a service should answer.
 pub trait Address {
@@ -93,7 +92,7 @@ impl<A: Address> Traffic<A> {
     /// For how long no request has been lost or left waiting.
     pub fn good_us(&self, now: Timestamp) -> u64 {
         let waiting =
-            self.open.iter().map(|(_, at)| *at).filter(|at| now.since_us(*at) > SECOND / 2);
+            self.open.iter().map(|(_, at)| *at).filter(|at| now.since_us(*at) > SECOND_US / 2);
         waiting.chain(self.last_loss).max().map_or(u64::MAX, |at| now.since_us(at))
     }
 
@@ -125,7 +124,7 @@ impl Watch {
         self.all_us += TICK_US;
         self.rest_us = if is_at_rest { self.rest_us + TICK_US } else { 0 };
         let is_well = good_us.is_none_or(|us| us > PATIENCE_US + 2 * SLOW_US);
-        if self.rest_us >= HOPELESS_US || self.rest_us >= 3 * SECOND && is_well {
+        if self.rest_us >= HOPELESS_US || self.rest_us >= 3 * SECOND_US && is_well {
             return Some(End::AtRest);
         }
         (self.all_us >= LONGEST_US).then_some(End::CutShort)

@@ -4,9 +4,9 @@ use crate::trials::baseline::{Baseline, Service};
 use crate::trials::endpoints::Endpoint;
 use crate::trials::fault::{Fault, Outage, ServiceFault};
 use crate::trials::proxy::PROXY;
-use crate::trials::testbed::{Replay, SECOND, Testbed};
+use crate::trials::testbed::{Replay, Testbed};
 use crate::trials::traffic::{End, PATIENCE_US, SLOW_US, TICK_US, Traffic, Watch};
-use api::{TaskId, TaskState, UpdateState};
+use api::{SECOND_US, TaskId, TaskState, UpdateState};
 
 /// What one running service went through.
 pub(crate) struct Seen<'a> {
@@ -184,9 +184,9 @@ impl<'a> Trial<'a> {
     /// Whether a service still loses requests at the end.
     pub(crate) fn is_silent(&self, seen: &Seen<'_>) -> bool {
         let now = self.testbed.desk.now();
-        seen.traffic
-            .as_ref()
-            .is_some_and(|traffic| traffic.lost > 0 && traffic.good_us(now) <= PATIENCE_US + SECOND)
+        seen.traffic.as_ref().is_some_and(|traffic| {
+            traffic.lost > 0 && traffic.good_us(now) <= PATIENCE_US + SECOND_US
+        })
     }
 
     /// The machines of a replaced task and of its replacement. A task that moved to another

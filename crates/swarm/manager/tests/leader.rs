@@ -6,15 +6,14 @@ use api::dispatch::{ToAgent, ToDispatcher};
 use api::{
     Availability, ControlRequest, ControlResponse, EndpointSpec, FailureAction, JoinRequest,
     JoinResponse, NetworkAttachmentConfig, NetworkSpec, NodeDescription, NodeId, NodeRole,
-    NodeSpec, NodeState, Platform, PortConfig, Resources, Service, ServiceMode, ServiceSpec,
-    SessionId, Task, TaskId, TaskState, TaskStatus, Timestamp, UpdateConfig, UpdateState, Version,
+    NodeSpec, NodeState, Platform, PortConfig, Resources, SECOND_US, Service, ServiceMode,
+    ServiceSpec, SessionId, Task, TaskId, TaskState, TaskStatus, Timestamp, UpdateConfig,
+    UpdateState, Version,
 };
 use manager::{Leader, Member, Members, RaftRequest, Store};
 use share::Rc;
 use sim::Streams;
 use std::collections::BTreeMap;
-
-const SECOND: u64 = 1_000_000;
 
 struct Agent {
     session: Option<SessionId>,
@@ -91,7 +90,7 @@ impl World {
         match message {
             ToAgent::Session { session, .. } => {
                 agent.session = Some(session);
-                agent.next_heartbeat = agent.next_heartbeat.min(now + 5 * SECOND);
+                agent.next_heartbeat = agent.next_heartbeat.min(now + 5 * SECOND_US);
             }
             ToAgent::Heartbeat { period_ms } => agent.next_heartbeat = now + period_ms * 1000,
             ToAgent::Assignments(assignments) => {
@@ -266,7 +265,7 @@ fn service(name: &str, replicas: u64) -> ServiceSpec {
 #[test]
 fn the_first_leader_sets_up_the_swarm() {
     let mut world = World::new();
-    world.advance(SECOND);
+    world.advance(SECOND_US);
     let ingress = world.store.ingress().expect("ingress");
     assert_eq!(ingress.ipam[0].subnet, "10.0.0.0/24");
     assert_eq!(ingress.ipam[0].gateway, "10.0.0.1");
@@ -299,7 +298,7 @@ fn a_published_service_runs_on_all_nodes_and_survives_one() {
     };
     let answer = world.call(ControlRequest::CreateService(Box::new(spec))).unwrap();
     let ControlResponse::Service(created) = answer else { panic!() };
-    world.advance(SECOND);
+    world.advance(SECOND_US);
     assert_eq!(world.running(), 6);
     let created = world.store.service(created.id).expect("it").clone();
     let endpoint = created.endpoint.as_ref().expect("an endpoint");
@@ -309,15 +308,15 @@ fn a_published_service_runs_on_all_nodes_and_survives_one() {
         assert_eq!(world.store.tasks_of_node(node.id).count(), 2);
     }
     // heartbeats keep everyone alive
-    world.advance(60 * SECOND);
+    world.advance(60 * SECOND_US);
     assert!(world.store.nodes().all(|node| node.status.state == NodeState::Ready));
     let dead = world.store.nodes().find(|n| n.role == NodeRole::Worker).expect("a worker").id;
     world.agents.get_mut(&dead).expect("its agent").alive = false;
-    world.advance(17 * SECOND);
+    world.advance(17 * SECOND_US);
     let node = world.store.node(dead).expect("it");
     assert_eq!(node.status.state, NodeState::Down);
     assert_eq!(node.status.message, "heartbeat failure");
-    world.advance(6 * SECOND);
+    world.advance(6 * SECOND_US);
     assert_eq!(world.running(), 6);
     assert_eq!(world.store.tasks().count(), 8);
 }
@@ -335,7 +334,7 @@ fn a_rolling_update_on_an_overlay_completes_after_the_monitor() {
     spec.task_mut().networks = vec![NetworkAttachmentConfig { target, ..Default::default() }];
     let answer = world.call(ControlRequest::CreateService(Box::new(spec.clone()))).unwrap();
     let ControlResponse::Service(created) = answer else { panic!() };
-    world.advance(SECOND);
+    world.advance(SECOND_US);
     assert_eq!(world.running(), 3);
     let stored = world.store.service(created.id).expect("it").clone();
     assert_eq!(stored.endpoint.as_ref().expect("allocated").virtual_ips[0].addr, "10.0.1.2/24");
@@ -349,13 +348,13 @@ fn a_rolling_update_on_an_overlay_completes_after_the_monitor() {
     let stale = world.call(update(Version(0), &spec)).unwrap_err();
     assert_eq!(stale.message, "rpc error: code = Unknown desc = update out of sequence");
     world.call(update(stored.meta.version, &spec)).unwrap();
-    world.advance(3 * SECOND);
+    world.advance(3 * SECOND_US);
     assert_eq!(world.running(), 3);
     let state = |world: &World| {
         world.store.service(created.id).and_then(|s| s.update_status.clone()).map(|s| s.message)
     };
     assert_eq!(state(&world).as_deref(), Some("update in progress"));
-    world.advance(6 * SECOND);
+    world.advance(6 * SECOND_US);
     assert_eq!(state(&world).as_deref(), Some("update completed"));
     assert!(
         world
@@ -365,7 +364,7 @@ fn a_rolling_update_on_an_overlay_completes_after_the_monitor() {
             .all(|task| task.spec.container.image == "nginx:1.26")
     );
     world.call(ControlRequest::RemoveService(created.id)).unwrap();
-    world.advance(2 * SECOND);
+    world.advance(2 * SECOND_US);
     assert_eq!(world.store.tasks().count(), 0);
 }
 
@@ -375,15 +374,15 @@ fn a_drained_node_is_left_at_once_and_nothing_comes_back() {
     let worker = world.join(world.worker_token());
     world.register(worker);
     world.create(service("web", 4));
-    world.advance(SECOND);
+    world.advance(SECOND_US);
     assert_eq!(world.store.tasks_of_node(worker).count(), 2);
     world.set_node(worker, |spec| spec.availability = Availability::Drain);
-    world.advance(SECOND);
+    world.advance(SECOND_US);
     assert_eq!(world.running(), 4);
     let here = |task: &&Rc<Task>| task.status.state == TaskState::Running;
     assert_eq!(world.store.tasks_of_node(worker).filter(here).count(), 0);
     world.set_node(worker, |spec| spec.availability = Availability::Active);
-    world.advance(SECOND);
+    world.advance(SECOND_US);
     assert_eq!(world.store.tasks_of_node(worker).filter(here).count(), 0);
 }
 
@@ -397,7 +396,7 @@ fn a_failing_update_rolls_itself_back() {
         ..UpdateConfig::default()
     });
     let created = world.create(spec.clone());
-    world.advance(SECOND);
+    world.advance(SECOND_US);
     let stored = world.store.service(created.id).expect("it").clone();
     spec.task_mut().container.image = "bad".into();
     let request = ControlRequest::UpdateService {
@@ -407,7 +406,7 @@ fn a_failing_update_rolls_itself_back() {
         rollback: false,
     };
     world.call(request).expect("an update");
-    world.advance(20 * SECOND);
+    world.advance(20 * SECOND_US);
     let stored = world.store.service(created.id).expect("it").clone();
     let status = stored.update_status.as_ref().expect("a status");
     assert_eq!(status.state, UpdateState::RollbackCompleted, "{}", status.message);
@@ -439,7 +438,7 @@ fn roles_follow_what_is_wanted_and_raft_goes_first() {
     world.members.list.pop();
     world.settle();
     assert_eq!(world.store.node(node).expect("it").role, NodeRole::Manager, "the next attempt");
-    world.advance(5 * SECOND);
+    world.advance(5 * SECOND_US);
     assert_eq!(world.store.node(node).expect("it").role, NodeRole::Worker);
 }
 
@@ -449,7 +448,7 @@ fn a_new_leader_calls_nodes_unknown_and_disturbs_no_task() {
     let worker = world.join(world.worker_token());
     world.register(worker);
     world.create(service("web", 4));
-    world.advance(SECOND);
+    world.advance(SECOND_US);
     let me = world.members.list[0].node;
     world.leader = Leader::elected(&world.store, me, Timestamp(world.now), &mut world.rng);
     world.settle();
@@ -457,12 +456,12 @@ fn a_new_leader_calls_nodes_unknown_and_disturbs_no_task() {
     assert!(world.store.nodes().all(|node| node.status.state == NodeState::Unknown));
     assert!(world.store.nodes().all(|node| node.status.message == unknown));
     world.register(me);
-    world.advance(20 * SECOND);
+    world.advance(20 * SECOND_US);
     assert_eq!(world.store.node(me).expect("it").status.state, NodeState::Ready);
     assert_eq!(world.running(), 4);
     assert_eq!(world.store.tasks().count(), 4);
     world.agents.get_mut(&worker).expect("its agent").alive = false;
-    world.advance(15 * SECOND);
+    world.advance(15 * SECOND_US);
     let node = world.store.node(worker).expect("it");
     assert_eq!(node.status.state, NodeState::Down);
     assert_eq!(node.status.message, "heartbeat failure for node in \"unknown\" state");
@@ -472,7 +471,7 @@ fn a_new_leader_calls_nodes_unknown_and_disturbs_no_task() {
 fn logs_come_from_the_nodes_that_have_them() {
     let mut world = World::new();
     let created = world.create(service("web", 1));
-    world.advance(SECOND);
+    world.advance(SECOND_US);
     let me = world.members.list[0].node;
     world.heard.clear();
     let options = api::LogOptions { stdout: true, ..api::LogOptions::default() };
@@ -516,6 +515,6 @@ fn a_wrong_token_is_refused() {
 fn a_big_service_takes_several_proposals() {
     let mut world = World::new();
     world.create(service("web", 450));
-    world.advance(2 * SECOND);
+    world.advance(2 * SECOND_US);
     assert_eq!(world.running(), 450);
 }

@@ -1,11 +1,11 @@
 //! Whole labs: one at rest, one that grows, one that is saved.
 
 use crate::{Clock, Figure, time};
+use api::SECOND_US;
 use lab::{Fault, LabConfig, MachineConfig};
 use shell::{Desk, DeskInput};
 use std::hint::black_box;
 
-const SECOND_US: u64 = 1_000_000;
 const HOUR_US: u64 = 3_600 * SECOND_US;
 
 /// Sizes of `scale`: machines.

@@ -6,10 +6,9 @@
 //!
 //! **Invariant:** nothing here depends on where it runs.
 
+use api::SECOND_US;
 use shell::world::{Fault, LabConfig};
 use shell::{Desk, DeskInput};
-
-const SECOND_US: u64 = 1_000_000;
 
 /// What is done, in order.
 const HISTORY: [Act; 11] = [

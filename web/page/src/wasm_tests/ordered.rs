@@ -2,7 +2,7 @@
 
 use super::{eventually, start_afresh};
 use crate::platform::worker;
-use api::Release;
+use api::{Release, SECOND_US};
 use lab::SwarmView;
 use lesson::work::{Head, Work};
 use shell::{DeskInput, FinishedLine};
@@ -11,8 +11,6 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 use wire::{End, Frame, Keep, News, Order};
 use yew::Callback;
-
-const SECOND_US: u64 = 1_000_000;
 
 /// The page's end of the wire, and what it has heard.
 #[derive(Default)]

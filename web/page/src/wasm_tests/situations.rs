@@ -4,6 +4,7 @@
 
 use super::mounted::{count, mount_map, see};
 use super::texts_of;
+use api::SECOND_US;
 use gloo::utils::document;
 use lab::Machine;
 use lab::tracing::{Cause, Firewall, Network, Place, RequestTrace, Seen, Station};
@@ -12,8 +13,6 @@ use lesson::work::Head;
 use locale::Tongue;
 use shell::{Desk, DeskInput};
 use wasm_bindgen_test::wasm_bindgen_test;
-
-const SECOND_US: u64 = 1_000_000;
 
 const NETWORKS: &str =
     "docker network create -d overlay frente; docker network create -d overlay fundo";

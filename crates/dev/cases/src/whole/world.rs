@@ -2,12 +2,11 @@
 
 use api::{
     ApiError, ClusterSpec, ConfigSpec, Filters, NodeId, NodeRole, NodeSpec, Request, Response,
-    SwarmInit, SwarmJoin, Timestamp,
+    SECOND_US, SwarmInit, SwarmJoin, Timestamp,
 };
 use lab::{Answer, Fault, Lab, LabConfig, Machine};
 use manager::Members;
 
-const SECOND_US: u64 = 1_000_000;
 const SETTLE_US: u64 = 100_000;
 /// The longest that anything is waited for: a lost leader, a vote that splits, another one.
 pub(super) const PATIENCE_S: u64 = 60;

@@ -6,9 +6,8 @@ mod files;
 
 pub use files::file;
 
-use super::SECOND;
 use super::clock::Clock;
-use api::{ClusterSpec, Release, Timestamp};
+use api::{ClusterSpec, Release, SECOND_US, Timestamp};
 use compose::project::Program;
 use files::Sort;
 use shell::{Desk, DeskInput};
@@ -118,7 +117,7 @@ impl fmt::Display for Files {
 fn desk(release: Release) -> Desk {
     let mut desk = Desk::new(lab::LabConfig { release, ..cases::selftest::config(1) });
     cases::selftest::form(desk.lab_mut(), 1, ClusterSpec::default());
-    desk.advance(SECOND);
+    desk.advance(SECOND_US);
     desk
 }
 
@@ -143,7 +142,7 @@ fn play(mut desk: Desk, content: Vec<u8>, line: String) -> Result<(String, i32),
         desk.input(DeskInput::PutFile { machine: machine.clone(), path, content });
     }
     desk.input(DeskInput::Line { machine, line });
-    let until = Timestamp(desk.now().0 + DEPLOY_S * SECOND);
+    let until = Timestamp(desk.now().0 + DEPLOY_S * SECOND_US);
     loop {
         if let Some(done) = desk.take_lines().pop() {
             return Ok((done.screen, done.exit));

@@ -2,10 +2,10 @@
 //! its configuration worked out. Some are built on a living lab of either release, where sound
 //! ones must succeed.
 
+use super::Draws;
 use super::clock::Clock;
 use super::compose::Files;
-use super::{Draws, SECOND};
-use api::{Release, Timestamp};
+use api::{Release, SECOND_US, Timestamp};
 use shell::{Desk, DeskInput};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -138,7 +138,7 @@ pub fn file(seed: u64) -> Vec<u8> {
 /// Types a line: what was shown, and the status, if it ends.
 fn type_line(desk: &mut Desk, line: &str) -> Option<(String, i32)> {
     desk.input(DeskInput::Line { machine: "node1".to_owned(), line: line.to_owned() });
-    let until = Timestamp(desk.now().0 + BUILD_S * SECOND);
+    let until = Timestamp(desk.now().0 + BUILD_S * SECOND_US);
     loop {
         if let Some(done) = desk.take_lines().pop() {
             return Some((done.screen, done.exit));

@@ -8,13 +8,13 @@
 
 use super::clock::Clock;
 use super::words::Writer;
+use api::SECOND_US;
 use shell::{Desk, DeskInput, Key};
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-const SECOND: u64 = 1_000_000;
 /// Lines typed at one desk.
 pub const BATCH: u64 = 250;
 /// Simulated seconds after which somebody presses keys to end a command.
@@ -142,7 +142,7 @@ pub fn desk_of(release: api::Release) -> Desk {
     ] {
         type_line(&mut desk, line);
     }
-    desk.advance(10 * SECOND);
+    desk.advance(10 * SECOND_US);
     desk
 }
 
@@ -165,7 +165,7 @@ pub fn type_line(desk: &mut Desk, line: &str) -> End {
     desk.input(DeskInput::Line { machine: machine(), line: line.to_owned() });
     let (mut patience, mut pressed) = (PATIENCE_S, 0);
     loop {
-        let until = api::Timestamp(desk.now().0 + SECOND);
+        let until = api::Timestamp(desk.now().0 + SECOND_US);
         while desk.busy("node1") && desk.step(until) {}
         longest = longest.max(from.elapsed());
         sum += from.elapsed();

@@ -31,7 +31,7 @@ mod watch;
 pub mod words;
 pub mod works;
 
-use api::{ClusterSpec, Release, Timestamp};
+use api::{ClusterSpec, Release, SECOND_US, Timestamp};
 use cases::audit::Audit;
 use cases::selftest;
 use lab::Fault;
@@ -40,7 +40,6 @@ use std::collections::BTreeMap;
 use std::fmt;
 use watch::Watch;
 
-const SECOND: u64 = 1_000_000;
 const MACHINES: u64 = 5;
 /// How long a healed swarm may take until all is as declared.
 const HEALED_S: u64 = 300;
@@ -179,11 +178,11 @@ impl World {
     }
 
     fn play(&mut self, start: Option<&Desk>) -> Result<(), String> {
-        self.pass(3 * SECOND)?;
+        self.pass(3 * SECOND_US)?;
         for _ in 0..self.draws.below(4) {
             let line = self.create(" -d");
             self.line("node1", &line)?;
-            self.pass(3 * SECOND)?;
+            self.pass(3 * SECOND_US)?;
         }
         let acts = 6 + self.draws.below(14);
         for act in 0..acts {
@@ -193,9 +192,9 @@ impl World {
             }
             // mostly things come thick and fast, sometimes they may settle
             let us = match self.draws.below(4) {
-                0 => self.draws.below(25 * SECOND),
-                1 | 2 => self.draws.below(4 * SECOND),
-                _ => self.draws.below(SECOND / 10),
+                0 => self.draws.below(25 * SECOND_US),
+                1 | 2 => self.draws.below(4 * SECOND_US),
+                _ => self.draws.below(SECOND_US / 10),
             };
             self.pass(us)?;
         }
@@ -211,7 +210,7 @@ impl World {
             }
             self.until(HEALED_S, Self::well)?;
         }
-        self.tally.healing_s += (self.desk.now().0 - healed) / SECOND;
+        self.tally.healing_s += (self.desk.now().0 - healed) / SECOND_US;
         self.probe()?;
         self.clear()
     }
@@ -301,7 +300,7 @@ impl World {
         what: impl Fn(&Self) -> Result<(), String>,
     ) -> Result<(), String> {
         for _ in 0..seconds {
-            self.pass(SECOND)?;
+            self.pass(SECOND_US)?;
             if what(self).is_ok() {
                 return Ok(());
             }
@@ -365,7 +364,7 @@ impl World {
                 }
                 return Err(format!("{machine}$ {line}: exit {}\n{}", done.exit, done.screen));
             }
-            self.pass(SECOND / 2)?;
+            self.pass(SECOND_US / 2)?;
         }
         Err(format!("{machine}$ {line}: no end\n{}", self.desk.screen(machine)))
     }

@@ -1,9 +1,9 @@
 //! A person does random things, and the lab must come back the same from its link, from its file
 //! and from what a browser stores.
 
-use super::{Draws, SECOND};
+use super::Draws;
 use crate::transcript::keys;
-use api::Timestamp;
+use api::{SECOND_US, Timestamp};
 use lab::Fault;
 use lesson::Work;
 use lesson::work::replay;
@@ -114,7 +114,7 @@ impl Person {
                 self.act(input);
             }
         }
-        let us = self.draws.below(3 * SECOND);
+        let us = self.draws.below(3 * SECOND_US);
         self.wait(us);
     }
 
@@ -135,7 +135,7 @@ impl Person {
         ];
         let input = self.draws.pick(&inputs).clone();
         self.act(input);
-        let us = self.draws.below(3 * SECOND);
+        let us = self.draws.below(3 * SECOND_US);
         self.wait(us);
     }
 
@@ -147,7 +147,7 @@ impl Person {
             (Key::Char(letter), false) => DeskInput::Text { machine, text: letter.to_string() },
             (key, _) => DeskInput::Key { machine, key },
         });
-        let us = self.draws.below(SECOND / 5);
+        let us = self.draws.below(SECOND_US / 5);
         self.wait(us);
     }
 
@@ -227,10 +227,10 @@ fn told(mut desk: Desk) -> Vec<String> {
     for machine in MACHINES {
         for key in keys("<Tab><Up><Ctrl-Z><Ctrl-X><Enter><Ctrl-C>docker volume create<Enter>") {
             desk.input(DeskInput::Key { machine: machine.to_owned(), key });
-            desk.advance(SECOND / 100);
+            desk.advance(SECOND_US / 100);
         }
     }
-    desk.advance(SECOND);
+    desk.advance(SECOND_US);
     all.extend(looks(&desk));
     all
 }

@@ -1,13 +1,13 @@
 //! What the loss of a task or of its machine does to a service.
 
 use crate::report::cause::Cause;
-use crate::trials::testbed::SECOND;
+use api::SECOND_US;
 
 /// From this delay of a restart on, the visitors of a service call it down.
 const LONG_DELAY_NS: i64 = 60_000_000_000;
 
 /// A shorter time without any task shows that other replicas have bridged the delay.
-const LONG_AWAY_US: u64 = 30 * SECOND;
+const LONG_AWAY_US: u64 = 30 * SECOND_US;
 
 /// A service at the end of a trial.
 #[derive(Clone, Copy, Debug, Default)]
@@ -72,7 +72,7 @@ mod tests {
 
     #[test]
     fn a_kill_shows_a_lone_task_and_a_long_delay() {
-        let slow = Aftermath { restart_delay_ns: LONG_DELAY_NS, away_us: 60 * SECOND, ..of(1) };
+        let slow = Aftermath { restart_delay_ns: LONG_DELAY_NS, away_us: 60 * SECOND_US, ..of(1) };
         for (seen, wanted) in [
             (of(1), vec![OneTask]),
             (slow, vec![OneTask, LongDelay]),

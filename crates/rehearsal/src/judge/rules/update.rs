@@ -3,11 +3,10 @@
 use super::Ruling;
 use crate::report::Level;
 use crate::report::cause::Cause;
-use crate::trials::testbed::SECOND;
-use api::{FailureAction, UpdateState};
+use api::{FailureAction, SECOND_US, UpdateState};
 
 /// A shorter pause in the update of a single task counts as a trade-off.
-const SHORT_PAUSE_US: u64 = 10 * SECOND;
+const SHORT_PAUSE_US: u64 = 10 * SECOND_US;
 
 /// An update to a good version, under requests.
 #[derive(Clone, Copy, Debug, Default)]
@@ -105,7 +104,7 @@ mod tests {
 
     #[test]
     fn a_pause_is_a_price_only_where_it_is_short_needed_or_chosen() {
-        let short = Update { replicas: 1, lost_us: SECOND, was_away: true, ..Update::default() };
+        let short = Update { replicas: 1, lost_us: SECOND_US, was_away: true, ..Update::default() };
         let long = Update { lost_us: SHORT_PAUSE_US, ..short };
         let smooth = Update { lost_us: 0, ..short };
         for (seen, wanted) in [

@@ -1,11 +1,11 @@
 //! Finds out how long a lab needs until a deed has had all its consequences.
 
 use crate::draft::stage::{settle, wait};
+use api::SECOND_US;
 use lesson::format::transcript::Entry;
 use lesson::player::script::step;
 use shell::Desk;
 
-pub(super) const SECOND_US: u64 = 1_000_000;
 /// A lab counts as at rest when it has been calm for so long. It also looks calm in the instant
 /// before the scheduler takes up a pending task.
 const CALM_US: u64 = 2 * SECOND_US;

@@ -2,11 +2,12 @@
 
 use super::entries::is_failure;
 use super::offers;
-use super::rest::{LONG_WAIT_US, Rest, SECOND_US};
+use super::rest::{LONG_WAIT_US, Rest};
 use super::tape::{Deed, Tape};
 use crate::draft::changes::{self, Statement, Weight};
 use crate::draft::stage::{Shown, Stage, command, settle, wait};
 use crate::draft::write;
+use api::SECOND_US;
 use lesson::format::diagnostic::distance;
 use lesson::format::transcript::{Action, Entry};
 use locale::say;

@@ -4,23 +4,22 @@ use crate::checks::claim::{After, Claim};
 use crate::checks::during::{PROXY_US, typist};
 use crate::checks::eval::Scene;
 use crate::checks::trial::Tried;
+use api::SECOND_US;
 use lab::Fault;
 use shell::{Desk, DeskInput};
 
-const SECOND: u64 = 1_000_000;
-
 /// A machine stays off so long, which is enough for the swarm to move its tasks.
-const OFF_US: u64 = 30 * SECOND;
+const OFF_US: u64 = 30 * SECOND_US;
 
 /// The time that the swarm gets to come to rest. One whose tasks keep failing never does.
-const REST_US: u64 = 40 * SECOND;
+const REST_US: u64 = 40 * SECOND_US;
 
 /// The time that the command gets. A script may build an image and wait for a rollback.
-const COMMAND_US: u64 = 180 * SECOND;
+const COMMAND_US: u64 = 180 * SECOND_US;
 
 /// The claim is looked at so often at most, with a pause after each look.
 const LOOKS: u32 = 15;
-const PAUSE_US: u64 = 2 * SECOND;
+const PAUSE_US: u64 = 2 * SECOND_US;
 
 /// It must hold so many times in a row, since a task that keeps crashing answers in between.
 const IN_A_ROW: u32 = 3;
@@ -30,7 +29,7 @@ pub(super) fn run(after: &After, claims: &[Claim], scene: &Scene<'_>) -> Option<
     let mut desk = scene.world.desk()?.clone();
     // The result must not depend on what the terminals and the swarm are in the middle of.
     desk.input(DeskInput::Tidy);
-    desk.advance(SECOND);
+    desk.advance(SECOND_US);
     wait(&mut desk, REST_US, &|desk| desk.lab().swarm_quiet());
     let _earlier = desk.take_lines();
     match after {
@@ -68,6 +67,6 @@ pub(super) fn run(after: &After, claims: &[Claim], scene: &Scene<'_>) -> Option<
 fn wait(desk: &mut Desk, most_us: u64, is_over: &dyn Fn(&Desk) -> bool) {
     let since = desk.now();
     while !is_over(desk) && desk.now().since_us(since) < most_us {
-        desk.advance(SECOND);
+        desk.advance(SECOND_US);
     }
 }

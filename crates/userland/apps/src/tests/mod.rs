@@ -13,11 +13,9 @@ mod texts;
 
 use crate::program::{put, write};
 use crate::{App, Input, Place, Step, install};
-use api::Timestamp;
+use api::{SECOND_US, Timestamp};
 use os::{FileTree, HttpOutcome, NetAnswer, NetRequest};
 use std::collections::VecDeque;
-
-const SECOND: u64 = 1_000_000;
 
 /// Containers that reach each other by name. Nothing in it leaves the test's memory.
 #[derive(Default)]
@@ -107,7 +105,7 @@ impl World {
     /// status.
     fn status(&mut self, host: &str, line: &str) -> (String, i32) {
         let client = self.spawn(host, &["sh", "-c", line]);
-        let limit = self.now + 60 * SECOND;
+        let limit = self.now + 60 * SECOND_US;
         while self.processes[client].status.is_none() {
             assert!(self.step(limit), "`{line}` does not end: {}", self.processes[client].output);
         }
@@ -134,7 +132,7 @@ impl World {
     }
 
     fn wait(&mut self, seconds: u64) {
-        let until = self.now + seconds * SECOND;
+        let until = self.now + seconds * SECOND_US;
         while self.step(until) {}
         self.now = until;
     }

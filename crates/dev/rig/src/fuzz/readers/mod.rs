@@ -10,8 +10,9 @@ mod proxies;
 mod sed;
 mod sql;
 
+use super::Draws;
 use super::lines::{Report, Typed, type_line};
-use super::{Draws, SECOND};
+use api::SECOND_US;
 use lab::LabConfig;
 use shell::{Desk, DeskInput};
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -76,7 +77,7 @@ impl Reader {
         let mut desk = Desk::new(LabConfig { release: api::Release::NEWEST, ..config });
         for line in self.subject().setup {
             desk.input(DeskInput::Line { machine: "node1".to_owned(), line: (*line).to_owned() });
-            desk.advance(120 * SECOND);
+            desk.advance(120 * SECOND_US);
             let done = desk.take_lines().pop();
             assert!(done.as_ref().is_some_and(|done| done.exit == 0), "{line}: {done:?}");
         }

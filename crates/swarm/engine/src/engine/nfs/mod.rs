@@ -27,11 +27,10 @@ pub use rights::Rights;
 pub(super) use volumes::Unmounted;
 
 use super::Engine;
-use api::Timestamp;
+use api::{SECOND_US, Timestamp};
 use os::files::{Entry, FileTree};
 use serde::{Deserialize, Serialize};
 
-const SECOND_US: u64 = 1_000_000;
 /// The microseconds between two tries at mounting from a server that has not answered.
 pub const RETRY_US: u64 = 500_000;
 /// systemd waits so long for a mount of `/etc/fstab`.

@@ -6,7 +6,7 @@ use super::{Comparison, labels};
 use crate::draft::write::{around, short_line, value};
 use locale::say;
 
-const SECOND: u64 = 1_000_000_000;
+const SECOND_NS: u64 = 1_000_000_000;
 const MEGABYTE: u64 = 1 << 20;
 
 /// How an option's value is written in the specification.
@@ -85,11 +85,13 @@ impl Unit {
     fn typed(self, stored: &str) -> String {
         let Ok(number) = stored.parse::<u64>() else { return stored.to_owned() };
         match self {
-            Self::Nanoseconds if number.is_multiple_of(SECOND) => format!("{}s", number / SECOND),
+            Self::Nanoseconds if number.is_multiple_of(SECOND_NS) => {
+                format!("{}s", number / SECOND_NS)
+            }
             Self::Nanoseconds => format!("{}ms", number / 1_000_000),
             Self::Bytes if number.is_multiple_of(MEGABYTE) => format!("{}M", number / MEGABYTE),
             Self::NanoCpus => {
-                let exact = format!("{}.{:09}", number / SECOND, number % SECOND);
+                let exact = format!("{}.{:09}", number / SECOND_NS, number % SECOND_NS);
                 exact.trim_end_matches('0').trim_end_matches('.').to_owned()
             }
             Self::Plain | Self::Bytes => stored.to_owned(),

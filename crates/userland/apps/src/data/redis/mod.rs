@@ -23,14 +23,12 @@ use super::run::{End, Run, all, among, or};
 use super::session::{INPUT_LIMIT, Session};
 use super::{Kind, Server, wire};
 use crate::{Input, Step};
-use api::Complaint;
+use api::{Complaint, SECOND_US};
 use command::{Command, Effect, OnKeys, OnServer, Refusal};
 use os::Errno;
 use os::net::{Headers, HttpRequest, HttpResponse, NetRequest};
 use os::printed;
 use value::Value;
-
-const SECOND: u64 = 1_000_000;
 
 /// How often a replica asks its master, microseconds.
 const SYNC_US: u64 = 500_000;
@@ -237,7 +235,7 @@ fn save_point(server: &Server) -> Option<u64> {
     let numbers: Vec<u64> = server.config.get("save").split(' ').flat_map(str::parse).collect();
     let (changes, at) = server.keys.unsaved();
     let due = numbers.chunks_exact(2).filter(|point| changes >= point[1].max(1));
-    due.map(|point| at.saturating_add(point[0].saturating_mul(SECOND))).min()
+    due.map(|point| at.saturating_add(point[0].saturating_mul(SECOND_US))).min()
 }
 
 /// Begins to follow the master of its configuration, if there is one.
@@ -420,9 +418,9 @@ fn on_server(
         OnServer::Ping if args.is_empty() => Value::Status("PONG".to_owned()),
         OnServer::Ping | OnServer::Echo => Value::Text(args[0].clone()),
         OnServer::Publish => Value::Number(0),
-        OnServer::Time => {
-            Value::texts([api::EPOCH_UNIX_S + now / SECOND, now % SECOND].map(|it| it.to_string()))
-        }
+        OnServer::Time => Value::texts(
+            [api::EPOCH_UNIX_S + now / SECOND_US, now % SECOND_US].map(|it| it.to_string()),
+        ),
         OnServer::LastSave => Value::Number(keys::unix_ms(server.keys.unsaved().1) / 1000),
         OnServer::Save | OnServer::BgSave => {
             snapshot(server, run).map_err(|_| "ERR")?;
@@ -524,7 +522,7 @@ fn info(server: &mut Server, run: &Run<'_, '_>, section: &str) -> String {
         )),
         None => "master".to_owned(),
     };
-    let seconds = run.cx.now.since_us(server.since) / SECOND;
+    let seconds = run.cx.now.since_us(server.since) / SECOND_US;
     let numbers = [seconds, server.keys.unsaved().0, is_logged(server).into(), server.requests];
     let [seconds, unsaved, logged, requests] = numbers.map(|number| number.to_string());
     let keys = server.keys.overview(run.cx.now.0);

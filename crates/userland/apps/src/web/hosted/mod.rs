@@ -18,17 +18,15 @@ use super::page::{PAGE_US, answer, list_page, stand_in_page};
 use crate::profile::Profile;
 use crate::program::{Cx, Program, first_word, put, write};
 use crate::{Input, Reaction};
-use api::Timestamp;
+use api::{SECOND_US, Timestamp};
 use login::{Failure, Login};
 use os::{FileTree, HttpRequest, HttpResponse, NetAnswer};
 use row::{Need, Outcome, Role, Software};
 use serde::{Deserialize, Serialize};
 use table::SOFTWARE;
 
-const SECOND: u64 = 1_000_000;
-
 /// An app gives a silent server so long.
-const PATIENCE_US: u64 = 20 * SECOND;
+const PATIENCE_US: u64 = 20 * SECOND_US;
 
 /// Writes an app into an image. Returns false if the table does not have it.
 #[inline(never)]
@@ -144,7 +142,7 @@ impl Hosted {
             Some(need) => self.ask(cx, Attempt { need, ..Attempt::default() }, false),
             None => {
                 self.stage = Stage::Starting;
-                cx.sleep(self.role().seconds * SECOND);
+                cx.sleep(self.role().seconds * SECOND_US);
             }
         }
     }
@@ -176,7 +174,7 @@ impl Hosted {
         match need.outcome {
             Outcome::Ends { seconds, .. } => {
                 self.stage = Stage::Failed(Attempt { failures: attempt.failures + 1, ..attempt });
-                cx.sleep(seconds * SECOND);
+                cx.sleep(seconds * SECOND_US);
             }
             Outcome::Breaks | Outcome::GoesOn => self.go_on(cx, attempt.need + 1),
         }
