@@ -71,7 +71,7 @@ pub fn hear(order: &[u8]) {
 /// Plays one of the course's openings for `cargo xtask dist`, if there is one of this number. Says
 /// how soon what it runs is needed.
 #[wasm_bindgen]
-pub fn rehearse(number: usize) -> Option<u8> {
+pub fn play_opening(number: usize) -> Option<u8> {
     openings::play(number).map(|need| need as u8)
 }
 

@@ -68,8 +68,8 @@ impl Recipe for Published {
 
     fn parts(&self, simulator: &Program, page: &Path) -> Result<Parts> {
         let openings = if find("node").is_some() {
-            let folder = target_dir().join("rehearsal");
-            split::profile::rehearse(&simulator.wasm, &simulator.script, &folder, page)?
+            let folder = target_dir().join("openings");
+            split::profile::play_openings(&simulator.wasm, &simulator.script, &folder, page)?
         } else {
             say("no node: the first answer will wait for the whole simulator");
             Vec::new()

@@ -118,7 +118,7 @@ impl<'a> Case<'a> {
             }
         }
         // Replicas that have data of their own on purpose must all stay.
-        let is_meant = self.own.nature.clusters || kept().any(|data| data.is_templated());
+        let is_meant = self.own.traits.clusters || kept().any(|data| data.is_templated());
         (service.places.len() < 2 || !is_meant).then_some(draft)
     }
 

@@ -39,7 +39,7 @@ pub(super) fn pinned<'a>(
     let needs_path = together.any(|sharer| !bound_paths(&setup.services[sharer.at]).is_empty());
     if setup.plan.nodes.is_empty() || needs_path {
         all.push(by_variable(draft.clone(), declared_host, &paths));
-    } else if own.nature.reads_swarm {
+    } else if own.traits.reads_swarm {
         // A program that asks about the swarm must not be tied to a worker.
         all.push(by_name(draft.clone(), proxy::machine(setup)));
     } else if let Some(machine) = host.machines().next() {

@@ -207,7 +207,7 @@ impl Case<'_> {
     fn option_is_guessed(&self) -> bool {
         let Some(proxy) = self.publisher() else { return false };
         proxy.written("/command").flat_map(pairs).any(|(key, value)| {
-            !proxy.nature.takes_any_word(&key.to_lowercase())
+            !proxy.traits.takes_any_word(&key.to_lowercase())
                 && !self.setup.made_up_in(value).is_empty()
         })
     }
@@ -258,7 +258,7 @@ impl Case<'_> {
             has_rival: rival.is_some(),
             is_spread: data.reach == Reach::Machine && has_several,
             is_templated: data.is_templated(),
-            is_clustered: self.own.nature.clusters,
+            is_clustered: self.own.traits.clusters,
             is_bound,
             is_global: self.service.spec.mode == api::ServiceMode::Global,
             is_modelled: self.own.is_modelled(),

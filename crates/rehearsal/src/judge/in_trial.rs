@@ -138,7 +138,7 @@ impl<'a> Case<'a> {
             holds_data: data.writers.is_some(),
             is_usually_kept: data.is_usually_kept,
             was_written: service.traces.written.contains(&data.target),
-            is_renamed: own.nature.needs_hostname && hostname_changes,
+            is_renamed: own.traits.needs_hostname && hostname_changes,
             has_moved: from != to,
             may_lie_elsewhere: is_excused && has_volume,
             is_bound_file: data.source.starts_with('/') && data::seems_file(own, &data.target),
@@ -182,7 +182,7 @@ impl<'a> Case<'a> {
             has_window: policy.window_ns > Some(0),
             crashed_in_a_row: matches!(fault, Some(ServiceFault::Crashes(_))),
             exited_with_zero: last.status.state == TaskState::Complete,
-            exit_is_known: own.has_model() || own.nature.ends_cleanly,
+            exit_is_known: own.has_model() || own.traits.ends_cleanly,
             may_be_job: self.may_be_job(),
         };
         let ruling = restart::abandoned(&replica)?;

@@ -48,7 +48,7 @@ fn of_stack(setup: &Setup, cause: Cause, message: String) -> Finding {
 
 /// Whether a service's program asks its own machine about the swarm.
 fn asks_socket(service: &Declared) -> bool {
-    service.nature.reads_swarm && binds(&service.body).any(|(source, _)| is_among(source, &SOCKETS))
+    service.traits.reads_swarm && binds(&service.body).any(|(source, _)| is_among(source, &SOCKETS))
 }
 
 /// A worker on which a service runs although its program asks that machine about the swarm.

@@ -94,7 +94,7 @@ fn commands(service: &Declared) -> String {
 
 fn takes_any_word(service: &Declared, option: &str) -> bool {
     let Some((key, value)) = option.split_once('=') else { return false };
-    service.nature.takes_any_word(&key.to_lowercase()) && !value.contains(" -")
+    service.traits.takes_any_word(&key.to_lowercase()) && !value.contains(" -")
 }
 
 /// The texts of a service's configs and bound files that the person has given.
@@ -121,7 +121,7 @@ fn by_value(setup: &Setup, name: String) -> Input {
 fn in_environment(setup: &Setup, service: &Declared, scripts: &str) -> Vec<Input> {
     let mut all = Vec::new();
     for (key, value) in service.written("/environment").flat_map(pairs) {
-        if !service.nature.reads(key) && !scripts.contains(key) {
+        if !service.traits.reads(key) && !scripts.contains(key) {
             continue;
         }
         let filled = service.body.get("environment").and_then(|variables| variables.get(key));
@@ -132,7 +132,7 @@ fn in_environment(setup: &Setup, service: &Declared, scripts: &str) -> Vec<Input
         if filled.is_some_and(Value::is_null) {
             // Its value comes from the shell that deploys.
             all.push(Input { name: key.to_owned(), effect: Effect::Anything });
-        } else if service.nature.takes_any_word(key) {
+        } else if service.traits.takes_any_word(key) {
             all.extend(names.into_iter().map(|name| Input { name, effect: Effect::Credential }));
         } else {
             all.extend(names.into_iter().map(|name| by_value(setup, name)));
@@ -145,7 +145,7 @@ fn mounted(service: &Declared, scripts: &str) -> Vec<Input> {
     let mut all = Vec::new();
     for (source, target) in binds(&service.body) {
         // A server fills an empty folder for its data by itself.
-        let is_for_data = service.nature.kept.iter().any(|kept| is_within(&kept.place, target));
+        let is_for_data = service.traits.kept.iter().any(|kept| is_within(&kept.place, target));
         if !is_for_data && !is_of_machine(source) && service.stack.file(source).is_none() {
             let effect = effect_at(service, target, scripts);
             all.push(Input { name: service.stack.relative(source), effect });
@@ -164,8 +164,8 @@ fn effect_at(service: &Declared, target: &str, scripts: &str) -> Effect {
         return Effect::Anything;
     }
     // A database starts without its first scripts and its settings, unlike a web server.
-    let is_database = service.nature.kept.iter().any(|kept| kept.writers == Writers::One);
-    if !is_database && service.nature.is_disposable(target) {
+    let is_database = service.traits.kept.iter().any(|kept| kept.writers == Writers::One);
+    if !is_database && service.traits.is_disposable(target) {
         Effect::Anything
     } else {
         Effect::Content

@@ -9,7 +9,7 @@ use api::Reference;
 use compose::value::{labels, text, words};
 use compose::{Dict, Vars};
 use lab::registry::ImageData;
-use lab::{Lab, Nature};
+use lab::{ImageTraits, Lab};
 use locale::say;
 use serde_json::Value;
 use share::Rc;
@@ -50,7 +50,7 @@ pub(crate) struct Declared {
     /// A made-up variable is part of its image's name, so the real version may be another.
     pub(crate) is_version_open: bool,
     pub(crate) image: Option<Rc<ImageData>>,
-    pub(crate) nature: Nature,
+    pub(crate) traits: ImageTraits,
     pub(crate) stand_in: Option<Reason>,
 }
 
@@ -101,7 +101,7 @@ impl Setup {
                     reference: Reference::parse(text(body, "image")).ok(),
                     is_version_open: false,
                     image: None,
-                    nature: Nature::default(),
+                    traits: ImageTraits::default(),
                     stand_in: None,
                 });
             }
@@ -187,7 +187,8 @@ impl Declared {
         let line = [words(&self.body, "entrypoint"), words(&self.body, "command")].concat();
         let args: Vec<_> =
             line.iter().flat_map(|word| word.split([' ', '\n'])).map(String::from).collect();
-        self.nature = Nature::of(&reference.familiar_name(), version.unwrap_or(NEWEST), &args, env);
+        self.traits =
+            ImageTraits::of(&reference.familiar_name(), version.unwrap_or(NEWEST), &args, env);
     }
 
     /// Whether its image declares a port, as that of a server does.

@@ -100,7 +100,7 @@ fn fitting_machines(setup: &Setup, service: &Declared) -> Vec<usize> {
     let range = if has_rule(service, "node.role==worker") || has_rule(service, "node.role!=manager")
     {
         managers.min(machines - 1)..machines
-    } else if has_rule(service, "node.role==manager") || service.nature.reads_swarm {
+    } else if has_rule(service, "node.role==manager") || service.traits.reads_swarm {
         0..managers
     } else {
         0..machines

@@ -21,7 +21,7 @@ const DNS_US: u64 = 500;
 const CALL_BACK_US: u64 = 3_000_000;
 
 /// Where an address leads, seen from a container.
-enum Place {
+enum Destination {
     /// A service's virtual address on a network.
     Vip(NetworkId, ServiceId),
     /// A task or container of some machine, with its name on the network.
@@ -169,14 +169,14 @@ impl Lab {
         let masqueraded = node.config().ip.clone();
         web.http.from.clone_from(&masqueraded);
         web.http.to.clone_from(&web.address);
-        match self.place(node, caller, &web.address) {
-            Place::Vip(network, service) => {
+        match self.destination(node, caller, &web.address) {
+            Destination::Vip(network, service) => {
                 let name = node.mesh().network_name(network);
                 web.http.from = name.and_then(address_on).unwrap_or(masqueraded);
                 self.requests.insert(id, web);
                 return self.at_balancer(node, id, (network, service));
             }
-            Place::Container(owner, container, _) => {
+            Destination::Container(owner, container, _) => {
                 let network = network_with(node, &web.address);
                 web.http.from = network.as_deref().and_then(address_on).unwrap_or(masqueraded);
                 let to = Station::Container(party_of(self.at(owner).unwrap_or(node), container));
@@ -185,16 +185,16 @@ impl Lab {
                 let container = Some(container);
                 web.target = Target::Container { machine: owner, task: None, container, port };
             }
-            Place::Machine(target) => self.aim_at_port(id, &mut web, target),
-            Place::Nowhere if self.outside_us(machine, &web.address).is_some() => {
+            Destination::Machine(target) => self.aim_at_port(id, &mut web, target),
+            Destination::Nowhere if self.outside_us(machine, &web.address).is_some() => {
                 self.answer_outside(id, machine, &mut web);
             }
-            Place::Nowhere if self.traces.has(id) => {
+            Destination::Nowhere if self.traces.has(id) => {
                 let cause = self.why_unknown(node, caller, &web.address);
                 let cause = cause.unwrap_or_else(|| self.why_no_route(Some(machine), &web.address));
                 self.traces.fail(id, tracing::Place::AtStation, cause);
             }
-            Place::Nowhere => {}
+            Destination::Nowhere => {}
         }
         self.send_request(id, web);
     }
@@ -243,22 +243,22 @@ impl Lab {
         Err(Box::new(answer))
     }
 
-    fn place(&self, node: &Node, container: ContainerId, address: &str) -> Place {
+    fn destination(&self, node: &Node, container: ContainerId, address: &str) -> Destination {
         let machine = node.machine();
         match node.owner_of(container, address) {
-            Owner::Service(network, service) => Place::Vip(network, service),
+            Owner::Service(network, service) => Destination::Vip(network, service),
             Owner::Task { machine: owner, task, name } => {
                 let other = if owner == machine { Some(node) } else { self.at(owner) };
                 match other.and_then(|other| other.container_of(task, address)) {
-                    Some(found) => Place::Container(owner, found, Some(name)),
-                    None => Place::Nowhere,
+                    Some(found) => Destination::Container(owner, found, Some(name)),
+                    None => Destination::Nowhere,
                 }
             }
-            Owner::Container(found) => Place::Container(machine, found, None),
-            Owner::Host => Place::Machine(machine),
-            Owner::Unknown => {
-                self.route(Some(machine), address).map_or(Place::Nowhere, Place::Machine)
-            }
+            Owner::Container(found) => Destination::Container(machine, found, None),
+            Owner::Host => Destination::Machine(machine),
+            Owner::Unknown => self
+                .route(Some(machine), address)
+                .map_or(Destination::Nowhere, Destination::Machine),
         }
     }
 
@@ -269,15 +269,17 @@ impl Lab {
             Err(answer) => return (*answer, DNS_US),
         };
         let machine = node.machine();
-        let (target, name) = match self.place(node, container, &addr) {
+        let (target, name) = match self.destination(node, container, &addr) {
             // the node's own sandbox answers for a virtual address, whatever the tasks do
-            Place::Vip(..) => (machine, None),
-            Place::Container(owner, ..) if self.overlay_firewall(machine, owner).is_some() => {
+            Destination::Vip(..) => (machine, None),
+            Destination::Container(owner, ..)
+                if self.overlay_firewall(machine, owner).is_some() =>
+            {
                 return (NetAnswer::NoAnswer { addr }, DNS_US);
             }
-            Place::Container(owner, _, name) => (owner, name),
-            Place::Machine(found) => (found, None),
-            Place::Nowhere => {
+            Destination::Container(owner, _, name) => (owner, name),
+            Destination::Machine(found) => (found, None),
+            Destination::Nowhere => {
                 return match self.outside_us(machine, &addr) {
                     Some(took_us) => (NetAnswer::Reached { addr, name: None, took_us }, took_us),
                     None => (NetAnswer::NoAnswer { addr }, DNS_US),

@@ -15,7 +15,7 @@ use super::pipe::Pipe;
 use super::shell::{MAIN, Shell};
 use super::step::{Answer, Ask, Step};
 use super::syntax::{Command, Compound, Connector, Item, List, Pipeline, RedirectKind, Word};
-use super::thread::{Expansion, Fd, Fds, Frame, Job, Opening, Prepared, Stage, Thread, Wait};
+use super::thread::{Expansion, Fd, Fds, Frame, Job, Opening, Prepared, Thread, Wait, WordGroup};
 use super::tool::test;
 use api::Complaint;
 use leave::end_call;
@@ -175,7 +175,9 @@ impl Shell {
             thread.frames.push(Frame::Negate);
         }
         if let [command] = pipeline.commands.as_slice() {
-            thread.frames.push(Frame::Start { command: Rc::clone(command), stage: Stage::First });
+            thread
+                .frames
+                .push(Frame::Start { command: Rc::clone(command), stage: WordGroup::First });
             return;
         }
         let mut members = Vec::new();
@@ -190,7 +192,7 @@ impl Shell {
                 output = Fd::PipeOut(pipe);
                 next = Fd::PipeIn(pipe);
             }
-            let frame = Frame::Start { command: Rc::clone(command), stage: Stage::First };
+            let frame = Frame::Start { command: Rc::clone(command), stage: WordGroup::First };
             members.push(self.fork(thread, [input, output, errors], frame, None));
             input = next;
         }
@@ -292,7 +294,7 @@ impl Shell {
         }
         let command = Rc::clone(&expansion.command);
         match (&*command, expansion.stage) {
-            (Command::Compound { kind, .. }, Stage::Body) => {
+            (Command::Compound { kind, .. }, WordGroup::Body) => {
                 self.body(thread, kind, &command, argv)
             }
             (Command::Function { name, body }, _) => {
@@ -344,7 +346,7 @@ impl Shell {
             | Compound::Case { .. }
             | Compound::Arith(_)
             | Compound::Test(_) => {
-                self.begin(thread, Rc::clone(command), Stage::Body);
+                self.begin(thread, Rc::clone(command), WordGroup::Body);
             }
         }
     }

@@ -284,7 +284,7 @@ impl Shell {
                 let simple = super::syntax::Simple { words, ..Default::default() };
                 let command = Rc::new(super::syntax::Command::Simple(simple));
                 if let Some(main) = self.threads.get_mut(&MAIN) {
-                    let stage = super::thread::Stage::First;
+                    let stage = super::thread::WordGroup::First;
                     main.frames.push(Frame::Start { command, stage });
                 }
             }

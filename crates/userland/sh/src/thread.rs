@@ -70,7 +70,7 @@ pub(crate) struct Thread {
 
 /// Which words of a command are being expanded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Stage {
+pub(crate) enum WordGroup {
     /// A simple command, or the redirections of a compound one.
     First,
     /// A compound command's own words.
@@ -102,7 +102,7 @@ pub(crate) enum Frame {
     Members(Vec<u32>),
     Start {
         command: Rc<Command>,
-        stage: Stage,
+        stage: WordGroup,
     },
     Expand(Box<Expansion>),
     Open(Box<Opening>),
@@ -163,7 +163,7 @@ impl Caller {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Expansion {
     pub(crate) command: Rc<Command>,
-    pub(crate) stage: Stage,
+    pub(crate) stage: WordGroup,
     /// The first one may be running.
     pub(crate) lists: VecDeque<Substitution>,
     pub(crate) outputs: VecDeque<String>,

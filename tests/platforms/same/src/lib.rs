@@ -37,7 +37,7 @@ enum Act {
 
 /// What one act led to.
 #[derive(Debug)]
-pub struct Stage {
+pub struct Checkpoint {
     /// What was done.
     pub act: String,
     /// Exit statuses of the commands that ended, in order.
@@ -50,7 +50,7 @@ pub struct Stage {
 
 /// Runs the history.
 #[must_use]
-pub fn run() -> Vec<Stage> {
+pub fn run() -> Vec<Checkpoint> {
     let config = LabConfig::with_names(20_220_305, ["node1", "node2", "node3"]);
     let mut desk = Desk::new(LabConfig { release: api::Release::NEWEST, ..config });
     HISTORY.iter().map(|act| play(&mut desk, act)).collect()
@@ -62,12 +62,13 @@ const SEEDS: u64 = 200;
 /// The history's digests, one line an act; then those of many seeds, one line each.
 #[must_use]
 pub fn digests() -> String {
-    let line = |stage: Stage| format!("{:016x} {:?} {}\n", stage.digest, stage.exits, stage.act);
+    let line =
+        |stage: Checkpoint| format!("{:016x} {:?} {}\n", stage.digest, stage.exits, stage.act);
     let seed = |seed| format!("{:016x} seed {seed}\n", cases::selftest::digest(seed));
     run().into_iter().map(line).chain((1..=SEEDS).map(seed)).collect()
 }
 
-fn play(desk: &mut Desk, act: &Act) -> Stage {
+fn play(desk: &mut Desk, act: &Act) -> Checkpoint {
     let name = match act {
         Act::Type(machine, line) => {
             let (machine, line) = ((*machine).to_owned(), (*line).to_owned());
@@ -95,7 +96,7 @@ fn play(desk: &mut Desk, act: &Act) -> Stage {
         }
     };
     let finished = desk.take_finished();
-    Stage {
+    Checkpoint {
         act: name,
         exits: finished.iter().map(|command| command.exit).collect(),
         printed: finished.iter().map(|command| command.screen.as_str()).collect(),

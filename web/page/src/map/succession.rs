@@ -21,21 +21,21 @@ pub(super) fn successions(layout: &Layout<'_>) -> Html {
 
 /// A task's box, and the card around it.
 #[derive(Clone, Copy)]
-struct Place {
+struct TaskBox {
     card: Area,
     task: Area,
 }
 
 /// A line to a small mark would pass through its neighbours, so a mark has no place.
-fn place(layout: &Layout<'_>, id: TaskId) -> Option<Place> {
+fn place(layout: &Layout<'_>, id: TaskId) -> Option<TaskBox> {
     let (Some(own), _) = layout.picture.task(id)? else { return None };
     let (card, position) = (layout.area(own), own.tasks.iter().position(|task| task.id == id)?);
     let task = *layout.places(own, card).get(position).filter(|task| task.h == BOX)?;
-    Some(Place { card, task })
+    Some(TaskBox { card, task })
 }
 
 /// Runs beside the tasks and below the cards, `apart` from other such lines.
-fn line(old: Place, new: Place, apart: u32) -> Line {
+fn line(old: TaskBox, new: TaskBox, apart: u32) -> Line {
     let mut line = Line::at(old.task.x, old.task.waist());
     if old.card != new.card {
         let beside = if old.card.y == new.card.y { old.card.x + 4 + apart } else { old.card.x - 3 };

@@ -37,7 +37,7 @@ pub(crate) fn version(file: &Map<String, Value>, release: Release) -> String {
 }
 
 /// One step of the way from the file's top to a value.
-struct Place<'a> {
+struct PathStep<'a> {
     name: Name<'a>,
     up: Option<&'a Self>,
 }
@@ -47,7 +47,7 @@ enum Name<'a> {
     Item(usize),
 }
 
-impl Place<'_> {
+impl PathStep<'_> {
     fn write(&self, into: &mut String) {
         if let Some(up) = self.up {
             up.write(into);
@@ -133,7 +133,7 @@ impl Outcome {
         self.worst()
     }
 
-    fn add(&mut self, place: Option<&Place<'_>>, problem: Problem) {
+    fn add(&mut self, place: Option<&PathStep<'_>>, problem: Problem) {
         let mut field = String::new();
         match place {
             Some(place) => place.write(&mut field),
@@ -143,11 +143,11 @@ impl Outcome {
         self.score -= 2;
     }
 
-    fn say(&mut self, place: Option<&Place<'_>>, text: impl Into<String>) {
+    fn say(&mut self, place: Option<&PathStep<'_>>, text: impl Into<String>) {
         self.add(place, Problem::Other(text.into()));
     }
 
-    fn value(&mut self, schema: &'static Schema, value: &Value, place: &Place<'_>) {
+    fn value(&mut self, schema: &'static Schema, value: &Value, place: &PathStep<'_>) {
         if !schema.kinds.is_empty() && !schema.kinds.iter().any(|kind| fits(*kind, value)) {
             self.add(Some(place), Problem::Kind(schema.kinds));
             return;
@@ -174,7 +174,7 @@ impl Outcome {
         }
     }
 
-    fn one_of(&mut self, shapes: &[&'static Schema], value: &Value, place: &Place<'_>) {
+    fn one_of(&mut self, shapes: &[&'static Schema], value: &Value, place: &PathStep<'_>) {
         let mut best: Option<Self> = None;
         let mut valid = 0;
         for shape in shapes {
@@ -199,7 +199,7 @@ impl Outcome {
         self.score += other.score;
     }
 
-    fn text(&mut self, also: Also, text: &str, place: &Place<'_>) {
+    fn text(&mut self, also: Also, text: &str, place: &PathStep<'_>) {
         match also {
             Also::Duration if template::parse_duration(text).is_err() => {
                 self.say(Some(place), "Does not match format 'duration'");
@@ -217,10 +217,10 @@ impl Outcome {
         self.score += 1;
     }
 
-    fn list(&mut self, schema: &'static Schema, list: &[Value], place: &Place<'_>) {
+    fn list(&mut self, schema: &'static Schema, list: &[Value], place: &PathStep<'_>) {
         if let Some(items) = schema.items {
             for (index, value) in list.iter().enumerate() {
-                self.value(items, value, &Place { name: Name::Item(index), up: Some(place) });
+                self.value(items, value, &PathStep { name: Name::Item(index), up: Some(place) });
             }
         }
         if schema.unique && list.len() > 1 {
@@ -238,7 +238,7 @@ impl Outcome {
         &mut self,
         schema: &'static Schema,
         map: &Map<String, Value>,
-        place: Option<&Place<'_>>,
+        place: Option<&PathStep<'_>>,
     ) {
         for name in schema.required {
             if map.contains_key(*name) {
@@ -250,7 +250,7 @@ impl Outcome {
         let version = self.version;
         let known = |name: &str| schema.field(name, version);
         for (name, value) in map {
-            let here = Place { name: Name::Entry(name), up: place };
+            let here = PathStep { name: Name::Entry(name), up: place };
             let free = schema.entries.filter(|(names, _)| names.allow(name));
             let extra = schema.extras.min(STANDALONE) <= version && name.starts_with("x-");
             if let Some((_, entry)) = free {
@@ -265,7 +265,7 @@ impl Outcome {
         self.score += 1;
         for (name, value) in map {
             if let Some(field) = known(name) {
-                self.value(field, value, &Place { name: Name::Entry(name), up: place });
+                self.value(field, value, &PathStep { name: Name::Entry(name), up: place });
             }
         }
     }

@@ -23,7 +23,7 @@ const USAGE: &str =
     "usage: scp [-Cpqrv] [-i identity_file] [-o ssh_option] [-P port] source ... target\n";
 
 /// A file of a machine.
-struct Place {
+struct MachineFile {
     machine: Machine,
     path: String,
 }
@@ -79,16 +79,16 @@ impl Desk {
         args: &Args,
         cwd: &str,
         word: &str,
-    ) -> Result<Place, Refusal> {
+    ) -> Result<MachineFile, Refusal> {
         let Some((target, path)) = remote(word) else {
-            return Ok(Place { machine: on, path: os::absolute(cwd, word) });
+            return Ok(MachineFile { machine: on, path: os::absolute(cwd, word) });
         };
         let machine = self.log_in(on, &Login::new(at, target, args, cwd))?;
         let path = path.strip_prefix('~').map_or(path, |rest| rest.trim_start_matches('/'));
-        Ok(Place { machine, path: os::absolute("/root", path) })
+        Ok(MachineFile { machine, path: os::absolute("/root", path) })
     }
 
-    fn entry(&mut self, Place { machine, path }: &Place) -> Result<Entry, Errno> {
+    fn entry(&mut self, MachineFile { machine, path }: &MachineFile) -> Result<Entry, Errno> {
         match self.lab.serve_files(*machine, &FileAsk::Entry(path.clone())) {
             Some(FileAnswer::Entry(entry)) => Ok(entry),
             Some(FileAnswer::Failed(why)) => Err(why),
@@ -96,7 +96,12 @@ impl Desk {
         }
     }
 
-    fn copy(&mut self, from: &Place, to: Place, takes_folders: bool) -> Result<(), Complaint> {
+    fn copy(
+        &mut self,
+        from: &MachineFile,
+        to: MachineFile,
+        takes_folders: bool,
+    ) -> Result<(), Complaint> {
         let entry = self.entry(from).map_err(|why| format!("{}: {why}", from.path))?;
         if entry.stat().dir && !takes_folders {
             return Err(format!("{}: not a regular file", from.path).into());

@@ -1,7 +1,7 @@
 //! Which functions run in the course's openings, and which part each one therefore belongs to.
 //!
 //! A copy of the simulator that notes each function as it runs plays the openings under node
-//! (`rehearse.js`, `web/simulator/src/openings.rs`).
+//! (`openings.js`, `web/simulator/src/openings.rs`).
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -35,7 +35,7 @@ type Ran = BTreeSet<u32>;
 pub(crate) type Opening = (u8, Ran);
 
 /// Plays the openings. `folder` takes the files for it, and `page` holds lessons and texts.
-pub(crate) fn rehearse(
+pub(crate) fn play_openings(
     wasm: &[u8],
     script: &str,
     folder: &Path,
@@ -50,10 +50,10 @@ pub(crate) fn rehearse(
     fs::create_dir_all(folder)?;
     fs::write(folder.join("noting.wasm"), noting.finish())?;
     fs::write(folder.join("bindings.js"), script)?;
-    fs::write(folder.join("rehearse.cjs"), include_str!("rehearse.js"))?;
+    fs::write(folder.join("openings.cjs"), include_str!("openings.js"))?;
     let mut node = Command::new("node");
-    node.arg(folder.join("rehearse.cjs")).arg(page).arg(module.bodies.len().to_string());
-    serde_json::from_str(&output(&mut node)?).context("the rehearsal printed no lists")
+    node.arg(folder.join("openings.cjs")).arg(page).arg(module.bodies.len().to_string());
+    serde_json::from_str(&output(&mut node)?).context("the openings printed no lists")
 }
 
 /// The part of each function, given their sizes. The first part has the first opening, and the

@@ -170,7 +170,7 @@ impl Layout<'_> {
 
     fn evidence(&self, mount: &Mount<'_>) -> Evidence {
         let service = self.service;
-        let around = service.nature.kept.iter().find(|kept| is_within(mount.target, &kept.place));
+        let around = service.traits.kept.iter().find(|kept| is_within(mount.target, &kept.place));
         Evidence {
             stated: mount.statements(service),
             keeps_nothing: mount.keeps_nothing,
@@ -178,25 +178,25 @@ impl Layout<'_> {
             serves: self.serves,
             is_given: mount.is_given(service),
             is_of_machine: mount.is_bound() && is_of_machine(&mount.source),
-            is_disposable: service.nature.is_disposable(mount.target),
+            is_disposable: service.traits.is_disposable(mount.target),
             held: self.held_by(mount).map(|kept| self.held(kept)),
             part_of: around.filter(|_| !seems_file(service, mount.target)).map(|kept| kept.writers),
         }
     }
 
     fn held(&self, kept: &Kept) -> Held {
-        let nature = &self.service.nature;
+        let traits = &self.service.traits;
         Held {
             writers: kept.writers,
             needs_volume: kept.needs_volume,
-            is_disposable: nature.is_disposable(&kept.place),
+            is_disposable: traits.is_disposable(&kept.place),
             has_mounted_part: self
                 .lasting()
                 .any(|mount| is_within(mount.target, &kept.place) && !mount.is_given(self.service)),
             other_data_are_kept: self.lasting().any(|mount| self.held_by(mount).is_some()),
             has_stray_volume: self
                 .lasting()
-                .any(|mount| !mount.is_bound() && !nature.is_disposable(mount.target)),
+                .any(|mount| !mount.is_bound() && !traits.is_disposable(mount.target)),
         }
     }
 
@@ -206,7 +206,7 @@ impl Layout<'_> {
 
     /// The server's data that end up in this mount.
     fn held_by(&self, mount: &Mount<'_>) -> Option<&Kept> {
-        self.service.nature.kept.iter().find(|kept| self.holder(&kept.place) == Some(mount.target))
+        self.service.traits.kept.iter().find(|kept| self.holder(&kept.place) == Some(mount.target))
     }
 
     /// The target of the mount that gets what is written at a place.

@@ -93,12 +93,12 @@ pub(super) fn mounts(service: &Declared) -> Vec<Mount<'_>> {
     let mut all: Vec<_> =
         maps(&service.body, "volumes").map(|mount| Mount::of(service, mount)).collect();
     let declared = service.image.iter().flat_map(|image| &image.config.volumes);
-    for place in declared.chain(&service.nature.volumes) {
+    for place in declared.chain(&service.traits.volumes) {
         if !all.iter().any(|mount| is_among(place, &[mount.target])) {
             all.push(Mount::none_at(place));
         }
     }
-    let mut places: Vec<_> = service.nature.kept.iter().map(|kept| &kept.place).collect();
+    let mut places: Vec<_> = service.traits.kept.iter().map(|kept| &kept.place).collect();
     for (statement, name) in &service.stated.mounts {
         let is_data = matches!(statement, Statement::Data | Statement::OneWriter);
         let is_mounted = all.iter().any(|mount| mount.is_called(service, name));

@@ -2,8 +2,8 @@
 //!
 //! Four mechanisms act on every row. [`Profile::furnish`] gives an image its tools, user and
 //! folders. The `gate` keeps a server from starting where the real one would not.
-//! [`Origin::unchecked`] names what a container is given and no fact speaks of. [`Nature`] tells
-//! a rehearsal what the server keeps and reads.
+//! [`Origin::unchecked`] names what a container is given and no fact speaks of. [`ImageTraits`]
+//! tells a rehearsal what the server keeps and reads.
 //!
 //! A modelled program names its own row, so that the row is loaded with it. No function that
 //! reads the rows is inlined, or a first command would have to load them all.
@@ -16,14 +16,14 @@ mod capability;
 pub(crate) mod condition;
 pub(crate) mod furnish;
 pub(crate) mod gate;
-mod nature;
 pub(crate) mod rows;
+mod traits;
 mod unchecked;
 
 pub use access::ids_of;
 pub use capability::Capability;
 pub use furnish::{Variant, furnish_everyday};
-pub use nature::{Kept, Nature, Writers};
+pub use traits::{ImageTraits, Kept, Nature, Writers};
 pub use unchecked::{Origin, Usage};
 
 use api::ApiVersion;

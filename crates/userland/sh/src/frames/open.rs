@@ -5,7 +5,7 @@ use os::Errno;
 
 use super::{
     Answer, Ask, Command, Fd, Fds, FileAnswer, FileAsk, Frame, Opening, Pipe, RedirectKind, Shell,
-    Stage, Thread,
+    Thread, WordGroup,
 };
 
 impl Shell {
@@ -163,7 +163,7 @@ impl Shell {
             let args = Some(std::mem::replace(&mut thread.env.args, words.collect()));
             let locals = crate::run::export_for_now(&mut thread.env, assigns).into_iter().collect();
             thread.frames.push(Frame::Call { args, locals });
-            thread.frames.push(Frame::Start { command: body, stage: Stage::First });
+            thread.frames.push(Frame::Start { command: body, stage: WordGroup::First });
             return;
         }
         self.start_run(thread, argv, assigns, declared, fds);

@@ -1,6 +1,6 @@
 //! Which words a stage of a command expands, and what becomes of them.
 
-use super::{Command, Compound, Env, Expander, Frame, Prepared, Stage, Thread, Word, test};
+use super::{Command, Compound, Env, Expander, Frame, Prepared, Thread, Word, WordGroup, test};
 use crate::array::{Assignment, Element, LONGEST, bytes_of, no_memory};
 use crate::syntax::{Assign, Part, Redirect, Simple};
 use api::Complaint;
@@ -26,7 +26,7 @@ pub(super) fn check_memory(thread: &Thread, made: usize) -> Result<(), Complaint
 }
 
 /// Words that a stage expands, in the order of [`prepare`].
-pub(super) fn words_of(command: &Command, stage: Stage) -> Vec<&Word> {
+pub(super) fn words_of(command: &Command, stage: WordGroup) -> Vec<&Word> {
     match (command, stage) {
         (Command::Simple(simple), _) => {
             let values = simple.declared.iter().chain(&simple.assigns).flat_map(|it| &it.values);
@@ -34,8 +34,8 @@ pub(super) fn words_of(command: &Command, stage: Stage) -> Vec<&Word> {
             let redirects = targets(&simple.redirects);
             simple.words.iter().chain(assigns).chain(redirects).collect()
         }
-        (Command::Compound { redirects, .. }, Stage::First) => targets(redirects).collect(),
-        (Command::Compound { kind, .. }, Stage::Body) => match kind {
+        (Command::Compound { redirects, .. }, WordGroup::First) => targets(redirects).collect(),
+        (Command::Compound { kind, .. }, WordGroup::Body) => match kind {
             Compound::For { words, .. } => words.iter().flatten().collect(),
             Compound::Case { word, arms } => {
                 let patterns = arms.iter().flat_map(|(patterns, _)| patterns);
@@ -60,7 +60,7 @@ fn targets(redirects: &[Redirect]) -> impl Iterator<Item = &Word> {
 pub(super) fn prepare(
     expander: &mut Expander<'_>,
     command: &Command,
-    stage: Stage,
+    stage: WordGroup,
 ) -> Result<Prepared, Complaint> {
     let mut out = Prepared::default();
     let redirects = match (command, stage) {
@@ -68,8 +68,8 @@ pub(super) fn prepare(
             out = simple_command(expander, simple)?;
             &simple.redirects
         }
-        (Command::Compound { redirects, .. }, Stage::First) => redirects,
-        (Command::Compound { kind, .. }, Stage::Body) => {
+        (Command::Compound { redirects, .. }, WordGroup::First) => redirects,
+        (Command::Compound { kind, .. }, WordGroup::Body) => {
             match kind {
                 Compound::For { words, .. } => {
                     for field in expander.fields(words.as_deref().unwrap_or_default())? {

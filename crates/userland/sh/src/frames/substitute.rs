@@ -9,14 +9,14 @@ use crate::pipe::Pipe;
 use crate::shell::Shell;
 use crate::step::{Answer, Ask, Step, Ticket};
 use crate::syntax::{Command, RedirectKind};
-use crate::thread::{Expansion, Fd, Frame, Opening, Stage, Thread, Wait};
+use crate::thread::{Expansion, Fd, Frame, Opening, Thread, Wait, WordGroup};
 use os::{FileAnswer, FileAsk};
 use share::Rc;
 use std::collections::VecDeque;
 
 impl Shell {
     /// A command's first act: its substitutions.
-    pub(super) fn begin(&mut self, thread: &mut Thread, command: Rc<Command>, stage: Stage) {
+    pub(super) fn begin(&mut self, thread: &mut Thread, command: Rc<Command>, stage: WordGroup) {
         let lists = substitutions(words_of(&command, stage)).into();
         thread.frames.push(Frame::Expand(Box::new(Expansion {
             command,

@@ -4,7 +4,7 @@
 //! own bytes in the summary; the places in rsync's source that its errors name.
 
 use super::mirror::Mirror;
-use super::{Place, remote};
+use super::{MachineFile, remote};
 use crate::desk::Desk;
 use crate::host::ssh::{self, Refusal};
 use crate::host::{Start, complaining, done, failed, lacking};
@@ -135,7 +135,12 @@ impl Desk {
     }
 
     /// Adds what a word names. The other machine's shell expands the patterns of a remote one.
-    fn find_sources(&mut self, word: &str, Place { machine, path }: Place, sources: &mut Sources) {
+    fn find_sources(
+        &mut self,
+        word: &str,
+        MachineFile { machine, path }: MachineFile,
+        sources: &mut Sources,
+    ) {
         let mut paths = vec![path];
         let glob = FileAsk::Glob { cwd: "/".to_owned(), patterns: paths.clone() };
         if remote(word).is_some()
@@ -149,7 +154,7 @@ impl Desk {
                 if means_contents { "" } else { path.rsplit('/').next().unwrap_or_default() };
             let call = if means_contents { "change_dir" } else { "link_stat" };
             let complaint = |why| format!("rsync: [sender] {call} \"{path}\" failed: {why}");
-            match self.entry(&Place { machine, path: path.clone() }) {
+            match self.entry(&MachineFile { machine, path: path.clone() }) {
                 Ok(entry) if means_contents && !entry.stat().dir => {
                     sources.missing.push(complaint(Errno::NotDir))
                 }
@@ -159,7 +164,7 @@ impl Desk {
         }
     }
 
-    fn transfer(&mut self, args: &Args, mut sources: Sources, to: &Place) -> Start {
+    fn transfer(&mut self, args: &Args, mut sources: Sources, to: &MachineFile) -> Start {
         let mut said = Printed::default();
         for Source { name, .. } in
             sources.found.extract_if(.., |source| source.entry.stat().dir && !is_recursive(args))
@@ -191,7 +196,7 @@ impl Desk {
         &mut self,
         args: &Args,
         sources: &[Source],
-        to: &Place,
+        to: &MachineFile,
     ) -> Result<String, (Code, String)> {
         let (now, typed) = (self.now(), args.rest.last().map_or("", String::as_str));
         let is_one_file =
@@ -203,7 +208,7 @@ impl Desk {
             return Err((Code::Selection, why.to_owned()));
         }
         let above = os::absolute(&to.path, "..");
-        if let Err(why) = self.entry(&Place { machine: to.machine, path: above.clone() })
+        if let Err(why) = self.entry(&MachineFile { machine: to.machine, path: above.clone() })
             && !args.has("--mkpath")
         {
             let (code, call, path) = match into_folder {

@@ -30,7 +30,7 @@ pub(in crate::engine) enum Step {
 
 /// Where a layer stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum Stage {
+enum LayerState {
     Here,
     Waiting,
     Coming { until: Timestamp },
@@ -45,7 +45,7 @@ pub(crate) struct Pull {
     talk: Talk,
     image: Rc<ImageData>,
     layer_us: u64,
-    stages: Vec<Stage>,
+    stages: Vec<LayerState>,
     /// Bytes of progress told so far per layer are a share of time; this is when it began.
     began: Vec<Timestamp>,
 }
@@ -274,7 +274,7 @@ impl Engine {
                 } else if !talk.is_by_containerd() {
                     self.layer(call, &image, k, "Already exists");
                 }
-                stages.push(if here { Stage::Here } else { Stage::Waiting });
+                stages.push(if here { LayerState::Here } else { LayerState::Waiting });
             }
             stages
         };
@@ -304,8 +304,8 @@ impl Engine {
         self.fetch_more(&mut pull, now, rng);
         self.unpack(&mut pull, now, rng);
         let next = pull.stages.iter().filter_map(|stage| match stage {
-            Stage::Coming { until } | Stage::Unpacking { until } => Some(*until),
-            Stage::Here | Stage::Waiting | Stage::Arrived | Stage::Done => None,
+            LayerState::Coming { until } | LayerState::Unpacking { until } => Some(*until),
+            LayerState::Here | LayerState::Waiting | LayerState::Arrived | LayerState::Done => None,
         });
         match next.min() {
             Some(at) => {
@@ -321,31 +321,31 @@ impl Engine {
             return;
         };
         match *stage {
-            Stage::Coming { until } if until <= now => {
-                *stage = Stage::Arrived;
+            LayerState::Coming { until } if until <= now => {
+                *stage = LayerState::Arrived;
                 if !pull.talk.is_by_containerd() {
                     self.layer(pull.talk.call, &pull.image, k, "Verifying Checksum");
                 }
                 self.layer(pull.talk.call, &pull.image, k, "Download complete");
             }
-            Stage::Unpacking { until } if until <= now => {
-                *stage = Stage::Done;
+            LayerState::Unpacking { until } if until <= now => {
+                *stage = LayerState::Done;
                 self.layer(pull.talk.call, &pull.image, k, "Pull complete");
             }
-            Stage::Coming { .. }
-            | Stage::Unpacking { .. }
-            | Stage::Here
-            | Stage::Waiting
-            | Stage::Arrived
-            | Stage::Done => {}
+            LayerState::Coming { .. }
+            | LayerState::Unpacking { .. }
+            | LayerState::Here
+            | LayerState::Waiting
+            | LayerState::Arrived
+            | LayerState::Done => {}
         }
     }
 
     fn fetch_more(&mut self, pull: &mut Pull, now: Timestamp, rng: &mut Streams) {
-        let coming = |stage: &&Stage| matches!(stage, Stage::Coming { .. });
+        let coming = |stage: &&LayerState| matches!(stage, LayerState::Coming { .. });
         let mut room = AT_ONCE.saturating_sub(pull.stages.iter().filter(coming).count());
         for (stage, began) in pull.stages.iter_mut().zip(&mut pull.began) {
-            if room == 0 || *stage != Stage::Waiting {
+            if room == 0 || *stage != LayerState::Waiting {
                 continue;
             }
             room -= 1;
@@ -354,18 +354,19 @@ impl Engine {
             let draws = rng.stream(&format!("engine/{}/pull", self.facts.hostname));
             let us = pull.layer_us - spread + draws.range(0, spread * 2 + 1);
             *began = now;
-            *stage = Stage::Coming { until: Timestamp(now.0 + us) };
+            *stage = LayerState::Coming { until: Timestamp(now.0 + us) };
         }
     }
 
     /// The lowest layer that is not in place is unpacked once it has arrived.
     fn unpack(&mut self, pull: &mut Pull, now: Timestamp, rng: &mut Streams) {
-        let next = pull.stages.iter_mut().find(|s| !matches!(s, Stage::Here | Stage::Done));
+        let next =
+            pull.stages.iter_mut().find(|s| !matches!(s, LayerState::Here | LayerState::Done));
         if let Some(stage) = next
-            && *stage == Stage::Arrived
+            && *stage == LayerState::Arrived
         {
             let us = timing::draw(timing::EXTRACT, &self.facts.hostname, rng);
-            *stage = Stage::Unpacking { until: Timestamp(now.0 + us) };
+            *stage = LayerState::Unpacking { until: Timestamp(now.0 + us) };
         }
     }
 

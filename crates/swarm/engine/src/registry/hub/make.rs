@@ -3,7 +3,7 @@
 use super::files::{self, codename_version};
 use super::recorded::{DAY, PATH, layer, put_hello};
 use super::row::Row;
-use super::tag::{Edition, stem};
+use super::tag::{TaggedImage, stem};
 use crate::registry::{ImageConfig, ImageData, made_up};
 use api::{HealthConfig, Protocol, Timestamp};
 use apps::profile::{Origin, Profile, Variant};
@@ -33,7 +33,7 @@ pub(super) struct Recipe<'a> {
     pub(super) row: &'a Row,
     /// Its repository, as the table writes it.
     pub(super) name: &'a str,
-    pub(super) edition: Edition<'a>,
+    pub(super) edition: TaggedImage<'a>,
 }
 
 impl Recipe<'_> {

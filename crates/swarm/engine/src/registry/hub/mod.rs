@@ -29,7 +29,7 @@ use api::Release;
 use apps::program::first_word;
 use make::{Recipe, blank};
 use row::rows;
-use tag::{Edition, seal, unseal};
+use tag::{TaggedImage, seal, unseal};
 
 /// The image that runs in place of one that the lab does not know.
 pub const STAND_IN: &str = "enxame/stand-in";
@@ -103,7 +103,7 @@ pub(super) fn full_tag(release: Release, reference: &Reference) -> Option<String
     let tag = reference.tag.as_deref().filter(|_| reference.digest.is_none())?;
     let full = full_name(reference);
     let (row, name) = row_of(release, &full).filter(|_| day::is_dated(release))?;
-    Edition::of(release, &row, name, tag).map(|edition| edition.tag())
+    TaggedImage::of(release, &row, name, tag).map(|edition| edition.tag())
 }
 
 /// `full`: the repository's name with `library/`.
@@ -127,9 +127,9 @@ fn image(
     let named = groups().zip(heads()).find(|(group, _)| group.split(',').any(|it| it == tag));
     // The short tags of the first release have moved on since.
     let named = named.map(|(_, head)| head).filter(|_| !day::is_dated(release));
-    let edition = Edition::of(release, row, name, named.unwrap_or(&tag))?;
+    let edition = TaggedImage::of(release, row, name, named.unwrap_or(&tag))?;
     let first = named.or_else(|| {
-        heads().find(|it| Edition::of(release, row, name, it).as_ref() == Some(&edition))
+        heads().find(|it| TaggedImage::of(release, row, name, it).as_ref() == Some(&edition))
     });
     let tag = first.map_or_else(|| edition.tag(), str::to_owned);
     let recipe = Recipe { row, name, edition };

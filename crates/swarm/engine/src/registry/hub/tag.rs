@@ -24,7 +24,7 @@ const CHANNELS: [&str; 5] = ["latest", "stable", "mainline", "lts", "current"];
 
 /// The image that a tag means.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Edition<'a> {
+pub(super) struct TaggedImage<'a> {
     /// In full and without `v`: `1.27.3`.
     pub(super) version: &'a str,
     /// `fpm`, `alpine3.19`
@@ -93,7 +93,7 @@ fn complete_later<'a>(typed: &'a str, newer: &[&'a str], listed: &[&'a str]) -> 
     [&[newer, &sorted].concat(), listed, latest].into_iter().find_map(|it| complete(typed, it))
 }
 
-impl<'a> Edition<'a> {
+impl<'a> TaggedImage<'a> {
     /// What a tag means in the repository `name` of a row, on the day of a release.
     pub(super) fn of(release: Release, row: &Row, name: &str, tag: &'a str) -> Option<Self> {
         let days = || Versions::of(release, name);

@@ -15,7 +15,7 @@ pub(super) fn all() -> impl Iterator<Item = &'static Profile> {
     named.chain(panels::ALL).chain(stand_ins::ALL).chain(systems::ALL)
 }
 
-/// Like [`all`], with the rows that only a [`Nature`](super::Nature) reads.
+/// Like [`all`], with the rows that only [`ImageTraits`](super::ImageTraits) reads.
 pub(super) fn with_unplayed() -> impl Iterator<Item = &'static Profile> {
     all().chain(unplayed::ALL)
 }

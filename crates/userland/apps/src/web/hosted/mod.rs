@@ -51,14 +51,14 @@ pub(crate) struct Hosted {
     software: u8,
     role: u8,
     version: String,
-    stage: Stage,
+    stage: Startup,
     ports: Vec<u16>,
     /// Requests whose pages wait for a server.
     open: Vec<Open>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-enum Stage {
+enum Startup {
     /// It waits for the server of a need. The timer ends its patience.
     Asking {
         attempt: Attempt,
@@ -93,7 +93,7 @@ impl Hosted {
     pub(super) fn new(about: &str) -> Option<Self> {
         let (name, version) = first_word(about);
         let software = SOFTWARE.iter().position(|it| it.name == name)?.try_into().ok()?;
-        let (version, stage) = (version.to_owned(), Stage::Starting);
+        let (version, stage) = (version.to_owned(), Startup::Starting);
         Some(Self { software, role: 0, version, stage, ports: Vec::new(), open: Vec::new() })
     }
 
@@ -141,7 +141,7 @@ impl Hosted {
         match self.next_need(cx, from, |_| true) {
             Some(need) => self.ask(cx, Attempt { need, ..Attempt::default() }, false),
             None => {
-                self.stage = Stage::Starting;
+                self.stage = Startup::Starting;
                 cx.sleep(self.role().seconds * SECOND_US);
             }
         }
@@ -154,7 +154,7 @@ impl Hosted {
         }
         cx.sleep(PATIENCE_US);
         let question = cx.ask(if is_creating { login.create() } else { login.first() });
-        self.stage = Stage::Asking { attempt, question, is_creating };
+        self.stage = Startup::Asking { attempt, question, is_creating };
     }
 
     /// Takes the answer to a statement of its start.
@@ -173,7 +173,7 @@ impl Hosted {
         }
         match need.outcome {
             Outcome::Ends { seconds, .. } => {
-                self.stage = Stage::Failed(Attempt { failures: attempt.failures + 1, ..attempt });
+                self.stage = Startup::Failed(Attempt { failures: attempt.failures + 1, ..attempt });
                 cx.sleep(seconds * SECOND_US);
             }
             Outcome::Breaks | Outcome::GoesOn => self.go_on(cx, attempt.need + 1),
@@ -182,17 +182,17 @@ impl Hosted {
 
     fn ring(&mut self, cx: &mut Cx<'_>) {
         match self.stage {
-            Stage::Asking { attempt, .. } => {
+            Startup::Asking { attempt, .. } => {
                 self.heard(cx, attempt, Some(Failure::Silent(String::new())))
             }
-            Stage::Failed(attempt) => match self.need(attempt.need).outcome {
+            Startup::Failed(attempt) => match self.need(attempt.need).outcome {
                 Outcome::Ends { tries, status, .. } if attempt.failures >= tries => cx.exit(status),
                 Outcome::Ends { .. } | Outcome::Breaks | Outcome::GoesOn => {
                     self.ask(cx, attempt, false)
                 }
             },
-            Stage::Starting => self.begin_to_serve(cx),
-            Stage::Serving => {}
+            Startup::Starting => self.begin_to_serve(cx),
+            Startup::Serving => {}
         }
     }
 
@@ -211,7 +211,7 @@ impl Hosted {
             return cx.exit(0);
         }
         cx.complain(self.remark());
-        self.stage = Stage::Serving;
+        self.stage = Startup::Serving;
     }
 
     /// What page and log say about the lab's part in this app.
@@ -251,7 +251,7 @@ impl Hosted {
     }
 
     fn hear(&mut self, cx: &mut Cx<'_>, number: u64, heard: &NetAnswer) {
-        if let Stage::Asking { attempt, question, is_creating } = self.stage
+        if let Startup::Asking { attempt, question, is_creating } = self.stage
             && question == number
         {
             match is_creating {

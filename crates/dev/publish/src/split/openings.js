@@ -1,5 +1,5 @@
 // Plays the course's openings in a simulator that notes each function as it runs, and prints the
-// numbers of those functions for each opening. `node rehearse.cjs PAGE FUNCTIONS`
+// numbers of those functions for each opening. `node openings.cjs PAGE FUNCTIONS`
 const { readFileSync } = require("node:fs");
 const { join } = require("node:path");
 
@@ -28,11 +28,11 @@ for (;;) {
   const simulator = new Function(bindings + "\nreturn wasm_bindgen;")();
   const { memory } = simulator.initSync({ module: program });
   tick = 0.25;
-  const need = simulator.rehearse(openings.length);
+  const need = simulator.play_opening(openings.length);
   if (need === undefined) break;
   // A slow processor stops in the middle of a command and copies the lab, which runs other code.
   tick = 60;
-  if (!openings.length || need === COMMAND) simulator.rehearse(openings.length);
+  if (!openings.length || need === COMMAND) simulator.play_opening(openings.length);
   const notes = new Uint8Array(memory.buffer, 0, Number(functions));
   openings.push([need, [...notes.keys()].filter((number) => notes[number])]);
 }

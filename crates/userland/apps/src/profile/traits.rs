@@ -28,7 +28,7 @@ pub struct Kept {
 
 /// The facts about a server as it is started. Of an image without a row nothing is known.
 #[derive(Clone, Debug, Default)]
-pub struct Nature {
+pub struct ImageTraits {
     /// Where it keeps data.
     pub kept: Vec<Kept>,
     /// The volumes that its image declares, if the lab lacks that image.
@@ -46,7 +46,10 @@ pub struct Nature {
     any_word: Vec<&'static str>,
 }
 
-impl Nature {
+/// The name by which other programs may know [`ImageTraits`].
+pub type Nature = ImageTraits;
+
+impl ImageTraits {
     /// Looks a server up. `env` has the service's variables, and then those of the image.
     #[inline(never)]
     #[must_use]
