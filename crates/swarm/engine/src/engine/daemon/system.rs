@@ -72,24 +72,28 @@ pub(in crate::engine) fn machine_files(release: Release, hostname: &str) -> File
         layers_folder(release),
         "/var/lib/docker/volumes",
         "/var/log",
+        "/var/run",
     ] {
-        let _made = tree.mkdir_all(dir, at);
+        let made = tree.mkdir_all(dir, at);
+        assert!(made.is_ok(), "a machine cannot get its folder {dir}");
     }
-    let _written = tree.write("/etc/passwd", b"root:x:0:0:root:/root:/bin/bash\n".to_vec(), at);
-    let _written = tree.write("/etc/group", b"root:x:0:\ndocker:x:999:\n".to_vec(), at);
-    let hosts = b"127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n".to_vec();
-    let _written = tree.write("/etc/hosts", hosts, at);
-    let _written = tree.write("/etc/hostname", format!("{hostname}\n").into_bytes(), at);
-    let _written = tree.write("/etc/os-release", RELEASE.into(), at);
-    let _written = tree.write("/etc/issue", b"Debian GNU/Linux 12 \\n \\l\n\n".to_vec(), at);
-    // Many stack files mount these two into their containers.
-    let _written = tree.write("/etc/timezone", b"Etc/UTC\n".to_vec(), at);
-    let _written = tree.write("/etc/localtime", b"TZif2\nUTC0\n".to_vec(), at);
-    let _written = tree.write("/etc/ssh/sshd_config", SSHD_CONFIG.into(), at);
-    // the daemon's socket, for mounts like the visualizer's
-    let _made = tree.mkdir_all("/var/run", at);
-    let _written = tree.write("/var/run/docker.sock", Vec::new(), at);
-    let _written = tree.write("/etc/resolv.conf", b"nameserver 192.168.0.1\n".to_vec(), at);
+    for (path, text) in [
+        ("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n"),
+        ("/etc/group", "root:x:0:\ndocker:x:999:\n"),
+        ("/etc/hosts", "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n"),
+        ("/etc/hostname", &format!("{hostname}\n")),
+        ("/etc/os-release", RELEASE),
+        ("/etc/issue", "Debian GNU/Linux 12 \\n \\l\n\n"),
+        ("/etc/ssh/sshd_config", SSHD_CONFIG),
+        ("/etc/resolv.conf", "nameserver 192.168.0.1\n"),
+        // Many stack files mount these three into their containers.
+        ("/etc/timezone", "Etc/UTC\n"),
+        ("/etc/localtime", "TZif2\nUTC0\n"),
+        ("/var/run/docker.sock", ""),
+    ] {
+        let written = tree.write(path, text.into(), at);
+        assert!(written.is_ok(), "a machine cannot get its file {path}");
+    }
     load_hostname(&mut tree);
     tree
 }

@@ -51,6 +51,11 @@ pub(super) fn codename_version(word: &str) -> Option<&'static str> {
     releases().find(|(_, name)| *name == word).map(|(version, _)| version)
 }
 
+fn add_folder(tree: &mut FileTree, path: &str) {
+    let made = tree.mkdir_all(path, Timestamp(0));
+    assert!(made.is_ok(), "an image cannot get its folder {path}");
+}
+
 /// The tree of a distribution, by its id. `scratch` has no file, `busybox` its tools alone, and
 /// any other id that [`SYSTEMS`] lacks `bash` beside them. An empty version is the usual one.
 pub(super) fn base(id: &str, version: &str) -> FileTree {
@@ -59,7 +64,7 @@ pub(super) fn base(id: &str, version: &str) -> FileTree {
         return tree;
     }
     for dir in FOLDERS {
-        let _made = tree.mkdir_all(dir, Timestamp(0));
+        add_folder(&mut tree, dir);
     }
     let bash = !matches!(id, "alpine" | "busybox");
     for tool in TOOLS.iter().copied().chain(bash.then_some("bash")) {
@@ -68,7 +73,8 @@ pub(super) fn base(id: &str, version: &str) -> FileTree {
     for tool in ["ifconfig", "netstat"].into_iter().filter(|_| bash) {
         put(&mut tree, &format!("/sbin/{tool}"), &format!("tool {tool}"));
     }
-    let _open = tree.set_mode("/tmp", 0o1777, Timestamp(0));
+    let opened = tree.set_mode("/tmp", 0o1777, Timestamp(0));
+    assert!(opened.is_ok(), "an image has no /tmp");
     let shell = if bash { "bash" } else { "sh" };
     let web = if id == "alpine" { "" } else { "www-data:x:33:33:www-data:/var/www:/bin/false\n" };
     let users = format!(
@@ -112,7 +118,7 @@ fn identify(tree: &mut FileTree, id: &str, name: &str, version: &str) {
             let short = if id == "debian" { number } else { &long };
             write(tree, "/etc/issue", &format!("{name} {short} \\n \\l\n\n"));
             for dir in ["/etc/apt/sources.list.d", "/var/lib/apt/lists", "/usr/src"] {
-                let _made = tree.mkdir_all(dir, Timestamp(0));
+                add_folder(tree, dir);
             }
             let release = format!(
                 "PRETTY_NAME=\"{name} {long}\"\nNAME=\"{name}\"\nVERSION_ID=\"{number}\"\n\
@@ -149,5 +155,5 @@ pub(super) fn add_user(tree: &mut FileTree, account: &str) {
             write(tree, file, &(text + &line));
         }
     }
-    let _made = tree.mkdir_all(&format!("/home/{name}"), Timestamp(0));
+    add_folder(tree, &format!("/home/{name}"));
 }
