@@ -125,7 +125,7 @@ impl Customers {
         }
     }
 
-    #[inline(never)] // A lab without traffic need not load this.
+    #[inline(never)]
     fn serve(&mut self, desk: &Desk) {
         let at = desk.now();
         let call = Call::play(desk, &self.strip.address);

@@ -18,7 +18,7 @@ const LOG: usize = 8;
 
 impl Runner {
     /// A folder as a file to download, or the notice that there is none.
-    #[inline(never)] // A first command of the page needs none of this.
+    #[inline(never)]
     pub(super) fn packed(&self, Path { machine, path }: &Path) -> News {
         match self.desk.packed(machine, path) {
             Some((file, bytes)) => News::Archive(file, bytes),

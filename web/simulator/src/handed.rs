@@ -73,7 +73,7 @@ impl Runner {
     }
 
     /// Several sheets go into one archive, so that one click is one download.
-    #[inline(never)] // A first command of the page needs none of this.
+    #[inline(never)]
     fn offer_grades(&mut self, report: &Report) {
         let name = text!("page.file.grades").read();
         let sheets = report.moodle_sheets();
@@ -123,7 +123,7 @@ impl Runner {
         all
     }
 
-    #[inline(never)] // A first command of the page needs none of this.
+    #[inline(never)]
     pub(super) fn put_files(&mut self, machine: &str, files: Vec<Read>) {
         let (files, skipped) = intake::choose(self.unpacked(machine, files));
         if let Some(paths) = skipped.listed() {

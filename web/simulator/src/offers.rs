@@ -31,7 +31,7 @@ impl Runner {
         self.out.push(News::Notice(Notice::Offer { text, has_failed: false }));
     }
 
-    #[inline(never)] // A first command of the page needs none of this.
+    #[inline(never)]
     pub(super) fn accept(&mut self, terminal: String, block: u64, what: Offered) {
         let Some(block) = self.blocks_of(&terminal).iter().find(|own| own.id == block).cloned()
         else {
@@ -58,7 +58,7 @@ impl Runner {
     }
 
     /// Takes the replies that the page has fetched. Those for an abandoned download are dropped.
-    #[inline(never)] // A first command of the page needs none of this.
+    #[inline(never)]
     pub(super) fn fetched(&mut self, addresses: &[String], replies: Vec<Reply>) {
         let Some(mut fetch) = self.fetch.take_if(|fetch| fetch.fetching.addresses() == addresses)
         else {

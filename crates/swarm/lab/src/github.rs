@@ -32,7 +32,7 @@ impl Lab {
     }
 
     /// GitHub's answer to a request, if the lab has it.
-    #[inline(never)] // A first command of the page needs none of this.
+    #[inline(never)]
     pub(crate) fn answer_of_github(
         &self,
         host: &str,

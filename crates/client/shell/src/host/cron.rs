@@ -146,7 +146,7 @@ impl Desk {
     }
 
     /// Returns the job's session.
-    #[inline(never)] // A lab without jobs need not load this.
+    #[inline(never)]
     fn start_job(&mut self, on: Machine, Job { command, input, mut vars }: Job) -> Option<u32> {
         let terminal = terminal_of(on);
         match self.terminals.get(&terminal) {

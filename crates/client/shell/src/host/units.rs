@@ -56,7 +56,7 @@ impl Desk {
     }
 
     /// A verb of `systemctl`.
-    #[inline(never)] // A first command of the page needs none of this.
+    #[inline(never)]
     pub(super) fn control(&mut self, at: At, on: Machine, verb: &str, unit: Unit) -> Start {
         let serves_nfs = self.nfs_of(on).server.is_some_and(|server| server.runs);
         let units = self.units_mut(on);

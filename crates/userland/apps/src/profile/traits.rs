@@ -51,7 +51,6 @@ pub type Nature = ImageTraits;
 
 impl ImageTraits {
     /// Looks a server up. `env` has the service's variables, and then those of the image.
-    #[inline(never)]
     #[must_use]
     pub fn of(
         repository: &str,

@@ -30,7 +30,7 @@ fi
 rm $copy"#;
 
 impl Desk {
-    #[inline(never)] // A first command of the page needs none of this.
+    #[inline(never)]
     pub(in crate::host) fn crontab(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
         let args = Args::new(&exec.argv[1..], OPTIONS);
         if args.unknown().is_some() || args.value("-u").unwrap_or(&exec.user) != "root" {

@@ -39,7 +39,7 @@ impl PrivateKey {
 }
 
 impl Desk {
-    #[inline(never)] // A first command of the page needs none of this.
+    #[inline(never)]
     pub(in crate::host) fn ssh_keygen(&mut self, at: At, on: Machine, exec: &sh::Exec) -> Start {
         let args = Args::new(&exec.argv[1..], KEYGEN);
         if let Some(option) = args.unknown() {

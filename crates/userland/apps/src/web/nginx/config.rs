@@ -230,7 +230,7 @@ impl<'a> Reader<'a> {
         Ok(all)
     }
 
-    #[inline(never)] // A first command of the page needs none of this.
+    #[inline(never)]
     fn check(
         &mut self,
         directive: &mut Directive,

@@ -161,7 +161,7 @@ pub(super) struct Directives {
 }
 
 impl Directives {
-    #[inline(never)] // A first command of the page needs none of this.
+    #[inline(never)]
     pub(super) fn of(version: [u32; 3]) -> Self {
         let lacking = if version < HTTP2_SINCE { "http2" } else { "ssl" };
         let mut forms: BTreeMap<_, Vec<Form>> = BTreeMap::new();

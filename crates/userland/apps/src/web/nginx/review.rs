@@ -9,7 +9,7 @@ use os::FileTree;
 use std::collections::BTreeSet;
 
 /// Checks a configuration whose single directives are in order.
-#[inline(never)] // A first command of the page needs none of this.
+#[inline(never)]
 pub(super) fn check(
     main: &Directive,
     known: &Directives,
