@@ -1,8 +1,7 @@
-//! The ports at which a file expects a program, and those on which the program listens.
+//! The ports at which a file expects a program.
 
 use crate::read::file::deploy_labels;
 use crate::read::setup::Declared;
-use crate::trials::testbed::Testbed;
 use compose::value::{maps, number};
 
 /// The `published` or the `target` side of a service's ports.
@@ -20,20 +19,4 @@ pub(crate) fn labelled(service: &Declared) -> Vec<(String, u16)> {
 /// The ports to which requests from outside are led.
 pub(crate) fn targets(service: &Declared) -> Vec<u16> {
     labelled(service).into_iter().map(|(_, port)| port).chain(side(service, "target")).collect()
-}
-
-/// Of the ports that a service's file or image names, those on which one of its tasks listens now.
-pub(crate) fn listening(testbed: &Testbed, service: &Declared) -> Vec<u16> {
-    let exposed = service.image.iter().flat_map(|image| &image.config.ports).map(|(port, _)| *port);
-    let named = exposed.chain(targets(service)).chain(service.check.port());
-    let listens = |port: &u16| {
-        testbed.alive(&service.full_name).any(|(_, machine, container)| {
-            testbed
-                .desk
-                .lab()
-                .at(machine.machine)
-                .is_some_and(|node| node.engine().listens(container, *port))
-        })
-    };
-    named.filter(listens).collect()
 }

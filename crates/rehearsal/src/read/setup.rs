@@ -110,8 +110,9 @@ impl Setup {
         if services.len() > MOST_SERVICES {
             return Err(too_large());
         }
+        let (managers, in_all) = plan.shape;
         let machines = match plan.nodes.as_slice() {
-            [] => lab::machine_names(plan.shape.0, plan.shape.1),
+            [] => lab::machine_names(managers, in_all),
             nodes => nodes.iter().map(|node| node.name.clone()).collect(),
         };
         let mut setup = Self { plan, stacks, services, variables, machines };
@@ -120,6 +121,11 @@ impl Setup {
                 !setup.made_up_at(&setup.services[at], "/image").is_empty();
         }
         Ok(setup)
+    }
+
+    pub(crate) fn managers(&self) -> &[String] {
+        let (managers, _) = self.plan.shape;
+        &self.machines[..managers as usize]
     }
 
     /// What must exist before and no earlier stack creates, as Docker's noun and name.

@@ -2,7 +2,6 @@
 //! others fail.
 
 use crate::read::data::{self, Data};
-use crate::read::ports;
 use crate::read::setup::{Declared, Setup};
 use crate::report::cause::Cause;
 use crate::trials::endpoints::{self, Endpoint, ProbeResult};
@@ -87,41 +86,47 @@ pub(crate) fn watch(setup: &Setup, mut testbed: Testbed) -> Baseline {
     loop {
         testbed.desk.advance(5 * SECOND_US);
         for (ports, service) in listened.iter_mut().zip(&setup.services) {
-            ports.extend(ports::listening(&testbed, service));
+            ports.extend(endpoints::listening(&testbed, service));
         }
         let waited = testbed.desk.now().since_us(since);
-        let is_settled = |service| match status_of(&testbed, service) {
-            Some(Status::Fails(Cause::Unplaced, _)) => waited >= STEADY_US,
-            Some(Status::Fails(..)) => waited >= FAILING_US,
-            other => other.is_some() && waited >= STEADY_US,
-        };
-        if waited >= START_US || setup.services.iter().all(is_settled) {
+        let mut services = setup.services.iter();
+        if waited >= START_US || services.all(|service| is_settled(&testbed, service, waited)) {
             break;
         }
     }
-    let seen = setup.services.iter().zip(listened).zip(endpoints::find(setup, &testbed));
-    let services = seen.enumerate().map(|(at, ((declared, listened), endpoint))| {
-        let full_name = declared.full_name.clone();
-        let status =
-            status_of(&testbed, declared).unwrap_or_else(|| late_status(&testbed, &full_name));
-        let serves = data::has_usual_command(declared)
-            || declared.stand_in.is_none() && !listened.is_empty();
-        Service {
-            at,
-            spec: testbed
-                .service(&full_name)
-                .map(|view| (*view.service.spec).clone())
-                .unwrap_or_default(),
-            traces: traces(&testbed, &full_name, status == Status::Runs).unwrap_or_default(),
-            data: data::of(declared, serves),
-            places: places(&testbed, &full_name),
-            status,
-            listened,
-            endpoint,
-            full_name,
-        }
-    });
-    Baseline { services: services.collect(), testbed }
+    let mut services = Vec::new();
+    for (listened, endpoint) in listened.into_iter().zip(endpoints::find(setup, &testbed)) {
+        let at = services.len();
+        services.push(Service { endpoint, ..observe(setup, &testbed, at, listened) });
+    }
+    Baseline { services, testbed }
+}
+
+fn is_settled(testbed: &Testbed, service: &Declared, waited_us: u64) -> bool {
+    match status_of(testbed, service) {
+        None => false,
+        Some(Status::Fails(cause, _)) if cause != Cause::Unplaced => waited_us >= FAILING_US,
+        Some(_) => waited_us >= STEADY_US,
+    }
+}
+
+/// All that the lab shows of a service without a request to it.
+fn observe(setup: &Setup, testbed: &Testbed, at: usize, listened: BTreeSet<u16>) -> Service {
+    let declared = &setup.services[at];
+    let name = &declared.full_name;
+    let status = status_of(testbed, declared).unwrap_or_else(|| late_status(testbed, name));
+    let has_listened = declared.stand_in.is_none() && !listened.is_empty();
+    Service {
+        at,
+        full_name: name.clone(),
+        spec: testbed.service(name).map(|view| (*view.service.spec).clone()).unwrap_or_default(),
+        traces: traces(testbed, name, status == Status::Runs).unwrap_or_default(),
+        data: data::of(declared, has_listened || data::has_usual_command(declared)),
+        places: places(testbed, name),
+        status,
+        listened,
+        endpoint: None,
+    }
 }
 
 fn places(testbed: &Testbed, name: &str) -> Vec<(u64, String)> {

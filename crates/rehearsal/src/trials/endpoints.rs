@@ -1,12 +1,13 @@
 //! Where a service answers to the outside: through a router of Traefik, or at a published port.
 
+use crate::read::ports::targets;
 use crate::read::setup::{Declared, Setup};
 use crate::trials::proxy::{self, PROXY};
 use crate::trials::testbed::{Testbed, quoted};
 use crate::trials::traffic::Address;
 use api::{PortConfig, Protocol, PublishMode, SECOND_US};
-use lab::os::HttpRequest;
 use lab::os::tls::Hello;
+use lab::os::{HttpRequest, HttpResponse};
 use lab::tracing::{Cause, RequestTrace};
 use lab::{HttpOutcome, HttpReply, RequestId};
 use shell::Desk;
@@ -99,29 +100,10 @@ impl Endpoint {
     }
 
     pub(crate) fn judge(&self, reply: &HttpReply) -> ProbeResult {
-        let is_plain = |response: &lab::os::HttpResponse| response.certificate.is_none();
-        let is_upgrade = |response: &lab::os::HttpResponse| {
-            let place = response.headers.get("Location").strip_prefix("https://");
-            let host = place.and_then(|place| place.split([':', '/']).next());
-            !self.is_secure && host.is_some_and(|host| self.host.is_empty() || host == self.host)
-        };
         match &reply.outcome {
-            HttpOutcome::Ok { .. }
-                if self.is_secure && reply.response.as_ref().is_some_and(is_plain) =>
-            {
-                ProbeResult::Refused
+            HttpOutcome::Ok { status, body, .. } => {
+                self.judge_answer(*status, body, reply.response.as_ref())
             }
-            HttpOutcome::Ok { status, body, .. } => match status {
-                404 if self.is_routed && body == b"404 page not found\n" => ProbeResult::NotRouted,
-                301 | 302 | 307 | 308
-                    if self.is_routed && reply.response.as_ref().is_some_and(is_upgrade) =>
-                {
-                    ProbeResult::Moved
-                }
-                401 | 403 | 501 if self.is_routed => ProbeResult::Guarded(*status),
-                500.. => ProbeResult::Error(*status),
-                _ => ProbeResult::Answered,
-            },
             HttpOutcome::Empty => ProbeResult::NoHttp,
             HttpOutcome::Refused => ProbeResult::Refused,
             HttpOutcome::NoAnswer
@@ -130,6 +112,41 @@ impl Endpoint {
             | HttpOutcome::Unreachable => ProbeResult::Silent,
         }
     }
+
+    fn judge_answer(
+        &self,
+        status: u16,
+        body: &[u8],
+        response: Option<&HttpResponse>,
+    ) -> ProbeResult {
+        if self.is_secure && response.is_some_and(|response| response.certificate.is_none()) {
+            return ProbeResult::Refused;
+        }
+        let is_upgrade = response.is_some_and(|response| self.is_sent_to_https(response));
+        match status {
+            404 if self.is_routed && body == b"404 page not found\n" => ProbeResult::NotRouted,
+            301 | 302 | 307 | 308 if self.is_routed && is_upgrade => ProbeResult::Moved,
+            401 | 403 | 501 if self.is_routed => ProbeResult::Guarded(status),
+            500.. => ProbeResult::Error(status),
+            _ => ProbeResult::Answered,
+        }
+    }
+
+    fn is_sent_to_https(&self, response: &HttpResponse) -> bool {
+        let Some(address) = response.headers.get("Location").strip_prefix("https://") else {
+            return false;
+        };
+        let host = address.split([':', '/']).next().unwrap_or_default();
+        let is_same_host = self.host.is_empty() || host == self.host;
+        !self.is_secure && is_same_host
+    }
+}
+
+/// Of the ports that a service's file or image names, those on which one of its tasks listens now.
+pub(super) fn listening(testbed: &Testbed, service: &Declared) -> Vec<u16> {
+    let exposed = service.image.iter().flat_map(|image| &image.config.ports).map(|(port, _)| *port);
+    let named = exposed.chain(targets(service)).chain(service.check.port());
+    named.filter(|port| testbed.listens(&service.full_name, *port)).collect()
 }
 
 /// The TCP ports that a service publishes, as endpoints.
@@ -161,14 +178,12 @@ fn candidates(setup: &Setup, testbed: &Testbed, service: &Declared) -> Vec<Endpo
     let mut all = Vec::new();
     for router in proxy::routers(service) {
         for (entry, is_secure) in entries.iter().flat_map(|entry| [(entry, true), (entry, false)]) {
-            let (host, path, fits_rule) =
-                (router.host.clone(), router.path.clone(), router.is_plain());
             all.push(Endpoint {
                 is_routed: true,
-                fits_rule,
+                fits_rule: router.is_plain(),
                 is_secure,
-                host,
-                path,
+                host: router.host.clone(),
+                path: router.path.clone(),
                 ..entry.clone()
             });
         }
@@ -182,51 +197,70 @@ fn candidates(setup: &Setup, testbed: &Testbed, service: &Declared) -> Vec<Endpo
     if all.is_empty() { ports(testbed, &service.full_name) } else { all }
 }
 
+/// One request to one of the addresses at which a service may answer.
+struct Probe {
+    /// The service's place in the setup.
+    service: usize,
+    endpoint: Endpoint,
+    request: RequestId,
+    reply: Option<HttpReply>,
+}
+
+impl Probe {
+    fn result(&self) -> ProbeResult {
+        self.reply.as_ref().map_or(ProbeResult::Silent, |reply| self.endpoint.judge(reply))
+    }
+
+    /// Through a proxy, silence tells more than the 404 of an entry point that the router lacks.
+    fn rank(&self) -> ProbeResult {
+        let result = self.result();
+        if self.endpoint.is_routed && result == ProbeResult::Silent {
+            return ProbeResult::Error(504);
+        }
+        result
+    }
+
+    fn outcome(&self, testbed: &Testbed) -> (Endpoint, ProbeResult) {
+        let ended = self.reply.as_ref().and_then(|reply| reply.trace.as_ref());
+        let trace = ended.or_else(|| testbed.desk.lab().request_trace(self.request));
+        let obstacle = trace.and_then(|trace| self.endpoint.obstacle_in(trace));
+        (Endpoint { obstacle, ..self.endpoint.clone() }, self.result())
+    }
+}
+
 /// Probes all endpoints at once on a copy of the lab, and returns the best one of each service.
 pub(crate) fn find(setup: &Setup, testbed: &Testbed) -> Vec<Option<(Endpoint, ProbeResult)>> {
     let mut testbed = testbed.clone();
-    let mut asked = Vec::new();
-    for (at, service) in setup.services.iter().enumerate() {
-        for endpoint in candidates(setup, &testbed, service) {
-            let machine = endpoint.only_at.clone().unwrap_or_else(|| testbed.machines[0].clone());
-            asked.push((at, endpoint.send(&mut testbed.desk, &machine), endpoint));
+    let mut probes = send_probes(setup, &mut testbed);
+    await_replies(&mut probes, &mut testbed.desk);
+    let mut best = Vec::new();
+    for service in 0..setup.services.len() {
+        let own = probes.iter().filter(|probe| probe.service == service);
+        best.push(own.min_by_key(|probe| probe.rank()).map(|probe| probe.outcome(&testbed)));
+    }
+    best
+}
+
+fn send_probes(setup: &Setup, testbed: &mut Testbed) -> Vec<Probe> {
+    let mut probes = Vec::new();
+    for (service, declared) in setup.services.iter().enumerate() {
+        for endpoint in candidates(setup, testbed, declared) {
+            let machine = endpoint.only_at.as_ref().unwrap_or(&testbed.machines[0]);
+            let request = endpoint.send(&mut testbed.desk, machine);
+            probes.push(Probe { service, endpoint, request, reply: None });
         }
     }
-    let mut replies = Vec::new();
-    let since = testbed.desk.now();
-    let is_open = |replies: &[(RequestId, HttpReply)]| {
-        asked.iter().any(|(_, id, _)| replies.iter().all(|(answered, _)| answered != id))
-    };
-    while is_open(&replies) && testbed.desk.now().since_us(since) < PATIENCE_US {
-        testbed.desk.advance(SECOND_US / 10);
-        replies.extend(testbed.desk.take_replies());
-    }
-    for (_, id, endpoint) in &mut asked {
-        let reply = replies.iter().find(|(own, _)| own == id);
-        let ended = reply.and_then(|(_, reply)| reply.trace.as_ref());
-        let trace = ended.or_else(|| testbed.desk.lab().request_trace(*id));
-        endpoint.obstacle = trace.and_then(|trace| endpoint.obstacle_in(trace));
-    }
-    let probe = |id: RequestId, endpoint: &Endpoint| {
-        replies
-            .iter()
-            .find(|(answered, _)| *answered == id)
-            .map_or(ProbeResult::Silent, |(_, reply)| endpoint.judge(reply))
-    };
-    let best = |at: usize| {
-        let own = asked
-            .iter()
-            .filter(|(service, ..)| *service == at)
-            .map(|(_, id, endpoint)| (endpoint, probe(*id, endpoint)));
-        // Through a proxy, silence tells more than the 404 of an entry point that the router lacks.
-        let rank = |(endpoint, probe): &(&Endpoint, ProbeResult)| {
-            if endpoint.is_routed && *probe == ProbeResult::Silent {
-                ProbeResult::Error(504)
-            } else {
-                probe.clone()
+    probes
+}
+
+fn await_replies(probes: &mut [Probe], desk: &mut Desk) {
+    let deadline = desk.now().after_us(PATIENCE_US);
+    while desk.now() < deadline && probes.iter().any(|probe| probe.reply.is_none()) {
+        desk.advance(SECOND_US / 10);
+        for (request, reply) in desk.take_replies() {
+            if let Some(probe) = probes.iter_mut().find(|probe| probe.request == request) {
+                probe.reply = Some(reply);
             }
-        };
-        own.min_by_key(rank).map(|(endpoint, probe)| (endpoint.clone(), probe))
-    };
-    (0..setup.services.len()).map(best).collect()
+        }
+    }
 }

@@ -84,21 +84,19 @@ impl Scope {
 
 /// The faults to try. A machine that runs no task of the stacks is spared.
 pub(crate) fn all(setup: &Setup, baseline: &Baseline, scope: Scope) -> Vec<Fault> {
-    let services = baseline.running().filter(|service| scope.includes(service));
-    let has_task = |machine: &&String| {
-        baseline.running().flat_map(|service| &service.places).any(|(_, home)| home == *machine)
-    };
-    let used = setup.machines.iter().filter(has_task);
-    let managers = &setup.machines[..setup.plan.shape.0 as usize];
-    // Without a manager that the quorum needs, no task could move.
-    let is_needed = |machine: &String| managers.len() < 3 && managers.contains(machine);
-    let off = |machine: &String| if is_needed(machine) { Outage::Reboot } else { Outage::PowerOff };
+    let services: Vec<_> = baseline.running().filter(|service| scope.includes(service)).collect();
+    let homes: Vec<_> = baseline.running().flat_map(Service::machines).collect();
+    let mut machines = setup.machines.clone();
+    machines.retain(|machine| homes.contains(&machine.as_str()));
 
-    let mut all: Vec<_> =
-        services.clone().map(|service| Fault::Service(service.at, ServiceFault::Kill)).collect();
-    all.extend(used.clone().map(|machine| Fault::Machine(machine.clone(), Outage::Drain)));
-    all.extend(used.clone().map(|machine| Fault::Machine(machine.clone(), off(machine))));
-    all.extend(services.clone().map(|service| Fault::Service(service.at, ServiceFault::Update)));
+    let mut all = Vec::new();
+    all.extend(services.iter().map(|service| Fault::Service(service.at, ServiceFault::Kill)));
+    all.extend(on_each(&machines, Outage::Drain));
+    for machine in &machines {
+        let outage = if holds_quorum(setup, machine) { Outage::Reboot } else { Outage::PowerOff };
+        all.push(Fault::Machine(machine.clone(), outage));
+    }
+    all.extend(services.iter().map(|service| Fault::Service(service.at, ServiceFault::Update)));
     if scope == Scope::Basic {
         return all;
     }
@@ -106,12 +104,20 @@ pub(crate) fn all(setup: &Setup, baseline: &Baseline, scope: Scope) -> Vec<Fault
         let faults = further_faults(setup, baseline, service).into_iter();
         all.extend(faults.map(|fault| Fault::Service(service.at, fault)));
     }
-    all.extend(used.clone().map(|machine| Fault::Machine(machine.clone(), Outage::DaemonRestart)));
-    all.extend(
-        used.filter(|machine| !is_needed(machine))
-            .map(|machine| Fault::Machine(machine.clone(), Outage::Reboot)),
-    );
+    all.extend(on_each(&machines, Outage::DaemonRestart));
+    machines.retain(|machine| !holds_quorum(setup, machine));
+    all.extend(on_each(&machines, Outage::Reboot));
     all
+}
+
+fn on_each(machines: &[String], outage: Outage) -> impl Iterator<Item = Fault> {
+    machines.iter().map(move |machine| Fault::Machine(machine.clone(), outage))
+}
+
+/// Whether the quorum needs this machine. No task could move while it is off.
+fn holds_quorum(setup: &Setup, machine: &str) -> bool {
+    let managers = setup.managers();
+    managers.len() < 3 && managers.iter().any(|manager| manager == machine)
 }
 
 /// The faults of a service beyond a kill and an update.

@@ -94,8 +94,7 @@ fn lacking(setup: &Setup, service: &Declared, machine: usize) -> Vec<Wish> {
 
 /// The machines with the role that a service needs. Real ones must also have its labels.
 fn fitting_machines(setup: &Setup, service: &Declared) -> Vec<usize> {
-    let (managers, _) = setup.plan.shape;
-    let managers = managers as usize;
+    let managers = setup.managers().len();
     let machines = setup.machines.len();
     let range = if has_rule(service, "node.role==worker") || has_rule(service, "node.role!=manager")
     {
@@ -136,21 +135,20 @@ pub(crate) fn labels(setup: &Setup, machine: usize) -> Vec<String> {
 /// A service's constraints as the lab deploys them.
 pub(crate) fn translated(setup: &Setup, service: &Declared) -> Vec<String> {
     let granted = granted(setup);
-    let has_nodes = !setup.plan.nodes.is_empty();
-    let translate = |rule: &str| {
-        let asked = equality(rule).filter(|(key, _)| key == HOSTNAME);
-        match granted.iter().find(|wish| asked == Some((wish.key.clone(), wish.value.clone()))) {
-            Some(wish) => format!("{HOSTNAME} == {}", setup.machines[wish.machine]),
-            None if is_played_by_label(setup, rule)
-                || has_nodes && rule.starts_with("node.platform.") =>
-            {
-                format!("{LABELS}{rule}")
-            }
-            None => rule.to_owned(),
-        }
-    };
-    rules(service)
-        .filter(|rule| !fits_hardware(setup) || !is_foreign_platform(rule))
-        .map(translate)
-        .collect()
+    let kept = rules(service).filter(|rule| !fits_hardware(setup) || !is_foreign_platform(rule));
+    kept.map(|rule| translate(setup, &granted, rule)).collect()
+}
+
+fn translate(setup: &Setup, granted: &[Wish], rule: &str) -> String {
+    if let Some((key, name)) = equality(rule)
+        && key == HOSTNAME
+        && let Some(wish) = granted.iter().find(|wish| wish.key == key && wish.value == name)
+    {
+        return format!("{HOSTNAME} == {}", setup.machines[wish.machine]);
+    }
+    let is_real_platform = !setup.plan.nodes.is_empty() && rule.starts_with("node.platform.");
+    if is_real_platform || is_played_by_label(setup, rule) {
+        return format!("{LABELS}{rule}");
+    }
+    rule.to_owned()
 }

@@ -5,9 +5,12 @@ use crate::read::setup::{Declared, Setup};
 use crate::trials::testbed::{Testbed, quoted};
 use compose::value::labels;
 use lab::TraefikVersion;
+use std::collections::BTreeSet;
 
 /// The name of the lab's own Traefik in the swarm.
 pub(crate) const PROXY: &str = "traefik-do-ensaio";
+
+const ROUTERS: &str = "traefik.http.routers.";
 
 /// A router, as far as a request to it needs.
 pub(crate) struct Router {
@@ -21,6 +24,43 @@ pub(crate) struct Router {
 }
 
 impl Router {
+    /// The keys of `labels` are in lower case. A router to Traefik's own pages is left out.
+    fn read(name: &str, rule: &str, labels: &api::Labels) -> Option<Self> {
+        let option = |key: &str| labels.get(&format!("{ROUTERS}{name}.{key}"));
+        if option("service").is_some_and(|service| service.ends_with("@internal")) {
+            return None;
+        }
+        let host = first_argument(rule, "Host(");
+        let path = first_argument(rule, "PathPrefix(").or(first_argument(rule, "Path("));
+        if host.is_none() && path.is_none() {
+            return None;
+        }
+        let entries = option("entrypoints").into_iter().flat_map(|list| list.split(','));
+        let resolver = option("tls.certresolver").cloned();
+        Some(Self {
+            name: name.to_owned(),
+            host: host.unwrap_or_default().to_owned(),
+            path: path.unwrap_or("/").to_owned(),
+            rule: rule.to_owned(),
+            entries: entries.map(|entry| entry.trim().to_owned()).collect(),
+            is_secure: resolver.is_some() || option("tls").is_some_and(|value| value != "false"),
+            resolver,
+        })
+    }
+
+    /// The options without which a Traefik 3 would refuse it.
+    fn needed_options(&self) -> Vec<String> {
+        let mut options = Vec::new();
+        if let Some(resolver) = &self.resolver {
+            options.push(format!("--certificatesresolvers.{resolver}.acme.tlschallenge"));
+        }
+        // Only the older syntax takes several values in one matcher.
+        if self.rule.contains("`,") {
+            options.push("--core.defaultRuleSyntax=v2".to_owned());
+        }
+        options
+    }
+
     /// Whether its rule asks for nothing but a host and a path.
     pub(crate) fn is_plain(&self) -> bool {
         !["!", "Regexp(", "Header", "Method(", "Query", "ClientIP(", "{"]
@@ -43,39 +83,22 @@ pub(crate) fn has_labels_outside(service: &Declared) -> bool {
 fn routers_in(labels: api::Labels) -> Vec<Router> {
     let labels: api::Labels =
         labels.into_iter().map(|(key, value)| (key.to_lowercase(), value)).collect();
-    let named = labels.iter().filter_map(|(key, rule)| {
-        Some((key.strip_prefix("traefik.http.routers.")?.strip_suffix(".rule")?, rule))
-    });
-    let router = |(name, rule): (&str, &String)| {
-        let option = |key: &str| labels.get(&format!("traefik.http.routers.{name}.{key}"));
-        let argument = |function: &str| {
-            Some(
-                rule.split_once(function)?
-                    .1
-                    .trim_start_matches(['`', '"', '\'', ' '])
-                    .split(['`', '"', '\'', ')'])
-                    .next()?
-                    .to_owned(),
-            )
-        };
-        let (host, path) =
-            (argument("Host("), argument("PathPrefix(").or_else(|| argument("Path(")));
-        let entries = option("entrypoints")
-            .map(|all| all.split(',').map(|entry| entry.trim().to_owned()).collect());
-        let resolver = option("tls.certresolver").cloned();
-        let is_own = option("service").is_none_or(|value| !value.ends_with("@internal"));
-        (is_own && (host.is_some() || path.is_some())).then(|| Router {
-            name: name.to_owned(),
-            host: host.unwrap_or_default(),
-            path: path.unwrap_or_else(|| "/".to_owned()),
-            rule: rule.clone(),
-            entries: entries.unwrap_or_default(),
-            is_secure: resolver.is_some() || option("tls").is_some_and(|value| value != "false"),
-            resolver,
-        })
-    };
-    let is_enabled = labels.get("traefik.enable").is_none_or(|value| value != "false");
-    named.filter(|_| is_enabled).filter_map(router).collect()
+    if labels.get("traefik.enable").is_some_and(|value| value == "false") {
+        return Vec::new();
+    }
+    let mut routers = Vec::new();
+    for (key, rule) in &labels {
+        if let Some(name) = key.strip_prefix(ROUTERS).and_then(|key| key.strip_suffix(".rule")) {
+            routers.extend(Router::read(name, rule, &labels));
+        }
+    }
+    routers
+}
+
+/// The first value of a matcher in a router's rule, without its quotes.
+fn first_argument<'a>(rule: &'a str, matcher: &str) -> Option<&'a str> {
+    let (_, arguments) = rule.split_once(matcher)?;
+    arguments.trim_start_matches(['`', '"', '\'', ' ']).split(['`', '"', '\'', ')']).next()
 }
 
 /// The version that a service's image names, if it is Traefik's.
@@ -117,56 +140,20 @@ pub(crate) fn machine(setup: &Setup) -> &str {
 /// The command that creates a Traefik with the entry points, resolvers and networks that the
 /// deployed routers name.
 pub(crate) fn command(setup: &Setup, testbed: &Testbed) -> String {
-    let routed: Vec<_> = setup
-        .services
-        .iter()
-        .map(|service| (service, routers(service)))
-        .filter(|(_, routers)| !routers.is_empty())
-        .collect();
-    let all = || routed.iter().flat_map(|(_, routers)| routers);
-    let mut options = vec!["--providers.swarm".to_owned()];
+    let routed = setup.services.iter().filter(|service| !routers(service).is_empty());
+    let networks: BTreeSet<String> = routed.filter_map(network).collect();
+    let routers: Vec<Router> = setup.services.iter().flat_map(routers).collect();
+
+    let mut options = BTreeSet::from(["--providers.swarm".to_owned()]);
     let mut flags =
         vec!["--mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock".to_owned()];
-    let services = testbed.swarm().into_iter().flat_map(|swarm| &swarm.services);
-    let mut taken: Vec<u16> = services
-        .flat_map(|view| &view.service.spec.endpoint.ports)
-        .map(|port| port.published_port)
-        .collect();
-    let mut entries: Vec<&str> = Vec::new();
-    for router in all() {
-        let unnamed = router.entries.is_empty().then_some("web");
-        for entry in router.entries.iter().map(String::as_str).chain(unnamed) {
-            if entries.contains(&entry) {
-                continue;
-            }
-            let usual = if router.is_secure { 443 } else { 80 };
-            let port = [usual]
-                .into_iter()
-                .chain(8880..)
-                .find(|port| !taken.contains(port))
-                .unwrap_or(usual);
-            options.push(format!("--entrypoints.{entry}.address=:{port}"));
-            flags.push(format!("-p {port}:{port}"));
-            entries.push(entry);
-            taken.push(port);
-        }
-        options.extend(
-            router
-                .resolver
-                .iter()
-                .map(|resolver| format!("--certificatesresolvers.{resolver}.acme.tlschallenge")),
-        );
-        options
-            .extend(router.rule.contains("`,").then(|| "--core.defaultRuleSyntax=v2".to_owned()));
+    for EntryPoint { name, port } in entry_points(&routers, published_ports(testbed)) {
+        options.insert(format!("--entrypoints.{name}.address=:{port}"));
+        flags.push(format!("-p {port}:{port}"));
     }
-    let mut networks: Vec<String> =
-        routed.iter().filter_map(|(service, _)| network(service)).collect();
-    networks.sort();
-    networks.dedup();
+    options.extend(routers.iter().flat_map(Router::needed_options));
     options.extend(networks.first().map(|name| format!("--providers.swarm.network={name}")));
     flags.extend(networks.iter().map(|name| format!("--network {}", quoted(name))));
-    options.sort();
-    options.dedup();
     let options: Vec<String> = options.iter().map(|option| quoted(option)).collect();
     format!(
         "docker service create -d --name {PROXY} --constraint node.hostname=={} {} traefik:v3.6 {}",
@@ -174,6 +161,36 @@ pub(crate) fn command(setup: &Setup, testbed: &Testbed) -> String {
         flags.join(" "),
         options.join(" ")
     )
+}
+
+fn published_ports(testbed: &Testbed) -> Vec<u16> {
+    let services = testbed.swarm().into_iter().flat_map(|swarm| &swarm.services);
+    let ports = services.flat_map(|view| &view.service.spec.endpoint.ports);
+    ports.map(|port| port.published_port).collect()
+}
+
+struct EntryPoint<'a> {
+    name: &'a str,
+    port: u16,
+}
+
+/// The entry points that the routers name. Each gets its usual port, unless that is taken.
+fn entry_points(routers: &[Router], mut taken: Vec<u16>) -> Vec<EntryPoint<'_>> {
+    let mut all: Vec<EntryPoint<'_>> = Vec::new();
+    for router in routers {
+        let unnamed = router.entries.is_empty().then_some("web");
+        for name in router.entries.iter().map(String::as_str).chain(unnamed) {
+            if all.iter().any(|entry| entry.name == name) {
+                continue;
+            }
+            let usual = if router.is_secure { 443 } else { 80 };
+            let mut ports = [usual].into_iter().chain(8880..);
+            let port = ports.find(|port| !taken.contains(port)).unwrap_or(usual);
+            taken.push(port);
+            all.push(EntryPoint { name, port });
+        }
+    }
+    all
 }
 
 /// The network on which a proxy of another stack would reach a service: the one that its label

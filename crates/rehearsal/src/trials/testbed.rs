@@ -126,6 +126,14 @@ impl Testbed {
         serving.map(|(task, machine, _)| (task, machine.name.as_str()))
     }
 
+    /// Whether one of a service's containers listens on a port.
+    pub(crate) fn listens(&self, service: &str, port: u16) -> bool {
+        self.alive(service).any(|(_, machine, container)| {
+            let node = self.desk.lab().at(machine.machine);
+            node.is_some_and(|node| node.engine().listens(container, port))
+        })
+    }
+
     /// Docker's words for a task of a service that no node takes.
     pub(crate) fn unplaced(&self, service: &str) -> Option<&str> {
         let waits = |task: &&Task| {

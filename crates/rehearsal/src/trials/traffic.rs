@@ -64,7 +64,7 @@ impl<A: Address> Traffic<A> {
     pub fn send(&mut self, desk: &mut Desk) {
         let now = desk.now();
         if now >= self.next {
-            self.next = Timestamp(now.0 + self.every_us);
+            self.next = now.after_us(self.every_us);
             self.open.push((self.address.send(desk, &self.machine), now));
         }
     }
@@ -78,7 +78,10 @@ impl<A: Address> Traffic<A> {
                     continue;
                 }
                 Some((_, reply)) if self.address.is_good(reply) => {}
-                _ => (self.lost, self.last_loss) = (self.lost + 1, self.last_loss.max(Some(at))),
+                _ => {
+                    self.lost += 1;
+                    self.last_loss = self.last_loss.max(Some(at));
+                }
             }
             self.sent += 1;
         }
@@ -124,7 +127,8 @@ impl Watch {
         self.all_us += TICK_US;
         self.rest_us = if is_at_rest { self.rest_us + TICK_US } else { 0 };
         let is_well = good_us.is_none_or(|us| us > PATIENCE_US + 2 * SLOW_US);
-        if self.rest_us >= HOPELESS_US || self.rest_us >= 3 * SECOND_US && is_well {
+        let enough_us = if is_well { 3 * SECOND_US } else { HOPELESS_US };
+        if self.rest_us >= enough_us {
             return Some(End::AtRest);
         }
         (self.all_us >= LONGEST_US).then_some(End::CutShort)

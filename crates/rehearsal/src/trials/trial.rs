@@ -129,39 +129,44 @@ impl<'a> Trial<'a> {
     }
 
     fn is_at_rest(&self) -> bool {
-        let testbed = &self.testbed;
-        let lab = self.testbed.desk.lab();
-        let is_settled = match *self.fault {
+        let has_leader = self.testbed.swarm().is_some_and(|swarm| swarm.leader.is_some());
+        if !has_leader || self.testbed.desk.any_busy() {
+            return false;
+        }
+        let is_quiet = self.testbed.desk.lab().swarm_quiet();
+        match *self.fault {
             Fault::Service(at, ServiceFault::Update | ServiceFault::Rollback) => {
-                lab.swarm_quiet() || self.is_stuck(at)
+                is_quiet || self.is_stuck(at)
             }
-            // The bad tasks of a release that stays are restarted for ever.
             Fault::Service(at, ServiceFault::Release(_)) => {
-                let stays = matches!(
-                    self.update_state(&self.baseline.services[at]),
-                    Some(
-                        UpdateState::Paused | UpdateState::Completed | UpdateState::RollbackPaused
-                    )
-                );
-                stays && !self.has_leaving(at) || lab.swarm_quiet() || self.is_stuck(at)
+                is_quiet || self.is_stuck(at) || self.keeps_release(at)
             }
             Fault::Machine(_, Outage::Reboot | Outage::DaemonRestart) => {
-                // Until its agent is back, the swarm believes in the tasks of that machine.
-                let is_known = |seen: &Seen<'_>| {
-                    let believed = testbed
-                        .tasks(&seen.service.full_name)
-                        .filter(|task| task.status.state == TaskState::Running);
-                    believed.count() == seen.running
-                };
-                testbed.desk.view().machines.iter().all(|machine| machine.powered && machine.daemon)
-                    && lab.swarm_quiet()
-                    && self.seen.iter().all(is_known)
+                is_quiet && self.machines_are_back()
             }
-            Fault::Service(..) | Fault::Machine(..) => lab.swarm_quiet(),
-        };
-        is_settled
-            && !testbed.desk.any_busy()
-            && testbed.swarm().is_some_and(|swarm| swarm.leader.is_some())
+            Fault::Service(..) | Fault::Machine(..) => is_quiet,
+        }
+    }
+
+    /// Whether a bad release has come to stay. Its tasks are then restarted for ever.
+    fn keeps_release(&self, at: usize) -> bool {
+        let has_ended = matches!(
+            self.update_state(&self.baseline.services[at]),
+            Some(UpdateState::Paused | UpdateState::Completed | UpdateState::RollbackPaused)
+        );
+        has_ended && !self.has_leaving(at)
+    }
+
+    /// Until a machine's agent is back, the swarm believes in the tasks that ran there.
+    fn machines_are_back(&self) -> bool {
+        let mut machines = self.testbed.desk.view().machines.iter();
+        machines.all(|machine| machine.powered && machine.daemon)
+            && self.seen.iter().all(|seen| self.believed_running(seen.service) == seen.running)
+    }
+
+    fn believed_running(&self, service: &Service) -> usize {
+        let tasks = self.testbed.tasks(&service.full_name);
+        tasks.filter(|task| task.status.state == TaskState::Running).count()
     }
 
     fn has_leaving(&self, at: usize) -> bool {
