@@ -3,7 +3,7 @@
 use super::draft::Draft;
 use super::pin::pinned;
 use crate::judge::peers;
-use crate::read::data::{Reach, is_within};
+use crate::read::data::{Data, Reach, is_within};
 use crate::read::file::{deploy_labels, pairs};
 use crate::read::ports;
 use crate::read::setup::{Declared, Reason, Setup};
@@ -82,44 +82,69 @@ impl<'a> Case<'a> {
 
     /// Gives a service's data a volume, and no more writers than they take.
     fn one_home(&self) -> Option<Draft<'a>> {
-        let mut draft = self.draft();
-        let service = self.service;
-        let kept = || service.data.iter().filter(|data| data.writers.is_some());
         // A volume of which nothing is known may be a cache, which must keep its replicas.
-        kept().next()?;
-        let names = (1..).map(|k| {
-            format!("{}-data{}", self.own.key, if k == 1 { String::new() } else { format!("-{k}") })
-        });
-        let free = names.filter(|name| !self.own.stack.project.volumes.contains_key(name));
-        for (data, name) in kept().filter(|data| data.reach == Reach::Container).zip(free) {
+        self.kept_data().next()?;
+        let draft = self.with_volumes()?;
+        let draft = self.with_one_replica(draft)?;
+        Some(self.without_overlap(draft))
+    }
+
+    fn kept_data(&self) -> impl Iterator<Item = &Data> {
+        self.service.data.iter().filter(|data| data.writers.is_some())
+    }
+
+    fn unmounted_data(&self) -> impl Iterator<Item = &Data> {
+        self.kept_data().filter(|data| data.reach == Reach::Container)
+    }
+
+    fn with_volumes(&self) -> Option<Draft<'a>> {
+        let is_excused = matches!(self.own.stand_in, Some(Reason::Doubt { .. }));
+        let mut draft = self.draft();
+        for (data, name) in self.unmounted_data().zip(self.free_volume_names()) {
             // The real server failed here, perhaps for its mounts, and a stand-in would hide that.
-            if matches!(self.own.stand_in, Some(Reason::Doubt { .. }))
-                && self.own.body.contains_key("volumes")
-            {
+            if is_excused && self.own.body.contains_key("volumes") {
                 return None;
             }
             let folder = &data.target;
             draft = draft.volume(&name, folder).say(say!("rehearse.cure.volume", folder));
         }
-        if service.places.len() > 1 {
-            draft = draft.set(REPLICAS, 1).say(say!("rehearse.cure.one-replica"));
-            if service.spec.mode == ServiceMode::Global {
-                draft =
-                    draft.set(&["deploy", "mode"], "replicated").say(say!("rehearse.cure.mode"));
-            }
+        Some(draft)
+    }
+
+    fn free_volume_names(&self) -> impl Iterator<Item = String> {
+        let Declared { key, stack, .. } = self.own;
+        let numbered = (2..).map(move |number| format!("{key}-data-{number}"));
+        let names = [format!("{key}-data")].into_iter().chain(numbered);
+        names.filter(|name| !stack.project.volumes.contains_key(name))
+    }
+
+    fn with_one_replica(&self, draft: Draft<'a>) -> Option<Draft<'a>> {
+        if self.service.places.len() < 2 {
+            return Some(draft);
         }
-        for (keys, config) in
-            [(ORDER, &service.spec.update), (ROLLBACK_ORDER, &service.spec.rollback)]
-        {
-            let overlaps =
-                config.as_ref().is_some_and(|config| config.order == UpdateOrder::StartFirst);
-            if overlaps && kept().any(|data| data.writers == Some(Writers::One)) {
+        // Replicas that have data of their own on purpose must all stay.
+        if self.own.traits.clusters || self.kept_data().any(Data::is_templated) {
+            return None;
+        }
+        let draft = draft.set(REPLICAS, 1).say(say!("rehearse.cure.one-replica"));
+        if self.service.spec.mode != ServiceMode::Global {
+            return Some(draft);
+        }
+        Some(draft.set(&["deploy", "mode"], "replicated").say(say!("rehearse.cure.mode")))
+    }
+
+    /// Keeps an old and a new task from running together on data that take one writer.
+    fn without_overlap(&self, mut draft: Draft<'a>) -> Draft<'a> {
+        if !self.kept_data().any(|data| data.writers == Some(Writers::One)) {
+            return draft;
+        }
+        let spec = &self.service.spec;
+        for (keys, config) in [(ORDER, &spec.update), (ROLLBACK_ORDER, &spec.rollback)] {
+            if config.as_ref().is_some_and(|config| config.order == UpdateOrder::StartFirst) {
                 draft = stop_first(draft, keys);
             }
         }
-        // Replicas that have data of their own on purpose must all stay.
-        let is_meant = self.own.traits.clusters || kept().any(|data| data.is_templated());
-        (service.places.len() < 2 || !is_meant).then_some(draft)
+        draft
     }
 
     /// The nearest Traefik that negotiates the API. Another major version would read other options.
@@ -137,12 +162,9 @@ impl<'a> Case<'a> {
 
     /// Moves a mount that lies beside the server's data up to the volume that the image declares.
     fn remounted(&self) -> Option<Draft<'a>> {
-        let data = || self.service.data.iter();
-        let folder =
-            &data().find(|data| data.reach == Reach::Container && data.writers.is_some())?.target;
-        let old = &data()
-            .find(|data| data.reach != Reach::Container && is_within(&data.target, folder))?
-            .target;
+        let folder = &self.unmounted_data().next()?.target;
+        let mut mounted = self.service.data.iter().filter(|data| data.reach != Reach::Container);
+        let old = &mounted.find(|data| is_within(&data.target, folder))?.target;
         let draft = self
             .draft()
             .reword(VOLUMES, &|text| text.replace(&format!(":{old}"), &format!(":{folder}")));
@@ -172,34 +194,38 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// The draft with each health check that the image may be able to run. A check that asks for a
-    /// page and nothing else is the only kind that is replaced.
+    /// The draft with each health check that the image may be able to run.
     fn checked(&self, draft: &Draft<'a>) -> Vec<Draft<'a>> {
-        let served =
-            ports::targets(self.own).into_iter().find(|port| self.service.listened.contains(port));
-        let url = match (&self.own.check.asked, served) {
-            _ if self.own.stand_in.is_some() => return Vec::new(),
-            (Some(asked), _) if self.own.check.only_asks => {
-                format!("http://127.0.0.1:{}{}", asked.port, asked.path)
-            }
-            (None, Some(port)) if self.service.works() && !self.service.has_check() => {
-                format!("http://127.0.0.1:{port}/")
-            }
-            _ => return Vec::new(),
-        };
-        let tests = [
-            json!(["CMD", "curl", "-fsS", url]),
-            json!(["CMD", "wget", "-q", "-O", "/dev/null", url]),
-        ];
-        let with = |test: Value| {
-            let draft = draft.clone().say(say!("rehearse.cure.check"));
-            match self.service.has_check() {
-                true => draft.set(CHECK, test),
-                false => draft
-                    .set(&["healthcheck"], json!({"test": test, "interval": "10s", "retries": 6})),
-            }
-        };
-        tests.map(with).into()
+        let Some(url) = self.page_to_check() else { return Vec::new() };
+        vec![
+            self.with_test(draft.clone(), json!(["CMD", "curl", "-fsS", url])),
+            self.with_test(draft.clone(), json!(["CMD", "wget", "-q", "-O", "/dev/null", url])),
+        ]
+    }
+
+    /// A check that asks for a page and nothing else is the only kind that is replaced.
+    fn page_to_check(&self) -> Option<String> {
+        let Self { own, service, .. } = *self;
+        if own.stand_in.is_some() {
+            return None;
+        }
+        if let Some(asked) = &own.check.asked {
+            let url = format!("http://127.0.0.1:{}{}", asked.port, asked.path);
+            return own.check.only_asks.then_some(url);
+        }
+        if !service.works() || service.has_check() {
+            return None;
+        }
+        let port = ports::targets(own).into_iter().find(|port| service.listened.contains(port))?;
+        Some(format!("http://127.0.0.1:{port}/"))
+    }
+
+    fn with_test(&self, draft: Draft<'a>, test: Value) -> Draft<'a> {
+        let draft = draft.say(say!("rehearse.cure.check"));
+        if self.service.has_check() {
+            return draft.set(CHECK, test);
+        }
+        draft.set(&["healthcheck"], json!({"test": test, "interval": "10s", "retries": 6}))
     }
 
     /// The draft as it is, and then with a health check if the service has none.
@@ -210,26 +236,25 @@ impl<'a> Case<'a> {
 
     fn labels_moved(&self) -> Draft<'a> {
         let mut draft = self.draft().remove(&["labels"]).say(say!("rehearse.cure.labels"));
-        let is_traefik = |key: &str| key.starts_with("traefik.");
         for written in self.own.written("/labels") {
-            if deploy_labels(&self.own.body).is_empty()
-                && pairs(written).iter().all(|(key, _)| is_traefik(key))
-            {
-                draft = draft.set(LABELS, written.clone());
-            } else {
-                // Other programs may read the container's labels, so those are only copied.
-                let own = pairs(written).into_iter().filter(|(key, _)| is_traefik(key));
-                let all = compose::value::labels(&self.own.body, "labels");
-                let value = |(key, value): (&str, &str)| {
-                    if value.is_empty() {
-                        all.get(key).cloned().unwrap_or_default()
-                    } else {
-                        value.to_owned()
-                    }
-                };
-                let copied = own
-                    .fold(self.draft(), |draft, (key, text)| draft.label(key, &value((key, text))));
-                return copied.say(say!("rehearse.cure.labels"));
+            // Other programs may read the container's labels, so those must stay.
+            let has_others = pairs(written).iter().any(|(key, _)| !key.starts_with("traefik."));
+            if has_others || !deploy_labels(&self.own.body).is_empty() {
+                return self.labels_copied(written);
+            }
+            draft = draft.set(LABELS, written.clone());
+        }
+        draft
+    }
+
+    fn labels_copied(&self, written: &Value) -> Draft<'a> {
+        let loaded = compose::value::labels(&self.own.body, "labels");
+        let mut draft = self.draft().say(say!("rehearse.cure.labels"));
+        for (key, text) in pairs(written) {
+            if key.starts_with("traefik.") {
+                // A number or a boolean has a text only once it is loaded.
+                let value = loaded.get(key).filter(|_| text.is_empty());
+                draft = draft.label(key, value.map_or(text, String::as_str));
             }
         }
         draft

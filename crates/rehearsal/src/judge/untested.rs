@@ -2,7 +2,7 @@
 
 use super::{finding, of_stack};
 use crate::judge::excuse;
-use crate::read::data::{Reach, is_of_machine};
+use crate::read::data::{Data, Reach, is_of_machine};
 use crate::read::file::binds;
 use crate::read::setup::{Declared, Reason, Setup};
 use crate::report::Finding;
@@ -18,6 +18,9 @@ use std::collections::BTreeSet;
 /// The most settings of one service that the report names as unchecked.
 const MOST_NAMED: usize = 8;
 
+/// The most notes of one service's log that the report repeats.
+const MOST_NOTES: usize = 3;
+
 fn list(names: impl IntoIterator<Item = String>) -> Option<String> {
     Some(Vec::from_iter(BTreeSet::from_iter(names)).join(", ")).filter(|list| !list.is_empty())
 }
@@ -25,102 +28,162 @@ fn list(names: impl IntoIterator<Item = String>) -> Option<String> {
 pub(crate) fn findings(setup: &Setup, baseline: &Baseline) -> Vec<Finding> {
     let mut all = Vec::new();
     for (own, service) in setup.services.iter().zip(&baseline.services) {
-        let replaced = own.stand_in.as_ref().map(|reason| match reason {
-            Reason::UnknownImage => {
-                say!("rehearse.unknown-image", image = text(&own.body, "image"))
-            }
-            Reason::NoConfiguration => say!("rehearse.no-configuration"),
-            Reason::Doubt { lacks, said } if said.is_empty() => say!("rehearse.doubt", lacks),
-            Reason::Doubt { lacks, said } => say!("rehearse.doubt.said", lacks, said),
-        });
-        all.extend(replaced.map(|message| finding(own, Cause::Replaced, message)));
-        all.extend(match service.status {
-            Status::Runs => None,
-            Status::Idle => Some(finding(own, Cause::LeftOut, say!("rehearse.idle"))),
-            Status::Slow => Some(finding(own, Cause::LeftOut, say!("rehearse.slow"))),
-            Status::Fails(..) => Some(finding(own, Cause::LeftOut, say!("rehearse.left-out"))),
-        });
-        let remarks = remarks(setup, baseline, service).into_iter();
-        all.extend(remarks.map(|message| finding(own, Cause::Remark, message)));
+        if let Some(message) = why_replaced(own) {
+            all.push(finding(own, Cause::Replaced, message));
+        }
+        if let Some(message) = why_left_out(&service.status) {
+            all.push(finding(own, Cause::LeftOut, message));
+        }
+        for message in remarks(setup, baseline, service) {
+            all.push(finding(own, Cause::Remark, message));
+        }
     }
-    all.extend(made_up(setup).map(|message| of_stack(setup, Cause::Remark, message)));
+    for message in [made_up_inputs(setup), made_up_nodes(setup), made_up_storage(setup)].concat() {
+        all.push(of_stack(setup, Cause::Remark, message));
+    }
+    if proxy::is_lacking(setup) {
+        let message = say!("rehearse.made-up.proxy", machine = proxy::machine(setup));
+        all.push(of_stack(setup, Cause::Remark, message));
+    }
+    all.push(of_stack(setup, Cause::Remark, say!("rehearse.always")));
     all
 }
 
-/// What the lab has put in place of the person's own surroundings.
-fn made_up(setup: &Setup) -> impl Iterator<Item = String> {
-    let Setup { plan, stacks, services, machines, .. } = setup;
-    let variables = setup.variables.iter().filter(|(name, _)| !plan.variables.contains_key(*name));
-    let files = stacks
-        .iter()
-        .flat_map(|stack| stack.files.iter().filter(|file| stack.file(file).is_none()));
+fn why_replaced(service: &Declared) -> Option<String> {
+    Some(match service.stand_in.as_ref()? {
+        Reason::UnknownImage => {
+            say!("rehearse.unknown-image", image = text(&service.body, "image"))
+        }
+        Reason::NoConfiguration => say!("rehearse.no-configuration"),
+        Reason::Doubt { lacks, said } if said.is_empty() => say!("rehearse.doubt", lacks),
+        Reason::Doubt { lacks, said } => say!("rehearse.doubt.said", lacks, said),
+    })
+}
+
+fn why_left_out(status: &Status) -> Option<String> {
+    match status {
+        Status::Runs => None,
+        Status::Idle => Some(say!("rehearse.idle")),
+        Status::Slow => Some(say!("rehearse.slow")),
+        Status::Fails(..) => Some(say!("rehearse.left-out")),
+    }
+}
+
+fn made_up_inputs(setup: &Setup) -> Vec<String> {
+    let mut all = Vec::new();
+    let variables = setup.variables.iter().filter(|(name, _)| setup.is_made_up(name));
+    if let Some(list) = list(variables.map(|(name, value)| format!("{name}={value}"))) {
+        all.push(say!("rehearse.made-up.variables", list));
+    }
+    if let Some(list) = list(setup.stacks.iter().flat_map(|stack| stack.lacking_files()).cloned()) {
+        all.push(say!("rehearse.made-up.files", list));
+    }
+    if let Some(list) = list(setup.external().into_iter().map(|(_, name)| name)) {
+        all.push(say!("rehearse.made-up.external", list));
+    }
+    all
+}
+
+fn made_up_nodes(setup: &Setup) -> Vec<String> {
+    let Setup { plan, services, machines, .. } = setup;
+    let mut all = Vec::new();
     let wishes = placement::granted(setup).into_iter();
-    let bound =
-        services.iter().flat_map(|own| binds(&own.body).map(|(path, _)| own.stack.relative(path)));
-    let asks_hardware = |own: &&Declared| {
-        edited::SIZES
-            .iter()
-            .any(|(pointer, key)| own.written(pointer).any(|sizes| !sizes[key].is_null()))
-            || placement::rules(own).any(placement::is_foreign_platform)
-    };
-    let demanding =
-        services.iter().filter(|_| placement::fits_hardware(setup)).filter(asks_hardware);
-    let messages = [
-        list(variables.map(|(name, value)| format!("{name}={value}")))
-            .map(|list| say!("rehearse.made-up.variables", list)),
-        list(files.cloned()).map(|list| say!("rehearse.made-up.files", list)),
-        list(setup.external().into_iter().map(|(_, name)| name))
-            .map(|list| say!("rehearse.made-up.external", list)),
-        list(wishes.map(|wish| format!("{}: {}", wish.rule(), machines[wish.machine])))
-            .map(|list| say!("rehearse.made-up.nodes", list)),
-        list(demanding.map(|service| service.name.clone()))
-            .map(|list| say!("rehearse.made-up.hardware", list)),
-        list(plan.nodes.iter().map(|node| node.engine.clone()))
-            .map(|list| say!("rehearse.made-up.engine", list, engine = plan.docker.engine())),
-        list(plan.nodes.iter().filter(|node| !node.takes_tasks).map(|node| node.name.clone()))
-            .map(|list| say!("rehearse.made-up.drained", list)),
-        list(bound.filter(|path| !path.starts_with('/') || !is_of_machine(path)))
-            .map(|list| say!("rehearse.made-up.folders", list)),
-        list(stacks.iter().flat_map(|stack| stack.shared_volumes()).cloned())
-            .map(|list| say!("rehearse.made-up.volumes", list)),
-        proxy::is_lacking(setup)
-            .then(|| say!("rehearse.made-up.proxy", machine = proxy::machine(setup))),
-        Some(say!("rehearse.always")),
-    ];
-    messages.into_iter().flatten()
+    let granted = wishes.map(|wish| format!("{}: {}", wish.rule(), machines[wish.machine]));
+    if let Some(list) = list(granted) {
+        all.push(say!("rehearse.made-up.nodes", list));
+    }
+    let demanding = services.iter().filter(|service| asks_for_hardware(service));
+    if placement::fits_hardware(setup)
+        && let Some(list) = list(demanding.map(|service| service.name.clone()))
+    {
+        all.push(say!("rehearse.made-up.hardware", list));
+    }
+    if let Some(list) = list(plan.nodes.iter().map(|node| node.engine.clone())) {
+        all.push(say!("rehearse.made-up.engine", list, engine = plan.docker.engine()));
+    }
+    let drained = plan.nodes.iter().filter(|node| !node.takes_tasks);
+    if let Some(list) = list(drained.map(|node| node.name.clone())) {
+        all.push(say!("rehearse.made-up.drained", list));
+    }
+    all
+}
+
+fn asks_for_hardware(service: &Declared) -> bool {
+    for (pointer, key) in edited::SIZES {
+        if service.written(pointer).any(|sizes| !sizes[key].is_null()) {
+            return true;
+        }
+    }
+    placement::rules(service).any(placement::is_foreign_platform)
+}
+
+fn made_up_storage(setup: &Setup) -> Vec<String> {
+    let mut all = Vec::new();
+    if let Some(list) = list(setup.services.iter().flat_map(own_paths)) {
+        all.push(say!("rehearse.made-up.folders", list));
+    }
+    let shared = setup.stacks.iter().flat_map(|stack| stack.shared_volumes());
+    if let Some(list) = list(shared.cloned()) {
+        all.push(say!("rehearse.made-up.volumes", list));
+    }
+    all
+}
+
+/// The paths that a service binds and that not every machine has.
+fn own_paths(service: &Declared) -> impl Iterator<Item = String> {
+    let paths = binds(&service.body).map(|(path, _)| service.stack.relative(path));
+    paths.filter(|path| !path.starts_with('/') || !is_of_machine(path))
 }
 
 /// What the lab cannot tell about one service.
 fn remarks(setup: &Setup, baseline: &Baseline, service: &Service) -> Vec<String> {
     let wording = locale::Tongue::reader().wording();
-    let notes = service.traces.notes.iter().take(3);
-    let mut all: Vec<_> =
-        notes.map(|note| say!("rehearse.remark", line = note.worded(&wording))).collect();
-    let mut unchecked = excuse::unchecked(setup, baseline, service, &(&service.spec).into());
-    if unchecked.len() > MOST_NAMED {
-        let more = unchecked.split_off(MOST_NAMED).len();
-        unchecked.push(format!("+{more}"));
+    let mut all = Vec::new();
+    for note in service.traces.notes.iter().take(MOST_NOTES) {
+        all.push(say!("rehearse.remark", line = note.worded(&wording)));
     }
-    all.extend(
-        (!unchecked.is_empty()).then(|| say!("rehearse.unchecked", list = unchecked.join(", "))),
-    );
-    let unknown = |is_mounted: bool| {
-        let own = service.data.iter().filter(|data| data.writers.is_none());
-        list(
-            own.filter(|data| (data.reach != Reach::Container) == is_mounted)
-                .map(|data| format!("`{}`", data.target)),
-        )
-    };
-    all.extend(unknown(true).map(|list| say!("rehearse.unknown-data", list)));
-    all.extend(unknown(false).map(|list| say!("rehearse.empty-volume", list)));
-    all.extend(crashes(service).is_none().then(|| say!("rehearse.many-attempts")));
-    all.extend(match (&service.status, &service.endpoint) {
-        (Status::Runs, None | Some((_, ProbeResult::NoHttp))) => Some(say!("rehearse.no-endpoint")),
-        (Status::Runs, Some((_, ProbeResult::Guarded(status)))) => {
-            Some(say!("rehearse.guarded", status))
-        }
-        (Status::Runs, Some((_, ProbeResult::Moved))) => Some(say!("rehearse.upgraded")),
-        _ => None,
-    });
+    all.extend(unchecked_settings(setup, baseline, service));
+    let unknown = service.data.iter().filter(|data| data.writers.is_none());
+    let (unmounted, mounted): (Vec<_>, Vec<_>) =
+        unknown.partition(|data| data.reach == Reach::Container);
+    if let Some(list) = folders(&mounted) {
+        all.push(say!("rehearse.unknown-data", list));
+    }
+    if let Some(list) = folders(&unmounted) {
+        all.push(say!("rehearse.empty-volume", list));
+    }
+    if crashes(service).is_none() {
+        all.push(say!("rehearse.many-attempts"));
+    }
+    all.extend(why_no_traffic(service));
     all
+}
+
+fn unchecked_settings(setup: &Setup, baseline: &Baseline, service: &Service) -> Option<String> {
+    let mut settings = excuse::unchecked(setup, baseline, service, &(&service.spec).into());
+    if settings.is_empty() {
+        return None;
+    }
+    if settings.len() > MOST_NAMED {
+        let more = settings.split_off(MOST_NAMED).len();
+        settings.push(format!("+{more}"));
+    }
+    Some(say!("rehearse.unchecked", list = settings.join(", ")))
+}
+
+fn folders(mounts: &[&Data]) -> Option<String> {
+    list(mounts.iter().map(|data| format!("`{}`", data.target)))
+}
+
+/// Why a service that runs gets no requests during the trials.
+fn why_no_traffic(service: &Service) -> Option<String> {
+    if service.status != Status::Runs {
+        return None;
+    }
+    match &service.endpoint {
+        None | Some((_, ProbeResult::NoHttp)) => Some(say!("rehearse.no-endpoint")),
+        Some((_, ProbeResult::Guarded(status))) => Some(say!("rehearse.guarded", status)),
+        Some((_, ProbeResult::Moved)) => Some(say!("rehearse.upgraded")),
+        Some(_) => None,
+    }
 }

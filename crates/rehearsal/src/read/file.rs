@@ -121,6 +121,11 @@ impl Stack {
         self.given.files.get(&self.relative(path))
     }
 
+    /// The files that Docker reads and the person has not given.
+    pub(crate) fn lacking_files(&self) -> impl Iterator<Item = &String> {
+        self.files.iter().filter(|path| self.file(path).is_none())
+    }
+
     /// The bound paths that lie beside the stack file, and so may be files of its repository.
     pub(crate) fn bound_beside(&self) -> impl Iterator<Item = String> {
         let all = self
@@ -198,39 +203,34 @@ impl Stack {
 
 /// The name that the file expects: the one before its own services and networks, as in `loja_db`.
 fn name_of(text: &str, project: &Project) -> String {
-    let keys = || {
-        project
-            .services
-            .keys()
-            .chain(project.networks.keys())
-            .map(String::as_str)
-            .chain(["default"])
-    };
-    let is_declared = |word: &str| {
-        let all = [
-            &project.services,
-            &project.networks,
-            &project.volumes,
-            &project.secrets,
-            &project.configs,
-        ];
-        all.into_iter()
-            .any(|all| all.iter().any(|(key, object)| key == word || object["name"] == word))
-    };
-    let lines = text.lines().filter(|line| {
-        line.to_lowercase().contains("host") || line.contains("://") || line.contains(".network")
-    });
-    let values = lines.filter_map(|line| line.split_once(['=', ':'])).map(|(_, value)| value);
-    let words = values.flat_map(|value| {
-        value.split(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '_' | '-'))
-    });
-    let mut before = words
-        .filter(|word| !is_declared(word))
-        .filter_map(|word| keys().find_map(|key| word.strip_suffix(key)?.strip_suffix('_')));
-    before
-        .find(|name| name.starts_with(|c: char| c.is_ascii_lowercase()))
-        .unwrap_or("ensaio")
-        .to_owned()
+    let words = text.lines().filter_map(address_in).flat_map(|address| address.split(ends_name));
+    let mut undeclared = words.filter(|word| !is_declared(project, word));
+    undeclared.find_map(|word| stack_before(project, word)).unwrap_or("ensaio").to_owned()
+}
+
+/// The value of a line that may name a host or a network.
+fn address_in(line: &str) -> Option<&str> {
+    let (_, value) = line.split_once(['=', ':'])?;
+    let may_name =
+        line.to_lowercase().contains("host") || line.contains("://") || line.contains(".network");
+    may_name.then_some(value)
+}
+
+const fn ends_name(sign: char) -> bool {
+    !sign.is_ascii_alphanumeric() && !matches!(sign, '_' | '-')
+}
+
+fn is_declared(project: &Project, name: &str) -> bool {
+    let Project { services, networks, volumes, secrets, configs, .. } = project;
+    let mut objects = [services, networks, volumes, secrets, configs].into_iter().flatten();
+    objects.any(|(key, object)| key == name || object["name"] == name)
+}
+
+/// The stack's name in a word that ends with one of its services or networks.
+fn stack_before<'a>(project: &Project, word: &'a str) -> Option<&'a str> {
+    let keys = project.services.keys().chain(project.networks.keys()).map(String::as_str);
+    let name = keys.chain(["default"]).find_map(|key| word.strip_suffix(key)?.strip_suffix('_'))?;
+    name.starts_with(|first: char| first.is_ascii_lowercase()).then_some(name)
 }
 
 /// The labels of a service that Traefik reads in a swarm.

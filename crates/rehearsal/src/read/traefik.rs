@@ -102,7 +102,7 @@ impl Sources {
         if self.lacking.iter().any(|target| is_among(target, &files)) {
             return true;
         }
-        // Who sets Traefik up by options keeps no file in a folder that would replace them.
+        // A file would replace all options, so a folder beside complete options hardly has one.
         let has_options =
             ["providers.", "entrypoints."].iter().all(|prefix| !self.values(prefix).is_empty());
         if named.is_empty() && has_options {
