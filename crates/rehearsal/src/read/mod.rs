@@ -1,6 +1,5 @@
 //! Reads what the person gives: stack files, variables, nodes and statements. Nothing runs yet.
 
-pub(crate) mod check;
 pub(crate) mod data;
 pub(crate) mod file;
 pub(crate) mod inputs;

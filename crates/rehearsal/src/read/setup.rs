@@ -1,15 +1,14 @@
 //! A plan as the rehearsal knows it: its stacks, and each service with what its image's row says.
 
-use crate::read::check::HealthCheck;
 use crate::read::file::Stack;
 use crate::read::plan::{MOST_BYTES, Plan};
 use crate::read::stated::Stated;
 use crate::read::variables::variables;
 use api::Reference;
-use compose::value::{labels, text, words};
+use compose::value::{labels, sub, text, words};
 use compose::{Dict, Vars};
 use lab::registry::ImageData;
-use lab::{ImageTraits, Lab};
+use lab::{HealthCheck, ImageTraits, Lab};
 use locale::say;
 use serde_json::Value;
 use share::Rc;
@@ -96,7 +95,7 @@ impl Setup {
                     full_name,
                     stack: stack.clone(),
                     body: body.clone(),
-                    check: HealthCheck::of(body),
+                    check: health_check(body),
                     stated,
                     reference: Reference::parse(text(body, "image")).ok(),
                     is_version_open: false,
@@ -156,6 +155,11 @@ impl Setup {
     pub(crate) fn made_up_at(&self, service: &Declared, pointer: &str) -> Vec<String> {
         service.written(pointer).flat_map(|value| self.made_up_in(&format!("{value:#}"))).collect()
     }
+}
+
+fn health_check(service: &Dict) -> HealthCheck {
+    let Some(check) = sub(service, "healthcheck") else { return HealthCheck::default() };
+    HealthCheck::parse(&words(check, "test"))
 }
 
 impl Declared {
@@ -230,8 +234,7 @@ impl Declared {
 
     /// Its networks by their names in the swarm, each with whether it is external.
     pub(crate) fn networks(&self) -> Vec<(String, bool)> {
-        let own =
-            compose::value::sub(&self.body, "networks").filter(|networks| !networks.is_empty());
+        let own = sub(&self.body, "networks").filter(|networks| !networks.is_empty());
         let keys =
             own.map_or(vec!["default"], |networks| networks.keys().map(String::as_str).collect());
         let network = |key| {

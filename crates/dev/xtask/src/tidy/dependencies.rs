@@ -83,7 +83,6 @@ const OURS: &[(&str, &[&str])] = &[
         "enxame-rehearsal",
         &[
             "enxame-shell",
-            "enxame-sh",
             "enxame-compose",
             "enxame-yaml",
             "enxame-lab",

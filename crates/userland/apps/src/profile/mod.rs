@@ -13,6 +13,7 @@
 
 pub(crate) mod access;
 mod capability;
+mod check;
 pub(crate) mod condition;
 pub(crate) mod furnish;
 pub(crate) mod gate;
@@ -22,6 +23,7 @@ mod unchecked;
 
 pub use access::ids_of;
 pub use capability::Capability;
+pub use check::{Asked, HealthCheck};
 pub use furnish::{Variant, furnish_everyday};
 pub use traits::{ImageTraits, Kept, Nature, Writers};
 pub use unchecked::{Origin, Usage};

@@ -3,7 +3,7 @@
 
 use super::condition::Situation;
 use super::furnish::EXTRAS;
-use super::{Capability, Fact, Profile, SecondWriter, lists};
+use super::{Capability, Fact, HealthCheck, Profile, SecondWriter, lists};
 use crate::Place;
 use crate::packages::has_program;
 use api::{ContainerConfig, HealthConfig, Mount, MountKind, ServiceMode, ServiceSpec, Words, note};
@@ -40,7 +40,8 @@ pub struct Usage {
     bound: Vec<String>,
     /// The places of the mounts that two of its tasks may have at once.
     shared: Vec<String>,
-    check: String,
+    /// The `test` of its health check.
+    check: Vec<String>,
     is_read_only: bool,
     user: String,
     drops_capabilities: bool,
@@ -54,7 +55,7 @@ impl Usage {
     /// The same usage without its health check.
     #[must_use]
     pub fn without_check(self) -> Self {
-        Self { check: String::new(), ..self }
+        Self { check: Vec::new(), ..self }
     }
 
     /// The usage of a service that is updated.
@@ -71,8 +72,8 @@ fn targets(mounts: &[Mount], is_meant: impl Fn(&Mount) -> bool) -> impl Iterator
     mounts.iter().filter(move |it| is_meant(it)).map(|it| os::absolute("/", &it.target))
 }
 
-fn command(check: Option<&HealthConfig>) -> String {
-    check.and_then(|it| it.test.get(1..)).unwrap_or_default().join(" ")
+fn test_of(check: Option<&HealthConfig>) -> Vec<String> {
+    check.map(|check| check.test.clone()).unwrap_or_default()
 }
 
 impl From<&ServiceSpec> for Usage {
@@ -87,7 +88,7 @@ impl From<&ServiceSpec> for Usage {
             args: [&spec.command[..], &spec.args].concat(),
             bound: targets(&spec.mounts, |it| it.kind == MountKind::Bind).chain(configs).collect(),
             shared: targets(&spec.mounts, |it| is_shared(it) && !it.read_only).collect(),
-            check: command(spec.healthcheck.as_ref()),
+            check: test_of(spec.healthcheck.as_ref()),
             is_read_only: spec.read_only,
             user: spec.user.clone(),
             drops_capabilities: !spec.capability_drop.is_empty(),
@@ -107,7 +108,7 @@ impl From<&ContainerConfig> for Usage {
             args: [config.entrypoint.as_deref().unwrap_or_default(), &config.cmd].concat(),
             bound: targets(&host.mounts, |it| it.kind == MountKind::Bind).chain(binds).collect(),
             shared: Vec::new(),
-            check: command(config.healthcheck.as_ref()),
+            check: test_of(config.healthcheck.as_ref()),
             is_read_only: host.read_only,
             user: config.user.clone(),
             drops_capabilities: !host.cap_drop.is_empty(),
@@ -213,29 +214,30 @@ impl Covered {
     }
 
     /// The words of a health check on which its result rests, and that no fact covers.
-    fn of_check<'a>(&self, check: &'a str, is_stand_in: bool, files: &FileTree) -> Vec<&'a str> {
-        let words: Vec<&str> = check.split([' ', '"', '\'', ';']).collect();
-        let mut names = words.iter().filter_map(|word| word.rsplit('/').next());
-        let tool = names.find(|word| *word == "curl" || EXTRAS.contains(word));
-        let address = words
-            .iter()
-            .find(|word| ["://", "localhost", "127.0.0.1"].iter().any(|part| word.contains(part)));
-        let address = address.filter(|address| {
-            let rest = address.rsplit("://").next().unwrap_or_default();
-            let path = rest.find('/').map_or("/", |at| &rest[at..]);
-            let tries_ipv6 = tool == Some("wget")
-                && rest.starts_with("localhost")
-                && crate::shell::wget_prefers_ipv6(files);
-            tries_ipv6 && !self.ipv6 || is_stand_in && !lists(&self.paths, path)
-        });
+    fn of_check(&self, test: &[String], is_stand_in: bool, files: &FileTree) -> Vec<String> {
+        if test.is_empty() {
+            return Vec::new();
+        }
+        let check = HealthCheck::parse(test);
+        let tool = check.programs().find(|name| *name == "curl" || EXTRAS.contains(name));
         let program = match tool {
-            Some(_) => tool.filter(|_| !self.tools),
-            None => words
-                .first()
-                .copied()
-                .filter(|word| is_stand_in && !word.is_empty() || lists(LANGUAGES, word)),
+            Some(_) if self.tools => None,
+            Some(tool) => Some(tool),
+            None => check.program.as_deref().filter(|name| is_stand_in || lists(LANGUAGES, name)),
         };
-        program.into_iter().chain(address.copied()).collect()
+        let prefers_ipv6 = tool == Some("wget") && crate::shell::wget_prefers_ipv6(files);
+        let address =
+            check.address().filter(|address| !self.has_address(address, is_stand_in, prefers_ipv6));
+        program.into_iter().chain(address).map(str::to_owned).collect()
+    }
+
+    fn has_address(&self, address: &str, is_stand_in: bool, prefers_ipv6: bool) -> bool {
+        let host_and_path = address.rsplit("://").next().unwrap_or_default();
+        if prefers_ipv6 && host_and_path.starts_with("localhost") && !self.ipv6 {
+            return false;
+        }
+        let path = host_and_path.find('/').map_or("/", |at| &host_and_path[at..]);
+        !is_stand_in || lists(&self.paths, path)
     }
 }
 

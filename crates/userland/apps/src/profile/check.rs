@@ -1,33 +1,36 @@
-//! A service's health check, parsed once with the lab's shell.
+//! A health check, parsed with the lab's shell.
 
-use compose::Dict;
-use compose::value::{sub, words};
 use sh::syntax::{Command, Compound, Connector, List, Part, Word};
 
-/// What the check in a file does. A service without one has the default.
+/// What a health check does. A container without one has the default.
 #[derive(Debug, Default)]
-pub(crate) struct HealthCheck {
+pub struct HealthCheck {
     /// The first program that it starts, without its folder.
-    pub(crate) program: Option<String>,
-    pub(crate) asked: Option<Asked>,
+    pub program: Option<String>,
+    /// The first page that it asks of its own container.
+    pub asked: Option<Asked>,
     /// It does nothing but ask for that page.
-    pub(crate) only_asks: bool,
+    pub only_asks: bool,
     /// It passes whatever the server does, as one that ends in `|| true`.
-    pub(crate) never_fails: bool,
+    pub never_fails: bool,
     /// It tries another program when the first one fails.
-    pub(crate) has_fallback: bool,
+    pub has_fallback: bool,
+    calls: Vec<Call>,
 }
 
 /// The page that a check asks of its own container.
 #[derive(Debug)]
-pub(crate) struct Asked {
+pub struct Asked {
     /// The host and the port as they are written, such as `localhost:8080`.
-    pub(crate) written: String,
-    pub(crate) port: u16,
-    pub(crate) path: String,
+    pub written: String,
+    /// The port, which is 80 unless it is written.
+    pub port: u16,
+    /// The path, which may be empty.
+    pub path: String,
 }
 
 /// One simple command of a check.
+#[derive(Debug)]
 struct Call {
     connector: Connector,
     /// It is negated, or stands within another command, so its status is not the check's.
@@ -37,13 +40,9 @@ struct Call {
 }
 
 impl HealthCheck {
-    pub(crate) fn of(service: &Dict) -> Self {
-        sub(service, "healthcheck")
-            .map(|check| Self::parse(&words(check, "test")))
-            .unwrap_or_default()
-    }
-
-    fn parse(test: &[String]) -> Self {
+    /// Reads a `test` as Docker's API has it, which begins with `CMD` or `CMD-SHELL`.
+    #[must_use]
+    pub fn parse(test: &[String]) -> Self {
         let mut calls = Vec::new();
         match test {
             [form, script, ..] if form == "CMD-SHELL" => add_script(script, false, &mut calls),
@@ -56,10 +55,24 @@ impl HealthCheck {
             only_asks: only_asks(&calls),
             never_fails: never_fails(&calls),
             has_fallback: calls.iter().any(Call::is_fallback),
+            calls,
         }
     }
 
-    pub(crate) fn port(&self) -> Option<u16> {
+    /// The programs that it starts. A web client also counts behind another program.
+    pub(super) fn programs(&self) -> impl Iterator<Item = &str> {
+        self.calls.iter().map(|call| call.web_client().unwrap_or(&call.program))
+    }
+
+    /// The first argument that is a URL or names its own container.
+    pub(super) fn address(&self) -> Option<&str> {
+        let mut args = self.calls.iter().flat_map(|call| &call.args).map(String::as_str);
+        args.find(|word| is_address(word))
+    }
+
+    /// The port of the page that it asks for.
+    #[must_use]
+    pub fn port(&self) -> Option<u16> {
         self.asked.as_ref().map(|asked| asked.port)
     }
 }
@@ -78,10 +91,14 @@ impl Asked {
 
 impl Call {
     /// The client may stand behind another program, as in `timeout 5 curl`.
+    fn web_client(&self) -> Option<&str> {
+        let words = std::iter::once(&self.program).chain(&self.args);
+        words.map(|word| file_name(word)).find(|name| matches!(*name, "curl" | "wget"))
+    }
+
     fn asked(&self) -> Option<Asked> {
-        let mut words = std::iter::once(&self.program).chain(&self.args);
-        words.find(|word| matches!(file_name(word), "curl" | "wget"))?;
-        words.find_map(|word| Asked::parse(word))
+        self.web_client()?;
+        self.args.iter().find_map(|word| Asked::parse(word))
     }
 
     fn exits_with(&self, status: &str) -> bool {
@@ -124,6 +141,10 @@ fn never_fails(calls: &[Call]) -> bool {
     }
     let passes = matches!(last.program.as_str(), "true" | ":") || last.exits_with("0");
     passes && last.connector != Connector::And
+}
+
+fn is_address(word: &str) -> bool {
+    ["http://", "https://", "localhost", "127.0.0.1"].iter().any(|start| word.starts_with(start))
 }
 
 fn file_name(path: &str) -> &str {
@@ -198,11 +219,11 @@ fn add_call(words: &[String], connector: Connector, is_nested: bool, calls: &mut
     }
 }
 
-/// A word without its quotes. `$` stands for each part that only the running shell knows.
+/// A word without its quotes. `…` stands for each part that only the running shell knows.
 fn spelt(Word(parts): &Word) -> String {
     let mut word = String::new();
     for part in parts {
-        word += if let Part::Text(text) | Part::Quoted(text) = part { text } else { "$" };
+        word += if let Part::Text(text) | Part::Quoted(text) = part { text } else { "…" };
     }
     word
 }
@@ -233,6 +254,20 @@ mod tests {
         ] {
             let check = shell(script);
             assert_eq!((check.port(), check.only_asks), (port, only_asks), "{script}");
+        }
+    }
+
+    #[test]
+    fn programs_and_addresses_are_told_from_other_words() {
+        for (script, programs, address) in [
+            ("redis-cli ping", &["redis-cli"][..], None),
+            ("timeout 5 /bin/wget localhost/a||exit 1", &["wget", "exit"], Some("localhost/a")),
+            ("sh -c 'curl http://db:$PORT'", &["sh", "curl"], Some("http://db:…")),
+            ("node -e 'fetch(`http://localhost`)'", &["node"], None),
+        ] {
+            let check = shell(script);
+            assert_eq!(Vec::from_iter(check.programs()), programs, "{script}");
+            assert_eq!(check.address(), address, "{script}");
         }
     }
 
