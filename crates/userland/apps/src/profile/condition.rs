@@ -88,7 +88,7 @@ impl Situation<'_> {
             own == name || name.contains('*') && super::lists(&[name], &own.to_ascii_lowercase())
         };
         let at = self.args.iter().rposition(|word| word.split('=').next().is_some_and(is_it))?;
-        let next = self.args.get(at + 1).map(String::as_str).filter(|it| !it.starts_with('-'));
+        let next = self.args.get(at + 1).map(String::as_str).filter(|word| !word.starts_with('-'));
         self.args[at].split_once('=').map(|(_, value)| value).or(next).or(Some("true"))
     }
 
@@ -144,7 +144,7 @@ impl Situation<'_> {
             Condition::IsOpenToOthers(setting) => self
                 .files
                 .stat(&self.place_of(setting))
-                .is_ok_and(|it| !it.dir && it.mode & 0o77 != 0),
+                .is_ok_and(|file| !file.dir && file.mode & 0o77 != 0),
             Condition::IsMounted(setting) => self.files.mount_of(&self.place_of(setting)).is_some(),
             Condition::HasFile(folder, name) => {
                 self.files.exists(&os::absolute(&self.place_of(folder), name))
@@ -160,8 +160,8 @@ impl Situation<'_> {
                 data.is_some_and(|data| own[0].saturating_sub(data[0]) > 1)
             }
             Condition::Not(other) => !self.holds(other),
-            Condition::All(all) => all.iter().all(|it| self.holds(it)),
-            Condition::Any(any) => any.iter().any(|it| self.holds(it)),
+            Condition::All(all) => all.iter().all(|part| self.holds(part)),
+            Condition::Any(any) => any.iter().any(|part| self.holds(part)),
         }
     }
 }

@@ -80,7 +80,7 @@ impl Gate {
                 }
             }
         }
-        let refuses_ipv6 = facts.iter().any(|it| matches!(it, Fact::Ipv6(false)));
+        let refuses_ipv6 = facts.iter().any(|fact| matches!(fact, Fact::Ipv6(false)));
         *self =
             Self::Open { refuses_ipv6, stamp: stamp.map(|path| (path, format!("{version}\n"))) };
         self.resume(program, cx, Input::Start);

@@ -20,13 +20,15 @@ pub(crate) mod gate;
 pub(crate) mod rows;
 mod traits;
 mod unchecked;
+mod usage;
 
 pub use access::ids_of;
 pub use capability::Capability;
 pub use check::{Asked, HealthCheck};
 pub use furnish::{Variant, furnish_everyday};
 pub use traits::{ImageTraits, Kept, Nature, Writers};
-pub use unchecked::{Origin, Usage};
+pub use unchecked::Origin;
+pub use usage::Usage;
 
 use api::ApiVersion;
 use condition::{Condition, Situation, Variable};
@@ -166,8 +168,8 @@ impl Profile {
 
     /// The path of its [`Fact::Stamp`].
     fn stamp(&self, at: Situation<'_>) -> Option<String> {
-        self.facts.iter().find_map(|it| {
-            let Fact::Stamp(folder, name) = it.fact else { return None };
+        self.facts.iter().find_map(|stated| {
+            let Fact::Stamp(folder, name) = stated.fact else { return None };
             Some(format!("{}/{name}", at.place_of(folder)))
         })
     }
@@ -176,12 +178,16 @@ impl Profile {
     fn facts(&self, at: Situation<'_>) -> Vec<&'static Fact> {
         let stamp = self.stamp(at).and_then(|path| at.read(&path));
         let at = Situation { made_by: stamp.as_deref(), ..at };
-        self.facts.iter().filter(|it| at.holds(&it.when)).map(|it| &it.fact).collect()
+        self.facts
+            .iter()
+            .filter(|stated| at.holds(&stated.when))
+            .map(|stated| &stated.fact)
+            .collect()
     }
 
     /// Whether a health check can ask the server for that path.
     pub(crate) fn answers(&self, at: Situation<'_>, path: &str) -> bool {
-        self.facts(at).iter().any(|it| matches!(it, Fact::Answers(paths) if lists(paths, path)))
+        self.facts(at).iter().any(|fact| matches!(fact, Fact::Answers(paths) if lists(paths, path)))
     }
 
     /// The last words of a server that lacks what it [`Fact::Needs`], for a model without a gate.
@@ -194,8 +200,10 @@ impl Profile {
 
     /// The API that a version of the server speaks; `None` if it negotiates.
     pub(crate) fn api(&self, version: &str) -> Option<ApiVersion> {
-        let api = |it: &Fact| if let Fact::Speaks { api, .. } = it { Some(*api) } else { None };
-        self.facts_of(version).into_iter().find_map(api)
+        self.facts_of(version).into_iter().find_map(|fact| {
+            let Fact::Speaks { api, .. } = fact else { return None };
+            Some(*api)
+        })
     }
 
     /// The facts that hold for a version without any setting.

@@ -58,7 +58,8 @@ impl ImageTraits {
         args: &[String],
         env: Vec<(String, String)>,
     ) -> Self {
-        let (place, files) = (&Place { env, ..Place::default() }, &FileTree::default());
+        let place = &Place { env, ..Place::default() };
+        let files = &FileTree::default();
         let at = Situation { version, args, place, files, made_by: None };
         let row = rows::with_unplayed().find(|row| row.images.contains(&repository));
         let mut all = Self::default();
@@ -67,8 +68,8 @@ impl ImageTraits {
             match fact {
                 Fact::Keeps(place, writers) | Fact::MayKeep(place, writers) => {
                     let needs_volume = matches!(fact, Fact::Keeps(..));
-                    let (place, writers) = (at.place_of(*place), *writers);
-                    all.kept.push(Kept { place, writers, needs_volume });
+                    let place = at.place_of(*place);
+                    all.kept.push(Kept { place, writers: *writers, needs_volume });
                 }
                 Fact::Disposable(places) => all.disposable.extend(*places),
                 Fact::Volume(place) => all.volumes.push((*place).to_owned()),

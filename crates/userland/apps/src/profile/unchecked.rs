@@ -3,10 +3,10 @@
 
 use super::condition::Situation;
 use super::furnish::EXTRAS;
-use super::{Capability, Fact, HealthCheck, Profile, SecondWriter, lists};
+use super::{Fact, HealthCheck, Profile, SecondWriter, Usage, lists};
 use crate::Place;
 use crate::packages::has_program;
-use api::{ContainerConfig, HealthConfig, Mount, MountKind, ServiceMode, ServiceSpec, Words, note};
+use api::{Words, note};
 use os::FileTree;
 use serde::{Deserialize, Serialize};
 
@@ -28,94 +28,6 @@ pub struct Origin {
     pub version: String,
     /// Its server is a page that stands for the real program.
     pub is_stand_in: bool,
-}
-
-/// What a service or a container gives its image.
-#[derive(Debug, Default, PartialEq, Eq)]
-pub struct Usage {
-    env: Vec<String>,
-    /// Its command, behind its own entry point if it has one.
-    args: Vec<String>,
-    /// The places of its configs and of what it binds from the machine.
-    bound: Vec<String>,
-    /// The places of the mounts that two of its tasks may have at once.
-    shared: Vec<String>,
-    /// The `test` of its health check.
-    check: Vec<String>,
-    is_read_only: bool,
-    user: String,
-    drops_capabilities: bool,
-    /// The dropped capabilities of which a fact can speak.
-    lacking: Vec<Capability>,
-    /// The image that wrote its data until this update, if that is another one.
-    former: Option<String>,
-}
-
-impl Usage {
-    /// The same usage without its health check.
-    #[must_use]
-    pub fn without_check(self) -> Self {
-        Self { check: Vec::new(), ..self }
-    }
-
-    /// The usage of a service that is updated.
-    #[must_use]
-    pub fn after(old: &ServiceSpec, new: &ServiceSpec) -> Self {
-        let [was, is] = [old, new].map(|it| it.task.container.image.split('@').next());
-        let keeps = |it: &Mount| !it.source.is_empty() && !it.read_only;
-        let has_data = new.task.container.mounts.iter().any(keeps);
-        Self { former: was.filter(|_| has_data && was != is).map(str::to_owned), ..new.into() }
-    }
-}
-
-fn targets(mounts: &[Mount], is_meant: impl Fn(&Mount) -> bool) -> impl Iterator<Item = String> {
-    mounts.iter().filter(move |it| is_meant(it)).map(|it| os::absolute("/", &it.target))
-}
-
-fn test_of(check: Option<&HealthConfig>) -> Vec<String> {
-    check.map(|check| check.test.clone()).unwrap_or_default()
-}
-
-impl From<&ServiceSpec> for Usage {
-    fn from(service: &ServiceSpec) -> Self {
-        let spec = &service.task.container;
-        let configs = spec.configs.iter().map(|it| os::absolute("/", &it.target));
-        let overlaps = matches!(service.mode, ServiceMode::Replicated { replicas: 2.. })
-            || service.update.as_ref().is_some_and(|it| it.order == api::UpdateOrder::StartFirst);
-        let is_shared = |it: &Mount| overlaps && !it.source.is_empty() && !it.source.contains("{{");
-        Self {
-            env: spec.env.clone(),
-            args: [&spec.command[..], &spec.args].concat(),
-            bound: targets(&spec.mounts, |it| it.kind == MountKind::Bind).chain(configs).collect(),
-            shared: targets(&spec.mounts, |it| is_shared(it) && !it.read_only).collect(),
-            check: test_of(spec.healthcheck.as_ref()),
-            is_read_only: spec.read_only,
-            user: spec.user.clone(),
-            drops_capabilities: !spec.capability_drop.is_empty(),
-            lacking: Capability::lacking(&spec.capability_add, &spec.capability_drop),
-            former: None,
-        }
-    }
-}
-
-impl From<&ContainerConfig> for Usage {
-    fn from(config: &ContainerConfig) -> Self {
-        let host = &config.host;
-        let binds = host.binds.iter().filter(|it| it.starts_with('/'));
-        let binds = binds.filter_map(|it| Some(os::absolute("/", it.split(':').nth(1)?)));
-        Self {
-            env: config.env.clone(),
-            args: [config.entrypoint.as_deref().unwrap_or_default(), &config.cmd].concat(),
-            bound: targets(&host.mounts, |it| it.kind == MountKind::Bind).chain(binds).collect(),
-            shared: Vec::new(),
-            check: test_of(config.healthcheck.as_ref()),
-            is_read_only: host.read_only,
-            user: config.user.clone(),
-            drops_capabilities: !host.cap_drop.is_empty(),
-            lacking: Capability::lacking_in(host),
-            former: None,
-        }
-    }
 }
 
 /// What the facts of a row cover.
@@ -190,6 +102,15 @@ impl Covered {
             || self.configuration.is_some_and(|unread| !lists(unread, place))
     }
 
+    /// Whether two tasks may damage a folder without any sign of it in the lab.
+    fn may_clash_in(&self, place: &str, is_stand_in: bool) -> bool {
+        match &self.single {
+            Some((folder, SecondWriter::Damages)) => is_within(folder, place),
+            Some((_, SecondWriter::Locked { .. })) => false,
+            None => is_stand_in && !self.all_writes,
+        }
+    }
+
     /// The options of a command that no fact covers. Any other word but the first may be a
     /// password, and is never named.
     fn of_command<'a>(
@@ -205,12 +126,16 @@ impl Covered {
         if is_client || matches!(name, "sh" | "bash") || sh::names().contains(&name) {
             return Vec::new();
         }
-        // PostgreSQL takes its settings as `-c name=value`.
-        let is_named =
-            |it: &&[String]| it[1].starts_with('-') || it[0] == "-c" && it[1].contains('=');
-        let rest = args.windows(2).filter(is_named).map(|pair| &pair[1]);
-        let names = [first].into_iter().chain(rest).map(|word| name_of(word));
-        names.filter(|name| !lists(&self.options, name)).collect()
+        let mut names = vec![name_of(first)];
+        for (before, word) in args.iter().zip(&args[1..]) {
+            // PostgreSQL takes its settings as `-c name=value`.
+            let is_setting = before == "-c" && word.contains('=');
+            if is_setting || word.starts_with('-') {
+                names.push(name_of(word));
+            }
+        }
+        names.retain(|name| !lists(&self.options, name));
+        names
     }
 
     /// The words of a health check on which its result rests, and that no fact covers.
@@ -250,7 +175,7 @@ impl Origin {
     #[inline(never)]
     #[must_use]
     pub fn unchecked(&self, usage: &Usage, files: &FileTree, env: &[String]) -> Vec<Words> {
-        let pairs = usage.env.iter().chain(env).filter_map(|it| it.split_once('='));
+        let pairs = usage.env.iter().chain(env).filter_map(|entry| entry.split_once('='));
         let env = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
         let lacking = usage.lacking.clone();
         let place = &Place { env, user: usage.user.clone(), lacking, ..Place::default() };
@@ -278,18 +203,14 @@ impl Origin {
         {
             all.push(note!("note.profile.data", image).into());
         }
-        let may_clash = |place: &&String| match &covered.single {
-            Some((folder, second)) => {
-                is_within(folder, place) && matches!(second, SecondWriter::Damages)
-            }
-            None => self.is_stand_in && !covered.all_writes,
-        };
-        let clashes = usage.shared.iter().filter(may_clash);
+        let clashes =
+            usage.shared.iter().filter(|place| covered.may_clash_in(place, self.is_stand_in));
         all.extend(clashes.map(|folder| note!("note.profile.writers", folder).into()));
-        let mounts = usage.bound.iter().map(String::as_str).filter(|it| !covered.has_mount(it));
+        let mounts =
+            usage.bound.iter().map(String::as_str).filter(|place| !covered.has_mount(place));
         let options = covered.of_command(args, self.is_stand_in, files);
-        let variables = usage.env.iter().map(|it| name_of(it));
-        let variables = variables.filter(|it| !covered.has_variable(it));
+        let variables = usage.env.iter().map(|entry| name_of(entry));
+        let variables = variables.filter(|name| !covered.has_variable(name));
         all.extend(mounts.chain(options).chain(variables).map(Words::from));
         if is_unknown && all.is_empty() {
             all.push(note!("note.profile.start").into());
