@@ -24,8 +24,8 @@ pub mod strip;
 mod trials;
 
 pub use read::nodes::Node;
+pub use read::passwords::has_passwords;
 pub use read::plan::{self, Deployment, Needs, Plan, Source};
-pub use read::variables::has_passwords;
 pub use report::cause::Cause;
 pub use report::{Accept, Code, Cure, Finding, Level, Report, outline};
 pub use trials::testbed::Replay;

@@ -4,6 +4,7 @@ pub(crate) mod data;
 pub(crate) mod file;
 pub(crate) mod inputs;
 pub(crate) mod nodes;
+pub(crate) mod passwords;
 pub mod plan;
 pub(crate) mod ports;
 pub(crate) mod setup;

@@ -2,7 +2,7 @@
 
 use crate::read::nodes::Node;
 use crate::read::setup::Setup;
-use crate::read::variables::{passed_in, variables};
+use crate::read::variables::Variables;
 use crate::report::Accept;
 use api::Release;
 use compose::project::Program;
@@ -122,40 +122,17 @@ impl Plan {
         }
     }
 
-    /// The variables without a default, each with the value that the lab would make up.
-    pub(crate) fn open_variables(&self) -> Vec<(String, String)> {
-        let mut text = self.text();
-        for name in self.passed_variables() {
-            // Where the files also fill it in, they may give it a default, which must stay.
-            if !["-", ":-"].iter().any(|sign| text.contains(&format!("${{{name}{sign}"))) {
-                text += &format!("{name}=${{{name}}}\n");
-            }
-        }
-        variables(&text)
-    }
-
-    fn text(&self) -> String {
-        self.stacks.iter().map(Deployment::text).collect()
-    }
-
-    /// The variables that services take from the shell that deploys, as in `environment: [NAME]`.
-    fn passed_variables(&self) -> Vec<String> {
+    /// The variables of its files. The rehearsal itself tells of a file that cannot be parsed.
+    pub(crate) fn file_variables(&self) -> Variables {
         let files =
             self.sources().map(|source| compose::stack::parse(source.text.as_bytes(), self.docker));
-        files.flatten().flat_map(|file| passed_in(&file)).collect()
+        Variables::of(&Vec::from_iter(files.flatten()))
     }
 
     /// Takes the values of those variables that the files use.
     pub fn take_variables(&mut self, variables: impl IntoIterator<Item = (String, String)>) {
-        let text = self.text();
-        let passed = self.passed_variables();
-        for (name, value) in variables.into_iter().filter(|(name, _)| !name.is_empty()) {
-            let is_named =
-                text.contains(&format!("${name}")) || text.contains(&format!("${{{name}"));
-            if is_named || passed.contains(&name) {
-                self.variables.insert(name, value);
-            }
-        }
+        let used = self.file_variables().used;
+        self.variables.extend(variables.into_iter().filter(|(name, _)| used.contains(name)));
     }
 
     /// Takes the variables of an `.env` file, read as `docker compose` does. They count before
@@ -186,7 +163,7 @@ impl Plan {
     pub fn needs(&self) -> Result<Needs, String> {
         let setup = Setup::read(self.clone())?;
         Ok(Needs {
-            variables: self.open_variables(),
+            variables: self.file_variables().open,
             external: setup.external().into_iter().map(|(_, name)| name).collect(),
             constraints: crate::trials::placement::wishes(&setup)
                 .iter()

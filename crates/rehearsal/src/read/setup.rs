@@ -3,7 +3,7 @@
 use crate::read::file::Stack;
 use crate::read::plan::{MOST_BYTES, Plan};
 use crate::read::stated::Stated;
-use crate::read::variables::variables;
+use crate::read::variables;
 use api::Reference;
 use compose::value::{labels, sub, text, words};
 use compose::{Dict, Vars};
@@ -69,7 +69,7 @@ impl Setup {
         if plan.sources().any(|source| source.text.len() > MOST_BYTES) {
             return Err(too_large());
         }
-        let mut variables: Vars = plan.open_variables().into_iter().collect();
+        let mut variables: Vars = plan.file_variables().open.into_iter().collect();
         variables.extend(plan.variables.clone());
         let mut stacks = Vec::<Rc<Stack>>::new();
         let mut services = Vec::new();
@@ -147,8 +147,7 @@ impl Setup {
 
     /// The made-up variables that a piece of a file names.
     pub(crate) fn made_up_in(&self, text: &str) -> Vec<String> {
-        let named = variables(text).into_iter().map(|(name, _)| name);
-        named.filter(|name| !self.plan.variables.contains_key(name)).collect()
+        variables::open_in(text).filter(|name| self.is_made_up(name)).map(str::to_owned).collect()
     }
 
     /// Like [`Self::made_up_in`], for what stands at a JSON pointer below a service.

@@ -1,37 +1,88 @@
-//! The variables and passwords in a file's text, and the values that the lab makes up.
+//! The variables that stack files use, and the values that the lab makes up for them.
 
-/// Words in the names of variables and keys that hold a secret.
-const SECRETS: [&str; 7] = ["PASS", "SECRET", "TOKEN", "KEY", "SENHA", "PWD", "BASICAUTH.USERS"];
+use compose::Dict;
+use compose::stack::{Mention, mentions};
+use serde_json::Value;
+use std::collections::BTreeSet;
 
 /// A name with one of these words is no folder, although it may have `ROOT` in it.
 const NEVER_PATHS: [&str; 3] = ["PASS", "SECRET", "TOKEN"];
 
-/// The variables that a text names without a default, each with a made-up value.
-pub(crate) fn variables(text: &str) -> Vec<(String, String)> {
-    let mut all: Vec<(String, String)> = Vec::new();
-    for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
-        let line = line.split(" #").next().unwrap_or_default().replace("$$", "");
-        for (at, _) in line.match_indices('$') {
-            let rest = &line[at + 1..];
-            let inner = rest.strip_prefix('{').unwrap_or(rest);
-            let end = inner.find(|c: char| !c.is_ascii_alphanumeric() && c != '_');
-            let (name, after) = inner.split_at(end.unwrap_or(inner.len()));
-            let has_default =
-                rest.starts_with('{') && after.trim_start_matches(':').starts_with(['-', '+']);
-            // Names in lower case are mostly a hash with single dollar signs, which Docker empties.
-            let is_name = rest.starts_with('{') || name.chars().all(|c| !c.is_lowercase());
-            let is_new = all.iter().all(|(own, _)| own != name);
-            if name.starts_with(|c: char| !c.is_ascii_digit()) && is_name && !has_default && is_new
-            {
-                all.push((name.to_owned(), made_up(name, &line[..at], after, all.len())));
+/// The port of the first variable. Each further variable gets another.
+const FIRST_PORT: usize = 8000;
+
+/// The variables of some files.
+#[derive(Default)]
+pub(crate) struct Variables {
+    /// All that the files fill in or pass on to a service.
+    pub(crate) used: BTreeSet<String>,
+    /// Those without a default, each with a made-up value, in the order of the files.
+    pub(crate) open: Vec<(String, String)>,
+}
+
+impl Variables {
+    pub(crate) fn of(files: &[Dict]) -> Self {
+        let mut all = Self::default();
+        for (key, value) in files.iter().flatten() {
+            all.add_within(key, value);
+        }
+        for name in files.iter().flat_map(passed_in) {
+            // Where the files also fill it in, they may give it a default, which must stay.
+            if all.used.insert(name.to_owned()) {
+                all.make_up(name, by_name(name));
             }
         }
+        all
     }
-    all
+
+    /// `key` is the nearest one above the value.
+    fn add_within(&mut self, key: &str, value: &Value) {
+        match value {
+            Value::Object(fields) => {
+                fields.iter().for_each(|(key, field)| self.add_within(key, field))
+            }
+            Value::Array(items) => items.iter().for_each(|item| self.add_within(key, item)),
+            Value::String(text) => mentions(text).for_each(|mention| self.add(key, &mention)),
+            Value::Null | Value::Bool(_) | Value::Number(_) => {}
+        }
+    }
+
+    fn add(&mut self, key: &str, mention: &Mention<'_>) {
+        self.used.insert(mention.name.to_owned());
+        if needs_value(mention) && self.open.iter().all(|(name, _)| name != mention.name) {
+            self.make_up(
+                mention.name,
+                by_place(key, mention).unwrap_or_else(|| by_name(mention.name)),
+            );
+        }
+    }
+
+    fn make_up(&mut self, name: &str, kind: Kind) {
+        let word = name.to_lowercase().replace('_', "-");
+        let value = match kind {
+            Kind::Fixed(value) => value.to_owned(),
+            Kind::Name => word,
+            Kind::Port => (FIRST_PORT + self.open.len()).to_string(),
+            Kind::Domain => format!("{word}.exemplo.com.br"),
+            Kind::Folder => format!("/srv/{word}"),
+        };
+        self.open.push((name.to_owned(), value));
+    }
+}
+
+/// The variables without a default in some values, of which each line has one.
+pub(crate) fn open_in(text: &str) -> impl Iterator<Item = &str> {
+    text.lines().flat_map(mentions).filter(needs_value).map(|mention| mention.name)
+}
+
+fn needs_value(mention: &Mention<'_>) -> bool {
+    // Names in lower case are mostly a hash with single dollar signs, which Docker empties.
+    let is_meant = mention.is_braced || !mention.name.contains(char::is_lowercase);
+    is_meant && !mention.has_default()
 }
 
 /// The names that stand without a value under `environment` in a file.
-pub(crate) fn passed_in(file: &compose::Dict) -> Vec<String> {
+fn passed_in(file: &Dict) -> Vec<&str> {
     let mut names = Vec::new();
     for (_, service) in compose::value::entries(file, "services") {
         let Some(written) = service.get("environment") else { continue };
@@ -39,7 +90,8 @@ pub(crate) fn passed_in(file: &compose::Dict) -> Vec<String> {
         let mapped = written.as_object().into_iter().flatten();
         names.extend(mapped.filter(|(_, value)| value.is_null()).map(|(name, _)| name.as_str()));
     }
-    names.into_iter().filter(|name| can_be_exported(name)).map(str::to_owned).collect()
+    names.retain(|name| can_be_exported(name));
+    names
 }
 
 /// Whether the lab's shell can have this variable, and still deploy.
@@ -49,70 +101,67 @@ fn can_be_exported(name: &str) -> bool {
     is_name && !name.starts_with("DOCKER_") && !matches!(name, "PATH" | "HOME")
 }
 
-/// A value that fits a variable's name and the place where it first stands.
-fn made_up(name: &str, before: &str, after: &str, number: usize) -> String {
-    let upper = name.to_uppercase();
-    let has = |words: &[&str]| upper.split('_').any(|word| words.contains(&word));
-    let key = before.trim_matches([' ', '-', '"', '\'']);
-    let own = name.to_lowercase().replace('_', "-");
+/// The kind of value that a variable seems to hold.
+#[derive(Clone, Copy)]
+enum Kind {
+    Fixed(&'static str),
+    /// A word that no other variable gets.
+    Name,
+    Port,
+    Domain,
+    Folder,
+}
+
+/// The kind that a variable's place asks for, if that place takes only one.
+fn by_place(key: &str, mention: &Mention<'_>) -> Option<Kind> {
+    let Mention { name, before, after, .. } = *mention;
+    if key == "image" {
+        let is_tag = before.ends_with(':') || has_word(name, &["TAG", "VERSION"]);
+        return Some(if is_tag { Kind::Fixed("latest") } else { Kind::Name });
+    }
+    // Two variables for host names must not come to mean one node.
+    if before.contains("node.hostname") {
+        return Some(Kind::Name);
+    }
+    if before.ends_with("Host(`") {
+        return Some(Kind::Domain);
+    }
+    if !before.is_empty() {
+        return None;
+    }
     match key {
-        _ if key.starts_with("image:") && key.len() > "image:".len() && key.ends_with(':') => {
-            "latest".into()
+        "replicas" | "parallelism" | "cpus" | "max_attempts" | "retries" => Some(Kind::Fixed("1")),
+        "memory" => Some(Kind::Fixed("1G")),
+        "mode" => Some(Kind::Fixed("replicated")),
+        "published" | "target" => Some(Kind::Port),
+        "volumes" | "env_file" | "source" | "device" | "file" if after.starts_with('/') => {
+            Some(Kind::Folder)
         }
-        _ if key.starts_with("image:") => {
-            if has(&["TAG", "VERSION"]) {
-                "latest".into()
-            } else {
-                own
-            }
-        }
-        "replicas:" | "parallelism:" | "cpus:" | "max_attempts:" | "retries:" => "1".into(),
-        // Two variables for host names must not come to mean one node.
-        _ if key.contains("node.hostname") => own,
-        "memory:" => "1G".into(),
-        "mode:" => "replicated".into(),
-        _ if has(&["PORT"]) || key == "published:" || key == "target:" => {
-            (8000 + number).to_string()
-        }
-        _ if has(&["UID", "GID", "PUID", "PGID"]) => "1000".into(),
-        _ if has(&["EMAIL", "MAIL"]) => "eu@exemplo.com.br".into(),
-        _ if has(&["DOMAIN", "DOMINIO", "FQDN"]) || key.ends_with("Host(`") => {
-            format!("{own}.exemplo.com.br")
-        }
-        _ if has(&["DIR", "PATH", "ROOT", "FOLDER", "PWD", "HOME"])
-            && !NEVER_PATHS.iter().any(|word| upper.contains(word)) =>
-        {
-            format!("/srv/{own}")
-        }
-        "" | "source:" | "device:" | "file:" if after.trim_start_matches('}').starts_with('/') => {
-            format!("/srv/{own}")
-        }
-        _ if has(&["TZ", "TIMEZONE"]) => "UTC".into(),
-        _ => "exemplo".into(),
+        _ => None,
     }
 }
 
-/// Whether a file seems to hold a password: a value beside a name such as `DB_PASSWORD`, or in an
-/// address. A variable and the path of a secret are none.
-#[must_use]
-pub fn has_passwords(text: &str) -> bool {
-    text.lines().any(|line| {
-        let line = line.trim_matches([' ', '-', '"', '\'']);
-        let in_address =
-            line.split_once("://").and_then(|(_, rest)| rest.split_once('@')?.0.split_once(':'));
-        let named = line.split_once(['=', ':']).filter(|(name, _)| {
-            let name = name.to_uppercase();
-            SECRETS.iter().any(|word| name.contains(word))
-                && !name.ends_with("FILE")
-                && !name.contains("PASSHOST")
-        });
-        in_address.into_iter().chain(named).any(|(_, value)| {
-            let value = value.trim_matches([' ', '"', '\'']);
-            !value.is_empty()
-                && !value.starts_with(['$', '[', '{', '#'])
-                && !value.starts_with("/run/secrets")
-        })
-    })
+fn by_name(name: &str) -> Kind {
+    let is_secret = NEVER_PATHS.iter().any(|word| name.to_uppercase().contains(word));
+    if has_word(name, &["PORT"]) {
+        Kind::Port
+    } else if has_word(name, &["UID", "GID", "PUID", "PGID"]) {
+        Kind::Fixed("1000")
+    } else if has_word(name, &["EMAIL", "MAIL"]) {
+        Kind::Fixed("eu@exemplo.com.br")
+    } else if has_word(name, &["DOMAIN", "DOMINIO", "FQDN"]) {
+        Kind::Domain
+    } else if has_word(name, &["DIR", "PATH", "ROOT", "FOLDER", "PWD", "HOME"]) && !is_secret {
+        Kind::Folder
+    } else if has_word(name, &["TZ", "TIMEZONE"]) {
+        Kind::Fixed("UTC")
+    } else {
+        Kind::Fixed("exemplo")
+    }
+}
+
+fn has_word(name: &str, words: &[&str]) -> bool {
+    name.to_uppercase().split('_').any(|word| words.contains(&word))
 }
 
 #[cfg(test)]
@@ -120,33 +169,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_variables_without_a_default_are_asked_for() {
-        let text = "image: nginx:${TAG}\n# ${OLD}\n- ${DATA}/a:/a\n\
-         - A=${B:-1} $$C ${D:?say} $E a:$apr1$x\n";
-        let names: Vec<_> =
-            variables(text).into_iter().map(|(name, value)| format!("{name}={value}")).collect();
-        assert_eq!(names, ["TAG=latest", "DATA=/srv/data", "D=exemplo", "E=exemplo"]);
-    }
-
-    #[test]
-    fn passwords_are_told_from_their_names_and_places() {
-        for line in [
-            "- DB_PASSWORD=x1",
-            "  N8N_ENCRYPTION_KEY: 'a'",
-            "URI: postgres://u:p@db/x",
-            "SENHA='a'",
+    fn only_variables_without_a_default_get_a_value_that_fits() {
+        for (service, wanted) in [
+            ("image: nginx:${TAG} # ${OLD}", "TAG=latest"),
+            (
+                "volumes: ['${DATA}/a:/a', '${MAIL_DIR:?}/b:/b']",
+                "DATA=/srv/data MAIL_DIR=/srv/mail-dir",
+            ),
+            ("command: A=${B:-1} $$C ${D:?say} $E a:$apr1$x", "D=exemplo E=exemplo"),
+            ("command: 'echo #1 $WEB_PORT $DB_PORT'", "WEB_PORT=8000 DB_PORT=8001"),
+            ("deploy: {replicas: '${N}'}", "N=1"),
+            ("labels: {'${KEY}': a}", ""),
+            ("environment: [TZ, LEVEL, 'A=${LEVEL:-info}']", "TZ=UTC"),
         ] {
-            assert!(has_passwords(line), "{line}");
-        }
-        for line in [
-            "- DB_PASSWORD=${P}",
-            "DB_PASSWORD_FILE: /a",
-            "secrets:",
-            "secrets: [a]",
-            "URL: http://db:80/x",
-            "- traefik.http.services.a.loadbalancer.passHostHeader=1",
-        ] {
-            assert!(!has_passwords(line), "{line}");
+            let text = format!("services:\n  a:\n    {service}\n");
+            let file = compose::stack::parse(text.as_bytes(), api::Release::NEWEST).unwrap();
+            let open = Variables::of(&[file]).open.into_iter();
+            let made_up: Vec<_> = open.map(|(name, value)| format!("{name}={value}")).collect();
+            assert_eq!(made_up.join(" "), wanted, "{service}");
         }
     }
 }

@@ -70,54 +70,123 @@ fn inner(
     }
 }
 
-/// The text with its variables replaced, or what is wrong.
-fn substitute(text: &str, vars: &Vars) -> Result<String, String> {
-    let mut out = String::with_capacity(text.len());
-    let mut rest = text;
-    let mut wrong = None;
-    // asked once: a text full of unclosed braces would be searched to its end for each of them
-    let last_brace = text.rfind('}');
-    while let Some((before, after)) = rest.split_once('$') {
-        out.push_str(before);
-        let braced = after.strip_prefix('{');
-        if let Some(after) = after.strip_prefix('$') {
-            out.push('$');
-            rest = after;
-            continue;
+/// One place where a text names a variable.
+#[derive(Clone, Copy, Debug)]
+pub struct Mention<'a> {
+    /// The variable.
+    pub name: &'a str,
+    /// It stands in braces.
+    pub is_braced: bool,
+    /// All of the text before its `$`.
+    pub before: &'a str,
+    /// All of the text behind it.
+    pub after: &'a str,
+    /// One of [`OPERATORS`], or empty.
+    operator: &'static str,
+    operand: &'a str,
+}
+
+/// Docker looks for these one after the other anywhere, so `${A:?no-tag}` has the operator `-`.
+const OPERATORS: [&str; 4] = [":-", "-", ":?", "?"];
+
+impl<'a> Mention<'a> {
+    /// Reads what follows the `$` at `at`. `last_brace` is the place of the text's last `}`.
+    fn read(text: &'a str, at: usize, last_brace: Option<usize>) -> Option<Self> {
+        let (before, rest) = text.split_at(at);
+        let is_braced = rest.starts_with("${");
+        let body = rest.strip_prefix(if is_braced { "${" } else { "$" })?;
+        let (whole, tail) = variable(body, last_brace > Some(at));
+        if whole.is_empty() {
+            return None;
         }
-        let body = braced.unwrap_or(after);
-        let closes = last_brace.is_some_and(|at| at >= text.len() - body.len());
-        let (whole, tail) = variable(body, closes);
-        let tail = if braced.is_some() { tail.strip_prefix('}') } else { Some(tail) };
-        let Some(tail) = tail.filter(|_| !whole.is_empty()) else {
-            wrong = Some(Cow::Borrowed(text));
-            rest = after;
-            continue;
-        };
-        rest = tail;
-        // the operators are looked for one after the other anywhere, so `${A:?no-tag}` has a `-`
-        let split = |how| whole.split_once(how).map(|(name, operand)| (name, how, operand));
-        let (name, how, operand) =
-            [":-", "-", ":?", "?"].into_iter().find_map(split).unwrap_or((whole, "", ""));
-        let value = vars.get(name).map(String::as_str);
+        let after = if is_braced { tail.strip_prefix('}')? } else { tail };
+        let plain = Self { name: whole, is_braced, before, after, operator: "", operand: "" };
+        for operator in OPERATORS {
+            if let Some((name, operand)) = whole.split_once(operator) {
+                return Some(Self { name, operator, operand, ..plain });
+            }
+        }
+        Some(plain)
+    }
+
+    /// Whether the text itself gives a value for the case that the variable is not set.
+    #[must_use]
+    pub fn has_default(&self) -> bool {
+        matches!(self.operator, ":-" | "-")
+    }
+
+    /// What replaces it; `None` if it is required and missing.
+    fn value(&self, vars: &'a Vars) -> Option<&'a str> {
+        let value = vars.get(self.name).map(String::as_str);
         let filled = value.filter(|value| !value.is_empty());
-        let value = match how {
-            ":-" => filled.or(Some(operand)),
-            "-" => value.or(Some(operand)),
+        match self.operator {
+            ":-" => filled.or(Some(self.operand)),
+            "-" => value.or(Some(self.operand)),
             ":?" => filled,
             "?" => value,
             _ => Some(value.unwrap_or("")),
-        };
-        // what goes well after a mistake hides it
-        wrong = match value {
-            Some(value) => {
-                out.push_str(value);
-                None
-            }
-            None => Some(format!("required variable {name} is missing a value: {operand}").into()),
-        };
+        }
     }
-    out.push_str(rest);
+}
+
+enum Piece<'a> {
+    Text(&'a str),
+    Variable(Mention<'a>),
+    /// A `$` that begins no variable.
+    Malformed,
+}
+
+fn pieces(text: &str) -> Vec<Piece<'_>> {
+    // A text full of unclosed braces must not be searched to its end for each of them.
+    let last_brace = text.rfind('}');
+    let mut pieces = Vec::new();
+    let mut rest = text;
+    while let Some((before, after)) = rest.split_once('$') {
+        pieces.push(Piece::Text(before));
+        let dollar = text.len() - after.len() - 1;
+        if let Some(after) = after.strip_prefix('$') {
+            pieces.push(Piece::Text("$"));
+            rest = after;
+        } else if let Some(mention) = Mention::read(text, dollar, last_brace) {
+            pieces.push(Piece::Variable(mention));
+            rest = mention.after;
+        } else {
+            pieces.push(Piece::Malformed);
+            rest = after;
+        }
+    }
+    pieces.push(Piece::Text(rest));
+    pieces
+}
+
+/// The variables that Docker fills into one value of a stack file.
+pub fn mentions(text: &str) -> impl Iterator<Item = Mention<'_>> {
+    pieces(text).into_iter().filter_map(|piece| match piece {
+        Piece::Variable(mention) => Some(mention),
+        Piece::Text(_) | Piece::Malformed => None,
+    })
+}
+
+/// The text with its variables replaced, or what is wrong.
+fn substitute(text: &str, vars: &Vars) -> Result<String, String> {
+    let mut out = String::with_capacity(text.len());
+    let mut wrong = None;
+    for piece in pieces(text) {
+        match piece {
+            Piece::Text(plain) => out.push_str(plain),
+            Piece::Malformed => wrong = Some(Cow::Borrowed(text)),
+            Piece::Variable(mention @ Mention { name, operand, .. }) => {
+                let Some(value) = mention.value(vars) else {
+                    let why = format!("required variable {name} is missing a value: {operand}");
+                    wrong = Some(why.into());
+                    continue;
+                };
+                out.push_str(value);
+                // As in Docker, a variable that goes well hides an earlier mistake.
+                wrong = None;
+            }
+        }
+    }
     wrong.map_or(Ok(out), |what| Err(what.into_owned()))
 }
 
