@@ -44,6 +44,12 @@ impl Note {
         self.lacks().is_some() && self.value("instead").is_none()
     }
 
+    /// Whether the note says that a setting was taken and changes nothing.
+    #[must_use]
+    pub fn is_without_effect(&self) -> bool {
+        self.value("instead") == Some(&note!("note.without-effect").into())
+    }
+
     /// The fixed words that stand for such a note inside a program's text, a file or the body of a
     /// response. Like all that a program prints, they are the same for every reader.
     #[must_use]

@@ -8,7 +8,7 @@ use crate::read::setup::{Declared, Setup};
 use crate::read::{data, ports};
 use crate::report::cause::Cause;
 use crate::trials::baseline::{Baseline, Service};
-use crate::trials::control;
+use crate::trials::{control, proxy};
 use compose::value::text;
 use lab::Usage;
 
@@ -71,6 +71,7 @@ pub(crate) fn suspects(
         check_asks_page: asks_page && !service.listened.is_empty(),
         check_is_played: own.is_modelled() && knows_check(setup, baseline, service),
         lacks_program: matches!(service.traces.state.exit_code, 126 | 127),
+        may_open_port: may_open_port(own, service),
         is_inevitable: is_inevitable(setup, baseline, service, cause),
     };
     let mut names = Vec::new();
@@ -89,6 +90,21 @@ pub(crate) fn suspects(
     names
 }
 
+/// Whether a service's settings name a port on which it is expected and did not listen. Traefik
+/// also opens ports that nobody has named.
+fn may_open_port(own: &Declared, service: &Service) -> bool {
+    if proxy::version(own).is_some() {
+        return true;
+    }
+    let container = &service.spec.task.container;
+    let words = [&container.command[..], &container.args, &container.env].concat();
+    let settings = format!("{} {}", words.join(" "), inputs::given_files(own));
+    let numbers = settings.split(|sign: char| !sign.is_ascii_digit());
+    let named: Vec<u16> = numbers.filter_map(|number| number.parse().ok()).collect();
+    let mut expected = ports::targets(own).into_iter().chain(own.check.port());
+    expected.any(|port| named.contains(&port) && !service.listened.contains(&port))
+}
+
 fn is_inevitable(setup: &Setup, baseline: &Baseline, service: &Service, cause: Cause) -> bool {
     let own = &setup.services[service.at];
     if cause == Cause::Unhealthy {
@@ -96,9 +112,9 @@ fn is_inevitable(setup: &Setup, baseline: &Baseline, service: &Service, cause: C
         let may_run = !data::has_usual_command(own) || own.check.program.as_deref() == Some("test");
         return checker(own) == Checker::Missing && !may_run && !own.check.has_fallback;
     }
-    cause == Cause::Crashes
-        && !inputs::made_up(setup, own).is_empty()
-        && control::crashes_regardless(setup, baseline, service)
+    let has_suspect = !inputs::made_up(setup, own).is_empty()
+        || service.traces.notes.iter().any(api::Note::is_without_effect);
+    cause == Cause::Crashes && has_suspect && control::crashes_regardless(setup, baseline, service)
 }
 
 /// All that the lab made up or lacks for the service itself, each with its name in the report.
@@ -136,8 +152,11 @@ fn made_up_ports(setup: &Setup, service: &Declared) -> Vec<String> {
     names
 }
 
-/// Each hosted app notes that it only checks its database. Any other note tells of a feature.
 fn gap_of(note: &api::Note) -> Gap {
+    if note.is_without_effect() {
+        return Gap::IgnoredSetting;
+    }
+    // Each hosted app notes that it only checks its database.
     let instead = api::note!("note.stand-in.checks");
     let usual = note.lacks().map(|app| api::not_modelled_but(app.clone(), instead));
     if usual.as_ref() == Some(note) { Gap::Pages } else { Gap::Feature }

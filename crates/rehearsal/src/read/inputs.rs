@@ -157,10 +157,17 @@ fn mounted(service: &Declared, scripts: &str) -> Vec<Input> {
     all
 }
 
+/// Whether a command or a configuration names a place, other than as the folder of its pages.
+fn may_load_from(scripts: &str, target: &str) -> bool {
+    let statements = scripts.split([';', '{', '\n']).filter(|statement| statement.contains(target));
+    let mut keywords = statements.filter_map(|statement| statement.split_whitespace().next());
+    keywords.any(|keyword| !matches!(keyword, "root" | "alias" | "DocumentRoot"))
+}
+
 /// What an empty file or folder at this place can do to the service.
 fn effect_at(service: &Declared, target: &str, scripts: &str) -> Effect {
     let is_known_server = service.has_model() && service.exposes_port();
-    if !is_known_server || scripts.contains(target) {
+    if !is_known_server || may_load_from(scripts, target) {
         return Effect::Anything;
     }
     // A database starts without its first scripts and its settings, unlike a web server.

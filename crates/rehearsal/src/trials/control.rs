@@ -23,7 +23,8 @@ fn has_nowhere_to_write(setup: &Setup, baseline: &Baseline, service: &Service) -
     if !service.spec.task.container.read_only || has_writable_folder {
         return false;
     }
-    crashes_with("--read-only=false", setup, baseline, service) == Some(false)
+    // Dropped capabilities often go with `read_only`, and would stop the program next.
+    crashes_with("--read-only=false --cap-drop RESET", setup, baseline, service) == Some(false)
 }
 
 /// Whether a Traefik also crashes without each option that has a made-up value. It needs no option

@@ -26,6 +26,8 @@ pub(crate) enum Gap {
     Pages,
     /// A feature that the program asked for, and that the lab does not model.
     Feature,
+    /// A setting that the lab has read, and that changes nothing here.
+    IgnoredSetting,
     /// Another host that the program has turned to.
     Peer,
 }
@@ -51,6 +53,8 @@ pub(crate) struct Failure {
     pub(crate) check_is_played: bool,
     /// The container ended with the shell's status for a program that cannot be run.
     pub(crate) lacks_program: bool,
+    /// A setting may ask the program to listen where the file expects it.
+    pub(crate) may_open_port: bool,
     /// No input can avoid it: the check's only program is missing, or a control experiment says so.
     pub(crate) is_inevitable: bool,
 }
@@ -61,14 +65,15 @@ pub(crate) fn could_cause(gap: Gap, failure: &Failure) -> bool {
     let program_fails =
         serves_badly || matches!(cause, Cause::Rejected | Cause::Crashes | Cause::Ends);
     match gap {
-        Gap::Input(_) | Gap::Peer if failure.is_inevitable => false,
+        Gap::Input(_) | Gap::IgnoredSetting | Gap::Peer if failure.is_inevitable => false,
         Gap::Input(Effect::Credential) => false,
         // The lab may have made up a folder where the real machine has a file.
         Gap::Input(Effect::Content) if cause == Cause::Rejected => true,
         Gap::Input(Effect::Content) => {
             serves_badly && matches!(checker, Checker::None | Checker::Present)
         }
-        Gap::Input(Effect::Word) | Gap::Peer => program_fails,
+        Gap::IgnoredSetting if cause.is_wrong_port() => failure.may_open_port,
+        Gap::Input(Effect::Word) | Gap::IgnoredSetting | Gap::Peer => program_fails,
         Gap::Input(Effect::Anything) | Gap::Feature => program_fails || cause.is_wrong_port(),
         Gap::ImageName => program_fails || cause == Cause::MissingImage,
         Gap::MemoryLimit => cause == Cause::OutOfMemory,
@@ -93,6 +98,7 @@ mod tests {
             check_asks_page: false,
             check_is_played: true,
             lacks_program: false,
+            may_open_port: false,
             is_inevitable: false,
         }
     }
@@ -118,6 +124,8 @@ mod tests {
             (Gap::ImageFiles, Failure { lacks_program: true, ..crash }, crash),
             (Gap::Pages, Failure { check_asks_page: true, ..sick }, sick),
             (Gap::Feature, crash, plain(Cause::OldApi)),
+            (Gap::IgnoredSetting, crash, Failure { is_inevitable: true, ..crash }),
+            (Gap::IgnoredSetting, Failure { may_open_port: true, ..deaf }, deaf),
             (Gap::Peer, crash, plain(Cause::Unreached)),
         ] {
             assert!(could_cause(gap, &excused), "{gap:?}: {excused:?}");

@@ -95,6 +95,29 @@ fn what_is_made_up_excuses_only_what_it_could_have_caused() {
 }
 
 #[test]
+fn a_directive_without_effect_excuses_only_what_it_could_have_caused() {
+    let site = "events {} http { server { listen 80; root /pages; \
+                location /php { fastcgi_pass 127.0.0.1:9000; } } }";
+    let stream = "stream { server { listen 8080; return a; } }";
+    for (keys, further, is_excused) in [
+        ("read_only: true, cap_drop: [ALL]", "", false),
+        ("ports: ['80:8080']", "", false),
+        ("ports: ['80:8080']", stream, true),
+        ("ports: ['80:8080']", "include /pages/*.conf;", true),
+    ] {
+        let mounts = "['./nginx.conf:/etc/nginx/nginx.conf:ro', './pages:/pages:ro']";
+        let service = format!("a: {{image: nginx, volumes: {mounts}, {keys}}}");
+        let mut plan = Plan::new(file(&service), (1, 1));
+        plan.stacks[0].files.insert("nginx.conf".into(), format!("{site}\n{further}"));
+        let rehearsal = whole(plan).expect("a good file");
+        let report = rehearsal.report();
+        let fails = report.findings.iter().any(|finding| finding.fails(Some(Level::Serious)));
+        assert_eq!(report.excused == ["a"], is_excused, "{keys} {further}");
+        assert_eq!(fails, !is_excused, "{keys} {further}");
+    }
+}
+
+#[test]
 fn a_bad_release_tries_the_settings_of_an_update() {
     check(
         (1, 1),
