@@ -4,7 +4,6 @@ use super::{Day, Everyday, Gone, Instead, Lacks, Limit, Software, Versions, vers
 
 const OFFICIAL: &str = "docker-library/official-images up to 22 August 2026";
 const APP_STORE: &str = "1Panel-dev/appstore, 24 July 2026";
-const MEMORY: &str = "from memory";
 
 pub(super) static DAY: Day = Day { added: ADDED, versions: VERSIONS, gone: GONE };
 
@@ -145,7 +144,7 @@ const VERSIONS: &[Versions] = &[
     versions(&["prom/node-exporter", "quay.io/prometheus/node-exporter"], &["1.12.1"], APP_STORE),
     versions(&["grafana/grafana", "grafana/grafana-enterprise"], &["13.1.1", "12.4.6"], APP_STORE),
     versions(&["keycloak/keycloak", "quay.io/keycloak/keycloak"], &["26.7.0"], APP_STORE),
-    // From memory, its `latest` has stayed with version 1.
+    // Its `latest` has stayed with version 1 (louislam/uptime-kuma#6803).
     versions(&["louislam/uptime-kuma"], &["1.23.17", "2.4.0"], APP_STORE),
     versions(&["valkey/valkey"], &["9.0.5", "8.1.9"], APP_STORE),
     versions(&["jc21/nginx-proxy-manager"], &["2.15.1"], APP_STORE),
@@ -183,7 +182,9 @@ const GONE: &[Gone] = &[
         ],
         lacks: Lacks::EveryTag,
         instead: Instead::Under("bitnamilegacy"),
-        source: MEMORY,
+        // MySQL's report shows only that a version is gone, and not that `latest` is.
+        source: "bitnami/charts#36502, #36530; bitnami/containers#86822, #87862, #90492; \
+                 peak/s5cmd#840",
     },
     Gone {
         names: &["bitnami"],
@@ -237,30 +238,30 @@ const GONE: &[Gone] = &[
         names: &["docker.elastic.co"],
         lacks: Lacks::Latest,
         instead: Instead::Version,
-        source: MEMORY,
+        source: "elastic/elasticsearch-docker#23, #68",
     },
     Gone {
         names: &["library/consul", "library/vault"],
         lacks: Lacks::Latest,
         instead: Instead::Under("hashicorp"),
-        source: MEMORY,
+        source: "hashicorp/consul#17916, PrivadoID/issuer-node#447",
     },
     Gone {
         names: &["library/jenkins"],
         lacks: Lacks::Latest,
         instead: Instead::Under("jenkins"),
-        source: MEMORY,
+        source: "jenkinsci/docker#1064",
     },
     Gone {
         names: &["jboss/keycloak"],
         lacks: Lacks::Repository,
         instead: Instead::Under("quay.io/keycloak"),
-        source: MEMORY,
+        source: "fastapi-keycloak/fastapi-keycloak#12",
     },
     Gone {
         names: &["microsoft/dotnet"],
         lacks: Lacks::Repository,
         instead: Instead::Image("mcr.microsoft.com/dotnet/sdk"),
-        source: MEMORY,
+        source: "appsecco/dvcsharp-api#11, koderover/zadig#262",
     },
 ];
