@@ -119,12 +119,17 @@ pub(super) fn start(
 /// A file of keys begins so, and goes on with the number of its format.
 const MAGIC: &str = "REDIS";
 
-/// The format that a server writes, and the newest that its major version reads (from memory).
+/// The format that a server writes, and the newest that it reads. These are `RDB_VERSION` in
+/// `src/rdb.h` of redis/redis at 5.0.0 to 7.4.0, and of valkey-io/valkey at 005af7b7.
+///
+/// **Left out:** the formats of Redis before 5 and since 8.6, and of Valkey since 9. The real 7.2
+/// refuses format 12, but the lab's first day has 7.2 as `redis:7` and 7.4 as `redis:7-alpine`.
 fn formats(run: &Run<'_, '_>) -> (u32, u32) {
     match crate::major(run.version) {
         _ if run.edition == "valkey" => (11, 11),
         ..7 => (9, 9),
-        _ => (10 + u32::from(run.since(7, 2)) + u32::from(run.since(7, 4)), 12),
+        _ if !run.since(7, 2) => (10, 10),
+        _ => (11 + u32::from(run.since(7, 4)), 12),
     }
 }
 
