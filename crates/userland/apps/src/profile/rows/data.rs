@@ -20,6 +20,7 @@ const POSTGRES_IMAGE: Source =
 const POSTGRES_ENTRY: Source = File("docker-library/postgres", "6edb0a8c", "docker-entrypoint.sh");
 const POSTGRES_MANUAL: Source = File("docker-library/docs", "c4a9ba41", "postgres/content.md");
 const PGDATA: Variable = Variable("PGDATA", "/var/lib/postgresql/data");
+const AUTH_METHOD: Variable = Variable("POSTGRES_HOST_AUTH_METHOD", "");
 const HAS_DATABASE: Condition = HasFile(PGDATA, "PG_VERSION");
 /// The variant `alpine` gives its user this number, where the lab's has that of Debian.
 const AS_ALPINE_POSTGRES: Condition = RunsAs(70);
@@ -54,22 +55,26 @@ pub(crate) static POSTGRES: Profile = Profile {
         .by(Report("docker-library/postgres", 917))
         .when(Not(&Any(&[HAS_DATABASE, AS_ALPINE_POSTGRES]))),
         Owns { folder: PGDATA, says: "FATAL:  data directory \"{folder}\" has wrong ownership" }
-            .by(POSTGRES_MANUAL)
+            .by(Report("docker-library/postgres", 558))
             .when(All(&[HAS_DATABASE, Not(&AS_ALPINE_POSTGRES)])),
         Writes {
             folder: fixed("/var/run/postgresql"),
             says: "FATAL:  could not create lock file \"{folder}/.s.PGSQL.5432.lock\": {Why}",
         }
         .by(Report("mattermost/docker", 125)),
-        WritesNoMore.by(POSTGRES_ENTRY),
+        // The shell of old images writes its here-documents in /tmp (docker-library/postgres#154).
+        WritesNoMore.by(POSTGRES_ENTRY).when(Since(&[14])),
         // Its lock names a process, which the server of another container cannot see.
         OneWriter(PGDATA, SecondWriter::Damages).by(Report("docker-library/postgres", 171)),
         Ipv6(true).by(POSTGRES_IMAGE),
-        Reads(&["POSTGRES_*", "PG*"]).by(POSTGRES_ENTRY),
+        Reads(&["POSTGRES_*", "PG*", "DATABASE_ALREADY_EXISTS"]).by(POSTGRES_ENTRY),
         Variables(&["POSTGRES_PASSWORD*", "POSTGRES_USER*", "POSTGRES_DB*"]).by(Model),
-        Variables(&["POSTGRES_HOST_AUTH_METHOD", "PGDATA", "PGPORT", "PGUSER", "PGPASSWORD"])
-            .by(Model),
-        Variables(&["PGDATABASE", "PGHOST"]).by(Model),
+        Variables(&["PGDATA", "PGPORT", "PGUSER", "PGPASSWORD", "PGDATABASE", "PGHOST"]).by(Model),
+        // The script copies any word into `pg_hba.conf`, and the model does not judge it.
+        Variables(&[AUTH_METHOD.0]).by(POSTGRES_MANUAL).when(Any(&[
+            Is(AUTH_METHOD, &["", "trust", "md5"]),
+            All(&[Since(&[14]), Is(AUTH_METHOD, &["scram-sha-256"])]),
+        ])),
         // People share these with other services, and the script reads none of them.
         Variables(&["PGADMIN_*", "POSTGRES_HOST", "POSTGRES_PORT"]).by(POSTGRES_ENTRY),
         Options(&[
@@ -86,7 +91,7 @@ pub(crate) static POSTGRES: Profile = Profile {
         Options(&["*max_connections", "*shared_buffers", "*effective_cache_size", "*wal_level"])
             .by(Model),
         Options(&["work_mem", "--work_mem", "*maintenance_work_mem"]).by(Model),
-        Configuration(&["*.conf", "/etc/postgresql*", "*.key"]).by(Model),
+        Configuration(&["*.conf", "*.conf.sample", "/etc/postgresql*", "*.key"]).by(POSTGRES_IMAGE),
         // The lab's PostGIS 18, which has no `PG_MAJOR`, still names the folder of 17.
         Keeps(PGDATA, One)
             .by(POSTGRES_IMAGE)
@@ -97,7 +102,10 @@ pub(crate) static POSTGRES: Profile = Profile {
 };
 
 const MYSQL_IMAGE: Source = File("docker-library/mysql", "7f30fdb0", "8.4/Dockerfile.oracle");
-const MYSQL_5_IMAGE: Source = File("docker-library/mysql", "25b68c6c", "5.6/Dockerfile.debian");
+const MYSQL_OLD_IMAGE: Source = File("docker-library/mysql", "9ed73fdd", "8.0/Dockerfile.debian");
+/// The commit of [`MYSQL_OLD_IMAGE`] moved the plain tags from Debian to Oracle Linux.
+const ON_ORACLE_LINUX: Condition =
+    Any(&[Since(&[8, 0, 29]), All(&[Since(&[5, 7, 38]), Before(&[8])])]);
 const MYSQL_ENTRY: Source = File("docker-library/mysql", "7f30fdb0", "docker-entrypoint.sh");
 const MYSQL_MANUAL: Source = File("docker-library/docs", "c4a9ba41", "mysql/content.md");
 const DATADIR: Variable = Variable("--datadir", "/var/lib/mysql");
@@ -125,8 +133,8 @@ pub(super) const LONE_SQL: Condition =
 pub(crate) static MYSQL: Profile = Profile {
     images: &["mysql"],
     facts: &[
-        Tools(&["curl"]).by(MYSQL_IMAGE).when(Since(&[5, 7])),
-        Tools(&[]).by(MYSQL_5_IMAGE).when(Before(&[5, 7])),
+        Tools(&["curl"]).by(MYSQL_IMAGE).when(ON_ORACLE_LINUX),
+        Tools(&[]).by(MYSQL_OLD_IMAGE).when(Not(&ON_ORACLE_LINUX)),
         Folder(DATADIR.1, SERVER, 0o1777).by(MYSQL_IMAGE),
         Folder(SOCKETS, SERVER, 0o1777).by(MYSQL_IMAGE),
         // Percona's images share the model, and have neither this script nor this variable.
@@ -192,7 +200,14 @@ pub(crate) static MYSQL: Profile = Profile {
         Ipv6(true).by(Report("docker-library/official-images", 2456)),
         // The server itself reads the others, in mysql-server's `my_init.cc` and `mf_tempdir.cc`.
         Reads(&["MYSQL_*", "TMPDIR", "UMASK", "UMASK_DIR", "HOME"]).by(MYSQL_ENTRY),
-        Variables(&["MYSQL_ROOT_*", "MYSQL_DATABASE*", "MYSQL_USER*", "MYSQL_PASSWORD*"]).by(Model),
+        Variables(&["MYSQL_DATABASE*", "MYSQL_USER*"]).by(Model),
+        // The script puts the passwords between apostrophes in its SQL, and escapes nothing.
+        Variables(&["MYSQL_ROOT_*"])
+            .by(MYSQL_ENTRY)
+            .when(Not(&Is(Variable("MYSQL_ROOT_PASSWORD", ""), &["*'*"]))),
+        Variables(&["MYSQL_PASSWORD*"])
+            .by(MYSQL_ENTRY)
+            .when(Not(&Is(Variable("MYSQL_PASSWORD", ""), &["*'*"]))),
         Variables(&["MYSQL_ALLOW_EMPTY_PASSWORD", "MYSQL_RANDOM_ROOT_PASSWORD", "MYSQL_PWD"])
             .by(Model),
         Variables(&["MYSQL_INITDB_SKIP_TZINFO", "MYSQL_PORT", "MYSQL_DB"]).by(MYSQL_ENTRY),
@@ -266,8 +281,11 @@ pub(crate) static MARIADB: Profile = Profile {
             All(&[Before(&[10, 5]), DataSince(&[10, 5])]),
         ])),
         Ipv6(true).by(Report("appwrite/appwrite", 3157)),
-        Reads(&["MARIADB_*", "MYSQL_*", "TMPDIR"]).by(MARIADB_ENTRY),
-        Variables(&["*_ROOT_*", "*_DATABASE*", "*_ALLOW_EMPTY_PASSWORD", "MYSQL_USER*"]).by(Model),
+        // The server itself reads the last three, in MariaDB/server's `mysys/my_init.c`.
+        Reads(&["MARIADB_*", "MYSQL_*", "TMPDIR", "UMASK", "UMASK_DIR", "HOME"]).by(MARIADB_ENTRY),
+        // The script refuses a hash beside any other setting of root's password.
+        Variables(&["*_ROOT_*"]).by(MARIADB_ENTRY).when(Not(&Set(&["MARIADB_ROOT_PASSWORD_HASH"]))),
+        Variables(&["*_DATABASE*", "*_ALLOW_EMPTY_PASSWORD", "MYSQL_USER*"]).by(Model),
         Variables(&["MYSQL_PASSWORD*", "MARIADB_USER*", "MARIADB_PASSWORD"]).by(Model),
         Variables(&["MARIADB_PASSWORD_FILE", "MYSQL_PWD"]).by(Model),
         Variables(&["*_INITDB_SKIP_TZINFO", "MARIADB_*UPGRADE*", "MYSQL_PORT", "MYSQL_DB"])
@@ -290,6 +308,7 @@ const MONGO_ENTRY: Source = File("docker-library/mongo", "2c69a57b", "docker-ent
 const MONGO_MANUAL: Source = File("docker-library/docs", "c4a9ba41", "mongo/content.md");
 const MONGO_LOCK: Source =
     File("mongodb/mongo", "06755cd5", "src/mongo/db/storage/storage_engine_lock_file_posix.cpp");
+const MONGO_REPLICATION: Source = File("mongodb/mongo", "0046cdad", "src/mongo/db/repl/README.md");
 const DBPATH: Variable = Variable("--dbpath", "/data/db");
 
 /// The program is no client, and neither routes nor configures shards.
@@ -327,6 +346,16 @@ pub(crate) static MONGO: Profile = Profile {
         Refuses("Read security file failed: permissions on the key file are too open")
             .by(Report("labring/FastGPT", 834))
             .when(IsOpenToOthers(Variable("--keyFile", ""))),
+        // The server does not make its folder. A real mount may hold one that the lab's lacks.
+        Refuses(
+            "NonExistentPath: Data directory not found. Create the missing directory or specify \
+             another path",
+        )
+        .by(MONGO_LOCK)
+        .when(All(&[
+            Set(&["--dbpath"]),
+            Not(&Any(&[Exists(DBPATH), IsMounted(DBPATH), Is(DBPATH, &["/dev/shm"])])),
+        ])),
         Writes {
             folder: DBPATH,
             says: "IllegalOperation: Attempted to create a lock file on a read-only directory: \
@@ -367,7 +396,7 @@ pub(crate) static MONGO: Profile = Profile {
         Options(&["--replSet", "--quiet", "--version"]).by(Model),
         Configuration(&["/etc/mongo*", "*.conf", "*key*", "*.pem"]).by(MONGO_ENTRY),
         Keeps(DBPATH, One).by(MONGO_IMAGE).when(All(&[HOLDS_DOCUMENTS, Not(&MONGO_FILE)])),
-        Clusters.by(MONGO_ENTRY).when(Set(&["--replSet"])),
+        Clusters.by(MONGO_REPLICATION).when(Set(&["--replSet"])),
         Disposable(BESIDE_DATA).by(MONGO_MANUAL),
         Disposable(&["/data/configdb"])
             .by(MONGO_MANUAL)
@@ -427,14 +456,21 @@ pub(crate) static REDIS: Profile = Profile {
             .when(IS_REDIS),
         Reads(&["VALKEY_EXTRA_FLAGS", "REDISCLI_AUTH"]).by(VALKEY_ENTRY).when(Not(&IS_REDIS)),
         Variables(&["REDISCLI_AUTH"]).by(Model),
-        Options(&["*-server", "*.conf", "--port", "--bind", "--dir", "--save", "--append*"])
+        Options(&["*-server", "*.conf", "--port", "--bind", "--dir", "--save", "--appendonly"])
             .by(Model),
+        Options(&["--appendfsync"])
+            .by(REDIS_SETTINGS)
+            .when(Is(Variable("--appendfsync", ""), &["always", "everysec", "no"])),
         Options(&["--requirepass", "--masterauth", "--replicaof", "--slaveof", "--maxmemory"])
             .by(Model),
-        Options(&["--maxmemory-policy"]).by(REDIS_SETTINGS).when(Any(&[EVICTS, SPARES_KEYS])),
+        Options(&["--maxmemory-policy"]).by(REDIS_SETTINGS).when(All(&[
+            Any(&[EVICTS, SPARES_KEYS]),
+            Any(&[Since(&[4]), Not(&Is(POLICY, &["*-lfu"]))]),
+        ])),
         Options(&["--loglevel", "--protected-mode", "--daemonize", "--databases", "--version"])
             .by(Model),
-        Configuration(&["*.conf", "*/redis", "*.acl", "*.so", "*.key"]).by(REDIS_SETTINGS),
+        Configuration(&["*.conf", "*/redis", "*.acl", "*.so", "*.key", "*.crt", "*.dh"])
+            .by(REDIS_SETTINGS),
         Keeps(DUMPS, One).by(REDIS_SETTINGS).when(All(&[LONE_REDIS, APPENDS, Not(&EVICTS)])),
         MayKeep(DUMPS, One)
             .by(REDIS_SETTINGS)
@@ -455,6 +491,15 @@ const RABBITMQ_COOKIE: Source = File(
     "30f780bb",
     "deps/rabbitmq_prelaunch/src/rabbit_prelaunch_dist.erl",
 );
+const RABBITMQ_ENVIRONMENT: Source =
+    File("rabbitmq/rabbitmq-server", "019cc01e", "deps/rabbit_common/src/rabbit_env.erl");
+/// The server also reads its variables without their prefix, and Erlang reads its own.
+#[rustfmt::skip]
+const RABBITMQ_READS: &[&str] = &[
+    "RABBITMQ_*", "ERL_*", "SYS_PREFIX", "HOME", "NODENAME", "USE_LONGNAME", "NODE_IP_ADDRESS",
+    "NODE_PORT", "DIST_PORT", "*CONFIG_FILE*", "CONF_ENV_FILE", "MNESIA_*", "QUORUM_DIR",
+    "*PLUGINS*", "FEATURE_FLAGS*", "LOG", "LOGS", "LOG_BASE", "UPGRADE_LOG", "PID_FILE", "DBG",
+];
 
 pub(crate) static RABBITMQ: Profile = Profile {
     images: &["rabbitmq"],
@@ -472,25 +517,33 @@ pub(crate) static RABBITMQ: Profile = Profile {
             .by(Report("docker-library/rabbitmq", 171))
             .when(All(&[
                 IsOpenToOthers(fixed("/var/lib/rabbitmq/.erlang.cookie")),
-                Not(&Set(&["RABBITMQ_ERLANG_COOKIE"])),
+                // Only the script before 3.9 mends the file. Erlang reads it before the variable.
+                Any(&[Since(&[3, 9]), Not(&Set(&["RABBITMQ_ERLANG_COOKIE"]))]),
             ])),
-        Reads(&["RABBITMQ_*"]).by(RABBITMQ_MANUAL),
+        Reads(RABBITMQ_READS).by(RABBITMQ_ENVIRONMENT),
         Variables(&["RABBITMQ_DEFAULT_USER*", "RABBITMQ_DEFAULT_PASS*"]).by(Model),
         Variables(&["RABBITMQ_DEFAULT_VHOST"]).by(RABBITMQ_MANUAL),
         Variables(&["RABBITMQ_ERLANG_COOKIE"]).by(RABBITMQ_COOKIE),
         Variables(FORMER_VARIABLES).by(Model).when(Since(&[3, 9])),
         Options(&["rabbitmq-server"]).by(Model),
-        Configuration(&["/etc/rabbitmq*", "*.erlang.cookie"]).by(RABBITMQ_MANUAL),
+        Configuration(&["/etc/rabbitmq*", "*.erlang.cookie", "*/plugins*"]).by(RABBITMQ_PLACES),
         // Long node names are the only sign of a cluster outside its configuration file.
         MayKeep(Variable("RABBITMQ_MNESIA_BASE", "/var/lib/rabbitmq/mnesia"), One)
             .by(RABBITMQ_PLACES)
-            .when(Not(&Any(&[Set(&["RABBITMQ_USE_LONGNAME"]), Set(&["RABBITMQ_MNESIA_DIR"])]))),
+            .when(Not(&Any(&[
+                Set(&["RABBITMQ_USE_LONGNAME"]),
+                Set(&["RABBITMQ_MNESIA_DIR"]),
+                Set(&["USE_LONGNAME"]),
+                Set(&["MNESIA_DIR"]),
+                Set(&["MNESIA_BASE"]),
+            ]))),
         Disposable(&["/etc/*", "*.conf", "/var/log*"]).by(RABBITMQ_PLACES),
         AnyWord(&["RABBITMQ_DEFAULT_USER", "RABBITMQ_DEFAULT_PASS", "RABBITMQ_DEFAULT_VHOST"])
             .by(RABBITMQ_MANUAL),
-        KeepsByHostname
-            .by(RABBITMQ_MANUAL)
-            .when(Not(&Is(Variable("RABBITMQ_NODENAME", ""), &["*@*"]))),
+        KeepsByHostname.by(RABBITMQ_MANUAL).when(Not(&Any(&[
+            Is(Variable("RABBITMQ_NODENAME", ""), &["*@*"]),
+            Is(Variable("NODENAME", ""), &["*@*"]),
+        ]))),
         AnyWord(&["RABBITMQ_ERLANG_COOKIE"]).by(RABBITMQ_COOKIE),
     ],
 };
@@ -504,8 +557,17 @@ static MEMCACHED: Profile = Profile {
         Tools(&[]).by(MEMCACHED_IMAGE),
         WritesNoMore.by(MEMCACHED_MAIN),
         Ipv6(true).by(MEMCACHED_MAIN),
-        Reads(&["MEMCACHED_PORT_FILENAME"]).by(MEMCACHED_MAIN),
-        Options(&["*"]).by(Model),
+        // It reads the last two in `sasl_defs.c`.
+        Reads(&["MEMCACHED_PORT_FILENAME", "MEMCACHED_SASL_PWDB", "SASL_CONF_PATH"])
+            .by(MEMCACHED_MAIN),
+        // The model judges no other option's value, and a bad one ends the real server.
+        Options(&["memcached", "-p", "--port", "-l", "--listen", "-d", "--daemon"]).by(Model),
+        Options(&["-v", "-vv", "-vvv", "--verbose", "--version"]).by(MEMCACHED_MAIN),
+        // Its memory must hold two items of the largest size.
+        Options(&["-m", "--memory-limit"]).by(MEMCACHED_MAIN).when(All(&[
+            Is(Variable("-m", "64"), &["[1-9][0-9]*"]),
+            Is(Variable("--memory-limit", "64"), &["[1-9][0-9]*"]),
+        ])),
         Configuration(&[]).by(MEMCACHED_MAIN),
     ],
 };
