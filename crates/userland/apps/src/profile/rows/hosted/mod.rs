@@ -1,7 +1,10 @@
 //! The rows of the apps that log into a database.
 
+mod sources;
+
+use self::sources::*;
 use crate::profile::Fact::*;
-use crate::profile::Source::{self, *};
+use crate::profile::Source::{self, Model, Report};
 use crate::profile::Writers::{Many, One};
 use crate::profile::condition::Condition::{self, *};
 use crate::profile::condition::{Variable, fixed};
@@ -44,16 +47,6 @@ const WWW_DATA: (u32, u32) = (33, 33);
 const APACHE_RUN: Variable = Variable("APACHE_RUN_DIR", "/var/run/apache2");
 const NO_PID: &str = "({errno}){Why}: AH00099: could not create {folder}/apache2.pid";
 
-/// The base of WordPress and Nextcloud. Its `apache2` brings `procps`, with `ps` and `top`.
-const PHP_IMAGE: Source = File("docker-library/php", "445bf414", "Dockerfile-linux.template");
-const APACHE_PID: Source = Report("docker-library/php", 743);
-const WORDPRESS_IMAGE: Source = File("docker-library/wordpress", "bf223d1c", "Dockerfile.template");
-const WORDPRESS_ENTRY: Source =
-    File("docker-library/wordpress", "bf223d1c", "docker-entrypoint.sh");
-const WORDPRESS_CONFIG: Source =
-    File("docker-library/wordpress", "bf223d1c", "wp-config-docker.php");
-const WORDPRESS_GUIDE: Source = File("docker-library/docs", "c4a9ba41", "wordpress/content.md");
-
 pub(crate) static WORDPRESS: Profile = Profile {
     images: &["wordpress"],
     facts: &[
@@ -87,22 +80,6 @@ const N8N_ON_SQLITE: Condition =
 /// Without this, the key to the stored credentials is only in its folder.
 const N8N_HAS_KEY: Condition =
     Any(&[Set(&["N8N_ENCRYPTION_KEY"]), Set(&["N8N_ENCRYPTION_KEY_FILE"])]);
-
-const N8N_BASE: Source = File("n8n-io/n8n", "02257339", "docker/images/n8n-base/Dockerfile");
-const N8N_IMAGE: Source = File("n8n-io/n8n", "003abfdc", "docker/images/n8n/Dockerfile");
-const N8N_SETTINGS: Source =
-    File("n8n-io/n8n", "04163886", "packages/core/src/instance-settings/instance-settings.ts");
-const N8N_SCHEMA: Source = File("n8n-io/n8n", "00a22469", "packages/cli/src/config/schema.ts");
-const N8N_WORKER: Source = File("n8n-io/n8n", "00019674", "packages/cli/src/commands/worker.ts");
-const N8N_SERVER: Source = File("n8n-io/n8n", "01796045", "packages/@n8n/config/src/index.ts");
-const N8N_COOKIE: Source =
-    File("n8n-io/n8n", "0a0bb4e3", "packages/@n8n/config/src/configs/auth.config.ts");
-const N8N_USERS: Source =
-    File("n8n-io/n8n", "0082e51a", "packages/@n8n/config/src/configs/user-management.config.ts");
-const N8N_DATABASE: Source =
-    File("n8n-io/n8n", "00a67983", "packages/@n8n/config/src/configs/database.config.ts");
-const N8N_GUIDE: Source =
-    File("n8n-io/n8n-docs", "01b884c6", "docs/hosting/installation/docker.md");
 
 pub(crate) static N8N: Profile = Profile {
     images: &["n8nio/n8n", "docker.n8n.io/n8nio/n8n"],
@@ -217,13 +194,6 @@ pub(crate) static N8N: Profile = Profile {
     ],
 };
 
-const EVOLUTION_IMAGE: Source = File("EvolutionAPI/evolution-api", "3454bec7", "Dockerfile");
-const EVOLUTION_MAIN: Source = File("EvolutionAPI/evolution-api", "3454bec7", "src/main.ts");
-const EVOLUTION_SETTINGS: Source =
-    File("EvolutionAPI/evolution-api", "3454bec7", "src/config/env.config.ts");
-const EVOLUTION_KEYS: Source =
-    File("EvolutionAPI/evolution-api", "3454bec7", "src/utils/use-multi-file-auth-state-prisma.ts");
-
 pub(crate) static EVOLUTION: Profile = Profile {
     images: &["atendai/evolution-api", "evoapicloud/evolution-api"],
     facts: &[
@@ -270,12 +240,6 @@ pub(crate) static EVOLUTION: Profile = Profile {
 };
 
 const IN_PRODUCTION: Condition = Is(Variable("RAILS_ENV", "production"), &["production"]);
-
-const CHATWOOT_IMAGE: Source = File("chatwoot/chatwoot", "02cf698f", "docker/Dockerfile");
-const CHATWOOT_SETTINGS: Source = File("chatwoot/chatwoot", "33c38c8e", ".env.example");
-const CHATWOOT_STACK: Source =
-    File("chatwoot/chatwoot", "02149493", "docker-compose.production.yaml");
-const CHATWOOT_STORAGE: Source = File("chatwoot/chatwoot", "0ce0960b", "config/storage.yml");
 
 pub(crate) static CHATWOOT: Profile = Profile {
     images: &["chatwoot/chatwoot"],
@@ -328,14 +292,6 @@ pub(crate) static CHATWOOT: Profile = Profile {
         AnyWord(&["SECRET_KEY_BASE", "SMTP_USERNAME", "SMTP_PASSWORD"]).by(CHATWOOT_SETTINGS),
     ],
 };
-
-const TYPEBOT_DEMANDS: Source = Report("baptisteArno/typebot.io", 969);
-
-const TYPEBOT_2_IMAGE: Source = File("baptisteArno/typebot.io", "fa191fde", "Dockerfile");
-const TYPEBOT_IMAGE: Source = File("baptisteArno/typebot.io", "830ba713", "Dockerfile");
-const TYPEBOT_SETTINGS: Source =
-    File("baptisteArno/typebot.io", "830ba713", "packages/env/src/index.ts");
-const TYPEBOT_EXAMPLE: Source = File("baptisteArno/typebot.io", "830ba713", ".env.example");
 
 pub(crate) static TYPEBOT: Profile = Profile {
     images: &["baptistearno/typebot-builder", "baptistearno/typebot-viewer"],
@@ -395,17 +351,6 @@ const GHOST_CONTENT: Variable = Variable("paths__contentPath", "/var/lib/ghost/c
 
 const GHOST_ON_SQLITE: Condition = Is(Variable("database__client", ""), &["sqlite*"]);
 
-const GHOST_IMAGE: Source = File("docker-library/ghost", "fdba3d80", "5/debian/Dockerfile");
-const GHOST_ENTRY: Source =
-    File("docker-library/ghost", "fdba3d80", "5/debian/docker-entrypoint.sh");
-const GHOST_GUIDE: Source = File("docker-library/docs", "00475079", "ghost/content.md");
-const GHOST_LOADER: Source =
-    File("TryGhost/Ghost", "048089b4", "ghost/core/core/shared/config/loader.js");
-const GHOST_CHECKS: Source =
-    File("TryGhost/Ghost", "02877a2c", "ghost/core/core/shared/config/utils.js");
-const GHOST_MAILER: Source =
-    File("TryGhost/Ghost", "0214c771", "ghost/core/core/server/services/mail/GhostMailer.js");
-
 pub(crate) static GHOST: Profile = Profile {
     images: &["ghost"],
     facts: &[
@@ -440,10 +385,6 @@ pub(crate) static GHOST: Profile = Profile {
         Disposable(&["/var/lib/ghost/config.*"]).by(GHOST_IMAGE),
     ],
 };
-
-const NEXTCLOUD_IMAGE: Source = File("nextcloud/docker", "4de1eed6", "Dockerfile-debian.template");
-const NEXTCLOUD_ENTRY: Source = File("nextcloud/docker", "4de1eed6", "docker-entrypoint.sh");
-const NEXTCLOUD_GUIDE: Source = File("nextcloud/docker", "4de1eed6", "README.md");
 
 pub(crate) static NEXTCLOUD: Profile = Profile {
     images: &["nextcloud"],
@@ -518,36 +459,6 @@ const HAS_HOSTNAME: Condition = Any(&[
     Is(Variable("--hostname-strict", ""), &["false"]),
     All(&[Before(&[26]), Any(&[Set(&["KC_HOSTNAME_URL"]), Set(&["--hostname-url"])])]),
 ]);
-
-const KEYCLOAK_IMAGE: Source =
-    File("keycloak/keycloak", "0463815b", "quarkus/container/Dockerfile");
-const KEYCLOAK_GUIDE: Source =
-    File("keycloak/keycloak", "0202f5aa", "docs/guides/server/containers.adoc");
-const KEYCLOAK_SETTINGS: Source =
-    File("keycloak/keycloak", "01a8d4fa", "docs/guides/server/configuration.adoc");
-const KEYCLOAK_FOLDERS: Source =
-    File("keycloak/keycloak", "04511c25", "docs/guides/server/directory-structure.adoc");
-const KEYCLOAK_HOSTNAME: Source = File(
-    "keycloak/keycloak",
-    "110a6242",
-    "services/src/main/java/org/keycloak/url/HostnameV2ProviderFactory.java",
-);
-const KEYCLOAK_PROXY: Source = File(
-    "keycloak/keycloak",
-    "1fac0fe3",
-    "quarkus/config-api/src/main/java/org/keycloak/config/ProxyOptions.java",
-);
-const KEYCLOAK_ADMIN: Source = File(
-    "keycloak/keycloak",
-    "1796d79a",
-    "quarkus/config-api/src/main/java/org/keycloak/config/BootstrapAdminOptions.java",
-);
-const KEYCLOAK_DATABASE: Source = File(
-    "keycloak/keycloak",
-    "08d51f8a",
-    "quarkus/config-api/src/main/java/org/keycloak/config/database/Database.java",
-);
-const KEYCLOAK_CURL: Source = Report("keycloak/keycloak", 17438);
 
 pub(crate) static KEYCLOAK: Profile = Profile {
     images: &["quay.io/keycloak/keycloak", "keycloak/keycloak"],
