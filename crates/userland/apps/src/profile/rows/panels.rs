@@ -24,6 +24,7 @@ const STORE: Variable = Variable("--data", "/data");
 
 const PORTAINER_MAIN: Source = File("portainer/portainer", "2.21.4", "api/cmd/portainer/main.go");
 const PORTAINER_OPTIONS: Source = File("portainer/portainer", "2.21.4", "api/cli/cli.go");
+const PORTAINER_HTTP: Source = File("portainer/portainer", "2.11.1", "api/cli/cli.go");
 const PORTAINER_DEFAULTS: Source = File("portainer/portainer", "2.21.4", "api/cli/defaults.go");
 const PORTAINER_ROUTES: Source =
     File("portainer/portainer", "2.21.4", "api/http/handler/handler.go");
@@ -64,7 +65,8 @@ const PORTAINER: Profile = Profile {
         Answers(&["/", "/api/status"]).by(PORTAINER_ROUTES),
         Answers(&["/api/system/status"]).by(PORTAINER_STATUS).when(Since(&[2, 17])),
         Variables(&["AGENT_SECRET"]).by(PORTAINER_MAIN),
-        Options(&["--data", "--tlsskipverify", "--http-enabled", "--logo"]).by(PORTAINER_OPTIONS),
+        Options(&["--data", "--tlsskipverify", "--logo"]).by(PORTAINER_OPTIONS),
+        Options(&["--http-enabled"]).by(PORTAINER_HTTP).when(Since(&[2, 11, 1])),
         // Only the addresses of the makers' own stacks are known to be well formed.
         Options(&["-H"]).by(PORTAINER_OPTIONS).when(Any(&[
             Is(Variable("-H", ""), &["tcp://tasks.*:9001"]),
@@ -103,7 +105,7 @@ const AGENT: Profile = Profile {
         Variables(&["AGENT_SECRET", "CAP_HOST_MANAGEMENT"]).by(AGENT_OPTIONS),
         Configuration(&["/app*"]).by(AGENT_IMAGE),
         // An edge agent keeps its key in a folder.
-        Disposable(&["*"]).by(AGENT_MAIN).when(Not(&Set(&["EDGE"]))),
+        Disposable(&["*"]).by(AGENT_MAIN).when(Not(&Any(&[Set(&["EDGE"]), Word("--edge")]))),
         AnyWord(&["AGENT_SECRET"]).by(AGENT_OPTIONS),
     ],
 };
@@ -121,10 +123,11 @@ const WATCHTOWER: Profile = Profile {
         Refuses("level=fatal msg=\"Only schedule or interval can be defined, not both.\"")
             .by(WATCHTOWER_OPTIONS)
             .when(All(&[
-                Any(&[Set(&["WATCHTOWER_SCHEDULE"]), Set(&["--schedule"])]),
+                Any(&[Set(&["WATCHTOWER_SCHEDULE"]), Set(&["--schedule"]), Set(&["-s"])]),
                 Any(&[
                     Not(&Is(Variable("WATCHTOWER_POLL_INTERVAL", "86400"), &["86400"])),
                     Set(&["--interval"]),
+                    Set(&["-i"]),
                 ]),
             ])),
         Refuses(
@@ -207,6 +210,7 @@ const DOZZLE: Profile = Profile {
         ])),
         Refuses("Could not connect to any Docker Engine").by(DOZZLE_MAIN).when(All(&[
             NO_DOCKER,
+            Not(&Any(&[Word("generate"), Word("agent-test")])),
             Not(&Any(&[Set(&["DOZZLE_REMOTE_HOST"]), Set(&["DOZZLE_REMOTE_AGENT"])])),
             Not(&Any(&[Set(&["--remote-host"]), Set(&["--remote-agent"])])),
         ])),
@@ -214,6 +218,7 @@ const DOZZLE: Profile = Profile {
         variable_with(&["DOZZLE_LEVEL"], &["info", "debug", "trace"], DOZZLE_LEVELS),
         variable_with(&["DOZZLE_ENABLE_ACTIONS"], BOOLEAN, DOZZLE_OPTIONS),
         variable_with(&["DOZZLE_ENABLE_SHELL"], BOOLEAN, DOZZLE_OPTIONS),
-        Configuration(&["/data*"]).by(DOZZLE_MAIN),
+        // Its options name `dozzle_cert.pem` and `dozzle_key.pem`, and a bad pair ends it.
+        Configuration(&["/data*", "/dozzle_*.pem"]).by(DOZZLE_MAIN),
     ],
 };

@@ -15,17 +15,9 @@ const START_SETTINGS: &[&str] = &["NGINX_ENVSUBST_*", "NGINX_ENTRYPOINT_*"];
 const START_SCRIPTS: &[&str] = &["/docker-entrypoint.d*"];
 
 /// nginx writes only caches and logs, and reads its configuration and certificates.
-const BESIDE_PAGES: &[&str] = &[
-    "/var/cache/*",
-    "/var/log*",
-    "/etc/*",
-    "/certs*",
-    "/ssl*",
-    "*.conf",
-    "*.pem",
-    "*.crt",
-    "*.key",
-];
+const BESIDE_PAGES: &[&str] = &["/var/cache/*", "/etc/*", "*.conf"];
+/// The source shows that certificates are only read. These names for them are a custom.
+const NGINX_CERTIFICATES: &[&str] = &["/certs*", "/ssl*", "*.pem", "*.crt", "*.key"];
 
 const NGINX_1_17: Source = File("nginx/docker-nginx", "1.17.10", "mainline/buster/Dockerfile");
 const NGINX_1_18: Source = File("nginx/docker-nginx", "1.18.0", "stable/buster/Dockerfile");
@@ -35,6 +27,7 @@ const NGINX_START: Source =
 const NGINX_TEMPLATES: Source =
     File("nginx/docker-nginx", "0d7f4380", "entrypoint/20-envsubst-on-templates.sh");
 const NGINX_PATHS: Source = File("nginx/nginx", "3f6f7824", "src/core/ngx_file.c");
+const NGINX_SETTINGS: Source = File("nginx/nginx", "3f6f7824", "conf/nginx.conf");
 const NGINX_MANUAL: Source = File("docker-library/docs", "c4a9ba41", "nginx/content.md");
 
 pub(crate) static NGINX: Profile = Profile {
@@ -53,6 +46,8 @@ pub(crate) static NGINX: Profile = Profile {
         Options(&["*"]).by(Model),
         Configuration(START_SCRIPTS).by(Model),
         Disposable(BESIDE_PAGES).by(NGINX_MANUAL),
+        Disposable(&["/var/log*"]).by(NGINX_PACKAGE),
+        Disposable(NGINX_CERTIFICATES).by(NGINX_SETTINGS),
         Disposable(START_SCRIPTS).by(NGINX_START),
     ],
 };
@@ -99,6 +94,8 @@ static UNPRIVILEGED: Profile = Profile {
         Options(&["*"]).by(Model),
         Configuration(START_SCRIPTS).by(Model),
         Disposable(BESIDE_PAGES).by(NGINX_MANUAL),
+        Disposable(&["/var/log*"]).by(NGINX_PACKAGE),
+        Disposable(NGINX_CERTIFICATES).by(NGINX_SETTINGS),
         Disposable(START_SCRIPTS).by(UNPRIVILEGED_IMAGE),
     ],
 };
@@ -138,12 +135,9 @@ const HAPROXY_SETTINGS: Source = File("haproxy/haproxy", "50872daa", "doc/config
 
 /// The kinds of file that HAProxy's configuration makes it load.
 const HAPROXY_LOADS: &[&str] = &["*.pem", "*.crt", "*.key", "*.lua", "*.map", "*.lst", "*.http"];
-/// `crt` also takes a folder, from which HAProxy loads files of any name.
-#[rustfmt::skip]
-const HAPROXY_MAY_LOAD: &[&str] = &[
-    "*.pem*", "*.crt*", "*.key", "*.lua", "*.map", "*.lst", "*.http", "*.ocsp", "*.issuer",
-    "*.sctl", "*cert*", "*ssl*", "*tls*",
-];
+/// `crt`, `errorfile` and others take a path of any name. So the first three patterns leave out
+/// only the endings of `*.cfg` and of a folder `haproxy`, where the model reads the configuration.
+const HAPROXY_MAY_LOAD: &[&str] = &["*[!gy]", "*[!f]g", "*[!x]y", "*cert*", "*ssl*", "*tls*"];
 
 pub(crate) static HAPROXY: Profile = Profile {
     images: &["haproxy"],
@@ -166,6 +160,7 @@ const TRAEFIK_START: Source = File("traefik/traefik", "v3.2.3", "cmd/traefik/tra
 const TRAEFIK_LISTENER: Source =
     File("traefik/traefik", "v3.2.3", "pkg/server/server_entrypoint_tcp.go");
 const TRAEFIK_PLUGINS: Source = File("traefik/traefik", "v3.2.3", "pkg/plugins/plugins.go");
+const TRAEFIK_DOWNLOADS: Source = File("traefik/traefik", "v3.2.3", "cmd/traefik/plugins.go");
 const TRAEFIK_ACCOUNT: Source = File("traefik/traefik", "v3.2.3", "pkg/provider/acme/account.go");
 /// This file reads `LEGO_*` and the proxies. `pkg/cli/loader_env.go` reads `TRAEFIK_*`, and in
 /// v3.6.1 `pkg/provider/docker/shared.go` reads `DOCKER_*`.
@@ -218,7 +213,8 @@ pub(crate) static TRAEFIK: Profile = Profile {
         Reads(&["*"]).by(TRAEFIK_ACME).when(ASKS_DNS),
         Variables(&["TRAEFIK_*", "DOCKER_API_VERSION"]).by(Model),
         Options(&["*"]).by(Model),
-        Configuration(&["/plugins-local*"]).by(TRAEFIK_PLUGINS),
+        Configuration(&["/plugins-local*"]).by(TRAEFIK_PLUGINS).when(Not(&LOADS_PLUGINS)),
+        Configuration(&["/plugins-*"]).by(TRAEFIK_DOWNLOADS).when(LOADS_PLUGINS),
         MayKeep(ACME, One).by(TRAEFIK_ACME).when(Set(&[ACME.0])),
         Disposable(&["/var/log*", "*/log", "*/logs", "*.log"]).by(TRAEFIK_LOGS),
         Disposable(&["*.yml", "*.yaml", "*.toml"]).by(TRAEFIK_SETTINGS),
@@ -262,7 +258,25 @@ const PROXY_MANAGER_SETTINGS: Source =
     File("NginxProxyManager/nginx-proxy-manager", "a62c2a6d", "backend/lib/config.js");
 
 const CERTIFICATES: Variable = fixed("/etc/letsencrypt");
-const NAMES_DATABASE: Condition = Any(&[Set(&["DB_MYSQL_HOST"]), Set(&["DB_POSTGRES_HOST"])]);
+/// A host without a user leaves the server on SQLite, as does one without a database's name.
+const NAMES_DATABASE: Condition = Any(&[
+    All(&[
+        Set(&["DB_MYSQL_HOST"]),
+        Any(&[
+            Set(&["DB_MYSQL_USER", "DB_MYSQL_NAME"]),
+            Set(&["DB_MYSQL_USER__FILE"]),
+            Set(&["DB_MYSQL_NAME__FILE"]),
+        ]),
+    ]),
+    All(&[
+        Set(&["DB_POSTGRES_HOST"]),
+        Any(&[
+            Set(&["DB_POSTGRES_USER", "DB_POSTGRES_NAME"]),
+            Set(&["DB_POSTGRES_USER__FILE"]),
+            Set(&["DB_POSTGRES_NAME__FILE"]),
+        ]),
+    ]),
+]);
 
 static PROXY_MANAGER: Profile = Profile {
     images: &["jc21/nginx-proxy-manager"],

@@ -17,8 +17,10 @@ const fn row(images: &'static [&'static str], facts: &'static [Stated]) -> Profi
 const FIRST_SCRIPTS: &str = "/docker-entrypoint-initdb.d*";
 const MYSQL_ACCOUNT: &[&str] =
     &["MYSQL_ROOT_PASSWORD*", "MYSQL_PASSWORD*", "MYSQL_USER*", "MYSQL_DATABASE*"];
-const POSTGRES_FOLLOWS: Condition =
-    Any(&[Set(&["POSTGRESQL_MASTER_HOST"]), Set(&["POSTGRES_MASTER_HOST"])]);
+const POSTGRES_FOLLOWS: Condition = Any(&[
+    Is(Variable("POSTGRESQL_REPLICATION_MODE", ""), &["slave"]),
+    Is(Variable("POSTGRES_REPLICATION_MODE", ""), &["slave"]),
+]);
 /// Bitnami's image has further names for the folder of its data.
 const POSTGRES_IS_MOVED: Condition = Any(&[
     Set(&["POSTGRESQL_DATA_DIR"]),
@@ -42,6 +44,8 @@ const KAFKA_HAS_ONE_FOLDER: Condition = Not(&Any(&[
     Set(&["HOSTNAME_COMMAND"]),
 ]));
 const TEMPLATE: &str = "*{{*";
+
+const ZOO_HAS_PEERS: Condition = Set(&["ZOO_SERVERS"]);
 
 const PASSES_SERVICES: Condition = Is(Variable("SERVICES", ""), &["1"]);
 const REGISTRY_OWNS_FILES: Condition =
@@ -69,6 +73,12 @@ pub(super) static ALL: &[Profile] = &[
             .when(All(&[Not(&POSTGRES_FOLLOWS), Set(&["POSTGRESQL_DATA_DIR"])])),
         Keeps(Variable("PGDATA", "/bitnami/postgresql/data"), One).by(BITNAMI_POSTGRES)
             .when(Not(&Any(&[POSTGRES_FOLLOWS, POSTGRES_IS_MOVED]))),
+        // A replica without a volume copies its master's data again.
+        MayKeep(Variable("POSTGRESQL_DATA_DIR", ""), One).by(BITNAMI_POSTGRES)
+            .when(All(&[POSTGRES_FOLLOWS, Set(&["POSTGRESQL_DATA_DIR"])])),
+        MayKeep(Variable("PGDATA", "/bitnami/postgresql/data"), One).by(BITNAMI_POSTGRES)
+            .when(All(&[POSTGRES_FOLLOWS, Not(&POSTGRES_IS_MOVED)])),
+        Clusters.by(BITNAMI_POSTGRES_MANUAL).when(POSTGRES_FOLLOWS),
         Disposable(&[FIRST_SCRIPTS, "*.conf", "/opt/bitnami/postgresql/logs"]).by(BITNAMI_POSTGRES),
         AnyWord(&["POSTGRES_PASSWORD", "POSTGRES_PASSWORD_FILE", "POSTGRES_USER", "POSTGRES_DB"])
             .by(BITNAMI_POSTGRES_MANUAL),
@@ -88,12 +98,18 @@ pub(super) static ALL: &[Profile] = &[
     row(&["bitnami/mysql", "bitnamilegacy/mysql"], &[
         Keeps(fixed("/bitnami/mysql/data"), One).by(BITNAMI_MYSQL)
             .when(Not(&Set(&["MYSQL_MASTER_HOST"]))),
+        MayKeep(fixed("/bitnami/mysql/data"), One).by(BITNAMI_MYSQL)
+            .when(Set(&["MYSQL_MASTER_HOST"])),
+        Clusters.by(BITNAMI_MYSQL).when(Set(&["MYSQL_MASTER_HOST"])),
         Disposable(&["/opt/bitnami/mysql/conf*", "/opt/bitnami/mysql/logs"]).by(BITNAMI_MYSQL),
         AnyWord(MYSQL_ACCOUNT).by(BITNAMI_MYSQL),
     ]),
     row(&["bitnami/mariadb", "bitnamilegacy/mariadb"], &[
         Keeps(fixed("/bitnami/mariadb/data"), One).by(BITNAMI_MARIADB)
             .when(Not(&Set(&["MARIADB_MASTER_HOST"]))),
+        MayKeep(fixed("/bitnami/mariadb/data"), One).by(BITNAMI_MARIADB)
+            .when(Set(&["MARIADB_MASTER_HOST"])),
+        Clusters.by(BITNAMI_MARIADB).when(Set(&["MARIADB_MASTER_HOST"])),
         Disposable(&[FIRST_SCRIPTS]).by(BITNAMI_MARIADB_MANUAL),
         AnyWord(&["MARIADB_ROOT_PASSWORD", "MARIADB_ROOT_PASSWORD_FILE", "MARIADB_USER*"])
             .by(BITNAMI_MARIADB_MANUAL),
@@ -150,7 +166,8 @@ pub(super) static ALL: &[Profile] = &[
         Volume("/opt/couchdb/data").by(COUCHDB_IMAGE),
         Keeps(fixed("/opt/couchdb/data"), One).by(COUCHDB)
             .when(All(&[Since(&[2]), Not(&Any(&[Set(&["NODENAME"]), Set(&["ERL_FLAGS"])]))])),
-        Disposable(&["/opt/couchdb/etc*", "/opt/couchdb/log*"]).by(COUCHDB),
+        // The server writes the settings that are changed while it runs into `etc/local.d`.
+        Disposable(&["/opt/couchdb/etc/vm.args", "/opt/couchdb/log*"]).by(COUCHDB),
         AnyWord(&["COUCHDB_USER", "COUCHDB_PASSWORD", "COUCHDB_SECRET"]).by(COUCHDB_START),
     ]),
     row(&["influxdb"], &[
@@ -180,18 +197,38 @@ pub(super) static ALL: &[Profile] = &[
         Keeps(Variable("path.data", "/usr/share/opensearch/data"), One).by(OPENSEARCH)
             .when(Is(Variable("discovery.type", ""), &["single-node"])),
     ]),
-    row(&["getmeili/meilisearch"], &[MayKeep(fixed("/meili_data"), One).by(MEILISEARCH)]),
+    row(&["getmeili/meilisearch"], &[
+        MayKeep(fixed("/meili_data"), One).by(MEILISEARCH)
+            .when(Not(&Any(&[Set(&["MEILI_DB_PATH"]), Set(&["--db-path"])]))),
+    ]),
+    // A broker that has kept its data refuses a ZooKeeper that has lost the cluster's ID
+    // (wurstmeister/kafka-docker#672).
     row(&["zookeeper"], &[
-        MayKeep(fixed("/data"), One).by(ZOOKEEPER).when(Not(&Set(&["ZOO_SERVERS"]))),
-        MayKeep(fixed("/datalog"), One).by(ZOOKEEPER).when(Not(&Set(&["ZOO_SERVERS"]))),
+        Clusters.by(ZOOKEEPER).when(ZOO_HAS_PEERS),
+        Keeps(Variable("ZOO_DATA_DIR", "/data"), One).by(ZOOKEEPER_IMAGE),
+        Keeps(Variable("ZOO_DATA_LOG_DIR", "/datalog"), One).by(ZOOKEEPER_IMAGE),
+        Disposable(&["/logs"]).by(ZOOKEEPER),
     ]),
     row(&["confluentinc/cp-zookeeper"], &[
+        Clusters.by(CONFLUENT_ZOOKEEPER_SETTINGS).when(Set(&["ZOOKEEPER_SERVERS"])),
         Volume("/var/lib/zookeeper/data").by(CONFLUENT_ZOOKEEPER_IMAGE),
         Volume("/var/lib/zookeeper/log").by(CONFLUENT_ZOOKEEPER_IMAGE),
-        Keeps(fixed("/var/lib/zookeeper/data"), One).by(CONFLUENT_ZOOKEEPER_SETTINGS)
-            .when(Not(&Set(&["ZOOKEEPER_SERVERS"]))),
-        Keeps(fixed("/var/lib/zookeeper/log"), One).by(CONFLUENT_ZOOKEEPER_SETTINGS)
-            .when(Not(&Set(&["ZOOKEEPER_SERVERS"]))),
+        Keeps(fixed("/var/lib/zookeeper/data"), One).by(CONFLUENT_ZOOKEEPER_SETTINGS),
+        Keeps(fixed("/var/lib/zookeeper/log"), One).by(CONFLUENT_ZOOKEEPER_SETTINGS),
+    ]),
+    row(&["bitnami/zookeeper", "bitnamilegacy/zookeeper"], &[
+        Clusters.by(BITNAMI_ZOOKEEPER).when(ZOO_HAS_PEERS),
+        Keeps(fixed("/bitnami/zookeeper/data"), One).by(BITNAMI_ZOOKEEPER),
+        Keeps(Variable("ZOO_DATA_LOG_DIR", ""), One).by(BITNAMI_ZOOKEEPER)
+            .when(Set(&["ZOO_DATA_LOG_DIR"])),
+    ]),
+    row(&["wurstmeister/zookeeper"], &[
+        // The folder is named after the version, and the tag `latest` has stayed at 3.4.13.
+        Volume("/opt/zookeeper-3.4.13/data").by(WURSTMEISTER_ZOOKEEPER).when(Since(&[3, 4, 13])),
+        Keeps(fixed("/opt/zookeeper-3.4.13/data"), One).by(WURSTMEISTER_ZOOKEEPER)
+            .when(Since(&[3, 4, 13])),
+        Keeps(fixed("/opt/zookeeper-3.4.6/data"), One).by(WURSTMEISTER_ZOOKEEPER)
+            .when(All(&[Since(&[3, 4, 6]), Before(&[3, 4, 7])])),
     ]),
     row(&["eclipse-mosquitto"], &[
         Volume("/mosquitto/data").by(MOSQUITTO_IMAGE),
@@ -204,6 +241,8 @@ pub(super) static ALL: &[Profile] = &[
         Disposable(&["/vault/config*", "/vault/logs"]).by(VAULT),
     ]),
     row(&["osixia/openldap"], &[
+        MayKeep(fixed("/etc/ldap/slapd.d"), One).by(OPENLDAP)
+            .when(Not(&Set(&["LDAP_REPLICATION_HOSTS"]))),
         MayKeep(fixed("/var/lib/ldap"), One).by(OPENLDAP)
             .when(Not(&Set(&["LDAP_REPLICATION_HOSTS"]))),
     ]),
@@ -263,7 +302,10 @@ pub(super) static ALL: &[Profile] = &[
     row(&["joomla"], &[MayKeep(fixed("/var/www/html"), Many).by(JOOMLA)]),
     row(&["matomo"], &[MayKeep(fixed("/var/www/html"), Many).by(MATOMO)]),
     row(&["mautic/mautic"], &[
-        MayKeep(fixed("/var/www/html"), Many).by(MAUTIC),
+        MayKeep(fixed("/var/www/html"), Many).by(MAUTIC_4).when(Before(&[5])),
+        Volume("/var/www/html/config").by(MAUTIC).when(Since(&[5])),
+        MayKeep(fixed("/var/www/html/config"), Many).by(MAUTIC).when(Since(&[5])),
+        MayKeep(fixed("/var/www/html/docroot/media"), Many).by(MAUTIC).when(Since(&[5])),
         Disposable(&["/var/www/html/var/logs"]).by(MAUTIC),
     ]),
     row(&["prestashop/prestashop"], &[MayKeep(fixed("/var/www/html"), Many).by(PRESTASHOP)]),

@@ -91,6 +91,8 @@ pub(super) const OPENSEARCH: Source = File(
 pub(super) const MEILISEARCH: Source = File("meilisearch/meilisearch", "5cb2f2e9", "Dockerfile");
 pub(super) const ZOOKEEPER: Source =
     File("docker-library/docs", "c4a9ba41", "zookeeper/content.md");
+pub(super) const ZOOKEEPER_IMAGE: Source =
+    File("31z4/zookeeper-docker", "ec1050af", "3.9.2/Dockerfile");
 pub(super) const CONFLUENT_ZOOKEEPER_IMAGE: Source =
     File("confluentinc/kafka-images", "1f75c4c8", "zookeeper/Dockerfile.ubi8");
 pub(super) const CONFLUENT_ZOOKEEPER_SETTINGS: Source = File(
@@ -98,6 +100,13 @@ pub(super) const CONFLUENT_ZOOKEEPER_SETTINGS: Source = File(
     "1f75c4c8",
     "zookeeper/include/etc/confluent/docker/zookeeper.properties.template",
 );
+pub(super) const BITNAMI_ZOOKEEPER: Source = File(
+    "bitnami/containers",
+    "2d4af38a",
+    "bitnami/zookeeper/3.9/debian-12/rootfs/opt/bitnami/scripts/zookeeper-env.sh",
+);
+pub(super) const WURSTMEISTER_ZOOKEEPER: Source =
+    File("wurstmeister/zookeeper-docker", "7cda54f9", "Dockerfile");
 pub(super) const MOSQUITTO_IMAGE: Source =
     File("eclipse/mosquitto", "1b0df163", "docker/2.0-openssl/Dockerfile");
 pub(super) const MOSQUITTO: Source =
@@ -135,7 +144,8 @@ pub(super) const BITNAMI_WORDPRESS: Source =
 pub(super) const JOOMLA: Source =
     File("joomla-docker/docker-joomla", "562e0feb", "Dockerfile.template");
 pub(super) const MATOMO: Source = File("docker-library/docs", "c4a9ba41", "matomo/content.md");
-pub(super) const MAUTIC: Source = File("mautic/docker-mautic", "d9849f6c", "Dockerfile");
+pub(super) const MAUTIC_4: Source = File("mautic/docker-mautic", "ecd3849f", "apache/Dockerfile");
+pub(super) const MAUTIC: Source = File("mautic/docker-mautic", "b9443fe8", "apache/Dockerfile");
 pub(super) const PRESTASHOP: Source =
     File("PrestaShop/docker", "8438a4bd", "base/config_files/docker_run.sh");
 pub(super) const MATTERMOST: Source =
