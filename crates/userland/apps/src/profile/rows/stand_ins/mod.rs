@@ -1,7 +1,10 @@
 //! The rows of the other images whose server is a stand-in.
 
+mod sources;
+
+use self::sources::*;
 use crate::profile::Fact::*;
-use crate::profile::Source::{self, *};
+use crate::profile::Source::{Model, Report};
 use crate::profile::Writers::{Many, One};
 use crate::profile::condition::Condition::{self, *};
 use crate::profile::condition::{Variable, fixed};
@@ -23,18 +26,6 @@ pub(super) const fn locks(folder: Variable, says: &'static str) -> Fact {
 
 const NOBODY: Fact = User("nobody", 65534, 65534);
 
-const GRAFANA_IMAGE: Source = File("grafana/grafana", "9af98dc8", "Dockerfile");
-const GRAFANA_RUN: Source = File("grafana/grafana", "07754534", "packaging/docker/run.sh");
-const GRAFANA_SERVER: Source = File("grafana/grafana", "003959c7", "pkg/api/http_server.go");
-const GRAFANA_ROUTES: Source = File("grafana/grafana", "002d6e95", "pkg/api/api.go");
-const GRAFANA_SETTINGS: Source = File("grafana/grafana", "002060fd", "pkg/setting/setting.go");
-const GRAFANA_MANUAL: Source =
-    File("grafana/grafana", "002060fd", "docs/sources/setup-grafana/configure-grafana/_index.md");
-const GRAFANA_LOG: Source = File("grafana/grafana", "027229b1", "pkg/infra/log/log.go");
-const GRAFANA_MAIN: Source =
-    File("grafana/grafana", "01455620", "pkg/cmd/grafana-server/commands/cli.go");
-const GRAFANA_DASHBOARDS: Source =
-    File("grafana/grafana", "3c6bc263", "conf/provisioning/dashboards/sample.yaml");
 const GRAFANA_DATA: Variable = Variable("GF_PATHS_DATA", "/var/lib/grafana");
 const GRAFANA: Profile = Profile {
     images: &["grafana/grafana", "grafana/grafana-oss", "grafana/grafana-enterprise"],
@@ -86,15 +77,6 @@ const GRAFANA: Profile = Profile {
     ],
 };
 
-const PROMETHEUS_IMAGE_3_3: Source = File("prometheus/prometheus", "v3.3.0", "Dockerfile");
-const PROMETHEUS_IMAGE: Source = File("prometheus/prometheus", "v3.0.1", "Dockerfile");
-const PROMETHEUS_EXAMPLE: Source =
-    File("prometheus/prometheus", "v3.0.1", "documentation/examples/prometheus.yml");
-const PROMETHEUS_MAIN: Source = File("prometheus/prometheus", "v3.0.1", "cmd/prometheus/main.go");
-const PROMETHEUS_LOCK: Source =
-    File("prometheus/prometheus", "v3.0.1", "tsdb/tsdbutil/dir_locker.go");
-const PROMETHEUS_WEB: Source = File("prometheus/prometheus", "v3.0.1", "web/web.go");
-const PROMETHEUS_MANUAL: Source = File("prometheus/prometheus", "v3.0.1", "docs/installation.md");
 const TSDB: Variable = Variable("--storage.tsdb.path", "/prometheus");
 const RETENTION: Variable = Variable("--storage.tsdb.retention.time", "");
 const SCRAPES: Variable = Variable("--config.file", "/etc/prometheus/prometheus.yml");
@@ -147,15 +129,6 @@ const PROMETHEUS: Profile = Profile {
     ],
 };
 
-const ALERTS_IMAGE_0_28: Source = File("prometheus/alertmanager", "v0.28.1", "Dockerfile");
-const ALERTS_IMAGE: Source = File("prometheus/alertmanager", "v0.32.0", "Dockerfile");
-const ALERTS_EXAMPLE: Source =
-    File("prometheus/alertmanager", "v0.32.0", "examples/ha/alertmanager.yml");
-const ALERTS_LOADER: Source = File("prometheus/alertmanager", "v0.32.0", "config/coordinator.go");
-const ALERTS_MAIN: Source = File("prometheus/alertmanager", "v0.32.0", "cmd/alertmanager/main.go");
-const ALERTS_SERVER: Source =
-    File("prometheus/alertmanager", "v0.32.0", "httpserver/httpserver.go");
-const ALERTS_PAGE: Source = File("prometheus/alertmanager", "v0.32.0", "ui/web.go");
 const ROUTES: Variable = Variable("--config.file", "/etc/alertmanager/alertmanager.yml");
 const ALERTMANAGER: Profile = Profile {
     images: &["prom/alertmanager", "quay.io/prometheus/alertmanager"],
@@ -184,11 +157,6 @@ const ALERTMANAGER: Profile = Profile {
     ],
 };
 
-const EXPORTER_IMAGE: Source = File("prometheus/node_exporter", "v1.8.2", "Dockerfile");
-const EXPORTER_MAIN: Source = File("prometheus/node_exporter", "v1.8.2", "node_exporter.go");
-const EXPORTER_PATHS: Source = File("prometheus/node_exporter", "v1.8.2", "collector/paths.go");
-const EXPORTER_TEXTS: Source = File("prometheus/node_exporter", "v1.8.2", "collector/textfile.go");
-const EXPORTER_MANUAL: Source = File("prometheus/node_exporter", "v1.8.2", "README.md");
 const EXPORTER: Profile = Profile {
     images: &["prom/node-exporter", "quay.io/prometheus/node-exporter"],
     facts: &[
@@ -206,13 +174,6 @@ const EXPORTER: Profile = Profile {
     ],
 };
 
-const LOKI_IMAGE_3_5: Source = File("grafana/loki", "v3.5.7", "cmd/loki/Dockerfile");
-const LOKI_IMAGE: Source = File("grafana/loki", "v3.6.3", "cmd/loki/Dockerfile");
-const LOKI_EXAMPLE: Source = File("grafana/loki", "v3.6.3", "cmd/loki/loki-docker-config.yaml");
-const LOKI_LOADER: Source = File("grafana/loki", "v3.6.3", "pkg/util/cfg/files.go");
-const LOKI_MAIN: Source = File("grafana/loki", "v3.6.3", "pkg/loki/loki.go");
-const LOKI_SERVER: Source =
-    File("grafana/loki", "v3.6.3", "vendor/github.com/grafana/dskit/server/server.go");
 const LOKI_FILE: Variable = Variable("-config.file", "/etc/loki/local-config.yaml");
 const LOKI: Profile = Profile {
     images: &["grafana/loki"],
@@ -248,34 +209,6 @@ const LOKI: Profile = Profile {
     ],
 };
 
-const ELASTIC_IMAGE: Source = File("elastic/dockerfiles", "v9.2.4", "elasticsearch/Dockerfile");
-const ELASTIC_ENTRY: Source =
-    File("elastic/dockerfiles", "v9.2.4", "elasticsearch/bin/docker-entrypoint.sh");
-const ELASTIC_LOCAL: Source = File("elastic/start-local", "82c8b8dc", "start-local.sh");
-const ELASTIC_MANUAL: Source =
-    File("elastic/elasticsearch", "0050493f", "docs/reference/setup/install/docker.asciidoc");
-const ELASTIC_EXAMPLE: Source =
-    File("elastic/elasticsearch", "44675c42", "docs/reference/setup/install/docker-compose.yml");
-const ELASTIC_LOCK: Source = File(
-    "elastic/elasticsearch",
-    "00666f4a",
-    "server/src/main/java/org/elasticsearch/env/NodeEnvironment.java",
-);
-const ELASTIC_NAME: Source = File(
-    "elastic/elasticsearch",
-    "007f5112",
-    "server/src/main/java/org/elasticsearch/cluster/ClusterName.java",
-);
-const ELASTIC_HEALTH: Source = File(
-    "elastic/elasticsearch",
-    "1152740d",
-    "rest-api-spec/src/main/resources/rest-api-spec/api/cluster.health.json",
-);
-const ELASTIC_CAT: Source = File(
-    "elastic/elasticsearch",
-    "09209071",
-    "rest-api-spec/src/main/resources/rest-api-spec/api/cat.health.json",
-);
 const INDICES: Variable = Variable("path.data", "/usr/share/elasticsearch/data");
 const SECURITY: &str = "xpack.security.enabled";
 const IS_OPEN: Condition =
@@ -313,24 +246,6 @@ const ELASTIC: Profile = Profile {
     ],
 };
 
-const PGADMIN_IMAGE_4: Source = File("pgadmin-org/pgadmin4", "REL-4_16", "Dockerfile");
-const PGADMIN_IMAGE: Source = File("pgadmin-org/pgadmin4", "REL-9_11", "Dockerfile");
-const PGADMIN_ENTRY: Source = File("pgadmin-org/pgadmin4", "REL-9_11", "pkg/docker/entrypoint.sh");
-const PGADMIN_FOLDERS: Source =
-    File("pgadmin-org/pgadmin4", "REL-9_11", "web/pgadmin/setup/data_directory.py");
-const PGADMIN_ROOT: Source =
-    File("pgadmin-org/pgadmin4", "REL-9_11", "web/pgadmin/redirects/__init__.py");
-const PGADMIN_LOGIN: Source = File(
-    "pgadmin-org/pgadmin4",
-    "REL-9_11",
-    "web/regression/python_test_utils/csrf_test_client.py",
-);
-const PGADMIN_PING: Source =
-    File("pgadmin-org/pgadmin4", "REL-9_11", "web/pgadmin/misc/__init__.py");
-const PGADMIN_MANUAL: Source =
-    File("pgadmin-org/pgadmin4", "REL-9_11", "docs/en_US/container_deployment.rst");
-const PGADMIN_DOMAINS: Source =
-    File("JoshData/python-email-validator", "b73d010b", "email_validator/__init__.py");
 const PGADMIN_DATA: Variable = fixed("/var/lib/pgadmin");
 const EMAIL: Variable = Variable("PGADMIN_DEFAULT_EMAIL", "");
 const PGADMIN_PASSWORDS: &[&str] = &["PGADMIN_DEFAULT_PASSWORD", "PGADMIN_DEFAULT_PASSWORD_FILE"];
@@ -378,18 +293,6 @@ const PGADMIN: Profile = Profile {
     ],
 };
 
-const JENKINS_IMAGE: Source = File("jenkinsci/docker", "2.578", "debian/Dockerfile");
-const JENKINS_ENTRY: Source = File("jenkinsci/docker", "2.578", "jenkins.sh");
-const JENKINS_MANUAL: Source = File("jenkinsci/docker", "2.578", "README.md");
-const JENKINS_TWICE: Source = File(
-    "jenkinsci/jenkins",
-    "08264c14",
-    "core/src/main/java/hudson/util/DoubleLaunchChecker.java",
-);
-const JENKINS_CHART: Source =
-    File("jenkinsci/helm-charts", "22055414", "charts/jenkins/values.yaml");
-const JENKINS_AS_CODE: Source =
-    File("jenkinsci/configuration-as-code-plugin", "58646eb6", "README.md");
 const JENKINS_HOME: Variable = fixed("/var/jenkins_home");
 const JENKINS: Profile = Profile {
     images: &["jenkins/jenkins"],
@@ -411,18 +314,6 @@ const JENKINS: Profile = Profile {
     ],
 };
 
-const CADDY_IMAGE: Source = File("caddyserver/caddy-docker", "62d13264", "2.11/alpine/Dockerfile");
-const CADDY_IMAGE_2_9: Source =
-    File("caddyserver/caddy-docker", "bcbe8e41", "2.9/alpine/Dockerfile");
-const CADDY_EXAMPLE: Source = File("caddyserver/dist", "33ae08ff", "config/Caddyfile");
-const CADDY_MAIN: Source = File("caddyserver/caddy", "v2.11.4", "cmd/main.go");
-const CADDY_EXIT: Source = File("caddyserver/caddy", "v2.11.4", "caddy.go");
-const CADDY_LOGS: Source = File(
-    "caddyserver/caddy",
-    "v2.11.4",
-    "caddytest/integration/caddyfile_adapt/import_args_snippet.caddyfiletest",
-);
-const CADDY_MANUAL: Source = File("docker-library/docs", "c4a9ba41", "caddy/content.md");
 const CADDYFILE: Variable = Variable("--config", "/etc/caddy/Caddyfile");
 const CADDY: Profile = Profile {
     images: &["caddy"],
@@ -449,11 +340,6 @@ const CADDY: Profile = Profile {
     ],
 };
 
-const KUMA_BASE: Source = File("louislam/uptime-kuma", "1.23.16", "docker/debian-base.dockerfile");
-const KUMA_IMAGE: Source = File("louislam/uptime-kuma", "2.0.2", "docker/dockerfile");
-const KUMA_DATABASE: Source = File("louislam/uptime-kuma", "2.0.2", "server/database.js");
-const KUMA_SETTINGS: Source = File("louislam/uptime-kuma", "2.0.2", "server/config.js");
-const KUMA_SERVER: Source = File("louislam/uptime-kuma", "2.0.2", "server/server.js");
 const KUMA: Profile = Profile {
     images: &["louislam/uptime-kuma"],
     facts: &[
@@ -474,14 +360,6 @@ const KUMA: Profile = Profile {
     ],
 };
 
-const MINIO_TAG: &str = "RELEASE.2025-09-07T16-13-09Z";
-const MINIO_IMAGE: Source = File("minio/minio", MINIO_TAG, "Dockerfile.release");
-const MINIO_ERRORS: Source = File("minio/minio", MINIO_TAG, "internal/config/errors.go");
-const MINIO_KEYS: Source = File("minio/minio", MINIO_TAG, "internal/auth/credentials.go");
-const MINIO_STORAGE: Source = File("minio/minio", MINIO_TAG, "cmd/storage-rest-server.go");
-const MINIO_HEALTH: Source = File("minio/minio", MINIO_TAG, "cmd/healthcheck-router.go");
-const MINIO_SIGNALS: Source = File("minio/minio", MINIO_TAG, "cmd/signals.go");
-const MINIO_MANUAL: Source = File("minio/minio", MINIO_TAG, "docs/docker/README.md");
 const ROOT_KEYS: &[&str] = &["MINIO_ROOT_USER", "MINIO_ROOT_PASSWORD"];
 /// Its tools came and went between releases that the lab does not tell apart.
 const MINIO: Profile = Profile {
@@ -517,22 +395,6 @@ const MINIO: Profile = Profile {
     ],
 };
 
-const MSSQL_VARIABLES: Source = File(
-    "MicrosoftDocs/sql-docs",
-    "01c14e75",
-    "docs/linux/sql-server-linux-configure-environment-variables.md",
-);
-const MSSQL_MANUAL: Source = File(
-    "MicrosoftDocs/sql-docs",
-    "05521304",
-    "docs/linux/sql-server-linux-docker-container-configure.md",
-);
-const MSSQL_LOCK: Source =
-    File("nightshaddow13/virtual-leaders-guide", "aa2e7c90", "docs/agents/testing.md");
-const MSSQL_CHART: Source =
-    File("microsoft/mssql-docker", "d7e572d6", "linux/sample-helm-chart/readme.md");
-const MSSQL_LICENCE: Source = Report("microsoft/mssql-docker", 199);
-const MSSQL_RIGHTS: Source = Report("microsoft/mssql-docker", 869);
 const MSSQL: Variable = fixed("/var/opt/mssql");
 const SQL_SERVER: Profile = Profile {
     images: &["mcr.microsoft.com/mssql/server"],
@@ -558,13 +420,6 @@ const SQL_SERVER: Profile = Profile {
     ],
 };
 
-const NODE_RED_IMAGE: Source =
-    File("node-red/node-red-docker", "v4.1.2", ".docker/Dockerfile.alpine");
-const NODE_RED_CHECK: Source =
-    File("node-red/node-red-docker", "v4.1.2", "docker-custom/healthcheck.js");
-const NODE_RED_MANUAL: Source = File("node-red/node-red-docker", "v4.1.2", "README.md");
-const NODE_RED_MAIN: Source =
-    File("node-red/node-red", "4.1.2", "packages/node_modules/node-red/red.js");
 const NODE_RED: Profile = Profile {
     images: &["nodered/node-red"],
     facts: &[
@@ -579,11 +434,6 @@ const NODE_RED: Profile = Profile {
     ],
 };
 
-const PMA_BASE: Source = File("docker-library/php", "445bf414", "8.3/trixie/apache/Dockerfile");
-const PMA_IMAGE: Source = File("phpmyadmin/docker", "5.2.3", "apache/Dockerfile");
-const PMA_ENTRY: Source = File("phpmyadmin/docker", "5.2.3", "apache/docker-entrypoint.sh");
-const PMA_SETTINGS: Source = File("phpmyadmin/docker", "5.2.3", "apache/config.inc.php");
-const PMA_MANUAL: Source = File("phpmyadmin/docker", "5.2.3", "README.md");
 const PHPMYADMIN: Profile = Profile {
     images: &["phpmyadmin", "phpmyadmin/phpmyadmin"],
     facts: &[
@@ -598,10 +448,6 @@ const PHPMYADMIN: Profile = Profile {
     ],
 };
 
-const QDRANT_IMAGE: Source = File("qdrant/qdrant", "v1.16.3", "Dockerfile");
-const QDRANT_SERVER: Source = File("qdrant/qdrant", "v1.16.3", "src/actix/mod.rs");
-const QDRANT_SETTINGS: Source = File("qdrant/qdrant", "v1.16.3", "src/settings.rs");
-const QDRANT_DEFAULTS: Source = File("qdrant/qdrant", "v1.16.3", "config/config.yaml");
 const QDRANT: Profile = Profile {
     images: &["qdrant/qdrant"],
     facts: &[
@@ -616,10 +462,6 @@ const QDRANT: Profile = Profile {
     ],
 };
 
-const VAULT_IMAGE: Source = File("dani-garcia/vaultwarden", "1.37.2", "docker/Dockerfile.debian");
-const VAULT_MAIN: Source = File("dani-garcia/vaultwarden", "1.37.2", "src/main.rs");
-const VAULT_WEB: Source = File("dani-garcia/vaultwarden", "1.37.2", "src/api/web.rs");
-const VAULT_SETTINGS: Source = File("dani-garcia/vaultwarden", "1.37.2", "src/config.rs");
 const VAULT: Variable = Variable("DATA_FOLDER", "/data");
 const VAULTWARDEN: Profile = Profile {
     images: &["vaultwarden/server"],
